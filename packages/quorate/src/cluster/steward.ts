@@ -105,11 +105,15 @@ export class Steward {
 
   /** Nobody else has a vote, and nobody is here to whom it could be given. */
   isAlone(): boolean {
-    const { id, state, standing } = this.#options
+    const { id, state, standing, membership } = this.#options
     const voters = state.configuration?.voters ?? []
     if (voters.some((voter) => voter !== id)) return false
-    // One that has just come has the log, and may not have acknowledged anything yet.
-    return !standing.learners.some((learner) => this.#mayVote(learner) && this.#isAlive(learner))
+    // One that has just come may have acknowledged nothing yet, or have asked only another voter for
+    // the log: then its session tells of it. A member with neither may never be let in.
+    const hasJoined = (peer: PeerId) =>
+      state.sessions.of(peer) !== undefined || standing.learners.includes(peer)
+    const others = membership.members().filter((member) => member.id !== id && hasJoined(member.id))
+    return !others.some((other) => this.#isAlive(other.id) && this.#mayVote(other.id))
   }
 
   /** It has said farewell, and does not come back. */

@@ -56,7 +56,9 @@ import {
   killedWhileItRetires,
   leadersRetire,
   lostWhileOneRetires,
+  neverLetIn,
   retiresDuringRestart,
+  staysAfterFounding,
   votedInAsItGoes,
 } from './retiring-voters.ts'
 import type { Scenario } from './scenario.ts'
@@ -190,6 +192,8 @@ export const scenarios: readonly Scenario[] = [
   retiresDuringRestart,
   votedInAsItGoes,
   crashWhileOneRetires,
+  staysAfterFounding,
+  neverLetIn,
   stoppedForLong,
   transferUnderLoad,
   ...targetDies,

@@ -237,3 +237,51 @@ export const crashWhileOneRetires: Scenario = {
     }
   },
 }
+
+/**
+ * Five found a cluster of three in memory, and all go for good at once but one without a vote. Guards
+ * that the last voter waits for that one, which has a session and has not asked it for the log yet
+ * (quorate/src/cluster/steward.ts): it went, and left a cluster in which nobody votes.
+ */
+export const staysAfterFounding: Scenario = {
+  name: 'four of five go for good right after the founding',
+  run: (begin) => {
+    for (const seed of [1, 2, 3]) {
+      const script = begin({ seed, expect: 3, store: 'memory' })
+      const all = Array.from({ length: 5 }, () => script.add({ hasBootstrap: true }))
+      for (const one of all) one.start()
+      const isIn = (one: SimulatedPeer) => script.of(one).state.session?.status === 'connected'
+      script.until('all have joined', () => all.every(isIn), 5_000)
+      const staying = all.find((one) => !votersAt(script, one).includes(one.id)) as SimulatedPeer
+      const going = all.filter((one) => one !== staying)
+      script.done(script.set(staying, '/a/1'))
+      for (const one of going) script.leave(one, true)
+      script.until('they are gone', () => going.every(({ life }) => life === undefined), 4_000)
+      script.settle()
+      script.check(script.of(staying).state.tree.get('/a/1') !== undefined, 'a write is lost')
+      script.conclude()
+    }
+  },
+}
+
+/**
+ * A member wants to join, and no link with it comes about, as with one of another release. Guards that
+ * the last voter does not wait for it: its stop took two session timeouts.
+ */
+export const neverLetIn: Scenario = {
+  name: 'the last voter does not wait for who cannot join',
+  run: (begin) => {
+    const script = begin({ expect: 1, store: 'memory' })
+    const { leader } = script.found()
+    const outsider = script.add({ hasBootstrap: false })
+    script.bar(outsider, leader)
+    script.bar(leader, outsider)
+    outsider.start()
+    script.run(2_000)
+    const { membership, clusterId } = script.of(leader)
+    script.check(membership.get(outsider.id)?.status === 'alive', 'it is seen')
+    script.check(script.of(outsider).clusterId === clusterId, 'it wants to join')
+    script.leave(leader, true)
+    script.until('the voter is gone', () => leader.life === undefined, 1_000)
+  },
+}
