@@ -18,25 +18,36 @@ export type Member = Omit<MemberRecord, 'metadata'> & {
 
 /** A Buffer's `slice` would share memory; this copies, whatever kind of bytes it is given. */
 export function copyOfBytes(bytes: Uint8Array): Uint8Array {
-  return new Uint8Array(bytes)
+  const copy = new Uint8Array(bytes.length)
+  copy.set(bytes)
+  return copy
 }
 
 export function copyOfKey<K extends { readonly value: Uint8Array } | undefined>(key: K): K {
   return key === undefined ? key : { ...key, value: copyOfBytes(key.value) }
 }
 
+/** To copy one value of this size costs less than to put it off. */
+const copiedAtOnceBytes = 512
+
 /**
- * What the batch carries is copied when it is first read. Thousands of watches may be told of one
- * large value, and many of them only want to know that something has changed.
+ * What the batch carries is copied when it is first read, unless it is little. Thousands of watches may be
+ * told of one large value, and many of them only want to know that something has changed.
  */
 export function copyOfBatch(batch: WatchBatch): WatchBatch {
+  if (batch.type === 'changes' && batch.changes.length === 1) {
+    const { type, cursor, changes } = batch
+    const isLittle = changes.every(({ value }) => value.length <= copiedAtOnceBytes)
+    if (isLittle) return { type, cursor, changes: changes.map(copyOfKey) }
+  }
   const own = batch.type === 'resync' ? copyOfResync(batch) : copyOfChanges(batch)
   // Who logs it sees what it carries, instead of the word `Getter`.
   return Object.defineProperty(own, inspect.custom, { value: () => ({ ...own }) })
 }
 
-function copyOfResync({ type, cursor, entries }: Of<'resync'>): WatchBatch {
-  const own = copiedWhenRead(entries)
+function copyOfResync(batch: Of<'resync'>): WatchBatch {
+  const { type, cursor } = batch
+  const own = copiedWhenRead(batch, ({ entries }) => entries)
   return {
     type,
     cursor,
@@ -46,8 +57,9 @@ function copyOfResync({ type, cursor, entries }: Of<'resync'>): WatchBatch {
   }
 }
 
-function copyOfChanges({ type, cursor, changes }: Of<'changes'>): WatchBatch {
-  const own = copiedWhenRead(changes)
+function copyOfChanges(batch: Of<'changes'>): WatchBatch {
+  const { type, cursor } = batch
+  const own = copiedWhenRead(batch, ({ changes }) => changes)
   return {
     type,
     cursor,
@@ -58,15 +70,16 @@ function copyOfChanges({ type, cursor, changes }: Of<'changes'>): WatchBatch {
 }
 
 /** The same copy each time; once there is one, what it was made of is let go of. */
-function copiedWhenRead<K extends { readonly value: Uint8Array }>(
-  keys: readonly K[],
+function copiedWhenRead<Batch, K extends { readonly value: Uint8Array }>(
+  batch: Batch,
+  keysOf: (batch: Batch) => readonly K[],
 ): () => readonly K[] {
-  let held = keys
-  let isOwn = false
+  let unread: Batch | undefined = batch
+  let own: readonly K[] = []
   return () => {
-    if (!isOwn) held = held.map(copyOfKey)
-    isOwn = true
-    return held
+    if (unread !== undefined) own = keysOf(unread).map(copyOfKey)
+    unread = undefined
+    return own
   }
 }
 

@@ -8,6 +8,14 @@ const key = { path: '/a', value: new Uint8Array([1, 2]), version: 2, revision: 7
 const rest = { owner: undefined, isContainer: false, ttlMs: undefined, expiresAt: undefined }
 const batches: readonly WatchBatch[] = [
   { type: 'changes', cursor, changes: [{ type: 'update', ...key }] },
+  {
+    type: 'changes',
+    cursor,
+    changes: [
+      { type: 'create', ...key },
+      { type: 'update', ...key },
+    ],
+  },
   { type: 'resync', cursor, entries: [{ ...key, ...rest }] },
 ]
 

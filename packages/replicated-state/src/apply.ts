@@ -6,7 +6,7 @@
  * a higher one has lost its predecessor, and neither has an effect (law S3).
  */
 import type { Term } from '@quorate/kernel'
-import { type ChangeBatch, Edit } from './edit.ts'
+import { appended, type ChangeBatch, Edit } from './edit.ts'
 import type { Configuration, Entry, LogTime, Position, SessionHandle, SessionId } from './entry.ts'
 import { nowhere } from './entry.ts'
 import { defaultLimits, expiredKeysPerEntryAtMost, type Limits, type LimitsOf } from './limits.ts'
@@ -145,7 +145,7 @@ export class Replica {
   #perform(operation: Operation, session: Session): ChangeBatch | undefined {
     const edit = new Edit(this)
     const bytesBefore = this.tree.bytes
-    const steps: StepOutcome[] = []
+    let steps: StepOutcome[] = []
     for (const each of stepsOf(operation)) {
       const done = edit.perform(each, session)
       if ('code' in done) {
@@ -155,7 +155,7 @@ export class Replica {
         session.outcomes.push({ ok: false, error })
         return undefined
       }
-      steps.push(done)
+      steps = appended(steps, done)
     }
     const { bytes: size } = this.tree
     const { storeBytes: limit } = this.#limits

@@ -3,6 +3,7 @@
  * they are undone. Each step sees what the steps before it did.
  */
 import type { LogTime } from './entry.ts'
+import type { KeyValue } from './key-table.ts'
 import {
   type KeyOperation,
   type Step,
@@ -12,7 +13,7 @@ import {
 } from './operation.ts'
 import { parentOf, rootPath } from './paths.ts'
 import type { Session, Sessions } from './sessions.ts'
-import type { KeyValue, Tree } from './tree.ts'
+import type { Tree } from './tree.ts'
 
 export interface Change {
   readonly type: 'create' | 'update' | 'delete'
@@ -42,9 +43,9 @@ export class Edit {
   readonly #revision: number
   readonly #time: LogTime
   readonly #sequenceBefore: number
-  readonly #changes: Change[] = []
+  #changes: Change[] = []
   /** What stood at the path of each change before it. */
-  readonly #before: (KeyValue | undefined)[] = []
+  #before: (KeyValue | undefined)[] = []
   /** Where something was deleted: containers above may have lost their last key. */
   readonly #emptied: string[] = []
   /** Containers made by this edit: nothing below them has gone since it was finished. */
@@ -76,15 +77,14 @@ export class Edit {
 
   /** Deletes a key that exists. */
   delete(path: string): void {
-    const key = this.#tree.get(path) as KeyValue
-    this.#tree.remove(path)
-    this.#deleted(key)
+    this.#deleted(this.#tree.remove(path) as KeyValue)
     this.#emptied.push(path)
   }
 
   #deleted(key: KeyValue): void {
     if (key.owner !== undefined) this.#sessions.get(key.owner)?.keys.delete(key.path)
-    this.#note('delete', key, key)
+    const { path, value, version } = key
+    this.#note({ type: 'delete', path, value, version, revision: this.#revision }, key)
   }
 
   /** The changes count from now on; undefined when there are none. */
@@ -92,6 +92,7 @@ export class Edit {
     if (this.#changes.length === 0) return undefined
     for (const path of this.#emptied) this.#dropContainers(path)
     this.#tree.revision = this.#revision
+    this.#tree.clean()
     return { revision: this.#revision, changes: this.#changes }
   }
 
@@ -111,6 +112,7 @@ export class Edit {
         owned?.add(path)
       }
     }
+    this.#tree.clean()
   }
 
   #create(
@@ -123,7 +125,7 @@ export class Edit {
     if (ephemeral && this.#tree.hasChildren(path)) return { code: 'ephemeral-parent' }
     const owner = ephemeral ? session.handle : undefined
     const isContainer = container === true
-    const done = this.#add({ path, value, owner, isContainer, ttlMs })
+    const done = this.#add(path, value, { owner, isContainer, ttlMs })
     if ('code' in done) return done
     if (ephemeral) session.keys.add(path)
     if (isContainer) this.#newContainers = (this.#newContainers ?? new Set()).add(path)
@@ -143,8 +145,9 @@ export class Edit {
     const key = this.#tree.get(path)
     const mismatch = versionMismatch(ifVersion, key)
     if (mismatch !== undefined) return mismatch
-    if (key === undefined) return this.#add({ path, value, ...persistent })
-    return this.#put('update', { ...key, value, version: key.version + 1 }, key)
+    if (key === undefined) return this.#add(path, value, persistent)
+    // Under the string that is there, so that the one which was received does not stay beside it.
+    return this.#put(key.path, value, key, key)
   }
 
   #delete({ path, ifVersion, recursive }: Of<'delete'>): StepOutcome | StepError {
@@ -161,24 +164,21 @@ export class Edit {
     return {}
   }
 
-  #add(key: Omit<KeyValue, 'revision' | 'version' | 'expiresAt'>): StepOutcome | StepError {
-    if (this.#tree.isBelowEphemeral(key.path)) return { code: 'ephemeral-parent' }
-    return this.#put('create', { ...key, version: 1 }, undefined)
+  #add(path: string, value: Uint8Array, kind: Kind): StepOutcome | StepError {
+    if (this.#tree.isBelowEphemeral(path)) return { code: 'ephemeral-parent' }
+    return this.#put(path, value, kind, undefined)
   }
 
-  #put(
-    type: 'create' | 'update',
-    key: Omit<KeyValue, 'revision' | 'expiresAt'>,
-    before: KeyValue | undefined,
-  ): StepOutcome {
-    // A copy: the received bytes are a window into a frame that would otherwise live on.
-    const value = this.#tree.pieces.copy(key.value)
+  #put(path: string, value: Uint8Array, kind: Kind, before: KeyValue | undefined): StepOutcome {
+    const { owner, isContainer, ttlMs } = kind
+    const version = (before?.version ?? 0) + 1
+    const revision = this.#revision
     // Every change begins the time to live anew.
-    const expiresAt = key.ttlMs === undefined ? undefined : this.#time + key.ttlMs
-    const put = { ...key, value, revision: this.#revision, expiresAt }
-    this.#tree.put(put)
-    this.#note(type, put, before)
-    return { version: put.version }
+    const expiresAt = ttlMs === undefined ? undefined : this.#time + ttlMs
+    const key = { path, value, version, revision, owner, isContainer, ttlMs, expiresAt }
+    const type = before === undefined ? 'create' : 'update'
+    this.#note({ type, path, value: this.#tree.put(key), version, revision }, before)
+    return { version }
   }
 
   /** Containers above a deleted key that hold nothing any more go with it. */
@@ -192,14 +192,23 @@ export class Edit {
     }
   }
 
-  #note(type: Change['type'], key: KeyValue, before: KeyValue | undefined): void {
-    const { path, value, version } = key
-    this.#changes.push({ type, path, value, version, revision: this.#revision })
-    this.#before.push(before)
+  #note(change: Change, before: KeyValue | undefined): void {
+    this.#changes = appended(this.#changes, change)
+    this.#before = appended(this.#before, before)
   }
 }
 
-const persistent = { owner: undefined, isContainer: false, ttlMs: undefined } as const
+/** Most edits have one change, and an empty array that is pushed to makes room for seventeen. */
+export function appended<T>(items: T[], item: T): T[] {
+  if (items.length === 0) return [item]
+  items.push(item)
+  return items
+}
+
+/** What a key is made as, and stays. */
+type Kind = Pick<KeyValue, 'owner' | 'isContainer' | 'ttlMs'>
+
+const persistent: Kind = { owner: undefined, isContainer: false, ttlMs: undefined }
 
 type Of<T extends KeyOperation['type']> = Extract<KeyOperation, { type: T }>
 

@@ -182,7 +182,8 @@ function readEntry(wire: LogEntry): Entry | undefined {
     if (!isLogTime(time)) return undefined
     if (operation === undefined || !isNumber(session) || !isNumber(acknowledged)) return undefined
     if (!isNumber(sequence) || sequence === 0) return undefined
-    return { type: 'operation', term, session, sequence, acknowledged, operation, ...at(time) }
+    if (time === 0) return { type: 'operation', term, session, sequence, acknowledged, operation }
+    return { type: 'operation', term, session, sequence, acknowledged, operation, time }
   }
   if (wire.expireKeys !== undefined) {
     const { time } = wire.expireKeys

@@ -30,6 +30,7 @@ export {
 } from './entry.ts'
 export { decodeEntry } from './entry-codec.ts'
 export type { StateInput } from './input.ts'
+export type { KeyValue } from './key-table.ts'
 export {
   defaultLimits,
   keysPerTurn,
@@ -72,7 +73,7 @@ export type { Session, Sessions } from './sessions.ts'
 export { SnapshotReader } from './snapshot-reader.ts'
 export { SnapshotWriter } from './snapshot-writer.ts'
 export type { Compaction } from './store.ts'
-export type { KeyValue, Tree } from './tree.ts'
+export type { Tree } from './tree.ts'
 export { WatchHub, type WatchHubOptions, type WatchOptions } from './watch-hub.ts'
 export type { Cursor, ReadEntries, WatchBatch, WatchQueue } from './watch-queue.ts'
 export { decode, encode } from './wire.ts'

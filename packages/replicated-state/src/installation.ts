@@ -2,6 +2,7 @@
 import type { PeerId } from '@quorate/kernel'
 import type { Replica } from './apply.ts'
 import type { Position } from './entry.ts'
+import { Rope } from './rope.ts'
 import { SnapshotReader } from './snapshot-reader.ts'
 import type { Store } from './store.ts'
 
@@ -11,14 +12,20 @@ export class Installation {
   from: PeerId | undefined
   readonly #store: Store
   readonly #reader: SnapshotReader
-  readonly #parts: readonly Uint8Array[]
+  readonly #bytes: Rope
+  /** What was read of it, as it is stored. */
+  readonly #parts: Uint8Array[] = []
 
-  constructor(store: Store, bytes: Uint8Array, { last, from }: { last: Position; from: PeerId }) {
+  constructor(
+    store: Store,
+    chunks: readonly Uint8Array[],
+    { last, from }: { last: Position; from: PeerId },
+  ) {
     this.last = last
     this.from = from
     this.#store = store
-    this.#reader = new SnapshotReader(bytes, store.keysPerTurn, store.limitsOf)
-    this.#parts = cut(bytes, store.partBytes)
+    this.#reader = new SnapshotReader(chunks, store.keysPerTurn, store.limitsOf)
+    this.#bytes = new Rope(chunks)
     store.beginInstall()
   }
 
@@ -32,7 +39,7 @@ export class Installation {
     reader.work()
     if (!reader.isDone) {
       const whole = Math.floor(reader.at / this.#store.partBytes)
-      if (whole > 0) this.#store.prepare(this.#parts.slice(0, whole))
+      if (whole > 0) this.#store.prepare(this.#firstParts(whole))
     }
     return reader.isDone
   }
@@ -41,15 +48,16 @@ export class Installation {
   finish(): boolean {
     const replica: Replica | undefined = this.#reader.result
     if (replica === undefined || !this.isOf(replica.last)) return false
-    this.#store.install(replica, this.#parts)
+    const all = Math.ceil(this.#bytes.length / this.#store.partBytes)
+    this.#store.install(replica, this.#firstParts(all))
     return true
   }
-}
 
-function cut(bytes: Uint8Array, partBytes: number): Uint8Array[] {
-  const parts: Uint8Array[] = []
-  for (let at = 0; at < bytes.length; at += partBytes) {
-    parts.push(bytes.subarray(at, at + partBytes))
+  #firstParts(count: number): readonly Uint8Array[] {
+    const { partBytes } = this.#store
+    for (let part = this.#parts.length; part < count; part++) {
+      this.#parts.push(this.#bytes.range(part * partBytes, (part + 1) * partBytes))
+    }
+    return this.#parts
   }
-  return parts
 }

@@ -138,7 +138,9 @@ export const replayedEntriesAtMost = 131_072
 export const keysPerTurn = 384
 export const turnBytesAbout = 64 * kib
 /** A larger snapshot is stored in parts of about this size. */
-export const partBytesAbout = mib
+export const partBytesAbout = 512 * kib
+/** Of a snapshot, sent and not acknowledged yet: all of it may be encoded and encrypted in one turn. */
+export const snapshotWindowBytes = 512 * kib
 
 export const snapshotBytesAtMost = 1_024 * mib
 

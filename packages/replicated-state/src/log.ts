@@ -6,37 +6,9 @@
  */
 import { assert, type PeerId, type Term } from '@quorate/kernel'
 import { type Configuration, type Entry, nowhere, type Position } from './entry.ts'
-import { decodeEntry, encodeEntry } from './entry-codec.ts'
+import { encodeEntry } from './entry-codec.ts'
+import { EntryList } from './entry-list.ts'
 import type { Encoded } from './message.ts'
-
-/**
- * An entry in the log. Once it is applied only its bytes are kept, for those who lag: what was decoded
- * is many small objects, and a log full of them is what the collection of garbage takes longest for.
- */
-class Placed implements Encoded {
-  readonly bytes: Uint8Array
-  readonly term: Term
-  /** Bytes of all entries ever accepted up to this one: differences are sizes of ranges. */
-  readonly end: number
-  #entry: Entry | undefined
-
-  constructor({ entry, bytes }: Encoded, end: number) {
-    this.bytes = bytes
-    this.term = entry.term
-    this.end = end
-    this.#entry = entry
-  }
-
-  get entry(): Entry {
-    const entry = this.#entry ?? decodeEntry(this.bytes)?.entry
-    assert(entry !== undefined, 'an entry that was applied can be read')
-    return entry
-  }
-
-  forget(): void {
-    this.#entry = undefined
-  }
-}
 
 interface ConfigurationAt {
   readonly index: number
@@ -45,8 +17,7 @@ interface ConfigurationAt {
 
 export class Log {
   #base: Position = nowhere
-  #baseEnd = 0
-  #entries: Placed[] = []
+  #entries = new EntryList()
   #last: Position = nowhere
   /** In log order; the first may lie at or below the base. */
   #configurations: ConfigurationAt[] = []
@@ -67,7 +38,7 @@ export class Log {
   }
 
   get bytes(): number {
-    return this.#end(this.#last.index) - this.#baseEnd
+    return this.bytesBetween(this.#base.index, this.#last.index)
   }
 
   /** The latest voter set in the log, committed or not: the one that counts (Raft §4.1). */
@@ -97,28 +68,29 @@ export class Log {
   /** The term at `index`; undefined below the base and above the last entry. */
   term(index: number): Term | undefined {
     if (index === this.#base.index) return this.#base.term
-    return this.#entries[index - this.first]?.term
+    return this.#entries.term(index - this.first)
   }
 
   entry(index: number): Entry | undefined {
-    return this.#entries[index - this.first]?.entry
+    return this.#entries.at(index - this.first)?.entry
   }
 
   /** It is applied, and most likely not asked for again. */
   applied(index: number): void {
-    this.#entries[index - this.first]?.forget()
+    this.#entries.forget(index - this.first)
   }
 
   /** The entries from `from`: at least one if there is one, then about `bytesAtMost`. */
   slice(from: number, bytesAtMost: number, countAtMost: number): readonly Encoded[] {
-    const start = from - this.first
     const limit = this.#end(from - 1) + bytesAtMost
-    let stop = start
-    while (stop < this.#entries.length && stop - start < countAtMost) {
-      if (stop > start && (this.#entries[stop] as Placed).end > limit) break
-      stop++
+    const entries: Encoded[] = []
+    for (let index = from; entries.length < countAtMost; index++) {
+      if (index > from && this.#end(index) > limit) break
+      const encoded = this.#entries.at(index - this.first)
+      if (encoded === undefined) break
+      entries.push(encoded)
     }
-    return this.#entries.slice(start, stop)
+    return entries
   }
 
   /** Bytes of the entries above `from` up to `to`. */
@@ -126,23 +98,23 @@ export class Log {
     return to <= from ? 0 : this.#end(to) - this.#end(from)
   }
 
-  /** Adds one entry and returns its index. `bytes` is its received form, never encoded anew. */
+  /** Adds one entry. `bytes` is its received form, never encoded anew. */
   append(entry: Entry, bytes: Uint8Array = encodeEntry(entry)): Encoded {
     assert(entry.term >= this.#last.term, 'terms never go back along the log')
     const index = this.#last.index + 1
-    const placed = new Placed({ entry, bytes }, this.#end(index - 1) + bytes.length)
-    this.#entries.push(placed)
+    const encoded = { entry, bytes }
+    this.#entries.push(encoded)
     this.#last = { term: entry.term, index }
     if (entry.type === 'configuration') {
       this.#configurations.push({ index, configuration: entry.configuration })
     }
-    return placed
+    return encoded
   }
 
   /** Drops the entries from `from` on. */
   truncate(from: number): void {
     assert(from > this.#base.index, 'what was compacted is never truncated')
-    this.#entries.length = Math.max(0, from - this.first)
+    this.#entries.truncate(from - this.first)
     const index = Math.min(this.#last.index, from - 1)
     this.#last = { term: this.term(index) as Term, index }
     while ((this.#configurations.at(-1)?.index ?? 0) >= from) this.#configurations.pop()
@@ -152,8 +124,7 @@ export class Log {
   compact(upTo: number): void {
     const term = this.term(upTo)
     if (term === undefined || upTo <= this.#base.index) return
-    this.#baseEnd = this.#end(upTo)
-    this.#entries = this.#entries.slice(upTo - this.#base.index)
+    this.#entries.drop(upTo - this.#base.index)
     this.#base = { term, index: upTo }
     while ((this.#configurations[1]?.index ?? upTo + 1) <= upTo) this.#configurations.shift()
   }
@@ -161,8 +132,7 @@ export class Log {
   /** Starts anew above a snapshot. */
   reset(base: Position, configuration: ConfigurationAt | undefined): void {
     this.#base = base
-    this.#baseEnd = 0
-    this.#entries = []
+    this.#entries = new EntryList()
     this.#last = base
     this.#configurations = configuration === undefined ? [] : [configuration]
   }
@@ -178,7 +148,6 @@ export class Log {
   }
 
   #end(index: number): number {
-    if (index <= this.#base.index) return this.#baseEnd
-    return this.#entries[Math.min(index, this.#last.index) - this.first]?.end ?? this.#baseEnd
+    return this.#entries.bytesBefore(index - this.#base.index)
   }
 }

@@ -13,11 +13,12 @@ import {
   messageBytesAbout,
   messagesInFlightAtMost,
   replicationWindowBytes,
+  snapshotWindowBytes,
 } from './limits.ts'
 import type { StateBody } from './message.ts'
 import type { Outbox } from './outbox.ts'
 import { Progress, type Transfer } from './progress.ts'
-import { chunkAt, type Image, type Store } from './store.ts'
+import type { Image, Store } from './store.ts'
 
 export interface ReplicationOptions {
   readonly id: PeerId
@@ -122,12 +123,12 @@ export class Replication {
     const progress = this.#progress.get(peer)
     const transfer = progress?.transfer
     if (progress === undefined || transfer === undefined) return
-    const { last, length } = transfer.image
+    const { last, bytes } = transfer.image
     if (ack.lastIndex !== last.index || ack.lastTerm !== last.term) return
     const isFurther = ack.offset > transfer.offset
     // A double of an earlier acknowledgement must not start a second train of chunks.
     if (!isFurther && !transfer.isAsked) return
-    transfer.offset = Math.min(ack.offset, length)
+    transfer.offset = Math.min(ack.offset, bytes.length)
     // Who was asked has answered behind all that was sent: what is not there then is lost.
     transfer.sent = isFurther ? Math.max(transfer.sent, transfer.offset) : transfer.offset
     transfer.isAsked = false
@@ -277,24 +278,24 @@ export class Replication {
     this.#sendChunks(peer, progress.transfer)
   }
 
-  /** As far ahead of what has arrived as entries are sent. */
+  /** One window ahead of what has arrived. */
   #sendChunks(peer: PeerId, transfer: Transfer): void {
     const { image, offset } = transfer
-    const end = Math.min(image.length, offset + replicationWindowBytes)
+    const end = Math.min(image.bytes.length, offset + snapshotWindowBytes)
     while (transfer.sent < end) {
       transfer.sent += this.#sendChunk(peer, image, transfer.sent, messageBytesAbout)
     }
   }
 
   #sendChunk(peer: PeerId, image: Image, offset: number, bytesAtMost: number): number {
-    const { last, length } = image
-    const chunk = chunkAt(image, offset, bytesAtMost)
+    const { last, bytes } = image
+    const chunk = bytes.together(offset, bytesAtMost)
     this.#options.outbox.send(peer, {
       type: 'snapshot-chunk',
       lastTerm: last.term,
       lastIndex: last.index,
       offset,
-      total: length,
+      total: bytes.length,
       chunk,
     })
     return chunk.length

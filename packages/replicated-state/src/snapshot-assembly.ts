@@ -2,7 +2,6 @@
  * Puts a snapshot together from chunks that arrive one after the other. What has arrived is kept
  * over broken links, and even over a change of the leader: equal places have equal bytes.
  */
-import { concat } from 'uint8arrays/concat'
 import type { Position } from './entry.ts'
 import type { StateBody } from './message.ts'
 
@@ -28,8 +27,8 @@ export class SnapshotAssembly {
     return this.#size
   }
 
-  bytes(): Uint8Array {
-    return concat(this.#chunks, this.#size)
+  get chunks(): readonly Uint8Array[] {
+    return this.#chunks
   }
 
   clear(): void {

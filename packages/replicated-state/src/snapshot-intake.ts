@@ -47,9 +47,9 @@ export class SnapshotIntake {
     outbox.send(from, { type: 'snapshot-ack', lastTerm, lastIndex, offset })
     if (this.#installation !== undefined && isBeingRead) this.#installation.from = from
     if (offset < total || isBeingRead) return
-    const bytes = this.#assembly.bytes()
+    const { chunks } = this.#assembly
     this.#assembly.clear()
-    this.#installation = new Installation(store, bytes, { last, from })
+    this.#installation = new Installation(store, chunks, { last, from })
     this.work()
   }
 

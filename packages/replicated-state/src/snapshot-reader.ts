@@ -4,11 +4,19 @@
  */
 import type { Replica } from './apply.ts'
 import { type LimitsOf, turnBytesAbout } from './limits.ts'
+import { Rope } from './rope.ts'
 import { keysField, readHead, readKeys, readTail } from './snapshot.ts'
 
 /** All at once, which may take long. Undefined: the bytes hold no state. */
-export function decodeSnapshot(bytes: Uint8Array, limitsOf?: LimitsOf): Replica | undefined {
-  const reader = new SnapshotReader(bytes, Number.MAX_SAFE_INTEGER, limitsOf)
+export function decodeSnapshot(
+  bytes: Uint8Array | readonly Uint8Array[],
+  limitsOf?: LimitsOf,
+): Replica | undefined {
+  const reader = new SnapshotReader(
+    bytes instanceof Uint8Array ? [bytes] : bytes,
+    Number.MAX_SAFE_INTEGER,
+    limitsOf,
+  )
   while (!reader.isDone) reader.work()
   return reader.result
 }
@@ -18,15 +26,15 @@ function isOfKeys(field: number): boolean {
 }
 
 export class SnapshotReader {
-  readonly #bytes: Uint8Array
+  readonly #bytes: Rope
   readonly #keysPerTurn: number
   readonly #limitsOf: LimitsOf | undefined
   #at = 0
   #replica: Replica | undefined
   #isDone = false
 
-  constructor(bytes: Uint8Array, keysPerTurn: number, limitsOf: LimitsOf | undefined) {
-    this.#bytes = bytes
+  constructor(pieces: readonly Uint8Array[], keysPerTurn: number, limitsOf: LimitsOf | undefined) {
+    this.#bytes = new Rope(pieces)
     this.#keysPerTurn = keysPerTurn
     this.#limitsOf = limitsOf
   }
@@ -59,17 +67,17 @@ export class SnapshotReader {
     const bytes = this.#bytes
     if (this.#replica === undefined) {
       this.#at = this.#skip(Number.POSITIVE_INFINITY, (field) => field < keysField)
-      this.#replica = readHead(bytes.subarray(0, this.#at), this.#limitsOf)
+      this.#replica = readHead(bytes.range(0, this.#at), this.#limitsOf)
       if (this.#replica === undefined) return false
     }
     const start = this.#at
     const tail = this.#skip(this.#keysPerTurn, isOfKeys)
     this.#at = tail
-    if (!readKeys(bytes.subarray(start, tail), this.#replica)) return false
-    if (tail < bytes.length && isOfKeys((bytes[tail] as number) >> 3)) return true
+    if (!readKeys(bytes.range(start, tail), this.#replica)) return false
+    if (tail < bytes.length && isOfKeys((bytes.byte(tail) as number) >> 3)) return true
     this.#at = bytes.length
     this.#isDone = true
-    return readTail(bytes.subarray(tail), this.#replica)
+    return readTail(bytes.range(tail, bytes.length), this.#replica)
   }
 
   /** Where the fields end that are wanted, at most so many of them. */
@@ -77,7 +85,7 @@ export class SnapshotReader {
     let at = this.#at
     const end = at + (countAtMost === Number.POSITIVE_INFINITY ? countAtMost : turnBytesAbout)
     for (let count = 0; count < countAtMost && at < Math.min(end, this.#bytes.length); count++) {
-      const key = this.#bytes[at] as number
+      const key = this.#bytes.byte(at) as number
       // Fields below 16 have a key of one byte; it ends with the kind of what follows.
       if (!isWanted(key >> 3)) return at
       at = (key & 7) === 2 ? this.#afterBytes(at + 1) : this.#afterNumber(at + 1)
@@ -88,14 +96,15 @@ export class SnapshotReader {
 
   #afterNumber(at: number): number {
     let after = at
-    while ((this.#bytes[after] ?? 0) >= 0x80) after++
+    while ((this.#bytes.byte(after) ?? 0) >= 0x80) after++
     return after + 1
   }
 
   #afterBytes(at: number): number {
     const after = this.#afterNumber(at)
     let length = 0
-    for (let i = after - 1; i >= at; i--) length = length * 128 + ((this.#bytes[i] ?? 0) & 0x7f)
+    for (let i = after - 1; i >= at; i--)
+      length = length * 128 + ((this.#bytes.byte(i) ?? 0) & 0x7f)
     return after + length
   }
 

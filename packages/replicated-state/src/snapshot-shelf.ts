@@ -5,7 +5,6 @@
  * else there is, of one that was never finished, is emptied when the next one is.
  */
 import type { Stored } from '@quorate/kernel'
-import { concat } from 'uint8arrays/concat'
 import { SnapshotParts } from './generated/wire.js'
 import type { Persistence } from './persistence.ts'
 
@@ -38,11 +37,12 @@ function filledIn(values: Stored['values'], set: number): number {
   return count
 }
 
-/** The bytes of the stored snapshot; undefined without one. */
-export function storedSnapshot(values: Stored['values']): Uint8Array | undefined {
+/** The parts of the stored snapshot; undefined without one. */
+export function storedSnapshot(values: Stored['values']): readonly Uint8Array[] | undefined {
   const { set, count } = shelvedIn(values)
-  if (count === 0) return values.get(snapshotName)
-  return concat(Array.from({ length: count }, (_, i) => values.get(partName(set, i)) ?? nothing))
+  const whole = values.get(snapshotName)
+  if (count === 0) return whole && [whole]
+  return Array.from({ length: count }, (_, i) => values.get(partName(set, i)) ?? nothing)
 }
 
 export class SnapshotShelf {

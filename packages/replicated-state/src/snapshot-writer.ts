@@ -6,9 +6,9 @@
 import { concat } from 'uint8arrays/concat'
 import type { Replica } from './apply.ts'
 import type { Position } from './entry.ts'
+import type { KeyList, KeyValue } from './key-table.ts'
 import { turnBytesAbout } from './limits.ts'
 import { encodeHead, encodeKeys, encodeTail } from './snapshot.ts'
-import type { KeyValue } from './tree.ts'
 
 /** So many keys at most in one turn, and parts of about so many bytes. */
 export interface SnapshotPace {
@@ -21,7 +21,7 @@ export class SnapshotWriter {
   readonly last: Position
   /** What is made so far, in pieces of about `partBytes`. */
   readonly parts: Uint8Array[] = []
-  readonly #keys: readonly KeyValue[]
+  readonly #keys: KeyList
   readonly #tail: Uint8Array
   readonly #keysPerTurn: number
   readonly #partBytes: number
@@ -31,7 +31,7 @@ export class SnapshotWriter {
 
   constructor(replica: Replica, { keysPerTurn, partBytes }: SnapshotPace) {
     this.last = replica.last
-    this.#keys = replica.tree.keys()
+    this.#keys = replica.tree.list()
     this.#tail = encodeTail(replica)
     this.#keysPerTurn = keysPerTurn
     this.#partBytes = partBytes
@@ -45,14 +45,15 @@ export class SnapshotWriter {
 
   /** Makes as much as one turn may take. */
   work(): void {
-    const first = this.#next
+    const keys: KeyValue[] = []
     let bytes = 0
-    while (this.#next < this.#keys.length && this.#next - first < this.#keysPerTurn) {
+    while (this.#next < this.#keys.length && keys.length < this.#keysPerTurn) {
       if (bytes >= turnBytesAbout) break
-      bytes += (this.#keys[this.#next] as KeyValue).value.length
-      this.#next++
+      const key = this.#keys.at(this.#next++)
+      keys.push(key)
+      bytes += key.value.length
     }
-    if (this.#next > first) this.#pieces.push(encodeKeys(this.#keys.slice(first, this.#next)))
+    if (keys.length > 0) this.#pieces.push(encodeKeys(keys))
     this.#isDone = this.#next === this.#keys.length
     if (this.#isDone) this.#pieces.push(this.#tail)
     const size = this.#pieces.reduce((sum, piece) => sum + piece.length, 0)

@@ -20,6 +20,7 @@ import {
   type SnapshotStep,
   type SnapshotSession as WireSession,
 } from './generated/wire.js'
+import type { KeyValue } from './key-table.ts'
 import {
   endedSessionsAtMost,
   type LimitsOf,
@@ -32,7 +33,6 @@ import { isTtl, type Outcome, type StepError, type StepOutcome } from './operati
 import { pathProblem } from './paths.ts'
 import { isNumber } from './ranges.ts'
 import { Session } from './sessions.ts'
-import type { KeyValue } from './tree.ts'
 
 /** The number of the field that holds the keys: what stands before it and behind it is small. */
 export const keysField = 9
@@ -46,13 +46,6 @@ const decodeOptions = {
     openings: openingsAtMost,
   },
 }
-
-/**
- * Values up to so many bytes, of keys that are read together, share one piece of memory: an array
- * buffer for each would cost more than all else about them. A piece lives as long as one of its values
- * does, which for small ones is little beside what their keys take.
- */
-const sharedValueBytesAtMost = 256
 
 /** All at once, which may take long: see `SnapshotWriter`. */
 export function encodeSnapshot(replica: Replica): Uint8Array {
@@ -132,17 +125,8 @@ function readSessions(wire: Snapshot, { sessions }: Replica): boolean {
 
 /** Adds some of the keys to a state; false where they cannot be its keys. May throw. */
 export function readKeys(bytes: Uint8Array, { tree, sessions }: Replica): boolean {
-  const wireKeys = Snapshot.decode(bytes).keys
-  const isShared = ({ value }: SnapshotKey) => value.length <= sharedValueBytesAtMost
-  // Packed, so that none of them keeps the whole piece in memory.
-  const shared = concat(wireKeys.filter(isShared).map(({ value }) => value))
-  let at = 0
-  for (const wireKey of wireKeys) {
-    const { value: own } = wireKey
-    const isPacked = isShared(wireKey)
-    const value = isPacked ? shared.subarray(at, at + own.length) : new Uint8Array(own)
-    if (isPacked) at += own.length
-    const key = readKey(wireKey, value)
+  for (const wireKey of Snapshot.decode(bytes).keys) {
+    const key = readKey(wireKey)
     if (key === undefined) return false
     const { size } = tree
     tree.put(key)
@@ -157,8 +141,8 @@ export function readKeys(bytes: Uint8Array, { tree, sessions }: Replica): boolea
   return true
 }
 
-function readKey(wire: SnapshotKey, value: Uint8Array): KeyValue | undefined {
-  const { path, version, revision, owner, isContainer, ttlMs, expiresAt } = wire
+function readKey(wire: SnapshotKey): KeyValue | undefined {
+  const { path, value, version, revision, owner, isContainer, ttlMs, expiresAt } = wire
   const isValid = isNumber(version) && version > 0 && isNumber(revision) && isNumber(owner)
   if (!isValid || pathProblem(path, limitsAtMost.pathBytes) !== undefined) return undefined
   const isTimed = ttlMs !== 0 || expiresAt !== 0

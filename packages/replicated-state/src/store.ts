@@ -19,6 +19,7 @@ import {
 import { Log } from './log.ts'
 import type { Outbox } from './outbox.ts'
 import { Persistence } from './persistence.ts'
+import { Rope } from './rope.ts'
 import { decodeSnapshot } from './snapshot-reader.ts'
 import { SnapshotShelf, storedSnapshot } from './snapshot-shelf.ts'
 import { SnapshotWriter } from './snapshot-writer.ts'
@@ -30,7 +31,7 @@ export interface Compaction {
   readonly keptBytes: number
   /** So many keys one turn of the host encodes or decodes at most. @default 384 */
   readonly keysPerTurn?: number
-  /** A larger snapshot is stored in parts of about so many bytes. @default 1 MiB */
+  /** A larger snapshot is stored in parts of about so many bytes. @default 512 KiB */
   readonly partBytes?: number
   /** Behind the stored snapshot there are about so many entries at most. @default 131,072 */
   readonly replayedEntries?: number
@@ -39,20 +40,7 @@ export interface Compaction {
 /** A state as bytes, and the place in the log that it stands for. */
 export interface Image {
   readonly last: Position
-  readonly parts: readonly Uint8Array[]
-  /** Of all parts together. */
-  readonly length: number
-}
-
-/** The bytes from `offset` on, as many as lie together, and at most so many. */
-export function chunkAt({ parts }: Image, offset: number, bytesAtMost: number): Uint8Array {
-  let start = 0
-  for (const part of parts) {
-    const from = offset - start
-    if (from < part.length) return part.subarray(from, from + bytesAtMost)
-    start += part.length
-  }
-  return new Uint8Array(0)
+  readonly bytes: Rope
 }
 
 /** What a snapshot is made for. */
@@ -183,7 +171,7 @@ export class Store {
       return
     }
     this.#making = undefined
-    if (purpose === 'image') this.#image = { last, parts, length: lengthOf(parts) }
+    if (purpose === 'image') this.#image = { last, bytes: new Rope(parts) }
     else if (purpose === 'compaction') this.#compactBehind(writer)
     else this.#catchUp(writer)
   }
@@ -318,7 +306,7 @@ export class Store {
     // larger the state, the longer.
     const count = applied - log.base.index
     const bytes = log.bytesBetween(log.base.index, applied) + count * entryOverheadBytes
-    const bytesAtMost = 8 * this.#compaction.keptBytes + 2 * image.length
+    const bytesAtMost = 8 * this.#compaction.keptBytes + 2 * image.bytes.length
     return bytes > bytesAtMost ? upTo : Math.min(upTo, image.last.index)
   }
 
@@ -332,7 +320,7 @@ export class Store {
   }
 
   #addSnapshot(parts: readonly Uint8Array[]): void {
-    this.#storedImageBytes = lengthOf(parts)
+    this.#storedImageBytes = new Rope(parts).length
     this.#shelf.finish(parts)
   }
 
@@ -350,13 +338,13 @@ export class Store {
   }
 
   #restore({ values, entries, firstIndex }: Stored): void {
-    const bytes = storedSnapshot(values)
-    if (bytes !== undefined) {
-      const replica = decodeSnapshot(bytes, this.limitsOf)
+    const parts = storedSnapshot(values)
+    if (parts !== undefined) {
+      const replica = decodeSnapshot(parts, this.limitsOf)
       assert(replica !== undefined, 'a stored snapshot can be read')
       this.#replica = replica
       this.#commitIndex = replica.last.index
-      this.#storedImageBytes = bytes.length
+      this.#storedImageBytes = new Rope(parts).length
     }
     this.log.reset(this.#replica.last, this.#replica.configuration)
     this.#restoreEntries(entries, firstIndex)
@@ -391,10 +379,6 @@ export class Store {
       this.log.append(encoded.entry, encoded.bytes)
     }
   }
-}
-
-function lengthOf(parts: readonly Uint8Array[]): number {
-  return parts.reduce((sum, part) => sum + part.length, 0)
 }
 
 /** An empty entry cuts the stored log off there. */

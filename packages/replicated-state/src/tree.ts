@@ -7,28 +7,10 @@
  *
  * Invariant: whatever lists children has some; an ephemeral key has none.
  */
-import { Pieces } from '@quorate/kernel'
-import type { LogTime, SessionHandle } from './entry.ts'
+import type { LogTime } from './entry.ts'
 import { ExpiryQueue } from './expiry-queue.ts'
+import { type KeyList, KeyTable, type KeyValue } from './key-table.ts'
 import { nameOf, parentOf, rootPath } from './paths.ts'
-
-/** A key as it stands; it never changes, another one takes its place. The value is the replica's own. */
-export interface KeyValue {
-  readonly path: string
-  readonly value: Uint8Array
-  /** 1 when created, one more with every change. */
-  readonly version: number
-  /** The store-wide revision of the last change. */
-  readonly revision: number
-  /** The session that an ephemeral key belongs to. */
-  readonly owner: SessionHandle | undefined
-  /** It goes when the last key below it goes. */
-  readonly isContainer: boolean
-  /** It goes when so much time of the log has passed since its last change, in milliseconds. */
-  readonly ttlMs: number | undefined
-  /** The time of the log after which it goes. */
-  readonly expiresAt: LogTime | undefined
-}
 
 /** What lies one level below a path. */
 interface Level {
@@ -42,21 +24,14 @@ interface Level {
 const nodeBytes = 256
 const keyBytes = 256
 
-/**
- * A key that was written once, among many writes of others, holds a whole piece for good: so it is no more
- * than a few times what a buffer takes.
- */
-const pieceBytes = 1_024
-
 export class Tree {
   readonly #expiries = new ExpiryQueue()
-  readonly #keys = new Map<string, KeyValue>()
+  readonly #keys = new KeyTable()
   readonly #levels = new Map<string, Level>()
-  /** Where the values of its keys are copied to. */
-  readonly pieces = new Pieces(pieceBytes)
   /** The number of the last sequential key: store-wide, so no name is ever used again. */
   sequence = 0
   #revision = 0
+  /** Of all nodes, without their keys. */
   #bytes = 0
 
   /** Grows by one with every change of the store. */
@@ -79,7 +54,7 @@ export class Tree {
    * keys alone, so it is the same at every replica.
    */
   get bytes(): number {
-    return this.#bytes
+    return this.#bytes + this.#keys.size * keyBytes + this.#keys.valueBytes
   }
 
   /** The key whose time passes first, and when; of equals the first by path. */
@@ -117,46 +92,58 @@ export class Tree {
 
   /**
    * The keys that a watch of `path` sees, with the revision at which they stand: the whole subtree,
-   * or the key itself and its direct children.
+   * or the key itself and its direct children. Their objects are made when they are first asked for:
+   * thousands of watches may start over at one time, and never look.
    */
   entries(path: string, recursive: boolean): { revision: number; entries: readonly KeyValue[] } {
-    const entries: KeyValue[] = []
-    if (recursive) this.#collect(path, entries)
-    else {
-      const own = this.get(path)
-      if (own !== undefined) entries.push(own)
-      for (const name of this.children(path)) {
-        const child = this.get(childOf(path, name))
-        if (child !== undefined) entries.push(child)
-      }
+    const paths = [path]
+    this.#collect(path, recursive, paths)
+    const list = this.#keys.select(paths)
+    let entries: readonly KeyValue[] | undefined
+    return {
+      revision: this.#revision,
+      get entries() {
+        entries ??= allOf(list)
+        return entries
+      },
     }
-    return { revision: this.#revision, entries }
   }
 
   /** Every key as it stands now, in canonical order, which is that of their creation. */
   keys(): readonly KeyValue[] {
-    return [...this.#keys.values()]
+    return allOf(this.list())
   }
 
-  put(key: KeyValue): void {
-    const before = this.#keys.get(key.path)
-    if (before === undefined) this.#weighNode(key.path, 1)
-    this.#keys.set(key.path, key)
-    this.#weigh(before, -1)
-    this.#weigh(key, 1)
-    const isTimed = key.expiresAt !== undefined || before?.expiresAt !== undefined
-    if (isTimed) this.#expiries.set(key.path, key.expiresAt)
-    if (before === undefined) this.#join(key.path)
+  /** The same, for who goes through them little by little. */
+  list(): KeyList {
+    return this.#keys.list()
   }
 
-  remove(path: string): void {
-    const before = this.#keys.get(path)
-    if (before === undefined) return
-    this.#keys.delete(path)
-    this.#weigh(before, -1)
+  /** Returns its value as it is kept here. */
+  put(key: KeyValue): Uint8Array {
+    const { path, expiresAt } = key
+    const { size } = this.#keys
+    const value = this.#keys.put(key)
+    if (expiresAt !== undefined || this.#expiries.size > 0) this.#expiries.set(path, expiresAt)
+    if (this.#keys.size === size) return value
+    if (!this.#levels.has(path)) this.#bytes += bytesOfNode(path)
+    this.#join(path)
+    return value
+  }
+
+  /** Returns the key as it stood. */
+  remove(path: string): KeyValue | undefined {
+    const before = this.#keys.remove(path)
+    if (before === undefined) return undefined
     this.#weighNode(path, -1)
     this.#expiries.set(path, undefined)
     this.#prune(path)
+    return before
+  }
+
+  /** Lets go of the memory of what was changed or removed. */
+  clean(): void {
+    this.#keys.clean()
   }
 
   /**
@@ -172,14 +159,12 @@ export class Tree {
   }
 
   #uproot(path: string, byDepth: KeyValue[][], depth: number): void {
-    const key = this.#keys.get(path)
+    const key = this.#keys.remove(path)
     const level = this.#levels.get(path)
     if (key === undefined && level === undefined) return
-    this.#bytes -= 2 * path.length + nodeBytes
+    this.#bytes -= bytesOfNode(path)
     byDepth[depth] ??= []
     if (key !== undefined) {
-      this.#keys.delete(path)
-      this.#weigh(key, -1)
       if (key.expiresAt !== undefined) this.#expiries.set(path, undefined)
       byDepth[depth].push(key)
     }
@@ -188,14 +173,10 @@ export class Tree {
     for (const below of level.paths) this.#uproot(below, byDepth, depth + 1)
   }
 
-  #weigh(key: KeyValue | undefined, sign: 1 | -1): void {
-    if (key !== undefined) this.#bytes += sign * (key.value.length + keyBytes)
-  }
-
   /** A key or a level begins or ends there: together they are one node, and the root is none. */
   #weighNode(path: string, sign: 1 | -1): void {
     const isNode = this.#keys.has(path) || this.#levels.has(path)
-    if (!isNode && path !== rootPath) this.#bytes += sign * (2 * path.length + nodeBytes)
+    if (!isNode && path !== rootPath) this.#bytes += sign * bytesOfNode(path)
   }
 
   /** Lists a new key, and its parents up to the first one that is listed already. */
@@ -228,11 +209,21 @@ export class Tree {
     }
   }
 
-  #collect(path: string, entries: KeyValue[]): void {
-    const key = this.#keys.get(path)
-    if (key !== undefined) entries.push(key)
-    for (const name of this.children(path)) this.#collect(childOf(path, name), entries)
+  #collect(path: string, recursive: boolean, paths: string[]): void {
+    for (const name of this.children(path)) {
+      const child = childOf(path, name)
+      paths.push(child)
+      if (recursive) this.#collect(child, recursive, paths)
+    }
   }
+}
+
+function allOf(list: KeyList): readonly KeyValue[] {
+  return Array.from({ length: list.length }, (_, position) => list.at(position))
+}
+
+function bytesOfNode(path: string): number {
+  return 2 * path.length + nodeBytes
 }
 
 /** Several keys of one revision stand in the order of their paths. */

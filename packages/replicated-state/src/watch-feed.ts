@@ -3,8 +3,10 @@
  * one of them is behind. A change costs those that are behind nothing, so that many changes at a time
  * do not hold up a peer with thousands of watches.
  */
+import { Pieces } from '@quorate/kernel'
 import type { Change, ChangeBatch } from './edit.ts'
 import { watchQueueBatchesAtMost, watchQueueBytesAtMost } from './limits.ts'
+import { pagedValueBytesAtMost } from './page.ts'
 import { Queue } from './queue.ts'
 
 /** A watch, as its feed knows it. */
@@ -22,10 +24,23 @@ export interface WeighedBatch extends ChangeBatch {
   readonly bytes: number
 }
 
+/** A value that waits holds its whole piece: so that is no more than a few times what a buffer takes. */
+const values = new Pieces(1_024)
+
+/** With copies of values that lie in pages: a slow watch would hold a whole one for each. */
 export function weighed(revision: number, changes: readonly Change[]): WeighedBatch {
+  const own = changes.map((change) => {
+    const { type, path, value, version } = change
+    if (value.length > pagedValueBytesAtMost) return change
+    return { type, path, value: values.copy(value), version, revision }
+  })
+  return { revision, changes: own, bytes: bytesOf(changes) }
+}
+
+export function bytesOf(changes: readonly Change[]): number {
   let bytes = 64
   for (const { path, value } of changes) bytes += path.length + value.length + 64
-  return { revision, changes, bytes }
+  return bytes
 }
 
 export class WatchFeed {

@@ -12,8 +12,8 @@
 import type { Change, ChangeBatch } from './edit.ts'
 import { historyBatchesAtMost, historyBytesAtMost } from './limits.ts'
 import { parentOf, rootPath } from './paths.ts'
-import { Queue } from './queue.ts'
-import { WatchFeed, type WeighedBatch, weighed } from './watch-feed.ts'
+import { WatchFeed, weighed } from './watch-feed.ts'
+import { WatchHistory } from './watch-history.ts'
 import { type Cursor, type ReadEntries, WatchQueue } from './watch-queue.ts'
 
 export interface WatchOptions {
@@ -39,12 +39,7 @@ interface Watched {
 }
 
 export class WatchHub {
-  readonly #historyBatches: number
-  readonly #historyBytes: number
-  /** The latest batches, all those above `#since`. */
-  readonly #history = new Queue<WeighedBatch>()
-  #bytes = 0
-  #since: number
+  readonly #history: WatchHistory
   #revision: number
   /** The id of the cluster, empty while it is not known, and its epoch. */
   #cluster = ''
@@ -54,10 +49,11 @@ export class WatchHub {
   readonly #recursive = new Map<string, Watched>()
 
   constructor({ revision, historyBatches, historyBytes }: WatchHubOptions) {
-    this.#since = revision
     this.#revision = revision
-    this.#historyBatches = historyBatches ?? historyBatchesAtMost
-    this.#historyBytes = historyBytes ?? historyBytesAtMost
+    this.#history = new WatchHistory(revision, {
+      batches: historyBatches ?? historyBatchesAtMost,
+      bytes: historyBytes ?? historyBytesAtMost,
+    })
   }
 
   /** The revision of the last batch. */
@@ -89,7 +85,7 @@ export class WatchHub {
 
   applied(batch: ChangeBatch): void {
     this.#revision = batch.revision
-    this.#remember(batch)
+    this.#history.add(batch)
     if (this.#direct.size === 0 && this.#recursive.size === 0) return
     for (const [feed, changes] of this.#matches(batch)) feed.push(weighed(batch.revision, changes))
   }
@@ -100,9 +96,7 @@ export class WatchHub {
    */
   installed(revision: number): void {
     this.#revision = revision
-    this.#since = revision
-    this.#history.clear()
-    this.#bytes = 0
+    this.#history.beginAt(revision)
     for (const byPath of [this.#direct, this.#recursive]) {
       for (const { queues } of byPath.values()) {
         for (const queue of queues) if (queue.after <= revision) queue.lose()
@@ -137,27 +131,12 @@ export class WatchHub {
   #resume(queue: WatchQueue, { path, recursive }: WatchOptions, from: Cursor): void {
     // A peer that has no replica yet cannot tell: it waits until it has one.
     const isOther = from.cluster !== this.#cluster || from.epoch !== this.#epoch
-    if ((this.#cluster !== '' && isOther) || from.revision < this.#since) {
+    if ((this.#cluster !== '' && isOther) || from.revision < this.#history.since) {
       queue.lose()
       return
     }
-    for (const { revision, changes } of this.#history) {
-      if (revision <= from.revision) continue
-      const matching = changes.filter((change) => isSeen(change.path, path, recursive))
-      if (matching.length > 0) queue.resume({ revision, changes: matching })
-    }
-  }
-
-  #remember({ revision, changes }: ChangeBatch): void {
-    const batch = weighed(revision, changes)
-    this.#history.push(batch)
-    this.#bytes += batch.bytes
-    while (this.#history.length > this.#historyBatches || this.#bytes > this.#historyBytes) {
-      const oldest = this.#history.shift()
-      if (oldest === undefined) return
-      this.#bytes -= oldest.bytes
-      this.#since = oldest.revision
-    }
+    const isWanted = (changed: string) => isSeen(changed, path, recursive)
+    for (const batch of this.#history.after(from.revision, isWanted)) queue.resume(batch)
   }
 
   /** For the watches of each path that the batch concerns, the changes that they see. */

@@ -1,7 +1,7 @@
 /** What one watch has yet to be told: its place in what all watches of its path are told. */
 import type { Change, ChangeBatch } from './edit.ts'
+import type { KeyValue } from './key-table.ts'
 import { Queue } from './queue.ts'
-import type { KeyValue } from './tree.ts'
 import type { Reader, WatchFeed } from './watch-feed.ts'
 
 /** A place in the history of changes. Of another cluster or epoch, it says nothing about this one. */
@@ -66,8 +66,14 @@ export class WatchQueue implements Reader {
     const { epoch } = origin()
     const cluster = origin().cluster || this.#cluster
     if (this.#isLost || (limit !== undefined && feed.waiting(this) > limit)) {
-      const { revision, entries } = this.#startOver()
-      return { type: 'resync', cursor: { cluster, epoch, revision }, entries }
+      const state = this.#startOver()
+      return {
+        type: 'resync',
+        cursor: { cluster, epoch, revision: state.revision },
+        get entries() {
+          return state.entries
+        },
+      }
     }
     const batch = this.#past.shift() ?? feed.take(this)
     if (batch === undefined) return undefined

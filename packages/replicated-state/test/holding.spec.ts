@@ -165,7 +165,7 @@ describe('a snapshot that is made over many turns', () => {
       const writer = new SnapshotWriter(replica, { keysPerTurn, partBytes: 1 })
       while (!writer.isDone) writer.work()
       assert.ok(writer.parts.length >= 10, `${writer.parts.length} turns`)
-      const reader = new SnapshotReader(Buffer.concat(writer.parts), keysPerTurn, undefined)
+      const reader = new SnapshotReader(writer.parts, keysPerTurn, undefined)
       let turns = 0
       for (; !reader.isDone; turns++) reader.work()
       assert.equal(reader.result?.tree.size, count)

@@ -1,4 +1,5 @@
 import assert from 'node:assert/strict'
+import { encodeEntry } from '../src/entry-codec.ts'
 import type { Entry } from '../src/index.ts'
 import { Log } from '../src/log.ts'
 
@@ -24,5 +25,25 @@ describe('the log', () => {
     const [sent] = log.slice(1, 0, 1)
     assert.equal(sent?.bytes, bytes)
     assert.deepEqual(sent?.entry, entry)
+  })
+
+  it('finds applied entries again in the frame that brought them, also when both its ends are cut', () => {
+    const log = new Log()
+    const frame = new Uint8Array(1_000)
+    const entries = [1, 200, 70_000, 70_001, 9e9].map((term): Entry => ({ type: 'noop', term }))
+    for (const [i, entry] of entries.entries()) {
+      const bytes = encodeEntry(entry)
+      frame.set(bytes, 100 * i)
+      log.append(entry, frame.subarray(100 * i, 100 * i + bytes.length))
+      log.applied(i + 1)
+    }
+    log.compact(1)
+    log.truncate(4)
+    const other: Entry = { type: 'end-session', term: 80_000, session: 1, isClosing: true }
+    log.append(other)
+    const left = [...entries.slice(1, 3), other]
+    const found = log.slice(2, 1_000, 10).map(({ entry }) => entry)
+    assert.deepEqual(found, left)
+    assert.equal(log.bytes, Buffer.concat(left.map(encodeEntry)).length)
   })
 })

@@ -104,7 +104,7 @@ describe('replicas and snapshots', () => {
         const writer = new SnapshotWriter(one, { keysPerTurn: 1 + int(3), partBytes: 1 + int(200) })
         while (!writer.isDone) writer.work()
         assert.deepEqual(Buffer.concat(writer.parts), Buffer.from(bytes))
-        const reader = new SnapshotReader(bytes, 1 + int(3), limitsOf)
+        const reader = new SnapshotReader([bytes], 1 + int(3), limitsOf)
         while (!reader.isDone) reader.work()
         const copy = reader.result
         assert.ok(copy !== undefined)

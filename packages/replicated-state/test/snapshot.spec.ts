@@ -70,7 +70,7 @@ describe('snapshots', () => {
   it('that are read are left alone afterwards: small values share a piece, large ones share none', () => {
     const bench = new Bench('a')
     bench.follow('b', 1)
-    const sizes = [10, 100, 256, 257, 5_000]
+    const sizes = [10, 100, 512, 513, 5_000]
     const entries = sizes.map((size, i): Entry => {
       const operation = {
         type: 'set',
@@ -88,7 +88,7 @@ describe('snapshots', () => {
     assert.equal(values[0]?.buffer, values[2]?.buffer)
     assert.deepEqual(
       values.slice(3).map(({ buffer }) => buffer.byteLength),
-      [257, 5_000],
+      [513, 5_000],
     )
   })
 
@@ -149,7 +149,7 @@ describe('snapshots', () => {
     assert.deepEqual([ack?.message.index, ack?.message.persisted], [32, 32])
   })
 
-  it('is sent ahead as far as entries are, and again from where it stopped when it is lost', () => {
+  it('is sent one window ahead, and again from where it stopped when it is lost', () => {
     const one = leader()
     const values = Array.from({ length: 10 }, (_, i): Entry => {
       const value = new Uint8Array(300_000)
@@ -176,8 +176,8 @@ describe('snapshots', () => {
       one.step({ type: 'tick' }, 1)
     }
     const ahead = bytes()
-    assert.ok(ahead >= 1_048_576 && ahead < 1_400_000, `${ahead} bytes`)
-    const [, second = 0, third = 0] = offsets()
+    assert.ok(ahead >= 524_288 && ahead < 524_288 + 262_144, `${ahead} bytes`)
+    const [, second = 0, third = ahead] = offsets()
     const { lastTerm, lastIndex } = chunks()[0]?.message ?? assert.fail('there is one')
     const answer = (offset: number) =>
       one.receive<'snapshot-ack'>('c', { type: 'snapshot-ack', lastTerm, lastIndex, offset })

@@ -48,7 +48,7 @@ export function runSeed(seed: number, options: RunOptions = {}): Outcome {
   const faults = new Faults(simulation, workload)
   const liveness = new Liveness(simulation, workload)
   const gentleForMs = () => faults.gentleForMs
-  watchAll(simulation, { history, workload, liveness, gentleForMs })
+  const { members } = watchAll(simulation, { history, workload, liveness, gentleForMs })
 
   for (let i = 1; i <= plan.peers; i++) {
     const peer = simulation.addPeer(`p${i}`, i <= plan.candidates)
@@ -58,11 +58,13 @@ export function runSeed(seed: number, options: RunOptions = {}): Outcome {
   world.after(world.between(0, 3_000), () => faults.start())
   world.runUntil(plan.safetyMs)
   faults.stop()
+  members.start()
   world.runUntil(plan.safetyMs + restartMs)
   liveness.start()
   world.after(2_000, () => workload.stop())
   world.runUntil(plan.safetyMs + plan.livenessMs)
   simulation.conclude()
+  members.awaitDeaths()
   simulation.count('datagrams-lost', simulation.datagrams.lost)
   simulation.count('datagrams-doubled', simulation.datagrams.doubled)
   simulation.count('gossip-lost', simulation.gossip.lost)

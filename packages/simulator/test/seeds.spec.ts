@@ -3,6 +3,7 @@ import assert from 'node:assert/strict'
 import { Coverage, requiredMarks } from '../src/coverage.ts'
 import { runSeeds } from '../src/program/many-seeds.ts'
 import type { Report } from '../src/program/report.ts'
+import { runSeed } from '../src/run-seed.ts'
 
 const first = 1
 const seeds = 30
@@ -56,5 +57,15 @@ describe(`seeds ${first} to ${first + seeds - 1}`, function () {
       [...requiredMarks, ...alsoSeen].filter((mark) => !counts.has(mark)),
       [],
     )
+  })
+})
+
+describe('seed 256025684', function () {
+  this.timeout(60_000)
+
+  it('a peer that is unwell, and alone knows of three crashed ones, is given its time', () => {
+    const { broken, plan, simulatedMs } = runSeed(256025684)
+    assert.equal(broken, undefined)
+    assert.ok(simulatedMs > plan.safetyMs + plan.livenessMs, 'the seed shows this no more')
   })
 })

@@ -4,7 +4,6 @@
  */
 import { assert, type Clock, type Instant } from '@quorate/kernel'
 import { keysPerTurn, type Replica, SnapshotReader } from '@quorate/replicated-state'
-import { concat } from 'uint8arrays/concat'
 import { limitsOf } from '../cluster/index.ts'
 import type { ImagePart, News } from './messages.ts'
 
@@ -75,7 +74,7 @@ export class Intake {
     if (isFirst) this.#parts = []
     this.#parts.push(bytes)
     if (!isLast) return
-    const reader = new SnapshotReader(concat(this.#parts), keysPerTurn, limitsOf)
+    const reader = new SnapshotReader(this.#parts, keysPerTurn, limitsOf)
     this.#parts = []
     this.#isReading = true
     this.#readAt = this.#options.clock.now()

@@ -27,7 +27,7 @@ export interface Watched {
 }
 
 /** The order matters: the book of the log knows first what the others compare with. */
-export function watchAll(simulation: Simulation, watched: Watched): void {
+export function watchAll(simulation: Simulation, watched: Watched): { members: Members } {
   const { history, workload, liveness, gentleForMs } = watched
   const ends = new SessionEnds(simulation)
   const expiries = new Expiries(simulation, history, () => oracle)
@@ -39,6 +39,7 @@ export function watchAll(simulation: Simulation, watched: Watched): void {
   const book = new LogBook(simulation, (entry, index) =>
     oracle.apply(entry, index, simulation.world.now),
   )
+  const members = new Members(simulation, gentleForMs)
   simulation.watch(
     new Terms(simulation),
     new Leases(simulation),
@@ -51,9 +52,10 @@ export function watchAll(simulation: Simulation, watched: Watched): void {
     workload,
     new Operations(simulation, history, oracle),
     new Watches(simulation, oracle),
-    new Members(simulation, gentleForMs),
+    members,
     new LostDisks(simulation, oracle),
     liveness,
     new Order(simulation, history, oracle),
   )
+  return { members }
 }

@@ -27,9 +27,8 @@ export const keyMutations: readonly Mutation[] = [
     edits: [
       {
         file: 'replicated-state/src/edit.ts',
-        find: 'key.ttlMs === undefined ? undefined : this.#time + key.ttlMs',
-        replace:
-          'before?.expiresAt ?? (key.ttlMs === undefined ? undefined : this.#time + key.ttlMs)',
+        find: 'ttlMs === undefined ? undefined : this.#time + ttlMs',
+        replace: 'before?.expiresAt ?? (ttlMs === undefined ? undefined : this.#time + ttlMs)',
       },
     ],
     // It is gone for whoever reads, sets or watches it then, and the log says that it is not.

@@ -265,9 +265,8 @@ const lawMutations: readonly Mutation[] = [
     edits: [
       {
         file: edit,
-        find: "return this.#put('update', { ...key, value, version: key.version + 1 }, key)",
-        replace:
-          "return this.#put('update', { ...key, value, version: key.version + 1, owner: undefined }, key)",
+        find: 'return this.#put(key.path, value, key, key)',
+        replace: 'return this.#put(key.path, value, { ...key, owner: undefined }, key)',
       },
     ],
     seeds: [10, 15],
