@@ -18,7 +18,8 @@ export function framedBytes(length: number): number {
 
 /** Joins frames, each behind its length, into one piece: one write, few packets. */
 export function joinFrames(frames: readonly Uint8Array[], totalBytes: number): Uint8Array {
-  const joined = new Uint8Array(totalBytes)
+  // Of Node's pool where it is small; what is not written is not handed on.
+  const joined = Buffer.allocUnsafe(totalBytes)
   let offset = 0
   for (const frame of frames) {
     let rest = frame.byteLength
@@ -27,7 +28,7 @@ export function joinFrames(frames: readonly Uint8Array[], totalBytes: number): U
     joined.set(frame, offset)
     offset += frame.byteLength
   }
-  return joined
+  return new Uint8Array(joined.buffer, joined.byteOffset, offset)
 }
 
 export class FrameReader {

@@ -3,7 +3,7 @@ import type { ListenOptions } from 'node:net'
 import { noise } from '@chainsafe/libp2p-noise'
 import { yamux } from '@chainsafe/libp2p-yamux'
 import { type TCPSocketOptions, tcp } from '@libp2p/tcp'
-import { withoutLengthErrors } from './lengths-without-errors.ts'
+import { withoutErrors } from './noise-without-errors.ts'
 import {
   connectionStreamsAtMost,
   hostMultiaddr,
@@ -40,7 +40,7 @@ export const tcpTransport: Transport = {
         }),
       ),
     ],
-    connectionEncrypters: [withoutLengthErrors(noise())],
+    connectionEncrypters: [withoutErrors(noise())],
     streamMuxers: [
       withBounds(
         yamux({

@@ -57,6 +57,16 @@ describe('packets of a link', () => {
     assert.deepEqual(types, [])
   })
 
+  it('are read as they were written, on both sides of the size at which the cipher is another one', async () => {
+    const [a, b] = [await record(), await record()]
+    await link(a, b.ports)
+    for (let i = 0; i < 64; i++) {
+      const frame = new Uint8Array(1_150 + i).fill(i)
+      a.ports.streams.send(b.ports.id, frame)
+      assert.deepEqual((await b.nth('frame', i)).bytes, frame)
+    }
+  })
+
   it('are read without an error made for each of them', async () => {
     const [a, b] = [await record(), await record()]
     await link(a, b.ports)

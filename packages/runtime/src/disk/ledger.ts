@@ -174,8 +174,8 @@ export class Ledger {
   #addRuns(entries: readonly Uint8Array[], operations: Operation[]): void {
     let from = 0
     let bytes = 0
-    for (const [at, entry] of entries.entries()) {
-      bytes += entry.length
+    for (let at = 0; at < entries.length; at++) {
+      bytes += (entries[at] as Uint8Array).length
       if (bytes < runBytes && at < entries.length - 1) continue
       const first = this.#last + 1 - entries.length + from
       this.#addRun(first, entries.slice(from, at + 1), operations)
