@@ -21,7 +21,22 @@ export function putText(text: string, into: Uint8Array): number {
   return encoder.encodeInto(text, into).written
 }
 
-/** What is no UTF-8 is read as U+FFFD. */
-export function textOf(bytes: Uint8Array): string {
-  return decoder.decode(bytes)
+/** To ask the engine costs as much as to read so many bytes of ASCII here. */
+const longText = 48
+/** Room for the units of a short text, by its length. */
+const unitsOf = Array.from({ length: longText }, (_, length) => Array.from({ length }, () => 0))
+
+/** Of the bytes from `start` up to `end`. What is no UTF-8 is read as U+FFFD. */
+export function textOf(bytes: Uint8Array, start: number, end: number): string {
+  if (end - start < longText) {
+    const units = unitsOf[end - start] as number[]
+    let bits = 0
+    for (let at = start; at < end; at++) {
+      const byte = bytes[at] as number
+      units[at - start] = byte
+      bits |= byte
+    }
+    if (bits < 0x80) return String.fromCharCode(...units)
+  }
+  return decoder.decode(bytes.subarray(start, end))
 }

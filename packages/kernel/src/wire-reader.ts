@@ -64,7 +64,8 @@ export class WireReader {
   }
 
   string(): string {
-    return textOf(this.bytes())
+    const start = this.#take(this.uint32())
+    return textOf(this.#bytes, start, this.pos)
   }
 
   /** Passes over a field that this version does not know. */

@@ -26,10 +26,14 @@ export interface OperationOptions extends Waiting {
   readonly acceptDataLoss?: boolean | undefined
 }
 
+/** In the place of options that were left out: there is nothing to check. */
+export const noOptions = Object.freeze({})
+
 export function checkOptions(
   options: OperationOptions,
   ...fields: readonly (keyof OperationOptions)[]
 ): void {
+  if (options === noOptions) return
   // It has no fields of its own, and would be ignored in silence.
   const isBare = options instanceof AbortSignal
   requireRule('options', options, !isBare, '{ signal }, not the signal itself')
@@ -66,11 +70,11 @@ export function checkedPath(
   path: string,
   { pathBytes }: Limits,
   mayBeRoot = false,
-  complete = (beginning: string) => beginning,
+  complete?: (beginning: string) => string,
 ): string {
   if (mayBeRoot && path === '/') return path
   const isText = typeof path === 'string'
-  const rule = isText ? pathProblem(complete(path), pathBytes) : 'a path is a text'
+  const rule = isText ? pathProblem(complete?.(path) ?? path, pathBytes) : 'a path is a text'
   if (rule === undefined) return path
   throw new QuorateError('ERR_QUORATE_PATH', `path ${shown(path)}: ${rule}`, { path, rule })
 }

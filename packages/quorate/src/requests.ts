@@ -32,7 +32,7 @@ import { onAbort } from './on-abort.ts'
 import type { PeerHost } from './peer-host.ts'
 import type { Quorum } from './quorum.ts'
 import type { Session, SessionEnd } from './session.ts'
-import { type PendingRead, SharedRead } from './shared-read.ts'
+import { type PendingRead, type Reader, SharedRead } from './shared-read.ts'
 
 export type Committed = Extract<OperationResult, { ok: true }>
 
@@ -86,7 +86,7 @@ export class Requests {
   readonly #turn: LoopTurn
   /** Of the operations that a peer that stops has refused, and told nobody yet. */
   #refusedBytes = 0
-  #readersOpen = 0
+  readonly #readers = { open: 0 }
   #lastId = 0
   #isStopped = false
 
@@ -210,38 +210,20 @@ export class Requests {
     return new Promise((resolve, reject) => {
       if (this.#isStopped) throw stoppedError()
       signal?.throwIfAborted()
-      const isFull = this.#readersOpen >= readsOpenAtMost || this.#host.isFull('reads')
+      const isFull = this.#readers.open >= readsOpenAtMost || this.#host.isFull('reads')
       if (isFull) throw overloadedError('reads')
-      this.#read ??= new SharedRead()
+      this.#read ??= new SharedRead(this.#readers)
       const read = this.#read
-      const abandon = () => {
-        read.drop(reader)
-        reader.reject(signal?.reason)
-        if (read.isEmpty) this.#withdraw(read)
-      }
-      const callOff = signal && onAbort(signal, abandon)
-      const finished = () => {
-        this.#readersOpen--
-        callOff?.()
-      }
-      const reader: PendingRead = {
-        take: () => {
-          finished()
-          try {
-            resolve(take())
-          } catch (error) {
-            // There may be no memory for a copy: that is nobody else's trouble.
-            reject(error)
-          }
-        },
-        reject: (reason) => {
-          finished()
-          reject(reason)
-        },
-      }
-      read.add(reader)
-      this.#readersOpen++
+      const reader = read.add(take, resolve, reject)
+      if (signal !== undefined) this.#heedReader(signal, read, reader)
       this.#handInSoon()
+    })
+  }
+
+  #heedReader(signal: AbortSignal, read: SharedRead, reader: Reader): void {
+    reader.finished = onAbort(signal, () => {
+      read.drop(reader, signal.reason)
+      if (read.isEmpty) this.#withdraw(read)
     })
   }
 

@@ -7,6 +7,9 @@ import type { Clock } from '@quorate/kernel'
 import { Queue } from '@quorate/replicated-state'
 import { LoopTurn } from './loop-turn.ts'
 
+/** To wait for it is what `queueMicrotask` does, at a part of the cost. */
+const settled = Promise.resolve()
+
 export class ServingLine {
   readonly #turn: LoopTurn
   readonly #line = new Queue<() => void>()
@@ -23,11 +26,11 @@ export class ServingLine {
     if (!this.#isBusy) this.#next()
   }
 
-  #next(): void {
+  readonly #next = (): void => {
     this.#isBusy = this.#line.length > 0
     if (!this.#isBusy || this.#turn.isOver()) return
     this.#line.shift()?.()
     // What the application does when it is told counts: it does it before the next one is served.
-    queueMicrotask(() => this.#next())
+    void settled.then(this.#next)
   }
 }

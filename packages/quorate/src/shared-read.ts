@@ -9,29 +9,69 @@ export interface PendingRead {
   readonly reject: (reason: unknown) => void
 }
 
+/** One of those who wait. */
+export interface Reader {
+  readonly take: () => unknown
+  readonly resolve: (taken: never) => void
+  readonly reject: (reason: unknown) => void
+  /** Where it stands among them. */
+  readonly place: number
+  /** Of one with a signal: it is to be heard no more. */
+  finished: (() => void) | undefined
+}
+
 export class SharedRead implements PendingRead {
-  readonly #readers = new Set<PendingRead>()
+  /** In their order; undefined of one that waits no more. */
+  readonly #readers: (Reader | undefined)[] = []
+  readonly #all: { open: number }
+  #open = 0
 
   /** Under which the machine answers; undefined: it was not asked yet. */
   id: number | undefined
 
+  /** `all`: counts those who wait, for this answer or another one. */
+  constructor(all: { open: number }) {
+    this.#all = all
+  }
+
   get isEmpty(): boolean {
-    return this.#readers.size === 0
+    return this.#open === 0
   }
 
-  add(reader: PendingRead): void {
-    this.#readers.add(reader)
+  add<T>(take: () => T, resolve: (taken: T) => void, reject: Reader['reject']): Reader {
+    const reader = { take, resolve, reject, place: this.#readers.length, finished: undefined }
+    this.#readers.push(reader)
+    this.#open++
+    this.#all.open++
+    return reader
   }
 
-  drop(reader: PendingRead): void {
-    this.#readers.delete(reader)
+  drop(reader: Reader, reason: unknown): void {
+    this.#finish(reader)
+    reader.reject(reason)
   }
 
   take(): void {
-    for (const reader of this.#readers) reader.take()
+    for (const reader of this.#readers) {
+      if (reader === undefined) continue
+      this.#finish(reader)
+      try {
+        reader.resolve(reader.take() as never)
+      } catch (error) {
+        // There may be no memory for a copy: that is nobody else's trouble.
+        reader.reject(error)
+      }
+    }
   }
 
   reject(reason: unknown): void {
-    for (const reader of this.#readers) reader.reject(reason)
+    for (const reader of this.#readers) if (reader !== undefined) this.drop(reader, reason)
+  }
+
+  #finish({ place, finished }: Reader): void {
+    this.#readers[place] = undefined
+    this.#open--
+    this.#all.open--
+    finished?.()
   }
 }

@@ -14,7 +14,7 @@ import {
   type SetOptions,
   setOf,
 } from './key-operations.ts'
-import { checkedPath, checkOptions, type Waiting } from './operation-arguments.ts'
+import { checkedPath, checkOptions, noOptions, type Waiting } from './operation-arguments.ts'
 import type { ClusterView } from './peer-host.ts'
 import type { Requests } from './requests.ts'
 import { ServingLine } from './serving-line.ts'
@@ -76,7 +76,7 @@ export class State {
   async create(
     path: string,
     value: Uint8Array,
-    options: Waiting & CreateOptions = {},
+    options: Waiting & CreateOptions = noOptions,
   ): Promise<{ path: string; revision: number }> {
     const operation = createOf({ path, value, options }, this.#cluster.limits)
     const { revision, keys } = await this.#requests.operate(operation, options.signal)
@@ -91,7 +91,7 @@ export class State {
   async set(
     path: string,
     value: Uint8Array,
-    options: Waiting & SetOptions = {},
+    options: Waiting & SetOptions = noOptions,
   ): Promise<{ revision: number; version: number }> {
     const operation = setOf({ path, value, options }, this.#cluster.limits)
     const { revision, keys } = await this.#requests.operate(operation, options.signal)
@@ -102,7 +102,10 @@ export class State {
    * Deletes a key; keys below it stay, unless it is `recursive`.
    * @throws QuorateError ERR_QUORATE_KEY_MISSING, ERR_QUORATE_VERSION_MISMATCH
    */
-  async delete(path: string, options: Waiting & DeleteOptions = {}): Promise<{ revision: number }> {
+  async delete(
+    path: string,
+    options: Waiting & DeleteOptions = noOptions,
+  ): Promise<{ revision: number }> {
     const operation = deleteOf(path, options, this.#cluster.limits)
     const { revision } = await this.#requests.operate(operation, options.signal)
     return { revision }
@@ -118,7 +121,7 @@ export class State {
   }
 
   /** The key as it is after everything that was acknowledged anywhere before this call. */
-  async get(path: string, options: Waiting = {}): Promise<KeyValue | undefined> {
+  async get(path: string, options: Waiting = noOptions): Promise<KeyValue | undefined> {
     checkOptions(options)
     checkedPath(path, this.#cluster.limits)
     const take = () => copyOfKey(this.#cluster.state.tree.get(path))
@@ -126,14 +129,14 @@ export class State {
   }
 
   /** The names below a path, as recent as `get`. `'/'` lists the first level. */
-  async children(path: string, options: Waiting = {}): Promise<Children> {
+  async children(path: string, options: Waiting = noOptions): Promise<Children> {
     checkOptions(options)
     checkedPath(path, this.#cluster.limits, true)
     return await this.#requests.read(() => this.#children(path), options.signal)
   }
 
   /** Resolves when this replica shows everything that was acknowledged before this call. */
-  async sync(options: Waiting = {}): Promise<void> {
+  async sync(options: Waiting = noOptions): Promise<void> {
     checkOptions(options)
     await this.#requests.read(() => undefined, options.signal)
   }
@@ -143,7 +146,7 @@ export class State {
    * entries as they are, when the history it asks for is gone or it was too slow. Ends when the
    * peer stops; rejects with the reason of `signal`.
    */
-  watch(path: string, options: WatchOptions = {}): AsyncIterableIterator<WatchBatch> {
+  watch(path: string, options: WatchOptions = noOptions): AsyncIterableIterator<WatchBatch> {
     checkOptions(options, 'recursive', 'from')
     checkedPath(path, this.#cluster.limits, true)
     const { recursive = false, from = 'now', signal } = options

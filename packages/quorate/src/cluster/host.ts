@@ -164,7 +164,8 @@ export class Host {
     const batch = this.#unwritten
     this.#unwritten = []
     this.#isWriting = true
-    const records = batch.flatMap((write) => write.records)
+    const records: StorageRecord[] = []
+    for (const write of batch) for (const record of write.records) records.push(record)
     try {
       this.#ports.storage.write(records, (error) => this.#onWritten(batch, error))
     } catch (error) {
