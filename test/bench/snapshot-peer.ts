@@ -12,8 +12,13 @@ export type Asked =
   | { readonly type: 'measured' }
 
 export type Told =
-  | { readonly type: 'open'; readonly createMs: number; readonly keys: number }
-  | { readonly type: 'ready'; readonly leads: boolean }
+  | {
+      readonly type: 'open'
+      readonly loadMs: number
+      readonly createMs: number
+      readonly keys: number
+    }
+  | { readonly type: 'ready'; readonly leads: boolean; readonly readyMs: number }
   | { readonly type: 'written' }
   | {
       readonly type: 'measured'
@@ -42,17 +47,26 @@ new PerformanceObserver((list) => {
 }).observe({ entryTypes: ['gc'] })
 const begun = performance.now()
 const peer = await createPeer(JSON.parse(process.argv[2] ?? '{}') as PeerOptions)
-tell({ type: 'open', createMs: performance.now() - begun, keys: countKeys() })
+tell({
+  type: 'open',
+  createMs: performance.now() - begun,
+  keys: peer.inspect().store.keys,
+  loadMs: begun,
+})
 
 process.once('disconnect', () => process.exit())
 process.on('message', (asked: Asked) => {
   if (asked.type === 'write') void write(asked.keys, asked.rounds)
   else measured()
 })
+// Its start does not count; but the snapshot does that it gets from the leader before it is ready.
+peer.once('leader:change', () => {
+  delay.enable()
+  usedMs = threadMs()
+  ownMs = 0
+})
 await peer.ready()
-delay.enable()
-ownMs = 0
-tell({ type: 'ready', leads: peer.isLeader })
+tell({ type: 'ready', leads: peer.isLeader, readyMs: performance.now() - begun })
 
 async function write(keys: number, rounds: number): Promise<void> {
   for (let round = 0; round < rounds; round++) {
@@ -81,10 +95,6 @@ function measured(): void {
 function threadMs(): number {
   const { user, system } = process.threadCpuUsage()
   return (user + system) / 1_000
-}
-
-function countKeys(): number {
-  return peer.state.local.children('/bench').names.length
 }
 
 function tell(told: Told): void {

@@ -83,7 +83,7 @@ try {
   console.log(
     `${'while'.padEnd(34)} peer ${'p99'.padStart(8)} ${'max'.padStart(8)} ${'own max'.padStart(8)} ${'GC max'.padStart(8)}  so far`,
   )
-  await show('nothing happens', processes)
+  await show('they become ready', processes)
   leader.ask({ type: 'write', keys, rounds: 1 })
   await leader.hears('written')
   await show('it is filled', processes)
@@ -97,9 +97,12 @@ try {
   await other.kill()
   const returned = new Process(other.name)
   processes.push(returned)
-  const { createMs, keys: loaded } = await returned.hears('open')
-  await returned.hears('ready')
-  console.log(`${other.name} killed and started: ${loaded} keys in ${createMs.toFixed(0)} ms`)
+  const { loadMs, createMs, keys: loaded } = await returned.hears('open')
+  const { readyMs } = await returned.hears('ready')
+  console.log(
+    `${other.name} killed and started: ${loaded} keys in ${createMs.toFixed(0)} ms, ready in ` +
+      `${readyMs.toFixed(0)} ms, from createPeer; before it Node took ${loadMs.toFixed(0)} ms`,
+  )
 } finally {
   await Promise.all(processes.map((each) => each.kill()))
   rmSync(root, { recursive: true, force: true })
