@@ -32,7 +32,7 @@ export class EntryList {
 
   at(position: number): Encoded | undefined {
     const held = position < 0 ? undefined : this.#held[position]
-    if (!(held instanceof ArrayBuffer)) return held
+    if (held === undefined || 'bytes' in held) return held
     const length = this.bytesBefore(position + 1) - this.bytesBefore(position)
     return new Unread(new Uint8Array(held, this.#offsets[position], length))
   }
@@ -48,7 +48,7 @@ export class EntryList {
   /** Only its bytes are kept from now on. */
   forget(position: number): void {
     const held = this.#held[position]
-    if (held === undefined || held instanceof ArrayBuffer) return
+    if (held === undefined || !('bytes' in held)) return
     const { bytes } = held
     // It may be so small that the engine has no buffer for it, and would have to make one.
     const mayLieAlone = bytes.byteOffset === 0

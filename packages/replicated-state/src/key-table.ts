@@ -4,7 +4,8 @@
  * and the last keys of a page that is mostly outdated move there, too. The object of such a key is made
  * for whoever asks.
  *
- * Invariant: after `clean`, of every page but the newest at least `usedShareAtLeast` holds keys as they stand.
+ * Invariant: of a page at least `usedShareAtLeast` holds keys as they stand, or it is the newest, or it
+ * waits for `clean`, which frees such pages faster than new ones are written.
  */
 import type { LogTime, SessionHandle } from './entry.ts'
 import { Page, pagedValueBytesAtMost, rowsPerPageAtMost } from './page.ts'
@@ -45,19 +46,21 @@ const columns = Object.keys(column).length
 /** More would save memory, and move more keys for each that is changed. */
 const usedShareAtLeast = 0.4
 
-/** Copies of so many take less memory than one page that is held for them. */
-const fewKeys = 16
+/** So many pages each change may have moved, whatever it wrote: a millisecond at most. */
+const cleanedPages = 4
 
 export class KeyTable {
   readonly #places = new Map<string, Place>()
   readonly #pages: (Page | undefined)[] = [new Page(columns)]
-  /** Of each page the share that is not outdated. */
+  /** Of each page the weight of the rows that are not outdated. */
   readonly #used: number[] = [0]
   /** Numbers that no page has. */
   readonly #free: number[] = []
-  /** Pages that may have too little left. */
+  /** Pages that have too little left. */
   readonly #sparse = new Set<number>()
   #newest = 0
+  /** Pages that were begun since the last cleaning. */
+  #begun = 0
   #valueBytes = 0
 
   get size(): number {
@@ -90,11 +93,9 @@ export class KeyTable {
     const places = paths
       .map((path) => this.#places.get(path))
       .filter((place) => place !== undefined)
-    const holders = places.map((place) => {
-      if (typeof place !== 'number') return place
-      const isFew = places.length <= fewKeys
-      return isFew ? withOwnValue(keyAt(this.#pages, place)) : pageAt(this.#pages, place)
-    })
+    const holders = places.map((place) =>
+      typeof place === 'number' ? pageAt(this.#pages, place) : place,
+    )
     return listOf(holders, places)
   }
 
@@ -114,21 +115,25 @@ export class KeyTable {
   remove(path: string): KeyValue | undefined {
     const place = this.#places.get(path)
     if (place === undefined) return undefined
+    const key = keyAt(this.#pages, place)
     this.#places.delete(path)
     this.#release(place)
-    return keyAt(this.#pages, place)
+    return key
   }
 
-  /** Restores the invariant, after any number of changes: so what goes together is not moved first. */
+  /** To be called after changes, and not among them: so what goes together is not moved first. */
   clean(): void {
-    if (this.#sparse.size === 0) return
-    // A page that becomes full meanwhile may join them.
-    for (const number of this.#sparse) {
-      this.#sparse.delete(number)
-      if ((this.#used[number] as number) > 0) this.#evacuate(number)
-      this.#pages[number] = undefined
-      this.#free.push(number)
+    for (let left = cleanedPages + 2 * this.#begun; left > 0 && this.#sparse.size > 0; left--) {
+      const [oldest] = this.#sparse
+      this.#evacuate(oldest as number)
     }
+    this.#begun = 0
+  }
+
+  #drop(number: number): void {
+    this.#sparse.delete(number)
+    this.#pages[number] = undefined
+    this.#free.push(number)
   }
 
   #evacuate(number: number): void {
@@ -137,8 +142,9 @@ export class KeyTable {
       const path = page.path(row)
       const place = placeOf(number, row)
       if (this.#places.get(path) !== place) continue
-      this.#places.set(path, this.#write(keyAt(this.#pages, place)))
+      this.#places.set(path, this.#write(keyIn(page, row)))
     }
+    this.#drop(number)
   }
 
   #write(key: KeyValue): number {
@@ -151,7 +157,7 @@ export class KeyTable {
     page.setNumber(row, column.isContainer, key.isContainer ? 1 : 0)
     page.setNumber(row, column.ttlMs, key.ttlMs ?? 0)
     page.setNumber(row, column.expiresAt, key.expiresAt ?? 0)
-    this.#use(this.#newest, page.share(row))
+    this.#use(this.#newest, page.weightOf(row))
     return placeOf(this.#newest, row)
   }
 
@@ -160,6 +166,7 @@ export class KeyTable {
     this.#newest = this.#free.pop() ?? this.#pages.length
     this.#pages[this.#newest] = new Page(columns)
     this.#used[this.#newest] = 0
+    this.#begun++
     this.#use(full, 0)
   }
 
@@ -170,14 +177,16 @@ export class KeyTable {
     }
     const page = pageAt(this.#pages, place)
     this.#valueBytes -= page.valueBytes(rowOf(place))
-    this.#use(numberOf(place), -page.share(rowOf(place)))
+    this.#use(numberOf(place), -page.weightOf(rowOf(place)))
   }
 
-  /** Shares are whole multiples of a power of two, so their sums are exact. */
-  #use(number: number, share: number): void {
-    const used = (this.#used[number] as number) + share
+  #use(number: number, weight: number): void {
+    const used = (this.#used[number] as number) + weight
     this.#used[number] = used
-    if (used < usedShareAtLeast && number !== this.#newest) this.#sparse.add(number)
+    if (number === this.#newest) return
+    const page = this.#pages[number] as Page
+    if (used === 0) this.#drop(number)
+    else if (used < usedShareAtLeast * page.weight) this.#sparse.add(number)
   }
 }
 

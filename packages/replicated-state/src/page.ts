@@ -20,6 +20,7 @@ export class Page {
   readonly #numbers = new Float64Array(this.#buffer)
   readonly #paths: string[] = []
   readonly #width: number
+  #weight = pageBytes
 
   /** So many numbers each row has. */
   constructor(columns: number) {
@@ -28,6 +29,11 @@ export class Page {
 
   get rows(): number {
     return this.#paths.length
+  }
+
+  /** About how many bytes it holds, with its paths. */
+  get weight(): number {
+    return this.#weight
   }
 
   hasRoomFor({ length }: Uint8Array): boolean {
@@ -40,6 +46,7 @@ export class Page {
     const start = this.#end(row) - value.length
     this.#numbers[row * this.#width] = start
     this.#bytes.set(value, start)
+    this.#weight += 2 * path.length
     return row
   }
 
@@ -66,9 +73,9 @@ export class Page {
     return this.#end(row) - this.#end(row + 1)
   }
 
-  /** How much of the page the row takes: all of them together 1 at most. */
-  share(row: number): number {
-    return (this.#width * numberBytes + this.valueBytes(row)) / pageBytes
+  /** What the row takes of `weight`. */
+  weightOf(row: number): number {
+    return this.#width * numberBytes + this.valueBytes(row) + 2 * this.path(row).length
   }
 
   /** Where its value ends, and that of the row before it begins. */

@@ -17,6 +17,11 @@ export class Queue<T> {
     return this.#items[this.#head + position]
   }
 
+  /** In the place of the one that is there. */
+  set(position: number, item: T): void {
+    this.#items[this.#head + position] = item
+  }
+
   push(item: T): void {
     this.#items.push(item)
   }

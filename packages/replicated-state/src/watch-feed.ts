@@ -5,7 +5,7 @@
  */
 import { Pieces } from '@quorate/kernel'
 import type { Change, ChangeBatch } from './edit.ts'
-import { watchQueueBatchesAtMost, watchQueueBytesAtMost } from './limits.ts'
+import { limitsAtMost, watchQueueBatchesAtMost, watchQueueBytesAtMost } from './limits.ts'
 import { pagedValueBytesAtMost } from './page.ts'
 import { Queue } from './queue.ts'
 
@@ -27,14 +27,19 @@ export interface WeighedBatch extends ChangeBatch {
 /** A value that waits holds its whole piece: so that is no more than a few times what a buffer takes. */
 const values = new Pieces(1_024)
 
-/** With copies of values that lie in pages: a slow watch would hold a whole one for each. */
+/**
+ * With copies of values that lie in pages: a slow watch would hold a whole one for each. But not where a
+ * whole subtree or session went: that takes long as it is, and few such batches may wait.
+ */
 export function weighed(revision: number, changes: readonly Change[]): WeighedBatch {
+  const bytes = bytesOf(changes)
+  if (changes.length > limitsAtMost.transactionSteps) return { revision, changes, bytes }
   const own = changes.map((change) => {
     const { type, path, value, version } = change
     if (value.length > pagedValueBytesAtMost) return change
     return { type, path, value: values.copy(value), version, revision }
   })
-  return { revision, changes: own, bytes: bytesOf(changes) }
+  return { revision, changes: own, bytes }
 }
 
 export function bytesOf(changes: readonly Change[]): number {

@@ -20,7 +20,7 @@ const columns = Object.keys(column).length
 
 export class WatchHistory {
   readonly #bounds: HistoryBounds
-  /** Of each change its page and its row; or the change itself, where its value is large. */
+  /** Of each change its page and its row; or the change itself, if it is large or was asked for. */
   readonly #holders = new Queue<Page | Change>()
   readonly #rows = new Queue<number>()
   /** Of each batch. */
@@ -68,6 +68,8 @@ export class WatchHistory {
       const row = this.#rows.at(at) as number
       if (!isWanted(holder instanceof Page ? holder.path(row) : holder.path)) continue
       const change = holder instanceof Page ? changeAt(holder, row) : holder
+      // Hundreds of watches may resume at one time: all of them get the same object.
+      this.#holders.set(at, change)
       const last = batches.at(-1)
       if (last?.revision === change.revision) last.changes.push(change)
       else batches.push({ revision: change.revision, changes: [change] })

@@ -35,6 +35,8 @@ describe('the history of changes', () => {
           .filter(({ changes }) => changes.length > 0)
         const told = history.after(history.since + (i % 3), (path) => path === '/a')
         assert.deepEqual(told, wanted)
+        const [again] = history.after(history.since + (i % 3), (path) => path === '/a')
+        assert.equal(again?.changes[0], told[0]?.changes[0], 'watches that resume share it')
       }
     })
     fc.assert(property, { numRuns: 20, endOnFailure: true })
