@@ -7,6 +7,7 @@ import { isLeading, type Life } from './life.ts'
 import type { SimulatedPeer } from './peer.ts'
 import type { FaultKind } from './plan.ts'
 import type { Simulation } from './simulation.ts'
+import { Tearing } from './tearing.ts'
 import type { Workload } from './workload.ts'
 import type { SimulatedProcess } from './world/process.ts'
 import { calm, type Weather } from './world/topology.ts'
@@ -14,6 +15,7 @@ import { calm, type Weather } from './world/topology.ts'
 export class Faults {
   readonly #simulation: Simulation
   readonly #workload: Workload
+  readonly #tearing: Tearing
   #isOver = false
   /** Lives that were told to leave: their processes end soon after. */
   readonly #leaving = new Set<Life>()
@@ -26,6 +28,11 @@ export class Faults {
     this.#simulation = simulation
     this.#workload = workload
     this.#random = seededRandom(simulation.world.seed ^ 0x1eaf)
+    this.#tearing = new Tearing(simulation, (peer) => {
+      if (this.#isOver) return
+      this.#happened('torn-write', () => peer.name)
+      this.#crash(simulation.world.chance(0.5), peer)
+    })
   }
 
   /** For how long nothing has happened that could make a living member look dead. */
@@ -41,7 +48,7 @@ export class Faults {
   }
 
   start(): void {
-    this.#simulation.watch({
+    this.#simulation.watch(this.#tearing, {
       onNotice: (life, { type }) => {
         if (type === 'left' && this.#simulation.plan.endsAtOnce) this.#endAtOnce(life)
       },
@@ -114,6 +121,8 @@ export class Faults {
         return this.#fillDisk()
       case 'disk-loss':
         return this.#loseDisk()
+      case 'torn-write':
+        return this.#tearing.arm()
       case 'slow-link':
         return this.#slowLink()
       case 'link-break':
@@ -192,9 +201,8 @@ export class Faults {
     })
   }
 
-  #crash(losesPower: boolean): void {
+  #crash(losesPower: boolean, peer = this.#victim()): void {
     const { world } = this.#simulation
-    const peer = this.#victim()
     if (peer.life === undefined || !this.#mayLose(peer.life)) return
     this.#happened(losesPower ? 'power-off' : 'crash', () => peer.name)
     peer.crash({ losesPower })

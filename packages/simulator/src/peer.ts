@@ -103,7 +103,7 @@ export class SimulatedPeer {
     datagrams.close(life.process)
     links.close(life.process, { losesPower })
     gossip.close(life.process)
-    this.#disk.crash(losesWrites)
+    if (this.#disk.crash(losesWrites)) this.#simulation.count('writes-torn')
     this.#life = undefined
     this.#simulation.ended(life)
   }

@@ -25,6 +25,7 @@ export const faultKinds = [
   'slow-disk',
   'full-disk',
   'disk-loss',
+  'torn-write',
   'slow-link',
   'link-break',
   'leave',
@@ -38,6 +39,7 @@ const ofOwnSource: readonly FaultKind[] = [
   'transfer',
   'full-disk',
   'disk-loss',
+  'torn-write',
   'several',
   'absence',
 ]
@@ -165,6 +167,10 @@ function drawWhole(world: World): Plan {
   const diskLoss = seededRandom(world.seed ^ 0xd15c)
   if (!isQuiet && plan.store === 'durable' && diskLoss.next() < 0.45) {
     faultEveryMs.set('disk-loss', 1_500 + 10_500 * diskLoss.next())
+  }
+  const torn = seededRandom(world.seed ^ 0x702e)
+  if (!isQuiet && plan.store === 'durable' && torn.next() < 0.4) {
+    faultEveryMs.set('torn-write', 1_000 + 5_000 * torn.next())
   }
   return plan
 }

@@ -14,6 +14,9 @@ import { Simulation } from './simulation.ts'
 import { Workload } from './workload.ts'
 import { World } from './world/world.ts'
 
+/** Worlds that have all of these are counted. */
+const hardships = ['fault-disk-loss', 'writes-torn', 'voter-added', 'snapshot-installed']
+
 export interface Outcome {
   readonly seed: number
   readonly plan: Plan
@@ -65,6 +68,7 @@ export function runSeed(seed: number, options: RunOptions = {}): Outcome {
   world.runUntil(plan.safetyMs + plan.livenessMs)
   simulation.conclude()
   members.awaitDeaths()
+  if (hardships.every((mark) => simulation.marks.has(mark))) simulation.count('all-hardships')
   simulation.count('datagrams-lost', simulation.datagrams.lost)
   simulation.count('datagrams-doubled', simulation.datagrams.doubled)
   simulation.count('gossip-lost', simulation.gossip.lost)

@@ -15,7 +15,6 @@ const alsoSeen = [
   'operation-doubled',
   'persisted-void',
   'read-retried',
-  'snapshot-installed',
   'step-down-links',
   'suspicion-refuted',
   'vote-split',

@@ -48,7 +48,8 @@ export class Order implements Observer {
       }
       const verdict = checkLinearizability(directoryModel, operations, stepsAtMost)
       this.#simulation.count(`history-${verdict}`)
-      if (verdict === 'broken') this.#report(name, operations)
+      // One that is too hard to decide is not shown to be sound.
+      if (verdict !== 'linearizable') this.#report(name, operations)
     }
   }
 
@@ -59,7 +60,7 @@ export class Order implements Observer {
         const until = returnedAt?.toFixed(2) ?? 'never'
         return `  ${calledAt.toFixed(2)} to ${until} (${place}): ${describeAction(action)}`
       })
-    const text = `the history of ${name} is not linearizable`
+    const text = `no order was found in which the history of ${name} is linearizable`
     this.#simulation.report('S4', `${text}:\n${lines.join('\n')}`)
   }
 

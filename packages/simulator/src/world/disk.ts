@@ -74,14 +74,18 @@ export class SimulatedDisk {
     }
   }
 
-  /** The process is gone: of what was under way a prefix of records, or nothing, has reached the disk. */
-  crash(losesUnderWay = false): void {
+  /**
+   * The process is gone: of what was under way a prefix of records, or nothing, has reached the disk.
+   * True where that tore it: some of it is there, and not all.
+   */
+  crash(losesUnderWay = false): boolean {
     const records = this.#writes.flatMap((write) => write.records)
     this.#writes = []
     this.#isLackTold = false
-    if (losesUnderWay) return
+    if (losesUnderWay) return false
     const kept = records.slice(0, Math.floor(this.#options.world.between(0, records.length + 1)))
     if (kept.length > 0) this.#keep(kept)
+    return kept.length > 0 && kept.length < records.length
   }
 
   #write(write: Write): void {
