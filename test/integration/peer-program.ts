@@ -47,8 +47,8 @@ try {
       const value = path === 'stop' ? { escaped } : await use({ peer, load }, path, words)
       tell({ number, value })
     } catch (error) {
-      const { message, code, quorum } = error as Error & { code?: string; quorum?: Quorum }
-      tell({ number, error: { message, code, quorum } })
+      const { message, code, data } = error as Error & { code?: string; data?: { quorum?: Quorum } }
+      tell({ number, error: { message, code, quorum: data?.quorum } })
     }
     // Nothing but the channel may keep the process now: it ends, or the test fails.
     if (path === 'stop') process.channel?.unref()

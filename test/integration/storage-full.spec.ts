@@ -8,6 +8,8 @@ import { mayMount, SmallDisk } from './small-disk.ts'
 import { returnMs, Trio } from './trio.ts'
 import { until } from './until.ts'
 
+const sessionTimeoutMs = 5_000
+
 describe('peers whose disks are full', function () {
   this.timeout(120_000)
   let trio: Trio
@@ -91,10 +93,9 @@ describe('peers whose disks are full', function () {
     await trio.acknowledges(50)
     // Past a session timeout it still has its session.
     const { term } = next
-    await until('a session timeout is over', async () => {
-      const { marks } = await inspect(leader)
-      return (marks['storage-full'] ?? 0) === 1 && leader.events.length > 0
-    })
+    const deadline = () => leader.ask<number>('state.session.deadline')
+    const past = (await deadline()) + sessionTimeoutMs
+    await until('it is renewed for that long', async () => (await deadline()) > past, returnMs)
     assert.equal(await leader.ask('state.session.id'), session)
     await free(leader)
     // Again one of the two that a majority needs: what it says it has, it has on disk.
@@ -117,7 +118,7 @@ describe('peers whose disks are full', function () {
     await successorOf(leader)
     await fill(other)
     const waits = other.ask('setWithin', '/waits', bytes('x'), 1_000)
-    await assert.rejects(waits, { code: 'ERR_QUORATE_OPERATION_ABANDONED' })
+    await assert.rejects(waits, { code: /^ERR_QUORATE_(OPERATION_ABANDONED|DISK_FULL)$/ })
     const before = trio.acknowledged.size
     for (const peer of trio.peers) {
       const [name = ''] = trio.acknowledged
@@ -138,6 +139,7 @@ describe('peers whose disks are full', function () {
     const { leader, others } = await leaderAmong(trio.peers)
     const [other = leader] = others
     const full = [leader, other]
+    await other.ask('state.create', '/given-back', bytes('x'))
     const end = trio.load()
     await trio.acknowledges(20)
     for (const peer of full) diskOf(peer).fill()
@@ -151,10 +153,10 @@ describe('peers whose disks are full', function () {
       assert.equal(quorum.isThere, false)
       assert.deepEqual([...quorum.full].sort(), ids)
       const refused = await peer
-        .ask('setWithin', '/waits', bytes('x'), 500)
+        .ask('state.set', '/refused', bytes('x'))
         .then(() => assert.fail('it was written'))
         .catch((error: Error & { code: string; quorum?: Quorum }) => error)
-      assert.equal(refused.code, 'ERR_QUORATE_OPERATION_ABANDONED')
+      assert.equal(refused.code, 'ERR_QUORATE_DISK_FULL')
       assert.deepEqual(fullIn(refused.quorum?.missing), ids)
       for (const { name, id } of full) {
         assert.ok(refused.message.includes(`${name} (${id}: its disk is full`), refused.message)
@@ -162,7 +164,10 @@ describe('peers whose disks are full', function () {
       const [name = ''] = trio.acknowledged
       assert.ok(await peer.ask('state.get', `/written/${name}`), `${peer.name} reads linearizably`)
     }
+    const deleted = other.ask('state.delete', '/given-back')
     await free(other)
+    await deleted
+    assert.equal(await other.ask('state.get', '/refused'), undefined)
     for (const peer of trio.peers) {
       await until(`${peer.name} can write`, () => told(peer, 'quorum:regained')[0], returnMs)
     }

@@ -61,7 +61,8 @@ export class Trio {
         const name = String(this.#written++)
         try {
           await peer.ask('state.create', `/written/${name}`, bytes(name))
-        } catch {
+        } catch (error) {
+          if ((error as { code?: string }).code === 'ERR_QUORATE_DISK_FULL') continue
           return
         }
         this.acknowledged.add(name)

@@ -143,6 +143,12 @@ export function overloadedError(what: 'operations' | 'reads'): QuorateError {
   return error
 }
 
+/** No majority of the voters has room on its disks: nothing was sent, a retry is safe. */
+export function diskFullError(quorum: Quorum): QuorateError {
+  const text = `nothing was sent, for want of room on disk (${describeMissing(quorum)})`
+  return new QuorateError('ERR_QUORATE_DISK_FULL', text, { quorum })
+}
+
 const notAppliedTexts = {
   withdrawn: 'it was given up before it was sent',
   'session-expired': 'the session ended before it was applied',

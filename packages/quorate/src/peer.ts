@@ -76,9 +76,9 @@ export class Peer extends PeerEmitter {
     this.#host = house((notice) => this.#on(notice))
     const { cluster, clock } = this.#host
     this.#session = new Session(this.#host)
-    this.#requests = new Requests(this.#host, this.#session, () =>
-      cluster.election.leader === undefined || !hasRoom(cluster) ? this.quorum : undefined,
-    )
+    const lacking = () => (this.leader && hasRoom(cluster) ? undefined : this.quorum)
+    const lacksRoom = () => this.#quorum.lacksRoom
+    this.#requests = new Requests(this.#host, this.#session, lacking, lacksRoom)
     this.#turns = new SessionTurns(clock, (notice) => {
       if (notice.type === 'session') this.#onSession(notice)
       else this.#requests.onResult(notice.id, notice.result, notice.session)

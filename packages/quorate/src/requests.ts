@@ -19,6 +19,7 @@ import {
 } from '@quorate/replicated-state'
 import type { ClusterCommand } from './cluster/index.ts'
 import {
+  diskFullError,
   lapsedError,
   notAppliedError,
   OperationAbandonedError,
@@ -71,6 +72,7 @@ export class Requests {
   readonly #host: Pick<PeerHost, 'clock' | 'dispatch' | 'answered' | 'isFull'>
   readonly #session: Pick<Session, 'endOf'>
   readonly #lackingQuorum: () => Quorum | undefined
+  readonly #lacksRoom: () => boolean
   readonly #operations = new Map<number, PendingOperation>()
   readonly #reads = new Map<number, PendingRead>()
   /** Full, and waiting for a turn of the event loop. */
@@ -90,15 +92,20 @@ export class Requests {
   #lastId = 0
   #isStopped = false
 
-  /** `lackingQuorum`: who votes and who is missing, as long as nobody leads who can write. */
+  /**
+   * `lackingQuorum`: who votes and who is missing, as long as nobody leads who can write. `lacksRoom`:
+   * whether that is because of full disks.
+   */
   constructor(
     host: Pick<PeerHost, 'clock' | 'dispatch' | 'answered' | 'isFull'>,
     session: Pick<Session, 'endOf'>,
     lackingQuorum: () => Quorum | undefined,
+    lacksRoom = () => false,
   ) {
     this.#host = host
     this.#session = session
     this.#lackingQuorum = lackingQuorum
+    this.#lacksRoom = lacksRoom
     this.#turn = new LoopTurn(host.clock, () => this.handIn())
   }
 
@@ -107,6 +114,9 @@ export class Requests {
       if (this.#isStopped) throw stoppedError()
       signal?.throwIfAborted()
       if (this.#isFull || this.#host.isFull('operations')) throw overloadedError('operations')
+      const full = this.#lacksRoom() && hasValue(operation) ? this.#lackingQuorum() : undefined
+      // In the next turn: who tries again at once would never let this peer hear that there is room.
+      if (full !== undefined) return this.#host.clock.soon(() => reject(diskFullError(full)))
       const id = ++this.#lastId
       const pending: PendingOperation = { operation, resolve, reject }
       this.#operations.set(id, pending)
@@ -371,6 +381,11 @@ function refusalOfEnd(
   if (end !== undefined) return { outcome: 'applied', error: lapsedError(end) }
   const isOfEnd = 'notApplied' in result && ends.has(result.reason)
   return isOfEnd ? { outcome: 'not-applied', error: notAppliedError(result.reason) } : undefined
+}
+
+/** What only deletes waits for room instead: a key that is given back must go in the end. */
+function hasValue(operation: Operation): boolean {
+  return stepsOf(operation).some((step) => 'value' in step)
 }
 
 function makesEphemeral(operation: Operation): boolean {

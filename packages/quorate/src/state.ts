@@ -71,7 +71,7 @@ export class State {
    * Creates a key that must not exist; `path` is its name, of a sequential key with its number. Of an
    * ephemeral key, take `session.signal` before anything else is awaited: it is that of its session.
    * @throws QuorateError ERR_QUORATE_KEY_EXISTS, ERR_QUORATE_EPHEMERAL_PARENT,
-   * ERR_QUORATE_STORE_FULL { size, limit }
+   * ERR_QUORATE_STORE_FULL { size, limit }, ERR_QUORATE_DISK_FULL { quorum }
    */
   async create(
     path: string,
@@ -86,7 +86,8 @@ export class State {
   /**
    * Sets a key, and creates a persistent one when it is missing: name `ifVersion` where the key goes by
    * itself. `ifVersion: 0` means that it must not exist. A key with `ttlMs` has all its time again.
-   * @throws QuorateError ERR_QUORATE_VERSION_MISMATCH { expected, actual }, ERR_QUORATE_STORE_FULL
+   * @throws QuorateError ERR_QUORATE_VERSION_MISMATCH { expected, actual }, ERR_QUORATE_STORE_FULL,
+   * ERR_QUORATE_DISK_FULL
    */
   async set(
     path: string,

@@ -10,7 +10,12 @@ export function isRefusal(error: unknown, ...codes: readonly QuorateError['code'
 
 /** Refused for want of room, which there may be again: it is worth asking later. */
 export function lacksRoom(error: unknown): boolean {
-  return isRefusal(error, 'ERR_QUORATE_OVERLOADED', 'ERR_QUORATE_STORE_FULL')
+  return isRefusal(
+    error,
+    'ERR_QUORATE_OVERLOADED',
+    'ERR_QUORATE_STORE_FULL',
+    'ERR_QUORATE_DISK_FULL',
+  )
 }
 
 /** Where there was no room, it is asked again so soon. */
