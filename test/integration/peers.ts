@@ -5,9 +5,11 @@ import { mayBeWorker } from './each-thread.ts'
 import { transport } from './each-transport.ts'
 import { until, within } from './until.ts'
 
+const gossip = process.env.QUORATE_GOSSIP !== 'off'
+
 /** As applications call it, over the transport of this run. */
 export async function createPeer(options: PeerOptions): Promise<Peer> {
-  return await create({ transport, ...options })
+  return await create({ transport, gossip, ...options })
 }
 
 /** Tests run side by side with others and with themselves: no two clusters share a name. */

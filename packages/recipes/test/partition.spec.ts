@@ -59,6 +59,25 @@ describe('recipes in a partition', function () {
     return await done(ask(member, () => lockOf(member).acquire()))
   }
 
+  it('a peer tells without any network that its session is suspended, and that it has expired', async () => {
+    const told: string[] = []
+    for (const event of ['session:suspend', 'session:resume', 'session:expire'] as const) {
+      first.life?.peer.on(event, () => told.push(event))
+    }
+    cluster.isolate(first)
+    await cluster.until('it is suspended', () => told.length === 1)
+    cluster.rejoin(first)
+    await cluster.until('it is resumed', () => told.length === 2)
+    cluster.isolate(first)
+    await cluster.until('it has expired', () => told.length === 4)
+    assert.deepEqual(told, [
+      'session:suspend',
+      'session:resume',
+      'session:suspend',
+      'session:expire',
+    ])
+  })
+
   it('a holder hears that it may have lost it, before another one has it', async () => {
     const held = await heldBy(first)
     const next = ask(second, () => lockOf(second).acquire())
