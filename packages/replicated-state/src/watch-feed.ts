@@ -29,17 +29,25 @@ const values = new Pieces(1_024)
 
 /**
  * With copies of values that lie in pages: a slow watch would hold a whole one for each. But not where a
- * whole subtree or session went: that takes long as it is, and few such batches may wait.
+ * whole subtree or session went: that takes long as it is, so there the pages count instead.
  */
 export function weighed(revision: number, changes: readonly Change[]): WeighedBatch {
   const bytes = bytesOf(changes)
-  if (changes.length > limitsAtMost.transactionSteps) return { revision, changes, bytes }
+  if (changes.length > limitsAtMost.transactionSteps) {
+    return { revision, changes, bytes: Math.max(bytes, heldBy(changes)) }
+  }
   const own = changes.map((change) => {
     const { type, path, value, version } = change
     if (value.length > pagedValueBytesAtMost) return change
     return { type, path, value: values.copy(value), version, revision }
   })
   return { revision, changes: own, bytes }
+}
+
+function heldBy(changes: readonly Change[]): number {
+  const buffers = new Set<ArrayBufferLike>()
+  for (const { value } of changes) buffers.add(value.buffer)
+  return [...buffers].reduce((sum, { byteLength }) => sum + byteLength, 0)
 }
 
 export function bytesOf(changes: readonly Change[]): number {

@@ -51,4 +51,12 @@ describe('a change that waits for a watch', () => {
     assert.deepEqual(waiting, change)
     assert.notEqual(waiting.value.buffer, value.buffer)
   })
+
+  it('counts with its page where too many went at once to copy them', () => {
+    const changes = Array.from({ length: 600 }, (_, i) => {
+      const value = new Uint8Array(16_384).subarray(0, 100)
+      return { type: 'delete', path: `/${i}`, value, version: 1, revision: 3 } as const
+    })
+    assert.equal(weighed(3, changes).bytes, 600 * 16_384)
+  })
 })
