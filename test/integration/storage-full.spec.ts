@@ -1,12 +1,13 @@
 /** Peers whose disks are filled under load, and get room again: on real processes and real disks. */
 import assert from 'node:assert/strict'
 import { join } from 'node:path'
+import { lock, queue } from '@quorate/recipes'
 import type { Inspection, Quorum } from 'quorate'
 import { leaderAmong, type PeerEvent, PeerProcess } from './peer-process.ts'
-import { bytes } from './peers.ts'
+import { bytes, createPeer } from './peers.ts'
 import { mayMount, SmallDisk } from './small-disk.ts'
 import { returnMs, Trio } from './trio.ts'
-import { until } from './until.ts'
+import { until, within } from './until.ts'
 
 const sessionTimeoutMs = 5_000
 
@@ -175,6 +176,24 @@ describe('peers whose disks are full', function () {
     await free(leader)
     await end()
     await trio.hasAll()
+  })
+
+  it('a peer that joins while two of three are full refuses writes, and waits for its lock and its item', async () => {
+    const { others } = await leaderAmong(trio.peers)
+    await using early = await createPeer({ cluster: trio.cluster })
+    const jobs = queue(early, 'jobs', { capacity: 1 })
+    await jobs.put(bytes('x'))
+    const end = trio.load()
+    await Promise.all(others.map(fill))
+    await using late = await createPeer({ cluster: trio.cluster })
+    const knows = ({ quorum }: Inspection) => !quorum.isThere && quorum.full.length === 2
+    await until('both know it', () => knows(early.inspect()) && knows(late.inspect()), returnMs)
+    const waiting = Promise.all([lock(late, 'report').acquire(), jobs.take()])
+    await early.state.sync()
+    await assert.rejects(late.state.set('/a', bytes('x')), { code: 'ERR_QUORATE_DISK_FULL' })
+    await Promise.all(others.map(free))
+    for (const { isHeld } of await within('they have them', waiting, returnMs)) assert.ok(isHeld)
+    await end()
   })
 
   it('killed while its disk is full it is refused until there is room, and has lost nothing', async () => {

@@ -28,7 +28,7 @@ import { checkOptions, type Waiting } from './operation-arguments.ts'
 import { requireSeats } from './option-rules.ts'
 import type { ResolvedOptions } from './options.ts'
 import type { HostNotice, Housing, PeerHost } from './peer-host.ts'
-import { fullText, hasRoom, idsOf, type Quorum, votersOf } from './quorum.ts'
+import { fullText, hasRoom, idsOf, lacksRoom, type Quorum, votersOf } from './quorum.ts'
 import { type Recovered, type RecoverOptions, recover } from './recovery.ts'
 import { Reminder } from './reminder.ts'
 import { Requests } from './requests.ts'
@@ -77,8 +77,8 @@ export class Peer extends PeerEmitter {
     const { cluster, clock } = this.#host
     this.#session = new Session(this.#host)
     const lacking = () => (this.leader && hasRoom(cluster) ? undefined : this.quorum)
-    const lacksRoom = () => this.#quorum.lacksRoom
-    this.#requests = new Requests(this.#host, this.#session, lacking, lacksRoom)
+    const isFull = () => !this.#quorum.isThere && lacksRoom(cluster)
+    this.#requests = new Requests(this.#host, this.#session, lacking, isFull)
     this.#turns = new SessionTurns(clock, (notice) => {
       if (notice.type === 'session') this.#onSession(notice)
       else this.#requests.onResult(notice.id, notice.result, notice.session)

@@ -53,6 +53,13 @@ export function hasRoom({ state, membership }: Seen): boolean {
   return 2 * writing.length > voters.length
 }
 
+/** A majority is here, and would write if it had room. */
+export function lacksRoom(seen: Seen): boolean {
+  const voters = seen.state.configuration?.voters ?? []
+  const here = voters.filter((voter) => seen.membership.get(voter)?.status === 'alive')
+  return 2 * here.length > voters.length && !hasRoom(seen)
+}
+
 function isFull(member: Member | undefined): boolean {
   return member !== undefined && decodeTags(member.tags).isFull
 }

@@ -61,7 +61,7 @@ export class Transaction {
   /**
    * All of it, or nothing. What was put together stays: it may be committed again.
    * @throws TransactionFailedError { index, path, expected, actual }: nothing changed;
-   * QuorateError ERR_QUORATE_TRANSACTION_SIZE, ERR_QUORATE_STORE_FULL.
+   * QuorateError ERR_QUORATE_TRANSACTION_SIZE, ERR_QUORATE_STORE_FULL, ERR_QUORATE_DISK_FULL.
    */
   async commit(options: Waiting = {}): Promise<TransactionResult> {
     checkOptions(options)

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict'
 import type { Member, MemberStatus } from '@quorate/membership'
 import type { Configuration } from '@quorate/replicated-state'
 import { Standing } from '../src/cluster/standing.ts'
-import { describeMissing, hasRoom, votersOf } from '../src/quorum.ts'
+import { describeMissing, hasRoom, lacksRoom, votersOf } from '../src/quorum.ts'
 
 /** `full` is alive as well; nobody has met who is `unknown`. */
 type Voter = 'alive' | 'full' | 'dead' | 'unknown'
@@ -54,6 +54,12 @@ describe('voters and their disks', () => {
   it('no full disk, no doubt: who leads has a majority, whatever is seen of it from here', () => {
     assert.equal(hasRoom(seen('alive', 'dead', 'dead')), true)
     assert.equal(hasRoom(seen()), true)
+  })
+
+  it('room is what lacks only where it would help', () => {
+    assert.equal(lacksRoom(seen('alive', 'full', 'dead')), true)
+    assert.equal(lacksRoom(seen('full', 'dead', 'dead')), false)
+    assert.equal(lacksRoom(seen('alive', 'alive', 'full')), false)
   })
 
   it('in words it is said whose disk is full, and that nobody leads only where that is the reason', () => {

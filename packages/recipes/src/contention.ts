@@ -14,6 +14,7 @@ import { QuorateError, type Waiting } from 'quorate'
 import { checkOptions, type RecipePeer } from './arguments.ts'
 import { permitsError } from './errors.ts'
 import { Held } from './held.ts'
+import { whenDisksHaveRoom } from './outcomes.ts'
 import { makeOwnKey } from './own-key.ts'
 import { encodeTag, placesIn, tagOf } from './places.ts'
 import { abandonPlace, removePlace } from './removal.ts'
@@ -67,7 +68,7 @@ export class Contention {
     checkOptions(options)
     const { signal } = options
     for (;;) {
-      const ticket = await this.#stand(mode, signal)
+      const ticket = await whenDisksHaveRoom(() => this.#stand(mode, signal), signal)
       if (ticket === undefined) continue
       try {
         if (await this.#isGranted(ticket, signal)) return new Held(this.#peer, ticket)

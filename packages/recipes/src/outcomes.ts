@@ -1,5 +1,6 @@
 /** How an operation of a recipe may end, told apart. */
 import { type OperationAbandonedError, QuorateError } from 'quorate'
+import { pause } from './pause.ts'
 
 /** Refused for one of these reasons, or a transaction because one of its steps was: nothing changed. */
 export function isRefusal(error: unknown, ...codes: readonly QuorateError['code'][]): boolean {
@@ -20,6 +21,22 @@ export function lacksRoom(error: unknown): boolean {
 
 /** Where there was no room, it is asked again so soon. */
 export const roomAgainMs = 1_000
+
+/** Who waits for his turn anyway waits out full disks, too, as any other loss of the quorum. */
+export async function whenDisksHaveRoom<T>(
+  write: () => Promise<T>,
+  signal: AbortSignal | undefined,
+): Promise<T> {
+  for (;;) {
+    try {
+      return await write()
+    } catch (error) {
+      if (!isRefusal(error, 'ERR_QUORATE_DISK_FULL')) throw error
+    }
+    await pause(roomAgainMs, signal)
+    signal?.throwIfAborted()
+  }
+}
 
 /** It was given up because its session expired, and another session follows. */
 export function isSessionsEnd({ outcome, cause }: OperationAbandonedError): boolean {

@@ -42,11 +42,6 @@ export class QuorumWatch {
     return this.#status === 'there'
   }
 
-  /** It was told as lost, and too many disks are full for it to come back. */
-  get lacksRoom(): boolean {
-    return this.#status === 'lost' && !this.#hasRoom
-  }
-
   /** Nobody is known to lead at this moment. */
   get isVacant(): boolean {
     return this.#isVacant

@@ -35,7 +35,7 @@ import { requireRule } from '../errors.ts'
 import { inTurn } from '../in-turn.ts'
 import type { KeyPeer } from '../key-peer.ts'
 import { onAbort } from '../on-abort.ts'
-import { isRefusal, isSessionsEnd } from '../outcomes.ts'
+import { isRefusal, isSessionsEnd, whenDisksHaveRoom } from '../outcomes.ts'
 import { removeIfMade } from '../own-key.ts'
 import { Ticket } from '../ticket.ts'
 import { untilTrue } from '../until-true.ts'
@@ -184,7 +184,8 @@ async function takeFirst(
     const item = (isStoreFull ? keys.first(true) : undefined) ?? keys.first()
     if (item === undefined) return undefined
     try {
-      const taken = await take(peer, keys, { item, isStoreFull, signal })
+      const taking = { item, isStoreFull, signal }
+      const taken = await whenDisksHaveRoom(() => take(peer, keys, taking), signal)
       if (taken.isHeld) return taken
     } catch (error) {
       signal?.throwIfAborted()

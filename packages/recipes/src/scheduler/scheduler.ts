@@ -17,7 +17,7 @@ import { releasedError, requireRule } from '../errors.ts'
 import { decodeJson, encodeJson, recordOf } from '../json.ts'
 import type { KeyPeer } from '../key-peer.ts'
 import { type Leadership, leaderElection } from '../leader-election.ts'
-import { isRefusal, lacksRoom, roomAgainMs } from '../outcomes.ts'
+import { isRefusal, lacksRoom, roomAgainMs, whenDisksHaveRoom } from '../outcomes.ts'
 import { type Pause, pause } from '../pause.ts'
 import { unlessAborted } from '../unless-aborted.ts'
 import { warnOf } from '../warning.ts'
@@ -236,7 +236,7 @@ class RunningScheduler implements Scheduler {
     signal.throwIfAborted()
     const transaction = this.#peer.state.transaction()
     setIfSame(transaction, { path: this.#path, value: encodeJson({ last }), read })
-    const { revision } = await transaction.commit({ signal })
+    const { revision } = await whenDisksHaveRoom(() => transaction.commit({ signal }), signal)
     return { last, revision }
   }
 
