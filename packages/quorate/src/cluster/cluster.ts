@@ -463,6 +463,7 @@ export class Cluster implements Machine<ClusterInput, ClusterEffect> {
       this.#turn.push({ type: 'fatal', error })
       return
     }
+    this.#steward.onVoters(voters, now)
     // A voter that stands must know its own log first.
     this.#turn.to('election', { type: 'position', last: this.state.log.last })
     this.#turn.toAll(this.#steward.newPriorities())

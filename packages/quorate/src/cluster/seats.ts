@@ -27,7 +27,7 @@ export interface Voter {
   readonly isDurable: boolean
   /** It went, and said so, but means to come back. */
   readonly hasLeft: boolean
-  /** Since when it is known to be dead or to have left; Infinity while it is not. */
+  /** Since when this peer misses it as a member, whoever led; Infinity while it does not. */
   readonly goneSince: Instant
   /** This peer has evidence of its crash. */
   readonly hasCrashed: boolean
@@ -37,6 +37,8 @@ export interface Electable {
   readonly id: PeerId
   /** Up to where it has stored the log. */
   readonly stored: number
+  /** When the beat was sent that it acknowledged last. */
+  readonly heardAt: Instant
 }
 
 export interface SeatsView {
@@ -136,9 +138,15 @@ export class Seats {
     const staying = view.voters.filter((voter) => this.#stays(voter, now) || voter.id === view.self)
     const next = this.#next(view, electable, now)
     if (next === undefined || !view.isFree) return undefined
-    if (view.voters.length === 1) return next
+    if (view.voters.length === 1) {
+      // It depends on whom it takes, and those had no part in a change before.
+      const askedAt = Number.isFinite(since) ? since : now
+      if (electable.every(({ id, heardAt }) => !next.includes(id) || heardAt >= askedAt))
+        return next
+      this.#asksSince = askedAt
+      return undefined
+    }
     // Who is new may be gone already and nobody knows it: the others must be enough without it.
-    // (A sole voter cannot grow so; of the pair that it takes it needs one.)
     const left = staying.filter(({ id }) => next.includes(id))
     const needed = majority(next.length)
     if (left.length < needed) return undefined
@@ -224,7 +232,10 @@ export class Seats {
     )
   }
 
-  /** Missing for so long that it is not expected back. */
+  /**
+   * Missing for so long that it is not expected back. The time under other leaders counts, or short reigns
+   * would never give anybody up; but one timeout is of this reign, for this peer may have been cut off itself.
+   */
   #isLost(voter: Voter, now: Instant): boolean {
     if (voter.isPresent) {
       this.#missing.delete(voter.id)
@@ -232,7 +243,9 @@ export class Seats {
     }
     const since = this.#missing.get(voter.id) ?? now
     this.#missing.set(voter.id, since)
-    return now - since >= expectedTimeouts(voter) * this.#sessionTimeoutMs
+    const expectedMs = expectedTimeouts(voter) * this.#sessionTimeoutMs
+    if (now - since < Math.min(expectedMs, this.#sessionTimeoutMs)) return false
+    return now - Math.min(since, voter.goneSince) >= expectedMs
   }
 }
 

@@ -58,10 +58,20 @@ export class Steward {
   onMember(member: Member, now: Instant): void {
     const { id, status } = member
     const voters = this.#options.state.configuration?.voters ?? []
-    for (const peer of this.#gone.keys()) if (!voters.includes(peer)) this.#gone.delete(peer)
     if (isGone(member) && voters.includes(id)) {
       this.#gone.set(id, { hasLeft: status === 'left', since: this.#gone.get(id)?.since ?? now })
     } else this.#gone.delete(id)
+  }
+
+  /** Some may have gone before this peer met them, or knew that they vote. */
+  onVoters(voters: readonly PeerId[], now: Instant): void {
+    const { id, membership } = this.#options
+    for (const peer of this.#gone.keys()) if (!voters.includes(peer)) this.#gone.delete(peer)
+    for (const peer of voters) {
+      const member = membership.get(peer)
+      const isHere = peer === id || (member !== undefined && !isGone(member))
+      if (!isHere && !this.#gone.has(peer)) this.#gone.set(peer, { hasLeft: false, since: now })
+    }
   }
 
   /** The priorities of voters that the election does not know yet. */
@@ -140,7 +150,11 @@ export class Steward {
     const voters = configuration.voters.map((voter) => this.#asVoter(voter, now))
     const learners = standing.learners
       .filter((learner) => this.#isElectable(learner, now))
-      .map((learner) => ({ id: learner, stored: leading.stored(learner) }))
+      .map((learner) => ({
+        id: learner,
+        stored: leading.stored(learner),
+        heardAt: this.#heardAt(learner),
+      }))
     const { seats } = configuration
     return this.#seats.review({ self: id, voters, seats, learners, commitIndex, isFree }, now)
   }
@@ -164,20 +178,17 @@ export class Steward {
   #asVoter(peer: PeerId, now: Instant): Voter {
     const { isDurable, isRetiring, isFull } = this.#tagsOf(peer)
     const gone = this.#gone.get(peer)
-    const member = this.#options.membership.get(peer)
-    const isHere = member !== undefined && !isGone(member)
     return {
       id: peer,
       isPresent: peer === this.#options.id || this.#isPresent(peer, now),
-      heardAt: this.#options.election.reign?.acknowledgedAt(peer) ?? Number.NEGATIVE_INFINITY,
+      heardAt: this.#heardAt(peer),
       isFull,
       isStoring: this.#options.state.leading?.isStoring(peer) === true,
       isRetiring,
       // Nothing is known of a voter that this peer has never met.
       isDurable: isDurable || this.#areOfDisks,
       hasLeft: gone?.hasLeft === true,
-      // It may have gone before this peer met it, or knew that it votes.
-      goneSince: gone?.since ?? (isHere ? Number.POSITIVE_INFINITY : Number.NEGATIVE_INFINITY),
+      goneSince: gone?.since ?? Number.POSITIVE_INFINITY,
       hasCrashed: this.#options.hasCrashed(peer),
     }
   }
@@ -198,6 +209,10 @@ export class Steward {
     const heardAt = reign === undefined ? now : reign.acknowledgedAt(peer)
     const isHeard = now - heardAt <= timing.leaseMs
     return isHeard && this.#isAlive(peer) && links.isOpen(peer)
+  }
+
+  #heardAt(peer: PeerId): Instant {
+    return this.#options.election.reign?.acknowledgedAt(peer) ?? Number.NEGATIVE_INFINITY
   }
 
   #isAlive(peer: PeerId): boolean {

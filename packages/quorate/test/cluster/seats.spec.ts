@@ -63,7 +63,7 @@ function view(shown: Shown): SeatsView {
     self: 'a',
     voters: [...voters].map(asVoter),
     seats,
-    learners: [...learners].map((id) => ({ id, stored })),
+    learners: [...learners].map((id) => ({ id, stored, heardAt: asVoter(id).heardAt })),
     commitIndex: 10,
     isFree: shown.isFree ?? true,
   }
@@ -124,6 +124,27 @@ describe('Seats', () => {
     const muchLater = reviewMs + 120 * sessionTimeoutMs
     assert.equal(next(stopped, muchLater), 'ab')
     assert.equal(next({ ...stopped, disks: 'ab' }), 'ab', 'without a disk nobody returns')
+  })
+
+  it('counts the time that a voter was gone under other leaders, but looks for it itself', () => {
+    const lost: Shown = { voters: 'abc', disks: 'c', missing: 'c', seats: 3, learners: 'x' }
+    const lately: Shown = { ...lost, gone: { c: -2 * sessionTimeoutMs } }
+    assert.equal(next(lately, 4 * sessionTimeoutMs - 1), undefined)
+    assert.equal(next(lately, 4 * sessionTimeoutMs), 'ab')
+    const longAgo: Shown = { ...lost, gone: { c: -afterAll } }
+    assert.equal(next(longAgo, reviewMs + sessionTimeoutMs - 1), undefined)
+    assert.equal(next(longAgo, reviewMs + sessionTimeoutMs), 'ab')
+  })
+
+  it('hears once more whom a sole voter takes, also right after a hurried change', () => {
+    const at = 2 * reviewMs
+    const goes: Shown = { voters: 'a', retiring: 'ab', learners: 'x', heardAt: at - 1 }
+    const hurried = leading({ voters: 'ab' })
+    assert.equal(next({ ...goes, voters: 'ab' }, at, hurried), 'a')
+    for (const seats of [leading(goes), hurried]) {
+      assert.equal(next(goes, at, seats), undefined)
+      assert.equal(next({ ...goes, heardAt: at }, at + 1, seats), 'ax')
+    }
   })
 
   it('replaces at once whose crash is proven, unless a disk may bring it back', () => {

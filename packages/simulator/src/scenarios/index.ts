@@ -39,7 +39,7 @@ import {
   restartedVoter,
   stuckInHigherTerm,
 } from './leases-and-elections.ts'
-import { everyDiskLost } from './lost-disks.ts'
+import { everyDiskLost, lostUnderManyLeaders, successorLost } from './lost-disks.ts'
 import {
   answerToFormerLife,
   operationInFlight,
@@ -134,6 +134,8 @@ export const scenarios: readonly Scenario[] = [
   wishCompactedWhileDiskFull,
   changeWhileDiskHangs,
   everyDiskLost,
+  lostUnderManyLeaders,
+  successorLost,
   answerToFormerLife,
   selfVoteNotDurable,
   restartedVoter,

@@ -36,3 +36,57 @@ export const everyDiskLost: Scenario = {
     script.conclude()
   },
 }
+
+/**
+ * A voter's disk is lost, and the other two hand over to each other more often than a disk is waited for
+ * (seeds 261012050 and 261018823); in the second run both were restarted, and have never met it. Guards that
+ * a leader counts from when it missed the voter as a member (quorate/src/cluster/seats.ts): each began anew.
+ */
+export const lostUnderManyLeaders: Scenario = {
+  name: 'a lost disk is given up though no leader stays for long',
+  run: (begin) => {
+    for (const areRestarted of [false, true]) {
+      const script = begin()
+      const { leader, others } = script.found()
+      const [losing, second] = others
+      script.loseDisk(losing)
+      const restarted = areRestarted ? [leader, second] : []
+      for (const peer of restarted) script.crash(peer)
+      for (const peer of [...restarted, losing]) peer.start()
+      for (let reign = 0; reign < 4; reign++) {
+        const leading = script.settle(10_000)
+        script.transfer(leading, leading === leader ? second : leader)
+        script.run(replacedMs / 4)
+        script.check(script.leader() !== leading, 'it has handed over')
+      }
+      const { committedVoters } = script.of(leader).state
+      script.check(committedVoters.includes(losing.id), 'it votes under its new name')
+      script.conclude()
+    }
+  },
+}
+
+/**
+ * The sole voter goes for good just after a learner has fallen silent for ever (seed 261012179). Guards that
+ * it hears its successor once more (quorate/src/cluster/seats.ts): the vote went to the dead one.
+ */
+export const successorLost: Scenario = {
+  name: 'a sole voter gives no vote to who has just lost its power',
+  run: (begin) => {
+    for (let run = 0; run < 8; run++) {
+      const script = begin({ expect: 1, voters: 1 })
+      const { leader } = script.found()
+      const learners = [script.add({ hasBootstrap: false }), script.add({ hasBootstrap: false })]
+      for (const learner of learners) learner.start()
+      script.settle()
+      script.run(1_000 + 25 * run)
+      if (run % 2 === 1) learners.reverse()
+      const [dying, staying] = learners as [SimulatedPeer, SimulatedPeer]
+      dying.crash({ losesPower: true })
+      script.leave(leader, true)
+      script.until('the living one leads', () => script.leader() === staying, 5_000)
+      script.until('the voter is gone', () => leader.life === undefined, 5_000)
+      script.check(script.done(script.set(staying, '/a/1')).result?.ok === true, 'it writes')
+    }
+  },
+}
