@@ -73,11 +73,17 @@ export class Seats {
   readonly #reviewMs: number
   /** An answer takes so long at most: later ones are of nobody present. */
   readonly #answerMs: number
+  /** Learners get two beats in a lease. */
+  readonly #learnerAnswerMs: number
   readonly #sessionTimeoutMs: number
   /** Since when each voter has been missing. */
   readonly #missing = new Map<PeerId, Instant>()
   /** Since when each voter has been seen to retire. */
   readonly #retiring = new Map<PeerId, Instant>()
+  /** Since when this peer knows of no leader; undefined while it knows one. */
+  #leaderlessSince: Instant | undefined = Number.NEGATIVE_INFINITY
+  /** Before this it knew none for long: it may have been cut off itself, and missed those who were there. */
+  #inTouchSince: Instant = Number.NEGATIVE_INFINITY
   #term: Term | undefined
   #reviewAt: Instant | undefined
   /** Who has stored the log up to here keeps up: it was committed a review ago. */
@@ -93,12 +99,20 @@ export class Seats {
     const { beatMs, leaseMs, sessionTimeoutMs } = timing
     this.#reviewMs = 4 * beatMs
     this.#answerMs = beatMs + leaseMs
+    this.#learnerAnswerMs = leaseMs / 2 + leaseMs
     this.#sessionTimeoutMs = sessionTimeoutMs
   }
 
   /** When to review next; undefined unless this peer leads. */
   get deadline(): Instant | undefined {
     return this.#reviewAt
+  }
+
+  /** Who leads, as far as this peer knows. */
+  onLeader(leader: PeerId | undefined, now: Instant): void {
+    const since = this.#leaderlessSince ?? now
+    if (now - since > this.#sessionTimeoutMs) this.#inTouchSince = now
+    this.#leaderlessSince = leader === undefined ? since : undefined
   }
 
   /** This peer leads in this term; undefined: it does not lead. */
@@ -128,7 +142,8 @@ export class Seats {
 
   /** The voters to have next; undefined when they are as they should be, or it is not the time. */
   review(view: SeatsView, now: Instant): readonly PeerId[] | undefined {
-    const isAnswer = this.#asksSince !== undefined && now < (this.#reviewAt ?? now)
+    const askedBefore = this.#asksSince
+    const isAnswer = askedBefore !== undefined && now < (this.#reviewAt ?? now)
     if (!isAnswer) this.#begin(view, now)
     const since = this.#asksSince ?? now
     this.#asksSince = undefined
@@ -137,13 +152,16 @@ export class Seats {
       committed === undefined ? [] : view.learners.filter(({ stored }) => stored >= committed)
     const staying = view.voters.filter((voter) => this.#stays(voter, now) || voter.id === view.self)
     const next = this.#next(view, electable, now)
-    if (next === undefined || !view.isFree) return undefined
-    if (view.voters.length === 1) {
-      // It depends on whom it takes, and those had no part in a change before.
-      const askedAt = Number.isFinite(since) ? since : now
-      if (electable.every(({ id, heardAt }) => !next.includes(id) || heardAt >= askedAt))
-        return next
-      this.#asksSince = askedAt
+    const isSole = view.voters.length === 1
+    if (next === undefined || !view.isFree) {
+      // A far learner is not present between two of its beats, and its answer may come yet.
+      if (isSole && askedBefore === since) this.#asksSince = since
+      return undefined
+    }
+    if (isSole) {
+      const taken = electable.filter(({ id }) => next.includes(id))
+      if (taken.every(({ heardAt }) => heardAt >= since)) return next
+      this.#asksSince = since
       return undefined
     }
     // Who is new may be gone already and nobody knows it: the others must be enough without it.
@@ -159,14 +177,17 @@ export class Seats {
     return next
   }
 
-  #begin({ commitIndex }: SeatsView, now: Instant): void {
+  #begin({ commitIndex, voters }: SeatsView, now: Instant): void {
     this.postpone(now)
-    const isWaiting = now - (this.#asksSince ?? Number.NEGATIVE_INFINITY) <= this.#answerMs
+    // A sole voter counts on the learners that it takes.
+    const asksVoters = voters.length > 1
+    const answerMs = asksVoters ? this.#answerMs : this.#learnerAnswerMs
+    const isWaiting = now - (this.#asksSince ?? Number.NEGATIVE_INFINITY) <= answerMs
     if (!isWaiting) this.#asksSince = now
     // The change before a hurried one was committed just now, by those that the next one counts on, and
     // learners have not heard of it yet.
-    if (this.#isHurried) this.#asksSince = Number.NEGATIVE_INFINITY
-    else this.#committedBefore = undefined
+    if (!this.#isHurried) this.#committedBefore = undefined
+    else if (asksVoters) this.#asksSince = Number.NEGATIVE_INFINITY
     this.#committedBefore ??= this.#commitIndex
     this.#isHurried = false
     this.#commitIndex = commitIndex
@@ -234,7 +255,7 @@ export class Seats {
 
   /**
    * Missing for so long that it is not expected back. The time under other leaders counts, or short reigns
-   * would never give anybody up; but one timeout is of this reign, for this peer may have been cut off itself.
+   * would never give anybody up; but one timeout is of this reign, for it may have just come back.
    */
   #isLost(voter: Voter, now: Instant): boolean {
     if (voter.isPresent) {
@@ -245,7 +266,8 @@ export class Seats {
     this.#missing.set(voter.id, since)
     const expectedMs = expectedTimeouts(voter) * this.#sessionTimeoutMs
     if (now - since < Math.min(expectedMs, this.#sessionTimeoutMs)) return false
-    return now - Math.min(since, voter.goneSince) >= expectedMs
+    const goneSince = Math.max(voter.goneSince, this.#inTouchSince)
+    return now - Math.min(since, goneSince) >= expectedMs
   }
 }
 

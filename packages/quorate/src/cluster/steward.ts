@@ -51,6 +51,7 @@ export class Steward {
   onElection(effects: readonly ElectionEffect[], now: Instant): void {
     const { election } = this.#options
     this.#succession.onElection(effects, now)
+    this.#seats.onLeader(election.leader, now)
     this.#seats.onReign(election.role === 'leader' ? election.term : undefined, now)
   }
 

@@ -147,6 +147,21 @@ describe('Seats', () => {
     }
   })
 
+  it('waits for the answer of a far learner, which is not present between two of its beats', () => {
+    const at = 2 * reviewMs
+    const goes: Shown = { voters: 'a', retiring: 'a', learners: 'x', heardAt: at - 1 }
+    const alone: Shown = { ...goes, learners: '' }
+    const [seats, inVain] = [leading(goes), leading(goes)]
+    for (const each of [seats, inVain]) {
+      assert.equal(next(goes, at, each), undefined)
+      assert.equal(next(alone, at + 1, each), undefined)
+      assert.equal(next(alone, at + 450, each), undefined)
+    }
+    assert.equal(next({ ...goes, heardAt: at + 140 }, at + 460, seats), 'ax')
+    assert.equal(next(alone, at + 1_000, inVain), undefined)
+    assert.equal(inVain.isDue(at + 1_001, true), false)
+  })
+
   it('replaces at once whose crash is proven, unless a disk may bring it back', () => {
     const lost: Shown = { voters: 'abc', crashed: 'c', seats: 3, learners: 'x' }
     assert.equal(next(lost), 'ab')

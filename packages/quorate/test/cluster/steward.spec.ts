@@ -30,7 +30,9 @@ describe('Steward', () => {
     } as unknown as StewardOptions)
     statuses.set('dead', 'dead')
     steward.onMember(member('dead'), 0)
-    state.configuration = { voters: ['a', 'b', 'dead', 'silent', 'c'], seats: 3, settings: {} }
+    const all = ['a', 'b', 'dead', 'silent', 'c']
+    state.configuration = { voters: all, seats: 3, settings: {} }
+    steward.onVoters(all, 0)
     steward.onElection([], 0)
     steward.work(reviewMs, false)
     const voters = ['a', 'b', 'silent', 'c']

@@ -39,7 +39,12 @@ import {
   restartedVoter,
   stuckInHigherTerm,
 } from './leases-and-elections.ts'
-import { everyDiskLost, lostUnderManyLeaders, successorLost } from './lost-disks.ts'
+import {
+  everyDiskLost,
+  lostUnderManyLeaders,
+  missedWhileCutOff,
+  successorLost,
+} from './lost-disks.ts'
 import {
   answerToFormerLife,
   operationInFlight,
@@ -135,6 +140,7 @@ export const scenarios: readonly Scenario[] = [
   changeWhileDiskHangs,
   everyDiskLost,
   lostUnderManyLeaders,
+  missedWhileCutOff,
   successorLost,
   answerToFormerLife,
   selfVoteNotDurable,

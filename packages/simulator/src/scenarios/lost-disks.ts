@@ -90,3 +90,26 @@ export const successorLost: Scenario = {
     }
   },
 }
+
+/**
+ * A peer is cut off for long, and takes all others for dead. One of them crashes as the cut heals, and that
+ * peer leads. Guards that its time without a leader is not taken for the other one's absence (seats.ts).
+ */
+export const missedWhileCutOff: Scenario = {
+  name: 'who was cut off itself waits for a disk as long as anybody',
+  run: (begin) => {
+    const script = begin()
+    const { leader, others } = script.found()
+    const [cutOff, crashing] = others
+    script.isolate(cutOff)
+    script.run(35_000)
+    script.crash(crashing)
+    script.heal()
+    script.add({ hasBootstrap: false }).start()
+    if (script.settle(20_000) === leader) script.transfer(leader, cutOff)
+    script.run(20_000)
+    script.check(script.leader() === cutOff, 'it leads')
+    const { committedVoters } = script.of(cutOff).state
+    script.check(committedVoters.includes(crashing.id), 'the seat is kept')
+  },
+}
