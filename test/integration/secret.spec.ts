@@ -222,8 +222,8 @@ onEachTransport('a cluster with a secret', function (transport) {
 
   it('changes it while learners hear by gossip: they go on hearing', async () => {
     const cluster = uniqueCluster('rotating-gossip')
-    peers = await found(3, { cluster, transport, secret })
-    const learner = await createPeer({ cluster, transport, secret })
+    peers = await found(3, { cluster, transport, secret, gossip: true })
+    const learner = await createPeer({ cluster, transport, secret, gossip: true })
     peers.push(learner)
     await within('it joins', learner.ready())
     const taken = () => (learner.inspect() as { marks: Record<string, number> }).marks
