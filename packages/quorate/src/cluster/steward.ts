@@ -124,7 +124,7 @@ export class Steward {
     const hasJoined = (peer: PeerId) =>
       state.sessions.of(peer) !== undefined || standing.learners.includes(peer)
     const others = membership.members().filter((member) => member.id !== id && hasJoined(member.id))
-    return !others.some((other) => this.#isAlive(other.id) && this.#mayVote(other.id))
+    return !others.some((other) => !isGone(other) && this.#mayVote(other.id))
   }
 
   /** It has said farewell, and does not come back. */

@@ -64,6 +64,7 @@ import {
   neverLetIn,
   retiresDuringRestart,
   staysAfterFounding,
+  successorSuspected,
   votedInAsItGoes,
 } from './retiring-voters.ts'
 import type { Scenario } from './scenario.ts'
@@ -201,6 +202,7 @@ export const scenarios: readonly Scenario[] = [
   votedInAsItGoes,
   crashWhileOneRetires,
   staysAfterFounding,
+  successorSuspected,
   neverLetIn,
   stoppedForLong,
   transferUnderLoad,

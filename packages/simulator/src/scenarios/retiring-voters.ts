@@ -285,3 +285,29 @@ export const neverLetIn: Scenario = {
     script.until('the voter is gone', () => leader.life === undefined, 1_000)
   },
 }
+
+/**
+ * The only other peer stands still for a moment, and is suspected when the sole voter goes for good. Guards
+ * that a suspicion is not taken for a death (quorate/src/cluster/steward.ts): it went at once, with its vote.
+ */
+export const successorSuspected: Scenario = {
+  name: 'the last voter waits for who is only suspected',
+  run: (begin) => {
+    const script = begin({ expect: 1, store: 'memory' })
+    const { leader } = script.found()
+    const staying = script.add({ hasBootstrap: false })
+    staying.start()
+    script.settle()
+    script.done(script.set(leader, '/a/1'))
+    script.pause(staying)
+    const { membership } = script.of(leader)
+    script.until('it is suspected', () => membership.get(staying.id)?.status === 'suspect', 2_000)
+    script.leave(leader, true)
+    script.run(300)
+    script.resume(staying)
+    script.until('the voter is gone', () => leader.life === undefined, 5_000)
+    script.settle()
+    script.check(script.of(staying).state.tree.get('/a/1') !== undefined, 'the write is there')
+    script.conclude()
+  },
+}
