@@ -56,7 +56,8 @@ export interface DoubleBarrier {
    *
    * @throws QuorateError ERR_QUORATE_SESSION_OVER, OperationAbandonedError: the session ended
    * meanwhile, and whoever entered counts as left; ERR_QUORATE_FORCE_RELEASED: an operator removed
-   * its key; ERR_QUORATE_COUNT: the others in the round want another number; ERR_QUORATE_STOPPED
+   * its key; ERR_QUORATE_COUNT: the others in the round want another number; ERR_QUORATE_STOPPED;
+   * ERR_QUORATE_OVERLOADED, ERR_QUORATE_STORE_FULL, ERR_QUORATE_DISK_FULL: its key was refused
    */
   enter: (options?: Waiting) => Promise<Participation>
 }

@@ -22,7 +22,7 @@ export function lacksRoom(error: unknown): boolean {
 /** Where there was no room, it is asked again so soon. */
 export const roomAgainMs = 1_000
 
-/** Who waits for his turn anyway waits out full disks, too, as any other loss of the quorum. */
+/** Who waits for his turn anyway waits out full disks, too, like every other loss of the quorum. */
 export async function whenDisksHaveRoom<T>(
   write: () => Promise<T>,
   signal: AbortSignal | undefined,

@@ -46,7 +46,8 @@ export interface Services {
    * `data` is what JSON can say; of an `available` view all that a peer says has 512 bytes.
    *
    * @throws QuorateError ERR_QUORATE_OPTION, ERR_QUORATE_STOPPED; or the reason of `signal`: then
-   * it is withdrawn
+   * it is withdrawn. ERR_QUORATE_OVERLOADED, ERR_QUORATE_STORE_FULL, ERR_QUORATE_DISK_FULL: its
+   * first key was refused
    */
   announce: (data: Json, options?: AnnounceOptions) => Promise<Announcement>
   /** As recent as `state.get`; of an `available` view: as this peer sees it, at once. */
