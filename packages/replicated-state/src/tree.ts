@@ -10,15 +10,8 @@
 import type { LogTime } from './entry.ts'
 import { ExpiryQueue } from './expiry-queue.ts'
 import { type KeyList, KeyTable, type KeyValue } from './key-table.ts'
-import { nameOf, parentOf, rootPath } from './paths.ts'
-
-/** What lies one level below a path. */
-interface Level {
-  /** Whole paths: the very strings that the keys have, so they cost no memory and no hashing. */
-  readonly paths: Set<string>
-  /** The names in order, until they change. */
-  sorted: readonly string[] | undefined
-}
+import { Level } from './level.ts'
+import { parentOf, rootPath } from './paths.ts'
 
 /** A node, and a key in it, take about so much memory beside their path and their value. */
 const nodeBytes = 256
@@ -68,10 +61,7 @@ export class Tree {
 
   /** The sorted names one level below `path`, those of implicit parents included. */
   children(path: string): readonly string[] {
-    const level = this.#levels.get(path)
-    if (level === undefined) return []
-    level.sorted ??= Array.from(level.paths, nameOf).sort()
-    return level.sorted
+    return this.#levels.get(path)?.names ?? []
   }
 
   hasChildren(path: string): boolean {
@@ -125,8 +115,8 @@ export class Tree {
     const { size } = this.#keys
     const value = this.#keys.put(key)
     if (expiresAt !== undefined || this.#expiries.size > 0) this.#expiries.set(path, expiresAt)
-    if (this.#keys.size === size) return value
-    if (!this.#levels.has(path)) this.#bytes += bytesOfNode(path)
+    if (this.#keys.size === size || this.#levels.has(path)) return value
+    this.#bytes += bytesOfNode(path)
     this.#join(path)
     return value
   }
@@ -170,7 +160,7 @@ export class Tree {
     }
     if (level === undefined) return
     this.#levels.delete(path)
-    for (const below of level.paths) this.#uproot(below, byDepth, depth + 1)
+    for (const below of level.paths()) this.#uproot(below, byDepth, depth + 1)
   }
 
   /** A key or a level begins or ends there: together they are one node, and the root is none. */
@@ -179,19 +169,15 @@ export class Tree {
     if (!isNode && path !== rootPath) this.#bytes += sign * bytesOfNode(path)
   }
 
-  /** Lists a new key, and its parents up to the first one that is listed already. */
+  /** Lists a new node, and its parents up to the first one that is listed already. */
   #join(path: string): void {
     for (let at = path; at !== rootPath; at = parentOf(at)) {
       const above = parentOf(at)
       const level = this.#levels.get(above)
-      if (level === undefined) {
-        this.#weighNode(above, 1)
-        this.#levels.set(above, { paths: new Set([at]), sorted: undefined })
-        continue
-      }
-      level.paths.add(at)
-      level.sorted = undefined
-      return
+      if (level !== undefined) return level.add(at)
+      this.#weighNode(above, 1)
+      this.#levels.set(above, new Level(at))
+      if (this.#keys.has(above)) return
     }
   }
 
@@ -201,9 +187,8 @@ export class Tree {
       if (this.#keys.has(at) || this.#levels.has(at)) return
       const above = parentOf(at)
       const level = this.#levels.get(above) as Level
-      level.paths.delete(at)
-      level.sorted = undefined
-      if (level.paths.size > 0) continue
+      level.delete(at)
+      if (!level.isEmpty) return
       this.#levels.delete(above)
       this.#weighNode(above, -1)
     }
