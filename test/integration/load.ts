@@ -12,8 +12,7 @@ const valueBytes = 100
 const readsEvery = 8
 const paceMs = 10
 /** What comes over a network comes in pieces, and the event loop turns between them. */
-const askedAtOnce = 100
-const lateMsAtMost = 100
+const askedAtOnce = 400
 const samplesEveryMs = 200
 
 /** What one peer's application saw since it was asked last. */
@@ -64,10 +63,7 @@ export class Load {
     return ((this.#counts.completed - before) * 1_000) / (performance.now() - begun)
   }
 
-  /**
-   * Asks for so many a second from now on, whatever becomes of them. What the process was too late for
-   * is made up for up to a point: nobody asks who has no time for it.
-   */
+  /** Asks for so many a second from now on, whatever becomes of them; what it was late for is made up for. */
   open(perSecond: number): void {
     let asked = 0
     const begun = performance.now()
@@ -75,7 +71,6 @@ export class Load {
     const ask = () => {
       if (!this.#isOpen) return
       const due = ((performance.now() - begun) * perSecond) / 1_000
-      asked = Math.max(asked, due - (lateMsAtMost * perSecond) / 1_000)
       for (let i = 0; i < askedAtOnce && asked < due; i++, asked++) void this.#ask()
       if (asked < due) setImmediate(ask)
       else setTimeout(ask, paceMs)

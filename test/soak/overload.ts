@@ -2,7 +2,7 @@
  * More load than the cluster can take: `npm run soak:overload [-- --minutes 10 --storage disk --peers 3 --timing lan]`.
  * First it is measured what it can do, then all peers together ask for twice as much, whatever
  * becomes of it. Prints a line each half minute, and ends with 1 where something accepted was not
- * completed, another leader was elected, memory grew, or the latency was beyond its bound.
+ * completed, another leader was elected, memory grew, the latency was beyond its bound, or less was asked for.
  */
 import { setTimeout as delay } from 'node:timers/promises'
 import { parseArgs } from 'node:util'
@@ -23,6 +23,9 @@ const waitingAtMost = 17_408
 const unevenness = 3
 /** Memory of the second half beyond that of the first. */
 const growthAtMost = 1.15
+
+/** Twice the load, but for what the applications are late with at the end. */
+const timesAtLeast = 1.99
 
 const { values } = parseArgs({
   options: {
@@ -50,16 +53,21 @@ try {
     'accepted  refused  completed  waiting   p50 ms   p99 ms   max ms  leader changes  RSS MiB',
   )
   await overload.offer(2 * sustainable)
+  const begun = performance.now()
   const reports: OverloadReport[] = []
   for (let i = 0; i < intervals; i++) {
     await delay(intervalMs)
     reports.push(await overload.report())
     show(reports.at(-1) as OverloadReport)
   }
+  const asked = reports.reduce((sum, { accepted, refused }) => sum + accepted + refused, 0)
+  const times = (asked * 1_000) / (performance.now() - begun) / sustainable
   await overload.end()
   reports.push(await overload.report())
   show(reports.at(-1) as OverloadReport)
+  console.log(`${times.toFixed(2)} times the sustainable load was asked for`)
   const problems = problemsOf(reports)
+  if (times < timesAtLeast) problems.push('the applications had no time to ask for twice the load')
   for (const problem of problems) console.log(`FAILED: ${problem}`)
   if (problems.length === 0) console.log('all that was accepted was completed, by one leader')
   else process.exitCode = 1
