@@ -18,7 +18,12 @@ export type Told =
       readonly createMs: number
       readonly keys: number
     }
-  | { readonly type: 'ready'; readonly leads: boolean; readonly readyMs: number }
+  | {
+      readonly type: 'ready'
+      readonly leads: boolean
+      readonly term: number
+      readonly readyMs: number
+    }
   | { readonly type: 'written' }
   | {
       readonly type: 'measured'
@@ -66,7 +71,12 @@ peer.once('leader:change', () => {
   ownMs = 0
 })
 await peer.ready()
-tell({ type: 'ready', leads: peer.isLeader, readyMs: performance.now() - begun })
+tell({
+  type: 'ready',
+  leads: peer.isLeader,
+  term: peer.leader?.term ?? 0,
+  readyMs: performance.now() - begun,
+})
 
 async function write(keys: number, rounds: number): Promise<void> {
   for (let round = 0; round < rounds; round++) {

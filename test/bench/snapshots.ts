@@ -1,7 +1,8 @@
 /**
  * What snapshots cost on real processes, with 100,000 keys of 100 bytes on disk: for how long the
  * event loop stands still while the log is compacted, while a new peer gets the state, and how long
- * a peer takes to have it again after a kill -9. `npm run bench:snapshots [-- KEYS]`.
+ * a peer takes to have it again after a kill -9, alone and with all others.
+ * `npm run bench:snapshots [-- KEYS]`.
  */
 import { type ChildProcess, fork } from 'node:child_process'
 import { randomUUID } from 'node:crypto'
@@ -32,6 +33,11 @@ class Process {
       this.#told.push(told)
       this.#onTold?.()
     })
+    this.#child.on('exit', () => this.#onTold?.())
+  }
+
+  get #hasEnded(): boolean {
+    return this.#child.exitCode !== null || this.#child.signalCode !== null
   }
 
   async hears<T extends Told['type']>(type: T): Promise<Extract<Told, { type: T }>> {
@@ -39,6 +45,7 @@ class Process {
       const place = this.#told.findIndex((told) => told.type === type)
       const [told] = place < 0 ? [] : this.#told.splice(place, 1)
       if (told !== undefined) return told as Extract<Told, { type: T }>
+      if (this.#hasEnded) throw new Error(`${this.name} has ended before it said '${type}'`)
       await new Promise<void>((resolve) => {
         this.#onTold = resolve
       })
@@ -55,7 +62,7 @@ class Process {
   }
 
   async kill(): Promise<void> {
-    if (this.#child.exitCode !== null || this.#child.signalCode !== null) return
+    if (this.#hasEnded) return
     const exit = once(this.#child, 'exit')
     this.#child.kill('SIGKILL')
     await exit
@@ -98,11 +105,19 @@ try {
   const returned = new Process(other.name)
   processes.push(returned)
   const { loadMs, createMs, keys: loaded } = await returned.hears('open')
-  const { readyMs } = await returned.hears('ready')
+  const { readyMs, term } = await returned.hears('ready')
   console.log(
     `${other.name} killed and started: ${loaded} keys in ${createMs.toFixed(0)} ms, ready in ` +
       `${readyMs.toFixed(0)} ms, from createPeer; before it Node took ${loadMs.toFixed(0)} ms`,
   )
+  await Promise.all(processes.map((each) => each.kill()))
+  const again = ['p0', 'p1', 'p2'].map((name) => new Process(name))
+  processes.push(...again)
+  const back = await Promise.all(again.map((each) => each.hears('ready')))
+  await show('all return, once one leads', again)
+  const lastMs = Math.max(...back.map((each) => each.readyMs))
+  const terms = Math.max(...back.map((each) => each.term)) - term
+  console.log(`all killed and started: ready in ${lastMs.toFixed(0)} ms, terms taken: ${terms}`)
 } finally {
   await Promise.all(processes.map((each) => each.kill()))
   rmSync(root, { recursive: true, force: true })

@@ -11,6 +11,7 @@ import {
   type Delete as WireDelete,
   type Operation as WireOperation,
   type SessionOpening as WireSessionId,
+  type SessionOperation as WireSessionOperation,
   type Set as WireSet,
   type Step as WireStep,
 } from './generated/wire.js'
@@ -37,9 +38,9 @@ export function encodeEntry(entry: Entry): Uint8Array {
       return LogEntry.encode({ term, endSession: { session, isClosing } })
     }
     case 'operation': {
-      const { session, sequence, acknowledged, time = 0 } = entry
+      const { session, sequence, acknowledged, time = 0, commit = 0 } = entry
       const operation = wireOperation(entry.operation)
-      const operationOf = { session, sequence, acknowledged, operation, time }
+      const operationOf = { session, sequence, acknowledged, operation, time, commit }
       return LogEntry.encode({ term, operation: operationOf })
     }
     case 'expire-keys':
@@ -176,15 +177,7 @@ export function readSessionId(wire: WireSessionId): SessionId | undefined {
 function readEntry(wire: LogEntry): Entry | undefined {
   const { term } = wire
   if (!isNumber(term)) return undefined
-  if (wire.operation !== undefined) {
-    const { session, sequence, acknowledged, time } = wire.operation
-    const operation = wire.operation.operation && readOperation(wire.operation.operation)
-    if (!isLogTime(time)) return undefined
-    if (operation === undefined || !isNumber(session) || !isNumber(acknowledged)) return undefined
-    if (!isNumber(sequence) || sequence === 0) return undefined
-    if (time === 0) return { type: 'operation', term, session, sequence, acknowledged, operation }
-    return { type: 'operation', term, session, sequence, acknowledged, operation, time }
-  }
+  if (wire.operation !== undefined) return readOperationEntry(term, wire.operation)
   if (wire.expireKeys !== undefined) {
     const { time } = wire.expireKeys
     return isLogTime(time) ? { type: 'expire-keys', term, ...at(time) } : undefined
@@ -203,6 +196,17 @@ function readEntry(wire: LogEntry): Entry | undefined {
     return configuration === undefined ? undefined : { type: 'configuration', term, configuration }
   }
   return undefined
+}
+
+function readOperationEntry(term: number, wire: WireSessionOperation): Entry | undefined {
+  const { session, sequence, acknowledged, time, commit } = wire
+  const operation = wire.operation && readOperation(wire.operation)
+  if (!isLogTime(time) || !isNumber(commit)) return undefined
+  if (operation === undefined || !isNumber(session) || !isNumber(acknowledged)) return undefined
+  if (!isNumber(sequence) || sequence === 0) return undefined
+  const type = 'operation'
+  if (commit === 0) return { type, term, session, sequence, acknowledged, operation, ...at(time) }
+  return { type, term, session, sequence, acknowledged, operation, time, commit }
 }
 
 /** Also for snapshots: log time that leaves room for the longest time to live. */

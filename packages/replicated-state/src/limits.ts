@@ -128,11 +128,13 @@ export const learnersAtMost = 1_024
 /** What an entry in the log takes in memory beside its bytes, about. */
 export const entryOverheadBytes = 200
 
-/**
- * After a restart all entries behind the stored snapshot are applied in one turn: so many small ones take
- * about as long as a lease, and 25 MiB of heap.
- */
+/** A restart applies the entries behind the stored snapshot: so many small ones take a third of a second. */
 export const replayedEntriesAtMost = 131_072
+/**
+ * The last of them wait for a leader's word, and are told again, so that watches can resume across a restart.
+ * That is one turn, and must be a small part of a lease.
+ */
+export const retoldBytesAtMost = mib
 
 /** What of a snapshot one turn makes or reads: few milliseconds, on a slow machine too. */
 export const keysPerTurn = 384

@@ -11,10 +11,12 @@ import { type Entry, nowhere, type Position } from './entry.ts'
 import { decodeEntry } from './entry-codec.ts'
 import {
   entryOverheadBytes,
+  historyBatchesAtMost,
   keysPerTurn,
   type LimitsOf,
   partBytesAbout,
   replayedEntriesAtMost,
+  retoldBytesAtMost,
 } from './limits.ts'
 import { Log } from './log.ts'
 import type { Outbox } from './outbox.ts'
@@ -35,6 +37,8 @@ export interface Compaction {
   readonly partBytes?: number
   /** Behind the stored snapshot there are about so many entries at most. @default 131,072 */
   readonly replayedEntries?: number
+  /** So many of the last ones a restart tells again, unless they are large. @default 4,096 */
+  readonly retoldEntries?: number
 }
 
 /** A state as bytes, and the place in the log that it stands for. */
@@ -356,13 +360,14 @@ export class Store {
    * mark of a log that was cut off (see `install`) and be lost in the life after this one.
    */
   #cutStoredLog({ firstIndex }: Stored): void {
-    const { index } = this.#replica.last
+    const { index } = this.log.base
     if (firstIndex <= index) this.persistence.add({ type: 'compact', upTo: index })
   }
 
   /** The stored entries that continue the snapshot; the others say nothing that it does not. */
   #restoreEntries(entries: readonly Uint8Array[], firstIndex: number): void {
     const { last } = this.#replica
+    const lastUntold = firstIndex + this.#countUntold(entries) - 1
     for (let i = 0; i < entries.length; i++) {
       const bytes = entries[i] as Uint8Array
       // An empty entry marks where the log was cut off; see `install`.
@@ -377,6 +382,29 @@ export class Store {
       }
       assert(index === this.log.last.index + 1, 'stored entries are consecutive')
       this.log.append(encoded.entry, encoded.bytes)
+      const commit = encoded.entry.type === 'operation' ? (encoded.entry.commit ?? 0) : 0
+      if (commit < index) this.#replayTo(Math.min(commit, lastUntold))
+    }
+  }
+
+  /** How many of the stored entries stand before those that are told again. */
+  #countUntold(entries: readonly Uint8Array[]): number {
+    const { retoldEntries = historyBatchesAtMost } = this.#compaction
+    let count = entries.length
+    let bytes = 0
+    for (; count > 0 && entries.length - count < retoldEntries; count--) {
+      bytes += (entries[count - 1] as Uint8Array).length
+      if (bytes > retoldBytesAtMost) break
+    }
+    return count
+  }
+
+  /** Applies without a word: no lease runs yet, and nobody listens. The entries stay in the log. */
+  #replayTo(index: number): void {
+    while (this.#commitIndex < index) {
+      this.#replica.apply(this.log.entry(++this.#commitIndex) as Entry)
+      this.#replica.takeNews()
+      this.log.applied(this.#commitIndex)
     }
   }
 }

@@ -156,6 +156,7 @@ export class SimulatedPeer {
           keptBytes: 16 * 1_024 * 1_024,
           keysPerTurn: plan.keysPerTurn,
           partBytes: plan.partBytes,
+          retoldEntries: plan.retoldEntries,
         },
       },
       (notice) => {

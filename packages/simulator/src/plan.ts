@@ -58,6 +58,8 @@ export interface Plan {
   readonly keysPerTurn: number
   /** A snapshot is stored in parts of about so many bytes, if it is larger. */
   readonly partBytes: number
+  /** A restart applies what its log says was committed, but for so many of the last entries. */
+  readonly retoldEntries: number
   /** What all keys together may take: in a fifth of the seeds so little that it is full at times. */
   readonly storeBytes: number
   /** Whether there is a port for gossip: not in a third of the seeds. */
@@ -138,6 +140,7 @@ function drawWhole(world: World): Plan {
     keepEntries: world.pick([10, 50, 8_192]),
     keysPerTurn: Math.ceil(4 * seededRandom(world.seed ^ 0x5a95).next()),
     partBytes: [64, 256, 1_048_576][world.seed % 3] ?? 64,
+    retoldEntries: [0, 0, 5, 4_096][world.seed % 4] ?? 0,
     storeBytes: drawStoreBytes(world.seed),
     // Of a source of its own, so that it shifts nothing of what else the seed decides.
     hasGossip: seededRandom(world.seed ^ 0x6055).next() >= 1 / 3,

@@ -311,6 +311,7 @@ export interface SessionOperation {
     acknowledged: number;
     operation?: Operation;
     time: number;
+    commit: number;
 }
 export declare namespace SessionOperation {
     const codec: () => Codec<SessionOperation, Partial<SessionOperation>>;

@@ -2129,6 +2129,10 @@ export var SessionOperation;
                     w.uint32(40);
                     w.uint64Number(obj.time);
                 }
+                if ((obj.commit != null && obj.commit !== 0)) {
+                    w.uint32(48);
+                    w.uint64Number(obj.commit);
+                }
                 if (opts.lengthDelimited !== false) {
                     w.ldelim();
                 }
@@ -2137,7 +2141,8 @@ export var SessionOperation;
                     session: 0,
                     sequence: 0,
                     acknowledged: 0,
-                    time: 0
+                    time: 0,
+                    commit: 0
                 };
                 const end = length == null ? reader.len : reader.pos + length;
                 while (reader.pos < end) {
@@ -2163,6 +2168,10 @@ export var SessionOperation;
                         }
                         case 5: {
                             obj.time = reader.uint64Number();
+                            break;
+                        }
+                        case 6: {
+                            obj.commit = reader.uint64Number();
                             break;
                         }
                         default: {

@@ -352,6 +352,7 @@ function planOf({ expect = 3, store = 'durable', keepEntries = 8_192, ...rest }:
     keepEntries,
     keysPerTurn: 2,
     partBytes: 128,
+    retoldEntries: 0,
     storeBytes: defaultLimits.storeBytes,
     hasGossip: rest.hasGossip ?? true,
     isMoving: false,
