@@ -132,7 +132,7 @@ export const entryOverheadBytes = 200
 export const replayedEntriesAtMost = 131_072
 /**
  * The last of them wait for a leader's word, and are told again, so that watches can resume across a restart.
- * That is one turn, and must be a small part of a lease.
+ * That is one turn: a small part of a lease, unless each of them deletes hundreds of keys.
  */
 export const retoldBytesAtMost = mib
 

@@ -10,6 +10,15 @@ function put(tree: Tree, path: string): void {
 }
 
 describe('a wide level', () => {
+  it('lists what took the room of others', () => {
+    const tree = new Tree()
+    const some = names.filter((_, i) => i % 2 === 0)
+    for (const name of names) put(tree, `/wide/${name}`)
+    for (const name of some) tree.remove(`/wide/${name}`)
+    for (const name of some) put(tree, `/wide/${name}`)
+    assert.deepEqual(tree.children('/wide'), names)
+  })
+
   for (const [first, then] of [
     ['', '/below'],
     ['/below', ''],

@@ -21,6 +21,32 @@ export const stateMutations: readonly Mutation[] = [
     plan: { ...faults(), storeBytes: 5_000, safetyMs: 12_000 },
   },
   {
+    law: 'L2',
+    name: 'a restart takes what was appended for committed',
+    edits: [
+      {
+        file: 'replicated-state/src/leader.ts',
+        find: 'const commit = store.commitIndex',
+        replace: 'const commit = store.log.last.index',
+      },
+      // Or the peer itself notices it, too.
+      {
+        file: 'replicated-state/src/follower.ts',
+        find: "assert(held === undefined || held === entry.term, 'a committed entry never changes')",
+        replace: '',
+      },
+    ],
+    // It has applied what nobody else has.
+    alsoSeenBy: ['L3'],
+    seeds: [7, 21],
+    plan: {
+      ...faults(['crash', 1_000], ['isolate', 1_000]),
+      store: 'durable',
+      retoldEntries: 0,
+      safetyMs: 12_000,
+    },
+  },
+  {
     law: 'L3',
     name: 'the number of sequential keys is not part of a snapshot',
     edits: [
