@@ -126,7 +126,8 @@ export class Receiver {
       for (const notice of leftOut(this.#told, seen, (id) => before.get(id))) this.hand(notice)
     }
     for (const notice of notices) this.#onNotice(notice)
-    this.#begun.resolve()
+    // The entries that a restart has applied may take many messages; the view comes with the last.
+    if (news.view !== undefined) this.#begun.resolve()
   }
 
   #onNotice(notice: ToldNotice): void {
