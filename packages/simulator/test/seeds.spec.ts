@@ -63,7 +63,8 @@ describe('seed 256025684', function () {
   this.timeout(60_000)
 
   it('a peer that is unwell, and alone knows of three crashed ones, is given its time', () => {
-    const { broken, plan, simulatedMs } = runSeed(256025684)
+    // The world in which it was found: a restart applied nothing before a leader had spoken.
+    const { broken, plan, simulatedMs } = runSeed(256025684, { plan: { retoldEntries: 4_096 } })
     assert.equal(broken, undefined)
     assert.ok(simulatedMs > plan.safetyMs + plan.livenessMs, 'the seed shows this no more')
   })

@@ -36,9 +36,9 @@ export const stateMutations: readonly Mutation[] = [
         replace: '',
       },
     ],
-    // It has applied what nobody else has.
-    alsoSeenBy: ['L3'],
-    seeds: [7, 21],
+    // It has applied what nobody else has: that shows in its answers and its watches.
+    alsoSeenBy: ['L3', 'S3', 'W1'],
+    seeds: [21],
     plan: {
       ...faults(['crash', 1_000], ['isolate', 1_000]),
       store: 'durable',
