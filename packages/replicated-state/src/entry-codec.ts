@@ -11,7 +11,6 @@ import {
   type Delete as WireDelete,
   type Operation as WireOperation,
   type SessionOpening as WireSessionId,
-  type SessionOperation as WireSessionOperation,
   type Set as WireSet,
   type Step as WireStep,
 } from './generated/wire.js'
@@ -24,35 +23,49 @@ const decodeOptions = {
   limits: { configuration: { voters: votersAtMost } },
 }
 
-export function encodeEntry(entry: Entry): Uint8Array {
+export interface Decoded extends Encoded {
+  /**
+   * Up to where the log was committed when it was appended (BookKeeper's "last add confirmed"), or 0.
+   * Who holds this entry holds those too, by log matching, and may apply them without a leader.
+   */
+  readonly commit: number
+}
+
+export function encodeEntry(entry: Entry, commit = 0): Uint8Array {
   const { term } = entry
   switch (entry.type) {
     case 'noop':
-      return LogEntry.encode({ term, noop: {} })
+      return LogEntry.encode({ term, commit, noop: {} })
     case 'configuration':
-      return LogEntry.encode({ term, configuration: wireConfiguration(entry.configuration) })
+      return LogEntry.encode({
+        term,
+        commit,
+        configuration: wireConfiguration(entry.configuration),
+      })
     case 'open-session':
-      return LogEntry.encode({ term, openSession: wireSessionId(entry.session) })
+      return LogEntry.encode({ term, commit, openSession: wireSessionId(entry.session) })
     case 'end-session': {
       const { session, isClosing } = entry
-      return LogEntry.encode({ term, endSession: { session, isClosing } })
+      return LogEntry.encode({ term, commit, endSession: { session, isClosing } })
     }
     case 'operation': {
-      const { session, sequence, acknowledged, time = 0, commit = 0 } = entry
+      const { session, sequence, acknowledged, time = 0 } = entry
       const operation = wireOperation(entry.operation)
-      const operationOf = { session, sequence, acknowledged, operation, time, commit }
-      return LogEntry.encode({ term, operation: operationOf })
+      const operationOf = { session, sequence, acknowledged, operation, time }
+      return LogEntry.encode({ term, commit, operation: operationOf })
     }
     case 'expire-keys':
-      return LogEntry.encode({ term, expireKeys: { time: entry.time ?? 0 } })
+      return LogEntry.encode({ term, commit, expireKeys: { time: entry.time ?? 0 } })
   }
 }
 
 /** The entry with its bytes kept; undefined when they are no entry. */
-export function decodeEntry(bytes: Uint8Array): Encoded | undefined {
+export function decodeEntry(bytes: Uint8Array): Decoded | undefined {
   try {
-    const entry = readEntry(LogEntry.decode(bytes, decodeOptions))
-    return entry === undefined ? undefined : { entry, bytes }
+    const wire = LogEntry.decode(bytes, decodeOptions)
+    const entry = readEntry(wire)
+    const { commit } = wire
+    return entry === undefined || !isNumber(commit) ? undefined : { entry, bytes, commit }
   } catch {
     return undefined
   }
@@ -177,7 +190,15 @@ export function readSessionId(wire: WireSessionId): SessionId | undefined {
 function readEntry(wire: LogEntry): Entry | undefined {
   const { term } = wire
   if (!isNumber(term)) return undefined
-  if (wire.operation !== undefined) return readOperationEntry(term, wire.operation)
+  if (wire.operation !== undefined) {
+    const { session, sequence, acknowledged, time } = wire.operation
+    const operation = wire.operation.operation && readOperation(wire.operation.operation)
+    if (!isLogTime(time)) return undefined
+    if (operation === undefined || !isNumber(session) || !isNumber(acknowledged)) return undefined
+    if (!isNumber(sequence) || sequence === 0) return undefined
+    if (time === 0) return { type: 'operation', term, session, sequence, acknowledged, operation }
+    return { type: 'operation', term, session, sequence, acknowledged, operation, time }
+  }
   if (wire.expireKeys !== undefined) {
     const { time } = wire.expireKeys
     return isLogTime(time) ? { type: 'expire-keys', term, ...at(time) } : undefined
@@ -196,17 +217,6 @@ function readEntry(wire: LogEntry): Entry | undefined {
     return configuration === undefined ? undefined : { type: 'configuration', term, configuration }
   }
   return undefined
-}
-
-function readOperationEntry(term: number, wire: WireSessionOperation): Entry | undefined {
-  const { session, sequence, acknowledged, time, commit } = wire
-  const operation = wire.operation && readOperation(wire.operation)
-  if (!isLogTime(time) || !isNumber(commit)) return undefined
-  if (operation === undefined || !isNumber(session) || !isNumber(acknowledged)) return undefined
-  if (!isNumber(sequence) || sequence === 0) return undefined
-  const type = 'operation'
-  if (commit === 0) return { type, term, session, sequence, acknowledged, operation, ...at(time) }
-  return { type, term, session, sequence, acknowledged, operation, time, commit }
 }
 
 /** Also for snapshots: log time that leaves room for the longest time to live. */

@@ -70,11 +70,6 @@ export type Entry =
       readonly acknowledged: number
       readonly operation: Operation
       readonly time?: LogTime
-      /**
-       * Up to where the log was committed when this was appended (BookKeeper's "last add confirmed").
-       * Who holds this entry holds those too, by log matching, and may apply them without a leader.
-       */
-      readonly commit?: number
     }
   /** Deletes keys whose time to live has passed by now, the longest overdue first. */
   | { readonly type: 'expire-keys'; readonly term: Term; readonly time?: LogTime }

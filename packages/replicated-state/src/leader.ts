@@ -122,7 +122,6 @@ export class Leader {
     }
     if (first <= held) outbox.mark('operation-doubled')
     const time = this.#keyExpiry.note(now)
-    const commit = store.commitIndex
     for (let i = held + 1 - first; i < operations.length; i++) {
       if (this.#isFull) {
         outbox.mark('operations-dropped')
@@ -130,16 +129,7 @@ export class Leader {
       }
       const operation = operations[i] as (typeof operations)[number]
       const sequence = first + i
-      this.#append({
-        type: 'operation',
-        term,
-        session,
-        sequence,
-        acknowledged,
-        operation,
-        time,
-        commit,
-      })
+      this.#append({ type: 'operation', term, session, sequence, acknowledged, operation, time })
     }
   }
 

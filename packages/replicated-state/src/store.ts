@@ -8,7 +8,7 @@
 import { assert, type StorageRecord, type Stored } from '@quorate/kernel'
 import { Replica, type SessionNews } from './apply.ts'
 import { type Entry, nowhere, type Position } from './entry.ts'
-import { decodeEntry } from './entry-codec.ts'
+import { decodeEntry, encodeEntry } from './entry-codec.ts'
 import {
   entryOverheadBytes,
   historyBatchesAtMost,
@@ -110,9 +110,9 @@ export class Store {
     return this.#replica.last.index
   }
 
-  /** Adds an entry of this peer's own making. */
+  /** Adds an entry of this peer's own making, which says how far the log is committed. */
   append(entry: Entry): number {
-    const { bytes } = this.log.append(entry)
+    const { bytes } = this.log.append(entry, encodeEntry(entry, this.#commitIndex))
     const { index } = this.log.last
     this.persistence.add({ type: 'entry', index, bytes })
     return index
@@ -382,8 +382,7 @@ export class Store {
       }
       assert(index === this.log.last.index + 1, 'stored entries are consecutive')
       this.log.append(encoded.entry, encoded.bytes)
-      const commit = encoded.entry.type === 'operation' ? (encoded.entry.commit ?? 0) : 0
-      if (commit < index) this.#replayTo(Math.min(commit, lastUntold))
+      if (encoded.commit < index) this.#replayTo(Math.min(encoded.commit, lastUntold))
     }
   }
 

@@ -43,7 +43,7 @@ describe('beginnings', () => {
     bench.step(recovery)
     const writes = bench.effects.flatMap((effect) => (effect.type === 'persist' ? [effect] : []))
     const recovered = { foundingId: other, epoch: 2, voters: ['a'], seats: 5, settings }
-    const bytes = encodeEntry({ type: 'configuration', term: 2, configuration: recovered })
+    const bytes = encodeEntry({ type: 'configuration', term: 2, configuration: recovered }, 4)
     assert.deepEqual(
       writes.map(({ records }) => records),
       [[{ type: 'entry', index: 6, bytes }]],

@@ -44,6 +44,6 @@ describe('the log', () => {
     const left = [...entries.slice(1, 3), other]
     const found = log.slice(2, 1_000, 10).map(({ entry }) => entry)
     assert.deepEqual(found, left)
-    assert.equal(log.bytes, Buffer.concat(left.map(encodeEntry)).length)
+    assert.equal(log.bytes, Buffer.concat(left.map((entry) => encodeEntry(entry))).length)
   })
 })

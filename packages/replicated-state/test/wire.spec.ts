@@ -70,7 +70,7 @@ const messages: StateMessage[] = [
     previousIndex: 0,
     commit: 3,
     probe: true,
-    entries: entries.map((entry) => ({ entry, bytes: encodeEntry(entry) })),
+    entries: entries.map((entry, commit) => ({ entry, bytes: encodeEntry(entry, commit), commit })),
     ...stamp,
   },
   { type: 'append-ack', index: 5, persisted: 4, commit: 3, ...stamp },
@@ -118,8 +118,8 @@ describe('wire', () => {
 
   it('an entry keeps the bytes it came in', () => {
     for (const entry of entries) {
-      const bytes = encodeEntry(entry)
-      assert.deepEqual(decodeEntry(bytes), { entry, bytes })
+      const bytes = encodeEntry(entry, 5)
+      assert.deepEqual(decodeEntry(bytes), { entry, bytes, commit: 5 })
       assert.equal(decodeEntry(bytes)?.bytes, bytes)
     }
   })

@@ -260,6 +260,7 @@ export interface LogEntry {
     endSession?: SessionEnd;
     operation?: SessionOperation;
     expireKeys?: KeyExpiry;
+    commit: number;
 }
 export declare namespace LogEntry {
     const codec: () => Codec<LogEntry, Partial<LogEntry>>;
@@ -311,7 +312,6 @@ export interface SessionOperation {
     acknowledged: number;
     operation?: Operation;
     time: number;
-    commit: number;
 }
 export declare namespace SessionOperation {
     const codec: () => Codec<SessionOperation, Partial<SessionOperation>>;

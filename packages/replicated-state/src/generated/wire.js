@@ -1770,12 +1770,17 @@ export var LogEntry;
                     w.uint32(58);
                     KeyExpiry.codec().encode(obj.expireKeys, w);
                 }
+                if ((obj.commit != null && obj.commit !== 0)) {
+                    w.uint32(64);
+                    w.uint64Number(obj.commit);
+                }
                 if (opts.lengthDelimited !== false) {
                     w.ldelim();
                 }
             }, (reader, length, opts = {}) => {
                 const obj = {
-                    term: 0
+                    term: 0,
+                    commit: 0
                 };
                 const end = length == null ? reader.len : reader.pos + length;
                 while (reader.pos < end) {
@@ -1819,6 +1824,10 @@ export var LogEntry;
                             obj.expireKeys = KeyExpiry.codec().decode(reader, reader.uint32(), {
                                 limits: opts.limits?.expireKeys
                             });
+                            break;
+                        }
+                        case 8: {
+                            obj.commit = reader.uint64Number();
                             break;
                         }
                         default: {
@@ -2129,10 +2138,6 @@ export var SessionOperation;
                     w.uint32(40);
                     w.uint64Number(obj.time);
                 }
-                if ((obj.commit != null && obj.commit !== 0)) {
-                    w.uint32(48);
-                    w.uint64Number(obj.commit);
-                }
                 if (opts.lengthDelimited !== false) {
                     w.ldelim();
                 }
@@ -2141,8 +2146,7 @@ export var SessionOperation;
                     session: 0,
                     sequence: 0,
                     acknowledged: 0,
-                    time: 0,
-                    commit: 0
+                    time: 0
                 };
                 const end = length == null ? reader.len : reader.pos + length;
                 while (reader.pos < end) {
@@ -2168,10 +2172,6 @@ export var SessionOperation;
                         }
                         case 5: {
                             obj.time = reader.uint64Number();
-                            break;
-                        }
-                        case 6: {
-                            obj.commit = reader.uint64Number();
                             break;
                         }
                         default: {

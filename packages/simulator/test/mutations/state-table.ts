@@ -25,9 +25,9 @@ export const stateMutations: readonly Mutation[] = [
     name: 'a restart takes what was appended for committed',
     edits: [
       {
-        file: 'replicated-state/src/leader.ts',
-        find: 'const commit = store.commitIndex',
-        replace: 'const commit = store.log.last.index',
+        file: 'replicated-state/src/store.ts',
+        find: 'encodeEntry(entry, this.#commitIndex)',
+        replace: 'encodeEntry(entry, this.log.last.index)',
       },
       // Or the peer itself notices it, too.
       {
