@@ -157,7 +157,8 @@ export const diesRecovering: Scenario = {
       script.run(2_000)
       const isNew = script.of(survivor).clusterId === recoveredId
       script.check(votersAt(script, survivor).length === (isNew ? 1 : 3), 'one or the other')
-      if (!isNew) script.recover(survivor, recoveredId)
+      // As in production, no attempt has the id of another one.
+      if (!isNew) script.recover(survivor, '2bd0'.repeat(8))
       script.until('it leads', () => script.leader() === survivor, 1_000)
       script.check(script.of(survivor).watches.cursor.epoch === 2, 'of the next epoch')
       script.done(script.set(survivor, '/a/2'))
