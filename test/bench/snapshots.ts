@@ -2,7 +2,8 @@
  * What snapshots cost on real processes, with 100,000 keys of 100 bytes on disk: for how long the
  * event loop stands still while the log is compacted, while a new peer gets the state, and how long
  * a peer takes to have it again after a kill -9, alone and with all others.
- * `npm run bench:snapshots [-- KEYS]`.
+ * `npm run bench:snapshots [-- --keys 100000 --founders 3]`. With more processes than cores their loops also stand
+ * still while they wait for one: `--founders 1` shows what snapshots alone cost.
  */
 import { type ChildProcess, fork } from 'node:child_process'
 import { randomUUID } from 'node:crypto'
@@ -10,10 +11,18 @@ import { once } from 'node:events'
 import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
+import { parseArgs } from 'node:util'
 import { builtProgram } from './built-program.ts'
 import type { Asked, Told } from './snapshot-peer.ts'
 
-const keys = Number(process.argv[2] ?? 100_000)
+const { values } = parseArgs({
+  options: {
+    keys: { type: 'string', default: '100000' },
+    founders: { type: 'string', default: '3' },
+  },
+})
+const keys = Number(values.keys)
+const founders = Array.from({ length: Number(values.founders) }, (_, i) => `p${i}`)
 const program = await builtProgram('snapshot-peer.ts')
 const cluster = `snapshots-${randomUUID().slice(0, 8)}`
 const root = mkdtempSync(join(tmpdir(), 'quorate-snapshots-'))
@@ -27,7 +36,8 @@ class Process {
   constructor(name: string) {
     this.name = name
     const storage = { directory: join(root, name) }
-    const options = { cluster, name, storage, bootstrap: { expect: 3 } }
+    const bootstrap = founders.includes(name) ? { expect: founders.length } : undefined
+    const options = { cluster, name, storage, bootstrap }
     this.#child = fork(program, [JSON.stringify(options)])
     this.#child.on('message', (told: Told) => {
       this.#told.push(told)
@@ -80,12 +90,11 @@ async function show(what: string, processes: readonly Process[]): Promise<void> 
   }
 }
 
-const processes = ['p0', 'p1', 'p2'].map((name) => new Process(name))
+const processes = founders.map((name) => new Process(name))
 try {
   const told = await Promise.all(processes.map((each) => each.hears('ready')))
   const leader = processes[told.findIndex(({ leads }) => leads)] ?? processes[0]
-  const other = processes.find((each) => each !== leader)
-  if (leader === undefined || other === undefined) throw new Error('nobody leads')
+  if (leader === undefined) throw new Error('nobody leads')
   console.log(`${keys} keys of 100 bytes; event loop delay in milliseconds, leader ${leader.name}`)
   console.log(
     `${'while'.padEnd(34)} peer ${'p99'.padStart(8)} ${'max'.padStart(8)} ${'own max'.padStart(8)} ${'GC max'.padStart(8)}  so far`,
@@ -101,6 +110,7 @@ try {
   processes.push(late)
   await late.hears('ready')
   await show('another peer joins', processes)
+  const other = processes.find((each) => each !== leader) ?? late
   await other.kill()
   const returned = new Process(other.name)
   processes.push(returned)
@@ -111,7 +121,7 @@ try {
       `${readyMs.toFixed(0)} ms, from createPeer; before it Node took ${loadMs.toFixed(0)} ms`,
   )
   await Promise.all(processes.map((each) => each.kill()))
-  const again = ['p0', 'p1', 'p2'].map((name) => new Process(name))
+  const again = founders.map((name) => new Process(name))
   processes.push(...again)
   const back = await Promise.all(again.map((each) => each.hears('ready')))
   await show('all return, once one leads', again)
