@@ -141,8 +141,13 @@ export const keysPerTurn = 384
 export const turnBytesAbout = 64 * kib
 /** A larger snapshot is stored in parts of about this size. */
 export const partBytesAbout = 512 * kib
-/** Of a snapshot, sent and not acknowledged yet: all of it may be encoded and encrypted in one turn. */
-export const snapshotWindowBytes = 512 * kib
+/**
+ * Of a snapshot, sent and not acknowledged yet. All of it may be encoded and encrypted in one turn, into
+ * memory that is touched for the first time; but no more than this goes in a round trip.
+ */
+export const snapshotWindowBytes = 256 * kib
+/** So that the window is filled up again while the rest of it is on its way. */
+export const snapshotChunkBytes = 64 * kib
 
 export const snapshotBytesAtMost = 1_024 * mib
 

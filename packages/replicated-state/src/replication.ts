@@ -13,6 +13,7 @@ import {
   messageBytesAbout,
   messagesInFlightAtMost,
   replicationWindowBytes,
+  snapshotChunkBytes,
   snapshotWindowBytes,
 } from './limits.ts'
 import type { StateBody } from './message.ts'
@@ -283,7 +284,7 @@ export class Replication {
     const { image, offset } = transfer
     const end = Math.min(image.bytes.length, offset + snapshotWindowBytes)
     while (transfer.sent < end) {
-      transfer.sent += this.#sendChunk(peer, image, transfer.sent, messageBytesAbout)
+      transfer.sent += this.#sendChunk(peer, image, transfer.sent, snapshotChunkBytes)
     }
   }
 

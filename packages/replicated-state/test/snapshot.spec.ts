@@ -176,14 +176,14 @@ describe('snapshots', () => {
       one.step({ type: 'tick' }, 1)
     }
     const ahead = bytes()
-    assert.ok(ahead >= 524_288 && ahead < 524_288 + 262_144, `${ahead} bytes`)
+    assert.ok(ahead >= 262_144 && ahead < 262_144 + 65_536, `${ahead} bytes`)
     const [, second = 0, third = ahead] = offsets()
     const { lastTerm, lastIndex } = chunks()[0]?.message ?? assert.fail('there is one')
     const answer = (offset: number) =>
       one.receive<'snapshot-ack'>('c', { type: 'snapshot-ack', lastTerm, lastIndex, offset })
     answer(second)
     assert.equal(offsets()[0], ahead)
-    assert.ok(bytes() >= second && bytes() < second + 262_144, 'as much more as has arrived')
+    assert.ok(bytes() >= second && bytes() < second + 65_536, 'as much more as has arrived')
     answer(second)
     assert.deepEqual(offsets(), [], 'a double')
     // Nothing more arrives: it is asked, again and again, and sent nothing.
