@@ -4,6 +4,7 @@
  */
 import type { WatchBatch, WatchQueue } from '@quorate/replicated-state'
 import { copyOfBatch } from './handed-out.ts'
+import { onAbort } from './on-abort.ts'
 import type { ServingLine } from './serving-line.ts'
 
 export interface WatchRequest {
@@ -18,17 +19,18 @@ export interface WatchRequest {
 export class Watch implements AsyncIterableIterator<WatchBatch> {
   readonly #queue: WatchQueue
   readonly #request: WatchRequest
-  readonly #abort = () => this.#finish({ error: this.#request.signal?.reason })
+  readonly #ignoreSignal: (() => void) | undefined
   #waiting: PromiseWithResolvers<IteratorResult<WatchBatch>>[] = []
   /** How it ended; an error is handed out once. */
   #ended: { readonly error?: unknown } | undefined
 
   constructor(request: WatchRequest) {
-    request.signal?.throwIfAborted()
+    const { signal } = request
+    signal?.throwIfAborted()
     this.#request = request
     this.#queue = request.open()
     this.#queue.onReady = () => request.line.join(this.#serve)
-    request.signal?.addEventListener('abort', this.#abort, { once: true })
+    this.#ignoreSignal = signal && onAbort(signal, () => this.#finish({ error: signal.reason }))
   }
 
   next(): Promise<IteratorResult<WatchBatch>> {
@@ -47,6 +49,8 @@ export class Watch implements AsyncIterableIterator<WatchBatch> {
   /** Ends the watch and frees its queue; `break` in a `for await` calls it. */
   return(): Promise<IteratorResult<WatchBatch>> {
     this.#finish({})
+    // Who has left is not told of an abort that came before.
+    this.#ended = {}
     return Promise.resolve({ done: true, value: undefined })
   }
 
@@ -67,7 +71,7 @@ export class Watch implements AsyncIterableIterator<WatchBatch> {
     if (this.#ended !== undefined) return
     this.#ended = how
     this.#queue.close()
-    this.#request.signal?.removeEventListener('abort', this.#abort)
+    this.#ignoreSignal?.()
     this.#request.ended(this)
     const [first, ...others] = this.#waiting.splice(0)
     if (first === undefined) return
