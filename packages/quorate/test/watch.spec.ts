@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict'
-import { setMaxListeners } from 'node:events'
+import { getEventListeners } from 'node:events'
 import { setFlagsFromString } from 'node:v8'
 import { runInNewContext } from 'node:vm'
 import type { Clock } from '@quorate/kernel'
@@ -25,11 +25,11 @@ class World {
   })
   #revision = 0
 
-  watch(): Watch {
+  watch(signal?: AbortSignal): Watch {
     const read = () => ({ revision: this.#revision, entries: [] })
     return new Watch({
       open: () => this.#hub.watch({ path, recursive: false, from: 'now' }, read),
-      signal: undefined,
+      signal,
       line: this.#line,
       ended: () => {},
     })
@@ -97,11 +97,39 @@ describe('watches of one peer', () => {
     for (const revisions of told) assert.deepEqual(revisions, all)
   })
 
+  it('thousands of changes in one turn are no reason for a resync', async () => {
+    const world = new World()
+    let told = 0
+    void (async () => {
+      for await (const { type } of world.watch()) if (type === 'changes') told++
+    })()
+    for (let i = 0; i < 4_000; i++) world.change(new Uint8Array(100))
+    await afterMicrotasks()
+    while (await world.turn());
+    assert.equal(told, 4_000)
+  })
+
+  it('those with one signal are one listener of it, and each is told of its abort', async () => {
+    const world = new World()
+    const controller = new AbortController()
+    const watches = Array.from({ length: 5 }, () => world.watch(controller.signal))
+    assert.equal(getEventListeners(controller.signal, 'abort').length, 1)
+    controller.abort(new Error('enough'))
+    for (const watch of watches) await assert.rejects(watch.next(), /enough/)
+  })
+
+  it('one that was left is done, though it was aborted before', async () => {
+    const controller = new AbortController()
+    const watch = new World().watch(controller.signal)
+    controller.abort()
+    await watch.return()
+    assert.deepEqual(await watch.next(), { done: true, value: undefined })
+  })
+
   it('leave nothing when they have ended, though peer and signal live on', async () => {
     setFlagsFromString('--expose-gc')
     const collect: () => void = runInNewContext('gc')
     const { signal } = new AbortController()
-    setMaxListeners(0, signal)
     const watches = new WatchHub({ revision: 0 })
     const cluster = { watches, limits: defaultLimits } as unknown as ClusterView
     const clock = { now: () => 0, soon: () => {} } as unknown as Clock

@@ -154,6 +154,7 @@ export const snapshotBytesAtMost = 1_024 * mib
 /** What a watch may resume from, and how far a watcher may fall behind before it resyncs. */
 export const historyBatchesAtMost = 4_096
 export const historyBytesAtMost = 16 * mib
-export const watchQueueBatchesAtMost = 1_024
+/** One turn may apply a thousand entries and more, before the promptest of readers can take one. */
+export const watchQueueBatchesAtMost = historyBatchesAtMost
 /** One batch is always taken, however large. */
 export const watchQueueBytesAtMost = 16 * mib

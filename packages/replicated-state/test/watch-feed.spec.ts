@@ -81,25 +81,25 @@ describe('what the watches of one path are told', () => {
       return [batch?.type, batch?.cursor.revision]
     }
     const [quick, slow] = [watch(), watch()]
-    for (let i = 0; i < 2_000; i++) {
+    for (let i = 0; i < 5_000; i++) {
       change()
       assert.deepEqual(next(quick), ['changes', revision])
     }
     change()
-    assert.deepEqual(next(slow), ['resync', 2_001])
+    assert.deepEqual(next(slow), ['resync', 5_001])
     change()
     assert.deepEqual(
       [next(slow), next(slow)],
       [
-        ['changes', 2_002],
+        ['changes', 5_002],
         [undefined, undefined],
       ],
     )
     assert.deepEqual(
       [next(quick), next(quick)],
       [
-        ['changes', 2_001],
-        ['changes', 2_002],
+        ['changes', 5_001],
+        ['changes', 5_002],
       ],
     )
   })
