@@ -4,25 +4,25 @@ import process from 'node:process'
 import { until } from '@quorate/test-support/until'
 import type { Command, ProcessSettings, StatusMessage } from './commands.ts'
 
-export interface ActorOptions<Told> {
+export interface ActorOptions<Reported> {
   readonly program: URL
   /** Starts at 1. */
   readonly number: number
-  readonly made: Omit<ProcessSettings, 'life'>
+  readonly made: Omit<ProcessSettings, 'run'>
   /** The command prefix that runs the process on another host. */
   readonly enter: readonly string[]
-  readonly tell: (actor: Actor<Told>, told: Told) => void
+  readonly tell: (actor: Actor<Reported>, reported: Reported) => void
 }
 
-export class Actor<Told> {
+export class Actor<Reported> {
   isReady = false
   isTroubled = false
-  readonly #options: ActorOptions<Told>
+  readonly #options: ActorOptions<Reported>
   #child: ChildProcess | undefined
   #runCount = 0
   #hasStopped = false
 
-  constructor(actorOptions: ActorOptions<Told>) {
+  constructor(actorOptions: ActorOptions<Reported>) {
     this.#options = actorOptions
   }
 
@@ -39,14 +39,14 @@ export class Actor<Told> {
   }
 
   /** Counts the starts of this process. */
-  get life(): number {
+  get run(): number {
     return this.#runCount
   }
 
   start(): void {
-    const { program, made, enter, tell } = this.#options
+    const { program, made, enter, tell: report } = this.#options
     const [execPath = '', ...execArgv] = [...enter, process.execPath]
-    const child = fork(program, [JSON.stringify({ ...made, life: ++this.#runCount })], {
+    const child = fork(program, [JSON.stringify({ ...made, run: ++this.#runCount })], {
       execPath,
       execArgv,
       serialization: 'advanced',
@@ -54,20 +54,20 @@ export class Actor<Told> {
     })
     this.#child = child
     child.on('error', () => {})
-    child.on('message', (told: Told | StatusMessage) => {
-      const { type } = told as StatusMessage
+    child.on('message', (reported: Reported | StatusMessage) => {
+      const { type } = reported as StatusMessage
       if (type === 'ready') this.isReady = true
       else if (type === 'stopped') this.#hasStopped = true
-      else tell(this, told as Told)
+      else report(this, reported as Reported)
     })
     child.once('exit', () => {
       if (this.#child === child) this.#child = undefined
     })
   }
 
-  async during(trouble: () => Promise<void>): Promise<void> {
+  async during(problem: () => Promise<void>): Promise<void> {
     this.isTroubled = true
-    await trouble()
+    await problem()
     this.isTroubled = false
   }
 

@@ -27,7 +27,7 @@ describe('chaos on five real processes', function () {
   describe('all recipes but the lock', () => {
     it('each recipe keeps its guarantees', async () => {
       const first = ['kill', 'cut', 'block'] as const
-      const log = await runRecipeChaos({ seconds: 0, first, stopMsAtMost: maxStopMs })
+      const log = await runRecipeChaos({ seconds: 0, first, maxStopMs })
       assert.equal(listed(log), '')
       assert.deepEqual(problemsAtRest(log.facts), [])
     })
@@ -45,7 +45,7 @@ describe('chaos on five real processes', function () {
       const options = {
         seconds: 0,
         first: ['long-stop'] as const,
-        stopMsAtMost: maxStopMs,
+        maxStopMs,
         until: words,
       }
       const log = await runLockChaos({ ...options, sabotage: 'deadline' })

@@ -6,7 +6,7 @@ export interface ProcessSettings {
   readonly directory: string
   readonly expect: number
   /** Counts the starts of the process, so that reports from different runs stay distinct. */
-  readonly life: number
+  readonly run: number
   /** A deliberate bug that the checker must detect. */
   readonly sabotage: string | undefined
   /** Runs the peer in a worker thread, which continues while the application thread is blocked. */

@@ -15,25 +15,25 @@ const maxFaulty = 2
 const longMs = 8_000
 const withinMs = 60_000
 
-export interface FaultInjectorOptions<Told> {
+export interface FaultInjectorOptions<Reported> {
   /** Returns the last known holder. */
-  readonly holder: () => Actor<Told> | undefined
+  readonly holder: () => Actor<Reported> | undefined
   /** The maximum length of a stop. @default 30000 */
-  readonly stopMsAtMost?: number | undefined
+  readonly maxStopMs?: number | undefined
   /** A number from 0 to 1. @default Math.random */
   readonly random?: (() => number) | undefined
   /** Whether the run can end early. */
   readonly isEnough: () => boolean
 }
 
-export class FaultInjector<Told> {
-  readonly #fleet: Fleet<Told>
-  readonly #options: FaultInjectorOptions<Told>
+export class FaultInjector<Reported> {
+  readonly #fleet: Fleet<Reported>
+  readonly #options: FaultInjectorOptions<Reported>
   readonly #met: Partial<Record<FaultKind, number>>
   readonly #random: () => number
   #under: Promise<void>[] = []
 
-  constructor(fleet: Fleet<Told>, options: FaultInjectorOptions<Told>) {
+  constructor(fleet: Fleet<Reported>, options: FaultInjectorOptions<Reported>) {
     this.#fleet = fleet
     this.#options = options
     this.#random = options.random ?? Math.random
@@ -77,11 +77,11 @@ export class FaultInjector<Told> {
   }
 
   /** Picks a target, usually the current holder. Returns undefined if the run is ending. */
-  async #victim(mayBeAnybody: boolean): Promise<Actor<Told> | undefined> {
+  async #victim(mayBeAnyPeer: boolean): Promise<Actor<Reported> | undefined> {
     const well = this.#fleet.actors.filter(({ isTroubled }) => !isTroubled)
-    if (mayBeAnybody && this.#random() < 0.15)
+    if (mayBeAnyPeer && this.#random() < 0.15)
       return well[Math.floor(this.#between(0, well.length))]
-    let holder: Actor<Told> | undefined
+    let holder: Actor<Reported> | undefined
     await this.#until('a healthy process holds it', () => {
       holder = this.#options.holder()
       return holder !== undefined && !holder.isTroubled
@@ -90,9 +90,9 @@ export class FaultInjector<Told> {
   }
 
   /** The first of a kind lasts long enough for a session to end. */
-  async #happen(kind: FaultKind, actor: Actor<Told>, isFirst: boolean): Promise<void> {
-    const { stopMsAtMost = 30_000 } = this.#options
-    const long = this.#between(longMs, Math.max(longMs + 1_000, stopMsAtMost))
+  async #happen(kind: FaultKind, actor: Actor<Reported>, isFirst: boolean): Promise<void> {
+    const { maxStopMs = 30_000 } = this.#options
+    const long = this.#between(longMs, Math.max(longMs + 1_000, maxStopMs))
     switch (kind) {
       case 'stop':
       case 'long-stop':
@@ -118,7 +118,7 @@ export class FaultInjector<Told> {
     }
   }
 
-  async #kill(actor: Actor<Told>): Promise<void> {
+  async #kill(actor: Actor<Reported>): Promise<void> {
     await actor.kill()
     await this.#pause(this.#between(50, 2_000))
     if (this.#options.isEnough()) return

@@ -13,21 +13,21 @@ import { Network } from './network.ts'
 const size = 5
 const port = 7_400
 
-export interface FleetOptions<Told> extends Pick<ActorOptions<Told>, 'program' | 'tell'> {
+export interface FleetOptions<Reported> extends Pick<ActorOptions<Reported>, 'program' | 'tell'> {
   readonly name: string
   readonly sabotage: string | undefined
 }
 
-export class Fleet<Told> implements AsyncDisposable {
-  readonly actors: readonly Actor<Told>[]
+export class Fleet<Reported> implements AsyncDisposable {
+  readonly actors: readonly Actor<Reported>[]
   /** Why separate hosts, and therefore partitions, are unavailable. */
   readonly hindrance: string | undefined
   readonly network: Network | undefined
   readonly #folder = mkdtempSync(join(tmpdir(), 'quorate-chaos-'))
   readonly #atOnce = () => this.#removeAtOnce()
 
-  private constructor(options: FleetOptions<Told>, network: Network | string) {
-    const { program, tell, name: what, sabotage } = options
+  private constructor(options: FleetOptions<Reported>, network: Network | string) {
+    const { program, tell: report, name: what, sabotage } = options
     if (typeof network === 'string') this.hindrance = network
     else this.network = network
     process.once('exit', this.#atOnce)
@@ -41,12 +41,12 @@ export class Fleet<Told> implements AsyncDisposable {
       const host = this.#hostOf(number)
       const made = { cluster, name, directory, expect: size, sabotage, worker, host }
       const enter = this.network?.enter(number) ?? []
-      return new Actor({ program, number, made, enter, tell })
+      return new Actor({ program, number, made, enter, tell: report })
     })
   }
 
   /** Resolves when all are ready. */
-  static async gather<Told>(options: FleetOptions<Told>): Promise<Fleet<Told>> {
+  static async gather<Reported>(options: FleetOptions<Reported>): Promise<Fleet<Reported>> {
     const fleet = new Fleet(options, await Network.make(size))
     try {
       for (const actor of fleet.actors) actor.start()

@@ -23,8 +23,8 @@ describe('the hosts of a chaos run', function () {
       said += chunk
     })
     await until('the fixture reports', () => said.endsWith('\n'), 30_000)
-    const told = /the hosts stand: (.*)/.exec(said)?.[1]
-    if (told !== undefined) return { child, hosts: JSON.parse(told) }
+    const reported = /the hosts stand: (.*)/.exec(said)?.[1]
+    if (reported !== undefined) return { child, hosts: JSON.parse(reported) }
     console.log(`        ${said.trim()}`)
     // It may have ended by itself already.
     if (child.connected) child.disconnect()

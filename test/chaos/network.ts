@@ -25,8 +25,8 @@ export class Network {
 
   /** Creates `size` hosts, or returns the reason why it cannot. */
   static async make(size: number): Promise<Network | string> {
-    const hindrance = unsupportedReason()
-    if (hindrance !== undefined) return hindrance
+    const unsupported = unsupportedReason()
+    if (unsupported !== undefined) return unsupported
     await removeAbandoned()
     const cleaner = fork(cleanerProgram, {
       detached: true,

@@ -8,21 +8,22 @@ import { createPeer } from '@quorate/test-support/peers'
 import type { Peer } from 'quorate'
 import type { Command, Phase, ProcessSettings, StatusMessage } from './commands.ts'
 
-export interface ProcessContext<Told> {
+export interface ProcessContext<Reported> {
   readonly peer: Peer
   readonly made: ProcessSettings
-  readonly tell: (told: Told) => void
+  readonly tell: (reported: Reported) => void
   /** Each signal aborts when its phase begins. After `stop`, other peers may no longer answer. */
   readonly phases: Readonly<Record<Phase, AbortSignal>>
   readonly isToStay: () => boolean
 }
 
 /** Runs `play`, which must return on `stop` or reject with the reason of that signal. */
-export async function runProcess<Told>(
-  play: (processContext: ProcessContext<Told>) => Promise<void>,
+export async function runProcess<Reported>(
+  play: (processContext: ProcessContext<Reported>) => Promise<void>,
 ): Promise<void> {
   const made = JSON.parse(process.argv[2] ?? '{}') as ProcessSettings
-  const tell = (told: Told | StatusMessage) => process.send?.(told, undefined, undefined, () => {})
+  const report = (reported: Reported | StatusMessage) =>
+    process.send?.(reported, undefined, undefined, () => {})
   const ends = {
     rest: new AbortController(),
     sum: new AbortController(),
@@ -53,14 +54,16 @@ export async function runProcess<Told>(
     ...(seeds === undefined ? {} : { discovery: { lan: false, seeds } }),
   })
   await peer.ready()
-  tell({ type: 'ready' })
+  report({ type: 'ready' })
   const { rest, sum, stop } = ends
   const signals = { rest: rest.signal, sum: sum.signal, stop: stop.signal }
-  await play({ peer, made, tell, phases: signals, isToStay: () => isToStay }).catch((error) => {
-    if (error !== stop.signal.reason) throw error
-  })
+  await play({ peer, made, tell: report, phases: signals, isToStay: () => isToStay }).catch(
+    (error) => {
+      if (error !== stop.signal.reason) throw error
+    },
+  )
   await peer.stop()
-  tell({ type: 'stopped' })
+  report({ type: 'stopped' })
   process.channel?.unref()
 }
 

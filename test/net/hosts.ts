@@ -205,15 +205,15 @@ export async function deathKnown(
   by: readonly PeerProcess[],
   since: number,
 ): Promise<number[]> {
-  const told = (peer: PeerProcess) =>
+  const reported = (peer: PeerProcess) =>
     eventOf(
       peer,
       since,
       ({ type, payload }) => type === 'member:dead' && payload.member?.id === dead.id,
     )
   const what = `${dead.name} is declared dead by ${by.map(({ name }) => name).join(', ')}`
-  await until(what, () => by.every((peer) => told(peer) !== undefined), longMs)
-  return by.map((peer) => (told(peer)?.at ?? 0) - since).sort((a, b) => a - b)
+  await until(what, () => by.every((peer) => reported(peer) !== undefined), longMs)
+  return by.map((peer) => (reported(peer)?.at ?? 0) - since).sort((a, b) => a - b)
 }
 
 /** Sorted milliseconds from `since` until each of these peers knew a leader of a later term. */
@@ -222,17 +222,21 @@ export async function leaderKnown(
   term: number,
   since: number,
 ): Promise<number[]> {
-  const told = (peer: PeerProcess) =>
+  const reported = (peer: PeerProcess) =>
     eventOf(peer, since, ({ payload }) => (payload.leader?.term ?? 0) > term)
-  await until('all know a new leader', () => by.every((peer) => told(peer) !== undefined), longMs)
-  return by.map((peer) => (told(peer)?.at ?? 0) - since).sort((a, b) => a - b)
+  await until(
+    'all know a new leader',
+    () => by.every((peer) => reported(peer) !== undefined),
+    longMs,
+  )
+  return by.map((peer) => (reported(peer)?.at ?? 0) - since).sort((a, b) => a - b)
 }
 
 /** Sorted milliseconds from `since` until each of these peers had no leader. */
 export async function leaderLost(by: readonly PeerProcess[], since: number): Promise<number[]> {
-  const told = (peer: PeerProcess) => eventOf(peer, since, isLoss)
-  await until('all have no leader', () => by.every((peer) => told(peer) !== undefined), longMs)
-  return by.map((peer) => (told(peer)?.at ?? 0) - since).sort((a, b) => a - b)
+  const reported = (peer: PeerProcess) => eventOf(peer, since, isLoss)
+  await until('all have no leader', () => by.every((peer) => reported(peer) !== undefined), longMs)
+  return by.map((peer) => (reported(peer)?.at ?? 0) - since).sort((a, b) => a - b)
 }
 
 export function isLoss({ type, payload }: PeerEvent): boolean {

@@ -20,9 +20,9 @@ import {
   unsupportedReason,
 } from '@quorate/test-support/net/namespaces'
 
-const hindrance = unsupportedReason()
-if (hindrance !== undefined) {
-  console.error(`npm run test:net cannot run here: ${hindrance}`)
+const unsupported = unsupportedReason()
+if (unsupported !== undefined) {
+  console.error(`npm run test:net cannot run here: ${unsupported}`)
   process.exit(2)
 }
 

@@ -29,8 +29,8 @@ export class WorkerProcess {
     this.#child.on('error', () => {})
     this.#wakePipe = this.#child.stdio[wakePipe] as Writable
     this.#wakePipe.on('error', () => {})
-    this.#child.on('message', (told: WorkerMessage) => {
-      this.#messages.push(told)
+    this.#child.on('message', (reported: WorkerMessage) => {
+      this.#messages.push(reported)
       const { resolve } = this.#changed
       this.#changed = Promise.withResolvers()
       resolve()
@@ -48,8 +48,8 @@ export class WorkerProcess {
   ): Promise<Extract<WorkerMessage, { type: T }>> {
     const late = AbortSignal.timeout(limitMs)
     for (;;) {
-      const told = this.#messages.find((one) => one.type === type)
-      if (told !== undefined) return told as Extract<WorkerMessage, { type: T }>
+      const reported = this.#messages.find((one) => one.type === type)
+      if (reported !== undefined) return reported as Extract<WorkerMessage, { type: T }>
       await Promise.race([this.#changed.promise, once(late, 'abort')])
       if (late.aborted)
         throw new Error(`${this.name} did not report "${type}" within ${limitMs} ms`)

@@ -8,7 +8,7 @@ import { createPeer } from 'quorate'
 import { type Order, type WorkerMessage, wakePipe } from './messages.ts'
 
 const [cluster = '', name = '', url = '', sibling] = process.argv.slice(2)
-const tell = (told: WorkerMessage) => process.send?.(told, undefined, undefined, () => {})
+const report = (reported: WorkerMessage) => process.send?.(reported, undefined, undefined, () => {})
 
 // The parent has exited. A paused sibling cannot notice that, so this worker resumes it.
 process.once('disconnect', () => {
@@ -19,14 +19,14 @@ process.on('message', (order: Order) => void write(order))
 
 const peer = await createPeer({ cluster, name, bootstrap: { expect: 3 } })
 await peer.ready()
-tell({ type: 'ready' })
+report({ type: 'ready' })
 
 async function write(order: Order): Promise<void> {
   await using held = await lock(peer, 'report').acquire()
-  tell({ type: 'holds', token: held.fencingToken })
+  report({ type: 'holds', token: held.fencingToken })
 
   const { isHeld } = held
-  tell({ type: 'looked', isHeld })
+  report({ type: 'looked', isHeld })
   if (!isHeld) return
   // Stands in for a long garbage collection, a closed laptop or a virtual machine migration.
   if (order.type === 'hold-and-stop') process.kill(process.pid, 'SIGSTOP')
@@ -34,8 +34,8 @@ async function write(order: Order): Promise<void> {
 
   const headers = fencingHeaders(held.fencingToken)
   const response = await fetch(url, { method: 'PUT', headers, body: `written by ${name}` })
-  tell({ type: 'wrote', status: response.status, answer: await response.text() })
-  tell({ type: 'looked-again', isHeld: held.isHeld, hasHeard: held.signal.aborted })
+  report({ type: 'wrote', status: response.status, answer: await response.text() })
+  report({ type: 'looked-again', isHeld: held.isHeld, hasHeard: held.signal.aborted })
 }
 
 function wake(pid: number): void {

@@ -23,7 +23,7 @@ export type WorkerEvent =
     }
   | { readonly type: 'session'; readonly change: 'open' | 'suspend' | 'resume' | 'expire' }
   /** The peer cannot take part, or has stopped. */
-  | { readonly type: 'trouble'; readonly text: string }
+  | { readonly type: 'problem'; readonly text: string }
 
 export type MemberChange = 'join' | 'suspect' | 'alive' | 'dead' | 'leave' | 'update'
 
@@ -71,7 +71,7 @@ export interface Asked {
 
 /** Worker to tour: `at` is the worker's own reading of the monotonic clock. */
 export type WorkerMessage =
-  | { readonly at: number; readonly news: WorkerEvent }
+  | { readonly at: number; readonly event: WorkerEvent }
   | { readonly at: number; readonly answerTo: number; readonly answer: unknown }
   | { readonly at: number; readonly answerTo: number; readonly error: string }
 

@@ -8,8 +8,8 @@
  *     node examples/local-cluster/src/worker.ts my-cluster 3
  */
 import { createPeer } from 'quorate'
+import { emitEvent, report } from './orders/events.ts'
 import { obey } from './orders/obey.ts'
-import { report, tell } from './orders/tell.ts'
 
 const [cluster = 'my-cluster', expect] = process.argv.slice(2)
 
@@ -32,14 +32,14 @@ await announce()
 peer.on('session:expire', announce)
 
 obey(peer)
-tell({ type: 'ready' })
+emitEvent({ type: 'ready' })
 
 for await (const batch of peer.state.watch('/workers', { from: 'snapshot' })) {
   if (batch.type === 'resync') {
-    tell({ type: 'workers', names: batch.entries.map(({ path }) => lastName(path)) })
+    emitEvent({ type: 'workers', names: batch.entries.map(({ path }) => lastName(path)) })
   } else {
     for (const { type, path } of batch.changes) {
-      tell({ type: 'worker', change: type, name: lastName(path) })
+      emitEvent({ type: 'worker', change: type, name: lastName(path) })
     }
   }
 }

@@ -16,7 +16,6 @@ import {
   type Machine,
   type PeerId,
   type Ports,
-  type Term,
   type Timing,
   unreachable,
 } from '@quorate/kernel'
@@ -24,12 +23,11 @@ import type { Member, Membership, MembershipEffect, MembershipInput } from '@quo
 import {
   claimsLeadership,
   defaultLimits,
-  encode as encodeStateMessage,
   epochOf,
   type Limits,
   type ReplicatedState,
+  type SessionStatus,
   type StateEffect,
-  speaksForTerm,
   WatchHub,
 } from '@quorate/replicated-state'
 import { Autopilot } from './autopilot/autopilot.ts'
@@ -41,17 +39,19 @@ import { RebootstrapGuard } from './lifecycle/rebootstrap-guard.ts'
 import { Shutdown } from './lifecycle/shutdown.ts'
 import { SyncTime } from './lifecycle/sync-time.ts'
 import { createMachines } from './machines.ts'
-import { type Arrival, Inbox, type StateArrival } from './routing/inbox.ts'
-import { routeAdoption, routeElection, routeFounding, routeShutdown } from './routing/routes.ts'
+import { type Inbound, type InboundState, Inbox } from './routing/inbox.ts'
+import { routeAdoption, routeBootstrap } from './routing/route-bootstrap.ts'
+import { routeElection } from './routing/route-election.ts'
+import { routeMembership } from './routing/route-membership.ts'
+import { routeShutdown } from './routing/route-shutdown.ts'
+import { routeState } from './routing/route-state.ts'
 import { StepContext } from './routing/step-context.ts'
 import {
+  type BootstrapRefusal,
+  bootstrapRefusal,
   encodeSettings,
-  type FoundingRefusal,
-  foundingRefusal,
-  identityError,
   settingsRefusal,
 } from './settings.ts'
-import type { Component } from './wire/frame.ts'
 import type { Detour } from './wire/generated/frame.js'
 
 export class Cluster implements Machine<ClusterInput, ClusterEffect> {
@@ -107,14 +107,14 @@ export class Cluster implements Machine<ClusterInput, ClusterEffect> {
       election,
       bootCounter: boot.counter,
       inbox: this.#inbox,
-      turn: this.#context,
+      context: this.#context,
       clusterId: () => this.clusterId,
     })
-    const { standing } = this
-    const reach = this.#connections
-    const hasCrashed = (peer: PeerId) => reach.hasCrashed(peer)
-    const shared = { id, timing, membership, election, state, standing, hasCrashed }
-    this.#autopilot = new Autopilot({ ...shared, links: reach })
+    const { standing: status } = this
+    const connections = this.#connections
+    const hasCrashed = (peer: PeerId) => connections.hasCrashed(peer)
+    const shared = { id, timing, membership, election, state, standing: status, hasCrashed }
+    this.#autopilot = new Autopilot({ ...shared, links: connections })
     this.#rebootstrapGuard = new RebootstrapGuard({
       ...shared,
       looksAround: options.looksAround !== false,
@@ -203,9 +203,9 @@ export class Cluster implements Machine<ClusterInput, ClusterEffect> {
       case 'metadata':
         return this.#context.to('membership', input)
       case 'frame':
-        return this.#onArrivals(this.#inbox.read(input, this.clusterId), input.from, now)
+        return this.#onInbound(this.#inbox.read(input, this.clusterId), input.from, now)
       case 'gossip':
-        return this.#onArrivals(this.#inbox.readGossip(input, this.clusterId), input.from, now)
+        return this.#onInbound(this.#inbox.readGossip(input, this.clusterId), input.from, now)
       case 'link-opened':
       case 'link-failed':
       case 'link-closed':
@@ -290,47 +290,47 @@ export class Cluster implements Machine<ClusterInput, ClusterEffect> {
     for (const { to, bytes } of frames) this.#connections.send(to, bytes, now)
   }
 
-  #onDetour(from: PeerId, message: Detour, now: Instant): void {
-    const frame = this.#connections.onDetour(from, message, now)
+  #onRelayed(from: PeerId, message: Detour, now: Instant): void {
+    const frame = this.#connections.onRelayed(from, message, now)
     if (frame === undefined) return
-    this.#onArrivals(this.#inbox.readPassedOn(frame, this.clusterId), frame.from, now)
+    this.#onInbound(this.#inbox.readPassedOn(frame, this.clusterId), frame.from, now)
   }
 
   /**
    * Handles messages one at a time, so that all machines learn of a new term or leader before the
    * next message.
    */
-  #onArrivals(arrivals: readonly Arrival[], from: PeerId, now: Instant): void {
-    for (const arrival of arrivals) {
-      switch (arrival.type) {
+  #onInbound(messages: readonly Inbound[], from: PeerId, now: Instant): void {
+    for (const inbound of messages) {
+      switch (inbound.type) {
         case 'founding':
-          this.#context.to('founding', { type: 'message', from, message: arrival.message })
+          this.#context.to('founding', { type: 'message', from, message: inbound.message })
           break
         case 'election':
-          this.#context.to('election', { type: 'message', from, message: arrival.message })
+          this.#context.to('election', { type: 'message', from, message: inbound.message })
           break
         case 'state':
-          this.#onStateMessage(from, arrival, now)
+          this.#onStateMessage(from, inbound, now)
           break
         case 'membership':
-          this.#onMembershipMessage({ type: 'stream', from, bytes: arrival.bytes }, now)
+          this.#onMembershipMessage({ type: 'stream', from, bytes: inbound.bytes }, now)
           break
         case 'heard-founded':
-          this.#context.to('founding', arrival)
+          this.#context.to('founding', inbound)
           break
         case 'new-boot':
         case 'earlier-boot':
         case 'known-boot':
-          this.#connections.onLife(from, arrival)
+          this.#connections.onBoot(from, inbound)
           break
         case 'detour':
-          this.#onDetour(from, arrival.message, now)
+          this.#onRelayed(from, inbound.message, now)
           break
         case 'mark':
-          this.#context.push(arrival)
+          this.#context.push(inbound)
           break
         default:
-          unreachable(arrival)
+          unreachable(inbound)
       }
       this.#drain(now)
     }
@@ -340,7 +340,7 @@ export class Cluster implements Machine<ClusterInput, ClusterEffect> {
    * The term check. A new term must reach replicated state before the first message of that term
    * does.
    */
-  #onStateMessage(from: PeerId, { message, isGossip }: StateArrival, now: Instant): void {
+  #onStateMessage(from: PeerId, { message, isGossip }: InboundState, now: Instant): void {
     // A pubsub message may be old, so it neither establishes a leader nor gets a stale-term reply.
     const isLate = isGossip && message.term < this.election.term
     if (isLate) return this.#context.mark('message-of-other-term')
@@ -363,7 +363,7 @@ export class Cluster implements Machine<ClusterInput, ClusterEffect> {
           this.#onMembershipEffects(this.membership.step(next.input, now), now)
           break
         case 'founding':
-          this.#onFoundingEffects(this.#founding?.step(next.input, now) ?? [], now)
+          this.#onBootstrapEffects(this.#founding?.step(next.input, now) ?? [], now)
           break
         case 'election':
           this.#onElectionEffects(this.election.step(next.input, now), now)
@@ -379,29 +379,10 @@ export class Cluster implements Machine<ClusterInput, ClusterEffect> {
 
   #onMembershipEffects(effects: readonly MembershipEffect[], now: Instant): void {
     for (const effect of effects) {
-      switch (effect.type) {
-        case 'datagram':
-        case 'mark':
-          this.#context.push(effect)
-          break
-        case 'stream':
-          this.#context.mail(effect.to, effect.bytes, this.#connections.isOpen(effect.to))
-          this.#connections.demand(effect.to, now)
-          break
-        case 'member':
-          this.#onMember(effect, now)
-          break
-        case 'dropped':
-          this.#context.mark(`datagram-dropped-${effect.reason}`)
-          break
-        case 'cloned':
-          this.#context.push({ type: 'fatal', error: identityError(effect.address) })
-          break
-        case 'left':
-          if (this.#shutdown?.left() === true) this.#context.push({ type: 'left' })
-          break
-        default:
-          unreachable(effect)
+      routeMembership(this.#context, effect, this.#connections, now)
+      if (effect.type === 'member') this.#onMember(effect, now)
+      else if (effect.type === 'left' && this.#shutdown?.left() === true) {
+        this.#context.push({ type: 'left' })
       }
     }
   }
@@ -413,14 +394,13 @@ export class Cluster implements Machine<ClusterInput, ClusterEffect> {
   }
 
   #onMember(effect: Extract<MembershipEffect, { type: 'member' }>, now: Instant): void {
-    this.#context.push(effect)
     const { member } = effect
     if (member.id === this.id) return
     this.#autopilot.onMember(member, now)
     const isAlive = member.status === 'alive' || member.status === 'suspect'
     this.#context.to('election', { type: isAlive ? 'alive' : 'not-alive', peer: member.id })
-    if (member.status === 'dead') this.#connections.doubt(member.id)
-    else if (member.status === 'alive') this.#connections.hurry(member.id, now)
+    if (member.status === 'dead') this.#connections.recheck(member.id)
+    else if (member.status === 'alive') this.#connections.retryNow(member.id, now)
     this.#updateStatus(now)
   }
 
@@ -429,7 +409,8 @@ export class Cluster implements Machine<ClusterInput, ClusterEffect> {
     const members = this.membership.members()
     const configuration = this.state.configuration
     if (configuration === undefined) {
-      if (this.#founding?.isBound === true) this.#context.toAll(this.standing.foundings(members))
+      if (this.#founding?.isBound === true)
+        this.#context.toAll(this.standing.bootstrapInputs(members))
       else routeAdoption(this.#context, this.standing.adopt(members))
     }
     this.#updateGuard(members, now)
@@ -462,15 +443,15 @@ export class Cluster implements Machine<ClusterInput, ClusterEffect> {
     if (hasLog) this.#guard = undefined
   }
 
-  #onFoundingEffects(effects: readonly FoundingEffect[], now: Instant): void {
-    const reasonOf = (refusal: FoundingRefusal) => this.#reasonOf(refusal)
-    routeFounding(this.#context, effects, this.election.durableTerm, reasonOf)
+  #onBootstrapEffects(effects: readonly FoundingEffect[], now: Instant): void {
+    const reasonOf = (refusal: BootstrapRefusal) => this.#reasonOf(refusal)
+    routeBootstrap(this.#context, effects, this.election.durableTerm, reasonOf)
     if (effects.length > 0) this.#updateStatus(now)
   }
 
-  #reasonOf(refusal: FoundingRefusal): string {
+  #reasonOf(refusal: BootstrapRefusal): string {
     const nameOf = (peer: PeerId) => this.membership.get(peer)?.name ?? peer
-    return foundingRefusal(refusal, this.#settings, nameOf)
+    return bootstrapRefusal(refusal, this.#settings, nameOf)
   }
 
   /**
@@ -486,58 +467,22 @@ export class Cluster implements Machine<ClusterInput, ClusterEffect> {
   #onStateEffects(effects: readonly StateEffect[], now: Instant): void {
     this.#nameCluster()
     for (const effect of effects) {
-      switch (effect.type) {
-        case 'send': {
-          const { message } = effect
-          const term = speaksForTerm(message) ? message.term : undefined
-          this.#send(effect.to, 'state', encodeStateMessage(message), term)
-          break
-        }
-        case 'publish':
-          this.#send(undefined, 'state', encodeStateMessage(effect.message), effect.message.term)
-          break
-        case 'persist':
-          this.#context.persist('state', effect.token, effect.records)
-          break
-        case 'confirm':
-          this.#context.to('election', effect)
-          break
-        case 'configuration':
-          this.#onConfiguration(effect, now)
-          break
-        case 'position':
-        case 'quiesced':
-          this.#context.to('election', effect)
-          break
-        case 'learners':
-          this.#context.to('election', effect)
-          this.standing.learners = effect.learners
-          this.#updateStatus(now)
-          break
-        case 'applied':
-          this.watches.applied(effect.batch)
-          this.#context.push(effect)
-          break
-        case 'installed':
-          this.watches.installed(effect.revision)
-          this.#context.push(effect)
-          break
-        case 'session':
-          if (effect.status === 'closed' || effect.status === 'expired') this.#shutdown?.closed(now)
-          this.#context.push(effect)
-          break
-        case 'result':
-        case 'readable':
-        case 'read-refused':
-        case 'seats-set':
-        case 'listen':
-        case 'mark':
-          this.#context.push(effect)
-          break
-        default:
-          unreachable(effect)
-      }
+      routeState(this.#context, effect, this.election.durableTerm)
+      if (effect.type === 'applied') this.watches.applied(effect.batch)
+      else if (effect.type === 'installed') this.watches.installed(effect.revision)
+      else if (effect.type === 'configuration') this.#onConfiguration(effect, now)
+      else if (effect.type === 'learners') this.#onLearners(effect.learners, now)
+      else if (effect.type === 'session') this.#onSession(effect.status, now)
     }
+  }
+
+  #onLearners(learners: LocalStatus['learners'], now: Instant): void {
+    this.standing.learners = learners
+    this.#updateStatus(now)
+  }
+
+  #onSession(status: SessionStatus, now: Instant): void {
+    if (status === 'closed' || status === 'expired') this.#shutdown?.closed(now)
   }
 
   #onConfiguration(effect: Extract<StateEffect, { type: 'configuration' }>, now: Instant): void {
@@ -558,32 +503,23 @@ export class Cluster implements Machine<ClusterInput, ClusterEffect> {
   }
 
   #advanceShutdown(now: Instant): void {
-    const departure = this.#shutdown
-    if (departure === undefined) return
+    const shutdown = this.#shutdown
+    if (shutdown === undefined) return
     const voters = this.state.committedVoters
-    const step = departure.tick(now, {
+    const step = shutdown.tick(now, {
       id: this.id,
       voters,
       hasSession: (peer) => this.state.sessions.of(peer) !== undefined,
       hasRetired: (peer) => this.#autopilot.hasRetired(peer),
       leader: this.election.leader,
       configuration: this.state.configuration,
-      heir: () => this.#autopilot.heir(now),
+      transferee: () => this.#autopilot.transferee(now),
       isAlone: () => this.#autopilot.isAlone(),
     })
     if (step === undefined) return
     const hasSession = this.state.session !== undefined
-    if (step.type === 'close-session' && !hasSession) departure.closed(now)
+    if (step.type === 'close-session' && !hasSession) shutdown.closed(now)
     routeShutdown(this.#context, step)
     this.#drain(now)
-  }
-
-  #send(
-    to: PeerId | undefined,
-    room: Component,
-    message: Uint8Array,
-    term: Term | undefined,
-  ): void {
-    this.#context.send(to, { room, message }, term, this.election.durableTerm)
   }
 }

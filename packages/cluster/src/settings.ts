@@ -14,7 +14,7 @@ import { Settings as WireSettings } from './wire/generated/frame.js'
 /**
  * The settings that only the initial voters must agree on. The number of voters can change later.
  */
-const founders: ReadonlySet<keyof WireSettings> = new Set(['store', 'voters'])
+const bootstrapOnly: ReadonlySet<keyof WireSettings> = new Set(['store', 'voters'])
 
 export interface BootstrapSettings {
   readonly timing: Timing
@@ -53,7 +53,7 @@ export function limitsOf(settings: Uint8Array): Limits {
 }
 
 /** The target number of voters at bootstrap. */
-export function foundingSeats(settings: Uint8Array): number {
+export function initialVoterCount(settings: Uint8Array): number {
   return read(settings)?.voters ?? 1
 }
 
@@ -64,7 +64,7 @@ export function areOfDisks(settings: Uint8Array): boolean {
 
 /** Returns an error if this peer's settings do not match the cluster's. */
 export function settingsRefusal(own: Uint8Array, others: Uint8Array): QuorateError | undefined {
-  const difference = settingsDifference(own, others, founders)
+  const difference = settingsDifference(own, others, bootstrapOnly)
   return difference === undefined
     ? undefined
     : new QuorateError('ERR_QUORATE_SETTINGS', difference, { difference })
@@ -104,11 +104,11 @@ export function overtakenRefusal(boot: number, latestBoot: number): string {
   )
 }
 
-export type FoundingRefusal = Extract<FoundingEffect, { type: 'refused' }>
+export type BootstrapRefusal = Extract<FoundingEffect, { type: 'refused' }>
 
 /** Explains why peers that see each other do not bootstrap a cluster. */
-export function foundingRefusal(
-  refusal: FoundingRefusal,
+export function bootstrapRefusal(
+  refusal: BootstrapRefusal,
   own: Uint8Array,
   nameOf: (peer: PeerId) => string,
 ): string {

@@ -3,8 +3,8 @@ import { lanTiming, wanTiming } from '@quorate/kernel'
 import { defaultLimits, limitsAtMost } from '@quorate/replicated-state'
 import {
   areOfDisks,
+  bootstrapRefusal,
   encodeSettings,
-  foundingRefusal,
   limitsOf,
   settingsRefusal,
 } from '../src/settings.ts'
@@ -20,13 +20,13 @@ const memory = encodeSettings({
 describe('settings', () => {
   it('refuses initial voters with another kind of store, and reports both values', () => {
     const refusal = { type: 'refused', reason: 'settings', peer: 'b', settings: memory } as const
-    const text = foundingRefusal(refusal, disk, () => 'orders-2')
+    const text = bootstrapRefusal(refusal, disk, () => 'orders-2')
     assert.match(text, /^orders-2 does not agree .*: store is disk here and memory in the cluster$/)
   })
 
   it('a waiting bootstrap names the peers it waits for, and what to do', () => {
     const refusal = { type: 'refused', reason: 'waiting', peers: ['b', 'c'] } as const
-    const text = foundingRefusal(refusal, disk, (peer) => `orders-${peer}`)
+    const text = bootstrapRefusal(refusal, disk, (peer) => `orders-${peer}`)
     assert.match(text, /^bootstrap is waiting for orders-b and orders-c, .* with empty storage$/)
   })
 
@@ -68,7 +68,7 @@ describe('settings', () => {
       /^valueBytes is 77 here and 1048576 in the cluster, storeBytes is 4294967295 here/,
     )
     const refusal = { type: 'refused', reason: 'settings', peer: 'b', settings: other } as const
-    const text = foundingRefusal(refusal, disk, () => 'orders-2')
+    const text = bootstrapRefusal(refusal, disk, () => 'orders-2')
     assert.match(text, /valueBytes is 1048576 here and 77 in the cluster/)
   })
 

@@ -24,13 +24,13 @@ class Bench {
   now = 0
   readonly marks: string[] = []
   /** The latest known boot counters that this peer reported to others, in order. */
-  readonly toldLives: (readonly [PeerId, number])[] = []
+  readonly reportedBoots: (readonly [PeerId, number])[] = []
   readonly refusals: string[] = []
   readonly #sent: { to: PeerId; message: ElectionMessage | StateMessage }[] = []
 
   constructor() {
-    const founders = { algorithm: 'bully', voters: 5, isDurable: true } as const
-    const settings = encodeSettings({ timing: lanTiming, ...founders })
+    const bootstrapOnly = { algorithm: 'bully', voters: 5, isDurable: true } as const
+    const settings = encodeSettings({ timing: lanTiming, ...bootstrapOnly })
     const proposal = { id: clusterId, voters, settings }
     const founding = encodeFoundingRecord({ state: 'installed', proposal, abandoned: [] })
     const ports = {
@@ -86,7 +86,7 @@ class Bench {
     if (effect.type === 'refused') this.refusals.push(effect.reason)
     if (effect.type !== 'frame') return
     for (const { room, message: bytes } of decodeFrame(effect.bytes)?.parts ?? []) {
-      if (room === 'boot') this.toldLives.push([effect.to, Boot.decode(bytes).latest])
+      if (room === 'boot') this.reportedBoots.push([effect.to, Boot.decode(bytes).latest])
       if (room === 'boot' || room === 'detour') continue
       const message = room === 'election' ? decodeElectionMessage(bytes) : decode(bytes)
       if (room !== 'founding' && message !== undefined) this.#sent.push({ to: effect.to, message })
@@ -164,14 +164,14 @@ describe('boot counter check', () => {
   it('ignores a frame from a run that has ended, and replies with the latest boot counter', () => {
     const bench = new Bench().receiveOf(3, 'b', probe(5))
     bench.receiveOf(2, 'b', probe(6))
-    assert.deepEqual(bench.toldLives, [['b', 3]])
+    assert.deepEqual(bench.reportedBoots, [['b', 3]])
     assert.equal(bench.cluster.election.term, 5)
   })
 
   it('does not answer a reply, so two peers that consider each other outdated cannot loop', () => {
     const bench = new Bench().receiveOf(3, 'b', probe(5))
     bench.receiveOf(2, 'b', known(1))
-    assert.deepEqual(bench.toldLives, [])
+    assert.deepEqual(bench.reportedBoots, [])
   })
 
   it('warns once when others know a later run of this peer', () => {

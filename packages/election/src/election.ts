@@ -64,26 +64,26 @@ export class Election implements Machine<ElectionInput, ElectionEffect> {
     this.#voterSet = new VoterSet(id)
     this.#stickiness = new Stickiness(stickinessMs, hasRestarted ? now + stickinessMs : undefined)
     this.#campaignPhase = new CampaignPhase({ roundMs, longestMs: stickinessMs, random })
-    const [electorate, outbox] = [this.#voterSet, this.#outbox]
-    const rooms = { id, electorate, standing: this.#campaignPhase, outbox, terms: this.#terms }
+    const [voterSet, outbox] = [this.#voterSet, this.#outbox]
+    const machines = { id, voterSet, phase: this.#campaignPhase, outbox, terms: this.#terms }
     this.#campaign = new Campaign({
-      ...rooms,
+      ...machines,
       algorithm: options.algorithm ?? 'bully',
-      stand: () => this.#becomeCandidate(),
+      beginCampaign: () => this.#becomeCandidate(),
       lastLeader: () => this.#terms.leader,
     })
     this.#transfer = new Transfer({
-      ...rooms,
+      ...machines,
       roundMs,
-      canStand: () => this.#campaign.canStand(),
+      canCampaign: () => this.#campaign.canCampaign(),
       isFollowing: (peer) => this.#role === 'follower' && this.#terms.leader === peer,
-      stand: (leader) => {
+      beginCampaign: (leader) => {
         this.#stickiness.release(leader)
         this.#becomeCandidate(this.term)
       },
     })
     this.#voter = new Voter({
-      ...rooms,
+      ...machines,
       stickiness: this.#stickiness,
       campaign: this.#campaign,
       protects: (at) => this.#protects(at),
@@ -143,7 +143,7 @@ export class Election implements Machine<ElectionInput, ElectionEffect> {
     // Nothing is due during the stickiness period: an earlier tick would only be rescheduled.
     if (until !== undefined) return Math.max(until, this.#stickiness.until)
     if (phase.name !== 'idle') return undefined
-    if (this.#leader === undefined && !this.#campaign.canStand()) return undefined
+    if (this.#leader === undefined && !this.#campaign.canCampaign()) return undefined
     return Math.max(this.#stickiness.until, this.#now)
   }
 
@@ -172,7 +172,7 @@ export class Election implements Machine<ElectionInput, ElectionEffect> {
         break
       case 'learners':
         this.#voterSet.learners = input.learners
-        this.#leadership?.forgetStrangers()
+        this.#leadership?.forgetRemovedPeers()
         break
       case 'position':
       case 'priority':
@@ -225,9 +225,9 @@ export class Election implements Machine<ElectionInput, ElectionEffect> {
     if (!this.#terms.believes(termIn(message))) return
     switch (message.type) {
       case 'beat':
-        return this.#onBeat(from, message, now)
+        return this.#onHeartbeat(from, message, now)
       case 'beat-ack':
-        return this.#onBeatAck(from, message, now)
+        return this.#onHeartbeatAck(from, message, now)
       case 'ask':
       case 'answer':
       case 'token':
@@ -285,7 +285,7 @@ export class Election implements Machine<ElectionInput, ElectionEffect> {
     else if (term > this.term) this.#onHigherTerm(from, term, now)
   }
 
-  #onBeat(from: PeerId, { term, round }: MessageOf<'beat'>, now: Instant): void {
+  #onHeartbeat(from: PeerId, { term, round }: MessageOf<'beat'>, now: Instant): void {
     if (term < this.term) return this.#terms.answerStale(from, term)
     if (!this.#follow(from, term, now)) return
     this.#terms.sendWhenDurable(from, { type: 'beat-ack', term, round })
@@ -334,7 +334,7 @@ export class Election implements Machine<ElectionInput, ElectionEffect> {
 
   #campaignIfLeaderless(now: Instant): void {
     if (this.#leadership !== undefined || this.#campaignPhase.phase.name !== 'idle') return
-    if (this.#stickiness.protects(now) || !this.#campaign.canStand()) return
+    if (this.#stickiness.protects(now) || !this.#campaign.canCampaign()) return
     this.#campaign.begin(now)
   }
 
@@ -344,7 +344,7 @@ export class Election implements Machine<ElectionInput, ElectionEffect> {
     if (message.type !== 'answer') this.#terms.answerStale(from, message.term)
     // The ring consists of possible next leaders, so the current leader drops the token.
     if (message.type === 'token' && this.#leadership !== undefined) return
-    this.#campaign.onStanding(from, message, !this.#protects(now), now)
+    this.#campaign.onPhaseChange(from, message, !this.#protects(now), now)
   }
 
   /**
@@ -393,7 +393,7 @@ export class Election implements Machine<ElectionInput, ElectionEffect> {
     this.#countVotes(phase.answers, now)
   }
 
-  #onBeatAck(from: PeerId, { term, round }: MessageOf<'beat-ack'>, now: Instant): void {
+  #onHeartbeatAck(from: PeerId, { term, round }: MessageOf<'beat-ack'>, now: Instant): void {
     if (term > this.term) this.#onHigherTerm(from, term, now)
     else if (term === this.term) this.#leadership?.onAck(from, round, now)
   }
@@ -412,7 +412,7 @@ export class Election implements Machine<ElectionInput, ElectionEffect> {
   #onVoters(voters: readonly PeerId[], now: Instant): void {
     const areOthers = voters.join() !== this.#voterSet.voters.join()
     this.#voterSet.voters = voters
-    if (this.#leadership !== undefined) return this.#leadership.countAnew(now, areOthers)
+    if (this.#leadership !== undefined) return this.#leadership.resetCount(now, areOthers)
     if (this.#voterSet.votes) return this.#campaignIfLeaderless(now)
     if (this.#role === 'candidate') this.#becomeFollower(this.term)
     this.#campaignPhase.pause()
@@ -438,7 +438,7 @@ export class Election implements Machine<ElectionInput, ElectionEffect> {
 
   #onConnected(peer: PeerId, now: Instant): void {
     this.#voterSet.connected(peer)
-    if (this.#leadership !== undefined) return this.#leadership.greet(peer)
+    if (this.#leadership !== undefined) return this.#leadership.sendFirstHeartbeat(peer)
     if (!this.#voterSet.isVoter(peer)) return
     this.#campaign.requestFrom(peer)
     this.#campaignIfLeaderless(now)
@@ -463,17 +463,17 @@ export class Election implements Machine<ElectionInput, ElectionEffect> {
   #stepDown(mark: ElectionMark, now: Instant, term: Term = this.term): void {
     this.#outbox.mark(mark)
     this.#becomeFollower(term)
-    if (this.#campaign.canStand()) this.#campaign.startPreVote(now)
+    if (this.#campaign.canCampaign()) this.#campaign.startPreVote(now)
   }
 
   #becomeFollower(term: Term, vote?: PeerId): void {
     const changes = this.#role !== 'follower' || term !== this.term
-    const reign = this.#leadership
+    const leadership = this.#leadership
     if (this.#role === 'candidate') this.#campaignPhase.pause()
     this.#role = 'follower'
     this.#leadership = undefined
-    reign?.end()
-    if (reign !== undefined) this.#transfer.onReignOver()
+    leadership?.end()
+    if (leadership !== undefined) this.#transfer.onLeadershipEnded()
     if (term !== this.term) this.#transfer.stopProving()
     if (term !== this.term || vote !== undefined) this.#terms.accept(term, vote)
     if (changes) this.#outbox.push({ type: 'role', role: 'follower', term })
@@ -501,13 +501,13 @@ export class Election implements Machine<ElectionInput, ElectionEffect> {
       id: this.#id,
       term: this.term,
       timing: this.#timing,
-      electorate: this.#voterSet,
+      voterSet: this.#voterSet,
       outbox: this.#outbox,
     })
     this.#outbox.mark('won')
     this.#outbox.push({ type: 'role', role: 'leader', term: this.term })
     this.#setLeader(this.#id)
-    this.#leadership.countAnew(now)
+    this.#leadership.resetCount(now)
   }
 
   #setLeader(leader: PeerId | undefined): void {

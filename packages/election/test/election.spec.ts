@@ -43,14 +43,14 @@ describe('election: campaigning', () => {
   it('reports the winner as leader only once it holds its lease', () => {
     const bench = Bench.follower('b', three, 'c').input({ type: 'crashed', peer: 'c' })
     bench.persisted().receive('a', { type: 'vote', term: 6, granted: true })
-    const told = () => bench.effects().filter(({ type }) => type === 'leader')
-    assert.deepEqual(told(), [{ type: 'leader', leader: undefined, term: 5 }])
+    const reported = () => bench.effects().filter(({ type }) => type === 'leader')
+    assert.deepEqual(reported(), [{ type: 'leader', leader: undefined, term: 5 }])
     assert.deepEqual([bench.election.role, bench.election.isLeader(bench.now)], ['leader', false])
     bench.forget().receive('a', { type: 'beat-ack', term: 6, round: 1 })
-    assert.deepEqual(told(), [{ type: 'leader', leader: 'b', term: 6 }])
+    assert.deepEqual(reported(), [{ type: 'leader', leader: 'b', term: 6 }])
     assert.equal(bench.election.isLeader(bench.now), true)
     bench.forget().receive('c', { type: 'beat-ack', term: 6, round: 1 })
-    assert.deepEqual(told(), [], 'once')
+    assert.deepEqual(reported(), [], 'once')
   })
 
   it('retries quickly after a refusal for lack of evidence, then backs off', () => {

@@ -5,7 +5,7 @@ const three = ['a', 'b', 'c']
 const five = ['a', 'b', 'c', 'd', 'e']
 
 /** A network in which all peers have followed one leader for a while. */
-function reign(options: ConstructorParameters<typeof Network>[0]): [Network, Peer] {
+function leadership(options: ConstructorParameters<typeof Network>[0]): [Network, Peer] {
   const network = new Network(options)
   assert.ok(network.run(3_000, () => network.leaders().length === 1))
   network.run(500)
@@ -54,7 +54,7 @@ for (const algorithm of ['bully', 'ring'] as const) {
       for (const disk of [0, 2]) {
         const times: number[] = []
         for (let seed = 1; seed <= 200; seed++) {
-          const [network, leader] = reign({
+          const [network, leader] = leadership({
             seed,
             voters: seed % 2 === 0 ? three : five,
             algorithm,
@@ -76,7 +76,7 @@ for (const algorithm of ['bully', 'ring'] as const) {
     it('a paused leader is replaced after the stickiness period, and is not the leader when it resumes', () => {
       const times: number[] = []
       for (let seed = 1; seed <= 100; seed++) {
-        const [network, leader] = reign({ seed, voters: three, drift: true, algorithm })
+        const [network, leader] = leadership({ seed, voters: three, drift: true, algorithm })
         const start = network.now
         network.pause(leader.id, 3_000)
         assert.ok(network.run(2_000, another(network, leader)), `seed ${seed}`)
@@ -92,7 +92,7 @@ for (const algorithm of ['bully', 'ring'] as const) {
 
     it('two remaining voters with equal ranks always elect a leader, however unlucky their links', () => {
       for (let seed = 1; seed <= 200; seed++) {
-        const [network, leader] = reign({ seed, voters: three, algorithm })
+        const [network, leader] = leadership({ seed, voters: three, algorithm })
         network.weather = { ...fair, loss: 0.3, delayMs: [0.1, 40] }
         network.crash(leader.id, seed % 2 === 0)
         assert.ok(network.run(5_000, another(network, leader)), `seed ${seed}`)
@@ -101,7 +101,7 @@ for (const algorithm of ['bully', 'ring'] as const) {
 
     it('a leader that can send but not receive is replaced', () => {
       for (let seed = 1; seed <= 50; seed++) {
-        const [network, leader] = reign({ seed, voters: three, algorithm })
+        const [network, leader] = leadership({ seed, voters: three, algorithm })
         isolate(network, leader.id, 'in')
         assert.ok(network.run(2_000, another(network, leader)), `seed ${seed}`)
         const [next] = network.leaders()
@@ -123,7 +123,7 @@ for (const algorithm of ['bully', 'ring'] as const) {
 
     it('a voter stuck in a higher term gets a leader again, in a still higher term', () => {
       for (let seed = 1; seed <= 50; seed++) {
-        const [network, leader] = reign({ seed, voters: three, algorithm })
+        const [network, leader] = leadership({ seed, voters: three, algorithm })
         const stuck = network.peer(three.find((id) => id !== leader.id) ?? 'a')
         network.run(2_000)
         // This is the state left by a vote request from a candidate that dies immediately.
@@ -141,7 +141,7 @@ for (const algorithm of ['bully', 'ring'] as const) {
 
     it('a follower restarted during its leader’s lease does not help to grant a second lease', () => {
       for (let seed = 1; seed <= 100; seed++) {
-        const [network, leader] = reign({ seed, voters: three, drift: true, algorithm })
+        const [network, leader] = leadership({ seed, voters: three, drift: true, algorithm })
         const [one, other] = three.filter((id) => id !== leader.id)
         assert.ok(one !== undefined && other !== undefined)
         network.run(300 * network.random.next())
@@ -158,7 +158,7 @@ for (const algorithm of ['bully', 'ring'] as const) {
     })
 
     it('voters that all restart at once agree again after one stickiness period', () => {
-      const [network] = reign({ seed: 1, voters: three, algorithm })
+      const [network] = leadership({ seed: 1, voters: three, algorithm })
       for (const id of three) network.crash(id, false)
       network.run(10)
       for (const id of three) network.start(id)
@@ -172,7 +172,12 @@ for (const algorithm of ['bully', 'ring'] as const) {
     })
 
     it('learners follow the leader, also after it changes', () => {
-      const [network, leader] = reign({ seed: 3, voters: three, learners: ['y', 'z'], algorithm })
+      const [network, leader] = leadership({
+        seed: 3,
+        voters: three,
+        learners: ['y', 'z'],
+        algorithm,
+      })
       network.crash(leader.id)
       network.run(100)
       const [next] = network.leaders()
@@ -184,7 +189,7 @@ for (const algorithm of ['bully', 'ring'] as const) {
     })
 
     it('a stable leader costs only one heartbeat and one acknowledgement per voter and interval', () => {
-      const [network] = reign({ seed: 1, voters: three, algorithm })
+      const [network] = leadership({ seed: 1, voters: three, algorithm })
       network.sent.clear()
       network.run(5_000)
       assert.deepEqual([...network.sent.keys()].sort(), ['beat', 'beat-ack'])

@@ -41,6 +41,7 @@ export type {
 } from './ports/network.ts'
 export type { Ports, Secret, Secrets } from './ports/ports.ts'
 export type { Storage, StorageRecord, Stored } from './ports/storage.ts'
+export type { Position } from './position.ts'
 export { majority, majorityValue, type Tally, tally } from './quorum.ts'
 export { integerBelow, type Random, seededRandom, shuffled } from './random.ts'
 export { mayHoldSecret, notShown, shownOfUnknown, withoutSecrets } from './secrecy.ts'

@@ -18,13 +18,13 @@ import {
 } from '@quorate/kernel'
 import { GossipRounds } from './gossip/gossip-rounds.ts'
 import { PacketSender, type Recipient } from './gossip/packet-sender.ts'
-import { type GreeterMark, JoinManager } from './join/joiner.ts'
+import { type JoinerMark, JoinManager } from './join/joiner.ts'
 import { maxMetadataBytes, maxTagsBytes } from './limits.ts'
 import { type MembershipOptions, type Pace, resolvePace } from './options.ts'
 import { Detector, type DetectorMark } from './probe/detector.ts'
 import { HostPacer } from './probe/host-pacer.ts'
 import { IdConflictResolver } from './view/id-conflict.ts'
-import { isLive, isUpdated, type Member, type News } from './view/member.ts'
+import { isLive, isUpdated, type Member, type Update } from './view/member.ts'
 import { PushPullLimit } from './view/push-pull-limit.ts'
 import { type MemberChange, View, type ViewEvent, type ViewMark } from './view/view.ts'
 import {
@@ -62,7 +62,7 @@ export type DropReason = 'malformed' | 'version' | 'cluster' | 'own' | 'stream'
 export type MembershipMark =
   | ViewMark
   | DetectorMark
-  | GreeterMark
+  | JoinerMark
   | 'crash-witnessed'
   | 'view-withheld'
   | 'views-differed'
@@ -141,7 +141,7 @@ export class Membership implements Machine<MembershipInput, MembershipEffect> {
     this.#detector = new Detector({
       pace,
       view: this.#view,
-      mailer: this.#packetSender,
+      sender: this.#packetSender,
       pacer: this.#pacer,
       random,
       now,
@@ -152,7 +152,7 @@ export class Membership implements Machine<MembershipInput, MembershipEffect> {
       pace,
       random,
       view: this.#view,
-      mailer: this.#packetSender,
+      sender: this.#packetSender,
       pacer: this.#pacer,
       detector: this.#detector,
       mark: (mark) => this.#mark(mark),
@@ -174,11 +174,11 @@ export class Membership implements Machine<MembershipInput, MembershipEffect> {
 
   /** Returns all known members, including this peer and unexpired tombstones. */
   members(): readonly Member[] {
-    return this.#view.roster.members()
+    return this.#view.table.members()
   }
 
   get(id: PeerId): Member | undefined {
-    return this.#view.roster.get(id)?.member
+    return this.#view.table.get(id)?.member
   }
 
   /** Returns the smoothed probe round-trip time to a member, or undefined if unmeasured. */
@@ -242,11 +242,11 @@ export class Membership implements Machine<MembershipInput, MembershipEffect> {
   #onTick(now: Instant): void {
     this.#detector.tick(now)
     this.#view.judgeAll(now)
-    const { roster } = this.#view
-    if (roster.liveOthers > 0 && now >= this.#nextSyncAt) {
+    const { table } = this.#view
+    if (table.liveOthers > 0 && now >= this.#nextSyncAt) {
       // Add jitter, so that peers that started together do not keep syncing together.
       this.#nextSyncAt = now + (0.5 + this.#options.random.next()) * this.#pace.syncIntervalMs
-      for (const { member } of roster.sample(1)) this.#packetSender.compare(member)
+      for (const { member } of table.sample(1)) this.#packetSender.compare(member)
     }
     for (const member of this.#view.reap(now)) {
       this.#mark('tombstone-reaped')
@@ -276,7 +276,7 @@ export class Membership implements Machine<MembershipInput, MembershipEffect> {
     const { id, address } = this.#view.self.member
     // Discovery found this peer's own address in another spelling.
     if (message.type === 'join') this.#joinManager.askedItself(message.sequence)
-    const isOther = ({ member }: News) => member.id === id && member.address !== address
+    const isOther = ({ member }: Update) => member.id === id && member.address !== address
     if (message.type !== 'claim') {
       if (news.some(isOther)) this.#idConflict.clash(from, now)
     } else if (this.#idConflict.answer(message, from, now)) {
@@ -357,7 +357,7 @@ export class Membership implements Machine<MembershipInput, MembershipEffect> {
         this.#sendView(from, message.sequence, false, now)
         return true
       case 'compare':
-        if (message.digest === this.#view.roster.digest()) return false
+        if (message.digest === this.#view.table.digest()) return false
         this.#mark('views-differed')
         this.#sendView(from, 0, true, now)
         return true
@@ -396,11 +396,11 @@ export class Membership implements Machine<MembershipInput, MembershipEffect> {
     const member = this.get(peer)
     if (peer === this.#options.id || member === undefined || !isLive(member)) return
     this.#mark('crash-witnessed')
-    this.#view.accuse(member, { accuser: this.#options.id, isCrash: true }, now)
-    for (const { member: other } of this.#view.roster.sample(this.#pace.crashFanout, peer)) {
+    this.#view.suspectMember(member, { accuser: this.#options.id, isCrash: true }, now)
+    for (const { member: other } of this.#view.table.sample(this.#pace.crashFanout, peer)) {
       this.#packetSender.send(other, { type: 'gossip' })
     }
-    this.#gossipRounds.told(now)
+    this.#gossipRounds.onUpdate(now)
   }
 
   #onLeave(now: Instant): void {
@@ -454,13 +454,13 @@ export class Membership implements Machine<MembershipInput, MembershipEffect> {
   #flush(now: Instant): void {
     this.#joinManager.flush(now)
     this.#pacer.flush(now)
-    const { gossip, roster } = this.#view
+    const { gossip, table } = this.#view
     // With no other members, drop the gossip. A peer that joins later gets the full view.
-    if (roster.liveOthers === 0) gossip.clear()
+    if (table.liveOthers === 0) gossip.clear()
     if (!this.#gossipRounds.start(gossip.size, now)) return
     // Also gossip to a dead member, so that it can refute a false death at once.
-    const dead = roster.randomDead(now - this.#pace.gossipToDeadMs)
-    for (const { member } of roster.sample(this.#pace.gossipFanout)) {
+    const dead = table.randomDead(now - this.#pace.gossipToDeadMs)
+    for (const { member } of table.sample(this.#pace.gossipFanout)) {
       this.#packetSender.send(member, { type: 'gossip' })
     }
     if (dead === undefined) return
@@ -473,15 +473,15 @@ export class Membership implements Machine<MembershipInput, MembershipEffect> {
   }
 
   #sendLeave(leave: { roundsLeft: number; nextAt: Instant }, now: Instant): void {
-    const { self, roster } = this.#view
-    if (leave.roundsLeft === 0 || roster.liveOthers === 0) {
+    const { self, table } = this.#view
+    if (leave.roundsLeft === 0 || table.liveOthers === 0) {
       this.#isGone = true
       this.#effects.push({ type: 'left' })
       return
     }
     leave.roundsLeft--
     leave.nextAt = now + this.#pace.leaveRoundMs
-    for (const { member } of roster.sample(this.#pace.gossipFanout)) {
+    for (const { member } of table.sample(this.#pace.gossipFanout)) {
       this.#packetSender.send(member, { type: 'gossip' }, [self])
     }
   }
@@ -496,13 +496,13 @@ export class Membership implements Machine<MembershipInput, MembershipEffect> {
   }
 
   #earliestDeadline(now: Instant): Instant | undefined {
-    const { roster, gossip } = this.#view
-    const hasOthers = roster.liveOthers > 0
-    const buriedAt = roster.oldestTombstone
+    const { table, gossip } = this.#view
+    const hasOthers = table.liveOthers > 0
+    const deadAt = table.oldestTombstone
     const deadline = earliest(
       hasOthers ? this.#nextSyncAt : undefined,
       hasOthers && gossip.size > 0 ? this.#gossipRounds.deadline : undefined,
-      buriedAt === undefined ? undefined : buriedAt + this.#pace.tombstoneMs,
+      deadAt === undefined ? undefined : deadAt + this.#pace.tombstoneMs,
       this.#detector.deadline(),
       this.#joinManager.deadline(),
       this.#pacer.deadline(),

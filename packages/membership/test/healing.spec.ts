@@ -84,10 +84,10 @@ describe('healing', function () {
 
   it('a member wrongly declared dead refutes that before it would be probed', () => {
     const network = Network.joined(6, { seed: 7 })
-    const wronged = network.peer('p1')
-    network.pause(wronged, 50)
+    const falselySuspected = network.peer('p1')
+    network.pause(falselySuspected, 50)
     for (const peer of network.live()) {
-      if (peer !== wronged) network.input(peer, { type: 'crashed', peer: 'p1' })
+      if (peer !== falselySuspected) network.input(peer, { type: 'crashed', peer: 'p1' })
     }
     assert.ok(network.runUntil(() => network.statuses('p1').includes('dead'), 50) !== undefined)
     const tookMs = network.runUntil(() => network.agrees(), 1_000)

@@ -204,9 +204,9 @@ describe('membership invariants', function () {
     network.input(changed, { type: 'tags', tags: new Uint8Array([7]) })
     network.run(500)
     network.passes = () => true
-    const isTold = () => uninformed.machine.get('p1')?.tags[0] === 7
-    assert.equal(isTold(), false)
-    assert.ok(network.runUntil(isTold, 20_000) !== undefined)
+    const isIncluded = () => uninformed.machine.get('p1')?.tags[0] === 7
+    assert.equal(isIncluded(), false)
+    assert.ok(network.runUntil(isIncluded, 20_000) !== undefined)
   })
 
   it('stale gossip does not revive a reaped member', () => {

@@ -113,8 +113,10 @@ describe('joining', () => {
     const solo = new SingleMachine(1)
     solo.hear(1, { type: 'ping', sequence: 1, target: 'me', introduce: false })
     solo.hear(1, { type: 'ping', sequence: 2, target: 'me', introduce: true })
-    const told = solo.sentOf('ack').map(({ packet }) => packet.news.map((item) => item.member.id))
-    assert.deepEqual(told, [[], ['me']])
+    const included = solo
+      .sentOf('ack')
+      .map(({ packet }) => packet.news.map((item) => item.member.id))
+    assert.deepEqual(included, [[], ['me']])
   })
 
   it('an unknown peer that stays silent is dropped', () => {
@@ -284,11 +286,11 @@ describe('identity', () => {
     const solo = new SingleMachine(2)
     const self = solo.machine.get('me')
     assert.ok(self)
-    const accusation = news({ ...self, status: 'suspect' }, 'm1')
-    solo.hear(1, { type: 'gossip' }, [accusation])
+    const suspicion = news({ ...self, status: 'suspect' }, 'm1')
+    solo.hear(1, { type: 'gossip' }, [suspicion])
     const raised = solo.machine.get('me')?.incarnation
     solo.clear()
-    solo.hear(1, { type: 'ping', sequence: 1, target: 'me', introduce: false }, [accusation])
+    solo.hear(1, { type: 'ping', sequence: 1, target: 'me', introduce: false }, [suspicion])
     const answer = solo.sent.find(({ to }) => to === addressOf(1))
     const own = answer?.packet.news.find((item) => item.member.id === 'me')
     assert.equal(own?.member.incarnation, raised)
@@ -299,10 +301,10 @@ describe('identity', () => {
     const solo = new SingleMachine(2)
     const self = solo.machine.get('me')
     assert.ok(self)
-    const accusation = news({ ...self, status: 'suspect' }, 'm1')
+    const suspicion = news({ ...self, status: 'suspect' }, 'm1')
     solo.hear(1, { type: 'gossip' }, [news(member(1, { status: 'suspect' }), 'm2')])
     solo.clear()
-    for (let i = 0; i < 1_000; i++) solo.hear(1, { type: 'gossip' }, [accusation])
+    for (let i = 0; i < 1_000; i++) solo.hear(1, { type: 'gossip' }, [suspicion])
     assert.equal(solo.sent.filter(({ to }) => to === addressOf(1)).length, 1)
   })
 
@@ -416,16 +418,16 @@ describe('metadata', () => {
     // The ping itself tells the target that it is suspected, however large its record is.
     const [first, second] = peers as [(typeof peers)[0], (typeof peers)[0]]
     network.input(first, { type: 'crashed', peer: second.id })
-    let told = 0
+    let included = 0
     network.intercept = (from, to, bytes) => {
       const packet = decode(bytes)
       const isPing = packet?.message.type === 'ping'
-      const isToAccused = from === first.address && to === second.address
-      if (isToAccused && isPing && packet.news[0]?.member.id === second.id) told++
+      const isToSuspect = from === first.address && to === second.address
+      if (isToSuspect && isPing && packet.news[0]?.member.id === second.id) included++
       return to === second.address
     }
     network.run(3_000)
-    assert.ok(told > 0)
+    assert.ok(included > 0)
   })
 
   it('of more than 512 bytes is a bug of the caller', () => {
@@ -478,7 +480,7 @@ describe('datagrams', function () {
     network.run(3_000)
     network.input(peers[5] as (typeof peers)[0], { type: 'crashed', peer: long(6) })
     network.run(3_000)
-    const longest = Math.max(...peers.map(({ longestPacket }) => longestPacket))
+    const longest = Math.max(...peers.map(({ largestPacket }) => largestPacket))
     assert.ok(longest > 1_200 && longest <= 1_350, `${longest} bytes`)
   })
 

@@ -125,17 +125,17 @@ describe('SWIM', () => {
 
   it('§4.1: all the gossip of one change is bounded by λ·log n per member', () => {
     const network = Network.joined(8, { seed: 5 })
-    let told = 0
+    let included = 0
     network.intercept = (_from, _to, bytes) => {
       const packet = decode(bytes)
       // A view comparison is not gossip, and always carries the sender's own record.
       const isGossip = packet?.message.type !== 'compare' && packet?.message.type !== 'sync'
-      if (isGossip && packet?.news.some(({ member: { tags } }) => tags.length === 30)) told++
+      if (isGossip && packet?.news.some(({ member: { tags } }) => tags.length === 30)) included++
       return false
     }
     network.input(network.peer('p0'), { type: 'tags', tags: new Uint8Array(30).fill(42) })
     network.run(2_000)
-    assert.ok(told > 7 && told <= 8 * 3 * Math.ceil(Math.log2(9)), `sent ${told} times`)
+    assert.ok(included > 7 && included <= 8 * 3 * Math.ceil(Math.log2(9)), `sent ${included} times`)
   })
 
   it('§4.2: a member that stays silent is suspect first and dead later', () => {

@@ -32,7 +32,7 @@ async function createHere(options: ResolvedOptions): Promise<Peer> {
   // The peer itself never holds the secret: the ports keep it.
   const { secret, ...resolved } = options
   const { cluster, logger } = resolved
-  const told = guardedLogger(logger ?? processWarningLogger(cluster))
+  const log = guardedLogger(logger ?? processWarningLogger(cluster))
   let peer: Peer | undefined
   const ports = await openPorts({
     ...portsOptionsOf(resolved),
@@ -42,7 +42,7 @@ async function createHere(options: ResolvedOptions): Promise<Peer> {
       resolved.bootstrap?.expect !== 1 &&
       peer !== undefined &&
       !hasOtherMembers(peer.members.list(), peer.id),
-    warn: ({ source, error }) => told.warn({ source, err: error }, warning),
+    warn: ({ source, error }) => log.warn({ source, err: error }, warning),
   })
   const name = resolved.name ?? defaultName(ports.id)
   try {

@@ -46,10 +46,10 @@ export const listenersLogger: Logger = {
  * by that list or do not keep the peer from joining.
  */
 export function processWarningLogger(cluster: string): Logger {
-  const untold = new Set(['discovery', 'storage'])
+  const unreported = new Set(['discovery', 'storage'])
   const warn = (fields: object) => {
     const { source = '', err } = fields as { source?: string; err?: Error }
-    if (!untold.delete(source)) return
+    if (!unreported.delete(source)) return
     process.emitWarning(`a peer of cluster ${cluster}: ${err?.message}`)
   }
   return { ...silentLogger, warn }

@@ -105,18 +105,18 @@ export class Peer extends PeerEmitter {
       () => cluster.canMeetAnybody,
       isFailureTolerant,
     )
-    const isWell = () => this.#readiness.hasArrived && this.#quorum.isThere
+    const isWell = () => this.#readiness.hasJoined && this.#quorum.isThere
     this.#notReadyWarning = new NotReadyWarning({
       clock,
-      trouble: () => (isWell() ? undefined : notReadyReason({ id: this.id, expect, cluster })),
-      tell: (reason) => {
+      problem: () => (isWell() ? undefined : notReadyReason({ id: this.id, expect, cluster })),
+      warn: (reason) => {
         this.#logger.warn({ peer: this.name, reason }, 'waiting for the cluster')
         this.#warn(`waiting for the cluster: ${reason}`)
       },
     })
-    const tell = (isThere: boolean) => this.#onQuorum(isThere)
+    const report = (isThere: boolean) => this.#onQuorum(isThere)
     const heard = () => this.#host.answered()
-    this.#quorum = new QuorumWatch({ clock, timing: settings.timing, tell, heard })
+    this.#quorum = new QuorumWatch({ clock, timing: settings.timing, tell: report, heard })
     // Start in the next event-loop iteration, so that the caller can listen for the first events.
     clock.soon(() => {
       if (this.#ended === undefined) this.#host.start()
@@ -199,7 +199,7 @@ export class Peer extends PeerEmitter {
     checkOptions(options)
     const { signal } = options
     // Warn synchronously on abort: the process may exit because of it.
-    const letGo = signal && onAbort(signal, () => this.#notReadyWarning.tellNow())
+    const letGo = signal && onAbort(signal, () => this.#notReadyWarning.warnNow())
     await this.#readiness.wait(signal).finally(letGo)
   }
 
@@ -261,7 +261,7 @@ export class Peer extends PeerEmitter {
     const { signal } = options
     // Catch up first, or a stale configuration could be mistaken for the result.
     await this.#requests.read(() => undefined, signal)
-    await this.#requests.setSeats(voters, signal)
+    await this.#requests.setVoterCount(voters, signal)
   }
 
   /**
@@ -308,7 +308,7 @@ export class Peer extends PeerEmitter {
    * first.
    */
   stop(): Promise<void> {
-    return this.#depart(!this.#host.isDurable)
+    return this.#shutDown(!this.#host.isDurable)
   }
 
   /**
@@ -317,10 +317,10 @@ export class Peer extends PeerEmitter {
    * any case after six.
    */
   leave(): Promise<void> {
-    return this.#depart(true)
+    return this.#shutDown(true)
   }
 
-  #depart(retires: boolean): Promise<void> {
+  #shutDown(retires: boolean): Promise<void> {
     return this.#stopOnce(() => this.#stop(retires))
   }
 
@@ -345,7 +345,7 @@ export class Peer extends PeerEmitter {
     this.#session.end()
     // Ends the wait of a pending `recover` call.
     this.#quorum.stop()
-    this.#requests.handIn()
+    this.#requests.submit()
     this.#host.dispatch({ type: 'leave', retires })
     await this.#left.promise
     await this.#end(stoppedError())
@@ -425,7 +425,7 @@ export class Peer extends PeerEmitter {
     const isFinal = reason === 'not-listed'
     if (!this.#readiness.refused(notAdmittedError(address, reason, text), isFinal)) return
     this.#logger.warn({ peer: this.name, address, reason: text }, 'authentication failed')
-    if (!this.#readiness.hasArrived && !this.emit('refused', { reason: text })) this.#warn(text)
+    if (!this.#readiness.hasJoined && !this.emit('refused', { reason: text })) this.#warn(text)
   }
 
   #onMember({ change, member }: Extract<ClusterNotice, { type: 'member' }>): void {
@@ -465,7 +465,7 @@ export class Peer extends PeerEmitter {
     this.#session.on(notice)
     const { id } = this.#session
     this.#logger.info({ peer: this.name, session: id, status }, 'session changed')
-    if (status === 'opened') this.#readiness.arrived()
+    if (status === 'opened') this.#readiness.joined()
     if (status === 'opened') this.emit('session:open', { id })
     else if (status === 'suspended') this.emit('session:suspend', { id, deadline })
     else if (status === 'connected') this.emit('session:resume', { id, deadline })

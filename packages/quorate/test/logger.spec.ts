@@ -17,8 +17,8 @@ describe('the warning about blocked storage', () => {
 
 describe('runtime warnings without a logger', () => {
   it('become process warnings only for discovery and storage, once per peer', async () => {
-    const told: string[] = []
-    const note = ({ message }: Error) => told.push(message)
+    const reported: string[] = []
+    const note = ({ message }: Error) => reported.push(message)
     process.on('warning', note)
     for (const cluster of ['orders', 'bills']) {
       const logger = processWarningLogger(cluster)
@@ -28,7 +28,7 @@ describe('runtime warnings without a logger', () => {
     }
     await new Promise(setImmediate)
     process.off('warning', note)
-    assert.deepEqual(told, [
+    assert.deepEqual(reported, [
       'a peer of cluster orders: of storage',
       'a peer of cluster orders: of discovery',
       'a peer of cluster bills: of storage',

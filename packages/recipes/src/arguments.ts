@@ -33,7 +33,7 @@ export function requireFields(
     const path = name === undefined ? field : `${name}.${field}`
     const isDeadline = fields.includes('signal') && /timeout|deadline/i.test(field)
     const advice = isDeadline ? '; a deadline is signal: AbortSignal.timeout(ms)' : ''
-    const rule = `left out (no such option; there are ${fields.join(', ')}${advice})`
+    const rule = `left out (no such option; the options are ${fields.join(', ')}${advice})`
     // The value of an unknown option may be a misplaced secret.
     const shown = typeof given === 'number' || typeof given === 'boolean' ? given : '(not shown)'
     requireRule(path, shown, fields.includes(field), rule)

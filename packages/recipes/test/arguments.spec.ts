@@ -59,7 +59,7 @@ describe('options of recipes', () => {
   it('reject an unknown option and list the valid ones', () => {
     const unknown = (field: string, there: string, given = '5') => ({
       code: 'ERR_QUORATE_OPTION',
-      message: `${field} must be left out (no such option; there are ${there}), got ${given}`,
+      message: `${field} must be left out (no such option; the options are ${there}), got ${given}`,
     })
     const wrong = { timeout: 5 } as object
     const advice = 'signal; a deadline is signal: AbortSignal.timeout(ms)'

@@ -97,7 +97,7 @@ export class ReplicatedState implements Machine<StateInput, StateEffect> {
     })
     const deliver = (body: StateBody) => this.#onBody(id, body)
     this.#leaderRoute = new LeaderRoute({ id, outbox, links: this.#links, deliver })
-    const asking = { timing, outbox, upstream: this.#leaderRoute }
+    const asking = { timing, outbox, route: this.#leaderRoute }
     this.#client = new Client({ ...asking, state: this })
     this.#session = new OwnSession({
       ...asking,
@@ -301,7 +301,7 @@ export class ReplicatedState implements Machine<StateInput, StateEffect> {
     this.#registration.flush(now, this.#isLearner)
     this.#leader?.work(now)
     this.#leader?.replicate(now)
-    this.#leader?.tellQuiesced()
+    this.#leader?.reportQuiesced()
     // There is only one set of parts for an unfinished snapshot, so do not compact while
     // installing.
     if (!this.#snapshotReceiver.isWorking) store.compact()
@@ -349,7 +349,7 @@ export class ReplicatedState implements Machine<StateInput, StateEffect> {
       case 'crash':
         return this.#leader?.onCrash(from, body, now)
       case 'set-seats':
-        return this.#leader?.onSetSeats(body)
+        return this.#leader?.onSetVoterCount(body)
       default:
         return unreachable(body)
     }
@@ -415,7 +415,7 @@ export class ReplicatedState implements Machine<StateInput, StateEffect> {
   #resetForNewCluster(): void {
     this.#snapshotReceiver.clear()
     this.#follower.reset()
-    this.#reads.askAnew()
+    this.#reads.askAgain()
   }
 
   #onRole(role: (StateInput & { type: 'role' })['role'], term: Term): void {
@@ -456,7 +456,7 @@ export class ReplicatedState implements Machine<StateInput, StateEffect> {
   }
 
   #becomeFollower(isNewTerm: boolean): void {
-    if (this.#leader !== undefined) this.#store.dropImage()
+    if (this.#leader !== undefined) this.#store.dropSnapshot()
     this.#leader = undefined
     this.#leaderRoute.onRole(false)
     if (!isNewTerm) return

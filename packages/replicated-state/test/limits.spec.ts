@@ -68,16 +68,16 @@ describe('limits of operations', () => {
     })
     const path = `/${'x'.repeat(39)}`
     assert.equal(world.do(create(path, 10)), 'ok')
-    assert.equal(world.do(set('/a', 11)), 'invalid a value has at most 10 bytes, this one 11')
-    assert.match(world.do(create(`${path}x`)), /at most 40 bytes, this one 41$/)
+    assert.equal(world.do(set('/a', 11)), 'invalid a value may have at most 10 bytes, got 11')
+    assert.match(world.do(create(`${path}x`)), /at most 40 bytes, got 41$/)
     assert.match(
       world.do({ ...create('/sequential-keys-get-16-more-'), sequential: true } as Operation),
-      /at most 40 bytes, this one 45$/,
+      /at most 40 bytes, got 45$/,
     )
     assert.equal(world.transact(set('/a', 10), set('/b', 5), set('/c', 0)), 'ok')
-    assert.match(world.transact(set('/a', 10), set('/b', 6)), /at most 15 bytes.* these 16$/)
+    assert.match(world.transact(set('/a', 10), set('/b', 6)), /at most 15 bytes.* got 16$/)
     const four = [set('/a', 0), set('/b', 0), set('/c', 0), set('/d', 0)]
-    assert.match(world.transact(...four), /at most 3 steps, this one 4$/)
+    assert.match(world.transact(...four), /at most 3 steps, got 4$/)
   })
 
   it('change with a later configuration, and survive a snapshot', () => {
@@ -96,7 +96,7 @@ describe('limits of operations', () => {
     bench.step({ type: 'found', configuration })
     bench.step({ type: 'operate', operations: [{ id: 1, operation: set('/a', 4) }] })
     const [result] = bench.effects.filter((effect) => effect.type === 'result')
-    const problem = 'a value has at most 3 bytes, this one 4'
+    const problem = 'a value may have at most 3 bytes, got 4'
     assert.deepEqual(result?.result, { ok: false, error: { code: 'invalid', problem } })
   })
 

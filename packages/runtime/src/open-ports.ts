@@ -289,9 +289,9 @@ class SocketPorts implements RuntimePorts {
   rotateSecret(secrets: Secrets): void {
     const keyring = this.#keyring
     if (keyring === undefined) throw noSecretError()
-    const { sealing } = keyring
+    const { encryption } = keyring
     keyring.rotate(secrets)
-    if (keyring.sealing !== sealing) this.streams.renew()
+    if (keyring.encryption !== encryption) this.streams.renew()
     this.streams.expel()
     this.#inbound.expel()
   }
@@ -421,7 +421,7 @@ function bindDatagramsOf(common: Common): Promise<BoundDatagrams> {
     warn: warn('datagrams'),
     mismatched: (mismatch, from) => {
       const sender = parseAddress(from)?.host ?? from
-      notices.tell(mismatch, sender, () => mismatchText(mismatch, from))
+      notices.report(mismatch, sender, () => mismatchText(mismatch, from))
     },
   }).catch((error) => {
     throw bindError(error, { protocol: 'UDP', host, port, use: useOf(transport) })

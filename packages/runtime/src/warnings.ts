@@ -1,29 +1,55 @@
-/** Rate-limits warnings about problems that other hosts cause. */
+/** Two policies that keep a warning from being repeated. */
 import type { Instant } from '@quorate/kernel'
 
 /** Minimum time before the same warning is repeated. */
 const quietMs = 60_000
 const remembered = 64
 
-export class ThrottledWarnings {
-  readonly #now: () => Instant
-  readonly #tell: (error: Error) => void
-  readonly #warnedAt = new Map<string, Instant>()
+/** Reports an ongoing problem once, and again only after it has ended or changed. */
+export class OngoingWarning {
+  readonly #warn: (error: Error) => void
+  #reported: string | undefined
 
-  constructor(now: () => Instant, tell: (error: Error) => void) {
-    this.#now = now
-    this.#tell = tell
+  constructor(warn: (error: Error) => void) {
+    this.#warn = warn
   }
 
-  tell(kind: string, host: string, text: () => string): void {
+  /** The message of the current problem, or undefined if there is none. */
+  get now(): string | undefined {
+    return this.#reported
+  }
+
+  is(error: Error): void {
+    if (error.message === this.#reported) return
+    this.#reported = error.message
+    this.#warn(error)
+  }
+
+  isOver(): void {
+    this.#reported = undefined
+  }
+}
+
+/** Rate-limits warnings about problems that other hosts cause. */
+export class ThrottledWarnings {
+  readonly #now: () => Instant
+  readonly #report: (error: Error) => void
+  readonly #warnedAt = new Map<string, Instant>()
+
+  constructor(now: () => Instant, report: (error: Error) => void) {
+    this.#now = now
+    this.#report = report
+  }
+
+  report(kind: string, host: string, text: () => string): void {
     const now = this.#now()
     const key = `${kind} ${host}`
-    const told = this.#warnedAt.get(key)
-    if (told !== undefined && now - told < quietMs) return
+    const reported = this.#warnedAt.get(key)
+    if (reported !== undefined && now - reported < quietMs) return
     if (this.#warnedAt.size >= remembered) this.#forgetOld(now)
     if (this.#warnedAt.size >= remembered) return
     this.#warnedAt.set(key, now)
-    this.#tell(new Error(text()))
+    this.#report(new Error(text()))
   }
 
   #forgetOld(now: Instant): void {

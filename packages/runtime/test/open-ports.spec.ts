@@ -106,21 +106,21 @@ describe('openPorts', function () {
   it('warns of a torn write, and continues without it', async () => {
     const storage = { directory: freshDirectory() }
     const disk = await open(storage.directory)
-    const witness = join(storage.directory, 'witness')
-    const before = readFileSync(witness)
+    const highWaterMark = join(storage.directory, 'witness')
+    const before = readFileSync(highWaterMark)
     await write(disk, value('vote', 1))
     await closeDisk(disk)
-    writeFileSync(witness, before)
+    writeFileSync(highWaterMark, before)
     const [log = ''] = globSync('store/*.log', { cwd: storage.directory })
     truncateSync(join(storage.directory, log), statSync(join(storage.directory, log)).size - 7)
-    const told: string[] = []
+    const reported: string[] = []
     const warn: PortsOptions['warn'] = ({ source, error }) =>
-      told.push(`${source}: ${error.message}`)
+      reported.push(`${source}: ${error.message}`)
     try {
       const ports = await openPorts({ ...options(0), storage, warn })
       assert.equal(ports.stored, undefined)
       await ports.close()
-      assert.match(told.join(), /^storage: the last \d+ bytes of \d+\.log in .* were cut off/)
+      assert.match(reported.join(), /^storage: the last \d+ bytes of \d+\.log in .* were cut off/)
     } finally {
       await removeAll()
     }

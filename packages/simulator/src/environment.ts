@@ -21,10 +21,10 @@ export interface Environment {
   readonly gossip: GossipNetwork
   readonly discovery: Discovery
   count(mark: string, times?: number): void
-  began(life: ProcessRun): void
-  ended(life: ProcessRun): void
+  began(run: ProcessRun): void
+  ended(run: ProcessRun): void
   lostDisk(peer: PeerId): void
-  stepped(life: ProcessRun): void
-  recorded(life: ProcessRun, records: readonly StorageRecord[], isDurable: boolean): void
-  noticed(life: ProcessRun, notice: ClusterNotice): void
+  stepped(run: ProcessRun): void
+  recorded(run: ProcessRun, records: readonly StorageRecord[], isDurable: boolean): void
+  noticed(run: ProcessRun, notice: ClusterNotice): void
 }

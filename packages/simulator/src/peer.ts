@@ -54,7 +54,7 @@ export class SimulatedPeer {
   }
 
   /** The current process run; undefined while the peer is down. */
-  get life(): ProcessRun | undefined {
+  get run(): ProcessRun | undefined {
     return this.#currentRun
   }
 
@@ -63,7 +63,7 @@ export class SimulatedPeer {
     return this.#id
   }
 
-  get lives(): number {
+  get runs(): number {
     return this.#runCount
   }
 
@@ -88,29 +88,29 @@ export class SimulatedPeer {
     const process = this.#newProcess(boot)
     const hasBootstrap = this.#options.hasBootstrap && !isOfMemory
     trace.note(this.name, 'start', () => `${this.#id} boot ${boot.counter} at ${process.address}`)
-    const life = this.#newRun(process, hasBootstrap)
-    this.#currentRun = life
-    this.#simulation.began(life)
-    process.arrive('stream', () => life.host.start())
-    return life
+    const run = this.#newRun(process, hasBootstrap)
+    this.#currentRun = run
+    this.#simulation.began(run)
+    process.arrive('stream', () => run.host.start())
+    return run
   }
 
   /** Kills the process at once. Its kernel keeps running unless the machine loses power. */
   crash({ losesPower = false, losesWrites = false } = {}): void {
-    const life = this.#currentRun
-    if (life === undefined) return
+    const run = this.#currentRun
+    if (run === undefined) return
     const { topology, datagrams, links, gossip, trace } = this.#simulation
     trace.note(this.name, losesPower ? 'power-off' : 'crash')
     if (losesPower) topology.darken(this.machine)
-    life.process.kill()
-    life.host.stop()
-    topology.unlisten(life.process)
-    datagrams.close(life.process)
-    links.close(life.process, { losesPower })
-    gossip.close(life.process)
+    run.process.kill()
+    run.host.stop()
+    topology.unlisten(run.process)
+    datagrams.close(run.process)
+    links.close(run.process, { losesPower })
+    gossip.close(run.process)
     if (this.#disk.crash(losesWrites)) this.#simulation.count('writes-torn')
     this.#currentRun = undefined
-    this.#simulation.ended(life)
+    this.#simulation.ended(run)
   }
 
   /**
@@ -147,7 +147,7 @@ export class SimulatedPeer {
 
   #newRun(process: SimulatedProcess, hasBootstrap: boolean): ProcessRun {
     const { plan, world } = this.#simulation
-    let life: ProcessRun | undefined
+    let run: ProcessRun | undefined
     const host = new Host(
       this.#ports(process),
       {
@@ -169,10 +169,10 @@ export class SimulatedPeer {
         },
       },
       (notice) => {
-        if (life !== undefined) this.#simulation.noticed(life, notice)
+        if (run !== undefined) this.#simulation.noticed(run, notice)
       },
     )
-    life = {
+    run = {
       name: this.name,
       machine: this.machine,
       number: this.#runCount,
@@ -182,7 +182,7 @@ export class SimulatedPeer {
       startedAt: world.now,
       hasBootstrap,
     }
-    return life
+    return run
   }
 
   #ports(process: SimulatedProcess): Ports {

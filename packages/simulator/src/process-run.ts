@@ -19,6 +19,6 @@ export interface ProcessRun {
 }
 
 /** Whether the process leads by its own clocks. A suspended one answers as it would on resuming. */
-export function isLeading(life: ProcessRun): boolean {
-  return life.process.isAlive && life.host.isLeader
+export function isLeading(run: ProcessRun): boolean {
+  return run.process.isAlive && run.host.isLeader
 }

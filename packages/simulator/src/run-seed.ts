@@ -105,6 +105,6 @@ export function describePlan(plan: Plan): string {
   )
   const gossip = hasGossip ? 'gossip' : 'no gossip'
   const of = priorities.length > 0 ? ` of ${priorities.slice(0, peers).join(' ')}` : ''
-  const told = `${size}, ${store}, keeps ${keepEntries}, ${gossip}, ${algorithm}${of}`
-  return `${told}; ${faults.join(', ') || 'no faults'}`
+  const reported = `${size}, ${store}, keeps ${keepEntries}, ${gossip}, ${algorithm}${of}`
+  return `${reported}; ${faults.join(', ') || 'no faults'}`
 }

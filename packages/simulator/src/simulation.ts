@@ -115,25 +115,26 @@ export class Simulation {
    * followed.
    */
   unwatchAll(stillChecked: readonly Invariant[]): void {
-    for (const law of invariants) if (!stillChecked.includes(law)) this.#without.add(law)
+    for (const invariant of invariants)
+      if (!stillChecked.includes(invariant)) this.#without.add(invariant)
     for (const list of [this.#observers, this.#onStep, this.#onFrame]) list.length = 0
   }
 
   /** Returns all current process runs, including paused ones. */
-  lives(): ProcessRun[] {
-    const lives: ProcessRun[] = []
-    for (const { life } of this.peers) if (life !== undefined) lives.push(life)
-    return lives
+  runs(): ProcessRun[] {
+    const runs: ProcessRun[] = []
+    for (const { run } of this.peers) if (run !== undefined) runs.push(run)
+    return runs
   }
 
   /**
    * Reports an invariant violation, or a bug that a peer found in itself (`fatal`). The first
    * report stops the world, and later ones are ignored.
    */
-  report(law: Invariant | 'fatal', text: string): void {
-    if (this.#broken !== undefined || this.#without.has(law)) return
-    this.#broken = { law, text, at: this.world.now }
-    this.trace.note('world', `BROKEN ${law}`, () => text)
+  report(invariant: Invariant | 'fatal', text: string): void {
+    if (this.#broken !== undefined || this.#without.has(invariant)) return
+    this.#broken = { law: invariant, text, at: this.world.now }
+    this.trace.note('world', `BROKEN ${invariant}`, () => text)
     this.world.stop()
   }
 
@@ -148,50 +149,50 @@ export class Simulation {
     }
   }
 
-  began(life: ProcessRun): void {
-    this.#byProcess.set(life.process, life)
-    for (const observer of this.#observers) observer.onStart?.(life)
+  began(run: ProcessRun): void {
+    this.#byProcess.set(run.process, run)
+    for (const observer of this.#observers) observer.onStart?.(run)
   }
 
-  ended(life: ProcessRun): void {
-    this.#byProcess.delete(life.process)
-    for (const observer of this.#observers) observer.onEnd?.(life)
+  ended(run: ProcessRun): void {
+    this.#byProcess.delete(run.process)
+    for (const observer of this.#observers) observer.onEnd?.(run)
   }
 
   lostDisk(peer: PeerId): void {
     for (const observer of this.#observers) observer.onDiskLost?.(peer)
   }
 
-  stepped(life: ProcessRun): void {
-    for (const onStep of this.#onStep) onStep(life)
+  stepped(run: ProcessRun): void {
+    for (const onStep of this.#onStep) onStep(run)
   }
 
-  recorded(life: ProcessRun, records: readonly StorageRecord[], isDurable: boolean): void {
-    for (const observer of this.#observers) observer.onRecords?.(life, records, isDurable)
+  recorded(run: ProcessRun, records: readonly StorageRecord[], isDurable: boolean): void {
+    for (const observer of this.#observers) observer.onRecords?.(run, records, isDurable)
   }
 
-  noticed(life: ProcessRun, notice: ClusterNotice): void {
+  noticed(run: ProcessRun, notice: ClusterNotice): void {
     if (notice.type === 'mark') {
       this.count(notice.mark)
-      this.trace.note(life.name, 'mark', () => notice.mark)
+      this.trace.note(run.name, 'mark', () => notice.mark)
     } else {
-      this.trace.note(life.name, notice.type, () => describeNotice(notice))
+      this.trace.note(run.name, notice.type, () => describeNotice(notice))
     }
     if (notice.type === 'fatal') {
       const { error } = notice
       const text = error instanceof Error ? (error.stack ?? error.message) : String(error)
-      this.report('fatal', `${life.name}: ${text}`)
+      this.report('fatal', `${run.name}: ${text}`)
     }
-    for (const observer of this.#observers) observer.onNotice?.(life, notice)
+    for (const observer of this.#observers) observer.onNotice?.(run, notice)
   }
 
   #framed(from: SimulatedProcess, to: PeerId | undefined, frame: Uint8Array): void {
-    const life = this.#byProcess.get(from)
-    if (life === undefined) {
+    const run = this.#byProcess.get(from)
+    if (run === undefined) {
       if (this.#next !== undefined) this.#next.#framed(from, to, frame)
       return
     }
-    for (const onFrame of this.#onFrame) onFrame(life, to, frame)
+    for (const onFrame of this.#onFrame) onFrame(run, to, frame)
   }
 }
 

@@ -18,7 +18,10 @@ const atOnce = 2
 describe('mutations: each invariant has a checker that alone detects its violation', () => {
   it('every invariant has a mutation and a row in the architecture table', () => {
     const alone = mutations.filter(({ alsoSeenBy }) => alsoSeenBy === undefined)
-    assert.deepEqual([...new Set(alone.map(({ law }) => law))].sort(), [...invariants].sort())
+    assert.deepEqual(
+      [...new Set(alone.map(({ invariant }) => invariant))].sort(),
+      [...invariants].sort(),
+    )
     const page = readFileSync(
       new URL('../../../docs/explanation/architecture.md', import.meta.url),
       'utf8',
@@ -31,9 +34,9 @@ describe('mutations: each invariant has a checker that alone detects its violati
     const readme = readFileSync(new URL('../README.md', import.meta.url), 'utf8')
     const named = [...readme.matchAll(/^\| (\w\d) +\| `[\w-]+\.ts` +\| (.*?) +\|$/gm)]
     assert.deepEqual(
-      named.map(([, law, name]) => `${law}: ${name}`),
-      mutations.map(({ law, name, alsoSeenBy }) => {
-        return `${law}: ${name}${alsoSeenBy === undefined ? '' : ` (${alsoSeenBy.join(', ')})`}`
+      named.map(([, invariant, name]) => `${invariant}: ${name}`),
+      mutations.map(({ invariant, name, alsoSeenBy }) => {
+        return `${invariant}: ${name}${alsoSeenBy === undefined ? '' : ` (${alsoSeenBy.join(', ')})`}`
       }),
     )
   })
@@ -63,12 +66,12 @@ describe('mutations: each invariant has a checker that alone detects its violati
     })
 
     for (const mutation of mutations) {
-      const { law, name, alsoSeenBy = [] } = mutation
-      it(`${law}: ${name}`, async () => {
+      const { invariant, name, alsoSeenBy = [] } = mutation
+      it(`${invariant}: ${name}`, async () => {
         const last = (await results.get(mutation))?.at(-1)
-        assert.equal(last?.seen?.law, law, `seen: ${JSON.stringify(last?.seen)}`)
-        const others = new Set(last.otherwise.map((seen) => seen.law))
-        const text = `without ${law}: ${JSON.stringify(last.otherwise)}`
+        assert.equal(last?.seen?.invariant, invariant, `seen: ${JSON.stringify(last?.seen)}`)
+        const others = new Set(last.otherwise.map((seen) => seen.invariant))
+        const text = `without ${invariant}: ${JSON.stringify(last.otherwise)}`
         assert.deepEqual([...others].sort(), alsoSeenBy.toSorted(), text)
       })
     }

@@ -29,9 +29,11 @@ describe(`seeds ${first} to ${first + seeds - 1}`, function () {
   before(() => runSeeds({ start: first, seeds, jobs: 2 }, (report) => reports.push(report)))
 
   it('every invariant holds', () => {
-    const broken = reports.filter(({ law }) => law !== undefined)
+    const broken = reports.filter(({ law: invariant }) => invariant !== undefined)
     assert.deepEqual(
-      broken.map(({ seed, law, text }) => `npm run sim -- --seed ${seed}: ${law} ${text}`),
+      broken.map(
+        ({ seed, law: invariant, text }) => `npm run sim -- --seed ${seed}: ${invariant} ${text}`,
+      ),
       [],
     )
     assert.equal(reports.length, seeds)

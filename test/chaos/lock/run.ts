@@ -17,7 +17,7 @@ export interface RunOptions {
   /** The faults to inject into holders first, in order. @default each kind once */
   readonly first?: readonly FaultKind[]
   /** The maximum length of a stop. @default 30000 */
-  readonly stopMsAtMost?: number
+  readonly maxStopMs?: number
   readonly sabotage?: Sabotage | undefined
   /** Ends the run at once when the checker reports a matching problem. */
   readonly until?: RegExp
@@ -31,7 +31,7 @@ export async function runLockChaos(options: RunOptions): Promise<Log> {
     name: 'lock-chaos',
     program,
     sabotage: options.sabotage,
-    tell: (worker: Actor<Report>, told: Report) => run.onTold(worker, told),
+    tell: (worker: Actor<Report>, reported: Report) => run.onReported(worker, reported),
   })
   return await run.toEnd(fleet)
 }
@@ -50,29 +50,29 @@ class Run {
   }
 
   async toEnd(fleet: Fleet<Report>): Promise<Log> {
-    const { hindrance } = fleet
-    if (hindrance !== undefined) console.log(`        without network partitions: ${hindrance}`)
+    const { hindrance: unsupported } = fleet
+    if (unsupported !== undefined) console.log(`        without network partitions: ${unsupported}`)
     const injector = new FaultInjector(fleet, {
       ...this.#options,
       holder: () => this.#holder?.worker,
       isEnough: () => this.#isEnough,
     })
     await injector.run(this.#options.first ?? injector.kinds, this.#options.seconds)
-    await this.#everybodyGetsIt(fleet)
+    await this.#allAcquire(fleet)
     if (!this.#isEnough) await fleet.stop()
-    return { ...this.#log, faults: injector.met, hindrance }
+    return { ...this.#log, faults: injector.met, hindrance: unsupported }
   }
 
-  onTold(worker: Actor<Report>, told: Report): void {
-    if (told.type === 'section') {
-      const { section } = told
+  onReported(worker: Actor<Report>, reported: Report): void {
+    if (reported.type === 'section') {
+      const { section } = reported
       if (!this.#sections.has(section.id)) this.#holder = { worker, section: section.id }
       this.#sections.set(section.id, section)
       this.#isEnough ||= this.#options.until?.test(problemsOf(this.#log).join('\n')) === true
-    } else if (told.type === 'left') {
-      if (this.#holder?.section === told.section) this.#holder = undefined
+    } else if (reported.type === 'left') {
+      if (this.#holder?.section === reported.section) this.#holder = undefined
     } else {
-      const { section, token } = told
+      const { section, token } = reported
       this.#writes.push({ section, token, isAdmitted: this.#guard.admits(token) })
     }
   }
@@ -86,7 +86,7 @@ class Run {
    * Waits until every process acquires the lock again, which shows that no waiter is stuck and no
    * orphaned key blocks the queue. Also waits for enough sections, which matters on a slow machine.
    */
-  async #everybodyGetsIt({ actors }: Fleet<Report>): Promise<void> {
+  async #allAcquire({ actors }: Fleet<Report>): Promise<void> {
     const since = new Set(this.#sections.keys())
     const hasIt = ({ name }: Actor<Report>) =>
       [...this.#sections.values()].some(({ id, worker }) => worker === name && !since.has(id))

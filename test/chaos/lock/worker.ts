@@ -13,7 +13,7 @@ import type { Report, Section } from './section.ts'
 const stallMs = 60
 /** After a stall, the peer must process its backlog before a signal can fire. */
 const afterStallMs = 300
-const tellEveryMs = 15
+const reportEveryMs = 15
 
 await runProcess<Report>(async (processContext) => {
   const contended = lock(processContext.peer, 'contended')
@@ -52,16 +52,16 @@ async function section(
   processContext: ProcessContext<Report>,
   count: number,
 ): Promise<void> {
-  const { made, tell } = processContext
+  const { made, tell: report } = processContext
   // Ignoring the deadline is detectable only in a long section that polls `isHeld`.
   const ignoresDeadline = made.sabotage === 'deadline'
   const by = ignoresDeadline || randomInt(2) === 0 ? 'isHeld' : 'signal'
   const minChecks = ignoresDeadline ? 100 : 10
-  const id = `${made.name}.${made.life}.${count}`
+  const id = `${made.name}.${made.run}.${count}`
   const token = made.sabotage === 'token' ? 7n : held.fencingToken
   let firstAt: number | undefined
-  let toldAt = 0
-  let told: Section | undefined
+  let reportedAt = 0
+  let reported: Section | undefined
   let isLost = false
   let before = monotonicMs()
   let stalledAt = Number.NEGATIVE_INFINITY
@@ -77,17 +77,17 @@ async function section(
     // The signal may legitimately be late just after a stall.
     if (by === 'isHeld' || lastAt - stalledAt > afterStallMs) {
       const until = Math.max(lastAt, firstAt)
-      told = { id, worker: made.name, token, by, firstAt, lastAt: until, isLost }
-      if (lastAt - toldAt > tellEveryMs) {
-        toldAt = lastAt
-        tell({ type: 'section', section: told })
+      reported = { id, worker: made.name, token, by, firstAt, lastAt: until, isLost }
+      if (lastAt - reportedAt > reportEveryMs) {
+        reportedAt = lastAt
+        report({ type: 'section', section: reported })
       }
     }
     // Leave a gap between the check and the write, in which a fault may occur.
     if (randomInt(10) === 0) block(randomInt(1, 20))
-    if (randomInt(4) === 0) tell({ type: 'write', section: id, token })
+    if (randomInt(4) === 0) report({ type: 'write', section: id, token })
     await delay(2)
   }
-  if (told !== undefined) tell({ type: 'section', section: { ...told, isLost } })
-  tell({ type: 'left', section: id })
+  if (reported !== undefined) report({ type: 'section', section: { ...reported, isLost } })
+  report({ type: 'left', section: id })
 }

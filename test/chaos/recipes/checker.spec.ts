@@ -117,7 +117,7 @@ describe('recipe chaos', () => {
       [
         'two runs of one process',
         [{ type: 'view', recipe: 'services', id: 'v', worker: 'a', instances: ['w1.1', 'w1.2'] }],
-        /two lives of w1/,
+        /two runs of w1/,
       ],
       [
         'an occurrence that ran twice',

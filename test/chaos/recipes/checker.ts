@@ -25,7 +25,7 @@ export function problemsOf(facts: readonly Fact[]): Problems {
     counter: sameResults(calls('counter')),
     config: [...sameResults(calls('config')), ...wrongs(facts, 'config')],
     barrier: passedWhileClosed(calls('barrier')),
-    services: twoLives(facts),
+    services: twoRuns(facts),
     scheduler: ranTwice(facts),
   }
 }
@@ -152,11 +152,11 @@ function passedWhileClosed(calls: readonly Call[]): string[] {
 }
 
 /** A restart must end the previous run's session and remove its announcement. */
-function twoLives(facts: readonly Fact[]): string[] {
+function twoRuns(facts: readonly Fact[]): string[] {
   return facts.flatMap((fact) => {
     if (fact.type !== 'view') return []
     const workers = fact.instances.map((instance) => instance.split('.')[0] ?? '')
-    return twice(workers).map((worker) => `${fact.worker} sees two lives of ${worker}`)
+    return twice(workers).map((worker) => `${fact.worker} sees two runs of ${worker}`)
   })
 }
 

@@ -59,7 +59,7 @@ export interface Ran {
   readonly due: number
 }
 
-/** The service instances that one process sees, each as `worker.life`. */
+/** The service instances that one process sees, each as `worker.run`. */
 export interface View {
   readonly type: 'view'
   readonly recipe: 'services'

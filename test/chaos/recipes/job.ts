@@ -38,12 +38,12 @@ export class Job {
 
   /** Returns an id that is unique across all processes and restarts. */
   nextId(): string {
-    const { name, life } = this.#processContext.made
-    return `${name}.${life}.${this.#recipe}.${++this.#count}`
+    const { name, run } = this.#processContext.made
+    return `${name}.${run}.${this.#recipe}.${++this.#count}`
   }
 
-  tell(told: Report): void {
-    this.#processContext.tell(told)
+  tell(reported: Report): void {
+    this.#processContext.tell(reported)
   }
 
   /** Repeats `turn` until the `rest` phase. `turn` may reject with that signal's reason. */

@@ -8,7 +8,7 @@ export async function announce(processContext: ProcessContext<Report>): Promise<
   const { made, phases } = processContext
   const job = new Job(processContext, 'services')
   const api = services(job.peer, 'api')
-  const announcement = await api.announce(`${made.name}.${made.life}`, { signal: phases.stop })
+  const announcement = await api.announce(`${made.name}.${made.run}`, { signal: phases.stop })
   const view = { type: 'view', recipe: 'services', worker: made.name } as const
   while (!phases.stop.aborted) {
     const instances = await api.list({ signal: phases.stop })

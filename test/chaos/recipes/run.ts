@@ -20,7 +20,7 @@ export interface RunOptions {
   /** Which faults come first, one after the other. @default each kind once */
   readonly first?: readonly FaultKind[]
   /** The maximum length of a stop. @default 30000 */
-  readonly stopMsAtMost?: number
+  readonly maxStopMs?: number
   /** Sabotages every recipe, and ends once all of that is detected. @default false */
   readonly isSabotaged?: boolean
 }
@@ -31,7 +31,7 @@ export async function runRecipeChaos(options: RunOptions): Promise<Log> {
     name: 'recipe-chaos',
     program,
     sabotage: options.isSabotaged ? 'all' : undefined,
-    tell: (worker: Actor<Report>, told: Report) => run.onTold(worker, told),
+    tell: (worker: Actor<Report>, reported: Report) => run.onReported(worker, reported),
   })
   return await run.toEnd(fleet)
 }
@@ -52,8 +52,8 @@ class Run {
   }
 
   async toEnd(fleet: Fleet<Report>): Promise<Log> {
-    const { hindrance, actors } = fleet
-    if (hindrance !== undefined) console.log(`        without network partitions: ${hindrance}`)
+    const { hindrance: unsupported, actors } = fleet
+    if (unsupported !== undefined) console.log(`        without network partitions: ${unsupported}`)
     const { isSabotaged = false, seconds } = this.#options
     const injector = new FaultInjector(fleet, {
       ...this.#options,
@@ -72,21 +72,22 @@ class Run {
       await this.#comesToRest(actors)
       await fleet.stop()
     }
-    return { facts: [...this.#facts.values()], faults: injector.met, hindrance }
+    return { facts: [...this.#facts.values()], faults: injector.met, hindrance: unsupported }
   }
 
-  onTold(worker: Actor<Report>, told: Report): void {
-    if (told.type === 'rested') {
+  onReported(worker: Actor<Report>, reported: Report): void {
+    if (reported.type === 'rested') {
       this.#rested.add(worker.name)
       return
     }
-    this.#facts.set(told.id, told)
-    if (told.type === 'view') this.#views.set(worker.name, told)
-    if (told.type === 'hold' && told.recipe === 'election') this.#leader = worker
-    const isServed = told.type === 'call' ? told.outcome === 'done' : told.type === 'hold'
-    if (isServed) this.#served.add(`${worker.name} ${(told as { recipe: Recipe }).recipe}`)
+    this.#facts.set(reported.id, reported)
+    if (reported.type === 'view') this.#views.set(worker.name, reported)
+    if (reported.type === 'hold' && reported.recipe === 'election') this.#leader = worker
+    const isServed =
+      reported.type === 'call' ? reported.outcome === 'done' : reported.type === 'hold'
+    if (isServed) this.#served.add(`${worker.name} ${(reported as { recipe: Recipe }).recipe}`)
     // The scheduler runs on only one process.
-    if (told.type === 'ran') this.#served.add(told.recipe)
+    if (reported.type === 'ran') this.#served.add(reported.recipe)
   }
 
   /**
@@ -101,7 +102,7 @@ class Run {
     )
     await this.#until(
       () =>
-        `listed: ${actors.map((it) => it.life)}; seen: ${JSON.stringify([...this.#views.values()])}`,
+        `listed: ${actors.map((it) => it.run)}; seen: ${JSON.stringify([...this.#views.values()])}`,
       () => this.#sees(actors),
     )
     for (const actor of actors) actor.order({ type: 'rest' })
@@ -125,7 +126,7 @@ class Run {
 
   /** Whether every process lists exactly the latest run of every process. */
   #sees(actors: readonly Actor<Report>[]): boolean {
-    const wanted = actors.map(({ name, life }) => `${name}.${life}`).join()
+    const wanted = actors.map(({ name, run: processRun }) => `${name}.${processRun}`).join()
     return actors.every(({ name }) => this.#views.get(name)?.instances.toSorted().join() === wanted)
   }
 

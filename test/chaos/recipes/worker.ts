@@ -10,11 +10,11 @@ const jobs = [campaign, readAndWrite, takePermits, meet, count, configure, pass,
 
 await runProcess<Report>(async (processContext) => {
   const { sum, stop } = processContext.phases
-  const standing = announce(processContext)
-  await Promise.race([standing, Promise.all(jobs.map((job) => job(processContext)))])
+  const status = announce(processContext)
+  await Promise.race([status, Promise.all(jobs.map((job) => job(processContext)))])
   processContext.tell({ type: 'rested' })
   if (!sum.aborted) await once(sum, 'abort')
   processContext.tell(await sumOf(processContext))
   if (!stop.aborted) await once(stop, 'abort')
-  await standing
+  await status
 })

@@ -29,8 +29,8 @@ describe('bootstrap with real processes', function () {
       const seed = Date.now() % 1_000_000
       const random = seededRandom(seed)
       for (let n = 1; n <= tries; n++) {
-        const { isOne, clusters, standings } = await tryBootstrap(drawPlan(random, kind))
-        const seen = `try ${n} of seed ${seed}: ${clusters.length}, ${JSON.stringify(standings)}`
+        const { isOne, clusters, statuses } = await tryBootstrap(drawPlan(random, kind))
+        const seen = `try ${n} of seed ${seed}: ${clusters.length}, ${JSON.stringify(statuses)}`
         assert.ok(isOne, `one cluster and one leader, ${seen}`)
       }
     })

@@ -110,16 +110,16 @@ onEachTransport('a cluster on this machine', function (transport) {
   it("a graceful stop deletes the peer's ephemeral keys at once, and its process exits", async () => {
     processes = await bootstrapProcesses(uniqueCluster('farewell'), 3, transport)
     const { others, leader } = await leaderAmong(processes)
-    const [leaver, stayer] = others
-    assert.ok(leaver !== undefined && stayer !== undefined)
+    const [leaver, remaining] = others
+    assert.ok(leaver !== undefined && remaining !== undefined)
     await leaver.ask('state.create', '/held', bytes('x'), { ephemeral: true })
     await leaver.stop()
-    assert.equal(await stayer.ask('state.get', '/held'), undefined)
+    assert.equal(await remaining.ask('state.get', '/held'), undefined)
     await until('the others know that it left, not that it died', async () => {
-      const member = await stayer.ask<{ status: string } | undefined>('members.get', leaver.id)
+      const member = await remaining.ask<{ status: string } | undefined>('members.get', leaver.id)
       return member === undefined || member.status === 'left'
     })
-    await Promise.all([leader.stop(), stayer.stop()])
+    await Promise.all([leader.stop(), remaining.stop()])
   })
 
   it('a later peer joins without bootstrap and receives the whole state', async () => {

@@ -56,7 +56,7 @@ describe('discovery', function () {
   it('only a peer that finds no other warns, with the methods it tried and what to check', async () => {
     const cluster = uniqueCluster('alone')
     const [alone, alsoAlone] = [recorder(), recorder()]
-    const [silent, founder] = [recorder(), recorder()]
+    const [silent, initialVoter] = [recorder(), recorder()]
     const interfaces = ['127.0.0.1']
     const file = join(folder, 'none.txt')
     const seeds = ['127.0.0.1:1']
@@ -73,11 +73,11 @@ describe('discovery', function () {
       ...(await bootstrapPeers(2, { cluster: uniqueCluster('pair'), logger: silent.logger })),
     )
     const bootstrap = { expect: 1 }
-    const one = { cluster: uniqueCluster('one'), bootstrap, logger: founder.logger }
+    const one = { cluster: uniqueCluster('one'), bootstrap, logger: initialVoter.logger }
     peers.push(await createPeer(one))
     const [words = ''] = await until('it warns that it is alone', () => {
-      const told = aloneWarnings(alone)
-      return told.length > 0 && told
+      const reported = aloneWarnings(alone)
+      return reported.length > 0 && reported
     })
     for (const part of ['(lo 127.0.0.1)', file, 'ENOENT', seeds[0] ?? '', cluster, 'Wi-Fi']) {
       assert.ok(words.includes(part), `${part} is in: ${words}`)
@@ -90,6 +90,6 @@ describe('discovery', function () {
       await createPeer({ cluster: uniqueCluster('late'), discovery: {}, logger: late.logger }),
     )
     await until('the last one has warned', () => aloneWarnings(late).length > 0)
-    assert.deepEqual([aloneWarnings(silent), aloneWarnings(founder)], [[], []])
+    assert.deepEqual([aloneWarnings(silent), aloneWarnings(initialVoter)], [[], []])
   })
 })

@@ -34,7 +34,7 @@ export interface Order {
   readonly directory: string
 }
 
-export type Told =
+export type Reported =
   | { readonly type: 'ready'; readonly id: string }
   | { readonly type: 'leader'; readonly id: string | undefined; readonly term: number }
   | { readonly type: 'answers'; readonly answers: Answers }
@@ -51,10 +51,10 @@ interface Lease {
 const parent = process.ppid
 process.once('disconnect', () => process.exit())
 const peer = await createPeer(JSON.parse(process.argv[2] ?? '{}') as PeerOptions)
-peer.on('leader:change', ({ leader, term }) => tell({ type: 'leader', id: leader?.id, term }))
+peer.on('leader:change', ({ leader, term }) => report({ type: 'leader', id: leader?.id, term }))
 process.once('message', (order: Order) => void takePart(order))
 await peer.ready()
-tell({ type: 'ready', id: peer.id })
+report({ type: 'ready', id: peer.id })
 
 async function takePart({ stops, directory }: Order): Promise<void> {
   const asker = join(directory, 'asker')
@@ -65,11 +65,11 @@ async function takePart({ stops, directory }: Order): Promise<void> {
     const at = monotonicMs()
     const { term } = lease.leadership
     if (createOnce(asker, String(term))) {
-      return tell({ type: 'answers', answers: ask(lease, stops, () => existsSync(successor)) })
+      return report({ type: 'answers', answers: ask(lease, stops, () => existsSync(successor)) })
     }
     // The file is empty until its creator has written the term.
     const askerTerm = Number.parseInt(readFileSync(asker, 'utf8'), 10)
-    if (term > askerTerm && createOnce(successor, '')) tell({ type: 'leads', at })
+    if (term > askerTerm && createOnce(successor, '')) report({ type: 'leads', at })
   }
 }
 
@@ -110,6 +110,6 @@ function createOnce(path: string, text: string): boolean {
   }
 }
 
-function tell(told: Told): void {
-  if (process.connected) process.send?.(told, undefined, undefined, () => {})
+function report(reported: Reported): void {
+  if (process.connected) process.send?.(reported, undefined, undefined, () => {})
 }

@@ -13,7 +13,7 @@ import { uniqueCluster } from '@quorate/test-support/peers'
 import { startLimitMs } from '@quorate/test-support/processes/peer-process'
 import { until } from '@quorate/test-support/until'
 import type { PeerOptions } from 'quorate'
-import type { Answers, Order, Told } from './lease-program.ts'
+import type { Answers, Order, Reported } from './lease-program.ts'
 
 const program = new URL('lease-program.ts', import.meta.url)
 
@@ -91,11 +91,11 @@ class Asking {
       stdio: ['ignore', 'inherit', 'inherit', 'ipc'],
     })
     trackProcess(this.#child)
-    this.#child.on('message', (told: Told) => {
-      if (told.type === 'ready') this.id = told.id
-      else if (told.type === 'leader') this.leader = told
-      else if (told.type === 'answers') this.answers = told.answers
-      else this.leadsAt = told.at
+    this.#child.on('message', (reported: Reported) => {
+      if (reported.type === 'ready') this.id = reported.id
+      else if (reported.type === 'leader') this.leader = reported
+      else if (reported.type === 'answers') this.answers = reported.answers
+      else this.leadsAt = reported.at
     })
   }
 

@@ -20,7 +20,7 @@ describe('two clusters of the same size on one machine', function () {
       clusters.map((cluster) => bootstrapPeers(3, { cluster })),
     )
     const all = [...left, ...right]
-    let astray: Peer | undefined
+    let misrouted: Peer | undefined
     try {
       const leaders = [await leaderOf(left), await leaderOf(right)]
       await Promise.all([
@@ -29,18 +29,18 @@ describe('two clusters of the same size on one machine', function () {
       ])
       // A peer of the right cluster uses a peer of the left one as its seed.
       const seeds = left.map(({ address }) => address)
-      astray = await createPeer({
+      misrouted = await createPeer({
         cluster: clusters[1] ?? '',
         name: 'astray',
         discovery: { seeds },
       })
-      await astray.ready()
+      await misrouted.ready()
       await until('it joins its own cluster', () =>
         right.every((peer) => peer.members.list().some(({ name }) => name === 'astray')),
       )
       for (const [side, peers] of [left, right].entries()) {
         const ids = peers.map(({ id }) => id)
-        if (side === 1) ids.push(astray.id)
+        if (side === 1) ids.push(misrouted.id)
         for (const peer of peers) {
           assert.equal(text((await peer.state.get('/side'))?.value), ['left', 'right'][side])
           assert.equal(peer.leader?.id, leaders[side]?.id)
@@ -53,9 +53,9 @@ describe('two clusters of the same size on one machine', function () {
           )
         }
       }
-      assert.equal(text((await astray.state.get('/side'))?.value), 'right')
+      assert.equal(text((await misrouted.state.get('/side'))?.value), 'right')
     } finally {
-      await stopAll(astray === undefined ? all : [...all, astray])
+      await stopAll(misrouted === undefined ? all : [...all, misrouted])
     }
   })
 })

@@ -32,14 +32,14 @@ onEachTransport('learners', function (transport) {
   /** Starts three voters and two learners, with a `gossip` option for each group. */
   async function start(voters: boolean, learners: boolean): Promise<[Peer[], Peer[]]> {
     const cluster = uniqueCluster('gossip')
-    const founders = await bootstrapPeers(3, { cluster, transport, gossip: voters, voters: 3 })
-    peers = [...founders]
+    const initialVoters = await bootstrapPeers(3, { cluster, transport, gossip: voters, voters: 3 })
+    peers = [...initialVoters]
     for (const name of ['l1', 'l2']) {
       const learner = await createPeer({ cluster, transport, name, gossip: learners })
       peers.push(learner)
       await within('it joins', learner.ready())
     }
-    return [founders, peers.slice(3)]
+    return [initialVoters, peers.slice(3)]
   }
 
   /** Writes from every peer in turn, then asserts that all replicas have every write. */

@@ -114,7 +114,7 @@ onEachTransport('a cluster with a secret', function (transport) {
     await within('it is accepted', late.ready(), 20_000)
   })
 
-  for (const [what, given, steps, mend] of [
+  for (const [what, given, steps, repair] of [
     [
       'a secret that the others do not encrypt with yet',
       other,
@@ -148,7 +148,7 @@ onEachTransport('a cluster with a secret', function (transport) {
       })
       for (const peer of peers)
         assert.equal(peer.members.get(late.id)?.id, peer === late ? late.id : undefined)
-      mend(members, late)
+      repair(members, late)
       await within('it is accepted', late.ready(), 20_000)
     })
   }

@@ -22,9 +22,9 @@ onEachTransport('streams under strain', function (transport) {
 
   it('peers that are killed in mid-stream do not affect the others', async () => {
     const cluster = uniqueCluster('mid-stream')
-    const founders = await bootstrapProcesses(cluster, 3, transport)
-    processes.push(...founders)
-    const { leader } = await leaderAmong(founders)
+    const initialVoters = await bootstrapProcesses(cluster, 3, transport)
+    processes.push(...initialVoters)
+    const { leader } = await leaderAmong(initialVoters)
     for (let i = 0; i < 20; i++) await leader.ask('state.set', `/before/${i}`, large)
 
     for (let round = 0; round < 4; round++) {
@@ -39,8 +39,8 @@ onEachTransport('streams under strain', function (transport) {
       joiner.signal('SIGKILL')
       await within('the writes are acknowledged', Promise.all(writes))
     }
-    await leaderAmong(founders)
-    for (const peer of founders) {
+    await leaderAmong(initialVoters)
+    for (const peer of initialVoters) {
       await peer.ask('state.sync')
       for (let i = 0; i < 20; i++) {
         const entry = await peer.ask<{ value: Uint8Array } | undefined>(
@@ -50,7 +50,7 @@ onEachTransport('streams under strain', function (transport) {
         assert.deepEqual(entry?.value.length, large.length)
       }
     }
-    await Promise.all(founders.map((peer) => peer.stop()))
+    await Promise.all(initialVoters.map((peer) => peer.stop()))
   })
 
   it('a follower that stops reading fills its buffers, and catches up when it wakes', async () => {

@@ -10,7 +10,7 @@ describe('a peer with a different transport', function () {
 
   afterEach(() => stopAll(peers.splice(0)))
 
-  for (const [own, other, told] of [
+  for (const [own, other, reported] of [
     ['tcp', 'quic', /p1 at .* over TCP, and this peer over QUIC/],
     ['quic', 'tcp', /p1 at .* over QUIC, and this peer over TCP/],
   ] as const) {
@@ -21,24 +21,24 @@ describe('a peer with a different transport', function () {
       const warn = (fields: object) => warnings.push(JSON.stringify(fields))
       const logger = { debug: ignore, info: ignore, warn, error: ignore }
       peers.push(...(await bootstrapPeers(1, { cluster, transport: own, logger })))
-      const [founder] = peers
-      assert.ok(founder !== undefined)
+      const [initialVoter] = peers
+      assert.ok(initialVoter !== undefined)
       const reasons: string[] = []
-      const guest = await createPeer({
+      const client = await createPeer({
         cluster,
         name: 'guest',
         transport: other,
-        discovery: { seeds: [founder.address] },
+        discovery: { seeds: [initialVoter.address] },
       })
-      peers.push(guest)
-      guest.on('refused', ({ reason }) => reasons.push(reason))
-      await assert.rejects(within('it is refused', guest.ready()), {
+      peers.push(client)
+      client.on('refused', ({ reason }) => reasons.push(reason))
+      await assert.rejects(within('it is refused', client.ready()), {
         code: 'ERR_QUORATE_NOT_ADMITTED',
-        data: { address: founder.address, reason: 'other-transport' },
-        message: told,
+        data: { address: initialVoter.address, reason: 'other-transport' },
+        message: reported,
       })
       assert.equal(reasons.length, 1)
-      assert.match(reasons[0] ?? '', told)
+      assert.match(reasons[0] ?? '', reported)
       await until("the cluster's peer also warns", () =>
         warnings.some((text) => text.includes('guest at')),
       )

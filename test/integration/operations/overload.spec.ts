@@ -14,12 +14,12 @@ describe('more load than a cluster can take', function () {
     const overload = new Overload({ peers: 3, storage: 'memory' })
     try {
       await overload.start()
-      for (const [kind, atMost] of [
+      for (const [kind, max] of [
         ['write', maxWaiting + maxSent],
         ['read', maxWaiting],
       ] as const) {
         const { accepted, refused, completed, failures } = await overload.burst(0, kind, asked)
-        assert.ok(accepted >= maxWaiting && accepted <= atMost, `${accepted} of ${kind}`)
+        assert.ok(accepted >= maxWaiting && accepted <= max, `${accepted} of ${kind}`)
         assert.equal(refused, asked - accepted, kind)
         assert.deepEqual([completed, failures], [accepted, []], kind)
       }

@@ -100,11 +100,11 @@ describe('recovery', function () {
         refused.payload.reason ?? '',
         /epoch 2.*this peer joins that one only after a restart/,
       )
-      const fresh = await Promise.all(['p4', 'p5'].map((name) => start(name, false)))
-      await within('the new peers join', Promise.all(fresh.map((peer) => peer.ask('ready'))))
-      const settled = await leaderAmong([again, ...fresh])
+      const added = await Promise.all(['p4', 'p5'].map((name) => start(name, false)))
+      await within('the new peers join', Promise.all(added.map((peer) => peer.ask('ready'))))
+      const settled = await leaderAmong([again, ...added])
       assert.equal(settled.leader, again)
-      for (const peer of fresh) {
+      for (const peer of added) {
         assert.equal(await shownAt(peer, '/a'), 'kept')
         assert.equal((await peer.ask<Cursor>('state.cursor')).epoch, 2)
       }
@@ -113,9 +113,9 @@ describe('recovery', function () {
 
       await stale.kill()
       await rm(join(directory, returning.name), { recursive: true })
-      const anew = await start(returning.name, true)
-      await within('it joins as a new peer', anew.ask('ready'))
-      assert.equal(await shownAt(anew, '/b'), 'new')
+      const fresh = await start(returning.name, true)
+      await within('it joins as a new peer', fresh.ask('ready'))
+      assert.equal(await shownAt(fresh, '/b'), 'new')
     })
   })
 

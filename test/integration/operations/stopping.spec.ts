@@ -82,12 +82,12 @@ onEachTransport('a peer that has stopped', function (transport) {
     }
     const lockB = () => lock(first, 'b').acquire()
     const asked = [() => waiting, () => made, lockB, write, () => item.done()]
-    const told = asked.map(async (ask) => {
+    const reported = asked.map(async (ask) => {
       await assert.rejects(ask())
       return others.some((peer) => peer.isLeader && !peer.inspect().voters.includes(first.id))
     })
     assert.deepEqual(
-      await within('all calls settle', Promise.all(told)),
+      await within('all calls settle', Promise.all(reported)),
       asked.map(() => true),
     )
     await stopped

@@ -28,7 +28,7 @@ describe('services', function () {
     name = `service-${++count}`
   })
 
-  const told = (instances: readonly Instance[]) =>
+  const reported = (instances: readonly Instance[]) =>
     instances.map(({ peer, data }) => `${peer.name} ${JSON.stringify(data)}`).sort()
 
   for (const view of ['consistent', 'available'] as const) {
@@ -38,7 +38,7 @@ describe('services', function () {
       const seenBy = async (peer: Peer, ...expected: string[]) =>
         await until(
           `${peer.name} lists ${expected}`,
-          async () => told(await at(peer).list()).join() === expected.join(),
+          async () => reported(await at(peer).list()).join() === expected.join(),
         )
 
       it('are listed at all peers while they are announced, several of one peer too', async () => {
@@ -46,7 +46,7 @@ describe('services', function () {
         const first = await at(a).announce({ port: 1 })
         const second = await at(a).announce({ port: 2 })
         await using third = await at(b).announce('here')
-        assert.deepEqual(told(await at(b).list({})).includes('p2 "here"'), true)
+        assert.deepEqual(reported(await at(b).list({})).includes('p2 "here"'), true)
         await seenBy(c, 'p1 {"port":1}', 'p1 {"port":2}', 'p2 "here"')
         assert.deepEqual([first.isListed, second.isListed, third.isListed], [true, true, true])
         await first.withdraw()
@@ -77,7 +77,7 @@ describe('services', function () {
         const lists: string[] = []
         const watching = (async () => {
           for await (const instances of at(peers[1]).watch({ signal: controller.signal })) {
-            lists.push(told(instances).join())
+            lists.push(reported(instances).join())
           }
         })()
         await until('the first', () => lists.at(-1) === 'p1 1')
@@ -234,21 +234,21 @@ describe('services', function () {
       })
 
       it("a check's signal aborts on timeout, and when its result is no longer needed", async () => {
-        const told: string[] = []
+        const reported: string[] = []
         let isStuck = false
         let runs = 0
         const check = async (signal: AbortSignal) => {
           if (++runs === 1) return true
           isStuck = true
-          signal.addEventListener('abort', () => told.push('abort'), { once: true })
+          signal.addEventListener('abort', () => reported.push('abort'), { once: true })
           return await new Promise<boolean>(() => {})
         }
         const health = { check, intervalMs: 1, timeoutMs: 60_000 }
         const announcement = await at(peers[0]).announce(1, { health })
         await until('a check is running', () => isStuck)
-        assert.deepEqual([told, runs], [[], 2], 'one check at a time')
+        assert.deepEqual([reported, runs], [[], 2], 'one check at a time')
         await within('it is withdrawn', announcement.withdraw())
-        assert.deepEqual(told, ['abort'])
+        assert.deepEqual(reported, ['abort'])
         await seenBy(peers[0])
       })
 
@@ -313,7 +313,7 @@ describe('services', function () {
       await state.create(`/recipes/services/${name}/instance-`, value, { sequential: true })
     }
     await using _ = await services(peers[0], name).announce({ port: 1 })
-    assert.deepEqual(told(await services(peers[1], name).list()), ['p1 {"port":1}'])
+    assert.deepEqual(reported(await services(peers[1], name).list()), ['p1 {"port":1}'])
   })
 
   it("an instance in the available view and the application's metadata do not affect each other", async () => {
@@ -375,7 +375,7 @@ describe('services', function () {
 
   it('a recovered instance in the available view is listed once the metadata has space for it', async () => {
     const [peer] = peers
-    const told = peer.members.get(peer.id)?.metadata ?? {}
+    const reported = peer.members.get(peer.id)?.metadata ?? {}
     let isWell = true
     let wasWell = 0
     const check = () => {
@@ -392,7 +392,7 @@ describe('services', function () {
     isWell = true
     await until('it is healthy again', () => wasWell > 0)
     assert.deepEqual([announcement.isListed, announcement.signal.reason], [false, undefined])
-    await peer.members.setMetadata(told)
+    await peer.members.setMetadata(reported)
     await until('it is listed again', () => own.pick() !== undefined)
   })
 

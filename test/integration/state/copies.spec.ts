@@ -57,10 +57,10 @@ describe('objects that a peer returns', function () {
     const { state } = peer
     const [first, second] = [state.watch('/watched'), state.watch('/watched')]
     await state.set('/watched/a', bytes('one'))
-    const told = await batchOf(first)
-    assert.ok(told.type === 'changes' && told.changes[0] !== undefined)
-    told.changes[0].value.fill(0)
-    writable(told.changes).length = 0
+    const reported = await batchOf(first)
+    assert.ok(reported.type === 'changes' && reported.changes[0] !== undefined)
+    reported.changes[0].value.fill(0)
+    writable(reported.changes).length = 0
     const other = await batchOf(second)
     assert.ok(other.type === 'changes')
     assert.equal(text(other.changes[0]?.value), 'one')

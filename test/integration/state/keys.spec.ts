@@ -231,7 +231,7 @@ describe('limits that a cluster has agreed on', function () {
     assert.equal(value.code, 'ERR_QUORATE_VALUE_SIZE')
     assert.deepEqual(value.data, { path: '/a', size: 101, limit: 100 })
     const path = await rejectionOf(state.get(`/${'x'.repeat(40)}`))
-    assert.match(path.message, /at most 40 bytes, this one 41/)
+    assert.match(path.message, /at most 40 bytes, got 41/)
     const long = state.transaction()
     for (const name of ['/a', '/b', '/c']) long.check(name, { version: 0 })
     const steps = await rejectionOf(long.commit())

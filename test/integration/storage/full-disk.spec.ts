@@ -63,12 +63,12 @@ describe('peers whose disks are full', function () {
     assert.equal(marks['storage-full'], marks['storage-freed'])
   }
 
-  function told(peer: PeerProcess, type: PeerEvent['type']): PeerEvent[] {
+  function reported(peer: PeerProcess, type: PeerEvent['type']): PeerEvent[] {
     return peer.events.filter((event) => event.type === type)
   }
 
   function hasEmitted(peer: PeerProcess, type: 'storage:full' | 'storage:freed'): boolean {
-    return told(peer, type).length > 0
+    return reported(peer, type).length > 0
   }
 
   /** Waits for the next leader. */
@@ -166,7 +166,7 @@ describe('peers whose disks are full', function () {
     for (const peer of trio.peers) {
       const lost = await until(
         `${peer.name} emits quorum:lost`,
-        () => told(peer, 'quorum:lost')[0],
+        () => reported(peer, 'quorum:lost')[0],
         restartLimitMs,
       )
       assert.deepEqual(fullIn(lost.payload.missing), ids)
@@ -190,7 +190,11 @@ describe('peers whose disks are full', function () {
     await deleted
     assert.equal(await other.ask('state.get', '/refused'), undefined)
     for (const peer of trio.peers) {
-      await until(`${peer.name} can write`, () => told(peer, 'quorum:regained')[0], restartLimitMs)
+      await until(
+        `${peer.name} can write`,
+        () => reported(peer, 'quorum:regained')[0],
+        restartLimitMs,
+      )
     }
     await trio.acknowledges(20)
     await free(leader)

@@ -24,7 +24,7 @@ const counters = {
   Bootstrap: union(election, 'FoundingMark'),
   Election: union(election, 'ElectionMark'),
   'Replicated state': union(readAll('packages/replicated-state/src/**/*.ts'), 'StateMark'),
-  Membership: ['ViewMark', 'DetectorMark', 'GreeterMark', 'MembershipMark'].flatMap((name) =>
+  Membership: ['ViewMark', 'DetectorMark', 'JoinerMark', 'MembershipMark'].flatMap((name) =>
     union(membership, name),
   ),
   Cluster: [

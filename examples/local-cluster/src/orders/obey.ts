@@ -4,7 +4,7 @@ import type { Peer } from 'quorate'
 import { type Answers, type Asked, type Order, wakePipe } from '../messages.ts'
 import { monotonicMs } from '../monotonic.ts'
 import { ClaimsLog } from './claims.ts'
-import { send } from './tell.ts'
+import { send } from './events.ts'
 import { view } from './view.ts'
 import { Writer } from './writer.ts'
 

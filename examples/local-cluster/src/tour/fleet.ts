@@ -22,7 +22,7 @@ export interface FleetOptions {
 export class Fleet {
   readonly cluster: string
   /** Called for every event that a worker reports. */
-  onNews: ((worker: WorkerProcess, at: number, news: WorkerEvent) => void) | undefined
+  onEvent: ((worker: WorkerProcess, at: number, event: WorkerEvent) => void) | undefined
   readonly #workers: WorkerProcess[] = []
   readonly #waits = new Set<Wait>()
   /** The failure that rejects all current and future waits. */
@@ -41,7 +41,7 @@ export class Fleet {
   /** Starts one process. With `expect` it takes part in the bootstrap; otherwise it only joins. */
   start(expect?: number, cluster = this.cluster): WorkerProcess {
     const words = expect === undefined ? [cluster] : [cluster, String(expect)]
-    const worker = new WorkerProcess(words, (...told) => this.#changed(...told))
+    const worker = new WorkerProcess(words, (...reported) => this.#changed(...reported))
     this.#workers.push(worker)
     return worker
   }
@@ -108,10 +108,10 @@ export class Fleet {
     await Promise.all(this.#workers.map(({ end }) => end))
   }
 
-  #changed(worker: WorkerProcess, at: number, news: WorkerEvent | undefined): void {
-    if (news !== undefined) this.onNews?.(worker, at, news)
-    const trouble = troubleOf(worker, news)
-    if (trouble !== undefined) this.#fail(new NotObserved(trouble))
+  #changed(worker: WorkerProcess, at: number, event: WorkerEvent | undefined): void {
+    if (event !== undefined) this.onEvent?.(worker, at, event)
+    const problem = problemOf(worker, event)
+    if (problem !== undefined) this.#fail(new NotObserved(problem))
     for (const wait of this.#waits) wait.look()
   }
 
@@ -122,8 +122,8 @@ export class Fleet {
 }
 
 /** Describes a problem that must end the tour, if there is one. */
-function troubleOf(worker: WorkerProcess, news: WorkerEvent | undefined): string | undefined {
-  if (news?.type === 'trouble') return `${worker.name} cannot take part: ${news.text}`
+function problemOf(worker: WorkerProcess, event: WorkerEvent | undefined): string | undefined {
+  if (event?.type === 'problem') return `${worker.name} cannot take part: ${event.text}`
   if (worker.ended === undefined || worker.mayEnd) return undefined
   const { code, signal } = worker.ended
   return `${worker.name} exited unexpectedly with ${signal ?? `code ${code}`}`

@@ -18,8 +18,8 @@ export async function keep(
   for (const { pid, name } of fleet.running) screen.line(`  kill -9 ${pid}    # ${name}`)
   screen.title('Press Ctrl-C to stop.\n')
   for (const worker of fleet.running) worker.mayEnd = true
-  fleet.onNews = (worker, at, news) => {
-    const text = described(news)
+  fleet.onEvent = (worker, at, event) => {
+    const text = described(event)
     if (text !== undefined) screen.event(at - since, worker.name, text)
   }
   await interrupted
@@ -30,19 +30,19 @@ export async function keep(
   clearTimeout(limit)
 }
 
-function described(news: WorkerEvent): string | undefined {
-  switch (news.type) {
+function described(event: WorkerEvent): string | undefined {
+  switch (event.type) {
     case 'leader':
-      if (news.leader === undefined) return `no leader (term ${news.term})`
-      return `leader: ${news.leader} (term ${news.term})`
+      if (event.leader === undefined) return `no leader (term ${event.term})`
+      return `leader: ${event.leader} (term ${event.term})`
     case 'member':
-      return `member ${news.member}: ${news.change}`
+      return `member ${event.member}: ${event.change}`
     case 'worker':
-      return `watch: ${news.change} /workers/${news.name}`
+      return `watch: ${event.change} /workers/${event.name}`
     case 'session':
-      return `session: ${news.change}`
-    case 'trouble':
-      return news.text
+      return `session: ${event.change}`
+    case 'problem':
+      return event.text
     case 'started':
     case 'ready':
     case 'workers':

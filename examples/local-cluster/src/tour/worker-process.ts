@@ -40,14 +40,14 @@ export class WorkerProcess {
   mayEnd = false
   readonly #child: ChildProcess
   readonly #wakePipe: Writable
-  readonly #changed: (worker: WorkerProcess, at: number, news: WorkerEvent | undefined) => void
+  readonly #changed: (worker: WorkerProcess, at: number, event: WorkerEvent | undefined) => void
   readonly #answers = new Map<number, PromiseWithResolvers<unknown>>()
   #name: string | undefined
   #asked = 0
 
   constructor(
     words: readonly string[],
-    changed: (worker: WorkerProcess, at: number, news: WorkerEvent | undefined) => void,
+    changed: (worker: WorkerProcess, at: number, event: WorkerEvent | undefined) => void,
   ) {
     this.#changed = changed
     // Workers do not inherit the tour's debugger or loader flags. Their errors are shown.
@@ -58,7 +58,7 @@ export class WorkerProcess {
       stdio: ['ignore', 'inherit', 'inherit', 'ipc', 'pipe'],
     })
     this.pid = this.#child.pid ?? 0
-    this.#child.on('message', (told: WorkerMessage) => this.#onMessage(told))
+    this.#child.on('message', (reported: WorkerMessage) => this.#onMessage(reported))
     this.#child.on('error', () => {})
     this.#wakePipe = this.#child.stdio[wakePipe] as Writable
     this.#wakePipe.on('error', () => {})
@@ -113,21 +113,21 @@ export class WorkerProcess {
     return at
   }
 
-  #onMessage(told: WorkerMessage): void {
-    if ('news' in told) return this.#onEvent(told.at, told.news)
-    const answer = this.#answers.get(told.answerTo)
-    this.#answers.delete(told.answerTo)
-    if ('error' in told) answer?.reject(new Error(`${this.name}: ${told.error}`))
-    else answer?.resolve(told.answer)
+  #onMessage(reported: WorkerMessage): void {
+    if ('event' in reported) return this.#onEvent(reported.at, reported.event)
+    const answer = this.#answers.get(reported.answerTo)
+    this.#answers.delete(reported.answerTo)
+    if ('error' in reported) answer?.reject(new Error(`${this.name}: ${reported.error}`))
+    else answer?.resolve(reported.answer)
   }
 
-  #onEvent(at: number, news: WorkerEvent): void {
-    if (news.type === 'started') this.#name = news.name
-    else if (news.type === 'ready') this.readyAt = at
-    else if (news.type === 'leader') this.named = { at, leader: news.leader, term: news.term }
-    else if (news.type === 'workers') this.#onList(at, news.names)
-    else if (news.type === 'worker') this.#onChange(at, news.name, news.change !== 'delete')
-    this.#changed(this, at, news)
+  #onEvent(at: number, event: WorkerEvent): void {
+    if (event.type === 'started') this.#name = event.name
+    else if (event.type === 'ready') this.readyAt = at
+    else if (event.type === 'leader') this.named = { at, leader: event.leader, term: event.term }
+    else if (event.type === 'workers') this.#onList(at, event.names)
+    else if (event.type === 'worker') this.#onChange(at, event.name, event.change !== 'delete')
+    this.#changed(this, at, event)
   }
 
   #onList(at: number, names: readonly string[]): void {

@@ -152,7 +152,7 @@ async function clientsAt(cluster: Cluster, where: Where): Promise<readonly Progr
 }
 
 function watches(count: number): Row {
-  const label = `a write → the last of ${count.toLocaleString('en-US')} watchers is told`
+  const label = `a write → the last of ${count.toLocaleString('en-US')} watchers is notified`
   return {
     group: 'watches',
     figures: [milliseconds(`${label}, p50`), milliseconds(`${label}, p99`)],
@@ -176,8 +176,8 @@ export async function fanOut(
   const [writer] = await clientsAt(cluster, 'leader')
   const spans: number[] = []
   for (let i = 0; i < rounds; i++) {
-    const told = clients.filter((_, i) => shareOf(i) > 0).map((client) => client.toldAll())
-    const [touched, ...instants] = await Promise.all([writer?.ask('touch'), ...told])
+    const reported = clients.filter((_, i) => shareOf(i) > 0).map((client) => client.allNotified())
+    const [touched, ...instants] = await Promise.all([writer?.ask('touch'), ...reported])
     if (touched?.ok !== 1) throw new Error('the watched write failed')
     spans.push(Math.max(...instants) - Number(touched.submitted))
   }
@@ -198,11 +198,11 @@ function failover(group: 'kill' | 'stop', signal: 'SIGKILL' | 'SIGSTOP', timing:
       const writer = await cluster.survivorOf(leader)
       await load({ cluster, loadMs: loadMs / 2, note }, 'follower', 'set', 32)
       await delay(settleMs)
-      writer.tell('beat')
+      writer.report('beat')
       await delay(settleMs / 2)
       const since = cluster.signal(leader, signal)
       const { at } = await writer.ask(`since ${since}`)
-      writer.tell('rest')
+      writer.report('rest')
       return [Number(at) - since]
     },
   }

@@ -84,7 +84,7 @@ function print({ size, expect, restarts }: BootstrapKind, outcomes: readonly Boo
     isOneAlways = false
     const ready = outcome.readyMs === undefined ? 'not all ready' : 'all ready'
     console.log(`  ${ready}, clusters: ${outcome.clusters.join(', ') || 'none'}`)
-    for (const standing of outcome.standings) console.log(`    ${JSON.stringify(standing)}`)
+    for (const status of outcome.statuses) console.log(`    ${JSON.stringify(status)}`)
   }
 }
 

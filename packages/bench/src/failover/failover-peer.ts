@@ -65,10 +65,10 @@ process.on('message', (asked: PeerRequest) => {
 })
 peer.on('leader:change', ({ leader, term }) => {
   note('leader', leader?.id ?? '')
-  tell({ type: 'leader', id: leader?.id, term })
+  report({ type: 'leader', id: leader?.id, term })
 })
 await peer.ready()
-tell({ type: 'ready', id: peer.id })
+report({ type: 'ready', id: peer.id })
 
 function note(what: RecordedEvent['what'], about: string): void {
   noted.push({ at: monotonicMs(), what, peer: about, term: peer.term })
@@ -87,7 +87,7 @@ function write(): void {
   const timer = setInterval(() => {
     if (!isWriting) return clearInterval(timer)
     void submit(() => {
-      if (++acknowledged === warmWrites) tell({ type: 'wrote', count: acknowledged })
+      if (++acknowledged === warmWrites) report({ type: 'wrote', count: acknowledged })
     })
   }, writeEveryMs)
 }
@@ -112,9 +112,9 @@ function answer(): void {
     it.what === 'acknowledged' && it.term > laterThanTerm && Number(it.peer) > since
   if (isWriting && !noted.some(isAfter)) return
   waiting = undefined
-  tell({ type: 'noted', noted: noted.filter(({ at }) => at >= since) })
+  report({ type: 'noted', noted: noted.filter(({ at }) => at >= since) })
 }
 
-function tell(told: PeerMessage): void {
-  if (process.connected) process.send?.(told, undefined, undefined, () => {})
+function report(reported: PeerMessage): void {
+  if (process.connected) process.send?.(reported, undefined, undefined, () => {})
 }

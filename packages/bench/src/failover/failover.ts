@@ -50,7 +50,7 @@ class BenchPeer {
   leader: { id: string | undefined; term: number } | undefined
   readonly #child: ChildProcess
   readonly #waits = new Set<() => void>()
-  #told: PeerMessage[] = []
+  #reported: PeerMessage[] = []
 
   constructor(cluster: string, name: string) {
     this.#child = fork(program, [cluster, name, String(size), transport], {
@@ -58,16 +58,16 @@ class BenchPeer {
       execArgv: [],
       stdio: ['ignore', 'inherit', 'inherit', 'ipc'],
     })
-    this.#child.on('message', (told: PeerMessage) => {
-      this.#told.push(told)
-      if (told.type === 'ready') this.id = told.id
-      if (told.type === 'leader') this.leader = { id: told.id, term: told.term }
+    this.#child.on('message', (reported: PeerMessage) => {
+      this.#reported.push(reported)
+      if (reported.type === 'ready') this.id = reported.id
+      if (reported.type === 'leader') this.leader = { id: reported.id, term: reported.term }
       for (const look of this.#waits) look()
     })
   }
 
   ask(asked: PeerRequest): void {
-    this.#told = this.#told.filter(({ type }) => type === 'ready' || type === 'leader')
+    this.#reported = this.#reported.filter(({ type }) => type === 'ready' || type === 'leader')
     this.#child.send(asked)
   }
 
@@ -85,10 +85,12 @@ class BenchPeer {
   }
 
   /** Resolves with the first answer of this type since the last request. */
-  async told<T extends PeerMessage['type']>(type: T): Promise<Extract<PeerMessage, { type: T }>> {
+  async reported<T extends PeerMessage['type']>(
+    type: T,
+  ): Promise<Extract<PeerMessage, { type: T }>> {
     const seen = Promise.withResolvers<Extract<PeerMessage, { type: T }>>()
     const look = () => {
-      const found = this.#told.find((told) => told.type === type)
+      const found = this.#reported.find((reported) => reported.type === type)
       if (found !== undefined) seen.resolve(found as Extract<PeerMessage, { type: T }>)
     }
     const timer = setTimeout(
@@ -124,7 +126,7 @@ while (trials.length < wanted) {
   const peers = Array.from({ length: size }, (_, i) => new BenchPeer(cluster, `p${i + 1}`))
   for (const peer of peers) running.add(peer)
   const well = new Set(peers)
-  await Promise.all(peers.map((peer) => peer.told('ready')))
+  await Promise.all(peers.map((peer) => peer.reported('ready')))
   for (let n = 0; n < trialsPerCluster && trials.length < wanted; n++) {
     await delay(restMs)
     trials.push(await trial(well))
@@ -170,17 +172,17 @@ async function trial(well: Set<BenchPeer>): Promise<Trial> {
   const [writer] = survivors
   if (writer === undefined) throw new Error('the cluster needs more than one peer')
   writer.ask({ type: 'write' })
-  await writer.told('wrote')
+  await writer.reported('wrote')
 
   const since = leader.signal(faults[fault])
   writer.ask({ type: 'noted', since, laterThanTerm: term })
-  const byWriter = await writer.told('noted')
+  const byWriter = await writer.reported('noted')
   writer.ask({ type: 'rest' })
   await leaderOf(survivors)
   const others = survivors.filter((peer) => peer !== writer)
   for (const peer of others) peer.ask({ type: 'noted', since, laterThanTerm: term })
-  const byOthers = await Promise.all(others.map((peer) => peer.told('noted')))
-  const noted = [byWriter, ...byOthers].map((told) => told.noted)
+  const byOthers = await Promise.all(others.map((peer) => peer.reported('noted')))
+  const noted = [byWriter, ...byOthers].map((reported) => reported.noted)
   return measured(noted, { leader: leader.id, since, term })
 }
 

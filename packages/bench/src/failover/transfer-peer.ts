@@ -36,11 +36,12 @@ process.on('message', (asked: PeerRequest) => {
   if (asked.type === 'write')
     for (let i = 0; i < asked.writers; i++) void write(`/bench/${name}/${i}`)
   else if (asked.type === 'transfer') void transfer(asked.to)
-  else tell({ type: 'noted', acknowledged: acknowledged.filter((at) => at >= asked.since), failed })
+  else
+    report({ type: 'noted', acknowledged: acknowledged.filter((at) => at >= asked.since), failed })
 })
-peer.on('leader:change', ({ leader }) => tell({ type: 'leader', id: leader?.id }))
+peer.on('leader:change', ({ leader }) => report({ type: 'leader', id: leader?.id }))
 await peer.ready()
-tell({ type: 'ready', id: peer.id })
+report({ type: 'ready', id: peer.id })
 
 async function write(path: string): Promise<void> {
   const value = new Uint8Array(100)
@@ -62,9 +63,9 @@ async function transfer(to: string): Promise<void> {
   } catch (error) {
     reason = error instanceof Error ? error.message : String(error)
   }
-  tell({ type: 'transferred', at: monotonicMs(), reason })
+  report({ type: 'transferred', at: monotonicMs(), reason })
 }
 
-function tell(told: PeerMessage): void {
-  if (process.connected) process.send?.(told, undefined, undefined, () => {})
+function report(reported: PeerMessage): void {
+  if (process.connected) process.send?.(reported, undefined, undefined, () => {})
 }

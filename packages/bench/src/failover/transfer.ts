@@ -30,19 +30,19 @@ class BenchPeer {
   leader: string | undefined
   readonly #child: ChildProcess
   #wanted:
-    | { readonly type: PeerMessage['type']; readonly resolve: (told: PeerMessage) => void }
+    | { readonly type: PeerMessage['type']; readonly resolve: (reported: PeerMessage) => void }
     | undefined
 
   constructor(args: readonly string[]) {
     this.#child = fork(program, args, { stdio: ['ignore', 'inherit', 'inherit', 'ipc'] })
-    this.#child.on('message', (told: PeerMessage) => {
-      if (told.type === 'ready') this.id = told.id
-      if (told.type === 'leader') this.leader = told.id
-      if (told.type === this.#wanted?.type) this.#wanted.resolve(told)
+    this.#child.on('message', (reported: PeerMessage) => {
+      if (reported.type === 'ready') this.id = reported.id
+      if (reported.type === 'leader') this.leader = reported.id
+      if (reported.type === this.#wanted?.type) this.#wanted.resolve(reported)
     })
   }
 
-  tell(asked: PeerRequest): void {
+  report(asked: PeerRequest): void {
     this.#child.send(asked)
   }
 
@@ -52,13 +52,13 @@ class BenchPeer {
       const timer = setTimeout(() => reject(new Error(`timed out waiting for "${type}"`)), limitMs)
       this.#wanted = {
         type,
-        resolve: (told) => {
+        resolve: (reported) => {
           clearTimeout(timer)
-          resolve(told)
+          resolve(reported)
         },
       }
     })
-    if (asked !== undefined) this.tell(asked)
+    if (asked !== undefined) this.report(asked)
     return (await answer) as Extract<PeerMessage, { type: T }>
   }
 
@@ -93,7 +93,7 @@ process.once('exit', () => {
 for (const signal of ['SIGINT', 'SIGTERM'] as const) process.once(signal, () => process.exit(130))
 
 await Promise.all(peers.map((peer) => peer.ask('ready', undefined)))
-for (const peer of peers) peer.tell({ type: 'write', writers })
+for (const peer of peers) peer.report({ type: 'write', writers })
 await delay(1_000)
 const trials: Trial[] = []
 const reasons: string[] = []
@@ -118,14 +118,14 @@ async function trial(n: number): Promise<Trial | string> {
   const since = monotonicMs()
   await delay(marginMs)
   const calledAt = monotonicMs()
-  const told = await leader.ask('transferred', { type: 'transfer', to: target.id })
+  const reported = await leader.ask('transferred', { type: 'transfer', to: target.id })
   await delay(marginMs)
   const noted = new Map<BenchPeer, number>()
   for (const peer of peers) noted.set(peer, await pauseOf(peer, since))
-  if (told.reason !== undefined) return told.reason
+  if (reported.reason !== undefined) return reported.reason
   const at = (peer: BenchPeer) => noted.get(peer) ?? Number.NaN
   return {
-    callMs: told.at - calledAt,
+    callMs: reported.at - calledAt,
     atOldLeader: at(leader),
     atNewLeader: at(target),
     elsewhere: others.filter((peer) => peer !== target).map(at),

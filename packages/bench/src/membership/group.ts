@@ -37,7 +37,7 @@ export const addressOf = (number: number) => `127.0.1.${number}`
 const ticksPerSecond = 100
 
 export class Group {
-  readonly told: PeerMessage[] = []
+  readonly reported: PeerMessage[] = []
   readonly #system: System
   readonly #enter: readonly string[]
   readonly #size: number
@@ -88,7 +88,7 @@ export class Group {
    */
   async deathKnown(number: number, since: number, limitMs: number): Promise<number[]> {
     const firstOf = (by: string) =>
-      this.told.find(
+      this.reported.find(
         (it) => it.by === by && it.word === 'dead' && it.about === nameOf(number) && it.at > since,
       )?.at
     const others = this.#numbers().filter((other) => other !== number)
@@ -128,7 +128,7 @@ export class Group {
     this.#members.set(number, member)
     createInterface({ input: member.stdout }).on('line', (line) => {
       const said = this.#system.read(line)
-      if (said !== undefined) this.told.push({ ...said, by: nameOf(number), at: monotonicMs() })
+      if (said !== undefined) this.reported.push({ ...said, by: nameOf(number), at: monotonicMs() })
     })
   }
 
@@ -155,7 +155,7 @@ export class Group {
     limitMs: number,
   ): Promise<void> {
     const saw = ([by, about]: readonly [number, number]) =>
-      this.told.findLast(
+      this.reported.findLast(
         (it) => it.by === nameOf(by) && it.about === nameOf(about) && it.at >= since,
       )?.word === 'alive'
     await this.#until(() => pairs.every(saw), limitMs, 'members to see each other')

@@ -157,14 +157,14 @@ async function quietly(
  */
 async function stallOne(members: Group): Promise<number> {
   const victim = 6
-  const before = members.told.length
+  const before = members.reported.length
   for (let i = 0; i < stalls; i++) {
     members.signal(victim, 'SIGSTOP')
     await delay(stallMs)
     members.signal(victim, 'SIGCONT')
     await delay(stallEveryMs - stallMs)
   }
-  return members.told.slice(before).filter(({ word }) => word === 'dead').length
+  return members.reported.slice(before).filter(({ word }) => word === 'dead').length
 }
 
 function print(all: ReadonlyMap<System, Samples>): void {

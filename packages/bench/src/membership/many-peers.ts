@@ -16,13 +16,13 @@ process.once('disconnect', () => process.exit())
 const peers: Peer[] = []
 let hasSeen = false
 for (let n = first; n < next; n++) {
-  const founder = n < voters ? { bootstrap: { expect: voters } } : {}
-  const peer = await createPeer({ cluster, name: `m${n}`, ...founder })
+  const initialVoter = n < voters ? { bootstrap: { expect: voters } } : {}
+  const peer = await createPeer({ cluster, name: `m${n}`, ...initialVoter })
   peer.on('member:join', look)
   peer.on('member:alive', look)
   peers.push(peer)
 }
-tell({ type: 'listening', at: monotonicMs() })
+report({ type: 'listening', at: monotonicMs() })
 look()
 
 function look(): void {
@@ -30,9 +30,9 @@ function look(): void {
     peer.members.list().filter(({ status }) => status === 'alive').length === members
   if (hasSeen || peers.length < next - first || !peers.every(seesAll)) return
   hasSeen = true
-  tell({ type: 'seen', at: monotonicMs() })
+  report({ type: 'seen', at: monotonicMs() })
 }
 
-function tell(told: PeerMessage): void {
-  if (process.connected) process.send?.(told)
+function report(reported: PeerMessage): void {
+  if (process.connected) process.send?.(reported)
 }

@@ -46,8 +46,8 @@ for (let i = 0; i < processes; i++) {
   const next = Math.round(((i + 1) * members) / processes)
   children.push(fork(program, [cluster, `${members}`, `${first}`, `${next}`], { execArgv: [] }))
 }
-const listening = await Promise.all(children.map((child) => told(child, 'listening')))
-const seen = await Promise.all(children.map((child) => told(child, 'seen')))
+const listening = await Promise.all(children.map((child) => reported(child, 'listening')))
+const seen = await Promise.all(children.map((child) => reported(child, 'seen')))
 const lastUp = Math.max(...listening.map(({ at }) => at))
 const lastSeen = Math.max(...seen.map(({ at }) => at))
 const joinCpuSeconds = ticks() / ticksPerSecond
@@ -77,7 +77,7 @@ console.log(
 for (const child of children) child.kill('SIGKILL')
 await Promise.all(children.map((child) => once(child, 'exit')))
 
-async function told<T extends PeerMessage['type']>(
+async function reported<T extends PeerMessage['type']>(
   child: ChildProcess,
   type: T,
 ): Promise<Extract<PeerMessage, { type: T }>> {

@@ -17,9 +17,9 @@ const labels = [
   'kill -9 of the leader → both others see its sockets closed, ms',
 ]
 
-async function heard<Told>(child: ChildProcess): Promise<Told> {
-  const [told] = await once(child, 'message', { signal: AbortSignal.timeout(120_000) })
-  return told
+async function heard<Reported>(child: ChildProcess): Promise<Reported> {
+  const [reported] = await once(child, 'message', { signal: AbortSignal.timeout(120_000) })
+  return reported
 }
 
 async function trial(): Promise<number[]> {

@@ -52,7 +52,7 @@ new PerformanceObserver((list) => {
 }).observe({ entryTypes: ['gc'] })
 const begun = performance.now()
 const peer = await createPeer(JSON.parse(process.argv[2] ?? '{}') as PeerOptions)
-tell({
+report({
   type: 'open',
   createMs: performance.now() - begun,
   keys: peer.inspect().store.keys,
@@ -71,7 +71,7 @@ peer.once('leader:change', () => {
   ownMs = 0
 })
 await peer.ready()
-tell({
+report({
   type: 'ready',
   leads: peer.isLeader,
   term: peer.leader?.term ?? 0,
@@ -89,14 +89,14 @@ async function write(keys: number, rounds: number): Promise<void> {
       await transaction.commit()
     }
   }
-  tell({ type: 'written' })
+  report({ type: 'written' })
 }
 
 function measured(): void {
   const { marks } = peer.inspect() as { marks: Record<string, number> }
   const maxMs = delay.max / 1e6
   const p99Ms = delay.percentile(99) / 1e6
-  tell({ type: 'measured', maxMs, p99Ms, ownMs, gcMs, marks })
+  report({ type: 'measured', maxMs, p99Ms, ownMs, gcMs, marks })
   gcMs = 0
   ownMs = 0
   delay.reset()
@@ -107,6 +107,6 @@ function threadMs(): number {
   return (user + system) / 1_000
 }
 
-function tell(told: PeerMessage): void {
-  process.send?.(told)
+function report(reported: PeerMessage): void {
+  process.send?.(reported)
 }

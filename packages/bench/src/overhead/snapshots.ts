@@ -24,7 +24,7 @@ const { values } = parseArgs({
   },
 })
 const keys = Number(values.keys)
-const founders = Array.from({ length: Number(values.founders) }, (_, i) => `p${i}`)
+const initialVoters = Array.from({ length: Number(values.founders) }, (_, i) => `p${i}`)
 const program = await builtProgram(new URL('snapshot-peer.ts', import.meta.url))
 const cluster = `snapshots-${randomUUID().slice(0, 8)}`
 const root = mkdtempSync(join(tmpdir(), 'quorate-snapshots-'))
@@ -32,20 +32,20 @@ const root = mkdtempSync(join(tmpdir(), 'quorate-snapshots-'))
 class Process {
   readonly name: string
   readonly #child: ChildProcess
-  readonly #told: PeerMessage[] = []
-  #onTold: (() => void) | undefined
+  readonly #reported: PeerMessage[] = []
+  #onReported: (() => void) | undefined
 
   constructor(name: string) {
     this.name = name
     const storage = { directory: join(root, name) }
-    const bootstrap = founders.includes(name) ? { expect: founders.length } : undefined
+    const bootstrap = initialVoters.includes(name) ? { expect: initialVoters.length } : undefined
     const options = { cluster, name, storage, bootstrap }
     this.#child = fork(program, [JSON.stringify(options)])
-    this.#child.on('message', (told: PeerMessage) => {
-      this.#told.push(told)
-      this.#onTold?.()
+    this.#child.on('message', (reported: PeerMessage) => {
+      this.#reported.push(reported)
+      this.#onReported?.()
     })
-    this.#child.on('exit', () => this.#onTold?.())
+    this.#child.on('exit', () => this.#onReported?.())
   }
 
   get #hasEnded(): boolean {
@@ -54,12 +54,12 @@ class Process {
 
   async hears<T extends PeerMessage['type']>(type: T): Promise<Extract<PeerMessage, { type: T }>> {
     for (;;) {
-      const place = this.#told.findIndex((told) => told.type === type)
-      const [told] = place < 0 ? [] : this.#told.splice(place, 1)
-      if (told !== undefined) return told as Extract<PeerMessage, { type: T }>
+      const place = this.#reported.findIndex((reported) => reported.type === type)
+      const [reported] = place < 0 ? [] : this.#reported.splice(place, 1)
+      if (reported !== undefined) return reported as Extract<PeerMessage, { type: T }>
       if (this.#hasEnded) throw new Error(`${this.name} exited before it sent '${type}'`)
       await new Promise<void>((resolve) => {
-        this.#onTold = resolve
+        this.#onReported = resolve
       })
     }
   }
@@ -92,10 +92,10 @@ async function show(what: string, processes: readonly Process[]): Promise<void> 
   }
 }
 
-const processes = founders.map((name) => new Process(name))
+const processes = initialVoters.map((name) => new Process(name))
 try {
-  const told = await Promise.all(processes.map((each) => each.hears('ready')))
-  const leader = processes[told.findIndex(({ leads }) => leads)] ?? processes[0]
+  const reported = await Promise.all(processes.map((each) => each.hears('ready')))
+  const leader = processes[reported.findIndex(({ leads }) => leads)] ?? processes[0]
   if (leader === undefined) throw new Error('the cluster has no leader')
   console.log(`${keys} keys of 100 bytes; event loop delay in milliseconds, leader ${leader.name}`)
   console.log(
@@ -123,7 +123,7 @@ try {
       `${readyMs.toFixed(0)} ms, from createPeer; before it Node took ${loadMs.toFixed(0)} ms`,
   )
   await Promise.all(processes.map((each) => each.kill()))
-  const again = founders.map((name) => new Process(name))
+  const again = initialVoters.map((name) => new Process(name))
   processes.push(...again)
   const back = await Promise.all(again.map((each) => each.hears('ready')))
   await show('all restart, after the election', again)

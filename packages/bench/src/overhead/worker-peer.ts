@@ -29,10 +29,10 @@ const keys = 64
 const localReadsPerTurn = 1_000
 
 process.once('disconnect', () => process.exit())
-process.on('message', async (asked: PeerRequest) => tell(await measured(asked)))
+process.on('message', async (asked: PeerRequest) => report(await measured(asked)))
 await peer.ready()
 for (let i = 0; i < keys; i++) await peer.state.set(`/bench/${name}/${i}`, value)
-tell({ type: 'ready' })
+report({ type: 'ready' })
 
 async function measured({ operation, window, forMs }: PeerRequest): Promise<PeerMessage> {
   const begin = performance.now()
@@ -66,6 +66,6 @@ async function perform(operation: Operation, path: string): Promise<number> {
   )
 }
 
-function tell(told: PeerMessage): void {
-  process.send?.(told, undefined, undefined, () => {})
+function report(reported: PeerMessage): void {
+  process.send?.(reported, undefined, undefined, () => {})
 }

@@ -52,7 +52,7 @@ export class Autopilot {
     const { election } = this.#options
     this.#transferPolicy.onElection(effects, now)
     this.#planner.onLeader(election.leader, now)
-    this.#planner.onReign(election.role === 'leader' ? election.term : undefined, now)
+    this.#planner.onLeadership(election.role === 'leader' ? election.term : undefined, now)
   }
 
   /** Tracks a member's status. Followers do this too, because they may become the next leader. */
@@ -80,9 +80,9 @@ export class Autopilot {
 
   /** Returns the voter priorities that the election does not know yet. */
   newPriorities(): MachineInput[] {
-    const { state, standing, membership } = this.#options
+    const { state, standing: localStatus, membership } = this.#options
     const voters = state.configuration?.voters ?? []
-    const priorities = standing.priorities(voters, (peer) => membership.get(peer))
+    const priorities = localStatus.priorities(voters, (peer) => membership.get(peer))
     return this.#transferPolicy.learn(priorities).map(([peer, priority]) => ({
       room: 'election',
       input: { type: 'priority', peer, priority },
@@ -119,20 +119,20 @@ export class Autopilot {
    * The voter to transfer leadership to at shutdown; undefined if there is none or this peer is not
    * the leader.
    */
-  heir(now: Instant): PeerId | undefined {
-    return this.#isLeading ? this.#transferPolicy.heir(now) : undefined
+  transferee(now: Instant): PeerId | undefined {
+    return this.#isLeading ? this.#transferPolicy.transferee(now) : undefined
   }
 
   /** Whether there is no other voter, and no peer that could become one. */
   isAlone(): boolean {
-    const { id, state, standing, membership } = this.#options
+    const { id, state, standing: localStatus, membership } = this.#options
     const voters = state.configuration?.voters ?? []
     if (voters.some((voter) => voter !== id)) return false
     // A peer that just joined may not have acknowledged anything yet, or may have requested the log
     // only from another voter. Its session shows that it joined. A member that is neither a learner
     // nor has a session may never be admitted.
     const hasJoined = (peer: PeerId) =>
-      state.sessions.of(peer) !== undefined || standing.learners.includes(peer)
+      state.sessions.of(peer) !== undefined || localStatus.learners.includes(peer)
     const others = membership.members().filter((member) => member.id !== id && hasJoined(member.id))
     return !others.some((other) => !isGone(other) && this.#mayVote(other.id))
   }
@@ -150,16 +150,16 @@ export class Autopilot {
   #reviewVoters(now: Instant): readonly PeerId[] | undefined {
     // Only the leader reviews the voter set.
     if (this.#planner.deadline === undefined) return undefined
-    const { id, state, standing } = this.#options
+    const { id, state, standing: localStatus } = this.#options
     const { configuration, commitIndex, leading } = state
-    const isFree = leading?.mayReconfigure === true && !standing.isFull
+    const isFree = leading?.mayReconfigure === true && !localStatus.isFull
     if (!this.#planner.isDue(now, isFree)) return undefined
     if (configuration === undefined || leading === undefined) {
       this.#planner.postpone(now)
       return undefined
     }
     const voters = configuration.voters.map((voter) => this.#asVoter(voter, now))
-    const learners = standing.learners
+    const learners = localStatus.learners
       .filter((learner) => this.#isElectable(learner, now))
       .map((learner) => ({
         id: learner,
@@ -225,8 +225,8 @@ export class Autopilot {
    */
   #isPresent(peer: PeerId, now: Instant): boolean {
     const { election, links, timing } = this.#options
-    const { reign } = election
-    const heardAt = reign === undefined ? now : reign.acknowledgedAt(peer)
+    const { reign: leadership } = election
+    const heardAt = leadership === undefined ? now : leadership.acknowledgedAt(peer)
     const isHeard = now - heardAt <= timing.leaseMs
     return isHeard && this.#isAlive(peer) && links.isOpen(peer)
   }

@@ -85,13 +85,13 @@ export class TransferPolicy {
 
   /**
    * Returns the voter to transfer leadership to now, if any. Checks periodically, and only at the
-   * leader. `toAnybody`: this peer has no free disk space and should not lead. Other voters may be
+   * leader. `toAnyVoter`: this peer has no free disk space and should not lead. Other voters may be
    * running out of space at the same moment, in which case no leader could be elected, so they
    * first get time to report it.
    */
-  next(now: Instant, isLeading: boolean, toAnybody = false): PeerId | undefined {
-    const wanted = toAnybody ? this.#others : this.#better
-    this.#unfitSince = toAnybody ? (this.#unfitSince ?? now) : undefined
+  next(now: Instant, isLeading: boolean, toAnyVoter = false): PeerId | undefined {
+    const wanted = toAnyVoter ? this.#others : this.#better
+    this.#unfitSince = toAnyVoter ? (this.#unfitSince ?? now) : undefined
     const first = this.#unfitSince === undefined ? now : this.#unfitSince + this.#lookEveryMs
     const isWanted = isLeading && wanted.length > 0
     this.#lookAt = isWanted ? Math.max(this.#lookAt ?? first, first) : undefined
@@ -102,7 +102,7 @@ export class TransferPolicy {
   }
 
   /** The voter that should take over when this leader stops. */
-  heir(now: Instant): PeerId | undefined {
+  transferee(now: Instant): PeerId | undefined {
     return this.#best(this.#others, now)
   }
 

@@ -108,7 +108,7 @@ export class VoterPlanner {
   /**
    * Whether the last change depends on a retiring voter, which may be killed before it is removed.
    */
-  #isHurried = false
+  #isUrgent = false
 
   constructor({ timing }: VoterPlannerOptions) {
     const { beatMs, leaseMs, sessionTimeoutMs } = timing
@@ -131,14 +131,14 @@ export class VoterPlanner {
   }
 
   /** Records the term that this peer leads; undefined if it is not the leader. */
-  onReign(term: Term | undefined, now: Instant): void {
+  onLeadership(term: Term | undefined, now: Instant): void {
     if (term === this.#term) return
     this.#term = term
     this.#reviewAt = term === undefined ? undefined : now + this.#reviewMs
     this.#committedBefore = undefined
     this.#commitIndex = undefined
     this.#asksSince = undefined
-    this.#isHurried = false
+    this.#isUrgent = false
     this.#missing.clear()
     this.#retiring.clear()
   }
@@ -146,7 +146,7 @@ export class VoterPlanner {
   /** Whether a review is due. `isFree`: whether the voter set may be changed right now. */
   isDue(now: Instant, isFree: boolean): boolean {
     if (this.#reviewAt === undefined) return false
-    const isUnderWay = this.#isHurried || this.#asksSince !== undefined
+    const isUnderWay = this.#isUrgent || this.#asksSince !== undefined
     return now >= this.#reviewAt || (isUnderWay && isFree)
   }
 
@@ -188,7 +188,7 @@ export class VoterPlanner {
       this.#asksSince = since
       return undefined
     }
-    this.#isHurried = left.filter(({ isRetiring }) => !isRetiring).length < needed
+    this.#isUrgent = left.filter(({ isRetiring }) => !isRetiring).length < needed
     return next
   }
 
@@ -201,10 +201,10 @@ export class VoterPlanner {
     if (!isWaiting) this.#asksSince = now
     // When hurried, the previous change was just committed by the voters that the next one depends
     // on, and learners have not received it yet.
-    if (!this.#isHurried) this.#committedBefore = undefined
+    if (!this.#isUrgent) this.#committedBefore = undefined
     else if (asksVoters) this.#asksSince = Number.NEGATIVE_INFINITY
     this.#committedBefore ??= this.#commitIndex
-    this.#isHurried = false
+    this.#isUrgent = false
     this.#commitIndex = commitIndex
   }
 
@@ -252,8 +252,8 @@ export class VoterPlanner {
     const isOdd = ids.length % 2 === 1
     if (!retiring.isPresent || !isOdd || ids.length > seats || learners.length === 0) return left
     // In a term's first review no learner is known to keep up, except one with the whole log.
-    const heir = electable[0] ?? learners.find(({ stored }) => stored >= commitIndex)
-    if (heir !== undefined) return [...ids, heir.id]
+    const transferee = electable[0] ?? learners.find(({ stored }) => stored >= commitIndex)
+    if (transferee !== undefined) return [...ids, transferee.id]
     return this.#committedBefore === undefined ? undefined : left
   }
 

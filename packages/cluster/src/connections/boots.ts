@@ -8,7 +8,7 @@
  * the sender of an outdated frame is notified.
  */
 import { type PeerId, unreachable } from '@quorate/kernel'
-import type { BootArrival, Inbox } from '../routing/inbox.ts'
+import type { InboundBoot, Inbox } from '../routing/inbox.ts'
 import type { StepContext } from '../routing/step-context.ts'
 import { overtakenRefusal } from '../settings.ts'
 import { Boot } from '../wire/generated/frame.js'
@@ -17,7 +17,7 @@ import type { Links } from './links.ts'
 export interface BootsOptions {
   /** The boot counter of this process run. */
   readonly bootCounter: number
-  readonly turn: StepContext
+  readonly context: StepContext
   readonly links: Pick<Links, 'isOpen'>
   readonly inbox: Inbox
   readonly latestBootOf: Links['latestBootOf']
@@ -52,27 +52,30 @@ export class Boots {
     return this.#options.latestBootOf(peer)
   }
 
-  on(peer: PeerId, arrival: BootArrival): void {
-    const { turn, links, inbox, bootCounter } = this.#options
-    switch (arrival.type) {
+  on(peer: PeerId, inbound: InboundBoot): void {
+    const { context, links, inbox, bootCounter } = this.#options
+    switch (inbound.type) {
       case 'new-boot':
-        turn.to('election', { type: 'crashed', peer })
+        context.to('election', { type: 'crashed', peer })
         // An open link may well lead to the new run, so the election must not ignore the peer.
-        if (links.isOpen(peer)) turn.to('election', { type: 'connected', peer })
-        return turn.to('state', { type: 'crashed', peer, bootCounter: arrival.former })
+        if (links.isOpen(peer)) context.to('election', { type: 'connected', peer })
+        return context.to('state', { type: 'crashed', peer, bootCounter: inbound.former })
       case 'earlier-boot': {
-        turn.mark('frame-of-earlier-boot')
+        context.mark('frame-of-earlier-boot')
         const message = Boot.encode({ latest: inbox.bootOf(peer) })
-        if (links.isOpen(peer)) turn.send(peer, { room: 'boot', message }, undefined, 0)
+        if (links.isOpen(peer)) context.send(peer, { room: 'boot', message }, undefined, 0)
         return
       }
       case 'known-boot':
         // Warn but do not stop: a faulty peer could send this too.
-        if (arrival.latest <= this.#latest) return
-        this.#latest = arrival.latest
-        return turn.push({ type: 'refused', reason: overtakenRefusal(bootCounter, arrival.latest) })
+        if (inbound.latest <= this.#latest) return
+        this.#latest = inbound.latest
+        return context.push({
+          type: 'refused',
+          reason: overtakenRefusal(bootCounter, inbound.latest),
+        })
       default:
-        return unreachable(arrival)
+        return unreachable(inbound)
     }
   }
 }

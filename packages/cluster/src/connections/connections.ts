@@ -11,8 +11,8 @@ import {
   type Timing,
 } from '@quorate/kernel'
 import type { Membership } from '@quorate/membership'
-import type { BootArrival, Inbox } from '../routing/inbox.ts'
-import { routeLinks } from '../routing/routes.ts'
+import type { InboundBoot, Inbox } from '../routing/inbox.ts'
+import { routeLinks } from '../routing/route-links.ts'
 import type { StepContext } from '../routing/step-context.ts'
 import { encodeFrame } from '../wire/frame.ts'
 import type { Detour } from '../wire/generated/frame.js'
@@ -24,7 +24,7 @@ export interface ConnectionsOptions {
   readonly id: PeerId
   readonly timing: Timing
   readonly bootCounter: number
-  readonly turn: StepContext
+  readonly context: StepContext
   readonly inbox: Inbox
   readonly membership: Pick<Membership, 'get' | 'members'>
   readonly election: Pick<Election, 'reign'>
@@ -39,14 +39,14 @@ export class Connections {
 
   constructor(options: ConnectionsOptions) {
     this.#options = options
-    const { timing, bootCounter, turn, inbox, membership, election } = options
+    const { timing, bootCounter, context, inbox, membership, election } = options
     const links = new Links({
       memberOf: (peer) => membership.get(peer),
       bootOf: (peer) => inbox.bootOf(peer),
     })
     this.#links = links
     const latestBootOf = (peer: PeerId) => links.latestBootOf(peer)
-    this.#boots = new Boots({ bootCounter, turn, links: this, inbox, latestBootOf })
+    this.#boots = new Boots({ bootCounter, context, links: this, inbox, latestBootOf })
     this.#relay = new Relay({
       timing,
       bootCounter,
@@ -55,9 +55,10 @@ export class Connections {
       isSilent: (peer, now) => (election.reign?.silentMs(peer, now) ?? 0) >= 3 * timing.beatMs,
       others: () => membership.members().map(({ id }) => id),
       demand: (peer, now) => this.demand(peer, now),
-      send: (to, message) => this.#sendDetour(to, message),
-      mark: (mark) => turn.mark(mark),
-      tell: (peer, isReached) => this.#route([{ type: isReached ? 'opened' : 'closed', peer }]),
+      send: (to, message) => this.#sendRelayed(to, message),
+      mark: (mark) => context.mark(mark),
+      onReachability: (peer, isReached) =>
+        this.#route([{ type: isReached ? 'opened' : 'closed', peer }]),
     })
   }
 
@@ -79,12 +80,12 @@ export class Connections {
     }
   }
 
-  onLife(peer: PeerId, arrival: BootArrival): void {
-    this.#boots.on(peer, arrival)
+  onBoot(peer: PeerId, inbound: InboundBoot): void {
+    this.#boots.on(peer, inbound)
   }
 
   /** Handles a relay message. Returns the relayed frame, if it carries one for this peer. */
-  onDetour(from: PeerId, message: Detour, now: Instant): RelayedFrame | undefined {
+  onRelayed(from: PeerId, message: Detour, now: Instant): RelayedFrame | undefined {
     return this.#relay.on(from, message, now)
   }
 
@@ -103,10 +104,10 @@ export class Connections {
    * dropped and a link is requested for later frames.
    */
   send(to: PeerId | undefined, bytes: Uint8Array, now: Instant): void {
-    const { turn } = this.#options
-    if (to === undefined) turn.push({ type: 'publish', bytes })
+    const { context } = this.#options
+    if (to === undefined) context.push({ type: 'publish', bytes })
     else if (this.#relay.carry(to, bytes)) return
-    else if (this.#links.isOpen(to)) turn.push({ type: 'frame', to, bytes })
+    else if (this.#links.isOpen(to)) context.push({ type: 'frame', to, bytes })
     else this.demand(to, now)
   }
 
@@ -121,14 +122,14 @@ export class Connections {
   }
 
   /** Called when the peer is seen alive. */
-  hurry(peer: PeerId, now: Instant): void {
+  retryNow(peer: PeerId, now: Instant): void {
     this.#boots.seenAlive(peer)
-    this.#route(this.#links.hurry(peer, now))
+    this.#route(this.#links.retryNow(peer, now))
   }
 
   /** Called when the peer is declared dead. */
-  doubt(peer: PeerId): void {
-    this.#links.doubt(peer)
+  recheck(peer: PeerId): void {
+    this.#links.recheck(peer)
   }
 
   /**
@@ -142,14 +143,14 @@ export class Connections {
     return peer !== id && (status === 'alive' || status === 'suspect') && !hasCrashed
   }
 
-  #sendDetour(to: PeerId, message: Uint8Array): void {
-    const { turn, clusterId, bootCounter } = this.#options
+  #sendRelayed(to: PeerId, message: Uint8Array): void {
+    const { context, clusterId, bootCounter } = this.#options
     const parts = [{ room: 'detour', message }] as const
     const bytes = encodeFrame({ clusterId: clusterId(), bootCounter, parts })
-    turn.push({ type: 'frame', to, bytes })
+    context.push({ type: 'frame', to, bytes })
   }
 
   #route(effects: readonly LinkEffect[]): void {
-    routeLinks(this.#options.turn, effects, this.#boots)
+    routeLinks(this.#options.context, effects, this.#boots)
   }
 }

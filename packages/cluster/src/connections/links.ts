@@ -53,7 +53,7 @@ interface Link {
   retryAt: Instant | undefined
   demandedUntil: Instant
   /** Whether the peer was declared dead while the link was open. */
-  isDoubtful: boolean
+  needsRecheck: boolean
   verification: Verification | undefined
 }
 
@@ -123,19 +123,19 @@ export class Links {
    * silent for as long again, because its transport retransmits with a backoff that grows for many
    * minutes.
    */
-  doubt(peer: PeerId): void {
+  recheck(peer: PeerId): void {
     const link = this.#links.get(peer)
-    if (link?.status === 'open') link.isDoubtful = true
+    if (link?.status === 'open') link.needsRecheck = true
   }
 
-  /** Called when the peer is seen alive. Redials now, and replaces a link marked by `doubt`. */
-  hurry(peer: PeerId, now: Instant): LinkEffect[] {
+  /** Called when the peer is seen alive. Redials now, and replaces a link marked by `recheck`. */
+  retryNow(peer: PeerId, now: Instant): LinkEffect[] {
     const link = this.#links.get(peer)
     if (link === undefined || link.status === 'dialling') return []
     link.attempts = 0
     if (link.status === 'open') {
-      if (!link.isDoubtful) return []
-      link.isDoubtful = false
+      if (!link.needsRecheck) return []
+      link.needsRecheck = false
       return [{ type: 'disconnect', peer }]
     }
     link.retryAt = now
@@ -207,7 +207,7 @@ export class Links {
   #onOpened(peer: PeerId, address: Address): LinkEffect[] {
     const link = this.#link(peer)
     link.status = 'open'
-    link.isDoubtful = false
+    link.needsRecheck = false
     link.authenticatedAt = address
     link.attempts = 0
     link.retryAt = undefined
@@ -280,7 +280,7 @@ export class Links {
         attempts: 0,
         retryAt: undefined,
         demandedUntil: Number.NEGATIVE_INFINITY,
-        isDoubtful: false,
+        needsRecheck: false,
         verification: undefined,
       }
       this.#links.set(peer, link)

@@ -37,7 +37,7 @@ export interface RelayOptions {
   readonly send: (to: PeerId, message: Uint8Array) => void
   readonly mark: (mark: 'detour-taken' | 'detour-left' | 'detour-full') => void
   /** Reports that a peer without a direct link became reachable or unreachable. */
-  readonly tell: (peer: PeerId, isReached: boolean) => void
+  readonly onReachability: (peer: PeerId, isReached: boolean) => void
 }
 
 /** A relayed frame. */
@@ -95,9 +95,9 @@ export class Relay {
     const via = this.via(peer)
     this.#routes.delete(peer)
     if (via === undefined) return
-    const { links, mark, tell } = this.#options
+    const { links, mark, onReachability } = this.#options
     mark('detour-left')
-    if (!links.isOpen(peer)) tell(peer, false)
+    if (!links.isOpen(peer)) onReachability(peer, false)
   }
 
   /** Ends the routes through `peer`, whose link has closed. */
@@ -132,7 +132,7 @@ export class Relay {
     } else if (from === '') this.#onDirect(sender, isAnswer)
     else if (!isAlive(from, boot)) return undefined
     else if (frame.length > 0) return { from, bytes: frame }
-    else this.#onDetour(from, sender, isAnswer, now)
+    else this.#onRelayed(from, sender, isAnswer, now)
     return undefined
   }
 
@@ -176,7 +176,7 @@ export class Relay {
     if (!isMissed) way.missedAt = undefined
     else if (way.missedAt === undefined) {
       way.missedAt = now
-      this.#hurry(way, now)
+      this.#retryNow(way, now)
     }
     // A peer that only stalled briefly, or is being redialled, needs no relay.
     const isLost = now - (way.missedAt ?? now) >= this.#renewalMs
@@ -236,8 +236,8 @@ export class Relay {
     else this.#give(peer, { isAnswer: true })
   }
 
-  #onDetour(peer: PeerId, via: PeerId, isAnswer: boolean, now: Instant): void {
-    const { links, isSilent, mark, tell } = this.#options
+  #onRelayed(peer: PeerId, via: PeerId, isAnswer: boolean, now: Instant): void {
+    const { links, isSilent, mark, onReachability } = this.#options
     this.#keep(via, now)
     if (!links.isOpen(via)) return
     const isNew = this.via(peer) === undefined
@@ -248,13 +248,13 @@ export class Relay {
     way.confirmedAt = now
     if (!isAnswer) this.#give(via, { to: peer, isAnswer: true })
     if (!isNew) return
-    this.#hurry(way, now)
+    this.#retryNow(way, now)
     mark('detour-taken')
-    if (!links.isOpen(peer)) tell(peer, true)
+    if (!links.isOpen(peer)) onReachability(peer, true)
   }
 
   /** Makes the next probe due at the next check. */
-  #hurry(way: Route, now: Instant): void {
+  #retryNow(way: Route, now: Instant): void {
     way.askAt = now
     way.pauseMs = this.#lookEveryMs
   }

@@ -38,7 +38,7 @@ export interface Adoption {
   /** Whether it stopped joining the cluster it was joining. */
   readonly hasGivenUp: boolean
   /** Whether it is a bootstrap candidate again. */
-  readonly mayFound: boolean
+  readonly mayBootstrap: boolean
   /** The cluster that it starts to join; undefined if none or unchanged. */
   readonly joined: string | undefined
 }
@@ -74,7 +74,7 @@ export class LocalStatus {
    */
   #mayReturn = false
   #voters: readonly PeerId[] | undefined
-  #told: Uint8Array = new Uint8Array(0)
+  #publishedTags: Uint8Array = new Uint8Array(0)
   readonly #reported = new Set<string>()
   /** The members with another transport that have been reported. */
   #foreign: ReadonlySet<PeerId> = new Set()
@@ -116,13 +116,13 @@ export class LocalStatus {
     const candidates = [...found].filter(([, { epoch }]) => epoch === latest)
     const [first] = candidates
     if (this.#clusterId !== undefined || first === undefined || candidates.length > 1) {
-      const mayFound = hasGivenUp && this.#expect !== undefined
-      return { hasGivenUp, mayFound, joined: undefined }
+      const mayBootstrap = hasGivenUp && this.#expect !== undefined
+      return { hasGivenUp, mayBootstrap, joined: undefined }
     }
     this.#clusterId = first[0]
     this.#mayReturn = first[1].isDurable
     this.#expect = undefined
-    return { hasGivenUp, mayFound: false, joined: first[0] }
+    return { hasGivenUp, mayBootstrap: false, joined: first[0] }
   }
 
   /**
@@ -130,7 +130,7 @@ export class LocalStatus {
    * of them, its initial voters may all have been replaced since, and no other peer would tell this
    * one.
    */
-  foundings(members: readonly Member[]): MachineInput[] {
+  bootstrapInputs(members: readonly Member[]): MachineInput[] {
     const foundingIds = [...this.#clustersOf(members).keys()]
     return foundingIds.map((foundingId) => ({
       room: 'founding',
@@ -191,9 +191,11 @@ export class LocalStatus {
    */
   newForeign(members: readonly Member[]): NotAdmitted[] {
     const foreign = members.filter((member) => !isGone(member) && this.#isForeign(member))
-    const told = this.#foreign
+    const publishedTags = this.#foreign
     this.#foreign = new Set(foreign.map(({ id }) => id))
-    return foreign.filter(({ id }) => !told.has(id)).map((member) => this.#refusalOf(member))
+    return foreign
+      .filter(({ id }) => !publishedTags.has(id))
+      .map((member) => this.#refusalOf(member))
   }
 
   #refusalOf({ name, address }: Member): NotAdmitted {
@@ -252,7 +254,7 @@ export class LocalStatus {
   }
 
   /** Whether this peer expects other peers, and enough of them are waiting to bootstrap. */
-  hasFounders(members: readonly Member[]): boolean {
+  hasBootstrapPeers(members: readonly Member[]): boolean {
     const expect = this.#expect ?? 1
     return expect > 1 && this.candidates(members).peers.length >= expect
   }
@@ -277,8 +279,8 @@ export class LocalStatus {
     const priorities = new Map<PeerId, number>()
     for (const voter of voters) {
       const member = voter === this.#id ? undefined : memberOf(voter)
-      const told = member === undefined ? 0 : decodeTags(member.tags).priority
-      priorities.set(voter, voter === this.#id ? this.#own.priority : told)
+      const publishedTags = member === undefined ? 0 : decodeTags(member.tags).priority
+      priorities.set(voter, voter === this.#id ? this.#own.priority : publishedTags)
     }
     return priorities
   }
@@ -296,8 +298,8 @@ export class LocalStatus {
       epoch: this.#epoch,
       ...this.#own,
     })
-    if (equals(tags, this.#told)) return undefined
-    this.#told = tags
+    if (equals(tags, this.#publishedTags)) return undefined
+    this.#publishedTags = tags
     return tags
   }
 

@@ -93,9 +93,9 @@ export class QuorumWatch {
   #onceHeard(callback: () => void): void {
     const heard = this.#options.heard?.()
     if (heard === undefined) return callback()
-    const vacancy = this.#endLeaderlessWait
+    const leaderless = this.#endLeaderlessWait
     void heard.then(() => {
-      if (this.#endLeaderlessWait === vacancy) callback()
+      if (this.#endLeaderlessWait === leaderless) callback()
     })
   }
 

@@ -44,7 +44,10 @@ export interface RebootstrapGuardOptions {
     readonly configuration: Pick<Configuration, 'voters' | 'settings'> | undefined
     readonly session: unknown
   }
-  readonly standing: Pick<LocalStatus, 'clusterId' | 'isLost' | 'tagsIfChanged' | 'hasFounders'>
+  readonly standing: Pick<
+    LocalStatus,
+    'clusterId' | 'isLost' | 'tagsIfChanged' | 'hasBootstrapPeers'
+  >
   readonly membership: Pick<Membership, 'members' | 'isAsking'>
   /** Whether this peer has evidence that `peer` crashed. */
   readonly hasCrashed: (peer: PeerId) => boolean
@@ -95,9 +98,9 @@ export class RebootstrapGuard {
   }
 
   #looksUntil(members: readonly Member[], now: Instant): Instant {
-    const { timing, looksAround, standing, membership } = this.#options
+    const { timing, looksAround, standing: status, membership } = this.#options
     const { beatMs, probeIntervalMs, sessionTimeoutMs } = timing
-    if (!looksAround || !standing.hasFounders(members)) {
+    if (!looksAround || !status.hasBootstrapPeers(members)) {
       this.#look = undefined
       return now
     }
@@ -147,11 +150,11 @@ export class RebootstrapGuard {
    * turns out not to be.
    */
   work(): MachineInput[] {
-    const { standing } = this.#options
+    const { standing: status } = this.#options
     const isLost = this.#isLost()
-    if (isLost === standing.isLost) return []
-    standing.isLost = isLost
-    const tags = standing.tagsIfChanged()
+    if (isLost === status.isLost) return []
+    status.isLost = isLost
+    const tags = status.tagsIfChanged()
     const inputs: MachineInput[] = isLost ? [{ room: 'state', input: { type: 'lost' } }] : []
     if (tags !== undefined) inputs.push({ room: 'membership', input: { type: 'tags', tags } })
     return inputs
@@ -174,10 +177,10 @@ export class RebootstrapGuard {
    * voters were replaced.
    */
   #hasOtherVoters(voters: readonly PeerId[]): boolean {
-    const { membership, standing } = this.#options
+    const { membership, standing: status } = this.#options
     return membership.members().some((member) => {
       const { clusterId, isVoter } = decodeTags(member.tags)
-      const isOurs = isVoter && clusterId === standing.clusterId
+      const isOurs = isVoter && clusterId === status.clusterId
       return isOurs && !isGone(member) && !voters.includes(member.id)
     })
   }

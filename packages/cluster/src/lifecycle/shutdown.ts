@@ -19,7 +19,7 @@ import { type Instant, majority, type PeerId, type Timing } from '@quorate/kerne
  * A transfer takes up to ten rounds, followed by an election. After this many, shutdown continues
  * anyway.
  */
-const handOverRounds = 12
+const transferRounds = 12
 const closeMs = 2_000
 const lingerMs = 1_000
 
@@ -60,7 +60,7 @@ export interface ShutdownView {
   /**
    * The voter to transfer leadership to; undefined if there is none or this peer is not the leader.
    */
-  readonly heir: () => PeerId | undefined
+  readonly transferee: () => PeerId | undefined
   /** Whether there is no other voter, and no peer that could become one. */
   readonly isAlone: () => boolean
 }
@@ -74,13 +74,13 @@ export interface ShutdownOptions {
 /** One peer's graceful shutdown. Created on `leave`, and ticked after every step. */
 export class Shutdown {
   readonly #retires: boolean
-  readonly #handOverMs: number
+  readonly #transferMs: number
   readonly #retireMs: number
   readonly #retireMsInAll: number
   #phase: 'staying' | 'handing-over' | 'closing' | 'lingering' | 'leaving' | 'gone' = 'staying'
   #phaseEndsAt: Instant
   #lookAt: Instant | undefined
-  #hasHandedOver = false
+  #hasTransferred = false
   #retiresUntil: Instant
   /** The leader and configuration under which a retiring peer is waiting to be removed. */
   #waitsOn: Pick<ShutdownView, 'leader' | 'configuration'> | undefined
@@ -90,7 +90,7 @@ export class Shutdown {
   constructor(now: Instant, { timing, retires }: ShutdownOptions) {
     this.#retires = retires
     this.#phaseEndsAt = now
-    this.#handOverMs = handOverRounds * timing.roundMs
+    this.#transferMs = transferRounds * timing.roundMs
     this.#retireMs = retireTimeouts * timing.sessionTimeoutMs
     this.#retireMsInAll = retireTimeoutsInAll * timing.sessionTimeoutMs
     this.#retiresUntil = now
@@ -106,9 +106,9 @@ export class Shutdown {
     if (this.#phase !== 'handing-over') return
     for (const effect of effects) {
       if (effect.type === 'transfer') {
-        if (effect.outcome === 'handed-over') this.#hasHandedOver = true
+        if (effect.outcome === 'handed-over') this.#hasTransferred = true
         else this.#phaseEndsAt = now
-      } else if (effect.type === 'leader' && effect.leader !== undefined && this.#hasHandedOver) {
+      } else if (effect.type === 'leader' && effect.leader !== undefined && this.#hasTransferred) {
         this.#phaseEndsAt = now
       }
     }
@@ -133,23 +133,23 @@ export class Shutdown {
   }
 
   /** Returns the next step, if one is due. */
-  tick(now: Instant, surroundings: ShutdownView): ShutdownStep | undefined {
-    if (this.#phase === 'staying') return this.#handOver(now, surroundings.heir())
+  tick(now: Instant, view: ShutdownView): ShutdownStep | undefined {
+    if (this.#phase === 'staying') return this.#handOver(now, view.transferee())
     if (this.#phase === 'handing-over') {
       return now < this.#phaseEndsAt ? undefined : this.#close(now)
     }
     if (this.#phase === 'closing' && now >= this.#phaseEndsAt) this.closed(now)
-    if (this.#phase === 'lingering') return this.#linger(now, surroundings)
+    if (this.#phase === 'lingering') return this.#linger(now, view)
     if (this.#phase !== 'leaving' || now < this.#phaseEndsAt) return undefined
     this.#phase = 'gone'
     return { type: 'gone' }
   }
 
-  #handOver(now: Instant, heir: PeerId | undefined): ShutdownStep {
-    if (heir === undefined) return this.#close(now)
+  #handOver(now: Instant, transferee: PeerId | undefined): ShutdownStep {
+    if (transferee === undefined) return this.#close(now)
     this.#phase = 'handing-over'
-    this.#phaseEndsAt = now + this.#handOverMs
-    return { type: 'hand-over', to: heir }
+    this.#phaseEndsAt = now + this.#transferMs
+    return { type: 'hand-over', to: transferee }
   }
 
   #close(now: Instant): ShutdownStep {
@@ -158,14 +158,14 @@ export class Shutdown {
     return { type: 'close-session' }
   }
 
-  #linger(now: Instant, surroundings: ShutdownView): ShutdownStep | undefined {
-    if (this.#retires && this.#settledAt === undefined) this.#restartWait(now, surroundings)
-    const mayGo = this.#retires ? mayRetire(surroundings) : mayStop(surroundings)
+  #linger(now: Instant, view: ShutdownView): ShutdownStep | undefined {
+    if (this.#retires && this.#settledAt === undefined) this.#restartWait(now, view)
+    const mayGo = this.#retires ? mayRetire(view) : mayStop(view)
     if (now >= this.#phaseEndsAt || mayGo) this.#settledAt ??= now + settleMs
     // Keep waiting: a peer that just joined would be left without voters, or this peer became a
     // voter.
     else if (this.#retires) this.#settledAt = undefined
-    if (this.#settledAt === undefined) return this.#lookAgain(now, surroundings)
+    if (this.#settledAt === undefined) return this.#lookAgain(now, view)
     if (now < this.#settledAt) return undefined
     this.#phase = 'leaving'
     this.#phaseEndsAt = now + leaveMs
@@ -183,10 +183,10 @@ export class Shutdown {
   }
 
   /** Retries the transfer, because only a leader's successor can remove it from the voters. */
-  #lookAgain(now: Instant, { heir }: ShutdownView): ShutdownStep | undefined {
+  #lookAgain(now: Instant, { transferee }: ShutdownView): ShutdownStep | undefined {
     if (this.#lookAt === undefined || now < this.#lookAt) return undefined
     this.#lookAt = now + lookAgainMs
-    const to = heir()
+    const to = transferee()
     return to === undefined ? undefined : { type: 'hand-over', to }
   }
 }
@@ -195,9 +195,9 @@ export class Shutdown {
  * Whether this peer is no longer a voter, or is the last possible one. The last voter never leaves
  * other peers without a voter.
  */
-function mayRetire(surroundings: ShutdownView): boolean {
-  const { id, voters, configuration, isAlone, hasRetired } = surroundings
-  if (isLast(surroundings)) return isAlone()
+function mayRetire(view: ShutdownView): boolean {
+  const { id, voters, configuration, isAlone, hasRetired } = view
+  if (isLast(view)) return isAlone()
   // Every voter that could report this peer's removal has already left.
   if (voters.length > 1 && voters.every((voter) => voter === id || hasRetired(voter))) return true
   // An uncommitted configuration may make this peer a voter, and then it is needed.

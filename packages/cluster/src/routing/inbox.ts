@@ -13,27 +13,27 @@ import { decode as decodeStateMessage, type StateMessage } from '@quorate/replic
 import { decodeFrame, type Frame, type Part } from '../wire/frame.ts'
 import { Boot, Detour } from '../wire/generated/frame.js'
 
-export interface StateArrival {
+export interface InboundState {
   readonly type: 'state'
   readonly message: StateMessage
   /** Whether the message came over pubsub instead of being sent to this peer. */
   readonly isGossip: boolean
 }
 
-export type Arrival =
+export type Inbound =
   | { readonly type: 'founding'; readonly message: FoundingMessage }
   | { readonly type: 'election'; readonly message: ElectionMessage }
-  | StateArrival
+  | InboundState
   /** A membership message, which membership decodes itself. */
   | { readonly type: 'membership'; readonly bytes: Uint8Array }
   /** The sender belongs to the cluster with this bootstrap id, and this peer has no cluster yet. */
   | { readonly type: 'heard-founded'; readonly foundingId: string }
-  | BootArrival
+  | InboundBoot
   /** A relay message, from another peer or to be forwarded to one. */
   | { readonly type: 'detour'; readonly message: Detour }
   | { readonly type: 'mark'; readonly mark: string }
 
-export type BootArrival =
+export type InboundBoot =
   /** The sender's earlier process run, with boot counter `former`, has ended. */
   | { readonly type: 'new-boot'; readonly former: number }
   /** The frame comes from a process run that has ended. */
@@ -57,7 +57,7 @@ export class Inbox {
     return this.#boots.get(peer) ?? 0
   }
 
-  read({ from, bytes }: Sent, clusterId: string | undefined): readonly Arrival[] {
+  read({ from, bytes }: Sent, clusterId: string | undefined): readonly Inbound[] {
     const frame = decodeFrame(bytes)
     if (frame === undefined) return [mark('frame-unreadable')]
     const known = this.bootOf(from)
@@ -67,24 +67,24 @@ export class Inbox {
       return isAnswer ? [] : [{ type: 'earlier-boot' }]
     }
     if (frame.bootCounter > known) this.#note(from, frame.bootCounter)
-    const arrivals: Arrival[] = []
-    if (known > 0 && frame.bootCounter > known) arrivals.push({ type: 'new-boot', former: known })
+    const messages: Inbound[] = []
+    if (known > 0 && frame.bootCounter > known) messages.push({ type: 'new-boot', former: known })
     if (frame.clusterId !== undefined && clusterId !== undefined && frame.clusterId !== clusterId) {
-      arrivals.push(mark('frame-of-other-cluster'))
-      return arrivals
+      messages.push(mark('frame-of-other-cluster'))
+      return messages
     }
     if (frame.clusterId !== undefined && clusterId === undefined) {
-      arrivals.push({ type: 'heard-founded', foundingId: frame.clusterId })
+      messages.push({ type: 'heard-founded', foundingId: frame.clusterId })
     }
-    for (const part of frame.parts) arrivals.push(readPart(part, frame, clusterId))
-    return arrivals
+    for (const part of frame.parts) messages.push(readPart(part, frame, clusterId))
+    return messages
   }
 
   /**
    * Reads a relayed frame. Nested relay messages are dropped: they could loop, and thousands of
    * nested frames would overflow the stack.
    */
-  readPassedOn(frame: Sent, clusterId: string | undefined): readonly Arrival[] {
+  readPassedOn(frame: Sent, clusterId: string | undefined): readonly Inbound[] {
     return this.read(frame, clusterId).filter(({ type }) => type !== 'detour')
   }
 
@@ -92,7 +92,7 @@ export class Inbox {
    * Reads a pubsub frame. It may be minutes old, so it proves nothing about process runs or
    * clusters. Only the appends that leaders publish are accepted.
    */
-  readGossip({ from, bytes }: Sent, clusterId: string | undefined): readonly Arrival[] {
+  readGossip({ from, bytes }: Sent, clusterId: string | undefined): readonly Inbound[] {
     const frame = decodeFrame(bytes)
     if (frame === undefined) return [mark('frame-unreadable')]
     if (frame.bootCounter < this.bootOf(from)) return [mark('frame-of-earlier-boot')]
@@ -116,7 +116,7 @@ export class Inbox {
   }
 }
 
-function readPart(part: Part, frame: Frame, clusterId: string | undefined): Arrival {
+function readPart(part: Part, frame: Frame, clusterId: string | undefined): Inbound {
   const { room, message: bytes } = part
   if (room === 'boot') return readBoot(bytes)
   if (room === 'founding') {
@@ -125,7 +125,7 @@ function readPart(part: Part, frame: Frame, clusterId: string | undefined): Arri
   }
   // Membership and relay messages are accepted from any peer, even before there is a cluster.
   if (room === 'membership') return { type: 'membership', bytes }
-  if (room === 'detour') return readDetour(bytes)
+  if (room === 'detour') return readRelayed(bytes)
   const isShared = frame.clusterId !== undefined && frame.clusterId === clusterId
   if (!isShared) return mark('frame-before-joining')
   if (room === 'state') {
@@ -138,7 +138,7 @@ function readPart(part: Part, frame: Frame, clusterId: string | undefined): Arri
   return message === undefined ? mark('message-unreadable') : { type: 'election', message }
 }
 
-function readBoot(bytes: Uint8Array): Arrival {
+function readBoot(bytes: Uint8Array): Inbound {
   try {
     return { type: 'known-boot', latest: Boot.decode(bytes).latest }
   } catch {
@@ -146,7 +146,7 @@ function readBoot(bytes: Uint8Array): Arrival {
   }
 }
 
-function readDetour(bytes: Uint8Array): Arrival {
+function readRelayed(bytes: Uint8Array): Inbound {
   try {
     return { type: 'detour', message: Detour.decode(bytes) }
   } catch {
@@ -154,6 +154,6 @@ function readDetour(bytes: Uint8Array): Arrival {
   }
 }
 
-function mark(name: string): Arrival {
+function mark(name: string): Inbound {
   return { type: 'mark', mark: name }
 }

@@ -59,13 +59,13 @@ export class StepContext {
   }
 
   /** Sends a membership message, which has no term. Buffers it if the link is not open yet. */
-  mail(to: PeerId, message: Uint8Array, isOpen: boolean): void {
+  sendMembership(to: PeerId, message: Uint8Array, isOpen: boolean): void {
     if (isOpen) this.send(to, { room: 'membership', message }, undefined, 0)
     else this.#pendingSends.hold(to, message)
   }
 
-  mailHeld(to: PeerId): void {
-    for (const message of this.#pendingSends.take(to)) this.mail(to, message, true)
+  sendPending(to: PeerId): void {
+    for (const message of this.#pendingSends.take(to)) this.sendMembership(to, message, true)
   }
 
   release(durableTerm: Term): void {

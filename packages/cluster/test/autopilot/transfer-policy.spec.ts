@@ -9,17 +9,17 @@ const steadyMs = 4_000
 
 function leader(priorities: Record<string, number>, fitness: Record<string, Fitness> = {}) {
   const fitnessOf = (peer: string): Fitness => fitness[peer] ?? fit
-  const succession = new TransferPolicy({ id: 'me', timing, fitnessOf })
-  succession.learn(new Map(Object.entries(priorities)))
-  return succession
+  const policy = new TransferPolicy({ id: 'me', timing, fitnessOf })
+  policy.learn(new Map(Object.entries(priorities)))
+  return policy
 }
 
-function leads(succession: TransferPolicy, peer: string | undefined, now: number): void {
-  succession.onElection([{ type: 'leader', leader: peer, term: 1 }], now)
+function leads(policy: TransferPolicy, peer: string | undefined, now: number): void {
+  policy.onElection([{ type: 'leader', leader: peer, term: 1 }], now)
 }
 
-function transferred(succession: TransferPolicy, outcome: TransferOutcome, now: number): void {
-  succession.onElection([{ type: 'transfer', target: 'a', outcome }], now)
+function transferred(policy: TransferPolicy, outcome: TransferOutcome, now: number): void {
+  policy.onElection([{ type: 'transfer', target: 'a', outcome }], now)
 }
 
 describe('transfer policy', () => {
@@ -29,9 +29,9 @@ describe('transfer policy', () => {
   })
 
   it('proposes no voter of equal or lower priority', () => {
-    const succession = leader({ me: 1, a: 1, b: 0, c: -3 })
-    assert.equal(succession.next(0, true), undefined)
-    assert.equal(succession.deadline(), undefined, 'no further check is scheduled')
+    const policy = leader({ me: 1, a: 1, b: 0, c: -3 })
+    assert.equal(policy.next(0, true), undefined)
+    assert.equal(policy.deadline(), undefined, 'no further check is scheduled')
   })
 
   it('a leader with a negative priority transfers to any higher one', () => {
@@ -50,37 +50,37 @@ describe('transfer policy', () => {
 
   it('proposes only at the leader, which checks every four rounds', () => {
     const fitness: Record<string, Fitness> = { a: { isReachable: false, lag: 0 } }
-    const succession = leader({ me: 0, a: 1 }, fitness)
-    assert.equal(succession.next(0, false), undefined)
-    assert.equal(succession.next(10, true), undefined)
-    assert.equal(succession.deadline(), 130)
+    const policy = leader({ me: 0, a: 1 }, fitness)
+    assert.equal(policy.next(0, false), undefined)
+    assert.equal(policy.next(10, true), undefined)
+    assert.equal(policy.deadline(), 130)
     fitness.a = fit
-    assert.equal(succession.next(129, true), undefined)
-    assert.equal(succession.next(130, true), 'a')
+    assert.equal(policy.next(129, true), undefined)
+    assert.equal(policy.next(130, true), 'a')
   })
 
   it('backs off exponentially from a voter that lost leadership early, and resets after a stable term', () => {
-    const succession = leader({ me: 0, a: 1 })
+    const policy = leader({ me: 0, a: 1 })
     const restsUntil = (from: number): number => {
       let now = from
-      while (succession.next(now, true) === undefined) now = succession.deadline() ?? Number.NaN
+      while (policy.next(now, true) === undefined) now = policy.deadline() ?? Number.NaN
       return now
     }
     let now = 0
     const rests: number[] = []
     for (let i = 0; i < 3; i++) {
-      leads(succession, 'me', now)
-      leads(succession, 'a', now + 10)
-      leads(succession, undefined, now + 500)
-      leads(succession, 'me', now + 900)
+      leads(policy, 'me', now)
+      leads(policy, 'a', now + 10)
+      leads(policy, undefined, now + 500)
+      leads(policy, 'me', now + 900)
       const until = restsUntil(now + 900)
       rests.push(Math.floor((until - now - 900) / steadyMs))
       now = until
     }
     assert.deepEqual(rests, [2, 4, 8])
-    leads(succession, 'a', now)
-    leads(succession, 'me', now + steadyMs)
-    assert.equal(succession.next(now + steadyMs + 200, true), 'a')
+    leads(policy, 'a', now)
+    leads(policy, 'me', now + steadyMs)
+    assert.equal(policy.next(now + steadyMs + 200, true), 'a')
   })
 
   it('counts a transfer as failed if the target cannot take over or another voter wins', () => {
@@ -101,13 +101,13 @@ describe('transfer policy', () => {
   })
 
   it('finds a target for shutdown regardless of priorities', () => {
-    assert.equal(leader({ me: 5, a: -1, b: 0 }).heir(0), 'b')
-    assert.equal(leader({ me: 5 }).heir(0), undefined)
+    assert.equal(leader({ me: 5, a: -1, b: 0 }).transferee(0), 'b')
+    assert.equal(leader({ me: 5 }).transferee(0), undefined)
   })
 
   it('returns the priorities that changed', () => {
-    const succession = leader({ me: 0, a: 1 })
-    const news = succession.learn(
+    const policy = leader({ me: 0, a: 1 })
+    const news = policy.learn(
       new Map([
         ['a', 2],
         ['me', 0],
@@ -115,6 +115,6 @@ describe('transfer policy', () => {
       ]),
     )
     assert.deepEqual(news, [['a', 2]])
-    assert.deepEqual(succession.learn(new Map([['a', 0]])), [['a', 0]])
+    assert.deepEqual(policy.learn(new Map([['a', 0]])), [['a', 0]])
   })
 })

@@ -76,7 +76,7 @@ function view(shown: Shown): VoterPlannerView {
 /** A planner that has led since time 0 and has reviewed once. */
 function leading(shown: Shown): VoterPlanner {
   const seats = new VoterPlanner({ timing: lanTiming })
-  seats.onReign(1, 0)
+  seats.onLeadership(1, 0)
   seats.review(view(shown), reviewMs)
   return seats
 }
@@ -104,7 +104,7 @@ describe('voter planner', () => {
     assert.equal(next({ voters: 'ab', learners: 'x', stored: 9 }), undefined)
     assert.equal(next({ voters: 'ab', learners: 'x', stored: 10 }), 'abx')
     const seats = new VoterPlanner({ timing: lanTiming })
-    seats.onReign(1, 0)
+    seats.onLeadership(1, 0)
     assert.equal(next({ voters: 'ab', learners: 'x' }, reviewMs, seats), undefined, 'seen once')
   })
 
@@ -159,15 +159,15 @@ describe('voter planner', () => {
     const at = 2 * reviewMs
     const goes: Shown = { voters: 'a', retiring: 'a', learners: 'x', heardAt: at - 1 }
     const alone: Shown = { ...goes, learners: '' }
-    const [seats, inVain] = [leading(goes), leading(goes)]
-    for (const each of [seats, inVain]) {
+    const [seats, inconclusive] = [leading(goes), leading(goes)]
+    for (const each of [seats, inconclusive]) {
       assert.equal(next(goes, at, each), undefined)
       assert.equal(next(alone, at + 1, each), undefined)
       assert.equal(next(alone, at + 450, each), undefined)
     }
     assert.equal(next({ ...goes, heardAt: at + 140 }, at + 460, seats), 'ax')
-    assert.equal(next(alone, at + 1_000, inVain), undefined)
-    assert.equal(inVain.isDue(at + 1_001, true), false)
+    assert.equal(next(alone, at + 1_000, inconclusive), undefined)
+    assert.equal(inconclusive.isDue(at + 1_001, true), false)
   })
 
   it('replaces a voter with crash evidence immediately, unless it has a disk', () => {
@@ -196,7 +196,7 @@ describe('voter planner', () => {
     assert.equal(next({ ...goes, voters: 'abcde', learners: 'x' }), 'acde', 'fewer are wanted')
     assert.equal(next({ ...goes, left: 'b', learners: 'x' }), 'ac', 'it has gone')
     const seats = new VoterPlanner({ timing: lanTiming })
-    seats.onReign(1, 0)
+    seats.onLeadership(1, 0)
     const late: Shown = { ...goes, learners: 'x', stored: 9 }
     assert.equal(next(late, reviewMs, seats), undefined, 'it may keep up')
     assert.equal(next({ ...late, stored: 10 }, 2 * reviewMs, seats), 'abcx')
@@ -323,13 +323,13 @@ describe('voter planner', () => {
   it('reviews only at the leader, and starts over in each term', () => {
     const seats = new VoterPlanner({ timing: lanTiming })
     assert.equal(seats.deadline, undefined)
-    seats.onReign(3, 100)
+    seats.onLeadership(3, 100)
     assert.equal(seats.deadline, 100 + reviewMs)
-    seats.onReign(3, 200)
+    seats.onLeadership(3, 200)
     assert.equal(seats.deadline, 100 + reviewMs)
-    seats.onReign(4, 300)
+    seats.onLeadership(4, 300)
     assert.equal(seats.deadline, 300 + reviewMs)
-    seats.onReign(undefined, 400)
+    seats.onLeadership(undefined, 400)
     assert.equal(seats.deadline, undefined)
   })
 })

@@ -44,17 +44,17 @@ describe('Links', () => {
     const { links } = makeLinks()
     links.want(new Set(['b']), 0)
     for (let i = 0; i < 5; i++) links.on({ type: 'link-failed', peer: 'b', address }, 0)
-    assert.deepEqual(types(links.hurry('b', 1)), ['connect'])
+    assert.deepEqual(types(links.retryNow('b', 1)), ['connect'])
   })
 
   it('replaces the old link when a peer declared dead is alive again', () => {
     const { links, opened, closed } = makeLinks()
     opened(0)
-    assert.deepEqual(links.hurry('b', 1), [])
-    links.doubt('b')
+    assert.deepEqual(links.retryNow('b', 1), [])
+    links.recheck('b')
     assert.deepEqual(links.tick(2), [])
-    assert.deepEqual(links.hurry('b', 3), [{ type: 'disconnect', peer: 'b' }])
-    assert.deepEqual(links.hurry('b', 3), [])
+    assert.deepEqual(links.retryNow('b', 3), [{ type: 'disconnect', peer: 'b' }])
+    assert.deepEqual(links.retryNow('b', 3), [])
     assert.deepEqual(types(closed('local', 3)), ['closed'])
     assert.deepEqual(types(links.tick(23)), ['connect'])
   })
@@ -100,7 +100,7 @@ describe('Links', () => {
       closed('remote', 10)
       verified(true, 11)
       assert.equal(links.deadline(), 1_011)
-      assert.deepEqual(types(links.hurry('b', 20)), ['connect'])
+      assert.deepEqual(types(links.retryNow('b', 20)), ['connect'])
     })
 
     it('is not a close on this side', () => {

@@ -50,7 +50,7 @@ class Bench {
         demand: (peer) => this.closed.delete(`${id} ${peer}`),
         send: (to, message) => this.#send(id, to, Detour.decode(message)),
         mark: () => {},
-        tell: (peer, isReached) =>
+        onReachability: (peer, isReached) =>
           this.told.push(`${id} ${isReached ? 'reaches' : 'has lost'} ${peer}`),
       })
       this.#peers.set(id, detours)
@@ -244,7 +244,7 @@ describe('relay', () => {
       demand: () => {},
       send: () => messages++,
       mark: () => {},
-      tell: () => {},
+      onReachability: () => {},
     })
     detours.tick(0)
     detours.tick(patienceMs)

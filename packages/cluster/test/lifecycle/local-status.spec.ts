@@ -39,67 +39,75 @@ function member(
 
 describe('local status', () => {
   it('joins the only cluster that has live voters', () => {
-    const standing = new LocalStatus('me', undefined, own)
-    assert.equal(standing.adopt([member('a', undefined)]).joined, undefined)
-    assert.equal(standing.adopt([member('a', first, 'dead')]).joined, undefined)
-    const joins = { hasGivenUp: false, mayFound: false, joined: first }
-    assert.deepEqual(standing.adopt([member('a', first)]), joins)
-    assert.equal(standing.clusterId, first)
+    const localStatus = new LocalStatus('me', undefined, own)
+    assert.equal(localStatus.adopt([member('a', undefined)]).joined, undefined)
+    assert.equal(localStatus.adopt([member('a', first, 'dead')]).joined, undefined)
+    const joins = { hasGivenUp: false, mayBootstrap: false, joined: first }
+    assert.deepEqual(localStatus.adopt([member('a', first)]), joins)
+    assert.equal(localStatus.clusterId, first)
   })
 
   it('stops joining a cluster whose voters are gone before its log arrives, and joins the next', () => {
-    const standing = new LocalStatus('me', undefined, own)
-    standing.adopt([member('a', first)])
-    const stays = { hasGivenUp: false, mayFound: false, joined: undefined }
-    assert.deepEqual(standing.adopt([member('a', first, 'suspect')]), stays)
-    assert.equal(standing.clusterId, first, 'a suspect is not gone')
+    const localStatus = new LocalStatus('me', undefined, own)
+    localStatus.adopt([member('a', first)])
+    const stays = { hasGivenUp: false, mayBootstrap: false, joined: undefined }
+    assert.deepEqual(localStatus.adopt([member('a', first, 'suspect')]), stays)
+    assert.equal(localStatus.clusterId, first, 'a suspect is not gone')
     const members = [member('a', first, 'dead'), member('b', second)]
-    assert.deepEqual(standing.adopt(members), { hasGivenUp: true, mayFound: false, joined: second })
-    assert.equal(standing.clusterId, second)
+    assert.deepEqual(localStatus.adopt(members), {
+      hasGivenUp: true,
+      mayBootstrap: false,
+      joined: second,
+    })
+    assert.equal(localStatus.clusterId, second)
   })
 
   it('does not bootstrap while joining a cluster, but may once that cluster is gone', () => {
-    const standing = new LocalStatus('me', 3, own)
-    const expected = () => decodeTags(standing.tagsIfChanged() ?? new Uint8Array(0)).expect
-    standing.adopt([member('a', first)])
+    const localStatus = new LocalStatus('me', 3, own)
+    const expected = () => decodeTags(localStatus.tagsIfChanged() ?? new Uint8Array(0)).expect
+    localStatus.adopt([member('a', first)])
     assert.equal(expected(), undefined)
-    assert.deepEqual(standing.adopt([]), { hasGivenUp: true, mayFound: true, joined: undefined })
-    assert.equal(standing.clusterId, undefined)
+    assert.deepEqual(localStatus.adopt([]), {
+      hasGivenUp: true,
+      mayBootstrap: true,
+      joined: undefined,
+    })
+    assert.equal(localStatus.clusterId, undefined)
     assert.equal(expected(), 3)
     // Voters with disks may only be down.
-    standing.adopt([member('a', first, 'alive', { isDurable: true })])
+    localStatus.adopt([member('a', first, 'alive', { isDurable: true })])
     assert.equal(expected(), undefined)
-    const waits = { hasGivenUp: true, mayFound: false, joined: undefined }
-    assert.deepEqual(standing.adopt([]), waits)
+    const waits = { hasGivenUp: true, mayBootstrap: false, joined: undefined }
+    assert.deepEqual(localStatus.adopt([]), waits)
     assert.equal(expected(), undefined)
   })
 
   it('bootstraps only with admitted peers, but counts the others as waiting', () => {
-    const standing = new LocalStatus('me', 3, own, (peer) => peer !== 'a')
+    const localStatus = new LocalStatus('me', 3, own, (peer) => peer !== 'a')
     const members = [member('a', undefined), member('b', undefined), member('c', undefined)]
-    assert.deepEqual(standing.candidates(members), { peers: ['me', 'b', 'c'], unlike: 1 })
+    assert.deepEqual(localStatus.candidates(members), { peers: ['me', 'b', 'c'], unlike: 1 })
   })
 
   it('counts suspected members only if they are needed', () => {
-    const standing = new LocalStatus('me', 3, own)
+    const localStatus = new LocalStatus('me', 3, own)
     const silent = ['x', 'y', 'z'].map((id) => member(id, undefined, 'suspect'))
     const others = [member('a', undefined), member('b', undefined, 'alive', { expect: 2 })]
     const all = { peers: ['me', 'x', 'y', 'z', 'a'], unlike: 1 }
-    assert.deepEqual(standing.candidates([...silent, ...others]), all)
+    assert.deepEqual(localStatus.candidates([...silent, ...others]), all)
     const enough = [...silent, ...others, member('c', undefined)]
-    assert.deepEqual(standing.candidates(enough), { peers: ['me', 'a', 'c'], unlike: 1 })
+    assert.deepEqual(localStatus.candidates(enough), { peers: ['me', 'a', 'c'], unlike: 1 })
   })
 
   it('joins the cluster of the peers it admits, even if others vote in another one', () => {
-    const standing = new LocalStatus('me', 3, own, (peer) => peer !== 'a')
-    const stranger = member('a', first, 'alive', { epoch: 2 })
-    standing.adopt([stranger])
-    assert.equal(standing.clusterId, first, 'it does not bootstrap a second cluster')
-    assert.equal(standing.adopt([stranger, member('b', second)]).joined, second)
+    const localStatus = new LocalStatus('me', 3, own, (peer) => peer !== 'a')
+    const outsider = member('a', first, 'alive', { epoch: 2 })
+    localStatus.adopt([outsider])
+    assert.equal(localStatus.clusterId, first, 'it does not bootstrap a second cluster')
+    assert.equal(localStatus.adopt([outsider, member('b', second)]).joined, second)
   })
 
   it('distinguishes candidates with a different `expect`, and reports them once', () => {
-    const standing = new LocalStatus('me', 3, own)
+    const localStatus = new LocalStatus('me', 3, own)
     const members = [
       member('a', undefined),
       member('b', undefined, 'alive', { expect: 2 }),
@@ -107,49 +115,49 @@ describe('local status', () => {
       member('d', undefined, 'alive', { expect: undefined }),
       member('e', undefined, 'dead'),
     ]
-    assert.deepEqual(standing.candidates(members), { peers: ['me', 'a'], unlike: 1 })
-    assert.ok(!standing.hasFounders(members))
-    assert.ok(standing.hasFounders([...members, member('f', undefined)]))
-    assert.ok(!new LocalStatus('me', 1, own).hasFounders([]), 'it expects no other peer')
-    assert.deepEqual([...standing.wantedLinks(members)], ['a'])
-    assert.match(standing.conflict(members) ?? '', /^b expects another number/)
-    assert.equal(standing.conflict(members), undefined)
+    assert.deepEqual(localStatus.candidates(members), { peers: ['me', 'a'], unlike: 1 })
+    assert.ok(!localStatus.hasBootstrapPeers(members))
+    assert.ok(localStatus.hasBootstrapPeers([...members, member('f', undefined)]))
+    assert.ok(!new LocalStatus('me', 1, own).hasBootstrapPeers([]), 'it expects no other peer')
+    assert.deepEqual([...localStatus.wantedLinks(members)], ['a'])
+    assert.match(localStatus.conflict(members) ?? '', /^b expects another number/)
+    assert.equal(localStatus.conflict(members), undefined)
   })
 
   it('joins neither of two clusters, and reports each once', () => {
-    const standing = new LocalStatus('me', undefined, own)
+    const localStatus = new LocalStatus('me', undefined, own)
     const members = [member('a', first), member('b', second)]
-    assert.equal(standing.adopt(members).joined, undefined)
-    assert.match(standing.conflict(members) ?? '', /a votes in another cluster/)
-    assert.match(standing.conflict(members) ?? '', /b votes in another cluster/)
-    assert.equal(standing.conflict(members), undefined)
+    assert.equal(localStatus.adopt(members).joined, undefined)
+    assert.match(localStatus.conflict(members) ?? '', /a votes in another cluster/)
+    assert.match(localStatus.conflict(members) ?? '', /b votes in another cluster/)
+    assert.equal(localStatus.conflict(members), undefined)
   })
 
   it('remembers only the last thousand clusters it reported', () => {
-    const standing = new LocalStatus('me', undefined, own)
-    standing.configure({ foundingId: first, voters: ['me'] })
+    const localStatus = new LocalStatus('me', undefined, own)
+    localStatus.configure({ foundingId: first, voters: ['me'] })
     const other = (i: number) => [member('a', i.toString(16).padStart(32, '0'))]
-    for (let i = 0; i < 1_025; i++) assert.ok(standing.conflict(other(i)))
-    assert.equal(standing.conflict(other(1)), undefined)
-    assert.ok(standing.conflict(other(0)))
+    for (let i = 0; i < 1_025; i++) assert.ok(localStatus.conflict(other(i)))
+    assert.equal(localStatus.conflict(other(1)), undefined)
+    assert.ok(localStatus.conflict(other(0)))
   })
 
   it('reports another cluster from within its own', () => {
-    const standing = new LocalStatus('me', undefined, own)
-    standing.configure({ foundingId: first, voters: ['me'] })
-    assert.equal(standing.conflict([member('a', first)]), undefined)
-    assert.match(standing.conflict([member('a', first), member('b', second)]) ?? '', /b votes/)
+    const localStatus = new LocalStatus('me', undefined, own)
+    localStatus.configure({ foundingId: first, voters: ['me'] })
+    assert.equal(localStatus.conflict([member('a', first)]), undefined)
+    assert.match(localStatus.conflict([member('a', first), member('b', second)]) ?? '', /b votes/)
   })
 
   it('joins the cluster with the highest epoch, and switches to it while it has no log', () => {
-    const standing = new LocalStatus('me', undefined, own)
-    assert.equal(standing.adopt([member('a', first)]).joined, first)
+    const localStatus = new LocalStatus('me', undefined, own)
+    assert.equal(localStatus.adopt([member('a', first)]).joined, first)
     const recovered = member('b', second, 'alive', { epoch: 2 })
-    const changes = { hasGivenUp: true, mayFound: false, joined: second }
-    assert.deepEqual(standing.adopt([member('a', first), recovered]), changes)
-    assert.equal(standing.clusterId, second)
-    assert.equal(standing.adopt([member('a', first), recovered]).joined, undefined)
-    assert.equal(standing.clusterId, second)
+    const changes = { hasGivenUp: true, mayBootstrap: false, joined: second }
+    assert.deepEqual(localStatus.adopt([member('a', first), recovered]), changes)
+    assert.equal(localStatus.clusterId, second)
+    assert.equal(localStatus.adopt([member('a', first), recovered]).joined, undefined)
+    assert.equal(localStatus.clusterId, second)
     const twice = [recovered, member('c', 'aa'.repeat(16), 'alive', { epoch: 2 })]
     const other = new LocalStatus('me', undefined, own)
     assert.equal(
@@ -180,52 +188,52 @@ describe('local status', () => {
   })
 
   it('reports each member with another transport once, and again when it comes back', () => {
-    const standing = new LocalStatus('me', 3, { ...own, transport: 'quic' })
-    assert.equal(decodeTags(standing.tagsIfChanged() ?? new Uint8Array(0)).transport, 'quic')
+    const localStatus = new LocalStatus('me', 3, { ...own, transport: 'quic' })
+    assert.equal(decodeTags(localStatus.tagsIfChanged() ?? new Uint8Array(0)).transport, 'quic')
     const over = (transport: TransportName, status: MemberStatus = 'alive') => [
       member('me', undefined),
       member('a', undefined, status, { transport }),
     ]
-    assert.deepEqual(standing.newForeign(over('quic')), [])
-    const [foreign] = standing.newForeign(over('tcp'))
+    assert.deepEqual(localStatus.newForeign(over('quic')), [])
+    const [foreign] = localStatus.newForeign(over('tcp'))
     assert.equal(foreign?.address, '127.0.0.1:1')
     assert.match(foreign.text, /a at 127\.0\.0\.1:1 has its links over TCP, and th/)
-    assert.deepEqual(standing.newForeign(over('tcp')), [])
-    assert.deepEqual(standing.newForeign(over('tcp', 'dead')), [])
-    assert.equal(standing.newForeign(over('tcp')).length, 1)
+    assert.deepEqual(localStatus.newForeign(over('tcp')), [])
+    assert.deepEqual(localStatus.newForeign(over('tcp', 'dead')), [])
+    assert.equal(localStatus.newForeign(over('tcp')).length, 1)
   })
 
   it('treats a member with another transport as unreachable, and opens no link to it', () => {
-    const standing = new LocalStatus('me', 3, own)
+    const localStatus = new LocalStatus('me', 3, own)
     const quic = [member('a', undefined, 'alive', { transport: 'quic' })]
-    assert.equal(standing.canMeetAnybody(quic), false)
-    assert.deepEqual([...standing.wantedLinks(quic)], [])
+    assert.equal(localStatus.canMeetAnybody(quic), false)
+    assert.deepEqual([...localStatus.wantedLinks(quic)], [])
     const both = [...quic, member('b', undefined)]
-    assert.equal(standing.canMeetAnybody(both), true)
-    assert.deepEqual([...standing.wantedLinks(both)], ['b'])
+    assert.equal(localStatus.canMeetAnybody(both), true)
+    assert.deepEqual([...localStatus.wantedLinks(both)], ['b'])
   })
 
   it('does not bootstrap a second cluster beside one with another transport', () => {
-    const standing = new LocalStatus('me', 3, own)
-    standing.adopt([member('a', first, 'alive', { transport: 'quic' })])
-    const tags = standing.tagsIfChanged()
+    const localStatus = new LocalStatus('me', 3, own)
+    localStatus.adopt([member('a', first, 'alive', { transport: 'quic' })])
+    const tags = localStatus.tagsIfChanged()
     assert.equal(tags === undefined ? undefined : decodeTags(tags).expect, undefined)
   })
 
   it('reads the priorities of voters from their tags, uses 0 for unknown voters, and omits other peers', () => {
-    const standing = new LocalStatus('me', undefined, { ...own, priority: -5 })
+    const localStatus = new LocalStatus('me', undefined, { ...own, priority: -5 })
     const members = [
       member('a', first, 'alive', { priority: 7 }),
       member('b', first, 'dead', { priority: 100 }),
     ]
     const memberOf = (id: string) => members.find((one) => one.id === id)
-    const priorities = standing.priorities(['a', 'me', 'x'], memberOf)
+    const priorities = localStatus.priorities(['a', 'me', 'x'], memberOf)
     assert.deepEqual(Object.fromEntries(priorities), { a: 7, me: -5, x: 0 })
-    const tags = standing.tagsIfChanged()
+    const tags = localStatus.tagsIfChanged()
     assert.equal(tags === undefined ? undefined : decodeTags(tags).priority, -5)
     const beyond = member('c', first, 'alive', { priority: 101 })
     assert.equal(
-      standing.priorities(['c'], () => beyond).get('c'),
+      localStatus.priorities(['c'], () => beyond).get('c'),
       0,
       'a value out of range is ignored',
     )

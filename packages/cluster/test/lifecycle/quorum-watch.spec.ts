@@ -29,27 +29,27 @@ function setUp(heard?: () => Promise<void> | undefined) {
   const pass = (ms: number) => {
     for (let left = ms; left > 0; left--) stall(1)
   }
-  const told: boolean[] = []
-  const tell = (isThere: boolean) => void told.push(isThere)
+  const reported: boolean[] = []
+  const report = (isThere: boolean) => void reported.push(isThere)
   const timing = { stickinessMs, sessionTimeoutMs }
-  const watch = new QuorumWatch({ clock, timing, tell, heard })
-  return { watch, pass, stall, told, timers }
+  const watch = new QuorumWatch({ clock, timing, tell: report, heard })
+  return { watch, pass, stall, told: reported, timers }
 }
 
 describe('quorum watch', () => {
   it('reports nothing up to and including the first quorum', () => {
-    const { watch, pass, told, timers } = setUp()
+    const { watch, pass, told: reported, timers } = setUp()
     watch.onLeader(undefined)
     pass(10_000)
     assert.equal(watch.isThere, false)
     watch.onLeader('a')
     assert.equal(watch.isThere, true)
-    assert.deepEqual(told, [])
+    assert.deepEqual(reported, [])
     assert.equal(timers.size, 0)
   })
 
   it('a failover is not a loss, however often the next leader fails', () => {
-    const { watch, pass, told } = setUp()
+    const { watch, pass, told: reported } = setUp()
     for (const leader of ['a', 'b', 'a', 'c']) {
       watch.onLeader(leader)
       pass(60_000)
@@ -58,32 +58,32 @@ describe('quorum watch', () => {
     }
     watch.onLeader('a')
     pass(60_000)
-    assert.deepEqual(told, [])
+    assert.deepEqual(reported, [])
     assert.equal(watch.isThere, true)
   })
 
   it('is lost after two continuous stickiness periods without a known leader', () => {
-    const { watch, pass, told } = setUp()
+    const { watch, pass, told: reported } = setUp()
     watch.onLeader('a')
     watch.onLeader(undefined)
     pass(stickinessMs)
     // Reported again, as after a failed campaign. The wait does not restart.
     watch.onLeader(undefined)
     pass(stickinessMs - 1)
-    assert.deepEqual(told, [])
+    assert.deepEqual(reported, [])
     pass(1)
-    assert.deepEqual(told, [false])
+    assert.deepEqual(reported, [false])
     assert.equal(watch.isThere, false)
     watch.onLeader(undefined)
     pass(60_000)
-    assert.deepEqual(told, [false], 'once')
+    assert.deepEqual(reported, [false], 'once')
     watch.onLeader('b')
-    assert.deepEqual(told, [false, true])
+    assert.deepEqual(reported, [false, true])
     assert.equal(watch.isThere, true)
   })
 
   it('is lost when a majority has no disk space for as long, even with a leader, and regained with space', () => {
-    const { watch, pass, told } = setUp()
+    const { watch, pass, told: reported } = setUp()
     watch.onLeader('a')
     watch.onRoom(false)
     pass(stickinessMs)
@@ -92,37 +92,37 @@ describe('quorum watch', () => {
     watch.onLeader('b')
     assert.equal(watch.isVacant, false)
     pass(stickinessMs - 1)
-    assert.deepEqual(told, [])
+    assert.deepEqual(reported, [])
     pass(1)
-    assert.deepEqual(told, [false])
+    assert.deepEqual(reported, [false])
     watch.onLeader('c')
-    assert.deepEqual(told, [false])
+    assert.deepEqual(reported, [false])
     watch.onLeader(undefined)
     watch.onRoom(true)
-    assert.deepEqual(told, [false], 'now there is no leader')
+    assert.deepEqual(reported, [false], 'now there is no leader')
     watch.onLeader('c')
-    assert.deepEqual(told, [false, true])
+    assert.deepEqual(reported, [false, true])
     watch.onRoom(false)
     pass(2 * stickinessMs - 1)
     watch.onRoom(true)
     pass(60_000)
-    assert.deepEqual(told, [false, true], 'it was full for a moment')
+    assert.deepEqual(reported, [false, true], 'it was full for a moment')
   })
 
   it('a stalled process first receives the messages sent meanwhile', () => {
-    const { watch, pass, stall, told } = setUp()
+    const { watch, pass, stall, told: reported } = setUp()
     watch.onLeader('a')
     watch.onLeader(undefined)
     stall(20_000)
-    assert.deepEqual(told, [])
+    assert.deepEqual(reported, [])
     pass(stickinessMs - 1)
     watch.onLeader('b')
     pass(60_000)
-    assert.deepEqual(told, [])
+    assert.deepEqual(reported, [])
     watch.onLeader(undefined)
     stall(20_000)
     pass(stickinessMs)
-    assert.deepEqual(told, [false], 'it is then lost if no leader was heard')
+    assert.deepEqual(reported, [false], 'it is then lost if no leader was heard')
   })
 
   it('knows whether there is a leader right now, even before the first quorum', () => {
@@ -139,14 +139,14 @@ describe('quorum watch', () => {
     const { watch, pass } = setUp(() => hear.promise)
     const seen: boolean[] = []
     const ask = () => void watch.staysVacant().then((is) => void seen.push(is))
-    const turn = () => new Promise((resolve) => setImmediate(resolve))
+    const context = () => new Promise((resolve) => setImmediate(resolve))
     ask()
     pass(sessionTimeoutMs)
-    await turn()
+    await context()
     assert.deepEqual(seen, [])
     watch.onLeader('a')
     watch.onLeader(undefined)
-    await turn()
+    await context()
     assert.deepEqual(seen, [false])
     const late = hear
     hear = Promise.withResolvers()
@@ -154,14 +154,14 @@ describe('quorum watch', () => {
     // The answer to the previous call does not apply to this one.
     late.resolve()
     pass(sessionTimeoutMs)
-    await turn()
+    await context()
     assert.deepEqual(seen, [false])
     hear.resolve()
-    await turn()
+    await context()
     assert.deepEqual(seen, [false, true])
     ask()
     watch.onLeader('a')
-    await turn()
+    await context()
     assert.deepEqual(seen, [false, true, false])
   })
 
@@ -209,12 +209,12 @@ describe('quorum watch', () => {
   })
 
   it('reports nothing once it has stopped', () => {
-    const { watch, pass, told, timers } = setUp()
+    const { watch, pass, told: reported, timers } = setUp()
     watch.onLeader('a')
     watch.onLeader(undefined)
     watch.stop()
     pass(60_000)
-    assert.deepEqual(told, [])
+    assert.deepEqual(reported, [])
     assert.equal(timers.size, 0)
   })
 })

@@ -24,7 +24,7 @@ class Bench {
     clusterId,
     isLost: false,
     tagsIfChanged: () => new Uint8Array(1),
-    hasFounders: (members: readonly Member[]) => members.length === 2,
+    hasBootstrapPeers: (members: readonly Member[]) => members.length === 2,
   }
   readonly survivors: RebootstrapGuard
   isAsking = false
@@ -32,11 +32,16 @@ class Bench {
   constructor({ isDurable = false, looksAround = false } = {}) {
     const settings = encodeSettings({ timing: lanTiming, algorithm: 'bully', voters: 3, isDurable })
     this.state = { configuration: { voters: ['a', 'b', 'c'], settings }, session: {} }
-    const { election, state, standing } = this
+    const { election, state, standing: localStatus } = this
     const hasCrashed = (peer: PeerId) => this.crashed.has(peer)
     const membership = { members: () => this.members, isAsking: () => this.isAsking }
     const shared = { id: 'me', timing: lanTiming, membership, election, state }
-    this.survivors = new RebootstrapGuard({ ...shared, standing, hasCrashed, looksAround })
+    this.survivors = new RebootstrapGuard({
+      ...shared,
+      standing: localStatus,
+      hasCrashed,
+      looksAround,
+    })
   }
 
   asked(): string[] {
@@ -91,51 +96,54 @@ describe('rebootstrap guard', () => {
   it('searches for remaining members as soon as all candidates are present', () => {
     const looksForMs = 2 * lanTiming.probeIntervalMs
     const { survivors } = new Bench({ looksAround: true })
-    const founders = ['d', 'e'].map((id) => member(id, { clusterId: undefined, expect: 3 }))
-    assert.ok(!survivors.mayHold(founders.slice(1), 0))
-    assert.ok(survivors.mayHold(founders, 1_000))
+    const bootstrapOnly = ['d', 'e'].map((id) => member(id, { clusterId: undefined, expect: 3 }))
+    assert.ok(!survivors.mayHold(bootstrapOnly.slice(1), 0))
+    assert.ok(survivors.mayHold(bootstrapOnly, 1_000))
     assert.equal(survivors.deadline, 1_000 + looksForMs)
-    assert.ok(!survivors.mayHold(founders, 1_000 + looksForMs))
-    assert.ok(!survivors.mayHold(founders.slice(1), 2_000))
+    assert.ok(!survivors.mayHold(bootstrapOnly, 1_000 + looksForMs))
+    assert.ok(!survivors.mayHold(bootstrapOnly.slice(1), 2_000))
     assert.ok(
-      survivors.mayHold(founders, 3_000),
+      survivors.mayHold(bootstrapOnly, 3_000),
       'one candidate was gone, and all see each other again',
     )
-    assert.ok(!new Bench().survivors.mayHold(founders, 0))
+    assert.ok(!new Bench().survivors.mayHold(bootstrapOnly, 0))
   })
 
   it('searches until all addresses were tried, but not forever', () => {
     const { beatMs, probeIntervalMs } = lanTiming
     const bench = new Bench({ looksAround: true })
     const { survivors } = bench
-    const founders = ['d', 'e'].map((id) => member(id, { clusterId: undefined, expect: 3 }))
+    const bootstrapOnly = ['d', 'e'].map((id) => member(id, { clusterId: undefined, expect: 3 }))
     bench.isAsking = true
-    assert.ok(survivors.mayHold(founders, 0))
-    assert.ok(survivors.mayHold(founders, 2 * probeIntervalMs))
+    assert.ok(survivors.mayHold(bootstrapOnly, 0))
+    assert.ok(survivors.mayHold(bootstrapOnly, 2 * probeIntervalMs))
     assert.equal(survivors.deadline, 2 * probeIntervalMs + beatMs)
-    assert.ok(survivors.mayHold(founders, sessionTimeoutMs - 1))
+    assert.ok(survivors.mayHold(bootstrapOnly, sessionTimeoutMs - 1))
     assert.equal(survivors.deadline, sessionTimeoutMs)
-    assert.ok(!survivors.mayHold(founders, sessionTimeoutMs))
-    assert.ok(!survivors.mayHold(founders, sessionTimeoutMs + 1), 'the search does not restart')
+    assert.ok(!survivors.mayHold(bootstrapOnly, sessionTimeoutMs))
+    assert.ok(
+      !survivors.mayHold(bootstrapOnly, sessionTimeoutMs + 1),
+      'the search does not restart',
+    )
   })
 
   it('waits a bounded time for a name to resolve, then searches', () => {
     const looksForMs = 2 * lanTiming.probeIntervalMs
     const { survivors } = new Bench({ looksAround: true })
-    const founders = ['d', 'e'].map((id) => member(id, { clusterId: undefined, expect: 3 }))
+    const bootstrapOnly = ['d', 'e'].map((id) => member(id, { clusterId: undefined, expect: 3 }))
     survivors.lookUp(false, 0)
-    assert.ok(!survivors.mayHold(founders.slice(1), 0), 'no peer bootstraps yet')
-    assert.ok(survivors.mayHold(founders, 1_000))
+    assert.ok(!survivors.mayHold(bootstrapOnly.slice(1), 0), 'no peer bootstraps yet')
+    assert.ok(survivors.mayHold(bootstrapOnly, 1_000))
     assert.equal(survivors.deadline, 2 * sessionTimeoutMs)
     survivors.lookUp(true, 5_010)
-    assert.ok(survivors.mayHold(founders, 5_010))
+    assert.ok(survivors.mayHold(bootstrapOnly, 5_010))
     assert.equal(survivors.deadline, 5_010 + looksForMs)
-    assert.ok(!survivors.mayHold(founders, 5_010 + looksForMs))
+    assert.ok(!survivors.mayHold(bootstrapOnly, 5_010 + looksForMs))
     const { survivors: others } = new Bench({ looksAround: true })
     others.lookUp(false, 0)
-    assert.ok(others.mayHold(founders, 2 * sessionTimeoutMs - 1))
-    assert.ok(others.mayHold(founders, 2 * sessionTimeoutMs))
-    assert.ok(!others.mayHold(founders, 2 * sessionTimeoutMs + looksForMs))
+    assert.ok(others.mayHold(bootstrapOnly, 2 * sessionTimeoutMs - 1))
+    assert.ok(others.mayHold(bootstrapOnly, 2 * sessionTimeoutMs))
+    assert.ok(!others.mayHold(bootstrapOnly, 2 * sessionTimeoutMs + looksForMs))
   })
 
   it('waits for each cluster separately', () => {

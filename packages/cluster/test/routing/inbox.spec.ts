@@ -60,11 +60,11 @@ describe('inbox', () => {
     const inbox = new Inbox()
     for (const clusterId of [undefined, ours, theirs]) {
       const bytes = encodeFrame({ clusterId, bootCounter: 1, parts: [part] })
-      const arrivals = inbox
+      const messages = inbox
         .read({ from: 'a', bytes }, ours)
         .filter(({ type }) => type === 'membership')
       const expected = clusterId === theirs ? [] : [{ type: 'membership', bytes: message }]
-      assert.deepEqual(arrivals, expected)
+      assert.deepEqual(messages, expected)
     }
   })
 

@@ -43,7 +43,7 @@ function written(ports: Ports, records: readonly StorageRecord[]): Promise<void>
 }
 
 /** One process run of a voter. The storage is real; the test controls the network and the clock. */
-class Life {
+class Run {
   readonly #ports: Ports
   readonly #cluster: Cluster
   readonly #sent: { readonly to: PeerId; readonly message: ElectionMessage }[] = []
@@ -58,14 +58,14 @@ class Life {
     this.#cluster = new Cluster(own as unknown as Ports, options)
   }
 
-  static async begin(directory: string): Promise<Life> {
-    const life = new Life(await openDirectory(directory))
-    await life.input({ type: 'start' })
-    await life.input({ type: 'tick' })
-    for (const peer of ['b', 'c']) await life.input({ type: 'link-opened', peer, address })
+  static async begin(directory: string): Promise<Run> {
+    const run = new Run(await openDirectory(directory))
+    await run.input({ type: 'start' })
+    await run.input({ type: 'tick' })
+    for (const peer of ['b', 'c']) await run.input({ type: 'link-opened', peer, address })
     // A restarted voter protects its forgotten leader for a while.
-    life.#now += lanTiming.stickinessMs + 1
-    return life
+    run.#now += lanTiming.stickinessMs + 1
+    return run
   }
 
   get term(): number {
@@ -135,18 +135,18 @@ describe('a voter on disk', function () {
     await written(before, [valueRecord('founding', record)])
     await before.close()
 
-    const first = await Life.begin(directory)
+    const first = await Run.begin(directory)
     assert.equal(await first.votes('b', 5), true)
     await first.end()
 
-    const second = await Life.begin(directory)
+    const second = await Run.begin(directory)
     assert.equal(second.term, 5)
     assert.equal(await second.votes('c', 5), false, 'it has voted for b')
     assert.equal(await second.votes('b', 5), true, 'it may repeat that vote')
     assert.equal(await second.votes('c', 6), true)
     await second.end()
 
-    const third = await Life.begin(directory)
+    const third = await Run.begin(directory)
     assert.equal(third.term, 6)
     assert.equal(await third.votes('b', 6), false)
     await third.end()

@@ -241,8 +241,8 @@ export class Founding implements Machine<FoundingInput, FoundingEffect> {
       this.#reported.delete('too-many')
       return false
     }
-    const tellAt = since + waitingRounds * this.#roundMs
-    if (now < tellAt) this.#proposeAt = tellAt
+    const announceAt = since + waitingRounds * this.#roundMs
+    if (now < announceAt) this.#proposeAt = announceAt
     else if (!this.#reported.has('too-many')) {
       this.#reported.add('too-many')
       this.#mark('founding-refused')

@@ -18,47 +18,47 @@ export class Bully implements Strategy {
   }
 
   begin(now: Instant): boolean {
-    const { electorate, standing, outbox, terms, lastLeader } = this.#options
-    const better = electorate.outrankers(lastLeader())
+    const { voterSet, phase: campaignPhase, outbox, terms, lastLeader } = this.#options
+    const better = voterSet.outrankers(lastLeader())
     if (better.length === 0) return true
-    standing.ask(better, now)
+    campaignPhase.ask(better, now)
     // No need to ask: the other voters see the crash themselves and respond by requesting votes.
-    if (standing.hasEvidence) return false
-    const ask: Ask = { type: 'ask', term: terms.durableTerm, ...electorate.claim }
+    if (campaignPhase.hasEvidence) return false
+    const ask: Ask = { type: 'ask', term: terms.durableTerm, ...voterSet.claim }
     for (const peer of better) outbox.send(peer, ask)
     outbox.mark('asked')
     return false
   }
 
-  onMessage(from: PeerId, message: StrategyMessage, isVacant: boolean, now: Instant): boolean {
-    if (message.type === 'ask') return this.#onAsk(from, message, isVacant)
+  onMessage(from: PeerId, message: StrategyMessage, isLeaderless: boolean, now: Instant): boolean {
+    if (message.type === 'ask') return this.#onAsk(from, message, isLeaderless)
     if (message.type === 'answer') return this.#onAnswer(from, message.outranks, now)
     return false
   }
 
   onGone(peer: PeerId): boolean {
-    const { phase } = this.#options.standing
+    const { phase } = this.#options.phase
     if (phase.name === 'asking') return phase.awaited.delete(peer) && phase.awaited.size === 0
     return phase.name === 'deferred' && phase.to === peer
   }
 
   reset(): void {}
 
-  #onAsk(from: PeerId, { term, ...claim }: Ask, isVacant: boolean): boolean {
-    const { electorate, standing, outbox, canStand } = this.#options
-    const outranks = !electorate.hasResigned && !electorate.isOutrankedBy(from, claim)
+  #onAsk(from: PeerId, { term, ...claim }: Ask, isLeaderless: boolean): boolean {
+    const { voterSet, phase: campaignPhase, outbox, canCampaign } = this.#options
+    const outranks = !voterSet.hasResigned && !voterSet.isOutrankedBy(from, claim)
     outbox.send(from, { type: 'answer', term, outranks })
-    const { name } = standing.phase
+    const { name } = campaignPhase.phase
     const mayTakeOver = name === 'idle' || name === 'resting'
-    return outranks && isVacant && mayTakeOver && canStand()
+    return outranks && isLeaderless && mayTakeOver && canCampaign()
   }
 
   #onAnswer(from: PeerId, outranks: boolean, now: Instant): boolean {
-    const { standing, outbox } = this.#options
-    const { phase } = standing
+    const { phase: campaignPhase, outbox } = this.#options
+    const { phase } = campaignPhase
     if (phase.name !== 'asking' || !phase.awaited.has(from)) return false
     if (!outranks) return this.onGone(from)
-    standing.defer(from, now)
+    campaignPhase.defer(from, now)
     outbox.mark('deferred')
     return false
   }

@@ -18,12 +18,12 @@ import type { Algorithm, Strategy } from './strategy.ts'
 
 export interface CampaignOptions {
   readonly algorithm: Algorithm
-  readonly electorate: VoterSet
-  readonly standing: CampaignPhase
+  readonly voterSet: VoterSet
+  readonly phase: CampaignPhase
   readonly outbox: Outbox
   readonly id: PeerId
   /** Called when a majority would vote for this peer in the next term. */
-  readonly stand: () => void
+  readonly beginCampaign: () => void
   readonly terms: { readonly term: Term; readonly durableTerm: Term }
   /** The leader of the current term, if known. */
   readonly lastLeader: () => PeerId | undefined
@@ -43,13 +43,13 @@ export class Campaign {
   #handedOver: Term | undefined
 
   constructor(options: CampaignOptions) {
-    this.#voterSet = options.electorate
-    this.#campaignPhase = options.standing
+    this.#voterSet = options.voterSet
+    this.#campaignPhase = options.phase
     this.#outbox = options.outbox
     this.#id = options.id
-    this.#becomeCandidate = options.stand
+    this.#becomeCandidate = options.beginCampaign
     this.#terms = options.terms
-    const asked = { ...options, canStand: () => this.canStand() }
+    const asked = { ...options, canCampaign: () => this.canCampaign() }
     this.#strategy = options.algorithm === 'ring' ? new Ring(asked) : new Bully(asked)
   }
 
@@ -79,7 +79,7 @@ export class Campaign {
    * Whether this peer could win: it must be a voter, reach a majority and be able to write its
    * vote.
    */
-  canStand(): boolean {
+  canCampaign(): boolean {
     const { hasResigned, canWrite, votes } = this.#voterSet
     return !hasResigned && canWrite && votes && this.#voterSet.reachesMajority()
   }
@@ -98,14 +98,14 @@ export class Campaign {
     if (name === 'pre-vote' && now >= phase.endsAt) return this.losePreVote(now)
     if (name === 'pre-vote' || name === 'vote') return this.#repeat(phase, now)
     this.#campaignPhase.pause()
-    if (!this.canStand()) return
+    if (!this.canCampaign()) return
     if (name === 'asking' || name === 'deferred') this.startPreVote(now)
     else this.begin(now)
   }
 
-  /** Handles a strategy message. `isVacant`: this voter believes that the leader is gone. */
-  onStanding(from: PeerId, message: StrategyMessage, isVacant: boolean, now: Instant): void {
-    if (this.#strategy.onMessage(from, message, isVacant, now)) this.#proceed(now)
+  /** Handles a strategy message. `isLeaderless`: this voter believes that the leader is gone. */
+  onPhaseChange(from: PeerId, message: StrategyMessage, isLeaderless: boolean, now: Instant): void {
+    if (this.#strategy.onMessage(from, message, isLeaderless, now)) this.#proceed(now)
   }
 
   /** Stops waiting for `peer`. Proceeds if this voter was waiting only for that peer. */
@@ -119,7 +119,7 @@ export class Campaign {
     this.#campaignPhase.spendEvidence()
     const { name } = this.#campaignPhase.phase
     const isWaiting = name === 'idle' || name === 'asking' || name === 'deferred'
-    if (isWaiting && this.canStand()) this.startPreVote(now)
+    if (isWaiting && this.canCampaign()) this.startPreVote(now)
   }
 
   startPreVote(now: Instant): void {
@@ -193,7 +193,7 @@ export class Campaign {
   #proceed(now: Instant): void {
     const { name } = this.#campaignPhase.phase
     if (name === 'pre-vote' || name === 'vote') return
-    if (!this.canStand()) this.#campaignPhase.pause()
+    if (!this.canCampaign()) this.#campaignPhase.pause()
     else if (name === 'idle') this.begin(now)
     else this.#enter(now)
   }

@@ -2,13 +2,9 @@
  * Rank decides which voter should campaign first (bully and ring, with terms). It orders voters by
  * log completeness, then priority, then id. Only votes decide which voter may win.
  */
-import type { PeerId, Term } from '@quorate/kernel'
+import type { PeerId, Position } from '@quorate/kernel'
 
-/** The last entry of a log: the term it was appended in, and its index. */
-export interface Position {
-  readonly term: Term
-  readonly index: number
-}
+export type { Position }
 
 /** The rank that a voter reports for itself. */
 export interface Claim {

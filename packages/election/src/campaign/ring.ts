@@ -29,27 +29,27 @@ export class Ring implements Strategy {
   }
 
   begin(now: Instant): boolean {
-    const { electorate, standing } = this.#options
-    if (this.#passed === undefined) this.#pass(electorate.own)
+    const { voterSet, phase } = this.#options
+    if (this.#passed === undefined) this.#pass(voterSet.own)
     if (this.#successor === undefined) return true
-    standing.defer(this.#successor, now)
+    phase.defer(this.#successor, now)
     return false
   }
 
-  onMessage(_: PeerId, message: StrategyMessage, isVacant: boolean, now: Instant): boolean {
+  onMessage(_: PeerId, message: StrategyMessage, isLeaderless: boolean, now: Instant): boolean {
     if (message.type !== 'token') return false
-    const { id, electorate, standing, canStand } = this.#options
+    const { id, voterSet, phase, canCampaign } = this.#options
     const { type: _type, term: _term, origin, ...claim } = message
-    if (!electorate.isVoter(origin)) return false
-    if (origin === id) return this.#onOwn(isVacant)
+    if (!voterSet.isVoter(origin)) return false
+    if (origin === id) return this.#onOwn(isLeaderless)
     const rank = { id: origin, ...claim }
-    const { own } = electorate
-    const best = canStand() && compareRanks(own, rank) > 0 ? own : rank
+    const { own } = voterSet
+    const best = canCampaign() && compareRanks(own, rank) > 0 ? own : rank
     if (this.#passed !== undefined && compareRanks(best, this.#passed) <= 0) return false
     this.#pass(best)
-    const { name } = standing.phase
-    if (!isVacant || this.#successor === undefined || name !== 'idle') return false
-    standing.defer(this.#successor, now)
+    const { name } = phase.phase
+    if (!isLeaderless || this.#successor === undefined || name !== 'idle') return false
+    phase.defer(this.#successor, now)
     return false
   }
 
@@ -57,10 +57,10 @@ export class Ring implements Strategy {
   onGone(peer: PeerId, now: Instant): boolean {
     if (this.#passed === undefined || peer !== this.#successor) return false
     this.#pass(this.#passed)
-    const { standing } = this.#options
-    if (standing.phase.name !== 'deferred') return false
+    const { phase } = this.#options
+    if (phase.phase.name !== 'deferred') return false
     if (this.#successor === undefined) return true
-    standing.defer(this.#successor, now)
+    phase.defer(this.#successor, now)
     return false
   }
 
@@ -73,20 +73,20 @@ export class Ring implements Strategy {
    * Handles the return of this voter's own rank. Ignored if that election is over or a higher rank
    * was forwarded since.
    */
-  #onOwn(isVacant: boolean): boolean {
-    const { id, standing, outbox, canStand } = this.#options
+  #onOwn(isLeaderless: boolean): boolean {
+    const { id, phase, outbox, canCampaign } = this.#options
     if (this.#passed?.id !== id) return false
     // If this voter notices the leader's loss only later, it campaigns then without another token.
-    standing.stopAsking()
+    phase.stopAsking()
     outbox.mark('token-returned')
-    const { name } = standing.phase
-    return isVacant && canStand() && name !== 'yielding'
+    const { name } = phase.phase
+    return isLeaderless && canCampaign() && name !== 'yielding'
   }
 
   #pass(rank: Rank): void {
-    const { electorate, outbox, terms, lastLeader } = this.#options
+    const { voterSet, outbox, terms, lastLeader } = this.#options
     this.#passed = rank
-    this.#successor = electorate.successor(lastLeader())
+    this.#successor = voterSet.successor(lastLeader())
     if (this.#successor === undefined) return
     const { id: origin, ...claim } = rank
     outbox.send(this.#successor, { type: 'token', term: terms.durableTerm, origin, ...claim })

@@ -14,12 +14,12 @@ export type Algorithm = 'bully' | 'ring'
 
 export interface StrategyOptions {
   readonly id: PeerId
-  readonly electorate: VoterSet
-  readonly standing: CampaignPhase
+  readonly voterSet: VoterSet
+  readonly phase: CampaignPhase
   readonly outbox: Outbox
   readonly terms: { readonly durableTerm: Term }
   /** Whether this voter could win, as far as it knows. */
-  readonly canStand: () => boolean
+  readonly canCampaign: () => boolean
   /** The leader of the current term, if known. It has just gone, so it is not consulted. */
   readonly lastLeader: () => PeerId | undefined
 }
@@ -31,10 +31,15 @@ export interface Strategy {
    */
   begin: (now: Instant) => boolean
   /**
-   * Returns true if this voter should campaign, unless it already does. `isVacant`: this voter also
+   * Returns true if this voter should campaign, unless it already does. `isLeaderless`: this voter also
    * believes that the leader is gone.
    */
-  onMessage: (from: PeerId, message: StrategyMessage, isVacant: boolean, now: Instant) => boolean
+  onMessage: (
+    from: PeerId,
+    message: StrategyMessage,
+    isLeaderless: boolean,
+    now: Instant,
+  ) => boolean
   /**
    * Called when `peer` will not answer. Returns true if this voter has nothing left to wait for.
    */

@@ -24,7 +24,7 @@ export interface LeadershipOptions {
   readonly id: PeerId
   readonly term: Term
   readonly timing: { readonly beatMs: number; readonly leaseMs: number }
-  readonly electorate: VoterSet
+  readonly voterSet: VoterSet
   readonly outbox: Outbox
 }
 
@@ -33,7 +33,7 @@ export class Leadership {
   readonly #term: Term
   readonly #beatMs: number
   readonly #leaseMs: number
-  readonly #beatsPerLearnerBeat: number
+  readonly #heartbeatsPerLearnerHeartbeat: number
   readonly #voterSet: VoterSet
   readonly #outbox: Outbox
   /** How many other voters this peer needs for a majority. */
@@ -42,10 +42,10 @@ export class Leadership {
   readonly #sentAt = new Float64Array(windowRounds)
   readonly #acknowledged = new Map<PeerId, Acknowledged>()
   #confirmedRound = 0
-  #beats = 0
-  #lastBeatAt: Instant = Number.NEGATIVE_INFINITY
-  #lastLearnerBeatAt: Instant = Number.NEGATIVE_INFINITY
-  #nextBeatAt: Instant = Number.NEGATIVE_INFINITY
+  #heartbeats = 0
+  #lastHeartbeatAt: Instant = Number.NEGATIVE_INFINITY
+  #lastLearnerHeartbeatAt: Instant = Number.NEGATIVE_INFINITY
+  #nextHeartbeatAt: Instant = Number.NEGATIVE_INFINITY
   #leaseUntil: Instant = Number.NEGATIVE_INFINITY
   #graceUntil: Instant = Number.NEGATIVE_INFINITY
   /** Confirmations requested since the last round was sent. */
@@ -60,8 +60,11 @@ export class Leadership {
     this.#beatMs = options.timing.beatMs
     this.#leaseMs = options.timing.leaseMs
     // Send two per lease, so that one can be late without a learner losing its leader.
-    this.#beatsPerLearnerBeat = Math.max(1, Math.floor(this.#leaseMs / (2 * this.#beatMs)))
-    this.#voterSet = options.electorate
+    this.#heartbeatsPerLearnerHeartbeat = Math.max(
+      1,
+      Math.floor(this.#leaseMs / (2 * this.#beatMs)),
+    )
+    this.#voterSet = options.voterSet
     this.#outbox = options.outbox
   }
 
@@ -70,13 +73,13 @@ export class Leadership {
    * longer count toward it. `isOfOthers` is false if the voters are the same as before, in which
    * case they get no extra time to grant a lease.
    */
-  countAnew(now: Instant, isOfOthers = true): void {
+  resetCount(now: Instant, isOfOthers = true): void {
     const { voters } = this.#voterSet
     this.#needed = majority(voters.length) - (this.#voterSet.votes ? 1 : 0)
     if (isOfOthers) this.#graceUntil = now + this.#leaseMs
     this.#leaseUntil = Number.NEGATIVE_INFINITY
     this.#confirmedRound = 0
-    this.forgetStrangers()
+    this.forgetRemovedPeers()
     this.#count()
     this.beat(now)
   }
@@ -106,19 +109,21 @@ export class Leadership {
    */
   silentMs(peer: PeerId, now: Instant): number {
     if (!this.#voterSet.follows(peer)) return 0
-    const lastAt = this.#voterSet.isVoter(peer) ? this.#lastBeatAt : this.#lastLearnerBeatAt
+    const lastAt = this.#voterSet.isVoter(peer)
+      ? this.#lastHeartbeatAt
+      : this.#lastLearnerHeartbeatAt
     const acknowledgedAt = this.acknowledgedAt(peer)
     return acknowledgedAt < lastAt ? now - acknowledgedAt : 0
   }
 
   /** When a tick is next needed. */
   get deadline(): Instant {
-    return Math.min(this.#nextBeatAt, this.endsAt)
+    return Math.min(this.#nextHeartbeatAt, this.endsAt)
   }
 
   /** Sends a heartbeat if one is due. Runs on every input, because ticks can be late under load. */
   pace(now: Instant): void {
-    if (now >= this.#nextBeatAt && now < this.endsAt) this.beat(now)
+    if (now >= this.#nextHeartbeatAt && now < this.endsAt) this.beat(now)
   }
 
   /**
@@ -126,21 +131,21 @@ export class Leadership {
    * lease.
    */
   beat(now: Instant): void {
-    this.#nextBeatAt = now + this.#beatMs
-    const beat = this.#startRound(now)
-    this.#lastBeatAt = now
-    if (this.#beats++ % this.#beatsPerLearnerBeat > 0) return
-    this.#lastLearnerBeatAt = now
+    this.#nextHeartbeatAt = now + this.#beatMs
+    const heartbeat = this.#startRound(now)
+    this.#lastHeartbeatAt = now
+    if (this.#heartbeats++ % this.#heartbeatsPerLearnerHeartbeat > 0) return
+    this.#lastLearnerHeartbeatAt = now
     for (const learner of this.#voterSet.learners) {
       if (learner === this.#id || this.#voterSet.isVoter(learner)) continue
-      this.#outbox.send(learner, beat)
+      this.#outbox.send(learner, heartbeat)
     }
   }
 
   /**
    * Sends a heartbeat over a newly opened link, so that the peer need not wait for the next round.
    */
-  greet(peer: PeerId): void {
+  sendFirstHeartbeat(peer: PeerId): void {
     if (!this.#voterSet.follows(peer)) return
     this.#outbox.send(peer, { type: 'beat', term: this.#term, round: this.#round })
   }
@@ -166,7 +171,7 @@ export class Leadership {
   }
 
   /** Drops the acknowledgements of peers that are no longer voters or learners. */
-  forgetStrangers(): void {
+  forgetRemovedPeers(): void {
     for (const peer of this.#acknowledged.keys()) {
       if (!this.#voterSet.follows(peer)) this.#acknowledged.delete(peer)
     }
@@ -181,9 +186,9 @@ export class Leadership {
   #startRound(now: Instant): ElectionMessage {
     this.#round++
     this.#sentAt[this.#round % windowRounds] = now
-    const beat = { type: 'beat', term: this.#term, round: this.#round } as const
+    const heartbeat = { type: 'beat', term: this.#term, round: this.#round } as const
     for (const peer of this.#voterSet.voters) {
-      if (peer !== this.#id) this.#outbox.send(peer, beat)
+      if (peer !== this.#id) this.#outbox.send(peer, heartbeat)
     }
     if (this.#waiting.length > 0) {
       this.#inFlight.push({ round: this.#round, ids: this.#waiting })
@@ -191,7 +196,7 @@ export class Leadership {
       this.#isUrgent = false
     }
     if (this.#needed === 0) this.#emitConfirmed()
-    return beat
+    return heartbeat
   }
 
   /** Records an acknowledgement. Returns true if a majority has now acknowledged a newer round. */

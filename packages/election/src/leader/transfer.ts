@@ -45,18 +45,18 @@ const idle: Phase = { name: 'idle' }
 export interface TransferOptions {
   readonly id: PeerId
   readonly roundMs: number
-  readonly electorate: VoterSet
+  readonly voterSet: VoterSet
   readonly outbox: Outbox
   readonly terms: { readonly term: Term }
   /** Whether this peer could win, judging by its links. */
-  readonly canStand: () => boolean
+  readonly canCampaign: () => boolean
   /** Whether this peer is a follower and has heard that `peer` leads the current term. */
   readonly isFollowing: (peer: PeerId) => boolean
   /**
    * Campaigns without a pre-vote, because the leader stepped down for this peer. Votes still
    * decide.
    */
-  readonly stand: (leader: PeerId) => void
+  readonly beginCampaign: (leader: PeerId) => void
 }
 
 type PreVote = Extract<ElectionMessage, { type: 'pre-vote' }>
@@ -75,15 +75,15 @@ export class Transfer {
 
   /** Handles a transfer message. Messages from another term are late and ignored. */
   onMessage(from: PeerId, message: TransferMessage, now: Instant): void {
-    const { terms, outbox, isFollowing, canStand, stand } = this.#options
+    const { terms, outbox, isFollowing, canCampaign, beginCampaign } = this.#options
     const isLate = message.term !== terms.term
     if (message.type === 'prepared') {
       if (!isLate) this.#onPrepared(from, message.isReady, now)
     } else if (isLate || !isFollowing(from)) outbox.mark('hand-over-late')
     else if (message.type === 'prepare') this.#onPrepare(from, message.term, now)
-    else if (canStand()) {
+    else if (canCampaign()) {
       outbox.mark('hand-over-taken')
-      stand(from)
+      beginCampaign(from)
     }
   }
 
@@ -94,11 +94,11 @@ export class Transfer {
    * leader.
    */
   start(target: PeerId, term: Term | undefined, now: Instant): void {
-    const { id, roundMs, electorate, outbox } = this.#options
-    if (term === undefined) this.#tell(target, 'not-leader')
-    else if (target === id || !electorate.isVoter(target)) this.#tell(target, 'not-a-voter')
+    const { id, roundMs, voterSet, outbox } = this.#options
+    if (term === undefined) this.#report(target, 'not-leader')
+    else if (target === id || !voterSet.isVoter(target)) this.#report(target, 'not-a-voter')
     else if (this.#isUnderWay(target)) return
-    else if (this.#phase.name !== 'idle') this.#tell(target, 'busy')
+    else if (this.#phase.name !== 'idle') this.#report(target, 'busy')
     else {
       this.#phase = { name: 'preparing', target, until: now + preparingRounds * roundMs }
       outbox.send(target, { type: 'prepare', term })
@@ -125,12 +125,12 @@ export class Transfer {
     const phase = this.#phase
     if (phase.name !== 'catching-up' || phase.target !== target) return false
     this.#phase = idle
-    this.#tell(target, 'handed-over')
+    this.#report(target, 'handed-over')
     return true
   }
 
   /** Fails a transfer in progress, because this peer is no longer the leader. */
-  onReignOver(): void {
+  onLeadershipEnded(): void {
     this.#fail('interrupted')
   }
 
@@ -146,17 +146,17 @@ export class Transfer {
 
   /** Handles `prepare` from the leader of `term`, which this peer follows. */
   #onPrepare(leader: PeerId, term: Term, now: Instant): void {
-    const { id, roundMs, electorate, outbox, canStand } = this.#options
-    const answers = electorate.ballot()
+    const { id, roundMs, voterSet, outbox, canCampaign } = this.#options
+    const answers = voterSet.ballot()
     this.#phase = { name: 'proving', leader, term, answers, until: now + provingRounds * roundMs }
-    if (!canStand()) return this.#answer(false)
+    if (!canCampaign()) return this.#answer(false)
     const request = {
       type: 'pre-vote-request',
       term: term + 1,
-      ...electorate.claim,
+      ...voterSet.claim,
       transferOf: term,
     } as const
-    for (const voter of electorate.voters) if (voter !== id) outbox.send(voter, request)
+    for (const voter of voterSet.voters) if (voter !== id) outbox.send(voter, request)
     this.#count(answers)
   }
 
@@ -173,7 +173,7 @@ export class Transfer {
   }
 
   #count(answers: ReadonlyMap<PeerId, boolean>): void {
-    const result = tally(answers, this.#options.electorate.voters)
+    const result = tally(answers, this.#options.voterSet.voters)
     if (result !== 'pending') this.#answer(result === 'won')
   }
 
@@ -193,10 +193,10 @@ export class Transfer {
     this.#phase = idle
     // Resume appends only if this peer still leads. Otherwise clients resend to the next leader.
     if (outcome === 'behind') this.#options.outbox.push({ type: 'quiesce', target: undefined })
-    this.#tell(phase.target, outcome)
+    this.#report(phase.target, outcome)
   }
 
-  #tell(target: PeerId, outcome: TransferOutcome): void {
+  #report(target: PeerId, outcome: TransferOutcome): void {
     if (outcome !== 'handed-over') this.#options.outbox.mark('transfer-failed')
     this.#options.outbox.push({ type: 'transfer', target, outcome })
   }

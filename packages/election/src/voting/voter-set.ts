@@ -184,7 +184,7 @@ export class VoterSet {
   }
 
   /** Whether this voter's log is ahead of the position that `peer` last reported. */
-  outdoes(peer: PeerId): boolean {
+  outranksLog(peer: PeerId): boolean {
     const last = this.#positions.get(peer)
     return this.votes && last !== undefined && comparePositions(this.last, last) > 0
   }

@@ -16,9 +16,9 @@ import type { VoterSet } from './voter-set.ts'
 type MessageOf<Type extends ElectionMessage['type']> = Extract<ElectionMessage, { type: Type }>
 
 export interface VoterOptions {
-  readonly electorate: VoterSet
+  readonly voterSet: VoterSet
   readonly stickiness: Stickiness
-  readonly standing: CampaignPhase
+  readonly phase: CampaignPhase
   readonly campaign: Campaign
   readonly terms: TermStore
   readonly outbox: Outbox
@@ -49,13 +49,13 @@ export class Voter {
   }
 
   onPreVoteRequest(from: PeerId, request: MessageOf<'pre-vote-request'>, now: Instant): void {
-    const { electorate, terms, campaign, outbox, protects } = this.#options
-    if (electorate.voters.length === 0) return
+    const { voterSet, terms, campaign, outbox, protects } = this.#options
+    if (voterSet.voters.length === 0) return
     const { term, transferOf, ...claim } = request
-    electorate.heard(from, claim)
+    voterSet.heard(from, claim)
     if (transferOf !== undefined) return this.#onTransferOf(from, term, transferOf)
     if (term <= terms.durableTerm) return terms.answerStale(from, term - 1)
-    this.#onLeaderStands(from, term, now)
+    this.#onLeaderCampaigns(from, term, now)
     const granted = term > terms.term && !protects(now) && campaign.wouldHelp(from, claim)
     if (!granted) outbox.mark('pre-vote-refused')
     outbox.send(from, { type: 'pre-vote', term, granted })
@@ -66,30 +66,30 @@ export class Voter {
    * matter.
    */
   #onTransferOf(from: PeerId, term: Term, transferOf: Term): void {
-    const { electorate, terms, outbox } = this.#options
-    const mayVote = electorate.canWrite && electorate.isVoter(from)
+    const { voterSet, terms, outbox } = this.#options
+    const mayVote = voterSet.canWrite && voterSet.isVoter(from)
     const granted = mayVote && terms.term <= transferOf
     outbox.send(from, { type: 'pre-vote', term, granted, transferOf })
   }
 
   onVoteRequest(from: PeerId, request: MessageOf<'vote-request'>, now: Instant): void {
-    const { electorate, terms, standing, protects, vote } = this.#options
-    if (electorate.voters.length === 0) return
+    const { voterSet, terms, phase, protects, vote } = this.#options
+    if (voterSet.voters.length === 0) return
     const { term, last, handedOver } = request
-    electorate.heardPosition(from, last)
-    this.#onLeaderStands(from, term, now)
-    if (handedOver !== undefined) this.#onHandedOver(from, handedOver, now)
+    voterSet.heardPosition(from, last)
+    this.#onLeaderCampaigns(from, term, now)
+    if (handedOver !== undefined) this.#onTransferred(from, handedOver, now)
     if (protects(now)) return this.#holdBack(from, request, now)
     if (term < terms.term) return terms.answerStale(from, term)
-    const isFit = electorate.canWrite && electorate.isElectable(from, last)
+    const isFit = voterSet.canWrite && voterSet.isElectable(from, last)
     if (!isFit) {
       this.#refuse(from, term)
-      return this.#outdo(from, term, now)
+      return this.#challenge(from, term, now)
     }
     if (term > terms.term || this.#isFree()) vote(term, from)
     else if (terms.vote !== from) return this.#refuse(from, term)
-    if (terms.isDurable) standing.yieldTo(from, now)
-    else standing.yieldWhileWriting(from, now)
+    if (terms.isDurable) phase.yieldTo(from, now)
+    else phase.yieldWhileWriting(from, now)
     terms.sendWhenDurable(from, { type: 'vote', term, granted: true })
   }
 
@@ -122,11 +122,11 @@ export class Voter {
    * which no votes were cast yet. Otherwise the others may have elected the candidate, so this
    * voter runs a pre-vote to avoid deposing it.
    */
-  #outdo(candidate: PeerId, term: Term, now: Instant): void {
-    const { electorate, terms, standing, campaign, enter } = this.#options
-    if (!standing.hasEvidence || !electorate.outdoes(candidate)) return
+  #challenge(candidate: PeerId, term: Term, now: Instant): void {
+    const { voterSet, terms, phase, campaign, enter } = this.#options
+    if (!phase.hasEvidence || !voterSet.outranksLog(candidate)) return
     if (term > terms.term) enter(term)
-    if (electorate.isNeeded) campaign.stopAwaiting(candidate, now)
+    if (voterSet.isNeeded) campaign.stopAwaiting(candidate, now)
     else campaign.askAtOnce(now)
   }
 
@@ -144,21 +144,21 @@ export class Voter {
    * A leader that campaigns for a later term has stepped down and ended its lease, so stickiness
    * never refuses the leader it protects. That peer gets time to win before others campaign.
    */
-  #onLeaderStands(from: PeerId, term: Term, now: Instant): void {
-    const { terms, stickiness, standing, forget } = this.#options
+  #onLeaderCampaigns(from: PeerId, term: Term, now: Instant): void {
+    const { terms, stickiness, phase, forget } = this.#options
     if (term <= terms.term || !stickiness.release(from)) return
-    if (forget(from) && standing.phase.name === 'idle') standing.yieldTo(from, now)
+    if (forget(from) && phase.phase.name === 'idle') phase.yieldTo(from, now)
   }
 
   /**
    * The leader of term `handedOver` told the candidate that it stepped down. Leaders of later terms
    * stay protected.
    */
-  #onHandedOver(candidate: PeerId, handedOver: Term, now: Instant): void {
-    const { stickiness, standing, outbox, forget } = this.#options
+  #onTransferred(candidate: PeerId, handedOver: Term, now: Instant): void {
+    const { stickiness, phase, outbox, forget } = this.#options
     const leader = stickiness.releaseUpTo(handedOver)
     if (leader === undefined) return
     outbox.mark('stickiness-released')
-    if (forget(leader) && standing.phase.name === 'idle') standing.yieldTo(candidate, now)
+    if (forget(leader) && phase.phase.name === 'idle') phase.yieldTo(candidate, now)
   }
 }

@@ -289,22 +289,22 @@ describe('bootstrap: when only some members abandon', () => {
     it(`no split of ${n} members blocks them`, () => {
       const ids = ['a', 'b', 'c', 'd', 'e', 'f'].slice(0, n)
       for (let mask = 0; mask < 2 ** n; mask++) {
-        const quitters = ids.filter((_, i) => (mask & (1 << i)) !== 0)
+        const withdrawn = ids.filter((_, i) => (mask & (1 << i)) !== 0)
         // The second of two members knows that all accepted as soon as it accepts.
-        if (n === 2 && quitters.includes('b')) continue
-        const split = `split ${quitters.join('')}`
+        if (n === 2 && withdrawn.includes('b')) continue
+        const split = `split ${withdrawn.join('')}`
         const world = new World(1 + mask, n, ids)
         // The members that will abandon receive the proposal and nothing else.
-        world.passes = (_, to, { type }) => type === 'propose' || !quitters.includes(to)
+        world.passes = (_, to, { type }) => type === 'propose' || !withdrawn.includes(to)
         world.seeAll(ids)
         world.run(10 * roundMs)
         world.passes = (from, to, { type }) =>
-          type !== 'abandon' && !quitters.includes(to) && !quitters.includes(from)
+          type !== 'abandon' && !withdrawn.includes(to) && !withdrawn.includes(from)
         world.run(25 * roundMs)
-        const isFounded = n - quitters.length >= majority(n)
+        const isFounded = n - withdrawn.length >= majority(n)
         for (const { id, machine } of world.founders.values()) {
           const state = isFounded ? 'installed' : 'ratified'
-          if (!quitters.includes(id)) assert.equal(machine.state, state, split)
+          if (!withdrawn.includes(id)) assert.equal(machine.state, state, split)
           // With two members, one abandonment is enough, so that member is free and tries again.
           else if (n > 2) assert.equal(machine.state, 'abandoned', split)
         }

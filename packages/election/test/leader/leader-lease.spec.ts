@@ -3,20 +3,20 @@ import { Leadership } from '../../src/leader/leader-lease.ts'
 import { Outbox } from '../../src/outbox.ts'
 import { VoterSet } from '../../src/voting/voter-set.ts'
 
-function reign(voters: readonly string[]): { reign: Leadership; outbox: Outbox } {
-  const electorate = new VoterSet('a')
-  electorate.voters = voters
+function leadership(voters: readonly string[]): { reign: Leadership; outbox: Outbox } {
+  const voterSet = new VoterSet('a')
+  voterSet.voters = voters
   const outbox = new Outbox()
   const timing = { beatMs: 50, leaseMs: 350 }
-  const made = new Leadership({ id: 'a', term: 1, timing, electorate, outbox })
-  made.countAnew(0)
+  const made = new Leadership({ id: 'a', term: 1, timing, voterSet, outbox })
+  made.resetCount(0)
   outbox.take()
   return { reign: made, outbox }
 }
 
 describe('leader lease', () => {
   it('the lease depends on the newest round that any majority acknowledged', () => {
-    const { reign: five } = reign(['a', 'b', 'c', 'd', 'e'])
+    const { reign: five } = leadership(['a', 'b', 'c', 'd', 'e'])
     for (let round = 2; round <= 4; round++) five.beat(100 * round)
     five.onAck('a', 4, 401)
     five.onAck('b', 4, 401)
@@ -29,7 +29,7 @@ describe('leader lease', () => {
   })
 
   it('ignores an old, duplicate or invented acknowledgement', () => {
-    const { reign: three } = reign(['a', 'b', 'c'])
+    const { reign: three } = leadership(['a', 'b', 'c'])
     for (let round = 2; round <= 3; round++) three.beat(100 * round)
     three.onAck('b', 3, 301)
     for (const round of [1, 2, 3, 4, 1_000_000]) three.onAck('b', round, 301)
@@ -43,7 +43,7 @@ describe('leader lease', () => {
   })
 
   it('does not count a leader that is not a voter', () => {
-    const { reign: outside } = reign(['b', 'c', 'd'])
+    const { reign: outside } = leadership(['b', 'c', 'd'])
     outside.onAck('b', 1, 1)
     assert.equal(outside.leaseUntil, Number.NEGATIVE_INFINITY)
     outside.onAck('c', 1, 1)
@@ -51,15 +51,15 @@ describe('leader lease', () => {
   })
 
   it('an acknowledgement from a learner counts once that peer becomes a voter', () => {
-    const electorate = new VoterSet('a')
-    electorate.voters = ['a']
-    electorate.learners = ['b']
+    const voterSet = new VoterSet('a')
+    voterSet.voters = ['a']
+    voterSet.learners = ['b']
     const timing = { beatMs: 50, leaseMs: 350 }
-    const made = new Leadership({ id: 'a', term: 1, timing, electorate, outbox: new Outbox() })
-    made.countAnew(0)
+    const made = new Leadership({ id: 'a', term: 1, timing, voterSet, outbox: new Outbox() })
+    made.resetCount(0)
     made.onAck('b', 1, 1)
-    electorate.voters = ['a', 'b']
-    made.countAnew(10)
+    voterSet.voters = ['a', 'b']
+    made.resetCount(10)
     assert.equal(made.leaseUntil, 350)
   })
 })

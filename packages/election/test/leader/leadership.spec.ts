@@ -40,15 +40,15 @@ for (const algorithm of ['bully', 'ring'] as const) {
 
     it('sends a due heartbeat on any input, and none once the lease has ended', () => {
       const bench = Bench.leader('c', three, algorithm)
-      const beats = () => bench.sent().filter(({ type }) => type === 'beat').length
+      const heartbeats = () => bench.sent().filter(({ type }) => type === 'beat').length
       bench.wait(beatMs - 1).input({ type: 'alive', peer: 'a' })
-      assert.equal(beats(), 0)
+      assert.equal(heartbeats(), 0)
       bench.wait(1).input({ type: 'alive', peer: 'a' })
-      assert.equal(beats(), 2)
+      assert.equal(heartbeats(), 2)
       bench.input({ type: 'alive', peer: 'a' })
-      assert.equal(beats(), 0, 'the next one is not due')
+      assert.equal(heartbeats(), 0, 'the next one is not due')
       bench.wait(leaseMs).input({ type: 'alive', peer: 'a' })
-      assert.equal(beats(), 0, 'it is about to step down')
+      assert.equal(heartbeats(), 0, 'it is about to step down')
     })
 
     it('on expiry, the leader steps down, fails pending confirmations and stops heartbeats', () => {
@@ -151,16 +151,16 @@ for (const algorithm of ['bully', 'ring'] as const) {
         type: 'learners',
         learners: ['z', 'a'],
       })
-      const told = () => bench.sent().map(({ to }) => to)
-      const beats = Array.from({ length: 6 }, () => {
+      const reported = () => bench.sent().map(({ to }) => to)
+      const heartbeats = Array.from({ length: 6 }, () => {
         bench.wait(beatMs).tick()
-        return told()
+        return reported()
       })
       const voters = ['a', 'b']
       const all = [...voters, 'z']
-      assert.deepEqual(beats, [voters, voters, all, voters, voters, all])
+      assert.deepEqual(heartbeats, [voters, voters, all, voters, voters, all])
       bench.input({ type: 'confirm', id: 1 })
-      assert.deepEqual(told(), voters)
+      assert.deepEqual(reported(), voters)
     })
   })
 
@@ -238,11 +238,11 @@ for (const algorithm of ['bully', 'ring'] as const) {
       bench.receive('a', { type: 'beat-ack', term: 5, round: 1 })
       assert.deepEqual(answers(bench), [])
       bench.receive('a', { type: 'beat-ack', term: 5, round: 2 })
-      const beat = { type: 'beat', term: 5, round: 3 } as const
+      const heartbeat = { type: 'beat', term: 5, round: 3 } as const
       assert.deepEqual(answers(bench), [
         { type: 'confirmed', id: 1 },
-        { type: 'send', to: 'a', message: beat },
-        { type: 'send', to: 'b', message: beat },
+        { type: 'send', to: 'a', message: heartbeat },
+        { type: 'send', to: 'b', message: heartbeat },
       ])
       bench.receive('b', { type: 'beat-ack', term: 5, round: 3 })
       assert.deepEqual(answers(bench), [

@@ -263,7 +263,7 @@ describe('transfer: at the other voters', () => {
 
 for (const algorithm of ['bully', 'ring'] as const) {
   describe(`transfer in a network (${algorithm})`, () => {
-    function reign(seed: number): [Network, Peer, string] {
+    function leadership(seed: number): [Network, Peer, string] {
       const network = new Network({ seed, voters: three, drift: true, algorithm })
       assert.ok(network.run(3_000, () => network.leaders().length === 1))
       network.run(300)
@@ -274,7 +274,7 @@ for (const algorithm of ['bully', 'ring'] as const) {
 
     it('takes milliseconds and one term, regardless of rank', () => {
       for (let seed = 1; seed <= 50; seed++) {
-        const [network, leader, target] = reign(seed)
+        const [network, leader, target] = leadership(seed)
         const { term } = leader.election
         const start = network.now
         network.input(leader.id, { type: 'transfer', to: target })
@@ -286,7 +286,7 @@ for (const algorithm of ['bully', 'ring'] as const) {
     })
 
     it('keeps the leader if the target is gone', () => {
-      const [network, leader, target] = reign(1)
+      const [network, leader, target] = leadership(1)
       const { term } = leader.election
       network.crash(target)
       network.input(leader.id, { type: 'transfer', to: target })
@@ -298,7 +298,7 @@ for (const algorithm of ['bully', 'ring'] as const) {
 
     it('a lost hand-over costs a few rounds', () => {
       for (let seed = 1; seed <= 50; seed++) {
-        const [network, leader, target] = reign(seed)
+        const [network, leader, target] = leadership(seed)
         network.input(leader.id, { type: 'transfer', to: target })
         network.run(100, () => network.transfers.length > 0)
         network.cut(leader.id, target)
@@ -313,7 +313,7 @@ for (const algorithm of ['bully', 'ring'] as const) {
 
     it('never allows two leases, and ends with a leader, despite lost, duplicate and late messages', () => {
       for (let seed = 1; seed <= 100; seed++) {
-        const [network] = reign(seed)
+        const [network] = leadership(seed)
         network.weather = { ...fair, loss: 0.2, doubled: 0.3, delayMs: [0.2, 60] }
         for (let i = 0; i < 20; i++) {
           for (const { id } of network.leaders()) {

@@ -12,7 +12,7 @@ import {
 export const roundMs = 30
 export const settings = new Uint8Array([1, 2, 3])
 
-export interface Founder {
+export interface BootstrapPeer {
   readonly id: PeerId
   readonly settings: Uint8Array
   machine: Founding
@@ -29,7 +29,7 @@ export interface Founder {
  * Bootstrap machines in a simulated network with delays, losses, slow disks, crashes and restarts.
  */
 export class World {
-  readonly founders = new Map<PeerId, Founder>()
+  readonly founders = new Map<PeerId, BootstrapPeer>()
   /** Every proposal that any peer ever installed, with its voters. */
   readonly everInstalled = new Map<string, readonly PeerId[]>()
   readonly random: Random
@@ -61,24 +61,24 @@ export class World {
     }
   }
 
-  founder(id: PeerId): Founder {
-    return this.founders.get(id) as Founder
+  founder(id: PeerId): BootstrapPeer {
+    return this.founders.get(id) as BootstrapPeer
   }
 
   start(id: PeerId): void {
-    const founder = this.founder(id)
-    founder.isUp = true
-    founder.life++
-    founder.diskFreeAt = this.now
-    founder.machine = new Founding({
+    const initialVoter = this.founder(id)
+    initialVoter.isUp = true
+    initialVoter.life++
+    initialVoter.diskFreeAt = this.now
+    initialVoter.machine = new Founding({
       id,
       expect: this.#expect,
-      settings: founder.settings,
+      settings: initialVoter.settings,
       random: seededRandom(this.random.next() * 2 ** 32),
       roundMs,
-      restored: founder.stored,
+      restored: initialVoter.stored,
     })
-    this.#arm(founder)
+    this.#arm(initialVoter)
   }
 
   crash(id: PeerId): void {
@@ -94,10 +94,11 @@ export class World {
   }
 
   input(id: PeerId, input: FoundingInput): void {
-    const founder = this.founder(id)
-    if (!founder.isUp) return
-    for (const effect of founder.machine.step(input, this.now)) this.#perform(founder, effect)
-    this.#arm(founder)
+    const initialVoter = this.founder(id)
+    if (!initialVoter.isUp) return
+    for (const effect of initialVoter.machine.step(input, this.now))
+      this.#perform(initialVoter, effect)
+    this.#arm(initialVoter)
   }
 
   after(ms: number, run: () => void): void {
@@ -131,40 +132,43 @@ export class World {
     return [...new Map(all.map((founding) => [founding.id, founding])).values()]
   }
 
-  #perform(founder: Founder, effect: FoundingEffect): void {
-    founder.effects.push(effect)
-    const { life } = founder
+  #perform(initialVoter: BootstrapPeer, effect: FoundingEffect): void {
+    initialVoter.effects.push(effect)
+    const { life: processRun } = initialVoter
     if (effect.type === 'persist') {
-      founder.diskFreeAt =
-        Math.max(founder.diskFreeAt, this.now) + this.mostDiskMs * this.random.next()
-      this.after(founder.diskFreeAt - this.now, () => {
-        if (founder.life !== life || !founder.isUp) return
-        founder.stored = effect.bytes
-        this.input(founder.id, { type: 'persisted', token: effect.token })
+      initialVoter.diskFreeAt =
+        Math.max(initialVoter.diskFreeAt, this.now) + this.mostDiskMs * this.random.next()
+      this.after(initialVoter.diskFreeAt - this.now, () => {
+        if (initialVoter.life !== processRun || !initialVoter.isUp) return
+        initialVoter.stored = effect.bytes
+        this.input(initialVoter.id, { type: 'persisted', token: effect.token })
       })
     } else if (effect.type === 'send') {
-      if (this.random.next() < this.loss || !this.passes(founder.id, effect.to, effect.message)) {
+      if (
+        this.random.next() < this.loss ||
+        !this.passes(initialVoter.id, effect.to, effect.message)
+      ) {
         return
       }
       const message = decodeFoundingMessage(encodeFoundingMessage(effect.message))
       assert.ok(message !== undefined)
       this.after(0.1 + this.mostDelayMs * this.random.next(), () => {
-        this.input(effect.to, { type: 'message', from: founder.id, message })
+        this.input(effect.to, { type: 'message', from: initialVoter.id, message })
       })
     } else if (effect.type === 'founded') {
-      assert.ok((founder.installed?.id ?? effect.id) === effect.id, 'installing is final')
+      assert.ok((initialVoter.installed?.id ?? effect.id) === effect.id, 'installing is final')
       this.everInstalled.set(effect.id, effect.voters)
-      founder.installed = { id: effect.id, voters: effect.voters }
+      initialVoter.installed = { id: effect.id, voters: effect.voters }
     }
   }
 
-  #arm(founder: Founder): void {
-    const deadline = founder.machine.deadline()
-    if (deadline === undefined || !founder.isUp) return
-    const { life } = founder
+  #arm(initialVoter: BootstrapPeer): void {
+    const deadline = initialVoter.machine.deadline()
+    if (deadline === undefined || !initialVoter.isUp) return
+    const { life: processRun } = initialVoter
     this.after(Math.max(deadline - this.now, 0), () => {
-      if (founder.life !== life || founder.machine.deadline() !== deadline) return
-      this.input(founder.id, { type: 'tick' })
+      if (initialVoter.life !== processRun || initialVoter.machine.deadline() !== deadline) return
+      this.input(initialVoter.id, { type: 'tick' })
     })
   }
 }

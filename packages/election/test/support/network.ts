@@ -166,12 +166,12 @@ export class Network {
   /** kill -9. Each live peer gets crash evidence after a moment, unless that is prevented. */
   crash(id: PeerId, evidence = true): void {
     const peer = this.peer(id)
-    const { life } = peer
+    const { life: processRun } = peer
     peer.isUp = false
     for (const other of this.peers.values()) {
       if (other === peer || !other.isUp) continue
       this.after(this.#between([1, 3]), () => {
-        if (peer.life !== life) return
+        if (peer.life !== processRun) return
         this.input(other.id, { type: 'disconnected', peer: id })
         if (!evidence) return
         this.input(other.id, { type: 'not-alive', peer: id })
@@ -288,9 +288,10 @@ export class Network {
 
   /** Imitates the log: appends stop, and the target catches up if the leader reaches it. */
   #catchUp(leader: Peer, target: PeerId): void {
-    const { last, life } = leader
+    const { last, life: processRun } = leader
     this.after(this.#between(this.weather.delayMs), () => {
-      if (leader.life !== life || !leader.isUp || this.cuts.has(`${leader.id}>${target}`)) return
+      if (leader.life !== processRun || !leader.isUp || this.cuts.has(`${leader.id}>${target}`))
+        return
       const { term } = leader.election
       this.input(target, { type: 'observe', from: leader.id, term, leads: true })
       const peer = this.peer(target)
@@ -318,11 +319,11 @@ export class Network {
         this.#send(peer, effect.to, effect.message)
         break
       case 'persist': {
-        const { life } = peer
+        const { life: processRun } = peer
         // Writes complete strictly in order, however long each takes.
         peer.diskFreeAt = Math.max(peer.diskFreeAt, this.now) + this.#between(this.weather.diskMs)
         this.after(peer.diskFreeAt - this.now, () => {
-          if (peer.life !== life || !peer.isUp) return
+          if (peer.life !== processRun || !peer.isUp) return
           peer.stored = effect.bytes
           this.input(peer.id, { type: 'persisted', token: effect.token })
         })
@@ -371,10 +372,10 @@ export class Network {
   #arm(peer: Peer): void {
     const deadline = peer.election.deadline()
     if (deadline === undefined) return
-    const { life } = peer
+    const { life: processRun } = peer
     const wait = Math.max((deadline - this.clock(peer)) / peer.rate, 0)
     this.after(wait, () => {
-      if (peer.life !== life || !peer.isUp || peer.election.deadline() !== deadline) return
+      if (peer.life !== processRun || !peer.isUp || peer.election.deadline() !== deadline) return
       if (this.clock(peer) < deadline) this.#arm(peer)
       else this.input(peer.id, { type: 'tick' })
     })

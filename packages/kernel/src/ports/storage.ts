@@ -29,8 +29,8 @@ export interface Storage {
   write: (records: readonly StorageRecord[], done: (error?: Error) => void) => void
   /**
    * Makes a full disk a temporary condition instead of a failure. The write that found no space
-   * waits, as do all later ones, and `tell` receives the cause. `tell` receives undefined when
+   * waits, as do all later ones, and `report` receives the cause. `report` receives undefined when
    * there is space again and that write is in progress or done.
    */
-  watch?: (tell: (lack: Error | undefined) => void) => void
+  watch?: (report: (lack: Error | undefined) => void) => void
 }

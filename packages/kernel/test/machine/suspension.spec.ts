@@ -99,14 +99,14 @@ describe('suspension', () => {
 
   it('many short ones in a row count as one', () => {
     const { clocks, suspension } = setUp()
-    let told = 0
+    let reported = 0
     for (let i = 0; i < 10; i++) {
       clocks.suspend(20)
       clocks.pass(20)
-      told += suspension.observe()
+      reported += suspension.observe()
     }
     // Minus what clocks that drift apart by 2 % would have gained in that time.
-    const left = told + suspension.unseenMs
+    const left = reported + suspension.unseenMs
     assert.ok(left > 195 && left < 200, `${left}`)
   })
 
@@ -200,14 +200,14 @@ describe('suspension', () => {
       const random = fractions(seed)
       const { clocks, suspension } = setUp()
       const start = { wall: clocks.walls, monotonic: clocks.monotonic }
-      let told = 0
+      let reported = 0
       for (let i = 0; i < 200; i++) {
         const ms = 40 * random()
         clocks.monotonic += ms * (0.98 + 0.04 * random())
         clocks.walls += ms
         if (random() < 0.2) clocks.suspend(60 * random())
-        if (random() < 0.7) told += suspension.observe()
-        const shown = clocks.monotonic - start.monotonic + told + suspension.unseenMs
+        if (random() < 0.7) reported += suspension.observe()
+        const shown = clocks.monotonic - start.monotonic + reported + suspension.unseenMs
         const passed = clocks.walls - start.wall
         // Minus what the wall clock's resolution may hide.
         assert.ok(shown >= 0.98 * passed - 1.001, `seed ${seed}: ${shown} of ${passed}`)

@@ -7,7 +7,7 @@
  * it: a peer that missed them would treat the death as a second-hand report.
  */
 import type { PeerId } from '@quorate/kernel'
-import type { News } from '../view/member.ts'
+import type { Update } from '../view/member.ts'
 import { updateBytes } from '../wire/wire.ts'
 
 /** Above this many updates, the oldest is dropped and left to anti-entropy. */
@@ -19,7 +19,7 @@ const maxMisfits = 16
 export class BroadcastQueue {
   readonly #witnesses: number
   /** Updates grouped by how often they were sent. In each group, the last one is sent first. */
-  #rounds: readonly News[][] = []
+  #rounds: readonly Update[][] = []
   #size = 0
 
   /** `witnesses` is the number of crash confirmations needed to declare a member dead. */
@@ -32,10 +32,10 @@ export class BroadcastQueue {
   }
 
   /** Queues an update and drops those that it supersedes. */
-  add(news: News): void {
+  add(news: Update): void {
     const { id, incarnation, status } = news.member
     let witnesses = 0
-    const isNeeded = ({ member, accuser, isCrash }: News) => {
+    const isNeeded = ({ member, accuser, isCrash }: Update) => {
       if (member.id !== id) return true
       if (member.status !== 'suspect' || member.incarnation !== incarnation) return false
       if (status === 'dead') return isCrash && witnesses++ < this.#witnesses
@@ -50,32 +50,32 @@ export class BroadcastQueue {
   }
 
   /**
-   * Takes the updates that fit into `budget` bytes, skipping members in `told`, which the packet
+   * Takes the updates that fit into `budget` bytes, skipping members in `included`, which the packet
    * already covers. Each taken update counts as sent once and is dropped after `limit` sends.
    */
-  take(budget: number, limit: number, told: ReadonlySet<PeerId> = new Set()): News[] {
-    const taken: News[] = []
+  take(budget: number, limit: number, included: ReadonlySet<PeerId> = new Set()): Update[] {
+    const taken: Update[] = []
     let left = budget
     let misfits = 0
     // Takes the updates of one group that fit, until the packet is full.
-    const takeFrom = (round: News[]): News[] => {
-      const next: News[] = []
-      const stay: News[] = []
+    const takeFrom = (round: Update[]): Update[] => {
+      const next: Update[] = []
+      const stay: Update[] = []
       while (round.length > 0 && misfits < maxMisfits) {
-        const news = round.pop() as News
-        const isTold = told.has(news.member.id)
-        const length = isTold ? 0 : updateBytes(news)
+        const news = round.pop() as Update
+        const isIncluded = included.has(news.member.id)
+        const length = isIncluded ? 0 : updateBytes(news)
         const fits = length <= left
         if (fits) left -= length
         else misfits++
-        if (fits && !isTold) next.push(news)
+        if (fits && !isIncluded) next.push(news)
         else stay.push(news)
       }
       round.push(...stay.reverse())
       return next
     }
     const rounds = [...this.#rounds, []]
-    let sent: News[] = []
+    let sent: Update[] = []
     for (const round of rounds) {
       const next = takeFrom(round)
       taken.push(...next)
@@ -90,7 +90,7 @@ export class BroadcastQueue {
     this.#setRounds([])
   }
 
-  #setRounds(rounds: readonly News[][]): void {
+  #setRounds(rounds: readonly Update[][]): void {
     const count = 1 + rounds.findLastIndex((round) => round.length > 0)
     this.#rounds = rounds.slice(0, count)
     this.#size = this.#rounds.reduce((sum, { length }) => sum + length, 0)

@@ -39,7 +39,7 @@ export class GossipRounds {
   }
 
   /** Delays the next round, because the updates were just sent to many members. */
-  told(now: Instant): void {
+  onUpdate(now: Instant): void {
     this.#nextAt = Math.max(this.#nextAt, now + this.#intervalMs)
   }
 }

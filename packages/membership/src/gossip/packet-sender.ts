@@ -3,7 +3,7 @@
  * not consider alive says so, so that the member can refute it (Lifeguard §IV-C, buddy system).
  */
 import { type Address, type PeerId, type Random, shuffled } from '@quorate/kernel'
-import type { News } from '../view/member.ts'
+import type { Update } from '../view/member.ts'
 import type { View } from '../view/view.ts'
 import type { Message } from '../wire/wire.ts'
 import { cutForDatagrams, cutForStream, fitsDatagram, pack, packView } from './packing.ts'
@@ -35,10 +35,10 @@ export class PacketSender {
   }
 
   /** Sends one packet with the updates in `first`, followed by gossip. */
-  send(to: Recipient, message: Message, first: readonly News[] = []): void {
+  send(to: Recipient, message: Message, first: readonly Update[] = []): void {
     const { view, emit } = this.#options
     const { id } = to
-    const entry = id === undefined ? undefined : view.roster.get(id)
+    const entry = id === undefined ? undefined : view.table.get(id)
     const isSuspectOrDead = entry !== undefined && entry.member.status !== 'alive'
     // The recipient's own status goes first, so that it fits even in a nearly full packet.
     const news = isSuspectOrDead ? [entry.news, ...first] : first
@@ -52,8 +52,8 @@ export class PacketSender {
   }
 
   compare(to: Recipient): void {
-    const { self, roster } = this.#options.view
-    this.send(to, { type: 'compare', digest: roster.digest() }, [self])
+    const { self, table } = this.#options.view
+    this.send(to, { type: 'compare', digest: table.digest() }, [self])
   }
 
   /**
@@ -62,9 +62,9 @@ export class PacketSender {
    */
   sync(to: Recipient, sequence: number, wantsYours: boolean): void {
     const { view, random, hasLink, emit } = this.#options
-    const { self, roster } = view
-    const others: News[] = []
-    for (const { news } of roster.entries()) if (news !== self) others.push(news)
+    const { self, table } = view
+    const others: Update[] = []
+    for (const { news } of table.entries()) if (news !== self) others.push(news)
     const header = (n: number) =>
       this.#header({ type: 'sync', sequence, wantsYours: wantsYours && n === 0 })
     // Shuffle, so that a view that does not fit omits a different part each time.
@@ -82,7 +82,7 @@ export class PacketSender {
   }
 
   #transmitLimit(): number {
-    const members = this.#options.view.roster.liveOthers + 1
+    const members = this.#options.view.table.liveOthers + 1
     return this.#options.transmitMultiplier * Math.ceil(Math.log2(members + 1))
   }
 }

@@ -9,7 +9,7 @@ import {
   maxUpdatesPerPacket,
   maxUpdatesPerStreamPacket,
 } from '../limits.ts'
-import type { News } from '../view/member.ts'
+import type { Update } from '../view/member.ts'
 import { encode, headerBytes, type Packet, updateBytes } from '../wire/wire.ts'
 import type { BroadcastQueue } from './broadcast-queue.ts'
 
@@ -21,7 +21,7 @@ const maxSyncPackets = 64
 /** Builds one packet with as much of `first` as fits, and gossip in the remaining space. */
 export function pack(
   header: Header,
-  first: readonly News[],
+  first: readonly Update[],
   queue: BroadcastQueue,
   transmitLimit: number,
 ): Uint8Array {
@@ -30,15 +30,15 @@ export function pack(
     return encoded({ ...header, news: [] }, maxPacketBytes)
   }
   let left = maxPacketBytes - headerBytes(header)
-  const news: News[] = []
+  const news: Update[] = []
   for (const item of first) {
     const length = updateBytes(item)
     if (length > left) continue
     left -= length
     news.push(item)
   }
-  const told = new Set(news.map(({ member }) => member.id))
-  for (const item of queue.take(left, transmitLimit, told)) news.push(item)
+  const included = new Set(news.map(({ member }) => member.id))
+  for (const item of queue.take(left, transmitLimit, included)) news.push(item)
   return encoded({ ...header, news }, maxPacketBytes)
 }
 
@@ -63,7 +63,7 @@ export const cutForStream: Cut = {
 }
 
 /** Whether the full view fits one datagram. */
-export function fitsDatagram(header: Header, view: readonly News[]): boolean {
+export function fitsDatagram(header: Header, view: readonly Update[]): boolean {
   let left = maxPacketBytes - headerBytes(header)
   for (const item of view) {
     left -= updateBytes(item)
@@ -75,12 +75,12 @@ export function fitsDatagram(header: Header, view: readonly News[]): boolean {
 /** Splits a view into one or more packets. `header` builds the header of the n-th packet. */
 export function packView(
   header: (n: number) => Header,
-  view: Iterable<News>,
+  view: Iterable<Update>,
   cut: Cut,
 ): Uint8Array[] {
   const packets: Uint8Array[] = []
   const budget = cut.bytes - headerBytes(header(0))
-  let news: News[] = []
+  let news: Update[] = []
   let left = budget
   for (const item of view) {
     const length = updateBytes(item)

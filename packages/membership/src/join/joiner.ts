@@ -24,16 +24,16 @@ import { AddressBook } from './address-book.ts'
 import { type Attempt, SeedList } from './seeds.ts'
 import { type UnverifiedPeer, UnverifiedPeers } from './unverified-peers.ts'
 
-export type GreeterMark = 'stranger-introduced' | 'stranger-silent'
+export type JoinerMark = 'stranger-introduced' | 'stranger-silent'
 
 export interface JoinManagerOptions {
   readonly pace: Pace
   readonly random: Random
   readonly view: View
-  readonly mailer: PacketSender
+  readonly sender: PacketSender
   readonly pacer: HostPacer
   readonly detector: Detector
-  readonly mark: (mark: GreeterMark) => void
+  readonly mark: (mark: JoinerMark) => void
 }
 
 /** How many seeds to contact at a time until the first full view arrives. */
@@ -75,7 +75,7 @@ export class JoinManager {
     if (this.#hasView && this.#isLiveAt(address)) return
     const { view, pace } = this.#options
     // A peer that knows other members will probably learn of the new one through gossip first.
-    const waitMs = view.roster.liveOthers === 0 ? 0 : pace.joinRetryMs
+    const waitMs = view.table.liveOthers === 0 ? 0 : pace.joinRetryMs
     this.#seeds.discover(address, this.#drawSequence(), now + waitMs)
   }
 
@@ -117,7 +117,7 @@ export class JoinManager {
     this.askedItself(sequence)
     if (this.#hasView) return
     this.#hasView = true
-    for (const { address } of this.#options.view.roster.members()) this.#seeds.forget(address)
+    for (const { address } of this.#options.view.table.members()) this.#seeds.forget(address)
   }
 
   /** Stops retrying the address of this join, because there is no other peer to find there. */
@@ -128,13 +128,13 @@ export class JoinManager {
 
   /** Handles an ack. If it verifies an unknown peer, adds that peer to the view. */
   answered(sequence: number, target: PeerId, now: Instant): void {
-    const stranger = this.#unverified.answer(sequence, target)
-    if (stranger !== undefined) this.#options.view.admit(stranger, now)
+    const unknownPeer = this.#unverified.answer(sequence, target)
+    if (unknownPeer !== undefined) this.#options.view.admit(unknownPeer, now)
   }
 
   /** Sends the joins and pings that are due. */
   flush(now: Instant): void {
-    const { mailer, pacer, detector, mark } = this.#options
+    const { sender, pacer, detector, mark } = this.#options
     for (const join of this.#seeds.due(now, this.#hasView ? 1 : joinsAtOnce)) {
       if (this.#seeds.attemptsAt(join.address) <= unpacedJoins) this.#sendJoin(join)
       else pacer.submit(join.address, () => this.#sendJoin(join), now)
@@ -144,7 +144,7 @@ export class JoinManager {
     }
     const { ask, silent } = this.#unverified.due(now)
     for (const { id, address, sequence, isIndirect } of ask) {
-      mailer.ping({ id, address }, sequence, true)
+      sender.ping({ id, address }, sequence, true)
       if (isIndirect) detector.askOthers({ type: 'ping-request', sequence, target: id, address })
     }
     for (const _ of silent) mark('stranger-silent')
@@ -155,13 +155,13 @@ export class JoinManager {
   }
 
   #sendJoin({ address, sequence }: Attempt): void {
-    const { view, mailer } = this.#options
-    mailer.send({ id: undefined, address }, { type: 'join', sequence }, [view.self])
+    const { view, sender } = this.#options
+    sender.send({ id: undefined, address }, { type: 'join', sequence }, [view.self])
   }
 
   #isLiveAt(address: Address): boolean {
-    const { roster } = this.#options.view
-    return roster.members().some((one) => isLive(one) && one.address === address)
+    const { table } = this.#options.view
+    return table.members().some((one) => isLive(one) && one.address === address)
   }
 
   #drawSequence(): number {

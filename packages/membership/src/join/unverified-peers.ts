@@ -74,8 +74,8 @@ export class UnverifiedPeers {
 
   /** Returns the peer's record if this ack verifies it. */
   answer(sequence: number, id: PeerId): Member | undefined {
-    const stranger = this.#peers.get(id)
-    return stranger?.sequence === sequence ? stranger.member : undefined
+    const unknownPeer = this.#peers.get(id)
+    return unknownPeer?.sequence === sequence ? unknownPeer.member : undefined
   }
 
   /** Returns the peers to ping now, and those dropped because they never answered. */
@@ -83,25 +83,25 @@ export class UnverifiedPeers {
     const ask: VerificationPing[] = []
     const silent: PeerId[] = []
     if (now >= this.#periodEndsAt) this.#asked = 0
-    for (const [id, stranger] of this.#dueFirst(now)) {
-      if (stranger.attempts === maxAttempts) {
+    for (const [id, unknownPeer] of this.#dueFirst(now)) {
+      if (unknownPeer.attempts === maxAttempts) {
         // Keep waiting: under load an answer may be late but still valid.
-        stranger.attempts++
-        stranger.nextAt = now + lateRetries * this.#retryMs
+        unknownPeer.attempts++
+        unknownPeer.nextAt = now + lateRetries * this.#retryMs
         continue
       }
       if (this.#asked === maxAsked) continue
-      if (stranger.attempts > maxAttempts) {
+      if (unknownPeer.attempts > maxAttempts) {
         this.#peers.delete(id)
         silent.push(id)
         continue
       }
       if (this.#asked++ === 0) this.#periodEndsAt = now + this.#retryMs
       // Back off, because more pings do not speed up an overloaded peer.
-      const doublings = Math.max(0, stranger.attempts++ - 1)
-      stranger.nextAt = now + this.#retryMs * 2 ** doublings
-      const { address, sequence, member } = stranger
-      ask.push({ id, address, sequence, member, isIndirect: stranger.attempts >= indirectFrom })
+      const doublings = Math.max(0, unknownPeer.attempts++ - 1)
+      unknownPeer.nextAt = now + this.#retryMs * 2 ** doublings
+      const { address, sequence, member } = unknownPeer
+      ask.push({ id, address, sequence, member, isIndirect: unknownPeer.attempts >= indirectFrom })
     }
     return { ask, silent }
   }

@@ -29,7 +29,7 @@ export type DetectorMark =
 export interface DetectorOptions {
   readonly pace: Pace
   readonly view: View
-  readonly mailer: PacketSender
+  readonly sender: PacketSender
   readonly pacer: HostPacer
   readonly random: Random
   readonly now: Instant
@@ -53,7 +53,7 @@ export class Detector {
     this.#self = view.self.member.id
     this.#prober = new Prober(pace.probeTimeoutMs, pace.probeIntervalMs)
     this.#relays = new Relays(pace.probeIntervalMs, pace.nackMs)
-    this.#roundTrips = new RoundTrips((id) => view.roster.get(id) !== undefined)
+    this.#roundTrips = new RoundTrips((id) => view.table.get(id) !== undefined)
     this.#nextProbeAt = now + random.next() * pace.probeIntervalMs
     this.#nextDeadProbeAt = now + random.next() * pace.deadProbeIntervalMs
   }
@@ -75,7 +75,7 @@ export class Detector {
       if (member !== undefined && isLive(member)) this.#probeThroughOthers(member, sequence)
     }
     for (const { asker, sequence, target } of this.#relays.unanswered(now)) {
-      this.#options.mailer.send(asker, { type: 'nack', sequence, target })
+      this.#options.sender.send(asker, { type: 'nack', sequence, target })
     }
     this.#probeLiving(now)
     this.#probeDead(now)
@@ -93,7 +93,7 @@ export class Detector {
     needsCorrection: boolean,
     now: Instant,
   ): boolean {
-    const { view, mailer, mark } = this.#options
+    const { view, sender, mark } = this.#options
     const { sequence, target, introduce } = ping
     if (target !== this.#self) {
       // The ping is for a previous owner of this address. An ack would keep that member alive.
@@ -102,7 +102,7 @@ export class Detector {
     }
     const first = introduce || needsCorrection ? [view.self] : []
     const asks = this.#askBack(from, now)
-    mailer.send(from, { type: 'ack', sequence, target, ...(asks && { asks }) }, first)
+    sender.send(from, { type: 'ack', sequence, target, ...(asks && { asks }) }, first)
     return true
   }
 
@@ -111,11 +111,11 @@ export class Detector {
     asker: Recipient,
     now: Instant,
   ): void {
-    const { mailer, nextSequence } = this.#options
+    const { sender, nextSequence } = this.#options
     const { target, address } = message
     const sequence = nextSequence()
     this.#relays.add(sequence, { asker, sequence: message.sequence, target }, now)
-    mailer.ping({ id: target, address }, sequence, false)
+    sender.ping({ id: target, address }, sequence, false)
   }
 
   /** Handles an ack and returns whether it answers one of this peer's own probes. */
@@ -133,9 +133,9 @@ export class Detector {
     }
     const request = this.#relays.take(sequence, target, now)
     if (request === undefined) return false
-    const { mailer, mark } = this.#options
+    const { sender, mark } = this.#options
     mark('probe-relayed')
-    mailer.send(request.asker, { type: 'ack', sequence: request.sequence, target })
+    sender.send(request.asker, { type: 'ack', sequence: request.sequence, target })
     return false
   }
 
@@ -148,9 +148,9 @@ export class Detector {
     needsCorrection: boolean,
   ): boolean {
     if (asks === undefined) return false
-    const { view, mailer } = this.#options
+    const { view, sender } = this.#options
     const answer = { type: 'ack', sequence: asks, target: this.#self } as const
-    mailer.send(from, answer, needsCorrection ? [view.self] : [])
+    sender.send(from, answer, needsCorrection ? [view.self] : [])
     return true
   }
 
@@ -176,32 +176,32 @@ export class Detector {
 
   /** Asks some members to ping the target, and returns their ids. */
   askOthers(request: Extract<Message, { type: 'ping-request' }>): PeerId[] {
-    const { pace, view, mailer } = this.#options
-    const relays = view.roster.sample(pace.indirectProbes, request.target)
-    for (const { member } of relays) mailer.send(member, request)
+    const { pace, view, sender } = this.#options
+    const relays = view.table.sample(pace.indirectProbes, request.target)
+    for (const { member } of relays) sender.send(member, request)
     return relays.map(({ member }) => member.id)
   }
 
   deadline(): Instant | undefined {
-    const { roster } = this.#options.view
+    const { table } = this.#options.view
     return earliest(
-      roster.liveOthers > 0 ? this.#nextProbeAt : undefined,
-      roster.tombstones > 0 ? this.#nextDeadProbeAt : undefined,
+      table.liveOthers > 0 ? this.#nextProbeAt : undefined,
+      table.tombstones > 0 ? this.#nextDeadProbeAt : undefined,
       this.#prober.deadline(),
       this.#relays.deadline(),
     )
   }
 
   #member(id: PeerId): Member | undefined {
-    return this.#options.view.roster.get(id)?.member
+    return this.#options.view.table.get(id)?.member
   }
 
   #probeLiving(now: Instant): void {
     const { pace, view } = this.#options
-    if (view.roster.liveOthers === 0 || now < this.#nextProbeAt) return
+    if (view.table.liveOthers === 0 || now < this.#nextProbeAt) return
     const intervalMs = pace.probeIntervalMs * this.#health.multiplier
     this.#nextProbeAt = nextTickAt(this.#nextProbeAt, intervalMs, now)
-    const entry = view.roster.nextToProbe()
+    const entry = view.table.nextToProbe()
     if (entry !== undefined) this.#probe(entry.member, now)
   }
 
@@ -218,7 +218,7 @@ export class Detector {
     if (isEarly || this.#health.multiplier > 1) return undefined
     // An ack over a link or from another address would not test the advertised address.
     if (isByStream === true || this.#member(id)?.address !== address) return undefined
-    if (!view.roster.takeFromRound(id)) return undefined
+    if (!view.table.takeFromRound(id)) return undefined
     this.#nextProbeAt = nextTickAt(this.#nextProbeAt, probeIntervalMs, now)
     const sequence = nextSequence()
     return this.#prober.start(id, sequence, now) ? sequence : undefined
@@ -226,20 +226,20 @@ export class Detector {
 
   /** Pings a dead member without waiting for an ack. A reply would itself refute the death. */
   #probeDead(now: Instant): void {
-    const { pace, view, mailer, pacer, nextSequence } = this.#options
-    if (view.roster.tombstones === 0 || now < this.#nextDeadProbeAt) return
+    const { pace, view, sender, pacer, nextSequence } = this.#options
+    if (view.table.tombstones === 0 || now < this.#nextDeadProbeAt) return
     this.#nextDeadProbeAt = nextTickAt(this.#nextDeadProbeAt, pace.deadProbeIntervalMs, now)
-    const member = view.roster.randomDead()?.member
+    const member = view.table.randomDead()?.member
     if (member === undefined) return
-    pacer.submit(member.address, () => mailer.ping(member, nextSequence(), true), now)
+    pacer.submit(member.address, () => sender.ping(member, nextSequence(), true), now)
   }
 
   #probe(member: Member, now: Instant): void {
-    const { mailer, nextSequence } = this.#options
+    const { sender, nextSequence } = this.#options
     const sequence = nextSequence()
     const { multiplier } = this.#health
     if (!this.#prober.start(member.id, sequence, now, multiplier)) return
-    mailer.ping(member, sequence, false)
+    sender.ping(member, sequence, false)
   }
 
   /**
@@ -247,14 +247,14 @@ export class Detector {
    * datagrams are blocked (memberlist's fallback probe).
    */
   #probeThroughOthers({ id, address }: Member, sequence: number): void {
-    const { mailer, mark } = this.#options
+    const { sender, mark } = this.#options
     mark('probe-indirect')
     this.#prober.asked(
       sequence,
       this.askOthers({ type: 'ping-request', sequence, target: id, address }),
     )
-    mailer.ping({ id, address }, sequence, false)
-    mailer.ping({ id, address, isByStream: true }, sequence, false)
+    sender.ping({ id, address }, sequence, false)
+    sender.ping({ id, address, isByStream: true }, sequence, false)
   }
 
   #onFailed({ target, relays, unheardRelays }: Probe, now: Instant): void {
@@ -263,7 +263,7 @@ export class Detector {
     const member = this.#member(target)
     if (member === undefined || !isLive(member)) return
     this.#options.mark('probe-failed')
-    this.#options.view.accuse(member, { accuser: this.#self, isCrash: false }, now)
+    this.#options.view.suspectMember(member, { accuser: this.#self, isCrash: false }, now)
   }
 }
 

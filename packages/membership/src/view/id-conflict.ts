@@ -43,17 +43,17 @@ export class IdConflictResolver {
   }
 
   /** Handles another process's claim. Returns true if it is older and this peer must stop. */
-  answer({ life, ageMs, echo }: Claim, from: Address, now: Instant): boolean {
-    if (life === this.#runId) return false
-    if (echo === this.#runId && !this.#isOlder(life, ageMs, now)) return true
-    this.#claim(from, life, now)
+  answer({ life: run, ageMs, echo }: Claim, from: Address, now: Instant): boolean {
+    if (run === this.#runId) return false
+    if (echo === this.#runId && !this.#isOlder(run, ageMs, now)) return true
+    this.#claim(from, run, now)
     return false
   }
 
   /** At the same age, the smaller run id wins. That is arbitrary, but both peers agree on it. */
-  #isOlder(life: number, ageMs: number, now: Instant): boolean {
+  #isOlder(run: number, ageMs: number, now: Instant): boolean {
     const ownMs = now - this.#options.now
-    if (Math.abs(ownMs - ageMs) <= this.#options.toleranceMs) return this.#runId < life
+    if (Math.abs(ownMs - ageMs) <= this.#options.toleranceMs) return this.#runId < run
     return ownMs > ageMs
   }
 

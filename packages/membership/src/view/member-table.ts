@@ -5,14 +5,14 @@
  * probed within two rounds. Tombstones are bounded and kept in order of death.
  */
 import { type Instant, integerBelow, type PeerId, type Random, shuffled } from '@quorate/kernel'
-import { isLive, type Member, type News } from './member.ts'
+import { isLive, type Member, type Update } from './member.ts'
 import type { Suspicion } from './suspicion.ts'
 
 /** A member with its update and suspicion. */
 export interface Entry {
   readonly member: Member
   /** The update to gossip. Created once, so that it is encoded once. */
-  readonly news: News
+  readonly news: Update
   readonly suspicion: Suspicion | undefined
 }
 
@@ -84,7 +84,7 @@ export class MemberTable {
       if (!wasLive) this.#insert(id)
     } else {
       if (wasLive) this.#remove(id)
-      this.#bury(id, now)
+      this.#markDead(id, now)
     }
   }
 
@@ -179,7 +179,7 @@ export class MemberTable {
     if (at < this.#next) this.#next--
   }
 
-  #bury(id: PeerId, now: Instant): void {
+  #markDead(id: PeerId, now: Instant): void {
     // Delete and reinsert, so that the map stays in time order.
     this.#tombstones.delete(id)
     this.#tombstones.set(id, now)

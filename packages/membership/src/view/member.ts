@@ -25,7 +25,7 @@ export interface Member {
 }
 
 /** An update about a member, sent from one peer to another. */
-export interface News {
+export interface Update {
   readonly member: Member
   /** For a suspicion, the member that reports it. */
   readonly accuser: PeerId | undefined

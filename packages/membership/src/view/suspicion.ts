@@ -28,7 +28,7 @@ export class Suspicion {
   readonly #reporters = new Map<PeerId, boolean>()
   /** How long this peer was stalled meanwhile and could not receive a refutation. */
   #forgivenMs = 0
-  #witnessed = 0
+  #confirmed = 0
 
   constructor(options: SuspicionOptions) {
     this.#options = options
@@ -42,19 +42,19 @@ export class Suspicion {
    * Adds a reporter. Returns false if that changes nothing, so the report need not be gossiped.
    * Without crash evidence, the first reporter and the required confirmations are enough.
    */
-  accuse(accuser: PeerId, isCrash: boolean): boolean {
+  suspectMember(accuser: PeerId, isCrash: boolean): boolean {
     const known = this.#reporters.get(accuser)
     if (known === true || known === isCrash) return false
     const most = isCrash ? maxReporters : 1 + Math.max(0, this.#options.confirmations)
     if (known === undefined && this.#reporters.size >= most) return false
     this.#reporters.set(accuser, isCrash)
-    if (isCrash) this.#witnessed++
+    if (isCrash) this.#confirmed++
     return true
   }
 
   /** Whether any reporter has evidence of a crash. */
-  get isWitnessed(): boolean {
-    return this.#witnessed > 0
+  get isConfirmed(): boolean {
+    return this.#confirmed > 0
   }
 
   forgive(durationMs: number): void {
@@ -62,15 +62,15 @@ export class Suspicion {
   }
 
   /**
-   * Returns when the suspect is dead unless it refutes. With `witnessesNeeded` first-hand crash
+   * Returns when the suspect is dead unless it refutes. With `confirmationsNeeded` first-hand crash
    * reports, that is at once. With one such report and enough reports of silence, it is after the
    * short timeout.
    */
-  deadAt(witnessesNeeded: number): Instant {
+  deadAt(confirmationsNeeded: number): Instant {
     const { startedAt, shortestMs, longestMs, confirmations, crashMs } = this.#options
-    if (this.#witnessed >= witnessesNeeded) return startedAt
+    if (this.#confirmed >= confirmationsNeeded) return startedAt
     const timeoutMs =
-      this.#witnessed > 0 && this.#reporters.size >= witnessesNeeded
+      this.#confirmed > 0 && this.#reporters.size >= confirmationsNeeded
         ? crashMs
         : suspicionTimeoutMs(this.#reporters.size - 1, confirmations, shortestMs, longestMs)
     return startedAt + timeoutMs + this.#forgivenMs

@@ -12,7 +12,7 @@
 import { type Address, type Instant, type PeerId, type Random, unreachable } from '@quorate/kernel'
 import { BroadcastQueue } from '../gossip/broadcast-queue.ts'
 import type { Pace } from '../options.ts'
-import { isBelievable, isLive, isUpdated, type Member, type News, outranks } from './member.ts'
+import { isBelievable, isLive, isUpdated, type Member, outranks, type Update } from './member.ts'
 import { type Entry, MemberTable } from './member-table.ts'
 import { Suspicion, shortestSuspicionMs } from './suspicion.ts'
 
@@ -66,14 +66,14 @@ export interface Source {
 const maxMembers = 4_096
 
 export class View {
-  readonly roster: MemberTable
+  readonly table: MemberTable
   readonly gossip: BroadcastQueue
   readonly #pace: Pace
   readonly #emit: (event: ViewEvent) => void
-  #self: News
+  #self: Update
 
   constructor({ self, pace, random, now, emit }: ViewOptions) {
-    this.roster = new MemberTable(self.id, random)
+    this.table = new MemberTable(self.id, random)
     this.gossip = new BroadcastQueue(pace.crashWitnesses)
     this.#pace = pace
     this.#emit = emit
@@ -82,7 +82,7 @@ export class View {
   }
 
   /** This peer's own record, as sent to others. */
-  get self(): News {
+  get self(): Update {
     return this.#self
   }
 
@@ -121,10 +121,10 @@ export class View {
   }
 
   /** Applies an update about another member if it outranks the known record. */
-  learn(news: News, source: Source, now: Instant): void {
+  learn(news: Update, source: Source, now: Instant): void {
     const { member, accuser, isCrash } = news
     const { id: from } = source
-    const known = this.roster.get(member.id)
+    const known = this.table.get(member.id)
     if (known === undefined) {
       this.#learnOfUnknownPeer(member, source, now)
       return
@@ -133,7 +133,7 @@ export class View {
     if (!outranks(member, known.member)) {
       const isSame = member.incarnation === known.member.incarnation
       if (isSame && member.status === 'suspect' && known.member.status === 'suspect') {
-        this.accuse(known.member, { accuser: accuser ?? from, isCrash }, now)
+        this.suspectMember(known.member, { accuser: accuser ?? from, isCrash }, now)
       }
       return
     }
@@ -142,7 +142,7 @@ export class View {
         this.#becomeAlive(member, now)
         break
       case 'suspect':
-        this.accuse(member, { accuser: accuser ?? from, isCrash }, now)
+        this.suspectMember(member, { accuser: accuser ?? from, isCrash }, now)
         break
       case 'dead':
         this.#hearOfDeath(member, known, from, now)
@@ -157,20 +157,20 @@ export class View {
 
   /** Adds an unknown peer that has answered, directly or through a relay. */
   admit(member: Member, now: Instant): void {
-    if (this.roster.get(member.id) !== undefined) return
-    if (this.roster.size < maxMembers) this.#becomeAlive(member, now)
+    if (this.table.get(member.id) !== undefined) return
+    if (this.table.size < maxMembers) this.#becomeAlive(member, now)
     else this.#mark('members-full')
   }
 
   /** Adds a reporter to the suspicion of this incarnation, and starts it if necessary. */
-  accuse(member: Member, by: { accuser: PeerId; isCrash: boolean }, now: Instant): void {
+  suspectMember(member: Member, by: { accuser: PeerId; isCrash: boolean }, now: Instant): void {
     const { accuser, isCrash } = by
-    const known = this.roster.get(member.id)
+    const known = this.table.get(member.id)
     const running = known?.member.incarnation === member.incarnation ? known.suspicion : undefined
     const suspicion = running ?? this.#newSuspicion(now)
-    if (!suspicion.accuse(accuser, isCrash)) return
+    if (!suspicion.suspectMember(accuser, isCrash)) return
     const suspect: Member = { ...member, status: 'suspect' }
-    const news: News = { member: suspect, accuser, isCrash }
+    const news: Update = { member: suspect, accuser, isCrash }
     if (running === undefined) {
       this.#becomeSuspect(news, suspicion, now)
     } else {
@@ -178,7 +178,7 @@ export class View {
       this.gossip.add(news)
     }
     this.#judge(suspect, suspicion, now)
-    if (this.roster.get(member.id)?.member.status !== 'suspect') return
+    if (this.table.get(member.id)?.member.status !== 'suspect') return
     const isOwn = accuser === this.#self.member.id
     if (!isOwn && (isCrash || running === undefined)) {
       this.#emit({ type: 'doubted', member: suspect })
@@ -187,13 +187,13 @@ export class View {
 
   /** Declares dead the suspects whose timeout has passed. */
   judgeAll(now: Instant): void {
-    for (const { member, suspicion } of this.roster.suspects()) this.#judge(member, suspicion, now)
+    for (const { member, suspicion } of this.table.suspects()) this.#judge(member, suspicion, now)
   }
 
   /** Returns when the next suspicion times out. */
   deadline(): Instant | undefined {
     let first: Instant | undefined
-    for (const { suspicion } of this.roster.suspects()) {
+    for (const { suspicion } of this.table.suspects()) {
       const at = suspicion?.deadAt(this.#crashReportsNeeded())
       if (at !== undefined && (first === undefined || at < first)) first = at
     }
@@ -202,12 +202,12 @@ export class View {
 
   /** Extends all suspicions by the time this peer was stalled and could not receive refutations. */
   forgive(durationMs: number): void {
-    for (const { suspicion } of this.roster.suspects()) suspicion?.forgive(durationMs)
+    for (const { suspicion } of this.table.suspects()) suspicion?.forgive(durationMs)
   }
 
   /** Removes expired tombstones and returns their members. */
   reap(now: Instant): Member[] {
-    return this.roster.reap(this.#pace.tombstoneMs, now)
+    return this.table.reap(this.#pace.tombstoneMs, now)
   }
 
   /** Admits a peer that reports itself in a fresh message. Any other peer is verified first. */
@@ -225,19 +225,19 @@ export class View {
   #hearOfDeath(member: Member, { suspicion, ...known }: Entry, from: PeerId, now: Instant): void {
     if (known.member.status === 'alive') {
       this.#mark('death-by-hearsay')
-      this.accuse(member, { accuser: from, isCrash: false }, now)
+      this.suspectMember(member, { accuser: from, isCrash: false }, now)
       return
     }
     const isSettled =
       suspicion === undefined ||
-      suspicion.isWitnessed ||
+      suspicion.isConfirmed ||
       now - suspicion.startedAt >= this.#pace.crashSuspicionMs
     if (isSettled) this.#becomeDead(member, now)
   }
 
   #newSuspicion(now: Instant): Suspicion {
     const pace = this.#pace
-    const size = this.roster.liveOthers + 1
+    const size = this.table.liveOthers + 1
     const shortestMs = shortestSuspicionMs(size, pace)
     return new Suspicion({
       startedAt: now,
@@ -258,11 +258,11 @@ export class View {
    * The possible reporters exclude the suspect and include this peer, so they equal `liveOthers`.
    */
   #crashReportsNeeded(): number {
-    return Math.min(this.#pace.crashWitnesses, this.roster.liveOthers)
+    return Math.min(this.#pace.crashWitnesses, this.table.liveOthers)
   }
 
   #becomeAlive(member: Member, now: Instant): void {
-    const before = this.roster.get(member.id)?.member.status
+    const before = this.table.get(member.id)?.member.status
     this.#enter(plainUpdate({ ...member, status: 'alive' }), undefined, now)
     this.#emit({ type: 'entered', member })
     if (before === 'suspect') this.#mark('suspicion-refuted')
@@ -271,7 +271,7 @@ export class View {
     this.#emit({ type: 'returned', member })
   }
 
-  #becomeSuspect(news: News, suspicion: Suspicion, now: Instant): void {
+  #becomeSuspect(news: Update, suspicion: Suspicion, now: Instant): void {
     this.#enter(news, suspicion, now)
     this.#emit({ type: 'accused', member: news.member })
   }
@@ -285,10 +285,10 @@ export class View {
   }
 
   /** Replaces a member's record, notifies the host and gossips the update. */
-  #enter(news: News, suspicion: Suspicion | undefined, now: Instant): void {
+  #enter(news: Update, suspicion: Suspicion | undefined, now: Instant): void {
     const { member } = news
-    const before = this.roster.get(member.id)?.member
-    this.roster.put({ member, news, suspicion }, now)
+    const before = this.table.get(member.id)?.member
+    this.table.put({ member, news, suspicion }, now)
     this.gossip.add(news)
     const change = changeOf(before, member)
     if (change !== undefined) this.#emit({ type: 'member', change, member })
@@ -299,7 +299,7 @@ export class View {
 
   #setSelf(member: Member, now: Instant): void {
     this.#self = plainUpdate(member)
-    this.roster.put({ member, news: this.#self, suspicion: undefined }, now)
+    this.table.put({ member, news: this.#self, suspicion: undefined }, now)
     this.gossip.add(this.#self)
   }
 
@@ -313,7 +313,7 @@ export class View {
   }
 }
 
-function plainUpdate(member: Member): News {
+function plainUpdate(member: Member): Update {
   return { member, accuser: undefined, isCrash: false }
 }
 

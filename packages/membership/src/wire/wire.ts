@@ -14,8 +14,8 @@ import {
   maxUpdatesPerPacket,
   maxUpdatesPerStreamPacket,
 } from '../limits.ts'
-import type { MemberStatus, News } from '../view/member.ts'
-import { News as WireNews, Packet as WirePacket, Status as WireStatus } from './generated/wire.js'
+import type { MemberStatus, Update } from '../view/member.ts'
+import { Packet as WirePacket, Status as WireStatus, News as WireUpdate } from './generated/wire.js'
 
 /**
  * The wire format version. Packets of another version are dropped. A peer that cannot read a
@@ -65,7 +65,7 @@ export interface Packet {
   readonly cluster: string
   readonly from: PeerId
   readonly message: Message
-  readonly news: readonly News[]
+  readonly news: readonly Update[]
 }
 
 const wireStatus: Readonly<Record<MemberStatus, WireStatus>> = {
@@ -82,7 +82,7 @@ const statusOfWire: Readonly<Record<string, MemberStatus>> = {
 }
 
 /** Caches each update's encoding for its lifetime, because gossip sends it many times. */
-const encodedUpdates = new WeakMap<News, Uint8Array<ArrayBuffer>>()
+const encodedUpdates = new WeakMap<Update, Uint8Array<ArrayBuffer>>()
 
 export function encode(packet: Packet): Uint8Array {
   const { cluster, from, message, news } = packet
@@ -112,7 +112,7 @@ function read(bytes: Uint8Array, maxUpdates: number): Packet | undefined {
     const { cluster, from, news } = wire
     const message = decodeMessage(wire, from)
     if (message === undefined || !isText(cluster) || !isId(from)) return undefined
-    const items: News[] = []
+    const items: Update[] = []
     for (const item of news) {
       const decoded = decodeUpdate(item)
       if (decoded === undefined) return undefined
@@ -131,7 +131,7 @@ export function versionOf(bytes: Uint8Array): number | undefined {
 }
 
 /** How many bytes of a packet the item takes up. */
-export function updateBytes(news: News): number {
+export function updateBytes(news: Update): number {
   const { length } = encodeUpdate(news)
   return length + (length < 0x80 ? 2 : 3)
 }
@@ -145,12 +145,12 @@ export function headerBytes(packet: Omit<Packet, 'news'>): number {
   return length
 }
 
-function encodeUpdate(news: News): Uint8Array<ArrayBuffer> {
+function encodeUpdate(news: Update): Uint8Array<ArrayBuffer> {
   const known = encodedUpdates.get(news)
   if (known !== undefined) return known
   const { member, accuser, isCrash } = news
   const { id, name, address, incarnation, status } = member
-  const bytes = WireNews.encode({
+  const bytes = WireUpdate.encode({
     id,
     name,
     address,
@@ -166,8 +166,8 @@ function encodeUpdate(news: News): Uint8Array<ArrayBuffer> {
   return bytes
 }
 
-function decodeUpdate(bytes: Uint8Array): News | undefined {
-  const wire = WireNews.decode(bytes)
+function decodeUpdate(bytes: Uint8Array): Update | undefined {
+  const wire = WireUpdate.decode(bytes)
   const { id, name, address, incarnation, tags, metadata } = wire
   const status = statusOfWire[wire.status]
   if (status === undefined || !isCount(incarnation)) return undefined
@@ -255,9 +255,9 @@ function decodeMessage(wire: WireMessage, from: PeerId): Message | undefined {
     return isCount(sequence) ? { type: 'sync', sequence, wantsYours } : undefined
   }
   if (claim !== undefined) {
-    const { life, ageMs, echo } = claim
-    if (![life, ageMs, echo].every(isCount)) return undefined
-    return { type: 'claim', life, ageMs, echo }
+    const { life: run, ageMs, echo } = claim
+    if (![run, ageMs, echo].every(isCount)) return undefined
+    return { type: 'claim', life: run, ageMs, echo }
   }
   return wire.gossip === undefined ? undefined : { type: 'gossip' }
 }

@@ -73,8 +73,8 @@ describe('Joiner', () => {
 describe('Introductions', () => {
   it('asks relays again when the record of a peer arrives after their acks', () => {
     const introductions = new UnverifiedPeers(100)
-    const stranger = { id: 'm1', address: 'h:1', sequence: 1, isOwnWord: false }
-    introductions.add({ ...stranger, member: undefined }, 0)
+    const unknownPeer = { id: 'm1', address: 'h:1', sequence: 1, isOwnWord: false }
+    introductions.add({ ...unknownPeer, member: undefined }, 0)
     const asked: boolean[] = []
     const ask = (now: number) =>
       asked.push(...introductions.due(now).ask.map(({ isIndirect }) => isIndirect))
@@ -82,7 +82,7 @@ describe('Introductions', () => {
     assert.deepEqual(asked, [false, false, false, false, true])
     const known = { ...member(1), address: 'h:1' }
     for (const now of [3_000, 3_100]) {
-      introductions.add({ ...stranger, member: known }, now)
+      introductions.add({ ...unknownPeer, member: known }, now)
       ask(now)
     }
     assert.deepEqual(asked.slice(5), [true])

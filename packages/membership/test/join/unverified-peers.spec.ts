@@ -74,17 +74,17 @@ describe('an unknown peer that reports itself', () => {
     const ask = solo.sentOf('ping').find(({ to }) => to === addressOf(8))
     assert.ok(ask?.message.introduce)
     const { sequence } = ask.message
-    const told = [news(member(8, { incarnation: 4 }))]
+    const included = [news(member(8, { incarnation: 4 }))]
     for (const other of [sequence - 1, sequence + 1, 0]) {
-      solo.hear(8, { type: 'ack', sequence: other, target: 'm8' }, told)
-      solo.hear(8, { type: 'sync', sequence: other, wantsYours: false }, told)
+      solo.hear(8, { type: 'ack', sequence: other, target: 'm8' }, included)
+      solo.hear(8, { type: 'sync', sequence: other, wantsYours: false }, included)
     }
     // The right sequence, but from another peer or in a message that is not the ack.
     solo.hear(9, { type: 'ack', sequence, target: 'm9' }, [news(member(9))])
-    solo.hear(8, { type: 'sync', sequence, wantsYours: false }, told)
-    solo.hear(8, { type: 'ping', sequence, target: 'me', introduce: true }, told)
+    solo.hear(8, { type: 'sync', sequence, wantsYours: false }, included)
+    solo.hear(8, { type: 'ping', sequence, target: 'me', introduce: true }, included)
     assert.deepEqual(solo.changes(), [])
-    solo.hear(8, { type: 'ack', sequence, target: 'm8' }, told)
+    solo.hear(8, { type: 'ack', sequence, target: 'm8' }, included)
     assert.deepEqual(solo.changes(), ['join m8'])
     assert.equal(solo.machine.get('m8')?.incarnation, 4, 'its latest record applies')
     assert.ok(solo.marks().includes('stranger-introduced'))

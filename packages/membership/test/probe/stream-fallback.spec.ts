@@ -63,11 +63,11 @@ describe('streams', () => {
   it('a packet on a link is dropped unless it is valid and from the linked peer', () => {
     const solo = new SingleMachine(2)
     const dropped = { type: 'dropped', reason: 'stream' }
-    const told = [news(member(1, { incarnation: 7 }))]
+    const included = [news(member(1, { incarnation: 7 }))]
     const gossip = { type: 'gossip' } as const
-    const bytes = encode({ cluster: 'test', from: 'm2', message: gossip, news: told })
+    const bytes = encode({ cluster: 'test', from: 'm2', message: gossip, news: included })
     solo.input({ type: 'stream', from: 'm1', bytes })
-    solo.hearStream(1, gossip, told, 'other')
+    solo.hearStream(1, gossip, included, 'other')
     solo.input({ type: 'stream', from: 'm1', bytes: new Uint8Array([8, 1, 255]) })
     solo.input({ type: 'stream', from: 'm1', bytes: new Uint8Array(65_537) })
     assert.deepEqual(solo.effects, [dropped, dropped, dropped, dropped])

@@ -26,7 +26,7 @@ export interface Peer {
   pausedUntil: number
   bytesSent: number
   packetsSent: number
-  longestPacket: number
+  largestPacket: number
 }
 
 interface Flying {
@@ -116,7 +116,7 @@ export class Network {
       pausedUntil: 0,
       bytesSent: 0,
       packetsSent: 0,
-      longestPacket: 0,
+      largestPacket: 0,
     }
     this.peers.set(key, peer)
     this.#byAddress.set(address, peer)
@@ -167,9 +167,9 @@ export class Network {
   }
 
   /** Runs until the condition holds. Returns the elapsed time, or undefined on timeout. */
-  runUntil(condition: () => boolean, atMostMs: number): number | undefined {
+  runUntil(condition: () => boolean, maxMs: number): number | undefined {
     const start = this.now
-    const end = start + atMostMs
+    const end = start + maxMs
     while (true) {
       if (condition()) return this.now - start
       const next = this.#next()
@@ -179,7 +179,7 @@ export class Network {
       else this.#tick(next)
     }
     this.now = end
-    return condition() ? atMostMs : undefined
+    return condition() ? maxMs : undefined
   }
 
   #tick({ peer, deadline }: Timer): void {
@@ -319,7 +319,7 @@ export class Network {
   #send(peer: Peer, to: Address, bytes: Uint8Array): void {
     peer.packetsSent++
     peer.bytesSent += bytes.length
-    peer.longestPacket = Math.max(peer.longestPacket, bytes.length)
+    peer.largestPacket = Math.max(peer.largestPacket, bytes.length)
     if (this.intercept(peer.address, to, bytes) || !this.passes(peer.address, to)) return
     const [least, most] = this.#latencyMs
     const copies = this.random.next() < this.#doubles ? 2 : 1

@@ -1,7 +1,7 @@
 /** Drives one machine with exact times and decoded packets. The test plays all other members. */
 import { type Address, seededRandom } from '@quorate/kernel'
 import { Membership, type MembershipEffect, type MembershipInput } from '@quorate/membership'
-import type { Member, News } from '../../src/view/member.ts'
+import type { Member, Update } from '../../src/view/member.ts'
 import { decode, decodeFromStream, encode, type Message, type Packet } from '../../src/wire/wire.ts'
 import { timing } from './network.ts'
 
@@ -37,7 +37,7 @@ export function member(n: number, changes: Partial<Member> = {}): Member {
   }
 }
 
-export function news(about: Member, by?: string, isCrash = false): News {
+export function news(about: Member, by?: string, isCrash = false): Update {
   const accuser = about.status === 'suspect' ? (by ?? 'm9') : undefined
   return { member: about, accuser, isCrash }
 }
@@ -88,14 +88,19 @@ export class SingleMachine {
   }
 
   /** Delivers a datagram from member n. */
-  hear(n: number, message: Message, told: readonly News[] = [], cluster = 'test'): void {
-    const bytes = encode({ cluster, from: `m${n}`, message, news: told })
+  hear(n: number, message: Message, included: readonly Update[] = [], cluster = 'test'): void {
+    const bytes = encode({ cluster, from: `m${n}`, message, news: included })
     this.input({ type: 'datagram', from: addressOf(n), bytes })
   }
 
   /** Delivers a packet from member n over a link. */
-  hearStream(n: number, message: Message, told: readonly News[] = [], cluster = 'test'): void {
-    const bytes = encode({ cluster, from: `m${n}`, message, news: told })
+  hearStream(
+    n: number,
+    message: Message,
+    included: readonly Update[] = [],
+    cluster = 'test',
+  ): void {
+    const bytes = encode({ cluster, from: `m${n}`, message, news: included })
     this.input({ type: 'stream', from: `m${n}`, bytes })
   }
 

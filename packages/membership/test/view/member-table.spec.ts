@@ -4,7 +4,7 @@ import { outranks } from '../../src/view/member.ts'
 import { MemberTable } from '../../src/view/member-table.ts'
 import { member, news } from '../support/single-machine.ts'
 
-function roster(): MemberTable {
+function table(): MemberTable {
   return new MemberTable('me', seededRandom(1))
 }
 
@@ -27,7 +27,7 @@ describe('outranks', () => {
 
 describe('Roster', () => {
   it('probes and samples only live members, never itself', () => {
-    const view = roster()
+    const view = table()
     const self = member(0, { id: 'me' })
     view.put({ member: self, news: news(self), suspicion: undefined }, 0)
     for (let n = 1; n <= 6; n++) put(view, n, 'alive')
@@ -70,7 +70,7 @@ describe('Roster', () => {
 
   it('delays no other member when one is probed out of turn', () => {
     const inTurn = () => {
-      const view = roster()
+      const view = table()
       for (let n = 1; n <= 6; n++) put(view, n, 'alive')
       return view
     }
@@ -89,7 +89,7 @@ describe('Roster', () => {
   })
 
   it('only the dead are probed again, not those that left', () => {
-    const view = roster()
+    const view = table()
     put(view, 1, 'left')
     assert.equal(view.randomDead(), undefined)
     put(view, 2, 'dead')
@@ -97,7 +97,7 @@ describe('Roster', () => {
   })
 
   it('reaps tombstones by age, and exactly at the time that it names', () => {
-    const view = roster()
+    const view = table()
     put(view, 1, 'alive')
     put(view, 1, 'dead', 0.1)
     put(view, 2, 'dead', 7)
@@ -111,7 +111,7 @@ describe('Roster', () => {
   })
 
   it('a tombstone is gone when its owner is back', () => {
-    const view = roster()
+    const view = table()
     put(view, 1, 'dead', 0)
     put(view, 1, 'alive', 1)
     assert.deepEqual(view.reap(10, 1_000), [])
@@ -119,15 +119,15 @@ describe('Roster', () => {
   })
 
   it('bounds tombstones: the oldest goes', () => {
-    const view = roster()
+    const view = table()
     for (let n = 0; n < 1_025; n++) put(view, n, 'dead', n)
     assert.equal(view.tombstones, 1_024)
     assert.equal(view.get('m0'), undefined)
   })
 
   it('equal views have equal digests, whatever the order; any difference shows', () => {
-    const one = roster()
-    const other = roster()
+    const one = table()
+    const other = table()
     for (const n of [1, 2, 3]) put(one, n, 'alive')
     for (const n of [3, 1, 2]) put(other, n, 'alive')
     assert.equal(one.digest(), other.digest())

@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict'
 import { integerBelow, type Random, seededRandom } from '@quorate/kernel'
 import { maxPacketBytes } from '../../src/limits.ts'
-import type { Member, News } from '../../src/view/member.ts'
-import { News as WireNews, Packet as WirePacket } from '../../src/wire/generated/wire.js'
+import type { Member, Update } from '../../src/view/member.ts'
+import { Packet as WirePacket, News as WireUpdate } from '../../src/wire/generated/wire.js'
 import {
   decode,
   encode,
@@ -44,7 +44,7 @@ function id(random: Random): string {
   return `peer-${integerBelow(random, 1_000)}`
 }
 
-function item(random: Random): News {
+function item(random: Random): Update {
   const status = statuses[integerBelow(random, 4)] ?? 'alive'
   const isSuspect = status === 'suspect'
   const member: Member = {
@@ -83,8 +83,8 @@ function altered(change: Partial<WirePacket>): Uint8Array {
 const hugeVarint = [0xff, 0xff, 0xff, 0xff, 0xff, 0xff, 0xff, 0xff, 0xff, 0x01]
 const base = { id: 'a', name: 'n', address: 'h:1', incarnation: 1 }
 
-function alteredNews(change: Partial<WireNews>): Uint8Array {
-  return altered({ news: [WireNews.encode({ ...base, ...change })] })
+function alteredUpdate(change: Partial<WireUpdate>): Uint8Array {
+  return altered({ news: [WireUpdate.encode({ ...base, ...change })] })
 }
 
 describe('wire', () => {
@@ -151,7 +151,7 @@ describe('wire', () => {
   })
 
   it('what was decoded does not change with the buffer that it came in', () => {
-    const bytes = alteredNews({ tags: new Uint8Array([1, 2, 3]) })
+    const bytes = alteredUpdate({ tags: new Uint8Array([1, 2, 3]) })
     const tags = decode(bytes)?.news[0]?.member.tags
     bytes.fill(0)
     assert.deepEqual(tags, new Uint8Array([1, 2, 3]))
@@ -182,16 +182,16 @@ describe('wire', () => {
     'a malformed update': altered({ news: [new Uint8Array([255, 255])] }),
     'too many updates': altered({ news: Array.from({ length: 129 }, () => new Uint8Array(0)) }),
     'too many bytes': new Uint8Array([...altered({}), ...new Uint8Array(maxPacketBytes)]),
-    'an update without an id': alteredNews({ id: '' }),
-    'an update without a name': alteredNews({ name: '' }),
-    'an update with an invalid address': alteredNews({ address: 'h:70000' }),
-    'an incarnation too high to raise': alteredNews({ incarnation: 2 ** 52 }),
+    'an update without an id': alteredUpdate({ id: '' }),
+    'an update without a name': alteredUpdate({ name: '' }),
+    'an update with an invalid address': alteredUpdate({ address: 'h:70000' }),
+    'an incarnation too high to raise': alteredUpdate({ incarnation: 2 ** 52 }),
     'an incarnation that is no safe integer': altered({
-      news: [new Uint8Array([...WireNews.encode(base), 0x20, ...hugeVarint])],
+      news: [new Uint8Array([...WireUpdate.encode(base), 0x20, ...hugeVarint])],
     }),
-    'tags of 257 bytes': alteredNews({ tags: new Uint8Array(257) }),
-    'a reporter on an alive update': alteredNews({ accuser: 'b' }),
-    'crash evidence on an alive update': alteredNews({ isCrash: true }),
+    'tags of 257 bytes': alteredUpdate({ tags: new Uint8Array(257) }),
+    'a reporter on an alive update': alteredUpdate({ accuser: 'b' }),
+    'crash evidence on an alive update': alteredUpdate({ isCrash: true }),
   }
   for (const [what, bytes] of Object.entries(unreadable)) {
     it(`unreadable: ${what}`, () => {
@@ -201,6 +201,6 @@ describe('wire', () => {
 
   it('the altered packets above are unreadable for the alteration alone', () => {
     assert.ok(decode(altered({})) !== undefined)
-    assert.ok(decode(alteredNews({})) !== undefined)
+    assert.ok(decode(alteredUpdate({})) !== undefined)
   })
 })

@@ -53,7 +53,7 @@ interface Creation {
 export function createOf({ path, value, options }: Creation, limits: Limits): KeyOperation {
   checkOptions(options, 'ephemeral', 'sequential', 'container', 'ttlMs')
   const { ephemeral = false, sequential, container, ttlMs } = options
-  const complete = sequential ? (beginning: string) => sequentialPath(beginning, 0) : undefined
+  const complete = sequential ? (prefix: string) => sequentialPath(prefix, 0) : undefined
   checkedPath(path, limits, false, complete)
   return {
     type: 'create',

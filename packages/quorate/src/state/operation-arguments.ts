@@ -70,7 +70,7 @@ export function checkedPath(
   path: string,
   { pathBytes }: Limits,
   mayBeRoot = false,
-  complete?: (beginning: string) => string,
+  complete?: (prefix: string) => string,
 ): string {
   if (mayBeRoot && path === '/') return path
   const isText = typeof path === 'string'

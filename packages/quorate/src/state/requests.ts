@@ -117,7 +117,7 @@ export class Requests {
     this.#session = session
     this.#lackingQuorum = lackingQuorum
     this.#lacksDiskSpace = lacksDiskSpace
-    this.#timeSlice = new TimeSlice(host.clock, () => this.handIn())
+    this.#timeSlice = new TimeSlice(host.clock, () => this.submit())
   }
 
   operate(operation: Operation, signal: AbortSignal | undefined): Promise<Committed> {
@@ -164,7 +164,7 @@ export class Requests {
       // The machine now answers an unsent operation, but the caller must get the abort error
       // instead.
       pending.reject = () => {}
-      this.handIn()
+      this.submit()
       this.#host.dispatch({ type: 'withdraw', id })
       this.#onAnswered(() => {
         const known = outcome === 'not-applied' ? outcome : 'unknown'
@@ -178,7 +178,7 @@ export class Requests {
   /**
    * Dispatches all gathered requests now. Call it before any command that must not overtake them.
    */
-  handIn(): void {
+  submit(): void {
     const read = this.#read
     this.#read = undefined
     this.#closeBatch()
@@ -212,7 +212,7 @@ export class Requests {
 
   #dispatchBatch(): void {
     this.#closeBatch()
-    if (!this.#timeSlice.isOver()) this.handIn()
+    if (!this.#timeSlice.isOver()) this.submit()
   }
 
   /** Dispatches in a microtask, once the application's synchronous code has finished. */
@@ -221,7 +221,7 @@ export class Requests {
     this.#isGathering = true
     queueMicrotask(() => {
       this.#isGathering = false
-      this.handIn()
+      this.submit()
     })
   }
 
@@ -270,7 +270,7 @@ export class Requests {
   }
 
   /** Resolves when this replica has applied a configuration with this target number of voters. */
-  setSeats(seats: number, signal: AbortSignal | undefined): Promise<void> {
+  setVoterCount(seats: number, signal: AbortSignal | undefined): Promise<void> {
     const begin = (id: number) => ({ type: 'set-seats', id, seats }) as const
     return this.#ask(() => undefined, signal, { begin, withdraw: 'withdraw-seats' })
   }

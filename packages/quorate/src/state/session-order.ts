@@ -15,15 +15,15 @@ type OrderedNotice = Extract<ClusterNotice, { type: 'result' | 'session' }>
 
 export class SessionOrder {
   readonly #clock: Pick<Clock, 'soon'>
-  readonly #hand: (notice: OrderedNotice) => void
+  readonly #deliver: (notice: OrderedNotice) => void
   /** The notice that opens a session, and all notices after it. */
   readonly #waiting: OrderedNotice[] = []
   /** Whether a session ended in the current event-loop iteration. */
   #hasEnded = false
 
-  constructor(clock: Pick<Clock, 'soon'>, hand: (notice: OrderedNotice) => void) {
+  constructor(clock: Pick<Clock, 'soon'>, deliver: (notice: OrderedNotice) => void) {
     this.#clock = clock
-    this.#hand = hand
+    this.#deliver = deliver
   }
 
   on(notice: OrderedNotice): void {
@@ -32,12 +32,13 @@ export class SessionOrder {
       return
     }
     if (notice.type === 'session' && isEnd(notice.status)) this.#onEnd()
-    this.#hand(notice)
+    this.#deliver(notice)
   }
 
   /** Delivers the queued results when the peer stops. Session notices no longer matter. */
   stop(): void {
-    for (const notice of this.#waiting.splice(0)) if (notice.type === 'result') this.#hand(notice)
+    for (const notice of this.#waiting.splice(0))
+      if (notice.type === 'result') this.#deliver(notice)
   }
 
   #mustWait(notice: OrderedNotice): boolean {

@@ -7,24 +7,24 @@ import { decodeMetadata, encodeMetadata, type Json, type Metadata } from './meta
 export class Members {
   readonly #membership: Pick<Membership, 'members' | 'get' | 'roundTripMs'>
   readonly #self: PeerId
-  readonly #tell: (metadata: Uint8Array) => Promise<void> | undefined
+  readonly #report: (metadata: Uint8Array) => Promise<void> | undefined
   /** This peer's latest metadata, until the membership reflects it. */
   #own: Uint8Array | undefined
   /** The fields that `setMetadata` preserves. */
   #fields: Metadata = {}
 
   /**
-   * `tell` passes this peer's metadata to gossip, and resolves when the membership reflects it. It
+   * `report` passes this peer's metadata to gossip, and resolves when the membership reflects it. It
    * throws if the peer has stopped.
    */
   constructor(
     membership: Pick<Membership, 'members' | 'get' | 'roundTripMs'>,
     self: PeerId,
-    tell: (metadata: Uint8Array) => Promise<void> | undefined,
+    report: (metadata: Uint8Array) => Promise<void> | undefined,
   ) {
     this.#membership = membership
     this.#self = self
-    this.#tell = tell
+    this.#report = report
   }
 
   /** Lists all known members, including this peer and those that recently died or left. */
@@ -75,13 +75,13 @@ export class Members {
 
   async #publish(metadata: Metadata, fields: Metadata): Promise<void> {
     const bytes = encodeMetadata(metadata, fields)
-    const told = this.#tell(bytes)
+    const reported = this.#report(bytes)
     // Keep the decoded copy, because the application may still modify the original objects.
     const said = Object.entries(decodeMetadata(bytes))
     this.#fields = Object.fromEntries(said.filter(([field]) => Object.hasOwn(fields, field)))
     // A synchronous update is already visible, and any update still in flight is older.
-    this.#own = told === undefined ? undefined : bytes
-    await told
+    this.#own = reported === undefined ? undefined : bytes
+    await reported
     if (this.#own === bytes) this.#own = undefined
   }
 

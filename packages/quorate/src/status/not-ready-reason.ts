@@ -65,7 +65,7 @@ function mainReason({ id, expect, cluster }: Waiting): string {
   const initialVoters = tagged.filter(
     (one) => one.clusterId === undefined && one.expect !== undefined,
   )
-  const unlike = initialVoters.filter((founder) => founder.expect !== expect)
+  const unlike = initialVoters.filter((initialVoter) => initialVoter.expect !== expect)
   const left = tagged.filter((one) => one.clusterId !== undefined)
   const here = `found ${initialVoters.length - unlike.length + 1} of ${expect} initial voters`
   return [

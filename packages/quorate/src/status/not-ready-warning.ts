@@ -10,15 +10,15 @@ const startupGraceMs = 1_000
 export interface NotReadyWarningOptions {
   readonly clock: Clock
   /** Describes the current problem, or returns undefined if there is none. */
-  readonly trouble: () => string | undefined
+  readonly problem: () => string | undefined
   /** Called once per problem, and again when its description changes. */
-  readonly tell: (trouble: string) => void
+  readonly warn: (problem: string) => void
 }
 
 export class NotReadyWarning {
   readonly #options: NotReadyWarningOptions
   readonly #startedAt: number
-  #hadTrouble = false
+  #hadProblem = false
   #reported: string | undefined
   #cancel: () => void = () => {}
 
@@ -35,13 +35,13 @@ export class NotReadyWarning {
   /**
    * Reports at once. A caller has stopped waiting, and its process may exit before the next check.
    */
-  tellNow(): void {
+  warnNow(): void {
     const { clock } = this.#options
-    const trouble =
-      clock.now() - this.#startedAt < startupGraceMs ? undefined : this.#options.trouble()
-    if (trouble === undefined || trouble === this.#reported) return
-    this.#reported = trouble
-    this.#options.tell(trouble)
+    const problem =
+      clock.now() - this.#startedAt < startupGraceMs ? undefined : this.#options.problem()
+    if (problem === undefined || problem === this.#reported) return
+    this.#reported = problem
+    this.#options.warn(problem)
   }
 
   #scheduleCheck(): void {
@@ -53,10 +53,10 @@ export class NotReadyWarning {
   }
 
   #check(): void {
-    const trouble = this.#options.trouble()
-    const lasts = trouble !== undefined && this.#hadTrouble
-    this.#hadTrouble = trouble !== undefined
-    if (lasts && trouble !== this.#reported) this.#options.tell(trouble)
-    if (lasts || trouble === undefined) this.#reported = trouble
+    const problem = this.#options.problem()
+    const lasts = problem !== undefined && this.#hadProblem
+    this.#hadProblem = problem !== undefined
+    if (lasts && problem !== this.#reported) this.#options.warn(problem)
+    if (lasts || problem === undefined) this.#reported = problem
   }
 }

@@ -46,11 +46,11 @@ export class Readiness {
     this.#toleratesFailure = toleratesFailure
   }
 
-  get hasArrived(): boolean {
+  get hasJoined(): boolean {
     return this.#end === 'arrived'
   }
 
-  arrived(): void {
+  joined(): void {
     if (this.#end !== undefined) return
     this.#end = 'arrived'
     this.#disarm?.()

@@ -32,8 +32,8 @@ export function serializeError(error: unknown, causes = maxCauses): SerializedEr
   }
 }
 
-export function deserializeError(told: SerializedError): Error {
-  const { name, message, stack, code, data, cause } = told
+export function deserializeError(reported: SerializedError): Error {
+  const { name, message, stack, code, data, cause } = reported
   const options = cause === undefined ? undefined : { cause: deserializeError(cause) }
   const error = isOurs(code)
     ? new QuorateError(code, message, data, options)

@@ -58,7 +58,7 @@ export interface SnapshotPart {
 
 /** An update. The main thread applies all of it before it delivers the first notice. */
 export interface Update {
-  readonly type: 'news'
+  readonly type: 'update'
   /** The approximate size in bytes. */
   readonly size: number
   readonly view: View | undefined

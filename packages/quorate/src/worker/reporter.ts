@@ -264,7 +264,7 @@ export class Reporter {
     this.#unacknowledgedBytes += size
     post(
       {
-        type: 'news',
+        type: 'update',
         size,
         view,
         configuration,
@@ -314,11 +314,11 @@ export class Reporter {
   }
 
   #catchUp(): CatchUp {
-    const told = { leader: this.#leader, passed: this.#passed }
+    const reported = { leader: this.#leader, passed: this.#passed }
     const { session } = this.#options.host.cluster.state
-    if (session === undefined) return { session: undefined, ...told }
+    if (session === undefined) return { session: undefined, ...reported }
     const { id, status, deadline } = session
-    return { session: { id, status, deadline }, ...told }
+    return { session: { id, status, deadline }, ...reported }
   }
 
   #statsIfDue(): Stats | undefined {

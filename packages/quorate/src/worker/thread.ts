@@ -31,8 +31,9 @@ class Thread {
       () => this.#onStepped(),
     )
     const { id, address, clock, storage, counters } = ports
-    tell({ type: 'opened', id, name, address, isDurable: storage.isDurable })
-    const post = (message: ToMain, transfer: readonly ArrayBuffer[]) => tell(message, transfer)
+    postMessage({ type: 'opened', id, name, address, isDurable: storage.isDurable })
+    const post = (message: ToMain, transfer: readonly ArrayBuffer[]) =>
+      postMessage(message, transfer)
     this.#reporter = new Reporter({ host: this.#host, post, clock, counters })
     this.#reporter.flush()
   }
@@ -79,7 +80,7 @@ class Thread {
   #onNotice(notice: ClusterNotice): void {
     if (notice.type !== 'fatal') return this.#reporter.notice(notice)
     this.#stop()
-    tell({ type: 'fatal', error: serializeError(notice.error) })
+    postMessage({ type: 'fatal', error: serializeError(notice.error) })
   }
 
   #stop(): void {
@@ -89,12 +90,15 @@ class Thread {
 
   #close(): void {
     const closed = (error: unknown) =>
-      tell({ type: 'closed', error: error === undefined ? undefined : serializeError(error) })
+      postMessage({
+        type: 'closed',
+        error: error === undefined ? undefined : serializeError(error),
+      })
     this.#ports.close().then(() => closed(undefined), closed)
   }
 }
 
-function tell(message: ToMain, transfer: readonly ArrayBuffer[] = []): void {
+function postMessage(message: ToMain, transfer: readonly ArrayBuffer[] = []): void {
   parentPort?.postMessage(message, transfer)
 }
 
@@ -130,5 +134,5 @@ async function open(settings: WorkerSettings): Promise<void> {
 }
 
 open(workerData as WorkerSettings).catch((error: unknown) => {
-  tell({ type: 'failed', error: serializeError(error) })
+  postMessage({ type: 'failed', error: serializeError(error) })
 })

@@ -9,17 +9,17 @@ function setUp() {
   const cluster = {
     state: { configuration: {} },
   }
-  const life = { isStopping: false }
+  const run = { isStopping: false }
   const quorum = { isVacant: true, staysVacant: () => vacancy.promise }
   const dispatch = (command: ClusterCommand) => void dispatched.push(command)
   const ports = {
     cluster,
     quorum,
     requests: {},
-    isStopping: () => life.isStopping,
+    isStopping: () => run.isStopping,
     dispatch,
   } as unknown as RecoveryPorts
-  return { ports, life, vacancy, dispatched }
+  return { ports, run, vacancy, dispatched }
 }
 
 describe('a recovery', () => {
@@ -43,9 +43,9 @@ describe('a recovery', () => {
 
   it('does not begin when the peer stops while it waits', async () => {
     for (const staysVacant of [false, true]) {
-      const { ports, life, vacancy, dispatched } = setUp()
+      const { ports, run, vacancy, dispatched } = setUp()
       const recovering = recover(ports, { acceptDataLoss: true })
-      life.isStopping = true
+      run.isStopping = true
       vacancy.resolve(staysVacant)
       await assert.rejects(recovering, { code: 'ERR_QUORATE_STOPPED' })
       assert.deepEqual(dispatched, [])

@@ -276,15 +276,15 @@ describe('host', () => {
     const { state, watches } = bench.host.cluster
     const from = { path: '/a', recursive: false, from: 'now' } as const
     const watch = watches.watch(from, () => state.tree.entries('/a', false))
-    let told = 0
+    let reported = 0
     for (let id = 1; id <= 20; id++) {
       const operation = { type: 'set', path: '/a', value: new Uint8Array(0) } as const
       bench.host.dispatch({ type: 'operate', operations: [{ id, operation }] })
       bench.pass(1)
-      while (watch.take() !== undefined) told++
-      assert.equal(told, state.tree.get('/a')?.version ?? 0)
+      while (watch.take() !== undefined) reported++
+      assert.equal(reported, state.tree.get('/a')?.version ?? 0)
     }
-    assert.ok(told > 10)
+    assert.ok(reported > 10)
   })
 
   it('exposes the epoch of a recovery only once it is persisted, since a crash would reuse it', () => {

@@ -137,7 +137,7 @@ describe('paths and values', () => {
     const short = { ...limits, pathBytes: 40 }
     const { code, message } = refusal(() => checkedPath(`/${'é'.repeat(20)}`, short))
     assert.equal(code, 'ERR_QUORATE_PATH')
-    assert.match(message, /at most 40 bytes, this one 41$/)
+    assert.match(message, /at most 40 bytes, got 41$/)
     assert.equal(checkedPath(`/${'x'.repeat(39)}`, short).length, 40)
   })
 

@@ -89,7 +89,7 @@ describe('requests', () => {
     const result = { ok: true, revision: 7, keys: [] } as const
     for (const one of [key, { type: 'transaction', steps } as const]) {
       const [late, early] = [1, 2].map(() => requests.operate(one, undefined))
-      requests.handIn()
+      requests.submit()
       const id = one === key ? 1 : 4
       requests.onResult(id, result, 1)
       requests.onResult(id + 1, result, 2)
@@ -123,7 +123,7 @@ describe('requests', () => {
   it('a read rejects as overloaded when too many are pending', async () => {
     const { requests } = makeRequests()
     const pending = requests.read(() => 1, undefined)
-    requests.handIn()
+    requests.submit()
     requests.onReadRefused(1)
     const error = await rejectionOf(pending)
     assert.equal(error.code, 'ERR_QUORATE_OVERLOADED')
@@ -143,7 +143,7 @@ describe('requests', () => {
     assert.match(read.message, /reads/)
     assert.deepEqual(commands, [])
     assert.equal(Error.stackTraceLimit, stackTraceLimit)
-    requests.setSeats(3, undefined).catch(() => {})
+    requests.setVoterCount(3, undefined).catch(() => {})
     requests.confirm(undefined).catch(() => {})
     assert.equal(commands.length, 2, 'setSeats and the read of a recovery are exempt')
     requests.stop()
@@ -195,8 +195,8 @@ describe('requests', () => {
         assert.equal(commands.length, 2, 'later requests wait for the next iteration')
         assert.equal(turns.length, 1)
         for (const turn of turns.splice(0)) turn()
-        const handedIn = commands.flatMap((one) => (one.type === 'operate' ? one.operations : []))
-        assert.equal(handedIn.length, 4 * each)
+        const submitted = commands.flatMap((one) => (one.type === 'operate' ? one.operations : []))
+        assert.equal(submitted.length, 4 * each)
         await ask()
         assert.equal(turns.length, 1, 'the next iteration has the same time slice')
         requests.stop()
@@ -224,13 +224,13 @@ describe('requests', () => {
     })
 
     it('are all dispatched before a callback can abort one of them', async () => {
-      const { requests, commands, turns, time, told } = makeRequests()
+      const { requests, commands, turns, time, told: reported } = makeRequests()
       const controller = new AbortController()
       requests.operate(operation, undefined).catch(() => {})
       time.now = 10
       for (let i = 1; i < 400; i++) requests.operate(operation, undefined).catch(() => {})
       requests.operate(operation, controller.signal).catch(() => {})
-      told.push(() => controller.abort())
+      reported.push(() => controller.abort())
       for (const turn of turns) turn()
       assert.deepEqual(
         commands.map(({ type }) => type),
@@ -274,7 +274,7 @@ describe('requests', () => {
       }
       const failed = requests.read(none, undefined)
       const other = requests.read(() => 1, undefined)
-      requests.handIn()
+      requests.submit()
       requests.onReadable(1)
       await assert.rejects(failed, { message: 'no memory' })
       assert.equal(await other, 1)
@@ -297,7 +297,7 @@ describe('requests', () => {
       requests.onReadable(1)
       await Promise.all(reads)
       const later = requests.read(() => 2, undefined)
-      requests.handIn()
+      requests.submit()
       requests.onReadable(2)
       assert.equal(await later, 2)
     })

@@ -18,8 +18,8 @@ function aPeer() {
     setTimer: () => () => {},
   }
   const peer = new Peer(
-    (told) => {
-      notify = told
+    (reported) => {
+      notify = reported
       return {
         id: 'a',
         name: 'a',
@@ -36,7 +36,7 @@ function aPeer() {
     },
     { cluster: 'x', timing: lanTiming },
   )
-  const tell = (number: number, status: 'opened' | 'expired') => {
+  const report = (number: number, status: 'opened' | 'expired') => {
     machine.session = status === 'opened' ? number : 0
     const id = { peer: 'a', boot: { counter: 1, nonce: 'n' }, number }
     notify({ type: 'session', status, id, deadline: 9 })
@@ -53,20 +53,20 @@ function aPeer() {
       (error) => error.outcome as string,
     )
   turn()
-  return { peer, tell, answer, turn, end, create }
+  return { peer, tell: report, answer, turn, end, create }
 }
 
 describe('SessionTurns', () => {
   it('lets a successful caller resume before the next session opens', async () => {
-    const { peer, tell, answer, turn, create } = aPeer()
-    tell(1, 'opened')
+    const { peer, tell: report, answer, turn, create } = aPeer()
+    report(1, 'opened')
     assert.equal(peer.state.session.isHeld, true, 'the first session opens without delay')
     const created = create()
     await undefined
     answer(1, 1)
     // All in one iteration, so no caller resumes in between.
-    tell(1, 'expired')
-    tell(2, 'opened')
+    report(1, 'expired')
+    report(2, 'opened')
     assert.equal(await created, 'has lost it')
     turn()
     assert.equal(peer.state.session.isHeld, true)
@@ -74,29 +74,29 @@ describe('SessionTurns', () => {
   })
 
   it("delivers the next session's results after that session opens", async () => {
-    const { tell, answer, turn, create } = aPeer()
-    tell(1, 'opened')
-    tell(1, 'expired')
+    const { tell: report, answer, turn, create } = aPeer()
+    report(1, 'opened')
+    report(1, 'expired')
     const created = create()
     await undefined
-    tell(2, 'opened')
+    report(2, 'opened')
     answer(1, 2)
     turn()
     assert.equal(await created, 'holds it')
   })
 
   it('never reports an already ended session as held, and also delays the one after it', async () => {
-    const { peer, tell, answer, turn, create } = aPeer()
+    const { peer, tell: report, answer, turn, create } = aPeer()
     const opened: string[] = []
     peer.on('session:open', ({ id }) => opened.push(`${id.at(-1)} ${peer.state.session.isHeld}`))
-    tell(1, 'opened')
-    tell(1, 'expired')
+    report(1, 'opened')
+    report(1, 'expired')
     const created = create()
     await undefined
-    tell(2, 'opened')
+    report(2, 'opened')
     answer(1, 2)
-    tell(2, 'expired')
-    tell(3, 'opened')
+    report(2, 'expired')
+    report(3, 'opened')
     turn()
     assert.equal(await created, 'applied')
     assert.equal(peer.state.session.isHeld, false)
@@ -105,12 +105,12 @@ describe('SessionTurns', () => {
   })
 
   it('delivers no session notices after the peer has stopped', async () => {
-    const { peer, tell, turn, end } = aPeer()
+    const { peer, tell: report, turn, end } = aPeer()
     const opened: string[] = []
     peer.on('session:open', ({ id }) => opened.push(id))
-    tell(1, 'opened')
-    tell(1, 'expired')
-    tell(2, 'opened')
+    report(1, 'opened')
+    report(1, 'expired')
+    report(2, 'opened')
     peer.on('fatal', () => {})
     end()
     turn()

@@ -10,15 +10,15 @@ const id = { peer: 'a', boot: { counter: 1, nonce: 'n' }, number: 1 }
 function aSession() {
   const clock = { now: () => 0, wall: () => 0, soon: () => {}, setTimer: () => () => {} }
   const session = new Session({ clock, sessionUntil: (n) => (n === 1 ? 9 : undefined) })
-  const tell = (status: SessionNotice['status']) =>
+  const report = (status: SessionNotice['status']) =>
     session.on({ type: 'session', status, id, deadline: 9 })
-  return { session, tell }
+  return { session, tell: report }
 }
 
 describe('Session', () => {
   it('ends at once when its peer stops, before the cluster knows', () => {
-    const { session, tell } = aSession()
-    tell('opened')
+    const { session, tell: report } = aSession()
+    report('opened')
     assert.deepEqual([session.isHeld, session.signal.aborted], [true, false])
     session.end()
     assert.deepEqual([session.isHeld, session.status], [false, 'closed'])
@@ -26,11 +26,11 @@ describe('Session', () => {
   })
 
   it("ignores the machine's notices after it has ended", () => {
-    const { session, tell } = aSession()
-    tell('opened')
+    const { session, tell: report } = aSession()
+    report('opened')
     session.end()
     for (const status of ['suspended', 'connected', 'opened'] as const) {
-      tell(status)
+      report(status)
       assert.deepEqual(
         [session.isHeld, session.status, session.signal.aborted],
         [false, 'closed', true],
@@ -40,15 +40,15 @@ describe('Session', () => {
 
   for (const status of ['expired', 'closed'] as const) {
     it(`aborts its signal when it is ${status}, and gives the next session a new one`, () => {
-      const { session, tell } = aSession()
-      tell('opened')
+      const { session, tell: report } = aSession()
+      report('opened')
       const { signal } = session
-      tell('suspended')
+      report('suspended')
       assert.deepEqual([signal.aborted, session.isHeld], [false, true], 'until its deadline')
-      tell(status)
+      report(status)
       assert.deepEqual([signal.aborted, session.isHeld], [true, false])
       assert.deepEqual(signal.reason.data.reason, `session-${status}`)
-      tell('opened')
+      report('opened')
       assert.deepEqual([session.signal.aborted, signal.aborted], [false, true])
     })
   }

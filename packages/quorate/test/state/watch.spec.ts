@@ -59,30 +59,33 @@ describe('watches of one peer', () => {
   it('deliver a large value to thousands over many iterations, without copying it unless it is read', async () => {
     const world = new World()
     const count = 2_000
-    const told: WatchBatch[] = []
+    const reported: WatchBatch[] = []
     for (let i = 0; i < count; i++) {
       void world
         .watch()
         .next()
-        .then(({ value }) => told.push(value))
+        .then(({ value }) => reported.push(value))
     }
     const before = process.memoryUsage().arrayBuffers
     world.change(new Uint8Array(100_000))
     await afterMicrotasks()
     let last = 0
     do {
-      assert.ok(told.length - last <= 20, `${told.length - last} were delivered in one iteration`)
-      last = told.length
+      assert.ok(
+        reported.length - last <= 20,
+        `${reported.length - last} were delivered in one iteration`,
+      )
+      last = reported.length
     } while (await world.turn())
-    assert.equal(told.length, count)
+    assert.equal(reported.length, count)
     const copied = process.memoryUsage().arrayBuffers - before
     assert.ok(copied < 10_000_000, `${copied} bytes for one value of 100,000`)
   })
 
   it('each receive every change once and in order', async () => {
     const world = new World()
-    const told = Array.from({ length: 50 }, () => [] as number[])
-    for (const revisions of told) {
+    const reported = Array.from({ length: 50 }, () => [] as number[])
+    for (const revisions of reported) {
       const watch = world.watch()
       void (async () => {
         for await (const { cursor } of watch) revisions.push(cursor.revision)
@@ -94,19 +97,19 @@ describe('watches of one peer', () => {
     }
     while (await world.turn());
     const all = [1, 2, 3, 4, 5, 6, 7, 8, 9, 10]
-    for (const revisions of told) assert.deepEqual(revisions, all)
+    for (const revisions of reported) assert.deepEqual(revisions, all)
   })
 
   it('need no resync after thousands of changes in one iteration', async () => {
     const world = new World()
-    let told = 0
+    let reported = 0
     void (async () => {
-      for await (const { type } of world.watch()) if (type === 'changes') told++
+      for await (const { type } of world.watch()) if (type === 'changes') reported++
     })()
     for (let i = 0; i < 4_000; i++) world.change(new Uint8Array(100))
     await afterMicrotasks()
     while (await world.turn());
-    assert.equal(told, 4_000)
+    assert.equal(reported, 4_000)
   })
 
   it('share one listener per signal, and all reject when it aborts', async () => {
@@ -156,16 +159,19 @@ describe('watches of one peer', () => {
     const watch = world.watch()
     for (let i = 0; i < 100; i++) world.change(Uint8Array.of(i))
     await afterMicrotasks()
-    const told: number[] = []
+    const reported: number[] = []
     void (async () => {
-      for await (const { cursor } of watch) told.push(cursor.revision)
+      for await (const { cursor } of watch) reported.push(cursor.revision)
     })()
     let last = 0
     do {
       for (let i = 0; i < 20; i++) await afterMicrotasks()
-      assert.ok(told.length - last <= 20, `${told.length - last} were delivered in one iteration`)
-      last = told.length
+      assert.ok(
+        reported.length - last <= 20,
+        `${reported.length - last} were delivered in one iteration`,
+      )
+      last = reported.length
     } while (await world.turn())
-    assert.equal(told.length, 100)
+    assert.equal(reported.length, 100)
   })
 })

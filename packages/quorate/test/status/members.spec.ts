@@ -33,29 +33,29 @@ describe("a peer's own metadata", () => {
   }
 
   it('is visible at once, even if the membership learns of it later', async () => {
-    const told: { readonly bytes: Uint8Array; readonly done: () => void }[] = []
+    const reported: { readonly bytes: Uint8Array; readonly done: () => void }[] = []
     const members = new Members(membership, 'me', (bytes) => {
       const { promise, resolve } = Promise.withResolvers<void>()
-      told.push({ bytes, done: resolve })
+      reported.push({ bytes, done: resolve })
       return promise
     })
     const first = members.setMetadata({ a: 1 })
     const second = members.setMetadata({ ...members.get('me')?.metadata, b: 2 })
     const shown = () => members.list().map(({ metadata }) => metadata)
     assert.deepEqual(shown(), [{ a: 1, b: 2 }, {}])
-    told[0]?.done()
+    reported[0]?.done()
     await first
     assert.deepEqual(shown(), [{ a: 1, b: 2 }, {}])
-    told[1]?.done()
+    reported[1]?.done()
     await second
     // Now the membership is the source again, and in this test it was never updated.
     assert.deepEqual(shown(), [{}, {}])
   })
 
   it('keeps the fields of libraries when the application replaces it', async () => {
-    const told: object[] = []
+    const reported: object[] = []
     const members = new Members(membership, 'me', (bytes) => {
-      told.push(JSON.parse(new TextDecoder().decode(bytes)))
+      reported.push(JSON.parse(new TextDecoder().decode(bytes)))
       return undefined
     })
     await members.setMetadataField('services', { api: 1 })
@@ -65,20 +65,20 @@ describe("a peer's own metadata", () => {
     await members.setMetadataField('services', undefined)
     await members.setMetadata(long)
     const kept = { services: { api: 1 } }
-    assert.deepEqual(told, [kept, { role: 'a', ...kept }, {}, long])
+    assert.deepEqual(reported, [kept, { role: 'a', ...kept }, {}, long])
   })
 
   it("keeps a field's value even if the original object is modified later", async () => {
-    const told: object[] = []
+    const reported: object[] = []
     const members = new Members(membership, 'me', (bytes) => {
-      told.push(JSON.parse(new TextDecoder().decode(bytes)))
+      reported.push(JSON.parse(new TextDecoder().decode(bytes)))
       return undefined
     })
     const services = { api: 1 }
     await members.setMetadataField('services', services)
     services.api = Number.NaN
     await members.setMetadata({ role: 'a' })
-    assert.deepEqual(told, [{ services: { api: 1 } }, { role: 'a', services: { api: 1 } }])
+    assert.deepEqual(reported, [{ services: { api: 1 } }, { role: 'a', services: { api: 1 } }])
   })
 
   it('is not visible if it was rejected', async () => {

@@ -99,9 +99,9 @@ describe('the not-ready reason', () => {
       Waiting['cluster']['state']['configuration']
     >
     const say = { clusterId, state: { configuration }, missingVoters: ['a', 'x'] }
-    const told = text([member('a', { clusterId, isVoter: true }, 'dead')], say)
+    const reported = text([member('a', { clusterId, isVoter: true }, 'dead')], say)
     assert.equal(
-      told,
+      reported,
       '2 of 3 voters are missing: worker-a, x; restore them or their network connection',
     )
     const full = text([member('a', { clusterId, isVoter: true, isFull: true })], say)

@@ -17,21 +17,21 @@ describe('the not-ready warning', () => {
       },
       soon: (callback) => callback(),
     }
-    const told: string[] = []
-    let trouble: string | undefined
+    const reported: string[] = []
+    let problem: string | undefined
     const reminder = new NotReadyWarning({
       clock,
-      trouble: () => trouble,
-      tell: (text) => told.push(text),
+      problem: () => problem,
+      warn: (text) => reported.push(text),
     })
     const look = (what: string | undefined) => {
-      trouble = what
+      problem = what
       now = timer?.at ?? Number.NaN
       timer?.callback()
-      return told.splice(0)
+      return reported.splice(0)
     }
-    trouble = 'a'
-    reminder.tellNow()
+    problem = 'a'
+    reminder.warnNow()
     assert.deepEqual(look('a'), [], 'the problem may be brief')
     assert.equal(now, 10_000)
     assert.deepEqual(look('a'), ['a'])
@@ -39,14 +39,14 @@ describe('the not-ready warning', () => {
     assert.deepEqual(look('b'), ['b'])
     assert.deepEqual(look(undefined), [])
     assert.deepEqual([...look('b'), ...look('b')], ['b'])
-    trouble = 'c'
-    reminder.tellNow()
-    assert.deepEqual(told.splice(0), ['c'], 'a caller has stopped waiting')
-    reminder.tellNow()
-    assert.deepEqual([...told, ...look('c')], [], 'once is enough')
-    trouble = undefined
-    reminder.tellNow()
-    assert.deepEqual(told, [])
+    problem = 'c'
+    reminder.warnNow()
+    assert.deepEqual(reported.splice(0), ['c'], 'a caller has stopped waiting')
+    reminder.warnNow()
+    assert.deepEqual([...reported, ...look('c')], [], 'once is enough')
+    problem = undefined
+    reminder.warnNow()
+    assert.deepEqual(reported, [])
     reminder.stop()
     assert.equal(timer, undefined)
   })

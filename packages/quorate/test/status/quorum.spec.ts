@@ -25,10 +25,10 @@ function seen(...voters: readonly Voter[]) {
       isForwarded: false,
       boot: 1,
     } as const
-    const standing = new LocalStatus(id, undefined, own)
-    standing.isFull = how === 'full'
+    const localStatus = new LocalStatus(id, undefined, own)
+    localStatus.isFull = how === 'full'
     const status: MemberStatus = how === 'dead' ? 'dead' : 'alive'
-    const tags = standing.tagsIfChanged() ?? new Uint8Array(0)
+    const tags = localStatus.tagsIfChanged() ?? new Uint8Array(0)
     const said = { name: `worker-${id}`, address: '127.0.0.1:1', metadata: new Uint8Array(0) }
     members.set(id, { id, ...said, incarnation: 1, status, tags })
   }
@@ -43,7 +43,7 @@ function seen(...voters: readonly Voter[]) {
   }
 }
 
-const told = (...voters: readonly Voter[]) =>
+const reported = (...voters: readonly Voter[]) =>
   describeMissing(votersOf(seen(...voters), (id) => `worker-${id}`))
 
 describe('voters and their disks', () => {
@@ -74,13 +74,13 @@ describe('voters and their disks', () => {
   it('the message names full disks, and blames a missing leader only if that is the cause', () => {
     const full = 'its disk is full or stalled'
     assert.equal(
-      told('alive', 'full', 'dead'),
+      reported('alive', 'full', 'dead'),
       `no majority can write; 3 voters, missing: worker-v1 (v1: ${full}), worker-v2 (v2)`,
     )
     assert.equal(
-      told('alive', 'alive', 'full'),
+      reported('alive', 'alive', 'full'),
       `no leader is known; 3 voters, missing: worker-v2 (v2: ${full})`,
     )
-    assert.match(told('alive', 'dead', 'dead'), /^no leader is known; .* worker-v2 \(v2\)$/)
+    assert.match(reported('alive', 'dead', 'dead'), /^no leader is known; .* worker-v2 \(v2\)$/)
   })
 })

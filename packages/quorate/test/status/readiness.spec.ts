@@ -54,10 +54,10 @@ describe('readiness', () => {
     await assert.rejects(waiting, refusal)
     const again = arrival.wait(undefined)
     pass(5_000)
-    arrival.arrived()
+    arrival.joined()
     await again
     await arrival.wait(undefined)
-    assert.ok(arrival.hasArrived)
+    assert.ok(arrival.hasJoined)
   })
 
   it('remembers a bounded number of refusals, however many addresses refuse it', () => {
@@ -69,12 +69,12 @@ describe('readiness', () => {
       return process.memoryUsage().heapUsed
     }
     const before = heapUsed()
-    const told = Array.from({ length: 50_000 }, (_, i) =>
+    const reported = Array.from({ length: 50_000 }, (_, i) =>
       arrival.refused(new Error(`${i} refused it ${'.'.repeat(200)}${i}`)),
     )
-    assert.equal(told.filter((isNew) => isNew).length, 64)
+    assert.equal(reported.filter((isNew) => isNew).length, 64)
     assert.ok(heapUsed() - before < 5_000_000)
-    assert.equal(arrival.hasArrived, false)
+    assert.equal(arrival.hasJoined, false)
   })
 
   it('does not reject if another peer is heard in time, or after joining', async () => {
@@ -84,7 +84,7 @@ describe('readiness', () => {
     meet()
     pass(400)
     arrival.refused(refusal)
-    arrival.arrived()
+    arrival.joined()
     await waiting
     assert.equal(timers.size, 0)
     assert.equal(arrival.refused(refusal), true, 'a refusal after joining is reported again')
@@ -98,8 +98,8 @@ describe('readiness', () => {
     const waiting = arrival.wait(undefined).then(() => {
       isReady = true
     })
-    arrival.arrived()
-    assert.ok(arrival.hasArrived)
+    arrival.joined()
+    assert.ok(arrival.hasJoined)
     for (let ms = 0; ms < 1_000; ms += 5) pass(5)
     await Promise.resolve()
     assert.equal(isReady, false)
@@ -112,14 +112,14 @@ describe('readiness', () => {
 
     const lonely = setUp()
     lonely.spare(false)
-    lonely.arrival.arrived()
-    const inVain = lonely.arrival.wait(undefined)
+    lonely.arrival.joined()
+    const inconclusive = lonely.arrival.wait(undefined)
     lonely.pass(2 * lanTiming.sessionTimeoutMs)
-    await inVain
+    await inconclusive
 
     const ended = setUp()
     ended.spare(false)
-    ended.arrival.arrived()
+    ended.arrival.joined()
     const stopped = ended.arrival.wait(undefined)
     ended.arrival.stop(new Error('stopped'))
     await assert.rejects(stopped, /stopped/)

@@ -21,20 +21,20 @@ interface Answering {
 export function makeRequests({ answer, isLate = false, isSilent, lacking }: Answering = {}) {
   const commands: ClusterCommand[] = []
   /** Listener actions. One runs at each command. */
-  const told: (() => void)[] = []
+  const reported: (() => void)[] = []
   const full = new Set<'operations' | 'reads'>()
   let answered: Promise<void> | undefined
   /** The commands that make the machine fail. */
   const stopAt = new Set<ClusterCommand['type']>()
   const dispatch = (command: ClusterCommand) => {
     commands.push(command)
-    told.shift()?.()
+    reported.shift()?.()
     if (stopAt.has(command.type)) requests.stop()
     if (command.type !== 'withdraw') return
-    const tell = () => answer && requests.onResult(command.id, answer)
+    const report = () => answer && requests.onResult(command.id, answer)
     if (isSilent) answered = new Promise(() => {})
-    else if (isLate) answered = Promise.resolve().then(tell)
-    else tell()
+    else if (isLate) answered = Promise.resolve().then(report)
+    else report()
   }
   const isFull = (of: 'operations' | 'reads') => full.has(of)
   /** Why each ended session ended. */
@@ -51,7 +51,7 @@ export function makeRequests({ answer, isLate = false, isSilent, lacking }: Answ
   const host = { clock, dispatch, answered: () => answered, isFull }
   const session = { endOf: (number?: number) => ends.get(number) }
   const requests: Requests = new Requests(host, session, () => lacking)
-  return { requests, commands, full, timers, turns, time, told, stopAt, ends }
+  return { requests, commands, full, timers, turns, time, told: reported, stopAt, ends }
 }
 
 /** For a peer that is stopping but has not left yet. */

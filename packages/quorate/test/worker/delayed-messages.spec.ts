@@ -12,7 +12,7 @@ class Application {
   readonly apart: Apart
   readonly #next: () => number
   readonly #signals: AbortController[] = []
-  readonly #reigns: Leadership[] = []
+  readonly #leaderships: Leadership[] = []
   /** The reported outcome for each requested key. */
   readonly #outcomes = new Map<string, Outcome | undefined>()
   readonly #made = new Set<string>()
@@ -72,7 +72,7 @@ class Application {
     }
     const keys = this.apart.pair.keys().worker.map(({ path, revision }) => [path, revision])
     assert.deepEqual([...this.#seen].sort(), keys.sort(), 'the watches reported every key')
-    for (const ledTerm of this.#reigns) assert.equal(ledTerm.signal.aborted, !ledTerm.isHeld)
+    for (const ledTerm of this.#leaderships) assert.equal(ledTerm.signal.aborted, !ledTerm.isHeld)
     state.stop()
     await Promise.all(this.#tasks)
   }
@@ -99,9 +99,10 @@ class Application {
     const { term } = host.cluster.election
     if (leadership !== undefined) {
       assert.ok(host.isLeader && leadership.term === term && !leadership.signal.aborted)
-      if (!this.#reigns.some((ledTerm) => ledTerm.term === term)) this.#reigns.push(leadership)
+      if (!this.#leaderships.some((ledTerm) => ledTerm.term === term))
+        this.#leaderships.push(leadership)
     }
-    for (const ledTerm of this.#reigns) assert.ok(!ledTerm.isHeld || ledTerm.term === term)
+    for (const ledTerm of this.#leaderships) assert.ok(!ledTerm.isHeld || ledTerm.term === term)
   }
 
   #hearWhatWasMade(): void {

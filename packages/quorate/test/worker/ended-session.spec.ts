@@ -12,7 +12,7 @@ const value = new Uint8Array([1])
 async function created(meanwhile: (pair: Pair) => void) {
   const pair = Pair.begun()
   const peer = pair.peer()
-  pair.receiver.hand({
+  pair.receiver.deliver({
     type: 'session',
     status: 'opened',
     id: { peer: 'a', boot: { counter: 1, nonce: 'n' }, number: pair.host.holding.session },
@@ -20,7 +20,7 @@ async function created(meanwhile: (pair: Pair) => void) {
   })
   const { session } = peer.state
   assert.equal(session.isHeld, true)
-  const told = peer.state.create('/leader', value, { ephemeral: true }).then(
+  const reported = peer.state.create('/leader', value, { ephemeral: true }).then(
     () => [session.isHeld, session.signal.aborted],
     (error: unknown) => error,
   )
@@ -29,24 +29,24 @@ async function created(meanwhile: (pair: Pair) => void) {
   assert.ok(pair.host.cluster.state.tree.get('/leader') !== undefined, 'the key was created')
   meanwhile(pair)
   pair.deliver()
-  return { told: await told, isHeld: session.isHeld, peer }
+  return { reported: await reported, isHeld: session.isHeld, peer }
 }
 
 describe('an ephemeral key of a peer in a worker thread', () => {
   it('is created successfully while its session is held', async () => {
-    const { told } = await created((pair) => pair.pass(1_000))
-    assert.deepEqual(told, [true, false])
+    const { reported } = await created((pair) => pair.pass(1_000))
+    assert.deepEqual(reported, [true, false])
   })
 
   it('is reported as lost if another session is held when the result reaches the main thread', async () => {
-    const { told, isHeld, peer } = await created((pair) => {
+    const { reported, isHeld, peer } = await created((pair) => {
       const { session } = pair.host.holding
       pair.suspend(6_000)
       pair.pass(1_000)
       assert.ok(pair.host.holding.session > session)
     })
-    assert.ok(told instanceof OperationAbandonedError)
-    assert.equal(told.outcome, 'applied')
+    assert.ok(reported instanceof OperationAbandonedError)
+    assert.equal(reported.outcome, 'applied')
     assert.equal(isHeld, true)
     assert.equal(peer.state.local.get('/leader'), undefined)
   })

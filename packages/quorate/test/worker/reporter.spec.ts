@@ -53,7 +53,7 @@ describe('a reporter and its receiver', () => {
   it("deliver a result only once the main thread's state reflects it", () => {
     const pair = Pair.begun()
     let results = 0
-    pair.onHand = (notice) => {
+    pair.onDeliver = (notice) => {
       if (notice.type !== 'result' || !notice.result.ok) return
       const { path } = notice.result.keys[0] ?? { path: '' }
       const key = pair.receiver.cluster.state.tree.get(path)
@@ -79,7 +79,7 @@ describe('a reporter and its receiver', () => {
     pair.pass(10_000)
     const weight = pair.sent.reduce((sum, { size }) => sum + size, 0)
     assert.ok(weight <= bounds.windowBytes + bounds.entryBytes, `${weight} bytes were sent`)
-    const before = pair.handed.length
+    const before = pair.delivered.length
     pair.deliver()
     const { worker, main } = pair.keys()
     assert.equal(main.length, 50)
@@ -87,19 +87,19 @@ describe('a reporter and its receiver', () => {
     const resyncs = batches.filter(({ type }) => type === 'resync')
     assert.equal(resyncs.length, 1)
     assert.ok(batches.length < 500, `${batches.length} batches`)
-    assert.deepEqual(resultsIn(pair.handed.slice(before)), asked, 'no answer is lost')
+    assert.deepEqual(resultsIn(pair.delivered.slice(before)), asked, 'no answer is lost')
     // After the resync it misses nothing.
-    const told = batches.length
+    const reported = batches.length
     pair.set('/c/after')
     pair.deliver()
-    assert.equal(batches.length, told + 1)
+    assert.equal(batches.length, reported + 1)
     assert.deepEqual(pair.keys().main, pair.keys().worker)
   })
 
   it('report to a blocked main thread what has ended, however much was dropped', () => {
     const pair = Pair.begun(bounds)
-    const first = pair.receiver.told.session?.id.number
-    const before = pair.handed.length
+    const first = pair.receiver.reported.session?.id.number
+    const before = pair.delivered.length
     for (let n = 0; n < 20; n++) {
       // As after a suspension: the lease and the session are lost, and new ones follow.
       pair.reporter.notice({ type: 'storage', lack: n % 2 === 0 ? new Error(`${n}`) : undefined })
@@ -108,15 +108,15 @@ describe('a reporter and its receiver', () => {
     }
     assert.notEqual(pair.host.holding.session, first)
     pair.deliver()
-    const handed = pair.handed.slice(before)
-    const sessions = handed.flatMap((notice) => {
+    const delivered = pair.delivered.slice(before)
+    const sessions = delivered.flatMap((notice) => {
       return notice.type === 'session' ? [`${notice.id.number} ${notice.status}`] : []
     })
     const last = pair.host.holding.session
     assert.deepEqual([sessions[0], sessions.at(-1)], [`${first} expired`, `${last} opened`])
     assert.ok(sessions.length < 8, `${sessions}`)
-    assert.equal(pair.receiver.told.ledTerm, pair.host.holding.term)
-    const storage = handed.filter(({ type }) => type === 'storage')
+    assert.equal(pair.receiver.reported.ledTerm, pair.host.holding.term)
+    const storage = delivered.filter(({ type }) => type === 'storage')
     assert.deepEqual(
       storage.at(-1),
       { type: 'storage', lack: undefined },
@@ -132,7 +132,7 @@ describe('a reporter and its receiver', () => {
     pair.pass(2_000)
     for (let n = 0; n < 300; n++) pair.set(`/d/${n}`, 100)
     assert.ok(pair.host.cluster.state.log.first > 1)
-    const again = pair.receivedAnew()
+    const again = pair.newlyReceived()
     assert.deepEqual(again.state.tree.entries('/', true).entries, pair.keys().worker)
     assert.equal(again.state.appliedIndex, pair.host.cluster.state.appliedIndex)
   })

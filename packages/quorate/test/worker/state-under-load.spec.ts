@@ -21,7 +21,8 @@ describe('a large state under load', () => {
     for (let n = 0; n < 200; n++) pair.set(`/s/${n}`, value)
     // Then it processes everything immediately while the load lasts.
     const asked = pair.ask('/mine', 1)
-    const isAnswered = () => pair.handed.some((each) => each.type === 'result' && each.id === asked)
+    const isAnswered = () =>
+      pair.delivered.some((each) => each.type === 'result' && each.id === asked)
     for (let turn = 0; turn < 3_000 && !isAnswered(); turn++) {
       pair.ask(`/s/${turn % 1_024}`, value)
       pair.ask(`/s/${(turn + 7) % 1_024}`, value)
@@ -57,7 +58,7 @@ describe('a main thread that never catches up', () => {
     for (let question = 0; question < 2; question++) {
       const asked = pair.ask('/mine', 1)
       const isAnswered = () =>
-        pair.handed.some((each) => each.type === 'result' && each.id === asked)
+        pair.delivered.some((each) => each.type === 'result' && each.id === asked)
       for (let turns = 0; turns < 100 && !isAnswered(); turns++) turn()
       assert.ok(isAnswered(), 'no answer in 100 turns')
     }

@@ -126,9 +126,9 @@ class BarrierRounds {
       if (ownKey === undefined) continue
       try {
         const either = AbortSignal.any([ownKey.sessionSignal, ...(signal ? [signal] : [])])
-        await this.#until(() => ownKey.standing !== 'stands' || this.#isOpen(id), either)
-        const { standing } = ownKey
-        if (standing !== 'stands') throw ownKey.reason(standing)
+        await this.#until(() => ownKey.status !== 'stands' || this.#isOpen(id), either)
+        const { status } = ownKey
+        if (status !== 'stands') throw ownKey.reason(status)
       } catch (error) {
         abandonOwnKey(this.#peer.state, ownKey.path)
         await untilLeft(this.#peer, signal)
@@ -179,7 +179,7 @@ class BarrierRounds {
       const { keys, revision } = await transaction.commit({ signal })
       const made = { path: keys.at(-1)?.path ?? path, revision }
       const ownKey = new OwnKey(this.#peer, 'member', made)
-      if (ownKey.standing === 'stands') return ownKey
+      if (ownKey.status === 'stands') return ownKey
       // The session ended in the same event-loop iteration, so the participant entered and left.
       abandonOwnKey(state, ownKey.path)
       throw sessionLapsedError(session ?? '')

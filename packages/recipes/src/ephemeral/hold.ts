@@ -42,10 +42,10 @@ export class Hold {
   /** Checks the clocks on each read. Once false, it stays false and the signal has aborted. */
   get isHeld(): boolean {
     if (this.#end.signal.aborted) return false
-    const { standing } = this.#ownKey
-    if (standing === 'stands') return true
-    if (standing === 'removed' && this.#isFinishing()) return true
-    this.end(this.#ownKey.reason(standing))
+    const { status } = this.#ownKey
+    if (status === 'stands') return true
+    if (status === 'removed' && this.#isFinishing()) return true
+    this.end(this.#ownKey.reason(status))
     return false
   }
 

@@ -50,7 +50,7 @@ export async function makeOwnKey(
     if (isSessionsEnd(error)) return undefined
     throw error
   }
-  if (ownKey.standing === 'stands') return ownKey
+  if (ownKey.status === 'stands') return ownKey
   abandonOwnKey(state, ownKey.path)
   return undefined
 }

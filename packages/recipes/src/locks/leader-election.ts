@@ -75,13 +75,13 @@ async function* observe(
   folder: string,
   signal: AbortSignal,
 ): AsyncGenerator<QueueEntry | undefined, void, undefined> {
-  let told: string | undefined
+  let reported: string | undefined
   let isFirst = true
   for await (const _ of state.watch(folder, { from: 'snapshot', signal })) {
     const leader = waitQueue.localHolder()
-    if (!isFirst && leader?.path === told) continue
+    if (!isFirst && leader?.path === reported) continue
     isFirst = false
-    told = leader?.path
+    reported = leader?.path
     yield leader
   }
 }

@@ -3,7 +3,7 @@
  *
  * Safety: the peer owns its position exactly while the key exists in the log, and the key is
  * deleted with the session. The session's local deadline passes before the cluster may end it.
- * `standing` therefore changes before another contender can be granted, even if no more messages
+ * `status` therefore changes before another contender can be granted, even if no more messages
  * arrive: it checks the clocks, and uses the replica only to detect other removals.
  */
 import type { RecipePeer } from '../arguments.ts'
@@ -39,7 +39,7 @@ export class OwnKey {
   }
 
   /** The ticket's status, checked against the clocks and this replica on each read. */
-  get standing(): OwnKeyStatus {
+  get status(): OwnKeyStatus {
     const { session, local } = this.#peer.state
     // A later session owns nothing of this one, and an end reported too early is still final.
     const isOver = session.id !== this.#session || this.sessionSignal.aborted
@@ -48,8 +48,8 @@ export class OwnKey {
   }
 
   /** Returns the error that explains why the ticket is no longer valid. */
-  reason(standing: Exclude<OwnKeyStatus, 'stands'>): unknown {
-    if (standing === 'removed') return forceReleasedError(this.path)
+  reason(status: Exclude<OwnKeyStatus, 'stands'>): unknown {
+    if (status === 'removed') return forceReleasedError(this.path)
     const { aborted, reason } = this.sessionSignal
     return aborted ? reason : sessionLapsedError(this.#session)
   }

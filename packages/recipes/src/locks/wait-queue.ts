@@ -186,9 +186,9 @@ export class WaitQueue {
     try {
       for (;;) {
         signal?.throwIfAborted()
-        const { standing } = ownKey
-        if (standing === 'session-over') return false
-        if (standing === 'removed') throw ownKey.reason(standing)
+        const { status } = ownKey
+        if (status === 'session-over') return false
+        if (status === 'removed') throw ownKey.reason(status)
         const blockers = this.#blockersOf(ownKey)
         if (blockers.length === 0) return true
         // Watch this contender's key too, because it is deleted with the session.

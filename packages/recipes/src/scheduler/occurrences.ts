@@ -74,7 +74,7 @@ export function checkSchedule(schedule: Schedule): void {
 /** Returns the first occurrence after the instant, or undefined if there is none. */
 export function nextOccurrence(schedule: Schedule, after: number): number | undefined {
   if ('every' in schedule) return (Math.floor(after / schedule.every) + 1) * schedule.every
-  const complete = withBeginning(schedule)
+  const complete = withStart(schedule)
   const first = Math.floor(after / dayMs) * dayMs
   for (let day = 0; day < maxDays; day++) {
     const found = nextOfDay(complete, first + day * dayMs, after)
@@ -84,7 +84,7 @@ export function nextOccurrence(schedule: Schedule, after: number): number | unde
 }
 
 /** Fills in the finer fields: an hour means its first minute, not all sixty. */
-function withBeginning(schedule: Calendar): Calendar {
+function withStart(schedule: Calendar): Calendar {
   const { minutes, hours, days, months, weekdays } = schedule
   if (minutes !== undefined) return schedule
   if (hours !== undefined) return { ...schedule, minutes: [0] }

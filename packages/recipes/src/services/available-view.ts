@@ -73,8 +73,8 @@ async function updateMetadata(
   const metadata = members.get(id)?.metadata ?? {}
   const services = { ...recordOf(metadata.services), [name]: change(ownOf(metadata, name)) }
   const named = Object.entries(services).filter(([, own]) => Object.keys(own ?? {}).length > 0)
-  const told = named.length === 0 ? undefined : Object.fromEntries(named)
-  await members.setMetadataField('services', told)
+  const reported = named.length === 0 ? undefined : Object.fromEntries(named)
+  await members.setMetadataField('services', reported)
 }
 
 function ownOf(metadata: Metadata, name: string): Metadata {

@@ -103,12 +103,12 @@ async function* watch(
   view: View,
   signal: AbortSignal,
 ): AsyncGenerator<Instance[], void, undefined> {
-  let told: string | undefined
+  let reported: string | undefined
   for await (const _ of view.changes({ signal })) {
     const instances = view.instances()
     const now = JSON.stringify(instances)
-    if (now === told) continue
-    told = now
+    if (now === reported) continue
+    reported = now
     yield instances
   }
 }

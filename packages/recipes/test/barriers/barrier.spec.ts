@@ -21,22 +21,22 @@ class Gate {
   passes = 0
 
   constructor(seed: number, through: ((peer: Peer) => Peer) | undefined) {
-    const application = (life: ApplicationRun) =>
-      life.name === 'p1' ? this.#keep(life) : this.#pass(life)
+    const application = (run: ApplicationRun) =>
+      run.name === 'p1' ? this.#keep(run) : this.#pass(run)
     // Target the peer that opens the barrier, whose state must survive that peer's faults.
     this.troubles = new FaultInjector({ seed, application, through, target: () => 'p1' })
   }
 
   async run(): Promise<readonly string[]> {
-    const { troubles } = this
-    await troubles.run(20_000)
+    const { troubles: injector } = this
+    await injector.run(20_000)
     this.#isOver = true
     const before = new Map(this.#passed)
     const passesAgain = (name: string) =>
       name === 'p1' || (this.#passed.get(name) ?? 0) > (before.get(name) ?? 0)
-    const names = troubles.cluster.members.map(({ name }) => name)
-    await troubles.expect('each passes when it stays open', () => names.every(passesAgain))
-    return [...troubles.problems]
+    const names = injector.cluster.members.map(({ name }) => name)
+    await injector.expect('each passes when it stays open', () => names.every(passesAgain))
+    return [...injector.problems]
   }
 
   get #now(): number {

@@ -18,69 +18,69 @@ class Rounds {
   rounds = 0
 
   constructor(seed: number, through: ((peer: Peer) => Peer) | undefined) {
-    const application = async (life: ApplicationRun) => {
-      void this.#observe(life)
-      while (!this.#end.signal.aborted) await this.#takePart(life)
+    const application = async (run: ApplicationRun) => {
+      void this.#observe(run)
+      while (!this.#end.signal.aborted) await this.#takePart(run)
     }
     this.troubles = new FaultInjector({ seed, application, through })
   }
 
   async run(): Promise<readonly string[]> {
-    const { troubles } = this
-    await troubles.run(30_000)
+    const { troubles: injector } = this
+    await injector.run(30_000)
     const before = new Map(this.#grants)
     const again = () =>
-      troubles.cluster.members.every(
+      injector.cluster.members.every(
         ({ name }) => (this.#grants.get(name) ?? 0) > (before.get(name) ?? 0),
       )
-    await troubles.expect('each takes part again', again)
-    if (troubles.problems.size > 0) return [...troubles.problems]
+    await injector.expect('each takes part again', again)
+    if (injector.problems.size > 0) return [...injector.problems]
     this.#end.abort(new Error('over'))
     const isEmpty = ({ peer }: { peer: Peer }) => peer.state.local.get(path) === undefined
-    await troubles.expect('no key is left', () => troubles.lives().every(isEmpty))
-    return [...troubles.problems]
+    await injector.expect('no key is left', () => injector.runs().every(isEmpty))
+    return [...injector.problems]
   }
 
-  async #takePart(life: ApplicationRun): Promise<void> {
+  async #takePart(run: ApplicationRun): Promise<void> {
     const { problems } = this.troubles
     let one: Participation
     try {
-      one = await doubleBarrier(life.peer, 'rounds', { count }).enter({ signal: this.#end.signal })
+      one = await doubleBarrier(run.peer, 'rounds', { count }).enter({ signal: this.#end.signal })
     } catch (error) {
       const isOver = error === this.#end.signal.reason || isSessionOver(error)
       if (!isOver) throw error
       return
     }
-    this.#in.set(life, one)
-    this.#grants.set(life.name, (this.#grants.get(life.name) ?? 0) + 1)
-    if (this.#over.has(one.round)) problems.add(`${life.name} is in a round that is over`)
-    await life.pause(1, 100)
-    this.#in.delete(life)
-    await this.#leave(life, one)
+    this.#in.set(run, one)
+    this.#grants.set(run.name, (this.#grants.get(run.name) ?? 0) + 1)
+    if (this.#over.has(one.round)) problems.add(`${run.name} is in a round that is over`)
+    await run.pause(1, 100)
+    this.#in.delete(run)
+    await this.#leave(run, one)
     this.#over.add(one.round)
     for (const [other, { round, isHeld }] of this.#in) {
-      const runs = other.life.process.isRunning
+      const runs = other.run.process.isRunning
       if (runs && round === one.round && isHeld)
         problems.add(`${other.name} is still in a round that has ended`)
     }
   }
 
   /** Leaves, and retries if the peer was cut off. */
-  async #leave(life: ApplicationRun, one: Participation): Promise<void> {
+  async #leave(run: ApplicationRun, one: Participation): Promise<void> {
     for (;;) {
       try {
         return await one.leave()
       } catch (error) {
         if (!isSessionOver(error)) throw error
-        await life.pause(100, 200)
+        await run.pause(100, 200)
       }
     }
   }
 
   /** Checks at every revision that a round opens with exactly `count` participants. */
-  async #observe({ life, name }: ApplicationRun): Promise<void> {
+  async #observe({ run, name }: ApplicationRun): Promise<void> {
     const members = new Set<string>()
-    for await (const batch of life.peer.state.watch(path, { from: 'snapshot' })) {
+    for await (const batch of run.peer.state.watch(path, { from: 'snapshot' })) {
       if (batch.type === 'resync') {
         members.clear()
         for (const each of batch.entries) if (each.path !== path) members.add(each.path)
@@ -170,27 +170,27 @@ describe('double barriers in the simulated world', function () {
     void Promise.all([own, other]).then(() => {
       areIn = true
     })
-    const told: unknown[] = []
+    const reported: unknown[] = []
     const leave = async (entered: Promise<Participation> | undefined) => {
       const leaving = (await entered)?.leave()
       leaving?.then(
-        () => told.push('left'),
-        ({ code }) => told.push(code),
+        () => reported.push('left'),
+        ({ code }) => reported.push(code),
       )
     }
     await cluster.until('both are in', () => areIn)
     cluster.isolate(member)
     void leave(own)
-    await cluster.until('the call rejects', () => told.length > 0, 20_000)
-    assert.deepEqual(told.splice(0), ['ERR_QUORATE_SESSION_OVER'])
+    await cluster.until('the call rejects', () => reported.length > 0, 20_000)
+    assert.deepEqual(reported.splice(0), ['ERR_QUORATE_SESSION_OVER'])
     cluster.rejoin(member)
     await cluster.until('it is back', areThere, 20_000)
     void leave(own)
     await cluster.run(1_000)
-    assert.deepEqual(told, [], 'the other one is still in')
+    assert.deepEqual(reported, [], 'the other one is still in')
     void leave(other)
-    await cluster.until('both have left', () => told.length === 2)
-    assert.deepEqual(told, ['left', 'left'])
+    await cluster.until('both have left', () => reported.length === 2)
+    assert.deepEqual(reported, ['left', 'left'])
   })
 
   const sabotages: [string, RegExp, (peer: Peer) => Peer][] = [

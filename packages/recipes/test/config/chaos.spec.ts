@@ -34,7 +34,7 @@ class Updates {
 
   constructor(seed: number, through: ((peer: Peer) => Peer) | undefined) {
     this.#seed = seed
-    const application = (life: ApplicationRun) => this.#run(life)
+    const application = (run: ApplicationRun) => this.#run(run)
     this.troubles = new FaultInjector({ seed, application, through })
   }
 
@@ -43,17 +43,17 @@ class Updates {
   }
 
   async run(): Promise<readonly string[]> {
-    const { troubles } = this
-    await troubles.run(20_000)
+    const { troubles: injector } = this
+    await injector.run(20_000)
     this.#isOver = true
     const values = () => [...this.#open.values()].map(({ value }) => value.n)
     const { surely } = this.#counted
     const isLast = () => values().every((n) => n === values()[0] && n >= surely)
-    await troubles.expect('each has the last value', () => values().length === 5 && isLast())
+    await injector.expect('each has the last value', () => values().length === 5 && isLast())
     const [n = 0] = values()
     const { perhaps } = this.#counted
-    if (n > this.#counted.surely + perhaps) troubles.problems.add(`it is ${n}: more than was made`)
-    return [...troubles.problems]
+    if (n > this.#counted.surely + perhaps) injector.problems.add(`it is ${n}: more than was made`)
+    return [...injector.problems]
   }
 
   async #run({ name, peer, pause }: ApplicationRun): Promise<void> {

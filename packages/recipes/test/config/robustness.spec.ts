@@ -28,7 +28,7 @@ describe('a configuration', () => {
     cluster = new SimulatedCluster(5, 3)
     const [first] = cluster.members as [Member]
     for (const member of cluster.members) member.start()
-    peer = first.life?.peer ?? assert.fail()
+    peer = first.run?.peer ?? assert.fail()
     await cluster.until('the cluster is ready', () => peer.state.session.isHeld)
     validate = (value) => ({ value })
   })
@@ -73,13 +73,13 @@ describe('a configuration', () => {
     }
     const opened = await open({ a: 0, b: [{ c: 0, d: 0 }] })
     await store('{"b":[{"d":1,"c":2}],"a":1}')
-    const told: unknown[] = []
-    opened.on('config:change', ({ value }) => told.push(value))
+    const reported: unknown[] = []
+    opened.on('config:change', ({ value }) => reported.push(value))
     await done(opened.update((value) => value))
     await store('{"a":1,"b":[{"c":2,"d":1}]}')
-    assert.deepEqual(told, [])
+    assert.deepEqual(reported, [])
     await store('{"a":1,"b":[{"c":1,"d":2}]}')
-    assert.deepEqual(told, [{ a: 1, b: [{ c: 1, d: 2 }] }])
+    assert.deepEqual(reported, [{ a: 1, b: [{ c: 1, d: 2 }] }])
   })
 
   for (const [what, answer] of [

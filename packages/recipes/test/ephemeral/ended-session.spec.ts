@@ -28,30 +28,30 @@ describe('an ephemeral key of a session that ends', function () {
   async function ask(seed: number, make: (peer: Peer) => Promise<unknown>) {
     const cluster = new SimulatedCluster(seed, 3)
     for (const member of cluster.members) member.start()
-    const isThere = ({ life }: Member) => life?.peer.state.session.isHeld === true
+    const isThere = ({ run }: Member) => run?.peer.state.session.isHeld === true
     await cluster.until('the cluster is ready', () => cluster.members.every(isThere))
-    const asker = cluster.members.find(({ life }) => life?.peer.isLeader === false)
-    assert.ok(asker?.life !== undefined)
-    const { peer, process } = asker.life
+    const asker = cluster.members.find(({ run }) => run?.peer.isLeader === false)
+    assert.ok(asker?.run !== undefined)
+    const { peer, process } = asker.run
     const others = cluster.members.filter((member) => member !== asker)
     await cluster.run(50 + 7 * seed)
-    for (const { life } of others) life?.process.pause()
+    for (const { run } of others) run?.process.pause()
     const { id } = peer.state.session
-    let told: { readonly error: unknown; readonly isHeld: boolean } | undefined
+    let reported: { readonly error: unknown; readonly isHeld: boolean } | undefined
     process.arrive('stream', () => {
-      const tell = (error?: unknown) => {
-        told = { error, isHeld: peer.state.session.isHeld }
+      const report = (error?: unknown) => {
+        reported = { error, isHeld: peer.state.session.isHeld }
       }
-      make(peer).then(() => tell(), tell)
+      make(peer).then(() => report(), report)
     })
     await cluster.run(6_000 + 40 * seed)
     cluster.topology.weather = { ...cluster.topology.weather, jitterMs: 30 }
-    for (const { life } of others) life?.process.resume()
-    await cluster.until('the call settles', () => told !== undefined)
+    for (const { run } of others) run?.process.resume()
+    await cluster.until('the call settles', () => reported !== undefined)
     const isNext = () => peer.state.session.isHeld && peer.state.session.id !== id
     await cluster.until('the next session has begun', isNext)
     assert.deepEqual(cluster.fatal, [])
-    return { ...told, state: peer.state }
+    return { ...reported, state: peer.state }
   }
 
   for (const [what, make] of Object.entries(ways)) {

@@ -27,8 +27,8 @@ class Chaos {
   #isOver = false
 
   constructor(seed: number, through?: (peer: Peer) => Peer) {
-    const application = async (life: ApplicationRun) => {
-      await Promise.all([this.#watch(life), this.#work(life), this.#work(life), this.#hold(life)])
+    const application = async (run: ApplicationRun) => {
+      await Promise.all([this.#watch(run), this.#work(run), this.#work(run), this.#hold(run)])
     }
     const target = () => [...this.#holders][0]?.name
     this.troubles = new FaultInjector({ seed, application, through, target })
@@ -65,7 +65,7 @@ class Chaos {
     }
   }
 
-  async #work({ peer: { state }, life, pause }: ApplicationRun): Promise<void> {
+  async #work({ peer: { state }, run, pause }: ApplicationRun): Promise<void> {
     const { world } = this.troubles.cluster
     while (!this.#isOver) {
       const path = `/r/${world.pick([1, 2, 3])}`
@@ -74,7 +74,7 @@ class Chaos {
       const key = await state.get(path)
       const revision = key?.revision ?? 0
       this.book.read({ path, revision, floor })
-      const { signal } = this.#patience(life)
+      const { signal } = this.#patience(run)
       if (world.chance(0.5)) {
         await this.#attempt({ value }, () => state.set(path, bytesOf(value), { signal }))
       } else {
@@ -87,7 +87,7 @@ class Chaos {
     }
   }
 
-  async #hold({ name, peer: { state }, life, pause }: ApplicationRun): Promise<void> {
+  async #hold({ name, peer: { state }, run, pause }: ApplicationRun): Promise<void> {
     const path = '/held'
     while (!this.#isOver) {
       const value = this.#value()
@@ -95,7 +95,7 @@ class Chaos {
       const revision = await this.#attempt({ value }, make)
       const { id } = state.session
       const isHeld = () => state.session.id === id && state.session.isHeld
-      const holder = { name, path, isHeld: () => life.process.isRunning && isHeld() }
+      const holder = { name, path, isHeld: () => run.process.isRunning && isHeld() }
       if (revision !== undefined) {
         this.#holders.add(holder)
         // Sometimes hold the key for longer than the session timeout.
@@ -132,7 +132,7 @@ class Chaos {
   }
 
   /** Returns a controller that sometimes aborts early. */
-  #patience({ process: { clock } }: ApplicationRun['life']): AbortController {
+  #patience({ process: { clock } }: ApplicationRun['run']): AbortController {
     const { world } = this.troubles.cluster
     const patience = new AbortController()
     if (world.chance(0.3))

@@ -19,7 +19,7 @@ interface Read {
   readonly floor: number
 }
 
-interface Told {
+interface Reported {
   readonly revision: number
   readonly path: string
 }
@@ -29,14 +29,17 @@ export class KeyHistory {
   /** The highest revision returned to any client. */
   floor = 0
   readonly #batches = new Map<number, string>()
-  readonly #changes: Told[] = []
+  readonly #changes: Reported[] = []
   readonly #appliedAt = new Map<string, number>()
   readonly #writes: Write[] = []
   readonly #reads: Read[] = []
 
   /** The number of completed operations. */
   get size(): number {
-    return this.#writes.filter(({ told }) => told !== undefined).length + this.#reads.length
+    return (
+      this.#writes.filter(({ told: reported }) => reported !== undefined).length +
+      this.#reads.length
+    )
   }
 
   /** Records a batch from a watch on all keys. */
@@ -67,13 +70,13 @@ export class KeyHistory {
 
   /** Runs the final checks, once all results and watch batches have arrived. */
   conclude(): void {
-    for (const { value, together = value, told } of this.#writes) {
+    for (const { value, together = value, told: reported } of this.#writes) {
       const at = this.#appliedAt.get(value)
       if (this.#appliedAt.get(together) !== at) this.problems.add(`${value} is applied in part`)
       const became = at === undefined ? 'not-applied' : 'applied'
       // A process that was killed meanwhile got no result.
-      if (told === undefined || told === became) continue
-      this.problems.add(`${value} is ${became}, but was reported as ${told}`)
+      if (reported === undefined || reported === became) continue
+      this.problems.add(`${value} is ${became}, but was reported as ${reported}`)
     }
     this.#changes.sort((a, b) => a.revision - b.revision)
     for (const read of this.#reads) this.#checkRead(read)

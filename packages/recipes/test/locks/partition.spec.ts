@@ -22,21 +22,21 @@ describe('recipes in a partition', function () {
     cluster = new SimulatedCluster(7, 3)
     ;[first, second] = cluster.members as [Member, Member, Member]
     for (const member of cluster.members) member.start()
-    const isThere = ({ life }: Member) => life?.peer.state.session.isHeld === true
+    const isThere = ({ run }: Member) => run?.peer.state.session.isHeld === true
     await cluster.until('the cluster is ready', () => cluster.members.every(isThere))
   })
 
   afterEach(() => assert.deepEqual(cluster.fatal, []))
 
-  const lockOf = ({ life }: Member) => {
-    assert.ok(life !== undefined)
-    return lock(life.peer, 'contended')
+  const lockOf = ({ run }: Member) => {
+    assert.ok(run !== undefined)
+    return lock(run.peer, 'contended')
   }
 
   /** Calls it in the member's process. */
-  function ask<T>({ life }: Member, call: () => Promise<T>): Outcome<T> {
+  function ask<T>({ run }: Member, call: () => Promise<T>): Outcome<T> {
     const outcome: Outcome<T> = { isDone: false }
-    life?.process.arrive('stream', () => {
+    run?.process.arrive('stream', () => {
       call().then(
         (value) => Object.assign(outcome, { value, isDone: true }),
         (error) => Object.assign(outcome, { error, isDone: true }),
@@ -60,17 +60,17 @@ describe('recipes in a partition', function () {
   }
 
   it('an isolated peer reports that its session is suspended, and then that it has expired', async () => {
-    const told: string[] = []
+    const reported: string[] = []
     for (const event of ['session:suspend', 'session:resume', 'session:expire'] as const) {
-      first.life?.peer.on(event, () => told.push(event))
+      first.run?.peer.on(event, () => reported.push(event))
     }
     cluster.isolate(first)
-    await cluster.until('it is suspended', () => told.length === 1)
+    await cluster.until('it is suspended', () => reported.length === 1)
     cluster.rejoin(first)
-    await cluster.until('it is resumed', () => told.length === 2)
+    await cluster.until('it is resumed', () => reported.length === 2)
     cluster.isolate(first)
-    await cluster.until('it has expired', () => told.length === 4)
-    assert.deepEqual(told, [
+    await cluster.until('it has expired', () => reported.length === 4)
+    assert.deepEqual(reported, [
       'session:suspend',
       'session:resume',
       'session:suspend',
@@ -89,12 +89,12 @@ describe('recipes in a partition', function () {
     assert.ok(cluster.world.now - since > sessionMs / 2, 'a short partition does not abort it')
     assert.equal(next.isDone, false)
     assert.equal((held.signal.reason as { code: string }).code, 'ERR_QUORATE_SESSION_OVER')
-    const heir = await done(next)
-    assert.ok(heir.fencingToken > held.fencingToken)
+    const transferee = await done(next)
+    assert.ok(transferee.fencingToken > held.fencingToken)
     cluster.rejoin(first)
     await cluster.run(8_000)
     assert.equal(
-      heir.isHeld,
+      transferee.isHeld,
       true,
       'the old holder does not disturb the new one after reconnecting',
     )
@@ -105,12 +105,12 @@ describe('recipes in a partition', function () {
     const held = await heldBy(first)
     const next = ask(second, () => lockOf(second).acquire())
     await cluster.run(200)
-    first.life?.process.pause()
+    first.run?.process.pause()
     await done(next)
     assert.equal(held.signal.aborted, false, 'none of its code has run')
     assert.equal(held.isHeld, false)
     assert.equal(held.signal.aborted, true)
-    first.life?.process.resume()
+    first.run?.process.resume()
     await cluster.run(8_000)
     assert.equal((await queue()).length, 1)
   })

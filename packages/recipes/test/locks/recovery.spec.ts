@@ -10,13 +10,13 @@ describe('a lock, when the cluster is recovered', function () {
     const cluster = new SimulatedCluster(7, 5)
     const [holder, survivor, ...lost] = cluster.members as [Member, Member, ...Member[]]
     for (const member of cluster.members) member.start()
-    const isThere = ({ life }: Member) => life?.peer.state.session.isHeld === true
+    const isThere = ({ run }: Member) => run?.peer.state.session.isHeld === true
     await cluster.until('the cluster is ready', () => cluster.members.every(isThere))
 
     /** Calls it in the member's process, and waits for the answer. */
-    async function ask<T>({ life }: Member, call: () => Promise<T>): Promise<T> {
+    async function ask<T>({ run }: Member, call: () => Promise<T>): Promise<T> {
       const answer: { value?: T; error?: unknown; isThere: boolean } = { isThere: false }
-      life?.process.arrive('stream', () => {
+      run?.process.arrive('stream', () => {
         call().then(
           (value) => Object.assign(answer, { value, isThere: true }),
           (error) => Object.assign(answer, { error, isThere: true }),
@@ -28,8 +28,8 @@ describe('a lock, when the cluster is recovered', function () {
     }
     const acquire = (member: Member) =>
       ask<Held>(member, async () => {
-        assert.ok(member.life !== undefined)
-        return await lock(member.life.peer, 'job').acquire()
+        assert.ok(member.run !== undefined)
+        return await lock(member.run.peer, 'job').acquire()
       })
 
     cluster.isolate(survivor)
@@ -37,7 +37,7 @@ describe('a lock, when the cluster is recovered', function () {
     const held = await acquire(holder)
     for (const member of lost) member.crash()
     cluster.rejoin(survivor)
-    await ask(survivor, async () => await survivor.life?.peer.recover({ acceptDataLoss: true }))
+    await ask(survivor, async () => await survivor.run?.peer.recover({ acceptDataLoss: true }))
     const next = await acquire(survivor)
     assert.ok(next.isHeld)
     assert.equal(held.isHeld, false)

@@ -24,12 +24,12 @@ describe('a ticket', () => {
   it('is valid while its key exists and its session is held', () => {
     const { peer, session, keys } = aPeer()
     const ownKey = new OwnKey(peer, 'lock', { path, revision: 7 })
-    assert.equal(ownKey.standing, 'stands')
+    assert.equal(ownKey.status, 'stands')
     session.isHeld = false
-    assert.equal(ownKey.standing, 'session-over')
+    assert.equal(ownKey.status, 'session-over')
     session.isHeld = true
     keys.clear()
-    assert.equal(ownKey.standing, 'removed')
+    assert.equal(ownKey.status, 'removed')
   })
 
   it('reports the end of its session, not a removal, once a new session has begun', () => {
@@ -37,7 +37,7 @@ describe('a ticket', () => {
     const ownKey = new OwnKey(peer, 'lock', { path, revision: 7 })
     session.id = 's2'
     keys.clear()
-    assert.equal(ownKey.standing, 'session-over')
+    assert.equal(ownKey.status, 'session-over')
     assert.equal(
       (ownKey.reason('session-over') as { code: string }).code,
       'ERR_QUORATE_SESSION_OVER',
@@ -56,6 +56,6 @@ describe('a ticket', () => {
     const ownKey = new OwnKey(peer, 'lock', { path, revision: 7 })
     lost.abort()
     session.signal = new AbortController().signal
-    assert.equal(ownKey.standing, 'session-over')
+    assert.equal(ownKey.status, 'session-over')
   })
 })

@@ -24,8 +24,8 @@ class Work {
   again = 0
 
   constructor(seed: number, through: ((peer: Peer) => Peer) | undefined) {
-    const application = async (life: ApplicationRun) => {
-      await Promise.all([this.#produce(life), this.#consume(life)])
+    const application = async (run: ApplicationRun) => {
+      await Promise.all([this.#produce(run), this.#consume(run)])
     }
     // Target the longest-running consumer, which is the most likely to hold an item too long.
     const target = () => [...this.#held.keys()][0]?.name
@@ -33,28 +33,28 @@ class Work {
   }
 
   async run(): Promise<readonly string[]> {
-    const { troubles } = this
-    await troubles.run(20_000, () => this.#look())
+    const { troubles: injector } = this
+    await injector.run(20_000, () => this.#look())
     this.#isOver = true
     const isDone = () =>
       [...this.#put].every((one) => this.#done.has(one) || this.#maybeDone.has(one))
-    await troubles.expect('all that was put is done', isDone)
-    if (troubles.problems.size > 0) return [...troubles.problems]
+    await injector.expect('all that was put is done', isDone)
+    if (injector.problems.size > 0) return [...injector.problems]
     // A peer that has just restarted has an empty replica, so require a session.
     const isEmpty = ({ peer: { state } }: { peer: Peer }) =>
       state.session.isHeld && state.local.children(`${folder}/items`).names.length === 0
-    await troubles.expect('the queue is empty', () => troubles.lives().every(isEmpty))
+    await injector.expect('the queue is empty', () => injector.runs().every(isEmpty))
     this.#firsts.sort((a, b) => (a.token < b.token ? -1 : 1))
     const paths = this.#firsts.map(({ path }) => Number(path))
     const isInOrder = paths.every((path, i) => i === 0 || path > (paths[i - 1] ?? 0))
-    if (!isInOrder) troubles.problems.add('items were first taken in another order')
+    if (!isInOrder) injector.problems.add('items were first taken in another order')
     this.#checkCounter()
-    return [...troubles.problems]
+    return [...injector.problems]
   }
 
   #checkCounter(): void {
-    const [life] = this.troubles.lives()
-    const value = life?.peer.state.local.get('/recipes/counters/done')?.value
+    const [run] = this.troubles.runs()
+    const value = run?.peer.state.local.get('/recipes/counters/done')?.value
     const sum = BigInt(new TextDecoder().decode(value))
     const { surely, perhaps } = this.#counted
     if (sum >= surely && sum <= surely + perhaps) return
@@ -75,19 +75,19 @@ class Work {
     }
   }
 
-  async #consume(life: ApplicationRun): Promise<void> {
+  async #consume(run: ApplicationRun): Promise<void> {
     for (;;) {
-      const item = await queue(life.peer, 'work', { capacity }).take()
+      const item = await queue(run.peer, 'work', { capacity }).take()
       const one = new TextDecoder().decode(item.value)
       if (item.attempt > 1) this.again++
-      else this.#firsts.push({ token: item.fencingToken, path: itemNumber(life.peer, one) })
-      this.#held.set(life, item)
+      else this.#firsts.push({ token: item.fencingToken, path: itemNumber(run.peer, one) })
+      this.#held.set(run, item)
       const { world } = this.troubles.cluster
       // Sometimes hold the item for longer than the session timeout.
-      await life.pause(1, world.chance(0.04) ? 9_000 : 300)
-      this.#held.delete(life)
+      await run.pause(1, world.chance(0.04) ? 9_000 : 300)
+      this.#held.delete(run)
       if (world.chance(0.2)) await item.giveBack()
-      else await this.#finish(life, item, one)
+      else await this.#finish(run, item, one)
     }
   }
 
@@ -114,8 +114,8 @@ class Work {
   /** Checks the invariants after every event. */
   #look(): void {
     const holders = new Map<string, string>()
-    for (const [{ name, life }, item] of this.#held) {
-      if (!life.process.isRunning || !item.isHeld) continue
+    for (const [{ name, run }, item] of this.#held) {
+      if (!run.process.isRunning || !item.isHeld) continue
       const one = new TextDecoder().decode(item.value)
       const other = holders.get(one)
       if (other !== undefined) {
@@ -123,7 +123,7 @@ class Work {
       }
       holders.set(one, name)
     }
-    for (const { peer } of this.troubles.lives()) {
+    for (const { peer } of this.troubles.runs()) {
       const { length } = peer.state.local.children(`${folder}/items`).names
       if (length > capacity) this.troubles.problems.add(`there are ${length} items`)
     }

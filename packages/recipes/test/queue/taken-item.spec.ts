@@ -18,8 +18,8 @@ describe('a taken item', () => {
     await cluster.until('the cluster is ready', () =>
       peers.every(({ state, leader }) => state.session.isHeld && leader !== undefined),
     )
-    holder = cluster.members.find(({ life }) => life?.peer.isLeader === false) ?? assert.fail()
-    peer = holder.life?.peer ?? assert.fail()
+    holder = cluster.members.find(({ run }) => run?.peer.isLeader === false) ?? assert.fail()
+    peer = holder.run?.peer ?? assert.fail()
     operator = peers.find((peer) => peer.isLeader) ?? assert.fail()
     let taken: TakenItem | undefined
     const work = queue(peer, 'work', { capacity: 1 })

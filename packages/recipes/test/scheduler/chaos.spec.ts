@@ -11,8 +11,8 @@ const everyMs = 200
 async function run(seed: number, through?: (peer: Peer) => Peer) {
   const runs = new Map<number, string>()
   const problems = new Set<string>()
-  const application = async ({ name, peer, life, pause }: ApplicationRun) => {
-    const { world } = troubles.cluster
+  const application = async ({ name, peer, run: processRun, pause }: ApplicationRun) => {
+    const { world } = injector.cluster
     const one = startScheduler(peer, 'job', {
       schedule: { every: everyMs },
       catchUp: 'all',
@@ -22,24 +22,24 @@ async function run(seed: number, through?: (peer: Peer) => Peer) {
         runs.set(at.getTime(), name)
         await pause(1, 50)
       },
-      clock: { now: () => world.now, wait: pauseIn(life) },
+      clock: { now: () => world.now, wait: pauseIn(processRun) },
     })
     one.signal.addEventListener('abort', () => problems.add(`${name}: ${one.signal.reason}`))
   }
   const target = () => [...runs.values()].at(-1)
-  const troubles = new FaultInjector({ seed, application, through, target })
-  await troubles.run(30_000)
-  const { world } = troubles.cluster
+  const injector = new FaultInjector({ seed, application, through, target })
+  await injector.run(30_000)
+  const { world } = injector.cluster
   const healedAt = world.now
   const isCaughtUp = () => [...runs.keys()].some((at) => at > healedAt + 1_000)
-  await troubles.expect('it goes on', isCaughtUp)
+  await injector.expect('it goes on', isCaughtUp)
   const all = [...runs.keys()].toSorted((a, b) => a - b)
   const [first = 0, last = 0] = [all[0], all.at(-1)]
   const due = (last - first) / everyMs + 1
-  const faults = Object.values(troubles.faults).reduce((sum, count) => sum + count, 0)
+  const faults = Object.values(injector.faults).reduce((sum, count) => sum + count, 0)
   // Each fault may stop a leader between recording an occurrence and running it.
   if (due - runs.size > faults) problems.add(`of ${due} that were due ${runs.size} ran`)
-  const found = [...troubles.problems, ...problems]
+  const found = [...injector.problems, ...problems]
   return { problems: found, runs: runs.size, leaders: new Set(runs.values()).size, faults }
 }
 

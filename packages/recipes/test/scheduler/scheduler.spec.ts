@@ -17,19 +17,19 @@ describe('a scheduler', function () {
   async function found(size: number): Promise<readonly [Member, PeerRun]> {
     cluster = new SimulatedCluster(1, size)
     runs = []
-    const lives = cluster.members.map((member) => member.start())
+    const processRuns = cluster.members.map((member) => member.start())
     const isThere = ({ peer }: PeerRun) => peer.state.session.isHeld
-    await cluster.until('the cluster is ready', () => lives.every(isThere))
-    return [cluster.members[0] ?? assert.fail(), lives[0] ?? assert.fail()]
+    await cluster.until('the cluster is ready', () => processRuns.every(isThere))
+    return [cluster.members[0] ?? assert.fail(), processRuns[0] ?? assert.fail()]
   }
 
   /** Starts a scheduler on simulated time. */
-  function start(life: PeerRun): Scheduler {
-    return startScheduler(life.peer, 'nightly', {
+  function start(run: PeerRun): Scheduler {
+    return startScheduler(run.peer, 'nightly', {
       schedule: { every: 100 },
       catchUp: 'all',
       run: ({ at }) => runs.push(at.getTime()),
-      clock: { now: () => cluster.world.now, wait: pauseIn(life) },
+      clock: { now: () => cluster.world.now, wait: pauseIn(run) },
     })
   }
 
@@ -39,8 +39,8 @@ describe('a scheduler', function () {
   }
 
   it('without a majority still stops when a signal cancels the wait', async () => {
-    const [member, life] = await found(3)
-    const one = start(life)
+    const [member, run] = await found(3)
+    const one = start(run)
     await cluster.until('it runs', () => runs.length > 0)
     cluster.isolate(member)
     const enough = new AbortController()
@@ -61,12 +61,12 @@ describe('a scheduler', function () {
   })
 
   it('warns if its record is ahead of the clock, and restarts when it is deleted', async () => {
-    const [, life] = await found(1)
-    const { state } = life.peer
+    const [, run] = await found(1)
+    const { state } = run.peer
     const last = cluster.world.now + dayMs
-    await record(life, last)
+    await record(run, last)
     const warned = once(process, 'warning') as Promise<[Error]>
-    const one = start(life)
+    const one = start(run)
     await cluster.run(1_000)
     const [{ message }] = await warned
     for (const part of ['nightly', new Date(last).toISOString(), `delete the key ${key}`]) {
@@ -80,9 +80,9 @@ describe('a scheduler', function () {
     void one.stop()
   })
   it('restarts at once if its record is not a valid time', async () => {
-    const [, life] = await found(1)
-    await record(life, 1e300)
-    const one = start(life)
+    const [, run] = await found(1)
+    await record(run, 1e300)
+    const one = start(run)
     await cluster.until('it runs', () => runs.length > 10)
     void one.stop()
   })

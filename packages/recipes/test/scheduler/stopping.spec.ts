@@ -13,18 +13,18 @@ describe('a scheduler that is stopped', function () {
     const cluster = new SimulatedCluster(7, 3)
     const { world } = cluster
     for (const member of cluster.members) member.start()
-    const isThere = ({ life }: Member) => life?.peer.state.session.isHeld === true
+    const isThere = ({ run }: Member) => run?.peer.state.session.isHeld === true
     await cluster.until('the cluster is ready', () => cluster.members.every(isThere))
-    const life = cluster.members.find(({ life }) => life?.peer.isLeader === false)?.life
-    assert.ok(life !== undefined)
+    const run = cluster.members.find(({ run }) => run?.peer.isLeader === false)?.run
+    assert.ok(run !== undefined)
     const runs: number[] = []
     for (let steps = 0; steps < 60; steps++) {
       const count = runs.length
-      const one = startScheduler(life.peer, 'job', {
+      const one = startScheduler(run.peer, 'job', {
         schedule: { every: everyMs },
         catchUp: 'all',
         run: ({ at }) => runs.push(at.getTime()),
-        clock: { now: () => world.now, wait: pauseIn(life) },
+        clock: { now: () => world.now, wait: pauseIn(run) },
       })
       await cluster.until('it runs', () => runs.length > count)
       for (let step = 0; step < steps; step++) await cluster.until('a step', nextStep())

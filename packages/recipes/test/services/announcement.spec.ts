@@ -9,7 +9,7 @@ describe('an announcement', () => {
     const cluster = new SimulatedCluster(3, 3)
     const [first] = cluster.members as [Member]
     for (const member of cluster.members) member.start()
-    const { peer, process } = first.life ?? assert.fail()
+    const { peer, process } = first.run ?? assert.fail()
     await cluster.until('there is a session', () => peer.state.session.isHeld)
     let announcement: Announcement | undefined
     process.arrive('stream', async () => {

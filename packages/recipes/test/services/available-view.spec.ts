@@ -35,19 +35,19 @@ describe('the available view', () => {
     const state = { watch: () => watchOf(counted) }
     const peer = Object.assign(events, { id: 'me', state }) as unknown as GossipPeer
     const changes = availableView(peer, 'api').changes({})
-    let told = 0
+    let reported = 0
     const watched = (async () => {
-      for await (const _ of changes) told++
+      for await (const _ of changes) reported++
     })()
     const turn = () => new Promise((resolve) => setImmediate(resolve))
     // Use microtasks, because a busy loop on that key would starve the event loop.
     for (let i = 0; i < 1_000; i++) await null
-    assert.equal(told, 1)
+    assert.equal(reported, 1)
     for (let i = 0; i < 100; i++) {
       events.emit('member:update', {})
       await turn()
     }
-    assert.equal(told, 101)
+    assert.equal(reported, 101)
     assert.ok(counted.reactions < 5, `${counted.reactions} reactions wait for the end of the peer`)
     void changes.return()
     events.emit('member:update', {})

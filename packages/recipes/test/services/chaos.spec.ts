@@ -8,20 +8,20 @@ import { type ApplicationRun, FaultInjector } from '../support/troubles.ts'
 type View = 'consistent' | 'available'
 
 async function run(seed: number, view: View, through?: (peer: Peer) => Peer) {
-  const told = new Map<string, string>()
-  let lives = 0
+  const reported = new Map<string, string>()
+  let runs = 0
   let isOver = false
   const application = async ({ name, peer, pause }: ApplicationRun) => {
-    const data = `${name}-${++lives}`
-    told.set(name, data)
+    const data = `${name}-${++runs}`
+    reported.set(name, data)
     const announcement = await services(peer, 'api', { view }).announce(data)
     while (!isOver) await pause(50, 100)
     await announcement.withdraw()
   }
-  const troubles = new FaultInjector({ seed, application, through })
-  await troubles.run(30_000)
+  const injector = new FaultInjector({ seed, application, through })
+  await injector.run(30_000)
   const listed = () =>
-    troubles.lives().map(({ peer }) => {
+    injector.runs().map(({ peer }) => {
       const watched = services(peer, 'api', { view })
       const all = new Set<string>()
       let count = 0
@@ -29,17 +29,17 @@ async function run(seed: number, view: View, through?: (peer: Peer) => Peer) {
         const one = watched.pick()
         if (one === undefined || all.has(one.id)) break
         all.add(one.id)
-        told.get(one.peer.name) === one.data ? count++ : all.add('of an earlier life')
+        reported.get(one.peer.name) === one.data ? count++ : all.add('of an earlier life')
       }
       return count === 5 && all.size === 5
     })
-  await troubles.expect('each lists all that live', () => listed().every((all) => all))
-  if (troubles.problems.size > 0)
-    return { problems: [...troubles.problems], faults: troubles.faults }
+  await injector.expect('each lists all that live', () => listed().every((all) => all))
+  if (injector.problems.size > 0)
+    return { problems: [...injector.problems], faults: injector.faults }
   isOver = true
   const none = ({ peer }: { peer: Peer }) => services(peer, 'api', { view }).pick() === undefined
-  await troubles.expect('each lists none', () => troubles.lives().every(none))
-  return { problems: [...troubles.problems], faults: troubles.faults }
+  await injector.expect('each lists none', () => injector.runs().every(none))
+  return { problems: [...injector.problems], faults: injector.faults }
 }
 
 describe('services in the simulated world', function () {

@@ -19,10 +19,10 @@ describe('an announcement that is refused', function () {
       const cluster = new SimulatedCluster(3, 3)
       const [first, second] = cluster.members as [Member, Member, Member]
       for (const member of cluster.members) member.start()
-      const isThere = ({ life }: Member) => life?.peer.state.session.isHeld === true
+      const isThere = ({ run }: Member) => run?.peer.state.session.isHeld === true
       await cluster.until('the cluster is ready', () => cluster.members.every(isThere))
-      const life = first.life ?? assert.fail()
-      const { peer, process } = life
+      const run = first.run ?? assert.fail()
+      const { peer, process } = run
       let creations = 0
       let refusals = 0
       const busy = withState(peer, ({ create }) => ({
@@ -36,7 +36,7 @@ describe('an announcement that is refused', function () {
       let announcement: Announcement | undefined
       process.arrive('stream', () => {
         const view = consistentView(busy, 'api')
-        announcement = new Announcement(view, 'first', undefined, pauseIn(life))
+        announcement = new Announcement(view, 'first', undefined, pauseIn(run))
       })
       await cluster.until('it is listed', () => announcement?.isListed === true)
 
@@ -46,7 +46,7 @@ describe('an announcement that is refused', function () {
       await cluster.until('it is refused', () => refusals > 0)
       await cluster.run(2_000)
       assert.equal(announcement?.signal.aborted, false, String(announcement?.signal.reason))
-      assert.equal(services(second.life?.peer ?? assert.fail(), 'api').pick()?.data, 'first')
+      assert.equal(services(second.run?.peer ?? assert.fail(), 'api').pick()?.data, 'first')
       assert.deepEqual(cluster.fatal, [])
     })
   }
@@ -55,7 +55,7 @@ describe('an announcement that is refused', function () {
     const cluster = new SimulatedCluster(3, 1)
     const [only] = cluster.members as [Member]
     only.start()
-    const { peer } = only.life ?? assert.fail()
+    const { peer } = only.run ?? assert.fail()
     const busy = withState(peer, () => ({
       create: () => Promise.reject(new QuorateError(codes[0], 'too much')),
     }))

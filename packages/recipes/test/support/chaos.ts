@@ -59,7 +59,7 @@ class Chaos {
     const cluster = this.#cluster
     for (const member of cluster.members) this.#start(member)
     const look = () => this.#look()
-    const isRunning = ({ life }: Member) => life?.peer.state.session.isHeld === true
+    const isRunning = ({ run }: Member) => run?.peer.state.session.isHeld === true
     await cluster.until('the cluster is ready', () => cluster.members.every(isRunning))
     this.#planFault()
     await cluster.run(this.#options.chaosMs, look)
@@ -72,10 +72,10 @@ class Chaos {
   // The applications
 
   #start(member: Member): void {
-    const life = member.start()
-    const draw = () => this.#draw(this.#options.through(life.peer))
+    const run = member.start()
+    const draw = () => this.#draw(this.#options.through(run.peer))
     const granted = (grant: Grant) => this.#onGrant(grant)
-    const contender = new Contender(this.#cluster, member.name, life, draw, granted)
+    const contender = new Contender(this.#cluster, member.name, run, draw, granted)
     this.#contenders.set(member, contender)
     contender.start()
   }
@@ -138,7 +138,7 @@ class Chaos {
 
   /** Whether the contender believes that it holds. A process that is not running never does. */
   #believes(contender: Contender, holding: Holding, isWaking: boolean): boolean {
-    const { process } = contender.life
+    const { process } = contender.run
     const { now } = this.#cluster.world
     if (!process.isRunning && !(isWaking && process.isAlive && !this.#bySignal)) {
       this.#stalledAt.set(contender, now)
@@ -158,8 +158,8 @@ class Chaos {
     for (const [{ name }] of waits()) this.#problems.add(`${name} did not get it again`)
     for (const contender of this.#contenders.values()) contender.isOver = true
     await this.#cluster.run(recoveryMs, look)
-    for (const { name, life } of this.#cluster.members) {
-      const left = life?.peer.state.local.children('/recipes').names ?? []
+    for (const { name, run } of this.#cluster.members) {
+      const left = run?.peer.state.local.children('/recipes').names ?? []
       if (left.length > 0) this.#problems.add(`${name} has keys left below ${left.join()}`)
     }
   }
@@ -204,7 +204,7 @@ class Chaos {
   }
 
   #begin(kind: string, member: Member): void {
-    const process = member.life?.process
+    const process = member.run?.process
     if (kind === 'crash') {
       member.crash()
       this.#contenders.delete(member)
@@ -216,10 +216,10 @@ class Chaos {
 
   #end(member: Member): void {
     if (!this.#faulty.delete(member)) return
-    if (member.life === undefined) this.#start(member)
+    if (member.run === undefined) this.#start(member)
     else {
       this.#look(member)
-      member.life.process.resume()
+      member.run.process.resume()
       this.#cluster.rejoin(member)
     }
   }

@@ -119,7 +119,7 @@ export class Member {
   readonly #size: number
   readonly #disk: SimulatedDisk
   #boots = 0
-  life: PeerRun | undefined
+  run: PeerRun | undefined
 
   constructor(cluster: SimulatedCluster, machine: number, size: number) {
     this.#cluster = cluster
@@ -158,17 +158,17 @@ export class Member {
     }
     const peer = new Peer(onPorts(this.#cluster.portsOf(process, this.#disk), settings), settings)
     peer.on('fatal', ({ error }) => this.#cluster.fatal.push(`${this.name}: ${error}`))
-    this.life = { process, peer }
-    return this.life
+    this.run = { process, peer }
+    return this.run
   }
 
   /** Kills the process at once, and closes its sockets as the kernel would. */
   crash(): void {
-    if (this.life === undefined) return
-    const { process } = this.life
+    if (this.run === undefined) return
+    const { process } = this.run
     process.kill()
     this.#cluster.close(process)
     this.#disk.crash()
-    this.life = undefined
+    this.run = undefined
   }
 }

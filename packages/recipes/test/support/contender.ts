@@ -24,7 +24,7 @@ export interface Grant {
 
 export class Contender {
   readonly name: string
-  readonly life: PeerRun
+  readonly run: PeerRun
   readonly #cluster: SimulatedCluster
   readonly #draw: () => Contest
   readonly #granted: (grant: Grant) => void
@@ -36,24 +36,24 @@ export class Contender {
   constructor(
     cluster: SimulatedCluster,
     name: string,
-    life: PeerRun,
+    processRun: PeerRun,
     draw: () => Contest,
     granted: (grant: Grant) => void,
   ) {
     this.#cluster = cluster
     this.name = name
-    this.life = life
+    this.run = processRun
     this.#draw = draw
     this.#granted = granted
   }
 
   /** Starts contending inside the simulated process. */
   start(): void {
-    this.life.process.arrive('stream', () => void this.#contend())
+    this.run.process.arrive('stream', () => void this.#contend())
   }
 
   async #contend(): Promise<void> {
-    await this.life.peer.ready()
+    await this.run.peer.ready()
     while (!this.isOver) {
       await this.#once()
       await this.#pause(1, 60)
@@ -95,7 +95,7 @@ export class Contender {
   }
 
   #later(ms: number, run: () => void): () => void {
-    const { clock } = this.life.process
+    const { clock } = this.run.process
     return clock.setTimer(clock.now() + ms, run)
   }
 }

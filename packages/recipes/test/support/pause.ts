@@ -2,7 +2,7 @@
 import type { Pause } from '../../src/waiting/pause.ts'
 import type { Member } from './cluster.ts'
 
-type PeerRun = Pick<NonNullable<Member['life']>, 'process'>
+type PeerRun = Pick<NonNullable<Member['run']>, 'process'>
 
 export function pauseIn({ process: { clock } }: PeerRun): Pause {
   return (ms, signal) =>

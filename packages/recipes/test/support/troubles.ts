@@ -3,13 +3,13 @@ import type { Peer } from 'quorate'
 import { type Member, type PeerRun, SimulatedCluster } from './cluster.ts'
 
 /** The code that a peer runs in its process after every start. */
-export type Application = (life: ApplicationRun) => Promise<void>
+export type Application = (processRun: ApplicationRun) => Promise<void>
 
 export interface ApplicationRun {
   readonly name: string
   /** The peer that recipes receive. `life.peer` is the unwrapped one. */
   readonly peer: Peer
-  readonly life: PeerRun
+  readonly run: PeerRun
   readonly pause: (fromMs: number, toMs: number) => Promise<void>
 }
 
@@ -41,7 +41,7 @@ export class FaultInjector {
   async run(chaosMs: number, look?: () => void): Promise<void> {
     const { cluster } = this
     for (const member of cluster.members) this.#start(member)
-    await cluster.until('the cluster is ready', () => this.lives().every(isConnected))
+    await cluster.until('the cluster is ready', () => this.runs().every(isConnected))
     this.#plan(cluster.world.now + chaosMs)
     await cluster.run(chaosMs, look)
     for (const member of [...this.#faulty]) this.#end(member)
@@ -57,26 +57,26 @@ export class FaultInjector {
     }
   }
 
-  lives(): PeerRun[] {
-    return this.cluster.members.flatMap(({ life }) => life ?? [])
+  runs(): PeerRun[] {
+    return this.cluster.members.flatMap(({ run: processRun }) => processRun ?? [])
   }
 
   #start(member: Member): void {
     const { world } = this.cluster
-    const life = member.start()
+    const processRun = member.start()
     const { application, through = (peer) => peer } = this.#options
-    const peer = through(life.peer)
+    const peer = through(processRun.peer)
     const pause = (fromMs: number, toMs: number) => {
       const { promise, resolve } = Promise.withResolvers<void>()
-      const { clock } = life.process
+      const { clock } = processRun.process
       clock.setTimer(clock.now() + world.between(fromMs, toMs), resolve)
       return promise
     }
     const run = async () => {
-      await life.peer.ready()
-      await application({ name: member.name, peer, life, pause })
+      await processRun.peer.ready()
+      await application({ name: member.name, peer, run: processRun, pause })
     }
-    life.process.arrive('stream', () => {
+    processRun.process.arrive('stream', () => {
       run().catch((error) => this.problems.add(`${member.name}: ${error}`))
     })
   }
@@ -100,7 +100,7 @@ export class FaultInjector {
     const lasts = kind === 'long-pause' ? world.between(5_500, 9_000) : world.between(20, 8_000)
     this.faults[kind] = (this.faults[kind] ?? 0) + 1
     this.#faulty.add(member)
-    const process = member.life?.process
+    const process = member.run?.process
     if (kind === 'crash') member.crash()
     else if (kind === 'suspend') process?.suspend()
     else if (kind.startsWith('cut')) this.cluster.isolate(member, kind === 'cut-one-way')
@@ -110,9 +110,9 @@ export class FaultInjector {
 
   #end(member: Member): void {
     if (!this.#faulty.delete(member)) return
-    if (member.life === undefined) this.#start(member)
+    if (member.run === undefined) this.#start(member)
     else {
-      member.life.process.resume()
+      member.run.process.resume()
       this.cluster.rejoin(member)
     }
   }

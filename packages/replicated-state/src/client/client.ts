@@ -50,7 +50,7 @@ interface SessionOperations {
 export interface ClientOptions {
   readonly timing: Timing
   readonly outbox: Outbox
-  readonly upstream: LeaderRoute
+  readonly route: LeaderRoute
   /** The number of live sessions and the limits on operations, as far as they are known. */
   readonly state: { readonly sessions: Pick<Sessions, 'size'>; readonly limits: Limits }
 }
@@ -169,11 +169,11 @@ export class Client {
 
   /** Sends as many operations as the window allows. */
   flush(now: Instant): void {
-    const { upstream, outbox } = this.#options
+    const { route, outbox } = this.#options
     const pending = this.#current
-    if (pending === undefined || !upstream.isReachable) return
+    if (pending === undefined || !route.isReachable) return
     const isStalled = this.#sent > 0 && now >= this.#progressAt + this.#retryTimeoutMs()
-    if (isStalled || upstream.generation !== this.#sentGeneration) {
+    if (isStalled || route.generation !== this.#sentGeneration) {
       if (this.#sent > 0) outbox.mark('operations-resent')
       this.#stalls = isStalled ? this.#stalls + 1 : 0
       this.#restart()
@@ -182,7 +182,7 @@ export class Client {
     // After a stall, send little: the earlier messages may still be queued, or the leader may be
     // overloaded. Send a candidate little too: it is short of time, and its votes queue behind
     // this.
-    const isAsking = this.#stalls > 0 || !upstream.isLeaderKnown
+    const isAsking = this.#stalls > 0 || !route.isLeaderKnown
     const messages = isAsking ? 1 : maxMessagesInFlight
     const bytes = isAsking ? targetRetryBytes : targetMessageBytes
     while (this.#messages.length < messages) {
@@ -191,7 +191,7 @@ export class Client {
   }
 
   deadline(): Instant | undefined {
-    if (this.#sent === 0 || !this.#options.upstream.isReachable) return undefined
+    if (this.#sent === 0 || !this.#options.route.isReachable) return undefined
     return this.#progressAt + this.#retryTimeoutMs()
   }
 
@@ -200,7 +200,7 @@ export class Client {
     const { operations, settled } = pending
     const next = operations.at(this.#sent)
     if (next === undefined) return false
-    if (next.size > targetBytes && !this.#options.upstream.isLeaderKnown) return false
+    if (next.size > targetBytes && !this.#options.route.isLeaderKnown) return false
     if (this.#sent === 0) this.#progressAt = now
     const first = settled + 1 + this.#sent
     const batch: Operation[] = []
@@ -213,7 +213,7 @@ export class Client {
       this.#sent++
     }
     this.#messages.push(settled + this.#sent)
-    this.#options.upstream.send({
+    this.#options.route.send({
       type: 'operations',
       session: pending.handle,
       first,
@@ -283,7 +283,7 @@ export class Client {
   #restart(): void {
     this.#sent = 0
     this.#messages.clear()
-    this.#sentGeneration = this.#options.upstream.generation
+    this.#sentGeneration = this.#options.route.generation
     this.#inFlightWeight = 0
     for (const { weight } of this.#current?.operations ?? []) this.#inFlightWeight += weight
   }

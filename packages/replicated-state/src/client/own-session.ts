@@ -27,7 +27,7 @@ export interface OwnSessionOptions {
   readonly boot: Boot
   readonly timing: Timing
   readonly outbox: Outbox
-  readonly upstream: LeaderRoute
+  readonly route: LeaderRoute
   /** Called when a session has opened, so operations may be sent. */
   readonly onOpened: (handle: SessionHandle) => void
   /** Called when nothing more may be sent in the session. */
@@ -172,7 +172,7 @@ export class OwnSession {
     this.#acknowledgedAt = now
     if (this.#phase === 'confirming') {
       if (this.#hasTimeLeft(now)) this.#becomeOpen(now)
-    } else if (this.#isSuspended && this.#options.upstream.isLeaderKnown) {
+    } else if (this.#isSuspended && this.#options.route.isLeaderKnown) {
       this.#isSuspended = false
       this.#emitStatus('connected')
     }
@@ -182,22 +182,22 @@ export class OwnSession {
   flush(now: Instant): void {
     if (this.#phase === 'none') return
     if (!this.#isPending) this.#checkContact(now)
-    const { upstream } = this.#options
-    if (!upstream.isReachable) return
-    const isSameWay = upstream.generation === this.#sentGeneration
+    const { route } = this.#options
+    if (!route.isReachable) return
+    const isSameWay = route.generation === this.#sentGeneration
     if (isSameWay && this.#sentAt !== undefined && now < this.#sentAt + this.#pauseMs()) return
-    this.#sentGeneration = upstream.generation
+    this.#sentGeneration = route.generation
     this.#sentAt = now
     if (this.#phase === 'opening') this.#sendOpening(now)
     else this.#sendKeepAlive(now)
-    if (this.#phase === 'closing') upstream.send({ type: 'close-session', session: this.#handle })
+    if (this.#phase === 'closing') route.send({ type: 'close-session', session: this.#handle })
   }
 
   deadline(): Instant | undefined {
     if (this.#phase === 'none') return undefined
-    const { upstream } = this.#options
+    const { route } = this.#options
     const dueAt =
-      upstream.isReachable && this.#sentAt !== undefined
+      route.isReachable && this.#sentAt !== undefined
         ? this.#sentAt + this.#pauseMs()
         : Number.POSITIVE_INFINITY
     if (this.#isPending) return Number.isFinite(dueAt) ? dueAt : undefined
@@ -246,7 +246,7 @@ export class OwnSession {
   #checkContact(now: Instant): void {
     if (this.#isSuspended) return
     const isSilent = now >= this.#acknowledgedAt + this.#graceMs()
-    if (!isSilent && this.#options.upstream.isLeaderKnown) return
+    if (!isSilent && this.#options.route.isLeaderKnown) return
     this.#isSuspended = true
     this.#emitStatus('suspended')
   }
@@ -261,8 +261,8 @@ export class OwnSession {
       this.#sentAt = now
     }
     this.#openedAt ??= now
-    const { boot, upstream } = this.#options
-    upstream.send({
+    const { boot, route } = this.#options
+    route.send({
       type: 'open-session',
       bootCounter: boot.counter,
       bootNonce: boot.nonce,
@@ -277,7 +277,7 @@ export class OwnSession {
       if (this.#keepAlives.size <= keepAlivesRemembered) break
       this.#keepAlives.delete(old)
     }
-    this.#options.upstream.send({ type: 'keep-alive', session: this.#handle, id })
+    this.#options.route.send({ type: 'keep-alive', session: this.#handle, id })
   }
 
   /** The interval after which the same message is sent again. */

@@ -22,7 +22,7 @@ export interface ReadsOptions {
   readonly boot: Pick<Boot, 'counter'>
   readonly timing: Timing
   readonly outbox: Outbox
-  readonly upstream: LeaderRoute
+  readonly route: LeaderRoute
 }
 
 export class Reads {
@@ -78,7 +78,7 @@ export class Reads {
   }
 
   /** Requests all reads again: a new cluster's log may never reach the old leader's indexes. */
-  askAnew(): void {
+  askAgain(): void {
     for (const { ids } of this.#answered) this.#waiting.push(...ids)
     this.#answered = []
     this.#retry(Number.POSITIVE_INFINITY)
@@ -97,18 +97,18 @@ export class Reads {
 
   /** Sends a request for all waiting reads, including those whose earlier request may be lost. */
   flush(now: Instant): void {
-    const { upstream } = this.#options
-    if (upstream.generation !== this.#generation) this.#retry(Number.POSITIVE_INFINITY)
+    const { route } = this.#options
+    if (route.generation !== this.#generation) this.#retry(Number.POSITIVE_INFINITY)
     else this.#retry(now)
-    this.#generation = upstream.generation
+    this.#generation = route.generation
     if (this.#waiting.length === 0 || this.#asked.size >= maxRoundsInFlight) return
-    if (!upstream.isReachable) return
+    if (!route.isReachable) return
     const ids = this.#stillOpen(this.#waiting)
     this.#waiting = []
     if (ids.length === 0) return
     const id = ++this.#lastRequest
     this.#asked.set(id, { ids, sentAt: now })
-    upstream.send({ type: 'read-request', id })
+    route.send({ type: 'read-request', id })
   }
 
   deadline(): Instant | undefined {

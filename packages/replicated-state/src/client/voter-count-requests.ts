@@ -21,7 +21,7 @@ interface VoterCountRequest {
 export interface VoterCountRequestsOptions {
   readonly timing: Timing
   readonly outbox: Outbox
-  readonly upstream: LeaderRoute
+  readonly route: LeaderRoute
 }
 
 export class VoterCountRequests {
@@ -58,17 +58,17 @@ export class VoterCountRequests {
 
   /** Sends the oldest pending request to the leader. */
   flush(now: Instant): void {
-    const { timing, upstream } = this.#options
+    const { timing, route } = this.#options
     const request = this.#voterCountRequests.values().next().value
-    const isDue = now >= this.#askAt || upstream.generation !== this.#generation
-    if (request === undefined || !isDue || !upstream.isReachable) return
-    this.#generation = upstream.generation
+    const isDue = now >= this.#askAt || route.generation !== this.#generation
+    if (request === undefined || !isDue || !route.isReachable) return
+    this.#generation = route.generation
     this.#askAt = now + 4 * timing.beatMs
-    upstream.send({ type: 'set-seats', seats: request.seats, above: this.#known })
+    route.send({ type: 'set-seats', seats: request.seats, above: this.#known })
   }
 
   deadline(): Instant | undefined {
-    const isWaiting = this.#voterCountRequests.size > 0 && this.#options.upstream.isReachable
+    const isWaiting = this.#voterCountRequests.size > 0 && this.#options.route.isReachable
     return isWaiting ? this.#askAt : undefined
   }
 }

@@ -116,11 +116,11 @@ export class Edit {
   }
 
   #create(
-    { path: beginning, value, ephemeral, sequential, container, ttlMs }: Of<'create'>,
+    { path: prefix, value, ephemeral, sequential, container, ttlMs }: Of<'create'>,
     session: Session,
   ): StepOutcome | StepError {
-    const sequence = sequential ? this.#nextSequence(beginning) : undefined
-    const path = sequence === undefined ? beginning : sequentialPath(beginning, sequence)
+    const sequence = sequential ? this.#nextSequence(prefix) : undefined
+    const path = sequence === undefined ? prefix : sequentialPath(prefix, sequence)
     if (this.#tree.get(path) !== undefined) return { code: 'key-exists' }
     if (ephemeral && this.#tree.hasChildren(path)) return { code: 'ephemeral-parent' }
     const owner = ephemeral ? session.handle : undefined
@@ -135,9 +135,9 @@ export class Edit {
   }
 
   /** The next number whose name is free. A client may have created that key by its full name. */
-  #nextSequence(beginning: string): number {
+  #nextSequence(prefix: string): number {
     let sequence = this.#tree.sequence + 1
-    while (this.#tree.get(sequentialPath(beginning, sequence)) !== undefined) sequence++
+    while (this.#tree.get(sequentialPath(prefix, sequence)) !== undefined) sequence++
     return sequence
   }
 

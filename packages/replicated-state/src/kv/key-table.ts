@@ -151,7 +151,7 @@ export class KeyTable {
   }
 
   #write(key: KeyValue): number {
-    if (!(this.#pages[this.#newest] as Page).hasRoomFor(key.value)) this.#turnPage()
+    if (!(this.#pages[this.#newest] as Page).hasSpaceFor(key.value)) this.#startPage()
     const page = this.#pages[this.#newest] as Page
     const row = page.add(key.path, key.value)
     page.setNumber(row, column.version, key.version)
@@ -164,7 +164,7 @@ export class KeyTable {
     return placeOf(this.#newest, row)
   }
 
-  #turnPage(): void {
+  #startPage(): void {
     const full = this.#newest
     this.#newest = this.#free.pop() ?? this.#pages.length
     this.#pages[this.#newest] = new Page(columns)

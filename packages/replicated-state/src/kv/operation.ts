@@ -140,9 +140,9 @@ export function operationProblem(operation: Operation, limits: Limits): string |
   if (operation.type !== 'transaction') return stepProblem(operation, limits)
   const { steps } = operation
   const { transactionSteps, transactionBytes } = limits
-  if (steps.length === 0) return 'a transaction has steps'
+  if (steps.length === 0) return 'a transaction must have at least one step'
   if (steps.length > transactionSteps) {
-    return `a transaction has at most ${transactionSteps} steps, this one ${steps.length}`
+    return `a transaction may have at most ${transactionSteps} steps, got ${steps.length}`
   }
   let bytes = 0
   for (const step of steps) {
@@ -151,7 +151,7 @@ export function operationProblem(operation: Operation, limits: Limits): string |
     if ('value' in step) bytes += step.value.length
   }
   return bytes > transactionBytes
-    ? `the values of a transaction have at most ${transactionBytes} bytes together, these ${bytes}`
+    ? `the values of a transaction may total at most ${transactionBytes} bytes, got ${bytes}`
     : undefined
 }
 
@@ -162,11 +162,11 @@ export function isTtl(ttlMs: number): boolean {
 
 function stepProblem(step: Step, { valueBytes, pathBytes }: Limits): string | undefined {
   if ('value' in step && step.value.length > valueBytes) {
-    return `a value has at most ${valueBytes} bytes, this one ${step.value.length}`
+    return `a value may have at most ${valueBytes} bytes, got ${step.value.length}`
   }
   const expected = expectedOf(step)
   if (expected !== undefined && !(Number.isSafeInteger(expected) && expected >= 0)) {
-    return 'a version or a revision is a whole number'
+    return 'a version or a revision must be a whole number'
   }
   if (step.type !== 'create') return pathProblem(step.path, pathBytes)
   const problem = kindProblem(step)
@@ -192,17 +192,17 @@ function kindProblem({
   container,
   ttlMs,
 }: Extract<KeyOperation, { type: 'create' }>): string | undefined {
-  if (ephemeral && container) return 'a container is not ephemeral'
+  if (ephemeral && container) return 'a container cannot be ephemeral'
   if (ttlMs === undefined) return undefined
   if (ephemeral || container) {
-    return 'a key with a time to live is neither ephemeral nor a container'
+    return 'a key with a time to live cannot be ephemeral or a container'
   }
-  return isTtl(ttlMs) ? undefined : `a time to live is 1 to ${maxTtlMs} whole milliseconds`
+  return isTtl(ttlMs) ? undefined : `a time to live must be 1 to ${maxTtlMs} whole milliseconds`
 }
 
 /** The path of a sequential key. Paths with the same prefix sort by their number. */
-export function sequentialPath(beginning: string, sequence: number): string {
-  return beginning + String(sequence).padStart(sequenceDigits, '0')
+export function sequentialPath(prefix: string, sequence: number): string {
+  return prefix + String(sequence).padStart(sequenceDigits, '0')
 }
 
 /** The approximate size of an operation in memory and on the wire, in bytes. */
@@ -230,7 +230,7 @@ export function resultOf(operation: Operation, outcome: Outcome): OperationResul
   return { ok: true, revision, keys }
 }
 
-function appliedOf(beginning: string, { version, sequence }: StepOutcome): Applied {
-  const path = sequence === undefined ? beginning : sequentialPath(beginning, sequence)
+function appliedOf(prefix: string, { version, sequence }: StepOutcome): Applied {
+  const path = sequence === undefined ? prefix : sequentialPath(prefix, sequence)
   return version === undefined ? { path } : { path, version }
 }

@@ -37,11 +37,11 @@ export class Page {
     return this.#weight
   }
 
-  hasRoomFor({ length }: Uint8Array): boolean {
+  hasSpaceFor({ length }: Uint8Array): boolean {
     return (this.rows + 1) * this.#width * numberBytes + length <= this.#end(this.rows)
   }
 
-  /** Returns the new row, whose numbers are 0 until they are set. Check `hasRoomFor` first. */
+  /** Returns the new row, whose numbers are 0 until they are set. Check `hasSpaceFor` first. */
   add(path: string, value: Uint8Array): number {
     const row = this.#paths.push(path) - 1
     const start = this.#end(row) - value.length

@@ -13,10 +13,10 @@ export const rootPath = '/'
  */
 export function pathProblem(path: string, maxBytes = defaultLimits.pathBytes): string | undefined {
   if (path.length <= maxBytes && plainPath.test(path)) return undefined
-  if (path === '') return 'a path is not empty'
-  if (path.charCodeAt(0) !== slash) return 'a path starts with a slash'
-  if (path.length === 1) return 'the root is no key'
-  if (path.charCodeAt(path.length - 1) === slash) return 'a path does not end with a slash'
+  if (path === '') return 'a path must not be empty'
+  if (path.charCodeAt(0) !== slash) return 'a path must start with a slash'
+  if (path.length === 1) return 'the root cannot be a key'
+  if (path.charCodeAt(path.length - 1) === slash) return 'a path must not end with a slash'
   if (path.length > maxBytes) return tooLong(path, maxBytes)
   return problemOfCharacters(path, maxBytes)
 }
@@ -55,7 +55,8 @@ function problemOfCharacters(path: string, maxBytes: number): string | undefined
   let start = 0
   for (let at = 0; at < path.length; at++) {
     const code = path.charCodeAt(at)
-    if (code < 0x20 || (code >= 0x7f && code <= 0x9f)) return 'a path has no control characters'
+    if (code < 0x20 || (code >= 0x7f && code <= 0x9f))
+      return 'a path must not contain control characters'
     if (code === slash) {
       const problem = at === 0 ? undefined : problemOfSegment(path, start, at)
       if (problem !== undefined) return problem
@@ -65,29 +66,29 @@ function problemOfCharacters(path: string, maxBytes: number): string | undefined
     if (code >= 0xd800 && code <= 0xdfff) {
       const isPair = code < 0xdc00 && isLowSurrogate(path.charCodeAt(at + 1))
       // A lone surrogate has no UTF-8 form: two peers would disagree on its bytes.
-      if (!isPair) return 'a path is well-formed Unicode'
+      if (!isPair) return 'a path must be well-formed Unicode'
       at++
       bytes += 4
     } else bytes += code < 0x80 ? 1 : code < 0x800 ? 2 : 3
   }
   if (bytes > maxBytes) return tooLong(path, maxBytes)
   if (levels > maxPathLevels) {
-    return `a path has at most ${maxPathLevels} levels, this one ${levels}`
+    return `a path may have at most ${maxPathLevels} levels, got ${levels}`
   }
   return problemOfSegment(path, start, path.length)
 }
 
 function tooLong(path: string, maxBytes: number): string {
   const { length } = fromString(path)
-  return `a path has at most ${maxBytes} bytes, this one ${length}`
+  return `a path may have at most ${maxBytes} bytes, got ${length}`
 }
 
 function problemOfSegment(path: string, start: number, end: number): string | undefined {
-  if (end === start) return 'a path has no empty segments'
+  if (end === start) return 'a path must not contain empty segments'
   const isDot = end - start === 1 && path.charCodeAt(start) === dot
   const isDots =
     end - start === 2 && path.charCodeAt(start) === dot && path.charCodeAt(start + 1) === dot
-  return isDot || isDots ? "a path has no segments '.' or '..'" : undefined
+  return isDot || isDots ? "a path must not contain the segments '.' or '..'" : undefined
 }
 
 function isLowSurrogate(code: number): boolean {

@@ -98,9 +98,9 @@ export class Replica {
   /** Returns the session events since the last call. */
   takeNews(): readonly SessionEvent[] {
     if (this.#events.length === 0) return noEvents
-    const news = this.#events
+    const events = this.#events
     this.#events = []
-    return news
+    return events
   }
 
   #open(id: SessionId, handle: SessionHandle): ChangeBatch | undefined {

@@ -144,12 +144,12 @@ export class Tree {
    */
   removeAll(path: string): readonly KeyValue[] {
     const byDepth: KeyValue[][] = []
-    this.#uproot(path, byDepth, 0)
+    this.#detachSubtree(path, byDepth, 0)
     this.#prune(path)
     return byDepth.reverse().flatMap((keys) => keys.sort(byLastChange))
   }
 
-  #uproot(path: string, byDepth: KeyValue[][], depth: number): void {
+  #detachSubtree(path: string, byDepth: KeyValue[][], depth: number): void {
     const key = this.#keys.remove(path)
     const level = this.#levels.get(path)
     if (key === undefined && level === undefined) return
@@ -161,7 +161,7 @@ export class Tree {
     }
     if (level === undefined) return
     this.#levels.delete(path)
-    for (const below of level.paths()) this.#uproot(below, byDepth, depth + 1)
+    for (const below of level.paths()) this.#detachSubtree(below, byDepth, depth + 1)
   }
 
   /**

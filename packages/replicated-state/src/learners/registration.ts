@@ -10,7 +10,7 @@ import type { Outbox } from '../outbox.ts'
 export interface LearnerRegistrationOptions {
   readonly timing: Timing
   readonly outbox: Outbox
-  readonly upstream: LeaderRoute
+  readonly route: LeaderRoute
   readonly links: ReadonlySet<PeerId>
   /** The last position of the local log. */
   readonly last: () => Position
@@ -29,8 +29,8 @@ export class LearnerRegistration {
 
   /** Asks every linked peer periodically, so that the request reaches the leader. */
   flush(now: Instant, isLearner: boolean): void {
-    const { links, upstream } = this.#options
-    if (upstream.isLeaderKnown) this.#leaderlessSince = undefined
+    const { links, route } = this.#options
+    if (route.isLeaderKnown) this.#leaderlessSince = undefined
     else this.#leaderlessSince ??= now
     if (links.size === 0 || now < (this.#dueAt(isLearner) ?? Number.POSITIVE_INFINITY)) return
     this.#askedAt = now
@@ -47,8 +47,8 @@ export class LearnerRegistration {
   }
 
   #dueAt(isLearner: boolean): Instant | undefined {
-    const { timing, upstream } = this.#options
-    const againMs = (upstream.isLeaderKnown ? 20 : 5) * timing.beatMs
+    const { timing, route } = this.#options
+    const againMs = (route.isLeaderKnown ? 20 : 5) * timing.beatMs
     const againAt = this.#askedAt === undefined ? Number.NEGATIVE_INFINITY : this.#askedAt + againMs
     if (isLearner) return againAt
     if (this.#leaderlessSince === undefined) return undefined

@@ -3,14 +3,10 @@
  * that opened it. A handle is small and unique for all time, so it cannot be confused with an
  * earlier or later session of the same peer.
  */
-import type { Boot, PeerId, Term } from '@quorate/kernel'
+import type { Boot, PeerId, Position, Term } from '@quorate/kernel'
 import type { Operation } from '../kv/operation.ts'
 
-/** A position in the log. Two logs that share a position agree on everything up to it. */
-export interface Position {
-  readonly term: Term
-  readonly index: number
-}
+export type { Position }
 
 /**
  * The voters and the cluster's bootstrap settings. It is the first entry of every log. A forced

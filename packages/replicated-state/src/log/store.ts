@@ -51,7 +51,7 @@ export interface EncodedSnapshot {
 interface PendingSnapshot {
   readonly writer: SnapshotWriter
   /**
-   * `image` is sent to a follower. The others are stored, to compact or to recover from a full
+   * `snapshot` is sent to a follower. The others are stored, to compact or to recover from a full
    * disk.
    */
   readonly purpose: 'image' | 'compaction' | 'resume'
@@ -60,7 +60,7 @@ interface PendingSnapshot {
 export interface StoreOptions {
   readonly outbox: Outbox
   /** Receives each session event, after the key changes that came with it were emitted. */
-  readonly onNews: (news: SessionEvent) => void
+  readonly onNews: (events: SessionEvent) => void
   readonly restored: Stored | undefined
   readonly compaction: Compaction
   /** Whether persisted data survives a restart. Only then are snapshots worth writing. */
@@ -72,7 +72,7 @@ export class Store {
   readonly log = new Log()
   readonly persistence: Persistence
   readonly #outbox: Outbox
-  readonly #onSessionEvent: (news: SessionEvent) => void
+  readonly #onSessionEvent: (events: SessionEvent) => void
   readonly #compaction: Compaction
   readonly #isDurable: boolean
   /** Derives a replica's limits from its configuration. */
@@ -130,7 +130,7 @@ export class Store {
       const batch = this.#replica.apply(this.log.entry(at) as Entry)
       this.log.applied(at)
       if (batch !== undefined) this.#outbox.emit({ type: 'applied', batch })
-      for (const news of this.#replica.takeNews()) this.#onSessionEvent(news)
+      for (const events of this.#replica.takeNews()) this.#onSessionEvent(events)
     }
     return true
   }
@@ -227,7 +227,7 @@ export class Store {
   }
 
   /** Drops the snapshot that was made for followers, because none needs it any more. */
-  dropImage(): void {
+  dropSnapshot(): void {
     this.#followerSnapshot = undefined
     if (this.#pendingSnapshot?.purpose === 'image') this.#pendingSnapshot = undefined
   }
@@ -313,14 +313,14 @@ export class Store {
   #keptAt(applied: number): number {
     const { log } = this
     const upTo = this.#keepFrom(applied)
-    const image = this.#followerSnapshot
-    if (image === undefined || image.last.index < log.base.index) return upTo
+    const snapshot = this.#followerSnapshot
+    if (snapshot === undefined || snapshot.last.index < log.base.index) return upTo
     // Keep the entries that a follower needs after the snapshot it is receiving, unless they grow
     // too large. A larger snapshot takes longer to send, so it gets a larger allowance.
     const count = applied - log.base.index
     const bytes = log.bytesBetween(log.base.index, applied) + count * entryOverheadBytes
-    const maxBytes = 8 * this.#compaction.keptBytes + 2 * image.bytes.length
-    return bytes > maxBytes ? upTo : Math.min(upTo, image.last.index)
+    const maxBytes = 8 * this.#compaction.keptBytes + 2 * snapshot.bytes.length
+    return bytes > maxBytes ? upTo : Math.min(upTo, snapshot.last.index)
   }
 
   #cut(kept: number): void {

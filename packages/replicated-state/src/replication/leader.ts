@@ -152,10 +152,10 @@ export class Leader {
   }
 
   /** Emits `quiesced` once, when the transferee has the whole log. */
-  tellQuiesced(): void {
-    const { target, isTold } = this.#transferBuffer
-    if (target === undefined || isTold || this.lagOf(target) !== 0) return
-    this.#transferBuffer.isTold = true
+  reportQuiesced(): void {
+    const { target, isAnnounced } = this.#transferBuffer
+    if (target === undefined || isAnnounced || this.lagOf(target) !== 0) return
+    this.#transferBuffer.isAnnounced = true
     this.#options.outbox.emit({ type: 'quiesced', target })
   }
 
@@ -253,7 +253,7 @@ export class Leader {
    * Ignores a request based on an old configuration, so late duplicates are harmless. The sender
    * retries.
    */
-  onSetSeats({ seats, above }: Body<'set-seats'>): void {
+  onSetVoterCount({ seats, above }: Body<'set-seats'>): void {
     const { configuration, configurationIndex } = this.#options.store.log
     if (configuration === undefined || above !== configurationIndex || !this.mayReconfigure) return
     this.#options.outbox.mark('seats-changed')

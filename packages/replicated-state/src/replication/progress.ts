@@ -23,7 +23,7 @@ export class Progress {
   /** The next entry to send. */
   next: number
   /** The commit index last sent, and the one that the follower has acknowledged. */
-  toldCommit = 0
+  sentCommit = 0
   knownCommit = 0
   /** The leader sends one message at a time until the follower has matched a log position. */
   isProbing = true
@@ -41,7 +41,7 @@ export class Progress {
   /** The last index of every message with entries that is unanswered. */
   readonly inFlight = new Queue<number>()
   /** The follower needs a snapshot that is still being made. */
-  awaitsImage = false
+  awaitsSnapshot = false
   transfer: Transfer | undefined
   /** The follower needed a snapshot, and still lacks more entries than the log normally keeps. */
   isCatchingUp = false
@@ -59,7 +59,7 @@ export class Progress {
     this.askAt = undefined
     this.next = from
     this.waitingSince = undefined
-    this.awaitsImage = false
+    this.awaitsSnapshot = false
     this.inFlight.clear()
   }
 

@@ -98,7 +98,7 @@ export class Replication {
     if (progress === undefined || ack.index > log.last.index || ack.persisted > ack.index) return
     progress.match = Math.max(progress.match, ack.persisted)
     progress.knownCommit = Math.max(progress.knownCommit, ack.commit)
-    progress.toldCommit = Math.max(progress.toldCommit, ack.commit)
+    progress.sentCommit = Math.max(progress.sentCommit, ack.commit)
     if (progress.transfer !== undefined && ack.index >= progress.transfer.image.last.index) {
       progress.transfer = undefined
     }
@@ -156,7 +156,7 @@ export class Replication {
       const isOutdated = transfer !== undefined && transfer.image.last.index < store.log.base.index
       if (isOutdated && !links.has(peer)) progress.transfer = undefined
       const isDue = now >= (this.#dueAt(progress) ?? Number.POSITIVE_INFINITY)
-      const isAwaited = hasChanged || isDue || progress.awaitsImage || this.#touched.has(peer)
+      const isAwaited = hasChanged || isDue || progress.awaitsSnapshot || this.#touched.has(peer)
       if (!isAwaited) continue
       if (!links.has(peer)) continue
       if (isDue && progress.waitingSince === undefined) this.#feed.ask(progress)
@@ -202,7 +202,7 @@ export class Replication {
     const last = lastToSend(store)
     while (progress.next <= last && this.#isWindowOpen(progress)) this.#append(peer, progress, now)
     if (progress.next <= last) return
-    if (progress.toldCommit < commitIndex) this.#append(peer, progress, now)
+    if (progress.sentCommit < commitIndex) this.#append(peer, progress, now)
     this.#feed.begin(peer, progress, now)
   }
 
@@ -224,7 +224,7 @@ export class Replication {
       commit: commitIndex,
       probe,
     })
-    progress.toldCommit = commitIndex
+    progress.sentCommit = commitIndex
     progress.waitingSince ??= now
     if (probe) progress.isProbeSent = true
     // A probe may be rejected, so its entries count as sent only once they are acknowledged.
@@ -272,14 +272,14 @@ export class Replication {
 
   #startTransfer(peer: PeerId, progress: Progress, now: Instant): void {
     progress.isCatchingUp = true
-    const image = this.#options.store.image()
-    if (image === undefined) {
-      progress.awaitsImage = true
+    const snapshot = this.#options.store.image()
+    if (snapshot === undefined) {
+      progress.awaitsSnapshot = true
       progress.waitingSince = undefined
       return
     }
-    progress.probe(image.last.index + 1)
-    progress.transfer = { image, offset: 0, sent: 0, isAsked: false }
+    progress.probe(snapshot.last.index + 1)
+    progress.transfer = { image: snapshot, offset: 0, sent: 0, isAsked: false }
     progress.waitingSince = now
     this.#options.outbox.mark('snapshot-sent')
     this.#sendChunks(peer, progress.transfer)
@@ -287,15 +287,15 @@ export class Replication {
 
   /** Sends chunks up to one window ahead of the acknowledged offset. */
   #sendChunks(peer: PeerId, transfer: Transfer): void {
-    const { image, offset } = transfer
-    const end = Math.min(image.bytes.length, offset + snapshotWindowBytes)
+    const { image: snapshot, offset } = transfer
+    const end = Math.min(snapshot.bytes.length, offset + snapshotWindowBytes)
     while (transfer.sent < end) {
-      transfer.sent += this.#sendChunk(peer, image, transfer.sent, snapshotChunkBytes)
+      transfer.sent += this.#sendChunk(peer, snapshot, transfer.sent, snapshotChunkBytes)
     }
   }
 
-  #sendChunk(peer: PeerId, image: EncodedSnapshot, offset: number, maxBytes: number): number {
-    const { last, bytes } = image
+  #sendChunk(peer: PeerId, snapshot: EncodedSnapshot, offset: number, maxBytes: number): number {
+    const { last, bytes } = snapshot
     const chunk = bytes.together(offset, maxBytes)
     this.#options.outbox.send(peer, {
       type: 'snapshot-chunk',
@@ -308,13 +308,13 @@ export class Replication {
     return chunk.length
   }
 
-  #isNearEnd({ transfer, awaitsImage, match }: Progress): boolean {
-    return transfer === undefined && !awaitsImage && this.#options.store.isKept(match)
+  #isNearEnd({ transfer, awaitsSnapshot, match }: Progress): boolean {
+    return transfer === undefined && !awaitsSnapshot && this.#options.store.isKept(match)
   }
 
   #dropSnapshotIfUnused(): void {
     for (const { isCatchingUp } of this.#progress.values()) if (isCatchingUp) return
-    this.#options.store.dropImage()
+    this.#options.store.dropSnapshot()
   }
 }
 

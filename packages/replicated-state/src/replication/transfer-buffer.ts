@@ -12,7 +12,7 @@ type Operations = StateBody & { type: 'operations' }
 export class TransferBuffer {
   #target: PeerId | undefined
   /** Whether the leader has emitted that the transferee has the whole log. */
-  isTold = false
+  isAnnounced = false
   readonly #buffer = new MessageBuffer<Operations>()
 
   /** The transferee; undefined while the log may grow. */
@@ -22,7 +22,7 @@ export class TransferBuffer {
 
   begin(target: PeerId): void {
     this.#target = target
-    this.isTold = false
+    this.isAnnounced = false
   }
 
   /**

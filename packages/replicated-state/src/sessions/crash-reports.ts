@@ -22,8 +22,8 @@ export class CrashEvidence {
   #isReporting = false
   #generation = -1
 
-  constructor(upstream: LeaderRoute, outbox: Outbox, timing: Timing) {
-    this.#leaderRoute = upstream
+  constructor(route: LeaderRoute, outbox: Outbox, timing: Timing) {
+    this.#leaderRoute = route
     this.#outbox = outbox
     this.#timing = timing
   }

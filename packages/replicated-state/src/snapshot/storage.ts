@@ -26,8 +26,8 @@ function partName(set: number, place: number): string {
 }
 
 function storedPartsIn(values: Stored['values']): StoredParts {
-  const told = values.get(partsName)
-  return told === undefined ? { set: 0, count: 0 } : SnapshotParts.decode(told)
+  const record = values.get(partsName)
+  return record === undefined ? { set: 0, count: 0 } : SnapshotParts.decode(record)
 }
 
 /** How many parts of this set are non-empty, whether or not they are current. */

@@ -84,7 +84,7 @@ export class WatchHistory {
       this.#rows.push(0)
       return
     }
-    if (!this.#page.hasRoomFor(value)) this.#page = new Page(columns)
+    if (!this.#page.hasSpaceFor(value)) this.#page = new Page(columns)
     const page = this.#page
     const row = page.add(path, value)
     page.setNumber(row, column.type, types.indexOf(change.type))

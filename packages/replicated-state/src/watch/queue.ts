@@ -107,9 +107,9 @@ export class WatchQueue implements Reader {
   lose(): void {
     if (this.#isLost) return
     this.#isLost = true
-    const isNews = this.#options.feed.leave(this) && this.#past.length === 0
+    const isUnseen = this.#options.feed.leave(this) && this.#past.length === 0
     this.#past.clear()
-    if (isNews) this.onReady?.()
+    if (isUnseen) this.onReady?.()
   }
 
   #startOver(): ReturnType<ReadEntries> {

@@ -15,7 +15,7 @@ function make({
 }) {
   const outbox = new Outbox()
   const asked: number[] = []
-  const upstream = new LeaderRoute({
+  const route = new LeaderRoute({
     id: 'a',
     outbox,
     links: new Set(),
@@ -23,11 +23,11 @@ function make({
       if (body.type === 'read-request') asked.push(body.id)
     },
   })
-  upstream.onRole(isLeading)
+  route.onRole(isLeading)
   return {
     outbox,
     asked,
-    reads: new Reads({ timing: lanTiming, outbox, upstream, boot: { counter } }),
+    reads: new Reads({ timing: lanTiming, outbox, route, boot: { counter } }),
   }
 }
 

@@ -184,16 +184,16 @@ describe('applying', () => {
 
   it('applies nothing more in a session that has too many unacknowledged results', () => {
     const world = new World()
-    const atMost = 2_048
-    for (let i = 0; i < atMost; i++) world.set('/a')
+    const max = 2_048
+    for (let i = 0; i < max; i++) world.set('/a')
     assert.equal(world.set('/a'), 'nothing')
-    assert.equal(world.replica.tree.get('/a')?.version, atMost)
+    assert.equal(world.replica.tree.get('/a')?.version, max)
     const operation = { type: 'set', path: '/a', value: fromString('v') } as const
     const entry = { type: 'operation', term: 1, session: 1, operation } as const
-    world.replica.apply({ ...entry, sequence: atMost + 1, acknowledged: 1 })
+    world.replica.apply({ ...entry, sequence: max + 1, acknowledged: 1 })
     assert.equal(
       world.replica.tree.get('/a')?.version,
-      atMost + 1,
+      max + 1,
       'it was sent again after an acknowledgement',
     )
   })

@@ -87,8 +87,10 @@ describe('a restart', () => {
     )
     bench.follow('b', 1)
     bench.append('b', 22, 1, [], 22)
-    const told = bench.all.flatMap((each) => (each.type === 'applied' ? [each.batch.revision] : []))
-    assert.deepEqual(told, [18, 19, 20])
+    const reported = bench.all.flatMap((each) =>
+      each.type === 'applied' ? [each.batch.revision] : [],
+    )
+    assert.deepEqual(reported, [18, 19, 20])
   })
 
   it('emits fewer of them when they are large', () => {

@@ -19,9 +19,9 @@ class CountingSessions extends Sessions {
 describe('CrashEvidence', () => {
   it('of peers whose sessions are gone costs nothing in the steps that follow', () => {
     const outbox = new Outbox()
-    const upstream = new LeaderRoute({ id: 'a', outbox, links: new Set(), deliver: () => {} })
-    upstream.onRole(true)
-    const evidence = new CrashEvidence(upstream, outbox, lanTiming)
+    const route = new LeaderRoute({ id: 'a', outbox, links: new Set(), deliver: () => {} })
+    route.onRole(true)
+    const evidence = new CrashEvidence(route, outbox, lanTiming)
     const sessions = new CountingSessions()
     for (let i = 0; i < 100; i++) evidence.onCrashed(`p${i}`, 1)
     for (let now = 0; now < 2 * lanTiming.beatMs; now++) evidence.flush(now, sessions)

@@ -225,9 +225,9 @@ describe('sessions', () => {
     assert.equal(bench.state.session?.deadline, 10 - 100 + safeMs)
     const view = sessionOf(bench) as SessionView
     bench.step({ type: 'resumed', lostMs: view.deadline - bench.now })
-    const told = bench.effects.filter((effect) => effect.type === 'session')
+    const reported = bench.effects.filter((effect) => effect.type === 'session')
     assert.deepEqual(
-      told.map(({ status }) => status),
+      reported.map(({ status }) => status),
       ['expired'],
     )
     assert.equal(sessionOf(bench), undefined)
@@ -239,9 +239,9 @@ describe('sessions', () => {
     const view = sessionOf(bench) as SessionView
     bench.step({ type: 'lost' })
     assert.ok(!view.isAlive(bench.now))
-    const told = bench.effects.filter((effect) => effect.type === 'session')
+    const reported = bench.effects.filter((effect) => effect.type === 'session')
     assert.deepEqual(
-      told.map(({ status }) => status),
+      reported.map(({ status }) => status),
       ['expired'],
     )
   })
@@ -299,9 +299,9 @@ describe('sessions', () => {
     bench.step({ type: 'close-session' })
     bench.commitAll()
     assert.equal(bench.state.sessions.size, 0)
-    const told = bench.all.filter((effect) => effect.type === 'session')
+    const reported = bench.all.filter((effect) => effect.type === 'session')
     assert.deepEqual(
-      told.map(({ status }) => status),
+      reported.map(({ status }) => status),
       ['opened', 'closed'],
     )
     bench.step({

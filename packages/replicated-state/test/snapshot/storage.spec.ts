@@ -44,7 +44,7 @@ function finish(bench: Bench): void {
 }
 
 /** The snapshot of a leader that is far ahead, and its log position. */
-function image(fill: number, upTo = 40) {
+function snapshot(fill: number, upTo = 40) {
   const leader = new Bench('b', undefined, {
     compaction: { keptEntries: 1_000, keptBytes: 1e9, keysPerTurn },
   })
@@ -58,7 +58,7 @@ function image(fill: number, upTo = 40) {
   return { bytes: leader.state.digest(), last: leader.state.log.last }
 }
 
-function send(bench: Bench, { bytes, last }: ReturnType<typeof image>): void {
+function send(bench: Bench, { bytes, last }: ReturnType<typeof snapshot>): void {
   bench.receive<'snapshot-chunk'>('b', {
     type: 'snapshot-chunk',
     lastTerm: last.term,
@@ -205,7 +205,7 @@ describe('snapshot storage', () => {
       bench.append('b', 1, 0, [opening, ...operations(1, 9, 1)], 11)
       bench.persist()
       for (let i = 0; i < turns; i++) turn(bench)
-      send(bench, image(2))
+      send(bench, snapshot(2))
       bench.persist()
       finish(bench)
       assert.equal(bench.state.appliedIndex, 42)
@@ -221,7 +221,7 @@ describe('snapshot storage', () => {
     finish(bench)
     assert.ok(storedAfter(recordsOf(bench)).values.has('snapshot-parts'))
     bench.step({ type: 'storage', hasRoom: false })
-    send(bench, image(2))
+    send(bench, snapshot(2))
     finish(bench)
     assert.equal(bench.state.appliedIndex, 42)
     bench.step({ type: 'storage', hasRoom: true })
@@ -277,7 +277,7 @@ describe('snapshot storage', () => {
       // Compacted in memory: a snapshot is due when there is disk space.
       bench.append('b', 11, 1, operations(10, 30, 1), 32)
       for (let i = 0; i < held; i++) turn(bench)
-      send(bench, image(2))
+      send(bench, snapshot(2))
       for (let i = 0; i < freed; i++) turn(bench)
       bench.step({ type: 'storage', hasRoom: true })
       bench.persist()
@@ -298,7 +298,7 @@ describe('snapshot storage', () => {
       bench.step({ type: 'storage', hasRoom: true })
       bench.persist()
       for (let i = 0; i < turns; i++) turn(bench)
-      send(bench, image(2))
+      send(bench, snapshot(2))
       bench.persist()
       finish(bench)
       assert.equal(bench.state.appliedIndex, 42)

@@ -62,9 +62,9 @@ export class Checkers {
 
   get open(): number {
     const attempts = [...this.#attempts.values()].filter(({ result }) => result === undefined)
-    return [...attempts, ...this.#reads.values()].filter(({ node, life }) => {
+    return [...attempts, ...this.#reads.values()].filter(({ node, life: run }) => {
       const { isUp, boots } = this.#net.node(node)
-      return isUp && boots === life
+      return isUp && boots === run
     }).length
   }
 

@@ -141,9 +141,9 @@ export class Node {
 
   /** Runs when the process is able to: at once, or after its pause. */
   whenAwake(run: () => void): void {
-    const life = this.boots
+    const processRun = this.boots
     const guarded = () => {
-      if (this.isUp && this.boots === life) run()
+      if (this.isUp && this.boots === processRun) run()
     }
     if (this.isPaused) this.waiting.push(guarded)
     else guarded()
@@ -207,9 +207,9 @@ export class Node {
 
   #write(token: number, records: readonly StorageRecord[]): void {
     this.#writes.push({ token, records, life: this.boots })
-    const life = this.boots
+    const processRun = this.boots
     this.net.after(this.net.random.next() * this.net.diskMs, () => {
-      if (!this.isUp || this.boots !== life) return
+      if (!this.isUp || this.boots !== processRun) return
       // In order: the oldest first, whichever timer fires.
       const write = this.#writes.shift()
       if (write === undefined) return
@@ -231,9 +231,9 @@ export class Node {
     const deadline = this.state.deadline()
     if (deadline === undefined || deadline === this.#armedFor) return
     this.#armedFor = deadline
-    const life = this.boots
+    const processRun = this.boots
     this.net.after(Math.max(0, deadline / this.rate - this.net.time) + 0.001, () => {
-      if (this.boots !== life || this.#armedFor !== deadline) return
+      if (this.boots !== processRun || this.#armedFor !== deadline) return
       this.#armedFor = undefined
       this.#countTick()
       this.whenAwake(() => this.input({ type: 'tick' }))
@@ -487,9 +487,9 @@ export class MiniNetwork {
       if (this.random.next() >= reorder) at = Math.max(at, link.lastAt)
       link.lastAt = Math.max(link.lastAt, at)
       const { epoch } = link
-      const life = to.boots
+      const processRun = to.boots
       this.after(at - this.time, () => {
-        if (link.epoch === epoch && to.boots === life) to.whenAwake(run)
+        if (link.epoch === epoch && to.boots === processRun) to.whenAwake(run)
       })
     }
   }

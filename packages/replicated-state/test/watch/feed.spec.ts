@@ -3,7 +3,7 @@ import { WatchHub, type WatchQueue } from '../../src/index.ts'
 import { type Reader, WatchFeed, weighed } from '../../src/watch/feed.ts'
 
 /** A watch that takes either nothing or everything at once. */
-class Told implements Reader {
+class Reported implements Reader {
   after = 0
   wakings = 0
   isLost = false
@@ -36,7 +36,7 @@ class Told implements Reader {
 describe('the feed of one path’s watches', () => {
   it('keeps batches for watches that are behind, each at its own position, and wakes each once', () => {
     const feed = new WatchFeed()
-    const [first, second] = [new Told(feed), new Told(feed)]
+    const [first, second] = [new Reported(feed), new Reported(feed)]
     feed.push(weighed(1, []))
     assert.deepEqual(first.takeAll(), [1])
     feed.push(weighed(2, []))
@@ -55,7 +55,7 @@ describe('the feed of one path’s watches', () => {
 
   it('drops batches only for a watch that takes nothing', () => {
     const feed = new WatchFeed()
-    const [quick, slow] = [new Told(feed), new Told(feed)]
+    const [quick, slow] = [new Reported(feed), new Reported(feed)]
     const seen: number[] = []
     for (let revision = 1; revision <= 5_000; revision++) {
       feed.push(weighed(revision, []))

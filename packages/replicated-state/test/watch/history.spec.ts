@@ -33,10 +33,10 @@ describe('the history of changes', () => {
             changes: batch.changes.filter(({ path }) => path === '/a'),
           }))
           .filter(({ changes }) => changes.length > 0)
-        const told = history.after(history.since + (i % 3), (path) => path === '/a')
-        assert.deepEqual(told, wanted)
+        const reported = history.after(history.since + (i % 3), (path) => path === '/a')
+        assert.deepEqual(reported, wanted)
         const [again] = history.after(history.since + (i % 3), (path) => path === '/a')
-        assert.equal(again?.changes[0], told[0]?.changes[0], 'watches that resume share it')
+        assert.equal(again?.changes[0], reported[0]?.changes[0], 'watches that resume share it')
       }
     })
     fc.assert(property, { numRuns: 20, endOnFailure: true })

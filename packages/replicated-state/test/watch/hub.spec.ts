@@ -37,7 +37,7 @@ class World {
 }
 
 /** A watch's batches in short form: `~` for a resync, then paths with versions. */
-function told(queue: WatchQueue): string[] {
+function reported(queue: WatchQueue): string[] {
   const lines: string[] = []
   for (let batch = queue.take(); batch !== undefined; batch = queue.take()) {
     const items = batch.type === 'resync' ? batch.entries : batch.changes
@@ -54,16 +54,16 @@ describe('watches', () => {
     const deep = world.watch({ recursive: true })
     const root = world.watch({ path: '/', recursive: true })
     for (const path of ['/a', '/a/b', '/a/b/c', '/ab', '/z']) world.set(path)
-    assert.deepEqual(told(plain), ['1 /a:1', '2 /a/b:1'])
-    assert.deepEqual(told(deep), ['1 /a:1', '2 /a/b:1', '3 /a/b/c:1'])
-    assert.equal(told(root).length, 5)
+    assert.deepEqual(reported(plain), ['1 /a:1', '2 /a/b:1'])
+    assert.deepEqual(reported(deep), ['1 /a:1', '2 /a/b:1', '3 /a/b/c:1'])
+    assert.equal(reported(root).length, 5)
   })
 
   it('changes of one revision are delivered together', () => {
     const world = new World()
     const queue = world.watch({ recursive: true })
     world.set('/a/x', '/b', '/a/y')
-    assert.deepEqual(told(queue), ['1 /a/x:1 /a/y:1'])
+    assert.deepEqual(reported(queue), ['1 /a/x:1 /a/y:1'])
   })
 
   it('all watches of a path share one batch', () => {
@@ -85,13 +85,13 @@ describe('watches', () => {
     const rest = world.watch({ from: cursor })
     world.set('/a')
     assert.deepEqual(
-      told(all),
+      reported(all),
       ['~3 /a:3'],
       'changes that the state already includes are not delivered again',
     )
-    assert.deepEqual(told(rest), ['2 /a:2', '3 /a:3'])
+    assert.deepEqual(reported(rest), ['2 /a:2', '3 /a:3'])
     world.set('/a')
-    assert.deepEqual([told(all), told(rest)], [['4 /a:4'], ['4 /a:4']])
+    assert.deepEqual([reported(all), reported(rest)], [['4 /a:4'], ['4 /a:4']])
   })
 
   it('a resync taken while later batches are on their way covers them', () => {
@@ -109,25 +109,28 @@ describe('watches', () => {
       revision: 1,
       ...persistent,
     })
-    assert.deepEqual(told(queue), ['~1 /a:1'])
+    assert.deepEqual(reported(queue), ['~1 /a:1'])
     world.hub.applied(late)
-    assert.deepEqual(told(queue), [])
+    assert.deepEqual(reported(queue), [])
   })
 
   it('a cursor of another cluster or epoch, or older than the history, leads to a resync', () => {
     const world = new World()
     world.hub.joined('c')
     for (let i = 0; i < 6; i++) world.set('/a')
-    assert.deepEqual(told(world.watch({ from: { cluster: 'd', epoch: 1, revision: 9 } })), [
+    assert.deepEqual(reported(world.watch({ from: { cluster: 'd', epoch: 1, revision: 9 } })), [
       '~6 /a:6',
     ])
-    assert.deepEqual(told(world.watch({ from: { cluster: 'c', epoch: 2, revision: 5 } })), [
+    assert.deepEqual(reported(world.watch({ from: { cluster: 'c', epoch: 2, revision: 5 } })), [
       '~6 /a:6',
     ])
-    assert.deepEqual(told(world.watch({ from: { cluster: 'c', epoch: 1, revision: 1 } })), [
+    assert.deepEqual(reported(world.watch({ from: { cluster: 'c', epoch: 1, revision: 1 } })), [
       '~6 /a:6',
     ])
-    assert.deepEqual(told(world.watch({ from: { cluster: 'c', epoch: 1, revision: 2 } })).length, 4)
+    assert.deepEqual(
+      reported(world.watch({ from: { cluster: 'c', epoch: 1, revision: 2 } })).length,
+      4,
+    )
   })
 
   it('the history is bounded in bytes, and an older cursor gets a resync', () => {
@@ -142,7 +145,7 @@ describe('watches', () => {
       return hub.watch({ path: '/a', recursive: false, from }, () => ({ revision: 9, entries: [] }))
     }
     assert.equal(first(5).take()?.type, 'resync')
-    assert.deepEqual(told(first(6)), ['7 /a:1', '8 /a:1', '9 /a:1'])
+    assert.deepEqual(reported(first(6)), ['7 /a:1', '8 /a:1', '9 /a:1'])
   })
 
   it('a recovery leads to one resync, whose cursor goes on in the new epoch', () => {
@@ -159,12 +162,12 @@ describe('watches', () => {
     assert.equal(resync?.type, 'resync')
     assert.deepEqual(resync.cursor, { cluster: 'd', epoch: 2, revision: 3 })
     world.set('/a')
-    assert.deepEqual(told(queue), ['4 /a:4'])
+    assert.deepEqual(reported(queue), ['4 /a:4'])
     const late = world.watch({ from: before.cursor })
     const caughtUp = late.take()
     assert.equal(caughtUp?.type, 'resync')
     assert.deepEqual(caughtUp.cursor, { cluster: 'd', epoch: 2, revision: 4 })
-    assert.deepEqual(told(world.watch({ from: caughtUp.cursor })), [])
+    assert.deepEqual(reported(world.watch({ from: caughtUp.cursor })), [])
   })
 
   it('a queue that holds too many bytes is replaced by one resync', () => {
@@ -175,11 +178,11 @@ describe('watches', () => {
     for (let revision = 1; revision <= 15; revision++) {
       world.hub.applied({ revision, changes: [{ ...change, value, revision }] })
     }
-    assert.equal(told(queue).length, 15)
+    assert.equal(reported(queue).length, 15)
     for (let revision = 16; revision <= 32; revision++) {
       world.hub.applied({ revision, changes: [{ ...change, value, revision }] })
     }
-    assert.equal(told(queue)[0]?.[0], '~')
+    assert.equal(reported(queue)[0]?.[0], '~')
   })
 
   it('a cursor waits until the replica knows its cluster, and goes on only in its own', () => {
@@ -188,27 +191,27 @@ describe('watches', () => {
       world.watch({ from: { cluster, epoch: 1, revision: 2 } }),
     )
     assert.ok(own !== undefined && other !== undefined)
-    assert.deepEqual([...told(own), ...told(other)], [])
+    assert.deepEqual([...reported(own), ...reported(other)], [])
     world.hub.joined('c')
     for (let i = 0; i < 3; i++) world.set('/a')
-    assert.deepEqual(told(own), ['3 /a:3'])
-    assert.deepEqual(told(other), ['~3 /a:3'])
+    assert.deepEqual(reported(own), ['3 /a:3'])
+    assert.deepEqual(reported(other), ['~3 /a:3'])
   })
 
   it('a cursor that is ahead of this replica waits for what comes after it', () => {
     const world = new World()
     const queue = world.watch({ from: { cluster: 'c', epoch: 1, revision: 2 } })
     for (let i = 0; i < 3; i++) world.set('/a')
-    assert.deepEqual(told(queue), ['3 /a:3'])
+    assert.deepEqual(reported(queue), ['3 /a:3'])
   })
 
   it('a watch that does not keep up gets one resync', () => {
     const world = new World()
     const queue = world.watch({ limit: 2 })
     for (let i = 0; i < 5; i++) world.set('/a')
-    assert.deepEqual(told(queue), ['~5 /a:5'])
+    assert.deepEqual(reported(queue), ['~5 /a:5'])
     world.set('/a')
-    assert.deepEqual(told(queue), ['6 /a:6'])
+    assert.deepEqual(reported(queue), ['6 /a:6'])
   })
 
   it('a cursor that is ahead of an installed snapshot waits as well, and does not go back', () => {
@@ -217,9 +220,9 @@ describe('watches', () => {
     const ahead = world.watch({ path: '/', recursive: true, from })
     world.tree.revision = 9
     world.hub.installed(9)
-    assert.deepEqual(told(ahead), [])
+    assert.deepEqual(reported(ahead), [])
     for (let revision = 10; revision <= 13; revision++) world.set(`/${revision}`)
-    assert.deepEqual(told(ahead), ['13 /13:1'])
+    assert.deepEqual(reported(ahead), ['13 /13:1'])
   })
 
   it('an installed snapshot makes every watch resync', () => {
@@ -228,11 +231,11 @@ describe('watches', () => {
     world.set('/a')
     world.tree.revision = 9
     world.hub.installed(9)
-    assert.deepEqual(told(queue), ['~9 /a:1'])
-    assert.deepEqual(told(world.watch({ from: { cluster: 'c', epoch: 1, revision: 5 } })), [
+    assert.deepEqual(reported(queue), ['~9 /a:1'])
+    assert.deepEqual(reported(world.watch({ from: { cluster: 'c', epoch: 1, revision: 5 } })), [
       '~9 /a:1',
     ])
-    assert.deepEqual(told(world.watch({ from: { cluster: 'c', epoch: 1, revision: 9 } })), [])
+    assert.deepEqual(reported(world.watch({ from: { cluster: 'c', epoch: 1, revision: 9 } })), [])
   })
 
   it('signals once when there is something to take, and never after it is closed', () => {
@@ -243,11 +246,11 @@ describe('watches', () => {
     world.set('/a')
     world.set('/a')
     assert.equal(calls, 1)
-    told(queue)
+    reported(queue)
     world.set('/a')
     assert.equal(calls, 2)
     queue.close()
     world.set('/a')
-    assert.deepEqual([calls, told(queue)], [2, []])
+    assert.deepEqual([calls, reported(queue)], [2, []])
   })
 })

@@ -79,7 +79,7 @@ export class Authenticator {
         const { reason } = error
         const [, , host = '', , port = ''] = remoteAddr.toString().split('/')
         const who = () => refusalText(reason, `a peer at ${host} (port ${port})`, cluster)
-        notices.tell(reason, host, who)
+        notices.report(reason, host, who)
       }
       throw error
     }

@@ -104,11 +104,11 @@ export class MessageCipher {
     packet[0] = version
     packet.set(salt, 1)
     writeNumber(packet, headerBytes - 4, this.#number)
-    const sealing = createCipheriv(cipher, key, this.#nonceOf(this.#number), cipherOptions)
-    sealing.setAAD(this.#authenticate(packet))
-    packet.set(sealing.update(message), headerBytes)
-    sealing.final()
-    packet.set(sealing.getAuthTag(), packet.byteLength - tagBytes)
+    const encryption = createCipheriv(cipher, key, this.#nonceOf(this.#number), cipherOptions)
+    encryption.setAAD(this.#authenticate(packet))
+    packet.set(encryption.update(message), headerBytes)
+    encryption.final()
+    packet.set(encryption.getAuthTag(), packet.byteLength - tagBytes)
     return packet
   }
 
@@ -178,17 +178,17 @@ export class MessageCipher {
 
   /** Advances to a number never used with this salt, or draws a new salt. */
   #ownKey(): { readonly key: KeyObject; readonly salt: Uint8Array } {
-    const { sealing } = this.#keyring
+    const { encryption } = this.#keyring
     let own = this.#own
     if (this.#number >= highestNumber) {
       own = undefined
       this.#number = 0
     }
-    if (own?.keys !== sealing) {
+    if (own?.keys !== encryption) {
       // The same salt gives a new key under a new secret. Keep the salt and the numbering, so that
       // other peers still recognise this sender after a rotation.
       const salt = own?.salt ?? randomBytes(saltBytes)
-      own = { keys: sealing, key: this.#senderKey(sealing, salt), salt }
+      own = { keys: encryption, key: this.#senderKey(encryption, salt), salt }
       this.#own = own
     }
     this.#number++

@@ -8,7 +8,7 @@
  * responder → initiator   a fresh nonce; or why it refuses
  * initiator → responder   HMAC(key, initiator, cluster, both nonces, both identities)
  * responder → initiator   HMAC(key, responder, cluster, both nonces, both identities); or a refusal
- * responder → initiator   the same in the role `sealer`, using the secret that it encrypts with
+ * responder → initiator   the same in the role `encrypter`, using the secret that it encrypts with
  * ```
  *
  * The key is derived from the secret (HKDF-SHA256). The initiator proves first, so an attacker
@@ -135,16 +135,16 @@ async function onAnswer(
   }
   if (answer !== challenged) throw refusalOf(answer)
   const nonces = [nonce, await exchange.take(nonceBytes)]
-  const keys = keyring.sealing
+  const keys = keyring.encryption
   const key = keys.for('admission')
   exchange.send(proof(key, 'initiator', ends, nonces))
   const verdict = await takeCode(exchange)
   if (verdict !== admitted) throw refusalOf(verdict)
   const isProven = equals(await exchange.take(proofBytes), proof(key, 'responder', ends, nonces))
   if (!isProven) throw new HandshakeRefused('wrong-secret')
-  const sealer = await exchange.take(proofBytes)
+  const encrypter = await exchange.take(proofBytes)
   const isMutual = keyring.held.some((held) =>
-    equals(sealer, proof(held.for('admission'), 'sealer', ends, nonces)),
+    equals(encrypter, proof(held.for('admission'), 'sealer', ends, nonces)),
   )
   return { by: keys, isMutual }
 }
@@ -189,8 +189,8 @@ async function challenge(
   if (known === undefined) throw refuse(exchange, wrongSecret, 'wrong-secret')
   checkListed(exchange, ends)
   const own = proof(known.for('admission'), 'responder', ends, nonces)
-  const sealer = proof(keyring.sealing.for('admission'), 'sealer', ends, nonces)
-  exchange.send(Uint8Array.of(admitted, ...own, ...sealer))
+  const encrypter = proof(keyring.encryption.for('admission'), 'sealer', ends, nonces)
+  exchange.send(Uint8Array.of(admitted, ...own, ...encrypter))
   return known
 }
 

@@ -52,7 +52,7 @@ export class Keyring {
     return this.#held
   }
 
-  get sealing(): SecretKeys {
+  get encryption(): SecretKeys {
     return this.#held[0] as SecretKeys
   }
 

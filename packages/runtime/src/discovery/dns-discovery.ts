@@ -6,7 +6,7 @@
 import { type Address, type Clock, formatAddress } from '@quorate/kernel'
 import type { Counters } from '../counters.ts'
 import { reachableAddress } from '../net/routable.ts'
-import { OngoingWarning } from '../ongoing-warning.ts'
+import { OngoingWarning } from '../warnings.ts'
 import type { DnsName } from './dns-name.ts'
 import type { NameResolver } from './name-resolver.ts'
 import { repeat } from './repeat.ts'
@@ -67,8 +67,8 @@ export class DnsDiscovery {
   }
 
   describe(): string {
-    const trouble = this.#problem.now === undefined ? '' : `; ${this.#problem.now}`
-    return `the DNS name ${this.#options.name.text} (${this.#last.length} addresses${trouble})`
+    const problem = this.#problem.now === undefined ? '' : `; ${this.#problem.now}`
+    return `the DNS name ${this.#options.name.text} (${this.#last.length} addresses${problem})`
   }
 
   async #look(): Promise<void> {

@@ -6,7 +6,7 @@
 import { open, stat } from 'node:fs/promises'
 import { resolve } from 'node:path'
 import type { Address, Clock } from '@quorate/kernel'
-import { OngoingWarning } from '../ongoing-warning.ts'
+import { OngoingWarning } from '../warnings.ts'
 import { decodeAddressFile, parseAddressFile, type WrongLine } from './address-file.ts'
 import { repeat } from './repeat.ts'
 
@@ -58,8 +58,8 @@ export class FileDiscovery {
   }
 
   describe(): string {
-    const trouble = this.#problem.now === undefined ? '' : `; ${this.#problem.now}`
-    return `the file ${this.#path} (${this.#last.length} addresses${trouble})`
+    const problem = this.#problem.now === undefined ? '' : `; ${this.#problem.now}`
+    return `the file ${this.#path} (${this.#last.length} addresses${problem})`
   }
 
   async #look(): Promise<void> {

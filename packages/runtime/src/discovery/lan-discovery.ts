@@ -11,7 +11,7 @@ import {
   type InterfaceTable,
   type Wanted,
 } from '../net/interfaces.ts'
-import { OngoingWarning } from '../ongoing-warning.ts'
+import { OngoingWarning } from '../warnings.ts'
 import { LanInterface } from './lan-interface.ts'
 import { repeat } from './repeat.ts'
 
@@ -80,8 +80,8 @@ export class LanDiscovery {
     }
     for (const [name, reason] of unusable) this.#problem(name).is(this.#explained(name, reason))
     for (const chosen of interfaces) if (!this.#opened.has(chosen.name)) this.#openOn(chosen)
-    for (const [name, trouble] of this.#problems) {
-      if (!unusable.has(name) && !this.#opened.has(name)) trouble.isOver()
+    for (const [name, problem] of this.#problems) {
+      if (!unusable.has(name) && !this.#opened.has(name)) problem.isOver()
     }
   }
 
@@ -89,14 +89,14 @@ export class LanDiscovery {
    * Returns undefined if the interfaces cannot be listed, for example for lack of file descriptors.
    */
   #table(): InterfaceTable | undefined {
-    const trouble = this.#problem('any interface')
+    const problem = this.#problem('any interface')
     try {
       const table = this.#options.table()
-      trouble.isOver()
+      problem.isOver()
       return table
     } catch (error) {
       const cause = error instanceof Error ? error : new Error(String(error))
-      trouble.is(this.#explained('any interface', cause.message, cause))
+      problem.is(this.#explained('any interface', cause.message, cause))
       return undefined
     }
   }
@@ -104,7 +104,7 @@ export class LanDiscovery {
   /** `refusal` is the error of a socket that was bound to the group; the next one binds 0.0.0.0. */
   #openOn(chosen: ChosenInterface, refusal?: Error): void {
     const { name, address } = chosen
-    const trouble = this.#problem(name)
+    const problem = this.#problem(name)
     const lan = new LanInterface({
       ...this.#options,
       interface: chosen,
@@ -115,17 +115,17 @@ export class LanDiscovery {
           return this.#openOn(chosen, error)
         }
         const before = refusal === undefined ? '' : ` (bound to 0.0.0.0 after ${refusal.message})`
-        trouble.is(this.#explained(`${name} (${address})`, `${error.message}${before}`, error))
+        problem.is(this.#explained(`${name} (${address})`, `${error.message}${before}`, error))
       },
-      heard: () => trouble.isOver(),
+      heard: () => problem.isOver(),
     })
     this.#opened.set(name, { chosen, lan })
   }
 
   #problem(name: string): OngoingWarning {
-    const trouble = this.#problems.get(name) ?? new OngoingWarning(this.#options.warn)
-    this.#problems.set(name, trouble)
-    return trouble
+    const problem = this.#problems.get(name) ?? new OngoingWarning(this.#options.warn)
+    this.#problems.set(name, problem)
+    return problem
   }
 
   #explained(where: string, reason: string, cause?: Error): Error {

@@ -19,7 +19,7 @@ const keptMs = 25
 const maxTcpTries = 8
 
 /** Receives a probe's result once, unless the probe was ended first. */
-type Tell = (refused: boolean) => void
+type Report = (refused: boolean) => void
 type End = () => void
 
 /**
@@ -33,15 +33,15 @@ export function isRefused(address: Address): Promise<boolean> {
   return new Promise((resolve) => {
     const ends: End[] = []
     let refusals = 0
-    const tell: Tell = (refused) => {
+    const report: Report = (refused) => {
       if (refused && ++refusals < 2) return
       clearTimeout(timer)
       for (const end of ends) end()
       resolve(refused)
     }
-    const timer = setTimeout(tell, probeTimeoutMs, false)
-    ends.push(probeTcp(host, port, tell))
-    ends.push(probeUdp(host, port, tell))
+    const timer = setTimeout(report, probeTimeoutMs, false)
+    ends.push(probeTcp(host, port, report))
+    ends.push(probeUdp(host, port, report))
   })
 }
 
@@ -49,7 +49,7 @@ export function isRefused(address: Address): Promise<boolean> {
  * The kernel of a dying process still accepts connections and resets them a moment later, so the
  * probe retries after a reset. A live peer keeps the connection open and waits for data.
  */
-function probeTcp(host: string, port: number, tell: Tell): End {
+function probeTcp(host: string, port: number, report: Report): End {
   let tries = 0
   let socket: Socket | undefined
   let keeping: NodeJS.Timeout | undefined
@@ -60,11 +60,11 @@ function probeTcp(host: string, port: number, tell: Tell): End {
   }
   const answer = (refused: boolean) => {
     end()
-    tell(refused)
+    report(refused)
   }
   const ask = () => {
     end()
-    if (tries++ === maxTcpTries) return tell(false)
+    if (tries++ === maxTcpTries) return report(false)
     const asked = connect({ host, port })
     socket = asked
     let isAccepted = false
@@ -88,7 +88,7 @@ function probeTcp(host: string, port: number, tell: Tell): End {
   return end
 }
 
-function probeUdp(host: string, port: number, tell: Tell): End {
+function probeUdp(host: string, port: number, report: Report): End {
   const family = isIP(host) === 6 ? 6 : 4
   const socket = createSocket({
     type: family === 6 ? 'udp6' : 'udp4',
@@ -105,7 +105,7 @@ function probeUdp(host: string, port: number, tell: Tell): End {
   const answer = (refused: boolean) => {
     if (isOver) return
     end()
-    tell(refused)
+    report(refused)
   }
   // A connected socket sees the refusal as an error on its next operation. The kernel closes a
   // dying process's sockets one by one, so a datagram can be lost in a socket that is about to

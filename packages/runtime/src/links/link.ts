@@ -227,10 +227,10 @@ export class Link {
     this.#connection = undefined
     if (by === 'remote') abort(connection, new Error('the other side ended the link'))
     else this.#ending = closeGracefully(connection, transport.closeDiscards ? stream : undefined)
-    const told = transport.showsCrash ? by : 'local'
-    if (told === 'remote') counters.linksClosedByRemote++
+    const reported = transport.showsCrash ? by : 'local'
+    if (reported === 'remote') counters.linksClosedByRemote++
     else counters.linksClosedByLocal++
-    events.closed(this, told)
+    events.closed(this, reported)
   }
 }
 

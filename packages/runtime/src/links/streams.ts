@@ -144,7 +144,7 @@ export class OutboundStreams implements Streams {
   verify(peer: PeerId, address: Address): void {
     if (this.#isClosed) return
     const { transport, counters, handle } = this.#options
-    const tell = (refused: boolean) => {
+    const report = (refused: boolean) => {
       counters.verifications++
       if (refused) counters.refusals++
       handle({ type: 'verified', peer, address, refused })
@@ -154,7 +154,7 @@ export class OutboundStreams implements Streams {
       !isNear(address, this.#options.trustedSubnets) ||
       this.#verifying >= maxVerifications
     ) {
-      this.#options.clock.soon(() => tell(false))
+      this.#options.clock.soon(() => report(false))
       return
     }
     this.#verifying++
@@ -162,7 +162,7 @@ export class OutboundStreams implements Streams {
       .catch(() => false)
       .then((refused) => {
         this.#verifying--
-        tell(refused)
+        report(refused)
       })
   }
 

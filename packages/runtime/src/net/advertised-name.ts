@@ -7,7 +7,7 @@ import { type Address, type Clock, formatAddress, QuorateError } from '@quorate/
 import type { HostName } from '../discovery/dns-name.ts'
 import type { NameResolver } from '../discovery/name-resolver.ts'
 import { repeat } from '../discovery/repeat.ts'
-import { OngoingWarning } from '../ongoing-warning.ts'
+import { OngoingWarning } from '../warnings.ts'
 import { canonicalIp, isLoopback } from './addresses.ts'
 import type { InterfaceTable } from './interfaces.ts'
 import { isReachable } from './routable.ts'
@@ -63,14 +63,14 @@ export class AdvertisedName {
   /** Starts to watch the name for changes. */
   open(): void {
     const { name, clock, warn } = this.#options
-    const trouble = new OngoingWarning(warn)
+    const warning = new OngoingWarning(warn)
     this.#endWatch = repeat(clock, watchPausesMs, async () => {
       // A failed lookup does not show that the name has moved.
       const hosts = await this.#candidates().catch((): string[] => [])
       if (this.#endWatch === undefined || hosts.length === 0) return
-      if (hosts.some((host) => host === this.#host)) return trouble.isOver()
+      if (hosts.some((host) => host === this.#host)) return warning.isOver()
       const change = `now resolves to ${hosts.join(', ')}, but this peer advertises ${this.#host}`
-      trouble.is(new Error(`advertise ${name.text} ${change}; restart it to use the new address`))
+      warning.is(new Error(`advertise ${name.text} ${change}; restart it to use the new address`))
     })
   }
 

@@ -62,10 +62,17 @@ export class GossipPort implements Gossip {
   #isListening = false
   #state: 'new' | 'open' | 'closed' = 'new'
 
-  constructor({ node, cluster, sealed, isAdmitted, counters, handle }: GossipPortOptions) {
+  constructor({
+    node,
+    cluster,
+    sealed: encrypted,
+    isAdmitted,
+    counters,
+    handle,
+  }: GossipPortOptions) {
     this.#counters = counters
     this.#topic = gossipTopic(cluster)
-    this.#cipher = sealed
+    this.#cipher = encrypted
     this.#handle = handle
     this.#peers = new GossipPeers(node.libp2p, isAdmitted)
     const make = gossipsub(gossipsubOptions(this.#topic, counters))

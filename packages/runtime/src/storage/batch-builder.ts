@@ -199,14 +199,14 @@ export class BatchBuilder {
   }
 
   /** Deletes a limited number of fully compacted runs. Later writes delete the rest. */
-  #dropCompacted(operations: Operation[], atMost: number): void {
+  #dropCompacted(operations: Operation[], max: number): void {
     const starts = this.#starts
     while (this.#gone < starts.length) {
       const next = starts[this.#gone + 1] ?? this.#last + 1
       if (next > this.#first) break
       this.#gone++
     }
-    const dropped = starts.splice(0, Math.min(this.#gone, atMost))
+    const dropped = starts.splice(0, Math.min(this.#gone, max))
     for (const start of dropped) operations.push({ type: 'del', key: runKey(start) })
     this.#checksums.splice(0, dropped.length)
     this.#gone -= dropped.length

@@ -21,7 +21,7 @@ const defaultHungMs = 5_000
 
 export interface DiskStorageOptions {
   readonly directory: string
-  readonly ledger: BatchBuilder
+  readonly builder: BatchBuilder
   /** Resolves when the whole batch is on disk. */
   readonly batch: (operations: readonly Operation[]) => Promise<void>
   /**
@@ -41,14 +41,14 @@ export class DiskStorage implements Storage {
   readonly #closing = new AbortController()
   #last: Promise<void> = Promise.resolve()
   #failure: Error | undefined
-  #tell: ((lack: Error | undefined) => void) | undefined
+  #report: ((lack: Error | undefined) => void) | undefined
 
   constructor(options: DiskStorageOptions) {
     this.#options = options
   }
 
-  watch(tell: (lack: Error | undefined) => void): void {
-    this.#tell = tell
+  watch(report: (lack: Error | undefined) => void): void {
+    this.#report = report
   }
 
   write(records: readonly StorageRecord[], done: (error?: Error) => void): void {
@@ -61,9 +61,9 @@ export class DiskStorage implements Storage {
 
   /** Like `write`, but may also write the identity. Rejects with ERR_QUORATE_STORAGE. */
   writeAll(records: readonly StorageRecord[]): Promise<void> {
-    const { ledger } = this.#options
-    const operations = ledger.plan(records)
-    const { sequence } = ledger
+    const { builder } = this.#options
+    const operations = builder.plan(records)
+    const { sequence } = builder
     const written = this.#last.then(() => this.#commit(operations, sequence))
     this.#last = written.catch(() => {})
     return written
@@ -90,7 +90,7 @@ export class DiskStorage implements Storage {
     try {
       await this.#batch(operations)
     } catch (error) {
-      if (this.#tell === undefined || !isOutOfResources(error)) throw this.#failed(error)
+      if (this.#report === undefined || !isOutOfResources(error)) throw this.#failed(error)
       await this.#waitForSpace(operations, error)
     }
     this.#options.durable(sequence)
@@ -101,20 +101,20 @@ export class DiskStorage implements Storage {
     const { directory, batch, hungMs = defaultHungMs } = this.#options
     let isOver = false
     let isTold = false
-    const tell = (isPoolFull: boolean) => {
-      if (isOver || this.#tell === undefined) return
+    const report = (isPoolFull: boolean) => {
+      if (isOver || this.#report === undefined) return
       isTold = true
-      this.#tell(stalledWriteError(directory, hungMs, isPoolFull))
+      this.#report(stalledWriteError(directory, hungMs, isPoolFull))
     }
     // The probe starts halfway, so that its answer is known at the limit.
     let timer = setTimeout(() => {
       const hasProbeRun = probeThreadPool()
       // If this process was stalled, the result may be ready. `setImmediate` lets it arrive first.
-      timer = setTimeout(() => setImmediate(() => tell(!hasProbeRun())), hungMs / 2)
+      timer = setTimeout(() => setImmediate(() => report(!hasProbeRun())), hungMs / 2)
     }, hungMs / 2)
     try {
       await batch(operations)
-      if (isTold) this.#tell?.(undefined)
+      if (isTold) this.#report?.(undefined)
     } finally {
       isOver = true
       clearTimeout(timer)
@@ -125,7 +125,7 @@ export class DiskStorage implements Storage {
   async #waitForSpace(operations: readonly Operation[], first: unknown): Promise<void> {
     const { directory, reopen, batch } = this.#options
     const what = `is out of space (${reasonOf(first)})`
-    this.#tell?.(storageError('no-space', directory, what, first))
+    this.#report?.(storageError('no-space', directory, what, first))
     for (let waitMs = minWaitMs; ; waitMs = Math.min(2 * waitMs, maxWaitMs)) {
       try {
         await delay(waitMs, undefined, { signal: this.#closing.signal })
@@ -136,7 +136,7 @@ export class DiskStorage implements Storage {
         if (!isOutOfResources(error)) throw this.#failed(error)
       }
     }
-    this.#tell?.(undefined)
+    this.#report?.(undefined)
   }
 
   #failed(error: unknown): Error {

@@ -26,7 +26,7 @@ export interface Identity extends RecordedLocation {
 }
 
 /** The circumstances of this start. */
-export interface Surroundings extends CurrentLocation {
+export interface Environment extends CurrentLocation {
   readonly directory: string
   readonly cluster: string
   /** The fingerprint that applies once this start is complete. */
@@ -35,8 +35,8 @@ export interface Surroundings extends CurrentLocation {
   readonly adopt: boolean
 }
 
-export async function newIdentity(surroundings: Surroundings): Promise<Identity> {
-  const { cluster, place, nextPlace } = surroundings
+export async function newIdentity(environment: Environment): Promise<Identity> {
+  const { cluster, place, nextPlace } = environment
   return {
     cluster,
     places: [place, nextPlace],
@@ -49,13 +49,13 @@ export async function newIdentity(surroundings: Surroundings): Promise<Identity>
  * Returns the identity for its next start. Throws ERR_QUORATE_STORAGE for a copy or another
  * cluster.
  */
-export function nextBoot(stored: Identity, surroundings: Surroundings): Identity {
-  const { directory, cluster, place, nextPlace, adopt } = surroundings
+export function nextBoot(stored: Identity, environment: Environment): Identity {
+  const { directory, cluster, place, nextPlace, adopt } = environment
   if (stored.cluster !== cluster) {
     const what = `belongs to the cluster '${stored.cluster}', but this peer's cluster is '${cluster}'`
     throw storageError('other-cluster', directory, what)
   }
-  if (!isSameLocation(stored, surroundings) && !adopt) {
+  if (!isSameLocation(stored, environment) && !adopt) {
     const what = 'was copied here, or restored from a backup'
     const caveat =
       stored.stamp === undefined

@@ -24,7 +24,7 @@ export interface Loaded extends Stored {
   readonly sequence: number
   /** The checksum of the last write's last record. */
   readonly checksum: number
-  readonly ledger: BatchBuilder
+  readonly builder: BatchBuilder
 }
 
 /** The size of one chunk, which takes a few milliseconds to read. */
@@ -99,7 +99,7 @@ class Scan {
       values: this.#values,
       entries: this.#entries,
       firstIndex: first,
-      ledger: new BatchBuilder({ storeId, values, sequence, first, last, ...runs }),
+      builder: new BatchBuilder({ storeId, values, sequence, first, last, ...runs }),
     }
   }
 

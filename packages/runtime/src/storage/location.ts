@@ -37,11 +37,11 @@ export interface CurrentLocation {
 }
 
 export async function readLocation(directory: string): Promise<CurrentLocation> {
-  const witness = join(directory, highWaterMarkFileName)
+  const highWaterMark = join(directory, highWaterMarkFileName)
   const names = await stampNames(directory)
   return {
-    place: await placeOf(directory, witness),
-    hasBirthTimes: await hasBirthTimes([directory, dirname(directory), witness]),
+    place: await placeOf(directory, highWaterMark),
+    hasBirthTimes: await hasBirthTimes([directory, dirname(directory), highWaterMark]),
     hasDraft: (await readdir(directory)).includes(draftName),
     stamps: await Promise.all(names.map((name) => fingerprintOf(directory, name))),
   }

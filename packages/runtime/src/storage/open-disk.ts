@@ -23,12 +23,12 @@ import {
 } from './high-water-mark.ts'
 import {
   decodeIdentity,
+  type Environment,
   encodeIdentity,
   type Identity,
   identityName,
   newIdentity,
   nextBoot,
-  type Surroundings,
 } from './identity.ts'
 import { loadDatabase } from './leveldb/database.ts'
 import type { Loaded } from './load.ts'
@@ -82,8 +82,11 @@ export async function openDisk(options: DiskOptions): Promise<Disk> {
 }
 
 /** Never creates a store where one existed, because that would delete the remaining files. */
-function openStore(directory: string, witness: HighWaterMarkContent | undefined): Promise<Store> {
-  const wasWritten = witness !== undefined && witness.sequence > 0
+function openStore(
+  directory: string,
+  highWaterMark: HighWaterMarkContent | undefined,
+): Promise<Store> {
+  const wasWritten = highWaterMark !== undefined && highWaterMark.sequence > 0
   return Store.open(directory, !wasWritten)
 }
 
@@ -100,31 +103,34 @@ async function start(
 ): Promise<Disk> {
   const loaded = await store.load()
   // Read it again, now that no other process can be writing it.
-  const witness = await readHighWaterMark(directory)
-  checkHighWaterMark(directory, loaded, witness)
-  const storeId = loaded?.storeId ?? witness?.storeId ?? randomBytes(16).toString('hex')
-  if (witness === undefined) await createHighWaterMark(directory, storeId)
+  const highWaterMark = await readHighWaterMark(directory)
+  checkHighWaterMark(directory, loaded, highWaterMark)
+  const storeId = loaded?.storeId ?? highWaterMark?.storeId ?? randomBytes(16).toString('hex')
+  if (highWaterMark === undefined) await createHighWaterMark(directory, storeId)
   const location = await readLocation(directory)
   // Create a new file at every start. An earlier backup then has a different fingerprint, even if
   // it was restored over the existing files.
-  const draft = await draftHighWaterMark(directory, { storeId, sequence: witness?.sequence ?? 0 })
-  const surroundings: Surroundings = {
+  const draft = await draftHighWaterMark(directory, {
+    storeId,
+    sequence: highWaterMark?.sequence ?? 0,
+  })
+  const environment: Environment = {
     directory,
     cluster: options.cluster,
     adopt: options.adopt ?? false,
     ...location,
     nextPlace: await placeOf(directory, draft),
   }
-  const identity = await identityOf(loaded, surroundings).catch(async (error: unknown) => {
+  const identity = await identityOf(loaded, environment).catch(async (error: unknown) => {
     // A draft that stays would make the next attempt look like one after an unfinished start.
     if (!location.hasDraft) await rm(draft, { force: true })
     throw error
   })
-  const stamp = surroundings.hasBirthTimes ? undefined : await createStamp(directory)
+  const stamp = environment.hasBirthTimes ? undefined : await createStamp(directory)
   const follower = await HighWaterMark.open(draft, storeId)
   const storage = new DiskStorage({
     directory,
-    ledger: loaded?.ledger ?? BatchBuilder.empty(storeId),
+    builder: loaded?.builder ?? BatchBuilder.empty(storeId),
     batch: (operations) => store.batch(operations),
     reopen: (failed) => store.reopen(failed),
     durable: (sequence) => follower.follow(sequence),
@@ -172,31 +178,28 @@ function cutOf({ torn }: Store, directory: string): string | undefined {
 function checkHighWaterMark(
   directory: string,
   loaded: Loaded | undefined,
-  witness: HighWaterMarkContent | undefined,
+  highWaterMark: HighWaterMarkContent | undefined,
 ): void {
   const damaged = (what: string) => storageError('damaged', directory, `is damaged: ${what}`)
   if (loaded === undefined) {
-    if (witness === undefined || witness.sequence === 0) return
-    throw damaged(`its folder 'store' is empty, and ${witness.sequence} writes were made`)
+    if (highWaterMark === undefined || highWaterMark.sequence === 0) return
+    throw damaged(`its folder 'store' is empty, and ${highWaterMark.sequence} writes were made`)
   }
-  if (witness === undefined) throw damaged(`its file '${highWaterMarkFileName}' is missing`)
+  if (highWaterMark === undefined) throw damaged(`its file '${highWaterMarkFileName}' is missing`)
   const { storeId, sequence } = loaded
-  if (witness.storeId !== storeId)
+  if (highWaterMark.storeId !== storeId)
     throw damaged(`its file '${highWaterMarkFileName}' belongs to another store`)
-  if (sequence < witness.sequence) {
-    const what = `it ends with write ${sequence}, and ${witness.sequence} were made`
+  if (sequence < highWaterMark.sequence) {
+    const what = `it ends with write ${sequence}, and ${highWaterMark.sequence} were made`
     throw damaged(`${what}: the last file *.log in its folder 'store' is cut off, garbled or gone`)
   }
 }
 
-async function identityOf(
-  loaded: Loaded | undefined,
-  surroundings: Surroundings,
-): Promise<Identity> {
-  if (loaded === undefined) return await newIdentity(surroundings)
+async function identityOf(loaded: Loaded | undefined, environment: Environment): Promise<Identity> {
+  if (loaded === undefined) return await newIdentity(environment)
   const bytes = loaded.values.get(identityName)
-  if (bytes !== undefined) return nextBoot(decodeIdentity(bytes), surroundings)
-  throw storageError('damaged', surroundings.directory, 'is damaged: it has no identity')
+  if (bytes !== undefined) return nextBoot(decodeIdentity(bytes), environment)
+  throw storageError('damaged', environment.directory, 'is damaged: it has no identity')
 }
 
 /** Returns the stored state without the identity, which the protocols do not use. */

@@ -98,8 +98,8 @@ export class Store {
     await openWhole(this.#directory, this.#database, this.#cache, await keepLogs(location), false)
     const loaded = await this.load()
     // The database's lock was released while it was closed, so check that nothing else wrote to it.
-    const ours = [this.#checksum, lastChecksumOf(failed)]
-    if (loaded !== undefined && ours.includes(loaded.checksum)) return
+    const expected = [this.#checksum, lastChecksumOf(failed)]
+    if (loaded !== undefined && expected.includes(loaded.checksum)) return
     const what = 'is damaged: it does not hold what this peer wrote last'
     throw storageError('damaged', this.#directory, what)
   }

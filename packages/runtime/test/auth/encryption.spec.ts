@@ -12,7 +12,7 @@ const message = Uint8Array.from({ length: 300 }, (_, i) => i & 0xff)
 function make(secrets: ConstructorParameters<typeof Keyring>[1], cluster = 'test') {
   const keyring = new Keyring(cluster, secrets)
   let now = 0
-  const sealed = new MessageCipher({
+  const encrypted = new MessageCipher({
     cluster,
     keyring,
     purpose: 'datagrams',
@@ -21,7 +21,7 @@ function make(secrets: ConstructorParameters<typeof Keyring>[1], cluster = 'test
   const pass = (ms: number) => {
     now += ms
   }
-  return { keyring, sealed, pass }
+  return { keyring, sealed: encrypted, pass }
 }
 
 describe('an encrypted message', () => {
@@ -39,9 +39,9 @@ describe('an encrypted message', () => {
   })
 
   it('shows nothing of the message, and never the same bytes twice', () => {
-    const { sealed } = make(old)
+    const { sealed: encrypted } = make(old)
     const plain = new Uint8Array(64).fill(7)
-    const [one, two] = [sealed.seal(plain), sealed.seal(plain)]
+    const [one, two] = [encrypted.seal(plain), encrypted.seal(plain)]
     assert.notDeepEqual(one, two)
     assert.ok(!Buffer.from(one).includes(Buffer.from([7, 7, 7, 7, 7, 7])))
     // Each process has its own key, so the first messages of two differ in salt and ciphertext.
@@ -252,13 +252,13 @@ describe('keyring', () => {
       )
     }
     assert.equal(keyring.held.length, 1)
-    assert.equal(keyring.held[0], keyring.sealing)
+    assert.equal(keyring.held[0], keyring.encryption)
   })
 
   it('shows no secret when it is inspected', () => {
-    const { keyring, sealed } = make([old, next])
-    sealed.seal(message)
-    for (const thing of [keyring, keyring.held, keyring.sealing, sealed]) {
+    const { keyring, sealed: encrypted } = make([old, next])
+    encrypted.seal(message)
+    for (const thing of [keyring, keyring.held, keyring.encryption, encrypted]) {
       const shown = inspect(thing, { depth: 9, showHidden: true }) + JSON.stringify(thing)
       assert.ok(!shown.includes(old) && !shown.includes(next), shown)
     }

@@ -29,7 +29,7 @@ async function warnedIn({ record }: World, options: Partial<PortsOptions>) {
 }
 
 /** Starts a bare libp2p node that the test controls. */
-async function strangerOf(world: World) {
+async function outsiderOf(world: World) {
   const node = await world.node()
   const id = node.libp2p.peerId.toString()
   const address = world.addressOf(node)
@@ -39,7 +39,7 @@ async function strangerOf(world: World) {
 }
 
 /** Opens `perHost` silent connections from each of `hosts` addresses. */
-function besiege(address: Address, hosts: number, perHost: number): Socket[] {
+function flood(address: Address, hosts: number, perHost: number): Socket[] {
   const { host, port } = parseAddress(address) ?? assert.fail('an address')
   return Array.from({ length: hosts * perHost }, (_, i) =>
     connect({ host, port, localAddress: `127.0.7.${1 + (i % hosts)}` }).on('error', () => {}),
@@ -59,9 +59,9 @@ function heardOn(stream: Stream): number[] {
  * Dials a responder that knows only the old secret and withholds its last answer. Resolves, when
  * only that answer is missing, with a function that sends it.
  */
-async function dialLate(from: Recorded, guest: Awaited<ReturnType<typeof strangerOf>>) {
+async function dialLate(from: Recorded, client: Awaited<ReturnType<typeof outsiderOf>>) {
   let answer: (() => void) | undefined
-  await guest.node.libp2p.handle(protocol, async (stream, connection) => {
+  await client.node.libp2p.handle(protocol, async (stream, connection) => {
     const send = stream.send.bind(stream)
     let sent = 0
     stream.send = (data) => {
@@ -71,9 +71,9 @@ async function dialLate(from: Recorded, guest: Awaited<ReturnType<typeof strange
     }
     const initiator = connection.remotePeer.toString()
     const keyring = new Keyring('test', secret)
-    await respondToHandshake(stream, { cluster: 'test', keyring, initiator, responder: guest.id })
+    await respondToHandshake(stream, { cluster: 'test', keyring, initiator, responder: client.id })
   })
-  from.ports.streams.connect(guest.id, guest.address)
+  from.ports.streams.connect(client.id, client.address)
   return until('only the last answer is missing', () => answer)
 }
 
@@ -92,15 +92,15 @@ onEachTransport('authentication', function (world) {
   const { record } = world
   const warned = (options: Partial<PortsOptions>) => warnedIn(world, options)
 
-  const strangers: { stop: () => Promise<void> }[] = []
+  const outsiders: { stop: () => Promise<void> }[] = []
   afterEach(async () => {
-    await Promise.all(strangers.splice(0).map(({ stop }) => stop()))
+    await Promise.all(outsiders.splice(0).map(({ stop }) => stop()))
     await closeAll()
   })
 
-  async function newStranger() {
-    const made = await strangerOf(world)
-    strangers.push(made)
+  async function newOutsider() {
+    const made = await outsiderOf(world)
+    outsiders.push(made)
     return made
   }
 
@@ -122,7 +122,7 @@ onEachTransport('authentication', function (world) {
     }
   })
 
-  for (const [what, mine, theirs, reason, told] of [
+  for (const [what, mine, theirs, reason, reported] of [
     ['another secret', secret, other, 'wrong-secret', /has another secret than this one/],
     ['a secret where there is none', secret, undefined, 'other-has-none', /was given a secret/],
     ['no secret where there is one', undefined, secret, 'other-needs-one', /was given no secret/],
@@ -134,7 +134,7 @@ onEachTransport('authentication', function (world) {
       assert.equal(address, b.ports.address)
       assert.ok(text.includes(`the peer at ${b.ports.address}`), text)
       await until('the other side warns too', () => b.warnings.length > 0)
-      assert.match(b.warnings[0] ?? '', told)
+      assert.match(b.warnings[0] ?? '', reported)
       assert.match(b.warnings[0] ?? '', /a peer at 127\.0\.0\.1 \(port \d+\)/)
       assert.deepEqual(b.inputs, [])
       assert.equal(b.ports.counters.inboundRefused, 1)
@@ -183,7 +183,7 @@ onEachTransport('authentication', function (world) {
     assert.deepEqual([a.ports.counters.knocks, b.ports.counters.inboundStreams], [0, 0])
   })
 
-  for (const [what, mine, theirs, told] of [
+  for (const [what, mine, theirs, reported] of [
     [
       'sealed',
       undefined,
@@ -202,15 +202,15 @@ onEachTransport('authentication', function (world) {
       for (let i = 0; i < 20; i++) b.ports.datagrams.send(a.ports.address, bytes(8, i))
       await until('all have arrived', () => a.ports.counters.datagramsMismatched === 20)
       assert.equal(a.warnings.length, 1)
-      assert.match(a.warnings[0] ?? '', told)
+      assert.match(a.warnings[0] ?? '', reported)
       assert.deepEqual(a.inputs, [])
     })
   }
 
   it('offers no other protocol to an unauthenticated peer', async () => {
     const b = await record({ secret })
-    const guest = await newStranger()
-    const connection = await guest.dial(b.ports.address)
+    const client = await newOutsider()
+    const connection = await client.dial(b.ports.address)
     for (const name of ['/ipfs/id/1.0.0', '/ipfs/ping/1.0.0']) {
       await assert.rejects(connection.newStream([name]))
     }
@@ -232,8 +232,8 @@ onEachTransport('authentication', function (world) {
       new Uint8Array(0),
     ]
     for (const opening of openings) {
-      const guest = await newStranger()
-      const connection = await guest.dial(b.ports.address)
+      const client = await newOutsider()
+      const connection = await client.dial(b.ports.address)
       const stream = await connection.newStream([protocol])
       if (opening.byteLength > 0) stream.send(opening)
       await until('the connection is ended', () => connection.status !== 'open')
@@ -244,8 +244,8 @@ onEachTransport('authentication', function (world) {
 
   it('allows one attempt per connection', async () => {
     const b = await record({ secret })
-    const guest = await newStranger()
-    const connection = await guest.dial(b.ports.address)
+    const client = await newOutsider()
+    const connection = await client.dial(b.ports.address)
     await connection.newStream([protocol])
     // The stream may be aborted before protocol negotiation ends.
     const second = await connection.newStream([protocol]).catch(() => undefined)
@@ -256,8 +256,8 @@ onEachTransport('authentication', function (world) {
 
   it('sends no proof to an initiator that has not proved the secret', async () => {
     const b = await record({ secret })
-    const guest = await newStranger()
-    const stream = await (await guest.dial(b.ports.address)).newStream([protocol])
+    const client = await newOutsider()
+    const stream = await (await client.dial(b.ports.address)).newStream([protocol])
     const heard = heardOn(stream)
     stream.send(Uint8Array.of(1, 1, ...new Uint8Array(32)))
     await until('the challenge arrives', () => heard.length === 33)
@@ -269,7 +269,7 @@ onEachTransport('authentication', function (world) {
   it('rejects a replayed or relayed proof', async () => {
     const [a, b] = [await record({ secret }), await record({ secret })]
     // A man in the middle: a dials it as if it were a peer, and it dials b.
-    const middle = await newStranger()
+    const middle = await newOutsider()
     const out = await (await middle.dial(b.ports.address)).newStream([protocol])
     const fromB = heardOn(out)
     const toB: Uint8Array[] = []
@@ -302,8 +302,8 @@ onEachTransport('authentication', function (world) {
 
   it('accepts a proof only once, even from the peer that made it', async () => {
     const b = await record({ secret })
-    const guest = await newStranger()
-    const stream = await (await guest.dial(b.ports.address)).newStream([protocol])
+    const client = await newOutsider()
+    const stream = await (await client.dial(b.ports.address)).newStream([protocol])
     const sent: Uint8Array[] = []
     const send = stream.send.bind(stream)
     stream.send = (data) => {
@@ -313,11 +313,11 @@ onEachTransport('authentication', function (world) {
     await initiateHandshake(stream, {
       cluster: 'test',
       keyring: new Keyring('test', secret),
-      initiator: guest.id,
+      initiator: client.id,
       responder: b.ports.id,
     })
     assert.equal(sent.length, 2)
-    const again = await (await guest.dial(b.ports.address)).newStream([protocol])
+    const again = await (await client.dial(b.ports.address)).newStream([protocol])
     const heard = heardOn(again)
     again.send(sent[0] as Uint8Array)
     await until('the challenge arrives', () => heard.length === 33)
@@ -328,7 +328,7 @@ onEachTransport('authentication', function (world) {
 
   it('rejects a responder that sends no proof', async () => {
     const a = await record({ secret })
-    const liar = await newStranger()
+    const liar = await newOutsider()
     for (const answer of [
       [0],
       [4, ...new Uint8Array(32), 0, ...new Uint8Array(32)],
@@ -348,7 +348,7 @@ onEachTransport('authentication', function (world) {
 
   it('rejects a responder that echoes the proof', async () => {
     const a = await record({ secret })
-    const mirror = await newStranger()
+    const mirror = await newOutsider()
     await mirror.node.libp2p.handle(protocol, (stream) => {
       const heard = heardOn(stream)
       stream.addEventListener('message', () => {
@@ -363,8 +363,8 @@ onEachTransport('authentication', function (world) {
   })
 
   it('fails when it completes with a secret that was dropped meanwhile', async () => {
-    const [a, guest] = [await record({ secret }), await newStranger()]
-    const answer = await dialLate(a, guest)
+    const [a, client] = [await record({ secret }), await newOutsider()]
+    const answer = await dialLate(a, client)
     for (const step of [[secret, other], [other, secret], other] as const) {
       a.ports.rotateSecret(step)
     }
@@ -374,8 +374,8 @@ onEachTransport('authentication', function (world) {
   })
 
   it('closes an outbound link when its secret is removed', async () => {
-    const [a, guest] = [await record({ secret }), await newStranger()]
-    const answer = await dialLate(a, guest)
+    const [a, client] = [await record({ secret }), await newOutsider()]
+    const answer = await dialLate(a, client)
     a.ports.rotateSecret([secret, other])
     a.ports.rotateSecret([other, secret])
     answer()
@@ -387,13 +387,13 @@ onEachTransport('authentication', function (world) {
   it('closes only the links whose secret is removed', async () => {
     const [a, b] = [await record({ secret }), await record({ secret })]
     await link(a, b.ports)
-    const guest = await newStranger()
-    const connection = await guest.dial(b.ports.address)
+    const client = await newOutsider()
+    const connection = await client.dial(b.ports.address)
     const stream = await connection.newStream([protocol])
     await initiateHandshake(stream, {
       cluster: 'test',
       keyring: new Keyring('test', secret),
-      initiator: guest.id,
+      initiator: client.id,
       responder: b.ports.id,
     })
     for (const step of [[secret, other], [other, secret], other] as const) {
@@ -403,12 +403,12 @@ onEachTransport('authentication', function (world) {
     assert.equal((await a.nth('link-closed')).by, 'local')
     await until('the guest is disconnected', () => connection.status !== 'open')
     await link(a, b.ports)
-    const late = await (await guest.dial(b.ports.address)).newStream([protocol])
+    const late = await (await client.dial(b.ports.address)).newStream([protocol])
     await assert.rejects(
       initiateHandshake(late, {
         cluster: 'test',
         keyring: new Keyring('test', secret),
-        initiator: guest.id,
+        initiator: client.id,
         responder: b.ports.id,
       }),
       (error) => error instanceof HandshakeRefused && error.reason === 'wrong-secret',
@@ -433,7 +433,7 @@ describe('authentication while all pending TCP slots are taken', () => {
     const both = [secret, other] as const
     const [a, b] = [await record({ secret: both }), await record({ secret: both })]
     await link(a, b.ports)
-    const waiting = besiege(b.ports.address, 5, 32)
+    const waiting = flood(b.ports.address, 5, 32)
     try {
       await until('no slot is left', () => b.ports.counters.inboundTurnedAway === 32)
       a.ports.rotateSecret([other, secret])
@@ -471,11 +471,11 @@ describe('a dialled TCP node that is not a peer', () => {
   }
 
   it('is disconnected before it causes much work, by a probe and by a link', async () => {
-    const stranger = await pouring()
-    const { address, heard } = stranger
+    const outsider = await pouring()
+    const { address, heard } = outsider
     const a = await record({ secret, discovery: { lan: false, seeds: [address] } })
     await until('the probe has ended', () => heard.ended === 1)
-    a.ports.streams.connect(stranger.id, address)
+    a.ports.streams.connect(outsider.id, address)
     await a.nth('link-failed')
     await until('the dial is over', () => heard.ended === 2)
     assert.ok(heard.bytes < 20_000, `it was answered with ${heard.bytes} bytes`)

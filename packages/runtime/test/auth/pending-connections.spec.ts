@@ -77,13 +77,13 @@ describe('pending connections', () => {
         abort: () => aborted.push(name),
       }),
     )
-    const [stranger, peer] = some as [(typeof some)[0], (typeof some)[0]]
+    const [outsider, peer] = some as [(typeof some)[0], (typeof some)[0]]
     for (const one of some) {
       assert.ok(enter(one))
       one.onData(new Uint8Array(1_000))
     }
     pendingConnections.admitted(as(peer))
-    for (const one of [stranger, peer]) one.onData(new Uint8Array(500))
+    for (const one of [outsider, peer]) one.onData(new Uint8Array(500))
     assert.deepEqual([read, aborted], [[1_000, 1_000, 500], ['stranger']])
     pendingConnections.close()
   })
@@ -98,11 +98,11 @@ describe('pending connections', () => {
         onData: ({ byteLength }: Uint8Array) => read.push(byteLength),
         abort: () => aborted.push(name),
       })
-    const [stranger, peer] = [dial('stranger'), dial('peer')]
-    for (const one of [stranger, peer])
+    const [outsider, peer] = [dial('stranger'), dial('peer')]
+    for (const one of [outsider, peer])
       pendingConnections.dialled(one as unknown as MultiaddrConnection)
     pendingConnections.admittedBy(as(peer))
-    for (const one of [stranger, peer]) one.onData(new Uint8Array(10_000))
+    for (const one of [outsider, peer]) one.onData(new Uint8Array(10_000))
     assert.deepEqual([read, aborted], [[10_000], ['stranger']])
     assert.equal(counters.inboundTurnedAway, 0)
     pendingConnections.close()
@@ -125,14 +125,14 @@ describe('pending connections', () => {
     const peer = incoming('10.0.0.1', 1_000)
     assert.ok(enter(peer))
     pendingConnections.admitted(as(peer))
-    const strangers = (host: string) => {
+    const outsiders = (host: string) => {
       let entered = 0
       for (let i = 0; i < 200; i++) if (enter(incoming(host, 2_000 + i))) entered++
       return entered
     }
-    const shared = ['10.0.2.1', '10.0.2.2', '10.0.2.3', '10.0.2.4', '10.0.2.5'].map(strangers)
+    const shared = ['10.0.2.1', '10.0.2.2', '10.0.2.3', '10.0.2.4', '10.0.2.5'].map(outsiders)
     assert.deepEqual(shared, [32, 32, 32, 32, 0])
-    assert.equal(strangers('10.0.0.1'), 32, 'only its own slots')
+    assert.equal(outsiders('10.0.0.1'), 32, 'only its own slots')
     pendingConnections.close()
     assert.ok(!enter(incoming('10.0.0.1', 1)))
   })

@@ -262,8 +262,12 @@ describe('LAN discovery on a failing interface', () => {
 
   it('only warns if the group cannot be joined on an address (ENODEV)', async () => {
     const infos = networkInterfaces().lo?.filter(({ family }) => family === 'IPv4') ?? []
-    const nobodys = infos.map((info) => ({ ...info, address: '192.0.2.99', cidr: '192.0.2.99/32' }))
-    const { discovery, warnings, addresses } = lonely({ table: () => ({ lost: nobodys }) })
+    const unassigned = infos.map((info) => ({
+      ...info,
+      address: '192.0.2.99',
+      cidr: '192.0.2.99/32',
+    }))
+    const { discovery, warnings, addresses } = lonely({ table: () => ({ lost: unassigned }) })
     discovery.open()
     await until('it warned', () => warnings.length > 0)
     assert.match(warnings[0] ?? '', /no multicast DNS on lost \(192\.0\.2\.99\): addMembership/)
@@ -308,9 +312,9 @@ describe('LAN discovery on a failing interface', () => {
       table: () => ({ lo: lo.map((info) => ({ ...info, internal: false })) }),
     })
     // An observer that accepts every address starts first, to hear any announcement.
-    const witness = lonely({ service: lanService(cluster) })
-    witness.discovery.open()
-    await until('the observer receives packets', () => witness.addresses.length > 0)
+    const highWaterMark = lonely({ service: lanService(cluster) })
+    highWaterMark.discovery.open()
+    await until('the observer receives packets', () => highWaterMark.addresses.length > 0)
     discovery.open()
     await until('it found the other', () => addresses.includes(other.ports.address))
     // Another instance queries and collects all answers.
@@ -322,8 +326,8 @@ describe('LAN discovery on a failing interface', () => {
     })
     await discovery.close()
     await asker.discovery.close()
-    await witness.discovery.close()
-    const all = [...asker.addresses, ...witness.addresses]
+    await highWaterMark.discovery.close()
+    const all = [...asker.addresses, ...highWaterMark.addresses]
     assert.ok(!all.includes('192.168.1.7:7000'), `${all}`)
   })
 

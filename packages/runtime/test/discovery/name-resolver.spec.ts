@@ -19,10 +19,10 @@ describe('the resolver of the system', () => {
   it('uses the current name servers, because the machine may have changed networks', async () => {
     const { system, askServers, cancelled } = fakeSystem()
     const resolver = systemResolver(askServers)
-    const told = async () => (await resolver.services('_quorate._tcp.orders.local'))[0]?.name
-    assert.equal(await told(), 'told-by-first')
+    const reported = async () => (await resolver.services('_quorate._tcp.orders.local'))[0]?.name
+    assert.equal(await reported(), 'told-by-first')
     system.server = 'second'
-    assert.equal(await told(), 'told-by-second')
+    assert.equal(await reported(), 'told-by-second')
     resolver.close()
     assert.deepEqual(cancelled, ['second'])
   })

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { repeat } from '../../src/discovery/repeat.ts'
 import { RateLimit } from '../../src/net/rate-limit.ts'
-import { OngoingWarning } from '../../src/ongoing-warning.ts'
+import { OngoingWarning } from '../../src/warnings.ts'
 import { manualClock } from '../support/manual-clock.ts'
 
 describe('repeat', () => {
@@ -54,13 +54,13 @@ describe('rate limit', () => {
 
 describe('an ongoing warning', () => {
   it('is emitted once, and again after it changes or has ended', () => {
-    const told: string[] = []
-    const trouble = new OngoingWarning(({ message }) => told.push(message))
-    for (const message of ['a', 'a', 'b', 'b']) trouble.is(new Error(message))
-    assert.equal(trouble.now, 'b')
-    trouble.isOver()
-    assert.equal(trouble.now, undefined)
-    trouble.is(new Error('b'))
-    assert.deepEqual(told, ['a', 'b', 'b'])
+    const reported: string[] = []
+    const problem = new OngoingWarning(({ message }) => reported.push(message))
+    for (const message of ['a', 'a', 'b', 'b']) problem.is(new Error(message))
+    assert.equal(problem.now, 'b')
+    problem.isOver()
+    assert.equal(problem.now, undefined)
+    problem.is(new Error('b'))
+    assert.deepEqual(reported, ['a', 'b', 'b'])
   })
 })

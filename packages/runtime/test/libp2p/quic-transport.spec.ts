@@ -139,14 +139,14 @@ describe('QUIC', () => {
   it('accepts connections while other handshakes hang', async () => {
     const [a, b] = [await record({ transport: 'quic' }), await record({ transport: 'quic' })]
     const port = streamPortOf(b.ports.address)
-    const stranger = await newNode()
+    const outsider = await newNode()
     let begun = 0
     for (let i = 0; i < 5; i++) {
       // The relay forwards the client's first packet and nothing else.
       const relay = await newSocket()
       relay.once('message', (packet) => relay.send(packet, port, host, () => begun++))
       const target = parseMultiaddr(transport.multiaddr(host, relay.address().port))
-      stranger.dial(target, AbortSignal.timeout(1_000)).catch(() => {})
+      outsider.dial(target, AbortSignal.timeout(1_000)).catch(() => {})
     }
     await until('five handshakes have begun', () => begun === 5)
     a.ports.streams.connect(b.ports.id, b.ports.address)

@@ -20,7 +20,7 @@ function dialRaw(address: Address): Promise<Socket> {
 }
 
 /** Starts a bare libp2p node that the test controls. */
-async function strangerTo(address: Address, world: World) {
+async function outsiderTo(address: Address, world: World) {
   const node = await world.node()
   const dial = () => node.dial(world.target(address), new AbortController().signal)
   const id = node.libp2p.peerId.toString()
@@ -80,13 +80,13 @@ describe('inbound over TCP', () => {
 
 onEachTransport('inbound', (world) => {
   const { record } = world
-  const stranger = (address: Address) => strangerTo(address, world)
+  const outsider = (address: Address) => outsiderTo(address, world)
 
   afterEach(closeAll)
 
   it('aborts a stream with invalid framing', async () => {
     const b = await record()
-    const other = await stranger(b.ports.address)
+    const other = await outsider(b.ports.address)
     const stream = await other.open()
     stream.send(bytes(2, 1, 2))
     stream.send(new Uint8Array(10).fill(0xff))
@@ -98,7 +98,7 @@ onEachTransport('inbound', (world) => {
 
   it('delivers no part of an incomplete frame', async () => {
     const b = await record()
-    const other = await stranger(b.ports.address)
+    const other = await outsider(b.ports.address)
     const stream = await other.open()
     stream.send(bytes(1, 9, 100, 1, 2, 3))
     await b.nth('frame')
@@ -109,7 +109,7 @@ onEachTransport('inbound', (world) => {
 
   it('keeps the newest two streams of a peer', async () => {
     const b = await record()
-    const other = await stranger(b.ports.address)
+    const other = await outsider(b.ports.address)
     const streams: Stream[] = []
     for (let i = 0; i < 5; i++) streams.push(await other.open())
     await until('three were cut off', () => streams.slice(0, 3).every((s) => s.status !== 'open'))
@@ -121,7 +121,7 @@ onEachTransport('inbound', (world) => {
 
   it('has 32 slots for unauthenticated connections from one host, and refuses more', async () => {
     const b = await record()
-    const other = await stranger(b.ports.address)
+    const other = await outsider(b.ports.address)
     const dials = Array.from({ length: 60 }, () => other.dial().catch(() => undefined))
     await until('some are turned away', () => b.ports.counters.inboundTurnedAway > 0)
     const connections = await Promise.all(dials)
@@ -134,7 +134,7 @@ onEachTransport('inbound', (world) => {
 
   it('ends connections on which no stream is opened', async () => {
     const b = await record()
-    const other = await stranger(b.ports.address)
+    const other = await outsider(b.ports.address)
     const connection = await other.dial()
     await until('it is ended', () => connection.status !== 'open')
     assert.equal(b.ports.counters.inboundIdle, 1)

@@ -56,7 +56,7 @@ class FakeConnection extends EventTarget {
 
 async function openLink(over: Partial<Pick<Transport, 'showsCrash' | 'closeDiscards'>> = {}) {
   const connection = new FakeConnection()
-  const told: string[] = []
+  const reported: string[] = []
   const soon: (() => void)[] = []
   const link = new Link({
     peer,
@@ -70,37 +70,37 @@ async function openLink(over: Partial<Pick<Transport, 'showsCrash' | 'closeDisca
     clock: { now: () => 0 },
     counters: zeroCounters(),
     events: {
-      opened: () => told.push('opened'),
-      failed: () => told.push('failed'),
-      closed: (_link, by) => told.push(by),
+      opened: () => reported.push('opened'),
+      failed: () => reported.push('failed'),
+      closed: (_link, by) => reported.push(by),
     },
   })
   void link.dial()
-  await until('the link is open', () => told.length > 0)
-  assert.deepEqual(told.splice(0), ['opened'])
+  await until('the link is open', () => reported.length > 0)
+  assert.deepEqual(reported.splice(0), ['opened'])
   const turn = () => {
     for (const callback of soon.splice(0)) callback()
   }
-  return { link, connection, stream: connection.stream, told, turn }
+  return { link, connection, stream: connection.stream, told: reported, turn }
 }
 
 describe('link', () => {
   it('was ended by the other side: a FIN closed the connection', async () => {
-    const { connection, stream, told } = await openLink()
+    const { connection, stream, told: reported } = await openLink()
     connection.status = 'closed'
     stream.end('closed')
     connection.end('closed')
-    assert.deepEqual(told, ['remote'])
+    assert.deepEqual(reported, ['remote'])
   })
 
   for (const code of ['ECONNRESET', 'EPIPE']) {
     it(`was ended by the other side: the socket failed with ${code}`, async () => {
-      const { connection, stream, told } = await openLink()
+      const { connection, stream, told: reported } = await openLink()
       connection.status = 'aborted'
       stream.end('closed')
-      assert.deepEqual(told, [], 'the error of the connection decides')
+      assert.deepEqual(reported, [], 'the error of the connection decides')
       connection.end('aborted', code)
-      assert.deepEqual(told, ['remote'])
+      assert.deepEqual(reported, ['remote'])
     })
   }
 
@@ -116,11 +116,11 @@ describe('link', () => {
 
   for (const code of ['ETIMEDOUT', 'EHOSTUNREACH', 'ENETDOWN', 'ABORT_ERR']) {
     it(`was not ended by the other side: the socket failed with ${code}`, async () => {
-      const { connection, stream, told } = await openLink()
+      const { connection, stream, told: reported } = await openLink()
       connection.status = 'aborted'
       stream.end('closed')
       connection.end('aborted', code)
-      assert.deepEqual(told, ['local'])
+      assert.deepEqual(reported, ['local'])
     })
   }
 
@@ -134,10 +134,10 @@ describe('link', () => {
   })
 
   it('was not ended by the other side: the stream was closed locally first', async () => {
-    const { stream, told } = await openLink()
+    const { stream, told: reported } = await openLink()
     stream.writeStatus = 'closing'
     stream.dispatchEvent(new Event('remoteCloseWrite'))
-    assert.deepEqual(told, ['local'])
+    assert.deepEqual(reported, ['local'])
   })
 
   it('never reports a remote close on a transport without crash evidence', async () => {
@@ -151,16 +151,17 @@ describe('link', () => {
     half.stream.dispatchEvent(new Event('remoteCloseWrite'))
     const failed = await openLink(over)
     failed.connection.end('aborted', 'ECONNRESET')
-    for (const { told } of [closed, reset, half, failed]) assert.deepEqual(told, ['local'])
+    for (const { told: reported } of [closed, reset, half, failed])
+      assert.deepEqual(reported, ['local'])
   })
 
   it('reports its close once, with the first cause', async () => {
-    const { link, connection, stream, told } = await openLink()
+    const { link, connection, stream, told: reported } = await openLink()
     link.end()
     connection.end('closed')
     stream.end('reset')
     link.end()
-    assert.deepEqual(told, ['local'])
+    assert.deepEqual(reported, ['local'])
   })
 
   it('joins the frames of one iteration into one write, and flushes the rest on close', async () => {
@@ -178,21 +179,21 @@ describe('link', () => {
   })
 
   it('does not throw when the stream is already closing, although libp2p does', async () => {
-    const { link, stream, told, turn } = await openLink()
+    const { link, stream, told: reported, turn } = await openLink()
     stream.writeStatus = 'closing'
     link.send(Uint8Array.of(1))
     turn()
-    assert.deepEqual(told, [], 'its close event will report the cause')
+    assert.deepEqual(reported, [], 'its close event will report the cause')
     stream.end('reset')
-    assert.deepEqual(told, ['remote'])
+    assert.deepEqual(reported, ['remote'])
   })
 
   it("counts libp2p's write buffer towards its limit", async () => {
-    const { link, stream, told } = await openLink()
+    const { link, stream, told: reported } = await openLink()
     stream.writeBufferLength = 16 * 2 ** 20 - 10
     link.send(new Uint8Array(9))
-    assert.deepEqual(told, [])
+    assert.deepEqual(reported, [])
     link.send(new Uint8Array(9))
-    assert.deepEqual(told, ['local'])
+    assert.deepEqual(reported, ['local'])
   })
 })

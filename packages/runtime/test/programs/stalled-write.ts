@@ -7,7 +7,7 @@ import { DiskStorage } from '../../src/storage/disk-storage.ts'
 
 const storage = new DiskStorage({
   directory: '/data',
-  ledger: BatchBuilder.empty('an-id'),
+  builder: BatchBuilder.empty('an-id'),
   batch: () => new Promise(() => {}),
   reopen: () => Promise.resolve(),
   durable: () => {},

@@ -49,7 +49,7 @@ describe('the batch builder', () => {
         assert.ok(loaded !== undefined)
         assert.deepEqual(content(loaded), model.content, `seed ${seed}, write ${n}`)
         assert.equal(loaded.sequence, batchBuilder.sequence)
-        if (integerBelow(random, 4) === 0) batchBuilder = loaded.ledger
+        if (integerBelow(random, 4) === 0) batchBuilder = loaded.builder
       }
       records.apply(batchBuilder.plan([{ type: 'compact', upTo: model.next - 1 }]))
       assert.equal(records.count, 1 + Object.keys(model.values).length, `seed ${seed}: remains`)
@@ -76,7 +76,7 @@ describe('the batch builder', () => {
         continue
       }
       assert.deepEqual(content(loaded), model.content, `seed ${seed}`)
-      records.apply(loaded.ledger.plan(randomWrite(random, model)))
+      records.apply(loaded.builder.plan(randomWrite(random, model)))
       assert.deepEqual(content(await records.load()), model.content, `seed ${seed}, goes on`)
     }
     assert.ok(refused > 150, `${refused}`)

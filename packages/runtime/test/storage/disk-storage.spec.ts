@@ -101,7 +101,7 @@ describe('disk storage', function () {
     const durable: number[] = []
     const storage = new DiskStorage({
       directory: '/data',
-      ledger: BatchBuilder.empty('an-id'),
+      builder: BatchBuilder.empty('an-id'),
       batch: (operations) => {
         batches.push(operations)
         const full = new Error('IO error: No space left on device')
@@ -110,10 +110,10 @@ describe('disk storage', function () {
       reopen: () => assert.fail('nothing waits for disk space'),
       durable: (sequence) => durable.push(sequence),
     })
-    const told: (Error | undefined)[] = []
-    for (let i = 1; i <= 4; i++) storage.write([entry(i)], (error) => told.push(error))
+    const reported: (Error | undefined)[] = []
+    for (let i = 1; i <= 4; i++) storage.write([entry(i)], (error) => reported.push(error))
     await storage.settled()
-    const [first, second, ...later] = told
+    const [first, second, ...later] = reported
     assert.equal(first, undefined)
     const { code, data, message } = second as QuorateError
     assert.equal(code, 'ERR_QUORATE_STORAGE')
@@ -130,7 +130,7 @@ describe('disk storage', function () {
     let room = 0
     const storage = new DiskStorage({
       directory: '/data',
-      ledger: BatchBuilder.empty('an-id'),
+      builder: BatchBuilder.empty('an-id'),
       batch: () => {
         happened.push('batch')
         return room >= 2 ? Promise.resolve() : Promise.reject(full)
@@ -142,15 +142,15 @@ describe('disk storage', function () {
       durable: (sequence) => happened.push(`durable ${sequence}`),
     })
     storage.watch((lack) => happened.push(lack === undefined ? 'room' : 'full'))
-    const told: (Error | undefined)[] = []
+    const reported: (Error | undefined)[] = []
     await new Promise<void>((resolve) => {
-      storage.write([entry(1)], (error) => told.push(error))
+      storage.write([entry(1)], (error) => reported.push(error))
       storage.write([entry(2)], (error) => {
-        told.push(error)
+        reported.push(error)
         resolve()
       })
     })
-    assert.deepEqual(told, [undefined, undefined])
+    assert.deepEqual(reported, [undefined, undefined])
     const steps = 'batch full reopen reopen batch room durable 1 batch durable 2'
     assert.equal(happened.join(' '), steps)
   })
@@ -173,7 +173,7 @@ describe('disk storage', function () {
   it('closing does not wait for disk space', async () => {
     const storage = new DiskStorage({
       directory: '/data',
-      ledger: BatchBuilder.empty('an-id'),
+      builder: BatchBuilder.empty('an-id'),
       batch: () => Promise.reject(new Error('Disk quota exceeded')),
       reopen: () => Promise.reject(new Error('Disk quota exceeded')),
       durable: () => assert.fail('nothing was written'),
@@ -189,7 +189,7 @@ describe('disk storage', function () {
   it('closing does not wait for a write that hangs', async () => {
     const storage = new DiskStorage({
       directory: '/data',
-      ledger: BatchBuilder.empty('an-id'),
+      builder: BatchBuilder.empty('an-id'),
       batch: () => new Promise(() => {}),
       reopen: () => assert.fail('nothing has failed'),
       durable: () => assert.fail('nothing was written'),
@@ -204,16 +204,16 @@ describe('disk storage', function () {
     const durable: number[] = []
     const storage = new DiskStorage({
       directory: '/data',
-      ledger: BatchBuilder.empty('an-id'),
+      builder: BatchBuilder.empty('an-id'),
       batch: () => new Promise((resolve) => answers.push(resolve)),
       reopen: () => assert.fail('nothing has failed'),
       durable: (sequence) => durable.push(sequence),
       hungMs: 20,
     })
-    const told: unknown[] = []
+    const reported: unknown[] = []
     const hangs = new Promise<void>((resolve) => {
       storage.watch((lack) => {
-        told.push((lack as QuorateError | undefined)?.data.problem)
+        reported.push((lack as QuorateError | undefined)?.data.problem)
         resolve()
       })
     })
@@ -221,15 +221,15 @@ describe('disk storage', function () {
       new Promise((resolve) => storage.write([entry(durable.length + 1)], resolve))
     const first = write()
     await hangs
-    assert.deepEqual([told, durable], [['no-answer'], []])
+    assert.deepEqual([reported, durable], [['no-answer'], []])
     answers.shift()?.()
     assert.equal(await first, undefined)
-    assert.deepEqual([told, durable], [['no-answer', undefined], [1]])
+    assert.deepEqual([reported, durable], [['no-answer', undefined], [1]])
     const second = write()
     await Promise.resolve()
     answers.shift()?.()
     assert.equal(await second, undefined)
-    assert.deepEqual([told.length, durable], [2, [1, 2]], 'a timely write reports nothing')
+    assert.deepEqual([reported.length, durable], [2, [1, 2]], 'a timely write reports nothing')
   })
 
   it('fails a write at the file size limit, and keeps all earlier writes', async () => {

@@ -30,19 +30,19 @@ describe('the high-water-mark file', () => {
     mkdirSync(directory)
     await createHighWaterMark(directory, 'an-id')
     assert.deepEqual(await readHighWaterMark(directory), { storeId: 'an-id', sequence: 0 })
-    const witness = await HighWaterMark.open(join(directory, 'witness'), 'an-id')
-    for (let sequence = 1; sequence <= 1_000; sequence++) witness.follow(sequence)
-    await witness.close()
+    const highWaterMark = await HighWaterMark.open(join(directory, 'witness'), 'an-id')
+    for (let sequence = 1; sequence <= 1_000; sequence++) highWaterMark.follow(sequence)
+    await highWaterMark.close()
     assert.deepEqual(await readHighWaterMark(directory), { storeId: 'an-id', sequence: 1_000 })
   })
 
   it('alternates between its two slots, so a torn one leaves the previous mark', async () => {
-    const { directory, witness } = await made()
+    const { directory, witness: highWaterMark } = await made()
     for (const sequence of [1, 2, 3]) {
-      witness.follow(sequence)
-      await witness.sync()
+      highWaterMark.follow(sequence)
+      await highWaterMark.sync()
     }
-    await witness.close()
+    await highWaterMark.close()
     const path = join(directory, 'witness')
     const whole = readFileSync(path)
     assert.equal(whole.length, 2 * sectorBytes)
@@ -59,9 +59,9 @@ describe('the high-water-mark file', () => {
   })
 
   it('is written at once after a pause, then seldom, and is exact when it is closed', async () => {
-    const { directory, witness } = await made(3_600_000)
-    for (let sequence = 1; sequence <= 1_000; sequence++) witness.follow(sequence)
-    await witness.close()
+    const { directory, witness: highWaterMark } = await made(3_600_000)
+    for (let sequence = 1; sequence <= 1_000; sequence++) highWaterMark.follow(sequence)
+    await highWaterMark.close()
     const path = join(directory, 'witness')
     const whole = readFileSync(path)
     const [first, second] = [sectorBytes, 0].map((at) => whole.toString('latin1', at, at + 100))
@@ -70,12 +70,12 @@ describe('the high-water-mark file', () => {
   })
 
   it('catches up by itself when writes pause', async () => {
-    const { directory, witness } = await made(5)
-    for (const sequence of [1, 2, 3]) witness.follow(sequence)
+    const { directory, witness: highWaterMark } = await made(5)
+    for (const sequence of [1, 2, 3]) highWaterMark.follow(sequence)
     await until(
       'it names the last write',
       async () => (await readHighWaterMark(directory))?.sequence === 3,
     )
-    await witness.close()
+    await highWaterMark.close()
   })
 })

@@ -145,11 +145,11 @@ describe('openDisk', function () {
 
   it('is not taken for a copy after an interrupted start', async () => {
     const directory = await made()
-    const witness = join(directory, 'witness')
-    linkSync(witness, `${witness}.old`)
+    const highWaterMark = join(directory, 'witness')
+    linkSync(highWaterMark, `${highWaterMark}.old`)
     await closeDisk(await open(directory))
     // Simulate an identity that recorded the next witness file before it was renamed into place.
-    renameSync(`${witness}.old`, witness)
+    renameSync(`${highWaterMark}.old`, highWaterMark)
     assert.equal((await open(directory)).boot, 3)
   })
 
@@ -204,9 +204,9 @@ describe('openDisk', function () {
     const path = join(directory, log)
     writeFileSync(path, readFileSync(path).subarray(0, -7))
     const opened = await open(directory)
-    const told =
+    const reported =
       /^the last \d+ bytes of \d+\.log in .* were cut off: a write that was never finished$/
-    assert.match(opened.cut ?? '', told)
+    assert.match(opened.cut ?? '', reported)
     assert.equal(again.cut, undefined, 'a clean shutdown leaves no torn write')
     assert.deepEqual(found(opened), { values: { vote: [7] }, entries: [[1], [2]], firstIndex: 1 })
     await write(opened, entry(3, 33))

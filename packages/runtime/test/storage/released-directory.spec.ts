@@ -37,7 +37,7 @@ async function recordLocation(directory: string): Promise<void> {
     const identity = JSON.parse(new TextDecoder().decode(loaded.values.get('identity')))
     const places = [identity.places[0], place]
     const bytes = new TextEncoder().encode(JSON.stringify({ ...identity, places }))
-    await database.batch(loaded.ledger.plan([{ type: 'value', name: 'identity', bytes }]))
+    await database.batch(loaded.builder.plan([{ type: 'value', name: 'identity', bytes }]))
   })
 }
 

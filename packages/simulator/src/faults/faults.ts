@@ -43,15 +43,15 @@ export class Faults {
       topology.hasCuts() ||
       topology.weather.loss > 0.05 ||
       topology.weather.tailMs > 50 ||
-      peers.some(({ life }) => life?.process.isPaused)
+      peers.some(({ run }) => run?.process.isPaused)
     if (isSevere) this.#lastSevereFaultAt = world.now
     return world.now - this.#lastSevereFaultAt
   }
 
   start(): void {
     this.#simulation.watch(this.#tearing, {
-      onNotice: (life, { type }) => {
-        if (type === 'left' && this.#simulation.plan.endsAtOnce) this.#endAtOnce(life)
+      onNotice: (run, { type }) => {
+        if (type === 'left' && this.#simulation.plan.endsAtOnce) this.#endAtOnce(run)
       },
     })
     for (const kind of this.#simulation.plan.faultEveryMs.keys()) this.#plan(kind)
@@ -69,10 +69,10 @@ export class Faults {
     for (const peer of peers) {
       peer.diskLatencyMs = [0.05, 1]
       peer.isDiskFull = false
-      peer.life?.process.resume()
-      if (peer.life !== undefined && this.#leaving.has(peer.life)) peer.crash()
+      peer.run?.process.resume()
+      if (peer.run !== undefined && this.#leaving.has(peer.run)) peer.crash()
     }
-    const down = peers.filter(({ life }) => life === undefined)
+    const down = peers.filter(({ run }) => run === undefined)
     const spared = world.chance(0.5) ? this.#mayStayDown(down) : []
     for (const peer of down) {
       if (!spared.includes(peer)) world.after(world.between(0, 500), () => this.#restart(peer))
@@ -204,7 +204,7 @@ export class Faults {
 
   #crash(losesPower: boolean, peer = this.#victim()): void {
     const { world } = this.#simulation
-    if (peer.life === undefined || !this.#mayLose(peer.life)) return
+    if (peer.run === undefined || !this.#mayLose(peer.run)) return
     this.#happened(losesPower ? 'power-off' : 'crash', () => peer.name)
     peer.crash({ losesPower })
     this.#noteSevereFault()
@@ -221,18 +221,18 @@ export class Faults {
     const share = world.pick([0.5, 0.8, 1])
     const lastsMs = world.between(1, world.pick([50, 1_000, 8_000]))
     const apartMs = world.pick([0, 5, 500])
-    const hit = peers.filter(({ life }) => life?.process.isRunning === true && world.chance(share))
+    const hit = peers.filter(({ run }) => run?.process.isRunning === true && world.chance(share))
     this.#happened('several', () => `${what} ${hit.map(({ name }) => name).join(' ')}`)
     this.#noteSevereFault()
     for (const peer of hit) {
-      const { life } = peer
+      const { run } = peer
       if (isCrash) peer.crash({ losesPower: what === 'power-off' })
-      else if (what === 'pause') life?.process.pause()
-      else life?.process.suspend()
+      else if (what === 'pause') run?.process.pause()
+      else run?.process.suspend()
       world.after(lastsMs + world.between(0, apartMs), () => {
         this.#noteSevereFault()
         if (isCrash) this.#return(peer)
-        else life?.process.resume()
+        else run?.process.resume()
       })
     }
   }
@@ -240,16 +240,16 @@ export class Faults {
   /** Stalls a process for so long that the cluster replaces it as a voter. */
   #absent(): void {
     const { world } = this.#simulation
-    const { life } = this.#victim()
-    if (life === undefined || life.process.isPaused || !this.#mayLose(life)) return
+    const { run } = this.#victim()
+    if (run === undefined || run.process.isPaused || !this.#mayLose(run)) return
     const lastsMs = world.between(8_000, 35_000)
-    this.#happened('absence', () => `${life.name} ${lastsMs.toFixed(0)} ms`)
-    if (world.chance(0.5)) life.process.pause()
-    else life.process.suspend()
+    this.#happened('absence', () => `${run.name} ${lastsMs.toFixed(0)} ms`)
+    if (world.chance(0.5)) run.process.pause()
+    else run.process.suspend()
     this.#noteSevereFault()
     world.after(lastsMs, () => {
       this.#noteSevereFault()
-      life.process.resume()
+      run.process.resume()
     })
   }
 
@@ -264,28 +264,28 @@ export class Faults {
   /** Stalls a process for a while. */
   #stall(kind: 'pause' | 'suspend', stop: (process: SimulatedProcess) => void): void {
     const { world } = this.#simulation
-    const { life } = this.#victim()
-    if (life === undefined || life.process.isPaused) return
+    const { run } = this.#victim()
+    if (run === undefined || run.process.isPaused) return
     const lastsMs = world.chance(0.5) ? world.between(20, 1_000) : world.between(1_000, 9_000)
-    this.#happened(kind, () => `${life.name} ${lastsMs.toFixed(0)} ms`)
-    stop(life.process)
+    this.#happened(kind, () => `${run.name} ${lastsMs.toFixed(0)} ms`)
+    stop(run.process)
     this.#noteSevereFault()
     world.after(lastsMs, () => {
       this.#noteSevereFault()
-      life.process.resume()
+      run.process.resume()
     })
   }
 
   #changeClock(): void {
     const { world, plan } = this.#simulation
-    const { life } = this.#victim()
-    if (life === undefined) return
+    const { run } = this.#victim()
+    if (run === undefined) return
     const { driftBound } = plan.timing
     const rate = world.chance(0.5)
       ? world.pick([1 - driftBound, 1 + driftBound])
       : world.between(1 - driftBound, 1 + driftBound)
-    this.#happened('clock', () => `${life.name} ${rate.toFixed(4)}`)
-    life.process.clock.setRate(rate)
+    this.#happened('clock', () => `${run.name} ${rate.toFixed(4)}`)
+    run.process.clock.setRate(rate)
   }
 
   /**
@@ -295,14 +295,14 @@ export class Faults {
    */
   #stepClock(): void {
     const { world } = this.#simulation
-    const { life } = this.#victim()
-    if (life === undefined || life.process.isPaused) return
+    const { run } = this.#victim()
+    if (run === undefined || run.process.isPaused) return
     const furthestMs = world.pick([50, 1_000, 10_000])
     const byMs = world.between(-furthestMs, furthestMs)
-    const { process, host } = life
+    const { process, host } = run
     process.arrive('stream', () => {
       if (host.unseenMs >= 1) return
-      this.#happened('clock-step', () => `${life.name} ${byMs.toFixed(0)} ms`)
+      this.#happened('clock-step', () => `${run.name} ${byMs.toFixed(0)} ms`)
       process.clock.stepWall(byMs)
       // This input has no effect, because no read has id 0.
       host.dispatch({ type: 'withdraw-read', id: 0 })
@@ -356,41 +356,41 @@ export class Faults {
   /** Breaks a link while both of its peers stay alive. */
   #breakLink(): void {
     const { world, links } = this.#simulation
-    const { life } = this.#victim()
-    if (life === undefined) return
-    const open = links.openFrom(life.process)
+    const { run } = this.#victim()
+    if (run === undefined) return
+    const open = links.openFrom(run.process)
     if (open.length === 0) return
     const to = world.pick(open)
     const by = world.pick(['remote', 'local'] as const)
-    this.#happened('link-break', () => `${life.name} to ${to} by ${by}`)
-    links.break(life.process, to, by)
+    this.#happened('link-break', () => `${run.name} to ${to} by ${by}`)
+    links.break(run.process, to, by)
   }
 
   #leave(): void {
     const { world } = this.#simulation
     const peer = this.#victim()
-    const { life } = peer
-    if (life === undefined || life.process.isPaused || !this.#mayLose(life)) return
-    this.#happened('leave', () => life.name)
+    const { run } = peer
+    if (run === undefined || run.process.isPaused || !this.#mayLose(run)) return
+    this.#happened('leave', () => run.name)
     this.#noteSevereFault()
-    this.#leaving.add(life)
+    this.#leaving.add(run)
     const { plan } = this.#simulation
-    this.#workload.application(life)?.leave(plan.store === 'memory' || world.chance(0.5))
+    this.#workload.application(run)?.leave(plan.store === 'memory' || world.chance(0.5))
     // The process exits shortly after leaving, or when the wait for it times out.
     world.after(world.between(1_000, 4_000), () => {
-      if (peer.life !== life || this.#isOver) return
+      if (peer.run !== run || this.#isOver) return
       peer.crash()
       world.after(world.between(100, 8_000), () => this.#return(peer))
     })
   }
 
   /** Ends the process as soon as it has left. A replacement may start immediately. */
-  #endAtOnce(life: ProcessRun): void {
+  #endAtOnce(run: ProcessRun): void {
     const { world, peers } = this.#simulation
-    const peer = peers.find((one) => one.life === life)
-    const ms = (atMost: number) => atMost * this.#random.next()
+    const peer = peers.find((one) => one.run === run)
+    const ms = (max: number) => max * this.#random.next()
     world.after(0.01 + ms(10), () => {
-      if (peer === undefined || peer.life !== life || this.#isOver) return
+      if (peer === undefined || peer.run !== run || this.#isOver) return
       peer.crash()
       world.after(1 + ms(this.#random.next() < 0.5 ? 50 : 3_000), () => this.#return(peer))
     })
@@ -398,20 +398,20 @@ export class Faults {
 
   #setVoters(): void {
     const { world } = this.#simulation
-    const { life } = this.#victim()
-    if (life === undefined || life.process.isPaused) return
+    const { run } = this.#victim()
+    if (run === undefined || run.process.isPaused) return
     const seats = world.pick([1, 3, 5, 7])
-    this.#happened('set-voters', () => `${life.name} ${seats}`)
-    this.#workload.application(life)?.setSeats(seats)
+    this.#happened('set-voters', () => `${run.name} ${seats}`)
+    this.#workload.application(run)?.setSeats(seats)
   }
 
   /** Asks the leader to transfer leadership to a random peer, which may be a learner or down. */
   #transfer(): void {
     const { world, peers } = this.#simulation
-    const leader = peers.find(({ life }) => life !== undefined && isLeading(life))
+    const leader = peers.find(({ run }) => run !== undefined && isLeading(run))
     const to = world.pick(peers).id
-    if (leader?.life === undefined) return
-    const { process, host } = leader.life
+    if (leader?.run === undefined) return
+    const { process, host } = leader.run
     this.#happened('transfer', () => `${leader.name} to ${to}`)
     process.arrive('stream', () => host.dispatch({ type: 'transfer', to }))
   }
@@ -422,13 +422,13 @@ export class Faults {
   }
 
   #restart(peer: SimulatedPeer): void {
-    if (peer.life === undefined) peer.start()
+    if (peer.run === undefined) peer.start()
     this.#noteSevereFault()
   }
 
   #victim(): SimulatedPeer {
     const { world, peers } = this.#simulation
-    const leader = peers.find(({ life }) => life !== undefined && isLeading(life))
+    const leader = peers.find(({ run }) => run !== undefined && isLeading(run))
     return leader !== undefined && world.chance(0.35) ? leader : world.pick(peers)
   }
 
@@ -436,13 +436,13 @@ export class Faults {
    * A crashed memory voter never returns, so only a minority may crash, and no initial voter before
    * the bootstrap.
    */
-  #mayLose(life: ProcessRun): boolean {
+  #mayLose(run: ProcessRun): boolean {
     if (this.#simulation.plan.store === 'durable') return true
     const sets = this.#voterSets()
-    if (sets.length === 0) return !life.hasBootstrap
-    const left = this.#simulation.lives().filter((one) => one !== life && !this.#leaving.has(one))
+    if (sets.length === 0) return !run.hasBootstrap
+    const left = this.#simulation.runs().filter((one) => one !== run && !this.#leaving.has(one))
     const ids = new Set(left.map(({ id }) => id))
-    return sets.every((voters) => !voters.includes(life.id) || holdsMajority(voters, ids))
+    return sets.every((voters) => !voters.includes(run.id) || holdsMajority(voters, ids))
   }
 
   /**
@@ -455,7 +455,7 @@ export class Faults {
     if (plan.store === 'memory' || peer.voters === undefined) return false
     const latest = this.#voterSets()
     if (peers.length - latest.length + 1 >= plan.expect) return false
-    const committed = this.#simulation.lives().map(({ host }) => host.cluster.state.committedVoters)
+    const committed = this.#simulation.runs().map(({ host }) => host.cluster.state.committedVoters)
     const ids = new Set(peers.filter((other) => other !== peer).map(({ id }) => id))
     return [...latest, ...committed].every(
       (voters) => !voters.includes(peer.id) || holdsMajority(voters, ids),

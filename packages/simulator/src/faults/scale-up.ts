@@ -18,7 +18,7 @@ export function scaleUpDuringStall(simulation: Simulation): void {
   const stallMs = world.between(200, world.pick([2_000, 8_000, 20_000]))
   simulation.count('scale-up-during-stall')
   trace.note('world', 'scale-up-during-stall', () => `${stallMs.toFixed(0)} ms`)
-  for (const { process } of simulation.lives()) {
+  for (const { process } of simulation.runs()) {
     process.pause()
     world.after(stallMs + world.between(0, 500), () => process.resume())
   }

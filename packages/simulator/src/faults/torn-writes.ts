@@ -26,18 +26,14 @@ export class Tearing implements Observer {
     this.#awaited = this.#simulation.world.chance(0.3) ? 'any' : 'more-than-entries'
   }
 
-  readonly onRecords = (
-    life: ProcessRun,
-    records: readonly StorageRecord[],
-    isDurable: boolean,
-  ) => {
+  readonly onRecords = (run: ProcessRun, records: readonly StorageRecord[], isDurable: boolean) => {
     if (this.#awaited === undefined || isDurable || records.length < 2) return
     if (this.#awaited !== 'any' && records.every(({ type }) => type === 'entry')) return
     this.#awaited = undefined
     const { world, peers } = this.#simulation
     // Crash before even the fastest disk finishes.
     world.after(0.04, () => {
-      const peer = peers.find((one) => one.life === life)
+      const peer = peers.find((one) => one.run === run)
       if (peer !== undefined) this.#crash(peer)
     })
   }

@@ -10,20 +10,20 @@ import type { ProcessRun } from '../process-run.ts'
 
 export interface Observer {
   /** A process run has begun: its host exists and has been started. */
-  readonly onStart?: (life: ProcessRun) => void
+  readonly onStart?: (run: ProcessRun) => void
   /** The host has finished processing an input. */
-  readonly onStep?: (life: ProcessRun) => void
-  readonly onNotice?: (life: ProcessRun, notice: ClusterNotice) => void
+  readonly onStep?: (run: ProcessRun) => void
+  readonly onNotice?: (run: ProcessRun, notice: ClusterNotice) => void
   /** Records were handed to the disk, or have become durable. */
   readonly onRecords?: (
-    life: ProcessRun,
+    run: ProcessRun,
     records: readonly StorageRecord[],
     isDurable: boolean,
   ) => void
   /** `to` is undefined for a pubsub message. */
-  readonly onFrame?: (life: ProcessRun, to: PeerId | undefined, frame: Uint8Array) => void
+  readonly onFrame?: (run: ProcessRun, to: PeerId | undefined, frame: Uint8Array) => void
   /** The process run has ended: it was killed, or it left. */
-  readonly onEnd?: (life: ProcessRun) => void
+  readonly onEnd?: (run: ProcessRun) => void
   /** This peer's disk is lost, so no process will start with its identity again. */
   readonly onDiskLost?: (peer: PeerId) => void
   /** The liveness phase has ended, so everything that should happen must have happened. */

@@ -110,9 +110,9 @@ class Summary {
       console.log('Every invariant held.')
       return missing.length === 0
     }
-    for (const [law, reports] of Map.groupBy(this.#failures, (report) => report.law)) {
+    for (const [invariant, reports] of Map.groupBy(this.#failures, (report) => report.law)) {
       const seeds = reports.map(({ seed }) => seed).sort((a, b) => a - b)
-      console.log(`Broken: ${law} in seeds ${seeds.join(', ')}.`)
+      console.log(`Broken: ${invariant} in seeds ${seeds.join(', ')}.`)
     }
     return false
   }

@@ -53,7 +53,7 @@ import { selfVoteNotDurable } from './election/self-vote.ts'
 import { slowDisks } from './election/slow-disks.ts'
 import { suspendedBriefly, suspendedHolder, suspendedLeader } from './election/suspensions.ts'
 import {
-  caretaker,
+  interimLeader,
   lateRequestsAfterTransfer,
   lateTimeoutNow,
   leaderDiesAfterTimeoutNow,
@@ -241,7 +241,7 @@ export const scenarios: readonly Scenario[] = [
   lateTimeoutNow,
   lateRequestsAfterTransfer,
   priorityReturns,
-  caretaker,
+  interimLeader,
   leaderLeaves,
   quorumLost,
   holdersKilledAfterRestarts,

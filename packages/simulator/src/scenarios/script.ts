@@ -80,8 +80,8 @@ export class Script {
     const watched = { history, workload: this.#workload, liveness: this.#liveness }
     watchAll(this.simulation, { ...watched, gentleForMs: () => 0 })
     this.simulation.watch({
-      onNotice: (life, { type }) => {
-        if (type === 'left') this.world.after(0.01, () => this.#peerOf(life)?.crash())
+      onNotice: (run, { type }) => {
+        if (type === 'left') this.world.after(0.01, () => this.#peerOf(run)?.crash())
       },
     })
   }
@@ -118,17 +118,17 @@ export class Script {
 
   /** Returns the peer with a valid lease. The checkers ensure that there is at most one. */
   leader(): SimulatedPeer | undefined {
-    return this.peers.find(({ life }) => life !== undefined && isLeading(life))
+    return this.peers.find(({ run }) => run !== undefined && isLeading(run))
   }
 
   /** Returns this peer's cluster state machine. */
   of(peer: SimulatedPeer): ProcessRun['host']['cluster'] {
-    return this.life(peer).host.cluster
+    return this.runOf(peer).host.cluster
   }
 
-  life(peer: SimulatedPeer): ProcessRun {
-    if (peer.life === undefined) throw new ScriptError(`${peer.name} is down`)
-    return peer.life
+  runOf(peer: SimulatedPeer): ProcessRun {
+    if (peer.run === undefined) throw new ScriptError(`${peer.name} is down`)
+    return peer.run
   }
 
   // Faults
@@ -156,7 +156,7 @@ export class Script {
   /** Isolates the peer, and makes its gateway refuse connections. */
   shutGateway(peer: SimulatedPeer): void {
     this.isolate(peer)
-    this.simulation.links.shutGateway(this.life(peer).process)
+    this.simulation.links.shutGateway(this.runOf(peer).process)
   }
 
   heal(): void {
@@ -166,21 +166,21 @@ export class Script {
 
   pause(peer: SimulatedPeer): void {
     this.#note('pause', () => peer.name)
-    this.life(peer).process.pause()
+    this.runOf(peer).process.pause()
   }
 
   suspend(peer: SimulatedPeer): void {
     this.#note('suspend', () => peer.name)
-    this.life(peer).process.suspend()
+    this.runOf(peer).process.suspend()
   }
 
   resume(peer: SimulatedPeer): void {
     this.#note('resume', () => peer.name)
-    this.life(peer).process.resume()
+    this.runOf(peer).process.resume()
   }
 
   crash(peer: SimulatedPeer): void {
-    this.life(peer)
+    this.runOf(peer)
     peer.crash()
   }
 
@@ -245,14 +245,14 @@ export class Script {
   /** Asks the leader to transfer leadership to `to`. */
   transfer(leader: SimulatedPeer, to: SimulatedPeer): void {
     this.#note('transfer', () => `${leader.name} to ${to.name}`)
-    const { process, host } = this.life(leader)
+    const { process, host } = this.runOf(leader)
     process.arrive('stream', () => host.dispatch({ type: 'transfer', to: to.id }))
   }
 
   /** Forces a recovery of the cluster from this peer's state. */
   recover(peer: SimulatedPeer, clusterId: string): void {
     this.#note('recover', () => peer.name)
-    const { process, host } = this.life(peer)
+    const { process, host } = this.runOf(peer)
     process.arrive('stream', () => host.dispatch({ type: 'recover', clusterId }))
   }
 
@@ -302,7 +302,7 @@ export class Script {
     this.heal()
     for (const peer of this.peers) {
       this.healDisk(peer)
-      peer.life?.process.resume()
+      peer.run?.process.resume()
     }
     this.run(500)
     this.#liveness.start()
@@ -312,11 +312,11 @@ export class Script {
   }
 
   #isSettled(): boolean {
-    const lives = this.simulation.lives().filter(({ process }) => process.isRunning)
+    const runs = this.simulation.runs().filter(({ process }) => process.isRunning)
     const leader = this.leader()
     return (
       leader !== undefined &&
-      lives.every(
+      runs.every(
         ({ host: { cluster } }) =>
           cluster.election.leader === leader.id && cluster.state.session?.status === 'connected',
       )
@@ -324,11 +324,11 @@ export class Script {
   }
 
   #application(peer: SimulatedPeer): ReturnType<Workload['application']> {
-    return this.#workload.application(this.life(peer))
+    return this.#workload.application(this.runOf(peer))
   }
 
-  #peerOf(life: ProcessRun): SimulatedPeer | undefined {
-    return this.peers.find((peer) => peer.life === life)
+  #peerOf(run: ProcessRun): SimulatedPeer | undefined {
+    return this.peers.find((peer) => peer.run === run)
   }
 
   #checkInvariants(): void {

@@ -10,17 +10,17 @@ import type { Simulation } from '../simulation.ts'
 import { describeOperation, type History, type Read, textOf, type Write } from './history.ts'
 
 export class Application {
-  readonly life: ProcessRun
+  readonly run: ProcessRun
   readonly #simulation: Simulation
   readonly #history: History
   readonly #writes = new Map<number, Write>()
   readonly #reads = new Map<number, Read>()
   #lastId = 0
 
-  constructor(simulation: Simulation, history: History, life: ProcessRun) {
+  constructor(simulation: Simulation, history: History, processRun: ProcessRun) {
     this.#simulation = simulation
     this.#history = history
-    this.life = life
+    this.run = processRun
   }
 
   /** The number of pending writes and reads. */
@@ -30,23 +30,23 @@ export class Application {
 
   write(make: (value: Uint8Array) => Operation): Write {
     const { world, trace } = this.#simulation
-    const write = this.#history.newWrite(this.life, world.now, make)
+    const write = this.#history.newWrite(this.run, world.now, make)
     const id = ++this.#lastId
     this.#writes.set(id, write)
-    trace.note(this.life.name, 'operate', () => `#${id} ${describeOperation(write.operation)}`)
+    trace.note(this.run.name, 'operate', () => `#${id} ${describeOperation(write.operation)}`)
     this.#dispatch(() => {
-      this.life.host.dispatch({ type: 'operate', operations: [{ id, operation: write.operation }] })
+      this.run.host.dispatch({ type: 'operate', operations: [{ id, operation: write.operation }] })
     })
     return write
   }
 
   read(kind: Read['kind'], path: string): Read {
     const { world, trace } = this.#simulation
-    const read = this.#history.newRead(this.life, world.now, kind, path)
+    const read = this.#history.newRead(this.run, world.now, kind, path)
     const id = ++this.#lastId
     this.#reads.set(id, read)
-    trace.note(this.life.name, 'read', () => `#${id} ${kind} ${path}`)
-    this.#dispatch(() => this.life.host.dispatch({ type: 'read', id }))
+    trace.note(this.run.name, 'read', () => `#${id} ${kind} ${path}`)
+    this.#dispatch(() => this.run.host.dispatch({ type: 'read', id }))
     return read
   }
 
@@ -56,11 +56,11 @@ export class Application {
       for (const [id, write] of this.#writes) {
         write.isWithdrawn = true
         this.#simulation.count('app-withdraw')
-        this.life.host.dispatch({ type: 'withdraw', id })
+        this.run.host.dispatch({ type: 'withdraw', id })
       }
       for (const [id, read] of this.#reads) {
         read.isWithdrawn = true
-        this.life.host.dispatch({ type: 'withdraw-read', id })
+        this.run.host.dispatch({ type: 'withdraw-read', id })
       }
       this.#reads.clear()
     })
@@ -68,15 +68,15 @@ export class Application {
 
   /** Leaves the cluster gracefully, and permanently if `retires` is true. */
   leave(retires: boolean): void {
-    this.#dispatch(() => this.life.host.dispatch({ type: 'leave', retires }))
+    this.#dispatch(() => this.run.host.dispatch({ type: 'leave', retires }))
   }
 
   /** Requests a target number of voters, and cancels the request after a while. */
   setSeats(seats: number): void {
     const id = ++this.#lastId
-    this.#dispatch(() => this.life.host.dispatch({ type: 'set-seats', id, seats }))
+    this.#dispatch(() => this.run.host.dispatch({ type: 'set-seats', id, seats }))
     this.#simulation.world.after(3_000, () => {
-      this.#dispatch(() => this.life.host.dispatch({ type: 'withdraw-seats', id }))
+      this.#dispatch(() => this.run.host.dispatch({ type: 'withdraw-seats', id }))
     })
   }
 
@@ -88,7 +88,7 @@ export class Application {
   #onResult({ id, result }: Extract<ClusterNotice, { type: 'result' }>): void {
     const write = this.#writes.get(id)
     if (write === undefined) {
-      this.#simulation.report('S3', `${this.life.name} gets a second result for operation ${id}`)
+      this.#simulation.report('S3', `${this.run.name} gets a second result for operation ${id}`)
       return
     }
     this.#writes.delete(id)
@@ -103,7 +103,7 @@ export class Application {
     if (read === undefined) return
     this.#reads.delete(id)
     read.returnedAt = this.#simulation.world.now
-    const { tree, appliedIndex } = this.life.host.cluster.state
+    const { tree, appliedIndex } = this.run.host.cluster.state
     read.appliedIndex = appliedIndex
     if (read.kind === 'children') read.seen = tree.children(read.path)
     else {
@@ -111,12 +111,12 @@ export class Application {
       if (key !== undefined) read.seen = { value: textOf(key.value), version: key.version }
     }
     this.#simulation.count('app-read')
-    this.#simulation.trace.note(this.life.name, 'was read', () => JSON.stringify([id, read.seen]))
+    this.#simulation.trace.note(this.run.name, 'was read', () => JSON.stringify([id, read.seen]))
   }
 
   /** Runs inside the process, so a paused application submits nothing. */
   #dispatch(run: () => void): void {
-    this.life.process.arrive('stream', run)
+    this.run.process.arrive('stream', run)
   }
 }
 

@@ -10,7 +10,7 @@ import {
 import type { ProcessRun } from '../process-run.ts'
 
 export interface Write {
-  readonly life: ProcessRun
+  readonly run: ProcessRun
   /** Numbers all writes of the run. It is also the value that the write stores. */
   readonly number: number
   readonly operation: Operation
@@ -21,7 +21,7 @@ export interface Write {
 }
 
 export interface Read {
-  readonly life: ProcessRun
+  readonly run: ProcessRun
   readonly kind: 'get' | 'children'
   readonly path: string
   readonly calledAt: number
@@ -42,10 +42,10 @@ export class History {
   readonly writes: Write[] = []
   readonly reads: Read[] = []
 
-  newWrite(life: ProcessRun, now: number, make: (value: Uint8Array) => Operation): Write {
+  newWrite(run: ProcessRun, now: number, make: (value: Uint8Array) => Operation): Write {
     const number = this.writes.length + 1
     const write: Write = {
-      life,
+      run,
       number,
       operation: make(valueFor(number)),
       calledAt: now,
@@ -57,9 +57,9 @@ export class History {
     return write
   }
 
-  newRead(life: ProcessRun, now: number, kind: Read['kind'], path: string): Read {
+  newRead(run: ProcessRun, now: number, kind: Read['kind'], path: string): Read {
     const read: Read = {
-      life,
+      run,
       kind,
       path,
       calledAt: now,

@@ -39,8 +39,8 @@ export class Workload implements Observer {
     this.#history = history
   }
 
-  application(life: ProcessRun): Application | undefined {
-    return this.#applications.get(life)
+  application(run: ProcessRun): Application | undefined {
+    return this.#applications.get(run)
   }
 
   start(): void {
@@ -52,16 +52,16 @@ export class Workload implements Observer {
     this.#isOver = true
   }
 
-  readonly onStart = (life: ProcessRun): void => {
-    this.#applications.set(life, new Application(this.#simulation, this.#history, life))
+  readonly onStart = (run: ProcessRun): void => {
+    this.#applications.set(run, new Application(this.#simulation, this.#history, run))
   }
 
-  readonly onEnd = (life: ProcessRun): void => {
-    this.#applications.delete(life)
+  readonly onEnd = (run: ProcessRun): void => {
+    this.#applications.delete(run)
   }
 
-  readonly onNotice = (life: ProcessRun, notice: ClusterNotice): void => {
-    this.#applications.get(life)?.onNotice(notice)
+  readonly onNotice = (run: ProcessRun, notice: ClusterNotice): void => {
+    this.#applications.get(run)?.onNotice(notice)
   }
 
   #plan(): void {
@@ -82,7 +82,7 @@ export class Workload implements Observer {
     const burst = world.chance(0.1) ? 5 : 1
     for (let i = 0; i < burst; i++) {
       if (world.chance(0.35)) this.#read(application)
-      else application.write(drawOperation(world, application.life))
+      else application.write(drawOperation(world, application.run))
     }
     if (world.chance(0.04)) world.after(world.between(0, 300), () => application.withdraw())
   }
@@ -94,18 +94,18 @@ export class Workload implements Observer {
   }
 }
 
-function drawOperation(world: World, life: ProcessRun): (value: Uint8Array) => Operation {
+function drawOperation(world: World, run: ProcessRun): (value: Uint8Array) => Operation {
   const special = world.random.next()
-  if (special < 0.1) return drawTransaction(world, life)
+  if (special < 0.1) return drawTransaction(world, run)
   if (special < 0.2) return drawContained(world)
   if (special < 0.25) return drawSequential(world)
-  if (special < 0.33) return drawTimed(world, life)
+  if (special < 0.33) return drawTimed(world, run)
   const group = world.random.next()
   if (group < 0.3) return drawEphemeral(world)
   const path = world.pick(group < 0.5 ? nested : plain)
   const kind = world.random.next()
   // Take the expected version from the local replica, as a careful application would.
-  const version = life.host.cluster.state.tree.get(path)?.version ?? 0
+  const version = run.host.cluster.state.tree.get(path)?.version ?? 0
   if (kind < 0.3) return (value) => ({ type: 'set', path, value })
   if (kind < 0.55) {
     const ifVersion = world.chance(0.8) ? version : version + 1
@@ -121,11 +121,11 @@ function drawOperation(world: World, life: ProcessRun): (value: Uint8Array) => O
 }
 
 /** Three keys of one directory: one is checked, one is set, one is set, created or deleted. */
-function drawTransaction(world: World, life: ProcessRun): (value: Uint8Array) => Operation {
+function drawTransaction(world: World, run: ProcessRun): (value: Uint8Array) => Operation {
   const keys = world.pick([plain.slice(0, 3), nested, ephemeral.slice(0, 4)])
   const isEphemeral = keys[0] === ephemeral[0]
   const [checked, first, second] = [world.pick(keys), world.pick(keys), world.pick(keys)]
-  const known = life.host.cluster.state.tree.get(checked)
+  const known = run.host.cluster.state.tree.get(checked)
   const off = world.chance(0.8) ? 0 : 1
   const check: Step = world.chance(0.3)
     ? { type: 'check-revision', path: checked, revision: (known?.revision ?? 0) + off }
@@ -165,14 +165,14 @@ function drawContained(world: World): (value: Uint8Array) => Operation {
 }
 
 /** Creates a key with a time to live, renews it alone or with another key, or deletes it. */
-function drawTimed(world: World, life: ProcessRun): (value: Uint8Array) => Operation {
+function drawTimed(world: World, run: ProcessRun): (value: Uint8Array) => Operation {
   const path = world.pick(timed)
   const kind = world.random.next()
   const ttlMs = path.endsWith('long') ? longTimeToLiveMs : world.pick(timesToLiveMs)
   if (kind < 0.55) return (value) => ({ type: 'create', path, value, ephemeral: false, ttlMs })
   if (kind < 0.75) return (value) => ({ type: 'set', path, value })
   if (kind < 0.95) {
-    const version = life.host.cluster.state.tree.get(path)?.version ?? 0
+    const version = run.host.cluster.state.tree.get(path)?.version ?? 0
     const other = world.pick(timed)
     return (value) => ({
       type: 'transaction',

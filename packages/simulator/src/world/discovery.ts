@@ -40,28 +40,28 @@ export class Discovery {
 
   /** Gives the process the addresses behind a DNS name, after a lookup of `tookMs`. */
   lookUp(process: SimulatedProcess, addresses: readonly Address[], tookMs: number): void {
-    const tell = (isOver: boolean) =>
+    const report = (isOver: boolean) =>
       process.arrive('datagram', () => this.#handles.get(process)?.({ type: 'looking-up', isOver }))
-    tell(false)
+    report(false)
     this.#world.after(tookMs, () => {
       this.list(process, addresses)
-      tell(true)
+      report(true)
     })
   }
 
   #repeat(process: SimulatedProcess, handle: Handle): void {
     this.#world.after(this.#world.between(1_000, 4_000), () => {
       if (!process.isAlive) return
-      this.#tell(process, handle)
+      this.#report(process, handle)
       this.#repeat(process, handle)
     })
   }
 
   #plan(process: SimulatedProcess, handle: Handle, delayMs: number): void {
-    this.#world.after(delayMs, () => this.#tell(process, handle))
+    this.#world.after(delayMs, () => this.#report(process, handle))
   }
 
-  #tell(process: SimulatedProcess, handle: Handle): void {
+  #report(process: SimulatedProcess, handle: Handle): void {
     if (this.isSilent) return
     for (const other of this.#topology.listeners()) {
       if (this.#topology.isOpenBothWays(other.machine, process.machine)) {

@@ -46,12 +46,13 @@ export class SimulatedDisk {
   /** Returns the storage port for one process run. */
   open(process: SimulatedProcess): Storage {
     const isDurable = this.#options.kind !== 'memory'
-    let tell = (_lack: Error | undefined) => {}
+    let report = (_lack: Error | undefined) => {}
     return {
       isDurable,
-      write: (records, done) => this.#write({ records, done, process, tell: (lack) => tell(lack) }),
+      write: (records, done) =>
+        this.#write({ records, done, process, tell: (lack) => report(lack) }),
       watch: (given) => {
-        tell = given
+        report = given
       },
     }
   }

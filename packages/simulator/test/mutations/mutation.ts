@@ -11,7 +11,7 @@ export interface Edit {
 }
 
 export interface Mutation {
-  readonly law: Invariant
+  readonly invariant: Invariant
   /** Describes the bug. */
   readonly name: string
   readonly edits: readonly Edit[]

@@ -25,7 +25,7 @@ const { values } = parseArgs({
     write: { type: 'boolean', default: false },
   },
 })
-const rows = mutations.filter(({ law, name }) => `${law}: ${name}`.includes(values.row))
+const rows = mutations.filter(({ invariant, name }) => `${invariant}: ${name}`.includes(values.row))
 if (rows.length === 0) throw new Error(`no row is called ${JSON.stringify(values.row)}`)
 const found = new Map<Mutation, readonly number[]>()
 const waiting = [...rows]
@@ -44,7 +44,7 @@ if (values.write) {
 
 async function work(): Promise<void> {
   for (let row = waiting.shift(); row !== undefined; row = waiting.shift()) {
-    const title = `${row.law}: ${row.name}`
+    const title = `${row.invariant}: ${row.name}`
     try {
       const seeds = await findSeeds(row)
       if (seeds.length > 0) found.set(row, seeds)
@@ -67,7 +67,7 @@ async function findSeeds(row: Mutation): Promise<readonly number[]> {
     const shown = verdicts.filter((verdict) => isShown(row, verdict))
     for (const { seed, seen } of await runClean(shown.map(({ seed }) => ({ row, seed })))) {
       if (seen === null) seeds.push(seed)
-      else console.log(`Seed ${seed} breaks ${seen.law} without a mutation: ${seen.text}`)
+      else console.log(`Seed ${seed} breaks ${seen.invariant} without a mutation: ${seen.text}`)
     }
   }
   return seeds

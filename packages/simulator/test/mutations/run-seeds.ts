@@ -18,7 +18,7 @@ function trySeeds(row: Mutation, wanted: number, seeds: readonly number[]): void
   let shown = 0
   for (const seed of seeds) {
     const seen = run(row, seed)
-    const otherwise = seen?.law === row.law ? seenByOthers(row, seed) : []
+    const otherwise = seen?.invariant === row.invariant ? seenByOthers(row, seed) : []
     const verdict: Verdict = { seed, seen, otherwise }
     console.log(JSON.stringify(verdict))
     if (isShown(row, verdict) && ++shown === wanted) return
@@ -27,13 +27,13 @@ function trySeeds(row: Mutation, wanted: number, seeds: readonly number[]): void
 
 /** Disables checkers in turn until none reports, or one that the row does not name does. */
 function seenByOthers(row: Mutation, seed: number): Seen[] {
-  const without: Invariant[] = [row.law]
+  const without: Invariant[] = [row.invariant]
   const others: Seen[] = []
   for (;;) {
     const seen = run(row, seed, without)
     if (seen === null) return others
     others.push(seen)
-    const known = row.alsoSeenBy?.find((law) => law === seen.law)
+    const known = row.alsoSeenBy?.find((invariant) => invariant === seen.invariant)
     if (known === undefined) return others
     without.push(known)
   }
@@ -57,10 +57,10 @@ function run(
       plan: { scalesUpDuringStall: false, slowSyncMs: undefined, ...plan },
       without,
     })
-    return broken === undefined ? null : { law: broken.law, text: broken.text }
+    return broken === undefined ? null : { invariant: broken.law, text: broken.text }
   } catch (error) {
     // Some mutations make requests that the simulated world rejects by throwing.
-    return { law: 'thrown', text: String(error) }
+    return { invariant: 'thrown', text: String(error) }
   }
 }
 

@@ -14,7 +14,7 @@ export interface Verdict {
 
 export interface Seen {
   /** An invariant, `fatal` if a peer found its own bug, or `thrown` if the simulation threw. */
-  readonly law: string
+  readonly invariant: string
   readonly text: string
 }
 
@@ -22,7 +22,10 @@ export interface Seen {
  * Whether the row's invariant is violated, and only its checker and those that the row names notice
  * anything during the whole run.
  */
-export function isShown({ law, alsoSeenBy = [] }: Mutation, { seen, otherwise }: Verdict): boolean {
-  const others = new Set(otherwise.map((one) => one.law))
-  return seen?.law === law && others.symmetricDifference(new Set(alsoSeenBy)).size === 0
+export function isShown(
+  { invariant, alsoSeenBy = [] }: Mutation,
+  { seen, otherwise }: Verdict,
+): boolean {
+  const others = new Set(otherwise.map((one) => one.invariant))
+  return seen?.invariant === invariant && others.symmetricDifference(new Set(alsoSeenBy)).size === 0
 }

@@ -78,7 +78,7 @@ export class PeerProcess {
     })
     trackProcess(this.#child)
     this.#child.on('error', () => {})
-    this.#child.on('message', (told: ChildMessage) => this.#onMessage(told))
+    this.#child.on('message', (reported: ChildMessage) => this.#onMessage(reported))
     this.#child.once('exit', (code, signal) => {
       this.exit = { code, signal }
       for (const { reject } of this.#answers.values()) reject(new Error('the process has ended'))
@@ -137,15 +137,15 @@ export class PeerProcess {
     assert.deepEqual(exit, { code: 0, signal: null })
   }
 
-  #onMessage(told: ChildMessage): void {
-    if ('started' in told) Object.assign(this, told.started)
-    else if ('event' in told) this.events.push(told.event)
-    else if ('refused' in told) this.refusal = told.refused
+  #onMessage(reported: ChildMessage): void {
+    if ('started' in reported) Object.assign(this, reported.started)
+    else if ('event' in reported) this.events.push(reported.event)
+    else if ('refused' in reported) this.refusal = reported.refused
     else {
-      const answer = this.#answers.get(told.number)
-      this.#answers.delete(told.number)
-      if (!('error' in told)) answer?.resolve(told.value)
-      else answer?.reject(Object.assign(new Error(told.error.message), told.error))
+      const answer = this.#answers.get(reported.number)
+      this.#answers.delete(reported.number)
+      if (!('error' in reported)) answer?.resolve(reported.value)
+      else answer?.reject(Object.assign(new Error(reported.error.message), reported.error))
     }
   }
 }

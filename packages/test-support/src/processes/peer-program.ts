@@ -14,7 +14,7 @@ process.on('unhandledRejection', (error) => escaped.push(`unhandled rejection: $
 process.on('uncaughtException', (error) => escaped.push(`uncaught exception: ${error?.stack}`))
 process.once('disconnect', () => process.exit())
 
-const told: readonly (keyof PeerEvents)[] = [
+const reported: readonly (keyof PeerEvents)[] = [
   'member:join',
   'member:suspect',
   'member:alive',
@@ -29,33 +29,33 @@ const told: readonly (keyof PeerEvents)[] = [
   'session:expire',
 ]
 
-const tell = (told: ChildMessage) => process.send?.(told, undefined, undefined, () => {})
+const report = (reported: ChildMessage) => process.send?.(reported, undefined, undefined, () => {})
 
 try {
   const peer = await createPeer(JSON.parse(process.argv[2] ?? '{}') as PeerOptions)
-  for (const type of told) {
+  for (const type of reported) {
     peer.on(type, (payload: PeerEvent['payload']) =>
-      tell({ event: { type, at: monotonicMs(), payload } }),
+      report({ event: { type, at: monotonicMs(), payload } }),
     )
   }
-  tell({ started: { id: peer.id, name: peer.name, address: peer.address } })
+  report({ started: { id: peer.id, name: peer.name, address: peer.address } })
 
   const load = new Load(peer)
   process.on('message', async ({ number, path, words }: Asked) => {
     try {
       if (path === 'stop') await peer.stop()
       const value = path === 'stop' ? { escaped } : await use({ peer, load }, path, words)
-      tell({ number, value })
+      report({ number, value })
     } catch (error) {
       const { message, code, data } = error as Error & { code?: string; data?: { quorum?: Quorum } }
-      tell({ number, error: { message, code, quorum: data?.quorum } })
+      report({ number, error: { message, code, quorum: data?.quorum } })
     }
     // Only the channel may still keep the process alive. If it does not exit now, the test fails.
     if (path === 'stop') process.channel?.unref()
   })
 } catch (error) {
   const { message, code } = error as Error & { code?: string }
-  tell({ refused: { message, code } })
+  report({ refused: { message, code } })
   process.channel?.unref()
 }
 

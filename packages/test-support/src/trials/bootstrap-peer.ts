@@ -21,23 +21,23 @@ export interface PeerStatus {
 export type ChildMessage =
   | { readonly type: 'loaded' }
   | { readonly type: 'ready'; readonly at: number }
-  | { readonly type: 'standing'; readonly standing: PeerStatus }
+  | { readonly type: 'status'; readonly status: PeerStatus }
 
 let peer: Peer | undefined
 process.once('disconnect', () => process.exit())
 process.on('message', (order: Order) => {
   if (order.type === 'start') void start(order.options)
-  else tell({ type: 'standing', standing: standing() })
+  else report({ type: 'status', status: status() })
 })
-tell({ type: 'loaded' })
+report({ type: 'loaded' })
 
 async function start(options: PeerOptions): Promise<void> {
   peer = await createPeer(options)
   await peer.ready()
-  tell({ type: 'ready', at: monotonicMs() })
+  report({ type: 'ready', at: monotonicMs() })
 }
 
-function standing(): PeerStatus {
+function status(): PeerStatus {
   const inspected = peer?.inspect() as
     | { cluster: { id?: string }; marks: Record<string, number> }
     | undefined
@@ -50,6 +50,6 @@ function standing(): PeerStatus {
   }
 }
 
-function tell(told: ChildMessage): void {
-  if (process.connected) process.send?.(told, undefined, undefined, () => {})
+function report(reported: ChildMessage): void {
+  if (process.connected) process.send?.(reported, undefined, undefined, () => {})
 }

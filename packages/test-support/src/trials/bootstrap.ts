@@ -48,7 +48,7 @@ export interface BootstrapOutcome {
   readonly clusters: readonly string[]
   /** All are ready, in one cluster, and name one leader. */
   readonly isOne: boolean
-  readonly standings: readonly PeerStatus[]
+  readonly statuses: readonly PeerStatus[]
 }
 
 export interface BootstrapKind {
@@ -61,9 +61,14 @@ export interface BootstrapKind {
 export function drawPlan(random: Random, kind: BootstrapKind): BootstrapPlan {
   const { size, expect, restarts, hasStorage } = kind
   const startAtMs = Array.from({ length: size }, () => integerBelow(random, startWithinMs))
-  const founder = integerBelow(random, size)
+  const initialVoter = integerBelow(random, size)
   const afterMs = integerBelow(random, restartWithinMs)
-  return { expect, startAtMs, restart: restarts ? { founder, afterMs } : undefined, hasStorage }
+  return {
+    expect,
+    startAtMs,
+    restart: restarts ? { founder: initialVoter, afterMs } : undefined,
+    hasStorage,
+  }
 }
 
 export async function tryBootstrap(plan: BootstrapPlan): Promise<BootstrapOutcome> {
@@ -77,23 +82,23 @@ export async function tryBootstrap(plan: BootstrapPlan): Promise<BootstrapOutcom
     const options = optionsOf(plan, directory)
     return await found(plan, processes, options)
   } finally {
-    await Promise.all(processes.map((founder) => founder.kill()))
+    await Promise.all(processes.map((initialVoter) => initialVoter.kill()))
     if (directory !== undefined) await rm(directory, { recursive: true })
   }
 }
 
-type OptionsOf = (founder: number) => Extract<Order, { type: 'start' }>['options']
+type OptionsOf = (initialVoter: number) => Extract<Order, { type: 'start' }>['options']
 
 function optionsOf({ expect }: BootstrapPlan, directory: string | undefined): OptionsOf {
   const cluster = `founding-${randomUUID().slice(0, 8)}`
-  return (founder) => ({
+  return (initialVoter) => ({
     cluster,
     transport,
-    name: `p${founder + 1}`,
+    name: `p${initialVoter + 1}`,
     bootstrap: { expect },
     ...(directory === undefined
       ? {}
-      : { storage: { directory: join(directory, `p${founder + 1}`) } }),
+      : { storage: { directory: join(directory, `p${initialVoter + 1}`) } }),
   })
 }
 
@@ -105,11 +110,13 @@ async function found(
   const living = processes.slice(0, startAtMs.length)
   const spare = processes[startAtMs.length]
   let lastStart = 0
-  const start = (founder: number) => {
-    living[founder]?.order({ type: 'start', options: optionsOf(founder) })
+  const start = (initialVoter: number) => {
+    living[initialVoter]?.order({ type: 'start', options: optionsOf(initialVoter) })
     lastStart = Math.max(lastStart, monotonicMs())
   }
-  await Promise.all(startAtMs.map((atMs, founder) => delay(atMs).then(() => start(founder))))
+  await Promise.all(
+    startAtMs.map((atMs, initialVoter) => delay(atMs).then(() => start(initialVoter))),
+  )
   if (restart !== undefined && spare !== undefined) {
     await delay(restart.afterMs)
     await living[restart.founder]?.kill()
@@ -117,13 +124,13 @@ async function found(
     start(restart.founder)
   }
   const readyAt = await settled(living)
-  const standings = await Promise.all(living.map((founder) => founder.look()))
-  const clusters = new Set(standings.flatMap(({ cluster }) => cluster ?? []))
+  const statuses = await Promise.all(living.map((initialVoter) => initialVoter.look()))
+  const clusters = new Set(statuses.flatMap(({ cluster }) => cluster ?? []))
   return {
     readyMs: readyAt === undefined ? undefined : readyAt - lastStart,
     clusters: [...clusters],
-    isOne: readyAt !== undefined && isOne(standings),
-    standings,
+    isOne: readyAt !== undefined && isOne(statuses),
+    statuses: statuses,
   }
 }
 
@@ -134,7 +141,8 @@ async function found(
 async function settled(living: readonly BootstrapProcess[]): Promise<number | undefined> {
   try {
     await until('all are ready', () => living.every(({ readyAt }) => readyAt > 0), limitMs)
-    const look = async () => isOne(await Promise.all(living.map((founder) => founder.look())))
+    const look = async () =>
+      isOne(await Promise.all(living.map((initialVoter) => initialVoter.look())))
     await until('all name one leader of one cluster', look, limitMs)
   } catch {
     // A timeout is not an error here: the peers' status is the outcome.
@@ -143,10 +151,10 @@ async function settled(living: readonly BootstrapProcess[]): Promise<number | un
   return living.every(({ readyAt }) => readyAt > 0) ? last : undefined
 }
 
-function isOne(standings: readonly PeerStatus[]): boolean {
-  const [first] = standings
+function isOne(statuses: readonly PeerStatus[]): boolean {
+  const [first] = statuses
   if (first?.cluster === undefined || first.leader === undefined) return false
-  return standings.every(
+  return statuses.every(
     ({ cluster, leader, term }) =>
       cluster === first.cluster && leader === first.leader && term === first.term,
   )
@@ -156,7 +164,7 @@ class BootstrapProcess {
   isLoaded = false
   readyAt = 0
   readonly #child: ChildProcess
-  #looking: ((standing: PeerStatus) => void)[] = []
+  #looking: ((status: PeerStatus) => void)[] = []
 
   constructor() {
     this.#child = fork(program, [], {
@@ -164,10 +172,10 @@ class BootstrapProcess {
       execArgv: [],
       stdio: ['ignore', 'inherit', 'inherit', 'ipc'],
     })
-    this.#child.on('message', (told: ChildMessage) => {
-      if (told.type === 'loaded') this.isLoaded = true
-      else if (told.type === 'ready') this.readyAt = told.at
-      else for (const look of this.#looking.splice(0)) look(told.standing)
+    this.#child.on('message', (reported: ChildMessage) => {
+      if (reported.type === 'loaded') this.isLoaded = true
+      else if (reported.type === 'ready') this.readyAt = reported.at
+      else for (const look of this.#looking.splice(0)) look(reported.status)
     })
   }
 

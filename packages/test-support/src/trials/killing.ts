@@ -104,8 +104,8 @@ export class Killing {
   #checked = 0
   #compactions = 0
 
-  /** Runs this many trials, and reports each to `tell`. Rejects if a check fails. */
-  async run(trials: number, tell: (line: string) => void = () => {}): Promise<KillingReport> {
+  /** Runs this many trials, and reports each to `report`. Rejects if a check fails. */
+  async run(trials: number, report: (line: string) => void = () => {}): Promise<KillingReport> {
     await Promise.all([0, 1, 2].map((place) => this.#start(place)))
     await this.#trio.ready()
     for (const place of [0, 1, 2]) this.#load(place)
@@ -113,7 +113,7 @@ export class Killing {
       const places = trial % 4 === 0 ? [0, 1, 2] : [randomInt(3)]
       const isStarting = trial % 3 === 0
       await this.#trial(places, isStarting)
-      tell(`trial ${trial}: ${places.join(' ')}${isStarting ? ', and again while starting' : ''}`)
+      report(`trial ${trial}: ${places.join(' ')}${isStarting ? ', and again while starting' : ''}`)
     }
     await this.#checkAll()
     const acknowledged = this.#applications.reduce((sum, each) => sum + each.acknowledged, 0)

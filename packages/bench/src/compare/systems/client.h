@@ -9,7 +9,7 @@
  *                                               lock (one per slot) or contend (one for all)
  *   watch N                     {"watching"}    N watchers of the key /fan, replacing earlier ones
  *   touch                       {"submitted","acknowledged"}   a write of that key
- *                               {"told"}        unrequested: the time when all N had seen it
+ *                               {"reported"}    unrequested: the time when all N had seen it
  *   beat; since T; rest         {"at"}          a write every 2 ms; the first that was submitted
  *                                               after T is acknowledged
  *   hold                        {"at"}          the time when it acquired the shared lock
@@ -149,25 +149,25 @@ static void completed_load(long slot, int ok) {
 }
 
 /* A watch round ends when all watchers have seen the change and are watching again. */
-static struct { int count, armed, told; double at; } watchers;
+static struct { int count, armed, reported; double at; } watchers;
 
-static void told(void) {
-  watchers.told++;
+static void reported(void) {
+  watchers.reported++;
   watchers.at = now_ms();
 }
 
 static void armed(void) {
   if (++watchers.armed < watchers.count) return;
   watchers.armed = 0;
-  if (watchers.told == 0) printf("{\"watching\":%d}\n", watchers.count);
-  else printf("{\"told\":%.4f,\"by\":%d}\n", watchers.at, watchers.told);
-  watchers.told = 0;
+  if (watchers.reported == 0) printf("{\"watching\":%d}\n", watchers.count);
+  else printf("{\"reported\":%.4f,\"by\":%d}\n", watchers.at, watchers.reported);
+  watchers.reported = 0;
   fflush(stdout);
 }
 
 static void start_watch(int count) {
   watchers.count = count;
-  watchers.armed = watchers.told = 0;
+  watchers.armed = watchers.reported = 0;
   watch(count);
   if (count == 0) {
     printf("{\"watching\":0}\n");

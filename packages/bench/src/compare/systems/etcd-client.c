@@ -161,7 +161,7 @@ static void on_watch_response(const uint8_t *at, const uint8_t *end) {
     uint64_t tag, number;
     at = read_varint(read_varint(at, end, &tag), end, &number);
     if ((tag & 7) == 2) at += number;
-    if (tag >> 3 == 11) told();
+    if (tag >> 3 == 11) reported();
     if (tag >> 3 == 11 || (tag >> 3 == 3 && number == 1)) armed();
   }
 }

@@ -25,7 +25,7 @@ export class Program {
   readonly #log: string
   readonly #label: string
   readonly #answers = new MessageQueue()
-  readonly #told = new MessageQueue()
+  readonly #reported = new MessageQueue()
 
   /** Standard error goes to the file `log`. For a server, standard output goes there too. */
   constructor(
@@ -55,17 +55,17 @@ export class Program {
 
   /** @throws Error that says what happened instead of an answer. */
   async ask(line: string): Promise<Answer> {
-    this.tell(line)
-    return await this.#answers.next(() => this.#inVain(line))
+    this.report(line)
+    return await this.#answers.next(() => this.#inconclusive(line))
   }
 
   /** Resolves when all of its watchers have seen the next change. */
-  async toldAll(): Promise<number> {
-    return Number((await this.#told.next(() => this.#inVain('told'))).told)
+  async allNotified(): Promise<number> {
+    return Number((await this.#reported.next(() => this.#inconclusive('reported'))).reported)
   }
 
   /** Sends a command that has no answer. */
-  tell(line: string): void {
+  report(line: string): void {
     this.#child.stdin?.write(`${line}\n`)
   }
 
@@ -103,18 +103,18 @@ export class Program {
   #read(line: string): void {
     if (!line.startsWith('{')) return
     const answer = JSON.parse(line) as Answer
-    const mailbox = 'told' in answer ? this.#told : this.#answers
+    const mailbox = 'reported' in answer ? this.#reported : this.#answers
     mailbox.put(answer)
   }
 
-  #inVain(line: string): Error {
+  #inconclusive(line: string): Error {
     return new Error(`${this.#label}: no answer to "${line}"${this.#lastOutput()}`)
   }
 
   #fail(why: string): void {
     const error = new Error(`${this.#label}: ${why}${this.#lastOutput()}`)
     this.#answers.fail(error)
-    this.#told.fail(error)
+    this.#reported.fail(error)
   }
 
   #lastOutput(): string {
@@ -141,13 +141,13 @@ class MessageQueue {
     this.#waiting = undefined
   }
 
-  async next(inVain: () => Error): Promise<Answer> {
+  async next(inconclusive: () => Error): Promise<Answer> {
     const kept = this.#kept.shift()
     if (kept !== undefined) return kept
     if (this.#failed !== undefined) throw this.#failed
     const waiting = Promise.withResolvers<Answer>()
     this.#waiting = waiting
-    const timer = setTimeout(() => waiting.reject(inVain()), limitMs)
+    const timer = setTimeout(() => waiting.reject(inconclusive()), limitMs)
     try {
       return await waiting.promise
     } finally {

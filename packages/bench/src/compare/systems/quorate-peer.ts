@@ -46,8 +46,8 @@ for await (const line of createInterface({ input: process.stdin })) {
 }
 process.exit()
 
-function answer(told: object): void {
-  process.stdout.write(`${JSON.stringify(told)}\n`)
+function answer(reported: object): void {
+  process.stdout.write(`${JSON.stringify(reported)}\n`)
 }
 
 async function first(): Promise<void> {
@@ -143,13 +143,13 @@ function watch(count: string): void {
   watching = new AbortController()
   const { signal } = watching
   const wanted = Number(count)
-  let told = 0
+  let reported = 0
   const follow = async () => {
     for await (const batch of state.watch('/fan', { signal })) {
       if (batch.type !== 'changes') throw new Error('a watcher was too slow')
-      if (++told < wanted) continue
-      answer({ told: monotonicMs(), by: told })
-      told = 0
+      if (++reported < wanted) continue
+      answer({ reported: monotonicMs(), by: reported })
+      reported = 0
     }
   }
   for (let i = 0; i < wanted; i++) {

@@ -163,7 +163,7 @@ static void arm(zhandle_t *zh) {
 static void on_changed(zhandle_t *zh, int type, int state, const char *path, void *context) {
   (void)state, (void)path, (void)context;
   if (type != ZOO_CHANGED_EVENT) return;
-  told();
+  reported();
   arm(zh);
 }
 

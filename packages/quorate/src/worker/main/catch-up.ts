@@ -22,15 +22,15 @@ export interface Reported {
 }
 
 /** Updates the reported state with a notice. */
-export function note(told: Reported, notice: ClusterNotice): void {
+export function note(reported: Reported, notice: ClusterNotice): void {
   if (notice.type === 'leader') {
-    told.leader = notice.leader
-    told.leaderTerm = notice.term
+    reported.leader = notice.leader
+    reported.leaderTerm = notice.term
   } else if (notice.type === 'role')
-    told.ledTerm = notice.role === 'leader' ? notice.term : undefined
+    reported.ledTerm = notice.role === 'leader' ? notice.term : undefined
   else if (notice.type === 'session') {
     const isOver = notice.status === 'expired' || notice.status === 'closed'
-    told.session = isOver ? undefined : notice
+    reported.session = isOver ? undefined : notice
   }
 }
 
@@ -38,43 +38,48 @@ export function note(told: Reported, notice: ClusterNotice): void {
  * Returns the notices that replace the dropped ones. `memberOf` returns a member's previous record.
  */
 export function catchUpNotices(
-  told: Reported,
+  reported: Reported,
   { view, repeated, members }: Pick<Update, 'repeated' | 'members'> & { readonly view: View },
   memberOf: (id: PeerId) => Member | undefined,
 ): readonly ClusterNotice[] {
   return [
-    ...ofSession(told.session, repeated?.session),
-    ...ofLeadership(told.ledTerm, view),
-    ...ofLeader(told, repeated),
+    ...ofSession(reported.session, repeated?.session),
+    ...ofLeadership(reported.ledTerm, view),
+    ...ofLeader(reported, repeated),
     ...(members?.put ?? []).flatMap((member) => ofMember(memberOf(member.id), member)),
   ]
 }
 
 function ofSession(
-  told: Notice<'session'> | undefined,
+  reported: Notice<'session'> | undefined,
   now: NonNullable<Update['repeated']>['session'],
 ): Notice<'session'>[] {
-  const isSame = told !== undefined && told.id.number === now?.id.number
+  const isSame = reported !== undefined && reported.id.number === now?.id.number
   const notices: Notice<'session'>[] = []
-  if (told !== undefined && !isSame) {
-    notices.push({ type: 'session', status: 'expired', id: told.id, deadline: told.deadline })
+  if (reported !== undefined && !isSame) {
+    notices.push({
+      type: 'session',
+      status: 'expired',
+      id: reported.id,
+      deadline: reported.deadline,
+    })
   }
   if (now === undefined) return notices
   const { id, status, deadline } = now
   if (!isSame) notices.push({ type: 'session', status: 'opened', id, deadline })
-  const isSuspended = isSame ? told.status === 'suspended' : false
+  const isSuspended = isSame ? reported.status === 'suspended' : false
   if (isSuspended !== (status === 'suspended')) {
     notices.push({ type: 'session', status, id, deadline })
   }
   return notices
 }
 
-function ofLeadership(told: Term | undefined, { role, term }: View): Notice<'role'>[] {
+function ofLeadership(reported: Term | undefined, { role, term }: View): Notice<'role'>[] {
   const ledTerm = role === 'leader' ? term : undefined
-  if (told === ledTerm) return []
+  if (reported === ledTerm) return []
   const end = { type: 'role', role: 'follower', term } as const
   const begin = { type: 'role', role: 'leader', term } as const
-  return [...(told === undefined ? [] : [end]), ...(ledTerm === undefined ? [] : [begin])]
+  return [...(reported === undefined ? [] : [end]), ...(ledTerm === undefined ? [] : [begin])]
 }
 
 /**
@@ -82,12 +87,12 @@ function ofLeadership(told: Term | undefined, { role, term }: View): Notice<'rol
  * came and went is reported if no leader is known before or after, because forced recovery waits
  * for a period without any leader.
  */
-function ofLeader(told: Reported, repeated: Update['repeated']): Notice<'leader'>[] {
+function ofLeader(reported: Reported, repeated: Update['repeated']): Notice<'leader'>[] {
   if (repeated?.leader === undefined) return []
   const { leader: now, passed } = repeated
-  const isSame = told.leader === now.leader
+  const isSame = reported.leader === now.leader
   if (isSame && now.leader === undefined) return passed === undefined ? [] : [passed, now]
-  return isSame && told.leaderTerm === now.term ? [] : [now]
+  return isSame && reported.leaderTerm === now.term ? [] : [now]
 }
 
 function ofMember(before: Member | undefined, member: Member): Notice<'member'>[] {

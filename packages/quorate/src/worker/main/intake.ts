@@ -8,16 +8,16 @@ import { assert, type Clock, type Instant } from '@quorate/kernel'
 import { keysPerTurn, type Replica, SnapshotReader } from '@quorate/replicated-state'
 import type { SnapshotPart, Update } from '../messages.ts'
 
-export interface IntakeOptions {
+export interface EntryApplierOptions {
   readonly install: (replica: Replica) => void
-  readonly news: (news: Update) => void
+  readonly update: (update: Update) => void
   /** Acknowledges the bytes processed since the last call. */
   readonly taken: (size: number) => void
   /**
    * How many bytes to process between acknowledgements; less than half the reporter's window.
    * @default 64 KiB
    */
-  readonly tellEveryBytes?: number | undefined
+  readonly reportEveryBytes?: number | undefined
   readonly clock: Pick<Clock, 'now' | 'soon'>
   /** Called if a message cannot be read, which is a bug. */
   readonly fatal: (error: unknown) => void
@@ -34,8 +34,8 @@ const readingShare = 1 / 4
 /** Acknowledging every message would cost as much as the message itself. */
 const defaultAckIntervalBytes = 64 * 1_024
 
-export class Intake {
-  readonly #options: IntakeOptions
+export class EntryApplier {
+  readonly #options: EntryApplierOptions
   #waiting: (SnapshotPart | Update)[] = []
   #parts: Uint8Array[] = []
   #isReading = false
@@ -44,7 +44,7 @@ export class Intake {
   /** When the last slice of the current snapshot was read. */
   #readAt: Instant = 0
 
-  constructor(options: IntakeOptions) {
+  constructor(options: EntryApplierOptions) {
     this.#options = options
   }
 
@@ -66,7 +66,7 @@ export class Intake {
         const message = this.#waiting.shift()
         if (message === undefined) return
         if (message.type === 'image') this.#onPart(message)
-        else this.#options.news(message)
+        else this.#options.update(message)
         this.#taken(message.size)
       }
     } catch (error) {
@@ -113,7 +113,7 @@ export class Intake {
 
   #taken(size: number): void {
     this.#unacknowledgedBytes += size
-    if (this.#unacknowledgedBytes < (this.#options.tellEveryBytes ?? defaultAckIntervalBytes))
+    if (this.#unacknowledgedBytes < (this.#options.reportEveryBytes ?? defaultAckIntervalBytes))
       return
     this.#options.taken(this.#unacknowledgedBytes)
     this.#unacknowledgedBytes = 0

@@ -6,7 +6,7 @@ import type { HostNotice } from '../../host/peer-host.ts'
 import { deserializeError } from '../error-transfer.ts'
 import type { SerializedNotice, SnapshotPart, Update } from '../messages.ts'
 import { catchUpNotices, note, type Reported } from './catch-up.ts'
-import { Intake } from './intake.ts'
+import { EntryApplier } from './intake.ts'
 import { Mirror } from './mirror.ts'
 
 type Warning = Extract<SerializedNotice, { type: 'warning' }>
@@ -21,8 +21,8 @@ export interface ReceiverOptions {
   readonly echoed: (number: number) => void
   /** Acknowledges the bytes processed since the last call. */
   readonly taken: (size: number) => void
-  /** See `Intake`. */
-  readonly tellEveryBytes?: number
+  /** See `EntryApplier`. */
+  readonly reportEveryBytes?: number
   readonly clock: Pick<Clock, 'now' | 'soon'>
 }
 
@@ -31,7 +31,7 @@ export class Receiver {
   /** The latest network counters from the worker. */
   counters: object = {}
   readonly #options: ReceiverOptions
-  readonly #intake: Intake
+  readonly #applier: EntryApplier
   readonly #reported: Reported = {
     ledTerm: undefined,
     leader: undefined,
@@ -44,11 +44,11 @@ export class Receiver {
   constructor(options: ReceiverOptions) {
     this.#options = options
     this.cluster = new Mirror(options.limits)
-    this.#intake = new Intake({
+    this.#applier = new EntryApplier({
       install: (replica) => this.cluster.install(replica),
-      news: (news) => this.#onUpdate(news),
+      update: (update) => this.#onUpdate(update),
       taken: options.taken,
-      tellEveryBytes: options.tellEveryBytes,
+      reportEveryBytes: options.reportEveryBytes,
       clock: {
         now: () => options.clock.now(),
         soon: (callback) =>
@@ -57,7 +57,7 @@ export class Receiver {
             callback()
           }),
       },
-      fatal: (error) => this.hand({ type: 'fatal', error }),
+      fatal: (error) => this.deliver({ type: 'fatal', error }),
     })
   }
 
@@ -67,16 +67,16 @@ export class Receiver {
   }
 
   /** The state that notices have reported to the application. */
-  get told(): Readonly<Reported> {
+  get reported(): Readonly<Reported> {
     return this.#reported
   }
 
   receive(message: SnapshotPart | Update): void {
     this.#endSignals()
-    this.#intake.receive(message)
+    this.#applier.receive(message)
   }
 
-  hand(notice: ClusterNotice): void {
+  deliver(notice: ClusterNotice): void {
     if (this.#isStopped) return
     note(this.#reported, notice)
     this.#options.notify(notice)
@@ -85,20 +85,20 @@ export class Receiver {
   /** Stops delivering notices. */
   stop(): void {
     this.#isStopped = true
-    this.#intake.stop()
+    this.#applier.stop()
   }
 
   /**
    * Aborts the leadership signal. It leaves the reported state unchanged, so the end is reported
    * again when the worker's notice arrives.
    */
-  endReign(): void {
+  endLeadership(): void {
     const { ledTerm } = this.#reported
     if (this.#isStopped || ledTerm === undefined) return
     this.#options.notify({ type: 'role', role: 'follower', term: ledTerm })
   }
 
-  /** Like `endReign`, for a session that has expired by the clocks. */
+  /** Like `endLeadership`, for a session that has expired by the clocks. */
   endSession(): void {
     if (!this.#isStopped) this.#options.notify({ type: 'lapsed' })
   }
@@ -110,34 +110,34 @@ export class Receiver {
    */
   #endSignals(): void {
     const { term, session } = this.#options.holding()
-    const { ledTerm, session: told } = this.#reported
-    if (ledTerm !== term) this.endReign()
-    if (told !== undefined && told.id.number !== session) this.endSession()
+    const { ledTerm, session: reported } = this.#reported
+    if (ledTerm !== term) this.endLeadership()
+    if (reported !== undefined && reported.id.number !== session) this.endSession()
   }
 
-  #onUpdate(news: Update): void {
-    const { repeated, notices, marks, figures, members, configuration } = news
+  #onUpdate(update: Update): void {
+    const { repeated, notices, marks, figures, members, configuration } = update
     const { membership } = this.cluster
     const before = new Map((members?.put ?? []).map(({ id }) => [id, membership.get(id)]))
-    this.cluster.take(news)
+    this.cluster.take(update)
     this.counters = figures?.counters ?? this.counters
-    if (configuration !== undefined) this.hand({ type: 'configuration', configuration })
-    for (const [mark, times] of marks ?? []) this.hand({ type: 'mark', mark, times })
+    if (configuration !== undefined) this.deliver({ type: 'configuration', configuration })
+    for (const [mark, times] of marks ?? []) this.deliver({ type: 'mark', mark, times })
     if (repeated !== undefined) {
       const seen = { repeated, members, view: this.cluster.view }
       for (const notice of catchUpNotices(this.#reported, seen, (id) => before.get(id)))
-        this.hand(notice)
+        this.deliver(notice)
     }
     for (const notice of notices) this.#onNotice(notice)
     // The entries replayed after a restart may take many messages. The view comes with the last
     // one.
-    if (news.view !== undefined) this.#begun.resolve()
+    if (update.view !== undefined) this.#begun.resolve()
   }
 
   #onNotice(notice: SerializedNotice): void {
     if (notice.type === 'warning') this.#options.warn(notice.source, deserializeError(notice.error))
     else if (notice.type === 'echo') this.#options.echoed(notice.number)
-    else if (notice.type !== 'storage') this.hand(notice)
-    else this.hand({ type: 'storage', lack: notice.lack && deserializeError(notice.lack) })
+    else if (notice.type !== 'storage') this.deliver(notice)
+    else this.deliver({ type: 'storage', lack: notice.lack && deserializeError(notice.lack) })
   }
 }

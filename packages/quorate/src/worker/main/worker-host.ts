@@ -60,7 +60,7 @@ const leavingMs = 10_000
 export async function inWorker(options: ResolvedOptions): Promise<HostFactory> {
   const host = new WorkerHost(options)
   await host.opened
-  return (notify) => host.tell(notify)
+  return (notify) => host.post(notify)
 }
 
 class WorkerHost implements PeerHost {
@@ -87,7 +87,7 @@ class WorkerHost implements PeerHost {
   /** Once set, nothing is held and no notice is delivered. */
   #isStopped = false
   #hasExited = false
-  #isHandedOut = false
+  #isDelivered = false
   /** Why the thread failed to start, and the error that ended it. */
   #refusal: unknown
   #failure: unknown
@@ -100,12 +100,12 @@ class WorkerHost implements PeerHost {
     this.clock = clockFrom(origin)
     this.opened = this.#opening.promise
     this.#timing = timing
-    const told = guardedLogger(logger ?? processWarningLogger(cluster))
+    const log = guardedLogger(logger ?? processWarningLogger(cluster))
     this.#receiver = new Receiver({
       limits,
       notify: (notice) => this.#deliver(notice),
       holding: () => this.#holding.read(),
-      warn: (source, error) => told.warn({ source, err: error }, warning),
+      warn: (source, error) => log.warn({ source, err: error }, warning),
       echoed: (number) => this.#onEcho(number),
       taken: (size) => this.#post({ type: 'taken', size }),
       clock: this.clock,
@@ -156,7 +156,7 @@ class WorkerHost implements PeerHost {
     const { term, leaseUntil, baseline } = this.#holding.read()
     const unseenMs = unseenSince(baseline, this.clock, this.#timing.driftBound)
     const isHeld = unseenMs <= suspensionMs && this.clock.now() + unseenMs < leaseUntil
-    if (!isHeld || term !== this.#receiver.told.ledTerm || !this.#isRunning()) return undefined
+    if (!isHeld || term !== this.#receiver.reported.ledTerm || !this.#isRunning()) return undefined
     return leaseUntil - unseenMs
   }
 
@@ -198,9 +198,9 @@ class WorkerHost implements PeerHost {
     this.#post({ type: 'rotate', secret })
   }
 
-  tell(notify: (notice: HostNotice) => void): PeerHost {
+  post(notify: (notice: HostNotice) => void): PeerHost {
     this.#notify = notify
-    this.#isHandedOut = true
+    this.#isDelivered = true
     return this
   }
 
@@ -251,11 +251,11 @@ class WorkerHost implements PeerHost {
       until: () => this.leaseUntil,
       // The worker may still renew the lease until then, and no other peer can have been elected.
       graceMs: longestLeaseMs(stickinessMs, driftBound) - leaseMs,
-      passed: () => receiver.endReign(),
+      passed: () => receiver.endLeadership(),
     }
     const ofSession = {
       clock: this.clock,
-      until: () => this.sessionUntil(receiver.told.session?.id.number ?? 0),
+      until: () => this.sessionUntil(receiver.reported.session?.id.number ?? 0),
       graceMs: 0,
       passed: () => receiver.endSession(),
     }
@@ -292,7 +292,7 @@ class WorkerHost implements PeerHost {
       case 'failed':
         return this.#onFailed(deserializeError(message.error))
       case 'image':
-      case 'news':
+      case 'update':
         this.#receiver.receive(message)
         for (const limit of this.#limits) limit.watch()
         return
@@ -312,13 +312,13 @@ class WorkerHost implements PeerHost {
   }
 
   #onFatal(error: unknown): void {
-    this.#receiver.hand({ type: 'fatal', error })
+    this.#receiver.deliver({ type: 'fatal', error })
   }
 
   #deliver(notice: HostNotice): void {
     this.#pending.onNotice(notice)
     // If the peer was never returned, report the error to the caller of `createPeer`.
-    if (notice.type === 'fatal' && !this.#isHandedOut) this.#onFailed(notice.error)
+    if (notice.type === 'fatal' && !this.#isDelivered) this.#onFailed(notice.error)
     else this.#notify(notice)
   }
 

@@ -21,11 +21,11 @@ describe('the lease and session of a blocked main thread', () => {
     pair.suspend(6_000)
     pair.pass(1_000)
     assert.deepEqual([session.isHeld, leadership.isHeld], [false, false])
-    const notices = pair.handed.length
+    const notices = pair.delivered.length
     pair.receiver.receive(pair.sent.shift() as never)
     assert.deepEqual([signal.aborted, leadership.signal.aborted], [true, true])
-    const told = pair.handed.slice(notices).filter(({ type }) => type === 'session')
-    assert.deepEqual(told, [], 'the notice is still in flight')
+    const reported = pair.delivered.slice(notices).filter(({ type }) => type === 'session')
+    assert.deepEqual(reported, [], 'the notice is still in flight')
     pair.deliver()
     assert.ok(session.isHeld && peer.leadership?.isHeld)
     assert.deepEqual([session.signal.aborted, peer.leadership.signal.aborted], [false, false])

@@ -31,17 +31,17 @@ const memberOf = (status: Member['status']): Member => ({
 })
 
 /** The reported state: this peer leads in term 3 and holds session 1. */
-function toldBefore(): Reported {
-  const told: Reported = {
+function reportedBefore(): Reported {
+  const reported: Reported = {
     ledTerm: undefined,
     leader: undefined,
     leaderTerm: undefined,
     session: undefined,
   }
-  note(told, { type: 'session', ...sessionOf(1), status: 'opened' })
-  note(told, { type: 'leader', leader: 'a', term: 3 })
-  note(told, { type: 'role', role: 'leader', term: 3 })
-  return told
+  note(reported, { type: 'session', ...sessionOf(1), status: 'opened' })
+  note(reported, { type: 'leader', leader: 'a', term: 3 })
+  note(reported, { type: 'role', role: 'leader', term: 3 })
+  return reported
 }
 
 function shown(notices: readonly ClusterNotice[]): string[] {
@@ -58,7 +58,11 @@ const noMember = () => undefined
 describe('catch-up notices', () => {
   it('report the end of what was held, and what is held instead', () => {
     const repeated: CatchUp = { session: sessionOf(4, 'suspended'), leader: leaderIn(5, 'b') }
-    const notices = catchUpNotices(toldBefore(), { view, repeated, members: undefined }, noMember)
+    const notices = catchUpNotices(
+      reportedBefore(),
+      { view, repeated, members: undefined },
+      noMember,
+    )
     assert.deepEqual(shown(notices), [
       'session 1 expired',
       'session 4 opened',
@@ -75,7 +79,7 @@ describe('catch-up notices', () => {
       repeated: { session: sessionOf(1), leader: leaderIn(7) },
       members: undefined,
     }
-    assert.deepEqual(shown(catchUpNotices(toldBefore(), seen, noMember)), [
+    assert.deepEqual(shown(catchUpNotices(reportedBefore(), seen, noMember)), [
       'follower 7',
       'leader 7',
       'leader a',
@@ -89,7 +93,7 @@ describe('catch-up notices', () => {
       repeated: { session: sessionOf(1), leader: leaderIn(3) },
       members: undefined,
     }
-    assert.deepEqual(shown(catchUpNotices(toldBefore(), seen, noMember)), [
+    assert.deepEqual(shown(catchUpNotices(reportedBefore(), seen, noMember)), [
       'follower 7',
       'leader 7',
     ])
@@ -102,21 +106,21 @@ describe('catch-up notices', () => {
       repeated: { session: sessionOf(1), leader: leaderIn(3) },
       members: undefined,
     }
-    assert.deepEqual(catchUpNotices(toldBefore(), seen, noMember), [])
+    assert.deepEqual(catchUpNotices(reportedBefore(), seen, noMember), [])
   })
 
   it('report the end of a session that has no successor', () => {
-    const told = toldBefore()
+    const reported = reportedBefore()
     const same = { ...view, leader: 'a', role: 'leader', term: 3 } as const
     const seen = {
       view: same,
       repeated: { session: undefined, leader: leaderIn(3) },
       members: undefined,
     }
-    const notices = catchUpNotices(told, seen, noMember)
+    const notices = catchUpNotices(reported, seen, noMember)
     assert.deepEqual(shown(notices), ['session 1 expired'])
-    for (const notice of notices) note(told, notice)
-    assert.equal(told.session, undefined)
+    for (const notice of notices) note(reported, notice)
+    assert.equal(reported.session, undefined)
   })
 
   it('report changes to members', () => {
@@ -131,7 +135,9 @@ describe('catch-up notices', () => {
           members,
         }
         const known = before === undefined ? undefined : memberOf(before)
-        return shown(catchUpNotices(toldBefore(), seen, () => known)).map((text) => text.slice(7))
+        return shown(catchUpNotices(reportedBefore(), seen, () => known)).map((text) =>
+          text.slice(7),
+        )
       }),
     )
     assert.deepEqual(changes, [

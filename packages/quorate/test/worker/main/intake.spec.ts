@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict'
-import { Intake } from '../../../src/worker/main/intake.ts'
+import { EntryApplier } from '../../../src/worker/main/intake.ts'
 import { SnapshotSender } from '../../../src/worker/snapshot-sender.ts'
 import { Pair } from '../support/pair.ts'
 
@@ -12,17 +12,17 @@ describe('a snapshot for the main thread', () => {
     const soon: (() => void)[] = []
     let now = 0
     let isInstalled = false
-    const intake = new Intake({
+    const applier = new EntryApplier({
       install: () => {
         isInstalled = true
       },
-      news: () => {},
+      update: () => {},
       taken: () => {},
       // Each clock reading takes a millisecond, which stands for the work in between.
       clock: { now: () => now++, soon: (callback) => soon.push(callback) },
       fatal: (error) => assert.fail(String(error)),
     })
-    while (!image.isDone) for (const part of image.next()) intake.receive(part)
+    while (!image.isDone) for (const part of image.next()) applier.receive(part)
     let turns = 0
     let longestMs = 0
     for (; !isInstalled; turns++) {

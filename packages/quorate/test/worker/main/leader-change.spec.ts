@@ -14,11 +14,11 @@ describe('leader:change after dropped notices', () => {
       pair.pass(1_000)
     }
     const term = pair.holding?.term
-    const before = pair.handed.length
+    const before = pair.delivered.length
     pair.deliver()
-    assert.equal(pair.receiver.told.ledTerm, term)
-    const handed = pair.handed.slice(before)
-    const changes = handed.filter((each) => each.type === 'leader' && each.term === term)
+    assert.equal(pair.receiver.reported.ledTerm, term)
+    const delivered = pair.delivered.slice(before)
+    const changes = delivered.filter((each) => each.type === 'leader' && each.term === term)
     assert.equal(changes.length, 1)
   })
 })

@@ -15,8 +15,8 @@ describe('catch-up notices combined with queued notices', () => {
       if (peer.leadership !== undefined) leaderships.push(peer.leadership)
     })
     // The main thread knows that another peer leads.
-    pair.receiver.hand({ type: 'role', role: 'follower', term: 1 })
-    pair.receiver.hand({ type: 'leader', leader: 'b', term: 1 })
+    pair.receiver.deliver({ type: 'role', role: 'follower', term: 1 })
+    pair.receiver.deliver({ type: 'leader', leader: 'b', term: 1 })
     // The main thread is blocked: the window fills up, and events are dropped.
     for (let n = 0; n < 60; n++) pair.set(`/k/${n}`, 200)
     for (let n = 0; n < 80; n++) pair.reporter.event({ type: 'storage', lack: undefined })
@@ -26,12 +26,12 @@ describe('catch-up notices combined with queued notices', () => {
     const { reporter } = pair
     const notice = reporter.notice.bind(reporter)
     let isCandidate = false
-    reporter.notice = (told) => {
-      notice(told)
-      if (told.type === 'role' && told.role === 'candidate') isCandidate = true
+    reporter.notice = (reported) => {
+      notice(reported)
+      if (reported.type === 'role' && reported.role === 'candidate') isCandidate = true
       const isBegun = () => pair.sent.some(({ type }) => type === 'image')
       if (!isCandidate || isBegun()) return
-      while (pair.sent[0]?.type === 'news') pair.receiver.receive(pair.sent.shift() as never)
+      while (pair.sent[0]?.type === 'update') pair.receiver.receive(pair.sent.shift() as never)
       reporter.flush()
       assert.ok(isBegun())
     }
@@ -42,7 +42,7 @@ describe('catch-up notices combined with queued notices', () => {
     pair.deliver()
     // It then loses leadership permanently.
     assert.ok(leaderships.length > 0)
-    pair.receiver.hand({ type: 'role', role: 'follower', term: 9 })
+    pair.receiver.deliver({ type: 'role', role: 'follower', term: 9 })
     for (const { term, signal } of leaderships) assert.ok(signal.aborted, `of term ${term}`)
   })
 })

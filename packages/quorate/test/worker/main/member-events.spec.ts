@@ -19,7 +19,7 @@ describe('members', () => {
     pair.host.dispatch({ type: 'metadata', metadata: new Uint8Array([123, 125]) } as never)
     assert.ok(pair.noticed.some((notice) => notice.type === 'member'))
     pair.turn()
-    const before = pair.handed.length
+    const before = pair.delivered.length
     // The main thread processes its backlog. A snapshot is sent, followed by several messages.
     let needsCatchUp = false
     for (let turns = 0; turns < 2_000; turns++) {
@@ -35,7 +35,7 @@ describe('members', () => {
     assert.ok(needsCatchUp)
     const { cluster } = pair.host
     assert.deepEqual(pair.receiver.cluster.membership.members(), cluster.membership.members())
-    const members = pair.handed.slice(before).filter(({ type }) => type === 'member')
+    const members = pair.delivered.slice(before).filter(({ type }) => type === 'member')
     assert.ok(members.length > 0, 'no member event was delivered')
   })
 })

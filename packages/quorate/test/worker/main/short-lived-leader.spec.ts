@@ -12,14 +12,14 @@ describe('a leader that came and went while events were dropped', () => {
     // The main thread knows of no leader.
     pair.reporter.notice({ type: 'leader', leader: undefined, term: 1 })
     pair.deliver()
-    assert.equal(pair.receiver.told.leader, undefined)
-    const before = pair.handed.length
+    assert.equal(pair.receiver.reported.leader, undefined)
+    const before = pair.delivered.length
     for (let n = 0; n < 60; n++) pair.set(`/k/${n}`, 200)
     for (let n = 0; n < 20; n++) pair.reporter.event({ type: 'storage', lack: undefined })
     pair.reporter.notice({ type: 'leader', leader: 'b', term: 2 })
     pair.reporter.notice({ type: 'leader', leader: undefined, term: 2 })
     pair.deliver()
-    const leaders = pair.handed.slice(before).flatMap((notice) => {
+    const leaders = pair.delivered.slice(before).flatMap((notice) => {
       return notice.type === 'leader' ? [notice.leader] : []
     })
     assert.deepEqual(leaders, ['b', undefined])

@@ -23,13 +23,13 @@ export class Pair {
   readonly receiver: Receiver
   /** The notices that the host emitted, and those that the receiver delivered. */
   readonly noticed: ClusterNotice[] = []
-  readonly handed: HostNotice[] = []
+  readonly delivered: HostNotice[] = []
   /** The lease state after the last step. */
   holding: Holding | undefined
   /** Notices that were emitted before the lease state was updated. */
   readonly hasty: ClusterNotice[] = []
   /** Called before each notice is delivered. */
-  onHand: ((notice: HostNotice) => void) | undefined
+  onDeliver: ((notice: HostNotice) => void) | undefined
   onEcho: ((number: number) => void) | undefined
   /** Sent, and not received yet. */
   readonly sent: (Update | SnapshotPart)[] = []
@@ -71,14 +71,14 @@ export class Pair {
     this.receiver = new Receiver({
       limits: defaultLimits,
       notify: (notice) => {
-        this.onHand?.(notice)
-        this.handed.push(notice)
+        this.onDeliver?.(notice)
+        this.delivered.push(notice)
       },
       warn: () => {},
       holding: () => this.host.holding,
       echoed: (number) => this.onEcho?.(number),
       taken: (size) => this.reporter.taken(size),
-      tellEveryBytes: 1_024,
+      reportEveryBytes: 1_024,
       clock: { now: () => this.now, soon },
     })
     this.host.start()
@@ -90,7 +90,7 @@ export class Pair {
     pair.pass(2_000)
     assert.equal(pair.host.isLeader, true)
     pair.deliver()
-    assert.equal(pair.receiver.told.session?.status, 'opened')
+    assert.equal(pair.receiver.reported.session?.status, 'opened')
     return pair
   }
 
@@ -104,7 +104,7 @@ export class Pair {
     const isLeader = () => {
       const { term, leaseUntil = 0 } = this.holding ?? {}
       const isHeld = host.unseenMs <= suspensionMs && this.now + host.unseenMs < leaseUntil
-      return term !== undefined && term === receiver.told.ledTerm && isHeld
+      return term !== undefined && term === receiver.reported.ledTerm && isHeld
     }
     const hostFactory = {
       id: 'a',
@@ -135,7 +135,7 @@ export class Pair {
     }
     const settings = { cluster: 'x', timing: lanTiming }
     return new Peer((notify) => {
-      this.onHand = notify
+      this.onDeliver = notify
       return Object.assign(hostFactory, own)
     }, settings)
   }
@@ -175,7 +175,7 @@ export class Pair {
   }
 
   /** The state of a main thread that connects to this host only now. */
-  receivedAnew(): Receiver['cluster'] {
+  newlyReceived(): Receiver['cluster'] {
     const soon: (() => void)[] = []
     const receiver = new Receiver({
       limits: defaultLimits,

@@ -51,16 +51,16 @@ export function withoutErrors<Components, Extension>(
     encrypter.secureInbound = async (
       connection: MessageStream,
       options?: SecureConnectionOptions,
-    ) => relieve(await inbound(connection, options))
+    ) => release(await inbound(connection, options))
     encrypter.secureOutbound = async (
       connection: MessageStream,
       options?: SecureConnectionOptions,
-    ) => relieve(await outbound(connection, options))
+    ) => release(await outbound(connection, options))
     return encrypter
   }
 }
 
-function relieve<Secured extends Pick<SecuredConnection<unknown>, 'connection'>>(
+function release<Secured extends Pick<SecuredConnection<unknown>, 'connection'>>(
   secured: Secured,
 ): Secured {
   const connection = withoutUnheardEvents(secured.connection) as Decoding

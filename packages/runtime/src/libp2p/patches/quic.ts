@@ -59,12 +59,12 @@ function changed<Options extends { muxerFactory?: StreamMuxerFactory }>(
   assert(options !== undefined && factory !== undefined, 'QUIC brings a muxer of its own')
   const muxerFactory: StreamMuxerFactory = {
     protocol: factory.protocol,
-    createStreamMuxer: (stream) => withOurs(factory.createStreamMuxer(stream), connection),
+    createStreamMuxer: (stream) => withOverrides(factory.createStreamMuxer(stream), connection),
   }
   return { ...options, muxerFactory }
 }
 
-function withOurs(muxer: StreamMuxer, connection: MultiaddrConnection): StreamMuxer {
+function withOverrides(muxer: StreamMuxer, connection: MultiaddrConnection): StreamMuxer {
   const openings = new RateLimit(realClock, maxOpeningsPerSecond)
   // Runs before libp2p sees the stream. We write to an inbound stream only during the handshake.
   muxer.addEventListener('stream', ({ detail: stream }) => {

@@ -80,9 +80,9 @@ describe('a client that writes raw yamux frames', () => {
       const dialled = (connection: object) => {
         socket = askFirst(connection as Dialled, questions)
       }
-      const stranger = await startNode({ transport: tcpTransport, host, port: 0, dialled })
-      nodes.push(stranger)
-      const connection = await stranger.dial(address, AbortSignal.timeout(1_000)).catch(() => {})
+      const outsider = await startNode({ transport: tcpTransport, host, port: 0, dialled })
+      nodes.push(outsider)
+      const connection = await outsider.dial(address, AbortSignal.timeout(1_000)).catch(() => {})
       if (connection !== undefined) takeOver(connection)(new Uint8Array(12).fill(255))
       socket?.uncork()
       await until('the client is disconnected', () => socket?.destroyed)

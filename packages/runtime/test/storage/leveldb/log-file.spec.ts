@@ -38,7 +38,7 @@ interface Crashed {
 async function crashed(random: Random, lastBytes: number): Promise<Crashed> {
   const directory = freshDirectory()
   const disk = await open(directory)
-  const witness = readFileSync(join(directory, 'witness'))
+  const highWaterMark = readFileSync(join(directory, 'witness'))
   const [name = ''] = globSync('store/*.log', { cwd: directory })
   const log = join(directory, name)
   for (let index = 1; index < writes; index++) {
@@ -47,7 +47,7 @@ async function crashed(random: Random, lastBytes: number): Promise<Crashed> {
   const last = statSync(log).size
   await write(disk, { type: 'entry', index: writes, bytes: new Uint8Array(lastBytes).fill(1) })
   await closeDisk(disk)
-  writeFileSync(join(directory, 'witness'), witness)
+  writeFileSync(join(directory, 'witness'), highWaterMark)
   return { directory, log, last, putBack: keep(directory) }
 }
 
@@ -98,7 +98,7 @@ describe('the end of the log', function () {
     for (const largeBytes of [300_000, 3_000_000]) {
       const directory = freshDirectory()
       const disk = await open(directory)
-      const witness = readFileSync(join(directory, 'witness'))
+      const highWaterMark = readFileSync(join(directory, 'witness'))
       const [name = ''] = globSync('store/*.log', { cwd: directory })
       // As in a compressed value, many bytes look like fragment headers.
       const bytes = randomFillSync(new Uint8Array(largeBytes))
@@ -106,7 +106,7 @@ describe('the end of the log', function () {
       const end = statSync(join(directory, name)).size
       await write(disk, entry(2, 1), value('vote', 1))
       await closeDisk(disk)
-      writeFileSync(join(directory, 'witness'), witness)
+      writeFileSync(join(directory, 'witness'), highWaterMark)
       garble(join(directory, name), end - 5)
       assert.match((await refusal(directory)).message, /its file \d+\.log is garbled/)
     }
@@ -120,12 +120,12 @@ describe('the end of the log', function () {
     assert.ok(disk.cut !== undefined)
     const [name = ''] = globSync('store/*.log', { cwd: directory })
     const begin = statSync(join(directory, name)).size
-    const witness = readFileSync(join(directory, 'witness'))
+    const highWaterMark = readFileSync(join(directory, 'witness'))
     for (let index = writes; index < writes + 5; index++) await write(disk, entry(index, 1))
     await closeDisk(disk)
     // Simulate a power loss before the old log's removal was durable.
     writeFileSync(log, torn)
-    writeFileSync(join(directory, 'witness'), witness)
+    writeFileSync(join(directory, 'witness'), highWaterMark)
     garble(join(directory, name), begin + 20)
     assert.match((await refusal(directory)).message, /its file \d+\.log is garbled/)
   })

@@ -16,33 +16,33 @@ export class LocalReads implements Observer {
     this.#simulation = simulation
   }
 
-  readonly onStep = (life: ProcessRun): void => {
-    const { revision } = life.host.cluster.state.tree
-    const before = this.#revisions.get(life) ?? 0
+  readonly onStep = (run: ProcessRun): void => {
+    const { revision } = run.host.cluster.state.tree
+    const before = this.#revisions.get(run) ?? 0
     if (revision < before) {
-      const text = `local reads of ${life.name} go back from revision ${before} to ${revision}`
+      const text = `local reads of ${run.name} go back from revision ${before} to ${revision}`
       this.#simulation.report('S5', text)
     }
-    if (revision !== before) this.#revisions.set(life, revision)
-    const { epoch } = life.host.cluster.watches.cursor
-    const epochBefore = this.#epochs.get(life) ?? 1
+    if (revision !== before) this.#revisions.set(run, revision)
+    const { epoch } = run.host.cluster.watches.cursor
+    const epochBefore = this.#epochs.get(run) ?? 1
     if (epoch < epochBefore) {
-      const text = `${life.name} goes back from epoch ${epochBefore} to ${epoch}`
+      const text = `${run.name} goes back from epoch ${epochBefore} to ${epoch}`
       this.#simulation.report('S5', text)
     }
-    if (epoch !== epochBefore) this.#epochs.set(life, epoch)
+    if (epoch !== epochBefore) this.#epochs.set(run, epoch)
   }
 
-  readonly onNotice = (life: ProcessRun, notice: ClusterNotice): void => {
+  readonly onNotice = (run: ProcessRun, notice: ClusterNotice): void => {
     if (notice.type !== 'result' || !notice.result.ok) return
-    const { revision } = life.host.cluster.state.tree
+    const { revision } = run.host.cluster.state.tree
     if (revision >= notice.result.revision) return
-    const text = `${life.name} completes its write at revision ${notice.result.revision}`
+    const text = `${run.name} completes its write at revision ${notice.result.revision}`
     this.#simulation.report('S5', `${text} while it reads revision ${revision}`)
   }
 
-  readonly onEnd = (life: ProcessRun): void => {
-    this.#revisions.delete(life)
-    this.#epochs.delete(life)
+  readonly onEnd = (run: ProcessRun): void => {
+    this.#revisions.delete(run)
+    this.#epochs.delete(run)
   }
 }

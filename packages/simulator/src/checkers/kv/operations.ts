@@ -52,13 +52,13 @@ export class Operations implements Observer {
     for (const write of this.#history.writes) {
       if (write.result !== undefined) this.#check(write)
     }
-    for (const life of this.#simulation.lives()) {
-      const { revision } = life.host.cluster.state.tree
+    for (const run of this.#simulation.runs()) {
+      const { revision } = run.host.cluster.state.tree
       const lost = this.#history.writes.find(
         ({ result }) => result?.ok === true && result.revision > revision,
       )
       if (lost === undefined) continue
-      const text = `${life.name} ends at revision ${revision}, without the acknowledged`
+      const text = `${run.name} ends at revision ${revision}, without the acknowledged`
       this.#simulation.report('L4', `${text} ${describeOperation(lost.operation)}`)
     }
   }
@@ -87,11 +87,11 @@ export class Operations implements Observer {
       this.#checkRefusal(write)
       return
     }
-    const told = JSON.stringify(result.keys)
+    const reported = JSON.stringify(result.keys)
     const isSame = (fate: OperationOutcome) =>
       fate.outcome === 'ok' &&
       fate.revision === result.revision &&
-      JSON.stringify(fate.keys) === told
+      JSON.stringify(fate.keys) === reported
     const fate = this.#oracle.fates.get(String(number))
     const isTrue =
       firstValueOf(operation) === undefined
@@ -115,10 +115,10 @@ export class Operations implements Observer {
     this.#simulation.report('S3', `${this.#describe(write, undefined)}, which was ${fate.outcome}`)
   }
 
-  #describe({ life, operation, result, number }: Write, revision: Revision | undefined): string {
+  #describe({ run, operation, result, number }: Write, revision: Revision | undefined): string {
     const log = revision === undefined ? 'nothing' : JSON.stringify(revision.batch)
-    const told = JSON.stringify(result)
+    const reported = JSON.stringify(result)
     const what = `${describeOperation(operation)} (${number})`
-    return `${life.name} reports ${told} for ${what}; the log has ${log}`
+    return `${run.name} reports ${reported} for ${what}; the log has ${log}`
   }
 }

@@ -112,13 +112,13 @@ class Deletions {
     }
     for (const write of deletions) {
       if (write.result?.ok === true) continue
-      const { result, life, operation } = write
+      const { result, run, operation } = write
       if (result !== undefined && 'notApplied' in result) continue
-      const told = result !== undefined && 'error' in result ? result.error.code : undefined
+      const reported = result !== undefined && 'error' in result ? result.error.code : undefined
       this.#take(write, left, (fate) => {
-        const isOwn = fate.session.nonce === life.process.boot.nonce
+        const isOwn = fate.session.nonce === run.process.boot.nonce
         const isSame = JSON.stringify(fate.operation) === JSON.stringify(operation)
-        return isOwn && isSame && (told === undefined || told === fate.outcome)
+        return isOwn && isSame && (reported === undefined || reported === fate.outcome)
       })
     }
   }
@@ -200,8 +200,8 @@ function answerOf(
   steps: readonly Step[],
 ): Answer | undefined {
   if (result.ok) {
-    const told = result.keys.filter((_, i) => steps[i]?.type !== 'check-revision')
-    return { outcome: 'ok', versions: told.map(({ version }) => version) }
+    const reported = result.keys.filter((_, i) => steps[i]?.type !== 'check-revision')
+    return { outcome: 'ok', versions: reported.map(({ version }) => version) }
   }
   if (!('error' in result)) return undefined
   const { error } = result

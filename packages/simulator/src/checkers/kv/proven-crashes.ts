@@ -38,8 +38,8 @@ export class ProvenCrashes implements Observer {
 
   readonly onEnd = (victim: ProcessRun): void => {
     const witnesses = this.#simulation
-      .lives()
-      .filter((life) => knowsRun(life, victim) && !life.host.cluster.hasCrashed(victim.id))
+      .runs()
+      .filter((run) => knowsRun(run, victim) && !run.host.cluster.hasCrashed(victim.id))
     this.#crashes.push({ victim, at: this.#simulation.world.now, witnesses, proven: undefined })
   }
 
@@ -51,7 +51,7 @@ export class ProvenCrashes implements Observer {
     this.#crashes = this.#crashes.filter(
       ({ at }) => world.now - at < 3 * plan.timing.sessionTimeoutMs,
     )
-    const leader = this.#simulation.lives().find(isLeading)
+    const leader = this.#simulation.runs().find(isLeading)
     for (const crash of this.#crashes) this.#check(crash, leader)
   }
 
@@ -71,15 +71,15 @@ export class ProvenCrashes implements Observer {
   }
 }
 
-/** Whether the member list of `life` shows this run of the victim. */
-function knowsRun(life: ProcessRun, victim: ProcessRun): boolean {
-  const member = life.host.cluster.membership.get(victim.id)
+/** Whether the member list of `run` shows this run of the victim. */
+function knowsRun(run: ProcessRun, victim: ProcessRun): boolean {
+  const member = run.host.cluster.membership.get(victim.id)
   return member !== undefined && decodeTags(member.tags).boot === victim.process.boot.counter
 }
 
-/** Whether the replica of `life` has a session of this run of the victim; its handle if so. */
-function sessionOf(life: ProcessRun, victim: ProcessRun): number | undefined {
-  const session = life.host.cluster.state.sessions.of(victim.id)
+/** Whether the replica of `run` has a session of this run of the victim; its handle if so. */
+function sessionOf(run: ProcessRun, victim: ProcessRun): number | undefined {
+  const session = run.host.cluster.state.sessions.of(victim.id)
   return session?.id.boot.nonce === victim.process.boot.nonce ? session.handle : undefined
 }
 
@@ -101,12 +101,12 @@ function keepsSession(leader: ProcessRun, victim: ProcessRun): boolean {
 function isProven({ victim, witnesses }: Crash, leader: ProcessRun): boolean {
   const voters: readonly PeerId[] = leader.host.cluster.state.configuration?.voters ?? []
   const reporters = witnesses.filter(
-    (life) =>
-      voters.includes(life.id) &&
-      life.process.isRunning &&
-      life.host.cluster.hasCrashed(victim.id) &&
-      sessionOf(life, victim) !== undefined &&
-      isInTouch(life, leader),
+    (run) =>
+      voters.includes(run.id) &&
+      run.process.isRunning &&
+      run.host.cluster.hasCrashed(victim.id) &&
+      sessionOf(run, victim) !== undefined &&
+      isInTouch(run, leader),
   )
   return leader.process.isRunning && reporters.length >= majority(voters.length)
 }

@@ -28,22 +28,22 @@ export class SessionEnds implements Observer {
   }
 
   /** Checking after each step is enough: only a step can make a session valid for its holder. */
-  readonly onStep = (life: ProcessRun): void => {
-    const session = this.#ended.get(life)
+  readonly onStep = (run: ProcessRun): void => {
+    const session = this.#ended.get(run)
     if (session === undefined) return
-    const { host, process } = life
+    const { host, process } = run
     const own = host.cluster.state.session
     if (own?.id.number !== session.number || !host.isSessionHeld) return
     const leftMs = (host.sessionDeadline ?? 0) - process.clock.now()
     const left = `${leftMs.toFixed(1)} ms of its own clock left`
     this.#simulation.report(
       'S2',
-      `session ${session.handle} of ${life.name} has ended, but its holder has ${left}`,
+      `session ${session.handle} of ${run.name} has ended, but its holder has ${left}`,
     )
   }
 
-  readonly onEnd = (life: ProcessRun): void => {
-    this.#ended.delete(life)
+  readonly onEnd = (run: ProcessRun): void => {
+    this.#ended.delete(run)
   }
 
   /**
@@ -52,7 +52,7 @@ export class SessionEnds implements Observer {
    */
   #holder({ peer, nonce }: OracleSession): ProcessRun | undefined {
     return this.#simulation
-      .lives()
+      .runs()
       .find(({ id, process }) => id === peer && process.boot.nonce === nonce)
   }
 }

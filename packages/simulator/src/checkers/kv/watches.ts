@@ -21,7 +21,7 @@ const watched = ['/', '/a', '/a/1', '/b', '/e', '/e/1', '/n', '/n/x', '/n/z', '/
 const watchersPerRun = 3
 
 interface Watcher {
-  readonly life: ProcessRun
+  readonly run: ProcessRun
   readonly path: string
   readonly recursive: boolean
   readonly queue: WatchQueue
@@ -51,52 +51,52 @@ export class Watches implements Observer {
     this.#oracle = oracle
   }
 
-  readonly onStart = (life: ProcessRun): void => {
+  readonly onStart = (run: ProcessRun): void => {
     const { world } = this.#simulation
-    for (const bookmark of this.#bookmarks.get(life.name) ?? []) {
-      world.after(world.between(10, 3_000), () => this.#open(life, bookmark))
+    for (const bookmark of this.#bookmarks.get(run.name) ?? []) {
+      world.after(world.between(10, 3_000), () => this.#open(run, bookmark))
     }
-    this.#bookmarks.delete(life.name)
+    this.#bookmarks.delete(run.name)
     for (let i = 0; i < watchersPerRun; i++) {
-      world.after(world.between(10, 20_000), () => this.#open(life))
+      world.after(world.between(10, 20_000), () => this.#open(run))
     }
   }
 
-  readonly onEnd = (life: ProcessRun): void => {
+  readonly onEnd = (run: ProcessRun): void => {
     const bookmarks: Bookmark[] = []
     for (const watcher of this.#watchers) {
-      if (watcher.life !== life) continue
+      if (watcher.run !== run) continue
       this.#watchers.delete(watcher)
       const { path, recursive, position, resumedAt } = watcher
       if (position === undefined) continue
-      const known = life.host.cluster.watches.cursor
+      const known = run.host.cluster.watches.cursor
       // A process that never joined a cluster received nothing and has no cursor of its own.
       const cursor = known.cluster === '' ? (resumedAt ?? known) : known
       bookmarks.push({ path, recursive, cursor: { ...cursor, revision: position } })
     }
-    this.#bookmarks.set(life.name, bookmarks)
+    this.#bookmarks.set(run.name, bookmarks)
   }
 
   readonly onVerdict = (): void => {
     for (const watcher of this.#watchers) {
       this.#drain(watcher)
-      const { life, position, path } = watcher
-      const { revision } = life.host.cluster.state.tree
+      const { run, position, path } = watcher
+      const { revision } = run.host.cluster.state.tree
       if (position === undefined) continue
       for (let missed = position + 1; missed <= revision; missed++) {
         if (this.#matching(watcher, missed).length === 0) continue
-        const text = `the watch of ${path} at ${life.name} never received revision ${missed}`
+        const text = `the watch of ${path} at ${run.name} never received revision ${missed}`
         this.#simulation.report('W1', text)
       }
     }
   }
 
-  #open(life: ProcessRun, bookmark?: Bookmark): void {
+  #open(run: ProcessRun, bookmark?: Bookmark): void {
     const { world } = this.#simulation
-    life.process.arrive('stream', () => {
+    run.process.arrive('stream', () => {
       const path = bookmark?.path ?? world.pick(watched)
       const recursive = bookmark?.recursive ?? world.chance(0.5)
-      const { watches, state } = life.host.cluster
+      const { watches, state } = run.host.cluster
       const kind = world.chance(0.5) ? ('now' as const) : ('snapshot' as const)
       const from = bookmark?.cursor ?? kind
       const options = { path, recursive, from, ...(world.chance(0.3) ? { limit: 3 } : {}) }
@@ -105,7 +105,7 @@ export class Watches implements Observer {
         bookmark?.cursor.revision ?? (kind === 'now' ? state.tree.revision : undefined)
       const slownessMs = world.chance(0.3) ? 3_000 : 20
       const resumedAt = bookmark?.cursor
-      const opened = { life, path, recursive, queue, slownessMs, resumedAt }
+      const opened = { run, path, recursive, queue, slownessMs, resumedAt }
       const watcher = { ...opened, position, isDraining: false }
       this.#watchers.add(watcher)
       this.#simulation.count(bookmark === undefined ? 'watch-opened' : 'watch-resumed')
@@ -116,7 +116,7 @@ export class Watches implements Observer {
   }
 
   #close(watcher: Watcher): void {
-    watcher.life.process.arrive('stream', () => {
+    watcher.run.process.arrive('stream', () => {
       watcher.queue.close()
       this.#watchers.delete(watcher)
     })
@@ -127,7 +127,7 @@ export class Watches implements Observer {
     watcher.isDraining = true
     const { world } = this.#simulation
     world.after(world.between(0, watcher.slownessMs), () => {
-      watcher.life.process.arrive('stream', () => {
+      watcher.run.process.arrive('stream', () => {
         watcher.isDraining = false
         this.#drain(watcher)
       })
@@ -165,9 +165,9 @@ export class Watches implements Observer {
         this.#broken(watcher, `receives revision ${revision} but skipped ${missed}`)
       }
     }
-    const told = changes.map(describeChange).join()
+    const reported = changes.map(describeChange).join()
     const expected = this.#matching(watcher, revision).map(describeChange).join()
-    if (told !== expected) this.#broken(watcher, `receives ${told} instead of ${expected}`)
+    if (reported !== expected) this.#broken(watcher, `receives ${reported} instead of ${expected}`)
   }
 
   #checkResync(watcher: Watcher, revision: number, entries: readonly KeyValue[]): void {
@@ -177,8 +177,9 @@ export class Watches implements Observer {
     }
     const tree = this.#oracle.treeAt(revision, (path) => isSeen(watcher, path))
     const expected = [...tree.values()].map(describeKey).sort().join()
-    const told = entries.map(describeKey).sort().join()
-    if (told !== expected) this.#broken(watcher, `resyncs to ${told} instead of ${expected}`)
+    const reported = entries.map(describeKey).sort().join()
+    if (reported !== expected)
+      this.#broken(watcher, `resyncs to ${reported} instead of ${expected}`)
   }
 
   #matching(watcher: Watcher, revision: number): Change[] {
@@ -186,9 +187,9 @@ export class Watches implements Observer {
     return changes.filter(({ path }) => isSeen(watcher, path))
   }
 
-  #broken({ life, path, recursive }: Watcher, text: string): void {
+  #broken({ run, path, recursive }: Watcher, text: string): void {
     const kind = recursive ? 'recursive watch' : 'watch'
-    this.#simulation.report('W1', `the ${kind} of ${path} at ${life.name} ${text}`)
+    this.#simulation.report('W1', `the ${kind} of ${path} at ${run.name} ${text}`)
   }
 }
 

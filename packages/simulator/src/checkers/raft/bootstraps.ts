@@ -15,23 +15,23 @@ export class Bootstraps implements Observer {
 
   constructor(simulation: Simulation) {
     this.#simulation = simulation
-    for (const { host } of simulation.lives()) {
+    for (const { host } of simulation.runs()) {
       const { clusterId } = host.cluster
       if (clusterId !== undefined) this.#clusterIds.add(clusterId)
     }
   }
 
-  readonly onNotice = (life: ProcessRun, notice: ClusterNotice): void => {
+  readonly onNotice = (run: ProcessRun, notice: ClusterNotice): void => {
     if (notice.type !== 'configuration') return
     const { foundingId } = notice.configuration
     if (this.#clusterIds.has(foundingId)) return
     this.#clusterIds.add(foundingId)
     // A later epoch is a forced recovery, which an operator asked for.
     if (epochOf(notice.configuration) > 1) return
-    const voter = this.#simulation.lives().find((other) => this.#isRival(other, life, foundingId))
+    const voter = this.#simulation.runs().find((other) => this.#isRival(other, run, foundingId))
     if (voter === undefined) return
     const state = voter.process.isPaused ? 'stalled' : 'running'
-    const text = `${life.name} bootstraps cluster ${foundingId} while ${voter.name} is ${state}`
+    const text = `${run.name} bootstraps cluster ${foundingId} while ${voter.name} is ${state}`
     this.#simulation.report('B1', `${text} and votes in ${voter.host.cluster.clusterId}`)
   }
 

@@ -15,16 +15,16 @@ export class Leases implements Observer {
     this.#simulation = simulation
   }
 
-  readonly onStep = (life: ProcessRun): void => {
-    const { election } = life.host.cluster
-    if (election.role !== 'leader' || !isLeading(life)) return
-    for (const other of this.#simulation.lives()) {
-      if (other === life || !isLeading(other)) continue
-      if (other.host.cluster.clusterId !== life.host.cluster.clusterId) continue
+  readonly onStep = (run: ProcessRun): void => {
+    const { election } = run.host.cluster
+    if (election.role !== 'leader' || !isLeading(run)) return
+    for (const other of this.#simulation.runs()) {
+      if (other === run || !isLeading(other)) continue
+      if (other.host.cluster.clusterId !== run.host.cluster.clusterId) continue
       const terms = `${election.term} and ${other.host.cluster.election.term}`
       this.#simulation.report(
         'E3',
-        `${life.name} and ${other.name} both hold a valid lease, in terms ${terms}`,
+        `${run.name} and ${other.name} both hold a valid lease, in terms ${terms}`,
       )
     }
   }

@@ -12,7 +12,7 @@ import type { Read, Write } from '../../workload/history.ts'
 import type { Workload } from '../../workload/workload.ts'
 
 interface Probe {
-  readonly life: ProcessRun
+  readonly run: ProcessRun
   readonly since: number
   write: Write
   read: Read
@@ -44,7 +44,7 @@ export class Liveness implements Observer {
   /** Submits a write and a read at every live peer. Call it when all faults have ended. */
   start(): void {
     this.#ledAt = this.#simulation.world.now
-    for (const life of this.#simulation.lives()) this.#ask(life)
+    for (const run of this.#simulation.runs()) this.#ask(run)
   }
 
   get recovery(): Recovery {
@@ -55,15 +55,15 @@ export class Liveness implements Observer {
   readonly onStep = (): void => {
     if (this.#ledAt === undefined) return
     if (this.#leader === undefined || !isLeading(this.#leader)) {
-      this.#leader = this.#simulation.lives().find(isLeading)
+      this.#leader = this.#simulation.runs().find(isLeading)
     }
     if (this.#leader !== undefined) this.#noteLed()
   }
 
   readonly onVerdict = (): void => {
     if (this.#leader === undefined) this.#noteLed()
-    for (const { life, since, write, read } of this.#probes) {
-      if (!life.process.isAlive) continue
+    for (const { run, since, write, read } of this.#probes) {
+      if (!run.process.isAlive) continue
       const slowest = Math.max(
         isComplete(write) ? (write.returnedAt ?? Infinity) : Infinity,
         read.returnedAt ?? Infinity,
@@ -72,7 +72,7 @@ export class Liveness implements Observer {
       if (slowest - since <= bounds.operationMs) continue
       const wrote = `a write was ${JSON.stringify(write.result) ?? 'never answered'}`
       const answered = read.returnedAt === undefined ? 'never' : 'late'
-      const text = `${life.name}: ${bounds.operationMs} ms after the faults ${wrote}`
+      const text = `${run.name}: ${bounds.operationMs} ms after the faults ${wrote}`
       this.#simulation.report('V1', `${text}, a read was answered ${read.returnedAt ?? answered}`)
     }
   }
@@ -83,21 +83,20 @@ export class Liveness implements Observer {
     this.#ledAt = now
   }
 
-  #ask(life: ProcessRun): void {
-    const application = this.#workload.application(life)
+  #ask(run: ProcessRun): void {
+    const application = this.#workload.application(run)
     if (application === undefined) return
-    const set = () =>
-      application.write((value) => ({ type: 'set', path: `/v/${life.name}`, value }))
+    const set = () => application.write((value) => ({ type: 'set', path: `/v/${run.name}`, value }))
     const get = () => application.read('get', '/v/1')
     const probe: Probe = {
-      life,
+      run,
       since: this.#simulation.world.now,
       write: set(),
       read: get(),
     }
     this.#probes.push(probe)
     const again = () => {
-      if (!life.process.isAlive) return
+      if (!run.process.isAlive) return
       if (probe.write.result !== undefined && !isComplete(probe.write)) probe.write = set()
       // The workload may cancel all pending operations at this peer, including this read.
       if (probe.read.isWithdrawn) probe.read = get()

@@ -52,13 +52,13 @@ export class LogChecker implements Observer {
     return this.#committedEntries.length - 1
   }
 
-  readonly onStart = (life: ProcessRun): void => {
-    this.#seen.set(life, { terms: [], lastTerm: 0, lastIndex: 0, commitIndex: 0 })
-    this.onStep(life)
+  readonly onStart = (run: ProcessRun): void => {
+    this.#seen.set(run, { terms: [], lastTerm: 0, lastIndex: 0, commitIndex: 0 })
+    this.onStep(run)
   }
 
-  readonly onEnd = (life: ProcessRun): void => {
-    this.#seen.delete(life)
+  readonly onEnd = (run: ProcessRun): void => {
+    this.#seen.delete(run)
   }
 
   /**
@@ -66,38 +66,38 @@ export class LogChecker implements Observer {
    * between steps, so the checker reads them from its disk writes.
    */
   readonly onRecords = (
-    life: ProcessRun,
+    run: ProcessRun,
     records: readonly StorageRecord[],
     isDurable: boolean,
   ): void => {
-    const seen = this.#seen.get(life)
+    const seen = this.#seen.get(run)
     if (isDurable || seen === undefined) return
     for (const record of records) {
       const encoded = record.type === 'entry' ? decodeEntry(record.bytes) : undefined
       if (record.type !== 'entry' || encoded === undefined) continue
       seen.terms[record.index] = encoded.entry.term
-      this.#note(life, record.index, encoded)
+      this.#note(run, record.index, encoded)
     }
   }
 
-  readonly onStep = (life: ProcessRun): void => {
-    const seen = this.#seen.get(life)
+  readonly onStep = (run: ProcessRun): void => {
+    const seen = this.#seen.get(run)
     if (seen === undefined) return
-    const { state } = life.host.cluster
+    const { state } = run.host.cluster
     const { term, index } = state.log.last
-    if (index !== seen.lastIndex || term !== seen.lastTerm) this.#readTail(life, seen)
-    if (state.commitIndex !== seen.commitIndex) this.#readCommitted(life, seen)
-    const { election } = life.host.cluster
+    if (index !== seen.lastIndex || term !== seen.lastTerm) this.#readTail(run, seen)
+    if (state.commitIndex !== seen.commitIndex) this.#readCommitted(run, seen)
+    const { election } = run.host.cluster
     seen.ledIn = election.role === 'leader' ? election.term : undefined
   }
 
-  readonly onNotice = (life: ProcessRun, notice: ClusterNotice): void => {
+  readonly onNotice = (run: ProcessRun, notice: ClusterNotice): void => {
     // The snapshot may have replaced the entries that the checker has seen.
-    if (notice.type === 'installed') this.#forget(life)
+    if (notice.type === 'installed') this.#forget(run)
     // After a forced recovery the log continues under a new cluster id, so read it again.
-    if (notice.type === 'configuration' && epochOf(notice.configuration) > 1) this.#forget(life)
+    if (notice.type === 'configuration' && epochOf(notice.configuration) > 1) this.#forget(run)
     if (notice.type !== 'role' || notice.role !== 'leader') return
-    const { log } = life.host.cluster.state
+    const { log } = run.host.cluster.state
     for (let index = Math.max(1, log.first); index <= this.lastIndex; index++) {
       const committed = this.#committedEntries[index]
       if (committed === undefined || log.term(index) === committed.term) continue
@@ -105,20 +105,20 @@ export class LogChecker implements Observer {
       if (committed.committedIn >= notice.term) continue
       this.#simulation.report(
         'E4',
-        `${life.name} leads term ${notice.term} without the committed entry ${index}: ` +
+        `${run.name} leads term ${notice.term} without the committed entry ${index}: ` +
           `its entry has term ${log.term(index)}, the committed one has term ${committed.term}`,
       )
       return
     }
   }
 
-  #forget(life: ProcessRun): void {
-    const seen = this.#seen.get(life)
-    if (seen !== undefined) this.#seen.set(life, { ...seen, terms: [], lastIndex: 0 })
+  #forget(run: ProcessRun): void {
+    const seen = this.#seen.get(run)
+    if (seen !== undefined) this.#seen.set(run, { ...seen, terms: [], lastIndex: 0 })
   }
 
-  #readTail(life: ProcessRun, seen: Seen): void {
-    const { log } = life.host.cluster.state
+  #readTail(run: ProcessRun, seen: Seen): void {
+    const { log } = run.host.cluster.state
     seen.lastTerm = log.last.term
     seen.lastIndex = log.last.index
     for (let index = log.last.index; index >= Math.max(1, log.first); index--) {
@@ -126,12 +126,12 @@ export class LogChecker implements Observer {
       if (entry === undefined || seen.terms[index] === entry.term) return
       seen.terms[index] = entry.term
       const bytes = log.slice(index, 0, 1)[0]?.bytes
-      if (bytes !== undefined) this.#note(life, index, { entry, bytes })
+      if (bytes !== undefined) this.#note(run, index, { entry, bytes })
     }
   }
 
-  #note(life: ProcessRun, index: number, { entry, bytes }: Pick<Known, 'entry' | 'bytes'>): void {
-    const key = `${life.host.cluster.clusterId} ${index} ${entry.term}`
+  #note(run: ProcessRun, index: number, { entry, bytes }: Pick<Known, 'entry' | 'bytes'>): void {
+    const key = `${run.host.cluster.clusterId} ${index} ${entry.term}`
     const known = this.#entries.get(key)
     if (known === undefined) this.#entries.set(key, { term: entry.term, entry, bytes })
     else if (!isEqual(known.bytes, bytes)) {
@@ -140,13 +140,13 @@ export class LogChecker implements Observer {
     }
   }
 
-  #readCommitted(life: ProcessRun, seen: Seen): void {
-    const { state, clusterId } = life.host.cluster
+  #readCommitted(run: ProcessRun, seen: Seen): void {
+    const { state, clusterId } = run.host.cluster
     if (state.commitIndex < seen.commitIndex) {
-      this.#simulation.report('L2', `the commit index of ${life.name} goes back`)
+      this.#simulation.report('L2', `the commit index of ${run.name} goes back`)
     }
     const base = state.log.first - 1
-    const { role, term: ownTerm } = life.host.cluster.election
+    const { role, term: ownTerm } = run.host.cluster.election
     // A leader may commit, compact and transfer leadership in one step. It never truncates in its
     // own term.
     const isLeader = role === 'leader' || seen.ledIn === ownTerm
@@ -159,29 +159,29 @@ export class LogChecker implements Observer {
       // A snapshot covers this entry, and another checker compares the snapshot's contents.
       if (term === undefined) continue
       const known = this.#entries.get(`${clusterId} ${index} ${term}`)
-      if (known !== undefined) this.#check(life, index, known)
+      if (known !== undefined) this.#check(run, index, known)
     }
     seen.commitIndex = state.commitIndex
   }
 
-  #check(life: ProcessRun, index: number, known: Known): void {
+  #check(run: ProcessRun, index: number, known: Known): void {
     const committed = this.#committedEntries[index]
     if (committed === undefined) {
       if (index !== this.#committedEntries.length) {
         this.#simulation.report(
           'L2',
-          `${life.name} commits entry ${index} when ${this.lastIndex} was the last one known`,
+          `${run.name} commits entry ${index} when ${this.lastIndex} was the last one known`,
         )
         return
       }
-      this.#committedEntries.push({ ...known, committedIn: life.host.cluster.election.term })
+      this.#committedEntries.push({ ...known, committedIn: run.host.cluster.election.term })
       this.#committed(known.entry, index)
       return
     }
     if (committed.term === known.term) return
     this.#simulation.report(
       'L2',
-      `${life.name} commits entry ${index} of term ${known.term}, but the committed one has term ${committed.term}`,
+      `${run.name} commits entry ${index} of term ${known.term}, but the committed one has term ${committed.term}`,
     )
   }
 }

@@ -36,7 +36,7 @@ export class LostDisks implements Observer {
   }
 
   #isHeardOf(peer: PeerId): boolean {
-    const others = this.#simulation.lives().filter(({ id }) => id !== peer)
+    const others = this.#simulation.runs().filter(({ id }) => id !== peer)
     const known = others.map(({ host }) => host.cluster.membership.get(peer)?.status)
     return known.some((status) => status !== undefined && status !== 'left')
   }
@@ -63,12 +63,12 @@ export class LostDisks implements Observer {
   }
 
   #checkReplaced(peer: PeerId): void {
-    const lives = this.#simulation.lives()
-    for (const life of lives) {
-      const { committedVoters } = life.host.cluster.state
-      const hasSuccessor = lives.some(({ id }) => !committedVoters.includes(id))
+    const runs = this.#simulation.runs()
+    for (const run of runs) {
+      const { committedVoters } = run.host.cluster.state
+      const hasSuccessor = runs.some(({ id }) => !committedVoters.includes(id))
       if (!hasSuccessor || !committedVoters.includes(peer)) continue
-      const text = `${life.name} still lists ${peer} as a voter, although its disk is lost`
+      const text = `${run.name} still lists ${peer} as a voter, although its disk is lost`
       this.#simulation.report('V1', `${text} and another peer could replace it`)
     }
   }

@@ -44,92 +44,92 @@ export class Members implements Observer {
   /** Call this when the faults have ended, and call `awaitDeaths` after the verdict. */
   start(): void {
     this.#faultsEndedAt = this.#simulation.world.now
-    for (const life of this.#simulation.lives()) this.#notePace(life)
+    for (const run of this.#simulation.runs()) this.#notePace(run)
   }
 
   /** Keeps running while a peer that considers a crashed member alive still has time to notice. */
   awaitDeaths(): void {
     const simulation = this.#simulation
-    const isPending = (life: ProcessRun) =>
-      this.#undetectedCrashes(life).length > 0 && this.#hasTimeLeft(life)
-    while (simulation.broken === undefined && simulation.lives().some(isPending)) {
+    const isPending = (run: ProcessRun) =>
+      this.#undetectedCrashes(run).length > 0 && this.#hasTimeLeft(run)
+    while (simulation.broken === undefined && simulation.runs().some(isPending)) {
       simulation.world.runUntil(simulation.world.now + lookAgainMs)
-      for (const life of simulation.lives()) this.#checkDeaths(life)
+      for (const run of simulation.runs()) this.#checkDeaths(run)
     }
   }
 
-  readonly onStep = (life: ProcessRun): void => {
-    if (this.#faultsEndedAt !== undefined) this.#notePace(life)
-    const own = this.#ownIncarnation(life)
-    if (own > (this.#ownIncarnations.get(life.id) ?? 0)) this.#ownIncarnations.set(life.id, own)
+  readonly onStep = (run: ProcessRun): void => {
+    if (this.#faultsEndedAt !== undefined) this.#notePace(run)
+    const own = this.#ownIncarnation(run)
+    if (own > (this.#ownIncarnations.get(run.id) ?? 0)) this.#ownIncarnations.set(run.id, own)
   }
 
-  readonly onNotice = (life: ProcessRun, notice: ClusterNotice): void => {
+  readonly onNotice = (run: ProcessRun, notice: ClusterNotice): void => {
     if (notice.type !== 'member') return
     const { member, change } = notice
-    const owner = this.#simulation.lives().find(({ id }) => id === member.id)
+    const owner = this.#simulation.runs().find(({ id }) => id === member.id)
     // The recorded incarnation is current as of the owner's last step, so also read its live value.
     const own = Math.max(
       owner === undefined ? 0 : this.#ownIncarnation(owner),
       this.#ownIncarnations.get(member.id) ?? 0,
     )
     if (member.incarnation > own) {
-      const text = `${life.name} knows incarnation ${member.incarnation} of ${member.id}`
+      const text = `${run.name} knows incarnation ${member.incarnation} of ${member.id}`
       this.#simulation.report('M3', `${text}, whose own incarnation is ${own}`)
     }
     if (change === 'dead' && owner !== undefined) {
       if (this.#gentleForMs() < aftereffectsMs) this.#simulation.count('death-of-the-unreachable')
-      else this.#simulation.report('M2', `${life.name} declares the live member ${owner.name} dead`)
+      else this.#simulation.report('M2', `${run.name} declares the live member ${owner.name} dead`)
     }
   }
 
   readonly onVerdict = (): void => {
-    const lives = this.#simulation.lives()
-    for (const life of lives) {
-      const { membership } = life.host.cluster
-      for (const other of lives) {
-        const status = other === life ? 'alive' : membership.get(other.id)?.status
+    const runs = this.#simulation.runs()
+    for (const run of runs) {
+      const { membership } = run.host.cluster
+      for (const other of runs) {
+        const status = other === run ? 'alive' : membership.get(other.id)?.status
         if (status === 'alive') continue
-        this.#simulation.report('M4', `${life.name} still sees ${other.name} as ${status}`)
+        this.#simulation.report('M4', `${run.name} still sees ${other.name} as ${status}`)
       }
-      this.#checkDeaths(life)
+      this.#checkDeaths(run)
     }
   }
 
-  #checkDeaths(life: ProcessRun): void {
-    if (this.#hasTimeLeft(life)) return
-    for (const { id, status } of this.#undetectedCrashes(life)) {
-      const text = `${life.name} still sees ${id} as ${status}`
+  #checkDeaths(run: ProcessRun): void {
+    if (this.#hasTimeLeft(run)) return
+    for (const { id, status } of this.#undetectedCrashes(run)) {
+      const text = `${run.name} still sees ${id} as ${status}`
       this.#simulation.report('M1', `${text}, although it has been down since the faults ended`)
     }
   }
 
-  #undetectedCrashes(life: ProcessRun): Member[] {
-    const lives = this.#simulation.lives()
-    return heldLive(life).filter((member) => !lives.some(({ id }) => id === member.id))
+  #undetectedCrashes(run: ProcessRun): Member[] {
+    const runs = this.#simulation.runs()
+    return heldLive(run).filter((member) => !runs.some(({ id }) => id === member.id))
   }
 
   /**
    * Each of n other members is probed within 2n − 1 intervals (SWIM §4.3); failing takes one more.
    */
-  #hasTimeLeft(life: ProcessRun): boolean {
-    const worst = this.#worst.get(life)
+  #hasTimeLeft(run: ProcessRun): boolean {
+    const worst = this.#worst.get(run)
     if (worst === undefined || this.#faultsEndedAt === undefined) return false
     const { world, plan } = this.#simulation
     const intervals = 2 * worst.others * worst.multiplier + suspicionIntervals
     return world.now < this.#faultsEndedAt + intervals * plan.timing.probeIntervalMs
   }
 
-  #notePace(life: ProcessRun): void {
-    const { others = 0, multiplier = 1 } = this.#worst.get(life) ?? {}
-    this.#worst.set(life, {
-      others: Math.max(others, heldLive(life).length - 1),
-      multiplier: Math.max(multiplier, life.host.cluster.membership.healthMultiplier),
+  #notePace(run: ProcessRun): void {
+    const { others = 0, multiplier = 1 } = this.#worst.get(run) ?? {}
+    this.#worst.set(run, {
+      others: Math.max(others, heldLive(run).length - 1),
+      multiplier: Math.max(multiplier, run.host.cluster.membership.healthMultiplier),
     })
   }
 
-  #ownIncarnation(life: ProcessRun): number {
-    return life.host.cluster.membership.get(life.id)?.incarnation ?? 0
+  #ownIncarnation(run: ProcessRun): number {
+    return run.host.cluster.membership.get(run.id)?.incarnation ?? 0
   }
 }
 

@@ -34,46 +34,46 @@ export class Replicas implements Observer {
     this.#oracle = oracle
   }
 
-  readonly onStart = (life: ProcessRun): void => {
-    const { tree } = life.host.cluster.state
-    this.#seen.set(life, { told: [], revision: tree.revision, appliedIndex: 0 })
+  readonly onStart = (run: ProcessRun): void => {
+    const { tree } = run.host.cluster.state
+    this.#seen.set(run, { told: [], revision: tree.revision, appliedIndex: 0 })
   }
 
-  readonly onEnd = (life: ProcessRun): void => {
-    this.#seen.delete(life)
+  readonly onEnd = (run: ProcessRun): void => {
+    this.#seen.delete(run)
   }
 
-  readonly onNotice = (life: ProcessRun, notice: ClusterNotice): void => {
-    const seen = this.#seen.get(life)
+  readonly onNotice = (run: ProcessRun, notice: ClusterNotice): void => {
+    const seen = this.#seen.get(run)
     if (seen === undefined) return
     if (notice.type === 'applied') seen.told.push(notice.batch)
     if (notice.type === 'installed') seen.told.push(notice.revision)
   }
 
-  readonly onStep = (life: ProcessRun): void => {
-    const seen = this.#seen.get(life)
+  readonly onStep = (run: ProcessRun): void => {
+    const seen = this.#seen.get(run)
     if (seen === undefined) return
-    for (const told of seen.told.splice(0)) {
-      if (typeof told === 'number') seen.revision = told
-      else this.#compare(life, seen, told)
+    for (const reported of seen.told.splice(0)) {
+      if (typeof reported === 'number') seen.revision = reported
+      else this.#compare(run, seen, reported)
     }
-    const { state } = life.host.cluster
+    const { state } = run.host.cluster
     if (state.appliedIndex === seen.appliedIndex) return
     seen.appliedIndex = state.appliedIndex
-    this.#checkSessionsKeys(life)
-    if (state.appliedIndex % digestEvery === 0) this.#compareDigest(life)
+    this.#checkSessionsKeys(run)
+    if (state.appliedIndex % digestEvery === 0) this.#compareDigest(run)
   }
 
   readonly onVerdict = (): void => {
-    for (const life of this.#simulation.lives()) {
-      this.#compareDigest(life)
-      this.#compareTree(life)
+    for (const run of this.#simulation.runs()) {
+      this.#compareDigest(run)
+      this.#compareTree(run)
     }
   }
 
-  #compare(life: ProcessRun, seen: Seen, batch: ChangeBatch): void {
+  #compare(run: ProcessRun, seen: Seen, batch: ChangeBatch): void {
     if (batch.revision !== seen.revision + 1) {
-      const text = `${life.name} applies revision ${batch.revision} after ${seen.revision}`
+      const text = `${run.name} applies revision ${batch.revision} after ${seen.revision}`
       this.#simulation.report('L3', text)
     }
     seen.revision = batch.revision
@@ -81,18 +81,18 @@ export class Replicas implements Observer {
     const said = describeBatch(batch)
     if (expected !== undefined && describeBatch(expected.batch) === said) return
     const log = expected === undefined ? 'nothing' : describeBatch(expected.batch)
-    this.#simulation.report('L3', `${life.name} applies ${said}; the log says ${log}`)
+    this.#simulation.report('L3', `${run.name} applies ${said}; the log says ${log}`)
   }
 
   /** Checks that the replica's ephemeral keys and its sessions refer to each other. */
-  #checkSessionsKeys(life: ProcessRun): void {
-    const { tree, sessions } = life.host.cluster.state
+  #checkSessionsKeys(run: ProcessRun): void {
+    const { tree, sessions } = run.host.cluster.state
     let owned = 0
     for (const session of sessions.alive()) {
       for (const path of session.keys) {
         owned++
         if (tree.get(path)?.owner === session.handle) continue
-        const text = `${path} of session ${session.handle} has vanished at ${life.name}`
+        const text = `${path} of session ${session.handle} has vanished at ${run.name}`
         this.#simulation.report('S1', text)
       }
     }
@@ -101,34 +101,34 @@ export class Replicas implements Observer {
       if (owner === undefined) continue
       owned--
       if (sessions.get(owner) !== undefined) continue
-      const text = `${path} outlives its session ${owner} at ${life.name}`
+      const text = `${path} outlives its session ${owner} at ${run.name}`
       this.#simulation.report('S1', text)
     }
     if (owned !== 0) {
       this.#simulation.report(
         'S1',
-        `${life.name} has ${owned} keys in a session but not in its tree`,
+        `${run.name} has ${owned} keys in a session but not in its tree`,
       )
     }
   }
 
-  #compareDigest(life: ProcessRun): void {
-    const { state } = life.host.cluster
+  #compareDigest(run: ProcessRun): void {
+    const { state } = run.host.cluster
     const digest = hashOf(state.digest())
     const known = this.#digests.get(state.appliedIndex)
-    if (known === undefined) this.#digests.set(state.appliedIndex, { digest, by: life.name })
+    if (known === undefined) this.#digests.set(state.appliedIndex, { digest, by: run.name })
     else if (known.digest !== digest) {
-      const text = `${life.name} and ${known.by} have different states`
+      const text = `${run.name} and ${known.by} have different states`
       this.#simulation.report('L3', `${text} after entry ${state.appliedIndex}`)
     }
   }
 
   /** Skips a replica that lags: its state is older, not wrong, and L4 checks what it lacks. */
-  #compareTree(life: ProcessRun): void {
-    const { tree, appliedIndex } = life.host.cluster.state
+  #compareTree(run: ProcessRun): void {
+    const { tree, appliedIndex } = run.host.cluster.state
     if (appliedIndex !== this.#oracle.index) return
     if (tree.revision !== this.#oracle.revision) {
-      const text = `${life.name} ends at revision ${tree.revision}`
+      const text = `${run.name} ends at revision ${tree.revision}`
       this.#simulation.report('L3', `${text}, but the log is at ${this.#oracle.revision}`)
       return
     }
@@ -141,7 +141,7 @@ export class Replicas implements Observer {
         key?.owner === expected?.owner &&
         key?.expiresAt === expected?.expiresAt &&
         textOf(key?.value ?? noBytes) === textOf(expected?.value ?? noBytes)
-      if (!isEqual) this.#simulation.report('L3', `${life.name} differs from the log at ${path}`)
+      if (!isEqual) this.#simulation.report('L3', `${run.name} differs from the log at ${path}`)
     }
   }
 }

@@ -20,7 +20,7 @@ const stepMs = 50
 /** Slows the disks of a healthy cluster, crashes its leader, and reports if it does not recover. */
 export function checkSlowDisks(simulation: Simulation, workload: Workload, syncMs: number): void {
   const { world, peers, trace } = simulation
-  const leader = peers.find(({ life }) => life !== undefined && isLeading(life))
+  const leader = peers.find(({ run }) => run !== undefined && isLeading(run))
   if (leader === undefined || simulation.broken !== undefined) return
   const random = seededRandom(world.seed ^ 0x510d15c)
   const slowShare = random.next() < 0.5 ? 1 : 0.6
@@ -45,22 +45,22 @@ export function checkSlowDisks(simulation: Simulation, workload: Workload, syncM
     }
     return true
   }
-  const hasLeader = () => simulation.lives().some(isLeading)
+  const hasLeader = () => simulation.runs().some(isLeading)
   if (!within(bounds.operationMs + syncsPerElection * syncMs, 'leader', hasLeader)) return
 
   const writes = new Map<ProcessRun, Write | undefined>()
-  const hasWritten = (life: ProcessRun): boolean => {
-    const write = writes.get(life)
+  const hasWritten = (run: ProcessRun): boolean => {
+    const write = writes.get(run)
     if (write !== undefined && write.result === undefined) return false
     if (write !== undefined && isComplete(write)) return true
     // A write fails if its session expired during the election, so the peer submits another.
-    const path = `/v/${life.name}`
+    const path = `/v/${run.name}`
     writes.set(
-      life,
-      workload.application(life)?.write((value) => ({ type: 'set', path, value })),
+      run,
+      workload.application(run)?.write((value) => ({ type: 'set', path, value })),
     )
     return false
   }
-  const haveAllWritten = () => simulation.lives().map(hasWritten).every(Boolean)
+  const haveAllWritten = () => simulation.runs().map(hasWritten).every(Boolean)
   within(bounds.operationMs + syncsPerWrite * syncMs, 'write at every peer', haveAllWritten)
 }

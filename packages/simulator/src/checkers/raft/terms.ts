@@ -36,33 +36,33 @@ export class Terms implements Observer {
     this.#simulation = simulation
   }
 
-  readonly onStart = (life: ProcessRun): void => {
-    const { term } = life.host.cluster.election
-    const spoken = this.#spoken.get(life.id) ?? 0
+  readonly onStart = (run: ProcessRun): void => {
+    const { term } = run.host.cluster.election
+    const spoken = this.#spoken.get(run.id) ?? 0
     if (term < spoken) {
       this.#simulation.report(
         'E5',
-        `${life.name} starts in term ${term} after sending messages in term ${spoken}`,
+        `${run.name} starts in term ${term} after sending messages in term ${spoken}`,
       )
     }
   }
 
-  readonly onStep = (life: ProcessRun): void => {
-    const { term } = life.host.cluster.election
-    const before = this.#current.get(life) ?? 0
+  readonly onStep = (run: ProcessRun): void => {
+    const { term } = run.host.cluster.election
+    const before = this.#current.get(run) ?? 0
     if (term === before) return
     if (term < before) {
-      this.#simulation.report('E5', `${life.name} goes back from term ${before} to ${term}`)
+      this.#simulation.report('E5', `${run.name} goes back from term ${before} to ${term}`)
     }
-    this.#current.set(life, term)
+    this.#current.set(run, term)
   }
 
-  readonly onEnd = (life: ProcessRun): void => {
-    this.#current.delete(life)
+  readonly onEnd = (run: ProcessRun): void => {
+    this.#current.delete(run)
   }
 
   readonly onRecords = (
-    life: ProcessRun,
+    run: ProcessRun,
     records: readonly StorageRecord[],
     isDurable: boolean,
   ): void => {
@@ -70,31 +70,31 @@ export class Terms implements Observer {
     for (const record of records) {
       if (record.type !== 'value' || record.name !== 'vote') continue
       const vote = decodeVote(record.bytes)
-      if (vote !== undefined) this.#durable.set(life.id, { term: vote.term, vote: vote.vote })
+      if (vote !== undefined) this.#durable.set(run.id, { term: vote.term, vote: vote.vote })
     }
   }
 
-  readonly onNotice = (life: ProcessRun, notice: ClusterNotice): void => {
+  readonly onNotice = (run: ProcessRun, notice: ClusterNotice): void => {
     if (notice.type !== 'role' || notice.role !== 'leader') return
     const { term } = notice
-    const key = `${life.host.cluster.clusterId} ${term}`
+    const key = `${run.host.cluster.clusterId} ${term}`
     const leader = this.#leaders.get(key)
-    if (leader !== undefined && leader !== life.id) {
-      this.#simulation.report('E1', `${leader} and ${life.id} both lead term ${term}`)
+    if (leader !== undefined && leader !== run.id) {
+      this.#simulation.report('E1', `${leader} and ${run.id} both lead term ${term}`)
     }
-    this.#leaders.set(key, life.id)
+    this.#leaders.set(key, run.id)
     // A leader has counted its own vote.
-    this.#voted(life, term, life.id)
+    this.#voted(run, term, run.id)
   }
 
-  readonly onFrame = (life: ProcessRun, to: PeerId | undefined, frame: Uint8Array): void => {
+  readonly onFrame = (run: ProcessRun, to: PeerId | undefined, frame: Uint8Array): void => {
     for (const { room, message: bytes } of readParts(frame)) {
       if (room === stateComponent) {
         const spoken = readStateTerm(bytes)
-        if (spoken !== undefined) this.#speaks(life, spoken)
+        if (spoken !== undefined) this.#speaks(run, spoken)
       }
       const carried = room === relayComponent ? readRelay(bytes) : undefined
-      if (carried !== undefined) this.onFrame(life, carried.to, carried.frame)
+      if (carried !== undefined) this.onFrame(run, carried.to, carried.frame)
       if (room !== electionComponent) continue
       const message = decodeElectionMessage(bytes)
       if (message === undefined) continue
@@ -103,40 +103,40 @@ export class Terms implements Observer {
       // These replies repeat the request's term without adopting it.
       if (type === 'pre-vote' || type === 'answer' || type === 'prepared') continue
       if (type === 'vote' && !message.granted) continue
-      this.#speaks(life, term)
-      if (type === 'vote' && to !== undefined) this.#voted(life, term, to)
+      this.#speaks(run, term)
+      if (type === 'vote' && to !== undefined) this.#voted(run, term, to)
     }
   }
 
-  #speaks(life: ProcessRun, term: Term): void {
-    const durable = this.#durable.get(life.id)?.term ?? 0
+  #speaks(run: ProcessRun, term: Term): void {
+    const durable = this.#durable.get(run.id)?.term ?? 0
     if (term > durable) {
       this.#simulation.report(
         'E5',
-        `${life.name} sends a message in term ${term} while only term ${durable} is durable`,
+        `${run.name} sends a message in term ${term} while only term ${durable} is durable`,
       )
     }
-    if (term > (this.#spoken.get(life.id) ?? 0)) this.#spoken.set(life.id, term)
+    if (term > (this.#spoken.get(run.id) ?? 0)) this.#spoken.set(run.id, term)
   }
 
-  #voted(life: ProcessRun, term: Term, candidate: PeerId): void {
-    const key = `${life.id} ${term}`
+  #voted(run: ProcessRun, term: Term, candidate: PeerId): void {
+    const key = `${run.id} ${term}`
     const before = this.#votes.get(key)
     if (before !== undefined && before !== candidate) {
       this.#simulation.report(
         'E2',
-        `${life.name} votes for ${candidate} in term ${term}, after voting for ${before}`,
+        `${run.name} votes for ${candidate} in term ${term}, after voting for ${before}`,
       )
     }
     this.#votes.set(key, candidate)
-    const durable = this.#durable.get(life.id)
+    const durable = this.#durable.get(run.id)
     if (durable?.term === term && durable.vote === candidate) return
     // A later term may be durable by now, in which case the vote was written before it.
     if (durable !== undefined && durable.term > term) return
     const text = durable === undefined ? 'nothing' : `${durable.vote} in term ${durable.term}`
     this.#simulation.report(
       'E2',
-      `${life.name} uses its vote for ${candidate} in term ${term}, but its disk has ${text}`,
+      `${run.name} uses its vote for ${candidate} in term ${term}, but its disk has ${text}`,
     )
   }
 }

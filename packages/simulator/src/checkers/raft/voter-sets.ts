@@ -28,18 +28,18 @@ export class VoterSets implements Observer {
     this.#simulation = simulation
   }
 
-  readonly onNotice = (life: ProcessRun, notice: ClusterNotice): void => {
+  readonly onNotice = (run: ProcessRun, notice: ClusterNotice): void => {
     if (notice.type !== 'configuration') return
-    const placed = configurationsOf(life)
+    const placed = configurationsOf(run)
     for (const [i, next] of placed.entries()) {
       const before = placed[i - 1]
-      if (before !== undefined) this.#compare(life, before, next)
+      if (before !== undefined) this.#compare(run, before, next)
     }
     const made = placed.at(-1)
-    if (made !== undefined) this.#judge(life, made, placed.at(-2))
+    if (made !== undefined) this.#judge(run, made, placed.at(-2))
   }
 
-  #compare(life: ProcessRun, before: Placed, next: Placed): void {
+  #compare(run: ProcessRun, before: Placed, next: Placed): void {
     if (isRecovery(before.configuration, next.configuration)) return
     const [old, now] = [before.configuration.voters, next.configuration.voters]
     const [removed, added] = [missing(old, now).length, missing(now, old).length]
@@ -47,23 +47,23 @@ export class VoterSets implements Observer {
     if (removed + added <= 1 || isOfSoleVoter) return
     this.#simulation.report(
       'C1',
-      `${life.name}: the voters at ${before.index} are ${old.join(' ')}, at ${next.index} ${now.join(' ')}`,
+      `${run.name}: the voters at ${before.index} are ${old.join(' ')}, at ${next.index} ${now.join(' ')}`,
     )
   }
 
   /** Checks a configuration that the leader of its term has just appended. */
-  #judge(life: ProcessRun, made: Placed, before: Placed | undefined): void {
-    const { election, state } = life.host.cluster
+  #judge(run: ProcessRun, made: Placed, before: Placed | undefined): void {
+    const { election, state } = run.host.cluster
     const isMaker = election.role === 'leader' && election.term === made.term
     if (!isMaker || made.index !== state.log.last.index) return
     const { commitIndex } = state
     if (before !== undefined && before.index > commitIndex) {
       const text = `changes the voters at ${made.index} before the change at ${before.index} is committed`
-      this.#simulation.report('C1', `${life.name} ${text}`)
+      this.#simulation.report('C1', `${run.name} ${text}`)
     }
     if (state.log.term(commitIndex) !== made.term) {
       const text = `changes the voters at ${made.index} before an entry of its term is committed`
-      this.#simulation.report('C1', `${life.name} ${text}`)
+      this.#simulation.report('C1', `${run.name} ${text}`)
     }
   }
 }
@@ -73,8 +73,8 @@ function isRecovery(before: Configuration, next: Configuration): boolean {
   return isNext && next.foundingId !== before.foundingId && next.voters.length === 1
 }
 
-function configurationsOf(life: ProcessRun): Placed[] {
-  const { log } = life.host.cluster.state
+function configurationsOf(run: ProcessRun): Placed[] {
+  const { log } = run.host.cluster.state
   const placed: Placed[] = []
   for (let index = Math.max(1, log.first); index <= log.last.index; index++) {
     const entry = log.entry(index)

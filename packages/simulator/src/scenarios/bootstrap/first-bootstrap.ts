@@ -149,12 +149,12 @@ export const crashesAgainAndAgain: Scenario = {
     for (const seed of [7, 9, 10, 11]) {
       const script = begin({ seed, store: 'memory', isForwarded: true, looksAround: true })
       const hasLeader = () => script.leader() !== undefined
-      for (let lives = 1; !hasLeader(); lives++) {
-        script.check(lives < 10, 'the others bootstrap')
+      for (let runs = 1; !hasLeader(); runs++) {
+        script.check(runs < 10, 'the others bootstrap')
         const [crashing] = startAll(script, 1).slice(-1) as [SimulatedPeer]
-        if (lives === 1) startAll(script, 3)
+        if (runs === 1) startAll(script, 3)
         // The first crash comes just before they bootstrap.
-        script.run(lives === 1 ? 390 : script.world.between(500, 1_500))
+        script.run(runs === 1 ? 390 : script.world.between(500, 1_500))
         if (!hasLeader()) script.crash(crashing)
       }
       script.settle()
@@ -192,7 +192,7 @@ export const othersReplacedSince: Scenario = {
     for (const gone of [returning, ...others]) {
       if (gone !== returning) script.crash(gone)
       const isReplaced = () => {
-        const voters = script.leader()?.life?.host.cluster.state.committedVoters
+        const voters = script.leader()?.run?.host.cluster.state.committedVoters
         return voters?.length === 3 && !voters.includes(gone.id)
       }
       script.until('the crashed voter is replaced', isReplaced, 60_000)
@@ -215,12 +215,12 @@ export const startedBesideACluster: Scenario = {
     script.found()
     const { discovery } = script.simulation
     discovery.isSilent = true
-    const addressOf = (peer: SimulatedPeer) => script.life(peer).process.address
+    const addressOf = (peer: SimulatedPeer) => script.runOf(peer).process.address
     const voters = script.peers.map(addressOf)
     const joining = startAll(script, 3).slice(voters.length)
     const down = Array.from({ length: 10 }, (_, n) => `10.0.1.${n}:7000`)
     const listed = [...joining.map(addressOf), ...down, ...voters]
-    for (const peer of joining) discovery.list(script.life(peer).process, listed)
+    for (const peer of joining) discovery.list(script.runOf(peer).process, listed)
     script.settle(10_000)
     script.conclude()
   },
@@ -238,11 +238,11 @@ export const startedBesideAName: Scenario = {
     script.found()
     const { discovery } = script.simulation
     discovery.isSilent = true
-    const addressOf = (peer: SimulatedPeer) => script.life(peer).process.address
+    const addressOf = (peer: SimulatedPeer) => script.runOf(peer).process.address
     const voters = script.peers.map(addressOf)
     const joining = startAll(script, 3).slice(voters.length)
     for (const peer of joining) {
-      const { process } = script.life(peer)
+      const { process } = script.runOf(peer)
       discovery.list(process, joining.map(addressOf))
       discovery.lookUp(process, voters, 5_010)
     }

@@ -10,7 +10,7 @@ import type { Script } from '../script.ts'
 /** Tracks the peers that acquired the lock in any cluster, and the most that held it at once. */
 class Holders {
   readonly #script: Script
-  readonly #locks: { readonly life: ProcessRun; readonly write: Write }[] = []
+  readonly #locks: { readonly run: ProcessRun; readonly write: Write }[] = []
   most = 0
 
   constructor(script: Script) {
@@ -20,13 +20,13 @@ class Holders {
 
   lock(peer: SimulatedPeer): Write {
     const write = this.#script.lock(peer, '/e/lock')
-    this.#locks.push({ life: this.#script.life(peer), write })
+    this.#locks.push({ run: this.#script.runOf(peer), write })
     return this.#script.done(write)
   }
 
   #count(): void {
-    const holds = ({ life, write }: { life: ProcessRun; write: Write }) =>
-      write.result?.ok === true && life.host.isSessionHeld
+    const holds = ({ run, write }: { run: ProcessRun; write: Write }) =>
+      write.result?.ok === true && run.host.isSessionHeld
     this.most = Math.max(this.most, this.#locks.filter(holds).length)
   }
 }

@@ -84,9 +84,9 @@ export const recovered: Scenario = {
       () => new Set(refusals.map(({ name }) => name)).size > 1,
       5_000,
     )
-    const told = refusals.find(({ name }) => name === returning.name)
+    const reported = refusals.find(({ name }) => name === returning.name)
     script.check(
-      told?.reason.includes('joins that one only after a restart') === true,
+      reported?.reason.includes('joins that one only after a restart') === true,
       'what to do',
     )
     const joined = [1, 2].map(() => script.add({ hasBootstrap: false }))

@@ -69,7 +69,7 @@ export const stalledClusterKilled: Scenario = {
   run: (begin) => {
     for (const losesPower of [false, true]) {
       // The other checkers assume a single log.
-      const without = invariants.filter((law) => law !== 'B1')
+      const without = invariants.filter((invariant) => invariant !== 'B1')
       const script = begin({ store: 'memory', looksAround: true, without })
       const voters = bootstrap(script)
       for (const voter of voters) script.pause(voter)
@@ -106,13 +106,13 @@ function startThree(script: Script): SimulatedPeer[] {
 }
 
 function addressesOf(script: Script, peers: readonly SimulatedPeer[]): Address[] {
-  return peers.map((peer) => script.life(peer).process.address)
+  return peers.map((peer) => script.runOf(peer).process.address)
 }
 
 /** Gives the peers a seed list with their own addresses and the others. */
 function list(script: Script, peers: readonly SimulatedPeer[], others: readonly Address[]): void {
   const seeds = [...addressesOf(script, peers), ...others]
-  for (const peer of peers) script.simulation.discovery.list(script.life(peer).process, seeds)
+  for (const peer of peers) script.simulation.discovery.list(script.runOf(peer).process, seeds)
 }
 
 function checkWaiting(

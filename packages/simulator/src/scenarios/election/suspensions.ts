@@ -16,7 +16,7 @@ export const suspendedLeader: Scenario = {
     for (const seed of [1, 2, 3]) {
       const script = begin({ seed, linkBreakMs: 60_000 })
       const { leader } = script.found()
-      const { host, process } = script.life(leader)
+      const { host, process } = script.runOf(leader)
       script.suspend(leader)
       const isAnother = () => script.leader() !== undefined && script.leader() !== leader
       script.until('another peer leads', isAnother, 3_000)
@@ -52,7 +52,7 @@ export const suspendedHolder: Scenario = {
       const script = begin({ seed, linkBreakMs: 60_000 })
       const { leader, others } = script.found()
       const holder = others[0]
-      const { host, process } = script.life(holder)
+      const { host, process } = script.runOf(holder)
       script.done(script.lock(holder, '/e/lock'))
       const session = host.cluster.state.session
       const acks = script.hold({ from: leader, to: holder, when: 'keep-alive-ack' })
@@ -89,7 +89,7 @@ export const suspendedBriefly: Scenario = {
     const { leader, others } = script.found()
     const [holder, third] = others
     script.done(script.lock(holder, '/e/lock'))
-    const { clock } = script.life(holder).process
+    const { clock } = script.runOf(holder).process
     const slowness = 0.02
     const run = (ms: number) => {
       for (let passed = 0; passed < ms; passed++) {
@@ -98,7 +98,7 @@ export const suspendedBriefly: Scenario = {
       }
     }
     clock.setRate(1 - slowness)
-    for (const other of [leader, third]) script.life(other).process.clock.setRate(1 + slowness)
+    for (const other of [leader, third]) script.runOf(other).process.clock.setRate(1 + slowness)
     run(2_000)
     script.isolate(holder)
     for (let i = 0; i < 6; i++) {

@@ -13,7 +13,7 @@ function load(script: Script, peers: readonly SimulatedPeer[], forMs: number) {
   for (let at = 0; at < forMs; at += 4) {
     script.world.after(at, () => {
       const peer = peers[writes.length % peers.length] as SimulatedPeer
-      if (peer.life !== undefined) writes.push(script.set(peer, `/a/${writes.length % 5}`))
+      if (peer.run !== undefined) writes.push(script.set(peer, `/a/${writes.length % 5}`))
     })
   }
   const failed = () => writes.filter(({ result }) => result?.ok === false).length
@@ -188,10 +188,10 @@ export const priorityReturns: Scenario = {
     script.run(5_000)
     script.crash(best)
     script.until('another peer leads', isNew(script, best), 1_000)
-    const caretaker = script.settle()
-    for (let i = 0; i < 20; i++) script.done(script.set(caretaker, '/a/1'))
+    const interimLeader = script.settle()
+    for (let i = 0; i < 20; i++) script.done(script.set(interimLeader, '/a/1'))
     best.start()
-    const { writes, failed, waiting } = load(script, [caretaker], 2_000)
+    const { writes, failed, waiting } = load(script, [interimLeader], 2_000)
     script.until('the preferred voter leads again', () => script.leader() === best, 3_000)
     script.until('all writes are answered', () => writes.length > 100 && waiting() === 0, 3_000)
     script.check(failed() === 0, `${failed()} of ${writes.length} writes failed`)
@@ -208,12 +208,16 @@ export const priorityReturns: Scenario = {
  * leadership once another has caught up. Guards that `compareRanks` puts the log before priority,
  * and `Succession.next`.
  */
-export const caretaker: Scenario = {
+export const interimLeader: Scenario = {
   name: 'a voter with negative priority and the only complete log leads, then transfers leadership',
   run: (begin) => {
     const script = begin({ priorities: [0, -1, 0] })
     for (let i = 0; i < 3; i++) script.add({ hasBootstrap: true }).start()
-    const [first, caretaker, third] = script.peers as [SimulatedPeer, SimulatedPeer, SimulatedPeer]
+    const [first, interimLeader, third] = script.peers as [
+      SimulatedPeer,
+      SimulatedPeer,
+      SimulatedPeer,
+    ]
     script.settle()
     const isOther = () => script.leader() === first || script.leader() === third
     script.until('another peer leads', isOther, 3_000)
@@ -224,7 +228,7 @@ export const caretaker: Scenario = {
     script.done(script.set(leader, '/a/1'))
     script.crash(leader)
     appends.drop()
-    script.until('the low-priority voter leads', () => script.leader() === caretaker, 1_000)
+    script.until('the low-priority voter leads', () => script.leader() === interimLeader, 1_000)
     script.until('it has transferred leadership', () => script.leader() === lagging, 2_000)
     script.done(script.set(lagging, '/a/1'))
     leader.start()

@@ -3,7 +3,7 @@ import type { SimulatedPeer } from '../../peer.ts'
 import type { Scenario } from '../scenario.ts'
 import type { Script } from '../script.ts'
 
-const maxHandOverMs = 100
+const maxTakeoverMs = 100
 
 /**
  * Two followers keep links to each other but exchange no frames. A follower that restarts therefore
@@ -35,7 +35,7 @@ function killHolder(script: Script, holder: SimulatedPeer, path: string): void {
   script.run(500)
   script.crash(holder)
   const isFree = () => script.of(leader).state.tree.get(path) === undefined
-  script.until(`${path} is free`, isFree, maxHandOverMs)
+  script.until(`${path} is free`, isFree, maxTakeoverMs)
 }
 
 function allVote(script: Script): boolean {

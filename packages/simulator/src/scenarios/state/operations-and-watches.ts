@@ -57,15 +57,18 @@ export const resumedWatch: Scenario = {
     const queue = watches.watch({ path: '/a/1', recursive: false, from }, read)
     script.done(script.set(leader, '/a/1'))
     script.run(50)
-    const told: WatchBatch[] = []
-    for (let next = queue.take(); next !== undefined; next = queue.take()) told.push(next)
+    const reported: WatchBatch[] = []
+    for (let next = queue.take(); next !== undefined; next = queue.take()) reported.push(next)
     queue.close()
-    const types = told.map(({ type }) => type).join(', ')
+    const types = reported.map(({ type }) => type).join(', ')
     script.check(
       types === 'resync' || types === 'resync, changes',
       `the watch gets one resync, not: ${types}`,
     )
-    script.check((told.at(-1)?.cursor.revision ?? 0) > revision, 'the watch gets the last change')
+    script.check(
+      (reported.at(-1)?.cursor.revision ?? 0) > revision,
+      'the watch gets the last change',
+    )
     script.conclude()
   },
 }

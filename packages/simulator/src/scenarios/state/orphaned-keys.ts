@@ -62,7 +62,7 @@ export const allLeave: Scenario = {
       if (peer === script.peers[2]) script.run(600)
       script.leave(peer)
     }
-    script.until('all have stopped', () => script.simulation.lives().length === 0, 4_000)
+    script.until('all have stopped', () => script.simulation.runs().length === 0, 4_000)
     script.check(left.length === 3, `every peer saw its key deleted, not only ${left}`)
     for (const peer of script.peers) peer.start()
     script.conclude()

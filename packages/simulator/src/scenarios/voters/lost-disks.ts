@@ -54,7 +54,7 @@ export const lostUnderManyLeaders: Scenario = {
       const restarted = areRestarted ? [leader, second] : []
       for (const peer of restarted) script.crash(peer)
       for (const peer of [...restarted, losing]) peer.start()
-      for (let reign = 0; reign < 4; reign++) {
+      for (let leadership = 0; leadership < 4; leadership++) {
         const leading = script.settle(10_000)
         script.transfer(leading, leading === leader ? second : leader)
         script.run(replacedMs / 4)
@@ -87,7 +87,7 @@ export const successorLost: Scenario = {
       dying.crash({ losesPower: true })
       script.leave(leader, true)
       script.until('the live learner leads', () => script.leader() === staying, 5_000)
-      script.until('the voter is gone', () => leader.life === undefined, 5_000)
+      script.until('the voter is gone', () => leader.run === undefined, 5_000)
       script.check(
         script.done(script.set(staying, '/a/1')).result?.ok === true,
         'the new leader can write',

@@ -11,7 +11,7 @@ import { has } from '../state/orphaned-keys.ts'
  * reports.
  */
 class Watches {
-  readonly #told = new Map<ProcessRun, boolean[]>()
+  readonly #reported = new Map<ProcessRun, boolean[]>()
   readonly #script: Script
 
   constructor(script: Script) {
@@ -19,21 +19,21 @@ class Watches {
     const watches = new Map<ProcessRun, QuorumWatch>()
     const { plan } = script.simulation
     script.simulation.watch({
-      onStart: (life) => {
-        const told: boolean[] = []
-        this.#told.set(life, told)
-        const tell = (isThere: boolean) => void told.push(isThere)
-        const { clock } = life.process
-        watches.set(life, new QuorumWatch({ clock, timing: plan.timing, tell }))
+      onStart: (run) => {
+        const reported: boolean[] = []
+        this.#reported.set(run, reported)
+        const report = (isThere: boolean) => void reported.push(isThere)
+        const { clock } = run.process
+        watches.set(run, new QuorumWatch({ clock, timing: plan.timing, tell: report }))
       },
-      onNotice: (life, notice) => {
-        if (notice.type === 'leader') watches.get(life)?.onLeader(notice.leader)
+      onNotice: (run, notice) => {
+        if (notice.type === 'leader') watches.get(run)?.onLeader(notice.leader)
       },
     })
   }
 
   of(peer: SimulatedPeer): string {
-    return String(this.#told.get(this.#script.life(peer)))
+    return String(this.#reported.get(this.#script.runOf(peer)))
   }
 }
 

@@ -16,11 +16,11 @@ export const leadersRetire: Scenario = {
       const leader = script.leader() as SimulatedPeer
       script.done(script.set(leader, '/a/1'))
       script.leave(leader, true)
-      script.until('the leader has left', () => leader.life === undefined, 6_000)
+      script.until('the leader has left', () => leader.run === undefined, 6_000)
       script.settle()
       agreeOn(script, left)
     }
-    const [last] = script.simulation.lives()
+    const [last] = script.simulation.runs()
     script.check(last?.host.cluster.state.tree.get('/a/1') !== undefined, 'the write is kept')
     script.conclude()
   },
@@ -43,7 +43,7 @@ export const lostWhileOneRetires: Scenario = {
       script.isolate(lost)
       script.run(afterMs)
       script.leave(retiring, true)
-      script.until('the retiring voter has left', () => retiring.life === undefined, 20_000)
+      script.until('the retiring voter has left', () => retiring.run === undefined, 20_000)
       script.run(500)
       script.crash(lost)
       const write = script.done(script.set(leader, '/a/1'))
@@ -108,7 +108,7 @@ export const allVotersRetire: Scenario = {
       script.settle()
       script.done(script.set(script.leader() as SimulatedPeer, '/a/1'))
       for (const voter of voters) script.leave(voter, true)
-      const areGone = () => voters.every(({ life }) => life === undefined)
+      const areGone = () => voters.every(({ run }) => run === undefined)
       script.until('the voters have left', areGone, 6_000)
       agreeOn(script, left)
       script.settle()
@@ -138,12 +138,12 @@ export const comesAtTheEnd: Scenario = {
       const last = script.settle()
       const first = initialVoters.find((initialVoter) => initialVoter !== last) as SimulatedPeer
       script.leave(first, true)
-      script.until('the first voter has left', () => first.life === undefined, 6_000)
+      script.until('the first voter has left', () => first.run === undefined, 6_000)
       const [coming, next] = [1, 2].map(() => script.add({ hasBootstrap: true }))
       coming?.start()
       script.run(afterMs)
       script.leave(last, true)
-      script.until('the last voter has left', () => last.life === undefined, 12_000)
+      script.until('the last voter has left', () => last.run === undefined, 12_000)
       next?.start()
       // They may continue the cluster or bootstrap a new one. The checkers know only the first log.
       script.settle(15_000)
@@ -163,10 +163,10 @@ export const retiresDuringRestart: Scenario = {
     const { leader, others } = script.found()
     const [first, restarting] = others
     script.leave(first, true)
-    script.until('the first voter has left', () => first.life === undefined, 5_000)
+    script.until('the first voter has left', () => first.run === undefined, 5_000)
     script.done(script.set(leader, '/a/1'))
     script.leave(restarting)
-    script.until('the second voter is down', () => restarting.life === undefined, 5_000)
+    script.until('the second voter is down', () => restarting.run === undefined, 5_000)
     script.leave(leader, true)
     script.run(2_000)
     restarting.start()
@@ -213,7 +213,7 @@ export const promotedAsItRetires: Scenario = {
       const [going] = others.splice(taken, 1) as [SimulatedPeer]
       script.run(grownMs - 1)
       script.leave(going, true)
-      const areGone = () => first.life === undefined && going.life === undefined
+      const areGone = () => first.run === undefined && going.run === undefined
       script.until('both have left', areGone, 6_000)
       script.settle()
       const write = script.done(script.set(others[0] as SimulatedPeer, '/a/1'))
@@ -266,7 +266,7 @@ export const staysAfterBootstrap: Scenario = {
       const going = all.filter((one) => one !== staying)
       script.done(script.set(staying, '/a/1'))
       for (const one of going) script.leave(one, true)
-      script.until('the four have left', () => going.every(({ life }) => life === undefined), 4_000)
+      script.until('the four have left', () => going.every(({ run }) => run === undefined), 4_000)
       script.settle()
       script.check(script.of(staying).state.tree.get('/a/1') !== undefined, 'the write is kept')
       script.conclude()
@@ -292,7 +292,7 @@ export const neverLetIn: Scenario = {
     script.check(membership.get(outsider.id)?.status === 'alive', 'the voter sees the new peer')
     script.check(script.of(outsider).clusterId === clusterId, 'the new peer wants to join')
     script.leave(leader, true)
-    script.until('the voter is gone', () => leader.life === undefined, 1_000)
+    script.until('the voter is gone', () => leader.run === undefined, 1_000)
   },
 }
 
@@ -320,7 +320,7 @@ export const successorSuspected: Scenario = {
     script.leave(leader, true)
     script.run(300)
     script.resume(staying)
-    script.until('the voter is gone', () => leader.life === undefined, 5_000)
+    script.until('the voter is gone', () => leader.run === undefined, 5_000)
     script.settle()
     script.check(script.of(staying).state.tree.get('/a/1') !== undefined, 'the write is kept')
     script.conclude()

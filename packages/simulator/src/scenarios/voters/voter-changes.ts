@@ -236,7 +236,7 @@ export const shrinkingWhileOneStalls: Scenario = {
       script.setSeats(leader, 5)
       script.crash(dying)
       script.run(1_000)
-      script.life(still).process.resume()
+      script.runOf(still).process.resume()
       script.settle(10_000)
       const write = script.done(script.set(leader, '/a/1'))
       script.check(write.result?.ok === true, 'the remaining three can write')
@@ -354,7 +354,7 @@ export const lostWhileOneIsRemoved: Scenario = {
       if (isRemoved()) return script.now
       dying.crash({ losesPower: true })
       script.run(2_000)
-      script.life(still).process.resume()
+      script.runOf(still).process.resume()
       script.settle(10_000)
       const write = script.done(script.set(leader, '/a/1'))
       script.check(write.result?.ok === true, 'the remaining three can write')
@@ -408,7 +408,7 @@ function carriesVoters(message: Message): boolean {
 
 /** Returns the latest voter set in the peer's log. */
 export function votersAt(script: Script, peer: SimulatedPeer | undefined): readonly string[] {
-  if (peer?.life === undefined) return []
+  if (peer?.run === undefined) return []
   return script.of(peer).state.configuration?.voters ?? []
 }
 
@@ -419,7 +419,7 @@ export function agreeOn(
   except: readonly SimulatedPeer[] = [],
 ): void {
   const hasAgreed = () => {
-    const peers = script.peers.filter((peer) => peer.life !== undefined && !except.includes(peer))
+    const peers = script.peers.filter((peer) => peer.run !== undefined && !except.includes(peer))
     const sets = peers.map((peer) => script.of(peer).state.committedVoters.join())
     return new Set(sets).size === 1 && sets[0]?.split(',').length === count
   }

@@ -7,16 +7,16 @@ import type { Workload } from '../../../src/workload/workload.ts'
 /** A manually driven world with two processes whose applications submit nothing. */
 function makeWorld() {
   const world = { now: 0 }
-  const lives = [0, 1].map(() => ({ process: { isAlive: true }, host: { isLeader: false } }))
-  const simulation = { world, lives: () => lives } as unknown as Simulation
+  const runs = [0, 1].map(() => ({ process: { isAlive: true }, host: { isLeader: false } }))
+  const simulation = { world, runs: () => runs } as unknown as Simulation
   const workload = { application: () => undefined } as unknown as Workload
   const liveness = new Liveness(simulation, workload)
   const step = (now: number, leader: number | undefined) => {
     world.now = now
-    for (const [i, { host }] of lives.entries()) host.isLeader = i === leader
+    for (const [i, { host }] of runs.entries()) host.isLeader = i === leader
     liveness.onStep()
   }
-  return { liveness, step, world, lives: lives as unknown as ProcessRun[] }
+  return { liveness, step, world, runs: runs as unknown as ProcessRun[] }
 }
 
 describe('Liveness: time without a leader', () => {

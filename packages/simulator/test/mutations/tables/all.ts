@@ -17,8 +17,8 @@ const apply = 'replicated-state/src/kv/replica.ts'
 const client = 'replicated-state/src/client/client.ts'
 const edit = 'replicated-state/src/kv/edit.ts'
 const host = 'cluster/src/host.ts'
-const electorate = 'election/src/voting/voter-set.ts'
-const reign = 'election/src/leader/leader-lease.ts'
+const voterSet = 'election/src/voting/voter-set.ts'
+const leadership = 'election/src/leader/leader-lease.ts'
 const voter = 'election/src/voting/voter.ts'
 const ownSession = 'replicated-state/src/client/own-session.ts'
 const store = 'replicated-state/src/log/store.ts'
@@ -26,7 +26,7 @@ const view = 'membership/src/view/view.ts'
 
 const invariantMutations: readonly Mutation[] = [
   {
-    law: 'C1',
+    invariant: 'C1',
     name: 'the voter set changes before the previous change is committed',
     edits: [
       {
@@ -46,7 +46,7 @@ const invariantMutations: readonly Mutation[] = [
     },
   },
   {
-    law: 'E1',
+    invariant: 'E1',
     name: 'half of the votes is enough to win an election',
     edits: [
       {
@@ -69,7 +69,7 @@ const invariantMutations: readonly Mutation[] = [
     },
   },
   {
-    law: 'E2',
+    invariant: 'E2',
     name: 'a stored vote omits the candidate',
     edits: [
       {
@@ -82,7 +82,7 @@ const invariantMutations: readonly Mutation[] = [
     plan: { safetyMs: 3_000 },
   },
   {
-    law: 'E2',
+    invariant: 'E2',
     name: 'a voter grants a second vote in the same term',
     edits: [
       {
@@ -100,11 +100,11 @@ const invariantMutations: readonly Mutation[] = [
     plan: { expect: 5, candidates: 5, safetyMs: 21_000 },
   },
   {
-    law: 'E3',
+    invariant: 'E3',
     name: 'the lease lasts three times too long',
     edits: [
       {
-        file: reign,
+        file: leadership,
         find: 'this.#leaseUntil = newest.sentAt + this.#leaseMs',
         replace: 'this.#leaseUntil = newest.sentAt + 3 * this.#leaseMs',
       },
@@ -116,11 +116,11 @@ const invariantMutations: readonly Mutation[] = [
     },
   },
   {
-    law: 'E4',
+    invariant: 'E4',
     name: 'voters elect a candidate whose log lacks entries',
     edits: [
       {
-        file: electorate,
+        file: voterSet,
         find: 'this.votes ? difference >= 0 : difference > 0',
         replace: 'this.votes ? difference >= -1_000_000 : difference > 0',
       },
@@ -148,7 +148,7 @@ const invariantMutations: readonly Mutation[] = [
     },
   },
   {
-    law: 'E5',
+    invariant: 'E5',
     name: 'messages are sent before their term is durable',
     edits: [
       {
@@ -166,7 +166,7 @@ const invariantMutations: readonly Mutation[] = [
     plan: { store: 'durable', safetyMs: 3_000 },
   },
   {
-    law: 'L1',
+    invariant: 'L1',
     name: 'the first entry of a new leader has the term of the previous entry',
     edits: [
       {
@@ -186,7 +186,7 @@ const invariantMutations: readonly Mutation[] = [
     },
   },
   {
-    law: 'L2',
+    invariant: 'L2',
     name: 'a follower lowers its commit index to match the leader',
     edits: [
       {
@@ -210,7 +210,7 @@ const invariantMutations: readonly Mutation[] = [
     },
   },
   {
-    law: 'L3',
+    invariant: 'L3',
     name: 'the keys of an ended session are deleted in a different order on each replica',
     edits: [
       {
@@ -223,7 +223,7 @@ const invariantMutations: readonly Mutation[] = [
     plan: { ...faults(['isolate', 1_500], ['leave', 1_500]), safetyMs: 21_000 },
   },
   {
-    law: 'L3',
+    invariant: 'L3',
     name: 'a failed transaction keeps the effects of its first steps',
     edits: [{ file: apply, find: '        edit.undo()\n', replace: '' }],
     // The leftover changes show in later results, watches and reads of these keys.
@@ -232,12 +232,12 @@ const invariantMutations: readonly Mutation[] = [
     plan: { safetyMs: 12_000 },
   },
   {
-    law: 'L4',
+    invariant: 'L4',
     name: 'followers learn of a commit only with the next entry',
     edits: [
       {
         file: 'replicated-state/src/replication/replication.ts',
-        find: 'if (progress.toldCommit < commitIndex) this.#append(peer, progress, now)',
+        find: 'if (progress.sentCommit < commitIndex) this.#append(peer, progress, now)',
         replace: '',
       },
       {
@@ -251,7 +251,7 @@ const invariantMutations: readonly Mutation[] = [
     plan: { ...faults(), safetyMs: 3_000 },
   },
   {
-    law: 'S1',
+    invariant: 'S1',
     name: 'loading a snapshot does not link ephemeral keys to their sessions',
     edits: [
       {
@@ -264,7 +264,7 @@ const invariantMutations: readonly Mutation[] = [
     plan: { ...faults(['crash', 2_000], ['isolate', 2_000]), keepEntries: 10, safetyMs: 8_000 },
   },
   {
-    law: 'S1',
+    invariant: 'S1',
     name: 'an ephemeral key loses its owner when it is set',
     edits: [
       {
@@ -277,7 +277,7 @@ const invariantMutations: readonly Mutation[] = [
     plan: { safetyMs: 8_000 },
   },
   {
-    law: 'S2',
+    invariant: 'S2',
     name: 'the holder trusts its session 1.5 times too long',
     edits: [
       {
@@ -290,7 +290,7 @@ const invariantMutations: readonly Mutation[] = [
     plan: { ...faults(['isolate', 2_500], ['pause', 2_500]), safetyMs: 13_000 },
   },
   {
-    law: 'S3',
+    invariant: 'S3',
     name: 'a cancelled operation is reported as not applied although it is in flight',
     edits: [
       {
@@ -303,7 +303,7 @@ const invariantMutations: readonly Mutation[] = [
     plan: { safetyMs: 17_000 },
   },
   {
-    law: 'S3',
+    invariant: 'S3',
     name: 'operations in flight when a session ends are sent again in the next one',
     edits: [
       {
@@ -323,7 +323,7 @@ const invariantMutations: readonly Mutation[] = [
     },
   },
   {
-    law: 'S4',
+    invariant: 'S4',
     name: 'a read skips ReadIndex and uses the local replica',
     edits: [
       {
@@ -336,7 +336,7 @@ const invariantMutations: readonly Mutation[] = [
     plan: { ...faults(['slow-link', 500]), ...short },
   },
   {
-    law: 'S5',
+    invariant: 'S5',
     name: 'a replica installs a snapshot that is older than its state',
     edits: [
       {
@@ -370,7 +370,7 @@ const invariantMutations: readonly Mutation[] = [
     },
   },
   {
-    law: 'W1',
+    invariant: 'W1',
     name: 'a watch misses the direct children of its path',
     edits: [
       {
@@ -383,7 +383,7 @@ const invariantMutations: readonly Mutation[] = [
     plan: { operationEveryMs: 40, safetyMs: 17_000 },
   },
   {
-    law: 'M1',
+    invariant: 'M1',
     name: 'a suspect is never declared dead',
     edits: [
       {
@@ -396,7 +396,7 @@ const invariantMutations: readonly Mutation[] = [
     plan: { ...faults(['crash', 2_000]), store: 'memory', safetyMs: 8_000 },
   },
   {
-    law: 'M2',
+    invariant: 'M2',
     name: 'probe acknowledgements are ignored, and a suspect is declared dead at once',
     edits: [
       {
@@ -414,7 +414,7 @@ const invariantMutations: readonly Mutation[] = [
     plan: { ...faults(), safetyMs: 16_000 },
   },
   {
-    law: 'M3',
+    invariant: 'M3',
     name: 'a member raises the incarnation of a peer that it suspects',
     edits: [
       {
@@ -428,7 +428,7 @@ const invariantMutations: readonly Mutation[] = [
     plan: { safetyMs: 4_000 },
   },
   {
-    law: 'M4',
+    invariant: 'M4',
     name: 'a member that is reported dead does not refute the report',
     edits: [
       {
@@ -442,7 +442,7 @@ const invariantMutations: readonly Mutation[] = [
     plan: { ...faults(['isolate', 2_500], ['partition', 3_000]), safetyMs: 30_000 },
   },
   {
-    law: 'V1',
+    invariant: 'V1',
     name: 'a peer opens no new session after one expires',
     edits: [
       {
@@ -455,7 +455,7 @@ const invariantMutations: readonly Mutation[] = [
     plan: { ...faults(['isolate', 1_200], ['pause', 1_200]), ...short },
   },
   {
-    law: 'E3',
+    invariant: 'E3',
     name: 'a suspended leader checks only its monotonic clock',
     edits: [
       {
@@ -473,7 +473,7 @@ const invariantMutations: readonly Mutation[] = [
     plan: { ...faults(['suspend', 2_000]), safetyMs: 12_000 },
   },
   {
-    law: 'S2',
+    invariant: 'S2',
     name: 'a session deadline ignores a suspension of the machine',
     edits: [
       {

@@ -3,7 +3,7 @@ import { faults, type Mutation } from '../mutation.ts'
 
 export const bootstrapMutations: readonly Mutation[] = [
   {
-    law: 'B1',
+    invariant: 'B1',
     name: 'an address that accepts a connection but stays silent does not block the bootstrap',
     edits: [
       {

@@ -3,7 +3,7 @@ import { faults, type Mutation } from '../mutation.ts'
 
 export const evidenceMutations: readonly Mutation[] = [
   {
-    law: 'S7',
+    invariant: 'S7',
     name: 'crash evidence covers only a run that has sent a frame',
     edits: [
       {

@@ -5,7 +5,7 @@ const seats = 'cluster/src/autopilot/voter-planner.ts'
 
 export const diskMutations: readonly Mutation[] = [
   {
-    law: 'L4',
+    invariant: 'L4',
     name: 'a missing voter with a disk is counted as available',
     edits: [
       {
@@ -35,7 +35,7 @@ export const diskMutations: readonly Mutation[] = [
     },
   },
   {
-    law: 'V1',
+    invariant: 'V1',
     name: 'a missing voter with a disk is never replaced',
     edits: [
       {
@@ -48,7 +48,7 @@ export const diskMutations: readonly Mutation[] = [
     plan: { ...faults(['disk-loss', 3_000]), store: 'durable', safetyMs: 9_000 },
   },
   {
-    law: 'S1',
+    invariant: 'S1',
     name: 'the session of a silent holder never expires',
     edits: [
       {

@@ -5,19 +5,19 @@
 import { faults, type Mutation, short } from '../mutation.ts'
 
 const election = 'election/src/election.ts'
-const electorate = 'election/src/voting/voter-set.ts'
-const reign = 'election/src/leader/leader-lease.ts'
-const standing = 'election/src/campaign/campaign-phase.ts'
+const voterSet = 'election/src/voting/voter-set.ts'
+const leadership = 'election/src/leader/leader-lease.ts'
+const campaignPhase = 'election/src/campaign/campaign-phase.ts'
 const stickiness = 'election/src/voting/stickiness.ts'
 const transfer = 'election/src/leader/transfer.ts'
 const voter = 'election/src/voting/voter.ts'
 
 export const electionMutations: readonly Mutation[] = [
   {
-    law: 'V1',
+    invariant: 'V1',
     name: 'a ballot ends before slow disks have stored the votes',
     edits: [
-      { file: standing, find: 'const writesPerVote = 3', replace: 'const writesPerVote = 0' },
+      { file: campaignPhase, find: 'const writesPerVote = 3', replace: 'const writesPerVote = 0' },
     ],
     seeds: [1, 2],
     plan: {
@@ -29,7 +29,7 @@ export const electionMutations: readonly Mutation[] = [
     },
   },
   {
-    law: 'E2',
+    invariant: 'E2',
     name: 'a vote is sent before it is durable',
     edits: [
       {
@@ -46,11 +46,11 @@ export const electionMutations: readonly Mutation[] = [
     },
   },
   {
-    law: 'E3',
+    invariant: 'E3',
     name: 'the lease starts when the acknowledgement arrives',
     edits: [
       {
-        file: reign,
+        file: leadership,
         find: '    if (!this.#voterSet.follows(from) || !this.#acknowledge(from, round)) return\n    this.#emitConfirmed()',
         replace:
           '    this.#sentAt[round % windowRounds] = now\n    if (!this.#voterSet.follows(from) || !this.#acknowledge(from, round)) return\n    this.#emitConfirmed()',
@@ -60,7 +60,7 @@ export const electionMutations: readonly Mutation[] = [
     plan: { ...faults(['slow-link', 100], ['isolate', 1_000], ['partition', 2_000]), ...short },
   },
   {
-    law: 'E3',
+    invariant: 'E3',
     name: 'a voter votes while a lease may depend on its acknowledgement',
     edits: [
       {
@@ -86,7 +86,7 @@ export const electionMutations: readonly Mutation[] = [
     },
   },
   {
-    law: 'E3',
+    invariant: 'E3',
     name: 'a voter waits only a quarter of the election timeout before it votes again',
     edits: [
       {
@@ -99,7 +99,7 @@ export const electionMutations: readonly Mutation[] = [
     plan: { ...faults(['isolate', 2_000], ['partition', 2_000]), safetyMs: 9_000 },
   },
   {
-    law: 'E3',
+    invariant: 'E3',
     name: 'evidence that any peer crashed cancels the election timeout',
     edits: [
       {
@@ -112,11 +112,11 @@ export const electionMutations: readonly Mutation[] = [
     plan: { ...faults(['isolate', 1_000], ['crash', 500]), store: 'durable', ...short },
   },
   {
-    law: 'E3',
+    invariant: 'E3',
     name: 'acknowledgements from learners extend the lease',
     edits: [
       {
-        file: reign,
+        file: leadership,
         find: 'for (const voter of this.#voterSet.voters) {\n      if (voter === this.#id) continue',
         replace:
           'for (const voter of this.#acknowledged.keys()) {\n      if (voter === this.#id) continue',
@@ -132,7 +132,7 @@ export const electionMutations: readonly Mutation[] = [
     },
   },
   {
-    law: 'E3',
+    invariant: 'E3',
     name: 'a leader keeps its lease during a transfer until it hears of the new leader',
     edits: [
       {
@@ -145,11 +145,11 @@ export const electionMutations: readonly Mutation[] = [
     plan: { ...faults(['transfer', 400], ['slow-link', 300]), safetyMs: 9_000 },
   },
   {
-    law: 'E4',
+    invariant: 'E4',
     name: 'voters elect a candidate of higher priority although its log lacks entries',
     edits: [
       {
-        file: electorate,
+        file: voterSet,
         find: 'const difference = comparePositions(last, this.last)',
         replace:
           'const difference = (this.#priorities.get(candidate) ?? 0) > (this.#priorities.get(this.#id) ?? 0) ? 1 : comparePositions(last, this.last)',
@@ -176,11 +176,11 @@ export const electionMutations: readonly Mutation[] = [
     },
   },
   {
-    law: 'V1',
+    invariant: 'V1',
     name: 'a voter that passed the ring token or deferred to another waits forever',
     edits: [
       {
-        file: standing,
+        file: campaignPhase,
         find: "this.#phase = { name: 'deferred', to, until: now + 2 * this.#roundMs }",
         replace: "this.#phase = { name: 'deferred', to, until: now + 1e9 }",
       },
@@ -189,11 +189,11 @@ export const electionMutations: readonly Mutation[] = [
     plan: { ...faults(['isolate', 1_200], ['pause', 1_200]), algorithm: 'ring', ...short },
   },
   {
-    law: 'V1',
+    invariant: 'V1',
     name: 'a candidate that missed a majority never campaigns again',
     edits: [
       {
-        file: standing,
+        file: campaignPhase,
         find: "this.#phase = { name: 'resting', until: now + ms * this.#jitter() }",
         replace: "this.#phase = { name: 'resting', until: now + 1e9 * this.#jitter() }",
       },
@@ -202,7 +202,7 @@ export const electionMutations: readonly Mutation[] = [
     plan: { ...faults(['isolate', 1_200], ['partition', 1_200]), ...short },
   },
   {
-    law: 'L4',
+    invariant: 'L4',
     name: 'a candidate skips the pre-vote, and peers are not told that their term is outdated',
     edits: [
       {
@@ -222,7 +222,7 @@ export const electionMutations: readonly Mutation[] = [
     plan: { ...faults(['cut-one-way', 300], ['pause', 1_000]), ...short },
   },
   {
-    law: 'V1',
+    invariant: 'V1',
     name: 'a leadership transfer never starts, and writes stay paused',
     edits: [
       {
@@ -240,7 +240,7 @@ export const electionMutations: readonly Mutation[] = [
     plan: { ...faults(['transfer', 1_000]), ...short },
   },
   {
-    law: 'E5',
+    invariant: 'E5',
     name: 'a voter returns to the older term of a vote request',
     edits: [
       {
@@ -273,7 +273,7 @@ export const electionMutations: readonly Mutation[] = [
     plan: { ...faults(['slow-link', 100], ['isolate', 800]), safetyMs: 6_000 },
   },
   {
-    law: 'E2',
+    invariant: 'E2',
     name: 'a candidate does not store its vote for itself',
     edits: [
       {

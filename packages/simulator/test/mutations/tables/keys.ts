@@ -5,7 +5,7 @@ const keyExpiry = 'replicated-state/src/kv/key-expiry.ts'
 
 export const keyMutations: readonly Mutation[] = [
   {
-    law: 'S6',
+    invariant: 'S6',
     name: 'a new leader adds its own clock reading to the log time',
     edits: [
       {
@@ -19,7 +19,7 @@ export const keyMutations: readonly Mutation[] = [
     plan: { ...faults(['crash', 1_500]), operationEveryMs: 40, safetyMs: 20_000 },
   },
   {
-    law: 'L3',
+    invariant: 'L3',
     name: 'setting a key does not renew its TTL',
     edits: [
       {

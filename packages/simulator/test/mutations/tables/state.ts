@@ -3,7 +3,7 @@ import { faults, type Mutation } from '../mutation.ts'
 
 export const stateMutations: readonly Mutation[] = [
   {
-    law: 'S3',
+    invariant: 'S3',
     name: 'a write that a full store rejects is kept',
     edits: [
       {
@@ -18,7 +18,7 @@ export const stateMutations: readonly Mutation[] = [
     plan: { ...faults(), storeBytes: 5_000, safetyMs: 12_000 },
   },
   {
-    law: 'L2',
+    invariant: 'L2',
     name: 'a restarted peer treats appended entries as committed',
     edits: [
       {
@@ -46,7 +46,7 @@ export const stateMutations: readonly Mutation[] = [
     },
   },
   {
-    law: 'L3',
+    invariant: 'L3',
     name: 'a snapshot omits the counter of sequential keys',
     edits: [
       {
@@ -61,7 +61,7 @@ export const stateMutations: readonly Mutation[] = [
     plan: { ...faults(['crash', 1_500]), keepEntries: 16, safetyMs: 20_000 },
   },
   {
-    law: 'S3',
+    invariant: 'S3',
     name: 'a revision check compares the version instead',
     edits: [
       {
@@ -75,7 +75,7 @@ export const stateMutations: readonly Mutation[] = [
     plan: { ...faults(), safetyMs: 12_000 },
   },
   {
-    law: 'S4',
+    invariant: 'S4',
     name: 'a new leader answers reads before it knows the commit index',
     edits: [
       {

@@ -1,17 +1,17 @@
 import assert from 'node:assert/strict'
-import { routeLinks } from '../../src/routing/routes.ts'
+import { routeLinks } from '../../src/routing/route-links.ts'
 import { StepContext } from '../../src/routing/step-context.ts'
 
 describe('routeLinks', () => {
   it('keeps evidence of a thousand crashes, and withdraws older evidence', () => {
-    const turn = new StepContext()
-    const lives = { crashed: new Map<string, boolean>(), bootOf: () => 1 }
+    const context = new StepContext()
+    const boots = { crashed: new Map<string, boolean>(), bootOf: () => 1 }
     for (let i = 0; i < 1_100; i++) {
-      routeLinks(turn, [{ type: 'crashed', peer: `peer ${i}` }], lives)
+      routeLinks(context, [{ type: 'crashed', peer: `peer ${i}` }], boots)
     }
-    assert.equal(lives.crashed.size, 1_024)
+    assert.equal(boots.crashed.size, 1_024)
     const takenBack: string[] = []
-    for (let next = turn.next(); next !== undefined; next = turn.next()) {
+    for (let next = context.next(); next !== undefined; next = context.next()) {
       if (next.room === 'state' && next.input.type === 'not-crashed')
         takenBack.push(next.input.peer)
     }

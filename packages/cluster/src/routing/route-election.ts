@@ -1,0 +1,51 @@
+/** Routes the effects of the election. */
+import { type ElectionEffect, encodeElectionMessage, termSpokenIn } from '@quorate/election'
+import { type Term, unreachable } from '@quorate/kernel'
+import { valueRecord } from './persistence.ts'
+import type { StepContext } from './step-context.ts'
+
+export function routeElection(
+  context: StepContext,
+  effects: readonly ElectionEffect[],
+  durableTerm: Term,
+): void {
+  for (const effect of effects) {
+    switch (effect.type) {
+      case 'send': {
+        const message = encodeElectionMessage(effect.message)
+        const term = termSpokenIn(effect.message)
+        context.send(effect.to, { room: 'election', message }, term, durableTerm)
+        break
+      }
+      case 'persist':
+        context.persist('election', effect.token, [valueRecord('vote', effect.bytes)])
+        break
+      case 'role': {
+        context.to('state', effect)
+        context.push(effect)
+        break
+      }
+      case 'leader':
+        context.to('state', effect)
+        context.push(effect)
+        break
+      case 'quiesce':
+      case 'voted':
+        context.to('state', effect)
+        break
+      case 'transfer':
+        context.push(effect)
+        break
+      case 'confirmed':
+      case 'unconfirmed':
+        context.to('state', effect)
+        break
+      case 'mark':
+        context.push(effect)
+        break
+      default:
+        unreachable(effect)
+    }
+  }
+  context.release(durableTerm)
+}
