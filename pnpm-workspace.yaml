@@ -6,6 +6,7 @@ packages:
 # Which packages may run an install step. `node` unpacks the Node that every script here runs on;
 # `classic-level` brings its binaries along, and without an install step needs no compiler.
 allowBuilds:
+  "@parcel/watcher": false
   classic-level: false
   esbuild: false
   node: true

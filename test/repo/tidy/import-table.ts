@@ -56,6 +56,16 @@ export const importScopes: readonly ImportScope[] = [
     folder: 'packages/quorate/src/recipes',
     mayImport: ['@quorate/recipes'],
   },
+  // These entry points build on the rest of `quorate`, which must not load their libraries.
+  ...Object.entries({
+    cli: ['commander', 'it-pipe'],
+    dashboard: ['preact', 'preact/*', 'htm', 'htm/*', 'esbuild'],
+    metrics: ['prom-client', '@opentelemetry/api'],
+  }).map(([name, libraries]) => ({
+    name: `quorate/${name}`,
+    folder: `packages/quorate/src/${name}`,
+    mayImport: [kernel, '@quorate/recipes', '@quorate/runtime', 'node:*', ...libraries],
+  })),
   {
     name: 'quorate',
     folder: 'packages/quorate/src',
@@ -76,6 +86,7 @@ export const importScopes: readonly ImportScope[] = [
     // or disk. No safety property depends on these.
     mayImport: [
       'quorate',
+      'croner',
       'node:crypto',
       'node:events',
       'node:fs/promises',

@@ -1,0 +1,2 @@
+/** The entry point `quorate/metrics`. */
+import '../node-version.ts'
