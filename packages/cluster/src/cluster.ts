@@ -10,6 +10,7 @@
 import type { Election, ElectionEffect, Founding, FoundingEffect } from '@quorate/election'
 import {
   type Address,
+  assert,
   earliest,
   type Instant,
   isDue,
@@ -21,15 +22,20 @@ import {
 } from '@quorate/kernel'
 import type { Member, Membership, MembershipEffect, MembershipInput } from '@quorate/membership'
 import {
+  type Configuration,
   claimsLeadership,
   defaultLimits,
   epochOf,
+  features,
   type Limits,
   type ReplicatedState,
   type SessionStatus,
   type StateEffect,
   WatchHub,
 } from '@quorate/replicated-state'
+import { Admin } from './admin/admin.ts'
+import { CurrentSettings, isReconfigured, type SettingsView } from './admin/current-settings.ts'
+import { featureBits } from './admin/feature-support.ts'
 import { Autopilot } from './autopilot/autopilot.ts'
 import { Connections } from './connections/connections.ts'
 import type { ClusterEffect, ClusterInput, ClusterOptions } from './contract.ts'
@@ -50,7 +56,7 @@ import {
   type BootstrapRefusal,
   bootstrapRefusal,
   encodeSettings,
-  settingsRefusal,
+  recoveredSettings,
 } from './settings.ts'
 import type { Detour } from './wire/generated/frame.js'
 
@@ -61,10 +67,8 @@ export class Cluster implements Machine<ClusterInput, ClusterEffect> {
   readonly state: ReplicatedState
   readonly standing: LocalStatus
   readonly watches: WatchHub
-  /**
-   * The limits on this peer's operations. It does not take part in a cluster with different limits.
-   */
-  readonly limits: Limits
+  readonly #current: CurrentSettings
+  readonly #admin: Admin
   readonly #founding: Founding | undefined
   readonly #autopilot: Autopilot
   readonly #rebootstrapGuard: RebootstrapGuard
@@ -84,22 +88,34 @@ export class Cluster implements Machine<ClusterInput, ClusterEffect> {
     this.id = id
     this.#bootCounter = boot.counter
     const { isDurable } = ports.storage
-    const { timing, algorithm = 'bully', bootstrap, voters = 5, limits = defaultLimits } = options
-    this.limits = limits
-    this.#settings = encodeSettings({ timing, algorithm, voters, isDurable, limits })
+    const { algorithm = 'bully', bootstrap, voters = 5, limits = defaultLimits } = options
+    const { features: supported = features, adoptsSettings: alwaysAdopts = false } = options
+    const isObserver = options.voter === false
+    assert(!isObserver || bootstrap === undefined, 'an observer does not bootstrap')
+    const given = { timing: options.timing, limits }
+    this.#settings = encodeSettings({ ...given, algorithm, voters, isDurable })
+    const rules = { supported, alwaysAdopts, isObserver }
+    this.#current = new CurrentSettings({ id, own: this.#settings, ...given, ...rules })
+    const { timing } = this.#current
     this.#timing = timing
     this.#syncTime = new SyncTime(timing.stickinessMs / 2)
-    const { membership, election, state, founding } = createMachines(ports, options, this.#settings)
+    const { membership, election, state, founding } = createMachines(
+      ports,
+      { ...options, timing },
+      this.#settings,
+    )
     this.membership = membership
     this.election = election
     this.state = state
     this.#founding = founding
+    this.#current.isRestored = state.configuration !== undefined
     this.watches = new WatchHub({ revision: this.state.tree.revision })
     this.#nameCluster()
     const { transport = 'tcp', priority = 0, allow } = options
     const own = { transport, isDurable, priority, isForwarded, boot: boot.counter }
     const admits = (peer: PeerId) => allow === undefined || allow.includes(peer)
-    this.standing = new LocalStatus(id, bootstrap?.expect, own, admits)
+    const abilities = { featureBits: featureBits(supported), isObserver }
+    this.standing = new LocalStatus(id, bootstrap?.expect, { ...own, ...abilities }, admits)
     this.#connections = new Connections({
       id,
       timing,
@@ -115,6 +131,7 @@ export class Cluster implements Machine<ClusterInput, ClusterEffect> {
     const hasCrashed = (peer: PeerId) => connections.hasCrashed(peer)
     const shared = { id, timing, membership, election, state, standing: status, hasCrashed }
     this.#autopilot = new Autopilot({ ...shared, links: connections })
+    this.#admin = new Admin({ ...shared, context: this.#context }, connections, boot.nonce)
     this.#rebootstrapGuard = new RebootstrapGuard({
       ...shared,
       looksAround: options.looksAround !== false,
@@ -122,6 +139,16 @@ export class Cluster implements Machine<ClusterInput, ClusterEffect> {
     if (ports.prober !== undefined && (bootstrap?.expect ?? 1) > 1) {
       this.#guard = new BootstrapGuard({ address: ports.address, cluster: options.cluster, timing })
     }
+  }
+
+  /** The settings that this peer runs with: the cluster's, or its own until it has a log. */
+  get settings(): SettingsView {
+    return this.#current.view(this.state.appliedConfiguration?.configuration)
+  }
+
+  /** The limits on this peer's operations. */
+  get limits(): Limits {
+    return this.settings.limits
   }
 
   get clusterId(): string | undefined {
@@ -153,6 +180,7 @@ export class Cluster implements Machine<ClusterInput, ClusterEffect> {
     this.#context.toAll(this.#autopilot.work(now, this.#shutdown !== undefined))
     this.#context.toAll(this.#rebootstrapGuard.work())
     this.#drain(now)
+    this.#administer(now)
     this.#advanceShutdown(now)
     return this.#context.take()
   }
@@ -166,6 +194,8 @@ export class Cluster implements Machine<ClusterInput, ClusterEffect> {
       this.#connections.deadline(),
       this.#shutdown?.deadline(),
       this.#autopilot.deadline(),
+      this.#admin.deadline(),
+      this.#current.deadline,
       this.#rebootstrapGuard.deadline,
       this.#guard?.deadline,
     )
@@ -220,6 +250,11 @@ export class Cluster implements Machine<ClusterInput, ClusterEffect> {
       case 'set-seats':
       case 'withdraw-seats':
         return this.#context.to('state', input)
+      case 'change-settings':
+      case 'ask-recovery':
+      case 'withdraw-request':
+      case 'answer-recovery':
+        return this.#admin.on(input, now)
       case 'transfer':
         return this.#context.to('election', input)
       case 'recover':
@@ -271,7 +306,8 @@ export class Cluster implements Machine<ClusterInput, ClusterEffect> {
   #onRecover(foundingId: string): void {
     if (this.election.leader !== undefined || this.state.configuration === undefined) return
     this.#context.mark('cluster-recovered')
-    this.#context.to('state', { type: 'recover', foundingId, settings: this.#settings })
+    const settings = recoveredSettings(this.#settings, this.state.configuration.settings)
+    this.#context.to('state', { type: 'recover', foundingId, settings })
   }
 
   /** Ticks every machine whose deadline has passed. An early tick would do nothing. */
@@ -322,6 +358,9 @@ export class Cluster implements Machine<ClusterInput, ClusterEffect> {
         case 'earlier-boot':
         case 'known-boot':
           this.#connections.onBoot(from, inbound)
+          break
+        case 'admin':
+          this.#admin.onMessage(from, inbound.bytes, now)
           break
         case 'detour':
           this.#onRelayed(from, inbound.message, now)
@@ -486,12 +525,8 @@ export class Cluster implements Machine<ClusterInput, ClusterEffect> {
   }
 
   #onConfiguration(effect: Extract<StateEffect, { type: 'configuration' }>, now: Instant): void {
-    const { voters, settings } = effect.configuration
-    const error = settingsRefusal(this.#settings, settings)
-    if (error !== undefined) {
-      this.#context.push({ type: 'fatal', error })
-      return
-    }
+    const { voters } = effect.configuration
+    if (!this.#acceptSettings(effect.configuration, now)) return
     this.#autopilot.onVoters(voters, now)
     // A voter must know its own log position before it campaigns.
     this.#context.to('election', { type: 'position', last: this.state.log.last })
@@ -500,6 +535,27 @@ export class Cluster implements Machine<ClusterInput, ClusterEffect> {
     if (this.#shutdown === undefined) this.#context.to('state', { type: 'open-session' })
     this.#context.push(effect)
     this.#updateStatus(now)
+  }
+
+  /** Switches to the configuration's settings. Returns false if this peer may not, or not yet. */
+  #acceptSettings(configuration: Configuration, now: Instant): boolean {
+    const verdict = this.#current.review(configuration, this.membership.members(), now)
+    if (verdict.type === 'refused') this.#context.push({ type: 'fatal', error: verdict.error })
+    if (verdict.type !== 'accepted') return false
+    const { agreed, difference } = verdict
+    this.standing.reconfiguredTimeoutMs = isReconfigured(agreed) ? agreed.maxSessionTimeoutMs : 0
+    if (difference !== undefined) this.#context.push({ type: 'settings-adopted', difference })
+    return true
+  }
+
+  /** Reviews undecided settings again, and advances the administrative requests. */
+  #administer(now: Instant): void {
+    const { configuration } = this.state
+    if (this.#current.deadline !== undefined && configuration !== undefined) {
+      this.#onConfiguration({ type: 'configuration', configuration }, now)
+    }
+    this.#admin.work(now)
+    this.#drain(now)
   }
 
   #advanceShutdown(now: Instant): void {

@@ -9,7 +9,14 @@ import type {
   TransportName,
 } from '@quorate/kernel'
 import type { MembershipEffect, MembershipInput } from '@quorate/membership'
-import type { Compaction, Limits, StateEffect, StateInput } from '@quorate/replicated-state'
+import type {
+  Compaction,
+  Feature,
+  Limits,
+  StateEffect,
+  StateInput,
+} from '@quorate/replicated-state'
+import type { AdminCommand, AdminNotice } from './admin/contract.ts'
 import type { LinkEffect } from './connections/links.ts'
 import type { ProbeEffect } from './lifecycle/bootstrap-guard.ts'
 
@@ -41,11 +48,21 @@ export interface ClusterOptions {
   readonly voters?: number | undefined
   /** The limits on operations. Must be the same on all peers. @default `defaultLimits` */
   readonly limits?: Limits | undefined
+  /** False for an observer, which never votes and adopts the cluster's settings. @default true */
+  readonly voter?: boolean | undefined
+  /**
+   * Whether to adopt the cluster's timing, limits and algorithm even if it was never reconfigured.
+   * @default false
+   */
+  readonly adoptsSettings?: boolean | undefined
+  /** The features that this peer supports. Fewer imitate an earlier release. @default all */
+  readonly features?: readonly Feature[] | undefined
   /** How much of the applied log is kept for peers that lag. @default 8,192 entries or 16 MiB */
   readonly compaction?: Compaction | undefined
 }
 
 export type ClusterCommand =
+  | AdminCommand
   | Extract<StateInput, { type: 'operate' | 'withdraw' | 'read' | 'withdraw-read' }>
   | Extract<MembershipInput, { type: 'metadata' }>
   | Extract<StateInput, { type: 'set-seats' | 'withdraw-seats' }>
@@ -77,6 +94,7 @@ export type ClusterInput =
 
 /** The notifications for the application, the metrics and the checkers. */
 export type ClusterNotice =
+  | AdminNotice
   | Extract<StateEffect, { type: 'result' | 'readable' | 'read-refused' | 'seats-set' }>
   | Extract<StateEffect, { type: 'applied' | 'installed' | 'session' }>
   | Extract<StateEffect, { type: 'configuration' }>

@@ -7,6 +7,8 @@
  *
  * @packageDocumentation
  */
+export type { AdminCommand, AdminNotice, RecoveryOutcome } from './admin/contract.ts'
+export type { SettingsView } from './admin/current-settings.ts'
 export { Cluster } from './cluster.ts'
 export type {
   ClusterCommand,
@@ -17,5 +19,5 @@ export type {
 } from './contract.ts'
 export { type Holding, Host } from './host.ts'
 export { QuorumWatch, type QuorumWatchOptions } from './lifecycle/quorum-watch.ts'
-export { areOfDisks, limitsOf } from './settings.ts'
+export { areOfDisks, limitsOf, type SettingsChange } from './settings.ts'
 export { decodeTags } from './wire/tags.ts'

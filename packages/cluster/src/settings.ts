@@ -1,20 +1,30 @@
 /**
  * The settings that a cluster agrees on at bootstrap and keeps in its log: timing, election
  * algorithm, limits, and whether its voters use disk storage. A peer with different timing,
- * algorithm or limits does not take part. One peer's lease must be shorter than every other peer's
+ * algorithm or limits adopts the cluster's or does not take part; see `CurrentSettings`. One peer's lease must be shorter than every other peer's
  * stickiness, and a ring token that some peers do not forward never returns. Only the initial
  * voters must agree on the kind of storage: the voters determine what a cluster survives, and other
  * peers may use another kind.
  */
 import type { Algorithm, FoundingEffect } from '@quorate/election'
-import { type Address, type PeerId, QuorateError, type Timing } from '@quorate/kernel'
-import { defaultLimits, type Limits, limitsAtMost } from '@quorate/replicated-state'
+import {
+  type Address,
+  assert,
+  lanTiming,
+  type PeerId,
+  QuorateError,
+  type Timing,
+} from '@quorate/kernel'
+import { defaultLimits, type Feature, type Limits, limitsAtMost } from '@quorate/replicated-state'
 import { Settings as WireSettings } from './wire/generated/frame.js'
 
 /**
  * The settings that only the initial voters must agree on. The number of voters can change later.
  */
 const bootstrapOnly: ReadonlySet<keyof WireSettings> = new Set(['store', 'voters'])
+
+/** The settings that no option sets. */
+const logOnly: ReadonlySet<keyof WireSettings> = new Set(['features', 'formerSessionTimeoutMs'])
 
 export interface BootstrapSettings {
   readonly timing: Timing
@@ -62,12 +72,82 @@ export function areOfDisks(settings: Uint8Array): boolean {
   return read(settings)?.store === 'disk'
 }
 
+/** The settings that apply to every peer. */
+export interface AgreedSettings {
+  readonly timing: Timing
+  readonly limits: Limits
+  readonly algorithm: Algorithm
+  readonly features: readonly string[]
+  /** The longest session timeout under which a grant may still be running. */
+  readonly maxSessionTimeoutMs: number
+}
+
+const decoded = new WeakMap<Uint8Array, AgreedSettings>()
+
+/** Decodes settings; undefined if they are unreadable. The bytes must never be modified. */
+export function decodeSettings(bytes: Uint8Array): AgreedSettings | undefined {
+  const known = decoded.get(bytes)
+  if (known !== undefined) return known
+  const wire = read(bytes)
+  if (wire === undefined) return undefined
+  const names = Object.keys(lanTiming) as (keyof Timing)[]
+  const timing = { ...lanTiming, ...Object.fromEntries(names.map((name) => [name, wire[name]])) }
+  const settings: AgreedSettings = {
+    timing,
+    limits: limitsOf(bytes),
+    algorithm: wire.algorithm === 'ring' ? 'ring' : 'bully',
+    features: wire.features,
+    maxSessionTimeoutMs: Math.max(wire.sessionTimeoutMs, wire.formerSessionTimeoutMs),
+  }
+  decoded.set(bytes, settings)
+  return settings
+}
+
+/** A change of the cluster's settings. Every change needs a feature, and enables it. */
+export interface SettingsChange {
+  readonly feature: Feature
+  readonly timing?: Timing | undefined
+  readonly limits?: Limits | undefined
+}
+
+/** Applies a change. Applying it a second time changes nothing. */
+export function changeSettings(bytes: Uint8Array, change: SettingsChange): Uint8Array {
+  const before = readStored(bytes)
+  const after = { ...before, ...change.timing, ...change.limits }
+  const longestMs = Math.max(before.sessionTimeoutMs, before.formerSessionTimeoutMs)
+  return write({
+    ...after,
+    // Existing keys could be neither read nor deleted under a lower limit.
+    pathBytes: Math.max(before.pathBytes, after.pathBytes),
+    features: [...new Set([...before.features, change.feature])],
+    formerSessionTimeoutMs: longestMs > after.sessionTimeoutMs ? longestMs : 0,
+  })
+}
+
+/** Drops the former session timeout, once every grant under it has run out. */
+export function withoutFormerTimeout(bytes: Uint8Array): Uint8Array {
+  return write({ ...readStored(bytes), formerSessionTimeoutMs: 0 })
+}
+
+/** The settings after a forced recovery: the cluster's, with the recovering peer's storage. */
+export function recoveredSettings(own: Uint8Array, bytes: Uint8Array): Uint8Array {
+  const { store, voters } = readStored(own)
+  return write({ ...readStored(bytes), store, voters })
+}
+
+/** Describes how this peer's options differ from the cluster's; undefined if they do not. */
+export function optionsDifference(own: Uint8Array, others: Uint8Array): string | undefined {
+  return settingsDifference(own, others, bootstrapOnly)
+}
+
 /** Returns an error if this peer's settings do not match the cluster's. */
 export function settingsRefusal(own: Uint8Array, others: Uint8Array): QuorateError | undefined {
-  const difference = settingsDifference(own, others, bootstrapOnly)
-  return difference === undefined
-    ? undefined
-    : new QuorateError('ERR_QUORATE_SETTINGS', difference, { difference })
+  const difference = optionsDifference(own, others)
+  if (difference === undefined) return undefined
+  const advice =
+    "start this peer with the cluster's values; to change timing or limits, first call " +
+    'peer.reconfigure() on a running peer'
+  return new QuorateError('ERR_QUORATE_SETTINGS', `${difference}; ${advice}`, { difference })
 }
 
 /** Describes the fields that differ, with both values; undefined if none do. */
@@ -80,7 +160,7 @@ function settingsDifference(
   const theirs = read(others)
   if (mine === undefined || theirs === undefined) return 'the settings of one side cannot be read'
   const different = (Object.keys(mine) as (keyof WireSettings)[]).filter(
-    (name) => !ignored.has(name) && mine[name] !== theirs[name],
+    (name) => !ignored.has(name) && !logOnly.has(name) && mine[name] !== theirs[name],
   )
   if (different.length === 0) return undefined
   return different
@@ -127,6 +207,24 @@ export function bootstrapRefusal(
   return `${nameOf(refusal.peer)} does not agree to this bootstrap proposal: ${difference}`
 }
 
+/** Reads settings that this peer has encoded or accepted. */
+function readStored(bytes: Uint8Array): WireSettings {
+  const settings = read(bytes)
+  assert(settings !== undefined, 'accepted settings can be read')
+  return settings
+}
+
+/**
+ * The first release knows no features, but it stops if the algorithm differs from its own. Its
+ * error then reads "algorithm is bully here and", this text, and "in the cluster".
+ */
+function write(settings: WireSettings): Uint8Array {
+  const { algorithm, features } = settings
+  if (features.length === 0) return WireSettings.encode(settings)
+  const notice = `but this peer needs a newer release of quorate, because ${features.join(' and ')} is enabled`
+  return WireSettings.encode({ ...settings, algorithm: `${algorithm}, ${notice}` })
+}
+
 function read(bytes: Uint8Array): WireSettings | undefined {
   try {
     const settings = WireSettings.decode(bytes)
@@ -134,6 +232,7 @@ function read(bytes: Uint8Array): WireSettings | undefined {
     for (const name of Object.keys(defaultLimits) as (keyof Limits)[]) {
       settings[name] ||= defaultLimits[name]
     }
+    settings.algorithm = settings.algorithm.split(',', 1).join()
     return settings
   } catch {
     return undefined

@@ -25,7 +25,8 @@ export {
   type Secrets,
   type Term,
 } from '@quorate/kernel'
-export type { Change, Cursor, KeyValue, WatchBatch } from '@quorate/replicated-state'
+export type { Change, Cursor, Feature, KeyValue, WatchBatch } from '@quorate/replicated-state'
+export type { Features } from './admin/features.ts'
 export type { Recovered, RecoverOptions } from './admin/recovery.ts'
 export { createPeer } from './create-peer.ts'
 export { OperationAbandonedError, type Outcome, TransactionFailedError } from './errors.ts'

@@ -15,6 +15,8 @@ import {
   type Term,
 } from '@quorate/kernel'
 import { epochOf } from '@quorate/replicated-state'
+import { AdminRequests } from './admin/admin-requests.ts'
+import { Features } from './admin/features.ts'
 import { type Recovered, type RecoverOptions, recover } from './admin/recovery.ts'
 import { Transfers } from './admin/transfers.ts'
 import { detached } from './async-context.ts'
@@ -55,6 +57,8 @@ export type PeerSettings = Pick<ResolvedOptions, 'cluster' | 'timing'> & {
 export class Peer extends PeerEmitter {
   readonly members: Members
   readonly state: State
+  readonly features: Features
+  readonly #admin: AdminRequests
   readonly #logger: Logger
   readonly #hasNoLogger: boolean
   readonly #host: PeerHost
@@ -96,7 +100,9 @@ export class Peer extends PeerEmitter {
       this.#host.dispatch({ type: 'metadata', metadata })
       return this.#host.answered()
     })
-    this.state = new State(cluster, this.#requests, this.#session, clock)
+    this.#admin = new AdminRequests((command) => this.#host.dispatch(command))
+    this.features = new Features(this.#host, this.#admin)
+    this.state = new State(cluster, this.#requests, this.#session, clock, this.features)
     const expect = settings.bootstrap?.expect
     const isFailureTolerant = () => toleratesFailure(this.id, cluster)
     this.#readiness = new Readiness(
@@ -358,6 +364,7 @@ export class Peer extends PeerEmitter {
     this.#sessionOrder.stop()
     this.#requests.stop()
     this.#transfers.stop()
+    this.#admin.stop()
     this.#quorum.stop()
     this.#notReadyWarning.stop()
     this.#session.end()
@@ -376,6 +383,11 @@ export class Peer extends PeerEmitter {
       case 'readable':
       case 'seats-set':
         return this.#requests.onReadable(notice.id)
+      case 'settings-answer':
+      case 'recovery-answer':
+        return this.#admin.onAnswer(notice)
+      case 'settings-adopted':
+        return this.#onAdopted(notice.difference)
       case 'read-refused':
         return this.#requests.onReadRefused(notice.id)
       case 'member':
@@ -407,6 +419,12 @@ export class Peer extends PeerEmitter {
       case 'installed':
         return
     }
+  }
+
+  #onAdopted(difference: string): void {
+    const text = "using the cluster's settings instead of this peer's options"
+    this.#logger.warn({ peer: this.name, difference }, text)
+    this.#warn(`${text}: ${difference}; update the options, or call peer.reconfigure()`)
   }
 
   #onStorage(lack: Error | undefined): void {

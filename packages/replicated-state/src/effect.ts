@@ -39,6 +39,7 @@ export type StateMark =
   | 'seats-changed'
   | 'session-expired'
   | 'session-opened'
+  | 'settings-changed'
   | 'snapshot-installed'
   | 'snapshot-malformed'
   | 'snapshot-sent'

@@ -19,6 +19,7 @@
 
 export type { SessionView } from './client/own-session.ts'
 export type { SessionStatus, StateEffect, StateMark } from './effect.ts'
+export { type Feature, features, isFeature } from './features.ts'
 export type { StateInput } from './input.ts'
 export type { Change, ChangeBatch } from './kv/edit.ts'
 export type { KeyValue } from './kv/key-table.ts'
@@ -54,6 +55,7 @@ export {
   maxPathLevels as pathLevelsAtMost,
   maxReadsOpen as readsOpenAtMost,
   maxSessions as sessionsAtMost,
+  maxSettingsBytes,
   maxTtlMs as ttlMsAtMost,
 } from './limits.ts'
 export {

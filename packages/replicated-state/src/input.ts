@@ -65,6 +65,11 @@ export type StateInput =
   /** Sets the target number of voters. Ends in a `seats-set` effect. */
   | { readonly type: 'set-seats'; readonly id: number; readonly seats: number }
   | { readonly type: 'withdraw-seats'; readonly id: number }
+  /**
+   * Replaces the cluster's settings. Accepted only by a leader that may change the configuration
+   * now, and whose latest configuration has the index `above`.
+   */
+  | { readonly type: 'set-settings'; readonly settings: Uint8Array; readonly above: number }
   /** Keeps a session open from now on: after an expiry, a new one is opened automatically. */
   | { readonly type: 'open-session' }
   | { readonly type: 'close-session' }

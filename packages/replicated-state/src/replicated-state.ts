@@ -22,6 +22,7 @@ import { Reads } from './client/reads.ts'
 import { VoterCountRequests } from './client/voter-count-requests.ts'
 import type { StateEffect } from './effect.ts'
 import type { StateInput } from './input.ts'
+import type { Replica } from './kv/replica.ts'
 import type { Tree } from './kv/tree.ts'
 import { Learners } from './learners/learners.ts'
 import { LearnerRegistration } from './learners/registration.ts'
@@ -159,6 +160,11 @@ export class ReplicatedState implements Machine<StateInput, StateEffect> {
     return this.#store.log.configuration
   }
 
+  /** The configuration as of the last applied entry, and its log index. */
+  get appliedConfiguration(): Replica['configuration'] {
+    return this.#store.replica.configuration
+  }
+
   /** Whether the start of the current epoch is stored. Until then, a crash may undo it. */
   get hasBegun(): boolean {
     return this.#store.log.begunAt <= this.#store.persistence.upTo
@@ -270,6 +276,8 @@ export class ReplicatedState implements Machine<StateInput, StateEffect> {
         )
       case 'withdraw-seats':
         return this.#voterCountRequests.withdraw(input.id)
+      case 'set-settings':
+        return this.#leader?.setSettings(input.settings, input.above)
       case 'open-session':
         return this.#session.open()
       case 'close-session':

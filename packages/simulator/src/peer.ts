@@ -154,6 +154,7 @@ export class SimulatedPeer {
         cluster: this.#options.cluster,
         name: this.name,
         timing: plan.timing,
+        features: plan.features ?? [],
         voters: plan.voters,
         algorithm: plan.algorithm,
         priority: this.#options.priority,

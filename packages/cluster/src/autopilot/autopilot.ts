@@ -179,7 +179,8 @@ export class Autopilot {
   }
 
   #mayVote(peer: PeerId): boolean {
-    const { isDurable, isRetiring, isFull } = this.#tagsOf(peer)
+    const { isDurable, isRetiring, isFull, isObserver } = this.#tagsOf(peer)
+    if (isObserver === true) return false
     return (isDurable || !this.#votersHaveDisks) && !isRetiring && !isFull
   }
 

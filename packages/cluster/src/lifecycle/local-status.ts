@@ -12,7 +12,10 @@ import { decodeTags, encodeTags, type Tags } from '../wire/tags.ts'
 type NotAdmitted = Extract<NetworkInput, { type: 'not-admitted' }>
 
 /** The tags that never change. */
-type OwnTags = Pick<Tags, 'transport' | 'isDurable' | 'priority' | 'isForwarded' | 'boot'>
+type OwnTags = Pick<
+  Tags,
+  'transport' | 'isDurable' | 'priority' | 'isForwarded' | 'boot' | 'featureBits' | 'isObserver'
+>
 
 type Admits = (peer: PeerId) => boolean
 
@@ -60,6 +63,8 @@ export class LocalStatus {
   isLost = false
   /** About how long this peer's disk writes take; 0 if they are not slow. */
   slowSyncMs = 0
+  /** The longest session timeout that may be in use; 0 unless the cluster was reconfigured. */
+  reconfiguredTimeoutMs = 0
   readonly #id: PeerId
   readonly #own: OwnTags
   readonly #admits: Admits
@@ -295,6 +300,7 @@ export class LocalStatus {
       isFull: this.isFull,
       isLost: this.isLost,
       slowSyncMs: this.slowSyncMs,
+      reconfiguredTimeoutMs: this.reconfiguredTimeoutMs,
       epoch: this.#epoch,
       ...this.#own,
     })

@@ -29,6 +29,8 @@ export type Inbound =
   /** The sender belongs to the cluster with this bootstrap id, and this peer has no cluster yet. */
   | { readonly type: 'heard-founded'; readonly foundingId: string }
   | InboundBoot
+  /** An administrative message, which `Admin` decodes itself. */
+  | { readonly type: 'admin'; readonly bytes: Uint8Array }
   /** A relay message, from another peer or to be forwarded to one. */
   | { readonly type: 'detour'; readonly message: Detour }
   | { readonly type: 'mark'; readonly mark: string }
@@ -71,6 +73,10 @@ export class Inbox {
     if (known > 0 && frame.bootCounter > known) messages.push({ type: 'new-boot', former: known })
     if (frame.clusterId !== undefined && clusterId !== undefined && frame.clusterId !== clusterId) {
       messages.push(mark('frame-of-other-cluster'))
+      // The reply to a recovery request comes from the cluster that the recovery has started.
+      for (const { room, message } of frame.parts) {
+        if (room === 'admin') messages.push({ type: 'admin', bytes: message })
+      }
       return messages
     }
     if (frame.clusterId !== undefined && clusterId === undefined) {
@@ -125,6 +131,7 @@ function readPart(part: Part, frame: Frame, clusterId: string | undefined): Inbo
   }
   // Membership and relay messages are accepted from any peer, even before there is a cluster.
   if (room === 'membership') return { type: 'membership', bytes }
+  if (room === 'admin') return { type: 'admin', bytes }
   if (room === 'detour') return readRelayed(bytes)
   const isShared = frame.clusterId !== undefined && frame.clusterId === clusterId
   if (!isShared) return mark('frame-before-joining')

@@ -32,6 +32,7 @@ export const componentNumbers = {
   membership: 4,
   boot: 5,
   detour: 6,
+  admin: 7,
 } as const
 export type Component = keyof typeof componentNumbers
 

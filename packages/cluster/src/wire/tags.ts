@@ -38,6 +38,12 @@ export interface Tags {
   readonly boot: number
   /** About how long its disk writes take; absent if they are not slow. */
   readonly slowSyncMs?: number
+  /** The features that it supports, as `featureBits` encodes them; absent if there are none. */
+  readonly featureBits?: number
+  /** Whether it never votes. */
+  readonly isObserver?: boolean
+  /** The longest session timeout that may be in use; absent unless its cluster was reconfigured. */
+  readonly reconfiguredTimeoutMs?: number
 }
 
 const none: Tags = {
@@ -65,11 +71,14 @@ export function encodeTags(tags: Tags): Uint8Array {
     quic: tags.transport === 'quic',
     priority: tags.priority,
     recoveries: tags.epoch - 1,
-    full: tags.isFull,
+    full: tags.isFull || tags.isObserver === true,
     forwarded: tags.isForwarded,
     lost: tags.isLost,
     boot: tags.boot,
     slowSyncMs: tags.slowSyncMs ?? 0,
+    features: tags.featureBits ?? 0,
+    observer: tags.isObserver === true,
+    reconfiguredTimeoutMs: Math.ceil(tags.reconfiguredTimeoutMs ?? 0),
   })
 }
 
@@ -99,11 +108,14 @@ function read(bytes: Uint8Array): Tags {
       transport: wire.quic ? 'quic' : 'tcp',
       priority: Math.abs(wire.priority) > priorityAtMost ? 0 : wire.priority,
       epoch: 1 + wire.recoveries,
-      isFull: wire.full,
+      isFull: wire.full && !wire.observer,
       isForwarded: wire.forwarded,
       isLost: wire.lost,
       boot: wire.boot,
       ...(wire.slowSyncMs > 0 && { slowSyncMs: wire.slowSyncMs }),
+      ...(wire.features > 0 && { featureBits: wire.features }),
+      ...(wire.observer && { isObserver: true }),
+      ...(wire.reconfiguredTimeoutMs > 0 && { reconfiguredTimeoutMs: wire.reconfiguredTimeoutMs }),
     }
   } catch {
     return none

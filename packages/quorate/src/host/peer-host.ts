@@ -7,7 +7,7 @@
  * never reports it as held when the machine itself would not.
  */
 
-import type { ClusterCommand, ClusterNotice } from '@quorate/cluster'
+import type { ClusterCommand, ClusterNotice, SettingsView } from '@quorate/cluster'
 import type { Election } from '@quorate/election'
 import type { Address, Clock, Instant, PeerId, Secrets } from '@quorate/kernel'
 import type { Membership } from '@quorate/membership'
@@ -24,6 +24,7 @@ export interface ClusterView {
   readonly watches: WatchHub
   /** The limits on this peer's operations. */
   readonly limits: Limits
+  readonly settings: SettingsView
   readonly clusterId: string | undefined
   readonly missingVoters: readonly PeerId[]
   /** The addresses that keep this peer from bootstrapping: they accept connections but have not answered. */

@@ -134,6 +134,12 @@ export interface PeerOptions {
    */
   readonly voters?: number | undefined
   /**
+   * False makes this peer an observer. It reads, writes and holds locks like any other, but never
+   * votes, and adopts the cluster's `timing`, `limits` and `election`. It cannot have `bootstrap`.
+   * @default true
+   */
+  readonly voter?: boolean | undefined
+  /**
    * The directory for this peer's identity, votes and log. It must not be shared, and is created if
    * missing. After a restart the peer keeps its id, its place as a voter and its data. Either all
    * initial voters have storage or none has. `adopt` accepts a copied or restored directory; use it
@@ -226,6 +232,8 @@ export interface ResolvedOptions {
   readonly gossip: boolean
   readonly bootstrap: { readonly expect: number } | undefined
   readonly voters: number
+  /** Present only for an observer. */
+  readonly voter?: false
   readonly storage: { readonly directory: string; readonly adopt: boolean } | undefined
   /** The metadata, encoded as JSON. */
   readonly metadata: Uint8Array | undefined

@@ -39,6 +39,7 @@ const known: readonly (keyof PeerOptions)[] = [
   'gossip',
   'bootstrap',
   'voters',
+  'voter',
   'storage',
   'metadata',
   'election',
@@ -75,6 +76,7 @@ function resolveAll(options: PeerOptions): ResolvedOptions {
     gossip: resolveGossip(options.gossip),
     bootstrap: resolveBootstrap(options.bootstrap),
     voters: resolveVoters(options),
+    ...resolveVoter(options),
     storage: resolveStorage(options.storage),
     metadata: options.metadata === undefined ? undefined : encodeMetadata(options.metadata),
     algorithm: resolveElection(options.election),
@@ -200,6 +202,14 @@ function resolveVoters({ voters, bootstrap }: PeerOptions): number {
   if (voters !== undefined) return requireVoterCount('voters', voters)
   const expect = bootstrap?.expect ?? 0
   return Math.max(defaultVoters, expect % 2 === 0 ? expect + 1 : expect)
+}
+
+function resolveVoter({ voter = true, bootstrap }: PeerOptions): Pick<ResolvedOptions, 'voter'> {
+  requireRule('voter', voter, typeof voter === 'boolean', 'true or false')
+  if (voter) return {}
+  const rule = 'left out with voter: false, because an observer only joins a cluster'
+  requireRule('bootstrap', bootstrap, bootstrap === undefined, rule)
+  return { voter }
 }
 
 function resolveStorage(storage: PeerOptions['storage']): ResolvedOptions['storage'] {

@@ -5,6 +5,7 @@
  */
 import type { Clock } from '@quorate/kernel'
 import type { Cursor, KeyValue, WatchBatch } from '@quorate/replicated-state'
+import type { Features } from '../admin/features.ts'
 import type { ClusterView } from '../host/peer-host.ts'
 import { copyOfKey } from './copies.ts'
 import {
@@ -47,13 +48,22 @@ export interface LocalState {
 export class State {
   readonly local: LocalState
   readonly session: Session
+  /** The same object as `peer.features`. */
+  readonly features: Features
   readonly #cluster: ClusterView
   readonly #requests: Requests
   readonly #watches = new Set<Watch>()
   readonly #line: WatchScheduler
   #isStopped = false
 
-  constructor(cluster: ClusterView, requests: Requests, session: Session, clock: Clock) {
+  constructor(
+    cluster: ClusterView,
+    requests: Requests,
+    session: Session,
+    clock: Clock,
+    features: Features,
+  ) {
+    this.features = features
     this.#cluster = cluster
     this.#line = new WatchScheduler(clock)
     this.#requests = requests

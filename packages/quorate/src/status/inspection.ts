@@ -1,6 +1,7 @@
 /** The result of `peer.inspect()`. docs/reference/events-and-metrics.md describes each field. */
 import type { Role } from '@quorate/election'
-import type { Address, PeerId, Term } from '@quorate/kernel'
+import type { Address, PeerId, Term, Timing } from '@quorate/kernel'
+import type { Limits } from '@quorate/replicated-state'
 import type { Leader } from '../events.ts'
 import type { PeerHost } from '../host/peer-host.ts'
 import type { Member } from '../state/copies.ts'
@@ -24,6 +25,10 @@ export interface Inspection {
   readonly leader: Leader | undefined
   readonly voters: readonly PeerId[]
   readonly votersWanted: number | undefined
+  /** The features that the cluster has enabled. */
+  readonly features: readonly string[]
+  /** The timing and limits that this peer runs with. */
+  readonly settings: { readonly timing: Timing; readonly limits: Limits }
   readonly quorum: {
     readonly isAvailable: boolean
     /** The earlier name of `isAvailable`; it always has the same value. */
@@ -67,7 +72,7 @@ export interface InspectionSources {
 /** Builds the document that `peer.inspect()` returns. */
 export function inspect(sources: InspectionSources): Inspection {
   const { peer, host, session, clusterName, hasDiskSpace, marks } = sources
-  const { membership, election, state, clusterId, watches } = host.cluster
+  const { membership, election, state, clusterId, watches, settings } = host.cluster
   const { isAvailable, isThere, voters, missing } = peer.quorum
   return {
     id: peer.id,
@@ -80,6 +85,8 @@ export function inspect(sources: InspectionSources): Inspection {
     leader: peer.leader,
     voters: idsOf(voters),
     votersWanted: state.configuration?.seats,
+    features: [...settings.features],
+    settings: { timing: { ...settings.timing }, limits: { ...settings.limits } },
     quorum: {
       isAvailable,
       isThere,

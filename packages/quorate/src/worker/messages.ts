@@ -1,6 +1,6 @@
 /** The messages between a peer's main thread and its worker thread. They arrive in order. */
 
-import type { ClusterCommand, ClusterNotice } from '@quorate/cluster'
+import type { ClusterCommand, ClusterNotice, SettingsView } from '@quorate/cluster'
 import type { Role } from '@quorate/election'
 import type { Address, Instant, PeerId, Secrets, Term } from '@quorate/kernel'
 import type { Member } from '@quorate/membership'
@@ -89,6 +89,7 @@ export interface View {
   readonly missingVoters: readonly PeerId[]
   readonly unansweredAddresses: readonly string[]
   readonly canMeetAnybody: boolean
+  readonly settings?: SettingsView
 }
 
 export interface ChangedMembers {

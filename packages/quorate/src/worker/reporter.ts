@@ -123,6 +123,10 @@ export class Reporter {
       case 'readable':
       case 'read-refused':
       case 'seats-set':
+      case 'settings-answer':
+      case 'settings-adopted':
+      case 'recovery-answer':
+      case 'recovery-asked':
       case 'transfer':
       case 'left':
       case 'refused':
@@ -343,6 +347,10 @@ function isKept(type: SerializedNotice['type']): boolean {
     'readable',
     'read-refused',
     'seats-set',
+    'settings-answer',
+    'settings-adopted',
+    'recovery-answer',
+    'recovery-asked',
     'transfer',
     'left',
     'echo',

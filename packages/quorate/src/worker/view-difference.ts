@@ -31,6 +31,7 @@ export class ViewDifference {
       missingVoters,
       unansweredAddresses,
       canMeetAnybody,
+      settings: this.#cluster.settings,
     }
     if (this.#view !== undefined && isSame(view, this.#view)) return undefined
     this.#view = view
@@ -64,6 +65,7 @@ function isSame(a: View, b: View): boolean {
   return (
     a.term === b.term &&
     a.leader === b.leader &&
+    a.settings === b.settings &&
     a.role === b.role &&
     a.clusterId === b.clusterId &&
     a.canMeetAnybody === b.canMeetAnybody &&

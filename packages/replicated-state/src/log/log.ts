@@ -65,6 +65,18 @@ export class Log {
     return before < 0 ? 0 : (this.#configurations[before + 1]?.index ?? 0)
   }
 
+  /** The index of the first entry after `index` that changes the settings; Infinity if none does. */
+  settingsChangeAfter(index: number): number {
+    if (this.configurationIndex <= index) return Number.POSITIVE_INFINITY
+    let before: Uint8Array | undefined
+    for (const at of this.#configurations) {
+      const { settings } = at.configuration
+      if (at.index > index && before !== undefined && !areEqual(before, settings)) return at.index
+      before = settings
+    }
+    return Number.POSITIVE_INFINITY
+  }
+
   /** The term at `index`; undefined below the base and above the last entry. */
   term(index: number): Term | undefined {
     if (index === this.#base.index) return this.#base.term
@@ -150,4 +162,8 @@ export class Log {
   #end(index: number): number {
     return this.#entries.bytesBefore(index - this.#base.index)
   }
+}
+
+function areEqual(a: Uint8Array, b: Uint8Array): boolean {
+  return a.length === b.length && a.every((byte, i) => byte === b[i])
 }

@@ -260,6 +260,15 @@ export class Leader {
     this.#configure({ ...configuration, seats })
   }
 
+  /** Replaces the settings, unless the request is based on an old configuration. */
+  setSettings(settings: Uint8Array, above: number): void {
+    const { log } = this.#options.store
+    if (log.configuration === undefined || log.configurationIndex !== above) return
+    if (!this.mayReconfigure) return
+    this.#options.outbox.mark('settings-changed')
+    this.#configure({ ...log.configuration, settings })
+  }
+
   /** The index up to which a peer has stored the log, as far as this leader knows. */
   stored(peer: PeerId): number {
     return this.#replication.match(peer)

@@ -213,7 +213,10 @@ export class Replication {
     const previousIndex = progress.next - 1
     const previousTerm = log.term(previousIndex) as number
     const probe = progress.isProbing
-    const maxCount = Math.min(maxEntriesPerMessage, lastToSend(store) - previousIndex)
+    // A peer drops a message with an unknown kind of entry. So a message ends with the entry that
+    // enables a feature, which a peer of an earlier release must read to learn why it cannot go on.
+    const last = Math.min(lastToSend(store), log.settingsChangeAfter(previousIndex))
+    const maxCount = Math.min(maxEntriesPerMessage, last - previousIndex)
     // Late entries may still be in flight, and sending them again would only add to the delay.
     const entries = progress.isLate ? [] : log.slice(progress.next, targetMessageBytes, maxCount)
     this.#options.outbox.send(peer, {

@@ -5,7 +5,7 @@
  */
 import type { Algorithm } from '@quorate/election'
 import { lanTiming, seededRandom, type Timing } from '@quorate/kernel'
-import { defaultLimits } from '@quorate/replicated-state'
+import { defaultLimits, type Feature } from '@quorate/replicated-state'
 import type { DiskKind } from '../world/disk.ts'
 import type { World } from '../world/world.ts'
 
@@ -93,6 +93,11 @@ export interface Plan {
   /** Priorities in peer order. Missing ones are 0, and in half of the seeds all are missing. */
   readonly priorities: readonly number[]
   readonly timing: Timing
+  /**
+   * The features that the peers support. Gossiping them changes every trace, so there are none
+   * unless the run needs them.
+   */
+  readonly features?: readonly Feature[] | undefined
   /** How long faults occur. */
   readonly safetyMs: number
   /** How long the cluster has to recover after the faults end. */

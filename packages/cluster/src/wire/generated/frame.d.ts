@@ -54,6 +54,9 @@ export interface Tags {
     lost: boolean;
     boot: number;
     slowSyncMs: number;
+    features: number;
+    observer: boolean;
+    reconfiguredTimeoutMs: number;
 }
 export declare namespace Tags {
     const codec: () => Codec<Tags, Partial<Tags>>;
@@ -77,6 +80,8 @@ export interface Settings {
     transactionSteps: number;
     transactionBytes: number;
     storeBytes: number;
+    features: string[];
+    formerSessionTimeoutMs: number;
 }
 export declare namespace Settings {
     const codec: () => Codec<Settings, Partial<Settings>>;

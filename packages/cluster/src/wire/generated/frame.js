@@ -334,6 +334,18 @@ export var Tags;
                     w.uint32(104);
                     w.uint32(obj.slowSyncMs);
                 }
+                if ((obj.features != null && obj.features !== 0)) {
+                    w.uint32(112);
+                    w.uint32(obj.features);
+                }
+                if ((obj.observer != null && obj.observer !== false)) {
+                    w.uint32(120);
+                    w.bool(obj.observer);
+                }
+                if ((obj.reconfiguredTimeoutMs != null && obj.reconfiguredTimeoutMs !== 0)) {
+                    w.uint32(128);
+                    w.uint32(obj.reconfiguredTimeoutMs);
+                }
                 if (opts.lengthDelimited !== false) {
                     w.ldelim();
                 }
@@ -351,7 +363,10 @@ export var Tags;
                     forwarded: false,
                     lost: false,
                     boot: 0,
-                    slowSyncMs: 0
+                    slowSyncMs: 0,
+                    features: 0,
+                    observer: false,
+                    reconfiguredTimeoutMs: 0
                 };
                 const end = length == null ? reader.len : reader.pos + length;
                 while (reader.pos < end) {
@@ -407,6 +422,18 @@ export var Tags;
                         }
                         case 13: {
                             obj.slowSyncMs = reader.uint32();
+                            break;
+                        }
+                        case 14: {
+                            obj.features = reader.uint32();
+                            break;
+                        }
+                        case 15: {
+                            obj.observer = reader.bool();
+                            break;
+                        }
+                        case 16: {
+                            obj.reconfiguredTimeoutMs = reader.uint32();
                             break;
                         }
                         default: {
@@ -502,6 +529,16 @@ export var Settings;
                     w.uint32(128);
                     w.uint32(obj.storeBytes);
                 }
+                if (obj.features != null && obj.features.length > 0) {
+                    for (const value of obj.features) {
+                        w.uint32(138);
+                        w.string(value);
+                    }
+                }
+                if ((obj.formerSessionTimeoutMs != null && obj.formerSessionTimeoutMs !== 0)) {
+                    w.uint32(145);
+                    w.double(obj.formerSessionTimeoutMs);
+                }
                 if (opts.lengthDelimited !== false) {
                     w.ldelim();
                 }
@@ -522,7 +559,9 @@ export var Settings;
                     valueBytes: 0,
                     transactionSteps: 0,
                     transactionBytes: 0,
-                    storeBytes: 0
+                    storeBytes: 0,
+                    features: [],
+                    formerSessionTimeoutMs: 0
                 };
                 const end = length == null ? reader.len : reader.pos + length;
                 while (reader.pos < end) {
@@ -590,6 +629,17 @@ export var Settings;
                         }
                         case 16: {
                             obj.storeBytes = reader.uint32();
+                            break;
+                        }
+                        case 17: {
+                            if (opts.limits?.features != null && obj.features.length === opts.limits.features) {
+                                throw new MaxLengthError('Decode error - repeated field "features" had too many elements');
+                            }
+                            obj.features.push(reader.string());
+                            break;
+                        }
+                        case 18: {
+                            obj.formerSessionTimeoutMs = reader.double();
                             break;
                         }
                         default: {

@@ -4,8 +4,8 @@
  * synchronous, and match those of a peer without a worker.
  */
 
-import { limitsOf } from '@quorate/cluster'
-import type { PeerId } from '@quorate/kernel'
+import { limitsOf, type SettingsView } from '@quorate/cluster'
+import { lanTiming, type PeerId } from '@quorate/kernel'
 import type { Member } from '@quorate/membership'
 import {
   type Configuration,
@@ -32,7 +32,8 @@ const nothingSeen: View = {
 }
 
 export class Mirror implements ClusterView {
-  readonly limits: Limits
+  /** Stands in until the first view arrives, which is before the application gets the peer. */
+  readonly #initial: SettingsView
   readonly watches = new WatchHub({ revision: 0 })
   readonly state: ClusterView['state']
   readonly membership: ClusterView['membership']
@@ -46,7 +47,8 @@ export class Mirror implements ClusterView {
 
   /** `limits` are the limits on this peer's operations. */
   constructor(limits: Limits) {
-    this.limits = limits
+    const { sessionTimeoutMs: maxSessionTimeoutMs, driftBound: minDriftBound } = lanTiming
+    this.#initial = { timing: lanTiming, limits, features: [], maxSessionTimeoutMs, minDriftBound }
     this.state = this.#stateView()
     this.membership = {
       members: () => {
@@ -61,6 +63,14 @@ export class Mirror implements ClusterView {
   /** The latest view from the worker. */
   get view(): View {
     return this.#view
+  }
+
+  get settings(): SettingsView {
+    return this.#view.settings ?? this.#initial
+  }
+
+  get limits(): Limits {
+    return this.settings.limits
   }
 
   get election(): ClusterView['election'] {

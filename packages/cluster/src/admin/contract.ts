@@ -1,0 +1,32 @@
+/** The commands and notices of administrative requests. */
+import type { PeerId } from '@quorate/kernel'
+import type { SettingsChange } from '../settings.ts'
+
+/** The result of a forced recovery, or why the peer refused it. */
+export type RecoveryOutcome =
+  | { readonly cluster: string; readonly epoch: number }
+  | { readonly reason: string; readonly text: string }
+
+export type AdminCommand =
+  /** Changes the cluster's settings. Ends in a `settings-answer` notice. */
+  | { readonly type: 'change-settings'; readonly id: number; readonly change: SettingsChange }
+  /** Asks a member for a forced recovery. Ends in a `recovery-answer` notice. */
+  | { readonly type: 'ask-recovery'; readonly id: number; readonly peer: PeerId }
+  /** Cancels either request. It may still take effect. */
+  | { readonly type: 'withdraw-request'; readonly id: number }
+  /** Answers a `recovery-asked` notice. */
+  | { readonly type: 'answer-recovery'; readonly key: string; readonly outcome: RecoveryOutcome }
+
+export type AdminNotice =
+  /** The change is applied here if `lacking` is empty. Otherwise those peers lack its feature. */
+  | { readonly type: 'settings-answer'; readonly id: number; readonly lacking: readonly PeerId[] }
+  | { readonly type: 'recovery-answer'; readonly id: number; readonly outcome: RecoveryOutcome }
+  /** Another peer asks this one for a forced recovery, or cancels that request. */
+  | {
+      readonly type: 'recovery-asked'
+      readonly key: string
+      readonly from: PeerId
+      readonly isCancelled: boolean
+    }
+  /** This peer uses the cluster's settings instead of its options, which differ as described. */
+  | { readonly type: 'settings-adopted'; readonly difference: string }

@@ -1,0 +1,279 @@
+// Generated from ../admin.proto by `npm run generate`. Do not edit.
+import { decodeMessage, encodeMessage } from '@quorate/kernel';
+import { message } from 'protons-runtime';
+const nothing = new Uint8Array(0);
+export var AdminMessage;
+(function (AdminMessage) {
+    let _codec;
+    AdminMessage.codec = () => {
+        if (_codec == null) {
+            _codec = message((obj, w, opts = {}) => {
+                if (opts.lengthDelimited !== false) {
+                    w.fork();
+                }
+                if (obj.setSettings != null) {
+                    w.uint32(10);
+                    SetSettings.codec().encode(obj.setSettings, w);
+                }
+                if (obj.recover != null) {
+                    w.uint32(18);
+                    Recover.codec().encode(obj.recover, w);
+                }
+                if (obj.recoveryReply != null) {
+                    w.uint32(26);
+                    RecoveryReply.codec().encode(obj.recoveryReply, w);
+                }
+                if (opts.lengthDelimited !== false) {
+                    w.ldelim();
+                }
+            }, (reader, length, opts = {}) => {
+                const obj = {};
+                const end = length == null ? reader.len : reader.pos + length;
+                while (reader.pos < end) {
+                    const tag = reader.uint32();
+                    switch (tag >>> 3) {
+                        case 1: {
+                            obj.setSettings = SetSettings.codec().decode(reader, reader.uint32(), {
+                                limits: opts.limits?.setSettings
+                            });
+                            break;
+                        }
+                        case 2: {
+                            obj.recover = Recover.codec().decode(reader, reader.uint32(), {
+                                limits: opts.limits?.recover
+                            });
+                            break;
+                        }
+                        case 3: {
+                            obj.recoveryReply = RecoveryReply.codec().decode(reader, reader.uint32(), {
+                                limits: opts.limits?.recoveryReply
+                            });
+                            break;
+                        }
+                        default: {
+                            reader.skipType(tag & 7);
+                            break;
+                        }
+                    }
+                }
+                return obj;
+            });
+        }
+        return _codec;
+    };
+    function encode(obj) {
+        return encodeMessage(obj, AdminMessage.codec());
+    }
+    AdminMessage.encode = encode;
+    function decode(buf, opts) {
+        return decodeMessage(buf, AdminMessage.codec(), opts);
+    }
+    AdminMessage.decode = decode;
+})(AdminMessage || (AdminMessage = {}));
+export var SetSettings;
+(function (SetSettings) {
+    let _codec;
+    SetSettings.codec = () => {
+        if (_codec == null) {
+            _codec = message((obj, w, opts = {}) => {
+                if (opts.lengthDelimited !== false) {
+                    w.fork();
+                }
+                if ((obj.settings != null && obj.settings.byteLength > 0)) {
+                    w.uint32(10);
+                    w.bytes(obj.settings);
+                }
+                if ((obj.above != null && obj.above !== 0)) {
+                    w.uint32(16);
+                    w.uint64Number(obj.above);
+                }
+                if ((obj.cluster != null && obj.cluster !== '')) {
+                    w.uint32(26);
+                    w.string(obj.cluster);
+                }
+                if (opts.lengthDelimited !== false) {
+                    w.ldelim();
+                }
+            }, (reader, length, opts = {}) => {
+                const obj = {
+                    settings: nothing,
+                    above: 0,
+                    cluster: ''
+                };
+                const end = length == null ? reader.len : reader.pos + length;
+                while (reader.pos < end) {
+                    const tag = reader.uint32();
+                    switch (tag >>> 3) {
+                        case 1: {
+                            obj.settings = reader.bytes();
+                            break;
+                        }
+                        case 2: {
+                            obj.above = reader.uint64Number();
+                            break;
+                        }
+                        case 3: {
+                            obj.cluster = reader.string();
+                            break;
+                        }
+                        default: {
+                            reader.skipType(tag & 7);
+                            break;
+                        }
+                    }
+                }
+                return obj;
+            });
+        }
+        return _codec;
+    };
+    function encode(obj) {
+        return encodeMessage(obj, SetSettings.codec());
+    }
+    SetSettings.encode = encode;
+    function decode(buf, opts) {
+        return decodeMessage(buf, SetSettings.codec(), opts);
+    }
+    SetSettings.decode = decode;
+})(SetSettings || (SetSettings = {}));
+export var Recover;
+(function (Recover) {
+    let _codec;
+    Recover.codec = () => {
+        if (_codec == null) {
+            _codec = message((obj, w, opts = {}) => {
+                if (opts.lengthDelimited !== false) {
+                    w.fork();
+                }
+                if ((obj.id != null && obj.id !== '')) {
+                    w.uint32(10);
+                    w.string(obj.id);
+                }
+                if ((obj.isCancelled != null && obj.isCancelled !== false)) {
+                    w.uint32(16);
+                    w.bool(obj.isCancelled);
+                }
+                if (opts.lengthDelimited !== false) {
+                    w.ldelim();
+                }
+            }, (reader, length, opts = {}) => {
+                const obj = {
+                    id: '',
+                    isCancelled: false
+                };
+                const end = length == null ? reader.len : reader.pos + length;
+                while (reader.pos < end) {
+                    const tag = reader.uint32();
+                    switch (tag >>> 3) {
+                        case 1: {
+                            obj.id = reader.string();
+                            break;
+                        }
+                        case 2: {
+                            obj.isCancelled = reader.bool();
+                            break;
+                        }
+                        default: {
+                            reader.skipType(tag & 7);
+                            break;
+                        }
+                    }
+                }
+                return obj;
+            });
+        }
+        return _codec;
+    };
+    function encode(obj) {
+        return encodeMessage(obj, Recover.codec());
+    }
+    Recover.encode = encode;
+    function decode(buf, opts) {
+        return decodeMessage(buf, Recover.codec(), opts);
+    }
+    Recover.decode = decode;
+})(Recover || (Recover = {}));
+export var RecoveryReply;
+(function (RecoveryReply) {
+    let _codec;
+    RecoveryReply.codec = () => {
+        if (_codec == null) {
+            _codec = message((obj, w, opts = {}) => {
+                if (opts.lengthDelimited !== false) {
+                    w.fork();
+                }
+                if ((obj.id != null && obj.id !== '')) {
+                    w.uint32(10);
+                    w.string(obj.id);
+                }
+                if ((obj.cluster != null && obj.cluster !== '')) {
+                    w.uint32(18);
+                    w.string(obj.cluster);
+                }
+                if ((obj.epoch != null && obj.epoch !== 0)) {
+                    w.uint32(24);
+                    w.uint32(obj.epoch);
+                }
+                if ((obj.reason != null && obj.reason !== '')) {
+                    w.uint32(34);
+                    w.string(obj.reason);
+                }
+                if ((obj.text != null && obj.text !== '')) {
+                    w.uint32(42);
+                    w.string(obj.text);
+                }
+                if (opts.lengthDelimited !== false) {
+                    w.ldelim();
+                }
+            }, (reader, length, opts = {}) => {
+                const obj = {
+                    id: '',
+                    cluster: '',
+                    epoch: 0,
+                    reason: '',
+                    text: ''
+                };
+                const end = length == null ? reader.len : reader.pos + length;
+                while (reader.pos < end) {
+                    const tag = reader.uint32();
+                    switch (tag >>> 3) {
+                        case 1: {
+                            obj.id = reader.string();
+                            break;
+                        }
+                        case 2: {
+                            obj.cluster = reader.string();
+                            break;
+                        }
+                        case 3: {
+                            obj.epoch = reader.uint32();
+                            break;
+                        }
+                        case 4: {
+                            obj.reason = reader.string();
+                            break;
+                        }
+                        case 5: {
+                            obj.text = reader.string();
+                            break;
+                        }
+                        default: {
+                            reader.skipType(tag & 7);
+                            break;
+                        }
+                    }
+                }
+                return obj;
+            });
+        }
+        return _codec;
+    };
+    function encode(obj) {
+        return encodeMessage(obj, RecoveryReply.codec());
+    }
+    RecoveryReply.encode = encode;
+    function decode(buf, opts) {
+        return decodeMessage(buf, RecoveryReply.codec(), opts);
+    }
+    RecoveryReply.decode = decode;
+})(RecoveryReply || (RecoveryReply = {}));

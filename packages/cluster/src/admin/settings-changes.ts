@@ -1,0 +1,117 @@
+/**
+ * Changes the cluster's settings through the log. The requesting peer applies its change to the
+ * last configuration that it has applied, and the leader accepts the result only on top of that
+ * configuration. So a late duplicate changes nothing, and the voters whose support was checked are
+ * the ones that must store the entry. A request is repeated until this peer has applied the change.
+ */
+import type { Election } from '@quorate/election'
+import { earliest, type Instant, type PeerId, type Timing } from '@quorate/kernel'
+import type { Membership } from '@quorate/membership'
+import { maxSettingsBytes, type ReplicatedState } from '@quorate/replicated-state'
+import { equals } from 'uint8arrays/equals'
+import type { StepContext } from '../routing/step-context.ts'
+import {
+  changeSettings,
+  decodeSettings,
+  type SettingsChange,
+  withoutFormerTimeout,
+} from '../settings.ts'
+import { peersLacking } from './feature-support.ts'
+import type { AdminMessage, SetSettings } from './generated/admin.js'
+
+export interface AdminOptions {
+  readonly id: PeerId
+  readonly timing: Timing
+  readonly membership: Membership
+  readonly election: Election
+  readonly state: ReplicatedState
+  readonly context: StepContext
+  /** Sends a message if a link is open, and otherwise asks for a link. */
+  readonly send: (to: PeerId, message: Partial<AdminMessage>, now: Instant) => void
+}
+
+type Applied = NonNullable<ReplicatedState['appliedConfiguration']>
+
+const heartbeatsPerRetry = 4
+
+export class SettingsChanges {
+  readonly #options: AdminOptions
+  readonly #requests = new Map<number, SettingsChange>()
+  #askAt: Instant = Number.NEGATIVE_INFINITY
+  #askedAbove = 0
+  /** At a leader: when the grants under the former session timeout of these settings have ended. */
+  #former: { readonly term: number; readonly settings: Uint8Array; at: Instant } | undefined
+
+  constructor(options: AdminOptions) {
+    this.#options = options
+  }
+
+  ask(id: number, change: SettingsChange): void {
+    this.#requests.set(id, change)
+    this.#askAt = Number.NEGATIVE_INFINITY
+  }
+
+  withdraw(id: number): void {
+    this.#requests.delete(id)
+  }
+
+  onRequest({ settings, above, cluster }: SetSettings): void {
+    const { state, context } = this.#options
+    if (cluster !== state.configuration?.foundingId) return context.mark('frame-of-other-cluster')
+    const isReadable = settings.length <= maxSettingsBytes && decodeSettings(settings) !== undefined
+    if (!isReadable) return context.mark('message-unreadable')
+    context.to('state', { type: 'set-settings', settings, above })
+  }
+
+  deadline(): Instant | undefined {
+    return earliest(this.#requests.size > 0 ? this.#askAt : undefined, this.#former?.at)
+  }
+
+  work(now: Instant): void {
+    const applied = this.#options.state.appliedConfiguration
+    if (applied !== undefined) this.#dropFormerTimeout(applied, now)
+    if (this.#requests.size === 0) return
+    if (now < this.#askAt && (applied?.index ?? 0) === this.#askedAbove) return
+    this.#askAt = now + heartbeatsPerRetry * this.#options.timing.beatMs
+    this.#askedAbove = applied?.index ?? 0
+    if (applied === undefined) return
+    for (const [id, change] of this.#requests) this.#advance(id, change, applied, now)
+  }
+
+  #advance(id: number, change: SettingsChange, applied: Applied, now: Instant): void {
+    const { id: self, membership, state, election, context, send } = this.#options
+    const { settings: before, foundingId: cluster } = applied.configuration
+    const settings = changeSettings(before, change) as Uint8Array<ArrayBuffer>
+    const isEnabled = decodeSettings(before)?.features.includes(change.feature) === true
+    const lacking = isEnabled ? [] : peersLacking(change.feature, membership, state)
+    if (lacking.length > 0 || equals(settings, before)) {
+      this.#requests.delete(id)
+      return context.push({ type: 'settings-answer', id, lacking })
+    }
+    const setSettings = { settings, above: applied.index, cluster }
+    if (election.leader === self) this.onRequest(setSettings)
+    else if (election.leader !== undefined) send(election.leader, { setSettings }, now)
+  }
+
+  /**
+   * After the session timeout was shortened, leaders keep expiring sessions by the former one. A
+   * leader that has granted only the new timeout for that long knows that all earlier grants have
+   * run out, also those of earlier leaders (S2).
+   */
+  #dropFormerTimeout({ index, configuration: { settings } }: Applied, now: Instant): void {
+    const { state, election, timing, context } = this.#options
+    const agreed = state.leading?.isReady === true ? decodeSettings(settings) : undefined
+    if (agreed === undefined || agreed.maxSessionTimeoutMs === agreed.timing.sessionTimeoutMs) {
+      this.#former = undefined
+      return
+    }
+    const { term } = election
+    if (this.#former?.term !== term || !equals(this.#former.settings, settings)) {
+      this.#former = { term, settings, at: now + agreed.maxSessionTimeoutMs }
+    }
+    if (now < this.#former.at) return
+    this.#former.at = now + heartbeatsPerRetry * timing.beatMs
+    const next = withoutFormerTimeout(settings)
+    context.to('state', { type: 'set-settings', settings: next, above: index })
+  }
+}
