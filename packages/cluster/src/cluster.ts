@@ -36,6 +36,7 @@ import {
 import { Admin } from './admin/admin.ts'
 import { CurrentSettings, isReconfigured, type SettingsView } from './admin/current-settings.ts'
 import { featureBits } from './admin/feature-support.ts'
+import { AutoBootstrap } from './auto/auto-bootstrap.ts'
 import { Autopilot } from './autopilot/autopilot.ts'
 import { Connections } from './connections/connections.ts'
 import type { ClusterEffect, ClusterInput, ClusterOptions } from './contract.ts'
@@ -58,6 +59,7 @@ import {
   encodeSettings,
   recoveredSettings,
 } from './settings.ts'
+import { isCensus } from './wire/census.ts'
 import type { Detour } from './wire/generated/frame.js'
 
 export class Cluster implements Machine<ClusterInput, ClusterEffect> {
@@ -70,6 +72,7 @@ export class Cluster implements Machine<ClusterInput, ClusterEffect> {
   readonly #current: CurrentSettings
   readonly #admin: Admin
   readonly #founding: Founding | undefined
+  readonly #auto: AutoBootstrap
   readonly #autopilot: Autopilot
   readonly #rebootstrapGuard: RebootstrapGuard
   readonly #connections: Connections
@@ -82,6 +85,8 @@ export class Cluster implements Machine<ClusterInput, ClusterEffect> {
   /** Only at a peer that may bootstrap with others, and only until it has a log. */
   #guard: BootstrapGuard | undefined
   #shutdown: Shutdown | undefined
+  /** Whether the watches still hold the history of an abandoned cluster. */
+  #hasAbandoned = false
 
   constructor(ports: Ports, options: ClusterOptions) {
     const { id, boot, isForwarded = false } = ports
@@ -89,7 +94,10 @@ export class Cluster implements Machine<ClusterInput, ClusterEffect> {
     this.#bootCounter = boot.counter
     const { isDurable } = ports.storage
     const { algorithm = 'bully', bootstrap, voters = 5, limits = defaultLimits } = options
-    const { features: supported = features, adoptsSettings: alwaysAdopts = false } = options
+    const isAuto = bootstrap === 'auto'
+    const expect = isAuto ? undefined : bootstrap?.expect
+    const { features: supported = features, adoptsSettings: alwaysAdopts = isAuto } = options
+    assert(!isAuto || ports.list !== undefined, "bootstrap 'auto' needs a list of replicas")
     const isObserver = options.voter === false
     assert(!isObserver || bootstrap === undefined, 'an observer does not bootstrap')
     const given = { timing: options.timing, limits }
@@ -114,8 +122,8 @@ export class Cluster implements Machine<ClusterInput, ClusterEffect> {
     const { transport = 'tcp', priority = 0, allow } = options
     const own = { transport, isDurable, priority, isForwarded, boot: boot.counter }
     const admits = (peer: PeerId) => allow === undefined || allow.includes(peer)
-    const abilities = { featureBits: featureBits(supported), isObserver }
-    this.standing = new LocalStatus(id, bootstrap?.expect, { ...own, ...abilities }, admits)
+    const abilities = { featureBits: featureBits(supported), isObserver, isAuto }
+    this.standing = new LocalStatus(id, expect, { ...own, ...abilities }, admits)
     this.#connections = new Connections({
       id,
       timing,
@@ -136,7 +144,17 @@ export class Cluster implements Machine<ClusterInput, ClusterEffect> {
       ...shared,
       looksAround: options.looksAround !== false,
     })
-    if (ports.prober !== undefined && (bootstrap?.expect ?? 1) > 1) {
+    const { address, random, list, storage } = ports
+    this.#auto = new AutoBootstrap({
+      ...shared,
+      ports: { id, address, boot, random, list, storage },
+      name: options.cluster,
+      mode: isAuto ? 'auto' : expect === undefined ? 'join' : 'expect',
+      settings: this.#settings,
+      maxSessionTimeoutMs: () => this.settings.maxSessionTimeoutMs,
+      context: this.#context,
+    })
+    if (ports.prober !== undefined && (expect ?? 1) > 1) {
       this.#guard = new BootstrapGuard({ address: ports.address, cluster: options.cluster, timing })
     }
   }
@@ -164,6 +182,16 @@ export class Cluster implements Machine<ClusterInput, ClusterEffect> {
     return this.#guard?.unanswered ?? []
   }
 
+  /** When this peer's lease and session end at the latest, because it may have been delisted. */
+  get holdsUntil(): Instant {
+    return this.#auto.holdsUntil
+  }
+
+  /** What `bootstrap: 'auto'` is waiting for; undefined if nothing. */
+  get waitReason(): string | undefined {
+    return this.#auto.waitReason
+  }
+
   /** Whether there is a live member that this peer could open a link to. */
   get canMeetAnybody(): boolean {
     return this.standing.canMeetAnybody(this.membership.members())
@@ -175,7 +203,11 @@ export class Cluster implements Machine<ClusterInput, ClusterEffect> {
   }
 
   step(input: ClusterInput, now: Instant): readonly ClusterEffect[] {
+    this.#auto.begin(now)
+    this.#drain(now)
     this.#on(input, now)
+    this.#drain(now)
+    this.#auto.work()
     this.#drain(now)
     this.#context.toAll(this.#autopilot.work(now, this.#shutdown !== undefined))
     this.#context.toAll(this.#rebootstrapGuard.work())
@@ -194,6 +226,7 @@ export class Cluster implements Machine<ClusterInput, ClusterEffect> {
       this.#connections.deadline(),
       this.#shutdown?.deadline(),
       this.#autopilot.deadline(),
+      this.#auto.deadline,
       this.#admin.deadline(),
       this.#current.deadline,
       this.#rebootstrapGuard.deadline,
@@ -211,6 +244,7 @@ export class Cluster implements Machine<ClusterInput, ClusterEffect> {
         return this.#onTick(now)
       case 'resumed':
         this.#context.mark('suspension-noticed')
+        this.#auto.resumed(input.lostMs)
         this.#context.to('election', { type: 'resumed' })
         return this.#context.to('state', input)
       case 'flush':
@@ -223,7 +257,10 @@ export class Cluster implements Machine<ClusterInput, ClusterEffect> {
       case 'looking-up':
         this.#rebootstrapGuard.lookUp(input.isOver, now)
         return this.#updateStatus(now)
+      case 'listed':
+        return this.#auto.onReading(input)
       case 'datagram':
+        if (isCensus(input.bytes)) return this.#auto.onDatagram(input.from, input.bytes)
         return this.#onMembershipMessage(input, now)
       case 'discovered':
         if (this.#guard?.add(input.address, now) === true) this.#updateStatus(now)
@@ -262,6 +299,7 @@ export class Cluster implements Machine<ClusterInput, ClusterEffect> {
       case 'leave':
         this.#shutdown ??= new Shutdown(now, { timing: this.#timing, retires: input.retires })
         this.standing.isRetiring = input.retires
+        this.#auto.stop()
         return this.#updateStatus(now)
       default:
         return unreachable(input)
@@ -279,6 +317,7 @@ export class Cluster implements Machine<ClusterInput, ClusterEffect> {
   #onProbed(probed: Extract<ClusterInput, { type: 'probed' }>, now: Instant): void {
     const { address, result } = probed
     this.#guard?.onProbed(probed, now)
+    this.#auto.onProbed(probed)
     // Membership may have given the address up, or may know it only from gossip.
     if (result === 'peer') this.#context.to('membership', { type: 'discovered', address })
     this.#updateStatus(now)
@@ -308,6 +347,7 @@ export class Cluster implements Machine<ClusterInput, ClusterEffect> {
     this.#context.mark('cluster-recovered')
     const settings = recoveredSettings(this.#settings, this.state.configuration.settings)
     this.#context.to('state', { type: 'recover', foundingId, settings })
+    this.#auto.onForcedRecovery()
   }
 
   /** Ticks every machine whose deadline has passed. An early tick would do nothing. */
@@ -436,6 +476,7 @@ export class Cluster implements Machine<ClusterInput, ClusterEffect> {
     const { member } = effect
     if (member.id === this.id) return
     this.#autopilot.onMember(member, now)
+    this.#auto.onMember(member)
     const isAlive = member.status === 'alive' || member.status === 'suspect'
     this.#context.to('election', { type: isAlive ? 'alive' : 'not-alive', peer: member.id })
     if (member.status === 'dead') this.#connections.recheck(member.id)
@@ -501,6 +542,8 @@ export class Cluster implements Machine<ClusterInput, ClusterEffect> {
     const { configuration, hasBegun } = this.state
     if (configuration === undefined || !hasBegun) return
     this.watches.joined(configuration.foundingId, epochOf(configuration))
+    if (this.#hasAbandoned) this.watches.installed(0)
+    this.#hasAbandoned = false
   }
 
   #onStateEffects(effects: readonly StateEffect[], now: Instant): void {
@@ -510,9 +553,15 @@ export class Cluster implements Machine<ClusterInput, ClusterEffect> {
       if (effect.type === 'applied') this.watches.applied(effect.batch)
       else if (effect.type === 'installed') this.watches.installed(effect.revision)
       else if (effect.type === 'configuration') this.#onConfiguration(effect, now)
+      else if (effect.type === 'abandoned') this.#onAbandoned(now)
       else if (effect.type === 'learners') this.#onLearners(effect.learners, now)
       else if (effect.type === 'session') this.#onSession(effect.status, now)
     }
+  }
+
+  #onAbandoned(now: Instant): void {
+    this.#hasAbandoned = true
+    this.#updateStatus(now)
   }
 
   #onLearners(learners: LocalStatus['learners'], now: Instant): void {
@@ -521,18 +570,21 @@ export class Cluster implements Machine<ClusterInput, ClusterEffect> {
   }
 
   #onSession(status: SessionStatus, now: Instant): void {
+    if (status === 'opened') this.#auto.onSessionOpened()
     if (status === 'closed' || status === 'expired') this.#shutdown?.closed(now)
   }
 
   #onConfiguration(effect: Extract<StateEffect, { type: 'configuration' }>, now: Instant): void {
     const { voters } = effect.configuration
     if (!this.#acceptSettings(effect.configuration, now)) return
+    this.#auto.onConfiguration(effect.configuration)
     this.#autopilot.onVoters(voters, now)
     // A voter must know its own log position before it campaigns.
     this.#context.to('election', { type: 'position', last: this.state.log.last })
     this.#context.toAll(this.#autopilot.newPriorities())
     this.#context.to('election', { type: 'voters', voters })
-    if (this.#shutdown === undefined) this.#context.to('state', { type: 'open-session' })
+    const wantsSession = this.#shutdown === undefined && this.#auto.mayHold
+    if (wantsSession) this.#context.to('state', { type: 'open-session' })
     this.#context.push(effect)
     this.#updateStatus(now)
   }

@@ -2,6 +2,7 @@
 import type { Algorithm, ElectionEffect, ElectionInput, FoundingInput } from '@quorate/election'
 import type {
   Address,
+  Instant,
   NetworkInput,
   PeerId,
   StorageRecord,
@@ -17,6 +18,7 @@ import type {
   StateInput,
 } from '@quorate/replicated-state'
 import type { AdminCommand, AdminNotice } from './admin/contract.ts'
+import type { ReplacedNotice } from './auto/auto-bootstrap.ts'
 import type { LinkEffect } from './connections/links.ts'
 import type { ProbeEffect } from './lifecycle/bootstrap-guard.ts'
 
@@ -42,8 +44,8 @@ export interface ClusterOptions {
   readonly algorithm?: Algorithm | undefined
   /** An integer from −100 to 100. Among voters with equal logs, the highest leads. @default 0 */
   readonly priority?: number | undefined
-  /** Bootstraps a cluster when `expect` peers with the same value see each other. */
-  readonly bootstrap?: { readonly expect: number } | undefined
+  /** Bootstraps a cluster when `expect` peers with the same value see each other. `auto` needs the port `list`. */
+  readonly bootstrap?: { readonly expect: number } | 'auto' | undefined
   /** The target number of voters for a cluster that this peer bootstraps. @default 5 */
   readonly voters?: number | undefined
   /** The limits on operations. Must be the same on all peers. @default `defaultLimits` */
@@ -95,8 +97,9 @@ export type ClusterInput =
 /** The notifications for the application, the metrics and the checkers. */
 export type ClusterNotice =
   | AdminNotice
+  | ReplacedNotice
   | Extract<StateEffect, { type: 'result' | 'readable' | 'read-refused' | 'seats-set' }>
-  | Extract<StateEffect, { type: 'applied' | 'installed' | 'session' }>
+  | Extract<StateEffect, { type: 'applied' | 'installed' | 'abandoned' | 'session' }>
   | Extract<StateEffect, { type: 'configuration' }>
   | Extract<ElectionEffect, { type: 'role' | 'leader' | 'transfer' }>
   | Extract<MembershipEffect, { type: 'member' }>
@@ -117,6 +120,7 @@ export type ClusterEffect =
   | Extract<StateEffect, { type: 'listen' }>
   | Extract<LinkEffect, { type: 'connect' | 'disconnect' | 'verify' }>
   | ProbeEffect
+  | { readonly type: 'read-list'; readonly startedAt: Instant }
   | {
       readonly type: 'persist'
       readonly number: number

@@ -83,18 +83,22 @@ export class Host {
     if (!this.cluster.election.isLeader(this.#ports.clock.now())) return false
     const { unseenMs } = this
     if (unseenMs > suspensionMs) return false
-    return this.cluster.election.isLeader(this.#ports.clock.now() + unseenMs)
+    const now = this.#ports.clock.now() + unseenMs
+    return now < this.cluster.holdsUntil && this.cluster.election.isLeader(now)
   }
 
   /** The end of the lease by this peer's clock; undefined without one. */
   get leaseUntil(): Instant | undefined {
-    return this.isLeader ? this.cluster.election.leaseUntil - this.unseenMs : undefined
+    return this.isLeader
+      ? this.#capped(this.cluster.election.leaseUntil) - this.unseenMs
+      : undefined
   }
 
   /** Whether this peer's session is certainly valid right now, according to the clocks. */
   get isSessionHeld(): boolean {
     const { unseenMs } = this
-    return this.cluster.state.session?.isAlive(this.#ports.clock.now() + unseenMs) ?? false
+    const now = this.#ports.clock.now() + unseenMs
+    return now < this.cluster.holdsUntil && (this.cluster.state.session?.isAlive(now) ?? false)
   }
 
   /**
@@ -102,19 +106,18 @@ export class Host {
    */
   get sessionDeadline(): Instant | undefined {
     const deadline = this.cluster.state.session?.deadline
-    return deadline === undefined ? undefined : deadline - this.unseenMs
+    return deadline === undefined ? undefined : this.#capped(deadline) - this.unseenMs
   }
 
   /** The lease state as of the last step. */
   get holding(): Holding {
     const { election, state } = this.cluster
     const { session } = state
-    const { leaseUntil } = election
     return {
       term: election.role === 'leader' ? election.term : 0,
-      leaseUntil,
+      leaseUntil: this.#capped(election.leaseUntil),
       session: session?.id.number ?? 0,
-      sessionUntil: session?.deadline ?? Number.NEGATIVE_INFINITY,
+      sessionUntil: this.#capped(session?.deadline ?? Number.NEGATIVE_INFINITY),
       baseline: this.#driver.baseline,
     }
   }
@@ -136,6 +139,11 @@ export class Host {
     this.#driver.stop()
   }
 
+  /** A replica holds nothing beyond the time for which it knows that it is listed. */
+  #capped(until: Instant): Instant {
+    return Math.min(until, this.cluster.holdsUntil)
+  }
+
   #perform(effect: ClusterEffect): void {
     const { streams, datagrams, clock } = this.#ports
     switch (effect.type) {
@@ -153,6 +161,8 @@ export class Host {
         return this.#ports.prober?.start(effect.address, effect.connectTimeoutMs)
       case 'end-probe':
         return this.#ports.prober?.end(effect.address)
+      case 'read-list':
+        return this.#ports.list?.read(effect.startedAt)
       case 'publish':
         return this.#ports.gossip?.publish(effect.bytes)
       case 'listen':

@@ -47,7 +47,7 @@ export function createMachines(
       ...(compaction === undefined ? {} : { compaction }),
     }),
     founding:
-      bootstrap === undefined
+      typeof bootstrap !== 'object'
         ? undefined
         : new Founding({ id, expect: bootstrap.expect, settings, random, roundMs, restored }),
   }

@@ -65,6 +65,8 @@ export type ElectionInput =
   | { readonly type: 'quiesced'; readonly target: PeerId }
   /** Whether this peer can write to storage. If it cannot, it neither votes nor campaigns. */
   | { readonly type: 'storage'; readonly hasRoom: boolean }
+  /** While this peer is not eligible, it votes but neither campaigns nor leads. */
+  | { readonly type: 'eligible'; readonly isEligible: boolean }
   /** A graceful stop: ends the lease, steps down, and never campaigns again. */
   | { readonly type: 'resign' }
 

@@ -210,6 +210,9 @@ export class Election implements Machine<ElectionInput, ElectionEffect> {
         if (input.hasRoom) this.#campaignIfLeaderless(now)
         else if (this.#role === 'candidate') this.#becomeFollower(this.term)
         break
+      case 'eligible':
+        this.#onEligible(input.isEligible, now)
+        break
       case 'resign':
         this.#onResign(now)
         break
@@ -451,8 +454,19 @@ export class Election implements Machine<ElectionInput, ElectionEffect> {
     if (!this.#voterSet.reachesMajority()) this.#stepDown('step-down-links', now)
   }
 
+  #onEligible(isEligible: boolean, now: Instant): void {
+    this.#voterSet.isEligible = isEligible
+    if (isEligible) return this.#campaignIfLeaderless(now)
+    this.#campaignPhase.pause()
+    this.#withdraw(now)
+  }
+
   #onResign(now: Instant): void {
     this.#campaign.resign()
+    this.#withdraw(now)
+  }
+
+  #withdraw(now: Instant): void {
     if (this.#leadership !== undefined) this.#stepDown('step-down-resign', now)
     else if (this.#role === 'candidate') this.#becomeFollower(this.term)
   }

@@ -16,6 +16,7 @@
  * @packageDocumentation
  */
 
+export { clockEpoch, isClockEpoch, nextEpoch, tokenOf } from './epoch.ts'
 export { assert, InvariantError, QuorateError, unreachable } from './errors.ts'
 export {
   type Address,
@@ -40,6 +41,7 @@ export type {
   TransportName,
 } from './ports/network.ts'
 export type { Ports, Secret, Secrets } from './ports/ports.ts'
+export type { ListReading, ReplicaList } from './ports/replica-list.ts'
 export type { Storage, StorageRecord, Stored } from './ports/storage.ts'
 export type { Position } from './position.ts'
 export { majority, majorityValue, type Tally, tally } from './quorum.ts'

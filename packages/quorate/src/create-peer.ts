@@ -4,7 +4,12 @@ import { detached } from './async-context.ts'
 import { onPorts } from './host/ports-host.ts'
 import { guardedLogger, processWarningLogger, warning } from './logger.ts'
 import { defaultName } from './options/default-name.ts'
-import { type PeerOptions, portsOptionsOf, type ResolvedOptions } from './options/peer-options.ts'
+import {
+  expectsOthers,
+  type PeerOptions,
+  portsOptionsOf,
+  type ResolvedOptions,
+} from './options/peer-options.ts'
 import { resolveOptions } from './options/resolve.ts'
 import { Peer } from './peer.ts'
 import { hasOtherMembers } from './status/members.ts'
@@ -39,7 +44,7 @@ async function createHere(options: ResolvedOptions): Promise<Peer> {
     secret,
     // Membership knows whether other peers exist. A single-voter bootstrap expects none.
     isAlone: () =>
-      resolved.bootstrap?.expect !== 1 &&
+      expectsOthers(resolved) &&
       peer !== undefined &&
       !hasOtherMembers(peer.members.list(), peer.id),
     warn: ({ source, error }) => log.warn({ source, err: error }, warning),

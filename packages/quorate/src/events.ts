@@ -4,6 +4,7 @@
  */
 
 import type { PeerId, Term } from '@quorate/kernel'
+import type { Cursor } from '@quorate/replicated-state'
 import { GuardedEmitter } from './guarded-emitter.ts'
 import type { Logger } from './logger.ts'
 import type { Member } from './state/copies.ts'
@@ -38,6 +39,11 @@ export interface PeerEvents {
   'session:resume': [{ id: string; deadline: number }]
   /** Everything held through this session is lost. The peer is opening a new session. */
   'session:expire': [{ id: string }]
+  /**
+   * With `bootstrap: 'auto'`, this peer has joined a cluster that replaced its previous one. Changes
+   * after `keptRevision` may be lost, even acknowledged ones. If it is 0, none of the data was kept.
+   */
+  'cluster:recover': [{ previous: Cursor; current: Cursor; keptRevision: number }]
   /** A misconfiguration keeps this peer out of the cluster. The peer keeps trying. */
   refused: [{ reason: string }]
   /**

@@ -24,8 +24,10 @@ export {
   type Secret,
   type Secrets,
   type Term,
+  tokenOf,
 } from '@quorate/kernel'
 export type { Change, Cursor, Feature, KeyValue, WatchBatch } from '@quorate/replicated-state'
+export type { ResolveFunction } from '@quorate/runtime'
 export type { Features } from './admin/features.ts'
 export type { Recovered, RecoverOptions } from './admin/recovery.ts'
 export { createPeer } from './create-peer.ts'

@@ -51,7 +51,7 @@ import { Readiness } from './status/readiness.ts'
 /** The settings that a peer needs in addition to its host. */
 export type PeerSettings = Pick<ResolvedOptions, 'cluster' | 'timing'> & {
   readonly logger?: Logger | undefined
-  readonly bootstrap?: { readonly expect: number } | undefined
+  readonly bootstrap?: ResolvedOptions['bootstrap']
 }
 
 export class Peer extends PeerEmitter {
@@ -103,7 +103,7 @@ export class Peer extends PeerEmitter {
     this.#admin = new AdminRequests((command) => this.#host.dispatch(command))
     this.features = new Features(this.#host, this.#admin)
     this.state = new State(cluster, this.#requests, this.#session, clock, this.features)
-    const expect = settings.bootstrap?.expect
+    const expect = settings.bootstrap === 'auto' ? undefined : settings.bootstrap?.expect
     const isFailureTolerant = () => toleratesFailure(this.id, cluster)
     this.#readiness = new Readiness(
       clock,
@@ -111,7 +111,8 @@ export class Peer extends PeerEmitter {
       () => cluster.canMeetAnybody,
       isFailureTolerant,
     )
-    const isWell = () => this.#readiness.hasJoined && this.#quorum.isThere
+    const isWell = () =>
+      this.#readiness.hasJoined && this.#quorum.isThere && cluster.waitReason === undefined
     this.#notReadyWarning = new NotReadyWarning({
       clock,
       problem: () => (isWell() ? undefined : notReadyReason({ id: this.id, expect, cluster })),
@@ -415,6 +416,9 @@ export class Peer extends PeerEmitter {
         return this.#onFatal(notice.error)
       case 'configuration':
         return this.#quorum.onRoom(hasDiskQuorum(this.#host.cluster))
+      case 'replaced':
+        return this.#onReplaced(notice)
+      case 'abandoned':
       case 'applied':
       case 'installed':
         return
@@ -425,6 +429,16 @@ export class Peer extends PeerEmitter {
     const text = "using the cluster's settings instead of this peer's options"
     this.#logger.warn({ peer: this.name, difference }, text)
     this.#warn(`${text}: ${difference}; update the options, or call peer.reconfigure()`)
+  }
+
+  #onReplaced({ previous, keptRevision }: Extract<ClusterNotice, { type: 'replaced' }>): void {
+    const text =
+      keptRevision === 0
+        ? "joined a newer cluster of the same name; the previous cluster's data is gone"
+        : `recovered from a lost majority; changes after revision ${keptRevision} may be lost`
+    this.#logger.warn({ peer: this.name, previous, keptRevision }, text)
+    const current = this.state.cursor
+    if (!this.emit('cluster:recover', { previous, current, keptRevision })) this.#warn(text)
   }
 
   #onStorage(lack: Error | undefined): void {

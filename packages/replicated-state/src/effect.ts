@@ -84,6 +84,8 @@ export type StateEffect =
   | { readonly type: 'applied'; readonly batch: ChangeBatch }
   /** A snapshot replaced the state, so watches must resync. */
   | { readonly type: 'installed'; readonly revision: number }
+  /** The log was discarded. The next entries or snapshot belong to another cluster. */
+  | { readonly type: 'abandoned' }
   | {
       readonly type: 'session'
       readonly status: SessionStatus

@@ -17,7 +17,12 @@ export type StateInput =
    * Unsafe forced recovery: there is no leader, and this peer starts a new cluster from its own
    * log.
    */
-  | { readonly type: 'recover'; readonly foundingId: string; readonly settings: Uint8Array }
+  | {
+      readonly type: 'recover'
+      readonly foundingId: string
+      readonly epoch?: number
+      readonly settings: Uint8Array
+    }
   /**
    * This peer abandoned the cluster it was joining before any entry arrived. It may join another.
    */
@@ -73,3 +78,7 @@ export type StateInput =
   /** Keeps a session open from now on: after an expiry, a new one is opened automatically. */
   | { readonly type: 'open-session' }
   | { readonly type: 'close-session' }
+  /** Ends the session locally, and opens none until `open-session`. Unsent operations keep waiting. */
+  | { readonly type: 'give-up-session' }
+  /** Discards the log of an in-memory peer that holds nothing, so that it can join another cluster. */
+  | { readonly type: 'abandon-cluster' }

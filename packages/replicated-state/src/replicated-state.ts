@@ -74,6 +74,8 @@ export class ReplicatedState implements Machine<StateInput, StateEffect> {
   #settledIndex = 0
   /** When to continue writing or reading a snapshot. */
   #workAt: Instant | undefined
+  /** The tree of an abandoned cluster. It serves local reads until the next cluster's data arrives. */
+  #formerTree: Tree | undefined
 
   constructor(options: ReplicatedStateOptions) {
     const { id, boot, timing, restored, gossip = false } = options
@@ -123,7 +125,7 @@ export class ReplicatedState implements Machine<StateInput, StateEffect> {
 
   /** The tree as of the last applied entry: reading it is a local read. */
   get tree(): Tree {
-    return this.#store.replica.tree
+    return this.#formerTree ?? this.#store.replica.tree
   }
 
   /** The limits on operations. Until a cluster is known, these are the highest possible limits. */
@@ -232,6 +234,10 @@ export class ReplicatedState implements Machine<StateInput, StateEffect> {
       case 'found':
       case 'recover':
         return this.#onBootstrapOrRecovery(input)
+      case 'give-up-session':
+        return this.#session.giveUp()
+      case 'abandon-cluster':
+        return this.#abandonCluster()
       case 'given-up':
         return this.#resetForNewCluster()
       case 'role':
@@ -294,6 +300,7 @@ export class ReplicatedState implements Machine<StateInput, StateEffect> {
     const now = this.#now
     const store = this.#store
     if (this.#leader !== undefined) store.commitTo(this.#leader.committedIndex())
+    if (store.appliedIndex > 0) this.#formerTree = undefined
     if (store.appliedIndex !== this.#settledIndex) {
       this.#settledIndex = store.appliedIndex
       this.#client.onApplied(store.replica.sessions, now)
@@ -417,6 +424,19 @@ export class ReplicatedState implements Machine<StateInput, StateEffect> {
         ? found(this.#store, input.configuration)
         : recover(this.#store, { ...input, id: this.#id, term: this.#outbox.term })
     if (hasBegun) this.#resetForNewCluster()
+  }
+
+  #abandonCluster(): void {
+    assert(this.#leader === undefined, 'a leader never abandons its cluster')
+    this.#formerTree = this.tree
+    this.#session.giveUp()
+    this.#client.abandon()
+    this.#store.clear()
+    this.#settledIndex = 0
+    this.#emittedConfiguration = undefined
+    this.#outbox.cluster = ''
+    this.#resetForNewCluster()
+    this.#outbox.emit({ type: 'abandoned' })
   }
 
   /** Discards what was learned outside the log, because it does not apply to another cluster. */

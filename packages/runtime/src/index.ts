@@ -24,6 +24,7 @@
 export { rotationRule } from './auth/keyring.ts'
 export { clockFrom, performanceOrigin } from './clock.ts'
 export type { Counters } from './counters.ts'
+export type { ResolveFunction } from './discovery/resolve-function.ts'
 export { openPorts, type RuntimePorts } from './open-ports.ts'
 export type { PortsOptions, RuntimeWarning } from './options.ts'
 export { clearTimeout, dateNow, queueMicrotask, setTimeout } from './time/real-time.ts'

@@ -47,6 +47,7 @@ import type { InterfaceTable } from './net/interfaces.ts'
 import { isOwnHost, readInterfaces } from './net/system-interfaces.ts'
 import { type PortsOptions, type RuntimeWarning, resolveOptions } from './options.ts'
 import { GossipPort } from './pubsub/pubsub.ts'
+import { ListPort, listKind } from './replicas/list-port.ts'
 import { memoryStorage } from './storage/memory-storage.ts'
 import { type Disk, openDisk } from './storage/open-disk.ts'
 import { clearTimeout, setTimeout } from './time/real-time.ts'
@@ -119,13 +120,26 @@ async function openChecked(checked: PortsOptions): Promise<RuntimePorts> {
     notices: new ThrottledWarnings(realClock.now, warn('admission')),
     pendingConnections: new PendingConnections(counters),
   }
+  const list = resolved.list && {
+    ...resolved.list,
+    kind: listKind(resolved.listen.host, common.ways),
+  }
   const { storage } = resolved
   const disk = storage && (await openDisk({ ...storage, cluster }))
   if (disk?.cut !== undefined) warn('storage')(new Error(disk.cut))
+  let ports: SocketPorts | undefined
   try {
-    return new SocketPorts({ ...common, disk, ...(await bind(common, disk?.privateKey)) })
+    ports = new SocketPorts({ ...common, disk, ...(await bind(common, disk?.privateKey)) })
+    const listed = {
+      cluster,
+      address: ports.address,
+      sources: common.ways,
+      warn: warn('discovery'),
+    }
+    ports.list = list && (await ListPort.open({ ...list, ...listed }))
+    return ports
   } catch (error) {
-    await disk?.close()
+    await (ports ?? disk)?.close()
     throw error
   }
 }
@@ -164,6 +178,7 @@ class SocketPorts implements RuntimePorts {
   readonly gossip: GossipPort | undefined
   readonly storage: Storage
   readonly counters: Counters
+  list: ListPort | undefined
   readonly #disk: Disk | undefined
   readonly #node: Node
   readonly #warn: (source: RuntimeWarning['source']) => (error: Error) => void
@@ -241,8 +256,9 @@ class SocketPorts implements RuntimePorts {
       gossip,
     })
     const identify = (address: string) => authenticator.identify(address)
-    this.prober =
-      transport.name === 'tcp' ? new AddressProber({ clock, identify, handle }) : undefined
+    const trustsRefusals = options.list !== undefined && transport.showsCrash
+    const probing = { clock, identify, handle, trustsRefusals }
+    this.prober = transport.name === 'tcp' ? new AddressProber(probing) : undefined
     this.#authProber = new AuthProber({
       clock,
       isHeard: (address) => address === this.address || datagrams.isHeard(address),
@@ -265,6 +281,7 @@ class SocketPorts implements RuntimePorts {
         this.#authProber.discovered(address)
       },
       lookingUp: (isOver) => handle({ type: 'looking-up', isOver }),
+      hasList: options.list !== undefined,
       isAlone,
       warn,
     })
@@ -283,6 +300,10 @@ class SocketPorts implements RuntimePorts {
     this.#inbound.open(this.#node.libp2p, this.#protocol).catch(this.#warn('streams'))
     this.gossip?.open().catch(this.#warn('gossip'))
     this.#discovery.open()
+    this.list?.start((reading) => {
+      this.#discovery.updated('replicas', reading.addresses)
+      this.#handle(reading)
+    })
     this.#advertisedName?.open()
   }
 
@@ -310,6 +331,7 @@ class SocketPorts implements RuntimePorts {
     })
     await Promise.race([closed, timeout])
     clearTimeout(timer)
+    await this.list?.close()
     await this.#disk?.close()
   }
 

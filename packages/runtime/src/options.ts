@@ -8,6 +8,7 @@ import {
   type Secrets,
   type TransportName,
 } from '@quorate/kernel'
+import type { ResolveFunction } from './discovery/resolve-function.ts'
 import { canonicalIp, isLoopback, isPlainIp, isUnspecified, loopbackHost } from './net/addresses.ts'
 import { listedAddress, listedRule } from './net/routable.ts'
 import { parseSubnet, subnetRule } from './net/subnets.ts'
@@ -56,7 +57,11 @@ export interface PortsOptions {
     readonly dns?: string | readonly string[] | undefined
     /** A text file of addresses, one per line; `#` begins a comment. Read again when it changes. */
     readonly file?: string | undefined
+    /** Returns the addresses of the peers, for example from a cloud API. */
+    readonly resolve?: ResolveFunction | undefined
   }
+  /** Provides the port `list`, for `bootstrap: 'auto'`. `lagMs` is how far the list may lag. */
+  readonly list?: { readonly lagMs: number } | undefined
   /**
    * Where this peer keeps its identity and durable state: a directory of its own, created if
    * missing. `adopt` accepts a copied or restored directory, and is safe only if no peer has since

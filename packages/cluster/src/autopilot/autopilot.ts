@@ -4,7 +4,7 @@
  * proposals: the log and the election decide when a proposal is safe to apply.
  */
 import type { Election, ElectionEffect } from '@quorate/election'
-import { earliest, type Instant, type PeerId, type Timing } from '@quorate/kernel'
+import { earliest, type Instant, isClockEpoch, type PeerId, type Timing } from '@quorate/kernel'
 import type { Member, Membership } from '@quorate/membership'
 import type { ReplicatedState } from '@quorate/replicated-state'
 import type { MachineInput } from '../contract.ts'
@@ -179,8 +179,11 @@ export class Autopilot {
   }
 
   #mayVote(peer: PeerId): boolean {
-    const { isDurable, isRetiring, isFull, isObserver } = this.#tagsOf(peer)
+    const { isDurable, isRetiring, isFull, isObserver, isAuto } = this.#tagsOf(peer)
     if (isObserver === true) return false
+    // An automatic cluster relies on every leader giving up when it is delisted.
+    const { configuration } = this.#options.state
+    if (isAuto !== true && isClockEpoch(configuration?.epoch ?? 1)) return false
     return (isDurable || !this.#votersHaveDisks) && !isRetiring && !isFull
   }
 

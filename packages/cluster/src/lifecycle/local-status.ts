@@ -2,7 +2,7 @@
  * This peer's status: outside any cluster, waiting to bootstrap, or a voter or learner in a
  * cluster. The status determines the tags that it gossips and the peers it keeps links to.
  */
-import type { NetworkInput, PeerId } from '@quorate/kernel'
+import { isClockEpoch, type NetworkInput, type PeerId } from '@quorate/kernel'
 import type { Member } from '@quorate/membership'
 import { type Configuration, epochOf } from '@quorate/replicated-state'
 import { equals } from 'uint8arrays/equals'
@@ -14,7 +14,14 @@ type NotAdmitted = Extract<NetworkInput, { type: 'not-admitted' }>
 /** The tags that never change. */
 type OwnTags = Pick<
   Tags,
-  'transport' | 'isDurable' | 'priority' | 'isForwarded' | 'boot' | 'featureBits' | 'isObserver'
+  | 'transport'
+  | 'isDurable'
+  | 'priority'
+  | 'isForwarded'
+  | 'boot'
+  | 'featureBits'
+  | 'isObserver'
+  | 'isAuto'
 >
 
 type Admits = (peer: PeerId) => boolean
@@ -72,7 +79,7 @@ export class LocalStatus {
   /** The `expect` value, set while this peer may bootstrap a cluster. */
   #expect: number | undefined
   #clusterId: string | undefined
-  /** The cluster's epoch according to the local log: 1, plus one for each recovery. */
+  /** The cluster's epoch according to the local log. */
   #epoch = 1
   /**
    * Whether the voters of the cluster being joined can come back. Used until this peer has a log.
@@ -155,6 +162,10 @@ export class LocalStatus {
     }
     const found = this.#clustersOf(members)
     const own = this.#clusterId
+    // In memory, the peers of an older automatic cluster join the newer one by themselves.
+    const epochs = [this.#epoch, ...Array.from(found.values(), ({ epoch }) => epoch)]
+    const isAutomatic = this.#bootstrap === undefined && epochs.some(isClockEpoch)
+    if (isAutomatic && !this.#own.isDurable) return undefined
     if (own === undefined && found.size < 2) return undefined
     for (const [clusterId, other] of found) {
       if (clusterId === own || this.#reported.has(clusterId)) continue
@@ -238,6 +249,13 @@ export class LocalStatus {
     this.#clusterId = configuration.foundingId
     this.#epoch = epochOf(configuration)
     this.#voters = configuration.voters
+  }
+
+  /** Called when the log is discarded. */
+  forgetCluster(): void {
+    this.#clusterId = undefined
+    this.#epoch = 1
+    this.#voters = undefined
   }
 
   /**

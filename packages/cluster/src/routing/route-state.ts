@@ -27,6 +27,7 @@ export function routeState(context: StepContext, effect: StateEffect, durableTer
       return
     case 'applied':
     case 'installed':
+    case 'abandoned':
     case 'session':
     case 'result':
     case 'readable':

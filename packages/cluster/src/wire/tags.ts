@@ -22,7 +22,7 @@ export interface Tags {
   readonly transport: TransportName
   /** An integer from −100 to 100. Among voters with equal logs, the highest leads. */
   readonly priority: number
-  /** The epoch of its cluster: 1, plus one for each recovery. */
+  /** The epoch of its cluster. */
   readonly epoch: number
   /** Whether it is out of disk space, so that it currently neither votes nor leads. */
   readonly isFull: boolean
@@ -40,6 +40,8 @@ export interface Tags {
   readonly slowSyncMs?: number
   /** The features that it supports, as `featureBits` encodes them; absent if there are none. */
   readonly featureBits?: number
+  /** Whether it runs with `bootstrap: 'auto'`. */
+  readonly isAuto?: boolean
   /** Whether it never votes. */
   readonly isObserver?: boolean
   /** The longest session timeout that may be in use; absent unless its cluster was reconfigured. */
@@ -77,6 +79,7 @@ export function encodeTags(tags: Tags): Uint8Array {
     boot: tags.boot,
     slowSyncMs: tags.slowSyncMs ?? 0,
     features: tags.featureBits ?? 0,
+    auto: tags.isAuto === true,
     observer: tags.isObserver === true,
     reconfiguredTimeoutMs: Math.ceil(tags.reconfiguredTimeoutMs ?? 0),
   })
@@ -114,6 +117,7 @@ function read(bytes: Uint8Array): Tags {
       boot: wire.boot,
       ...(wire.slowSyncMs > 0 && { slowSyncMs: wire.slowSyncMs }),
       ...(wire.features > 0 && { featureBits: wire.features }),
+      ...(wire.auto && { isAuto: true }),
       ...(wire.observer && { isObserver: true }),
       ...(wire.reconfiguredTimeoutMs > 0 && { reconfiguredTimeoutMs: wire.reconfiguredTimeoutMs }),
     }

@@ -46,7 +46,8 @@ export class Bully implements Strategy {
 
   #onAsk(from: PeerId, { term, ...claim }: Ask, isLeaderless: boolean): boolean {
     const { voterSet, phase: campaignPhase, outbox, canCampaign } = this.#options
-    const outranks = !voterSet.hasResigned && !voterSet.isOutrankedBy(from, claim)
+    const mayLead = !voterSet.hasResigned && voterSet.isEligible
+    const outranks = mayLead && !voterSet.isOutrankedBy(from, claim)
     outbox.send(from, { type: 'answer', term, outranks })
     const { name } = campaignPhase.phase
     const mayTakeOver = name === 'idle' || name === 'resting'

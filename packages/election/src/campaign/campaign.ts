@@ -80,8 +80,8 @@ export class Campaign {
    * vote.
    */
   canCampaign(): boolean {
-    const { hasResigned, canWrite, votes } = this.#voterSet
-    return !hasResigned && canWrite && votes && this.#voterSet.reachesMajority()
+    const { hasResigned, isEligible, canWrite, votes } = this.#voterSet
+    return !hasResigned && isEligible && canWrite && votes && this.#voterSet.reachesMajority()
   }
 
   /** Starts an election. Proceeds immediately if there is no other voter to wait for. */

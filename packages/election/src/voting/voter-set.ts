@@ -25,6 +25,8 @@ export class VoterSet {
   last: Position = noPosition
   /** Whether this peer is shutting down and will never lead again. */
   hasResigned = false
+  /** Whether this peer may lead at present. */
+  isEligible = true
   /** Whether this peer can write its term and vote. */
   canWrite = true
   /** The last log position that each other voter reported. */

@@ -3,6 +3,7 @@
  * links that deliver frames in order until they close.
  */
 import type { Address, PeerId } from '../ids.ts'
+import type { ListReading } from './replica-list.ts'
 
 /** The transport that carries the links. All peers of a cluster use the same one. */
 export type TransportName = 'tcp' | 'quic'
@@ -42,7 +43,7 @@ export type ProbeResult =
   /** The address accepted a connection and has not answered. The probe keeps waiting. */
   | { readonly result: 'silent' }
   /** The connection was refused, had no route, or was not accepted in time. */
-  | { readonly result: 'absent' }
+  | { readonly result: 'absent'; readonly isRefused?: boolean }
   /** The responder is not another peer of this cluster, or it refuses to authenticate. */
   | { readonly result: 'foreign' }
   /** A peer of this cluster completed the authentication handshake. */
@@ -55,6 +56,7 @@ export type NetworkInput =
   | { readonly type: 'discovered'; readonly address: Address }
   /** The first lookup of a discovery name started or ended. Its results arrive before the end. */
   | { readonly type: 'looking-up'; readonly isOver: boolean }
+  | ListReading
   | ({ readonly type: 'probed'; readonly address: Address } & ProbeResult)
   | { readonly type: 'frame'; readonly from: PeerId; readonly bytes: Uint8Array }
   /** `from` is the authenticated publisher, not the relay. The message may be minutes old. */

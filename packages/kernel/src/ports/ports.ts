@@ -3,6 +3,7 @@ import type { Random } from '../random.ts'
 import type { Clock } from './clock.ts'
 import type { Gossip } from './gossip.ts'
 import type { Datagrams, NetworkInput, Prober, Streams } from './network.ts'
+import type { ReplicaList } from './replica-list.ts'
 import type { Storage, Stored } from './storage.ts'
 
 /** A value known only to the peers of a cluster: at least 16 bytes that cannot be guessed. */
@@ -25,6 +26,8 @@ export interface Ports {
   readonly streams: Streams
   /** Undefined where a stalled process looks the same as none, as over QUIC. */
   readonly prober?: Prober | undefined
+  /** Needed for `bootstrap: 'auto'`. */
+  readonly list?: ReplicaList | undefined
   /** Undefined when pubsub is disabled. */
   readonly gossip?: Gossip | undefined
   readonly storage: Storage

@@ -16,7 +16,7 @@ export interface RecoverOptions {
 export interface Recovered {
   /** The id of the new cluster. */
   readonly cluster: string
-  /** The previous epoch plus one. */
+  /** The new epoch, which is higher than the previous one. */
   readonly epoch: number
 }
 

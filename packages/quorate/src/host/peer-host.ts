@@ -29,6 +29,8 @@ export interface ClusterView {
   readonly missingVoters: readonly PeerId[]
   /** The addresses that keep this peer from bootstrapping: they accept connections but have not answered. */
   readonly unansweredAddresses: readonly Address[]
+  /** What `bootstrap: 'auto'` is waiting for; undefined if nothing. */
+  readonly waitReason?: string | undefined
   /** Whether there is a member that this peer can connect to. */
   readonly canMeetAnybody: boolean
 }

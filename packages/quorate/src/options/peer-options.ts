@@ -2,7 +2,7 @@
 import type { Algorithm } from '@quorate/election'
 import type { Address, PeerId, Secrets, Timing, TransportName } from '@quorate/kernel'
 import type { Limits } from '@quorate/replicated-state'
-import type { PortsOptions } from '@quorate/runtime'
+import type { PortsOptions, ResolveFunction } from '@quorate/runtime'
 import type { Logger } from '../logger.ts'
 import type { Metadata } from '../status/metadata.ts'
 
@@ -110,6 +110,17 @@ export interface PeerOptions {
          * and reads it when it has changed. @default none
          */
         readonly file?: string | undefined
+        /**
+         * Returns the `host:port` of every replica, for example from a cloud API. An IP address alone
+         * gets this peer's port. It must throw rather than return a partial list. It is called every
+         * 10 s, or with `bootstrap: 'auto'` five times per session timeout. @default none
+         */
+        readonly resolve?: ResolveFunction | undefined
+        /**
+         * For `bootstrap: 'auto'`: how long the list may take to show a change, caches included. A
+         * bootstrap or recovery waits longer than this. @default 2,000, or 0.4 session timeouts
+         */
+        readonly lagMs?: number | undefined
       }
     | undefined
   /**
@@ -120,13 +131,17 @@ export interface PeerOptions {
    */
   readonly gossip?: boolean | undefined
   /**
-   * Bootstraps the cluster once `expect` peers with this option see each other. They become the
+   * How a cluster starts. With `'auto'`, any number of identical replicas form one cluster, and in
+   * memory recover by themselves from a lost majority. On several hosts, `discovery` must list every
+   * replica. See docs/explanation/automatic-bootstrap.md.
+   *
+   * `{ expect }` bootstraps once that many peers with this option see each other. They become the
    * initial voters. `expect` must be more than half the number of peers that have the option,
    * because otherwise two clusters could form; in that case no peer bootstraps, and the event
    * `refused` says why. With 1, the peer bootstraps at once regardless of other peers, so use that
    * only for a single process. Omit the option to only join.
    */
-  readonly bootstrap?: { readonly expect: number } | undefined
+  readonly bootstrap?: 'auto' | { readonly expect: number } | undefined
   /**
    * The target number of voters for a new cluster, an odd number from 1 to 63. The cluster fills it
    * by promoting learners, the peers that replicate the log without voting. The initial voters must
@@ -230,7 +245,9 @@ export interface ResolvedOptions {
   readonly advertise: Address | undefined
   readonly discovery: PortsOptions['discovery']
   readonly gossip: boolean
-  readonly bootstrap: { readonly expect: number } | undefined
+  readonly bootstrap: 'auto' | { readonly expect: number } | undefined
+  /** Present only with `bootstrap: 'auto'`. */
+  readonly list?: PortsOptions['list']
   readonly voters: number
   /** Present only for an observer. */
   readonly voter?: false
@@ -255,6 +272,7 @@ type OfPorts = Pick<
   | 'advertise'
   | 'allow'
   | 'discovery'
+  | 'list'
   | 'gossip'
   | 'storage'
 >
@@ -270,7 +288,13 @@ export function portsOptionsOf(options: OfPorts): OfPorts {
     advertise: options.advertise,
     allow: options.allow,
     discovery: options.discovery,
+    list: options.list,
     gossip: options.gossip,
     storage: options.storage,
   }
+}
+
+/** Whether the peer should warn if it finds no other. A replica may well be the only one. */
+export function expectsOthers({ bootstrap }: Pick<ResolvedOptions, 'bootstrap'>): boolean {
+  return bootstrap !== 'auto' && bootstrap?.expect !== 1
 }

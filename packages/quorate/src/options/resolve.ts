@@ -75,6 +75,7 @@ function resolveAll(options: PeerOptions): ResolvedOptions {
     discovery: resolveDiscovery(options.discovery),
     gossip: resolveGossip(options.gossip),
     bootstrap: resolveBootstrap(options.bootstrap),
+    ...resolveList(options),
     voters: resolveVoters(options),
     ...resolveVoter(options),
     storage: resolveStorage(options.storage),
@@ -149,8 +150,21 @@ function isAddress(entry: unknown): boolean {
 }
 
 function resolveDiscovery(discovery: PeerOptions['discovery'] = {}): ResolvedOptions['discovery'] {
-  requireFields('discovery', discovery, ['lan', 'seeds', 'dns', 'file'])
-  const { lan = true, seeds = [], dns, file } = discovery
+  requireFields('discovery', discovery, ['lan', 'seeds', 'dns', 'file', 'resolve', 'lagMs'])
+  const { lan = true, seeds = [], dns, file, resolve, lagMs = 0 } = discovery
+  const isCallable = resolve === undefined || typeof resolve === 'function'
+  requireRule(
+    'discovery.resolve',
+    resolve,
+    isCallable,
+    'a function that returns an array of host:port',
+  )
+  requireRule(
+    'discovery.lagMs',
+    lagMs,
+    isWhole(lagMs, 0, 600_000),
+    'whole milliseconds from 0 to 600000',
+  )
   if (typeof lan !== 'boolean') {
     requireFields('discovery.lan', lan, ['interfaces'], 'true, false or an object')
   }
@@ -161,7 +175,16 @@ function resolveDiscovery(discovery: PeerOptions['discovery'] = {}): ResolvedOpt
   }
   // The runtime validates what only it can know, such as which interfaces exist.
   // It also drops the blank seeds, so that its errors name the index that the caller used.
-  return { lan, seeds: [...seeds], dns, file }
+  return { lan, seeds: [...seeds], dns, file, ...(resolve !== undefined && { resolve }) }
+}
+
+/** The default lag of the list of replicas, as a share of the session timeout. */
+const lagShare = 0.4
+
+function resolveList({ bootstrap, discovery, timing }: PeerOptions): Pick<ResolvedOptions, 'list'> {
+  if (bootstrap !== 'auto') return {}
+  const { sessionTimeoutMs } = resolveTiming(timing ?? 'lan')
+  return { list: { lagMs: discovery?.lagMs ?? lagShare * sessionTimeoutMs } }
 }
 
 function resolveGossip(gossip = true): boolean {
@@ -191,8 +214,8 @@ function resolveAllow(allow: PeerOptions['allow']): ResolvedOptions['allow'] {
 }
 
 function resolveBootstrap(bootstrap: PeerOptions['bootstrap']): ResolvedOptions['bootstrap'] {
-  if (bootstrap === undefined) return undefined
-  requireFields('bootstrap', bootstrap, ['expect'])
+  if (bootstrap === undefined || bootstrap === 'auto') return bootstrap
+  requireFields('bootstrap', bootstrap, ['expect'], "'auto' or an object")
   const { expect } = bootstrap
   requireRule('bootstrap.expect', expect, isWhole(expect, 1, 9), 'a whole number from 1 to 9')
   return { expect }
@@ -200,7 +223,7 @@ function resolveBootstrap(bootstrap: PeerOptions['bootstrap']): ResolvedOptions[
 
 function resolveVoters({ voters, bootstrap }: PeerOptions): number {
   if (voters !== undefined) return requireVoterCount('voters', voters)
-  const expect = bootstrap?.expect ?? 0
+  const expect = typeof bootstrap === 'object' ? bootstrap.expect : 0
   return Math.max(defaultVoters, expect % 2 === 0 ? expect + 1 : expect)
 }
 

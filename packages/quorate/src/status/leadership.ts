@@ -1,5 +1,5 @@
 /** The handle and fencing token of the cluster's leader. */
-import type { Term } from '@quorate/kernel'
+import { type Term, tokenOf } from '@quorate/kernel'
 
 /** Leadership of the cluster, as long as it is held. */
 export interface Leadership {
@@ -17,14 +17,11 @@ export interface Leadership {
 }
 
 /**
- * Puts the term in the low bits and the number of recoveries in the high bits, because a recovery
+ * Puts the term in the low bits and the epoch in the high bits, because a recovery
  * may reuse terms. The token grows with each leader: each has its own term (invariant E1), a voter
  * grants only terms higher than all it knows (E5), and so a term that a majority has granted is
  * lower than the next leader's.
- *
- * The token stays below 2^63, and so fits a signed BIGINT, while the cluster has had fewer than
- * 32,768 recoveries and 2^48 terms. Tokens start over when an in-memory cluster bootstraps again.
  */
 export function leadershipToken(epoch: number, term: Term): bigint {
-  return (BigInt(epoch) - 1n) * 2n ** 48n + BigInt(term)
+  return tokenOf(epoch, term)
 }

@@ -12,14 +12,15 @@ export interface Waiting {
   readonly expect: number | undefined
   readonly cluster: Pick<
     ClusterView,
-    'membership' | 'clusterId' | 'missingVoters' | 'unansweredAddresses'
+    'membership' | 'clusterId' | 'missingVoters' | 'unansweredAddresses' | 'waitReason'
   > & {
     readonly state: Pick<ClusterView['state'], 'configuration'>
   }
 }
 
 export function notReadyReason(waiting: Waiting): string {
-  return mainReason(waiting) + slowSyncs(waiting.cluster.membership.members())
+  const { waitReason, membership } = waiting.cluster
+  return (waitReason ?? mainReason(waiting)) + slowSyncs(membership.members())
 }
 
 /** Names the members whose disks delay elections and commits; empty if there are none. */
@@ -61,7 +62,7 @@ function mainReason({ id, expect, cluster }: Waiting): string {
     return 'the cluster that this peer was joining is unreachable; its voters have disk storage, so restart them on their directories'
   }
   if (expect === undefined)
-    return 'no cluster was found and this peer has no `bootstrap` option; set `bootstrap.expect` on the initial voters'
+    return 'no cluster was found and this peer has no `bootstrap` option; set `bootstrap` on the peers that may start one'
   const initialVoters = tagged.filter(
     (one) => one.clusterId === undefined && one.expect !== undefined,
   )

@@ -8,10 +8,13 @@ import type { Configuration, SessionId } from '@quorate/replicated-state'
 import type { RuntimeWarning } from '@quorate/runtime'
 import type { ResolvedOptions } from '../options/peer-options.ts'
 import type { SerializedError } from './error-transfer.ts'
+import type { ResolveRequest, ResolveResponse } from './resolve-calls.ts'
 
 /** The worker's `workerData`. */
 export interface WorkerSettings {
   readonly options: Omit<ResolvedOptions, 'logger' | 'worker'>
+  /** Whether the main thread has a `discovery.resolve`, which cannot be cloned. */
+  readonly hasResolve: boolean
   /** The time origin that both threads share; see `clockFrom`. */
   readonly origin: Instant
   /** The memory of a `SharedLeases`. */
@@ -19,6 +22,7 @@ export interface WorkerSettings {
 }
 
 export type ToWorker =
+  | ResolveResponse
   | { readonly type: 'start' }
   | { readonly type: 'commands'; readonly commands: readonly ClusterCommand[] }
   /** The worker answers once it has dispatched all earlier commands. */
@@ -42,6 +46,7 @@ export type ToMain =
   | { readonly type: 'failed'; readonly error: SerializedError }
   | SnapshotPart
   | Update
+  | ResolveRequest
   /** A bug, or a mismatch with the cluster's settings. */
   | { readonly type: 'fatal'; readonly error: SerializedError }
   /** Everything is closed. */
@@ -89,6 +94,7 @@ export interface View {
   readonly missingVoters: readonly PeerId[]
   readonly unansweredAddresses: readonly string[]
   readonly canMeetAnybody: boolean
+  readonly waitReason?: string | undefined
   readonly settings?: SettingsView
 }
 

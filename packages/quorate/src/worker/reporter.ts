@@ -85,6 +85,8 @@ export class Reporter {
   /** Whether a snapshot, or the entries that followed it, are still being sent. */
   #isCatchingUp = false
   #snapshot: SnapshotSender | undefined
+  /** Whether the main thread's replica belongs to a cluster whose log was discarded. */
+  #isAbandoned = false
   #statsAt = Number.NEGATIVE_INFINITY
 
   constructor(options: ReporterOptions) {
@@ -116,6 +118,8 @@ export class Reporter {
       // The owner of this reporter sends fatal errors immediately.
       case 'fatal':
         return
+      case 'abandoned':
+        return this.#onAbandoned()
       case 'mark':
         this.#marks.set(notice.mark, (this.#marks.get(notice.mark) ?? 0) + 1)
         return
@@ -130,6 +134,7 @@ export class Reporter {
       case 'transfer':
       case 'left':
       case 'refused':
+      case 'replaced':
         this.#notices.push(notice)
         return this.#schedule()
       case 'storage':
@@ -174,6 +179,10 @@ export class Reporter {
 
   /** Sends what is queued, as far as the window allows. */
   flush(): void {
+    if (this.#isAbandoned && this.#options.host.cluster.state.appliedIndex > 0) {
+      this.#isAbandoned = false
+      this.#isLost = true
+    }
     if (!this.#isLost && !this.#entries.collect(this.#maxEntryBytes)) this.#lose()
     if (this.#snapshot === undefined) {
       while (this.#maySend && this.#sendUpdate()) {}
@@ -204,6 +213,15 @@ export class Reporter {
     const { entryBytes } = this.#bounds
     if (!this.#isCatchingUp) return entryBytes
     return Math.max(entryBytes, this.#options.host.cluster.state.tree.bytes)
+  }
+
+  /** The main thread keeps its replica until a snapshot of the next cluster replaces it. */
+  #onAbandoned(): void {
+    this.#isAbandoned = true
+    this.#isLost = false
+    this.#snapshot = undefined
+    this.#entries.continueFrom(1)
+    this.#pendingUpdate &&= { ...this.#pendingUpdate, upTo: 0 }
   }
 
   #lose(): void {
@@ -255,7 +273,9 @@ export class Reporter {
     if (!this.#isLost) this.#pendingUpdate ??= this.#gather()
     const entries = this.#entries.take(messageBytesAbout)
     if (this.#entries.isEmpty && !this.#isLost) this.#isCatchingUp = false
-    const configuration = this.#difference.takeConfiguration()
+    // The configuration may name another cluster than the main thread's replica belongs to.
+    const isCurrent = !this.#isLost && !this.#isAbandoned
+    const configuration = isCurrent ? this.#difference.takeConfiguration() : undefined
     const pendingUpdate = this.#takePendingUpdate()
     const figures = this.#statsIfDue()
     if ([configuration, entries, pendingUpdate, figures].every((part) => part === undefined))
@@ -355,6 +375,7 @@ function isKept(type: SerializedNotice['type']): boolean {
     'left',
     'echo',
     'refused',
+    'replaced',
   ]
   return kept.includes(type)
 }

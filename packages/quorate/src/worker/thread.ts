@@ -6,12 +6,15 @@ import { parentPort, workerData } from 'node:worker_threads'
 import { type ClusterNotice, Host } from '@quorate/cluster'
 import { clockFrom, openPorts, type RuntimePorts } from '@quorate/runtime'
 import { defaultName } from '../options/default-name.ts'
-import { portsOptionsOf } from '../options/peer-options.ts'
+import { expectsOthers, portsOptionsOf } from '../options/peer-options.ts'
 import { hasOtherMembers } from '../status/members.ts'
 import { serializeError } from './error-transfer.ts'
 import type { SerializedNotice, ToMain, ToWorker, WorkerSettings } from './messages.ts'
 import { Reporter } from './reporter.ts'
+import { ResolveCaller } from './resolve-calls.ts'
 import { SharedLeases } from './shared-leases.ts'
+
+const caller = new ResolveCaller((request) => postMessage(request))
 
 class Thread {
   readonly #ports: RuntimePorts
@@ -57,6 +60,8 @@ class Thread {
         return this.#reporter.echo(message.number)
       case 'rotate':
         return this.#ports.rotateSecret(message.secret)
+      case 'resolved':
+        return caller.onResponse(message)
       case 'taken':
         return this.#reporter.taken(message.size)
       case 'stop':
@@ -114,9 +119,10 @@ async function open(settings: WorkerSettings): Promise<void> {
   const early: SerializedNotice[] = []
   const ports = await openPorts({
     ...portsOptionsOf(options),
+    discovery: { ...options.discovery, resolve: settings.hasResolve ? caller.resolve : undefined },
     secret,
     clock: clockFrom(origin),
-    isAlone: () => options.bootstrap?.expect !== 1 && thread?.isAlone === true,
+    isAlone: () => expectsOthers(options) && thread?.isAlone === true,
     warn: ({ source, error }) => {
       const warning = { type: 'warning', source, error: serializeError(error) } as const
       if (thread === undefined) early.push(warning)

@@ -31,6 +31,7 @@ export class ViewDifference {
       missingVoters,
       unansweredAddresses,
       canMeetAnybody,
+      waitReason: this.#cluster.waitReason,
       settings: this.#cluster.settings,
     }
     if (this.#view !== undefined && isSame(view, this.#view)) return undefined
@@ -68,6 +69,7 @@ function isSame(a: View, b: View): boolean {
     a.settings === b.settings &&
     a.role === b.role &&
     a.clusterId === b.clusterId &&
+    a.waitReason === b.waitReason &&
     a.canMeetAnybody === b.canMeetAnybody &&
     a.unansweredAddresses.join() === b.unansweredAddresses.join() &&
     a.missingVoters.join() === b.missingVoters.join()

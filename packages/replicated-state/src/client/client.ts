@@ -167,6 +167,15 @@ export class Client {
     }
   }
 
+  /** Gives up on all sent operations, because the log that would hold their results is gone. */
+  abandon(): void {
+    this.fence()
+    for (const pending of [...this.#fenced.values()]) {
+      this.#options.outbox.mark('outcome-unknown')
+      this.#drop(pending, { ok: false, unknown: true })
+    }
+  }
+
   /** Sends as many operations as the window allows. */
   flush(now: Instant): void {
     const { route, outbox } = this.#options

@@ -121,6 +121,18 @@ export class OwnSession {
     if (isHeld) this.#becomeOver(this.#isWanted ? 'expired' : 'closed')
   }
 
+  /** Ends the session locally, and does not ask for another. */
+  giveUp(): void {
+    const wasWanted = this.#isWanted
+    this.#isWanted = false
+    if (this.#phase === 'open' || this.#phase === 'closing') {
+      this.#becomeOver(wasWanted ? 'expired' : 'closed')
+    }
+    this.#phase = 'none'
+    // An opening that is still in flight must not be taken for this peer's session.
+    this.#number++
+  }
+
   /** Called when the local replica has applied the opening of a session. */
   onSessionOpened(session: Session, now: Instant): void {
     if (!isSameSession(session.id, this.#id())) return

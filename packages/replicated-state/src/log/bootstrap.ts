@@ -9,7 +9,7 @@
  * that the old majority had not committed. Entries that the old majority had and this log lacks are
  * lost.
  */
-import type { PeerId, Term } from '@quorate/kernel'
+import { nextEpoch, type PeerId, type Term } from '@quorate/kernel'
 import { type Configuration, epochOf } from './entry.ts'
 import type { Store } from './store.ts'
 
@@ -29,14 +29,17 @@ export interface Recovery {
   readonly term: Term
   /** The id of the new cluster. It must never have been used before. */
   readonly foundingId: string
+  /** @default the next epoch */
+  readonly epoch?: number | undefined
   readonly settings: Uint8Array
 }
 
 /** Appends the recovery entry. Returns false if there is no cluster to recover. */
-export function recover(store: Store, { id, term, foundingId, settings }: Recovery): boolean {
+export function recover(store: Store, recovery: Recovery): boolean {
+  const { id, term, foundingId, settings } = recovery
   const before = store.log.configuration
   if (before === undefined) return false
-  const epoch = epochOf(before) + 1
+  const epoch = recovery.epoch ?? nextEpoch(epochOf(before))
   const configuration = { foundingId, epoch, voters: [id], seats: before.seats, settings }
   store.append({ type: 'configuration', term, configuration })
   return true

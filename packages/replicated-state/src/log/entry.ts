@@ -14,7 +14,7 @@ export type { Position }
  */
 export interface Configuration {
   readonly foundingId: string
-  /** 1 plus the number of forced recoveries; omitted in a cluster that was never recovered. */
+  /** 1 plus the number of recoveries, or a clock epoch (see `isClockEpoch`). Omitted if it is 1. */
   readonly epoch?: number
   readonly voters: readonly PeerId[]
   /** The target number of voters, reached when there are enough peers. */

@@ -273,6 +273,17 @@ export class Store {
     if (wasResuming) this.#make('resume')
   }
 
+  /** Discards the log and the state. Only an in-memory store may do this. */
+  clear(): void {
+    assert(!this.#isDurable, 'stored data is never discarded')
+    this.log.reset(nowhere, undefined)
+    this.persistence.truncated(1)
+    this.#replica = new Replica(nowhere, this.limitsOf)
+    this.#commitIndex = 0
+    this.#followerSnapshot = undefined
+    this.#pendingSnapshot = undefined
+  }
+
   /** Drops applied entries beyond the kept tail, once there are twice as many. */
   compact(): void {
     const { keptEntries, keptBytes } = this.#compaction

@@ -175,6 +175,7 @@ export function readConfiguration(wire: WireConfiguration): Configuration | unde
     voters.every(isId) &&
     new Set(voters).size === voters.length &&
     isSeats(seats) &&
+    Number.isSafeInteger(1 + recoveries) &&
     settings.length <= maxSettingsBytes
   if (!isValid) return undefined
   const configuration = { foundingId, voters, seats, settings }

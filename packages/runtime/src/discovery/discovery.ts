@@ -94,6 +94,13 @@ export class Discovery {
     this.#proposeAll(addresses)
   }
 
+  /** Like `listed`, for a list that is read so often that only its new addresses are proposed at once. */
+  updated(way: string, addresses: readonly Address[]): void {
+    const known = new Set(this.#listed.get(way))
+    this.#listed.set(way, addresses)
+    this.#proposeAll(addresses.filter((address) => !known.has(address)))
+  }
+
   /** Proposes an address from an unauthenticated announcement, subject to the rate limit. */
   heard(address: Address): void {
     const reachable = reachableAddress(this.#options.host, address)

@@ -88,31 +88,32 @@ export class FileDiscovery {
   }
 
   async #readIfChanged(): Promise<string | undefined> {
-    // Opening something other than a regular file, such as a pipe, could block forever.
-    const stats = await stat(this.#path)
-    if (!stats.isFile()) throw new Error('must be a regular file')
     // Take the stamp before reading, so that the next poll sees a change in between.
+    const stats = await stat(this.#path)
     const stamp = `${stats.mtimeMs} ${stats.size} ${stats.ino}`
     if (stamp === this.#stamp) return undefined
-    const file = await open(this.#path)
-    try {
-      const { bytesRead, buffer } = await file.read(Buffer.alloc(maxFileBytes + 1), {
-        position: 0,
-      })
-      if (bytesRead > maxFileBytes) {
-        throw new Error(`must be at most ${maxFileBytes} bytes long`)
-      }
-      this.#stamp = this.#options.clock.wall() - stats.mtimeMs > settledMs ? stamp : undefined
-      return decodeAddressFile(buffer.subarray(0, bytesRead))
-    } finally {
-      await file.close()
-    }
+    const text = await readAddressFile(this.#path)
+    this.#stamp = this.#options.clock.wall() - stats.mtimeMs > settledMs ? stamp : undefined
+    return text
   }
 
   #explained(error: unknown): Error {
     const { code, message } = error as NodeJS.ErrnoException
     const reason = code === undefined ? message : `must be a file that can be read (${code})`
     return new Error(`discovery.file ${this.#path}: ${reason}`, { cause: error })
+  }
+}
+
+export async function readAddressFile(path: string): Promise<string> {
+  // Opening something other than a regular file, such as a pipe, could block forever.
+  if (!(await stat(path)).isFile()) throw new Error('must be a regular file')
+  const file = await open(path)
+  try {
+    const { bytesRead, buffer } = await file.read(Buffer.alloc(maxFileBytes + 1), { position: 0 })
+    if (bytesRead > maxFileBytes) throw new Error(`must be at most ${maxFileBytes} bytes long`)
+    return decodeAddressFile(buffer.subarray(0, bytesRead))
+  } finally {
+    await file.close()
   }
 }
 

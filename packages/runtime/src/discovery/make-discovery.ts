@@ -6,6 +6,7 @@ import { lanService } from '../net/cluster-tag.ts'
 import { hasHost } from '../net/interfaces.ts'
 import { multicastInterfaces, readInterfaces } from '../net/system-interfaces.ts'
 import type { RuntimeWarning } from '../options.ts'
+import { OngoingWarning } from '../warnings.ts'
 import { AddressList, type AddressListOptions, fixedList } from './address-list.ts'
 import { Discovery, type DiscoverySource } from './discovery.ts'
 import { DnsDiscovery } from './dns-discovery.ts'
@@ -16,6 +17,8 @@ import { LanDiscovery } from './lan-discovery.ts'
 import { queuedResolvers } from './name-resolver.ts'
 import { noPeersWarning } from './no-peers-warning.ts'
 import type { DiscoverySources } from './options.ts'
+import { repeat } from './repeat.ts'
+import { callResolve, type ResolveFunction } from './resolve-function.ts'
 
 export interface MakeDiscoveryOptions {
   readonly ways: DiscoverySources
@@ -30,6 +33,8 @@ export interface MakeDiscoveryOptions {
   readonly counters: Counters
   readonly discovered: (address: Address) => void
   readonly lookingUp: (isOver: boolean) => void
+  /** Whether the list of replicas is read elsewhere, and so already calls `resolve`. */
+  readonly hasList?: boolean
   readonly isAlone: (() => boolean) | undefined
   readonly warn: (source: RuntimeWarning['source']) => (error: Error) => void
 }
@@ -91,7 +96,46 @@ export function makeDiscovery(options: MakeDiscoveryOptions): Discovery {
   if (ways.file !== undefined) {
     discovery.add(fileList(listOf('discovery.file'), ways.file, warn('file-discovery')))
   }
+  if (ways.resolve !== undefined && options.hasList !== true) {
+    discovery.add(resolvedList(listOf('discovery.resolve'), ways.resolve, address))
+  }
   return discovery
+}
+
+/** Returns the discovery source for the application's function. */
+function resolvedList(
+  options: AddressListOptions,
+  resolve: ResolveFunction,
+  address: Address,
+): DiscoverySource {
+  const list = new AddressList(options)
+  const problem = new OngoingWarning(options.warn)
+  const closed = new AbortController()
+  let isFirst = true
+  let end: (() => void) | undefined
+  const look = async () => {
+    if (isFirst) options.lookingUp(false)
+    const result = await callResolve(resolve, address, closed.signal).catch((error: Error) => error)
+    if (closed.signal.aborted) return
+    if (result instanceof Error) problem.is(result)
+    else {
+      problem.isOver()
+      list.set(result)
+    }
+    if (isFirst) options.lookingUp(true)
+    isFirst = false
+  }
+  return {
+    open: () => {
+      end = repeat(options.clock, [0, 1_000, 3_000, 10_000], look)
+    },
+    close: () => {
+      end?.()
+      closed.abort()
+      list.close()
+    },
+    describe: () => [problem.now ?? 'discovery.resolve', ...list.describe()].join('; '),
+  }
 }
 
 /** Returns the discovery source for a list in a file. */

@@ -5,6 +5,7 @@ import { type InterfaceTable, requireInterfaces } from '../net/interfaces.ts'
 import type { PortsOptions } from '../options.ts'
 import { mapEntries } from '../typed-list.ts'
 import { type DnsName, dnsNameRule, parseDnsName } from './dns-name.ts'
+import type { ResolveFunction } from './resolve-function.ts'
 
 export interface DiscoverySources {
   /** `true` uses the interface that the peer listens on. Undefined disables LAN discovery. */
@@ -13,6 +14,7 @@ export interface DiscoverySources {
   readonly dns: readonly DnsName[]
   /** An absolute path. */
   readonly file: string | undefined
+  readonly resolve?: ResolveFunction | undefined
 }
 
 const lanRule = 'true, false, or an object with an array `interfaces` of names or addresses'
@@ -33,7 +35,9 @@ export function resolveSources(
   }
   // Resolve against the working directory now, so that a removed directory is reported here.
   const file = path === undefined ? undefined : resolve(path)
-  if (typeof lan === 'boolean') return { lan: lan || undefined, seeds, dns, file }
+  const { resolve: call } = options.discovery
+  const lists = { seeds, dns, file, ...(call !== undefined && { resolve: call }) }
+  if (typeof lan === 'boolean') return { lan: lan || undefined, ...lists }
   const wanted = lan?.interfaces
   if (!Array.isArray(wanted) || !wanted.every((one) => typeof one === 'string')) {
     throw optionError('discovery.lan', lan, lanRule)
@@ -41,7 +45,7 @@ export function resolveSources(
   const host = parseAddress(options.advertise ?? '')?.host ?? options.listen.host
   if (table !== undefined) requireInterfaces(table, { host, wanted })
   const interfaces = mapEntries(wanted, (entry) => entry)
-  return { lan: interfaces.length === 0 ? undefined : interfaces, seeds, dns, file }
+  return { lan: interfaces.length === 0 ? undefined : interfaces, ...lists }
 }
 
 /** Accepts an array of names, or a string of one or more names with commas between them. */

@@ -49,6 +49,8 @@ export interface AddressProberOptions {
   /** Runs the authentication handshake at an address. Never rejects. */
   readonly identify: (address: Address) => Promise<Identity>
   readonly handle: (input: NetworkInput) => void
+  /** Whether a refused connection shows that no peer listens there. */
+  readonly trustsRefusals?: boolean
 }
 
 interface Probe {
@@ -131,7 +133,10 @@ export class AddressProber implements Prober {
       if (connectedAt !== undefined || error?.code === 'ECONNRESET') {
         this.#onDropped(probe, connectedAt)
       } else if (localErrors.has(error?.code)) this.#retry(probe)
-      else this.#finish(probe, { result: 'absent' })
+      else {
+        const isRefused = error?.code === 'ECONNREFUSED' && this.#options.trustsRefusals === true
+        this.#finish(probe, { result: 'absent', ...(isRefused && { isRefused }) })
+      }
     }
     socket.on('error', onEnd)
     socket.once('end', onEnd)

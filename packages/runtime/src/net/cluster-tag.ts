@@ -19,6 +19,11 @@ export function lanService(cluster: string): string {
   return `_q${hash(cluster).slice(0, 14)}._udp.local`
 }
 
+/** The name under which the replicas of this cluster register on one machine. */
+export function registryName(cluster: string): string {
+  return `quorate-replicas-${hash(cluster).slice(0, 24)}`
+}
+
 /** Whether a DNS name belongs to the service of any Quorate cluster, or to one of its instances. */
 export function isOfAnyCluster(name: string): boolean {
   return /(?:^|\.)_q[0-9a-f]{14}\._udp\.local$/.test(name)

@@ -57,6 +57,7 @@ export interface Tags {
     features: number;
     observer: boolean;
     reconfiguredTimeoutMs: number;
+    auto: boolean;
 }
 export declare namespace Tags {
     const codec: () => Codec<Tags, Partial<Tags>>;
@@ -87,4 +88,31 @@ export declare namespace Settings {
     const codec: () => Codec<Settings, Partial<Settings>>;
     function encode(obj: Partial<Settings>): Uint8Array<ArrayBuffer>;
     function decode(buf: Uint8Array, opts?: DecodeOptions<Settings>): Settings;
+}
+export interface Census {
+    name: string;
+    isAnswer: boolean;
+    address: string;
+    nonce: string;
+    askedAt: number;
+    promiseMs: number;
+    id: string;
+    cluster: Uint8Array<ArrayBuffer>;
+    epoch: number;
+    lastTerm: number;
+    lastIndex: number;
+    latest: Uint8Array<ArrayBuffer>;
+    latestEpoch: number;
+    origin: Uint8Array<ArrayBuffer>;
+    originRevision: number;
+    hasLeader: boolean;
+    isCandidate: boolean;
+    isClaiming: boolean;
+    isPinned: boolean;
+    sessionTimeoutMs: number;
+}
+export declare namespace Census {
+    const codec: () => Codec<Census, Partial<Census>>;
+    function encode(obj: Partial<Census>): Uint8Array<ArrayBuffer>;
+    function decode(buf: Uint8Array, opts?: DecodeOptions<Census>): Census;
 }

@@ -312,7 +312,7 @@ export var Tags;
                 }
                 if ((obj.recoveries != null && obj.recoveries !== 0)) {
                     w.uint32(64);
-                    w.uint32(obj.recoveries);
+                    w.uint64Number(obj.recoveries);
                 }
                 if ((obj.full != null && obj.full !== false)) {
                     w.uint32(72);
@@ -346,6 +346,10 @@ export var Tags;
                     w.uint32(128);
                     w.uint32(obj.reconfiguredTimeoutMs);
                 }
+                if ((obj.auto != null && obj.auto !== false)) {
+                    w.uint32(160);
+                    w.bool(obj.auto);
+                }
                 if (opts.lengthDelimited !== false) {
                     w.ldelim();
                 }
@@ -366,7 +370,8 @@ export var Tags;
                     slowSyncMs: 0,
                     features: 0,
                     observer: false,
-                    reconfiguredTimeoutMs: 0
+                    reconfiguredTimeoutMs: 0,
+                    auto: false
                 };
                 const end = length == null ? reader.len : reader.pos + length;
                 while (reader.pos < end) {
@@ -401,7 +406,7 @@ export var Tags;
                             break;
                         }
                         case 8: {
-                            obj.recoveries = reader.uint32();
+                            obj.recoveries = reader.uint64Number();
                             break;
                         }
                         case 9: {
@@ -434,6 +439,10 @@ export var Tags;
                         }
                         case 16: {
                             obj.reconfiguredTimeoutMs = reader.uint32();
+                            break;
+                        }
+                        case 20: {
+                            obj.auto = reader.bool();
                             break;
                         }
                         default: {
@@ -662,3 +671,222 @@ export var Settings;
     }
     Settings.decode = decode;
 })(Settings || (Settings = {}));
+export var Census;
+(function (Census) {
+    let _codec;
+    Census.codec = () => {
+        if (_codec == null) {
+            _codec = message((obj, w, opts = {}) => {
+                if (opts.lengthDelimited !== false) {
+                    w.fork();
+                }
+                if ((obj.name != null && obj.name !== '')) {
+                    w.uint32(10);
+                    w.string(obj.name);
+                }
+                if ((obj.isAnswer != null && obj.isAnswer !== false)) {
+                    w.uint32(16);
+                    w.bool(obj.isAnswer);
+                }
+                if ((obj.address != null && obj.address !== '')) {
+                    w.uint32(26);
+                    w.string(obj.address);
+                }
+                if ((obj.nonce != null && obj.nonce !== '')) {
+                    w.uint32(34);
+                    w.string(obj.nonce);
+                }
+                if ((obj.askedAt != null && obj.askedAt !== 0)) {
+                    w.uint32(41);
+                    w.double(obj.askedAt);
+                }
+                if ((obj.promiseMs != null && obj.promiseMs !== 0)) {
+                    w.uint32(49);
+                    w.double(obj.promiseMs);
+                }
+                if ((obj.id != null && obj.id !== '')) {
+                    w.uint32(58);
+                    w.string(obj.id);
+                }
+                if ((obj.cluster != null && obj.cluster.byteLength > 0)) {
+                    w.uint32(66);
+                    w.bytes(obj.cluster);
+                }
+                if ((obj.epoch != null && obj.epoch !== 0)) {
+                    w.uint32(72);
+                    w.uint64Number(obj.epoch);
+                }
+                if ((obj.lastTerm != null && obj.lastTerm !== 0)) {
+                    w.uint32(80);
+                    w.uint64Number(obj.lastTerm);
+                }
+                if ((obj.lastIndex != null && obj.lastIndex !== 0)) {
+                    w.uint32(88);
+                    w.uint64Number(obj.lastIndex);
+                }
+                if ((obj.latest != null && obj.latest.byteLength > 0)) {
+                    w.uint32(98);
+                    w.bytes(obj.latest);
+                }
+                if ((obj.latestEpoch != null && obj.latestEpoch !== 0)) {
+                    w.uint32(104);
+                    w.uint64Number(obj.latestEpoch);
+                }
+                if ((obj.origin != null && obj.origin.byteLength > 0)) {
+                    w.uint32(114);
+                    w.bytes(obj.origin);
+                }
+                if ((obj.originRevision != null && obj.originRevision !== 0)) {
+                    w.uint32(120);
+                    w.uint64Number(obj.originRevision);
+                }
+                if ((obj.hasLeader != null && obj.hasLeader !== false)) {
+                    w.uint32(128);
+                    w.bool(obj.hasLeader);
+                }
+                if ((obj.isCandidate != null && obj.isCandidate !== false)) {
+                    w.uint32(136);
+                    w.bool(obj.isCandidate);
+                }
+                if ((obj.isClaiming != null && obj.isClaiming !== false)) {
+                    w.uint32(144);
+                    w.bool(obj.isClaiming);
+                }
+                if ((obj.isPinned != null && obj.isPinned !== false)) {
+                    w.uint32(152);
+                    w.bool(obj.isPinned);
+                }
+                if ((obj.sessionTimeoutMs != null && obj.sessionTimeoutMs !== 0)) {
+                    w.uint32(161);
+                    w.double(obj.sessionTimeoutMs);
+                }
+                if (opts.lengthDelimited !== false) {
+                    w.ldelim();
+                }
+            }, (reader, length, opts = {}) => {
+                const obj = {
+                    name: '',
+                    isAnswer: false,
+                    address: '',
+                    nonce: '',
+                    askedAt: 0,
+                    promiseMs: 0,
+                    id: '',
+                    cluster: nothing,
+                    epoch: 0,
+                    lastTerm: 0,
+                    lastIndex: 0,
+                    latest: nothing,
+                    latestEpoch: 0,
+                    origin: nothing,
+                    originRevision: 0,
+                    hasLeader: false,
+                    isCandidate: false,
+                    isClaiming: false,
+                    isPinned: false,
+                    sessionTimeoutMs: 0
+                };
+                const end = length == null ? reader.len : reader.pos + length;
+                while (reader.pos < end) {
+                    const tag = reader.uint32();
+                    switch (tag >>> 3) {
+                        case 1: {
+                            obj.name = reader.string();
+                            break;
+                        }
+                        case 2: {
+                            obj.isAnswer = reader.bool();
+                            break;
+                        }
+                        case 3: {
+                            obj.address = reader.string();
+                            break;
+                        }
+                        case 4: {
+                            obj.nonce = reader.string();
+                            break;
+                        }
+                        case 5: {
+                            obj.askedAt = reader.double();
+                            break;
+                        }
+                        case 6: {
+                            obj.promiseMs = reader.double();
+                            break;
+                        }
+                        case 7: {
+                            obj.id = reader.string();
+                            break;
+                        }
+                        case 8: {
+                            obj.cluster = reader.bytes();
+                            break;
+                        }
+                        case 9: {
+                            obj.epoch = reader.uint64Number();
+                            break;
+                        }
+                        case 10: {
+                            obj.lastTerm = reader.uint64Number();
+                            break;
+                        }
+                        case 11: {
+                            obj.lastIndex = reader.uint64Number();
+                            break;
+                        }
+                        case 12: {
+                            obj.latest = reader.bytes();
+                            break;
+                        }
+                        case 13: {
+                            obj.latestEpoch = reader.uint64Number();
+                            break;
+                        }
+                        case 14: {
+                            obj.origin = reader.bytes();
+                            break;
+                        }
+                        case 15: {
+                            obj.originRevision = reader.uint64Number();
+                            break;
+                        }
+                        case 16: {
+                            obj.hasLeader = reader.bool();
+                            break;
+                        }
+                        case 17: {
+                            obj.isCandidate = reader.bool();
+                            break;
+                        }
+                        case 18: {
+                            obj.isClaiming = reader.bool();
+                            break;
+                        }
+                        case 19: {
+                            obj.isPinned = reader.bool();
+                            break;
+                        }
+                        case 20: {
+                            obj.sessionTimeoutMs = reader.double();
+                            break;
+                        }
+                        default: {
+                            reader.skipType(tag & 7);
+                            break;
+                        }
+                    }
+                }
+                return obj;
+            });
+        }
+        return _codec;
+    };
+    function encode(obj) {
+        return encodeMessage(obj, Census.codec());
+    }
+    Census.encode = encode;
+    function decode(buf, opts) {
+        return decodeMessage(buf, Census.codec(), opts);
+    }
+    Census.decode = decode;
+})(Census || (Census = {}));

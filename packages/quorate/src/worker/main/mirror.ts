@@ -89,6 +89,10 @@ export class Mirror implements ClusterView {
     return this.#view.unansweredAddresses
   }
 
+  get waitReason(): string | undefined {
+    return this.#view.waitReason
+  }
+
   get canMeetAnybody(): boolean {
     return this.#view.canMeetAnybody
   }

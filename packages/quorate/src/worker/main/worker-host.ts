@@ -32,6 +32,7 @@ import type { ResolvedOptions } from '../../options/peer-options.ts'
 import { deserializeError } from '../error-transfer.ts'
 import type { ToMain, ToWorker, WorkerSettings } from '../messages.ts'
 import { withOwnBytes } from '../own-bytes.ts'
+import { ResolveCallee } from '../resolve-calls.ts'
 import { SharedLeases } from '../shared-leases.ts'
 import { LeaseTimer } from './lease-timer.ts'
 import { PendingRequests } from './pending.ts'
@@ -83,6 +84,7 @@ class WorkerHost implements PeerHost {
   #opened: Opened | undefined
   #commands: ClusterCommand[] = []
   readonly #echoes = new Map<number, () => void>()
+  readonly #callee: ResolveCallee
   #lastEcho = 0
   /** Once set, nothing is held and no notice is delivered. */
   #isStopped = false
@@ -113,7 +115,15 @@ class WorkerHost implements PeerHost {
     this.#receiver.begun.then(() => this.#opening.resolve())
     this.#limits = this.#timeLimits()
     const { memory } = this.#holding
-    const settings: WorkerSettings = { options, origin, memory }
+    const { resolve, ...discovery } = options.discovery
+    this.#callee = new ResolveCallee(resolve, (response) => this.#post(response))
+    const hasResolve = resolve !== undefined
+    const settings: WorkerSettings = {
+      options: { ...options, discovery },
+      hasResolve,
+      origin,
+      memory,
+    }
     this.#worker = startThread(settings)
     this.#closed.promise.catch(() => {})
     this.#worker.on('message', (message: ToMain) => this.#onMessage(message))
@@ -289,6 +299,9 @@ class WorkerHost implements PeerHost {
         // running.
         this.#worker.performance.eventLoopUtilization()
         return
+      case 'resolve':
+      case 'end-resolve':
+        return this.#callee.onRequest(message)
       case 'failed':
         return this.#onFailed(deserializeError(message.error))
       case 'image':

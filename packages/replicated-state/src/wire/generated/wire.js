@@ -1917,7 +1917,7 @@ export var Configuration;
                 }
                 if ((obj.recoveries != null && obj.recoveries !== 0)) {
                     w.uint32(40);
-                    w.uint32(obj.recoveries);
+                    w.uint64Number(obj.recoveries);
                 }
                 if (opts.lengthDelimited !== false) {
                     w.ldelim();
@@ -1954,7 +1954,7 @@ export var Configuration;
                             break;
                         }
                         case 5: {
-                            obj.recoveries = reader.uint32();
+                            obj.recoveries = reader.uint64Number();
                             break;
                         }
                         default: {

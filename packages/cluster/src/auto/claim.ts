@@ -1,0 +1,34 @@
+/**
+ * One replica's attempt to start a cluster. It succeeds once every other replica has promised to stay
+ * idle, without a gap, for as long as anything granted earlier could last.
+ */
+import type { Instant } from '@quorate/kernel'
+
+export class Claim {
+  readonly #startedAt: Instant
+  #idleSince: Instant | undefined
+  #idleUntil: Instant = Number.NEGATIVE_INFINITY
+
+  constructor(now: Instant) {
+    this.#startedAt = now
+  }
+
+  /** Records that all replicas are idle now and will be until `until`. */
+  onAllIdle(now: Instant, until: Instant): void {
+    if (now > this.#idleUntil) this.#idleSince = now
+    this.#idleUntil = until
+  }
+
+  /** When the replicas will have been idle for `waitMs`. */
+  winsAt(waitMs: number): Instant {
+    return (this.#idleSince ?? Number.POSITIVE_INFINITY) + waitMs
+  }
+
+  /**
+   * The earliest reading of the list that can confirm the claim. After a wait, it must show any replica
+   * that was listed again before the others went idle, and so may have found them unaware.
+   */
+  readingFrom(waitMs: number, lagMs: number): Instant {
+    return waitMs === 0 ? this.#startedAt : this.winsAt(lagMs)
+  }
+}

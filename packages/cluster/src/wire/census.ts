@@ -1,0 +1,89 @@
+/** Encodes the datagrams of the census. An unreadable or implausible one decodes to `undefined`. */
+import type { Address, Instant } from '@quorate/kernel'
+import type { ClusterName, ReplicaStatus } from '../auto/status.ts'
+import { decodeClusterId, encodeClusterId } from './frame.ts'
+import { Census } from './generated/frame.js'
+
+/** The upper limit of every timing option. */
+const maxDurationMs = 600_000
+
+/** The year 2248, where tokens reach 2^63. */
+const maxEpoch = 2 ** 43
+
+export interface CensusMessage {
+  readonly isAnswer: boolean
+  readonly address: Address
+  readonly nonce: string
+  readonly askedAt: Instant
+  readonly promiseMs: number
+  readonly status: ReplicaStatus
+}
+
+export function isCensus(bytes: Uint8Array): boolean {
+  return bytes[0] === 0
+}
+
+export function encodeCensus(name: string, { status, ...message }: CensusMessage): Uint8Array {
+  const { cluster, last, latest, origin, ...rest } = status
+  const body = Census.encode({
+    name,
+    ...message,
+    ...rest,
+    cluster: encodeClusterId(cluster?.id),
+    epoch: cluster?.epoch ?? 0,
+    lastTerm: last.term,
+    lastIndex: last.index,
+    latest: encodeClusterId(latest?.id),
+    latestEpoch: latest?.epoch ?? 0,
+    origin: encodeClusterId(origin?.id),
+    originRevision: origin?.revision ?? 0,
+  })
+  const bytes = new Uint8Array(1 + body.length)
+  bytes.set(body, 1)
+  return bytes
+}
+
+export function decodeCensus(name: string, bytes: Uint8Array): CensusMessage | undefined {
+  let wire: Census
+  try {
+    wire = Census.decode(bytes.subarray(1))
+  } catch {
+    return undefined
+  }
+  if (wire.name !== name || !isPlausible(wire)) return undefined
+  const { isAnswer, address, nonce, askedAt, promiseMs } = wire
+  const { id, hasLeader, isCandidate, isClaiming, isPinned, sessionTimeoutMs } = wire
+  const originId = decodeClusterId(wire.origin)
+  const status: ReplicaStatus = {
+    id,
+    cluster: clusterOf(wire.cluster, wire.epoch),
+    last: { term: wire.lastTerm, index: wire.lastIndex },
+    latest: clusterOf(wire.latest, wire.latestEpoch),
+    origin: originId === undefined ? undefined : { id: originId, revision: wire.originRevision },
+    hasLeader,
+    isCandidate,
+    isClaiming,
+    isPinned,
+    sessionTimeoutMs,
+  }
+  return { isAnswer, address, nonce, askedAt, promiseMs, status }
+}
+
+function clusterOf(bytes: Uint8Array, epoch: number): ClusterName | undefined {
+  const id = decodeClusterId(bytes)
+  return id === undefined ? undefined : { id, epoch }
+}
+
+/** The answer repeats the address and the nonce, and must fit into a datagram. */
+function isPlausible(wire: Census): boolean {
+  const isDuration = (ms: number) => ms >= 0 && ms <= maxDurationMs
+  return (
+    wire.id !== '' &&
+    wire.address.length <= 64 &&
+    wire.nonce.length <= 64 &&
+    Number.isFinite(wire.askedAt) &&
+    Math.max(wire.epoch, wire.latestEpoch) < maxEpoch &&
+    isDuration(wire.promiseMs) &&
+    isDuration(wire.sessionTimeoutMs)
+  )
+}

@@ -1,0 +1,25 @@
+import type { Address } from '../ids.ts'
+import type { Instant } from '../machine/machine.ts'
+
+/** The authority on which replicas exist, for `bootstrap: 'auto'`. */
+export interface ReplicaList {
+  /**
+   * - `host`: the operating system's exact list of the live replicas on this machine.
+   * - `fixed`: addresses that never change.
+   * - `external`: a list that another system keeps, which may lag and fail.
+   */
+  readonly kind: 'host' | 'fixed' | 'external'
+  /** How old a reading of an external list may be when it begins. */
+  readonly lagMs: number
+  /** Starts a reading. It ends in a `listed` input if it is complete, and otherwise in nothing. */
+  read: (startedAt: Instant) => void
+}
+
+export interface ListReading {
+  readonly type: 'listed'
+  /** The value that was passed to `read`. */
+  readonly startedAt: Instant
+  readonly addresses: readonly Address[]
+  /** The wall clock at the end of the reading, in milliseconds since 1970. */
+  readonly wallMs: number
+}

@@ -1,0 +1,51 @@
+/**
+ * Reads the list of replicas from `seeds`, `dns`, `file` and `resolve`. Unlike discovery, which uses
+ * whatever it gets and remembers it, a reading is complete and fresh or it fails.
+ */
+import { type Address, formatAddress, parseAddress } from '@quorate/kernel'
+import { parseAddressFile } from '../discovery/address-file.ts'
+import { type DnsName, parseHostName } from '../discovery/dns-name.ts'
+import { readAddressFile } from '../discovery/file-discovery.ts'
+import type { NameResolver } from '../discovery/name-resolver.ts'
+import type { DiscoverySources } from '../discovery/options.ts'
+import { callResolve } from '../discovery/resolve-function.ts'
+import { reachableAddress } from '../net/routable.ts'
+
+export interface ExternalListOptions {
+  readonly sources: DiscoverySources
+  /** This peer's address. */
+  readonly address: Address
+  readonly resolver: NameResolver
+  readonly closed: AbortSignal
+}
+
+/** The codes of node:dns for a name that has no such records, as opposed to a failed lookup. */
+const absent: ReadonlySet<unknown> = new Set(['ENOTFOUND', 'ENODATA'])
+
+export async function readExternalList(options: ExternalListOptions): Promise<Address[]> {
+  const { sources, address, resolver, closed } = options
+  const { seeds, dns, file, resolve } = sources
+  const host = parseAddress(address)?.host ?? ''
+  const entries = [...seeds]
+  if (file !== undefined)
+    entries.push(...parseAddressFile(await readAddressFile(file), host).addresses)
+  if (resolve !== undefined) entries.push(...(await callResolve(resolve, address, closed)))
+  const names = [...dns, ...entries.flatMap((entry) => parseHostName(entry) ?? [])]
+  const resolved = await Promise.all(names.map((name) => addressesOf(name, resolver)))
+  // A name may also have addresses of the other IP version.
+  const reachable = [...entries, ...resolved.flat()].map((one) => reachableAddress(host, one))
+  return [...new Set(reachable.filter((one) => one !== undefined))]
+}
+
+async function addressesOf({ host, port }: DnsName, resolver: NameResolver): Promise<Address[]> {
+  const none = (error: NodeJS.ErrnoException) => {
+    if (absent.has(error.code)) return []
+    throw new Error(`the lookup of ${host} failed with ${error.code ?? error.message}`)
+  }
+  const targets =
+    port === undefined ? await resolver.services(host).catch(none) : [{ name: host, port }]
+  const lookups = targets.map(async ({ name, port }) =>
+    (await resolver.addresses(name).catch(none)).map((ip) => formatAddress(ip, port)),
+  )
+  return (await Promise.all(lookups)).flat()
+}

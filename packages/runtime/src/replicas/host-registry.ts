@@ -1,0 +1,111 @@
+/**
+ * The live replicas of one cluster on this machine. An entry lasts exactly as long as its process,
+ * whether that process runs, is stalled or is stopped.
+ *
+ * On Linux an entry is an abstract socket: the kernel removes it when the process ends, and it is
+ * visible in just the network namespace that shares the loopback interface. Elsewhere it is a file
+ * named after the process id, in the user's temporary directory.
+ */
+import { once } from 'node:events'
+import { mkdir, readdir, readFile, rm, rmdir, writeFile } from 'node:fs/promises'
+import { createServer } from 'node:net'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { type Address, QuorateError } from '@quorate/kernel'
+import { registryName } from '../net/cluster-tag.ts'
+import { clearTimeout, setTimeout } from '../time/real-time.ts'
+
+export interface HostRegistry {
+  readonly addresses: () => Promise<Address[]>
+  /** Removes this replica's entry. Never rejects. */
+  readonly close: () => Promise<void>
+}
+
+/** Cleaners of temporary directories remove files that were not touched for days. */
+const touchIntervalMs = 3_600_000
+
+/** @throws QuorateError ERR_QUORATE_ADDRESS_UNAVAILABLE if no entry can be made. */
+export async function registerOnHost(cluster: string, address: Address): Promise<HostRegistry> {
+  const name = registryName(cluster)
+  const registry = process.platform === 'linux' ? await inKernel(name, address) : undefined
+  const directory = join(tmpdir(), name)
+  try {
+    return registry ?? (await inDirectory(directory, address))
+  } catch (cause) {
+    const text = `bootstrap 'auto' cannot register this process in ${directory} (${(cause as Error).message}); make the temporary directory writable, or list the replicas in \`discovery\``
+    throw new QuorateError('ERR_QUORATE_ADDRESS_UNAVAILABLE', text, { address })
+  }
+}
+
+/** Returns undefined in a sandbox that forbids or hides abstract sockets. */
+async function inKernel(name: string, address: Address): Promise<HostRegistry | undefined> {
+  const server = createServer((socket) => socket.destroy()).unref()
+  const close = () => new Promise<void>((resolve) => server.close(() => resolve()))
+  const entry = new RegExp(` @${name}-([^@\\s]+)`, 'g')
+  const read = async () => [...(await readFile('/proc/net/unix', 'latin1')).matchAll(entry)]
+  // The kernel may skip a line if other sockets close while the file is read, so it is read twice.
+  const addresses = async () => [
+    ...new Set([...(await read()), ...(await read())].map(([, found = '']) => found)),
+  ]
+  try {
+    // `exclusive` keeps `node:cluster` from binding the name in the primary process.
+    await once(server.listen({ path: `\0${name}-${address}`, exclusive: true }), 'listening')
+    server.on('error', () => {})
+    if ((await addresses()).includes(address)) return { addresses, close }
+  } catch {
+    // The directory is used instead.
+  }
+  await close()
+  return undefined
+}
+
+export async function inDirectory(directory: string, address: Address): Promise<HostRegistry> {
+  const own = join(directory, `${process.pid}-${encodeURIComponent(address)}`)
+  const write = async (): Promise<void> => {
+    await mkdir(directory, { recursive: true, mode: 0o700 })
+    await writeFile(own, '').catch((error: NodeJS.ErrnoException) => {
+      // The last replica to leave has just removed the directory.
+      if (error.code !== 'ENOENT') throw error
+      return write()
+    })
+  }
+  await write()
+  let touching = Promise.resolve()
+  const touch = () => {
+    touching = write().catch(() => {})
+    timer = setTimeout(touch, touchIntervalMs).unref()
+  }
+  let timer = setTimeout(touch, touchIntervalMs).unref()
+  return {
+    addresses: () => liveEntries(directory),
+    close: async () => {
+      clearTimeout(timer)
+      await touching
+      await rm(own, { force: true }).catch(() => {})
+      await rmdir(directory).catch(() => {})
+    },
+  }
+}
+
+/**
+ * Removes the entries of processes that have ended. If a process id was reused, its entry stays, but
+ * the census finds that its address refuses connections.
+ */
+async function liveEntries(directory: string): Promise<Address[]> {
+  const addresses: Address[] = []
+  for (const file of await readdir(directory)) {
+    const [, pid, address] = /^(\d+)-(.+)$/.exec(file) ?? []
+    if (address === undefined) continue
+    if (isAlive(Number(pid))) addresses.push(decodeURIComponent(address))
+    else await rm(join(directory, file), { force: true })
+  }
+  return addresses
+}
+
+function isAlive(pid: number): boolean {
+  try {
+    return process.kill(pid, 0)
+  } catch (error) {
+    return (error as NodeJS.ErrnoException).code !== 'ESRCH'
+  }
+}

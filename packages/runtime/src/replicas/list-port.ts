@@ -1,0 +1,103 @@
+/** The port through which `bootstrap: 'auto'` reads the list of replicas. */
+import {
+  type Address,
+  type Instant,
+  type ListReading,
+  optionError,
+  type ReplicaList,
+} from '@quorate/kernel'
+import { parseHostName } from '../discovery/dns-name.ts'
+import { queuedResolvers } from '../discovery/name-resolver.ts'
+import type { DiscoverySources } from '../discovery/options.ts'
+import { isLoopback } from '../net/addresses.ts'
+import { dateNow } from '../time/real-time.ts'
+import { OngoingWarning } from '../warnings.ts'
+import { readExternalList } from './external-list.ts'
+import { type HostRegistry, registerOnHost } from './host-registry.ts'
+
+/** Readings overlap, so that one slow lookup does not end a replica's lease. */
+const maxReadings = 4
+
+export interface ListPortOptions {
+  readonly cluster: string
+  readonly address: Address
+  readonly kind: ReplicaList['kind']
+  readonly lagMs: number
+  readonly sources: DiscoverySources
+  readonly warn: (error: Error) => void
+}
+
+/**
+ * Decides which authority knows the replicas of a peer that listens on `host`.
+ *
+ * @throws QuorateError ERR_QUORATE_OPTION if there is none.
+ */
+export function listKind(host: string, sources: DiscoverySources): ReplicaList['kind'] {
+  const { seeds, dns, file, resolve } = sources
+  if (dns.length > 0 || file !== undefined || resolve !== undefined) return 'external'
+  if (isLoopback(host)) return 'host'
+  if (seeds.length > 0) return seeds.some((seed) => parseHostName(seed)) ? 'external' : 'fixed'
+  const rule = `{ expect } when peers find each other by multicast alone, which cannot tell a silent replica from none; to use 'auto' on several hosts, list all replicas in discovery.dns, file, seeds or resolve`
+  throw optionError('bootstrap', 'auto', rule)
+}
+
+export class ListPort implements ReplicaList {
+  readonly kind: ReplicaList['kind']
+  readonly lagMs: number
+  readonly #options: ListPortOptions
+  readonly #registry: HostRegistry | undefined
+  readonly #resolver = queuedResolvers()()
+  readonly #closed = new AbortController()
+  readonly #problem: OngoingWarning
+  #handle: ((reading: ListReading) => void) | undefined
+  #readings = 0
+
+  /** Call this once the sockets are bound: other replicas wait for every registered address. */
+  static async open(options: ListPortOptions): Promise<ListPort> {
+    const { kind, cluster, address } = options
+    return new ListPort(
+      options,
+      kind === 'host' ? await registerOnHost(cluster, address) : undefined,
+    )
+  }
+
+  constructor(options: ListPortOptions, registry: HostRegistry | undefined) {
+    this.kind = options.kind
+    this.lagMs = options.lagMs
+    this.#options = options
+    this.#registry = registry
+    this.#problem = new OngoingWarning(options.warn)
+  }
+
+  start(handle: (reading: ListReading) => void): void {
+    this.#handle = handle
+  }
+
+  read(startedAt: Instant): void {
+    if (this.#readings < maxReadings && this.#handle !== undefined) void this.#read(startedAt)
+  }
+
+  async close(): Promise<void> {
+    this.#handle = undefined
+    this.#closed.abort()
+    this.#resolver.close()
+    await this.#registry?.close()
+  }
+
+  async #read(startedAt: Instant): Promise<void> {
+    const { sources, address } = this.#options
+    const external = { sources, address, resolver: this.#resolver, closed: this.#closed.signal }
+    this.#readings++
+    try {
+      const addresses = await (this.#registry?.addresses() ?? readExternalList(external))
+      this.#problem.isOver()
+      this.#handle?.({ type: 'listed', startedAt, addresses, wallMs: dateNow() })
+    } catch (cause) {
+      if (this.#handle === undefined) return
+      const text = `the list of replicas cannot be read (${(cause as Error).message}); if that lasts, this replica gives up its locks and leadership`
+      this.#problem.is(new Error(text, { cause }))
+    } finally {
+      this.#readings--
+    }
+  }
+}
