@@ -18,7 +18,7 @@ import type {
   StateInput,
 } from '@quorate/replicated-state'
 import type { AdminCommand, AdminNotice } from './admin/contract.ts'
-import type { ReplacedNotice } from './auto/auto-bootstrap.ts'
+import type { ReplacedNotice } from './auto/status.ts'
 import type { LinkEffect } from './connections/links.ts'
 import type { ProbeEffect } from './lifecycle/bootstrap-guard.ts'
 

@@ -9,7 +9,7 @@
  */
 export type { AdminCommand, AdminNotice, RecoveryOutcome } from './admin/contract.ts'
 export type { SettingsView } from './admin/current-settings.ts'
-export type { ReplacedNotice } from './auto/auto-bootstrap.ts'
+export type { ReplacedNotice } from './auto/status.ts'
 export { Cluster } from './cluster.ts'
 export type {
   ClusterCommand,

@@ -32,16 +32,14 @@ import { Claim } from './claim.ts'
 import { Listing } from './listing.ts'
 import { Permit } from './permit.ts'
 import { Sightings } from './sightings.ts'
-import { type ClusterName, isNewer, outranks, type ReplicaStatus } from './status.ts'
+import {
+  type ClusterName,
+  isNewer,
+  outranks,
+  type ReplacedNotice,
+  type ReplicaStatus,
+} from './status.ts'
 import { waitReason } from './wait-reason.ts'
-
-/** Reported when this peer has a session in a cluster that replaced its previous one. */
-export interface ReplacedNotice {
-  readonly type: 'replaced'
-  readonly previous: { readonly cluster: string; readonly epoch: number; readonly revision: number }
-  /** Every change up to this revision of the previous cluster was kept. 0 if its data is gone. */
-  readonly keptRevision: number
-}
 
 export interface AutoBootstrapOptions {
   readonly ports: Pick<Ports, 'id' | 'address' | 'boot' | 'random' | 'list' | 'storage'>

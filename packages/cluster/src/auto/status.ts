@@ -39,3 +39,11 @@ export function outranks(a: ReplicaStatus, b: ReplicaStatus): boolean {
   if (a.last.term !== b.last.term) return a.last.term > b.last.term
   return a.last.index === b.last.index ? a.id < b.id : a.last.index > b.last.index
 }
+
+/** Reported when this peer has a session in a cluster that replaced its previous one. */
+export interface ReplacedNotice {
+  readonly type: 'replaced'
+  readonly previous: { readonly cluster: string; readonly epoch: number; readonly revision: number }
+  /** Every change up to this revision of the previous cluster was kept. 0 if its data is gone. */
+  readonly keptRevision: number
+}
