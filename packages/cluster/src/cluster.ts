@@ -544,6 +544,8 @@ export class Cluster implements Machine<ClusterInput, ClusterEffect> {
     if (verdict.type !== 'accepted') return false
     const { agreed, difference } = verdict
     this.standing.reconfiguredTimeoutMs = isReconfigured(agreed) ? agreed.maxSessionTimeoutMs : 0
+    this.#context.to('election', { type: 'settings', algorithm: agreed.algorithm })
+    if (verdict.isRetimed) this.#context.to('membership', { type: 'timing', timing: agreed.timing })
     if (difference !== undefined) this.#context.push({ type: 'settings-adopted', difference })
     return true
   }

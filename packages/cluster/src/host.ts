@@ -160,6 +160,9 @@ export class Host {
       case 'persist':
         this.#unwritten.push({ number: effect.number, records: effect.records })
         return this.#write()
+      case 'configuration':
+        this.#driver.limitDrift(this.cluster.settings.minDriftBound)
+        return this.#notify(effect)
       case 'wake':
         return clock.soon(() => this.#driver.dispatch({ type: 'flush' }))
       default:

@@ -4,7 +4,7 @@ import { assert, type Ports } from '@quorate/kernel'
 import { Membership } from '@quorate/membership'
 import { ReplicatedState } from '@quorate/replicated-state'
 import type { ClusterOptions } from './contract.ts'
-import { limitsOf } from './settings.ts'
+import { decodeSettings, limitsOf } from './settings.ts'
 
 export interface Machines {
   readonly membership: Membership
@@ -30,6 +30,7 @@ export function createMachines(
       id,
       timing,
       algorithm,
+      isReconfigurable: options.features?.includes('reconfigure') ?? true,
       random,
       now,
       restored: restoredVote(stored?.values.get('vote')),
@@ -43,6 +44,7 @@ export function createMachines(
       restored: stored,
       isDurable: storage.isDurable,
       limitsOf,
+      settingsOf: decodeSettings,
       gossip: ports.gossip !== undefined,
       ...(compaction === undefined ? {} : { compaction }),
     }),

@@ -38,6 +38,7 @@ type MessageOf<Type extends ElectionMessage['type']> = Extract<ElectionMessage, 
 export class Election implements Machine<ElectionInput, ElectionEffect> {
   readonly #id: PeerId
   readonly #timing: ElectionOptions['timing']
+  readonly #isReconfigurable: boolean
   readonly #terms: TermStore
   readonly #voterSet: VoterSet
   readonly #stickiness: Stickiness
@@ -60,9 +61,11 @@ export class Election implements Machine<ElectionInput, ElectionEffect> {
     this.#id = id
     this.#timing = timing
     this.#now = now
-    this.#terms = new TermStore(restored, this.#outbox)
+    this.#isReconfigurable = options.isReconfigurable === true
+    this.#terms = new TermStore(restored, this.#outbox, () => this.#promisedMs())
     this.#voterSet = new VoterSet(id)
     this.#stickiness = new Stickiness(stickinessMs, hasRestarted ? now + stickinessMs : undefined)
+    if (restored?.promisedMs !== undefined) this.#stickiness.promise(now + restored.promisedMs)
     this.#campaignPhase = new CampaignPhase({ roundMs, longestMs: stickinessMs, random })
     const [voterSet, outbox] = [this.#voterSet, this.#outbox]
     const machines = { id, voterSet, phase: this.#campaignPhase, outbox, terms: this.#terms }
@@ -74,7 +77,9 @@ export class Election implements Machine<ElectionInput, ElectionEffect> {
     })
     this.#transfer = new Transfer({
       ...machines,
-      roundMs,
+      get roundMs() {
+        return timing.roundMs
+      },
       canCampaign: () => this.#campaign.canCampaign(),
       isFollowing: (peer) => this.#role === 'follower' && this.#terms.leader === peer,
       beginCampaign: (leader) => {
@@ -210,6 +215,9 @@ export class Election implements Machine<ElectionInput, ElectionEffect> {
         if (input.hasRoom) this.#campaignIfLeaderless(now)
         else if (this.#role === 'candidate') this.#becomeFollower(this.term)
         break
+      case 'settings':
+        this.#onSettings(input, now)
+        break
       case 'resign':
         this.#onResign(now)
         break
@@ -285,9 +293,15 @@ export class Election implements Machine<ElectionInput, ElectionEffect> {
     else if (term > this.term) this.#onHigherTerm(from, term, now)
   }
 
-  #onHeartbeat(from: PeerId, { term, round }: MessageOf<'beat'>, now: Instant): void {
+  #onHeartbeat(from: PeerId, heartbeat: MessageOf<'beat'>, now: Instant): void {
+    const { term, round, stickinessMs } = heartbeat
     if (term < this.term) return this.#terms.answerStale(from, term)
     if (!this.#follow(from, term, now)) return
+    // The leader's timing may differ from this peer's while a change spreads (E3).
+    if (stickinessMs !== undefined) {
+      this.#stickiness.promise(now + stickinessMs)
+      this.#terms.promise(stickinessMs)
+    }
     this.#terms.sendWhenDurable(from, { type: 'beat-ack', term, round })
   }
 
@@ -407,6 +421,22 @@ export class Election implements Machine<ElectionInput, ElectionEffect> {
     this.#outbox.send(target, { type: 'hand-over', term: this.term })
   }
 
+  // Settings
+
+  #onSettings({ algorithm }: Extract<ElectionInput, { type: 'settings' }>, now: Instant): void {
+    checkTiming(this.#timing)
+    const { stickinessMs, roundMs } = this.#timing
+    this.#stickiness.retime(stickinessMs, now)
+    this.#campaignPhase.retime(roundMs, stickinessMs)
+    this.#campaign.use(algorithm)
+  }
+
+  /** The rest of the running promise, or a whole period, so that heartbeats need no further write. */
+  #promisedMs(): number | undefined {
+    if (!this.#isReconfigurable) return undefined
+    return Math.max(this.#timing.stickinessMs, this.#stickiness.until - this.#now)
+  }
+
   // Peers and links
 
   #onVoters(voters: readonly PeerId[], now: Instant): void {
@@ -501,6 +531,7 @@ export class Election implements Machine<ElectionInput, ElectionEffect> {
       id: this.#id,
       term: this.term,
       timing: this.#timing,
+      stickinessMs: () => (this.#isReconfigurable ? this.#timing.stickinessMs : undefined),
       voterSet: this.#voterSet,
       outbox: this.#outbox,
     })

@@ -58,7 +58,13 @@ export type ElectionMessage =
   /** `term` repeats the request's. A granted vote is durable at the sender. */
   | { readonly type: 'vote'; readonly term: Term; readonly granted: boolean }
   /** A heartbeat from the leader of `term`. Round numbers increase within a term. */
-  | { readonly type: 'beat'; readonly term: Term; readonly round: number }
+  | {
+      readonly type: 'beat'
+      readonly term: Term
+      readonly round: number
+      /** The stickiness on which the leader bases this round's lease. Earlier releases omit it. */
+      readonly stickinessMs?: number
+    }
   | { readonly type: 'beat-ack'; readonly term: Term; readonly round: number }
   /** The receiver used a stale term. `term` is the sender's. */
   | { readonly type: 'stale'; readonly term: Term }

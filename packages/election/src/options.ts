@@ -22,6 +22,11 @@ export interface ElectionOptions {
    * @default 'bully'
    */
   readonly algorithm?: Algorithm | undefined
+  /**
+   * Whether `timing` may change in place; a `settings` input must follow each change. Heartbeats
+   * then name their stickiness, and this voter stores what it has promised. @default false
+   */
+  readonly isReconfigurable?: boolean | undefined
   /** The record that `decodeVote` read from storage. Omit it if this voter has never voted. */
   readonly restored?: VoteRecord | undefined
   /**

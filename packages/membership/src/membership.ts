@@ -47,6 +47,8 @@ export type MembershipInput =
   | { readonly type: 'discovered'; readonly address: Address }
   /** Sets this peer's tags, which the composing layer uses. At most 128 bytes. */
   | { readonly type: 'tags'; readonly tags: Uint8Array }
+  /** The cluster's timing has changed. Running probes and suspicions keep their timeouts. */
+  | { readonly type: 'timing'; readonly timing: MembershipOptions['timing'] }
   /** Sets this peer's application metadata. At most 512 bytes. */
   | { readonly type: 'metadata'; readonly metadata: Uint8Array }
   /** First-hand evidence that `peer` has crashed. */
@@ -221,6 +223,9 @@ export class Membership implements Machine<MembershipInput, MembershipEffect> {
         assert(input.tags.length <= maxTagsBytes, `tags have at most ${maxTagsBytes} bytes`)
         this.#restate({ tags: input.tags.slice() }, now)
         break
+      case 'timing':
+        this.#retime(input.timing, now)
+        break
       case 'metadata':
         assert(input.metadata.length <= maxMetadataBytes, 'metadata is bounded')
         this.#restate({ metadata: input.metadata.slice() }, now)
@@ -237,6 +242,16 @@ export class Membership implements Machine<MembershipInput, MembershipEffect> {
     if (!this.#isGone) this.#flush(now)
     this.#deadline = this.#isGone ? undefined : this.#earliestDeadline(now)
     return this.#effects
+  }
+
+  /** The components share the pace, so it changes in place. */
+  #retime(timing: MembershipOptions['timing'], now: Instant): void {
+    const pace = Object.assign(this.#pace, resolvePace({ ...this.#options, timing }))
+    this.#detector.retime(now)
+    this.#gossipRounds.retime(pace.gossipIntervalMs)
+    this.#pushPullLimit.retime(pace.probeIntervalMs)
+    this.#joinManager.retime()
+    this.#nextSyncAt = Math.min(this.#nextSyncAt, now + pace.syncIntervalMs)
   }
 
   #onTick(now: Instant): void {

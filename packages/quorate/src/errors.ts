@@ -196,10 +196,7 @@ const transferTexts = {
 } satisfies Record<Exclude<TransferOutcome, 'handed-over' | 'not-leader'>, string>
 
 /** Recovery was refused, and nothing has changed. The message starts with the reason. */
-export function recoveryRefusedError(
-  reason: 'quorum-there' | 'under-way' | 'no-cluster',
-  text: string,
-): QuorateError {
+export function recoveryRefusedError(reason: string, text: string): QuorateError {
   return new QuorateError('ERR_QUORATE_RECOVERY_REFUSED', text, { reason })
 }
 

@@ -27,6 +27,7 @@ export {
 } from '@quorate/kernel'
 export type { Change, Cursor, Feature, KeyValue, WatchBatch } from '@quorate/replicated-state'
 export type { Features } from './admin/features.ts'
+export type { ReconfigureOptions } from './admin/reconfiguration.ts'
 export type { Recovered, RecoverOptions } from './admin/recovery.ts'
 export { createPeer } from './create-peer.ts'
 export { OperationAbandonedError, type Outcome, TransactionFailedError } from './errors.ts'

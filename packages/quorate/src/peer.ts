@@ -15,9 +15,12 @@ import {
   type Term,
 } from '@quorate/kernel'
 import { epochOf } from '@quorate/replicated-state'
+import { checkAdminOptions } from './admin/admin-options.ts'
 import { AdminRequests } from './admin/admin-requests.ts'
 import { Features } from './admin/features.ts'
+import { type ReconfigureOptions, reconfigure } from './admin/reconfiguration.ts'
 import { type Recovered, type RecoverOptions, recover } from './admin/recovery.ts'
+import { askToRecover, RecoveryServer } from './admin/remote-recovery.ts'
 import { Transfers } from './admin/transfers.ts'
 import { detached } from './async-context.ts'
 import { notAdmittedError, notLeaderError, recoveryRefusedError, stoppedError } from './errors.ts'
@@ -39,6 +42,7 @@ import { Requests } from './state/requests.ts'
 import { Session } from './state/session.ts'
 import { SessionOrder } from './state/session-order.ts'
 import { State } from './state/state.ts'
+import { currentTiming } from './status/current-timing.ts'
 import { toleratesFailure } from './status/failure-tolerance.ts'
 import { type Inspection, inspect } from './status/inspection.ts'
 import { type Leadership, leadershipToken } from './status/leadership.ts'
@@ -51,6 +55,7 @@ import { Readiness } from './status/readiness.ts'
 /** The settings that a peer needs in addition to its host. */
 export type PeerSettings = Pick<ResolvedOptions, 'cluster' | 'timing'> & {
   readonly logger?: Logger | undefined
+  readonly voter?: boolean | undefined
   readonly bootstrap?: { readonly expect: number } | undefined
 }
 
@@ -59,6 +64,8 @@ export class Peer extends PeerEmitter {
   readonly state: State
   readonly features: Features
   readonly #admin: AdminRequests
+  readonly #recoveryServer: RecoveryServer
+  readonly #isObserver: boolean
   readonly #logger: Logger
   readonly #hasNoLogger: boolean
   readonly #host: PeerHost
@@ -101,16 +108,17 @@ export class Peer extends PeerEmitter {
       return this.#host.answered()
     })
     this.#admin = new AdminRequests((command) => this.#host.dispatch(command))
+    this.#recoveryServer = new RecoveryServer(
+      (options) => this.recover(options),
+      (command) => this.#host.dispatch(command),
+    )
+    this.#isObserver = settings.voter === false
+    const timing = currentTiming(cluster)
     this.features = new Features(this.#host, this.#admin)
     this.state = new State(cluster, this.#requests, this.#session, clock, this.features)
     const expect = settings.bootstrap?.expect
     const isFailureTolerant = () => toleratesFailure(this.id, cluster)
-    this.#readiness = new Readiness(
-      clock,
-      settings.timing,
-      () => cluster.canMeetAnybody,
-      isFailureTolerant,
-    )
+    this.#readiness = new Readiness(clock, timing, () => cluster.canMeetAnybody, isFailureTolerant)
     const isWell = () => this.#readiness.hasJoined && this.#quorum.isThere
     this.#notReadyWarning = new NotReadyWarning({
       clock,
@@ -122,7 +130,7 @@ export class Peer extends PeerEmitter {
     })
     const report = (isThere: boolean) => this.#onQuorum(isThere)
     const heard = () => this.#host.answered()
-    this.#quorum = new QuorumWatch({ clock, timing: settings.timing, tell: report, heard })
+    this.#quorum = new QuorumWatch({ clock, timing, tell: report, heard })
     // Start in the next event-loop iteration, so that the caller can listen for the first events.
     clock.soon(() => {
       if (this.#ended === undefined) this.#host.start()
@@ -271,6 +279,21 @@ export class Peer extends PeerEmitter {
   }
 
   /**
+   * Changes the cluster's `timing`, `limits` or both, and resolves when this peer has applied the
+   * change. Leases, sessions and locks stay valid. From then on, a peer whose options differ adopts
+   * the cluster's values and warns. If `signal` aborts, the change may still happen.
+   *
+   * @throws QuorateError ERR_QUORATE_OPTION; ERR_QUORATE_FEATURE_UNSUPPORTED while a peer of an
+   * earlier release is in the cluster (nothing has changed); ERR_QUORATE_STOPPED.
+   */
+  async reconfigure(options: ReconfigureOptions): Promise<void> {
+    checkAdminOptions(options, 'timing', 'limits')
+    const { cluster } = this.#host
+    const nameOf = (id: PeerId) => this.#nameOf(id)
+    await reconfigure({ cluster, requests: this.#requests, admin: this.#admin, nameOf }, options)
+  }
+
+  /**
    * Forces recovery after a majority of the voters is permanently lost. This is unsafe. It starts a
    * new cluster from the data of this peer, voter or learner, with a new id and this peer as the
    * only voter. Writes that only other peers had are lost, even acknowledged ones. Writes that were
@@ -280,13 +303,20 @@ export class Peer extends PeerEmitter {
    * if they still had a majority they would keep running as a second cluster. Recovery takes one
    * session timeout, so that any lock unknown to this peer has expired.
    *
+   * With `peer`, this peer asks that member to recover, and returns its result or refusal.
+   *
    * @throws QuorateError ERR_QUORATE_OPTION without `acceptDataLoss: true`;
    * ERR_QUORATE_RECOVERY_REFUSED if there is or may soon be a leader, or this peer has no data
    * (nothing has changed); ERR_QUORATE_STOPPED.
    */
   async recover(options: RecoverOptions): Promise<Recovered> {
-    checkOptions(options, 'acceptDataLoss')
+    checkAdminOptions(options, 'acceptDataLoss', 'peer')
     if (this.#stopping !== undefined) throw stoppedError()
+    if ((options?.peer ?? this.id) !== this.id) return await askToRecover(this.#admin, options)
+    if (this.#isObserver) {
+      const text = `${this.name} is an observer and never votes; pass another member's id as the option peer`
+      throw recoveryRefusedError('observer', text)
+    }
     const dispatch = (command: ClusterCommand) => this.#host.dispatch(command)
     const { cluster } = this.#host
     const isStopping = () => this.#stopping !== undefined
@@ -386,6 +416,12 @@ export class Peer extends PeerEmitter {
       case 'settings-answer':
       case 'recovery-answer':
         return this.#admin.onAnswer(notice)
+      case 'recovery-asked':
+        if (!notice.isCancelled) {
+          const from = this.#nameOf(notice.from)
+          this.#logger.warn({ peer: this.name, from }, 'asked for a forced recovery')
+        }
+        return void this.#recoveryServer.serve(notice)
       case 'settings-adopted':
         return this.#onAdopted(notice.difference)
       case 'read-refused':

@@ -2,7 +2,7 @@
  * The messages that peers exchange about the shared state. Every message carries its term and its
  * cluster id, and a receiver accepts it only if both match its own.
  */
-import type { PeerId, Term } from '@quorate/kernel'
+import type { PeerId, Term, Timing } from '@quorate/kernel'
 import type { Operation } from './kv/operation.ts'
 import type { Entry, SessionHandle } from './log/entry.ts'
 
@@ -77,7 +77,13 @@ export type StateBody =
     }
   | { readonly type: 'close-session'; readonly session: SessionHandle }
   | { readonly type: 'keep-alive'; readonly session: SessionHandle; readonly id: number }
-  | { readonly type: 'keep-alive-ack'; readonly session: SessionHandle; readonly id: number }
+  | {
+      readonly type: 'keep-alive-ack'
+      readonly session: SessionHandle
+      readonly id: number
+      /** Set once the cluster has been reconfigured: the timeout that the holder may count on. */
+      readonly grant?: Pick<Timing, 'sessionTimeoutMs' | 'driftBound'>
+    }
   | { readonly type: 'read-request'; readonly id: number }
   | { readonly type: 'read-reply'; readonly id: number; readonly index: number }
   /**

@@ -1,5 +1,6 @@
 /** Options for `ReplicatedState`. */
 import type { Boot, PeerId, Random, Stored, Timing } from '@quorate/kernel'
+import type { SettingsOf } from './client/session-timeouts.ts'
 import type { LimitsOf } from './limits.ts'
 import type { Compaction } from './log/store.ts'
 
@@ -22,6 +23,8 @@ export interface ReplicatedStateOptions {
    * Derives the limits on operations from the cluster's settings. @default always `defaultLimits`
    */
   readonly limitsOf?: LimitsOf
+  /** Decodes the cluster's settings, if its timing can change. @default `timing` always applies */
+  readonly settingsOf?: SettingsOf
   /** Whether the host has a pubsub port. @default false */
   readonly gossip?: boolean
 }

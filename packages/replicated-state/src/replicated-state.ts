@@ -19,6 +19,7 @@ import { Client } from './client/client.ts'
 import { LeaderRoute } from './client/leader-route.ts'
 import { OwnSession, type SessionView } from './client/own-session.ts'
 import { Reads } from './client/reads.ts'
+import { SessionTimeouts } from './client/session-timeouts.ts'
 import { VoterCountRequests } from './client/voter-count-requests.ts'
 import type { StateEffect } from './effect.ts'
 import type { StateInput } from './input.ts'
@@ -56,6 +57,7 @@ export class ReplicatedState implements Machine<StateInput, StateEffect> {
   readonly #follower: Follower
   readonly #leaderRoute: LeaderRoute
   readonly #session: OwnSession
+  readonly #timeouts: SessionTimeouts
   readonly #client: Client
   readonly #reads: Reads
   readonly #voterCountRequests: VoterCountRequests
@@ -100,7 +102,9 @@ export class ReplicatedState implements Machine<StateInput, StateEffect> {
     this.#leaderRoute = new LeaderRoute({ id, outbox, links: this.#links, deliver })
     const asking = { timing, outbox, route: this.#leaderRoute }
     this.#client = new Client({ ...asking, state: this })
+    this.#timeouts = new SessionTimeouts(this.#store, timing, options.settingsOf)
     this.#session = new OwnSession({
+      timeouts: this.#timeouts,
       ...asking,
       id,
       boot,
@@ -349,7 +353,7 @@ export class ReplicatedState implements Machine<StateInput, StateEffect> {
       case 'keep-alive':
         return this.#leader?.onKeepAlive(from, body, now)
       case 'keep-alive-ack':
-        return this.#session.onKeepAliveAck(body.session, body.id, now)
+        return this.#session.onKeepAliveAck(body, now)
       case 'read-request':
         return this.#leader?.onReadRequest(from, body)
       case 'read-reply':
@@ -451,6 +455,7 @@ export class ReplicatedState implements Machine<StateInput, StateEffect> {
       store: this.#store,
       outbox: this.#outbox,
       timing,
+      timeouts: this.#timeouts,
       links: this.#links,
       learners: this.#learners,
       nextConfirmId: () => ++this.#confirms,

@@ -37,12 +37,16 @@ export interface CurrentSettingsOptions {
   readonly isObserver: boolean
 }
 
-export type Verdict =
+type Judgement =
   | { readonly type: 'refused'; readonly error: QuorateError }
   /** Another voter's tags will show whether the cluster was reconfigured. */
   | { readonly type: 'undecided' }
   /** `difference` is set the first time that the options differ in this way. */
   | { readonly type: 'accepted'; readonly agreed: AgreedSettings; readonly difference?: string }
+
+export type Verdict =
+  | Exclude<Judgement, { type: 'accepted' }>
+  | (Extract<Judgement, { type: 'accepted' }> & { readonly isRetimed: boolean })
 
 /** How long a restarted peer whose options differ from its log waits to hear from another voter. */
 const undecidedMs = 2_000
@@ -89,12 +93,14 @@ export class CurrentSettings {
     if (verdict.type === 'refused') return verdict
     const { timing, limits, maxSessionTimeoutMs } = verdict.agreed
     const minDriftBound = Math.min(this.#view.minDriftBound, timing.driftBound)
+    const names = Object.keys(timing) as (keyof Timing)[]
+    const isRetimed = names.some((name) => timing[name] !== this.timing[name])
     Object.assign(this.timing, timing)
     this.#view = { ...this.#view, timing, limits, maxSessionTimeoutMs, minDriftBound }
-    return verdict
+    return { ...verdict, isRetimed }
   }
 
-  #judge(configuration: Configuration, members: readonly Member[], now: Instant): Verdict {
+  #judge(configuration: Configuration, members: readonly Member[], now: Instant): Judgement {
     const { id, own, supported, alwaysAdopts, isObserver } = this.#options
     const { settings, voters, foundingId } = configuration
     const agreed = decodeSettings(settings)
@@ -123,7 +129,7 @@ export class CurrentSettings {
     return waits ? { type: 'undecided' } : { type: 'refused', error }
   }
 
-  #adopt(agreed: AgreedSettings, settings: Uint8Array): Verdict {
+  #adopt(agreed: AgreedSettings, settings: Uint8Array): Judgement {
     const { own, isObserver } = this.#options
     const difference = optionsDifference(own, settings)
     // An observer is expected to differ, and a log that is still catching up says nothing yet.
@@ -141,7 +147,7 @@ export function isReconfigured({ features }: AgreedSettings): boolean {
   return features.includes('reconfigure')
 }
 
-function refusal(difference: string): Verdict {
+function refusal(difference: string): Judgement {
   const error = new QuorateError('ERR_QUORATE_SETTINGS', difference, { difference })
   return { type: 'refused', error }
 }

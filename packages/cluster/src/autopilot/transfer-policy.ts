@@ -37,10 +37,9 @@ interface Failures {
 }
 
 export class TransferPolicy {
+  readonly #timing: TransferPolicyOptions['timing']
   readonly #id: PeerId
   readonly #fitnessOf: (peer: PeerId, now: Instant) => Fitness
-  readonly #steadyMs: number
-  readonly #lookEveryMs: number
   /** The priorities of all voters, including this one. */
   #priorities: ReadonlyMap<PeerId, number> = new Map()
   /** The voters with a higher priority than this peer. */
@@ -54,9 +53,16 @@ export class TransferPolicy {
 
   constructor({ id, timing, fitnessOf }: TransferPolicyOptions) {
     this.#id = id
+    this.#timing = timing
     this.#fitnessOf = fitnessOf
-    this.#steadyMs = steadyPeriods * timing.stickinessMs
-    this.#lookEveryMs = 4 * timing.roundMs
+  }
+
+  get #steadyMs(): number {
+    return steadyPeriods * this.#timing.stickinessMs
+  }
+
+  get #lookEveryMs(): number {
+    return 4 * this.#timing.roundMs
   }
 
   /** When to call `next` again; undefined while there is no possible target. */

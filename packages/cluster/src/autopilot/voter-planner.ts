@@ -75,12 +75,7 @@ const returnTimeouts = 6
 const absenceTimeouts = 120
 
 export class VoterPlanner {
-  readonly #reviewMs: number
-  /** The longest wait for an acknowledgement. A voter that takes longer is not present. */
-  readonly #answerMs: number
-  /** The same for learners, which get only two heartbeats per lease. */
-  readonly #learnerAnswerMs: number
-  readonly #sessionTimeoutMs: number
+  readonly #timing: VoterPlannerOptions['timing']
   /** Since when each voter has been missing. */
   readonly #missing = new Map<PeerId, Instant>()
   /** Since when each voter has been known to be retiring. */
@@ -111,11 +106,25 @@ export class VoterPlanner {
   #isUrgent = false
 
   constructor({ timing }: VoterPlannerOptions) {
-    const { beatMs, leaseMs, sessionTimeoutMs } = timing
-    this.#reviewMs = 4 * beatMs
-    this.#answerMs = beatMs + leaseMs
-    this.#learnerAnswerMs = leaseMs / 2 + leaseMs
-    this.#sessionTimeoutMs = sessionTimeoutMs
+    this.#timing = timing
+  }
+
+  get #reviewMs(): number {
+    return 4 * this.#timing.beatMs
+  }
+
+  /** The longest wait for an acknowledgement. A voter that takes longer is not present. */
+  get #answerMs(): number {
+    return this.#timing.beatMs + this.#timing.leaseMs
+  }
+
+  /** The same for learners, which get only two heartbeats per lease. */
+  get #learnerAnswerMs(): number {
+    return this.#timing.leaseMs / 2 + this.#timing.leaseMs
+  }
+
+  get #sessionTimeoutMs(): number {
+    return this.#timing.sessionTimeoutMs
   }
 
   /** When to review next; undefined unless this peer is the leader. */

@@ -74,15 +74,19 @@ export class Relay {
   readonly #routes = new Map<PeerId, Route>()
   /** The bytes sent to each relay since the last check. */
   readonly #carriedBytes = new Map<PeerId, number>()
-  readonly #lookEveryMs: number
-  /** How often an established route is probed. */
-  readonly #renewalMs: number
   #lookAt: Instant = Number.NEGATIVE_INFINITY
 
   constructor(options: RelayOptions) {
     this.#options = options
-    this.#lookEveryMs = 2 * options.timing.beatMs
-    this.#renewalMs = 20 * options.timing.beatMs
+  }
+
+  get #lookEveryMs(): number {
+    return 2 * this.#options.timing.beatMs
+  }
+
+  /** How often an established route is probed. */
+  get #renewalMs(): number {
+    return 20 * this.#options.timing.beatMs
   }
 
   /** The relay for `peer`; undefined if there is none. */

@@ -90,11 +90,19 @@ export class RebootstrapGuard {
     for (const known of this.#until.keys()) if (!held.has(known)) this.#until.delete(known)
     for (const clusterId of held) {
       if (this.#until.has(clusterId)) continue
-      this.#until.set(clusterId, now + this.#options.timing.sessionTimeoutMs)
+      this.#until.set(clusterId, now + this.#sessionTimeoutMs(clusterId, members))
     }
     const until = Math.max(this.#looksUntil(members, now), ...this.#until.values())
     this.#deadline = now < until ? until : undefined
     return this.#deadline !== undefined
+  }
+
+  /** A reconfigured cluster may have a longer session timeout than this peer's options. */
+  #sessionTimeoutMs(clusterId: string, members: readonly Member[]): number {
+    const timeouts = members
+      .map(({ tags }) => decodeTags(tags))
+      .map((tags) => (tags.clusterId === clusterId ? (tags.reconfiguredTimeoutMs ?? 0) : 0))
+    return Math.max(this.#options.timing.sessionTimeoutMs, ...timeouts)
   }
 
   #looksUntil(members: readonly Member[], now: Instant): Instant {

@@ -44,8 +44,8 @@ const writesPerVote = 3
 const maxWriteMs = 5_000
 
 export class CampaignPhase {
-  readonly #roundMs: number
-  readonly #maxBackoffMs: number
+  #roundMs: number
+  #maxBackoffMs: number
   readonly #random: Random
   #phase: Phase = idle
   #failures = 0
@@ -64,6 +64,12 @@ export class CampaignPhase {
     this.#roundMs = options.roundMs
     this.#maxBackoffMs = options.longestMs
     this.#random = options.random
+  }
+
+  /** Applies new timing to the phases that start from now on. */
+  retime(roundMs: number, longestMs: number): void {
+    this.#roundMs = roundMs
+    this.#maxBackoffMs = longestMs
   }
 
   get phase(): Phase {

@@ -36,7 +36,8 @@ export class Campaign {
   readonly #id: PeerId
   readonly #becomeCandidate: () => void
   readonly #terms: CampaignOptions['terms']
-  readonly #strategy: Strategy
+  readonly #options: CampaignOptions
+  #strategy: Strategy
   /**
    * The term whose leader transferred leadership to this peer; undefined in an ordinary campaign.
    */
@@ -49,8 +50,19 @@ export class Campaign {
     this.#id = options.id
     this.#becomeCandidate = options.beginCampaign
     this.#terms = options.terms
-    const asked = { ...options, canCampaign: () => this.canCampaign() }
-    this.#strategy = options.algorithm === 'ring' ? new Ring(asked) : new Bully(asked)
+    this.#options = options
+    this.#strategy = this.#newStrategy(options.algorithm)
+  }
+
+  /** Adopts the cluster's algorithm. */
+  use(algorithm: Algorithm): void {
+    const isInUse = this.#strategy instanceof Ring === (algorithm === 'ring')
+    if (!isInUse) this.#strategy = this.#newStrategy(algorithm)
+  }
+
+  #newStrategy(algorithm: Algorithm): Strategy {
+    const asked = { ...this.#options, canCampaign: () => this.canCampaign() }
+    return algorithm === 'ring' ? new Ring(asked) : new Bully(asked)
   }
 
   /** Called when there is a leader, so that the next election starts from scratch. */

@@ -18,12 +18,16 @@ const windowRounds = 1024
 interface Acknowledged {
   round: number
   sentAt: Instant
+  /** Until when this acknowledgement supports a lease, by the timing of its round. */
+  leaseUntil: Instant
 }
 
 export interface LeadershipOptions {
   readonly id: PeerId
   readonly term: Term
   readonly timing: { readonly beatMs: number; readonly leaseMs: number }
+  /** Returns the stickiness that a heartbeat asks for; undefined if the timing never changes. */
+  readonly stickinessMs?: () => number | undefined
   readonly voterSet: VoterSet
   readonly outbox: Outbox
 }
@@ -31,15 +35,18 @@ export interface LeadershipOptions {
 export class Leadership {
   readonly #id: PeerId
   readonly #term: Term
-  readonly #beatMs: number
-  readonly #leaseMs: number
-  readonly #heartbeatsPerLearnerHeartbeat: number
+  readonly #timing: LeadershipOptions['timing']
+  readonly #stickinessMs: LeadershipOptions['stickinessMs']
   readonly #voterSet: VoterSet
   readonly #outbox: Outbox
   /** How many other voters this peer needs for a majority. */
   #needed = 0
   #round = 0
   readonly #sentAt = new Float64Array(windowRounds)
+  /** The lease of each round, because the timing may change between rounds. */
+  readonly #roundLeaseMs = new Float64Array(windowRounds)
+  /** The heartbeat of the latest round. */
+  #heartbeat: ElectionMessage
   readonly #acknowledged = new Map<PeerId, Acknowledged>()
   #confirmedRound = 0
   #heartbeats = 0
@@ -57,15 +64,24 @@ export class Leadership {
   constructor(options: LeadershipOptions) {
     this.#id = options.id
     this.#term = options.term
-    this.#beatMs = options.timing.beatMs
-    this.#leaseMs = options.timing.leaseMs
-    // Send two per lease, so that one can be late without a learner losing its leader.
-    this.#heartbeatsPerLearnerHeartbeat = Math.max(
-      1,
-      Math.floor(this.#leaseMs / (2 * this.#beatMs)),
-    )
+    this.#timing = options.timing
+    this.#stickinessMs = options.stickinessMs
+    this.#heartbeat = { type: 'beat', term: options.term, round: 0 }
     this.#voterSet = options.voterSet
     this.#outbox = options.outbox
+  }
+
+  get #beatMs(): number {
+    return this.#timing.beatMs
+  }
+
+  get #leaseMs(): number {
+    return this.#timing.leaseMs
+  }
+
+  /** Two per lease, so that one can be late without a learner losing its leader. */
+  get #heartbeatsPerLearnerHeartbeat(): number {
+    return Math.max(1, Math.floor(this.#leaseMs / (2 * this.#beatMs)))
   }
 
   /**
@@ -147,7 +163,7 @@ export class Leadership {
    */
   sendFirstHeartbeat(peer: PeerId): void {
     if (!this.#voterSet.follows(peer)) return
-    this.#outbox.send(peer, { type: 'beat', term: this.#term, round: this.#round })
+    this.#outbox.send(peer, this.#heartbeat)
   }
 
   confirm(request: { readonly id: number; readonly isPatient?: boolean }, now: Instant): void {
@@ -186,7 +202,11 @@ export class Leadership {
   #startRound(now: Instant): ElectionMessage {
     this.#round++
     this.#sentAt[this.#round % windowRounds] = now
-    const heartbeat = { type: 'beat', term: this.#term, round: this.#round } as const
+    this.#roundLeaseMs[this.#round % windowRounds] = this.#leaseMs
+    const stickinessMs = this.#stickinessMs?.()
+    const plain = { type: 'beat', term: this.#term, round: this.#round } as const
+    const heartbeat = stickinessMs === undefined ? plain : { ...plain, stickinessMs }
+    this.#heartbeat = heartbeat
     for (const peer of this.#voterSet.voters) {
       if (peer !== this.#id) this.#outbox.send(peer, heartbeat)
     }
@@ -203,12 +223,14 @@ export class Leadership {
   #acknowledge(from: PeerId, round: number): boolean {
     if (round > this.#round || round <= this.#round - windowRounds) return false
     const sentAt = this.#sentAt[round % windowRounds] as number
+    const leaseUntil = sentAt + (this.#roundLeaseMs[round % windowRounds] as number)
     const known = this.#acknowledged.get(from)
-    if (known === undefined) this.#acknowledged.set(from, { round, sentAt })
+    if (known === undefined) this.#acknowledged.set(from, { round, sentAt, leaseUntil })
     else if (known.round >= round) return false
     else {
       known.round = round
       known.sentAt = sentAt
+      known.leaseUntil = leaseUntil
     }
     return this.#count()
   }
@@ -236,8 +258,22 @@ export class Leadership {
     }
     if (newest === undefined) return false
     this.#confirmedRound = newest.round
-    this.#leaseUntil = newest.sentAt + this.#leaseMs
+    this.#leaseUntil = Math.max(this.#leaseUntil, this.#supportedUntil(newest.round))
     return true
+  }
+
+  /**
+   * The lease that all voters at this round or a later one support. A voter at a later round may
+   * have missed this one, and may have promised less if the timing has changed in between.
+   */
+  #supportedUntil(round: number): Instant {
+    let until = Number.POSITIVE_INFINITY
+    for (const voter of this.#voterSet.voters) {
+      const acknowledged = this.#acknowledged.get(voter)
+      if (acknowledged === undefined || acknowledged.round < round) continue
+      until = Math.min(until, acknowledged.leaseUntil)
+    }
+    return until
   }
 
   #reached(round: number): number {

@@ -18,7 +18,7 @@
 import type { Instant, PeerId, Term } from '@quorate/kernel'
 
 export class Stickiness {
-  readonly #periodMs: number
+  #periodMs: number
   #leader: PeerId | undefined
   #term: Term = 0
   #until: Instant
@@ -50,7 +50,18 @@ export class Stickiness {
   heard(leader: PeerId, term: Term, now: Instant): void {
     this.#leader = leader
     this.#term = term
-    this.#until = now + this.#periodMs
+    this.promise(now + this.#periodMs)
+  }
+
+  /** Protects the leader until then, at least. A change of the timing never shortens a promise. */
+  promise(until: Instant): void {
+    this.#until = Math.max(this.#until, until)
+  }
+
+  /** Changes the period. A longer one also extends the running period. */
+  retime(periodMs: number, now: Instant): void {
+    if (this.protects(now)) this.promise(this.#until + (periodMs - this.#periodMs))
+    this.#periodMs = periodMs
   }
 
   /**

@@ -20,6 +20,7 @@ interface HeldMessage {
 
 export class TermStore {
   readonly #outbox: Outbox
+  readonly #promisedMs: () => number | undefined
   /** The known leader of the current term. There can be only one (E1). */
   leader: PeerId | undefined
   #accepted: VoteRecord
@@ -30,7 +31,13 @@ export class TermStore {
   #vote: HeldMessage | undefined
   #beatAck: HeldMessage | undefined
 
-  constructor(restored: VoteRecord | undefined, outbox: Outbox) {
+  /** `promisedMs` returns the promise to store with a new term or vote. */
+  constructor(
+    restored: VoteRecord | undefined,
+    outbox: Outbox,
+    promisedMs: () => number | undefined = () => undefined,
+  ) {
+    this.#promisedMs = promisedMs
     this.#outbox = outbox
     this.#accepted = restored ?? { term: 0 }
     this.#durable = this.#accepted
@@ -75,7 +82,16 @@ export class TermStore {
       this.#vote = undefined
       this.#beatAck = undefined
     }
-    const record = { term, vote }
+    this.#write({ term, vote, promisedMs: this.#promisedMs() })
+  }
+
+  /** Makes sure that a restart keeps a promise of this length. The acknowledgement waits for it. */
+  promise(promisedMs: number): void {
+    if (promisedMs <= (this.#accepted.promisedMs ?? 0)) return
+    this.#write({ ...this.#accepted, promisedMs })
+  }
+
+  #write(record: VoteRecord): void {
     const token = ++this.#lastToken
     this.#accepted = record
     this.#writing.push({ token, record })

@@ -15,7 +15,12 @@ import {
 export interface VoteRecord {
   readonly term: Term
   readonly vote?: PeerId | undefined
+  /** For how long a restarted voter must support no candidate, at least. */
+  readonly promisedMs?: number | undefined
 }
+
+/** Longer than any election timeout that a peer accepts as an option. */
+const maxPeriodMs = 3_600_000
 
 /** No valid message is longer than this. */
 const maxBytes = 1024
@@ -39,19 +44,23 @@ export function decodeElectionMessage(bytes: Uint8Array): ElectionMessage | unde
 }
 
 export function encodeVote(record: VoteRecord): Uint8Array {
-  return StoredVote.encode(
-    record.vote === undefined ? { term: record.term } : { term: record.term, vote: record.vote },
-  )
+  const { term, vote, promisedMs } = record
+  return StoredVote.encode({
+    term,
+    ...(vote !== undefined && { vote }),
+    ...(promisedMs !== undefined && { promisedMs }),
+  })
 }
 
 /** Reads what a `persist` effect wrote; undefined when it is damaged. */
 export function decodeVote(bytes: Uint8Array): VoteRecord | undefined {
   if (bytes.length > maxBytes) return undefined
   try {
-    const { term, vote } = StoredVote.decode(bytes)
-    if (!isNumber(term)) return undefined
-    if (vote === undefined) return { term }
-    return isId(vote) ? { term, vote } : undefined
+    const { term, vote, promisedMs } = StoredVote.decode(bytes)
+    if (!isNumber(term) || !isPeriod(promisedMs ?? 0)) return undefined
+    const record = promisedMs === undefined ? { term } : { term, promisedMs }
+    if (vote === undefined) return record
+    return isId(vote) ? { ...record, vote } : undefined
   } catch {
     return undefined
   }
@@ -89,7 +98,7 @@ function frameOf(message: ElectionMessage): Partial<ElectionFrame> {
 }
 
 function messageOf(frame: ElectionFrame): ElectionMessage | undefined {
-  if (frame.beat !== undefined) return withRound('beat', frame.beat)
+  if (frame.beat !== undefined) return heartbeatOf(frame.beat)
   if (frame.beatAck !== undefined) return withRound('beat-ack', frame.beatAck)
   if (frame.ask !== undefined) return claiming({ type: 'ask', term: frame.ask.term }, frame.ask)
   if (frame.preVoteRequest !== undefined) return preVoteRequestOf(frame.preVoteRequest)
@@ -145,6 +154,17 @@ function withRound(
 ): ElectionMessage | undefined {
   const { term, round } = content
   return isNumber(term) && isNumber(round) ? { type, term, round } : undefined
+}
+
+function heartbeatOf(wire: NonNullable<ElectionFrame['beat']>): ElectionMessage | undefined {
+  const { stickinessMs } = wire
+  const heartbeat = withRound('beat', wire)
+  if (heartbeat?.type !== 'beat' || stickinessMs === undefined) return heartbeat
+  return isPeriod(stickinessMs) ? { ...heartbeat, stickinessMs } : undefined
+}
+
+function isPeriod(ms: number): boolean {
+  return ms >= 0 && ms <= maxPeriodMs
 }
 
 /** The wire format always includes a priority. */

@@ -69,6 +69,11 @@ export class Driver<Input, Effect> {
     return this.#suspension.baseline
   }
 
+  /** Lowers the drift bound against which suspensions are measured. */
+  limitDrift(driftBound: number): void {
+    this.#suspension.limitDrift(driftBound)
+  }
+
   /** Delivers one input to the machine. A call from `perform` waits for the current step to end. */
   dispatch(input: Input): void {
     if (this.#isStopped) return

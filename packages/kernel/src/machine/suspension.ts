@@ -43,7 +43,7 @@ export interface Baseline {
 
 export class Suspension {
   readonly #clock: Pick<Clock, 'now' | 'wall'>
-  readonly #riseRate: number
+  #riseRate: number
   /** The last lead of the wall clock that meant no lost time, and when it was measured. */
   #lead: number
   #at: Instant
@@ -55,6 +55,11 @@ export class Suspension {
     const wall = clock.wall()
     this.#at = clock.now()
     this.#lead = wall - this.#at
+  }
+
+  /** Lowers the drift bound. It never rises, because leases under the lower one may still run. */
+  limitDrift(driftBound: number): void {
+    this.#riseRate = Math.min(this.#riseRate, riseRateOf(driftBound))
   }
 
   /**

@@ -12,13 +12,17 @@ const quickRounds = 10
 const slowest = 5
 
 export class GossipRounds {
-  readonly #intervalMs: number
+  #intervalMs: number
   #rounds = 0
   #nextAt: Instant
 
   constructor(intervalMs: number, now: Instant) {
     this.#intervalMs = intervalMs
     this.#nextAt = now
+  }
+
+  retime(intervalMs: number): void {
+    this.#intervalMs = intervalMs
   }
 
   /** When the next round is due. Relevant only while updates are queued. */

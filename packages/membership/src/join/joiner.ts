@@ -70,6 +70,11 @@ export class JoinManager {
     this.#unverified = new UnverifiedPeers(pace.probeTimeoutMs)
   }
 
+  /** Follows a change of the pace. */
+  retime(): void {
+    this.#unverified.retime(this.#options.pace.probeTimeoutMs)
+  }
+
   /** Adds an address proposed by discovery. */
   discover(address: Address, now: Instant): void {
     if (this.#hasView && this.#isLiveAt(address)) return

@@ -45,12 +45,16 @@ const lateRetries = 64
 const indirectFrom = 5
 
 export class UnverifiedPeers {
-  readonly #retryMs: number
+  #retryMs: number
   readonly #peers = new Map<PeerId, Asked>()
   #asked = 0
   #periodEndsAt: Instant = Number.NEGATIVE_INFINITY
 
   constructor(retryMs: number) {
+    this.#retryMs = retryMs
+  }
+
+  retime(retryMs: number): void {
     this.#retryMs = retryMs
   }
 

@@ -58,6 +58,14 @@ export class Detector {
     this.#nextDeadProbeAt = now + random.next() * pace.deadProbeIntervalMs
   }
 
+  /** Follows a change of the pace. */
+  retime(now: Instant): void {
+    const { pace } = this.#options
+    this.#prober.retime(pace.probeTimeoutMs, pace.probeIntervalMs)
+    this.#relays.retime(pace.probeIntervalMs, pace.nackMs)
+    this.#nextProbeAt = Math.min(this.#nextProbeAt, now + pace.probeIntervalMs)
+  }
+
   /** The factor for this peer's probe interval and timeout. 1 when healthy. */
   get multiplier(): number {
     return this.#health.multiplier

@@ -21,13 +21,18 @@ interface Pending {
 const maxRequests = 256
 
 export class Relays {
-  readonly #keepMs: number
-  readonly #nackMs: number
+  #keepMs: number
+  #nackMs: number
   /** Keyed by the sequence of the relayed ping, oldest first. */
   readonly #requests = new Map<number, Pending>()
 
   /** Keeps requests for `keepMs`, and reports a nack after `nackMs` without an ack. */
   constructor(keepMs: number, nackMs: number) {
+    this.#keepMs = keepMs
+    this.#nackMs = nackMs
+  }
+
+  retime(keepMs: number, nackMs: number): void {
     this.#keepMs = keepMs
     this.#nackMs = nackMs
   }

@@ -30,11 +30,15 @@ const maxTimeouts = 4
 const maxProbes = 32
 
 export class Prober {
-  readonly #timeoutMs: number
-  readonly #periodMs: number
+  #timeoutMs = 0
+  #periodMs = 0
   readonly #probes = new Map<number, Probe>()
 
   constructor(timeoutMs: number, periodMs: number) {
+    this.retime(timeoutMs, periodMs)
+  }
+
+  retime(timeoutMs: number, periodMs: number): void {
     this.#timeoutMs = timeoutMs
     this.#periodMs = Math.max(2 * timeoutMs, Math.min(periodMs, maxTimeouts * timeoutMs))
   }

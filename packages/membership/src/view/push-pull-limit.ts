@@ -6,7 +6,7 @@
 import type { Instant } from '@quorate/kernel'
 
 export class PushPullLimit {
-  readonly #periodMs: number
+  #periodMs: number
   readonly #perPeriod: number
   #endsAt: Instant = Number.NEGATIVE_INFINITY
   #left = 0
@@ -14,6 +14,10 @@ export class PushPullLimit {
   constructor(periodMs: number, perPeriod: number) {
     this.#periodMs = periodMs
     this.#perPeriod = perPeriod
+  }
+
+  retime(periodMs: number): void {
+    this.#periodMs = periodMs
   }
 
   /** Uses one unit of the quota. Returns false if none is left. */

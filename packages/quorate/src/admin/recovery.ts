@@ -1,7 +1,7 @@
 /** Forced recovery: when a peer may start a new cluster from its own data, and how it does so. */
 import { randomUUID } from 'node:crypto'
 import type { ClusterCommand, QuorumWatch } from '@quorate/cluster'
-import { optionError } from '@quorate/kernel'
+import { optionError, type PeerId } from '@quorate/kernel'
 import { recoveryRefusedError, stoppedError } from '../errors.ts'
 import type { ClusterView } from '../host/peer-host.ts'
 import type { Requests } from '../state/requests.ts'
@@ -9,6 +9,8 @@ import type { Requests } from '../state/requests.ts'
 export interface RecoverOptions {
   /** Confirms that data which only the missing voters had will be permanently lost. */
   readonly acceptDataLoss: true
+  /** The id of the member to ask. It recovers from its own data. @default this peer */
+  readonly peer?: PeerId | undefined
   /** Cancels a recovery that has not begun. After that, aborting only ends the wait. */
   readonly signal?: AbortSignal | undefined
 }
@@ -34,14 +36,8 @@ export interface RecoveryPorts {
  */
 export async function recover(ports: RecoveryPorts, options: RecoverOptions): Promise<Recovered> {
   const { cluster, requests, dispatch } = ports
-  const { acceptDataLoss, signal } = options
-  if (acceptDataLoss !== true) {
-    throw optionError(
-      'acceptDataLoss',
-      acceptDataLoss,
-      'true, to confirm that data which only other peers had will be lost',
-    )
-  }
+  const { signal } = options
+  requireConsent(options)
   signal?.throwIfAborted()
   refuseUnlessLost(ports)
   const isVacant = await ports.quorum.staysVacant()
@@ -55,6 +51,12 @@ export async function recover(ports: RecoveryPorts, options: RecoverOptions): Pr
   await requests.confirm(signal)
   if (cluster.clusterId !== clusterId) throw leadsError()
   return { cluster: clusterId, epoch: cluster.watches.cursor.epoch }
+}
+
+export function requireConsent({ acceptDataLoss }: RecoverOptions): void {
+  if (acceptDataLoss === true) return
+  const rule = 'true, to confirm that data which only other peers had will be lost'
+  throw optionError('acceptDataLoss', acceptDataLoss, rule)
 }
 
 function refuseUnlessLost({ cluster, quorum }: RecoveryPorts): void {

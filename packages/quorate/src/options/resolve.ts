@@ -239,12 +239,13 @@ function resolvePriority(priority = 0): number {
 /** Enough for a short name plus the number of a sequential key. */
 const minPathBytes = 32
 
-function resolveLimits(limits: PeerOptions['limits'] = {}): Limits {
+/** `base` supplies the limits that are left out. */
+export function resolveLimits(limits: PeerOptions['limits'] = {}, base = defaultLimits): Limits {
   requireFields('limits', limits, Object.keys(defaultLimits))
-  const { valueBytes = defaultLimits.valueBytes } = limits
+  const { valueBytes = base.valueBytes } = limits
   const resolved: Limits = {
-    ...defaultLimits,
-    transactionBytes: Math.max(defaultLimits.transactionBytes, valueBytes),
+    ...base,
+    transactionBytes: Math.max(base.transactionBytes, valueBytes),
     ...given(limits),
   }
   // The order matters: the minimum of one limit can depend on an earlier limit.
@@ -266,9 +267,13 @@ const presets = new Map<unknown, Timing>([
   ['wan', wanTiming],
 ])
 
-function resolveTiming(timing: Exclude<PeerOptions['timing'], undefined>): Timing {
+/** `base` supplies the times that an object leaves out. */
+export function resolveTiming(
+  timing: Exclude<PeerOptions['timing'], undefined>,
+  base = lanTiming,
+): Timing {
   const preset = presets.get(timing)
-  return preset ?? resolveTimes(timing as TimingOptions)
+  return preset ?? resolveTimes(timing as TimingOptions, base)
 }
 
 /** The standard names of two times, each with the field of `Timing` that it sets. */
@@ -302,11 +307,11 @@ function withoutAliases(timing: TimingOptions): {
 }
 
 /** Checks the constraints between timing values. Every preset satisfies them too. */
-export function resolveTimes(timing: TimingOptions): Timing {
+export function resolveTimes(timing: TimingOptions, base = lanTiming): Timing {
   const fields = [...timingAliases.map(([alias]) => alias), ...Object.keys(lanTiming)]
   requireFields('timing', timing, fields, "'local', 'lan', 'wan' or an object")
   const { times, nameOf } = withoutAliases(timing)
-  const resolved: Timing = { ...lanTiming, ...times }
+  const resolved: Timing = { ...base, ...times }
   for (const [field, value] of Object.entries(resolved)) {
     if (field !== 'driftBound') requireMilliseconds(nameOf(field), value)
   }

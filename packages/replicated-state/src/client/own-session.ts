@@ -6,9 +6,11 @@
 import { type Boot, type Instant, type PeerId, safeShareMs, type Timing } from '@quorate/kernel'
 import type { SessionStatus } from '../effect.ts'
 import { isSameSession, type SessionHandle, type SessionId } from '../log/entry.ts'
+import type { StateBody } from '../message.ts'
 import type { Outbox } from '../outbox.ts'
 import type { Session, Sessions } from '../sessions/sessions.ts'
 import type { LeaderRoute } from './leader-route.ts'
+import type { Grant, SessionTimeouts } from './session-timeouts.ts'
 
 /** The session as the application sees it. */
 export interface SessionView {
@@ -26,6 +28,7 @@ export interface OwnSessionOptions {
   readonly id: PeerId
   readonly boot: Boot
   readonly timing: Timing
+  readonly timeouts: Pick<SessionTimeouts, 'grant'>
   readonly outbox: Outbox
   readonly route: LeaderRoute
   /** Called when a session has opened, so operations may be sent. */
@@ -60,9 +63,12 @@ export class OwnSession {
   /** When each unanswered keep-alive was sent. */
   readonly #keepAlives = new Map<number, Instant>()
   #acknowledgedAt: Instant = 0
+  /** The latest grant. It sets the pace of keep-alives, because the timing may have changed since. */
+  #grant: Grant
 
   constructor(options: OwnSessionOptions) {
     this.#options = options
+    this.#grant = options.timing
   }
 
   /** Whether the application closed the session and has not asked for another. */
@@ -124,6 +130,8 @@ export class OwnSession {
   /** Called when the local replica has applied the opening of a session. */
   onSessionOpened(session: Session, now: Instant): void {
     if (!isSameSession(session.id, this.#id())) return
+    if (this.#phase === 'none' || this.#phase === 'opening')
+      this.#grant = this.#options.timeouts.grant
     if (this.#phase === 'none') {
       // The session was closed before it opened. Now that it exists, ask the cluster to close it.
       this.#phase = 'closing'
@@ -163,11 +171,13 @@ export class OwnSession {
     if (this.#isPending && !isLive && !sessions.mayOpen(this.#id())) this.#becomeOpening()
   }
 
-  onKeepAliveAck(handle: SessionHandle, id: number, now: Instant): void {
+  onKeepAliveAck(ack: StateBody & { type: 'keep-alive-ack' }, now: Instant): void {
+    const { session: handle, id, grant } = ack
     const sentAt = this.#keepAlives.get(id)
     const isOwn = this.#phase !== 'none' && this.#phase !== 'opening'
     if (sentAt === undefined || !isOwn || handle !== this.#handle) return
     this.#keepAlives.delete(id)
+    if (grant !== undefined) this.#grant = grant
     this.#deadline = Math.max(this.#deadline, sentAt + this.#safeTimeoutMs())
     this.#acknowledgedAt = now
     if (this.#phase === 'confirming') {
@@ -288,7 +298,7 @@ export class OwnSession {
   }
 
   #intervalMs(): number {
-    return this.#options.timing.sessionTimeoutMs / 10
+    return this.#grant.sessionTimeoutMs / 10
   }
 
   /**
@@ -300,7 +310,7 @@ export class OwnSession {
   }
 
   #safeTimeoutMs(): number {
-    const { sessionTimeoutMs, driftBound } = this.#options.timing
+    const { sessionTimeoutMs, driftBound } = this.#grant
     return safeShareMs(sessionTimeoutMs, driftBound)
   }
 

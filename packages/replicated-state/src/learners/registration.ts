@@ -21,6 +21,8 @@ export interface LearnerRegistrationOptions {
 export class LearnerRegistration {
   readonly #options: LearnerRegistrationOptions
   #askedAt: Instant | undefined
+  /** The heartbeat interval at the last request, by which the voters time the registration out. */
+  #askedBeatMs = Number.POSITIVE_INFINITY
   #leaderlessSince: Instant | undefined
 
   constructor(options: LearnerRegistrationOptions) {
@@ -34,6 +36,7 @@ export class LearnerRegistration {
     else this.#leaderlessSince ??= now
     if (links.size === 0 || now < (this.#dueAt(isLearner) ?? Number.POSITIVE_INFINITY)) return
     this.#askedAt = now
+    this.#askedBeatMs = this.#options.timing.beatMs
     for (const peer of links) this.#ask(peer)
   }
 
@@ -48,7 +51,7 @@ export class LearnerRegistration {
 
   #dueAt(isLearner: boolean): Instant | undefined {
     const { timing, route } = this.#options
-    const againMs = (route.isLeaderKnown ? 20 : 5) * timing.beatMs
+    const againMs = (route.isLeaderKnown ? 20 : 5) * Math.min(timing.beatMs, this.#askedBeatMs)
     const againAt = this.#askedAt === undefined ? Number.NEGATIVE_INFINITY : this.#askedAt + againMs
     if (isLearner) return againAt
     if (this.#leaderlessSince === undefined) return undefined

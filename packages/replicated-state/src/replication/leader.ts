@@ -5,6 +5,7 @@
  */
 import type { Instant, PeerId, Term, Timing } from '@quorate/kernel'
 import { assert, earliest } from '@quorate/kernel'
+import type { SessionTimeouts } from '../client/session-timeouts.ts'
 import { KeyExpiry } from '../kv/key-expiry.ts'
 import type { Learners } from '../learners/learners.ts'
 import { Publication } from '../learners/publication.ts'
@@ -35,6 +36,7 @@ export interface LeaderOptions {
   readonly store: Store
   readonly outbox: Outbox
   readonly timing: Timing
+  readonly timeouts: SessionTimeouts
   readonly links: ReadonlySet<PeerId>
   readonly learners: Learners
   readonly nextConfirmId: () => number
@@ -74,7 +76,12 @@ export class Leader {
     this.#replication = new Replication(options)
     this.#publication = new Publication(options)
     this.#rounds = new Rounds(outbox, nextConfirmId)
-    this.#expiry = new Expiry(timing)
+    this.#expiry = new Expiry({
+      ...timing,
+      get sessionTimeoutMs() {
+        return options.timeouts.expiryMs
+      },
+    })
     this.#reports = new CrashReports(timing)
     for (const session of store.replica.sessions.alive()) this.#expiry.onHeard(session.handle, now)
     let { time } = store.replica
@@ -421,7 +428,8 @@ export class Leader {
     // The session's end may have been appended during the round (execution 6 in
     // docs/explanation/executions.md).
     if (isAlive && !this.#expiry.isEnding(session)) {
-      answer(from, { type: 'keep-alive-ack', session, id })
+      const grant = this.#options.timeouts.changedGrant
+      answer(from, { type: 'keep-alive-ack', session, id, ...(grant && { grant }) })
     } else outbox.mark('keep-alive-refused')
   }
 }

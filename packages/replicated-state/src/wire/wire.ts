@@ -133,6 +133,13 @@ function readRequestBody(frame: Frame): StateBody | undefined {
   if (keepAlive !== undefined || keepAliveAck !== undefined) {
     const { session, id } = keepAlive ?? (keepAliveAck as NonNullable<typeof keepAliveAck>)
     if (!isNumber(session) || !isNumber(id)) return undefined
+    const grant = keepAliveAck?.grant
+    if (grant !== undefined) {
+      const { sessionTimeoutMs, driftBound } = grant
+      const isTimeout = sessionTimeoutMs > 0 && Number.isFinite(sessionTimeoutMs)
+      const isValid = isTimeout && driftBound >= 0 && driftBound < 1
+      return isValid ? { type: 'keep-alive-ack', session, id, grant } : undefined
+    }
     return { type: keepAlive === undefined ? 'keep-alive-ack' : 'keep-alive', session, id }
   }
   if (readRequest !== undefined) {

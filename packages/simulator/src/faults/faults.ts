@@ -11,6 +11,7 @@ import type { Workload } from '../workload/workload.ts'
 import type { SimulatedProcess } from '../world/process.ts'
 import { calm, type Weather } from '../world/topology.ts'
 import type { FaultKind } from './plan.ts'
+import { drawChange } from './reconfiguration.ts'
 import { Tearing } from './torn-writes.ts'
 
 export class Faults {
@@ -134,6 +135,8 @@ export class Faults {
         return this.#setVoters()
       case 'transfer':
         return this.#transfer()
+      case 'reconfigure':
+        return this.#reconfigure()
     }
   }
 
@@ -403,6 +406,18 @@ export class Faults {
     const seats = world.pick([1, 3, 5, 7])
     this.#happened('set-voters', () => `${run.name} ${seats}`)
     this.#workload.application(run)?.setSeats(seats)
+  }
+
+  /** Asks a random peer to change the timing and limits. A later request replaces its earlier one. */
+  #reconfigure(): void {
+    const { world, plan } = this.#simulation
+    const { run } = this.#victim()
+    if (run === undefined || run.process.isPaused) return
+    const change = drawChange(world, plan)
+    this.#happened('reconfigure', () => `${run.name} ${JSON.stringify(change.timing)}`)
+    run.process.arrive('stream', () =>
+      run.host.dispatch({ type: 'change-settings', id: 1, change }),
+    )
   }
 
   /** Asks the leader to transfer leadership to a random peer, which may be a learner or down. */

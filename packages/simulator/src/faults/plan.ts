@@ -5,7 +5,7 @@
  */
 import type { Algorithm } from '@quorate/election'
 import { lanTiming, seededRandom, type Timing } from '@quorate/kernel'
-import { defaultLimits, type Feature } from '@quorate/replicated-state'
+import { defaultLimits, type Feature, features } from '@quorate/replicated-state'
 import type { DiskKind } from '../world/disk.ts'
 import type { World } from '../world/world.ts'
 
@@ -31,6 +31,7 @@ export const faultKinds = [
   'leave',
   'set-voters',
   'transfer',
+  'reconfigure',
 ] as const
 export type FaultKind = (typeof faultKinds)[number]
 
@@ -42,6 +43,7 @@ const ofOwnSource: readonly FaultKind[] = [
   'torn-write',
   'several',
   'absence',
+  'reconfigure',
 ]
 
 export interface Plan {
@@ -128,9 +130,13 @@ const soonReplaced = {
   livenessMs: 20_000,
 } as const satisfies Partial<Plan>
 
+/** From this seed on, the timing and limits change during the run. */
+export const firstReconfiguringSeed = 1_000_000
+
 /** Draws a plan from the seed. `changes` overrides the drawn values. */
 export function drawPlan(world: World, changes: Partial<Plan> = {}): Plan {
-  const plan = { ...drawWhole(world), ...changes }
+  const drawn = { ...drawWhole(world), ...changes }
+  const plan = drawn.faultEveryMs.has('reconfigure') ? { features, ...drawn } : drawn
   const isReplaced = plan.faultEveryMs.has('disk-loss') || plan.faultEveryMs.has('absence')
   return isReplaced ? { ...plan, ...soonReplaced, ...changes } : plan
 }
@@ -197,6 +203,9 @@ function drawWhole(world: World): Plan {
   const torn = seededRandom(world.seed ^ 0x702e)
   if (!isQuiet && plan.store === 'durable' && torn.next() < 0.4) {
     faultEveryMs.set('torn-write', 1_000 + 5_000 * torn.next())
+  }
+  if (world.seed >= firstReconfiguringSeed) {
+    faultEveryMs.set('reconfigure', 1_000 + 7_000 * seededRandom(world.seed ^ 0x2ec0f).next())
   }
   const slowSync = seededRandom(world.seed ^ 0x510e5)
   // From 200 ms to just below the hung-disk limit, evenly on a logarithmic scale.

@@ -64,6 +64,7 @@ export declare namespace Ballot {
 export interface Beat {
     term: number;
     round: number;
+    stickinessMs?: number;
 }
 export declare namespace Beat {
     const codec: () => Codec<Beat, Partial<Beat>>;
@@ -109,6 +110,7 @@ export declare namespace ElectionFrame {
 export interface VoteRecord {
     term: number;
     vote?: string;
+    promisedMs?: number;
 }
 export declare namespace VoteRecord {
     const codec: () => Codec<VoteRecord, Partial<VoteRecord>>;

@@ -423,6 +423,10 @@ export var Beat;
                     w.uint32(16);
                     w.uint64Number(obj.round);
                 }
+                if (obj.stickinessMs != null) {
+                    w.uint32(25);
+                    w.double(obj.stickinessMs);
+                }
                 if (opts.lengthDelimited !== false) {
                     w.ldelim();
                 }
@@ -441,6 +445,10 @@ export var Beat;
                         }
                         case 2: {
                             obj.round = reader.uint64Number();
+                            break;
+                        }
+                        case 3: {
+                            obj.stickinessMs = reader.double();
                             break;
                         }
                         default: {
@@ -744,6 +752,10 @@ export var VoteRecord;
                     w.uint32(18);
                     w.string(obj.vote);
                 }
+                if (obj.promisedMs != null) {
+                    w.uint32(25);
+                    w.double(obj.promisedMs);
+                }
                 if (opts.lengthDelimited !== false) {
                     w.ldelim();
                 }
@@ -761,6 +773,10 @@ export var VoteRecord;
                         }
                         case 2: {
                             obj.vote = reader.string();
+                            break;
+                        }
+                        case 3: {
+                            obj.promisedMs = reader.double();
                             break;
                         }
                         default: {

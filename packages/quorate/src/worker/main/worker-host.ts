@@ -21,7 +21,6 @@ import {
   type PeerId,
   type Secrets,
   suspensionMs,
-  type Timing,
   unseenSince,
 } from '@quorate/kernel'
 import { clockFrom, performanceOrigin, queueMicrotask, rotationRule } from '@quorate/runtime'
@@ -70,7 +69,6 @@ class WorkerHost implements PeerHost {
   readonly #opening = Promise.withResolvers<void>()
   readonly #worker: Worker
   readonly #holding = new SharedLeases()
-  readonly #timing: Timing
   readonly #checkRotation: (secret: Secrets) => void
   readonly #receiver: Receiver
   readonly #pending = new PendingRequests()
@@ -94,12 +92,11 @@ class WorkerHost implements PeerHost {
 
   constructor(resolved: ResolvedOptions) {
     const { logger, worker: _, ...options } = resolved
-    const { cluster, secret, limits, timing } = options
+    const { cluster, secret, limits } = options
     this.#checkRotation = rotationRule(cluster, secret)
     const origin = performanceOrigin()
     this.clock = clockFrom(origin)
     this.opened = this.#opening.promise
-    this.#timing = timing
     const log = guardedLogger(logger ?? processWarningLogger(cluster))
     this.#receiver = new Receiver({
       limits,
@@ -154,7 +151,7 @@ class WorkerHost implements PeerHost {
 
   get leaseUntil(): Instant | undefined {
     const { term, leaseUntil, baseline } = this.#holding.read()
-    const unseenMs = unseenSince(baseline, this.clock, this.#timing.driftBound)
+    const unseenMs = unseenSince(baseline, this.clock, this.cluster.settings.minDriftBound)
     const isHeld = unseenMs <= suspensionMs && this.clock.now() + unseenMs < leaseUntil
     if (!isHeld || term !== this.#receiver.reported.ledTerm || !this.#isRunning()) return undefined
     return leaseUntil - unseenMs
@@ -163,7 +160,7 @@ class WorkerHost implements PeerHost {
   sessionUntil(number: number): Instant | undefined {
     const { session, sessionUntil, baseline }: Holding = this.#holding.read()
     if (session !== number || !this.#isRunning()) return undefined
-    return sessionUntil - unseenSince(baseline, this.clock, this.#timing.driftBound)
+    return sessionUntil - unseenSince(baseline, this.clock, this.cluster.settings.minDriftBound)
   }
 
   start(): void {
@@ -228,7 +225,7 @@ class WorkerHost implements PeerHost {
    * exit.
    */
   #limitLeaving(): void {
-    const retiringMs = leavingSessionTimeouts * this.#timing.sessionTimeoutMs
+    const retiringMs = leavingSessionTimeouts * this.cluster.settings.maxSessionTimeoutMs
     const at = this.clock.now() + retiringMs + leavingMs
     this.#endLeaving = this.clock.setTimer(at, () => void this.#worker.terminate())
   }
@@ -245,12 +242,14 @@ class WorkerHost implements PeerHost {
 
   #timeLimits(): readonly LeaseTimer[] {
     const receiver = this.#receiver
-    const { stickinessMs, leaseMs, driftBound } = this.#timing
     const ofLease = {
       clock: this.clock,
       until: () => this.leaseUntil,
       // The worker may still renew the lease until then, and no other peer can have been elected.
-      graceMs: longestLeaseMs(stickinessMs, driftBound) - leaseMs,
+      get graceMs() {
+        const { stickinessMs, leaseMs, driftBound } = receiver.cluster.settings.timing
+        return longestLeaseMs(stickinessMs, driftBound) - leaseMs
+      },
       passed: () => receiver.endLeadership(),
     }
     const ofSession = {

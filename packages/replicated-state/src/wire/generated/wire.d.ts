@@ -129,11 +129,21 @@ export declare namespace KeepAlive {
 export interface KeepAliveAck {
     session: number;
     id: number;
+    grant?: Grant;
 }
 export declare namespace KeepAliveAck {
     const codec: () => Codec<KeepAliveAck, Partial<KeepAliveAck>>;
     function encode(obj: Partial<KeepAliveAck>): Uint8Array<ArrayBuffer>;
     function decode(buf: Uint8Array, opts?: DecodeOptions<KeepAliveAck>): KeepAliveAck;
+}
+export interface Grant {
+    sessionTimeoutMs: number;
+    driftBound: number;
+}
+export declare namespace Grant {
+    const codec: () => Codec<Grant, Partial<Grant>>;
+    function encode(obj: Partial<Grant>): Uint8Array<ArrayBuffer>;
+    function decode(buf: Uint8Array, opts?: DecodeOptions<Grant>): Grant;
 }
 export interface ReadRequest {
     id: number;

@@ -916,6 +916,10 @@ export var KeepAliveAck;
                     w.uint32(16);
                     w.uint64Number(obj.id);
                 }
+                if (obj.grant != null) {
+                    w.uint32(26);
+                    Grant.codec().encode(obj.grant, w);
+                }
                 if (opts.lengthDelimited !== false) {
                     w.ldelim();
                 }
@@ -934,6 +938,12 @@ export var KeepAliveAck;
                         }
                         case 2: {
                             obj.id = reader.uint64Number();
+                            break;
+                        }
+                        case 3: {
+                            obj.grant = Grant.codec().decode(reader, reader.uint32(), {
+                                limits: opts.limits?.grant
+                            });
                             break;
                         }
                         default: {
@@ -956,6 +966,63 @@ export var KeepAliveAck;
     }
     KeepAliveAck.decode = decode;
 })(KeepAliveAck || (KeepAliveAck = {}));
+export var Grant;
+(function (Grant) {
+    let _codec;
+    Grant.codec = () => {
+        if (_codec == null) {
+            _codec = message((obj, w, opts = {}) => {
+                if (opts.lengthDelimited !== false) {
+                    w.fork();
+                }
+                if ((obj.sessionTimeoutMs != null && obj.sessionTimeoutMs !== 0)) {
+                    w.uint32(9);
+                    w.double(obj.sessionTimeoutMs);
+                }
+                if ((obj.driftBound != null && obj.driftBound !== 0)) {
+                    w.uint32(17);
+                    w.double(obj.driftBound);
+                }
+                if (opts.lengthDelimited !== false) {
+                    w.ldelim();
+                }
+            }, (reader, length, opts = {}) => {
+                const obj = {
+                    sessionTimeoutMs: 0,
+                    driftBound: 0
+                };
+                const end = length == null ? reader.len : reader.pos + length;
+                while (reader.pos < end) {
+                    const tag = reader.uint32();
+                    switch (tag >>> 3) {
+                        case 1: {
+                            obj.sessionTimeoutMs = reader.double();
+                            break;
+                        }
+                        case 2: {
+                            obj.driftBound = reader.double();
+                            break;
+                        }
+                        default: {
+                            reader.skipType(tag & 7);
+                            break;
+                        }
+                    }
+                }
+                return obj;
+            });
+        }
+        return _codec;
+    };
+    function encode(obj) {
+        return encodeMessage(obj, Grant.codec());
+    }
+    Grant.encode = encode;
+    function decode(buf, opts) {
+        return decodeMessage(buf, Grant.codec(), opts);
+    }
+    Grant.decode = decode;
+})(Grant || (Grant = {}));
 export var ReadRequest;
 (function (ReadRequest) {
     let _codec;

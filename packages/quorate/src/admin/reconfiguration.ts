@@ -1,0 +1,56 @@
+/** Changes the timing and limits of a running cluster. */
+import type { SettingsChange, SettingsView } from '@quorate/cluster'
+import { type PeerId, QuorateError } from '@quorate/kernel'
+import type { ClusterView } from '../host/peer-host.ts'
+import type { PeerOptions } from '../options/peer-options.ts'
+import { resolveLimits, resolveTiming } from '../options/resolve.ts'
+import { requireRule } from '../options/rules.ts'
+import type { Waiting } from '../state/operation-arguments.ts'
+import type { Requests } from '../state/requests.ts'
+import type { AdminRequests } from './admin-requests.ts'
+
+/** Takes the same values as the options. Whatever is left out keeps its current value. */
+export interface ReconfigureOptions extends Pick<PeerOptions, 'timing' | 'limits'>, Waiting {}
+
+export interface ReconfigurationPorts {
+  readonly cluster: Pick<ClusterView, 'settings'>
+  readonly requests: Pick<Requests, 'confirm'>
+  readonly admin: AdminRequests
+  readonly nameOf: (peer: PeerId) => string
+}
+
+/** Resolves when this peer has applied the change. */
+export async function reconfigure(
+  { cluster, requests, admin, nameOf }: ReconfigurationPorts,
+  options: ReconfigureOptions,
+): Promise<void> {
+  const { timing, limits, signal } = options
+  const isGiven = timing !== undefined || limits !== undefined
+  requireRule('options', options, isGiven, 'an object with timing, limits or both')
+  // Catch up first, because the values that are left out come from this peer's log.
+  await requests.confirm(signal)
+  const lacking = await admin.changeSettings(changeOf(options, cluster.settings), signal)
+  if (lacking.length === 0) return
+  const names = lacking.map(nameOf).join(', ')
+  const text = `cannot reconfigure until every peer supports it; upgrade, start or replace ${names}`
+  throw new QuorateError('ERR_QUORATE_FEATURE_UNSUPPORTED', text, {
+    feature: 'reconfigure',
+    peers: lacking,
+  })
+}
+
+function changeOf(options: ReconfigureOptions, current: SettingsView): SettingsChange {
+  const timing =
+    options.timing === undefined ? undefined : resolveTiming(options.timing, current.timing)
+  const limits =
+    options.limits === undefined ? undefined : resolveLimits(options.limits, current.limits)
+  const { pathBytes } = current.limits
+  const rule = `at least the current ${pathBytes}, because longer paths could no longer be read or deleted`
+  requireRule(
+    'limits.pathBytes',
+    limits?.pathBytes,
+    (limits?.pathBytes ?? pathBytes) >= pathBytes,
+    rule,
+  )
+  return { feature: 'reconfigure', timing, limits }
+}

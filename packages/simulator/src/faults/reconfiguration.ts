@@ -1,0 +1,29 @@
+/** Draws the settings that the `reconfigure` fault asks for. */
+import type { SettingsChange } from '@quorate/cluster'
+import { longestLeaseMs } from '@quorate/kernel'
+import { defaultLimits } from '@quorate/replicated-state'
+import type { World } from '../world/world.ts'
+import type { Plan } from './plan.ts'
+
+/**
+ * The election timeout varies by a factor of ten, with the longest lease that it allows. The
+ * session timeout never exceeds the plan's, from which the liveness checkers take their bounds.
+ */
+export function drawChange(world: World, plan: Plan): SettingsChange {
+  const { timing } = plan
+  const sessionTimeoutMs = timing.sessionTimeoutMs * world.pick([0.25, 0.5, 1])
+  const stickinessMs = Math.min(
+    timing.stickinessMs * world.pick([0.3, 1, 3]),
+    sessionTimeoutMs / 2.1,
+  )
+  const leaseMs = Math.floor(longestLeaseMs(stickinessMs, timing.driftBound))
+  return {
+    feature: 'reconfigure',
+    timing: { ...timing, sessionTimeoutMs, stickinessMs, leaseMs, beatMs: leaseMs / 7 },
+    limits: {
+      ...defaultLimits,
+      storeBytes: plan.storeBytes,
+      transactionSteps: world.pick([64, 128]),
+    },
+  }
+}
