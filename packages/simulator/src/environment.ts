@@ -7,6 +7,7 @@ import type { DatagramNetwork } from './world/datagrams.ts'
 import type { Discovery } from './world/discovery.ts'
 import type { GossipNetwork } from './world/gossip.ts'
 import type { LinkNetwork } from './world/links.ts'
+import type { SimulatedList } from './world/replica-list.ts'
 import type { Topology } from './world/topology.ts'
 import type { World } from './world/world.ts'
 
@@ -20,6 +21,8 @@ export interface Environment {
   readonly links: LinkNetwork
   readonly gossip: GossipNetwork
   readonly discovery: Discovery
+  /** Set if the peers with the `bootstrap` option use `'auto'`. */
+  readonly list: SimulatedList | undefined
   count(mark: string, times?: number): void
   began(run: ProcessRun): void
   ended(run: ProcessRun): void

@@ -8,6 +8,7 @@ import { type Boot, type PeerId, type Ports, seededRandom } from '@quorate/kerne
 import { defaultLimits, ReplicatedState } from '@quorate/replicated-state'
 import type { Environment } from './environment.ts'
 import type { ProcessRun } from './process-run.ts'
+import type { Handle } from './world/datagrams.ts'
 import { SimulatedDisk } from './world/disk.ts'
 import { addressOf } from './world/links.ts'
 import { SimulatedProber } from './world/probes.ts'
@@ -76,17 +77,17 @@ export class SimulatedPeer {
   /** Starts the peer from the contents of its disk, if any. */
   start(): ProcessRun {
     if (this.#currentRun !== undefined) throw new Error(`${this.name} is already running`)
-    const { plan, topology, trace } = this.#simulation
+    const { plan, topology, trace, list } = this.#simulation
     topology.lighten(this.machine)
     const isReturn = this.#runCount > 0
     const isOfMemory = isReturn && plan.store === 'memory'
     if (isOfMemory) this.#resetIdentity()
-    else if (isReturn && plan.isMoving) this.move()
+    else if (isReturn && plan.isMoving && list === undefined) this.move()
     this.#runCount++
     this.#boots++
     const boot: Boot = { counter: this.#boots, nonce: `${this.name}-${this.#runCount}` }
     const process = this.#newProcess(boot)
-    const hasBootstrap = this.#options.hasBootstrap && !isOfMemory
+    const hasBootstrap = this.#options.hasBootstrap && (!isOfMemory || list !== undefined)
     trace.note(this.name, 'start', () => `${this.#id} boot ${boot.counter} at ${process.address}`)
     const run = this.#newRun(process, hasBootstrap)
     this.#currentRun = run
@@ -135,7 +136,8 @@ export class SimulatedPeer {
     this.#id = this.#newId()
     this.#boots = 0
     this.#disk = this.#newDisk()
-    if (this.#simulation.world.chance(0.5)) this.#port++
+    const { world, list } = this.#simulation
+    if (list === undefined && world.chance(0.5)) this.#port++
   }
 
   #restoredState(): ReplicatedState {
@@ -146,7 +148,8 @@ export class SimulatedPeer {
   }
 
   #newRun(process: SimulatedProcess, hasBootstrap: boolean): ProcessRun {
-    const { plan, world } = this.#simulation
+    const { plan, world, list } = this.#simulation
+    const bootstrap = list === undefined ? { expect: plan.expect } : 'auto'
     let run: ProcessRun | undefined
     const host = new Host(
       this.#ports(process),
@@ -160,7 +163,7 @@ export class SimulatedPeer {
         priority: this.#options.priority,
         limits: { ...defaultLimits, storeBytes: plan.storeBytes },
         looksAround: this.looksAround,
-        bootstrap: hasBootstrap ? { expect: plan.expect } : undefined,
+        bootstrap: hasBootstrap ? bootstrap : undefined,
         compaction: {
           keptEntries: plan.keepEntries,
           keptBytes: 16 * 1_024 * 1_024,
@@ -187,7 +190,8 @@ export class SimulatedPeer {
   }
 
   #ports(process: SimulatedProcess): Ports {
-    const { plan, world, topology, datagrams, links, gossip, discovery } = this.#simulation
+    const { plan, world, topology, datagrams, links, gossip, discovery, list } = this.#simulation
+    let deliver: Handle = () => {}
     const prober = this.looksAround ? new SimulatedProber(world, topology, process) : undefined
     return {
       id: process.id,
@@ -199,10 +203,12 @@ export class SimulatedPeer {
       datagrams: datagrams.port(process),
       streams: links.port(process),
       prober,
+      list: list?.port(process, (input) => deliver(input)),
       gossip: plan.hasGossip ? gossip.port(process) : undefined,
       storage: this.#disk.open(process),
       stored: this.#disk.stored(),
       open: (handle) => {
+        deliver = handle
         topology.listen(process)
         datagrams.open(process, handle)
         links.open(process, handle)

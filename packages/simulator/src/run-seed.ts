@@ -3,6 +3,7 @@
  * ends the faults and checks that the cluster recovers. All checkers are active throughout.
  */
 
+import { runAuto } from './auto/run.ts'
 import { watchAll } from './checkers/all.ts'
 import type { Invariant } from './checkers/invariants.ts'
 import { Liveness, type Recovery } from './checkers/raft/liveness.ts'
@@ -48,6 +49,20 @@ export function runSeed(seed: number, options: RunOptions = {}): Outcome {
   const plan = drawPlan(world, options.plan)
   const simulation = new Simulation({ world, plan, write: options.write, without: options.without })
   simulation.trace.note('world', 'plan', () => describePlan(plan))
+  const { operations, recovery } =
+    plan.auto === undefined
+      ? runWithFaults(simulation)
+      : {
+          operations: runAuto(simulation, plan.auto),
+          recovery: { leaderlessMs: 0, operationMs: 0 },
+        }
+  const { broken, trace, marks } = simulation
+  const simulatedMs = world.now
+  return { seed, plan, broken, digest: trace.digest, marks, operations, simulatedMs, recovery }
+}
+
+function runWithFaults(simulation: Simulation): Pick<Outcome, 'operations' | 'recovery'> {
+  const { world, plan } = simulation
   const history = new History()
   const workload = new Workload(simulation, history)
   const faults = new Faults(simulation, workload)
@@ -84,19 +99,11 @@ export function runSeed(seed: number, options: RunOptions = {}): Outcome {
   simulation.count('gossip-lost', simulation.gossip.lost)
   simulation.count('gossip-late', simulation.gossip.late)
   simulation.count('frames-left-behind', simulation.links.framesLeftBehind)
-  return {
-    seed,
-    plan,
-    broken: simulation.broken,
-    digest: simulation.trace.digest,
-    marks: simulation.marks,
-    operations: history.writes.length + history.reads.length,
-    simulatedMs: world.now,
-    recovery,
-  }
+  return { operations: history.writes.length + history.reads.length, recovery }
 }
 
 export function describePlan(plan: Plan): string {
+  if (plan.auto !== undefined) return `automatic, ${plan.store}, ${JSON.stringify(plan.auto)}`
   const { peers, expect, voters, candidates, store, keepEntries, hasGossip } = plan
   const { algorithm, priorities, faultEveryMs } = plan
   const size = `${peers} peers, ${candidates} with bootstrap, ${expect} initial voters, target ${voters}`

@@ -16,6 +16,7 @@ import { Discovery } from './world/discovery.ts'
 import { GossipNetwork } from './world/gossip.ts'
 import { type Interfere, LinkNetwork } from './world/links.ts'
 import type { SimulatedProcess } from './world/process.ts'
+import type { SimulatedList } from './world/replica-list.ts'
 import { Topology } from './world/topology.ts'
 import type { World } from './world/world.ts'
 
@@ -39,6 +40,7 @@ export class Simulation {
   readonly links: LinkNetwork
   readonly gossip: GossipNetwork
   readonly discovery: Discovery
+  list: SimulatedList | undefined
   readonly peers: SimulatedPeer[] = []
   readonly marks = new Map<string, number>()
   readonly #observers: Observer[] = []

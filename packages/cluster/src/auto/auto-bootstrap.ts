@@ -14,6 +14,7 @@ import {
   integerBelow,
   isClockEpoch,
   type ListReading,
+  majority,
   type NetworkInput,
   type PeerId,
   type Ports,
@@ -360,10 +361,20 @@ export class AutoBootstrap {
       other.hasLeader || other.isPinned || (other.isCandidate && outranks(other, own))
     if (findings.some(({ status }) => status !== undefined && objects(status))) return false
     const { configuration } = state
-    if (configuration === undefined) return !this.#sightings.hasSeenDisks
+    if (configuration === undefined) return !this.#mayHideDisks(listing, findings)
     // A newer cluster has come and gone, and only another epoch can exceed its tokens.
     if (this.#isSuperseded || this.#silent.length > 0) return true
     return this.#sightings.isMajorityGone(ports.id, configuration, findings, listing)
+  }
+
+  /** Whether a cluster may be waiting on the disks of replicas that are down. */
+  #mayHideDisks({ addresses, kind }: Listing, findings: readonly Finding[]): boolean {
+    if (this.#sightings.hasSeenDisks) return true
+    if (!this.#options.ports.storage.isDurable || kind === 'host') return false
+    const down = findings.filter(
+      ({ address, status }) => status === undefined && addresses.has(address),
+    )
+    return addresses.size - down.length < majority(addresses.size)
   }
 
   #startClaim(listing: Listing): void {

@@ -34,7 +34,7 @@ export function waitReason(view: WaitView): string | undefined {
   }
   if (view.isRecovering) return 'a new cluster will start when all earlier sessions have ended'
   if (view.hasLog) return undefined
-  return 'this replica has not joined a cluster yet; it starts one only when the list of replicas has stopped changing and no other replica has one'
+  return 'this replica has not joined a cluster yet; it starts one only when the list of replicas has stopped changing and no other replica has one; with storage, a majority of the listed replicas must be running, and a cluster that it has seen on disks must come back'
 }
 
 function named(addresses: readonly Address[]): string {

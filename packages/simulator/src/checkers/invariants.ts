@@ -26,6 +26,10 @@ export const invariants = [
   'C1',
   'B1',
   'V1',
+  'A1',
+  'A2',
+  'A3',
+  'A4',
 ] as const
 export type Invariant = (typeof invariants)[number]
 

@@ -6,6 +6,7 @@
 import type { Algorithm } from '@quorate/election'
 import { lanTiming, seededRandom, type Timing } from '@quorate/kernel'
 import { defaultLimits, type Feature, features } from '@quorate/replicated-state'
+import { type AutoPlan, drawAutoPlan, isAutoSeed } from '../auto/plan.ts'
 import type { DiskKind } from '../world/disk.ts'
 import type { World } from '../world/world.ts'
 
@@ -100,6 +101,8 @@ export interface Plan {
    * unless the run needs them.
    */
   readonly features?: readonly Feature[] | undefined
+  /** If set, the run has replicas with `bootstrap: 'auto'`, and faults and checkers of its own. */
+  readonly auto?: AutoPlan | undefined
   /** How long faults occur. */
   readonly safetyMs: number
   /** How long the cluster has to recover after the faults end. */
@@ -135,7 +138,12 @@ export const firstReconfiguringSeed = 1_000_000
 
 /** Draws a plan from the seed. `changes` overrides the drawn values. */
 export function drawPlan(world: World, changes: Partial<Plan> = {}): Plan {
-  const drawn = { ...drawWhole(world), ...changes }
+  const auto = isAutoSeed(world.seed) ? drawAutoPlan(world.seed) : undefined
+  const drawn = { ...drawWhole(world), ...(auto && { auto }), ...changes }
+  if (drawn.auto !== undefined) {
+    const store = seededRandom(world.seed ^ 0xa0d15c).next() < 0.2 ? 'durable' : 'memory'
+    return { ...drawn, store, features, looksAround: true, ...changes }
+  }
   const plan = drawn.faultEveryMs.has('reconfigure') ? { features, ...drawn } : drawn
   const isReplaced = plan.faultEveryMs.has('disk-loss') || plan.faultEveryMs.has('absence')
   return isReplaced ? { ...plan, ...soonReplaced, ...changes } : plan

@@ -67,7 +67,7 @@ export class SimulatedProber implements Prober {
     }
     probe.reachedAt = now
     const listener = topology.at(probe.address)
-    if (listener === undefined) return { result: 'absent' }
+    if (listener === undefined) return { result: 'absent', isRefused: true }
     if (listener.isPaused) return { result: 'silent' }
     const isOurs = listener.cluster === this.#process.cluster
     return isOurs ? { result: 'peer', id: listener.id } : { result: 'foreign' }

@@ -26,6 +26,7 @@ export interface Mutation {
 /** The files that hold the rows. */
 export const tableFiles = [
   './tables/all.ts',
+  './tables/auto.ts',
   './tables/bootstrap.ts',
   './tables/election.ts',
   './tables/keys.ts',

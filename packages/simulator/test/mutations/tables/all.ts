@@ -6,6 +6,7 @@
  */
 
 import { faults, type Mutation, short } from '../mutation.ts'
+import { autoMutations } from './auto.ts'
 import { bootstrapMutations } from './bootstrap.ts'
 import { evidenceMutations } from './crash-evidence.ts'
 import { diskMutations } from './disks.ts'
@@ -495,4 +496,5 @@ export const mutations: readonly Mutation[] = [
   ...stateMutations,
   ...diskMutations,
   ...evidenceMutations,
+  ...autoMutations,
 ]

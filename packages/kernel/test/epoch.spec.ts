@@ -1,0 +1,21 @@
+import assert from 'node:assert/strict'
+import { clockEpoch, nextEpoch, tokenOf } from '../src/epoch.ts'
+
+describe('epochs and tokens', () => {
+  const wallMs = Date.UTC(2030, 0)
+
+  it('counted epochs keep the tokens of the first release', () => {
+    assert.deepEqual([tokenOf(1, 7), tokenOf(nextEpoch(1), 7)], [7n, 2n ** 48n + 7n])
+  })
+
+  it('a clock epoch exceeds the counted ones, and fits a signed BIGINT for two centuries', () => {
+    assert.ok(tokenOf(clockEpoch(wallMs, 0), 1) > tokenOf(1_000, 2 ** 47))
+    assert.ok(tokenOf(clockEpoch(Date.UTC(2240, 0), 0), 2 ** 48) < 2n ** 63n)
+  })
+
+  it('a recovery passes a billion lost revisions, even if its clock is behind', () => {
+    for (const next of [nextEpoch(wallMs), clockEpoch(wallMs - 60_000, wallMs)]) {
+      assert.ok(tokenOf(next, 1) > tokenOf(wallMs, 1e9))
+    }
+  })
+})

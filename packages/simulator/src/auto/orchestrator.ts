@@ -1,0 +1,199 @@
+/**
+ * Starts, scales, replaces and disturbs replicas, and keeps their list. It stays within what the list
+ * promises: a replica is listed before it starts, and every reading is right within the lag.
+ */
+import type { Address } from '@quorate/kernel'
+import type { SimulatedPeer } from '../peer.ts'
+import type { Simulation } from '../simulation.ts'
+import { addressOf } from '../world/links.ts'
+import type { SimulatedList } from '../world/replica-list.ts'
+import type { AutoFaultKind, AutoPlan } from './plan.ts'
+
+const maxReplicas = 7
+
+/** The faults that make sense for each kind of list. Voters with disks must keep a majority. */
+const possible: Record<AutoPlan['kind'] | 'durable', readonly AutoFaultKind[] | undefined> = {
+  external: undefined,
+  host: ['scale-up', 'scale-down', 'restart', 'lose-hosts', 'replace-all', 'pause'],
+  fixed: ['restart', 'pause', 'suspend', 'partition'],
+  durable: ['scale-up', 'restart', 'pause', 'suspend', 'partition', 'list-outage'],
+}
+
+export class Orchestrator {
+  /** The replicas that should be running. */
+  readonly replicas = new Set<SimulatedPeer>()
+  readonly #simulation: Simulation
+  readonly #list: SimulatedList
+  readonly #plan: AutoPlan
+  /** What ends each fault that is still going on. */
+  readonly #repairs = new Set<() => void>()
+  #isOver = false
+
+  constructor(simulation: Simulation, list: SimulatedList, plan: AutoPlan) {
+    this.#simulation = simulation
+    this.#list = list
+    this.#plan = plan
+  }
+
+  start(): void {
+    for (let i = 0; i < this.#plan.replicas; i++) this.add()
+    const isDurable = this.#simulation.plan.store === 'durable'
+    const allowed = [possible[this.#plan.kind], isDurable ? possible.durable : undefined]
+    const kinds = this.#plan.faults.filter((kind) =>
+      allowed.every((one) => one?.includes(kind) ?? true),
+    )
+    const { world } = this.#simulation
+    const next = () =>
+      world.after(world.between(0, 2 * this.#plan.faultEveryMs), () => {
+        if (this.#isOver) return
+        this.inject(world.pick(kinds))
+        next()
+      })
+    if (kinds.length > 0) next()
+  }
+
+  /** Ends all faults, so that the list is right and every listed replica runs. */
+  stop(): void {
+    this.#isOver = true
+    for (const repair of [...this.#repairs]) repair()
+  }
+
+  add(): SimulatedPeer {
+    const peer = this.#simulation.addPeer(`r${this.#simulation.peers.length + 1}`, true)
+    this.replicas.add(peer)
+    if (this.#plan.kind !== 'host') this.#list.add(addressAt(peer))
+    this.#for(this.#simulation.world.pick([1, 50, 1_500]), () => this.#run(peer))
+    return peer
+  }
+
+  inject(kind: AutoFaultKind): void {
+    const { world, topology, trace } = this.#simulation
+    const running = [...this.replicas].filter(({ run }) => run !== undefined)
+    const share = world.between(0.2, 1)
+    const some = running.filter(() => world.chance(share))
+    this.#simulation.count(`fault-auto-${kind}`)
+    trace.note('world', kind, () => some.map(({ name }) => name).join(' '))
+    switch (kind) {
+      case 'scale-up':
+        for (let left = world.pick([1, 2, 5]); left > 0 && this.replicas.size < maxReplicas; left--)
+          this.add()
+        return
+      case 'scale-down':
+        for (const peer of some.slice(0, this.replicas.size - 1)) this.#remove(peer)
+        return
+      case 'restart':
+        return this.#restart(some, running)
+      case 'lose-hosts':
+        return this.#replace(some, world.chance(0.5) ? 'cut' : 'power')
+      case 'replace-all':
+        return this.#replace(running, 'kill')
+      case 'pause':
+      case 'suspend':
+        for (const { run } of some) {
+          run?.process[kind]()
+          this.#for(15_000, () => run?.process.resume())
+        }
+        return
+      case 'partition':
+        return this.#partition(
+          some.map(({ machine }) => machine),
+          topology,
+        )
+      case 'delist':
+        // Some stay listed: a list that loses every replica and gets them back was wrong.
+        for (const peer of some.slice(1)) {
+          this.#list.remove(addressAt(peer))
+          this.#for(25_000, () => this.replicas.has(peer) && this.#list.add(addressAt(peer)))
+        }
+        return
+      case 'list-outage':
+        for (const { machine } of some) {
+          this.#list.outages.add(machine)
+          this.#for(12_000, () => this.#list.outages.delete(machine))
+        }
+        return
+    }
+  }
+
+  #run(peer: SimulatedPeer): void {
+    if (!this.replicas.has(peer) || peer.run !== undefined) return
+    if (this.#plan.kind === 'host') this.#list.add(addressAt(peer))
+    peer.start()
+  }
+
+  #kill(peer: SimulatedPeer, losesPower = false): void {
+    peer.crash({ losesPower })
+    if (this.#plan.kind === 'host') this.#list.remove(addressAt(peer))
+  }
+
+  #restart(some: readonly SimulatedPeer[], running: readonly SimulatedPeer[]): void {
+    // If every disk refuses connections, a replica with an empty one rightly bootstraps.
+    const isDurable = this.#simulation.plan.store === 'durable'
+    const kept = isDurable ? running.find(({ voters }) => voters !== undefined) : undefined
+    for (const peer of some.filter((one) => one !== kept)) {
+      this.#kill(peer)
+      this.#for(this.#simulation.world.pick([20, 3_000]), () => this.#run(peer))
+    }
+  }
+
+  /** Removes a replica, which gets a moment to stop gracefully in half of the cases. */
+  #remove(peer: SimulatedPeer): void {
+    const { world } = this.#simulation
+    const { run } = peer
+    this.replicas.delete(peer)
+    const leave = () => run?.host.dispatch({ type: 'leave', retires: true })
+    if (world.chance(0.5)) run?.process.arrive('stream', leave)
+    this.#for(2_000, () => {
+      this.#kill(peer)
+      this.#list.remove(addressAt(peer))
+    })
+  }
+
+  /** With `cut`, the old replicas keep running behind a partition after they were delisted. */
+  #replace(peers: readonly SimulatedPeer[], how: 'kill' | 'power' | 'cut'): void {
+    const { topology, world } = this.#simulation
+    const isOnHost = this.#plan.kind === 'host'
+    const lost = peers.map(({ machine }) => machine)
+    for (const peer of peers) {
+      this.replicas.delete(peer)
+      if (how === 'cut' && !isOnHost) {
+        const others = Array.from({ length: 200 }, (_, i) => i).filter((i) => !lost.includes(i))
+        topology.partition([[peer.machine], others])
+        if (world.chance(0.5)) this.#list.outages.add(peer.machine)
+        this.#for(40_000, () => peer.crash({ losesPower: true }))
+      } else this.#kill(peer, how === 'power' && !isOnHost)
+      this.#for(world.pick([1, 3_000]), () => {
+        this.#list.remove(addressAt(peer))
+        this.add()
+      })
+    }
+  }
+
+  #partition(machines: readonly number[], topology: Simulation['topology']): void {
+    const others = this.#simulation.peers.map(({ machine }) => machine)
+    const pairs = machines.flatMap((a) =>
+      others.filter((b) => !machines.includes(b)).map((b) => [a, b] as const),
+    )
+    for (const [a, b] of pairs) topology.partition([[a], [b]])
+    this.#for(25_000, () => {
+      for (const [a, b] of pairs) {
+        topology.heal(a, b)
+        topology.heal(b, a)
+      }
+    })
+  }
+
+  /** Runs `repair` within `maxMs`, or when the faults end. */
+  #for(maxMs: number, repair: () => unknown): void {
+    const { world } = this.#simulation
+    const once = () => void (this.#repairs.delete(once) && repair())
+    this.#repairs.add(once)
+    if (this.#isOver) once()
+    else world.after(world.between(0, maxMs), once)
+  }
+}
+
+/** Automatic replicas keep their port. */
+export function addressAt({ machine }: SimulatedPeer): Address {
+  return addressOf(machine, 7_000)
+}

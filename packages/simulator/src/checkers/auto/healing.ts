@@ -1,0 +1,73 @@
+/**
+ * A4: within four session timeouts of the list being right, every replica writes again, all in one
+ * cluster with one state. This checker is also the run's workload: each peer writes its own key.
+ */
+
+import { isDeepStrictEqual } from 'node:util'
+import type { ClusterNotice } from '@quorate/cluster'
+import type { Observer } from '../../observe/observer.ts'
+import type { SimulatedPeer } from '../../peer.ts'
+import type { ProcessRun } from '../../process-run.ts'
+import type { Simulation } from '../../simulation.ts'
+
+const writeEveryMs = 400
+
+export class Healing implements Observer {
+  operations = 0
+  readonly #simulation: Simulation
+  readonly #wroteAt = new Map<ProcessRun, number>()
+
+  constructor(simulation: Simulation) {
+    this.#simulation = simulation
+  }
+
+  readonly onStart = (run: ProcessRun): void => this.#writeSoon(run)
+
+  readonly onNotice = (run: ProcessRun, notice: ClusterNotice): void => {
+    if (notice.type !== 'result') return
+    if (notice.result.ok) this.#wroteAt.set(run, this.#simulation.world.now)
+    this.#writeSoon(run)
+  }
+
+  /** Runs the world for `ms`, and reports unless these replicas then work as one cluster. */
+  expectWithin(ms: number, replicas: Iterable<SimulatedPeer>): void {
+    const { world } = this.#simulation
+    const since = world.now
+    const runs = [...replicas].flatMap(({ run }) => run ?? [])
+    const problem = () => {
+      const idle = runs.find(
+        (run) => (this.#wroteAt.get(run) ?? 0) < Math.max(since, world.now - 1_000),
+      )
+      if (idle !== undefined) return `${idle.name} does not write (${idle.host.cluster.waitReason})`
+      const clusters = new Set(runs.map(({ host }) => host.cluster.clusterId))
+      return clusters.size > 1 ? `the replicas are in ${clusters.size} clusters` : undefined
+    }
+    while (!world.isStopped && world.now < since + ms && problem() !== undefined) {
+      world.runUntil(world.now + 100)
+    }
+    const text = problem() ?? this.#difference(runs)
+    if (text !== undefined) this.#simulation.report('A4', `after ${ms} ms, ${text}`)
+  }
+
+  #difference(runs: readonly ProcessRun[]): string | undefined {
+    const digests = new Map<number, Uint8Array>()
+    for (const { name, host } of runs) {
+      const { state } = host.cluster
+      const digest = state.digest()
+      if (!isDeepStrictEqual(digests.get(state.appliedIndex) ?? digest, digest))
+        return `${name} has another state`
+      digests.set(state.appliedIndex, digest)
+    }
+    return undefined
+  }
+
+  #writeSoon({ name, process, host }: ProcessRun): void {
+    const { world } = this.#simulation
+    const write = () => {
+      const id = ++this.operations
+      const operation = { type: 'set', path: `/${name}`, value: Uint8Array.of(id % 256) } as const
+      host.dispatch({ type: 'operate', operations: [{ id, operation }] })
+    }
+    world.after(world.between(1, writeEveryMs), () => process.arrive('stream', write))
+  }
+}

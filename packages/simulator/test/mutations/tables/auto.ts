@@ -1,0 +1,59 @@
+/** Injected bugs in `bootstrap: 'auto'`. */
+import type { AutoFaultKind } from '../../../src/auto/plan.ts'
+import type { Plan } from '../../../src/faults/plan.ts'
+import type { Mutation } from '../mutation.ts'
+
+function replicas(faultEveryMs: number, ...faults: AutoFaultKind[]): Partial<Plan> {
+  const list = { kind: 'external', lagMs: 500, endsWithWrongList: false } as const
+  const auto = { ...list, replicas: 4, hasObserver: false, faultEveryMs, faults }
+  return { auto, store: 'memory', safetyMs: 20_000 }
+}
+
+export const autoMutations: readonly Mutation[] = [
+  {
+    invariant: 'A1',
+    name: 'a replica that has once been listed counts as listed forever',
+    edits: [
+      {
+        file: 'cluster/src/auto/listing.ts',
+        find: ': startedAt + safeShareMs(leaseMs, timing.driftBound)',
+        replace: ': Number.POSITIVE_INFINITY',
+      },
+    ],
+    seeds: [1],
+    plan: replicas(12_000, 'lose-hosts'),
+  },
+  {
+    invariant: 'A2',
+    name: 'an automatic epoch ignores the clock',
+    edits: [{ file: 'kernel/src/epoch.ts', find: 'Math.floor(wallMs), ', replace: '' }],
+    seeds: [1],
+    plan: replicas(12_000, 'replace-all'),
+  },
+  {
+    invariant: 'A3',
+    name: 'the replica with the worst log recovers',
+    edits: [
+      {
+        file: 'cluster/src/auto/status.ts',
+        find: 'a.last.index > b.last.index',
+        replace: 'a.last.index < b.last.index',
+      },
+    ],
+    seeds: [1],
+    plan: replicas(6_000, 'restart', 'partition'),
+  },
+  {
+    invariant: 'A4',
+    name: 'a voter counts as present although another identity answers at its address',
+    edits: [
+      {
+        file: 'cluster/src/auto/sightings.ts',
+        find: "status === undefined && listing.kind !== 'host'",
+        replace: "listing.kind !== 'host'",
+      },
+    ],
+    seeds: [1],
+    plan: replicas(8_000, 'restart'),
+  },
+]

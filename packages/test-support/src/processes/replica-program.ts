@@ -1,0 +1,37 @@
+/** One replica of an ordinary service: it writes all the time, and competes for one lock. */
+import { setTimeout as delay } from 'node:timers/promises'
+import type { PeerOptions } from 'quorate'
+import { lock } from 'quorate/recipes'
+import { monotonicMs } from '../monotonic.ts'
+import { createPeer } from '../peers.ts'
+import type { ReplicaReport } from './replicas.ts'
+
+const report = (message: ReplicaReport) => process.send?.(message, undefined, undefined, () => {})
+process.once('disconnect', () => process.exit())
+
+const ignore = () => {}
+const logger = { debug: ignore, info: ignore, warn: ignore, error: console.error }
+const peer = await createPeer({ ...(JSON.parse(process.argv[2] ?? '') as PeerOptions), logger })
+peer.on('cluster:recover', ({ keptRevision }) => report({ type: 'recovered', keptRevision }))
+await peer.ready()
+await Promise.all([write(), hold()])
+
+async function write(): Promise<never> {
+  for (; ; await delay(100)) {
+    const at = monotonicMs()
+    const done = await peer.state.set(`/written/${peer.name}`, Uint8Array.of(1)).catch(ignore)
+    const { names } = peer.state.local.children('/written')
+    if (done) report({ type: 'wrote', at, cluster: peer.state.cursor.cluster, names })
+  }
+}
+
+async function hold(): Promise<never> {
+  for (; ; await delay(20)) {
+    const held = await lock(peer, 'job').acquire().catch(ignore)
+    const from = monotonicMs()
+    for (let to = from; held?.isHeld === true; to = monotonicMs()) {
+      report({ type: 'held', from, to, token: held.fencingToken })
+      await delay(20)
+    }
+  }
+}

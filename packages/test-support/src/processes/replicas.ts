@@ -1,0 +1,112 @@
+/** The replicas of a service with `bootstrap: 'auto'`, and the assertions about what they did. */
+import assert from 'node:assert/strict'
+import { type ChildProcess, fork } from 'node:child_process'
+import { once } from 'node:events'
+import type { PeerOptions } from 'quorate'
+import { trackProcess } from '../leftovers.ts'
+import { monotonicMs } from '../monotonic.ts'
+import { uniqueCluster } from '../peers.ts'
+import { until } from '../until.ts'
+
+interface Write {
+  readonly type: 'wrote'
+  /** When the write began. */
+  readonly at: number
+  readonly cluster: string
+  /** The replicas whose keys the writer sees. */
+  readonly names: readonly string[]
+}
+
+interface Hold {
+  readonly type: 'held'
+  readonly from: number
+  readonly to: number
+  readonly token: bigint
+}
+
+export type ReplicaReport =
+  | Write
+  | Hold
+  | { readonly type: 'recovered'; readonly keptRevision: number }
+
+export interface Replica {
+  readonly name: string
+  readonly child: ChildProcess
+  lastWrite: Write | undefined
+  /** The `keptRevision` of each `cluster:recover` event. */
+  readonly recoveries: number[]
+}
+
+const program = new URL('replica-program.ts', import.meta.url)
+
+export class Replicas {
+  readonly running = new Set<Replica>()
+  readonly #options: Partial<PeerOptions>
+  readonly #cluster = uniqueCluster('auto')
+  readonly #holds = new Map<string, Hold>()
+  #count = 0
+
+  constructor(options: Partial<PeerOptions> = {}) {
+    this.#options = options
+  }
+
+  /** `enter` is a command prefix that runs the process on another host. */
+  start(more: Partial<PeerOptions> = {}, enter: readonly string[] = []): Replica {
+    const name = `r${++this.#count}`
+    const options = { cluster: this.#cluster, name, bootstrap: 'auto', ...this.#options, ...more }
+    const [execPath = '', ...execArgv] = [...enter, process.execPath]
+    const child = fork(program, [JSON.stringify(options)], {
+      execPath,
+      execArgv,
+      serialization: 'advanced',
+    })
+    trackProcess(child)
+    const replica: Replica = { name, child, lastWrite: undefined, recoveries: [] }
+    child.on('message', (report: ReplicaReport) => {
+      if (report.type === 'wrote') replica.lastWrite = report
+      else if (report.type === 'held') this.#holds.set(`${name} ${report.from}`, report)
+      else replica.recoveries.push(report.keptRevision)
+    })
+    this.running.add(replica)
+    return replica
+  }
+
+  async kill(replicas: Iterable<Replica> = this.running): Promise<void> {
+    const ends = [...replicas].map(async (replica) => {
+      const { child } = replica
+      this.running.delete(replica)
+      if (child.kill('SIGKILL')) await once(child, 'exit')
+    })
+    await Promise.all(ends)
+  }
+
+  /** Waits until these replicas all write to one cluster, and returns how long that took. */
+  async writing(replicas: Iterable<Replica> = this.running): Promise<number> {
+    const since = monotonicMs()
+    const isDone = () => {
+      const writes = [...replicas].map(({ lastWrite }) => lastWrite)
+      const isRecent = writes.every((write) => write !== undefined && write.at > since)
+      return isRecent && new Set(writes.map((write) => write?.cluster)).size === 1
+    }
+    await until('all replicas write to one cluster', isDone, 60_000)
+    return monotonicMs() - since
+  }
+
+  /** Waits until some replica holds the lock. */
+  async held(): Promise<void> {
+    const since = monotonicMs()
+    const isHeld = () => [...this.#holds.values()].some(({ to }) => to > since)
+    await until('a replica holds the lock', isHeld, 60_000)
+  }
+
+  /** Asserts that the lock never had two holders, and that each had a higher token than the last. */
+  assertOneHolder(): void {
+    const holds = [...this.#holds.values()].sort((a, b) => a.from - b.from)
+    assert.ok(holds.length > 0, 'the lock was held')
+    for (const [i, hold] of holds.slice(1).entries()) {
+      const before = holds[i] as Hold
+      assert.ok(before.to < hold.from, `two holders for ${before.to - hold.from} ms`)
+      assert.ok(before.token < hold.token, `token ${hold.token} follows ${before.token}`)
+    }
+  }
+}

@@ -1,0 +1,60 @@
+import assert from 'node:assert/strict'
+import { setTimeout as delay } from 'node:timers/promises'
+import { mayBeWorker } from '@quorate/test-support/each-thread'
+import { type Replica, Replicas } from '@quorate/test-support/processes/replicas'
+import { timeScale } from '@quorate/test-support/until'
+
+const sessionTimeoutMs = 3_000
+
+describe("bootstrap 'auto' on one host", function () {
+  this.timeout(120_000)
+  let replicas: Replicas
+
+  beforeEach(() => {
+    replicas = new Replicas({ timing: { sessionTimeoutMs }, discovery: { lan: false } })
+  })
+  afterEach(() => replicas.kill())
+
+  it('simultaneous starts give one cluster, which keeps its data when most of them are killed', async () => {
+    const all = [1, 2, 3, 4, 5].map((i) => replicas.start({ worker: mayBeWorker && i === 1 }))
+    await replicas.writing()
+    await replicas.held()
+    await replicas.kill(all.slice(2))
+    assert.ok((await replicas.writing()) < 2 * sessionTimeoutMs * timeScale)
+    await replicas.held()
+    for (const { lastWrite, recoveries } of replicas.running) {
+      assert.deepEqual(lastWrite?.names, ['r1', 'r2', 'r3', 'r4', 'r5'])
+      assert.equal(recoveries.length, 1)
+      assert.ok((recoveries[0] ?? 0) >= 5)
+    }
+    replicas.assertOneHolder()
+  })
+
+  it('a later process waits for a stopped one, and joins it', async () => {
+    const first = replicas.start()
+    await replicas.held()
+    first.child.kill('SIGSTOP')
+    const second = replicas.start()
+    // Nothing may happen here, so there is no condition to wait for. The holds are the proof.
+    await delay(2 * sessionTimeoutMs)
+    assert.equal(second.lastWrite, undefined)
+    first.child.kill('SIGCONT')
+    await replicas.writing()
+    assert.deepEqual(first.recoveries, [])
+    replicas.assertOneHolder()
+  })
+
+  it('tokens keep rising when the only voter dies, and when everything dies', async () => {
+    const first = replicas.start()
+    await replicas.held()
+    const second: Replica = replicas.start()
+    await replicas.writing()
+    await replicas.kill([first])
+    await replicas.held()
+    assert.equal(second.recoveries.length, 1)
+    await replicas.kill()
+    replicas.start()
+    await replicas.held()
+    replicas.assertOneHolder()
+  })
+})
