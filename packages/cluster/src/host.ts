@@ -83,8 +83,8 @@ export class Host {
     if (!this.cluster.election.isLeader(this.#ports.clock.now())) return false
     const { unseenMs } = this
     if (unseenMs > suspensionMs) return false
-    const now = this.#ports.clock.now() + unseenMs
-    return now < this.cluster.holdsUntil && this.cluster.election.isLeader(now)
+    if (this.#ports.clock.now() + unseenMs >= this.cluster.holdsUntil) return false
+    return this.cluster.election.isLeader(this.#ports.clock.now() + unseenMs)
   }
 
   /** The end of the lease by this peer's clock; undefined without one. */

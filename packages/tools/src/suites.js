@@ -16,7 +16,7 @@ const long = [
   'packages/recipes/test/*/chaos.spec.ts',
   'packages/runtime/test/{auth/handshake,links/streams,pubsub/pubsub,storage/damage}.spec.ts',
   'test/{application,chaos,examples}/**/*.spec.ts',
-  'test/integration/{network,operations,storage}/*.spec.ts',
+  'test/integration/{auto,network,operations,storage}/*.spec.ts',
   'test/integration/cluster/{bootstrap,cluster,discovery,pubsub,quorum,stalled-bootstrap}.spec.ts',
   'test/integration/state/{long-log,stalled-thread,worker}.spec.ts',
   'test/repo/docs/examples.spec.ts',

@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict'
 import { setTimeout as delay } from 'node:timers/promises'
 import { mayBeWorker } from '@quorate/test-support/each-thread'
-import { type Replica, Replicas } from '@quorate/test-support/processes/replicas'
-import { timeScale } from '@quorate/test-support/until'
+import { Replicas } from '@quorate/test-support/processes/replicas'
+import { timeScale, until } from '@quorate/test-support/until'
 
 const sessionTimeoutMs = 3_000
 
@@ -18,6 +18,7 @@ describe("bootstrap 'auto' on one host", function () {
   it('simultaneous starts give one cluster, which keeps its data when most of them are killed', async () => {
     const all = [1, 2, 3, 4, 5].map((i) => replicas.start({ worker: mayBeWorker && i === 1 }))
     await replicas.writing()
+    await until('all five vote', () => all.every(({ lastWrite }) => lastWrite?.voters === 5))
     await replicas.held()
     await replicas.kill(all.slice(2))
     assert.ok((await replicas.writing()) < 2 * sessionTimeoutMs * timeScale)
@@ -47,7 +48,7 @@ describe("bootstrap 'auto' on one host", function () {
   it('tokens keep rising when the only voter dies, and when everything dies', async () => {
     const first = replicas.start()
     await replicas.held()
-    const second: Replica = replicas.start()
+    const second = replicas.start()
     await replicas.writing()
     await replicas.kill([first])
     await replicas.held()

@@ -21,7 +21,8 @@ async function write(): Promise<never> {
     const at = monotonicMs()
     const done = await peer.state.set(`/written/${peer.name}`, Uint8Array.of(1)).catch(ignore)
     const { names } = peer.state.local.children('/written')
-    if (done) report({ type: 'wrote', at, cluster: peer.state.cursor.cluster, names })
+    const { cluster } = peer.state.cursor
+    if (done) report({ type: 'wrote', at, cluster, voters: peer.quorum.voters.length, names })
   }
 }
 

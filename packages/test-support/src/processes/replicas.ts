@@ -13,6 +13,7 @@ interface Write {
   /** When the write began. */
   readonly at: number
   readonly cluster: string
+  readonly voters: number
   /** The replicas whose keys the writer sees. */
   readonly names: readonly string[]
 }
