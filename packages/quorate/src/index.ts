@@ -7,7 +7,7 @@
  * ```ts
  * import { createPeer } from 'quorate'
  *
- * await using peer = await createPeer({ cluster: 'orders', bootstrap: { expect: 1 } })
+ * await using peer = await createPeer({ cluster: 'orders', bootstrap: 'auto' })
  * await peer.ready()
  * await peer.state.create('/workers/a', new Uint8Array([1]), { ephemeral: true })
  * ```

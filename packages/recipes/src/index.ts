@@ -10,7 +10,7 @@
  * import { lock } from '@quorate/recipes'
  * import { createPeer } from 'quorate'
  *
- * await using peer = await createPeer({ cluster: 'orders', bootstrap: { expect: 1 } })
+ * await using peer = await createPeer({ cluster: 'orders', bootstrap: 'auto' })
  * await peer.ready()
  * await using held = await lock(peer, 'nightly-report').acquire()
  * console.log(held.isHeld, held.fencingToken)
