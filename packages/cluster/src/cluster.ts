@@ -37,6 +37,7 @@ import { Admin } from './admin/admin.ts'
 import { CurrentSettings, isReconfigured, type SettingsView } from './admin/current-settings.ts'
 import { featureBits } from './admin/feature-support.ts'
 import { Autopilot } from './autopilot/autopilot.ts'
+import { NewcomerStatus } from './autopilot/newcomers.ts'
 import { Connections } from './connections/connections.ts'
 import type { ClusterEffect, ClusterInput, ClusterOptions } from './contract.ts'
 import { BootstrapGuard } from './lifecycle/bootstrap-guard.ts'
@@ -69,6 +70,7 @@ export class Cluster implements Machine<ClusterInput, ClusterEffect> {
   readonly watches: WatchHub
   readonly #current: CurrentSettings
   readonly #admin: Admin
+  readonly #newcomer: NewcomerStatus
   readonly #founding: Founding | undefined
   readonly #autopilot: Autopilot
   readonly #rebootstrapGuard: RebootstrapGuard
@@ -131,6 +133,8 @@ export class Cluster implements Machine<ClusterInput, ClusterEffect> {
     const hasCrashed = (peer: PeerId) => connections.hasCrashed(peer)
     const shared = { id, timing, membership, election, state, standing: status, hasCrashed }
     this.#autopilot = new Autopilot({ ...shared, links: connections })
+    // A peer without features imitates the first release, which has no newcomers.
+    this.#newcomer = new NewcomerStatus(id, timing, !isObserver && supported.length > 0)
     this.#admin = new Admin({ ...shared, context: this.#context }, connections, boot.nonce)
     this.#rebootstrapGuard = new RebootstrapGuard({
       ...shared,
@@ -195,6 +199,7 @@ export class Cluster implements Machine<ClusterInput, ClusterEffect> {
       this.#shutdown?.deadline(),
       this.#autopilot.deadline(),
       this.#admin.deadline(),
+      this.#newcomer.deadline,
       this.#current.deadline,
       this.#rebootstrapGuard.deadline,
       this.#guard?.deadline,
@@ -318,6 +323,7 @@ export class Cluster implements Machine<ClusterInput, ClusterEffect> {
     if (isDue(this.state.deadline(), now)) this.#context.to('state', { type: 'tick' })
     if (isDue(earliest(this.#rebootstrapGuard.deadline, this.#guard?.deadline), now))
       this.#updateStatus(now)
+    if (this.#newcomer.onTick(now)) this.#setJoinedAt(0, now)
     this.#connections.tick(now)
   }
 
@@ -522,12 +528,21 @@ export class Cluster implements Machine<ClusterInput, ClusterEffect> {
 
   #onSession(status: SessionStatus, now: Instant): void {
     if (status === 'closed' || status === 'expired') this.#shutdown?.closed(now)
+    if (status === 'opened' && this.#newcomer.onSessionOpened(now)) {
+      this.#setJoinedAt(this.state.session?.handle ?? 0, now)
+    }
+  }
+
+  #setJoinedAt(index: number, now: Instant): void {
+    this.standing.joinedAt = index
+    this.#updateStatus(now)
   }
 
   #onConfiguration(effect: Extract<StateEffect, { type: 'configuration' }>, now: Instant): void {
     const { voters } = effect.configuration
     if (!this.#acceptSettings(effect.configuration, now)) return
     this.#autopilot.onVoters(voters, now)
+    this.#newcomer.onConfiguration(effect.configuration)
     // A voter must know its own log position before it campaigns.
     this.#context.to('election', { type: 'position', last: this.state.log.last })
     this.#context.toAll(this.#autopilot.newPriorities())

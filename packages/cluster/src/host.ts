@@ -8,6 +8,7 @@
 import {
   type Baseline,
   Driver,
+  featuresValue,
   type Instant,
   type Machine,
   type Ports,
@@ -23,6 +24,8 @@ import type {
   ClusterNotice,
   ClusterOptions,
 } from './contract.ts'
+import { valueRecord } from './routing/persistence.ts'
+import { decodeSettings } from './settings.ts'
 
 /**
  * A snapshot of the lease state and the clock baseline, so that another thread can check them by
@@ -47,6 +50,7 @@ export class Host {
   #unwritten: { readonly number: number; readonly records: readonly StorageRecord[] }[] = []
   #isWriting = false
   #isStopped = false
+  #isMarked: boolean
 
   /** `stepped`: called after each step, before the first of its effects is performed. */
   constructor(
@@ -57,6 +61,7 @@ export class Host {
   ) {
     this.#ports = ports
     this.#notify = notify
+    this.#isMarked = ports.stored?.values.has(featuresValue) === true
     this.cluster = new Cluster(ports, options)
     this.#driver = new Driver<ClusterInput, ClusterEffect>({
       machine: stepped === undefined ? this.cluster : observed(this.cluster, stepped),
@@ -158,7 +163,7 @@ export class Host {
       case 'listen':
         return this.#ports.gossip?.listen(effect.isListening)
       case 'persist':
-        this.#unwritten.push({ number: effect.number, records: effect.records })
+        this.#unwritten.push({ number: effect.number, records: this.#marked(effect.records) })
         return this.#write()
       case 'configuration':
         this.#driver.limitDrift(this.cluster.settings.minDriftBound)
@@ -168,6 +173,18 @@ export class Host {
       default:
         return this.#notify(effect)
     }
+  }
+
+  /**
+   * Marks storage before it gets the first entry that enables a feature. The first release cannot
+   * read what may follow, and storage with this value has a format that it refuses.
+   */
+  #marked(records: readonly StorageRecord[]): readonly StorageRecord[] {
+    const { configuration } = this.cluster.state
+    if (this.#isMarked || configuration === undefined) return records
+    if ((decodeSettings(configuration.settings)?.features.length ?? 0) === 0) return records
+    this.#isMarked = true
+    return [valueRecord(featuresValue, Uint8Array.of(1)), ...records]
   }
 
   /** Keeps one write in flight. Records that arrive meanwhile are batched into the next one. */

@@ -9,6 +9,7 @@
  */
 export type { AdminCommand, AdminNotice, RecoveryOutcome } from './admin/contract.ts'
 export type { SettingsView } from './admin/current-settings.ts'
+export { attainableVoters, neededVoters, newcomersOf } from './autopilot/newcomers.ts'
 export { Cluster } from './cluster.ts'
 export type {
   ClusterCommand,

@@ -1,7 +1,6 @@
 /** The inputs and effects of the election machine. */
 import type { PeerId, Term } from '@quorate/kernel'
 import type { Position } from './campaign/rank.ts'
-import type { Algorithm } from './campaign/strategy.ts'
 import type { ElectionMessage } from './message.ts'
 
 export type Role = 'follower' | 'candidate' | 'leader'
@@ -67,7 +66,7 @@ export type ElectionInput =
   /** Whether this peer can write to storage. If it cannot, it neither votes nor campaigns. */
   | { readonly type: 'storage'; readonly hasRoom: boolean }
   /** The cluster's settings apply from now on, and the `timing` option has their values. */
-  | { readonly type: 'settings'; readonly algorithm: Algorithm }
+  | { readonly type: 'settings'; readonly algorithm: 'bully' | 'ring' }
   /** A graceful stop: ends the lease, steps down, and never campaigns again. */
   | { readonly type: 'resign' }
 

@@ -40,7 +40,7 @@ export type {
   TransportName,
 } from './ports/network.ts'
 export type { Ports, Secret, Secrets } from './ports/ports.ts'
-export type { Storage, StorageRecord, Stored } from './ports/storage.ts'
+export { featuresValue, type Storage, type StorageRecord, type Stored } from './ports/storage.ts'
 export type { Position } from './position.ts'
 export { majority, majorityValue, type Tally, tally } from './quorum.ts'
 export { integerBelow, type Random, seededRandom, shuffled } from './random.ts'

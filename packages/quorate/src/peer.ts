@@ -201,7 +201,7 @@ export class Peer extends PeerEmitter {
 
   /**
    * Resolves once this peer has joined, has caught up and knows the leader, and the cluster can
-   * again tolerate the loss of a voter. It waits at most two session timeouts for that last
+   * tolerate the loss of one older peer for each new one. It waits at most two session timeouts for that last
    * condition. In a rolling restart, the next process may then be restarted. Readiness happens
    * once; for the current state, use `quorum` and `state.session`.
    *

@@ -11,6 +11,7 @@ import type { MachineInput } from '../contract.ts'
 import { isGone, type LocalStatus } from '../lifecycle/local-status.ts'
 import { areOfDisks } from '../settings.ts'
 import { decodeTags, type Tags } from '../wire/tags.ts'
+import { newcomersOf } from './newcomers.ts'
 import { type Fitness, TransferPolicy } from './transfer-policy.ts'
 import { type Voter, VoterPlanner } from './voter-planner.ts'
 
@@ -166,8 +167,12 @@ export class Autopilot {
         stored: leading.stored(learner),
         heardAt: this.#heardAt(learner),
       }))
-    const { seats } = configuration
-    return this.#planner.review({ self: id, voters, seats, learners, commitIndex, isFree }, now)
+    const { seats, foundingId } = configuration
+    const newcomers = newcomersOf(this.#options.membership.members(), foundingId)
+    return this.#planner.review(
+      { self: id, voters, seats, learners, newcomers, commitIndex, isFree },
+      now,
+    )
   }
 
   /**

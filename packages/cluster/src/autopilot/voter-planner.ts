@@ -11,8 +11,10 @@
  *   vote.
  * - A sole voter that leaves permanently adds the peers that stay, even if there is only one. Its
  *   successor then removes it.
+ * - When many peers have just joined, a majority of the votes moves to them; see `Newcomer`.
  */
 import { type Instant, majority, type PeerId, type Term, type Timing } from '@quorate/kernel'
+import { attainableVoters, type Newcomer, neededVoters } from './newcomers.ts'
 
 export interface Voter {
   readonly id: PeerId
@@ -53,6 +55,8 @@ export interface VoterPlannerView {
   readonly seats: number
   /** The learners that are present and eligible to become voters. */
   readonly learners: readonly Electable[]
+  /** The latest first. @default none */
+  readonly newcomers?: readonly Newcomer[]
   readonly commitIndex: number
   /** Whether the voter set may be changed right now. */
   readonly isFree: boolean
@@ -235,6 +239,8 @@ export class VoterPlanner {
       return without(lost.id)
     }
     if (retiring !== undefined) return this.#without(retiring, view, electable)
+    const moved = goes ? undefined : towardNewcomers(view, electable)
+    if (moved !== undefined) return moved
     const surplus = lost ?? leastNeeded(others)
     // A retiring leader needs a voter to transfer leadership to, even if the target is one voter.
     if (ids.length > seats && surplus !== undefined && !goes) return without(surplus.id)
@@ -294,6 +300,34 @@ export class VoterPlanner {
     const goneSince = Math.max(voter.goneSince, this.#inTouchSince)
     return now - Math.min(since, goneSince) >= expectedMs
   }
+}
+
+/**
+ * The next step in moving votes to the newcomers that need them: first add one, then remove the
+ * voter that joined earliest. It applies only to a complete set whose voters are all well.
+ */
+function towardNewcomers(
+  { self, voters, seats, learners, newcomers = [] }: VoterPlannerView,
+  electable: readonly Electable[],
+): readonly PeerId[] | undefined {
+  const ids = voters.map(({ id }) => id)
+  const size = attainableVoters(seats, ids.length + learners.length)
+  const needed = neededVoters(newcomers, size)
+  const areWell = voters.every(({ isPresent, isFull }) => isPresent && !isFull)
+  if (needed.length === 0 || ids.length < size || !areWell) return undefined
+  const isNeeded = (peer: PeerId) => needed.some(({ id }) => id === peer)
+  if (ids.length === size) {
+    const added = electable.find(({ id }) => isNeeded(id))
+    return added && [...ids, added.id]
+  }
+  // `leastNeeded` would remove such a voter, which may be about to fail.
+  if (voters.some(({ id, isStoring }) => id !== self && !isStoring)) return undefined
+  const joinedAt = (voter: Voter) => newcomers.find(({ id }) => id === voter.id)?.joinedAt ?? 0
+  const removed = lowest(
+    voters.filter(({ id }) => id !== self && !isNeeded(id)),
+    joinedAt,
+  )
+  return removed && ids.filter((id) => id !== removed.id)
 }
 
 /** For how many session timeouts a missing voter may still come back with its state. */

@@ -65,6 +65,8 @@ export class LocalStatus {
   slowSyncMs = 0
   /** The longest session timeout that may be in use; 0 unless the cluster was reconfigured. */
   reconfiguredTimeoutMs = 0
+  /** The log index at which this peer joined; 0 unless it is a newcomer. */
+  joinedAt = 0
   readonly #id: PeerId
   readonly #own: OwnTags
   readonly #admits: Admits
@@ -301,6 +303,7 @@ export class LocalStatus {
       isLost: this.isLost,
       slowSyncMs: this.slowSyncMs,
       reconfiguredTimeoutMs: this.reconfiguredTimeoutMs,
+      joinedAt: this.joinedAt,
       epoch: this.#epoch,
       ...this.#own,
     })

@@ -44,6 +44,8 @@ export interface Tags {
   readonly isObserver?: boolean
   /** The longest session timeout that may be in use; absent unless its cluster was reconfigured. */
   readonly reconfiguredTimeoutMs?: number
+  /** The log index at which it joined an in-memory cluster; absent unless that was recently. */
+  readonly joinedAt?: number
 }
 
 const none: Tags = {
@@ -77,6 +79,7 @@ export function encodeTags(tags: Tags): Uint8Array {
     boot: tags.boot,
     slowSyncMs: tags.slowSyncMs ?? 0,
     features: tags.featureBits ?? 0,
+    joinedAt: tags.joinedAt ?? 0,
     observer: tags.isObserver === true,
     reconfiguredTimeoutMs: Math.ceil(tags.reconfiguredTimeoutMs ?? 0),
   })
@@ -114,6 +117,7 @@ function read(bytes: Uint8Array): Tags {
       boot: wire.boot,
       ...(wire.slowSyncMs > 0 && { slowSyncMs: wire.slowSyncMs }),
       ...(wire.features > 0 && { featureBits: wire.features }),
+      ...(wire.joinedAt > 0 && { joinedAt: wire.joinedAt }),
       ...(wire.observer && { isObserver: true }),
       ...(wire.reconfiguredTimeoutMs > 0 && { reconfiguredTimeoutMs: wire.reconfiguredTimeoutMs }),
     }

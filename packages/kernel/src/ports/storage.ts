@@ -34,3 +34,6 @@ export interface Storage {
    */
   watch?: (report: (lack: Error | undefined) => void) => void
 }
+
+/** The name of the value that is stored once the log may hold entries that need a feature. */
+export const featuresValue = 'features'

@@ -1,10 +1,16 @@
 /**
- * Decides whether the cluster can tolerate the loss of any one voter. A rolling restart stops the
- * next process as soon as the previous one is ready. If that one were still a learner, yet to
- * replace the stopped voter, an in-memory cluster of three would lose its data.
+ * Decides whether the cluster can tolerate the loss of one more older peer. A rolling update kills
+ * an old process for each new one that is ready. So when k new peers are ready, the voters of an
+ * in-memory cluster must survive the loss of any k older ones.
  */
 
-import { areOfDisks, decodeTags } from '@quorate/cluster'
+import {
+  areOfDisks,
+  attainableVoters,
+  decodeTags,
+  neededVoters,
+  newcomersOf,
+} from '@quorate/cluster'
 import { majority, type PeerId } from '@quorate/kernel'
 import type { ClusterView } from '../host/peer-host.ts'
 
@@ -16,7 +22,7 @@ type Seen = Pick<ClusterView, 'membership' | 'clusterId' | 'missingVoters'> & {
 const fewest = 3
 
 /**
- * Also returns true if waiting would not help, because this peer already votes or too few peers are
+ * Also returns true if waiting would not help, because this peer cannot vote or too few peers are
  * present. Also true if the voters have disks, because they remain voters across a restart.
  */
 export function toleratesFailure(id: PeerId, cluster: Seen): boolean {
@@ -24,15 +30,29 @@ export function toleratesFailure(id: PeerId, cluster: Seen): boolean {
   const { configuration } = state
   if (configuration === undefined || areOfDisks(configuration.settings)) return true
   const { voters, seats } = configuration
-  const tagged = membership.members().map((member) => ({ ...member, ...decodeTags(member.tags) }))
+  const members = membership.members()
+  const tagged = members.map((member) => ({ ...member, ...decodeTags(member.tags) }))
   const going = new Set(tagged.flatMap((one) => (one.isRetiring ? [one.id] : [])))
   const staying = voters.filter((voter) => !missingVoters.includes(voter) && !going.has(voter))
-  if (staying.length > majority(voters.length)) return true
   // A suspected member may only be paused, so it counts.
   const here = tagged.filter((one) => {
     const isSeen = one.status === 'alive' || one.status === 'suspect'
-    return isSeen && one.clusterId === clusterId && !one.isRetiring && !one.isFull
+    const mayVote = !one.isRetiring && !one.isFull && one.isObserver !== true
+    return isSeen && one.clusterId === clusterId && mayVote
   })
-  const mayBeVoted = here.some((one) => one.id === id) && !voters.includes(id)
-  return !mayBeVoted || Math.min(seats, here.length) < fewest
+  const own = here.find((one) => one.id === id)
+  const size = attainableVoters(seats, here.length)
+  if (own === undefined || size < fewest) return true
+  // A voter has added a vote of its own. Learners would all count on the same spare voters.
+  if (!voters.includes(id) && staying.length < size) return false
+  // A leader of the first release does not move votes.
+  const areCurrent = here.every((one) => !voters.includes(one.id) || one.featureBits !== undefined)
+  if (!areCurrent) return true
+  // Later newcomers do the same check, and votes only move on to them.
+  const newcomers = newcomersOf(members, clusterId)
+  const upToOwn = newcomers.filter(({ joinedAt }) => joinedAt <= (own.joinedAt ?? 0))
+  const since = neededVoters(upToOwn, size).at(-1)?.joinedAt
+  if (since === undefined) return true
+  const voting = newcomers.filter((one) => one.joinedAt >= since && staying.includes(one.id))
+  return voting.length >= majority(voters.length)
 }

@@ -7,7 +7,8 @@ import { faultKinds } from '../faults/plan.ts'
 
 /** The counters that a thousand seeds must hit at least once. */
 export const requiredMarks: readonly string[] = [
-  ...faultKinds.map((kind) => `fault-${kind}`),
+  // Only seeds from `firstReconfiguringSeed` on reconfigure.
+  ...faultKinds.filter((kind) => kind !== 'reconfigure').map((kind) => `fault-${kind}`),
   'all-disks-slow',
   'app-applied',
   'app-refused',

@@ -31,6 +31,7 @@ export const tableFiles = [
   './tables/keys.ts',
   './tables/state.ts',
   './tables/disks.ts',
+  './tables/reconfiguration.ts',
   './tables/crash-evidence.ts',
 ] as const
 

@@ -42,7 +42,7 @@ export type ChildMessage =
   | { readonly number: number; readonly value: unknown }
   | { readonly number: number; readonly error: Refusal }
 
-const program = new URL('peer-program.ts', import.meta.url)
+const currentProgram = new URL('peer-program.ts', import.meta.url)
 
 /** Each process compiles for more than a second, and several that start together share few cores. */
 export const startLimitMs = 30_000
@@ -66,8 +66,8 @@ export class PeerProcess {
   readonly #answers = new Map<number, PromiseWithResolvers<unknown>>()
   #asked = 0
 
-  /** `enter` is a command prefix that runs the process on another host. */
-  constructor(options: PeerOptions, enter: readonly string[] = []) {
+  /** `enter` is a command prefix that runs the process on another host. `program` may be that of another release. */
+  constructor(options: PeerOptions, enter: readonly string[] = [], program = currentProgram) {
     this.#endsWithinMs = endsWithinMs[options.transport ?? transport]
     const [execPath = '', ...execArgv] = [...enter, process.execPath]
     this.#child = fork(program, [JSON.stringify(options)], {
@@ -86,8 +86,12 @@ export class PeerProcess {
   }
 
   /** Starts a peer and waits for its sockets. */
-  static async start(options: PeerOptions, enter?: readonly string[]): Promise<PeerProcess> {
-    const started = new PeerProcess(options, enter)
+  static async start(
+    options: PeerOptions,
+    enter?: readonly string[],
+    program?: URL,
+  ): Promise<PeerProcess> {
+    const started = new PeerProcess(options, enter, program)
     const isThere = () => started.id !== '' || started.refusal !== undefined
     await until('the process has a peer', isThere, startLimitMs)
     assert.equal(started.refusal, undefined)

@@ -57,6 +57,7 @@ export interface Tags {
     features: number;
     observer: boolean;
     reconfiguredTimeoutMs: number;
+    joinedAt: number;
 }
 export declare namespace Tags {
     const codec: () => Codec<Tags, Partial<Tags>>;

@@ -346,6 +346,10 @@ export var Tags;
                     w.uint32(128);
                     w.uint32(obj.reconfiguredTimeoutMs);
                 }
+                if ((obj.joinedAt != null && obj.joinedAt !== 0)) {
+                    w.uint32(136);
+                    w.uint64Number(obj.joinedAt);
+                }
                 if (opts.lengthDelimited !== false) {
                     w.ldelim();
                 }
@@ -366,7 +370,8 @@ export var Tags;
                     slowSyncMs: 0,
                     features: 0,
                     observer: false,
-                    reconfiguredTimeoutMs: 0
+                    reconfiguredTimeoutMs: 0,
+                    joinedAt: 0
                 };
                 const end = length == null ? reader.len : reader.pos + length;
                 while (reader.pos < end) {
@@ -434,6 +439,10 @@ export var Tags;
                         }
                         case 16: {
                             obj.reconfiguredTimeoutMs = reader.uint32();
+                            break;
+                        }
+                        case 17: {
+                            obj.joinedAt = reader.uint64Number();
                             break;
                         }
                         default: {

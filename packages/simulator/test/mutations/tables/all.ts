@@ -11,6 +11,7 @@ import { evidenceMutations } from './crash-evidence.ts'
 import { diskMutations } from './disks.ts'
 import { electionMutations } from './election.ts'
 import { keyMutations } from './keys.ts'
+import { reconfigurationMutations } from './reconfiguration.ts'
 import { stateMutations } from './state.ts'
 
 const apply = 'replicated-state/src/kv/replica.ts'
@@ -105,8 +106,8 @@ const invariantMutations: readonly Mutation[] = [
     edits: [
       {
         file: leadership,
-        find: 'this.#leaseUntil = newest.sentAt + this.#leaseMs',
-        replace: 'this.#leaseUntil = newest.sentAt + 3 * this.#leaseMs',
+        find: 'this.#roundLeaseMs[this.#round % windowRounds] = this.#leaseMs',
+        replace: 'this.#roundLeaseMs[this.#round % windowRounds] = 3 * this.#leaseMs',
       },
     ],
     seeds: [8, 1],
@@ -493,6 +494,7 @@ export const mutations: readonly Mutation[] = [
   ...electionMutations,
   ...keyMutations,
   ...stateMutations,
+  ...reconfigurationMutations,
   ...diskMutations,
   ...evidenceMutations,
 ]

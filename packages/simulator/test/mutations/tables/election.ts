@@ -91,8 +91,8 @@ export const electionMutations: readonly Mutation[] = [
     edits: [
       {
         file: stickiness,
-        find: 'this.#until = now + this.#periodMs',
-        replace: 'this.#until = now + this.#periodMs / 4',
+        find: 'this.promise(now + this.#periodMs)',
+        replace: 'this.promise(now + this.#periodMs / 4)',
       },
     ],
     seeds: [6, 7],
