@@ -35,7 +35,7 @@ onEachTransport('learners', function (transport) {
     const initialVoters = await bootstrapPeers(3, { cluster, transport, gossip: voters, voters: 3 })
     peers = [...initialVoters]
     for (const name of ['l1', 'l2']) {
-      const learner = await createPeer({ cluster, transport, name, gossip: learners })
+      const learner = await createPeer({ cluster, transport, name, gossip: learners, voter: false })
       peers.push(learner)
       await within('it joins', learner.ready())
     }

@@ -21,7 +21,7 @@ describe('autopilot', () => {
     const autopilot = new Autopilot({
       id: 'a',
       timing: lanTiming,
-      membership: { get: member },
+      membership: { members: () => [], get: member },
       election: { role: 'leader', term: 1, reign: { acknowledgedAt: () => 10 * reviewMs } },
       state,
       standing: { learners: [], isFull: false },

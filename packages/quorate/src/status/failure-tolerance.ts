@@ -44,7 +44,8 @@ export function toleratesFailure(id: PeerId, cluster: Seen): boolean {
   const size = attainableVoters(seats, here.length)
   if (own === undefined || size < fewest) return true
   // A voter has added a vote of its own. Learners would all count on the same spare voters.
-  if (!voters.includes(id) && staying.length < size) return false
+  const isComplete = staying.length >= size && staying.length > majority(voters.length)
+  if (!voters.includes(id) && !isComplete) return false
   // A leader of the first release does not move votes.
   const areCurrent = here.every((one) => !voters.includes(one.id) || one.featureBits !== undefined)
   if (!areCurrent) return true

@@ -73,10 +73,12 @@ function find({
 }
 
 describe('failure tolerance', () => {
-  it('holds if a majority remains after the loss of any voter', () => {
+  it('holds for a learner once no vote is left for it', () => {
     assert.equal(find({ voters: 'abc' }), true)
     assert.equal(find({ voters: 'abc', missing: 'c' }), false)
-    assert.equal(find({ voters: 'abcde', missing: 'e' }), true)
+    assert.equal(find({ voters: 'abcde', missing: 'e' }), false, 'x will replace e')
+    assert.equal(find({ voters: 'abc', learners: 'xy' }), false, 'both would count on one spare')
+    assert.equal(find({ voters: 'abcde', learners: 'xy' }), true)
     assert.equal(find({ voters: 'abcde', missing: 'de' }), false)
     assert.equal(find({ voters: 'abc', retiring: 'c' }), false, 'c is about to leave')
     assert.equal(find({ voters: 'ab' }), false, 'x will vote, too')

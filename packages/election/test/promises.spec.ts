@@ -1,0 +1,65 @@
+/** A voter keeps the promise that a heartbeat asks for, whatever its own timing says (E3). */
+import assert from 'node:assert/strict'
+import { localTiming, seededRandom } from '@quorate/kernel'
+import { decodeVote, Election, type ElectionEffect } from '../src/index.ts'
+
+describe('the promise of a voter whose timing differs from the leader’s', () => {
+  const last = { term: 1, index: 1 }
+
+  function voter(now: number, stored?: Uint8Array): Election {
+    const election = new Election({
+      id: 'b',
+      timing: localTiming,
+      random: seededRandom(1),
+      now,
+      isReconfigurable: true,
+      restored: stored && decodeVote(stored),
+      hasRestarted: stored !== undefined,
+    })
+    election.step({ type: 'position', last }, now)
+    election.step({ type: 'voters', voters: ['a', 'b', 'c'] }, now)
+    return election
+  }
+
+  function heartbeat(election: Election, round: number, stickinessMs: number) {
+    const message = { type: 'beat', term: 1, round, stickinessMs } as const
+    return election.step({ type: 'message', from: 'a', message }, round)
+  }
+
+  function votesAt(election: Election, now: number): boolean {
+    const message = { type: 'vote-request', term: 2, last } as const
+    return election
+      .step({ type: 'message', from: 'c', message }, now)
+      .some(({ type }) => type === 'voted')
+  }
+
+  const writes = (effects: readonly ElectionEffect[]) =>
+    effects.filter((one) => one.type === 'persist')
+  const acknowledges = (effects: readonly ElectionEffect[]) =>
+    effects.some((one) => one.type === 'send' && one.message.type === 'beat-ack')
+
+  it('outlasts a later heartbeat that asks for less', () => {
+    const election = voter(0)
+    heartbeat(election, 1, 2_500)
+    heartbeat(election, 2, 120)
+    assert.equal(votesAt(election, 2_400), false)
+    assert.equal(votesAt(election, 2_600), true)
+  })
+
+  it('is stored before it is acknowledged, and survives a restart', () => {
+    const election = voter(0)
+    const [first] = writes(heartbeat(election, 1, 120))
+    election.step({ type: 'persisted', token: first?.token ?? 0 }, 1)
+    assert.deepEqual(writes(heartbeat(election, 2, 120)), [])
+    const effects = heartbeat(election, 3, 2_500)
+    assert.equal(acknowledges(effects), false)
+    const [write] = writes(effects)
+    assert.equal(
+      acknowledges(election.step({ type: 'persisted', token: write?.token ?? 0 }, 4)),
+      true,
+    )
+    const restarted = voter(10, write?.bytes)
+    assert.equal(votesAt(restarted, 2_400), false)
+    assert.equal(votesAt(restarted, 2_600), true)
+  })
+})
