@@ -12,7 +12,7 @@ export const reconfigurationMutations: readonly Mutation[] = [
         replace: 'this.#until = until',
       },
     ],
-    seeds: [1],
+    seeds: [3],
     plan: {
       ...faults(['reconfigure', 400], ['isolate', 600], ['partition', 1_000]),
       safetyMs: 20_000,
@@ -28,7 +28,7 @@ export const reconfigurationMutations: readonly Mutation[] = [
         replace: 'latest?.timing.sessionTimeoutMs',
       },
     ],
-    seeds: [1],
+    seeds: [2],
     plan: {
       ...faults(['reconfigure', 1_000], ['isolate', 1_500], ['pause', 1_500]),
       safetyMs: 16_000,
