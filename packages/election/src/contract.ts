@@ -1,7 +1,6 @@
 /** The inputs and effects of the election machine. */
 import type { PeerId, Term } from '@quorate/kernel'
 import type { Position } from './campaign/rank.ts'
-import type { Algorithm } from './campaign/strategy.ts'
 import type { ElectionMessage } from './message.ts'
 
 export type Role = 'follower' | 'candidate' | 'leader'
@@ -69,7 +68,7 @@ export type ElectionInput =
   /** While this peer is not eligible, it votes but neither campaigns nor leads. */
   | { readonly type: 'eligible'; readonly isEligible: boolean }
   /** The cluster's settings apply from now on, and the `timing` option has their values. */
-  | { readonly type: 'settings'; readonly algorithm: Algorithm }
+  | { readonly type: 'settings'; readonly algorithm: 'bully' | 'ring' }
   /** A graceful stop: ends the lease, steps down, and never campaigns again. */
   | { readonly type: 'resign' }
 
