@@ -56,6 +56,15 @@ export const maxLogTime = Number.MAX_SAFE_INTEGER - maxTtlMs
  */
 export const maxExpiredKeysPerEntry = 256
 
+/**
+ * How many keys the end of a session or recursive deletes may remove in one event-loop iteration.
+ * A larger entry is applied in slices of this size, each a few milliseconds long.
+ */
+export const deletedKeysPerTurn = 4_096
+
+/** A page of a subtree ends once its values have this size. */
+export const maxPageBytes = 16 * mib
+
 /** The length of peer ids, nonces and cluster ids. */
 export const maxIdLength = 128
 export const maxVoters = 63

@@ -13,6 +13,8 @@ import {
   sequentialPath,
 } from './operation.ts'
 import { parentOf, rootPath } from './paths.ts'
+import type { Sliced } from './sliced.ts'
+import { decodeSum, encodeSum, fitsCounter } from './sums.ts'
 import type { Tree } from './tree.ts'
 
 export interface Change {
@@ -60,14 +62,16 @@ export class Edit {
   }
 
   /** Returns the step's outcome, or the reason it is refused. A refused step changes nothing. */
-  perform(step: Step, session: Session): StepOutcome | StepError {
+  *perform(step: Step, session: Session): Sliced<StepOutcome | StepError> {
     switch (step.type) {
       case 'create':
         return this.#create(step, session)
       case 'set':
         return this.#set(step)
       case 'delete':
-        return this.#delete(step)
+        return yield* this.#delete(step)
+      case 'add':
+        return this.#sum(step)
       case 'check':
         return versionMismatch(step.version, this.#tree.get(step.path)) ?? {}
       case 'check-revision':
@@ -88,16 +92,19 @@ export class Edit {
   }
 
   /** Commits the changes and returns them; undefined when there are none. */
-  finish(): ChangeBatch | undefined {
+  *finish(): Sliced<ChangeBatch | undefined> {
     if (this.#changes.length === 0) return undefined
-    for (const path of this.#emptied) this.#dropContainers(path)
+    for (const path of this.#emptied) {
+      this.#dropContainers(path)
+      yield 1
+    }
     this.#tree.revision = this.#revision
     this.#tree.clean()
     return { revision: this.#revision, changes: this.#changes }
   }
 
   /** Reverts all changes of this edit. */
-  undo(): void {
+  *undo(): Sliced<void> {
     this.#tree.sequence = this.#sequenceBefore
     for (let i = this.#changes.length - 1; i >= 0; i--) {
       const { path } = this.#changes[i] as Change
@@ -111,6 +118,7 @@ export class Edit {
         this.#tree.put(before)
         owned?.add(path)
       }
+      yield 1
     }
     this.#tree.clean()
   }
@@ -150,7 +158,21 @@ export class Edit {
     return this.#put(key.path, value, key, key)
   }
 
-  #delete({ path, ifVersion, recursive }: Of<'delete'>): StepOutcome | StepError {
+  #sum({ path, delta, ttlMs }: Of<'add'>): StepOutcome | StepError {
+    const key = this.#tree.get(path)
+    const before = key === undefined ? 0n : decodeSum(key.value)
+    if (before === undefined) return { code: 'not-a-counter' }
+    const after = before + BigInt(delta)
+    if (!fitsCounter(after)) return { code: 'counter-overflow', sum: `${before}` }
+    const sum = `${after}`
+    const done =
+      key === undefined
+        ? this.#add(path, encodeSum(sum), { ...persistent, ttlMs })
+        : this.#put(key.path, encodeSum(sum), key, key)
+    return 'code' in done ? done : { ...done, sum }
+  }
+
+  *#delete({ path, ifVersion, recursive }: Of<'delete'>): Sliced<StepOutcome | StepError> {
     const key = this.#tree.get(path)
     const mismatch = versionMismatch(ifVersion, key)
     const isMissing = key === undefined && !(recursive && this.#tree.hasChildren(path))
@@ -158,7 +180,10 @@ export class Edit {
     if (mismatch !== undefined) return mismatch
     if (recursive) {
       // Delete children first, so that no watch sees a key outlive its parent.
-      for (const each of this.#tree.removeAll(path)) this.#deleted(each)
+      for (const each of yield* this.#tree.removingAll(path)) {
+        this.#deleted(each)
+        yield 1
+      }
       this.#emptied.push(path)
     } else this.delete(path)
     return {}

@@ -88,10 +88,13 @@ export class KeyTable {
     return { length: places.length, at: (position) => keyAt(pages, places[position] as Place) }
   }
 
-  /** Lists those of the paths that are keys. The list retains only their pages. */
-  select(paths: readonly string[]): KeyList {
+  /**
+   * Lists those of the paths that are keys. The list retains only their pages. A path in `instead`
+   * is looked up there.
+   */
+  select(paths: readonly string[], instead?: ReadonlyMap<string, KeyValue | undefined>): KeyList {
     const places = paths
-      .map((path) => this.#places.get(path))
+      .map((path) => (instead?.has(path) ? instead : this.#places).get(path))
       .filter((place) => place !== undefined)
     const holders = places.map((place) =>
       typeof place === 'number' ? pageAt(this.#pages, place) : place,

@@ -4,6 +4,7 @@
  */
 import { type Limits, maxTtlMs } from '../limits.ts'
 import { pathProblem } from './paths.ts'
+import { isDecimal } from './sums.ts'
 
 /** The number of digits in the largest safe integer, so no counter overflows its name. */
 const sequenceDigits = 16
@@ -40,6 +41,18 @@ export type KeyOperation =
       readonly path: string
       readonly ifVersion?: number
       readonly recursive?: true
+    }
+  /**
+   * Adds to the number in a key, or to 0 if the key is missing. The first release cannot read this
+   * operation, so it may be submitted only once the feature `recipes-2` is enabled.
+   */
+  | {
+      readonly type: 'add'
+      readonly path: string
+      /** A whole number in decimal. */
+      readonly delta: string
+      /** The time to live of the key, if this operation creates it. */
+      readonly ttlMs?: number
     }
 
 /** The key must have this version. 0 means that it must not exist. */
@@ -79,6 +92,10 @@ export type StepError =
   | { readonly code: 'ephemeral-parent' }
   /** All keys together would have `size` bytes, more than the cluster's limit. */
   | { readonly code: 'store-full'; readonly size: number; readonly limit: number }
+  /** An addition found a value that is not a signed 64-bit number in decimal. */
+  | { readonly code: 'not-a-counter' }
+  /** The result of an addition does not fit 64 bits. `sum` is the unchanged number. */
+  | { readonly code: 'counter-overflow'; readonly sum: string }
   /** A path or value violates the limits. */
   | { readonly code: 'invalid'; readonly problem: string }
 
@@ -100,6 +117,8 @@ export interface StepOutcome {
   readonly version?: number
   /** Set for a sequential key. */
   readonly sequence?: number
+  /** The result of an addition, in decimal. */
+  readonly sum?: string
 }
 
 /** The outcome of applying an operation. It is the same on every replica. */
@@ -121,6 +140,8 @@ export type NotAppliedReason =
 export interface Applied {
   readonly path: string
   readonly version?: number
+  /** The result of an addition, in decimal. */
+  readonly sum?: string
 }
 
 /** The result for the submitter. `keys` has one item per step; a single operation is one step. */
@@ -168,6 +189,10 @@ function stepProblem(step: Step, { valueBytes, pathBytes }: Limits): string | un
   if (expected !== undefined && !(Number.isSafeInteger(expected) && expected >= 0)) {
     return 'a version or a revision must be a whole number'
   }
+  if (step.type === 'add') {
+    if (!isDecimal(step.delta)) return 'an addend must be a whole number of at most 20 digits'
+    return ttlProblem(step.ttlMs) ?? pathProblem(step.path, pathBytes)
+  }
   if (step.type !== 'create') return pathProblem(step.path, pathBytes)
   const problem = kindProblem(step)
   if (problem !== undefined) return problem
@@ -177,6 +202,7 @@ function stepProblem(step: Step, { valueBytes, pathBytes }: Limits): string | un
 function expectedOf(step: Step): number | undefined {
   switch (step.type) {
     case 'create':
+    case 'add':
       return undefined
     case 'check':
       return step.version
@@ -197,7 +223,12 @@ function kindProblem({
   if (ephemeral || container) {
     return 'a key with a time to live cannot be ephemeral or a container'
   }
-  return isTtl(ttlMs) ? undefined : `a time to live must be 1 to ${maxTtlMs} whole milliseconds`
+  return ttlProblem(ttlMs)
+}
+
+function ttlProblem(ttlMs: number | undefined): string | undefined {
+  if (ttlMs === undefined || isTtl(ttlMs)) return undefined
+  return `a time to live must be 1 to ${maxTtlMs} whole milliseconds`
 }
 
 /** The path of a sequential key. Paths with the same prefix sort by their number. */
@@ -230,7 +261,8 @@ export function resultOf(operation: Operation, outcome: Outcome): OperationResul
   return { ok: true, revision, keys }
 }
 
-function appliedOf(prefix: string, { version, sequence }: StepOutcome): Applied {
+function appliedOf(prefix: string, { version, sequence, sum }: StepOutcome): Applied {
   const path = sequence === undefined ? prefix : sequentialPath(prefix, sequence)
-  return version === undefined ? { path } : { path, version }
+  if (version === undefined) return { path }
+  return sum === undefined ? { path, version } : { path, version, sum }
 }

@@ -35,6 +35,11 @@ export function parentOf(path: string): string {
   return lastParent
 }
 
+/** The path of a name one level below `path`. */
+export function childOf(path: string, name: string): string {
+  return path === rootPath ? `/${name}` : `${path}/${name}`
+}
+
 /** The last segment. */
 export function nameOf(path: string): string {
   return path.slice(path.lastIndexOf('/') + 1)

@@ -19,6 +19,7 @@ import { nowhere } from '../log/entry.ts'
 import { Session, Sessions } from '../sessions/sessions.ts'
 import { appended, type ChangeBatch, Edit } from './edit.ts'
 import { type Operation, operationProblem, type StepOutcome, stepsOf } from './operation.ts'
+import { atOnce, type Sliced, sorted } from './sliced.ts'
 import { Tree } from './tree.ts'
 
 /** A session began or ended with an entry. */
@@ -74,8 +75,43 @@ export class Replica {
 
   /** Applies the next entry; returns what changed in the tree, if anything did. */
   apply(entry: Entry): ChangeBatch | undefined {
+    const batch = atOnce(this.#change(entry))
+    this.#pass(entry)
+    return batch
+  }
+
+  /**
+   * Like `apply`, but pauses after about `keys` keys. During a pause, the tree and the sessions read
+   * as they did before the entry, and no other entry may be applied.
+   */
+  *applyInSlices(entry: Entry, keys: number): Sliced<ChangeBatch | undefined> {
+    const batch = yield* this.tree.inSlices(this.#change(entry), keys)
+    this.#pass(entry)
+    return batch
+  }
+
+  /**
+   * About how many keys the entry deletes without naming them, with a session or a subtree. Counting
+   * stops above `max`.
+   */
+  countImplied(entry: Entry, max: number): number {
+    if (entry.type === 'end-session') return this.sessions.get(entry.session)?.keys.size ?? 0
+    if (entry.type === 'open-session') return this.sessions.of(entry.session.peer)?.keys.size ?? 0
+    if (entry.type !== 'operation') return 0
+    let count = 0
+    for (const step of stepsOf(entry.operation)) {
+      if (step.type === 'delete' && step.recursive)
+        count += this.tree.countBelow(step.path, max - count)
+    }
+    return count
+  }
+
+  #pass(entry: Entry): void {
+    this.#last = { term: entry.term as Term, index: this.#last.index + 1 }
+  }
+
+  *#change(entry: Entry): Sliced<ChangeBatch | undefined> {
     const index = this.#last.index + 1
-    this.#last = { term: entry.term as Term, index }
     switch (entry.type) {
       case 'noop':
         return undefined
@@ -83,15 +119,15 @@ export class Replica {
         this.configuration = { index, configuration: entry.configuration }
         return undefined
       case 'open-session':
-        return this.#open(entry.session, index)
+        return yield* this.#open(entry.session, index)
       case 'end-session':
-        return this.#end(this.sessions.get(entry.session), entry.isClosing)
+        return yield* this.#end(this.sessions.get(entry.session), entry.isClosing)
       case 'operation':
         this.advance(entry.time)
-        return this.#operate(entry)
+        return yield* this.#operate(entry)
       case 'expire-keys':
         this.advance(entry.time)
-        return this.#expireKeys()
+        return yield* this.#expireKeys()
     }
   }
 
@@ -103,28 +139,32 @@ export class Replica {
     return events
   }
 
-  #open(id: SessionId, handle: SessionHandle): ChangeBatch | undefined {
+  *#open(id: SessionId, handle: SessionHandle): Sliced<ChangeBatch | undefined> {
     if (!this.sessions.mayOpen(id)) return undefined
     // A peer has one session, so the same entry ends its previous one and deletes its keys.
-    const batch = this.#end(this.sessions.of(id.peer), false)
+    const batch = yield* this.#end(this.sessions.of(id.peer), false)
     const session = new Session(handle, id)
     this.sessions.open(session)
     this.#events.push({ type: 'opened', session })
     return batch
   }
 
-  #end(session: Session | undefined, isClosing: boolean): ChangeBatch | undefined {
+  *#end(session: Session | undefined, isClosing: boolean): Sliced<ChangeBatch | undefined> {
     if (session === undefined) return undefined
     const edit = new Edit(this)
     // Sort, because a set restored from a snapshot has a different insertion order.
-    for (const path of [...session.keys].sort()) edit.delete(path)
+    for (const path of yield* sorted([...session.keys], (a, b) => (a < b ? -1 : 1))) {
+      edit.delete(path)
+      yield 1
+    }
+    const batch = yield* edit.finish()
     session.isClosed = isClosing
     this.sessions.end(session)
     this.#events.push({ type: 'ended', session })
-    return edit.finish()
+    return batch
   }
 
-  #operate(entry: Entry & { type: 'operation' }): ChangeBatch | undefined {
+  *#operate(entry: Entry & { type: 'operation' }): Sliced<ChangeBatch | undefined> {
     const session = this.sessions.get(entry.session)
     if (session === undefined) return undefined
     session.acknowledge(entry.acknowledged)
@@ -135,28 +175,28 @@ export class Replica {
       session.outcomes.push({ ok: false, error: { code: 'invalid', problem } })
       return undefined
     }
-    return this.#perform(operation, session)
+    return yield* this.#perform(operation, session)
   }
 
   /** Deletes a bounded number of expired keys, the longest overdue first. */
-  #expireKeys(): ChangeBatch | undefined {
+  *#expireKeys(): Sliced<ChangeBatch | undefined> {
     const edit = new Edit(this)
     for (let left = maxExpiredKeysPerEntry; left > 0; left--) {
       const first = this.tree.nextExpiry
       if (first === undefined || first.at >= this.#time) break
       edit.delete(first.path)
     }
-    return edit.finish()
+    return yield* edit.finish()
   }
 
-  #perform(operation: Operation, session: Session): ChangeBatch | undefined {
+  *#perform(operation: Operation, session: Session): Sliced<ChangeBatch | undefined> {
     const edit = new Edit(this)
     const bytesBefore = this.tree.bytes
     let steps: StepOutcome[] = []
     for (const each of stepsOf(operation)) {
-      const done = edit.perform(each, session)
+      const done = yield* edit.perform(each, session)
       if ('code' in done) {
-        edit.undo()
+        yield* edit.undo()
         const step = steps.length
         const error = operation.type === 'transaction' ? { ...done, step } : done
         session.outcomes.push({ ok: false, error })
@@ -168,11 +208,11 @@ export class Replica {
     const { storeBytes: limit } = this.#limits
     // Allow operations that do not grow the store; otherwise a full store could not be emptied.
     if (size > limit && size > bytesBefore) {
-      edit.undo()
+      yield* edit.undo()
       session.outcomes.push({ ok: false, error: { code: 'store-full', size, limit } })
       return undefined
     }
-    const batch = edit.finish()
+    const batch = yield* edit.finish()
     session.outcomes.push({ ok: true, revision: this.tree.revision, steps })
     return batch
   }

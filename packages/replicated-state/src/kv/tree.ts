@@ -5,31 +5,57 @@
  * Keys are kept in creation order. Log entries create them, so the order is part of the state and
  * equal on every peer. A snapshot of any size can therefore start without sorting.
  *
+ * A large change is made in slices. Between two slices, every read returns the tree as it was before
+ * the change, so the change still appears at once.
+ *
  * Invariant: no level is empty, and an ephemeral key has no children.
  */
 import type { LogTime } from '../log/entry.ts'
 import { ExpiryQueue } from './expiry-queue.ts'
 import { type KeyList, KeyTable, type KeyValue } from './key-table.ts'
-import { Level } from './level.ts'
-import { parentOf, rootPath } from './paths.ts'
+import { Level, type Range } from './level.ts'
+import { childOf, nameOf, parentOf, rootPath } from './paths.ts'
+import { atOnce, type Sliced, sorted } from './sliced.ts'
 
 /** The approximate memory overhead of a node and of a key, excluding the path and the value. */
 const nodeBytes = 256
 const keyBytes = 256
 
+/** The tree before a sliced change. The maps hold only what the change has touched so far. */
+interface Earlier {
+  readonly revision: number
+  readonly sequence: number
+  readonly bytes: number
+  readonly list: KeyList
+  readonly keys: Map<string, KeyValue | undefined>
+  readonly levels: Map<string, Level | undefined>
+}
+
 export class Tree {
   readonly #expiries = new ExpiryQueue()
   readonly #keys = new KeyTable()
   readonly #levels = new Map<string, Level>()
-  /** The number of the last sequential key. It is store-wide, so no name is ever reused. */
-  sequence = 0
+  #sequence = 0
   #revision = 0
   /** The size of all nodes, excluding their keys. */
   #bytes = 0
+  /** Set during a slice, so that each change first records what it replaces. */
+  #recorded: Earlier | undefined
+  /** Set between two slices. */
+  #shown: Earlier | undefined
+
+  /** The number of the last sequential key. It is store-wide, so no name is ever reused. */
+  get sequence(): number {
+    return this.#shown?.sequence ?? this.#sequence
+  }
+
+  set sequence(sequence: number) {
+    this.#sequence = sequence
+  }
 
   /** Grows by one with every change of the store. */
   get revision(): number {
-    return this.#revision
+    return this.#shown?.revision ?? this.#revision
   }
 
   set revision(revision: number) {
@@ -38,7 +64,7 @@ export class Tree {
 
   /** How many keys there are. */
   get size(): number {
-    return this.#keys.size
+    return this.#shown?.list.length ?? this.#keys.size
   }
 
   /**
@@ -47,7 +73,7 @@ export class Tree {
    * depends only on the keys, so it is the same on every replica.
    */
   get bytes(): number {
-    return this.#bytes + this.#keys.size * keyBytes + this.#keys.valueBytes
+    return this.#shown?.bytes ?? this.#bytes + this.#keys.size * keyBytes + this.#keys.valueBytes
   }
 
   /** The key that expires first, and when. Ties are broken by path. */
@@ -56,16 +82,33 @@ export class Tree {
   }
 
   get(path: string): KeyValue | undefined {
-    return this.#keys.get(path)
+    return this.#shown?.keys.has(path) ? this.#shown.keys.get(path) : this.#keys.get(path)
   }
 
   /** The sorted names one level below `path`, those of implicit parents included. */
-  children(path: string): readonly string[] {
-    return this.#levels.get(path)?.names ?? []
+  children(path: string, range: Range = {}): string[] {
+    return this.#level(path)?.paths(ofPaths(path, range)).map(nameOf) ?? []
+  }
+
+  /** How many names one level below `path` lie between the bounds. */
+  countChildren(path: string, range: Range = {}): number {
+    return this.#level(path)?.count(ofPaths(path, range)) ?? 0
   }
 
   hasChildren(path: string): boolean {
-    return this.#levels.has(path)
+    return this.#level(path) !== undefined
+  }
+
+  /** Counts the keys and implicit parents below `path`, and stops once there are more than `max`. */
+  countBelow(path: string, max: number): number {
+    const level = this.#level(path)
+    let count = level?.size ?? 0
+    if (level === undefined || count > max) return count
+    for (const child of level.paths()) {
+      count += this.countBelow(child, max - count)
+      if (count > max) break
+    }
+    return count
   }
 
   /** Whether `path`, which is not a key yet, would be below an ephemeral key. */
@@ -85,13 +128,17 @@ export class Tree {
    * itself and its direct children. The key objects are built on first access, because thousands of
    * watches may resync at once and never read them.
    */
-  entries(path: string, recursive: boolean): { revision: number; entries: readonly KeyValue[] } {
+  entries(
+    path: string,
+    recursive: boolean,
+  ): { revision: number; entries: readonly KeyValue[]; list: KeyList } {
     const paths = [path]
     this.#collect(path, recursive, paths)
-    const list = this.#keys.select(paths)
+    const list = this.#keys.select(paths, this.#shown?.keys)
     let entries: readonly KeyValue[] | undefined
     return {
-      revision: this.#revision,
+      revision: this.revision,
+      list,
       get entries() {
         entries ??= allOf(list)
         return entries
@@ -106,13 +153,38 @@ export class Tree {
 
   /** The same keys as `keys`, for callers that go through them incrementally. */
   list(): KeyList {
-    return this.#keys.list()
+    return this.#shown?.list ?? this.#keys.list()
+  }
+
+  /**
+   * Makes a change in slices of about `keys` keys, and pauses after each. During a pause, nothing
+   * else may change the tree.
+   */
+  *inSlices<T>(change: Sliced<T>, keys: number): Sliced<T> {
+    const { revision, sequence, bytes } = this
+    const list = this.list()
+    const earlier: Earlier = { revision, sequence, bytes, list, keys: new Map(), levels: new Map() }
+    this.#recorded = earlier
+    for (let done = 0; ; ) {
+      const step = change.next()
+      if (step.done === true) {
+        this.#recorded = undefined
+        return step.value
+      }
+      done += step.value
+      if (done < keys) continue
+      this.#shown = earlier
+      yield done
+      this.#shown = undefined
+      done = 0
+    }
   }
 
   /** Stores the key and returns its stored value. */
   put(key: KeyValue): Uint8Array {
     const { path, expiresAt } = key
     const { size } = this.#keys
+    if (this.#recorded !== undefined) this.#recordKey(path, this.#keys.get(path))
     const value = this.#keys.put(key)
     if (expiresAt !== undefined || this.#expiries.size > 0) this.#expiries.set(path, expiresAt)
     if (this.#keys.size === size || this.#levels.has(path)) return value
@@ -125,6 +197,7 @@ export class Tree {
   remove(path: string): KeyValue | undefined {
     const before = this.#keys.remove(path)
     if (before === undefined) return undefined
+    this.#recordKey(path, before)
     this.#weighNode(path, -1)
     this.#expiries.set(path, undefined)
     this.#prune(path)
@@ -138,30 +211,58 @@ export class Tree {
 
   /**
    * Removes the key at `path` and its subtree, and returns the keys: deepest first, and within one
-   * depth the least recently changed first. A hundred thousand keys may be removed in one
-   * event-loop iteration, so this drops whole levels, never joins or splits paths, and sorts by
-   * numbers instead of names.
+   * depth the least recently changed first.
    */
   removeAll(path: string): readonly KeyValue[] {
-    const byDepth: KeyValue[][] = []
-    this.#detachSubtree(path, byDepth, 0)
-    this.#prune(path)
-    return byDepth.reverse().flatMap((keys) => keys.sort(byLastChange))
+    return atOnce(this.removingAll(path))
   }
 
-  #detachSubtree(path: string, byDepth: KeyValue[][], depth: number): void {
+  /** `removeAll` as work that can pause. It drops whole levels, and never joins or splits paths. */
+  *removingAll(path: string): Sliced<readonly KeyValue[]> {
+    let removed: readonly KeyValue[] = []
+    for (let paths = [path]; paths.length > 0; ) {
+      const keys: KeyValue[] = []
+      const below: string[] = []
+      for (const each of paths) {
+        this.#detach(each, keys, below)
+        yield 1
+      }
+      removed = (yield* sorted(keys, byLastChange)).concat(removed)
+      paths = below
+    }
+    this.#prune(path)
+    return removed
+  }
+
+  /** Removes one node. Adds its key to `keys`, and its children's paths to `below`. */
+  #detach(path: string, keys: KeyValue[], below: string[]): void {
     const key = this.#keys.remove(path)
     const level = this.#levels.get(path)
     if (key === undefined && level === undefined) return
     this.#bytes -= bytesOfNode(path)
-    byDepth[depth] ??= []
     if (key !== undefined) {
+      this.#recordKey(path, key)
       if (key.expiresAt !== undefined) this.#expiries.set(path, undefined)
-      byDepth[depth].push(key)
+      keys.push(key)
     }
     if (level === undefined) return
+    this.#recordLevel(path)
     this.#levels.delete(path)
-    for (const below of level.paths()) this.#detachSubtree(below, byDepth, depth + 1)
+    for (const child of level.paths()) below.push(child)
+  }
+
+  #level(path: string): Level | undefined {
+    return (this.#shown?.levels.has(path) ? this.#shown.levels : this.#levels).get(path)
+  }
+
+  #recordKey(path: string, key: KeyValue | undefined): void {
+    const keys = this.#recorded?.keys
+    if (keys?.has(path) === false) keys.set(path, key)
+  }
+
+  #recordLevel(path: string): void {
+    const levels = this.#recorded?.levels
+    if (levels?.has(path) === false) levels.set(path, this.#levels.get(path)?.copy())
   }
 
   /**
@@ -177,6 +278,7 @@ export class Tree {
   #join(path: string): void {
     for (let at = path; at !== rootPath; at = parentOf(at)) {
       const above = parentOf(at)
+      this.#recordLevel(above)
       const level = this.#levels.get(above)
       if (level !== undefined) return level.add(at)
       this.#weighNode(above, 1)
@@ -193,16 +295,16 @@ export class Tree {
       if (this.#keys.has(at) || this.#levels.has(at)) return
       const above = parentOf(at)
       const level = this.#levels.get(above) as Level
+      this.#recordLevel(above)
       level.delete(at)
-      if (!level.isEmpty) return
+      if (level.size > 0) return
       this.#levels.delete(above)
       this.#weighNode(above, -1)
     }
   }
 
   #collect(path: string, recursive: boolean, paths: string[]): void {
-    for (const name of this.children(path)) {
-      const child = childOf(path, name)
+    for (const child of this.#level(path)?.paths() ?? []) {
       paths.push(child)
       if (recursive) this.#collect(child, recursive, paths)
     }
@@ -222,6 +324,8 @@ function byLastChange(a: KeyValue, b: KeyValue): number {
   return a.revision - b.revision || (a.path < b.path ? -1 : 1)
 }
 
-function childOf(path: string, name: string): string {
-  return path === rootPath ? `/${name}` : `${path}/${name}`
+/** Converts bounds from names to paths. */
+function ofPaths(parent: string, { after, before, limit, reverse }: Range): Range {
+  const pathOf = (name: string | undefined) => (name === undefined ? name : childOf(parent, name))
+  return { after: pathOf(after), before: pathOf(before), limit, reverse }
 }

@@ -6,8 +6,11 @@
  * Invariant: applied ≤ committed ≤ last; only committed entries are applied, each once, in order.
  */
 import { assert, type StorageRecord, type Stored } from '@quorate/kernel'
+import type { ChangeBatch } from '../kv/edit.ts'
 import { Replica, type SessionEvent } from '../kv/replica.ts'
+import type { Sliced } from '../kv/sliced.ts'
 import {
+  deletedKeysPerTurn,
   entryOverheadBytes,
   keysPerTurn,
   type LimitsOf,
@@ -33,6 +36,8 @@ export interface Compaction {
   readonly keptBytes: number
   /** The most keys to encode or decode in one event-loop iteration. @default 384 */
   readonly keysPerTurn?: number
+  /** The most keys that sessions and subtrees lose in one event-loop iteration. @default 4,096 */
+  readonly deletedKeysPerTurn?: number
   /** A larger snapshot is stored in parts of about this many bytes. @default 512 KiB */
   readonly partBytes?: number
   /** The approximate maximum number of entries after the stored snapshot. @default 131,072 */
@@ -83,6 +88,10 @@ export class Store {
   #followerSnapshot: EncodedSnapshot | undefined
   #pendingSnapshot: PendingSnapshot | undefined
   #storedSnapshotBytes = 0
+  /** The next entry, if it is being applied in slices. */
+  #sliced: Sliced<ChangeBatch | undefined> | undefined
+  /** Whether committed entries wait for `work`, because one turn's share of keys is used up. */
+  #isBehind = false
 
   constructor(options: StoreOptions) {
     const { outbox, onNews, restored, compaction, isDurable, limitsOf } = options
@@ -121,18 +130,43 @@ export class Store {
     return index
   }
 
-  /** Commits the entries up to `index`, and applies those that are not applied yet. */
+  /**
+   * Commits the entries up to `index`, and applies those that are not applied yet. If they delete
+   * many keys, `work` applies the rest.
+   */
   commitTo(index: number): boolean {
     if (index <= this.#commitIndex && this.appliedIndex >= this.#commitIndex) return false
     assert(index <= this.log.last.index, 'only entries that are held can be committed')
     this.#commitIndex = Math.max(this.#commitIndex, index)
-    for (let at = this.appliedIndex + 1; at <= this.#commitIndex; at++) {
-      const batch = this.#replica.apply(this.log.entry(at) as Entry)
-      this.log.applied(at)
-      if (batch !== undefined) this.#outbox.emit({ type: 'applied', batch })
-      for (const events of this.#replica.takeNews()) this.#onSessionEvent(events)
-    }
+    if (!this.#isBehind) this.#applyCommitted()
     return true
+  }
+
+  /** Applies committed entries until one event-loop iteration's share of keys is deleted. */
+  #applyCommitted(): void {
+    const share = this.#compaction.deletedKeysPerTurn ?? deletedKeysPerTurn
+    for (let left = share; this.appliedIndex < this.#commitIndex && left >= 0; ) {
+      const entry = this.log.entry(this.appliedIndex + 1) as Entry
+      const count =
+        this.#sliced === undefined ? this.#replica.countImplied(entry, share) : share + 1
+      left -= count
+      if (count <= share) {
+        this.#onApplied(this.#replica.apply(entry))
+        continue
+      }
+      this.#sliced ??= this.#replica.applyInSlices(entry, share)
+      const slice = this.#sliced.next()
+      if (slice.done !== true) break
+      this.#sliced = undefined
+      this.#onApplied(slice.value)
+    }
+    this.#isBehind = this.appliedIndex < this.#commitIndex
+  }
+
+  #onApplied(batch: ChangeBatch | undefined): void {
+    this.log.applied(this.appliedIndex)
+    if (batch !== undefined) this.#outbox.emit({ type: 'applied', batch })
+    for (const events of this.#replica.takeNews()) this.#onSessionEvent(events)
   }
 
   /**
@@ -149,9 +183,9 @@ export class Store {
     return this.#followerSnapshot
   }
 
-  /** Whether a snapshot is being made, so that `work` has to be called repeatedly. */
+  /** Whether entries wait or a snapshot is being made, so that `work` has to be called repeatedly. */
   get isWorking(): boolean {
-    return this.#pendingSnapshot !== undefined
+    return this.#isBehind || this.#pendingSnapshot !== undefined
   }
 
   /**
@@ -160,7 +194,7 @@ export class Store {
    */
   get isWaiting(): boolean {
     const isPutting = this.#pendingSnapshot?.purpose === 'resume' || !this.persistence.isHeld
-    return isPutting && this.persistence.isStoringParts
+    return !this.#isBehind && isPutting && this.persistence.isStoringParts
   }
 
   get keysPerTurn(): number {
@@ -171,8 +205,13 @@ export class Store {
     return this.#compaction.partBytes ?? targetPartBytes
   }
 
-  /** Continues the current snapshot for one event-loop iteration's share of work. */
+  /** Does one event-loop iteration's share of work. Waiting entries go before a snapshot. */
   work(): void {
+    if (this.#isBehind) this.#applyCommitted()
+    else this.#writeSnapshot()
+  }
+
+  #writeSnapshot(): void {
     if (this.#pendingSnapshot === undefined) return
     const { writer, purpose } = this.#pendingSnapshot
     writer.work()
@@ -190,7 +229,7 @@ export class Store {
   #make(purpose: PendingSnapshot['purpose']): void {
     if (purpose !== 'image') this.#snapshotStorage.begin()
     this.#pendingSnapshot = { purpose, writer: new SnapshotWriter(this.#replica, this) }
-    this.work()
+    this.#writeSnapshot()
   }
 
   /** Handles a full disk: stops writing, and abandons any snapshot that was meant for storage. */
@@ -268,6 +307,8 @@ export class Store {
       log.reset(last, replica.configuration)
     }
     this.#replica = replica
+    this.#sliced = undefined
+    this.#isBehind = false
     this.#commitIndex = last.index
     this.#followerSnapshot = undefined
     if (wasResuming) this.#make('resume')

@@ -9,6 +9,7 @@ import type { KeyValue } from '../kv/key-table.ts'
 import { isTtl, type Outcome, type StepError, type StepOutcome } from '../kv/operation.ts'
 import { pathProblem } from '../kv/paths.ts'
 import { Replica } from '../kv/replica.ts'
+import { isDecimal } from '../kv/sums.ts'
 import {
   type LimitsOf,
   maxEndedSessions,
@@ -199,24 +200,31 @@ function readOutcome(wire: SnapshotResult): Outcome | undefined {
     if (error === undefined) return undefined
     return { ok: false, error: step === undefined ? error : { ...error, step } }
   }
-  const isValid = steps.every((each) => isNumber(each.version ?? 0) && isNumber(each.sequence ?? 0))
+  const isValid = steps.every(
+    ({ version = 0, sequence = 0, sum = '0' }) =>
+      isNumber(version) && isNumber(sequence) && isDecimal(sum),
+  )
   return isValid ? { ok: true, revision, steps: steps.map(readStepOutcome) } : undefined
 }
 
-function readStepOutcome({ version, sequence }: SnapshotStep): StepOutcome {
+function readStepOutcome({ version, sequence, sum }: SnapshotStep): StepOutcome {
   return {
     ...(version === undefined ? {} : { version }),
     ...(sequence === undefined ? {} : { sequence }),
+    ...(sum === undefined ? {} : { sum }),
   }
 }
 
 function readError(wire: SnapshotResult): StepError | undefined {
-  const { code, expected, actual, problem, size, limit } = wire
+  const { code, expected, actual, problem, size, limit, sum } = wire
   switch (code) {
     case 'key-exists':
     case 'key-missing':
     case 'ephemeral-parent':
+    case 'not-a-counter':
       return { code }
+    case 'counter-overflow':
+      return sum !== undefined && isDecimal(sum) ? { code, sum } : undefined
     case 'version-mismatch':
       return isNumber(expected) && isNumber(actual) ? { code, expected, actual } : undefined
     case 'store-full':

@@ -1,6 +1,6 @@
 /** One watch's undelivered changes: its position in the feed that all watches of its path share. */
 import type { Change, ChangeBatch } from '../kv/edit.ts'
-import type { KeyValue } from '../kv/key-table.ts'
+import type { KeyList, KeyValue } from '../kv/key-table.ts'
 import { Queue } from '../queue.ts'
 import type { Reader, WatchFeed } from './feed.ts'
 
@@ -20,6 +20,8 @@ export type WatchBatch =
 export type ReadEntries = () => {
   readonly revision: number
   readonly entries: readonly KeyValue[]
+  /** The same keys, for a reader that goes through them incrementally. */
+  readonly list?: KeyList
 }
 
 interface WatchQueueOptions {
@@ -34,6 +36,13 @@ interface WatchQueueOptions {
   readonly after: number
   readonly feed: WatchFeed
   readonly onClose: () => void
+}
+
+const lists = new WeakMap<WatchBatch, KeyList>()
+
+/** The keys of a resync, without building all of `entries`. Undefined if its source has no list. */
+export function keysOfResync(batch: WatchBatch): KeyList | undefined {
+  return lists.get(batch)
 }
 
 export class WatchQueue implements Reader {
@@ -67,13 +76,15 @@ export class WatchQueue implements Reader {
     const cluster = origin().cluster || this.#cluster
     if (this.#isLost || (limit !== undefined && feed.waiting(this) > limit)) {
       const state = this.#startOver()
-      return {
+      const batch: WatchBatch = {
         type: 'resync',
         cursor: { cluster, epoch, revision: state.revision },
         get entries() {
           return state.entries
         },
       }
+      if (state.list !== undefined) lists.set(batch, state.list)
+      return batch
     }
     const batch = this.#past.shift() ?? feed.take(this)
     if (batch === undefined) return undefined

@@ -46,6 +46,7 @@ export type DirectoryStep =
       readonly ifVersion: number | undefined
       readonly recursive: boolean
     }
+  | { readonly type: 'add'; readonly path: string; readonly delta: string }
   | { readonly type: 'check'; readonly path: string; readonly ifVersion: number }
 
 /** The response to a write. `outcome` is `ok` or the error code. */
@@ -53,6 +54,8 @@ export interface Answer {
   readonly outcome: string
   /** The key's version after each step. */
   readonly versions?: readonly (number | undefined)[]
+  /** The result of each step that is an addition. */
+  readonly sums?: readonly (string | undefined)[]
   /** For a transaction, the step that was refused. */
   readonly step?: number | undefined
   /** For a version mismatch, the actual version. */
@@ -126,6 +129,8 @@ function write(
     const version = perform(next, step, deleted)
     if (step.type === 'create') created.add(step.path)
     if (answer?.versions !== undefined && answer.versions[index] !== version) return undefined
+    const sum = step.type === 'add' ? next.get(step.path)?.value : undefined
+    if (answer?.sums !== undefined && answer.sums[index] !== sum) return undefined
   }
   if (answer !== undefined && answer.outcome !== 'ok') return undefined
   dropContainers(next, deleted, created)
@@ -161,7 +166,8 @@ function perform(
   const isEphemeral = key?.isEphemeral ?? (type === 'create' && step.ephemeral)
   const isContainer = key?.isContainer ?? (type === 'create' && step.container)
   const isTimed = key?.isTimed ?? (type === 'create' && step.timed)
-  next.set(path, { value: step.value, version, isEphemeral, isContainer, isTimed })
+  const value = type === 'add' ? sumOf(key?.value, step.delta) : step.value
+  next.set(path, { value, version, isEphemeral, isContainer, isTimed })
   return version
 }
 
@@ -171,7 +177,11 @@ function refusalOf(directory: Directory, step: DirectoryStep): string | undefine
   if (type === 'create' && key !== undefined) return 'key-exists'
   const hasBelow = type === 'delete' && step.recursive && hasChildren(directory, path)
   if (type === 'delete' && key === undefined && !hasBelow) return 'key-missing'
-  const expected = type === 'create' ? undefined : step.ifVersion
+  if (type === 'add') {
+    const refusal = refusalOfSum(key?.value, step.delta)
+    if (refusal !== undefined) return refusal
+  }
+  const expected = 'ifVersion' in step ? step.ifVersion : undefined
   if (expected !== undefined && expected !== (key?.version ?? 0)) return 'version-mismatch'
   if (type === 'delete' || type === 'check' || key !== undefined) return undefined
   for (const [other, { isEphemeral }] of directory) {
@@ -179,6 +189,18 @@ function refusalOf(directory: Directory, step: DirectoryStep): string | undefine
   }
   const isOverChildren = type === 'create' && step.ephemeral && hasChildren(directory, path)
   return isOverChildren ? 'ephemeral-parent' : undefined
+}
+
+/** The value after an addition. A missing key counts as 0. */
+export function sumOf(value: string | undefined, delta: string): string {
+  return String(BigInt(value ?? 0) + BigInt(delta))
+}
+
+/** The code with which an addition to this value is refused, if it is. */
+export function refusalOfSum(value: string | undefined, delta: string): string | undefined {
+  const fits = (text: string) => BigInt(text) >= -(2n ** 63n) && BigInt(text) < 2n ** 63n
+  if (value !== undefined && !(/^-?\d{1,19}$/.test(value) && fits(value))) return 'not-a-counter'
+  return fits(sumOf(value, delta)) ? undefined : 'counter-overflow'
 }
 
 function vanish(directory: Directory, keys: ReadonlyMap<string, string>): Directory | undefined {

@@ -38,6 +38,9 @@ export interface SeenKey {
   readonly version: number
 }
 
+/** The keys below this path hold sums, which may repeat, instead of the numbers of writes. */
+export const counters = '/sums'
+
 export class History {
   readonly writes: Write[] = []
   readonly reads: Read[] = []
@@ -94,7 +97,7 @@ export function secondValue(value: Uint8Array): Uint8Array {
   return Uint8Array.of(...value, 'b'.charCodeAt(0))
 }
 
-/** Returns the operation's first value, which is unique, or undefined if it only deletes. */
+/** Returns the operation's first value, which is unique, or undefined if it only deletes or adds. */
 export function firstValueOf(operation: Operation): Uint8Array | undefined {
   for (const step of stepsOf(operation)) if ('value' in step) return step.value
   return undefined
@@ -121,6 +124,7 @@ function describeStep(step: Step): string {
   const { type, path } = step
   if (type === 'check') return `check ${path} at v${step.version}`
   if (type === 'check-revision') return `check ${path} at r${step.revision}`
+  if (type === 'add') return `add ${step.delta} to ${path}`
   const value = type === 'delete' ? '' : ` = ${textOf(step.value)}`
   const condition =
     type !== 'create' && step.ifVersion !== undefined ? ` if v${step.ifVersion}` : ''

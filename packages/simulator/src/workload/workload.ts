@@ -10,7 +10,7 @@ import type { ProcessRun } from '../process-run.ts'
 import type { Simulation } from '../simulation.ts'
 import type { World } from '../world/world.ts'
 import { Application } from './application.ts'
-import { type History, secondValue } from './history.ts'
+import { counters, type History, secondValue, textOf } from './history.ts'
 
 const plain = ['/a/1', '/a/2', '/a/3', '/b/1', '/b/2', '/c/1']
 const ephemeral = ['/e/1', '/e/2', '/e/3', '/e/4', '/f/1', '/f/2']
@@ -27,6 +27,10 @@ const longTimeToLiveMs = 120_000
 const beginning = '/q/s-'
 const read = [...plain, ...ephemeral, ...nested, container, ...contained, ...timed]
 const parents = ['/a', '/b', '/e', '/f', '/n', '/n/x', '/k', '/k/c', '/q', '/t']
+
+const summed = [`${counters}/1`, `${counters}/2`]
+/** Only later seeds draw additions, so that the traces of the earlier ones stay as they are. */
+export const firstSeedWithAdditions = 1_000_001
 
 export class Workload implements Observer {
   readonly #simulation: Simulation
@@ -81,10 +85,26 @@ export class Workload implements Observer {
     // The operations of a burst are in flight together when a fault occurs.
     const burst = world.chance(0.1) ? 5 : 1
     for (let i = 0; i < burst; i++) {
-      if (world.chance(0.35)) this.#read(application)
+      if (world.seed >= firstSeedWithAdditions && world.chance(0.2)) this.#count(application)
+      else if (world.chance(0.35)) this.#read(application)
       else application.write(drawOperation(world, application.run))
     }
     if (world.chance(0.04)) world.after(world.between(0, 300), () => application.withdraw())
+  }
+
+  /** Adds to a counter, reads it or deletes it. Some addends are large, so that sums overflow. */
+  #count(application: Application): void {
+    const { world } = this.#simulation
+    const path = world.pick(summed)
+    const kind = world.random.next()
+    if (kind < 0.25) application.read('get', path)
+    else if (kind < 0.3) application.write(() => ({ type: 'delete', path }))
+    else {
+      const sign = world.chance(0.3) ? '-' : ''
+      const deltaOf = (digits: string) =>
+        sign + (kind < 0.45 ? `6${digits.padStart(18, '0')}` : digits)
+      application.write((value) => ({ type: 'add', path, delta: deltaOf(textOf(value)) }))
+    }
   }
 
   #read(application: Application): void {

@@ -8,6 +8,7 @@ import type { Observer } from '../../observe/observer.ts'
 import type { ProcessRun } from '../../process-run.ts'
 import type { Simulation } from '../../simulation.ts'
 import {
+  counters,
   describeOperation,
   firstValueOf,
   type History,
@@ -69,7 +70,7 @@ export class Operations implements Observer {
       this.#writtenUpTo++
       const changes = this.#oracle.revisions[this.#writtenUpTo]?.batch.changes ?? []
       for (const { type, value, path } of changes) {
-        if (type === 'delete') continue
+        if (type === 'delete' || path.startsWith(`${counters}/`)) continue
         const written = textOf(value)
         const before = this.#written.get(written)
         this.#written.set(written, this.#writtenUpTo)

@@ -96,7 +96,7 @@ export class Order implements Observer {
   }
 }
 
-/** Matches deletions to log entries, by the reported revision where a deletion has one. */
+/** Matches deletions and additions to log entries, by the reported revision where there is one. */
 class Deletions {
   readonly #fates = new Map<Write, OperationOutcome>()
 
@@ -182,6 +182,8 @@ function ofStep(step: Step, name: string | undefined): DirectoryStep | undefined
       return { type, path, value: textOf(step.value), ifVersion: step.ifVersion }
     case 'delete':
       return { type, path, ifVersion: step.ifVersion, recursive: step.recursive === true }
+    case 'add':
+      return { type, path, delta: step.delta }
     case 'check':
       return { type, path, ifVersion: step.version }
     // Revisions span the whole store, so `ofWrite` leaves these checks to the oracle.
@@ -201,7 +203,8 @@ function answerOf(
 ): Answer | undefined {
   if (result.ok) {
     const reported = result.keys.filter((_, i) => steps[i]?.type !== 'check-revision')
-    return { outcome: 'ok', versions: reported.map(({ version }) => version) }
+    const versions = reported.map(({ version }) => version)
+    return { outcome: 'ok', versions, sums: reported.map(({ sum }) => sum) }
   }
   if (!('error' in result)) return undefined
   const { error } = result
