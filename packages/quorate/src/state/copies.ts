@@ -5,7 +5,7 @@
  */
 import { inspect } from 'node:util'
 import type { Member as MemberRecord } from '@quorate/membership'
-import type { WatchBatch } from '@quorate/replicated-state'
+import { keysOfResync, type WatchBatch } from '@quorate/replicated-state'
 import { decodeMetadata, type Metadata } from '../status/metadata.ts'
 
 type Of<T extends WatchBatch['type']> = Extract<WatchBatch, { readonly type: T }>
@@ -43,6 +43,35 @@ export function copyOfBatch(batch: WatchBatch): WatchBatch {
   const own = batch.type === 'resync' ? copyOfResync(batch) : copyOfChanges(batch)
   // Makes `console.log` show the contents instead of `[Getter]`.
   return Object.defineProperty(own, inspect.custom, { value: () => ({ ...own }) })
+}
+
+/** A batch with more keys would take longer to copy than a time slice. */
+const copiedInOneTurnKeys = 4_096
+const copiedPerStepKeys = 256
+
+/**
+ * For a large batch, returns a function that copies a few keys with each call, and returns the copy
+ * once it is complete. Returns undefined for any other batch.
+ */
+export function copierOfLargeBatch(batch: WatchBatch): (() => WatchBatch | undefined) | undefined {
+  const { cursor } = batch
+  if (batch.type === 'changes') {
+    return copierOf(batch.changes, (changes) => ({ type: 'changes', cursor, changes }))
+  }
+  return copierOf(keysOfResync(batch) ?? [], (entries) => ({ type: 'resync', cursor, entries }))
+}
+
+function copierOf<K extends { readonly value: Uint8Array }>(
+  keys: { readonly length: number; at: (position: number) => K | undefined },
+  complete: (copies: readonly K[]) => WatchBatch,
+): (() => WatchBatch | undefined) | undefined {
+  if (keys.length <= copiedInOneTurnKeys) return undefined
+  const copies: K[] = []
+  return () => {
+    const end = Math.min(copies.length + copiedPerStepKeys, keys.length)
+    while (copies.length < end) copies.push(copyOfKey(keys.at(copies.length) as K))
+    return end === keys.length ? complete(copies) : undefined
+  }
 }
 
 function copyOfResync(batch: Of<'resync'>): WatchBatch {

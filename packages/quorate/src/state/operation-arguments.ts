@@ -24,6 +24,10 @@ export interface OperationOptions extends Waiting {
   readonly recursive?: boolean | undefined
   readonly from?: Cursor | 'now' | 'snapshot' | undefined
   readonly acceptDataLoss?: boolean | undefined
+  readonly after?: string | undefined
+  readonly before?: string | undefined
+  readonly limit?: number | undefined
+  readonly reverse?: boolean | undefined
 }
 
 /** The default for omitted options. It skips validation. */
@@ -41,7 +45,14 @@ export function checkOptions(
   const { signal, ifVersion, from } = options
   const isSignal = signal === undefined || signal instanceof AbortSignal
   requireRule('signal', signal, isSignal, 'an AbortSignal')
-  const flags = ['ephemeral', 'sequential', 'container', 'recursive', 'acceptDataLoss'] as const
+  const flags = [
+    'ephemeral',
+    'sequential',
+    'container',
+    'recursive',
+    'reverse',
+    'acceptDataLoss',
+  ] as const
   for (const flag of flags) {
     const value = options[flag]
     const isFlag = value === undefined || typeof value === 'boolean'

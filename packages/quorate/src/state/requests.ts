@@ -35,6 +35,7 @@ import { onAbort } from '../on-abort.ts'
 import type { Quorum } from '../status/quorum.ts'
 import type { Session, SessionEnd } from './session.ts'
 import { type PendingRead, type Reader, SharedRead } from './shared-read.ts'
+import { SlicedTasks } from './sliced-tasks.ts'
 import { TimeSlice } from './time-slice.ts'
 
 export type Committed = Extract<OperationResult, { ok: true }>
@@ -97,6 +98,8 @@ export class Requests {
    * limit.
    */
   readonly #timeSlice: TimeSlice
+  /** One signal may abort thousands of operations, and each costs a step of the machine. */
+  readonly #aborts: SlicedTasks
   /** The size of the operations whose errors are held back during shutdown. */
   #refusedBytes = 0
   readonly #readers = { open: 0 }
@@ -118,6 +121,7 @@ export class Requests {
     this.#lackingQuorum = lackingQuorum
     this.#lacksDiskSpace = lacksDiskSpace
     this.#timeSlice = new TimeSlice(host.clock, () => this.submit())
+    this.#aborts = new SlicedTasks(host.clock)
   }
 
   operate(operation: Operation, signal: AbortSignal | undefined): Promise<Committed> {
@@ -147,6 +151,8 @@ export class Requests {
   /** On abort, rejects at once with what is known so far. `settled` reports the final outcome. */
   #abandonOnAbort(signal: AbortSignal, id: number, pending: PendingOperation): void {
     const abandon = () => {
+      // The operation may have ended while its abort waited behind others.
+      if (!this.#operations.has(id)) return
       if (pending.refusal !== undefined) {
         const { outcome } = pending.refusal
         this.#operations.delete(id)
@@ -172,7 +178,7 @@ export class Requests {
         reject(new OperationAbandonedError(known, settled, signal.reason, quorum))
       })
     }
-    pending.finished = onAbort(signal, abandon)
+    pending.finished = onAbort(signal, () => this.#aborts.add(abandon))
   }
 
   /**
@@ -408,7 +414,7 @@ function refusalOfEnd(
  * go.
  */
 function hasValue(operation: Operation): boolean {
-  return stepsOf(operation).some((step) => 'value' in step)
+  return stepsOf(operation).some((step) => 'value' in step || step.type === 'add')
 }
 
 function makesEphemeral(operation: Operation): boolean {

@@ -4,7 +4,7 @@
  * `local`.
  */
 import type { Clock } from '@quorate/kernel'
-import type { Cursor, KeyValue, WatchBatch } from '@quorate/replicated-state'
+import { type Cursor, type KeyValue, readSubtree, type WatchBatch } from '@quorate/replicated-state'
 import type { ClusterView } from '../host/peer-host.ts'
 import { copyOfKey } from './copies.ts'
 import {
@@ -16,18 +16,22 @@ import {
   setOf,
 } from './key-operations.ts'
 import { checkedPath, checkOptions, noOptions, type Waiting } from './operation-arguments.ts'
+import {
+  type Children,
+  type ChildrenRange,
+  checkedChildrenRange,
+  checkedEntriesRange,
+  childrenFields,
+  type Entries,
+  type EntriesRange,
+} from './ranges.ts'
 import type { Requests } from './requests.ts'
 import type { Session } from './session.ts'
 import { Transaction } from './transaction.ts'
 import { Watch } from './watch.ts'
 import { WatchScheduler } from './watch-scheduler.ts'
 
-export interface Children {
-  /** The sorted names on the next level, including names that only have keys below them. */
-  readonly names: readonly string[]
-  /** Watch from this cursor to see every later change. */
-  readonly cursor: Cursor
-}
+export type { Children }
 
 export interface WatchOptions extends Waiting {
   /** The whole subtree, instead of the key itself and its direct children. @default false */
@@ -41,7 +45,7 @@ export interface WatchOptions extends Waiting {
  */
 export interface LocalState {
   get: (path: string) => KeyValue | undefined
-  children: (path: string) => Children
+  children: (path: string, range?: ChildrenRange) => Children
 }
 
 export class State {
@@ -60,7 +64,13 @@ export class State {
     this.session = session
     this.local = {
       get: (path) => copyOfKey(this.#cluster.state.tree.get(checkedPath(path, cluster.limits))),
-      children: (path) => this.#children(checkedPath(path, cluster.limits, true)),
+      children: (path, range) => {
+        checkedPath(path, cluster.limits, true)
+        // `paths.map(local.children)` passes an index.
+        if (range === undefined || typeof range === 'number') return this.#children(path, undefined)
+        checkOptions(range, ...childrenFields)
+        return this.#children(path, checkedChildrenRange(range))
+      },
     }
   }
 
@@ -135,11 +145,25 @@ export class State {
 
   /**
    * Lists the names below a path, with the same guarantee as `get`. `'/'` lists the first level.
+   * With a range, the cost depends on the names returned, and not on how many there are.
    */
-  async children(path: string, options: Waiting = noOptions): Promise<Children> {
-    checkOptions(options)
+  async children(path: string, options: Waiting & ChildrenRange = noOptions): Promise<Children> {
+    checkOptions(options, ...childrenFields)
     checkedPath(path, this.#cluster.limits, true)
-    return await this.#requests.read(() => this.#children(path), options.signal)
+    const range = checkedChildrenRange(options)
+    return await this.#requests.read(() => this.#children(path, range), options.signal)
+  }
+
+  /** Reads one page of the keys that a watch of `path` sees, with the same guarantee as `get`. */
+  async entries(path: string, options: Waiting & EntriesRange = noOptions): Promise<Entries> {
+    checkOptions(options, 'recursive', 'after', 'before', 'limit')
+    checkedPath(path, this.#cluster.limits, true)
+    const range = checkedEntriesRange(options, this.#cluster.limits)
+    const take = () => {
+      const { entries, hasMore } = readSubtree(this.#cluster.state.tree, path, range)
+      return { entries: entries.map(copyOfKey), hasMore, cursor: this.cursor }
+    }
+    return await this.#requests.read(take, options.signal)
   }
 
   /** Resolves when this replica has every write that was acknowledged before this call. */
@@ -176,7 +200,12 @@ export class State {
     for (const watch of this.#watches) watch.stop()
   }
 
-  #children(path: string): Children {
-    return { names: [...this.#cluster.state.tree.children(path)], cursor: this.cursor }
+  #children(path: string, range: ChildrenRange | undefined): Children {
+    const { tree } = this.#cluster.state
+    const { cursor } = this
+    const names = tree.children(path, range)
+    return range === undefined
+      ? { names, cursor }
+      : { names, count: tree.countChildren(path, range), cursor }
   }
 }

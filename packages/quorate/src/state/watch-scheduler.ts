@@ -5,12 +5,15 @@
  */
 import type { Clock } from '@quorate/kernel'
 import { Queue } from '@quorate/replicated-state'
+import { SlicedTasks } from './sliced-tasks.ts'
 import { TimeSlice } from './time-slice.ts'
 
 /** Chaining on this promise works like `queueMicrotask`, at a fraction of the cost. */
 const settled = Promise.resolve()
 
 export class WatchScheduler {
+  /** Copies large batches, one at a time, so that only one copy is unfinished. */
+  readonly copying: SlicedTasks
   readonly #timeSlice: TimeSlice
   readonly #line = new Queue<() => void>()
   /** Whether a watch is being served, or is waiting for the next iteration. */
@@ -18,6 +21,7 @@ export class WatchScheduler {
 
   constructor(clock: Pick<Clock, 'now' | 'soon'>) {
     this.#timeSlice = new TimeSlice(clock, () => this.#next())
+    this.copying = new SlicedTasks(clock)
   }
 
   /** Queues `serve`. It runs at once if the queue is empty and the time slice is not used up. */

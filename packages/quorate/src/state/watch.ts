@@ -4,7 +4,7 @@
  */
 import type { WatchBatch, WatchQueue } from '@quorate/replicated-state'
 import { onAbort } from '../on-abort.ts'
-import { copyOfBatch } from './copies.ts'
+import { copierOfLargeBatch, copyOfBatch } from './copies.ts'
 import type { WatchScheduler } from './watch-scheduler.ts'
 
 export interface WatchRequest {
@@ -23,6 +23,8 @@ export class Watch implements AsyncIterableIterator<WatchBatch> {
   #waiting: PromiseWithResolvers<IteratorResult<WatchBatch>>[] = []
   /** How the watch ended. An error is delivered only once. */
   #ended: { readonly error?: unknown } | undefined
+  /** Whether a large batch is being copied. Later batches wait for it. */
+  #isCopying = false
 
   constructor(request: WatchRequest) {
     const { signal } = request
@@ -83,10 +85,30 @@ export class Watch implements AsyncIterableIterator<WatchBatch> {
 
   /** Delivers queued batches to the pending `next` calls. */
   readonly #serve = (): void => {
-    while (this.#waiting.length > 0) {
+    while (this.#waiting.length > 0 && !this.#isCopying) {
       const batch = this.#queue.take()
       if (batch === undefined) return
-      this.#waiting.shift()?.resolve({ done: false, value: copyOfBatch(batch) })
+      const copier = copierOfLargeBatch(batch)
+      if (copier === undefined) this.#deliver(copyOfBatch(batch))
+      else this.#deliverWhenCopied(copier)
     }
+  }
+
+  #deliverWhenCopied(copier: () => WatchBatch | undefined): void {
+    const { line } = this.#request
+    this.#isCopying = true
+    line.copying.add(() => {
+      if (this.#ended !== undefined) return false
+      const copy = copier()
+      if (copy === undefined) return true
+      this.#isCopying = false
+      this.#deliver(copy)
+      line.join(this.#serve)
+      return false
+    })
+  }
+
+  #deliver(value: WatchBatch): void {
+    this.#waiting.shift()?.resolve({ done: false, value })
   }
 }
