@@ -329,10 +329,7 @@ describe('queues', function () {
     const isOption = { code: 'ERR_QUORATE_OPTION' }
     for (const capacity of [0, 1.5, 10_001]) assert.throws(() => at(0, capacity), isOption)
     assert.throws(() => queue(peers[0], '', { capacity: 1 }), isOption)
-    for (const options of [undefined, null]) {
-      const rule = { ...isOption, message: /^capacity must be a whole number from 1 to 10000/ }
-      assert.throws(() => queue(peers[0], name, options as never), rule)
-    }
+    assert.throws(() => queue(peers[0], name, null as never), isOption)
     await assert.rejects(at(0).put('text' as unknown as Uint8Array), { code: 'ERR_QUORATE_VALUE' })
     const signal = AbortSignal.abort(new Error('never'))
     await assert.rejects(at(0).put(bytes('a'), { signal }), /never/)

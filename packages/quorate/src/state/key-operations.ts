@@ -93,6 +93,26 @@ export function deleteOf(path: string, options: DeleteOptions, limits: Limits): 
   }
 }
 
+export interface AddOptions {
+  /** The time to live of the key, if this call creates it. @default no expiry */
+  readonly ttlMs?: number | undefined
+}
+
+interface Addition {
+  readonly path: string
+  readonly delta: bigint
+  readonly options: AddOptions
+}
+
+export function addOf({ path, delta, options }: Addition, limits: Limits): KeyOperation {
+  checkOptions(options, 'ttlMs')
+  checkedPath(path, limits)
+  const isAddend = typeof delta === 'bigint' && BigInt.asIntN(65, delta) === delta
+  requireRule('delta', delta, isAddend, 'a bigint from -(2^64) to 2^64 - 1')
+  const { ttlMs } = options
+  return { type: 'add', path, delta: `${delta}`, ...(ttlMs === undefined ? {} : { ttlMs }) }
+}
+
 /** The version or revision that a key must have. For both, 0 means that the key must not exist. */
 export type Condition = { readonly version: number } | { readonly revision: number }
 

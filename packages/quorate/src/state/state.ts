@@ -9,6 +9,8 @@ import type { Features } from '../admin/features.ts'
 import type { ClusterView } from '../host/peer-host.ts'
 import { copyOfKey } from './copies.ts'
 import {
+  type AddOptions,
+  addOf,
   type CreateOptions,
   createOf,
   type DeleteOptions,
@@ -134,6 +136,27 @@ export class State {
     const operation = deleteOf(path, options, this.#cluster.limits)
     const { revision } = await this.#requests.operate(operation, options.signal)
     return { revision }
+  }
+
+  /**
+   * Adds to the signed 64-bit number that a key holds as decimal text. A missing key counts as 0.
+   * Resolves with undefined, and changes nothing, while some peer lacks the feature `recipes-2`.
+   * The `counter` recipe covers that case too.
+   * @throws QuorateError ERR_QUORATE_NOT_A_COUNTER, ERR_QUORATE_COUNTER_OVERFLOW { value },
+   * ERR_QUORATE_STORE_FULL, ERR_QUORATE_DISK_FULL
+   */
+  async tryAdd(
+    path: string,
+    delta: bigint,
+    options: Waiting & AddOptions = noOptions,
+  ): Promise<{ sum: bigint; revision: number } | undefined> {
+    const operation = addOf({ path, delta, options }, this.#cluster.limits)
+    const { signal } = options
+    const { features } = this
+    if (!features.has('recipes-2') && !(await features.enable('recipes-2', { signal })))
+      return undefined
+    const { revision, keys } = await this.#requests.operate(operation, signal)
+    return { sum: BigInt(keys[0]?.sum as string), revision }
   }
 
   /**

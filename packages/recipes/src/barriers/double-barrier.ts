@@ -14,16 +14,18 @@
 import { randomUUID } from 'node:crypto'
 import { OperationAbandonedError, type Waiting } from 'quorate'
 import { checkName, checkOptions, checkPeer, requireFields } from '../arguments.ts'
-import { encodeEntry, entriesIn, pathOfAttempt } from '../ephemeral/entry.ts'
+import { encodeEntry, entriesIn, findEntry, pathOfAttempt } from '../ephemeral/entry.ts'
 import { Held } from '../ephemeral/held.ts'
 import { removeIfMade } from '../ephemeral/own-key.ts'
 import { abandonOwnKey } from '../ephemeral/removal.ts'
 import { countError, requireRule, sessionLapsedError } from '../errors.ts'
 import { OwnKey } from '../locks/ticket.ts'
+import { childNames } from '../values/child-names.ts'
 import { setIfSame } from '../values/compare-and-set.ts'
 import { decodeJson, encodeJson, recordOf } from '../values/json.ts'
 import type { KeyPeer } from '../values/key-peer.ts'
 import { isRefusal } from '../values/outcomes.ts'
+import { runSerialized } from '../values/serialize.ts'
 import { unlessExpired } from '../waiting/abort.ts'
 import { untilLeft } from '../waiting/end-of-peer.ts'
 import { untilTrue } from '../waiting/until-true.ts'
@@ -111,6 +113,24 @@ class BarrierRounds {
   }
 
   async enter(signal: AbortSignal | undefined): Promise<Participation> {
+    // The calls of one process join one at a time, because all but one would lose the race.
+    const line = { path: `${this.#path}//${this.#count}`, signal }
+    const { ownKey, id } = await runSerialized(this.#peer.state, line, () => this.#joinNext(signal))
+    try {
+      const either = AbortSignal.any([ownKey.sessionSignal, ...(signal ? [signal] : [])])
+      await this.#until(() => ownKey.status !== 'stands' || this.#isOpen(id), either)
+      const { status } = ownKey
+      if (status !== 'stands') throw ownKey.reason(status)
+    } catch (error) {
+      abandonOwnKey(this.#peer.state, ownKey.path)
+      await untilLeft(this.#peer, signal)
+      throw error
+    }
+    return this.#participation(new Held(this.#peer, ownKey), id)
+  }
+
+  /** Joins the first round that has not opened yet. */
+  async #joinNext(signal: AbortSignal | undefined): Promise<{ ownKey: OwnKey; id: string }> {
     for (;;) {
       await this.#until(() => this.#round?.isOpen !== true, signal)
       const round = this.#round
@@ -123,18 +143,7 @@ class BarrierRounds {
       }
       const id = round?.id ?? randomUUID()
       const ownKey = await this.#join(id, signal)
-      if (ownKey === undefined) continue
-      try {
-        const either = AbortSignal.any([ownKey.sessionSignal, ...(signal ? [signal] : [])])
-        await this.#until(() => ownKey.status !== 'stands' || this.#isOpen(id), either)
-        const { status } = ownKey
-        if (status !== 'stands') throw ownKey.reason(status)
-      } catch (error) {
-        abandonOwnKey(this.#peer.state, ownKey.path)
-        await untilLeft(this.#peer, signal)
-        throw error
-      }
-      return this.#participation(new Held(this.#peer, ownKey), id)
+      if (ownKey !== undefined) return { ownKey, id }
     }
   }
 
@@ -166,7 +175,9 @@ class BarrierRounds {
     const key = state.local.get(path)
     const attempt = randomUUID()
     const entry = encodeEntry(this.#peer, attempt, null)
-    const others = entriesIn(state.local, path)
+    // Only the participant that may open the round needs to read and check the others.
+    const mayOpen = childNames(state.local, path, { limit: 0 }).count + 1 >= this.#count
+    const others = mayOpen ? entriesIn(state.local, path) : []
     const { id: session } = state.session
     const transaction = state.transaction()
     for (const other of others) transaction.check(other.path, { version: 1 })
@@ -199,7 +210,7 @@ class BarrierRounds {
     const { local } = this.#peer.state
     const value = local.get(this.#path)?.value
     const record = recordOf(value === undefined ? undefined : decodeJson(value))
-    if (record === undefined || entriesIn(local, this.#path).length === 0) return undefined
+    if (record === undefined || findEntry(local, this.#path) === undefined) return undefined
     const count = typeof record.count === 'number' ? record.count : undefined
     return { id: String(record.id), isOpen: record.isOpen === true, count }
   }

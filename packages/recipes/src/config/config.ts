@@ -19,7 +19,7 @@ import type { KeyPeer } from '../values/key-peer.ts'
 import { unlessAborted } from '../waiting/abort.ts'
 import { ConfigEmitter, type ConfigRefusal } from './events.ts'
 import { type ConfigVersion, historyOf, historyPath, historySteps, maxHistory } from './history.ts'
-import { check, isSchema, type Refused, type StandardSchema } from './standard-schema.ts'
+import { anyJson, check, isSchema, type Refused, type StandardSchema } from './standard-schema.ts'
 import { type Accepted, withUnknownFields } from './unknown-fields.ts'
 
 export interface ConfigOptions<Input, Output> extends Waiting {
@@ -29,6 +29,13 @@ export interface ConfigOptions<Input, Output> extends Waiting {
   readonly defaults: NoInfer<Input>
   /** How many stored values the history keeps, from 0 to 100. @default 10 */
   readonly history?: number | undefined
+}
+
+/** Without a schema, any stored JSON is accepted. Its type is taken on trust. */
+export interface PlainConfigOptions<T> extends Omit<ConfigOptions<T, T>, 'schema' | 'defaults'> {
+  readonly schema?: undefined
+  /** The value to use while nothing is stored. */
+  readonly defaults: T
 }
 
 /** The options after `config` has validated them. */
@@ -224,14 +231,24 @@ export class Config<Input, Output> extends ConfigEmitter<Output> implements Asyn
  * @throws QuorateError ERR_QUORATE_OPTION, ERR_QUORATE_PATH, ERR_QUORATE_STOPPED,
  * ERR_QUORATE_CONFIG_INVALID (the schema rejects the defaults); or the reason of `signal`
  */
-export async function config<Input, Output>(
+export function config<T>(
+  peer: KeyPeer,
+  path: string,
+  options: PlainConfigOptions<T>,
+): Promise<Config<T, T>>
+export function config<Input, Output>(
   peer: KeyPeer,
   path: string,
   options: ConfigOptions<Input, Output>,
-): Promise<Config<Input, Output>> {
+): Promise<Config<Input, Output>>
+export async function config(
+  peer: KeyPeer,
+  path: string,
+  options: ConfigOptions<unknown, unknown> | PlainConfigOptions<unknown>,
+): Promise<Config<unknown, unknown>> {
   checkPeer(peer)
   checkOptions(options, 'schema', 'defaults', 'history')
-  const { schema, defaults, history = 10, signal } = options
+  const { schema = anyJson, defaults, history = 10, signal } = options
   requireRule('schema', schema, isSchema(schema), 'a schema of the Standard Schema interface')
   const isCount = Number.isInteger(history) && history >= 0 && history <= maxHistory
   requireRule('history', history, isCount, `a whole number from 0 to ${maxHistory}`)

@@ -26,6 +26,15 @@ export interface Issue {
   readonly path?: readonly (PropertyKey | { readonly key: PropertyKey })[] | undefined
 }
 
+/** Accepts every value. It returns a copy, as most libraries do, so that `update` may mutate it. */
+export const anyJson: StandardSchema = {
+  '~standard': {
+    version: 1,
+    vendor: 'quorate',
+    validate: (value) => ({ value: structuredClone(value) }),
+  },
+}
+
 export function isSchema(schema: unknown): schema is StandardSchema {
   const isHolder = (typeof schema === 'object' && schema !== null) || typeof schema === 'function'
   if (!isHolder) return false

@@ -1,6 +1,7 @@
 /** A sequential ephemeral key that describes its creator and lasts as long as its session. */
 import type { Json } from 'quorate'
 import type { RecipePeer, RecipeState } from '../arguments.ts'
+import { eachName } from '../values/child-names.ts'
 import { decodeJson, encodeJson, recordOf } from '../values/json.ts'
 import { Held } from './held.ts'
 import { makeOwnKey } from './own-key.ts'
@@ -44,14 +45,25 @@ export function encodeEntry(peer: RecipePeer, attempt: string, data: Json): Uint
 
 /** Reads all valid entries below the folder from this replica, in log order. */
 export function entriesIn(local: RecipeState['local'], folder: string): Entry[] {
-  return local.children(folder).names.flatMap((name) => {
-    const path = `${folder}/${name}`
-    return entryOf(path, local.get(path)?.value) ?? []
-  })
+  return local.children(folder).names.flatMap((name) => entryAt(local, `${folder}/${name}`) ?? [])
 }
 
-/** Returns undefined if other code has overwritten the key. */
-function entryOf(path: string, value: Uint8Array | undefined): Entry | undefined {
+/** Returns the newest valid entry that matches, and reads no older one. */
+export function findEntry(
+  local: RecipeState['local'],
+  folder: string,
+  matches: (entry: Entry) => boolean = () => true,
+): Entry | undefined {
+  for (const name of eachName(local, folder, { reverse: true })) {
+    const entry = entryAt(local, `${folder}/${name}`)
+    if (entry !== undefined && matches(entry)) return entry
+  }
+  return undefined
+}
+
+/** Returns undefined if the key is missing, or other code has overwritten it. */
+export function entryAt(local: RecipeState['local'], path: string): Entry | undefined {
+  const value = local.get(path)?.value
   const record = recordOf(value === undefined ? undefined : decodeJson(value))
   const { id, name } = recordOf(record?.peer) ?? {}
   const { attempt, data } = record ?? {}
@@ -66,5 +78,5 @@ export function pathOfAttempt(
   folder: string,
   attempt: string,
 ): string | undefined {
-  return entriesIn(local, folder).find((entry) => entry.attempt === attempt)?.path
+  return findEntry(local, folder, (entry) => entry.attempt === attempt)?.path
 }

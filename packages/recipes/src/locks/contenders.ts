@@ -3,6 +3,7 @@
  * `folder/mode-number`. Its value names the peer, for operators, and the attempt that created it.
  */
 import type { State } from 'quorate'
+import { eachName } from '../values/child-names.ts'
 import type { Contender } from './rules.ts'
 
 /** The decoded value of a contender's key. */
@@ -18,6 +19,49 @@ export interface Tag {
 
 /** A sequential key has 16 digits after its prefix. */
 const numbered = /^([a-z]+)-(\d{16})$/
+
+const numberLength = 16
+
+/** Returns undefined if the name is not that of a contender. */
+export function contenderOf(folder: string, name: string): Contender | undefined {
+  const mode = numbered.exec(name)?.[1]
+  return mode === undefined ? undefined : { path: `${folder}/${name}`, mode }
+}
+
+export interface Nearest {
+  readonly modes: ReadonlySet<string>
+  /** How many contenders of each mode to read. */
+  readonly limit: number
+  /** Reads from the front of the queue instead of the back. */
+  readonly isFromFront?: boolean
+  /** The path of a contender. Only earlier ones are read. */
+  readonly before?: string | undefined
+}
+
+/** Reads a few contenders whose keys exist, in log order. The length of the queue does not matter. */
+export function nearestContenders(
+  local: State['local'],
+  folder: string,
+  { modes, limit, isFromFront = false, before }: Nearest,
+): Contender[] {
+  // A colon sorts after every digit.
+  const end = before?.slice(-numberLength) ?? ':'
+  const places: Contender[] = []
+  for (const mode of modes) {
+    const range = { after: `${mode}-`, before: `${mode}-${end}`, reverse: !isFromFront }
+    const enough = places.length + limit
+    for (const name of eachName(local, folder, range)) {
+      const place = contenderOf(folder, name)
+      if (place === undefined || local.get(place.path) === undefined) continue
+      if (places.push(place) === enough) break
+    }
+  }
+  return places.sort(inLogOrder)
+}
+
+function inLogOrder(a: Contender, b: Contender): number {
+  return a.path.slice(-numberLength) < b.path.slice(-numberLength) ? -1 : 1
+}
 
 /** Caches the last listing of each replica, because every waiter reads the same change. */
 const lastListings = new WeakMap<

@@ -16,8 +16,8 @@ export interface Contender {
 
 /**
  * Takes the earlier contenders in order and returns the blockers, at least one of which must leave
- * before a grant. An empty result means granted. A waiter watches only these keys, so keep them
- * few.
+ * before a grant. An empty result means granted. It needs only the last earlier contender of each
+ * mode, or for a semaphore the last `permits`.
  */
 export type Rule = (before: readonly Contender[]) => readonly Contender[]
 

@@ -8,7 +8,8 @@
  * message order or remote clock matters.
  *
  * Fairness: the log assigns the numbers, and no contender is granted before those that block it.
- * Each waiter watches only the keys that its rule names, so a release causes no thundering herd.
+ * A release causes no thundering herd: a waiter watches only the key that blocks it, and of the
+ * waiters for a semaphore only the first of each process watches the folder (`permit-line.ts`).
  */
 import { QuorateError, realTime, type Waiting } from 'quorate'
 import { checkOptions, type RecipePeer } from '../arguments.ts'
@@ -16,10 +17,14 @@ import { Held } from '../ephemeral/held.ts'
 import { makeOwnKey } from '../ephemeral/own-key.ts'
 import { abandonOwnKey, removeOwnKey } from '../ephemeral/removal.ts'
 import { permitsError } from '../errors.ts'
+import { childNames } from '../values/child-names.ts'
 import { retryWhileDiskFull } from '../values/outcomes.ts'
 import { unlessAborted } from '../waiting/abort.ts'
+import { paceAbort } from '../waiting/pace.ts'
 import { Wakeup } from '../waiting/wakeup.ts'
-import { encodeTag, listContenders, tagOf } from './contenders.ts'
+import { encodeTag, listContenders, type Nearest, nearestContenders, tagOf } from './contenders.ts'
+import { permitCheck } from './permit-check.ts'
+import { PlaceInLine } from './permit-line.ts'
 import type { Contender, Rule } from './rules.ts'
 import type { OwnKey } from './ticket.ts'
 
@@ -47,6 +52,9 @@ export interface WaitQueueOptions {
   /** For a semaphore, the permit count on which all users must agree. */
   readonly permits?: { readonly name: string; readonly count: number }
 }
+
+/** A semaphore with more permits counts the earlier names instead of reading their keys. */
+const maxPermitsRead = 8
 
 export class WaitQueue {
   readonly #peer: RecipePeer
@@ -88,11 +96,11 @@ export class WaitQueue {
     const { state } = this.#peer
     await state.sync({ signal })
     // This check usually settles it without a write.
-    if (this.#blockers(mode, this.#contenders()).length > 0) return undefined
+    if (this.#blockers(mode, undefined).length > 0) return undefined
     for (;;) {
       const ownKey = await this.#enqueue(mode, signal)
       if (ownKey === undefined) continue
-      if (this.#blockersOf(ownKey).length === 0) return new Held(this.#peer, ownKey)
+      if (this.#awaited(ownKey) === undefined) return new Held(this.#peer, ownKey)
       await unlessAborted(removeOwnKey(state, ownKey.path), signal)
       return undefined
     }
@@ -108,13 +116,21 @@ export class WaitQueue {
   /** Reads the queue from this replica. */
   localQueue(): QueueEntry[] {
     const places = this.#contenders().filter((place) => this.#exists(place))
-    return places.map((place, i) => this.#entryOf(place, places.slice(0, i)))
+    // The holders are the front of the queue, so a binary search finds the first waiter.
+    let holders = 0
+    for (let high = places.length; holders < high; ) {
+      const middle = (holders + high) >> 1
+      const rule = this.#rules.get((places[middle] as Contender).mode)
+      if (rule?.(places.slice(0, middle)).length === 0) holders = middle + 1
+      else high = middle
+    }
+    return places.map((place, i) => this.#entryOf(place, i < holders))
   }
 
   /** Reads the first contender, which is the holder, from this replica. */
   localHolder(): QueueEntry | undefined {
-    const first = this.#contenders().find((place) => this.#exists(place))
-    return first && this.#entryOf(first, [])
+    const first = this.#first()
+    return first && this.#entryOf(first, true)
   }
 
   /** Removes the keys of other contenders and returns their entries. */
@@ -138,7 +154,7 @@ export class WaitQueue {
       encodeTag({ attempt, peer: { id, name }, since: realTime.dateNow(), permits })
     const { local } = this.#peer.state
     const find = (attempt: string) =>
-      this.#contenders().find((place) => tagOf(local, place)?.attempt === attempt)?.path
+      this.#contenders().findLast((place) => tagOf(local, place)?.attempt === attempt)?.path
     const ownKey = await makeOwnKey(this.#peer, { folder: this.#folder, mode, value, find }, signal)
     if (ownKey !== undefined) this.#checkPermits(ownKey)
     return ownKey
@@ -149,12 +165,14 @@ export class WaitQueue {
    * short-lived key with the wrong count could make a correct contender fail.
    */
   async #comparePermits(signal: AbortSignal | undefined): Promise<void> {
-    const first = () => this.#contenders().slice(0, 1)
-    const error = () => this.#disagreement(first())
-    if (first().length > 0 && error() === undefined) return
+    const { state } = this.#peer
+    const errorOf = (first: Contender | undefined) =>
+      this.#disagreement(first && tagOf(state.local, first)?.permits)
+    const first = this.#first()
+    if (first !== undefined && errorOf(first) === undefined) return
     // This replica may lag: the conflicting contender may have left, or a new one arrived.
-    await this.#peer.state.sync({ signal })
-    const refusal = error()
+    await state.sync({ signal })
+    const refusal = errorOf(this.#first())
     if (refusal !== undefined) throw refusal
   }
 
@@ -163,60 +181,80 @@ export class WaitQueue {
    * checked, because the nearest one may agree and be about to leave for the same reason.
    */
   #checkPermits({ path }: OwnKey): void {
-    const error = this.#disagreement(this.#before(path))
+    if (this.#permits === undefined) return
+    const check = permitCheck(this.#peer.state, this.#folder, this.#permits.count)
+    const error = this.#disagreement(check.otherBefore(this.#nameOf(path)))
     if (error === undefined) return
     abandonOwnKey(this.#peer.state, path)
     throw error
   }
 
-  #disagreement(places: readonly Contender[]): QuorateError | undefined {
+  /** `actual` is the number of permits that another contender expects. */
+  #disagreement(actual: number | undefined): QuorateError | undefined {
     const permits = this.#permits
-    if (permits === undefined) return undefined
-    const { local } = this.#peer.state
-    for (const place of places) {
-      const actual = tagOf(local, place)?.permits ?? permits.count
-      if (actual !== permits.count) return permitsError(permits.name, permits.count, actual)
-    }
-    return undefined
+    if (permits === undefined || actual === undefined || actual === permits.count) return undefined
+    return permitsError(permits.name, permits.count, actual)
   }
 
   /** Waits for the grant. Returns false if the session ends; rejects on abort or removal. */
   async #isGranted(ownKey: OwnKey, signal: AbortSignal | undefined): Promise<boolean> {
-    const wakeup = new Wakeup(this.#peer.state, signal)
+    const { state } = this.#peer
+    const { path } = ownKey
+    const wakeup = new Wakeup(state, signal)
+    let wake = () => {}
+    const place =
+      this.#permits && new PlaceInLine(state, { folder: this.#folder, path }, () => wake())
     try {
       for (;;) {
+        if (signal?.aborted) await paceAbort(signal)
         signal?.throwIfAborted()
         const { status } = ownKey
         if (status === 'session-over') return false
         if (status === 'removed') throw ownKey.reason(status)
-        const blockers = this.#blockersOf(ownKey)
-        if (blockers.length === 0) return true
-        // Watch this contender's key too, because it is deleted with the session.
-        await wakeup.change([ownKey.path, ...blockers.map(({ path }) => path)])
+        const awaited = this.#awaited(ownKey)
+        if (awaited === undefined) return true
+        await new Promise<void>((resolve, reject) => {
+          wake = resolve
+          // Watch this contender's key too, because it is deleted with the session.
+          wakeup.change(place?.isFirst === false ? [path] : [path, awaited]).then(resolve, reject)
+        })
       }
     } finally {
       wakeup.close()
+      place?.leave()
     }
   }
 
-  /** Returns the blockers of a ticket. The ticket must be valid, so that its key is listed. */
-  #blockersOf({ path, mode }: OwnKey): readonly Contender[] {
-    return this.#blockers(mode, this.#before(path))
+  /** The path that must change before this contender is granted; undefined if it is granted. */
+  #awaited({ path, mode }: OwnKey): string | undefined {
+    if (this.#permits === undefined) return this.#blockers(mode, path)[0]?.path
+    const { count: permits } = this.#permits
+    const { state } = this.#peer
+    const before = this.#nameOf(path)
+    // Every contender has a name, so too few names prove a grant. A name need not be a contender.
+    const { count } = childNames(state.local, this.#folder, { after: `${mode}-`, before, limit: 0 })
+    if (count < permits) return undefined
+    const isCertain =
+      permits > maxPermitsRead && permitCheck(state, this.#folder, permits).isPlainUpTo(before)
+    return isCertain || this.#blockers(mode, path).length > 0 ? this.#folder : undefined
   }
 
-  #blockers(mode: string, before: readonly Contender[]): readonly Contender[] {
-    const rule = this.#rules.get(mode)
-    const blockers = rule?.(before) ?? []
-    if (blockers.every((place) => this.#exists(place))) return blockers
-    return rule?.(before.filter((place) => this.#exists(place))) ?? []
+  /** The blockers of the contender at `path`, or of a new contender. */
+  #blockers(mode: string, path: string | undefined): readonly Contender[] {
+    const before = this.#nearest({ limit: this.#permits?.count ?? 1, before: path })
+    return this.#rules.get(mode)?.(before) ?? []
   }
 
-  #before(path: string): readonly Contender[] {
-    const places = this.#contenders()
-    return places.slice(
-      0,
-      places.findIndex((place) => place.path === path),
-    )
+  #first(): Contender | undefined {
+    return this.#nearest({ limit: 1, isFromFront: true })[0]
+  }
+
+  #nearest(which: Omit<Nearest, 'modes'>): readonly Contender[] {
+    return nearestContenders(this.#peer.state.local, this.#folder, { ...which, modes: this.#modes })
+  }
+
+  #nameOf(path: string): string {
+    return path.slice(this.#folder.length + 1)
   }
 
   #contenders(): readonly Contender[] {
@@ -227,12 +265,12 @@ export class WaitQueue {
     return this.#peer.state.local.get(path) !== undefined
   }
 
-  #entryOf(place: Contender, before: readonly Contender[]): QueueEntry {
+  #entryOf(place: Contender, isHolder: boolean): QueueEntry {
     const { path, mode } = place
     const tag = tagOf(this.#peer.state.local, place)
     return {
       path,
-      isHolder: this.#blockers(mode, before).length === 0,
+      isHolder,
       mode,
       peer: tag?.peer,
       since: tag === undefined ? undefined : new Date(tag.since),

@@ -10,6 +10,7 @@
  * Every put changes the folder's own key, whose version numbers the items.
  */
 import type { KeyValue } from 'quorate'
+import { childNames, eachName, lastName } from '../values/child-names.ts'
 import type { KeyState } from '../values/key-peer.ts'
 
 /** Digits in the number of an item or sequential key. */
@@ -34,7 +35,7 @@ export class QueueKeys {
 
   /** How many items there are, taken ones included. */
   get size(): number {
-    return this.#names.length
+    return childNames(this.#local, this.items, { limit: 0 }).count
   }
 
   /**
@@ -42,14 +43,16 @@ export class QueueKeys {
    * It also follows items that were removed while taken, or the new item would appear taken.
    */
   get next(): string {
-    const taken = this.#local.children(`${this.folder}/taken`).names
-    const number = Math.max(lastOf(this.#names), lastOf(taken), this.own?.version ?? 0) + 1
+    const lasts = [this.items, `${this.folder}/taken`].map((path) =>
+      numberOf(lastName(this.#local, path)),
+    )
+    const number = Math.max(...lasts, this.own?.version ?? 0) + 1
     return `${this.items}/item-${String(number).padStart(numberLength, '0')}`
   }
 
   /** Returns the first free item. With `hasRoom`, considers only items with reserved space. */
   first(hasRoom = false): KeyValue | undefined {
-    for (const name of this.#names) {
+    for (const name of eachName(this.#local, this.items)) {
       const isFree = hasRoom ? this.#lastTaker(name) === placeholderName : !this.#isTaken(name)
       const key = isFree ? this.#local.get(`${this.items}/${name}`) : undefined
       // A name that only has children is not a key, and so not an item.
@@ -59,9 +62,13 @@ export class QueueKeys {
   }
 
   count(): { readonly waiting: number; readonly taken: number } {
-    const names = this.#names
-    const taken = names.filter((name) => this.#isTaken(name)).length
-    return { waiting: names.length - taken, taken }
+    let taken = 0
+    for (const name of eachName(this.#local, this.items)) {
+      if (this.#isTaken(name)) taken++
+      // Items are first taken in order, so no item after this one is taken.
+      else if (this.#isUntouched(name)) break
+    }
+    return { waiting: this.size - taken, taken }
   }
 
   /** The key that counts how often this item is taken. */
@@ -69,8 +76,11 @@ export class QueueKeys {
     return `${this.folder}/taken/${item.slice(this.items.length + 1)}`
   }
 
-  get #names(): readonly string[] {
-    return this.#local.children(this.items).names
+  /** Whether the item's counter is still as its put created it. */
+  #isUntouched(name: string): boolean {
+    const path = `${this.items}/${name}`
+    const counted = this.#local.get(this.takingsOf(path))?.revision
+    return counted !== undefined && counted === this.#local.get(path)?.revision
   }
 
   #isTaken(name: string): boolean {
@@ -78,12 +88,12 @@ export class QueueKeys {
   }
 
   #lastTaker(name: string): string | undefined {
-    return this.#local.children(`${this.folder}/taken/${name}`).names.at(-1)
+    return lastName(this.#local, `${this.folder}/taken/${name}`)
   }
 }
 
-function lastOf(names: readonly string[]): number {
-  return Number(names.at(-1)?.slice(-numberLength)) || 0
+function numberOf(name: string | undefined): number {
+  return Number(name?.slice(-numberLength)) || 0
 }
 
 /** The prefix of a consumer's key, below the counter key. */

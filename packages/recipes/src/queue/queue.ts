@@ -1,5 +1,5 @@
 /**
- * A bounded FIFO queue. Each item has one consumer at a time, and returns to its position if that
+ * A FIFO queue. Each item has one consumer at a time, and returns to its position if that
  * consumer dies.
  *
  * Delivery is at least once: an item stays in the queue until its consumer calls `done`. A consumer
@@ -20,8 +20,8 @@
  *   consumer's key replaces if the store is full. If that consumer dies, other writes may use the
  *   space. Later items then go first, until a take finds space and reserves it again.
  *
- * Every put wakes all waiting consumers. The queue suits tens of consumers, not thousands, and few,
- * small items. It is not a message broker.
+ * Competing producers take turns, and so do competing consumers (`turn.ts`). A take costs more with
+ * each item that is held, so the queue suits up to hundreds of consumers. It is not a message broker.
  */
 import { randomUUID } from 'node:crypto'
 import { type KeyValue, OperationAbandonedError, onAbort, type Waiting } from 'quorate'
@@ -34,29 +34,31 @@ import { setIfSame } from '../values/compare-and-set.ts'
 import type { KeyPeer } from '../values/key-peer.ts'
 import { isRefusal, isSessionsEnd, retryWhileDiskFull } from '../values/outcomes.ts'
 import { runSerialized } from '../values/serialize.ts'
+import { type Turn, withTurn } from '../values/turn.ts'
 import { refuseIfStopped } from '../waiting/end-of-peer.ts'
 import { untilTrue } from '../waiting/until-true.ts'
+import { bytesEncoding, type Encoding, jsonEncoding, textEncoding } from './encodings.ts'
 import { placeholderName, QueueKeys, taker } from './keys.ts'
 import { TakenItem } from './taken-item.ts'
 
 export interface QueueOptions {
   /**
    * The maximum number of items, including taken ones, from 1 to 10,000. It is checked on put, so
-   * users with different capacities each apply their own.
+   * users with different capacities each apply their own. @default no limit but the store's size
    */
-  readonly capacity: number
+  readonly capacity?: number | undefined
 }
 
-export interface Queue {
+export interface Queue<T = Uint8Array> {
   /**
    * Resolves when the item is in the queue. Waits while the queue is full.
    *
    * @throws OperationAbandonedError: the item may be in the queue, and `settled` gives the outcome;
    * the reason of `signal` while it waits; and what `state.set` throws
    */
-  put: (value: Uint8Array, options?: Waiting) => Promise<void>
+  put: (value: T, options?: Waiting) => Promise<void>
   /** Returns false, and adds nothing, if the queue is full. */
-  tryPut: (value: Uint8Array, options?: Waiting) => Promise<boolean>
+  tryPut: (value: T, options?: Waiting) => Promise<boolean>
   /**
    * Takes the first free item, and waits if there is none. If `signal` aborts, rejects with its
    * reason and takes nothing.
@@ -64,79 +66,141 @@ export interface Queue {
    * @throws QuorateError ERR_QUORATE_STORE_FULL: every free item lost a consumer while the store
    * was full, and other writes used its reserved space; ERR_QUORATE_STOPPED
    */
-  take: (options?: Waiting) => Promise<TakenItem>
+  take: (options?: Waiting) => Promise<TakenItem<T>>
   /** Returns undefined if no item is free. */
-  tryTake: (options?: Waiting) => Promise<TakenItem | undefined>
+  tryTake: (options?: Waiting) => Promise<TakenItem<T> | undefined>
   /** Counts the waiting items and those taken but not done, as up to date as `state.get`. */
   count: (options?: Waiting) => Promise<{ readonly waiting: number; readonly taken: number }>
+}
+
+/** The same queue with decoded items. `T` is not checked at run time. */
+export interface QueueViews<T = unknown> {
+  /** Items as UTF-8 text. */
+  readonly text: Queue<string>
+  /** Items as JSON. */
+  readonly json: Queue<T>
 }
 
 const maxCapacity = 10_000
 const empty = new Uint8Array()
 
-/** Returns the cluster-wide queue with this name. */
-export function queue(peer: KeyPeer, name: string, options: QueueOptions): Queue {
+/** A put or take is one transaction, so a process that needs longer for its turn has stalled. */
+const patienceMs = 1_000
+
+/** Returns the cluster-wide queue with this name. `T` is the type of its JSON items. */
+export function queue<T = unknown>(
+  peer: KeyPeer,
+  name: string,
+  options: QueueOptions = {},
+): Queue & QueueViews<T> {
   checkPeer(peer)
-  // A JavaScript caller may have omitted the options.
-  const { capacity } = options ?? {}
-  requireFields(undefined, options ?? {}, ['capacity'])
+  requireFields(undefined, options, ['capacity'])
+  const { capacity = Number.POSITIVE_INFINITY } = options
   const isCount = Number.isInteger(capacity) && capacity >= 1 && capacity <= maxCapacity
-  requireRule('capacity', capacity, isCount, `a whole number from 1 to ${maxCapacity}`)
+  const isValid = isCount || options.capacity === undefined
+  requireRule('capacity', capacity, isValid, `a whole number from 1 to ${maxCapacity}`)
   const keys = new QueueKeys(peer.state.local, checkName(name))
-  const { state } = peer
-  const isFull = () => keys.size >= capacity
-  const until = (path: string, holds: () => boolean, { signal }: Waiting) =>
-    untilTrue(peer, path, { holds, recursive: true, signal })
-  const putUnlessFull = (value: Uint8Array, options: Waiting) =>
-    runSerialized(state, { path: keys.folder, signal: options.signal }, async () => {
-      // Count synchronously with the read of the key that guards the count.
-      return !isFull() && (await putAt(peer, keys, { value, options }))
-    })
-  const takeFree = ({ signal }: Waiting) =>
-    runSerialized(state, { path: `${keys.folder}/taken`, signal }, () =>
-      takeFirst(peer, keys, signal),
-    )
-  return {
-    async put(bytes, options = {}) {
+  const viewOf = <Item>({ encode, decode }: Encoding<Item>): Queue<Item> => ({
+    ...producer(peer, keys, { capacity, encode }),
+    ...consumer(peer, keys, decode),
+    async count(options = {}) {
       checkOptions(options)
-      const value = checkedCopy(peer, keys, bytes)
-      // Every change wakes a producer that waits for space, so only this peer's first producer
-      // watches. Each capacity has its own line, because there may be space for one and not
-      // another.
-      const line = `${keys.items}/${capacity}`
-      await runSerialized(state, { path: line, signal: options.signal }, async () => {
-        do await until(keys.items, () => !isFull(), options)
-        while (!(await putUnlessFull(value, options)))
+      await peer.state.sync(options)
+      return keys.count()
+    },
+  })
+  return { ...viewOf(bytesEncoding), text: viewOf(textEncoding), json: viewOf(jsonEncoding<T>()) }
+}
+
+function producer<T>(
+  peer: KeyPeer,
+  keys: QueueKeys,
+  { capacity, encode }: { readonly capacity: number } & Pick<Encoding<T>, 'encode'>,
+): Pick<Queue<T>, 'put' | 'tryPut'> {
+  const { state } = peer
+  const hasSpace = () => keys.size < capacity
+  const attempt = async (turn: Turn, value: Uint8Array, options: Waiting) => {
+    await turn.wait(hasSpace)
+    return await runSerialized(state, { path: keys.folder, signal: options.signal }, async () => {
+      // Count synchronously with the read of the key that guards the count.
+      if (!hasSpace()) return false
+      const isPut = await putAt(peer, keys, { value, options })
+      if (!isPut) turn.lost()
+      return isPut
+    })
+  }
+  return {
+    async put(item, options = {}) {
+      checkOptions(options)
+      const value = checkedCopy(peer, keys, encode(item, keys.folder))
+      const { signal } = options
+      // Each capacity has its own line, because there may be space for one and not another.
+      await inLine(peer, { path: keys.items, line: `${capacity}`, signal }, async (turn) => {
+        do await untilTrue(peer, keys.items, { holds: hasSpace, recursive: true, signal })
+        while (!(await attempt(turn, value, options)))
       })
     },
-    async tryPut(bytes, options = {}) {
+    async tryPut(item, options = {}) {
       checkOptions(options)
-      const value = checkedCopy(peer, keys, bytes)
+      const value = checkedCopy(peer, keys, encode(item, keys.folder))
       await state.sync(options)
-      while (!isFull()) if (await putUnlessFull(value, options)) return true
-      return false
+      return await inLine(
+        peer,
+        { path: keys.items, line: 'try', signal: options.signal },
+        async (turn) => {
+          while (hasSpace()) if (await attempt(turn, value, options)) return true
+          return false
+        },
+      )
     },
+  }
+}
+
+function consumer<T>(
+  peer: KeyPeer,
+  keys: QueueKeys,
+  decode: Encoding<T>['decode'],
+): Pick<Queue<T>, 'take' | 'tryTake'> {
+  const { state } = peer
+  const path = `${keys.folder}/taken`
+  const hasFree = () => keys.first() !== undefined
+  return {
     async take(options = {}) {
       checkOptions(options)
+      const { signal } = options
       // Sync first, so that items given back before this call regain their position.
       await state.sync(options)
-      for (;;) {
-        await until(keys.folder, () => keys.first() !== undefined, options)
-        const taken = await takeFree(options)
-        if (taken !== undefined) return taken
-      }
+      return await inLine(peer, { path, line: 'wait', signal }, async (turn) => {
+        for (;;) {
+          await untilTrue(peer, keys.folder, { holds: hasFree, recursive: true, signal })
+          const taken = await takeFirst(peer, keys, { turn, decode, signal })
+          if (taken !== undefined) return taken
+        }
+      })
     },
     async tryTake(options = {}) {
       checkOptions(options)
+      const { signal } = options
       await state.sync(options)
-      return await takeFree(options)
-    },
-    async count(options = {}) {
-      checkOptions(options)
-      await state.sync(options)
-      return keys.count()
+      return await inLine(peer, { path, line: 'try', signal }, (turn) =>
+        takeFirst(peer, keys, { turn, decode, signal }),
+      )
     },
   }
+}
+
+/**
+ * Runs a call after this process's earlier calls in the same line. Only the first of them watches
+ * the queue, and takes turns with other processes.
+ */
+function inLine<T>(
+  { state }: KeyPeer,
+  { path, line, signal }: { path: string; line: string; signal: AbortSignal | undefined },
+  run: (turn: Turn) => Promise<T>,
+): Promise<T> {
+  return runSerialized(state, { path: `${path}/${line}`, signal }, () =>
+    withTurn(state, { path, patienceMs, signal }, run),
+  )
 }
 
 /** Validates the value early, and copies it so that the caller can reuse its buffer. */
@@ -173,23 +237,29 @@ async function putAt(
 }
 
 /** Returns undefined if no item is free. After losing a race, tries the next item. */
-async function takeFirst(
+async function takeFirst<T>(
   peer: KeyPeer,
   keys: QueueKeys,
-  signal: AbortSignal | undefined,
-): Promise<TakenItem | undefined> {
+  { turn, decode, signal }: Pick<Taking<T>, 'decode' | 'signal'> & { readonly turn: Turn },
+): Promise<TakenItem<T> | undefined> {
   let isStoreFull = false
   for (;;) {
     await refuseIfStopped(peer, signal)
-    const item = (isStoreFull ? keys.first(true) : undefined) ?? keys.first()
-    if (item === undefined) return undefined
+    if (keys.first() === undefined) return undefined
+    await turn.wait(() => keys.first() !== undefined)
     try {
-      const taking = { item, isStoreFull, signal }
-      const taken = await retryWhileDiskFull(() => take(peer, keys, taking), signal)
-      if (taken.isHeld) return taken
+      // Choose the item again for each attempt, synchronously with the read of its counter.
+      const taken = await retryWhileDiskFull(async () => {
+        const item = (isStoreFull ? keys.first(true) : undefined) ?? keys.first()
+        return item && (await take(peer, keys, { item, isStoreFull, decode, signal }))
+      }, signal)
+      if (taken === undefined || taken.isHeld) return taken
     } catch (error) {
       signal?.throwIfAborted()
-      if (isRefusal(error, 'ERR_QUORATE_VERSION_MISMATCH', 'ERR_QUORATE_KEY_MISSING')) continue
+      if (isRefusal(error, 'ERR_QUORATE_VERSION_MISMATCH', 'ERR_QUORATE_KEY_MISSING')) {
+        turn.lost()
+        continue
+      }
       if (isRefusal(error, 'ERR_QUORATE_STORE_FULL') && !isStoreFull) {
         isStoreFull = true
         continue
@@ -201,18 +271,19 @@ async function takeFirst(
   }
 }
 
-interface Taking {
+interface Taking<T> {
+  readonly decode: Encoding<T>['decode']
   readonly item: KeyValue
   /** The store must not grow, so the consumer's key replaces the placeholder. */
   readonly isStoreFull: boolean
   readonly signal: AbortSignal | undefined
 }
 
-async function take(
+async function take<T>(
   peer: KeyPeer,
   keys: QueueKeys,
-  { item, isStoreFull, signal }: Taking,
-): Promise<TakenItem> {
+  { item, isStoreFull, decode, signal }: Taking<T>,
+): Promise<TakenItem<T>> {
   const { local } = peer.state
   const takings = keys.takingsOf(item.path)
   const count = local.get(takings)
@@ -237,16 +308,16 @@ async function take(
   const taken = committed.then(({ keys: made, revision }) => {
     const ownKey = new OwnKey(peer, 'taken', { path: made.at(-1)?.path ?? '', revision })
     // If an operator removed the counter, it restarts at 1.
-    return new TakenItem(peer, ownKey, { item, takings, attempt: count?.version ?? 1 })
+    return new TakenItem(peer, ownKey, { item, takings, attempt: count?.version ?? 1, decode })
   })
   return await giveBackOnAbort(taken, signal)
 }
 
 /** Gives back an item that is taken after the caller has aborted. */
-async function giveBackOnAbort(
-  taken: Promise<TakenItem>,
+async function giveBackOnAbort<T>(
+  taken: Promise<TakenItem<T>>,
   signal: AbortSignal | undefined,
-): Promise<TakenItem> {
+): Promise<TakenItem<T>> {
   if (signal === undefined) return await taken
   const { promise, reject } = Promise.withResolvers<never>()
   const giveUp = () => reject(signal.reason)

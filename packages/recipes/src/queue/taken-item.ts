@@ -9,17 +9,25 @@ import type { KeyPeer } from '../values/key-peer.ts'
 import { isRefusal } from '../values/outcomes.ts'
 import { unlessExpired } from '../waiting/abort.ts'
 import { untilLeft } from '../waiting/end-of-peer.ts'
+import type { Encoding } from './encodings.ts'
 
-interface Taken {
+interface Taken<T> {
   /** The item's key, as it was put. */
   readonly item: KeyValue
   /** The key that counts the takes. The consumer's key is below it. */
   readonly takings: string
   readonly attempt: number
+  readonly decode: Encoding<T>['decode']
 }
 
-export class TakenItem implements AsyncDisposable {
-  readonly value: Uint8Array
+export class TakenItem<T = Uint8Array> implements AsyncDisposable {
+  /**
+   * If the item does not decode, reading this throws ERR_QUORATE_VALUE. The item is held all the
+   * same, so that the consumer can remove it with `done`.
+   */
+  readonly value!: T
+  /** The item as it is stored. */
+  readonly bytes: Uint8Array
   /** How often the item was taken, including now. Above 1, work on it may already have begun. */
   readonly attempt: number
   /** Higher than the token of every earlier consumer of this item. */
@@ -36,8 +44,16 @@ export class TakenItem implements AsyncDisposable {
   #unsettled: OperationAbandonedError | undefined
   #isDone = false
 
-  constructor(peer: KeyPeer, ownKey: OwnKey, { item, takings, attempt }: Taken) {
-    this.value = item.value
+  constructor(peer: KeyPeer, ownKey: OwnKey, { item, takings, attempt, decode }: Taken<T>) {
+    this.bytes = item.value
+    try {
+      this.value = decode(item.value, item.path)
+    } catch (error) {
+      const get = () => {
+        throw error
+      }
+      Object.defineProperty(this, 'value', { get, enumerable: false })
+    }
     this.attempt = attempt
     this.fencingToken = ownKey.fencingToken
     this.#peer = peer

@@ -3,9 +3,10 @@
  * an instance is removed when its peer's session ends.
  */
 import type { RecipePeer } from '../arguments.ts'
-import { entriesIn, makeEntry } from '../ephemeral/entry.ts'
+import { type Entry, entriesIn, entryAt, makeEntry } from '../ephemeral/entry.ts'
+import { childNames } from '../values/child-names.ts'
 import { endOfPeer } from '../waiting/end-of-peer.ts'
-import type { View } from './view.ts'
+import type { Instance, View } from './view.ts'
 
 export function consistentView(peer: RecipePeer, name: string): View {
   const { state } = peer
@@ -14,11 +15,27 @@ export function consistentView(peer: RecipePeer, name: string): View {
     name,
     list: (data, signal) => makeEntry(peer, { folder, kind: 'instance', data }, signal),
     sync: (options) => state.sync(options),
-    instances: () =>
-      entriesIn(state.local, folder).map(({ path, peer, data }) => ({ id: path, peer, data })),
+    instances: () => entriesIn(state.local, folder).map(instanceOf),
+    keys: {
+      // Names only grow, so a new instance changes the last name, and a removal alone the count.
+      version() {
+        const { cluster, epoch } = state.cursor
+        const range = { after: 'instance-', before: 'instance-:', limit: 1, reverse: true }
+        const { names, count } = childNames(state.local, folder, range)
+        return `${cluster}/${epoch}/${count}/${names[0]}`
+      },
+      instance(id) {
+        const entry = entryAt(state.local, id)
+        return entry && instanceOf(entry)
+      },
+    },
     async *changes({ signal }) {
       yield* state.watch(folder, { from: 'snapshot', signal })
     },
     ended: (signal) => endOfPeer(peer, signal),
   }
+}
+
+function instanceOf({ path, peer, data }: Entry): Instance {
+  return { id: path, peer, data }
 }

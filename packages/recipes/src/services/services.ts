@@ -17,12 +17,16 @@ import type { Json, Waiting } from 'quorate'
 import { checkName, checkOptions, checkPeer, requireFields } from '../arguments.ts'
 import { requireRule } from '../errors.ts'
 import { asJson } from '../values/json.ts'
+import { PeerCache } from '../values/peer-cache.ts'
 import { endingIterator } from '../waiting/ending-iterator.ts'
 import { Announcement } from './announcement.ts'
 import { availableView, type GossipPeer } from './available-view.ts'
 import { consistentView } from './consistent-view.ts'
 import type { HealthOptions } from './health.ts'
+import { Picker, type PickStrategy } from './picker.ts'
 import type { Instance, View } from './view.ts'
+
+export type { PickStrategy }
 
 export interface ServicesOptions {
   /** What is announced in one view is not seen in the other. @default 'consistent' */
@@ -34,13 +38,8 @@ export interface AnnounceOptions extends Waiting {
   readonly health?: HealthOptions | undefined
 }
 
-/**
- * `nearest` picks by measured round-trip time and prefers this peer. It rotates among instances
- * within 1 ms or 10% of the nearest, or among all if none has been measured.
- */
-export type PickStrategy = 'round-robin' | 'random' | 'nearest'
-
-export interface Services {
+/** `T` is the type of the announced data. It is not checked at run time. */
+export interface Services<T = Json> {
   /**
    * Resolves when the instance is listed: at once, or with `health` after the first successful
    * check. `data` must be JSON-serializable. In the `available` view, all of a peer's metadata must
@@ -50,19 +49,26 @@ export interface Services {
    * withdraws the instance. ERR_QUORATE_OVERLOADED, ERR_QUORATE_STORE_FULL, ERR_QUORATE_DISK_FULL:
    * its first key could not be written
    */
-  announce: (data: Json, options?: AnnounceOptions) => Promise<Announcement>
+  announce: (data: T, options?: AnnounceOptions) => Promise<Announcement>
   /** Lists the instances, as up to date as `state.get`. The `available` view answers locally. */
-  list: (options?: Waiting) => Promise<Instance[]>
+  list: (options?: Waiting) => Promise<Instance<T>[]>
   /**
    * Yields all instances now and after each change that this replica sees. A slow reader gets only
    * the latest list. Ends when the peer stops, and rejects with the reason of `signal`.
    */
-  watch: (options?: Waiting) => AsyncGenerator<Instance[], void, undefined>
+  watch: (options?: Waiting) => AsyncGenerator<Instance<T>[], void, undefined>
   /** Picks an instance known to this replica, or returns undefined if there is none. */
-  pick: (strategy?: PickStrategy) => Instance | undefined
+  pick: (strategy?: PickStrategy) => Instance<T> | undefined
 }
 
+const pickers = new PeerCache<Picker>()
+
 /** Returns the cluster-wide service with this name. */
+export function services<T = Json>(
+  peer: GossipPeer,
+  name: string,
+  options?: ServicesOptions,
+): Services<T>
 export function services(peer: GossipPeer, name: string, options: ServicesOptions = {}): Services {
   checkPeer(peer)
   checkName(name)
@@ -71,7 +77,6 @@ export function services(peer: GossipPeer, name: string, options: ServicesOption
   const isView = kind === 'consistent' || kind === 'available'
   requireRule('view', kind, isView, `'consistent' or 'available'`)
   const view = kind === 'available' ? availableView(peer, name) : consistentView(peer, name)
-  let last: Instance | undefined
   return {
     async announce(data, options = {}) {
       checkOptions(options, 'health')
@@ -91,10 +96,9 @@ export function services(peer: GossipPeer, name: string, options: ServicesOption
     pick(strategy = 'round-robin') {
       const isStrategy = ['round-robin', 'random', 'nearest'].includes(strategy)
       requireRule('strategy', strategy, isStrategy, `'round-robin', 'random' or 'nearest'`)
-      const all = view.instances()
-      if (strategy === 'random') return all[Math.floor(Math.random() * all.length)]
-      last = after(strategy === 'nearest' ? nearest(peer, all) : all, last)
-      return last
+      return pickers
+        .get(peer.state, `${kind}/${name}`, () => new Picker())
+        .pick(peer, view, strategy)
     },
   }
 }
@@ -111,20 +115,4 @@ async function* watch(
     reported = now
     yield instances
   }
-}
-
-/** Returns the instances with the shortest round trip. Unmeasured peers count as farthest. */
-function nearest({ id, members }: GossipPeer, instances: readonly Instance[]): Instance[] {
-  const own = instances.filter(({ peer }) => peer.id === id)
-  if (own.length > 0) return own
-  const farMs = ({ peer }: Instance) => members.roundTripMs(peer.id) ?? Number.POSITIVE_INFINITY
-  const least = Math.min(...instances.map(farMs))
-  const near = least + Math.max(1, least / 10)
-  return instances.filter((instance) => farMs(instance) <= near)
-}
-
-/** Returns the next instance in id order, which stays stable as instances come and go. */
-function after(instances: readonly Instance[], last: Instance | undefined): Instance | undefined {
-  const sorted = instances.toSorted((a, b) => (a.id < b.id ? -1 : 1))
-  return sorted.find(({ id }) => last === undefined || id > last.id) ?? sorted[0]
 }

@@ -2,12 +2,12 @@
 import type { Json, Waiting } from 'quorate'
 
 /** One announced instance of a service. */
-export interface Instance {
+export interface Instance<T = Json> {
   /** Unique among the listed instances. Each announcement gets a new id. */
   readonly id: string
   readonly peer: { readonly id: string; readonly name: string }
   /** The announced data after a JSON round trip. Frozen. */
-  readonly data: Json
+  readonly data: T
 }
 
 /** A handle to a listed instance. */
@@ -29,6 +29,12 @@ export interface View {
   readonly sync: (options: Waiting) => Promise<void>
   /** Returns the instances in a stable order. */
   readonly instances: () => Instance[]
+  /** Set if the view can be read in parts, so that a pick need not read every instance. */
+  readonly keys?: {
+    /** Changes whenever an instance is listed or unlisted. */
+    readonly version: () => string
+    readonly instance: (id: string) => Instance | undefined
+  }
   /** Yields once at the start, and then whenever `instances` may have changed. */
   readonly changes: (options: Waiting) => AsyncGenerator<unknown, void, undefined>
   /** Resolves when the peer has stopped; rejects with the reason of `signal`. */

@@ -5,6 +5,8 @@
  * even if the key was deleted and recreated. Versions can repeat, but revisions repeat only after a
  * recovery, and then the key is read again. When a write is rejected, the replica has applied the
  * conflicting change, so the next read sees it. A write with an unknown outcome is never retried.
+ *
+ * Fairness: the calls of one process run in order, and competing processes take turns (`turn.ts`).
  */
 import type { KeyValue, Transaction } from 'quorate'
 import { unlessAborted } from '../waiting/abort.ts'
@@ -12,6 +14,7 @@ import { contendedError } from './key-errors.ts'
 import type { KeyState } from './key-peer.ts'
 import { isRefusal } from './outcomes.ts'
 import { runSerialized } from './serialize.ts'
+import { type Turn, withTurn } from './turn.ts'
 
 /** Each failed attempt means that another writer has succeeded. */
 export const maxAttempts = 1_000
@@ -33,15 +36,20 @@ export async function compareAndSet<T>(
   prepare: Prepare<T>,
 ): Promise<T> {
   await state.sync({ signal: place.signal })
-  return await runSerialized(state, { ...place, turnMs }, () => attempt(state, place, prepare))
+  return await runSerialized(state, { ...place, turnMs }, () =>
+    withTurn(state, { ...place, patienceMs: turnMs }, (turn) =>
+      attempt(state, { ...place, turn }, prepare),
+    ),
+  )
 }
 
 async function attempt<T>(
   state: KeyState,
-  { path, signal }: Target,
+  { path, signal, turn }: Target & { readonly turn: Turn },
   prepare: Prepare<T>,
 ): Promise<T> {
   for (let attempt = 1; attempt <= maxAttempts; attempt++) {
+    await turn.wait()
     const { epoch } = state.cursor
     // `prepare` may run application code, which can hang.
     const write = await unlessAborted(prepare(state.local.get(path)), signal)
@@ -54,6 +62,7 @@ async function attempt<T>(
     } catch (error) {
       const codes = ['ERR_QUORATE_VERSION_MISMATCH', 'ERR_QUORATE_KEY_MISSING'] as const
       if (!isRefusal(error, ...codes)) throw error
+      turn.lost()
     }
   }
   throw contendedError(path, maxAttempts)

@@ -1,17 +1,21 @@
 /**
  * A counter shared by all peers.
  *
- * No addition is lost or repeated: each is a compare-and-set, and an operation is applied at most
- * once. An addition with an unknown outcome is not retried. It rejects with
+ * The log applies each addition, so additions never conflict. While a process of the first release
+ * is in the cluster, each is a compare-and-set on the same key instead.
+ *
+ * No addition is lost or repeated, because an operation is applied at most once. An addition with an
+ * unknown outcome is not retried. It rejects with
  * `OperationAbandonedError`, whose `settled` gives the outcome. If the key is deleted or expires
  * concurrently, the log order decides whether the addition applies to the old value or to 0.
  */
-import type { Waiting } from 'quorate'
+import { OperationAbandonedError, type QuorateError, type Waiting } from 'quorate'
 import { checkName, checkOptions, checkPeer, requireFields } from '../arguments.ts'
 import { requireRule } from '../errors.ts'
 import { compareAndSet, setIfSame } from './compare-and-set.ts'
 import { counterOverflowError, notACounterError } from './key-errors.ts'
-import type { KeyPeer } from './key-peer.ts'
+import type { KeyPeer, KeyState } from './key-peer.ts'
+import { isRefusal, isSessionsEnd } from './outcomes.ts'
 
 export interface CounterOptions {
   /**
@@ -27,12 +31,13 @@ export interface Counter {
   /** Returns the value, or 0n before the first addition. As up to date as `state.get`. */
   get: (options?: Waiting) => Promise<bigint>
   /**
-   * Adds atomically and resolves with the resulting sum. A negative `delta` subtracts.
+   * Adds atomically and resolves with the resulting sum. A negative `delta` subtracts. A number
+   * must be a safe integer; the sum is a bigint in any case.
    *
    * @throws QuorateError ERR_QUORATE_COUNTER_OVERFLOW beyond a signed 64-bit number,
    * ERR_QUORATE_NOT_A_COUNTER, ERR_QUORATE_CONTENDED: nothing has changed
    */
-  add: (delta: bigint, options?: Waiting) => Promise<bigint>
+  add: (delta: bigint | number, options?: Waiting) => Promise<bigint>
 }
 
 /** Returns the cluster-wide counter with this name. */
@@ -52,25 +57,62 @@ export function counter(peer: KeyPeer, name: string, options: CounterOptions = {
     },
     async add(delta, options = {}) {
       checkOptions(options)
-      requireRule('delta', delta, typeof delta === 'bigint', 'a bigint')
-      const { signal } = options
-      return await compareAndSet(state, { path, signal }, async (key) => {
-        const before = numberOf(key?.value)
-        const sum = before + delta
-        if (!isInRange(sum)) throw counterOverflowError(path, before, delta)
-        return async () => {
-          const transaction = state.transaction()
-          const value = new TextEncoder().encode(`${sum}`)
-          // The time to live can be set only when the key is created.
-          const isTimed = key === undefined && ttlMs !== undefined
-          if (isTimed) transaction.check(path, { revision: 0 }).create(path, value, { ttlMs })
-          else setIfSame(transaction, { path, value, read: key })
-          await transaction.commit({ signal })
-          return sum
-        }
-      })
+      const isWhole = typeof delta === 'bigint' || Number.isSafeInteger(delta)
+      requireRule('delta', delta, isWhole, 'a bigint or a whole number up to 2^53 - 1')
+      const addition = { path, delta: BigInt(delta), ttlMs, signal: options.signal }
+      return (await addInLog(state, addition)) ?? (await addByComparing(state, addition))
     },
   }
+}
+
+interface Addition {
+  readonly path: string
+  readonly delta: bigint
+  readonly ttlMs: number | undefined
+  readonly signal: AbortSignal | undefined
+}
+
+/** Returns undefined if the cluster or a custom peer does not offer the operation. */
+async function addInLog(
+  state: KeyState,
+  { path, delta, ttlMs, signal }: Addition,
+): Promise<bigint | undefined> {
+  // No counter can take a larger addend, and the comparing path reports the overflow.
+  if (state.tryAdd === undefined || BigInt.asIntN(65, delta) !== delta) return undefined
+  for (;;) {
+    // Wait for a majority before sending, so that a call that times out without one adds nothing.
+    if (signal !== undefined) await state.sync({ signal })
+    try {
+      return (await state.tryAdd(path, delta, { ttlMs, signal }))?.sum
+    } catch (error) {
+      if (isRefusal(error, 'ERR_QUORATE_COUNTER_OVERFLOW')) {
+        throw counterOverflowError(path, (error as QuorateError).data.value as bigint, delta)
+      }
+      const isLost = error instanceof OperationAbandonedError && error.outcome === 'not-applied'
+      if (!isLost || !isSessionsEnd(error) || signal?.aborted) throw error
+    }
+  }
+}
+
+function addByComparing(
+  state: KeyState,
+  { path, delta, ttlMs, signal }: Addition,
+): Promise<bigint> {
+  return compareAndSet(state, { path, signal }, async (key) => {
+    const before = parse(path, key?.value)
+    const sum = before + delta
+    if (!isInRange(sum)) throw counterOverflowError(path, before, delta)
+    return async () => {
+      const transaction = state.transaction()
+      const value = new TextEncoder().encode(`${sum}`)
+      // The time to live can be set only when the key is created.
+      const isTimed = key === undefined && ttlMs !== undefined
+      if (isTimed) transaction.check(path, { revision: 0 }).create(path, value, { ttlMs })
+      else setIfSame(transaction, { path, value, read: key })
+      await transaction.commit({ signal })
+      return sum
+    }
+  })
 }
 
 function isInRange(value: bigint): boolean {

@@ -1,6 +1,7 @@
 /** Errors of the recipes that store values in keys. */
 import { QuorateError } from 'quorate'
 import type { Issue } from '../config/standard-schema.ts'
+import { textOf } from '../warning.ts'
 
 /** Every attempt lost a race. This call changed nothing. */
 export function contendedError(path: string, attempts: number): QuorateError {
@@ -14,9 +15,19 @@ export function configInvalidError(
   what: 'defaults' | 'update' | 'stored',
   issues: readonly Issue[],
 ): QuorateError {
-  const words = issues.map(({ message }) => message).join('; ')
+  const words = issues.map(describeIssue).join('; ')
   const text = `${path}: the schema refuses the value (${what}): ${words}`
   return new QuorateError('ERR_QUORATE_CONFIG_INVALID', text, { path, what, issues })
+}
+
+/** Puts the field before the message, as in `servers[0].port: too small`. */
+function describeIssue({ message, path }: Issue): string {
+  // A schema library may return anything here.
+  const parts = Array.from(Array.isArray(path) ? path : [], (part, i) => {
+    const key: unknown = typeof part === 'object' ? part?.key : part
+    return typeof key === 'number' ? `[${key}]` : `${i > 0 ? '.' : ''}${textOf(key)}`
+  })
+  return parts.length === 0 ? message : `${parts.join('')}: ${message}`
 }
 
 /** The sum does not fit a signed 64-bit number. The counter is unchanged. */

@@ -3,7 +3,9 @@ import type { State } from 'quorate'
 import type { RecipePeer, RecipeState } from '../arguments.ts'
 
 /** The part of `peer.state` that these recipes use. */
-export type KeyState = RecipeState & Pick<State, 'get' | 'set' | 'transaction'>
+export type KeyState = RecipeState &
+  Pick<State, 'get' | 'set' | 'transaction'> &
+  Partial<Pick<State, 'tryAdd'>>
 
 /** The part of a peer that these recipes use. Every `Peer` satisfies it. */
 export type KeyPeer = RecipePeer & { readonly state: KeyState }

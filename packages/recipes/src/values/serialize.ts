@@ -4,6 +4,7 @@
  */
 import { realTime } from 'quorate'
 import { unlessAborted } from '../waiting/abort.ts'
+import { paceAbort } from '../waiting/pace.ts'
 
 /** For each path, a promise that resolves when the last queued operation has finished. */
 const lines = new WeakMap<object, Map<string, Promise<void>>>()
@@ -37,6 +38,9 @@ export async function runSerialized<T>(
   try {
     await unlessAborted(before, signal)
     return await run()
+  } catch (error) {
+    if (signal?.aborted) await paceAbort(signal)
+    throw error
   } finally {
     finish()
   }

@@ -218,7 +218,11 @@ describe('queues in the simulated world', function () {
     [
       'an unchecked addition',
       /the counter is/,
-      (peer) => withState(peer, (state) => withoutChecks(state, '/recipes/counters/')),
+      (peer) =>
+        withState(peer, (state) => ({
+          ...withoutChecks(state, '/recipes/counters/'),
+          tryAdd: undefined,
+        })),
     ],
   ]
   for (const [what, words, through] of sabotages) {

@@ -1,0 +1,60 @@
+/** How a queue turns its items into bytes and back. */
+import { QuorateError } from 'quorate'
+
+export interface Encoding<T> {
+  /** @throws QuorateError ERR_QUORATE_VALUE; `path` names the queue */
+  readonly encode: (value: T, path: string) => Uint8Array
+  /** @throws QuorateError ERR_QUORATE_VALUE; `path` names the item */
+  readonly decode: (bytes: Uint8Array, path: string) => T
+}
+
+export const bytesEncoding: Encoding<Uint8Array> = {
+  encode(value, path) {
+    if (value instanceof Uint8Array) return value
+    const view = typeof value === 'string' ? 'text.put for a string' : 'json.put for other data'
+    throw valueError(path, `an item of ${path} must be a Uint8Array; use the queue's ${view}`)
+  },
+  decode: (bytes) => bytes,
+}
+
+export const textEncoding: Encoding<string> = {
+  encode(value, path) {
+    // A lone surrogate has no UTF-8 form, and would be replaced silently.
+    if (typeof value === 'string' && value.isWellFormed()) return new TextEncoder().encode(value)
+    throw valueError(path, `a text item of ${path} must be a string of well-formed Unicode`)
+  },
+  decode(bytes, path) {
+    try {
+      return new TextDecoder('utf-8', { fatal: true, ignoreBOM: true }).decode(bytes)
+    } catch (cause) {
+      throw valueError(path, `the item ${path} is not UTF-8 text; read its \`bytes\``, cause)
+    }
+  },
+}
+
+export function jsonEncoding<T>(): Encoding<T> {
+  return {
+    encode(value, path) {
+      const text = `a JSON item of ${path} must be JSON-serializable`
+      let json: string | undefined
+      try {
+        json = JSON.stringify(value)
+      } catch (cause) {
+        throw valueError(path, text, cause)
+      }
+      if (json === undefined) throw valueError(path, text)
+      return new TextEncoder().encode(json)
+    },
+    decode(bytes, path) {
+      try {
+        return JSON.parse(new TextDecoder('utf-8', { fatal: true }).decode(bytes))
+      } catch (cause) {
+        throw valueError(path, `the item ${path} is not JSON; read its \`bytes\``, cause)
+      }
+    },
+  }
+}
+
+function valueError(path: string, text: string, cause?: unknown): QuorateError {
+  return new QuorateError('ERR_QUORATE_VALUE', text, { path }, cause === undefined ? {} : { cause })
+}
