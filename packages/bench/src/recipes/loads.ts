@@ -1,0 +1,108 @@
+/** The load that the benchmark puts on each recipe. */
+import * as recipes from '@quorate/recipes'
+import type { Peer } from 'quorate'
+
+export interface Load {
+  readonly name: string
+  readonly size: number
+  readonly unit: string
+  /** Builds up the size. The result runs some operations, and returns how many. */
+  readonly prepare: (peer: Peer, size: number) => Promise<() => Promise<number>>
+}
+
+function times<T>(count: number, call: (i: number) => Promise<T>): Promise<T[]> {
+  return Promise.all(Array.from({ length: count }, (_, i) => call(i)))
+}
+
+/** A load in which all callers compete at once. */
+function burst(
+  name: string,
+  size: number,
+  call: (peer: Peer, size: number, i: number) => Promise<unknown>,
+): Load {
+  const prepare = async (peer: Peer, size: number) => async () =>
+    (await times(size, (i) => call(peer, size, i))).length
+  return { name, size, unit: 'callers', prepare }
+}
+
+/** A load that keeps its number of contenders: the first one releases, and queues again. */
+function line(
+  name: string,
+  acquire: (peer: Peer, size: number, i: number) => Promise<AsyncDisposable>,
+): Load {
+  async function prepare(peer: Peer, size: number): Promise<() => Promise<number>> {
+    const join = (i: number) => {
+      const held = acquire(peer, size, i)
+      // The remaining waiters are rejected when the peer stops.
+      held.catch(() => {})
+      return held
+    }
+    const contenders = Array.from({ length: size }, (_, i) => join(i))
+    await contenders[0]
+    while (peer.inspect().store.keys < size) await peer.state.sync()
+    let next = 0
+    return async () => {
+      const i = next++ % size
+      await (await contenders[i])?.[Symbol.asyncDispose]()
+      contenders[i] = join(i)
+      return 1
+    }
+  }
+  return { name, size: 200, unit: 'contenders', prepare }
+}
+
+export const loads: readonly Load[] = [
+  line('`lock`', (peer) => recipes.lock(peer, 'l').acquire()),
+  line('`readWriteLock`', (peer, _, i) =>
+    recipes.readWriteLock(peer, 'l')[i % 5 === 0 ? 'write' : 'read'].acquire(),
+  ),
+  line('`semaphore`, a quarter hold', (peer, size) =>
+    recipes.semaphore(peer, 's', { permits: size / 4 }).acquire(),
+  ),
+  line('`leaderElection`', (peer) => recipes.leaderElection(peer, 'e').campaign()),
+  burst('`counter`', 100, (peer) => recipes.counter(peer, 'n').add(1)),
+  burst('`barrier`', 100, async (peer, size, i) => {
+    const gate = recipes.barrier(peer, 'b')
+    if (i === 0) await gate.close()
+    await (i === size - 1 ? gate.open() : gate.wait())
+  }),
+  burst(
+    '`doubleBarrier`',
+    10,
+    async (peer, count) =>
+      await (await recipes.doubleBarrier(peer, 'b', { count }).enter()).leave(),
+  ),
+  {
+    name: '`config.update`',
+    size: 100,
+    unit: 'callers',
+    async prepare(peer, size) {
+      const settings = await recipes.config(peer, '/config', { defaults: 0 })
+      return async () => (await times(size, () => settings.update((n) => n + 1))).length
+    },
+  },
+  {
+    name: '`queue`: put, take, done',
+    size: 500,
+    unit: 'items',
+    async prepare(peer, size) {
+      const work = recipes.queue(peer, 'q').text
+      for (let i = 0; i < size; i++) await work.put('item')
+      return async () => {
+        await work.put('item')
+        await (await work.take()).done()
+        return 1
+      }
+    },
+  },
+  {
+    name: '`services.pick`',
+    size: 20,
+    unit: 'instances',
+    async prepare(peer, size) {
+      await times(size, (port) => recipes.services(peer, 'api').announce({ port }))
+      return async () =>
+        Array.from({ length: 10_000 }, () => recipes.services(peer, 'api').pick()).length
+    },
+  },
+]
