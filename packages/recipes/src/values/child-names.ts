@@ -10,9 +10,11 @@ export function childNames(
   folder: string,
   range: ChildrenRange,
 ): { readonly names: readonly string[]; readonly count: number } {
-  const { names, count } = local.children(folder, range)
-  if (count !== undefined) return { names, count }
-  // A custom peer that was written for the first release ignores the range.
+  // A custom peer that was written for the first release takes no range, or returns no count.
+  if (local.children.length !== 1) {
+    const { names, count } = local.children(folder, range)
+    if (count !== undefined) return { names, count }
+  }
   const { after, before, limit, reverse } = range
   const between = local
     .children(folder)
