@@ -286,6 +286,8 @@ describe('a counter', function () {
       await counterOf(1).add(70n)
     }
     const late = withState(own, (state) => ({
+      // Only a counter that compares and sets can lose a race.
+      tryAdd: undefined,
       set: async (...words: Parameters<typeof state.set>) => {
         await meanwhile()
         return await state.set(...words)
@@ -345,6 +347,8 @@ describe('a counter', function () {
     const path = `/recipes/counters/${name}`
     let writes = 0
     const slow = withState(peers[0] as Peer, (state) => ({
+      // Only a counter that compares and sets can lose a race.
+      tryAdd: undefined,
       transaction: () => {
         const real = state.transaction()
         const commit = async (options: object) => {
@@ -365,7 +369,7 @@ describe('a counter', function () {
 
   it('rejects invalid arguments with the rule', async () => {
     const isOption = { code: 'ERR_QUORATE_OPTION' }
-    await assert.rejects(counterOf(0).add(1 as unknown as bigint), isOption)
+    await assert.rejects(counterOf(0).add(1.5), isOption)
     assert.throws(() => counter(peers[0] as Peer, ''), isOption)
     for (const options of [{ ttlMs: 0 }, { ttlMs: '5' }, { ttl: 5 }, null]) {
       assert.throws(() => counter(peers[0] as Peer, name, options as object), isOption)
