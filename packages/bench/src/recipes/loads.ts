@@ -61,11 +61,20 @@ export const loads: readonly Load[] = [
   ),
   line('`leaderElection`', (peer) => recipes.leaderElection(peer, 'e').campaign()),
   burst('`counter`', 100, (peer) => recipes.counter(peer, 'n').add(1)),
-  burst('`barrier`', 100, async (peer, size, i) => {
-    const gate = recipes.barrier(peer, 'b')
-    if (i === 0) await gate.close()
-    await (i === size - 1 ? gate.open() : gate.wait())
-  }),
+  {
+    name: '`barrier`',
+    size: 100,
+    unit: 'waiters',
+    prepare: async (peer, size) => async () => {
+      const gate = recipes.barrier(peer, 'b')
+      await gate.close()
+      const waiting = times(size, () => gate.wait())
+      // This read resolves after those of the waiters, so all of them find the barrier closed.
+      await peer.state.sync()
+      await gate.open()
+      return (await waiting).length
+    },
+  },
   burst(
     '`doubleBarrier`',
     10,

@@ -1,7 +1,7 @@
 /**
  * Runs each recipe at a usual size and at ten times that, on one in-memory peer. It prints the CPU
  * time of one operation, and the memory per waiter, item or instance. It fails if either more than
- * doubles.
+ * doubles. An argument selects the recipes whose name contains it.
  */
 import { setImmediate } from 'node:timers/promises'
 import { createPeer, type Peer } from 'quorate'
@@ -38,7 +38,7 @@ async function measure({ prepare }: Load, size: number): Promise<{ us: number; b
 
 console.log('| Recipe | Usual size | µs | µs at 10× | Ratio | KB per unit | KB at 10× |')
 console.log('| --- | --- | --- | --- | --- | --- | --- |')
-for (const load of loads) {
+for (const load of loads.filter(({ name }) => name.includes(process.argv[2] ?? ''))) {
   // The first run lets the engine compile the code.
   await measure(load, load.size)
   const usual = await measure(load, load.size)
