@@ -12,7 +12,7 @@ describe('additions in the simulator', function () {
       if (line.includes(' to /sums/')) additions++
     }
     for (const seed of [firstSeedWithAdditions, firstSeedWithAdditions + 1]) {
-      assert.deepEqual(runSeed(seed, { write }).violations, [], `seed ${seed}`)
+      assert.equal(runSeed(seed, { write }).broken, undefined, `seed ${seed}`)
     }
     assert.ok(additions > 10, `${additions} additions`)
   })
