@@ -1,0 +1,45 @@
+/** A transaction that encodes its values. */
+import type {
+  Condition,
+  CreateOptions,
+  DeleteOptions,
+  SetOptions,
+} from '../state/key-operations.ts'
+import type { Waiting } from '../state/operation-arguments.ts'
+import type { Transaction, TransactionResult } from '../state/transaction.ts'
+import type { Codec } from './codecs.ts'
+
+/** Has the steps of `state.transaction()`, with text or JSON in place of bytes. */
+export class ViewTransaction<Base> {
+  readonly #transaction: Transaction
+  readonly #codec: Codec
+
+  constructor(transaction: Transaction, codec: Codec) {
+    this.#transaction = transaction
+    this.#codec = codec
+  }
+
+  check(path: string, condition: Condition): this {
+    this.#transaction.check(path, condition)
+    return this
+  }
+
+  create<Value extends Base>(path: string, value: Value, options?: CreateOptions): this {
+    this.#transaction.create(path, this.#codec.encode(path, value), options)
+    return this
+  }
+
+  set<Value extends Base>(path: string, value: Value, options?: SetOptions): this {
+    this.#transaction.set(path, this.#codec.encode(path, value), options)
+    return this
+  }
+
+  delete(path: string, options?: DeleteOptions): this {
+    this.#transaction.delete(path, options)
+    return this
+  }
+
+  commit(options?: Waiting): Promise<TransactionResult> {
+    return this.#transaction.commit(options)
+  }
+}
