@@ -1,5 +1,6 @@
 import { EventEmitter } from 'node:events'
 import { detached } from './async-context.ts'
+import { unknownEventWarning } from './unknown-event.ts'
 
 // The parameter types of `EventEmitter.emit`, which `@types/node` does not export.
 type EventName<K, Events> = Events extends [never] ? string | symbol : K | keyof Events
@@ -10,7 +11,12 @@ type EventArguments<K, Events> = Events extends [never]
     ? Events[K]
     : never
 
-export interface GuardedEmitterOptions {
+export interface GuardedEmitterOptions<Events = Record<string, unknown[]>> {
+  /**
+   * Every event that is emitted, as `{ name: true }`. A listener for any other name then causes a
+   * process warning. The type makes the compiler reject an incomplete table.
+   */
+  readonly events?: Readonly<Record<keyof Events, true>> | undefined
   /** Receives what a listener threw, or what its promise rejected with. It must not throw. */
   readonly onListenerError: (error: unknown, event: string) => void
   /** Whether `this` in a listener is the emitter, as in Node, or undefined. @default true */
@@ -25,9 +31,24 @@ export interface GuardedEmitterOptions {
 export class GuardedEmitter<
   Events extends Record<keyof Events, unknown[]>,
 > extends EventEmitter<Events> {
-  readonly #options: GuardedEmitterOptions
+  readonly #options: GuardedEmitterOptions<Events>
+  readonly #reportedEvents = new Set<string>()
 
-  constructor(options: GuardedEmitterOptions) {
+  // Wraps the methods that add a listener; `once` and `prependOnceListener` call them. Overriding
+  // them would hide Node's typed signatures.
+  static {
+    for (const method of ['addListener', 'on', 'prependListener'] as const) {
+      function checked(this: GuardedEmitter<object>, event: unknown, listener: unknown): unknown {
+        // A proxy of an emitter has no private members.
+        if (#options in this && typeof event === 'string') this.#checkEvent(event, listener)
+        return Reflect.apply(EventEmitter.prototype[method], this, [event, listener])
+      }
+      const descriptor = { value: checked, writable: true, configurable: true }
+      Object.defineProperty(GuardedEmitter.prototype, method, descriptor)
+    }
+  }
+
+  constructor(options: GuardedEmitterOptions<Events>) {
     super()
     // All parts of an application share one emitter, so many listeners do not indicate a leak.
     this.setMaxListeners(0)
@@ -38,6 +59,15 @@ export class GuardedEmitter<
     const listeners = (this as EventEmitter).rawListeners(name as string)
     for (const listener of listeners) detached(() => this.#call(String(name), listener, args))
     return listeners.length > 0
+  }
+
+  #checkEvent(event: string, listener: unknown): void {
+    const { events } = this.#options
+    if (events === undefined || this.#reportedEvents.has(event)) return
+    const warning = unknownEventWarning(event, listener, Object.keys(events))
+    if (warning === undefined) return
+    this.#reportedEvents.add(event)
+    process.emitWarning(warning)
   }
 
   #call(event: string, listener: CallableFunction, args: unknown[]): void {
