@@ -1,6 +1,7 @@
 /** Validates the arguments of recipes before anything is sent. */
 import type { Peer, Session, State, Waiting } from 'quorate'
 import { requireRule } from './errors.ts'
+import { warnOnce } from './warning.ts'
 
 /** The part of `peer.state` that a recipe uses. */
 export type RecipeState = Pick<
@@ -42,6 +43,7 @@ export function requireFields(
 
 /** Validates call options. `fields` lists the options allowed besides `signal`. */
 export function checkOptions(options: Waiting, ...fields: readonly string[]): void {
+  refuseCallback(options)
   // A bare signal has no own fields, so it would be silently ignored.
   const isBare = options instanceof AbortSignal
   requireRule('options', options, !isBare, '{ signal }, not the signal itself')
@@ -51,7 +53,29 @@ export function checkOptions(options: Waiting, ...fields: readonly string[]): vo
   requireRule('signal', signal, isSignal, 'an AbortSignal')
 }
 
-/** Requires a non-empty string. The peer enforces the path rules at the first operation. */
+/**
+ * Checks the arguments after the last one that `call` takes. A callback is refused, because it
+ * would never run. Options only cause a warning, because earlier releases ignored them.
+ */
+export function checkNoMore(call: string, extra: readonly unknown[]): void {
+  for (const argument of extra) {
+    refuseCallback(argument)
+    if (typeof argument !== 'object' || argument === null || Array.isArray(argument)) continue
+    const fields = Object.keys(argument)
+    if (fields.length === 0) continue
+    const advice = fields.some((field) => /ttl|expir|duration|lease|timeout|signal/i.test(field))
+      ? "; what is held lasts until its release or the end of the peer's session, and the call that waits takes { signal }"
+      : ''
+    warnOnce(`${call} ignores the unknown options ${fields.join(', ')}${advice}`)
+  }
+}
+
+function refuseCallback(argument: unknown): void {
+  const rule = 'left out (this call would never run it; locks and elections have run(fn))'
+  requireRule('callback', argument, typeof argument !== 'function', rule)
+}
+
+/** Requires a non-empty string. `recipePath` turns any such name into a valid path. */
 export function checkName(name: string): string {
   requireRule('name', name, typeof name === 'string' && name !== '', 'a non-empty string')
   return name

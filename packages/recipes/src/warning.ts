@@ -18,3 +18,13 @@ export function warnOf(what: string, thrown: unknown): void {
   const text = hasStack ? thrown.stack : textOf(thrown)
   process.emitWarning(new Error(`${what}: ${text}`, { cause: thrown }))
 }
+
+const warned = new Set<string>()
+const maxWarned = 100
+
+/** Emits each text once per process, for mistakes in calls that are made on every request. */
+export function warnOnce(text: string): void {
+  if (warned.has(text) || warned.size >= maxWarned) return
+  warned.add(text)
+  process.emitWarning(text)
+}

@@ -310,7 +310,6 @@ describe('locks', function () {
     const wrong = { sginal: AbortSignal.timeout(1) } as object
     await assert.rejects(lockOf(peer).acquire(wrong), isOption)
     await assert.rejects(lockOf(peer).acquire({ signal: 5 as unknown as AbortSignal }), isOption)
-    await assert.rejects(lock(peer, 'a/../b').acquire(), { code: 'ERR_QUORATE_PATH' })
   })
 
   it('an already aborted signal sends no request', async () => {

@@ -8,27 +8,30 @@
  * woken when the leader leaves.
  */
 import type { Waiting } from 'quorate'
-import { checkName, checkOptions, checkPeer, type RecipePeer } from '../arguments.ts'
-import type { Held } from '../ephemeral/held.ts'
+import { checkNoMore, checkOptions, checkPeer, type RecipePeer } from '../arguments.ts'
+import { recipePath } from '../names/recipe-keys.ts'
 import { endingIterator } from '../waiting/ending-iterator.ts'
+import { type Leadership, leadershipOf } from './leadership.ts'
 import { exclusive } from './rules.ts'
+import { runLeading } from './run-leading.ts'
 import { type ForceReleaseOptions, type QueueEntry, WaitQueue } from './wait-queue.ts'
-
-/** This peer's leadership of an election. */
-export interface Leadership extends AsyncDisposable {
-  /** Higher than the token of every earlier leader. */
-  readonly fencingToken: bigint
-  /** Aborts as soon as leadership may be lost, or when the leader resigns. */
-  readonly signal: AbortSignal
-  /** Whether this peer still leads, checked against the clocks on each read. */
-  readonly isHeld: boolean
-  /** Ends the leadership at once, and resolves when the next candidate can lead. */
-  resign: (options?: Waiting) => Promise<void>
-}
 
 export interface LeaderElection {
   /** Waits in the queue until this peer leads. Rejects like a lock's `acquire`. */
   campaign: (options?: Waiting) => Promise<Leadership>
+  /**
+   * Calls `fn` whenever this peer leads. After a loss, it waits for `fn` to end and campaigns
+   * again. If `fn` ends while this peer still leads, it resigns, and returns or throws what `fn`
+   * did.
+   *
+   * An abort of `signal` or a stop of the peer aborts the signal that `fn` was given. When `fn` has
+   * ended, the call rejects with the signal's reason or ERR_QUORATE_STOPPED. These two rejections
+   * never count as unhandled.
+   */
+  run: <Result>(
+    fn: (leadership: Leadership) => Result,
+    options?: Waiting,
+  ) => Promise<Awaited<Result>>
   /**
    * Yields the current leader and each change, as this replica sees them, or undefined if there is
    * no leader. A slow reader gets only the latest value. Rejects with the reason of the signal.
@@ -41,31 +44,29 @@ export interface LeaderElection {
 }
 
 /** Returns the cluster-wide election with this name. */
-export function leaderElection(peer: RecipePeer, name: string): LeaderElection {
+export function leaderElection(peer: RecipePeer, name: string): LeaderElection
+export function leaderElection(
+  peer: RecipePeer,
+  name: string,
+  ...extra: unknown[]
+): LeaderElection {
   checkPeer(peer)
-  const folder = `/recipes/elections/${checkName(name)}`
+  checkNoMore('leaderElection(peer, name)', extra)
+  const folder = recipePath('elections', name)
   const waitQueue = new WaitQueue(peer, { folder, rules: { candidate: exclusive } })
+  const campaign = async (options: Waiting = {}, ...more: unknown[]) => {
+    checkNoMore('campaign(options)', more)
+    return leadershipOf(await waitQueue.acquire('candidate', options))
+  }
   return {
-    campaign: async (options = {}) => leadershipOf(await waitQueue.acquire('candidate', options)),
+    campaign,
+    run: (fn, options = {}) => runLeading({ name, campaign }, fn, options),
     observe(options = {}) {
       checkOptions(options)
       return endingIterator((signal) => observe(peer, waitQueue, folder, signal), options.signal)
     },
     queue: (options = {}) => waitQueue.queue(options),
     forceResign: (options = {}) => waitQueue.forceRelease(options),
-  }
-}
-
-function leadershipOf(held: Held): Leadership {
-  const resign = (options?: Waiting) => held.release(options)
-  return {
-    fencingToken: held.fencingToken,
-    signal: held.signal,
-    get isHeld() {
-      return held.isHeld
-    },
-    resign,
-    [Symbol.asyncDispose]: () => resign(),
   }
 }
 

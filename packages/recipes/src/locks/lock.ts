@@ -13,9 +13,14 @@
  * The lock is not reentrant: a second `acquire` waits for the first. Pass the handle on instead.
  */
 import type { Waiting } from 'quorate'
-import { checkName, checkPeer, type RecipePeer } from '../arguments.ts'
+import { checkNoMore, checkPeer, type RecipePeer } from '../arguments.ts'
 import type { Held } from '../ephemeral/held.ts'
+import { requireRule } from '../errors.ts'
+import { recipePath, shortPath } from '../names/recipe-keys.ts'
+import type { KeyPeer } from '../values/key-peer.ts'
+import { JointLock } from './joint-lock.ts'
 import { exclusive } from './rules.ts'
+import { runHolding } from './run.ts'
 import { type ForceReleaseOptions, type QueueEntry, WaitQueue } from './wait-queue.ts'
 
 /** A resource that can be acquired in one mode. */
@@ -31,6 +36,12 @@ export interface Acquirable {
   acquire: (options?: Waiting) => Promise<Held>
   /** Returns undefined, and leaves no key, if a holder or an earlier waiter blocks the caller. */
   tryAcquire: (options?: Waiting) => Promise<Held | undefined>
+  /**
+   * Acquires, calls `fn`, releases, and returns or throws what `fn` did. `signal` cancels only the
+   * wait for the resource. A loss cannot stop `fn`: it aborts `held.signal`, which `fn` should pass
+   * on to its work.
+   */
+  run: <Result>(fn: (held: Held) => Result, options?: Waiting) => Promise<Awaited<Result>>
 }
 
 /** Lets operators inspect and remove holders and waiters. */
@@ -47,22 +58,57 @@ export interface Queued {
 
 export type Lock = Acquirable & Queued
 
-/** Returns the cluster-wide lock with this name. */
-export function lock(peer: RecipePeer, name: string): Lock {
+/** Returns the cluster-wide lock with this name, which is any non-empty string. */
+export function lock(peer: RecipePeer, name: string): Lock
+/**
+ * Returns a lock that takes all these locks at once, without deadlock and with one fencing token.
+ * It takes at most `limits.transactionSteps` names.
+ */
+export function lock(peer: KeyPeer, names: string | readonly string[]): Lock
+export function lock(
+  peer: RecipePeer,
+  name: string | readonly string[],
+  ...extra: unknown[]
+): Lock {
   checkPeer(peer)
-  const folder = `/recipes/locks/${checkName(name)}`
+  checkNoMore('lock(peer, name)', extra)
+  const names: readonly string[] = Array.isArray(name) ? name : [name]
+  requireRule('names.length', names.length, names.length > 0, 'at least 1')
+  if (typeof name !== 'string' || shortPath('locks', name) !== undefined) {
+    const joint = new JointLock(peer as KeyPeer, names)
+    const acquire = (options: Waiting) => joint.acquire(options)
+    return { ...acquirableOf(acquire, (options) => joint.tryAcquire(options)), ...queued(joint) }
+  }
+  const folder = recipePath('locks', name)
   const waitQueue = new WaitQueue(peer, { folder, rules: { lock: exclusive } })
   return { ...acquirable(waitQueue, 'lock'), ...queued(waitQueue) }
 }
 
 export function acquirable(waitQueue: WaitQueue, mode: string): Acquirable {
+  return acquirableOf(
+    (options) => waitQueue.acquire(mode, options),
+    (options) => waitQueue.tryAcquire(mode, options),
+  )
+}
+
+function acquirableOf(
+  acquire: (options: Waiting) => Promise<Held>,
+  tryAcquire: (options: Waiting) => Promise<Held | undefined>,
+): Acquirable {
   return {
-    acquire: (options = {}) => waitQueue.acquire(mode, options),
-    tryAcquire: (options = {}) => waitQueue.tryAcquire(mode, options),
+    async acquire(options = {}, ...extra: unknown[]) {
+      checkNoMore('acquire(options)', extra)
+      return await acquire(options)
+    },
+    async tryAcquire(options = {}, ...extra: unknown[]) {
+      checkNoMore('tryAcquire(options)', extra)
+      return await tryAcquire(options)
+    },
+    run: (fn, options = {}) => runHolding(acquire, fn, options),
   }
 }
 
-export function queued(waitQueue: WaitQueue): Queued {
+export function queued(waitQueue: Pick<WaitQueue, 'queue' | 'forceRelease'>): Queued {
   return {
     queue: (options = {}) => waitQueue.queue(options),
     forceRelease: (options = {}) => waitQueue.forceRelease(options),

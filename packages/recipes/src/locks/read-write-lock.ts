@@ -7,7 +7,8 @@
  *
  * A reader's token distinguishes it from later writers. Readers need not fence each other.
  */
-import { checkName, checkPeer, type RecipePeer } from '../arguments.ts'
+import { checkNoMore, checkPeer, type RecipePeer } from '../arguments.ts'
+import { recipePath } from '../names/recipe-keys.ts'
 import { type Acquirable, acquirable, type Queued, queued } from './lock.ts'
 import { exclusive, sharedWith } from './rules.ts'
 import { WaitQueue } from './wait-queue.ts'
@@ -23,9 +24,11 @@ export interface ReadWriteLock extends Queued {
  * Returns the read-write lock with this name. A reader must release before it can write, because
  * two readers that upgraded would deadlock.
  */
-export function readWriteLock(peer: RecipePeer, name: string): ReadWriteLock {
+export function readWriteLock(peer: RecipePeer, name: string): ReadWriteLock
+export function readWriteLock(peer: RecipePeer, name: string, ...extra: unknown[]): ReadWriteLock {
   checkPeer(peer)
-  const folder = `/recipes/read-write-locks/${checkName(name)}`
+  checkNoMore('readWriteLock(peer, name)', extra)
+  const folder = recipePath('read-write-locks', name)
   const rules = { read: sharedWith('read'), write: exclusive }
   const waitQueue = new WaitQueue(peer, { folder, rules })
   const [read, write] = [acquirable(waitQueue, 'read'), acquirable(waitQueue, 'write')]

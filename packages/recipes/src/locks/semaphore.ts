@@ -8,8 +8,9 @@
  * Tokens only order the holders by arrival. A guard that accepts only the highest token would
  * reject the other valid holders, so use a `lock` for a resource that needs fencing.
  */
-import { checkName, checkPeer, type RecipePeer, requireFields } from '../arguments.ts'
+import { checkNoMore, checkPeer, type RecipePeer, requireFields } from '../arguments.ts'
 import { requireRule } from '../errors.ts'
+import { recipePath } from '../names/recipe-keys.ts'
 import { type Acquirable, acquirable, type Queued, queued } from './lock.ts'
 import { upTo } from './rules.ts'
 import { WaitQueue } from './wait-queue.ts'
@@ -24,13 +25,20 @@ export type Semaphore = Acquirable & Queued
 
 const maxPermits = 1_000
 
-export function semaphore(peer: RecipePeer, name: string, options: SemaphoreOptions): Semaphore {
+export function semaphore(peer: RecipePeer, name: string, options: SemaphoreOptions): Semaphore
+export function semaphore(
+  peer: RecipePeer,
+  name: string,
+  options: SemaphoreOptions,
+  ...extra: unknown[]
+): Semaphore {
   checkPeer(peer)
+  checkNoMore('semaphore(peer, name, options)', extra)
   requireFields(undefined, options, ['permits'])
   const { permits } = options
   const isCount = Number.isInteger(permits) && permits >= 1 && permits <= maxPermits
   requireRule('permits', permits, isCount, `a whole number from 1 to ${maxPermits}`)
-  const folder = `/recipes/semaphores/${checkName(name)}`
+  const folder = recipePath('semaphores', name)
   const waitQueue = new WaitQueue(peer, {
     folder,
     rules: { permit: upTo(permits) },

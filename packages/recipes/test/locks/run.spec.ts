@@ -1,0 +1,178 @@
+/** `run` on locks and elections, and the arguments that they do not take. */
+import assert from 'node:assert/strict'
+import { once } from 'node:events'
+import {
+  type Held,
+  type Leadership,
+  leaderElection,
+  lock,
+  readWriteLock,
+  semaphore,
+} from '@quorate/recipes'
+import type { Peer } from 'quorate'
+import { collectWarnings, settled, startCluster } from '../support/calls.ts'
+import type { SimulatedCluster } from '../support/cluster.ts'
+
+describe('run', function () {
+  this.timeout(60_000)
+  const warnings = collectWarnings()
+  let cluster: SimulatedCluster
+  let peer: Peer
+  let other: Peer
+  const done = <T>(promise: Promise<T>) => settled(cluster, promise)
+  const isolate = () => cluster.isolate(cluster.members[0] ?? assert.fail())
+
+  beforeEach(async () => {
+    ;[cluster, peer, other = peer] = await startCluster(3)
+  })
+
+  describe('of a lock', () => {
+    it('holds during the function, and has released when it returns or throws', async () => {
+      const { read, write } = readWriteLock(peer, 'a')
+      const all = [
+        lock(peer, 'a'),
+        lock(peer, ['a', 'b']),
+        semaphore(peer, 'a', { permits: 2 }),
+        read,
+        write,
+      ]
+      for (const resource of all) {
+        assert.equal(await done(resource.run((held) => held.isHeld)), true)
+        await assert.rejects(done(resource.run(() => assert.fail('of the job'))), /of the job/)
+        assert.deepEqual(peer.state.local.children('/recipes').names, [])
+      }
+    })
+
+    it('gives up the wait on abort, but keeps the lock under a running function', async () => {
+      const stop = new AbortController()
+      const work = Promise.withResolvers<string>()
+      let held: Held | undefined
+      const job = (given: Held) => {
+        held = given
+        return work.promise
+      }
+      const running = lock(peer, 'a').run(job, { signal: stop.signal })
+      await cluster.until('it runs', () => held !== undefined)
+      const waiting = lock(other, 'a').run(() => assert.fail(), { signal: stop.signal })
+      await cluster.run(100)
+      stop.abort(new Error('enough'))
+      await assert.rejects(done(waiting), /enough/)
+      assert.equal(await done(lock(other, 'a').tryAcquire()), undefined)
+      assert.equal(held?.signal.aborted, false)
+      work.resolve('result')
+      assert.equal(await done(running), 'result')
+    })
+
+    it('tells the function of a loss', async () => {
+      const running = lock(peer, 'a').run(async ({ signal }) => {
+        isolate()
+        await once(signal, 'abort')
+        signal.throwIfAborted()
+      })
+      await assert.rejects(done(running), { code: 'ERR_QUORATE_SESSION_OVER' })
+    })
+
+    it('returns the result although the release reaches no majority', async () => {
+      const job = () => {
+        isolate()
+        return 'result'
+      }
+      assert.equal(await done(lock(peer, 'a').run(job)), 'result')
+      await done(lock(other, 'a').acquire())
+    })
+
+    it('returns the result although the peer stops', async () => {
+      const job = async (held: Held) => {
+        await peer.stop()
+        return held.isHeld
+      }
+      assert.equal(await done(lock(peer, 'a').run(job)), false)
+    })
+
+    it('is the only call that takes a callback', async () => {
+      const call =
+        (target: (...args: never[]) => unknown, ...args: unknown[]) =>
+        async () =>
+          await Reflect.apply(target, undefined, [...args, () => {}])
+      for (const wrong of [
+        call(lock, peer, 'a'),
+        call(lock, peer, 'a', {}),
+        call(readWriteLock, peer, 'a'),
+        call(leaderElection, peer, 'a'),
+        call(semaphore, peer, 'a', { permits: 1 }),
+        call(lock(peer, 'a').acquire),
+        call(lock(peer, 'a').tryAcquire, {}),
+        call(leaderElection(peer, 'a').campaign, {}),
+      ]) {
+        await assert.rejects(wrong, { code: 'ERR_QUORATE_OPTION', message: /run\(fn\)/ })
+      }
+    })
+
+    it('still works with options that a lock does not have, and warns once', async () => {
+      const make = () => Reflect.apply(lock, undefined, [peer, 'a', { ttl: 5 }])
+      await done(make().run(make))
+      assert.equal(warnings.length, 1)
+      assert.match(warnings[0] ?? '', /ignores the unknown options ttl; what is held lasts/)
+    })
+  })
+
+  describe('of an election', () => {
+    let terms: Leadership[]
+    beforeEach(() => {
+      terms = []
+    })
+
+    async function lead(leadership: Leadership): Promise<void> {
+      terms.push(leadership)
+      await once(leadership.signal, 'abort')
+      leadership.signal.throwIfAborted()
+    }
+
+    it('campaigns again after each kind of loss, until it is aborted', async () => {
+      const stop = new AbortController()
+      const running = leaderElection(peer, 'a').run(lead, { signal: stop.signal })
+      await cluster.until('it leads', () => terms.length === 1)
+      await done(leaderElection(other, 'a').forceResign())
+      await cluster.until('it leads again', () => terms.length === 2)
+      isolate()
+      await cluster.until('it has lost', () => terms[1]?.signal.aborted === true)
+      cluster.rejoin(cluster.members[0] ?? assert.fail())
+      await cluster.until('it leads a third time', () => terms.length === 3, 30_000)
+      stop.abort(new Error('enough'))
+      await assert.rejects(done(running), /enough/)
+      assert.deepEqual(await done(leaderElection(other, 'a').queue()), [])
+      assert.deepEqual(
+        warnings.filter((text) => text.includes('election a')),
+        [],
+      )
+    })
+
+    it('resigns only when the aborted function has ended', async () => {
+      const stop = new AbortController()
+      const work = Promise.withResolvers<void>()
+      const job = (leadership: Leadership) => terms.push(leadership) && work.promise
+      const running = leaderElection(peer, 'a').run(job, { signal: stop.signal })
+      await cluster.until('it leads', () => terms.length === 1)
+      stop.abort(new Error('enough'))
+      await cluster.run(200)
+      assert.deepEqual([terms[0]?.signal.aborted, terms[0]?.isHeld], [true, true])
+      work.resolve()
+      await assert.rejects(done(running), /enough/)
+    })
+
+    it('ends with a function that ends while it leads', async () => {
+      const election = leaderElection(peer, 'a')
+      assert.equal(await done(election.run(() => 42)), 42)
+      await assert.rejects(done(election.run(() => assert.fail('of the job'))), /of the job/)
+      assert.deepEqual(await done(election.queue()), [])
+    })
+
+    it('rejects when the peer stops, but not as an unhandled rejection', async () => {
+      const running = leaderElection(peer, 'a').run(lead)
+      await cluster.until('it leads', () => terms.length === 1)
+      await done(peer.stop())
+      await cluster.run(100)
+      await assert.rejects(running, { code: 'ERR_QUORATE_STOPPED' })
+    })
+  })
+})
