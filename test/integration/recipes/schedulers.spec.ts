@@ -190,9 +190,7 @@ describe('schedulers', function () {
       })
     }
     assert.throws(() => scheduler(peers[0], '', right), { code: 'ERR_QUORATE_OPTION' })
-    // For the last name, the record's key would fit but the key of its election would not.
-    for (const name of ['a//b', 'a/', 'x'.repeat(1_000)]) {
-      assert.throws(() => scheduler(peers[0], name, right), { code: 'ERR_QUORATE_PATH' })
-    }
+    // The record's key would fit, but the key of its election would not.
+    assert.throws(() => scheduler(peers[0], 'x'.repeat(1_000), right), { code: 'ERR_QUORATE_PATH' })
   })
 })

@@ -49,7 +49,12 @@ const bounds = {
 /** @throws QuorateError ERR_QUORATE_OPTION, also if the schedule would never be due */
 export function checkSchedule(schedule: Schedule): void {
   const isObject = typeof schedule === 'object' && schedule !== null
-  requireRule('schedule', schedule, isObject, '{ every: ms }, or { minutes: [0] } and the like')
+  requireRule(
+    'schedule',
+    schedule,
+    isObject,
+    '{ every: ms }, or { minutes: [0] } and the like, cron text, or a Date',
+  )
   if ('every' in schedule) {
     const { every } = schedule
     const isAlone = Object.keys(schedule).length === 1
@@ -84,7 +89,7 @@ export function nextOccurrence(schedule: Schedule, after: number): number | unde
 }
 
 /** Fills in the finer fields: an hour means its first minute, not all sixty. */
-function withStart(schedule: Calendar): Calendar {
+export function withStart(schedule: Calendar): Calendar {
   const { minutes, hours, days, months, weekdays } = schedule
   if (minutes !== undefined) return schedule
   if (hours !== undefined) return { ...schedule, minutes: [0] }

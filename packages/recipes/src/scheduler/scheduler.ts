@@ -11,12 +11,20 @@
  * stall the schedule for all peers. The leader then emits a warning, and resumes once the record is
  * deleted.
  */
-import { OperationAbandonedError, type QuorateError, realTime, type Waiting } from 'quorate'
+import {
+  type Json,
+  OperationAbandonedError,
+  type QuorateError,
+  realTime,
+  type Waiting,
+} from 'quorate'
 import { checkName, checkOptions, checkPeer, requireFields } from '../arguments.ts'
 import { releasedError, requireRule } from '../errors.ts'
-import { type Leadership, leaderElection } from '../locks/leader-election.ts'
+import { leaderElection } from '../locks/leader-election.ts'
+import type { Leadership } from '../locks/leadership.ts'
+import { longestKey, recipePath } from '../names/recipe-keys.ts'
 import { setIfSame } from '../values/compare-and-set.ts'
-import { decodeJson, encodeJson, recordOf } from '../values/json.ts'
+import { decodeJson, encodeJson, isSameJson, recordOf } from '../values/json.ts'
 import type { KeyPeer } from '../values/key-peer.ts'
 import {
   capacityRetryMs,
@@ -26,14 +34,10 @@ import {
 } from '../values/outcomes.ts'
 import { unlessAborted } from '../waiting/abort.ts'
 import { type Pause, pause } from '../waiting/pause.ts'
-import { warnOf } from '../warning.ts'
-import {
-  type CatchUp,
-  checkSchedule,
-  missed,
-  nextOccurrence,
-  type Schedule,
-} from './occurrences.ts'
+import { textOf, warnOf } from '../warning.ts'
+import { overdue } from './catch-up.ts'
+import type { CatchUp, Schedule } from './occurrences.ts'
+import { latest, nextOfRule, type Rule, ruleOf, storedRule } from './rule.ts'
 
 /** One run of the scheduled job. */
 export interface Occurrence {
@@ -46,7 +50,17 @@ export interface Occurrence {
 }
 
 export interface SchedulerOptions {
-  readonly schedule: Schedule
+  /**
+   * Cron text (five fields, six with seconds first, or a name such as `@daily`), an interval, a
+   * calendar, or a `Date` for a single run.
+   */
+  readonly schedule: Schedule | string | Date
+  /**
+   * The IANA time zone of cron text or a calendar. At a daylight-saving change, a fixed time of day
+   * runs once: right after a skipped hour, or in the first pass of a repeated one. A time with `*`
+   * or a step follows real time: not in a skipped hour, and in both passes. @default 'UTC'
+   */
+  readonly timeZone?: string | undefined
   /**
    * The job. Runs do not overlap, and occurrences that fall due during a run are missed. An error
    * becomes a process warning and the run is not retried. Do not await `stop` here, because `stop`
@@ -59,7 +73,8 @@ export interface SchedulerOptions {
 
 export interface Scheduler extends AsyncDisposable {
   /**
-   * Aborts when the scheduler stops (ERR_QUORATE_RELEASED) or its peer does (ERR_QUORATE_STOPPED).
+   * Aborts when the scheduler is stopped or its `Date` is past (ERR_QUORATE_RELEASED), or when its
+   * peer stops (ERR_QUORATE_STOPPED).
    */
   readonly signal: AbortSignal
   /**
@@ -79,6 +94,10 @@ export interface SchedulerClock {
 interface Recorded {
   /** Undefined if the record is missing or unreadable. */
   readonly last: number | undefined
+  /** The rule since then, if it is known: this scheduler's own object if it is the same. */
+  readonly inForce: Rule | undefined
+  /** Whether the record itself names a rule. */
+  readonly hasRule: boolean
   /** The record's revision, or 0 if there is none. */
   readonly revision: number
 }
@@ -86,15 +105,12 @@ interface Recorded {
 /** How often to recheck the clock, which may be adjusted, and the record, which may be fixed. */
 const maxWaitMs = 60_000
 
-/** A recorded time after this is treated as invalid. */
-const latest = Date.UTC(9999, 0)
-
 const systemClock: SchedulerClock = { now: realTime.dateNow, wait: pause }
 
 /**
  * Starts the scheduler with this name. Use the same options on every peer.
  *
- * @throws QuorateError ERR_QUORATE_OPTION; ERR_QUORATE_PATH: the name is not valid in a key path
+ * @throws QuorateError ERR_QUORATE_OPTION; ERR_QUORATE_PATH: the name needs a higher `limits.pathBytes`
  */
 export function scheduler(peer: KeyPeer, name: string, options: SchedulerOptions): Scheduler {
   return startScheduler(peer, name, { ...options, clock: systemClock })
@@ -108,19 +124,20 @@ export function startScheduler(
   checkPeer(peer)
   checkName(name)
   const { clock, ...others } = options
-  requireFields(undefined, others, ['schedule', 'run', 'catchUp'])
-  const { schedule, run, catchUp = 'none' } = others
-  checkSchedule(schedule)
+  requireFields(undefined, others, ['schedule', 'timeZone', 'run', 'catchUp'])
+  const { schedule, timeZone, run, catchUp = 'none' } = others
+  const rule = ruleOf(schedule, timeZone)
   requireRule('run', run, typeof run === 'function', 'a function')
   const isPolicy = catchUp === 'none' || catchUp === 'last' || catchUp === 'all'
   requireRule('catchUp', catchUp, isPolicy, `'none', 'last' or 'all'`)
-  // Validate the longest path that the scheduler uses, its election key. Nothing is sent.
-  const place = `/recipes/elections/schedules/${name}/candidate-`
-  peer.state.transaction().create(place, new Uint8Array(), { sequential: true })
-  return new RunningScheduler(peer, name, { schedule, run, catchUp, clock })
+  // Validate the scheduler's paths now, rather than in the background.
+  peer.state.local.get(longestKey('elections', recipePath('elections', `schedules/${name}`)))
+  peer.state.local.get(recipePath('schedules', name))
+  return new RunningScheduler(peer, name, { rule, run, catchUp, clock })
 }
 
-type Settled = Pick<SchedulerOptions, 'schedule' | 'run'> & {
+type Settled = Pick<SchedulerOptions, 'run'> & {
+  readonly rule: Rule
   readonly catchUp: CatchUp
   readonly clock: SchedulerClock
 }
@@ -131,13 +148,17 @@ class RunningScheduler implements Scheduler {
   readonly #path: string
   readonly #options: Settled
   readonly #end = new AbortController()
+  readonly #startedAt: number
   readonly #ended: Promise<void>
+  /** Whether a warning has said that the scheduler cannot run, and it still cannot. */
+  #isBlocked = false
 
   constructor(peer: KeyPeer, name: string, options: Settled) {
     this.#peer = peer
     this.#name = name
-    this.#path = `/recipes/schedules/${name}`
+    this.#path = recipePath('schedules', name)
     this.#options = options
+    this.#startedAt = options.clock.now()
     this.#ended = this.#keep()
   }
 
@@ -169,27 +190,44 @@ class RunningScheduler implements Scheduler {
   }
 
   async #lead(leadership: Leadership): Promise<void> {
-    const { schedule, catchUp, clock } = this.#options
+    const { rule, catchUp, clock } = this.#options
     const signal = AbortSignal.any([leadership.signal, this.#end.signal])
     await this.#peer.state.sync({ signal })
     while (!signal.aborted) {
       let record = this.#read()
-      if (record.last === undefined) record = await this.#record(clock.now(), record, signal)
       const now = clock.now()
-      const { last = now } = record
-      const due = missed(schedule, { last, now, catchUp })
+      // A new schedule has missed nothing, but its date may have passed during the election.
+      const { last = 'once' in rule ? Math.min(now, rule.once - 1) : now, inForce } = record
+      const gap = { last, now, catchUp, inForce, startedAt: this.#startedAt }
+      const due = await overdue(rule, gap, () => clock.wait(0, signal))
       for (const at of due) {
         if (signal.aborted) return
-        record = await this.#once(at, record, leadership, signal)
+        record = await this.#once(at, { ...record, last }, leadership, signal)
       }
       // More occurrences may have been missed during those runs.
       if (due.length > 0) continue
-      const next = nextOccurrence(schedule, Math.max(last, now))
-      if (next === undefined) return
+      const next = nextOfRule(rule, Math.max(last, now))
+      if (next === undefined) return this.#finish(last)
+      if (inForce !== rule || !record.hasRule) {
+        record = await this.#record({ last: Math.max(last, now), inForce: rule }, record, signal)
+      }
+      this.#isBlocked = false
       if (last - now > maxWaitMs) this.#warnAhead(last)
       if (!(await this.#isDue(next, record, signal))) continue
       record = await this.#once(next, record, leadership, signal)
     }
+  }
+
+  /** Stops a scheduler whose date is past. */
+  #finish(last: number): void {
+    const { rule } = this.#options
+    if ('once' in rule && last !== rule.once) {
+      const date = new Date(rule.once).toISOString()
+      process.emitWarning(
+        `schedule ${this.#name} does not run, because its date ${date} has passed`,
+      )
+    }
+    this.#end.abort(releasedError(this.#path))
   }
 
   /** Waits until `at`. Returns false on abort, or if the record changes, as when it is fixed. */
@@ -220,10 +258,13 @@ class RunningScheduler implements Scheduler {
     leadership: Leadership,
     signal: AbortSignal,
   ): Promise<Recorded> {
-    const record = await this.#record(at, read, leadership.signal)
-    const { last } = read
+    const { rule } = this.#options
+    const { last, inForce } = read
+    // A changed rule is recorded only after the catch-up, which still needs the previous one.
+    const recorded = { last: at, inForce: 'once' in rule ? rule : inForce }
+    const record = await this.#record(recorded, read, leadership.signal)
     if (this.#end.signal.aborted && last !== undefined) {
-      return await this.#record(last, record, leadership.signal)
+      return await this.#record({ last, inForce }, record, leadership.signal)
     }
     await this.#run(at, leadership, signal)
     return record
@@ -240,20 +281,33 @@ class RunningScheduler implements Scheduler {
   }
 
   /** Rejects if the record changed since it was read, which means that another peer leads. */
-  async #record(last: number, read: Recorded, signal: AbortSignal): Promise<Recorded> {
+  async #record(
+    { last, inForce }: Pick<Recorded, 'inForce'> & { readonly last: number },
+    read: Recorded,
+    signal: AbortSignal,
+  ): Promise<Recorded> {
     signal.throwIfAborted()
     const transaction = this.#peer.state.transaction()
-    setIfSame(transaction, { path: this.#path, value: encodeJson({ last }), read })
+    const value = encodeJson({ last, schedule: inForce } as Json)
+    setIfSame(transaction, { path: this.#path, value, read })
     const { revision } = await retryWhileDiskFull(() => transaction.commit({ signal }), signal)
-    return { last, revision }
+    return { last, inForce, hasRule: inForce !== undefined, revision }
   }
 
   #read(): Recorded {
     const key = this.#peer.state.local.get(this.#path)
-    const last = recordOf(key === undefined ? undefined : decodeJson(key.value))?.last
+    const { last, schedule } = recordOf(key === undefined ? undefined : decodeJson(key.value)) ?? {}
     const revision = key?.revision ?? 0
     const isInstant = typeof last === 'number' && Math.abs(last) <= latest
-    return { last: isInstant ? last : undefined, revision }
+    if (!isInstant) return { last: undefined, inForce: undefined, hasRule: false, revision }
+    return { last, inForce: this.#ruleOf(schedule), hasRule: schedule !== undefined, revision }
+  }
+
+  /** An earlier release stores no rule. It is assumed to have had this one, if it could have. */
+  #ruleOf(stored: Json | undefined): Rule | undefined {
+    const { rule } = this.#options
+    if (stored === undefined) return 'cron' in rule || 'once' in rule ? undefined : rule
+    return isSameJson(stored, rule as Json) ? rule : storedRule(stored)
   }
 
   /** Losing leadership does not stop the scheduler. It campaigns again, behind the others. */
@@ -267,7 +321,14 @@ class RunningScheduler implements Scheduler {
       'ERR_QUORATE_VERSION_MISMATCH',
     ] as const satisfies readonly QuorateError['code'][]
     if (isRefusal(error, ...passing)) return
-    if (isCapacityError(error)) await this.#options.clock.wait(capacityRetryMs, signal)
-    else this.#end.abort(error)
+    if (!isCapacityError(error)) {
+      if (!isRefusal(error, 'ERR_QUORATE_STOPPED'))
+        warnOf(`schedule ${this.#name} has stopped`, error)
+      return this.#end.abort(error)
+    }
+    const text = `schedule ${this.#name} cannot run, and keeps trying: ${textOf(error)}`
+    if (!this.#isBlocked) process.emitWarning(text)
+    this.#isBlocked = true
+    await this.#options.clock.wait(capacityRetryMs, signal)
   }
 }

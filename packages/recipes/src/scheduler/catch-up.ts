@@ -1,0 +1,56 @@
+/** Decides which past occurrences a leader still runs. */
+import { type CronRule, previousOfCron } from './cron.ts'
+import { type CatchUp, maxCatchUp, missed } from './occurrences.ts'
+import { nextOfRule, type Rule } from './rule.ts'
+
+export interface Gap {
+  /** The last recorded occurrence. */
+  readonly last: number
+  readonly now: number
+  readonly catchUp: CatchUp
+  /** The rule that was in force during the gap: the same object if it is unchanged. */
+  readonly inForce: Rule | undefined
+  /** When this scheduler was started. */
+  readonly startedAt: number
+}
+
+/** A date this long before the start of its scheduler still runs, so that `new Date()` means now. */
+const graceMs = 1_000
+
+/** An occurrence in a time zone is slow to compute, so only this many share a turn of the loop. */
+const occurrencesPerSlice = 20
+
+/**
+ * Returns the occurrences to run now, in order. After a change of the schedule, these are only the
+ * ones that were also due under the previous rule. `yieldTurn` lets the event loop run.
+ */
+export async function overdue(
+  rule: Rule,
+  gap: Gap,
+  yieldTurn: () => Promise<void>,
+): Promise<number[]> {
+  const { last, now, catchUp, inForce, startedAt } = gap
+  if ('once' in rule) {
+    const isMissed = inForce === rule && catchUp !== 'none'
+    const isOwed = isMissed || rule.once >= startedAt - graceMs
+    return isOwed && rule.once > last && rule.once <= now ? [rule.once] : []
+  }
+  if (catchUp === 'none' || inForce === undefined) return []
+  const candidates =
+    'cron' in rule
+      ? backwards(rule, gap)
+      : missed(rule, { last, now, catchUp: inForce === rule ? catchUp : 'all' }).reverse()
+  const due: number[] = []
+  let seen = 0
+  for (const at of candidates) {
+    if (inForce === rule || nextOfRule(inForce, at - 1) === at) due.push(at)
+    if (++seen === maxCatchUp || (catchUp === 'last' && due.length > 0)) break
+    if (seen % occurrencesPerSlice === 0) await yieldTurn()
+  }
+  return due.reverse()
+}
+
+function* backwards(rule: CronRule, { last, now }: Gap): Generator<number> {
+  let at = previousOfCron(rule, Math.floor(now) + 1)
+  for (; at !== undefined && at > last; at = previousOfCron(rule, at)) yield at
+}

@@ -1,0 +1,60 @@
+/** Evaluates cron text with croner. Croner starts no timer here; it only computes times. */
+import { Cron, type CronOptions } from 'croner'
+import { requireRule } from '../errors.ts'
+
+export type CronRule = { readonly cron: string; readonly timeZone: string }
+
+const parsed = new WeakMap<CronRule, Cron>()
+
+/** @throws QuorateError ERR_QUORATE_OPTION */
+export function checkCron(rule: CronRule): void {
+  let problem: string | undefined
+  try {
+    // Croner would read text with a colon as a date.
+    if (rule.cron.includes(':')) problem = 'pass a Date for a single run'
+    else if (nextOfCron(rule, 0) === undefined) problem = 'this one matches no date'
+  } catch (error) {
+    problem = error instanceof Error ? error.message.replace(/^CronPattern: /, '') : String(error)
+  }
+  const text = `cron text of five or six fields, such as '30 2 * * *' (${problem})`
+  requireRule('schedule', rule.cron, problem === undefined, text)
+}
+
+/** @throws QuorateError ERR_QUORATE_OPTION */
+export function checkTimeZone(timeZone: string): void {
+  const rule = "an IANA time zone, such as 'Europe/Berlin'"
+  requireRule('timeZone', timeZone, typeof timeZone === 'string' && isTimeZone(timeZone), rule)
+}
+
+export function nextOfCron(rule: CronRule, after: number): number | undefined {
+  return cronOf(rule).nextRun(new Date(after))?.getTime()
+}
+
+/** Returns the last occurrence before the instant. */
+export function previousOfCron(rule: CronRule, before: number): number | undefined {
+  return cronOf(rule).previousRuns(1, new Date(before))[0]?.getTime()
+}
+
+function cronOf(rule: CronRule): Cron {
+  const options: CronOptions = {
+    mode: '5-or-6-parts',
+    // Accepts `0/15`, as Quartz, BullMQ and Kubernetes do.
+    sloppyRanges: true,
+    // Otherwise `30 2,14 * * *` would lose a run in spring and gain one in autumn.
+    fixedTimeRule: 'no-wildcard',
+    // A fixed offset avoids `Intl`, which is most of the cost.
+    ...(rule.timeZone === 'UTC' ? { utcOffset: 0 } : { timezone: rule.timeZone }),
+  }
+  const cron = parsed.get(rule) ?? new Cron(rule.cron, options)
+  parsed.set(rule, cron)
+  return cron
+}
+
+function isTimeZone(timeZone: string): boolean {
+  try {
+    new Intl.DateTimeFormat('en-US', { timeZone })
+    return true
+  } catch {
+    return false
+  }
+}

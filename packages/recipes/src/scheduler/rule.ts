@@ -1,0 +1,73 @@
+/** Converts each form of `schedule` to a rule: plain JSON, which a scheduler stores with its runs. */
+import type { Json } from 'quorate'
+import { requireRule } from '../errors.ts'
+import { recordOf } from '../values/json.ts'
+import { type CronRule, checkCron, checkTimeZone, nextOfCron } from './cron.ts'
+import {
+  type Calendar,
+  checkSchedule,
+  nextOccurrence,
+  type Schedule,
+  withStart,
+} from './occurrences.ts'
+
+export type Rule = Schedule | CronRule | { readonly once: number }
+
+/** A later time is treated as invalid. */
+export const latest = Date.UTC(9999, 0)
+
+/** @throws QuorateError ERR_QUORATE_OPTION */
+export function ruleOf(schedule: Schedule | string | Date, timeZone: string | undefined): Rule {
+  if (timeZone !== undefined) checkTimeZone(timeZone)
+  if (typeof schedule === 'string') return cronRule(schedule, timeZone ?? 'UTC')
+  if (isDate(schedule)) {
+    const once = schedule.getTime()
+    requireRule('schedule', once, Math.abs(once) <= latest, 'a valid Date before the year 9999')
+    return { once }
+  }
+  checkSchedule(schedule)
+  // The caller may change its object later.
+  if (timeZone === undefined) return JSON.parse(JSON.stringify({ ...schedule }))
+  requireRule(
+    'timeZone',
+    timeZone,
+    !('every' in schedule),
+    'left out for { every }, which has none',
+  )
+  return cronRule(cronOfCalendar(schedule as Calendar), timeZone)
+}
+
+/** Returns undefined unless the stored value is a valid rule. Any peer may have written it. */
+export function storedRule(stored: Json | undefined): Rule | undefined {
+  const { cron, timeZone, once } = recordOf(stored) ?? {}
+  try {
+    if (typeof once === 'number') return ruleOf(new Date(once), undefined)
+    return ruleOf((cron ?? stored) as Schedule | string, timeZone as string | undefined)
+  } catch {
+    return undefined
+  }
+}
+
+/** Returns the first occurrence after the instant, or undefined if there is none. */
+export function nextOfRule(rule: Rule, after: number): number | undefined {
+  if ('once' in rule) return rule.once > after ? rule.once : undefined
+  return 'cron' in rule ? nextOfCron(rule, after) : nextOccurrence(rule, after)
+}
+
+/** Unlike `instanceof`, this recognises a date of another realm or of a fake clock. */
+function isDate(value: unknown): value is Date {
+  return Object.prototype.toString.call(value) === '[object Date]'
+}
+
+function cronRule(text: string, timeZone: string): CronRule {
+  const rule = { cron: text.trim().replace(/\s+/g, ' '), timeZone }
+  checkCron(rule)
+  return rule
+}
+
+function cronOfCalendar(calendar: Calendar): string {
+  const { minutes, hours, days, months, weekdays } = withStart(calendar)
+  // With `+`, the day of the month and the weekday must both match, as in a calendar.
+  const fields = [minutes, hours, days, months].map((values) => values?.join(',') ?? '*')
+  return [...fields, weekdays === undefined ? '*' : `+${weekdays.join(',')}`].join(' ')
+}

@@ -1,0 +1,106 @@
+/** Schedulers with a date, a changed schedule, or a full store. */
+import assert from 'node:assert/strict'
+import { QuorateError } from 'quorate'
+import { type SchedulerOptions, startScheduler } from '../../src/scheduler/scheduler.ts'
+import { collectWarnings, settled, startCluster } from '../support/calls.ts'
+import type { PeerRun, SimulatedCluster } from '../support/cluster.ts'
+import { withState } from '../support/overridden-peer.ts'
+import { pauseIn } from '../support/pause.ts'
+
+describe('a scheduler', function () {
+  this.timeout(60_000)
+  const warnings = collectWarnings()
+  let cluster: SimulatedCluster
+  let run: PeerRun
+  let runs: number[]
+  /** Sets the wall clock ahead of simulated time. */
+  let offsetMs: number
+  const now = () => Math.floor(cluster.world.now) + offsetMs
+  const hourMs = 3_600_000
+
+  beforeEach(async () => {
+    ;[cluster] = await startCluster(1)
+    run = cluster.members[0]?.run ?? assert.fail()
+    runs = []
+    offsetMs = hourMs
+  })
+
+  function start(
+    schedule: SchedulerOptions['schedule'],
+    catchUp?: 'last' | 'all',
+    peer = run.peer,
+  ) {
+    const clock = { now, wait: pauseIn(run) }
+    return startScheduler(peer, 'job', {
+      schedule,
+      catchUp,
+      clock,
+      run: ({ at }) => runs.push(+at),
+    })
+  }
+
+  async function runBriefly(...args: Parameters<typeof start>): Promise<void> {
+    const scheduler = start(...args)
+    await cluster.run(500)
+    await settled(cluster, scheduler.stop())
+  }
+
+  it('runs once at a date, also with two replicas and a restart', async () => {
+    const date = new Date(now() + 1_000)
+    const both = [start(date), start(date)]
+    await cluster.until('both are done', () => both.every(({ signal }) => signal.aborted))
+    await runBriefly(date, 'all')
+    assert.deepEqual([runs, warnings], [[+date], []])
+  })
+
+  it('runs at a date that passes during its election', async () => {
+    await runBriefly(new Date(now() - 1))
+    assert.equal(runs.length, 1)
+  })
+
+  it('warns of a date that had passed, unless it catches up on it', async () => {
+    const date = new Date(now() + hourMs)
+    await runBriefly(date)
+    offsetMs += 2 * hourMs
+    await runBriefly(date)
+    assert.deepEqual(runs, [])
+    assert.match(warnings.join(), /schedule job does not run, because its date .* has passed/)
+    await runBriefly(date, 'last')
+    assert.deepEqual(runs, [+date])
+  })
+
+  for (const catchUp of ['last', 'all'] as const) {
+    it(`catches up (${catchUp}) after a change only on what was due before it too`, async () => {
+      await runBriefly('0 2 * * *', catchUp)
+      offsetMs += 5 * hourMs
+      await runBriefly('0 * * * *', catchUp)
+      assert.deepEqual(runs, [2 * hourMs])
+      offsetMs += hourMs
+      await runBriefly('0 * * * *', catchUp)
+      assert.deepEqual(runs, [2 * hourMs, 7 * hourMs])
+    })
+  }
+
+  it('catches up from the record of an earlier release', async () => {
+    const record = new TextEncoder().encode('{"last":0}')
+    await settled(cluster, run.peer.state.set('/recipes/schedules/job', record))
+    await runBriefly({ every: hourMs }, 'all')
+    assert.deepEqual(runs, [hourMs])
+  })
+
+  it('warns once while the store is full, and runs when there is space', async () => {
+    let isFull = true
+    const full = new QuorateError('ERR_QUORATE_STORE_FULL', 'the store is full')
+    const peer = withState(run.peer, (state) => ({
+      create: (...args: Parameters<typeof state.create>) =>
+        isFull ? Promise.reject(full) : state.create(...args),
+    }))
+    const scheduler = start({ every: 100 }, undefined, peer)
+    await cluster.run(3_500)
+    assert.equal(warnings.length, 1)
+    assert.match(warnings.join(), /schedule job cannot run.*the store is full/)
+    isFull = false
+    await cluster.until('it runs', () => runs.length > 0)
+    await settled(cluster, scheduler.stop())
+  })
+})
