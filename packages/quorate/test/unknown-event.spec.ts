@@ -1,14 +1,14 @@
 import assert from 'node:assert/strict'
-import { on, once } from 'node:events'
+import { type EventEmitter, on, once } from 'node:events'
 import { setImmediate } from 'node:timers/promises'
 import { PeerEmitter } from '../src/events.ts'
 import { silentLogger } from '../src/logger.ts'
 
-async function warningsOf(listen: (emitter: PeerEmitter) => void): Promise<string[]> {
+async function warningsOf(listen: (emitter: EventEmitter) => void): Promise<string[]> {
   const warnings: string[] = []
   const note = ({ message }: Error) => warnings.push(message)
   process.on('warning', note)
-  listen(new PeerEmitter(silentLogger))
+  listen(new PeerEmitter(silentLogger) as EventEmitter)
   await setImmediate()
   process.off('warning', note)
   return warnings

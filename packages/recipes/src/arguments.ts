@@ -60,15 +60,18 @@ export function checkOptions(options: Waiting, ...fields: readonly string[]): vo
 export function checkNoMore(call: string, extra: readonly unknown[]): void {
   for (const argument of extra) {
     refuseCallback(argument)
-    if (typeof argument !== 'object' || argument === null || Array.isArray(argument)) continue
-    const fields = Object.keys(argument)
-    if (fields.length === 0) continue
-    const advice = fields.some((field) => /ttl|expir|duration|lease|timeout|signal/i.test(field))
-      ? "; what is held lasts until its release or the end of the peer's session, and the call that waits takes { signal }"
-      : ''
-    warnOnce(`${call} ignores the unknown options ${fields.join(', ')}${advice}`)
+    if (argument === undefined || argument === null) continue
+    const isOptions = typeof argument === 'object' && !(argument instanceof AbortSignal)
+    const fields = isOptions ? Object.keys(argument) : []
+    if (isOptions && fields.length === 0) continue
+    const what = isOptions ? `the unknown options ${fields.join(', ')}` : 'a further argument'
+    const isAboutTime = !isOptions || /ttl|expir|duration|lease|timeout|signal/i.test(what)
+    warnOnce(`${call} ignores ${what}${isAboutTime ? timeAdvice : ''}`)
   }
 }
+
+const timeAdvice =
+  "; what is held lasts until its release or the end of the peer's session, and the call that waits takes { signal }"
 
 function refuseCallback(argument: unknown): void {
   const rule = 'left out (this call would never run it; locks and elections have run(fn))'
