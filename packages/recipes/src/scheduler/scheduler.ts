@@ -202,7 +202,7 @@ class RunningScheduler implements Scheduler {
       const due = await overdue(rule, gap, () => clock.wait(0, signal))
       for (const at of due) {
         if (signal.aborted) return
-        record = await this.#once(at, { ...record, last }, leadership, signal)
+        record = await this.#once(at, { ...record, last: record.last ?? last }, leadership, signal)
       }
       // More occurrences may have been missed during those runs.
       if (due.length > 0) continue
