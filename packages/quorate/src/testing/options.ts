@@ -1,0 +1,29 @@
+/** The options of a test cluster: those of `createPeer`, without the ones for sockets and disks. */
+import type { PeerOptions } from '../options/peer-options.ts'
+import { isWhole, requireFields, requireRule } from '../options/rules.ts'
+
+const clusterFields = ['cluster', 'voters', 'election', 'limits', 'timing', 'logger'] as const
+const peerFields = ['name', 'metadata', 'priority', 'logger'] as const
+
+/** All peers share one event loop, and gossip grows faster than their number. */
+const maxSize = 64
+
+export interface TestClusterOptions
+  extends Partial<Pick<PeerOptions, (typeof clusterFields)[number]>> {
+  /** The number of peers, from 1 to 64. They are named `peer-1`, `peer-2` and so on. @default 3 */
+  readonly size?: number | undefined
+}
+
+export type TestPeerOptions = Pick<PeerOptions, (typeof peerFields)[number]>
+
+/** Checks what `createPeer` does not. @throws QuorateError ERR_QUORATE_OPTION */
+export function checkClusterOptions(options: TestClusterOptions): void {
+  requireFields(undefined, options, ['size', ...clusterFields])
+  const { size = 1 } = options
+  requireRule('size', size, isWhole(size, 1, maxSize), `a whole number from 1 to ${maxSize}`)
+}
+
+/** @throws QuorateError ERR_QUORATE_OPTION */
+export function checkPeerOptions(options: TestPeerOptions): void {
+  requireFields(undefined, options, peerFields)
+}

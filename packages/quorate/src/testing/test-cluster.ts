@@ -1,0 +1,252 @@
+/** A cluster in one process, and the faults that a test can inject into it. */
+import { optionError } from '@quorate/kernel'
+import { detached } from '../async-context.ts'
+import { stoppedError } from '../errors.ts'
+import type { PeerOptions } from '../options/peer-options.ts'
+import { resolveOptions } from '../options/resolve.ts'
+import { given, requireRule } from '../options/rules.ts'
+import type { Peer } from '../peer.ts'
+import { ClusterClock } from './cluster-clock.ts'
+import { MemoryNetwork } from './memory-network.ts'
+import {
+  checkClusterOptions,
+  checkPeerOptions,
+  type TestClusterOptions,
+  type TestPeerOptions,
+} from './options.ts'
+import { startTestPeer, type TestPeer } from './test-peer.ts'
+
+/** How long a wait lasts before it fails. That is a minute of cluster time by default. */
+const waitTimeouts = 12
+
+/** The most peers that `bootstrap.expect` allows. Further voters are promoted afterwards. */
+const maxInitialVoters = 9
+
+/**
+ * Starts a cluster without sockets or disks, and resolves when every peer is ready.
+ *
+ * @throws QuorateError ERR_QUORATE_OPTION
+ */
+export async function createTestCluster(options: TestClusterOptions = {}): Promise<TestCluster> {
+  checkClusterOptions(options)
+  const { size = 3, cluster = 'test', ...shared } = options
+  return await TestCluster.start(size, { cluster, ...shared })
+}
+
+/**
+ * The peers share a clock that follows real time. A method that waits skips that clock ahead, so it
+ * returns in milliseconds even if the cluster needs seconds.
+ */
+export class TestCluster {
+  readonly #options: PeerOptions
+  readonly #sessionTimeoutMs: number
+  readonly #clock = new ClusterClock()
+  readonly #network = new MemoryNetwork(this.#clock)
+  readonly #peers = new Map<Peer, TestPeer>()
+  #isDisposed = false
+
+  private constructor(options: PeerOptions) {
+    this.#options = options
+    this.#sessionTimeoutMs = resolveOptions(options).timing.sessionTimeoutMs
+  }
+
+  /** Use `createTestCluster`, which also checks the options. */
+  static async start(size: number, options: PeerOptions): Promise<TestCluster> {
+    const { voters } = resolveOptions(options)
+    const cluster = new TestCluster({ ...options, voters })
+    const expect = Math.min(size, voters, maxInitialVoters)
+    try {
+      const peers = Array.from({ length: size }, (_, i) =>
+        cluster.#startPeer(i < expect ? { bootstrap: { expect } } : {}),
+      )
+      await cluster.#untilReady(peers)
+      await cluster.leader()
+      return cluster
+    } catch (error) {
+      await cluster.dispose()
+      throw error
+    }
+  }
+
+  /** All peers in the order of their creation, including those that have crashed or stopped. */
+  get peers(): Peer[] {
+    return [...this.#peers.keys()]
+  }
+
+  /** The cluster's clock. Compare `leaseUntil` and a session's `deadline` with this. */
+  now(): number {
+    return this.#clock.now()
+  }
+
+  /** Starts one more peer, and resolves when it is ready. That needs a quorum. */
+  async addPeer(options: TestPeerOptions = {}): Promise<Peer> {
+    checkPeerOptions(options)
+    const peer = this.#startPeer(given(options))
+    await this.#untilReady([peer]).catch(async (error: unknown) => {
+      await this.#find(peer).crash()
+      throw error
+    })
+    return peer
+  }
+
+  /**
+   * Ends a peer as `kill -9` does: it says no goodbye, and the others find its port closed. Its own
+   * signals abort and its pending calls reject, as after `stop`.
+   */
+  async crash(peer: Peer): Promise<void> {
+    await this.#find(peer).crash()
+    await this.#clock.drain()
+  }
+
+  /**
+   * Freezes a peer as SIGSTOP does: it sends, receives and emits nothing. Its clock keeps running,
+   * so `isHeld` and `isLeader` turn false on time, but its session's signal aborts only later.
+   */
+  pause(peer: Peer): void {
+    this.#find(peer).process.pause()
+  }
+
+  resume(peer: Peer): void {
+    const { process } = this.#find(peer)
+    process.resume()
+    this.#network.announce(process)
+  }
+
+  /**
+   * Splits the network. Each argument is one side: a peer, or an array of peers. The peers that are
+   * not named form one more side. Replaces any earlier partition.
+   */
+  partition(...sides: readonly (Peer | readonly Peer[])[]): void {
+    const groups = sides.map((side) => [side].flat().map((peer) => this.#find(peer).process))
+    const named = groups.flat()
+    if (named.length === 0 || new Set(named).size < named.length) {
+      const names = sides.map((side) => [side].flat().map(({ name }) => name))
+      throw optionError('sides', names, 'at least one peer, with each peer on one side only')
+    }
+    this.#network.partition(groups)
+  }
+
+  /** Ends the partition. Paused peers stay paused. */
+  heal(): void {
+    this.#network.partition([])
+  }
+
+  /**
+   * Expires a peer's session, so that it loses its locks and ephemeral keys. Resolves when the peer
+   * has a new session. If the peer cannot get one, because it is paused or cut off, resolves after
+   * two session timeouts. A leader also loses its lease.
+   */
+  async expireSession(peer: Peer): Promise<void> {
+    const { process } = this.#find(peer)
+    if (process.hasEnded) throw stoppedError()
+    const { session } = peer.state
+    const { id } = session
+    process.suspendFor(2 * this.#sessionTimeoutMs)
+    const isRenewed = () => session.id !== id && session.status === 'connected'
+    await this.#skipUntil(isRenewed, 2 * this.#sessionTimeoutMs)
+  }
+
+  /** Lets this many milliseconds pass for the peers. The application's own timers do not move. */
+  async advance(ms: number): Promise<void> {
+    requireRule('ms', ms, Number.isFinite(ms) && ms >= 0, 'milliseconds, 0 or more')
+    await this.#skipUntil(() => false, ms)
+  }
+
+  /**
+   * Advances time until `condition` returns a truthy value, and resolves with that value. Rejects
+   * after twelve session timeouts. The condition must be synchronous; `state.local` has such reads.
+   */
+  async until<T>(condition: () => T): Promise<Exclude<NonNullable<T>, false>> {
+    requireRule('condition', condition, typeof condition === 'function', 'a function')
+    return await this.#expect(`${condition} to hold`, () => {
+      const value = condition()
+      const isPromise = typeof (value as { then?: unknown } | undefined)?.then === 'function'
+      requireRule('condition', condition, !isPromise, 'synchronous; read from peer.state.local')
+      return value
+    })
+  }
+
+  /** Advances time until a running peer leads and all running peers on its side follow it. */
+  leader(): Promise<Peer> {
+    return this.#expect('a leader', () => {
+      const running = [...this.#peers.values()].filter(
+        ({ process }) => !process.hasEnded && !process.isPaused,
+      )
+      const leader = running.find(({ peer }) => peer.isLeader)
+      if (leader === undefined) return undefined
+      const side = running.filter(({ peer }) => this.#network.reaches(leader.process, peer.address))
+      // A leader that was just cut off keeps its lease for a moment, but cannot commit.
+      const { voters } = leader.peer.quorum
+      const present = voters.filter(({ id }) => side.some(({ peer }) => peer.id === id))
+      const isFollowed = side.every(({ peer }) => peer.leader?.id === leader.peer.id)
+      return isFollowed && 2 * present.length > voters.length && leader.peer
+    })
+  }
+
+  /** Ends all peers at once, whatever faults are active, and leaves no timer behind. */
+  async dispose(): Promise<void> {
+    this.#isDisposed = true
+    await Promise.all([...this.#peers.values()].map(({ crash }) => crash()))
+    this.#clock.stop()
+    await this.#clock.drain()
+  }
+
+  async [Symbol.asyncDispose](): Promise<void> {
+    await this.dispose()
+  }
+
+  #startPeer(own: Partial<PeerOptions>): Peer {
+    if (this.#isDisposed) throw stoppedError()
+    const number = this.#peers.size + 1
+    const options = resolveOptions({ ...this.#options, name: `peer-${number}`, ...own })
+    const settings = { number, options, clock: this.#clock, network: this.#network }
+    const started = detached(() => startTestPeer(settings))
+    this.#peers.set(started.peer, started)
+    return started.peer
+  }
+
+  #find(peer: Peer): TestPeer {
+    const found = this.#peers.get(peer)
+    if (found !== undefined) return found
+    throw optionError('peer', peer?.name ?? peer, "one of this cluster's `peers`")
+  }
+
+  async #untilReady(peers: readonly Peer[]): Promise<void> {
+    let isSettled = false
+    const settle = () => {
+      isSettled = true
+    }
+    const ready = Promise.all(peers.map((peer) => peer.ready()))
+    ready.then(settle, settle)
+    await this.#expect('new peers to join', () => isSettled)
+    await ready
+  }
+
+  async #expect<T>(what: string, condition: () => T): Promise<Exclude<NonNullable<T>, false>> {
+    const limitMs = waitTimeouts * this.#sessionTimeoutMs
+    const value = await this.#skipUntil(condition, limitMs)
+    if (value) return value as Exclude<NonNullable<T>, false>
+    const states = [...this.#peers.values()].map(stateOf).join(', ')
+    throw new Error(`waited ${limitMs} ms of cluster time for ${what}; ${states}`)
+  }
+
+  /** Returns the condition's last value. */
+  async #skipUntil<T>(condition: () => T, limitMs: number): Promise<T> {
+    const end = this.#clock.now() + limitMs
+    for (let isLast = false; ; ) {
+      await this.#clock.drain()
+      if (this.#isDisposed) throw stoppedError()
+      const value = condition()
+      if (value || isLast) return value
+      this.#clock.skip(end)
+      isLast = this.#clock.now() >= end
+    }
+  }
+}
+
+function stateOf({ peer, process }: TestPeer): string {
+  if (process.hasEnded) return `${peer.name} has ended`
+  if (process.isPaused) return `${peer.name} is paused`
+  if (peer.isLeader) return `${peer.name} leads`
+  return `${peer.name} ${peer.leader ? `follows ${peer.leader.name}` : 'has no leader'}`
+}

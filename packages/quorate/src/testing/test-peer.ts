@@ -1,0 +1,59 @@
+/** Starts the production `Peer` on in-memory ports, and keeps the means to crash it. */
+import { randomInt, randomUUID } from 'node:crypto'
+import { type Ports, seededRandom } from '@quorate/kernel'
+import type { HostFactory } from '../host/peer-host.ts'
+import { onPorts } from '../host/ports-host.ts'
+import type { ResolvedOptions } from '../options/peer-options.ts'
+import { Peer } from '../peer.ts'
+import type { ClusterClock } from './cluster-clock.ts'
+import type { MemoryNetwork } from './memory-network.ts'
+import { VirtualProcess } from './virtual-process.ts'
+
+export interface TestPeer {
+  readonly peer: Peer
+  readonly process: VirtualProcess
+  /** Ends the peer without a message to the others. Resolves when its pending calls have failed. */
+  readonly crash: () => Promise<void>
+}
+
+export interface TestPeerSettings {
+  /** Counts the cluster's peers from 1. */
+  readonly number: number
+  readonly options: ResolvedOptions
+  readonly clock: ClusterClock
+  readonly network: MemoryNetwork
+}
+
+export function startTestPeer({ number, options, clock, network }: TestPeerSettings): TestPeer {
+  // Ids rank the candidates, so the number comes first to give every run the same ranks.
+  const id = `${String(number).padStart(4, '0')}-${randomUUID()}`
+  const process = new VirtualProcess(id, `peer-${number}.invalid:7000`, clock)
+  const ports: Ports = {
+    id,
+    boot: { counter: 1, nonce: randomUUID().slice(0, 8) },
+    address: process.address,
+    clock: process.clock,
+    random: seededRandom(randomInt(2 ** 32)),
+    // A write finishes only while the process runs, so that a paused sole voter commits nothing.
+    storage: { isDurable: false, write: (_records, done) => process.run(() => done()) },
+    stored: undefined,
+    ...network.portsOf(process),
+  }
+  let kill = () => {}
+  const createHost: HostFactory = (notify) => {
+    const host = onPorts(ports, options)(notify)
+    kill = () => {
+      host.stop()
+      // `stop` waits for this notice. A `fatal` one would run the application's exit handler.
+      notify({ type: 'left' })
+    }
+    return host
+  }
+  const peer = new Peer(createHost, options)
+  const crash = () => {
+    network.end(process)
+    kill()
+    return peer.stop()
+  }
+  return { peer, process, crash }
+}
