@@ -11,6 +11,7 @@ import { MemoryNetwork } from './memory-network.ts'
 import {
   checkClusterOptions,
   checkPeerOptions,
+  errorLogger,
   type TestClusterOptions,
   type TestPeerOptions,
 } from './options.ts'
@@ -29,8 +30,8 @@ const maxInitialVoters = 9
  */
 export async function createTestCluster(options: TestClusterOptions = {}): Promise<TestCluster> {
   checkClusterOptions(options)
-  const { size = 3, cluster = 'test', ...shared } = options
-  return await TestCluster.start(size, { cluster, ...shared })
+  const { size = 3, cluster = 'test', logger = errorLogger, ...shared } = options
+  return await TestCluster.start(size, { cluster, logger, ...shared })
 }
 
 /**

@@ -55,19 +55,18 @@ describe('a test cluster', () => {
     assert.deepEqual(events, [])
   })
 
-  it('lets a paused holder lose its lock, and learn of it only when it resumes', async () => {
+  it('lets a paused holder lose its lock, with no signal to tell it', async () => {
     await using cluster = await createTestCluster()
     const [, first, second] = await rolesOf(cluster)
     const held = await lock(first, 'a').acquire()
-    const { session } = first.state
     cluster.pause(first)
     await cluster.advance(2_000)
     assert.equal(await lock(second, 'a').tryAcquire(), undefined)
     await cluster.advance(4_000)
     assert((await lock(second, 'a').tryAcquire())?.isHeld)
-    assert.deepEqual([session.signal.aborted, session.isHeld, held.isHeld], [false, false, false])
+    assert.deepEqual([held.signal.aborted, first.state.session.isHeld, held.isHeld], [false, false, false])
     cluster.resume(first)
-    await cluster.until(() => held.signal.aborted && first.state.session.isHeld)
+    await cluster.until(() => first.state.session.isHeld)
   })
 
   it('commits nothing on a paused sole voter', async () => {

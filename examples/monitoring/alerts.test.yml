@@ -1,0 +1,142 @@
+# Run with `promtool test rules alerts.test.yml`. Each value is one minute.
+rule_files: [alerts.yml]
+tests:
+  - name: one peer is cut off, and later the quorum is lost
+    input_series:
+      - series: quorate_up{quorate_cluster="orders", quorate_peer="a"}
+        values: 1x20
+      - series: quorate_up{quorate_cluster="orders", quorate_peer="b"}
+        values: 1x20
+      - series: quorate_quorum_available{quorate_cluster="orders", quorate_peer="a"}
+        values: 1x9 0x10
+      - series: quorate_quorum_available{quorate_cluster="orders", quorate_peer="b"}
+        values: 0x20
+    alert_rule_test:
+      - alertname: QuoratePeerCutOff
+        eval_time: 5m
+        exp_alerts:
+          - exp_labels: { severity: warning, quorate_cluster: orders, quorate_peer: b }
+            exp_annotations:
+              summary: "b cannot reach the quorum that other peers have. Check its network."
+      - { alertname: QuorateNoQuorum, eval_time: 5m, exp_alerts: [] }
+      - alertname: QuorateNoQuorum
+        eval_time: 15m
+        exp_alerts:
+          - exp_labels: { severity: critical, quorate_cluster: orders }
+            exp_annotations:
+              summary: "No peer of orders has a quorum. Restore the missing voters, and do not restart the others."
+      - { alertname: QuoratePeerCutOff, eval_time: 15m, exp_alerts: [] }
+  - name: a stopped peer is not also cut off
+    input_series:
+      - series: quorate_up{quorate_cluster="orders", quorate_peer="b"}
+        values: 0x9
+      - series: quorate_quorum_available{quorate_cluster="orders", quorate_peer="a"}
+        values: 1x9
+      - series: quorate_quorum_available{quorate_cluster="orders", quorate_peer="b"}
+        values: 0x9
+    alert_rule_test:
+      - alertname: QuoratePeerStopped
+        eval_time: 5m
+        exp_alerts:
+          - exp_labels: { severity: critical, quorate_cluster: orders, quorate_peer: b }
+            exp_annotations:
+              summary: "b has stopped while its process runs. Read its log, then restart it."
+      - { alertname: QuoratePeerCutOff, eval_time: 5m, exp_alerts: [] }
+  - name: scrapes around a failover show two leaders, but only briefly
+    input_series:
+      - series: quorate_is_leader{quorate_cluster="orders", quorate_peer="a"}
+        values: 1x20
+      - series: quorate_is_leader{quorate_cluster="orders", quorate_peer="b"}
+        values: 0 1 0x7 1x10
+      - series: quorate_voters_missing{quorate_cluster="orders", quorate_peer="a"}
+        values: 0x9 1x10
+      - series: quorate_voters_missing{quorate_cluster="orders", quorate_peer="b"}
+        values: 2x8
+    alert_rule_test:
+      - { alertname: QuorateTwoLeaders, eval_time: 1m, exp_alerts: [] }
+      - alertname: QuorateTwoLeaders
+        eval_time: 18m
+        exp_alerts:
+          - exp_labels: { severity: critical, quorate_cluster: orders }
+            exp_annotations:
+              summary: "Two clusters run under the name orders. Check discovery and bootstrap."
+      - { alertname: QuorateVoterMissing, eval_time: 8m, exp_alerts: [] }
+      - alertname: QuorateVoterMissing
+        eval_time: 18m
+        exp_alerts:
+          - exp_labels: { severity: warning, quorate_cluster: orders }
+            exp_annotations:
+              summary: "The leader of orders is missing a voter. Restore it before another fails."
+  - name: a replica that stands still is behind, and one scraped earlier is not
+    input_series:
+      - series: quorate_log_commit_index{quorate_cluster="orders", quorate_peer="a"}
+        values: 5000+5000x20
+      - series: quorate_log_applied_index{quorate_cluster="orders", quorate_peer="a"}
+        values: 1000+5000x20
+      - series: quorate_log_applied_index{quorate_cluster="orders", quorate_peer="b"}
+        values: 5000x20
+    alert_rule_test:
+      - alertname: QuorateReplicaBehind
+        eval_time: 15m
+        exp_alerts:
+          - exp_labels: { severity: warning, quorate_cluster: orders, quorate_peer: b }
+            exp_annotations:
+              summary: "b is more than two minutes behind the log. Check its load and network."
+  - name: an overloaded cluster
+    input_series:
+      - series: quorate_leader_changes_total{quorate_cluster="orders", quorate_peer="a"}
+        values: 0+1x30
+      - series: quorate_session_expirations_total{quorate_cluster="orders", quorate_peer="a"}
+        values: 0x24 1x5
+      - series: quorate_write_duration_seconds_bucket{quorate_cluster="orders", quorate_peer="a", le="1"}
+        values: 0x30
+      - series: quorate_write_duration_seconds_bucket{quorate_cluster="orders", quorate_peer="a", le="+Inf"}
+        values: 0+9x30
+      - series: quorate_disk_sync_duration_seconds_bucket{quorate_cluster="orders", quorate_peer="a", le="0.5"}
+        values: 0x30
+      - series: quorate_disk_sync_duration_seconds_bucket{quorate_cluster="orders", quorate_peer="a", le="+Inf"}
+        values: 0+9x30
+      - series: quorate_disk_full{quorate_cluster="orders", quorate_peer="a"}
+        values: 1x30
+      - series: quorate_store_size_bytes{quorate_cluster="orders", quorate_peer="a"}
+        values: 90x30
+      - series: quorate_store_limit_bytes{quorate_cluster="orders", quorate_peer="a"}
+        values: 100x30
+    alert_rule_test:
+      - alertname: QuorateFrequentElections
+        eval_time: 30m
+        exp_alerts:
+          - exp_labels: { severity: warning, quorate_cluster: orders }
+            exp_annotations:
+              summary: "The leader of orders keeps changing. Look for blocked event loops and packet loss."
+      - { alertname: QuorateSessionExpired, eval_time: 20m, exp_alerts: [] }
+      - alertname: QuorateSessionExpired
+        eval_time: 30m
+        exp_alerts:
+          - exp_labels: { severity: warning, quorate_cluster: orders, quorate_peer: a }
+            exp_annotations:
+              summary: "a lost its session, with its locks. Look for a pause or a network fault."
+      - alertname: QuorateSlowWrites
+        eval_time: 30m
+        exp_alerts:
+          - exp_labels: { severity: warning, quorate_cluster: orders }
+            exp_annotations:
+              summary: "Writes to orders are slow. Check the voters and their disks."
+      - alertname: QuorateSlowDisk
+        eval_time: 30m
+        exp_alerts:
+          - exp_labels: { severity: warning, quorate_cluster: orders, quorate_peer: a }
+            exp_annotations:
+              summary: "a syncs its disk slowly. Give it a faster or less busy disk."
+      - alertname: QuorateDiskFull
+        eval_time: 30m
+        exp_alerts:
+          - exp_labels: { severity: critical, quorate_cluster: orders, quorate_peer: a }
+            exp_annotations:
+              summary: "The disk of a is full or stalled. Free some space."
+      - alertname: QuorateStoreNearlyFull
+        eval_time: 30m
+        exp_alerts:
+          - exp_labels: { severity: warning, quorate_cluster: orders }
+            exp_annotations:
+              summary: "The store of orders is over 80% full. Delete keys before it refuses writes."

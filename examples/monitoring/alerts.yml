@@ -1,0 +1,79 @@
+# Prometheus alert rules for Quorate. The latency thresholds suit the 'lan' timing.
+groups:
+  - name: quorate
+    rules:
+      - alert: QuorateNoQuorum
+        expr: max by (quorate_cluster) (quorate_quorum_available) == 0
+        for: 1m
+        labels: { severity: critical }
+        annotations:
+          summary: "No peer of {{ $labels.quorate_cluster }} has a quorum. Restore the missing voters, and do not restart the others."
+      - alert: QuoratePeerStopped
+        expr: quorate_up == 0
+        for: 2m
+        labels: { severity: critical }
+        annotations:
+          summary: "{{ $labels.quorate_peer }} has stopped while its process runs. Read its log, then restart it."
+      - alert: QuoratePeerCutOff
+        expr: |
+          quorate_quorum_available == 0 and quorate_up == 1
+          and on (quorate_cluster) quorate_quorum_available == 1
+        for: 2m
+        labels: { severity: warning }
+        annotations:
+          summary: "{{ $labels.quorate_peer }} cannot reach the quorum that other peers have. Check its network."
+      - alert: QuorateTwoLeaders
+        expr: sum by (quorate_cluster) (quorate_is_leader) > 1
+        for: 5m
+        labels: { severity: critical }
+        annotations:
+          summary: "Two clusters run under the name {{ $labels.quorate_cluster }}. Check discovery and bootstrap."
+      - alert: QuorateVoterMissing
+        expr: max by (quorate_cluster) (quorate_voters_missing and quorate_is_leader == 1) > 0
+        for: 5m
+        labels: { severity: warning }
+        annotations:
+          summary: "The leader of {{ $labels.quorate_cluster }} is missing a voter. Restore it before another fails."
+      - alert: QuorateFrequentElections
+        expr: max by (quorate_cluster) (increase(quorate_leader_changes_total[15m])) > 5
+        for: 5m
+        labels: { severity: warning }
+        annotations:
+          summary: "The leader of {{ $labels.quorate_cluster }} keeps changing. Look for blocked event loops and packet loss."
+      - alert: QuorateSessionExpired
+        expr: increase(quorate_session_expirations_total[10m]) > 0
+        labels: { severity: warning }
+        annotations:
+          summary: "{{ $labels.quorate_peer }} lost its session, with its locks. Look for a pause or a network fault."
+      - alert: QuorateReplicaBehind
+        expr: |
+          quorate_log_applied_index
+          < on (quorate_cluster) group_left () max by (quorate_cluster) (quorate_log_commit_index offset 2m)
+        for: 5m
+        labels: { severity: warning }
+        annotations:
+          summary: "{{ $labels.quorate_peer }} is more than two minutes behind the log. Check its load and network."
+      - alert: QuorateSlowWrites
+        expr: histogram_quantile(0.99, sum by (le, quorate_cluster) (rate(quorate_write_duration_seconds_bucket[5m]))) > 0.5
+        for: 10m
+        labels: { severity: warning }
+        annotations:
+          summary: "Writes to {{ $labels.quorate_cluster }} are slow. Check the voters and their disks."
+      - alert: QuorateSlowDisk
+        expr: histogram_quantile(0.99, sum by (le, quorate_cluster, quorate_peer) (rate(quorate_disk_sync_duration_seconds_bucket[5m]))) > 0.25
+        for: 10m
+        labels: { severity: warning }
+        annotations:
+          summary: "{{ $labels.quorate_peer }} syncs its disk slowly. Give it a faster or less busy disk."
+      - alert: QuorateDiskFull
+        expr: quorate_disk_full == 1
+        for: 1m
+        labels: { severity: critical }
+        annotations:
+          summary: "The disk of {{ $labels.quorate_peer }} is full or stalled. Free some space."
+      - alert: QuorateStoreNearlyFull
+        expr: max by (quorate_cluster) (quorate_store_size_bytes / quorate_store_limit_bytes) > 0.8
+        for: 10m
+        labels: { severity: warning }
+        annotations:
+          summary: "The store of {{ $labels.quorate_cluster }} is over 80% full. Delete keys before it refuses writes."
