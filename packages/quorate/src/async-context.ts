@@ -7,10 +7,17 @@
  */
 import { AsyncResource } from 'node:async_hooks'
 
-/** The context in which this module was loaded. Node has no API for an empty one. */
-const root = new AsyncResource('Quorate')
+class Scope extends AsyncResource {
+  /** Tells leak detectors, such as Jest's `--detectOpenHandles`, that this keeps no process alive. */
+  hasRef(): boolean {
+    return false
+  }
+}
 
-const newScope = () => new AsyncResource('Quorate')
+const newScope = () => new Scope('Quorate')
+
+/** The context in which this module was loaded. Node has no API for an empty one. */
+const root = newScope()
 
 /** Calls `work` at once, outside the caller's context. A caller that awaits the result keeps its own. */
 export function detached<T>(work: () => T): T {
