@@ -2,6 +2,7 @@
 rule_files: [alerts.yml]
 tests:
   - name: one peer is cut off, and later the quorum is lost
+    interval: 1m
     input_series:
       - series: quorate_up{quorate_cluster="orders", quorate_peer="a"}
         values: 1x20
@@ -27,6 +28,7 @@ tests:
               summary: "No peer of orders has a quorum. Restore the missing voters, and do not restart the others."
       - { alertname: QuoratePeerCutOff, eval_time: 15m, exp_alerts: [] }
   - name: a stopped peer is not also cut off
+    interval: 1m
     input_series:
       - series: quorate_up{quorate_cluster="orders", quorate_peer="b"}
         values: 0x9
@@ -43,6 +45,7 @@ tests:
               summary: "b has stopped while its process runs. Read its log, then restart it."
       - { alertname: QuoratePeerCutOff, eval_time: 5m, exp_alerts: [] }
   - name: scrapes around a failover show two leaders, but only briefly
+    interval: 1m
     input_series:
       - series: quorate_is_leader{quorate_cluster="orders", quorate_peer="a"}
         values: 1x20
@@ -68,6 +71,7 @@ tests:
             exp_annotations:
               summary: "The leader of orders is missing a voter. Restore it before another fails."
   - name: a replica that stands still is behind, and one scraped earlier is not
+    interval: 1m
     input_series:
       - series: quorate_log_commit_index{quorate_cluster="orders", quorate_peer="a"}
         values: 5000+5000x20
@@ -83,6 +87,7 @@ tests:
             exp_annotations:
               summary: "b is more than two minutes behind the log. Check its load and network."
   - name: an overloaded cluster
+    interval: 1m
     input_series:
       - series: quorate_leader_changes_total{quorate_cluster="orders", quorate_peer="a"}
         values: 0+1x30

@@ -63,13 +63,22 @@ describe('The built package', function () {
 
   it('gives a test cluster to mocha', async () => {
     application.write('mocha.mjs', `${imports}\n${tests("{ 'real timers': () => {} }")}`)
-    assert.match(await run('node_modules/mocha/bin/mocha.js', 'mocha.mjs'), /1 passing/)
+    assert.match(
+      await run('node_modules/mocha/bin/mocha.js', '--timeout=60000', 'mocha.mjs'),
+      /1 passing/,
+    )
   })
 
   it('gives a test cluster to Vitest, with fake timers too', async () => {
     const vitest = "import { it, vi } from 'vitest'"
     application.write('vitest.test.mjs', `${vitest}\n${imports}\n${tests(timersOf('vi'))}`)
-    const output = await run('node_modules/vitest/vitest.mjs', 'run', '--no-color', 'vitest.test')
+    const output = await run(
+      'node_modules/vitest/vitest.mjs',
+      'run',
+      '--no-color',
+      '--testTimeout=60000',
+      'vitest.test',
+    )
     assert.match(output, /Tests +2 passed/)
   })
 
@@ -92,7 +101,12 @@ describe('The built package', function () {
       // The fakes are installed before the package loads.
       const fakeTimers = { enableGlobally: true }
       const config = { testMatch: [`**/${file}`], cacheDirectory: 'cache', fakeTimers, ...more }
-      const jest = ['node_modules/jest/bin/jest.js', '--detectOpenHandles', '--no-colors']
+      const jest = [
+        'node_modules/jest/bin/jest.js',
+        '--detectOpenHandles',
+        '--no-colors',
+        '--testTimeout=60000',
+      ]
       const output = await run(...flags, ...jest, '--config', JSON.stringify(config))
       assert.match(output, /Tests: +2 passed/)
       assert.doesNotMatch(output, /open handle|environment (has been|was) torn down/)

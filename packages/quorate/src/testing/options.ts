@@ -5,7 +5,7 @@ import type { PeerOptions } from '../options/peer-options.ts'
 import { isWhole, requireFields, requireRule } from '../options/rules.ts'
 
 const clusterFields = ['cluster', 'voters', 'election', 'limits', 'timing', 'logger'] as const
-const peerFields = ['name', 'metadata', 'priority', 'logger'] as const
+const peerFields = ['name', 'metadata', 'priority', 'voter', 'logger'] as const
 
 /** All peers share one event loop, and gossip grows faster than their number. */
 const maxSize = 64

@@ -40,7 +40,6 @@ export async function createTestCluster(options: TestClusterOptions = {}): Promi
  */
 export class TestCluster {
   readonly #options: PeerOptions
-  readonly #sessionTimeoutMs: number
   readonly #clock = new ClusterClock()
   readonly #network = new MemoryNetwork(this.#clock)
   readonly #peers = new Map<Peer, TestPeer>()
@@ -48,7 +47,6 @@ export class TestCluster {
 
   private constructor(options: PeerOptions) {
     this.#options = options
-    this.#sessionTimeoutMs = resolveOptions(options).timing.sessionTimeoutMs
   }
 
   /** Use `createTestCluster`, which also checks the options. */
@@ -194,6 +192,11 @@ export class TestCluster {
 
   async [Symbol.asyncDispose](): Promise<void> {
     await this.dispose()
+  }
+
+  /** The longest that any peer runs with, because a test may reconfigure the cluster. */
+  get #sessionTimeoutMs(): number {
+    return Math.max(...this.peers.map((peer) => peer.inspect().settings.timing.sessionTimeoutMs))
   }
 
   #startPeer(own: Partial<PeerOptions>): Peer {

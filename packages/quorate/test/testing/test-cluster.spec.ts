@@ -64,7 +64,10 @@ describe('a test cluster', () => {
     assert.equal(await lock(second, 'a').tryAcquire(), undefined)
     await cluster.advance(4_000)
     assert((await lock(second, 'a').tryAcquire())?.isHeld)
-    assert.deepEqual([held.signal.aborted, first.state.session.isHeld, held.isHeld], [false, false, false])
+    assert.deepEqual(
+      [held.signal.aborted, first.state.session.isHeld, held.isHeld],
+      [false, false, false],
+    )
     cluster.resume(first)
     await cluster.until(() => first.state.session.isHeld)
   })
@@ -131,6 +134,14 @@ describe('a test cluster', () => {
     const added = await cluster.addPeer({ name: 'new' })
     assert.equal(cluster.peers[3]?.name, 'new')
     assert.deepEqual(added.state.local.get('/a')?.value, value)
+  })
+
+  it('adds an observer, which never votes', async () => {
+    await using cluster = await createTestCluster({ size: 2 })
+    const observer = await cluster.addPeer({ voter: false })
+    await cluster.advance(15_000)
+    assert(observer.state.session.isHeld)
+    assert(!observer.inspect().voters.includes(observer.id))
   })
 
   it('does not count a blocked event loop as time', async () => {
