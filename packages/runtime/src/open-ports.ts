@@ -44,11 +44,13 @@ import { AdvertisedName } from './net/advertised-name.ts'
 import { bindError, isInUse } from './net/bind-error.ts'
 import { frameProtocol } from './net/cluster-tag.ts'
 import type { InterfaceTable } from './net/interfaces.ts'
+import { ownHost } from './net/own-host.ts'
 import { isOwnHost, readInterfaces } from './net/system-interfaces.ts'
 import { type PortsOptions, type RuntimeWarning, resolveOptions } from './options.ts'
 import { GossipPort } from './pubsub/pubsub.ts'
 import { memoryStorage } from './storage/memory-storage.ts'
 import { type Disk, openDisk } from './storage/open-disk.ts'
+import { takeOver, takeoverMs } from './takeover.ts'
 import { clearTimeout, setTimeout } from './time/real-time.ts'
 import { ThrottledWarnings } from './warnings.ts'
 
@@ -72,7 +74,8 @@ const closeTimeoutMs = 800
 
 /**
  * Opens the storage, binds the sockets, and creates or loads the identity. No input is delivered
- * and discovery does not start before `open`.
+ * and discovery does not start before `open`. During `pm2 reload`, it first waits for the old
+ * process to release the directory and the port.
  *
  * On failure nothing is left open, so a retry is safe. Throws a `QuorateError` with one of these
  * codes:
@@ -112,6 +115,7 @@ async function openChecked(checked: PortsOptions): Promise<RuntimePorts> {
     transport: { ...transport, showsCrash },
     ways: resolveSources(resolved, interfaces),
     advertisedName,
+    addressAt: addressAt(resolved, interfaces),
     isForwarded: isForwarded(resolved, interfaces),
     counters,
     warn,
@@ -120,10 +124,12 @@ async function openChecked(checked: PortsOptions): Promise<RuntimePorts> {
     pendingConnections: new PendingConnections(counters),
   }
   const { storage } = resolved
-  const disk = storage && (await openDisk({ ...storage, cluster }))
+  const waitMs = takeoverMs(process.env)
+  const disk = storage && (await takeOver(() => openDisk({ ...storage, cluster }), waitMs))
   if (disk?.cut !== undefined) warn('storage')(new Error(disk.cut))
   try {
-    return new SocketPorts({ ...common, disk, ...(await bind(common, disk?.privateKey)) })
+    const bound = await takeOver(() => bind(common, disk?.privateKey), waitMs)
+    return new SocketPorts({ ...common, disk, ...bound })
   } catch (error) {
     await disk?.close()
     throw error
@@ -136,6 +142,8 @@ interface Common {
   readonly transport: Transport
   readonly ways: DiscoverySources
   readonly advertisedName: AdvertisedName | undefined
+  /** Where other peers reach this one, given the port that it has bound. */
+  readonly addressAt: (port: number) => string
   readonly isForwarded: boolean
   readonly counters: Counters
   readonly warn: (source: RuntimeWarning['source']) => (error: Error) => void
@@ -192,7 +200,7 @@ class SocketPorts implements RuntimePorts {
     } = given
     const { cluster, listen, isAlone } = options
     this.id = node.libp2p.peerId.toString()
-    this.address = options.advertise ?? formatAddress(listen.host, datagrams.port)
+    this.address = given.addressAt(datagrams.port)
     this.isForwarded = given.isForwarded
     this.clock = options.clock ?? realClock
     this.boot = { counter: disk?.boot ?? 1, nonce: randomBytes(16).toString('hex') }
@@ -343,6 +351,15 @@ class SocketPorts implements RuntimePorts {
       this.#warn('streams')(error instanceof Error ? error : new Error(String(error)))
     }
   }
+}
+
+function addressAt(
+  { advertise, listen }: PortsOptions,
+  table: InterfaceTable | undefined,
+): Common['addressAt'] {
+  if (advertise !== undefined) return () => advertise
+  const host = ownHost(listen.host, table)
+  return (port) => formatAddress(host, port)
 }
 
 /** Undefined unless `advertise` has a host name. */

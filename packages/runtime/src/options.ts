@@ -8,7 +8,7 @@ import {
   type Secrets,
   type TransportName,
 } from '@quorate/kernel'
-import { canonicalIp, isLoopback, isPlainIp, isUnspecified, loopbackHost } from './net/addresses.ts'
+import { canonicalIp, isLoopback, isPlainIp, loopbackHost } from './net/addresses.ts'
 import { listedAddress, listedRule } from './net/routable.ts'
 import { parseSubnet, subnetRule } from './net/subnets.ts'
 import { mapEntries } from './typed-list.ts'
@@ -25,6 +25,7 @@ export interface PortsOptions {
   /**
    * Where other peers reach this one, if that differs from `listen`: an IP address or host name,
    * and a port. It requires a fixed `listen.port`. A name is resolved when the ports are opened.
+   * Without it, a peer on a wildcard uses the machine's address, if there is one obvious choice.
    */
   readonly advertise?: Address | undefined
   /**
@@ -147,10 +148,7 @@ function resolveSubnet(text: string, index: number): string {
 }
 
 function resolveAdvertise(advertise: Address | undefined, listened: string): Address | undefined {
-  if (advertise !== undefined) return resolveAddress('advertise[0]', advertise, listened)
-  if (!isUnspecified(listened)) return undefined
-  const rule = `[host:port] where others reach this peer, since listen.host is ${listened}`
-  throw optionError('advertise', undefined, rule)
+  return advertise === undefined ? undefined : resolveAddress('advertise[0]', advertise, listened)
 }
 
 /** Validates a peer address, which must be reachable from the listen address. */

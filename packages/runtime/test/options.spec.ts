@@ -53,12 +53,6 @@ describe('options', () => {
     })
   }
 
-  for (const host of ['0.0.0.0', '::', '0:0:0:0:0:0:0:0']) {
-    it(`refuse to listen on ${host} without an address to advertise`, async () => {
-      isAbout(await refusal({ listen: { host, port: 0 }, secret }), 'advertise', undefined)
-    })
-  }
-
   for (const [host, advertise] of [
     ['10.0.0.1', '[fe80::1]:7400'],
     ['::', '10.0.0.1:7400'],
