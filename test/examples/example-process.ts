@@ -2,6 +2,14 @@
 import { type ChildProcess, spawn } from 'node:child_process'
 import { until } from '@quorate/test-support/until'
 
+/** A program that needs variables of its own, or runs on another host. */
+export interface Launch {
+  readonly program: string
+  readonly env: NodeJS.ProcessEnv
+  /** A command that runs Node, such as `ip netns exec NAME`. */
+  readonly prefix?: readonly string[]
+}
+
 export class ExampleProcess {
   output = ''
   exit: { readonly code: number | null; readonly signal: string | null } | undefined
@@ -13,8 +21,15 @@ export class ExampleProcess {
     return new ExampleProcess(`--import=${preload}`, program)
   }
 
-  constructor(program: string, ...words: readonly string[]) {
-    this.#child = spawn(process.execPath, [program, ...words], {
+  constructor(launch: string | Launch, ...words: readonly string[]) {
+    const {
+      program,
+      env,
+      prefix = [],
+    }: Launch = typeof launch === 'string' ? { program: launch, env: {} } : launch
+    const [command = '', ...rest] = [...prefix, process.execPath, program, ...words]
+    this.#child = spawn(command, rest, {
+      env: { ...process.env, ...env },
       detached: true,
       stdio: ['ignore', 'pipe', 'pipe'],
     })
@@ -51,13 +66,13 @@ export class ExampleProcess {
 
   /** Signals the example and all its workers, as Ctrl-C does. */
   signalGroup(signal: NodeJS.Signals): void {
-    process.kill(-this.#pid, signal)
+    process.kill(-this.pid, signal)
   }
 
   /** Whether any process of the group is left. */
   get hasProcesses(): boolean {
     try {
-      process.kill(-this.#pid, 0)
+      process.kill(-this.pid, 0)
       return true
     } catch {
       return false
@@ -73,7 +88,21 @@ export class ExampleProcess {
     }
   }
 
-  get #pid(): number {
+  get pid(): number {
     return this.#child.pid ?? Number.NaN
+  }
+}
+
+/** Returns a function that starts programs, which are killed after each test of the current suite. */
+export function exampleStarter(): (launch: string | Launch, ...words: string[]) => ExampleProcess {
+  const started: ExampleProcess[] = []
+  afterEach(async () => {
+    for (const one of started) one.kill()
+    for (const one of started.splice(0)) await one.ends()
+  })
+  return (launch, ...words) => {
+    const one = new ExampleProcess(launch, ...words)
+    started.push(one)
+    return one
   }
 }

@@ -8,6 +8,7 @@ import { type PeerOptions, portsOptionsOf, type ResolvedOptions } from './option
 import { resolveOptions } from './options/resolve.ts'
 import { Peer } from './peer.ts'
 import { hasOtherMembers } from './status/members.ts'
+import { stopOnSignal } from './stop-on-signal.ts'
 import { inWorker } from './worker/main/worker-host.ts'
 
 /**
@@ -21,14 +22,25 @@ import { inWorker } from './worker/main/worker-host.ts'
 export async function createPeer(options: PeerOptions): Promise<Peer> {
   const resolved = resolveOptions(options)
   // The peer outlives the request that may have created it.
-  return await detached(() => (resolved.worker ? createInWorker(resolved) : createHere(resolved)))
+  return await detached(() => create(resolved))
 }
 
-async function createInWorker(options: ResolvedOptions): Promise<Peer> {
-  return new Peer(await inWorker(options), options)
+async function create(options: ResolvedOptions): Promise<Peer> {
+  const signalStop = options.stopOnSignal ? stopOnSignal() : undefined
+  const onEnded = signalStop?.ended
+  try {
+    const peer = options.worker
+      ? new Peer(await inWorker(options), { ...options, onEnded })
+      : await createHere(options, onEnded)
+    signalStop?.started(peer)
+    return peer
+  } catch (error) {
+    signalStop?.ended()
+    throw error
+  }
 }
 
-async function createHere(options: ResolvedOptions): Promise<Peer> {
+async function createHere(options: ResolvedOptions, onEnded?: () => void): Promise<Peer> {
   // The peer itself never holds the secret: the ports keep it.
   const { secret, ...resolved } = options
   const { cluster, logger } = resolved
@@ -46,7 +58,7 @@ async function createHere(options: ResolvedOptions): Promise<Peer> {
   })
   const name = resolved.name ?? defaultName(ports.id)
   try {
-    peer = new Peer(onPorts(ports, { ...resolved, name }), resolved)
+    peer = new Peer(onPorts(ports, { ...resolved, name }), { ...resolved, onEnded })
     return peer
   } catch (error) {
     await ports.close()

@@ -1,0 +1,178 @@
+/**
+ * The option `stopOnSignal`: stops this process's peers on SIGTERM and SIGINT.
+ *
+ * A signal listener removes Node's default of ending the process. So once the peers have stopped,
+ * this module sends the signal again without its listener, and the process ends as it would have.
+ * If the application listens for that signal itself, the application decides when to exit.
+ */
+import { constants } from 'node:os'
+import { isMainThread } from 'node:worker_threads'
+import { optionError } from '@quorate/kernel'
+import { clockFrom, performanceOrigin } from '@quorate/runtime'
+
+type Signal = 'SIGTERM' | 'SIGINT'
+
+const signals: readonly Signal[] = ['SIGTERM', 'SIGINT']
+
+/** One Ctrl-C can arrive twice: from the terminal, and forwarded by a parent such as npm. */
+const duplicateMs = 1_000
+
+/** Linux does not deliver an unhandled signal to a container's first process, which must exit. */
+const deliveryMs = 100
+
+/** The errors with which a stopping peer rejects calls and aborts the signals of what it held. */
+const stopCodes: readonly unknown[] = [
+  'ERR_QUORATE_STOPPED',
+  'ERR_QUORATE_SESSION_OVER',
+  'ERR_QUORATE_LEADERSHIP_LOST',
+]
+
+/** One peer's registration. It begins before the peer exists, so that no signal is missed. */
+export interface SignalStop {
+  /** Hands over the peer, and stops it at once if a signal has already arrived. */
+  readonly started: (peer: Stoppable) => void
+  /** Reports that the peer has stopped or failed to start. */
+  readonly ended: () => void
+}
+
+interface Stoppable {
+  readonly stop: () => Promise<void>
+}
+
+interface Entry {
+  peer: Stoppable | undefined
+  isSignalled: boolean
+}
+
+/** @throws QuorateError ERR_QUORATE_OPTION outside the main thread, which alone receives signals. */
+export function stopOnSignal(): SignalStop {
+  if (!isMainThread) {
+    const rule = 'false in a worker thread of the application, which receives no signals'
+    throw optionError('stopOnSignal', true, rule)
+  }
+  // Copies of this package share one listener, or each would take the other's for the application's.
+  const shared = globalThis as Record<symbol, SignalStops | undefined>
+  const key = Symbol.for('quorate.stopOnSignal')
+  shared[key] ??= new SignalStops()
+  return shared[key].add()
+}
+
+class SignalStops {
+  readonly #clock = clockFrom(performanceOrigin())
+  readonly #entries = new Set<Entry>()
+  /** When the signal arrived for which peers are now stopping. */
+  #stoppingSince: number | undefined
+  /** The signal that ends the process after that. Undefined if the application ends it. */
+  #exitSignal: Signal | undefined
+  #isListening = false
+
+  add(): SignalStop {
+    const entry: Entry = { peer: undefined, isSignalled: this.#stoppingSince !== undefined }
+    this.#entries.add(entry)
+    this.#listen(true)
+    return {
+      started: (peer) => {
+        entry.peer = peer
+        if (entry.isSignalled) peer.stop().catch(() => {})
+      },
+      ended: () => {
+        this.#entries.delete(entry)
+        this.#listen(this.#entries.size > 0 || this.#stoppingSince !== undefined)
+      },
+    }
+  }
+
+  #listen(listens: boolean): void {
+    if (listens === this.#isListening) return
+    this.#isListening = listens
+    for (const signal of signals) {
+      // Run first, while the application's `once` listeners can still be counted.
+      if (listens) process.prependListener(signal, this.#listeners[signal])
+      else process.off(signal, this.#listeners[signal])
+    }
+  }
+
+  readonly #listeners: Record<Signal, () => void> = {
+    SIGTERM: () => this.#onSignal('SIGTERM'),
+    SIGINT: () => this.#onSignal('SIGINT'),
+  }
+
+  #onSignal(signal: Signal): void {
+    const isUnhandled = process.listenerCount(signal) - exitHookListeners() <= 1
+    const now = this.#clock.now()
+    if (this.#stoppingSince === undefined) {
+      this.#stoppingSince = now
+      this.#exitSignal = isUnhandled ? signal : undefined
+      void this.#stopAll()
+    } else if (isUnhandled && this.#exitSignal === undefined) {
+      // The application's handler has finished, removed itself and sent the signal again.
+      this.#exitSignal = signal
+    } else if (isUnhandled && now - this.#stoppingSince >= duplicateMs) {
+      this.#exit(signal)
+    }
+  }
+
+  async #stopAll(): Promise<void> {
+    process.off('uncaughtException', ignoreStopError).on('uncaughtException', ignoreStopError)
+    for (const entry of this.#entries) entry.isSignalled = true
+    // A peer that is still opening holds nothing, so the exit does not wait for it. It may finish
+    // opening while the others stop, which is why this repeats.
+    for (let peers = this.#takePeers(); peers.length > 0; peers = this.#takePeers()) {
+      await Promise.allSettled(peers.map((peer) => peer.stop()))
+      // Let the application's code that awaited the peers run before the exit.
+      await new Promise<void>((resolve) => this.#clock.soon(resolve))
+    }
+    this.#stoppingSince = undefined
+    if (this.#exitSignal === undefined) this.#listen(this.#entries.size > 0)
+    else this.#exit(this.#exitSignal)
+  }
+
+  #takePeers(): Stoppable[] {
+    const peers = [...this.#entries].flatMap(({ peer }) => peer ?? [])
+    for (const entry of this.#entries) entry.peer = undefined
+    return peers
+  }
+
+  #exit(signal: Signal): void {
+    this.#listen(false)
+    const exit = () => process.exit(128 + constants.signals[signal])
+    this.#clock.setTimer(this.#clock.now() + deliveryMs, exit)
+    process.kill(process.pid, signal)
+  }
+}
+
+/**
+ * Counts the listeners of the package `signal-exit`, versions 3 and 4, which many libraries load. It
+ * ends the process only if no other listener exists, so it is not a handler of the application.
+ */
+function exitHookListeners(): number {
+  const emitters = [
+    Reflect.get(process, '__signal_exit_emitter__'),
+    Reflect.get(globalThis, Symbol.for('signal-exit emitter')),
+  ]
+  return emitters.reduce((sum, emitter) => sum + (Number(emitter?.count) || 0), 0)
+}
+
+/**
+ * Stopping rejects a pending `await peer.ready()` and aborts work under a lock. If the application
+ * does not catch that, Node would end the process as a crash, before the peers have left. Any other
+ * error keeps its usual effect.
+ */
+function ignoreStopError(error: unknown): void {
+  if (isCausedByStop(error) || process.listenerCount('uncaughtException') > 1) return
+  process.off('uncaughtException', ignoreStopError)
+  process.nextTick(() => {
+    throw error
+  })
+}
+
+function isCausedByStop(error: unknown): boolean {
+  const chain = new Set([error])
+  // Iterating over a set also visits what is added meanwhile, and a cycle ends.
+  for (const link of chain) {
+    const { code, cause } = Object(link)
+    if (stopCodes.includes(code)) return true
+    if (cause !== undefined) chain.add(cause)
+  }
+  return false
+}
