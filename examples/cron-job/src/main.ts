@@ -1,0 +1,16 @@
+/** Every replica runs this file. Each occurrence of the job runs on only one of them. */
+import { createPeer } from 'quorate'
+import { scheduler } from 'quorate/recipes'
+
+const cluster = process.env.CLUSTER ?? 'cron-job'
+const peer = await createPeer({ cluster, bootstrap: 'auto', stopOnSignal: true })
+await peer.ready()
+
+scheduler(peer, 'report', {
+  // Six fields start with seconds. '30 2 * * *' would be 02:30 UTC every day.
+  schedule: '* * * * * *',
+  // After a failover, run the latest missed occurrence late.
+  catchUp: 'last',
+  run: ({ at }) => console.log(`report for ${at.toISOString()}`),
+})
+console.log(`${peer.name} is ready`)

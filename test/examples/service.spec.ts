@@ -1,0 +1,121 @@
+/**
+ * Runs examples/service as its manifests say, without Docker or Kubernetes. Each replica is process 1
+ * of its own namespaces, and a hosts file stands in for the DNS server.
+ */
+import assert from 'node:assert/strict'
+import { execFile } from 'node:child_process'
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { promisify } from 'node:util'
+import { until } from '@quorate/test-support/until'
+import { type ExampleProcess, exampleStarter } from './example-process.ts'
+import { hostsForSuite } from './hosts.ts'
+import {
+  type Container,
+  composeContainer,
+  imageProgram,
+  podContainer,
+} from './service-manifests.ts'
+
+describe('examples/service', function () {
+  this.timeout(120_000)
+  const start = exampleStarter()
+  const network = hostsForSuite(6)
+  let folder: string
+  let container: Container
+
+  beforeEach(() => {
+    folder = mkdtempSync(join(tmpdir(), 'quorate-service-'))
+  })
+
+  afterEach(() => rmSync(folder, { recursive: true, force: true }))
+
+  function list(...hosts: readonly number[]): void {
+    const lines = hosts.map((host) => `${network().addressOf(host)} ${container.listName}\n`)
+    // Overwrite in place, with a constant length, so that no lookup sees an empty file.
+    writeFileSync(join(folder, 'hosts'), '', { flag: 'a' })
+    writeFileSync(join(folder, 'hosts'), lines.join('').padEnd(1_024, '\n'), { flag: 'r+' })
+  }
+
+  function startOn(host: number, volume = host): ExampleProcess {
+    // A hosts file does not lag, so only this value differs from the manifest's.
+    const env: NodeJS.ProcessEnv = { ...container.env, PEERS_LAG_MS: '1000', RESOLV_MULTI: 'on' }
+    if (container.mountPath !== undefined) {
+      assert.ok(env.DATA_DIRECTORY?.startsWith(`${container.mountPath}/`))
+      env.DATA_DIRECTORY = join(folder, `volume-${volume}`, env.DATA_DIRECTORY ?? '')
+    }
+    const mount = ['sh', '-c', 'mount --bind "$0" /etc/hosts && exec "$@"', join(folder, 'hosts')]
+    const prefix = [...network().enter(host), 'unshare', '--mount', '--pid', '--fork', ...mount]
+    return start({ program: imageProgram(), env, prefix })
+  }
+
+  async function request(host: number, method: string, path = ''): Promise<string> {
+    const url = `http://${network().addressOf(host)}:${container.httpPort}${path}`
+    const code = `const response = await fetch('${url}', { method: '${method}' })
+      console.log(String(response.status), await response.text())`
+    const [command = '', ...words] = [...network().enter(host), process.execPath, '--eval', code]
+    return (await promisify(execFile)(command, words)).stdout.trim()
+  }
+
+  async function isReady(host: number, replica: ExampleProcess): Promise<void> {
+    await replica.prints(`is ready at ${network().addressOf(host)}:7400`)
+    const probe = async () => (await request(host, 'GET', container.readyPath)) === '200'
+    await until('the readiness probe passes', probe)
+  }
+
+  async function startAll(first: number): Promise<ExampleProcess[]> {
+    const hosts = Array.from({ length: container.replicas }, (_, i) => first + i)
+    list(...hosts)
+    const replicas = hosts.map((host, i) => startOn(host, i + 1))
+    for (const [i, replica] of replicas.entries()) await isReady(first + i, replica)
+    return replicas
+  }
+
+  /** Signals the container's first process, which is the child of `unshare`. */
+  function terminate({ pid }: ExampleProcess): void {
+    process.kill(Number(readFileSync(`/proc/${pid}/task/${pid}/children`, 'utf8')), 'SIGTERM')
+  }
+
+  it('Compose: three replicas share one sequence', async () => {
+    container = composeContainer()
+    await startAll(1)
+    for (const host of [1, 2, 3])
+      assert.equal(await request(host, 'POST', '/orders'), `200 ${host}`)
+  })
+
+  it('Deployment: a rolling update keeps the state, and each old pod exits on SIGTERM', async () => {
+    container = podContainer('deployment.yaml')
+    const old = await startAll(1)
+    for (const [i, replica] of old.entries()) {
+      assert.equal(await request(i + 1, 'POST', '/orders'), `200 ${i + 1}`)
+      list(i + 1, i + 2, i + 3, i + 4)
+      await isReady(i + 4, startOn(i + 4))
+      terminate(replica)
+      assert.deepEqual(await replica.ends(), { code: 143, signal: null }, replica.output)
+      list(i + 2, i + 3, i + 4)
+    }
+    assert.equal(await request(6, 'POST', '/orders'), '200 4')
+  })
+
+  it('StatefulSet: the state survives the loss of all pods, which return at new addresses', async () => {
+    container = podContainer('statefulset.yaml')
+    const old = await startAll(1)
+    assert.equal(await request(1, 'POST', '/orders'), '200 1')
+    for (const replica of old) replica.kill()
+    for (const replica of old) await replica.ends()
+    await startAll(4)
+    assert.equal(await request(5, 'POST', '/orders'), '200 2')
+  })
+
+  it('a pod that waits for the others is live but not ready, and exits on SIGTERM', async () => {
+    container = podContainer('deployment.yaml')
+    list()
+    const replica = startOn(1)
+    await replica.prints('listening')
+    assert.equal(await request(1, 'GET', container.livePath), '200')
+    assert.equal(await request(1, 'GET', container.readyPath), '503')
+    terminate(replica)
+    assert.deepEqual(await replica.ends(), { code: 143, signal: null }, replica.output)
+  })
+})
