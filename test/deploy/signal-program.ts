@@ -26,7 +26,10 @@ if (hasExitHook) {
 if (handler !== undefined) {
   process.once('SIGTERM', async () => {
     if (handler === 'throws') throw new Error('a bug in the handler')
-    if (handler === 'sends the signal again') return process.kill(process.pid, 'SIGTERM')
+    if (handler === 'sends the signal again') {
+      process.kill(process.pid, 'SIGTERM')
+      return
+    }
     await Promise.all(peers.map((peer) => peer.stop()))
     // The application still runs after its peers have stopped.
     await sleep(300)
