@@ -66,7 +66,7 @@ describe('pm2 in cluster mode', function () {
   it('reloads with wait_ready, one at a time, and keeps the quorum and the data', async () => {
     await start({ instances: 3, wait_ready: true }, { EXPECT: 3 })
     await haveWritten(3)
-    await pm2.run('reload', 'app', '--parallel', '1')
+    await pm2.run(['reload', 'app'], { PM2_CONCURRENT_ACTIONS: '1' })
     await haveWritten(6)
     assertTakenOver(3)
     assert.deepEqual(factsOf('quorum:lost'), [])
@@ -75,7 +75,7 @@ describe('pm2 in cluster mode', function () {
   it("reloads with pm2's defaults, two at a time, and keeps the data", async () => {
     await start({ instances: 3 }, { EXPECT: 3 })
     await haveWritten(3)
-    await pm2.run('reload', 'app')
+    await pm2.run(['reload', 'app'])
     await haveWritten(6)
     assertTakenOver(3)
   })

@@ -21,8 +21,8 @@ export class Pm2 {
     PM2_NO_INTERACTION: 'true',
   }
 
-  async run(...words: readonly string[]): Promise<void> {
-    const options = { env: this.#env, cwd: this.home }
+  async run(words: readonly string[], env: NodeJS.ProcessEnv = {}): Promise<void> {
+    const options = { env: { ...this.#env, ...env }, cwd: this.home }
     await promisify(execFile)(process.execPath, [program, ...words], options)
   }
 
@@ -30,7 +30,7 @@ export class Pm2 {
   async start(app: object): Promise<void> {
     const file = join(this.home, 'ecosystem.json')
     writeFileSync(file, JSON.stringify({ apps: [app] }))
-    await this.run('start', file)
+    await this.run(['start', file])
   }
 
   /** Kills the daemon and its applications, which share a process group, and removes their files. */
