@@ -10,6 +10,7 @@
 import type { Election, ElectionEffect, Founding, FoundingEffect } from '@quorate/election'
 import {
   type Address,
+  assert,
   earliest,
   type Instant,
   isDue,
@@ -21,15 +22,21 @@ import {
 } from '@quorate/kernel'
 import type { Member, Membership, MembershipEffect, MembershipInput } from '@quorate/membership'
 import {
+  type Configuration,
   claimsLeadership,
   defaultLimits,
   epochOf,
+  features,
   type Limits,
   type ReplicatedState,
   type SessionStatus,
   type StateEffect,
   WatchHub,
 } from '@quorate/replicated-state'
+import { Admin } from './admin/admin.ts'
+import { CurrentSettings, isReconfigured, type SettingsView } from './admin/current-settings.ts'
+import { featureBits } from './admin/feature-support.ts'
+import { AutoBootstrap } from './auto/auto-bootstrap.ts'
 import { Autopilot } from './autopilot/autopilot.ts'
 import { Connections } from './connections/connections.ts'
 import type { ClusterEffect, ClusterInput, ClusterOptions } from './contract.ts'
@@ -50,8 +57,9 @@ import {
   type BootstrapRefusal,
   bootstrapRefusal,
   encodeSettings,
-  settingsRefusal,
+  recoveredSettings,
 } from './settings.ts'
+import { isCensus } from './wire/census.ts'
 import type { Detour } from './wire/generated/frame.js'
 
 export class Cluster implements Machine<ClusterInput, ClusterEffect> {
@@ -61,11 +69,10 @@ export class Cluster implements Machine<ClusterInput, ClusterEffect> {
   readonly state: ReplicatedState
   readonly standing: LocalStatus
   readonly watches: WatchHub
-  /**
-   * The limits on this peer's operations. It does not take part in a cluster with different limits.
-   */
-  readonly limits: Limits
+  readonly #current: CurrentSettings
+  readonly #admin: Admin
   readonly #founding: Founding | undefined
+  readonly #auto: AutoBootstrap
   readonly #autopilot: Autopilot
   readonly #rebootstrapGuard: RebootstrapGuard
   readonly #connections: Connections
@@ -78,28 +85,45 @@ export class Cluster implements Machine<ClusterInput, ClusterEffect> {
   /** Only at a peer that may bootstrap with others, and only until it has a log. */
   #guard: BootstrapGuard | undefined
   #shutdown: Shutdown | undefined
+  /** Whether the watches still hold the history of an abandoned cluster. */
+  #hasAbandoned = false
 
   constructor(ports: Ports, options: ClusterOptions) {
     const { id, boot, isForwarded = false } = ports
     this.id = id
     this.#bootCounter = boot.counter
     const { isDurable } = ports.storage
-    const { timing, algorithm = 'bully', bootstrap, voters = 5, limits = defaultLimits } = options
-    this.limits = limits
-    this.#settings = encodeSettings({ timing, algorithm, voters, isDurable, limits })
+    const { algorithm = 'bully', bootstrap, voters = 5, limits = defaultLimits } = options
+    const isAuto = bootstrap === 'auto'
+    const expect = isAuto ? undefined : bootstrap?.expect
+    const { features: supported = features, adoptsSettings: alwaysAdopts = isAuto } = options
+    assert(!isAuto || ports.list !== undefined, "bootstrap 'auto' needs a list of replicas")
+    const isObserver = options.voter === false
+    assert(!isObserver || bootstrap === undefined, 'an observer does not bootstrap')
+    const given = { timing: options.timing, limits }
+    this.#settings = encodeSettings({ ...given, algorithm, voters, isDurable })
+    const rules = { supported, alwaysAdopts, isObserver }
+    this.#current = new CurrentSettings({ id, own: this.#settings, ...given, ...rules })
+    const { timing } = this.#current
     this.#timing = timing
     this.#syncTime = new SyncTime(timing.stickinessMs / 2)
-    const { membership, election, state, founding } = createMachines(ports, options, this.#settings)
+    const { membership, election, state, founding } = createMachines(
+      ports,
+      { ...options, timing },
+      this.#settings,
+    )
     this.membership = membership
     this.election = election
     this.state = state
     this.#founding = founding
+    this.#current.isRestored = state.configuration !== undefined
     this.watches = new WatchHub({ revision: this.state.tree.revision })
     this.#nameCluster()
     const { transport = 'tcp', priority = 0, allow } = options
     const own = { transport, isDurable, priority, isForwarded, boot: boot.counter }
     const admits = (peer: PeerId) => allow === undefined || allow.includes(peer)
-    this.standing = new LocalStatus(id, bootstrap?.expect, own, admits)
+    const abilities = { featureBits: featureBits(supported), isObserver, isAuto }
+    this.standing = new LocalStatus(id, expect, { ...own, ...abilities }, admits)
     this.#connections = new Connections({
       id,
       timing,
@@ -115,13 +139,34 @@ export class Cluster implements Machine<ClusterInput, ClusterEffect> {
     const hasCrashed = (peer: PeerId) => connections.hasCrashed(peer)
     const shared = { id, timing, membership, election, state, standing: status, hasCrashed }
     this.#autopilot = new Autopilot({ ...shared, links: connections })
+    this.#admin = new Admin({ ...shared, context: this.#context }, connections, boot.nonce)
     this.#rebootstrapGuard = new RebootstrapGuard({
       ...shared,
       looksAround: options.looksAround !== false,
     })
-    if (ports.prober !== undefined && (bootstrap?.expect ?? 1) > 1) {
+    const { address, random, list, storage } = ports
+    this.#auto = new AutoBootstrap({
+      ...shared,
+      ports: { id, address, boot, random, list, storage },
+      name: options.cluster,
+      mode: isAuto ? 'auto' : expect === undefined ? 'join' : 'expect',
+      settings: this.#settings,
+      maxSessionTimeoutMs: () => this.settings.maxSessionTimeoutMs,
+      context: this.#context,
+    })
+    if (ports.prober !== undefined && (expect ?? 1) > 1) {
       this.#guard = new BootstrapGuard({ address: ports.address, cluster: options.cluster, timing })
     }
+  }
+
+  /** The settings that this peer runs with: the cluster's, or its own until it has a log. */
+  get settings(): SettingsView {
+    return this.#current.view(this.state.appliedConfiguration?.configuration)
+  }
+
+  /** The limits on this peer's operations. */
+  get limits(): Limits {
+    return this.settings.limits
   }
 
   get clusterId(): string | undefined {
@@ -137,6 +182,16 @@ export class Cluster implements Machine<ClusterInput, ClusterEffect> {
     return this.#guard?.unanswered ?? []
   }
 
+  /** When this peer's lease and session end at the latest, because it may have been delisted. */
+  get holdsUntil(): Instant {
+    return this.#auto.holdsUntil
+  }
+
+  /** What `bootstrap: 'auto'` is waiting for; undefined if nothing. */
+  get waitReason(): string | undefined {
+    return this.#auto.waitReason
+  }
+
   /** Whether there is a live member that this peer could open a link to. */
   get canMeetAnybody(): boolean {
     return this.standing.canMeetAnybody(this.membership.members())
@@ -148,11 +203,16 @@ export class Cluster implements Machine<ClusterInput, ClusterEffect> {
   }
 
   step(input: ClusterInput, now: Instant): readonly ClusterEffect[] {
+    this.#auto.begin(now)
+    this.#drain(now)
     this.#on(input, now)
+    this.#drain(now)
+    this.#auto.work()
     this.#drain(now)
     this.#context.toAll(this.#autopilot.work(now, this.#shutdown !== undefined))
     this.#context.toAll(this.#rebootstrapGuard.work())
     this.#drain(now)
+    this.#administer(now)
     this.#advanceShutdown(now)
     return this.#context.take()
   }
@@ -166,6 +226,9 @@ export class Cluster implements Machine<ClusterInput, ClusterEffect> {
       this.#connections.deadline(),
       this.#shutdown?.deadline(),
       this.#autopilot.deadline(),
+      this.#auto.deadline,
+      this.#admin.deadline(),
+      this.#current.deadline,
       this.#rebootstrapGuard.deadline,
       this.#guard?.deadline,
     )
@@ -181,6 +244,7 @@ export class Cluster implements Machine<ClusterInput, ClusterEffect> {
         return this.#onTick(now)
       case 'resumed':
         this.#context.mark('suspension-noticed')
+        this.#auto.resumed(input.lostMs)
         this.#context.to('election', { type: 'resumed' })
         return this.#context.to('state', input)
       case 'flush':
@@ -193,7 +257,10 @@ export class Cluster implements Machine<ClusterInput, ClusterEffect> {
       case 'looking-up':
         this.#rebootstrapGuard.lookUp(input.isOver, now)
         return this.#updateStatus(now)
+      case 'listed':
+        return this.#auto.onReading(input)
       case 'datagram':
+        if (isCensus(input.bytes)) return this.#auto.onDatagram(input.from, input.bytes)
         return this.#onMembershipMessage(input, now)
       case 'discovered':
         if (this.#guard?.add(input.address, now) === true) this.#updateStatus(now)
@@ -220,6 +287,11 @@ export class Cluster implements Machine<ClusterInput, ClusterEffect> {
       case 'set-seats':
       case 'withdraw-seats':
         return this.#context.to('state', input)
+      case 'change-settings':
+      case 'ask-recovery':
+      case 'withdraw-request':
+      case 'answer-recovery':
+        return this.#admin.on(input, now)
       case 'transfer':
         return this.#context.to('election', input)
       case 'recover':
@@ -227,6 +299,7 @@ export class Cluster implements Machine<ClusterInput, ClusterEffect> {
       case 'leave':
         this.#shutdown ??= new Shutdown(now, { timing: this.#timing, retires: input.retires })
         this.standing.isRetiring = input.retires
+        this.#auto.stop()
         return this.#updateStatus(now)
       default:
         return unreachable(input)
@@ -244,6 +317,7 @@ export class Cluster implements Machine<ClusterInput, ClusterEffect> {
   #onProbed(probed: Extract<ClusterInput, { type: 'probed' }>, now: Instant): void {
     const { address, result } = probed
     this.#guard?.onProbed(probed, now)
+    this.#auto.onProbed(probed)
     // Membership may have given the address up, or may know it only from gossip.
     if (result === 'peer') this.#context.to('membership', { type: 'discovered', address })
     this.#updateStatus(now)
@@ -271,7 +345,9 @@ export class Cluster implements Machine<ClusterInput, ClusterEffect> {
   #onRecover(foundingId: string): void {
     if (this.election.leader !== undefined || this.state.configuration === undefined) return
     this.#context.mark('cluster-recovered')
-    this.#context.to('state', { type: 'recover', foundingId, settings: this.#settings })
+    const settings = recoveredSettings(this.#settings, this.state.configuration.settings)
+    this.#context.to('state', { type: 'recover', foundingId, settings })
+    this.#auto.onForcedRecovery()
   }
 
   /** Ticks every machine whose deadline has passed. An early tick would do nothing. */
@@ -322,6 +398,9 @@ export class Cluster implements Machine<ClusterInput, ClusterEffect> {
         case 'earlier-boot':
         case 'known-boot':
           this.#connections.onBoot(from, inbound)
+          break
+        case 'admin':
+          this.#admin.onMessage(from, inbound.bytes, now)
           break
         case 'detour':
           this.#onRelayed(from, inbound.message, now)
@@ -397,6 +476,7 @@ export class Cluster implements Machine<ClusterInput, ClusterEffect> {
     const { member } = effect
     if (member.id === this.id) return
     this.#autopilot.onMember(member, now)
+    this.#auto.onMember(member)
     const isAlive = member.status === 'alive' || member.status === 'suspect'
     this.#context.to('election', { type: isAlive ? 'alive' : 'not-alive', peer: member.id })
     if (member.status === 'dead') this.#connections.recheck(member.id)
@@ -462,6 +542,8 @@ export class Cluster implements Machine<ClusterInput, ClusterEffect> {
     const { configuration, hasBegun } = this.state
     if (configuration === undefined || !hasBegun) return
     this.watches.joined(configuration.foundingId, epochOf(configuration))
+    if (this.#hasAbandoned) this.watches.installed(0)
+    this.#hasAbandoned = false
   }
 
   #onStateEffects(effects: readonly StateEffect[], now: Instant): void {
@@ -471,9 +553,15 @@ export class Cluster implements Machine<ClusterInput, ClusterEffect> {
       if (effect.type === 'applied') this.watches.applied(effect.batch)
       else if (effect.type === 'installed') this.watches.installed(effect.revision)
       else if (effect.type === 'configuration') this.#onConfiguration(effect, now)
+      else if (effect.type === 'abandoned') this.#onAbandoned(now)
       else if (effect.type === 'learners') this.#onLearners(effect.learners, now)
       else if (effect.type === 'session') this.#onSession(effect.status, now)
     }
+  }
+
+  #onAbandoned(now: Instant): void {
+    this.#hasAbandoned = true
+    this.#updateStatus(now)
   }
 
   #onLearners(learners: LocalStatus['learners'], now: Instant): void {
@@ -482,24 +570,46 @@ export class Cluster implements Machine<ClusterInput, ClusterEffect> {
   }
 
   #onSession(status: SessionStatus, now: Instant): void {
+    if (status === 'opened') this.#auto.onSessionOpened()
     if (status === 'closed' || status === 'expired') this.#shutdown?.closed(now)
   }
 
   #onConfiguration(effect: Extract<StateEffect, { type: 'configuration' }>, now: Instant): void {
-    const { voters, settings } = effect.configuration
-    const error = settingsRefusal(this.#settings, settings)
-    if (error !== undefined) {
-      this.#context.push({ type: 'fatal', error })
-      return
-    }
+    const { voters } = effect.configuration
+    if (!this.#acceptSettings(effect.configuration, now)) return
+    this.#auto.onConfiguration(effect.configuration)
     this.#autopilot.onVoters(voters, now)
     // A voter must know its own log position before it campaigns.
     this.#context.to('election', { type: 'position', last: this.state.log.last })
     this.#context.toAll(this.#autopilot.newPriorities())
     this.#context.to('election', { type: 'voters', voters })
-    if (this.#shutdown === undefined) this.#context.to('state', { type: 'open-session' })
+    const wantsSession = this.#shutdown === undefined && this.#auto.mayHold
+    if (wantsSession) this.#context.to('state', { type: 'open-session' })
     this.#context.push(effect)
     this.#updateStatus(now)
+  }
+
+  /** Switches to the configuration's settings. Returns false if this peer may not, or not yet. */
+  #acceptSettings(configuration: Configuration, now: Instant): boolean {
+    const verdict = this.#current.review(configuration, this.membership.members(), now)
+    if (verdict.type === 'refused') this.#context.push({ type: 'fatal', error: verdict.error })
+    if (verdict.type !== 'accepted') return false
+    const { agreed, difference } = verdict
+    this.standing.reconfiguredTimeoutMs = isReconfigured(agreed) ? agreed.maxSessionTimeoutMs : 0
+    this.#context.to('election', { type: 'settings', algorithm: agreed.algorithm })
+    if (verdict.isRetimed) this.#context.to('membership', { type: 'timing', timing: agreed.timing })
+    if (difference !== undefined) this.#context.push({ type: 'settings-adopted', difference })
+    return true
+  }
+
+  /** Reviews undecided settings again, and advances the administrative requests. */
+  #administer(now: Instant): void {
+    const { configuration } = this.state
+    if (this.#current.deadline !== undefined && configuration !== undefined) {
+      this.#onConfiguration({ type: 'configuration', configuration }, now)
+    }
+    this.#admin.work(now)
+    this.#drain(now)
   }
 
   #advanceShutdown(now: Instant): void {

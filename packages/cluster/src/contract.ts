@@ -2,6 +2,7 @@
 import type { Algorithm, ElectionEffect, ElectionInput, FoundingInput } from '@quorate/election'
 import type {
   Address,
+  Instant,
   NetworkInput,
   PeerId,
   StorageRecord,
@@ -9,7 +10,15 @@ import type {
   TransportName,
 } from '@quorate/kernel'
 import type { MembershipEffect, MembershipInput } from '@quorate/membership'
-import type { Compaction, Limits, StateEffect, StateInput } from '@quorate/replicated-state'
+import type {
+  Compaction,
+  Feature,
+  Limits,
+  StateEffect,
+  StateInput,
+} from '@quorate/replicated-state'
+import type { AdminCommand, AdminNotice } from './admin/contract.ts'
+import type { ReplacedNotice } from './auto/status.ts'
 import type { LinkEffect } from './connections/links.ts'
 import type { ProbeEffect } from './lifecycle/bootstrap-guard.ts'
 
@@ -35,17 +44,27 @@ export interface ClusterOptions {
   readonly algorithm?: Algorithm | undefined
   /** An integer from −100 to 100. Among voters with equal logs, the highest leads. @default 0 */
   readonly priority?: number | undefined
-  /** Bootstraps a cluster when `expect` peers with the same value see each other. */
-  readonly bootstrap?: { readonly expect: number } | undefined
+  /** Bootstraps a cluster when `expect` peers with the same value see each other. `auto` needs the port `list`. */
+  readonly bootstrap?: { readonly expect: number } | 'auto' | undefined
   /** The target number of voters for a cluster that this peer bootstraps. @default 5 */
   readonly voters?: number | undefined
   /** The limits on operations. Must be the same on all peers. @default `defaultLimits` */
   readonly limits?: Limits | undefined
+  /** False for an observer, which never votes and adopts the cluster's settings. @default true */
+  readonly voter?: boolean | undefined
+  /**
+   * Whether to adopt the cluster's timing, limits and algorithm even if it was never reconfigured.
+   * @default false
+   */
+  readonly adoptsSettings?: boolean | undefined
+  /** The features that this peer supports. Fewer imitate an earlier release. @default all */
+  readonly features?: readonly Feature[] | undefined
   /** How much of the applied log is kept for peers that lag. @default 8,192 entries or 16 MiB */
   readonly compaction?: Compaction | undefined
 }
 
 export type ClusterCommand =
+  | AdminCommand
   | Extract<StateInput, { type: 'operate' | 'withdraw' | 'read' | 'withdraw-read' }>
   | Extract<MembershipInput, { type: 'metadata' }>
   | Extract<StateInput, { type: 'set-seats' | 'withdraw-seats' }>
@@ -77,8 +96,10 @@ export type ClusterInput =
 
 /** The notifications for the application, the metrics and the checkers. */
 export type ClusterNotice =
+  | AdminNotice
+  | ReplacedNotice
   | Extract<StateEffect, { type: 'result' | 'readable' | 'read-refused' | 'seats-set' }>
-  | Extract<StateEffect, { type: 'applied' | 'installed' | 'session' }>
+  | Extract<StateEffect, { type: 'applied' | 'installed' | 'abandoned' | 'session' }>
   | Extract<StateEffect, { type: 'configuration' }>
   | Extract<ElectionEffect, { type: 'role' | 'leader' | 'transfer' }>
   | Extract<MembershipEffect, { type: 'member' }>
@@ -99,6 +120,7 @@ export type ClusterEffect =
   | Extract<StateEffect, { type: 'listen' }>
   | Extract<LinkEffect, { type: 'connect' | 'disconnect' | 'verify' }>
   | ProbeEffect
+  | { readonly type: 'read-list'; readonly startedAt: Instant }
   | {
       readonly type: 'persist'
       readonly number: number

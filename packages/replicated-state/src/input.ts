@@ -17,7 +17,12 @@ export type StateInput =
    * Unsafe forced recovery: there is no leader, and this peer starts a new cluster from its own
    * log.
    */
-  | { readonly type: 'recover'; readonly foundingId: string; readonly settings: Uint8Array }
+  | {
+      readonly type: 'recover'
+      readonly foundingId: string
+      readonly epoch?: number
+      readonly settings: Uint8Array
+    }
   /**
    * This peer abandoned the cluster it was joining before any entry arrived. It may join another.
    */
@@ -65,6 +70,15 @@ export type StateInput =
   /** Sets the target number of voters. Ends in a `seats-set` effect. */
   | { readonly type: 'set-seats'; readonly id: number; readonly seats: number }
   | { readonly type: 'withdraw-seats'; readonly id: number }
+  /**
+   * Replaces the cluster's settings. Accepted only by a leader that may change the configuration
+   * now, and whose latest configuration has the index `above`.
+   */
+  | { readonly type: 'set-settings'; readonly settings: Uint8Array; readonly above: number }
   /** Keeps a session open from now on: after an expiry, a new one is opened automatically. */
   | { readonly type: 'open-session' }
   | { readonly type: 'close-session' }
+  /** Ends the session locally, and opens none until `open-session`. Unsent operations keep waiting. */
+  | { readonly type: 'give-up-session' }
+  /** Discards the log of an in-memory peer that holds nothing, so that it can join another cluster. */
+  | { readonly type: 'abandon-cluster' }

@@ -19,9 +19,11 @@ import { Client } from './client/client.ts'
 import { LeaderRoute } from './client/leader-route.ts'
 import { OwnSession, type SessionView } from './client/own-session.ts'
 import { Reads } from './client/reads.ts'
+import { SessionTimeouts } from './client/session-timeouts.ts'
 import { VoterCountRequests } from './client/voter-count-requests.ts'
 import type { StateEffect } from './effect.ts'
 import type { StateInput } from './input.ts'
+import type { Replica } from './kv/replica.ts'
 import type { Tree } from './kv/tree.ts'
 import { Learners } from './learners/learners.ts'
 import { LearnerRegistration } from './learners/registration.ts'
@@ -55,6 +57,7 @@ export class ReplicatedState implements Machine<StateInput, StateEffect> {
   readonly #follower: Follower
   readonly #leaderRoute: LeaderRoute
   readonly #session: OwnSession
+  readonly #timeouts: SessionTimeouts
   readonly #client: Client
   readonly #reads: Reads
   readonly #voterCountRequests: VoterCountRequests
@@ -73,6 +76,8 @@ export class ReplicatedState implements Machine<StateInput, StateEffect> {
   #settledIndex = 0
   /** When to continue writing or reading a snapshot. */
   #workAt: Instant | undefined
+  /** The tree of an abandoned cluster. It serves local reads until the next cluster's data arrives. */
+  #formerTree: Tree | undefined
 
   constructor(options: ReplicatedStateOptions) {
     const { id, boot, timing, restored, gossip = false } = options
@@ -99,7 +104,9 @@ export class ReplicatedState implements Machine<StateInput, StateEffect> {
     this.#leaderRoute = new LeaderRoute({ id, outbox, links: this.#links, deliver })
     const asking = { timing, outbox, route: this.#leaderRoute }
     this.#client = new Client({ ...asking, state: this })
+    this.#timeouts = new SessionTimeouts(this.#store, timing, options.settingsOf)
     this.#session = new OwnSession({
+      timeouts: this.#timeouts,
       ...asking,
       id,
       boot,
@@ -122,7 +129,7 @@ export class ReplicatedState implements Machine<StateInput, StateEffect> {
 
   /** The tree as of the last applied entry: reading it is a local read. */
   get tree(): Tree {
-    return this.#store.replica.tree
+    return this.#formerTree ?? this.#store.replica.tree
   }
 
   /** The limits on operations. Until a cluster is known, these are the highest possible limits. */
@@ -157,6 +164,11 @@ export class ReplicatedState implements Machine<StateInput, StateEffect> {
   /** The latest configuration in the log, committed or not. */
   get configuration(): Configuration | undefined {
     return this.#store.log.configuration
+  }
+
+  /** The configuration as of the last applied entry, and its log index. */
+  get appliedConfiguration(): Replica['configuration'] {
+    return this.#store.replica.configuration
   }
 
   /** Whether the start of the current epoch is stored. Until then, a crash may undo it. */
@@ -226,6 +238,10 @@ export class ReplicatedState implements Machine<StateInput, StateEffect> {
       case 'found':
       case 'recover':
         return this.#onBootstrapOrRecovery(input)
+      case 'give-up-session':
+        return this.#session.giveUp()
+      case 'abandon-cluster':
+        return this.#abandonCluster()
       case 'given-up':
         return this.#resetForNewCluster()
       case 'role':
@@ -270,6 +286,8 @@ export class ReplicatedState implements Machine<StateInput, StateEffect> {
         )
       case 'withdraw-seats':
         return this.#voterCountRequests.withdraw(input.id)
+      case 'set-settings':
+        return this.#leader?.setSettings(input.settings, input.above)
       case 'open-session':
         return this.#session.open()
       case 'close-session':
@@ -286,6 +304,7 @@ export class ReplicatedState implements Machine<StateInput, StateEffect> {
     const now = this.#now
     const store = this.#store
     if (this.#leader !== undefined) store.commitTo(this.#leader.committedIndex())
+    if (store.appliedIndex > 0) this.#formerTree = undefined
     if (store.appliedIndex !== this.#settledIndex) {
       this.#settledIndex = store.appliedIndex
       this.#client.onApplied(store.replica.sessions, now)
@@ -341,7 +360,7 @@ export class ReplicatedState implements Machine<StateInput, StateEffect> {
       case 'keep-alive':
         return this.#leader?.onKeepAlive(from, body, now)
       case 'keep-alive-ack':
-        return this.#session.onKeepAliveAck(body.session, body.id, now)
+        return this.#session.onKeepAliveAck(body, now)
       case 'read-request':
         return this.#leader?.onReadRequest(from, body)
       case 'read-reply':
@@ -411,6 +430,19 @@ export class ReplicatedState implements Machine<StateInput, StateEffect> {
     if (hasBegun) this.#resetForNewCluster()
   }
 
+  #abandonCluster(): void {
+    assert(this.#leader === undefined, 'a leader never abandons its cluster')
+    this.#formerTree = this.tree
+    this.#session.giveUp()
+    this.#client.abandon()
+    this.#store.clear()
+    this.#settledIndex = 0
+    this.#emittedConfiguration = undefined
+    this.#outbox.cluster = ''
+    this.#resetForNewCluster()
+    this.#outbox.emit({ type: 'abandoned' })
+  }
+
   /** Discards what was learned outside the log, because it does not apply to another cluster. */
   #resetForNewCluster(): void {
     this.#snapshotReceiver.clear()
@@ -443,6 +475,7 @@ export class ReplicatedState implements Machine<StateInput, StateEffect> {
       store: this.#store,
       outbox: this.#outbox,
       timing,
+      timeouts: this.#timeouts,
       links: this.#links,
       learners: this.#learners,
       nextConfirmId: () => ++this.#confirms,

@@ -39,6 +39,7 @@ const known: readonly (keyof PeerOptions)[] = [
   'gossip',
   'bootstrap',
   'voters',
+  'voter',
   'storage',
   'metadata',
   'election',
@@ -74,7 +75,9 @@ function resolveAll(options: PeerOptions): ResolvedOptions {
     discovery: resolveDiscovery(options.discovery),
     gossip: resolveGossip(options.gossip),
     bootstrap: resolveBootstrap(options.bootstrap),
+    ...resolveList(options),
     voters: resolveVoters(options),
+    ...resolveVoter(options),
     storage: resolveStorage(options.storage),
     metadata: options.metadata === undefined ? undefined : encodeMetadata(options.metadata),
     algorithm: resolveElection(options.election),
@@ -147,8 +150,21 @@ function isAddress(entry: unknown): boolean {
 }
 
 function resolveDiscovery(discovery: PeerOptions['discovery'] = {}): ResolvedOptions['discovery'] {
-  requireFields('discovery', discovery, ['lan', 'seeds', 'dns', 'file'])
-  const { lan = true, seeds = [], dns, file } = discovery
+  requireFields('discovery', discovery, ['lan', 'seeds', 'dns', 'file', 'resolve', 'lagMs'])
+  const { lan = true, seeds = [], dns, file, resolve, lagMs = 0 } = discovery
+  const isCallable = resolve === undefined || typeof resolve === 'function'
+  requireRule(
+    'discovery.resolve',
+    resolve,
+    isCallable,
+    'a function that returns an array of host:port',
+  )
+  requireRule(
+    'discovery.lagMs',
+    lagMs,
+    isWhole(lagMs, 0, 600_000),
+    'whole milliseconds from 0 to 600000',
+  )
   if (typeof lan !== 'boolean') {
     requireFields('discovery.lan', lan, ['interfaces'], 'true, false or an object')
   }
@@ -159,7 +175,16 @@ function resolveDiscovery(discovery: PeerOptions['discovery'] = {}): ResolvedOpt
   }
   // The runtime validates what only it can know, such as which interfaces exist.
   // It also drops the blank seeds, so that its errors name the index that the caller used.
-  return { lan, seeds: [...seeds], dns, file }
+  return { lan, seeds: [...seeds], dns, file, ...(resolve !== undefined && { resolve }) }
+}
+
+/** The default lag of the list of replicas, as a share of the session timeout. */
+const lagShare = 0.4
+
+function resolveList({ bootstrap, discovery, timing }: PeerOptions): Pick<ResolvedOptions, 'list'> {
+  if (bootstrap !== 'auto') return {}
+  const { sessionTimeoutMs } = resolveTiming(timing ?? 'lan')
+  return { list: { lagMs: discovery?.lagMs ?? lagShare * sessionTimeoutMs } }
 }
 
 function resolveGossip(gossip = true): boolean {
@@ -189,8 +214,8 @@ function resolveAllow(allow: PeerOptions['allow']): ResolvedOptions['allow'] {
 }
 
 function resolveBootstrap(bootstrap: PeerOptions['bootstrap']): ResolvedOptions['bootstrap'] {
-  if (bootstrap === undefined) return undefined
-  requireFields('bootstrap', bootstrap, ['expect'])
+  if (bootstrap === undefined || bootstrap === 'auto') return bootstrap
+  requireFields('bootstrap', bootstrap, ['expect'], "'auto' or an object")
   const { expect } = bootstrap
   requireRule('bootstrap.expect', expect, isWhole(expect, 1, 9), 'a whole number from 1 to 9')
   return { expect }
@@ -198,8 +223,16 @@ function resolveBootstrap(bootstrap: PeerOptions['bootstrap']): ResolvedOptions[
 
 function resolveVoters({ voters, bootstrap }: PeerOptions): number {
   if (voters !== undefined) return requireVoterCount('voters', voters)
-  const expect = bootstrap?.expect ?? 0
+  const expect = typeof bootstrap === 'object' ? bootstrap.expect : 0
   return Math.max(defaultVoters, expect % 2 === 0 ? expect + 1 : expect)
+}
+
+function resolveVoter({ voter = true, bootstrap }: PeerOptions): Pick<ResolvedOptions, 'voter'> {
+  requireRule('voter', voter, typeof voter === 'boolean', 'true or false')
+  if (voter) return {}
+  const rule = 'left out with voter: false, because an observer only joins a cluster'
+  requireRule('bootstrap', bootstrap, bootstrap === undefined, rule)
+  return { voter }
 }
 
 function resolveStorage(storage: PeerOptions['storage']): ResolvedOptions['storage'] {
@@ -229,12 +262,13 @@ function resolvePriority(priority = 0): number {
 /** Enough for a short name plus the number of a sequential key. */
 const minPathBytes = 32
 
-function resolveLimits(limits: PeerOptions['limits'] = {}): Limits {
+/** `base` supplies the limits that are left out. */
+export function resolveLimits(limits: PeerOptions['limits'] = {}, base = defaultLimits): Limits {
   requireFields('limits', limits, Object.keys(defaultLimits))
-  const { valueBytes = defaultLimits.valueBytes } = limits
+  const { valueBytes = base.valueBytes } = limits
   const resolved: Limits = {
-    ...defaultLimits,
-    transactionBytes: Math.max(defaultLimits.transactionBytes, valueBytes),
+    ...base,
+    transactionBytes: Math.max(base.transactionBytes, valueBytes),
     ...given(limits),
   }
   // The order matters: the minimum of one limit can depend on an earlier limit.
@@ -256,9 +290,13 @@ const presets = new Map<unknown, Timing>([
   ['wan', wanTiming],
 ])
 
-function resolveTiming(timing: Exclude<PeerOptions['timing'], undefined>): Timing {
+/** `base` supplies the times that an object leaves out. */
+export function resolveTiming(
+  timing: Exclude<PeerOptions['timing'], undefined>,
+  base = lanTiming,
+): Timing {
   const preset = presets.get(timing)
-  return preset ?? resolveTimes(timing as TimingOptions)
+  return preset ?? resolveTimes(timing as TimingOptions, base)
 }
 
 /** The standard names of two times, each with the field of `Timing` that it sets. */
@@ -292,11 +330,11 @@ function withoutAliases(timing: TimingOptions): {
 }
 
 /** Checks the constraints between timing values. Every preset satisfies them too. */
-export function resolveTimes(timing: TimingOptions): Timing {
+export function resolveTimes(timing: TimingOptions, base = lanTiming): Timing {
   const fields = [...timingAliases.map(([alias]) => alias), ...Object.keys(lanTiming)]
   requireFields('timing', timing, fields, "'local', 'lan', 'wan' or an object")
   const { times, nameOf } = withoutAliases(timing)
-  const resolved: Timing = { ...lanTiming, ...times }
+  const resolved: Timing = { ...base, ...times }
   for (const [field, value] of Object.entries(resolved)) {
     if (field !== 'driftBound') requireMilliseconds(nameOf(field), value)
   }

@@ -31,6 +31,8 @@ export class ViewDifference {
       missingVoters,
       unansweredAddresses,
       canMeetAnybody,
+      waitReason: this.#cluster.waitReason,
+      settings: this.#cluster.settings,
     }
     if (this.#view !== undefined && isSame(view, this.#view)) return undefined
     this.#view = view
@@ -64,8 +66,10 @@ function isSame(a: View, b: View): boolean {
   return (
     a.term === b.term &&
     a.leader === b.leader &&
+    a.settings === b.settings &&
     a.role === b.role &&
     a.clusterId === b.clusterId &&
+    a.waitReason === b.waitReason &&
     a.canMeetAnybody === b.canMeetAnybody &&
     a.unansweredAddresses.join() === b.unansweredAddresses.join() &&
     a.missingVoters.join() === b.missingVoters.join()
