@@ -123,7 +123,8 @@ describe('stopOnSignal', function () {
   })
 
   it("is refused in the application's worker thread, which receives no signals", async () => {
-    const code = `import('${import.meta.resolve('quorate')}')
+    const url = JSON.stringify(import.meta.resolve('quorate'))
+    const code = `import(${url})
       .then(({ createPeer }) => createPeer({ cluster: 'a', stopOnSignal: true }))`
     const [error] = await once(new Worker(code, { eval: true }), 'error')
     assert.match(error.message, /^stopOnSignal must be false in a worker thread/)
