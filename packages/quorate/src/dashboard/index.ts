@@ -1,2 +1,2 @@
-/** The entry point `quorate/dashboard`. */
-import '../node-version.ts'
+/** A live web page for a cluster, served by one of its peers. */
+export { type DashboardServer, type ServeDashboardOptions, serveDashboard } from './serve.ts'
