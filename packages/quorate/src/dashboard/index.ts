@@ -1,2 +1,18 @@
-/** A live web page for a cluster, served by one of its peers. */
+/**
+ * A live web page for a cluster: its peers, elections, keys, locks and services. One peer serves it
+ * from its own replica.
+ *
+ * ```ts
+ * import { createPeer } from 'quorate'
+ * import { serveDashboard } from 'quorate/dashboard'
+ *
+ * await using peer = await createPeer({ cluster: 'orders', bootstrap: { expect: 1 } })
+ * await using dashboard = await serveDashboard(peer)
+ * console.log(dashboard.url)
+ * ```
+ *
+ * @packageDocumentation
+ */
+export { createDashboard, type Dashboard } from './handler.ts'
+export type { ClusterAction, DashboardOptions, PeerAction } from './options.ts'
 export { type DashboardServer, type ServeDashboardOptions, serveDashboard } from './serve.ts'

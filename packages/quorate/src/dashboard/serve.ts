@@ -1,23 +1,78 @@
+/** Serves the dashboard on a port of its own. */
+import { once } from 'node:events'
+import { createServer } from 'node:http'
+import { type AddressInfo, isIP, isIPv6 } from 'node:net'
+import { optionError } from '@quorate/kernel'
+import { isWhole, requireRule } from '../options/rules.ts'
 import type { Peer } from '../peer.ts'
+import { createDashboard } from './handler.ts'
+import { isLoopback } from './http/access.ts'
+import { checkDashboard, type DashboardOptions } from './options.ts'
 
-export interface ServeDashboardOptions {
+export interface ServeDashboardOptions extends DashboardOptions {
   /** 0 picks a free port. @default 0 */
   readonly port?: number | undefined
-  /** Any address other than loopback requires `token`. @default '127.0.0.1' */
+  /** The address to listen on. Any other than loopback requires `token`. @default '127.0.0.1' */
   readonly host?: string | undefined
-  /** At least 16 characters. Every read and action then needs it. @default read-only */
-  readonly token?: string | undefined
 }
 
 export interface DashboardServer extends AsyncDisposable {
-  /** The page's address, without the token. */
+  /** The page's address. Append `#token=…` to sign in without typing the token. */
   readonly url: string
+  /** Closes the port and all connections. The peer keeps running. */
   close: () => Promise<void>
 }
 
+/** Leaves file descriptors for the peer, however many connections a client opens. */
+const maxConnections = 256
+
+/**
+ * Starts an HTTP server for the dashboard. It keeps the process alive until it is closed.
+ *
+ * @throws QuorateError ERR_QUORATE_OPTION, also if the port is in use
+ */
 export async function serveDashboard(
-  _peer: Peer,
-  _options: ServeDashboardOptions = {},
+  peer: Peer,
+  options: ServeDashboardOptions = {},
 ): Promise<DashboardServer> {
-  throw new Error('the dashboard has no server yet')
+  checkDashboard(peer, options, ['port', 'host'])
+  const { port = 0, host = '127.0.0.1', ...rest } = options
+  requireRule('port', port, isWhole(port, 0, 65_535), 'a whole number from 0 to 65535')
+  requireRule('host', host, typeof host === 'string' && host !== '', 'an address of this machine')
+  const isLocal = isLoopback(host)
+  requireRule('host', host, isLocal || rest.token !== undefined, 'loopback unless token is set')
+
+  const names = isLocal || isIP(host) !== 0 ? [] : [host]
+  const allowedHosts = [...(rest.allowedHosts ?? []), ...names]
+  const dashboard = createDashboard(peer, { ...rest, allowedHosts })
+  const server = createServer({ requestTimeout: 30_000 }, (request, response) => {
+    if (/^\/(\?|$)/.test(request.url ?? '')) dashboard(request, response)
+    else response.writeHead(404, { 'content-type': 'text/plain' }).end('The dashboard is at /\n')
+  })
+  server.maxConnections = maxConnections
+  try {
+    await once(server.listen(port, host), 'listening')
+  } catch (error) {
+    dashboard.close()
+    const { code } = error as NodeJS.ErrnoException
+    throw code === 'EADDRINUSE' || code === 'EACCES'
+      ? optionError('port', port, `a free port that this user may open (${code})`)
+      : optionError('host', host, `an address of this machine (${code})`)
+  }
+  // A failed accept, for example for lack of file descriptors, must not end the process.
+  server.on('error', () => {})
+
+  const close = async () => {
+    dashboard.close()
+    const closed = new Promise((resolve) => server.close(resolve))
+    server.closeAllConnections()
+    await closed
+  }
+  return { url: urlOf(server.address() as AddressInfo), close, [Symbol.asyncDispose]: close }
+}
+
+function urlOf({ address, port }: AddressInfo): string {
+  // A browser cannot open a wildcard address.
+  const host = { '0.0.0.0': '127.0.0.1', '::': '::1' }[address] ?? address
+  return `http://${isIPv6(host) ? `[${host}]` : host}:${port}/`
 }

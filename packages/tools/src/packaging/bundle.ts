@@ -9,8 +9,9 @@
  */
 import { existsSync, mkdirSync, writeFileSync } from 'node:fs'
 import { isBuiltin } from 'node:module'
-import { dirname, join } from 'node:path'
+import { dirname, join, relative, sep } from 'node:path'
 import { build, type Metafile, type Plugin } from 'esbuild'
+import { embeddedPage } from './embedded-page.ts'
 
 /**
  * Modules that a library imports but never calls. Noise uses Node's hashes, yet every process would
@@ -39,12 +40,13 @@ export async function bundle(bundling: Bundling): Promise<readonly string[]> {
   const hasRuntime =
     !external.includes('@quorate/runtime') &&
     Object.values(entryPoints).some((path) => /packages.(runtime|quorate).src/.test(path))
+  const pageFiles: string[] = []
   const { outputFiles, metafile } = await build({
     absWorkingDir: root,
     entryPoints,
     outdir: output,
     external: [...external, ...optional],
-    plugins: [importBuiltins],
+    plugins: [importBuiltins, embeddedPage((files) => pageFiles.push(...files))],
     alias: neverCalled,
     inject: hasRuntime ? [libraryGlobals] : [],
     bundle: true,
@@ -60,7 +62,8 @@ export async function bundle(bundling: Bundling): Promise<readonly string[]> {
     mkdirSync(dirname(path), { recursive: true })
     writeFileSync(path, inAscii(hiddenFromBundlers(text, optional)))
   }
-  return librariesIn(metafile).map((library) => join(root, library))
+  const inPage = pageFiles.map((file) => relative(root, file).replaceAll(sep, '/'))
+  return librariesOf([...filesIn(metafile), ...inPage]).map((library) => join(root, library))
 }
 
 /**
@@ -102,11 +105,13 @@ function inAscii(text: string): string {
   return text.replace(/^ *(\*|\/\*|\/\/).*$/gm, (comment) => comment.replace(/[^\0-\x7f]/g, '?'))
 }
 
-function librariesIn({ outputs }: Metafile): string[] {
+function filesIn({ outputs }: Metafile): string[] {
   const files = Object.values(outputs).flatMap(({ inputs }) => Object.entries(inputs))
-  const libraries = files
-    .filter(([, { bytesInOutput }]) => bytesInOutput > 0)
-    .map(([file]) => /^.*node_modules\/(@[^/]+\/)?[^/]+/.exec(file)?.[0])
+  return files.filter(([, { bytesInOutput }]) => bytesInOutput > 0).map(([file]) => file)
+}
+
+function librariesOf(files: readonly string[]): string[] {
+  const libraries = files.map((file) => /^.*node_modules\/(@[^/]+\/)?[^/]+/.exec(file)?.[0])
   return [...new Set(libraries.filter((library) => library !== undefined))]
 }
 

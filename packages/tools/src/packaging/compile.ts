@@ -26,7 +26,9 @@ export async function compile(output: string, sources: readonly string[]): Promi
     typeRoots: [join(root, 'node_modules/@types')],
   }
   const include = sources.map((source) => join(root, source))
-  const config = { extends: join(root, 'tsconfig.base.json'), compilerOptions, include }
+  // The dashboard's page runs in a browser and exports nothing to applications.
+  const exclude = [join(root, 'packages/quorate/src/dashboard/page'), join(root, '**/node_modules')]
+  const config = { extends: join(root, 'tsconfig.base.json'), compilerOptions, include, exclude }
   writeFileSync(project, JSON.stringify(config))
   await promisify(execFile)(...command('tsc', ['--project', project]))
   rmSync(project)

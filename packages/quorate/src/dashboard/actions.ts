@@ -1,0 +1,99 @@
+/** Performs the actions that a user with the token asks for. */
+import { TransactionFailedError } from '../errors.ts'
+import type { Peer } from '../peer.ts'
+import { realTime } from '../real-time.ts'
+import type { Transaction } from '../state/transaction.ts'
+import { HttpError } from './http/http-error.ts'
+import { isContenderPath } from './model/locks.ts'
+import { peerActionsFor } from './model/overview.ts'
+import type { DashboardOptions } from './options.ts'
+import type { Action } from './protocol.ts'
+
+const timeoutMs = 10_000
+
+const fieldsOfActions: Record<Action['type'], Record<string, 'string' | 'number'>> = {
+  set: { path: 'string', value: 'string', revision: 'number' },
+  delete: { path: 'string', revision: 'number' },
+  release: { path: 'string' },
+  transfer: { peer: 'string' },
+  'cluster-action': { label: 'string' },
+  'peer-action': { label: 'string', peer: 'string' },
+}
+
+export async function perform(peer: Peer, body: unknown, options: DashboardOptions): Promise<void> {
+  const action = actionOf(body)
+  const deadline = new AbortController()
+  const timer = realTime.setTimeout(() => deadline.abort(), timeoutMs)
+  try {
+    await dispatch(peer, action, options, deadline.signal)
+  } catch (error) {
+    if (!deadline.signal.aborted) throw error
+    const advice = 'the action may still take effect, so check before you repeat it'
+    throw new HttpError(504, `the cluster did not answer within ${timeoutMs / 1000} s; ${advice}`)
+  } finally {
+    realTime.clearTimeout(timer)
+  }
+}
+
+function actionOf(body: unknown): Action {
+  const given = Object(body) as Record<string, unknown>
+  const [type, fields] = Object.entries(fieldsOfActions).find(([one]) => one === given.type) ?? []
+  if (fields === undefined) {
+    throw new HttpError(400, `type must be one of ${Object.keys(fieldsOfActions).join(', ')}`)
+  }
+  for (const [field, kind] of Object.entries(fields)) {
+    if (typeof given[field] !== kind) throw new HttpError(400, `${type} needs the ${kind} ${field}`)
+  }
+  return body as Action
+}
+
+function dispatch(peer: Peer, action: Action, options: DashboardOptions, signal: AbortSignal) {
+  switch (action.type) {
+    case 'set':
+    case 'delete': {
+      const { path, revision } = action
+      const checked = peer.state.transaction().check(path, { revision })
+      const write =
+        action.type === 'set' ? checked.set(path, Buffer.from(action.value)) : checked.delete(path)
+      return commit(write, revision, signal)
+    }
+    case 'release':
+      return release(peer, action.path, signal)
+    case 'transfer':
+      return peer.transferLeadership(action.peer, { signal })
+    case 'cluster-action':
+      return labelled(options.actions ?? [], action.label).run()
+    case 'peer-action': {
+      const member = peer.members.get(action.peer)
+      if (member === undefined) throw new HttpError(409, 'that peer is no longer a member')
+      return labelled(peerActionsFor(member, options), action.label).run(member)
+    }
+  }
+}
+
+async function commit(write: Transaction, revision: number, signal: AbortSignal): Promise<void> {
+  try {
+    await write.commit({ signal })
+  } catch (error) {
+    if (!(error instanceof TransactionFailedError) || error.index !== 0) throw error
+    const problem = revision === 0 ? 'exists already' : 'has changed since you opened it'
+    throw new HttpError(409, `the key ${problem}; nothing was written`)
+  }
+}
+
+/** A contender's path is never reused, so a late click cannot remove the next holder. */
+async function release({ state }: Peer, path: string, signal: AbortSignal): Promise<void> {
+  if (!isContenderPath(path)) throw new HttpError(400, 'path must be the key of a holder or waiter')
+  try {
+    await state.delete(path, { signal })
+  } catch (error) {
+    if ((error as { code?: string }).code !== 'ERR_QUORATE_KEY_MISSING') throw error
+    throw new HttpError(409, 'that peer has already left the queue; nothing was released')
+  }
+}
+
+function labelled<T extends { readonly label: string }>(actions: readonly T[], label: string): T {
+  const found = actions.find((one) => one.label === label)
+  if (found === undefined) throw new HttpError(409, 'that action is no longer offered')
+  return found
+}

@@ -1,0 +1,54 @@
+/** The view of locks, semaphores and elections, with their holders and waiters. */
+import type { Peer } from '../../peer.ts'
+import type { Contender, Listing, Resource } from '../protocol.ts'
+import { ownerName } from './keys.ts'
+import type { Reading } from './pacer.ts'
+import { type Entry, eachGroup, entryOf, fieldsOf } from './recipe-keys.ts'
+
+const maxRows = 100
+
+const kinds = [
+  { kind: 'election', root: '/recipes/elections', modes: ['candidate'] },
+  { kind: 'lock', root: '/recipes/locks', modes: ['lock'] },
+  { kind: 'read-write lock', root: '/recipes/read-write-locks', modes: ['read', 'write'] },
+  { kind: 'semaphore', root: '/recipes/semaphores', modes: ['permit'] },
+] as const
+
+export function isContenderPath(path: string): boolean {
+  return entryOf(path) !== undefined && kinds.some(({ root }) => path.startsWith(`${root}/`))
+}
+
+export async function listLocks(reading: Reading, filter: string): Promise<Listing<Resource>> {
+  const rows: Resource[] = []
+  for (const { kind, root, modes } of kinds) {
+    const groups = eachGroup(reading, { root, modes, filter })
+    for await (const { name, path, entries, count } of groups) {
+      if (rows.length === maxRows) return { rows, hasMore: true }
+      await reading.pace()
+      const queue = queueOf(reading.peer, entries)
+      const queueLength = count - (entries.length - queue.length)
+      rows.push({ kind, name, path, queue, queueLength })
+    }
+  }
+  return { rows, hasMore: false }
+}
+
+/** Reads all entries in one step, so that it never shows two holders that did not hold together. */
+function queueOf(peer: Peer, entries: readonly Entry[]): Contender[] {
+  const queue: Contender[] = []
+  for (const { path, mode } of entries) {
+    const key = peer.state.local.get(path)
+    if (key === undefined) continue
+    const { since, permits } = fieldsOf(key.value)
+    const sharesWithReaders = mode === 'read' && queue.every((one) => one.mode === 'read')
+    const hasPermit = mode === 'permit' && typeof permits === 'number' && queue.length < permits
+    queue.push({
+      path,
+      mode,
+      isHolder: queue.length === 0 || sharesWithReaders || hasPermit,
+      peer: ownerName(peer, path) ?? 'no session',
+      since: typeof since === 'number' ? since : undefined,
+    })
+  }
+  return queue
+}

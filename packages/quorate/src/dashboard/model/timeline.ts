@@ -1,0 +1,60 @@
+/** Records the latest elections and membership events, as the serving peer saw them. */
+import type { PeerEvents } from '../../events.ts'
+import type { Peer } from '../../peer.ts'
+import { realTime } from '../../real-time.ts'
+import type { TimelineEvent } from '../protocol.ts'
+
+const maxEvents = 200
+
+const memberEvents = [
+  ['member:join', 'good', 'joined'],
+  ['member:suspect', 'warning', 'is suspected'],
+  ['member:alive', 'good', 'is alive again'],
+  ['member:dead', 'bad', 'is dead'],
+  ['member:leave', 'plain', 'left'],
+] as const
+
+export class Timeline {
+  readonly #peer: Peer
+  readonly #events: TimelineEvent[] = []
+  readonly #removers: (() => void)[] = []
+  #lastId = 0
+
+  constructor(peer: Peer) {
+    this.#peer = peer
+    const { leader } = peer
+    if (leader !== undefined) this.#add('leader', `leads in term ${leader.term}`, leader.name)
+    for (const [event, tone, text] of memberEvents) {
+      this.#on(event, ({ member }) => this.#add(tone, text, member.name))
+    }
+    this.#on('leader:change', ({ leader, term }) => {
+      if (leader === undefined) this.#add('warning', `No leader in term ${term}`)
+      else this.#add('leader', `was elected in term ${term}`, leader.name)
+    })
+    this.#on('quorum:lost', () => this.#add('bad', 'Quorum lost; writes have stopped'))
+    this.#on('quorum:regained', () => this.#add('good', 'Quorum regained'))
+    this.#on('storage:full', () => this.#add('bad', 'cannot write to its disk', peer.name))
+    this.#on('storage:freed', () => this.#add('good', 'can write to its disk again', peer.name))
+    // There is no listener for `fatal` or `refused`, because it would silence the peer's warning.
+  }
+
+  /** Newest first. */
+  get events(): readonly TimelineEvent[] {
+    return this.#events
+  }
+
+  stop(): void {
+    for (const remove of this.#removers.splice(0)) remove()
+  }
+
+  #on<Name extends keyof PeerEvents>(name: Name, listener: (...args: PeerEvents[Name]) => void) {
+    const emitter: NodeJS.EventEmitter = this.#peer
+    emitter.on(name, listener)
+    this.#removers.push(() => emitter.off(name, listener))
+  }
+
+  #add(tone: TimelineEvent['tone'], text: string, subject?: string): void {
+    this.#events.unshift({ id: ++this.#lastId, at: realTime.dateNow(), tone, subject, text })
+    if (this.#events.length > maxEvents) this.#events.pop()
+  }
+}

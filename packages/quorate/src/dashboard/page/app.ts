@@ -1,0 +1,122 @@
+/** The frame around the tabs: navigation, connection status, sign-in and theme. */
+import { html } from 'htm/preact'
+import { useEffect, useState } from 'preact/hooks'
+import type { Overview } from '../protocol.ts'
+import { hasToken, type RequestError, setToken } from './api.ts'
+import { count, sentence } from './format.ts'
+import { ActionButton, Actions } from './parts/actions.ts'
+import { Icon } from './parts/icon.ts'
+import { useRoute } from './route.ts'
+import { recall, remember } from './storage.ts'
+import { useView } from './use-view.ts'
+import { KeysTab } from './views/keys.ts'
+import { LocksTab } from './views/locks.ts'
+import { OverviewTab } from './views/overview.ts'
+import { PeersTab } from './views/peers.ts'
+import { ServicesTab } from './views/services.ts'
+
+const tabs = [
+  { id: 'overview', label: 'Overview', title: 'Overview', view: OverviewTab },
+  { id: 'peers', label: 'Peers', title: 'Peers', view: PeersTab },
+  { id: 'keys', label: 'Keys', title: 'Keys', view: KeysTab },
+  { id: 'locks', label: 'Locks', title: 'Locks and elections', view: LocksTab },
+  { id: 'services', label: 'Services', title: 'Services', view: ServicesTab },
+] as const
+
+export function App() {
+  const { data: overview, error, refresh } = useView('overview')
+  const { tab: id, path } = useRoute()
+  const tab = tabs.find((one) => one.id === id) ?? tabs[0]
+  const switchTheme = useTheme()
+  useEffect(() => {
+    document.title = overview ? `${tab.title} · ${overview.cluster} · Quorate` : 'Quorate'
+  }, [tab, overview?.cluster])
+
+  if (error?.status === 401) return html`<${SignIn} onSubmit=${refresh} />`
+  if (overview === undefined) {
+    return html`<main class="centered muted" role="status">
+      ${error ? sentence(error.message) : 'Connecting…'}
+    </main>`
+  }
+  const self = overview.peers.find((peer) => peer.id === overview.self)
+  return html`<${Actions} canAct=${overview.canAct}>
+    <div class="frame">
+      <header class="sidebar">
+        <div class="brand"><${Icon} name="logo" />Quorate</div>
+        <div class="cluster"><small>Cluster</small><bdi>${overview.cluster}</bdi></div>
+        <nav aria-label="Sections">
+          ${tabs.map(
+            (one) => html`<a href="#${one.id}" aria-current=${one === tab ? 'page' : undefined}>
+              <${Icon} name=${one.id} />${one.label}
+            </a>`,
+          )}
+        </nav>
+        <footer>
+          <p>As seen by <bdi>${self?.name}</bdi><br />${overview.canAct ? 'Actions allowed' : 'Read-only'}</p>
+          <button class="icon-button" aria-label="Switch theme" title="Switch theme" onClick=${switchTheme}>
+            <${Icon} name="theme" />
+          </button>
+        </footer>
+      </header>
+      <main>
+        <div class="title">
+          <h1>${tab.title}</h1>
+          <span class="status ${error ? 'bad' : 'good'}" role="status">${error ? 'Offline' : 'Live'}</span>
+          <div class="buttons">
+            ${(tab.id === 'overview' || tab.id === 'peers' ? overview.actions : []).map(
+              (label) =>
+                html`<${ActionButton} kind="primary" label=${label} action=${{ type: 'cluster-action', label }} />`,
+            )}
+          </div>
+        </div>
+        <${Banner} overview=${overview} error=${error} />
+        <${tab.view} key=${tab.id + path} overview=${overview} path=${path} />
+      </main>
+    </div>
+  <//>`
+}
+
+function Banner({ overview, error }: { overview: Overview; error: RequestError | undefined }) {
+  const { isAvailable, up, voters } = overview.quorum
+  if (error !== undefined) {
+    return html`<p class="banner warning" role="alert">
+      <strong>This page is out of date.</strong> ${sentence(error.message)} Retrying…
+    </p>`
+  }
+  if (isAvailable) return null
+  const reason =
+    voters === 0
+      ? 'This peer has not joined a cluster yet.'
+      : `This peer reaches ${count(up)} of ${count(voters)} voters. Writes have stopped, and keys and locks may be out of date.`
+  return html`<p class="banner bad" role="alert"><strong>No quorum.</strong> ${reason}</p>`
+}
+
+function SignIn({ onSubmit }: { onSubmit: () => void }) {
+  const submit = (event: SubmitEvent) => {
+    event.preventDefault()
+    setToken(String(new FormData(event.target as HTMLFormElement).get('token')))
+    onSubmit()
+  }
+  return html`<main class="centered">
+    <form class="card form sign-in" onSubmit=${submit}>
+      <h1 class="brand"><${Icon} name="logo" />Quorate</h1>
+      <p class="muted">Enter the token that this dashboard was started with.</p>
+      <label>Token<input name="token" type="password" required autofocus autocomplete="current-password" /></label>
+      ${hasToken() && html`<p class="problem" role="alert">That token is wrong.</p>`}
+      <button class="primary">Sign in</button>
+    </form>
+  </main>`
+}
+
+/** Follows the system's theme until the user chooses one. Returns a function that switches it. */
+function useTheme(): () => void {
+  const [theme, setTheme] = useState(recall('localStorage', 'theme'))
+  useEffect(() => {
+    document.documentElement.style.colorScheme = theme ?? ''
+  }, [theme])
+  return () => {
+    const isDark = theme ? theme === 'dark' : matchMedia('(prefers-color-scheme: dark)').matches
+    remember('localStorage', 'theme', isDark ? 'light' : 'dark')
+    setTheme(isDark ? 'light' : 'dark')
+  }
+}

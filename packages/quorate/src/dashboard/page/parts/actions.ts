@@ -1,0 +1,58 @@
+/** Buttons that act on the cluster, with their confirmations and results. */
+import { html } from 'htm/preact'
+import { type ComponentChildren, createContext } from 'preact'
+import { useContext, useEffect, useState } from 'preact/hooks'
+import type { Action } from '../../protocol.ts'
+import { send } from '../api.ts'
+import { sentence } from '../format.ts'
+import { Dialog } from './dialog.ts'
+
+interface Request {
+  readonly label: string
+  readonly action: Action
+  /** Asks before acting. */
+  readonly confirmation?: { readonly title: string; readonly text: ComponentChildren }
+}
+
+/** Undefined if the dashboard is read-only. */
+const Start = createContext<((request: Request) => void) | undefined>(undefined)
+
+const toastMs = { good: 2_500, bad: 8_000 }
+
+/** Holds the open confirmation, so that a live update cannot change what the user confirms. */
+export function Actions({ canAct, children }: { canAct: boolean; children: ComponentChildren }) {
+  const [asked, setAsked] = useState<Request | undefined>(undefined)
+  const [toast, setToast] = useState<{ tone: 'good' | 'bad'; text: string } | undefined>(undefined)
+  useEffect(() => {
+    const timer = toast && setTimeout(() => setToast(undefined), toastMs[toast.tone])
+    return () => clearTimeout(timer)
+  }, [toast])
+  const run = async ({ action, label }: Request) => {
+    await send(action)
+    setToast({ tone: 'good', text: `${label}: done.` })
+  }
+  const start = (request: Request) => {
+    if (request.confirmation !== undefined) return setAsked(request)
+    run(request).catch(({ message }: Error) => setToast({ tone: 'bad', text: sentence(message) }))
+  }
+  return html`<${Start.Provider} value=${canAct ? start : undefined}>
+    ${children}
+    ${
+      asked?.confirmation &&
+      html`<${Dialog} title=${asked.confirmation.title} submitLabel=${asked.label} kind="danger"
+        onSubmit=${() => run(asked)} onClose=${() => setAsked(undefined)}>
+        <p>${asked.confirmation.text}</p>
+      <//>`
+    }
+    <div class="toasts" role="status">${toast && html`<p class="banner ${toast.tone}">${toast.text}</p>`}</div>
+  <//>`
+}
+
+/** Shows nothing if the dashboard is read-only. */
+export function ActionButton(props: Request & { kind?: string; description?: string }) {
+  const start = useContext(Start)
+  if (start === undefined) return null
+  return html`<button class=${props.kind} aria-label=${props.description} onClick=${() => start(props)}>
+    ${props.label}
+  </button>`
+}

@@ -1,0 +1,35 @@
+/** The parts that all lists share. */
+import { html } from 'htm/preact'
+import type { Listing } from '../../protocol.ts'
+import { sentence } from '../format.ts'
+import type { Live } from '../use-view.ts'
+
+export function Filter(props: { label: string; value: string; onInput: (text: string) => void }) {
+  const { label, value, onInput } = props
+  return html`<input class="filter" type="search" aria-label=${label} placeholder=${label} value=${value}
+    maxlength="1024" onInput=${(event: InputEvent) => onInput((event.target as HTMLInputElement).value)} />`
+}
+
+export function Empty({ title, hint }: { title: string; hint?: string }) {
+  return html`<div class="empty"><strong>${title}</strong>${hint && html`<p>${hint}</p>`}</div>`
+}
+
+interface ListStatusProps {
+  readonly live: Live<Listing<unknown>>
+  readonly filter: string
+  readonly title: string
+  readonly hint: string
+}
+
+/** Says why a list has no rows or is out of date. `title` and `hint` describe an empty list. */
+export function ListStatus({ live: { data, error }, filter, title, hint }: ListStatusProps) {
+  if (error !== undefined) return html`<${Empty} title="Cannot load this list" hint=${sentence(error.message)} />`
+  if (data === undefined) return html`<${Empty} title="Loading…" />`
+  if (data.rows.length > 0) return null
+  return filter ? html`<${Empty} title="Nothing matches the filter" />` : html`<${Empty} title=${title} hint=${hint} />`
+}
+
+export function Overflow({ data }: { data: Listing<unknown> | undefined }) {
+  if (!data?.hasMore) return null
+  return html`<p class="note">Showing the first ${data.rows.length}. Use the filter to find others.</p>`
+}

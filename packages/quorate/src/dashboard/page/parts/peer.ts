@@ -1,0 +1,47 @@
+/** A peer's role, status and buttons, wherever it is shown. */
+import { html } from 'htm/preact'
+import type { PeerRow } from '../../protocol.ts'
+import { ActionButton } from './actions.ts'
+
+export function toneOf({ status }: PeerRow): 'good' | 'warning' | 'bad' | 'plain' {
+  if (status === 'alive') return 'good'
+  if (status === 'left') return 'plain'
+  return status === 'dead' ? 'bad' : 'warning'
+}
+
+export function isVoter({ role }: PeerRow): boolean {
+  return role === 'leader' || role === 'voter'
+}
+
+export function isGone({ status }: PeerRow): boolean {
+  return status === 'dead' || status === 'left'
+}
+
+export function Role({ peer }: { peer: PeerRow }) {
+  // Only a voter keeps its role after it is gone.
+  if (isGone(peer) && !isVoter(peer)) return html`<span class="badge">former</span>`
+  return html`<span class="badge ${peer.role}">${peer.role}</span>`
+}
+
+export function Status({ peer }: { peer: PeerRow }) {
+  return html`<span class="status ${toneOf(peer)}">${peer.status}</span>`
+}
+
+export function PeerButtons({ peer }: { peer: PeerRow }) {
+  const confirmation = {
+    title: 'Transfer leadership?',
+    text: html`<bdi>${peer.name}</bdi> becomes the leader. Writes wait for a moment, and none fails.`,
+  }
+  return html`<div class="buttons">
+    ${
+      peer.role === 'voter' &&
+      peer.status === 'alive' &&
+      html`<${ActionButton} label="Make leader" description="Make leader: ${peer.name}"
+        action=${{ type: 'transfer', peer: peer.id }} confirmation=${confirmation} />`
+    }
+    ${peer.actions.map(
+      (label) => html`<${ActionButton} key=${label} label=${label} description="${label} ${peer.name}"
+        action=${{ type: 'peer-action', label, peer: peer.id }} />`,
+    )}
+  </div>`
+}

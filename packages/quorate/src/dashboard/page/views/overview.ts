@@ -1,0 +1,86 @@
+import { html } from 'htm/preact'
+import type { ComponentChildren } from 'preact'
+import { useState } from 'preact/hooks'
+import type { Overview, TimelineEvent } from '../../protocol.ts'
+import { count, plural, size, timeOfDay } from '../format.ts'
+import { Chart } from '../parts/chart.ts'
+import { Empty } from '../parts/list.ts'
+import { isGone, PeerButtons, Role, Status } from '../parts/peer.ts'
+import { Ring } from '../parts/ring.ts'
+
+export function OverviewTab({ overview }: { overview: Overview }) {
+  const { peers, samples } = overview
+  // The selection does not follow the leader, or a button could change its target under the pointer.
+  const [selectedId, select] = useState(overview.leader)
+  const selected = peers.find(({ id }) => id === selectedId) ?? peers[0]
+  return html`<${Tiles} overview=${overview} />
+    <div class="overview">
+      <section class="card topology">
+        <header>
+          <h2>Cluster</h2>
+          <ul class="legend">
+            ${['leader', 'voter', 'learner', 'suspect', 'dead'].map((kind) => html`<li class=${kind}>${kind}</li>`)}
+          </ul>
+        </header>
+        <${Ring} overview=${overview} selected=${selected} onSelect=${select} />
+        ${
+          selected &&
+          html`<footer>
+            <div>
+              <p class="line"><strong><bdi>${selected.name}</bdi></strong><${Role} peer=${selected} /><${Status} peer=${selected} /></p>
+              <code class="muted">${selected.address}</code>
+            </div>
+            <${PeerButtons} peer=${selected} />
+          </footer>`
+        }
+      </section>
+      <${Chart} title="Write rate" unit="per second" caption="Committed, by all peers" samples=${samples} field="writeRate" />
+      <${Chart} title="Read latency" unit="ms" caption="Linearizable, from this peer" samples=${samples} field="readMs" />
+      <${Timeline} events=${overview.events} />
+    </div>`
+}
+
+function Tiles({ overview }: { overview: Overview }) {
+  const { peers, quorum, store, term } = overview
+  const leader = peers.find(({ role }) => role === 'leader')
+  const spare = quorum.up - (Math.floor(quorum.voters / 2) + 1)
+  const tolerance = spare > 0 ? `Tolerates ${plural(spare, 'failure')}` : 'Tolerates no failure'
+  const quorumTone = !quorum.isAvailable ? 'bad' : spare > 0 ? 'good' : 'warning'
+  const alive = peers.filter((peer) => peer.status === 'alive').length
+  const gone = peers.filter(isGone).length
+  const failing = peers.length - alive - gone
+  const others = [failing > 0 && `${failing} failing`, gone > 0 && `${gone} gone`].filter(Boolean)
+  return html`<dl class="tiles">
+    <${Tile} label="Leader" value=${leader?.name ?? 'None'} tone=${leader ? undefined : 'warning'}>Term ${count(term)}<//>
+    <${Tile} label="Quorum" value="${quorum.up} of ${plural(quorum.voters, 'voter')}" tone=${quorumTone}>
+      ${quorum.isAvailable ? tolerance : 'Unavailable'}
+    <//>
+    <${Tile} label="Peers" value="${count(alive)} alive" tone=${failing > 0 ? 'warning' : undefined}>
+      ${others.join(', ') || 'None failing'}
+    <//>
+    <${Tile} label="Store" value=${plural(store.keys, 'key')}>${size(store.bytes)} · revision ${count(store.revision)}<//>
+  </dl>`
+}
+
+function Tile(props: { label: string; value: string; tone?: string; children: ComponentChildren }) {
+  return html`<div class="card tile">
+    <dt>${props.label}</dt>
+    <dd class="figure" title=${props.value}><bdi>${props.value}</bdi></dd>
+    <dd class=${props.tone ? `status ${props.tone}` : 'muted'}>${props.children}</dd>
+  </div>`
+}
+
+function Timeline({ events }: { events: readonly TimelineEvent[] }) {
+  return html`<section class="card timeline">
+    <header><h2>Timeline</h2></header>
+    ${events.length === 0 && html`<${Empty} title="No events yet" hint="Elections and membership changes appear here." />`}
+    <ol tabindex="0" aria-label="Timeline">
+      ${events.map(
+        ({ id, at, tone, subject, text }) => html`<li key=${id} class=${tone}>
+          <span>${subject && html`<strong><bdi>${subject}</bdi></strong>`} ${text}</span>
+          <time>${timeOfDay(at)}</time>
+        </li>`,
+      )}
+    </ol>
+  </section>`
+}

@@ -1,0 +1,45 @@
+import { html } from 'htm/preact'
+import { useState } from 'preact/hooks'
+import type { Overview } from '../../protocol.ts'
+import { figure, plural } from '../format.ts'
+import { Empty, Filter } from '../parts/list.ts'
+import { isGone, PeerButtons, Role, Status } from '../parts/peer.ts'
+
+export function PeersTab({ overview }: { overview: Overview }) {
+  const [filter, setFilter] = useState('')
+  const peers = overview.peers.filter(({ id, name, address, role, status, metadata }) =>
+    [id, name, address, role, status, metadata].join(' ').toLowerCase().includes(filter.toLowerCase()),
+  )
+  return html`<section class="card">
+    <header>
+      <${Filter} label="Filter by name, role or status" value=${filter} onInput=${setFilter} />
+      <span class="muted">${plural(peers.length, 'peer')}</span>
+    </header>
+    ${
+      peers.length === 0
+        ? html`<${Empty} title="Nothing matches the filter" />`
+        : html`<table class="peers">
+          <thead><tr>
+            <th>Name</th><th>Role</th><th>Status</th><th>Address</th><th>Round trip</th>
+            <th><span class="hidden">Actions</span></th>
+          </tr></thead>
+          <tbody>
+            ${peers.map(
+              (peer) => html`<tr key=${peer.id}>
+                <th scope="row">
+                  <bdi title=${peer.id}>${peer.name}</bdi>
+                  ${peer.id === overview.self && html`<span class="muted"> (this peer)</span>`}
+                  ${peer.metadata && html`<code class="preview muted" title=${peer.metadata}>${peer.metadata}</code>`}
+                </th>
+                <td><${Role} peer=${peer} /></td>
+                <td><${Status} peer=${peer} /></td>
+                <td><code>${peer.address}</code></td>
+                <td class="muted">${peer.roundTripMs !== undefined && !isGone(peer) && `${figure(peer.roundTripMs)} ms`}</td>
+                <td><${PeerButtons} peer=${peer} /></td>
+              </tr>`,
+            )}
+          </tbody>
+        </table>`
+    }
+  </section>`
+}

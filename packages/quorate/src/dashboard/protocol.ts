@@ -1,0 +1,149 @@
+/**
+ * The JSON that the server and the page exchange. The page reads with `GET ?view=NAME` and acts with
+ * `POST`. Both use the page's own path, so the server need not know where it is mounted.
+ */
+
+export interface Views {
+  readonly overview: Overview
+  readonly keys: KeyListing
+  readonly locks: Listing<Resource>
+  readonly services: Listing<Service>
+}
+
+export interface Overview {
+  readonly cluster: string
+  /** The id of the peer that serves the page. */
+  readonly self: string
+  /** The server's wall clock. Like every time here, it is in milliseconds since 1970. */
+  readonly now: number
+  readonly term: number
+  readonly leader: string | undefined
+  readonly quorum: { readonly isAvailable: boolean; readonly voters: number; readonly up: number }
+  readonly store: { readonly keys: number; readonly bytes: number; readonly revision: number }
+  readonly peers: readonly PeerRow[]
+  /** Newest first. */
+  readonly events: readonly TimelineEvent[]
+  /** Oldest first. */
+  readonly samples: readonly Sample[]
+  readonly canAct: boolean
+  /** The labels of the application's own actions on the cluster. */
+  readonly actions: readonly string[]
+}
+
+export interface PeerRow {
+  readonly id: string
+  readonly name: string
+  readonly address: string
+  readonly role: 'leader' | 'voter' | 'learner' | 'observer'
+  /** `unreachable` is a voter that the quorum lacks although gossip does not suspect it. */
+  readonly status: 'alive' | 'suspect' | 'dead' | 'left' | 'unreachable' | 'disk full'
+  readonly roundTripMs: number | undefined
+  /** As JSON; empty if there is none. */
+  readonly metadata: string
+  /** The labels of the application's own actions on this peer. */
+  readonly actions: readonly string[]
+}
+
+export interface TimelineEvent {
+  readonly id: number
+  readonly at: number
+  readonly tone: 'leader' | 'good' | 'warning' | 'bad' | 'plain'
+  /** The name of the peer that `text` is about. */
+  readonly subject: string | undefined
+  readonly text: string
+}
+
+export interface Sample {
+  readonly at: number
+  /** Revisions of the store per second, which counts the writes of all peers. */
+  readonly writeRate: number
+  /** The time of one linearizable read. Undefined if none finished since the last sample. */
+  readonly readMs: number | undefined
+}
+
+/** The start of a value. */
+export interface Excerpt {
+  readonly encoding: 'text' | 'hex'
+  readonly content: string
+  readonly bytes: number
+  readonly isCut: boolean
+}
+
+export interface KeyDetails {
+  readonly value: Excerpt
+  readonly version: number
+  readonly revision: number
+  /** The name of the peer whose session owns an ephemeral key. */
+  readonly owner: string | undefined
+  readonly ttlMs: number | undefined
+  readonly isContainer: boolean
+}
+
+export interface KeyRow {
+  readonly name: string
+  readonly hasChildren: boolean
+  /** Undefined for a path that only has keys below it. */
+  readonly key: KeyDetails | undefined
+}
+
+export interface KeyListing extends Listing<KeyRow> {
+  /** The key at the listed path itself. */
+  readonly key: KeyDetails | undefined
+}
+
+export interface Listing<Row> {
+  readonly rows: readonly Row[]
+  readonly hasMore: boolean
+}
+
+/** A lock, semaphore or election. */
+export interface Resource {
+  readonly kind: 'lock' | 'read-write lock' | 'semaphore' | 'election'
+  readonly name: string
+  readonly path: string
+  /** The front of the queue, in order. */
+  readonly queue: readonly Contender[]
+  readonly queueLength: number
+}
+
+export interface Contender {
+  readonly path: string
+  readonly mode: string
+  readonly isHolder: boolean
+  readonly peer: string
+  readonly since: number | undefined
+}
+
+export interface Service {
+  readonly name: string
+  readonly view: 'consistent' | 'available'
+  /** The first few. */
+  readonly instances: readonly Instance[]
+  readonly instanceCount: number
+}
+
+export interface Instance {
+  readonly id: string
+  readonly peer: string
+  /** The start of its data, as JSON. */
+  readonly data: string
+}
+
+/** A write names the `revision` that the user saw, or 0 for a new key, and fails on any other. */
+export type Action =
+  | {
+      readonly type: 'set'
+      readonly path: string
+      readonly value: string
+      readonly revision: number
+    }
+  | { readonly type: 'delete'; readonly path: string; readonly revision: number }
+  | { readonly type: 'release'; readonly path: string }
+  | { readonly type: 'transfer'; readonly peer: string }
+  | { readonly type: 'cluster-action'; readonly label: string }
+  | { readonly type: 'peer-action'; readonly label: string; readonly peer: string }
+
+/** The body of every response whose status is not 200. */
+export interface Failure {
+  readonly error: string
+}
