@@ -8,7 +8,11 @@ import { availableParallelism } from 'node:os'
 import { promisify } from 'node:util'
 import { command } from './command.ts'
 
-const source = ['{packages,examples}/*/tsconfig.json', 'packages/*/examples/tsconfig.json', 'packages/quorate/src/dashboard/page/tsconfig.json']
+const source = [
+  '{packages,examples}/*/tsconfig.json',
+  'packages/*/examples/tsconfig.json',
+  'packages/quorate/src/dashboard/page/tsconfig.json',
+]
 const tests = [
   'packages/{bench,test-support}/tsconfig.json',
   '{packages,examples}/*/test/tsconfig.json',

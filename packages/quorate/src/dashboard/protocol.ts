@@ -57,6 +57,8 @@ export interface Sample {
   readonly at: number
   /** Revisions of the store per second, which counts the writes of all peers. */
   readonly writeRate: number
+  /** The mean time of the serving peer's own writes. Undefined if none finished. */
+  readonly writeMs: number | undefined
   /** The time of one linearizable read. Undefined if none finished since the last sample. */
   readonly readMs: number | undefined
 }

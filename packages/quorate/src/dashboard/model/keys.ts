@@ -15,7 +15,7 @@ export async function listKeys(reading: Reading, path: string, range: Range): Pr
   for (const name of names.slice(0, maxRows)) {
     await reading.pace()
     const child = path === '/' ? `/${name}` : `${path}/${name}`
-    const hasChildren = namesBelow(reading, child, {}, 1).length > 0
+    const hasChildren = peer.state.local.children(child, { limit: 1 }).names.length > 0
     const key = detailsOf(peer, child, maxPreviewBytes)
     if (hasChildren || key !== undefined) rows.push({ name, hasChildren, key })
   }

@@ -1,4 +1,5 @@
 /** The view of locks, semaphores and elections, with their holders and waiters. */
+import { recipeKeys } from '@quorate/recipes'
 import type { Peer } from '../../peer.ts'
 import type { Contender, Listing, Resource } from '../protocol.ts'
 import { ownerName } from './keys.ts'
@@ -8,20 +9,21 @@ import { type Entry, eachGroup, entryOf, fieldsOf } from './recipe-keys.ts'
 const maxRows = 100
 
 const kinds = [
-  { kind: 'election', root: '/recipes/elections', modes: ['candidate'] },
-  { kind: 'lock', root: '/recipes/locks', modes: ['lock'] },
-  { kind: 'read-write lock', root: '/recipes/read-write-locks', modes: ['read', 'write'] },
-  { kind: 'semaphore', root: '/recipes/semaphores', modes: ['permit'] },
+  { kind: 'election', folder: 'elections', modes: ['candidate'] },
+  { kind: 'lock', folder: 'locks', modes: ['lock'] },
+  { kind: 'read-write lock', folder: 'read-write-locks', modes: ['read', 'write'] },
+  { kind: 'semaphore', folder: 'semaphores', modes: ['permit'] },
 ] as const
 
 export function isContenderPath(path: string): boolean {
-  return entryOf(path) !== undefined && kinds.some(({ root }) => path.startsWith(`${root}/`))
+  const recipe = recipeKeys.parse(path)
+  return entryOf(path) !== undefined && kinds.some(({ folder }) => folder === recipe?.kind)
 }
 
 export async function listLocks(reading: Reading, filter: string): Promise<Listing<Resource>> {
   const rows: Resource[] = []
-  for (const { kind, root, modes } of kinds) {
-    const groups = eachGroup(reading, { root, modes, filter })
+  for (const { kind, folder, modes } of kinds) {
+    const groups = eachGroup(reading, { folder, modes, filter })
     for await (const { name, path, entries, count } of groups) {
       if (rows.length === maxRows) return { rows, hasMore: true }
       await reading.pace()

@@ -10,15 +10,21 @@ const pageSize = 256
 
 export function namesBelow({ peer }: Reading, path: string, range: Range, limit: number) {
   const { prefix = '', after = '' } = range
-  const { names } = peer.state.local.children(path)
-  return names.filter((name) => name > after && name.startsWith(prefix)).slice(0, limit)
+  const { local } = peer.state
+  // The bound is exclusive, so the name that equals the prefix needs a look of its own.
+  const isPastPrefix = after >= prefix
+  const { names } = local.children(path, { after: isPastPrefix ? after : prefix, limit })
+  const [previous] = local.children(path, { before: `${prefix}\0`, reverse: true, limit: 1 }).names
+  const exact = previous === prefix && !isPastPrefix ? [prefix] : []
+  return [...exact, ...names.filter((name) => name.startsWith(prefix))].slice(0, limit)
 }
 
 /** Yields every name below `path` in order. Keys may come and go between two names. */
 export async function* eachName(reading: Reading, path: string): AsyncGenerator<string> {
+  const { local } = reading.peer.state
   let names: readonly string[] = []
   do {
-    names = namesBelow(reading, path, { after: names.at(-1) }, pageSize)
+    names = local.children(path, { after: names.at(-1), limit: pageSize }).names
     for (const name of names) {
       await reading.pace()
       yield name

@@ -1,4 +1,5 @@
 /** The view of the cluster's status and peers. */
+import { decodeTags } from '../../cluster/index.ts'
 import type { Peer } from '../../peer.ts'
 import { realTime } from '../../real-time.ts'
 import type { Member } from '../../state/copies.ts'
@@ -15,13 +16,14 @@ export function overviewOf(
   const { cluster, term, leader, store, log } = peer.inspect()
   const { quorum } = peer
   const voters = new Set(quorum.voters.map(({ id }) => id))
-  const roleOf = (id: string) => (id === leader?.id ? 'leader' : voters.has(id) ? 'voter' : 'learner')
+  const roleOf = (id: string) =>
+    id === leader?.id ? 'leader' : voters.has(id) ? 'voter' : 'learner'
   const members = peer.members.list().map(
     (member): PeerRow => ({
       id: member.id,
       name: member.name,
       address: member.address,
-      role: roleOf(member.id),
+      role: decodeTags(member.tags).isObserver ? 'observer' : roleOf(member.id),
       status: statusOf(member, quorum),
       roundTripMs: peer.members.roundTripMs(member.id),
       metadata: Object.keys(member.metadata).length === 0 ? '' : JSON.stringify(member.metadata),

@@ -1,7 +1,8 @@
 /**
- * Finds the recipes' sequential keys, `ROOT/name/mode-number`. It reads the tree itself, because a
+ * Finds the recipes' sequential keys, which end in `/mode-number`. It reads the tree itself, because a
  * recipe object needs a known name and a quorum, and the dashboard must work without either.
  */
+import { type RecipeKind, recipeKeys } from '@quorate/recipes'
 import { eachName } from './names.ts'
 import type { Reading } from './pacer.ts'
 
@@ -21,7 +22,7 @@ export interface Group {
 }
 
 export interface Search {
-  readonly root: string
+  readonly folder: RecipeKind
   readonly modes: readonly string[]
   /** Only names that contain this text, in any case. */
   readonly filter: string
@@ -37,12 +38,13 @@ export function entryOf(path: string): Entry | undefined {
   return mode === undefined || number === undefined ? undefined : { path, mode, number }
 }
 
+export async function* eachGroup(reading: Reading, search: Search): AsyncGenerator<Group> {
+  yield* groupsAt(reading, search, `/recipes/${search.folder}`)
+  yield* groupsAt(reading, search, `/recipes/escaped/${search.folder}`)
+}
+
 /** Yields the groups at and below `path`. A name with slashes spans several levels. */
-export async function* eachGroup(
-  reading: Reading,
-  search: Search,
-  path = search.root,
-): AsyncGenerator<Group> {
+async function* groupsAt(reading: Reading, search: Search, path: string): AsyncGenerator<Group> {
   const entries: Entry[] = []
   let count = 0
   for await (const name of eachName(reading, path)) {
@@ -50,7 +52,7 @@ export async function* eachGroup(
     const entry = entryOf(child)
     const isEntry = entry !== undefined && search.modes.includes(entry.mode)
     if (!isEntry || reading.peer.state.local.get(child) === undefined) {
-      yield* eachGroup(reading, search, child)
+      yield* groupsAt(reading, search, child)
       continue
     }
     count++
@@ -58,8 +60,10 @@ export async function* eachGroup(
     entries.splice(entries.findLastIndex(({ number }) => number < entry.number) + 1, 0, entry)
     entries.length = Math.min(entries.length, maxEntries)
   }
-  const name = path.slice(search.root.length + 1)
-  if (count > 0 && matches(name, search.filter)) yield { name, path, entries, count }
+  const recipe = entries[0] && recipeKeys.parse(entries[0].path)
+  if (recipe === undefined) return
+  const name = recipe.isTruncated ? `${recipe.name}…` : recipe.name
+  if (matches(name, search.filter)) yield { name, path, entries, count }
 }
 
 export function matches(name: string, filter: string): boolean {

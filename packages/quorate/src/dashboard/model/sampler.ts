@@ -1,11 +1,12 @@
 /**
  * Samples the write rate and the latency for the charts.
  *
- * The latency is that of a linearizable read. It takes the path of a write to the leader and to a
- * majority, without the disks, and it changes nothing. A peer that only serves the dashboard has no
- * writes of its own to time.
+ * A peer can time only its own writes, and one that only serves the dashboard has none. So the
+ * sampler also times a linearizable read. That takes the path of a write to the leader and to a
+ * majority, without the disks, and it changes nothing.
  */
 import { performance } from 'node:perf_hooks'
+import { type WriteMessage, writeChannel } from '../../diagnostics.ts'
 import type { Peer } from '../../peer.ts'
 import { type RealTimer, realTime } from '../../real-time.ts'
 import type { Sample } from '../protocol.ts'
@@ -13,7 +14,7 @@ import type { Sample } from '../protocol.ts'
 const intervalMs = 1_000
 const maxSamples = 120
 
-/** Reads are timed only for this long after a browser last asked, so an idle dashboard sends nothing. */
+/** Timing ends this long after a browser last asked, so that an idle dashboard costs nothing. */
 const watchedForMs = intervalMs * maxSamples
 
 export class Sampler {
@@ -22,7 +23,8 @@ export class Sampler {
   readonly #stopped = new AbortController()
   #last: ReturnType<typeof positionOf>
   #timer: RealTimer | undefined
-  #watchedUntil = Number.NEGATIVE_INFINITY
+  #watchedUntil: number | undefined
+  #ownWrites = { count: 0, totalMs: 0 }
   #isTiming = false
   #readMs: number | undefined
 
@@ -34,6 +36,8 @@ export class Sampler {
 
   /** Returns the samples, oldest first, and notes that a browser is watching. */
   read(): readonly Sample[] {
+    if (this.#stopped.signal.aborted) return this.#samples
+    if (this.#watchedUntil === undefined) writeChannel.subscribe(this.#onWrite)
     this.#watchedUntil = performance.now() + watchedForMs
     return this.#samples
   }
@@ -41,6 +45,14 @@ export class Sampler {
   stop(): void {
     realTime.clearTimeout(this.#timer)
     this.#stopped.abort()
+    writeChannel.unsubscribe(this.#onWrite)
+  }
+
+  readonly #onWrite = (message: unknown): void => {
+    const { peer, durationMs } = message as WriteMessage
+    if (peer !== this.#peer.id) return
+    this.#ownWrites.count++
+    this.#ownWrites.totalMs += durationMs
   }
 
   #schedule(): void {
@@ -48,16 +60,22 @@ export class Sampler {
   }
 
   #sample(): void {
-    if (this.#peer.state.session.status === 'closed') return
+    if (this.#peer.state.session.status === 'closed') return this.stop()
     const [last, now] = [this.#last, positionOf(this.#peer)]
     // Catching up with the cluster's earlier writes is not a burst of writes.
     const writes = last.hasSession ? Math.max(0, now.revision - last.revision) : 0
     const writeRate = (writes * 1_000) / Math.max(1, now.at - last.at)
-    this.#samples.push({ at: realTime.dateNow(), writeRate, readMs: this.#readMs })
+    const { count, totalMs } = this.#ownWrites
+    const writeMs = count === 0 ? undefined : totalMs / count
+    this.#samples.push({ at: realTime.dateNow(), writeRate, writeMs, readMs: this.#readMs })
     if (this.#samples.length > maxSamples) this.#samples.shift()
     this.#last = now
     this.#readMs = undefined
-    if (now.at < this.#watchedUntil && !this.#isTiming) void this.#timeRead()
+    this.#ownWrites = { count: 0, totalMs: 0 }
+    if (this.#watchedUntil === undefined || now.at > this.#watchedUntil) {
+      this.#watchedUntil = undefined
+      writeChannel.unsubscribe(this.#onWrite)
+    } else if (!this.#isTiming) void this.#timeRead()
     this.#schedule()
   }
 
@@ -76,5 +94,9 @@ export class Sampler {
 }
 
 function positionOf({ state }: Peer) {
-  return { at: performance.now(), revision: state.cursor.revision, hasSession: state.session.isHeld }
+  return {
+    at: performance.now(),
+    revision: state.cursor.revision,
+    hasSession: state.session.isHeld,
+  }
 }

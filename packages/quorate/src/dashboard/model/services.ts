@@ -20,7 +20,7 @@ export async function listServices(reading: Reading, filter: string): Promise<Li
 
 async function* replicated(reading: Reading, filter: string): AsyncGenerator<Service> {
   const { peer } = reading
-  const search = { root: '/recipes/services', modes: ['instance'], filter }
+  const search = { folder: 'services', modes: ['instance'], filter } as const
   for await (const { name, entries, count } of eachGroup(reading, search)) {
     const instances: Instance[] = []
     for (const { path } of entries) {

@@ -32,7 +32,9 @@ export function takeTokenFromAddress(): boolean {
   const [, given] = /^#token=(.+)/.exec(location.hash) ?? []
   if (given === undefined) return false
   // Query parsing would turn the `+` of a Base64 token into a space.
-  setToken(given.replace(/%[\da-f]{2}/gi, (code) => String.fromCharCode(Number(`0x${code.slice(1)}`))))
+  setToken(
+    given.replace(/%[\da-f]{2}/gi, (code) => String.fromCharCode(Number(`0x${code.slice(1)}`))),
+  )
   history.replaceState(null, '', location.pathname + location.search)
   return true
 }

@@ -7,7 +7,7 @@ interface ChartProps {
   readonly unit: string
   readonly caption: string
   readonly samples: readonly Sample[]
-  readonly field: 'writeRate' | 'readMs'
+  readonly field: Exclude<keyof Sample, 'at'>
 }
 
 const [width, height] = [240, 60]
@@ -21,7 +21,10 @@ export function Chart({ title, unit, caption, samples, field }: ChartProps) {
   const runs: [x: number, y: number][][] = [[]]
   for (const { at, [field]: value } of samples) {
     if (value === undefined) runs.push([])
-    else runs.at(-1)?.push([width * (1 - (end - at) / spanMs), height - (value / (peak || 1)) * (height - 6)])
+    else
+      runs
+        .at(-1)
+        ?.push([width * (1 - (end - at) / spanMs), height - (value / (peak || 1)) * (height - 6)])
   }
   const drawn = runs.filter((run) => run.length > 0)
   const line = drawn.map((run) => `M${run.join('L')}h0`).join('')

@@ -23,10 +23,13 @@ interface ListStatusProps {
 
 /** Says why a list has no rows or is out of date. `title` and `hint` describe an empty list. */
 export function ListStatus({ live: { data, error }, filter, title, hint }: ListStatusProps) {
-  if (error !== undefined) return html`<${Empty} title="Cannot load this list" hint=${sentence(error.message)} />`
+  if (error !== undefined)
+    return html`<${Empty} title="Cannot load this list" hint=${sentence(error.message)} />`
   if (data === undefined) return html`<${Empty} title="Loading…" />`
   if (data.rows.length > 0) return null
-  return filter ? html`<${Empty} title="Nothing matches the filter" />` : html`<${Empty} title=${title} hint=${hint} />`
+  return filter
+    ? html`<${Empty} title="Nothing matches the filter" />`
+    : html`<${Empty} title=${title} hint=${hint} />`
 }
 
 export function Overflow({ data }: { data: Listing<unknown> | undefined }) {

@@ -40,7 +40,9 @@ export function PeerButtons({ peer }: { peer: PeerRow }) {
         action=${{ type: 'transfer', peer: peer.id }} confirmation=${confirmation} />`
     }
     ${peer.actions.map(
-      (label) => html`<${ActionButton} key=${label} label=${label} description="${label} ${peer.name}"
+      (
+        label,
+      ) => html`<${ActionButton} key=${label} label=${label} description="${label} ${peer.name}"
         action=${{ type: 'peer-action', label, peer: peer.id }} />`,
     )}
   </div>`

@@ -39,7 +39,8 @@ export function Ring({ overview, selected, onSelect }: RingProps) {
     const step = steps[event.key]
     if (step === undefined) return
     event.preventDefault()
-    const index = (places.findIndex(({ peer }) => peer === selected) + step + places.length) % places.length
+    const index =
+      (places.findIndex(({ peer }) => peer === selected) + step + places.length) % places.length
     onSelect(places[index]?.peer.id ?? '')
     const nodes = (event.currentTarget as Element).querySelectorAll<SVGElement>('.node')
     nodes[index]?.focus()

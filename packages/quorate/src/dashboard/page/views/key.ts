@@ -66,7 +66,12 @@ interface KeyEditorProps {
 export function KeyEditor({ path, value, revision, onClose }: KeyEditorProps) {
   const isNew = revision === 0
   const save = (fields: FormData) =>
-    send({ type: 'set', path: String(fields.get('path')), value: String(fields.get('value')), revision })
+    send({
+      type: 'set',
+      path: String(fields.get('path')),
+      value: String(fields.get('value')),
+      revision,
+    })
   return html`<${Dialog} title=${isNew ? 'New key' : 'Edit key'} submitLabel="Save" kind="primary" onSubmit=${save} onClose=${onClose}>
     <label>Path<input name="path" defaultValue=${path} readonly=${!isNew} required spellcheck=${false} autocapitalize="off" autocomplete="off" /></label>
     <label>Value<textarea name="value" rows="8" defaultValue=${value} autofocus=${!isNew} spellcheck=${false} autocapitalize="off" /></label>

@@ -8,11 +8,19 @@ import { Empty } from '../parts/list.ts'
 import { isGone, PeerButtons, Role, Status } from '../parts/peer.ts'
 import { Ring } from '../parts/ring.ts'
 
+const writeLatency = { title: 'Write latency', caption: 'Mean, of this peer', field: 'writeMs' }
+const readLatency = {
+  title: 'Read latency',
+  caption: 'Linearizable, on this peer',
+  field: 'readMs',
+}
+
 export function OverviewTab({ overview }: { overview: Overview }) {
   const { peers, samples } = overview
   // The selection does not follow the leader, or a button could change its target under the pointer.
   const [selectedId, select] = useState(overview.leader)
   const selected = peers.find(({ id }) => id === selectedId) ?? peers[0]
+  const isWriting = samples.slice(-10).some(({ writeMs }) => writeMs !== undefined)
   return html`<${Tiles} overview=${overview} />
     <div class="overview">
       <section class="card topology">
@@ -35,7 +43,7 @@ export function OverviewTab({ overview }: { overview: Overview }) {
         }
       </section>
       <${Chart} title="Write rate" unit="per second" caption="Committed, by all peers" samples=${samples} field="writeRate" />
-      <${Chart} title="Read latency" unit="ms" caption="Linearizable, from this peer" samples=${samples} field="readMs" />
+      <${Chart} ...${isWriting ? writeLatency : readLatency} unit="ms" samples=${samples} />
       <${Timeline} events=${overview.events} />
     </div>`
 }

@@ -8,7 +8,10 @@ import { isGone, PeerButtons, Role, Status } from '../parts/peer.ts'
 export function PeersTab({ overview }: { overview: Overview }) {
   const [filter, setFilter] = useState('')
   const peers = overview.peers.filter(({ id, name, address, role, status, metadata }) =>
-    [id, name, address, role, status, metadata].join(' ').toLowerCase().includes(filter.toLowerCase()),
+    [id, name, address, role, status, metadata]
+      .join(' ')
+      .toLowerCase()
+      .includes(filter.toLowerCase()),
   )
   return html`<section class="card">
     <header>

@@ -1,0 +1,152 @@
+import assert from 'node:assert/strict'
+import { once } from 'node:events'
+import { createServer, type RequestListener } from 'node:http'
+import type { AddressInfo } from 'node:net'
+import { json } from 'node:stream/consumers'
+import { bootstrapPeers, text, uniqueCluster } from '@quorate/test-support/peers'
+import { until } from '@quorate/test-support/until'
+import type { Peer } from 'quorate'
+import { createDashboard, serveDashboard } from 'quorate/dashboard'
+import { act, ask, signedIn, token, view } from './client.ts'
+
+const set = (path: string) => ({ type: 'set', path, value: 'written', revision: 0 })
+
+async function listen(listener: RequestListener) {
+  const server = createServer(listener)
+  await once(server.listen(0, '127.0.0.1'), 'listening')
+  const url = `http://127.0.0.1:${(server.address() as AddressInfo).port}/any/prefix`
+  return Object.assign(server, { url })
+}
+
+describe('Dashboard: access', () => {
+  let peer: Peer
+  before(async () => {
+    ;[peer] = (await bootstrapPeers(1, { cluster: uniqueCluster('access') })) as [Peer]
+  })
+  after(() => peer.stop())
+
+  it('is read-only and on loopback by default, with a strict policy', async () => {
+    await using server = await serveDashboard(peer)
+    assert.match(server.url, /^http:\/\/127\.0\.0\.1:\d+\/$/)
+    const policy = String((await ask(server.url)).headers['content-security-policy'])
+    assert.match(policy, /^default-src 'none'; script-src 'sha256-[^ ]+'; /)
+    assert.doesNotMatch(policy, /unsafe/)
+    assert.equal((await view(server.url, { view: 'overview' })).leader, peer.id)
+    assert.equal((await act(server.url, set('/read-only'))).status, 403)
+    assert.equal(await peer.state.get('/read-only'), undefined)
+  })
+
+  it('refuses other hosts, other origins and proxies without a token', async () => {
+    await using server = await serveDashboard(peer)
+    for (const [headers, status] of [
+      [{ host: 'localhost:1' }, 200],
+      [{ host: '[::1]:1' }, 200],
+      [{ origin: new URL(server.url).origin }, 200],
+      [{ host: 'rebound.example' }, 403],
+      [{ host: '127.0.0.1.example' }, 403],
+      [{ host: 'a.example@localhost' }, 403],
+      [{ origin: 'http://other.example' }, 403],
+      [{ origin: 'http://127.0.0.1:1' }, 403],
+      [{ origin: 'null' }, 403],
+      [{ 'sec-fetch-site': 'cross-site' }, 403],
+      [{ 'x-forwarded-for': '192.0.2.1' }, 403],
+    ] as const) {
+      const answer = await ask(`${server.url}?view=keys`, headers)
+      assert.equal(answer.status, status, JSON.stringify(headers))
+    }
+  })
+
+  it('refuses a client on another address without a token, whatever its Host says', async () => {
+    using dashboard = createDashboard(peer)
+    await using server = await listen((request, response) => {
+      Object.defineProperty(request.socket, 'remoteAddress', { value: '192.0.2.1' })
+      dashboard(request, response)
+    })
+    assert.equal((await ask(`${server.url}?view=keys`)).status, 403)
+  })
+
+  it('needs the token for every read and action, and still checks Host and Origin', async () => {
+    await using server = await serveDashboard(peer, { token, allowedHosts: ['Ops.example'] })
+    const url = `${server.url}?view=keys`
+    assert.equal((await ask(url)).status, 401)
+    assert.equal((await act(url, set('/a'), { authorization: `Bearer ${token}x` })).status, 401)
+    assert.match((await ask(url, { ...signedIn, host: 'other.example' })).text, /allowedHosts/)
+    const from = (origin: string) => act(url, set('/a'), { ...signedIn, origin })
+    assert.equal((await from('https://other.example')).status, 403)
+    assert.equal(await peer.state.get('/a'), undefined)
+    assert.equal((await from('https://ops.example')).status, 200)
+  })
+
+  it('names a wrong option, and never shows the token', async () => {
+    await using taken = await serveDashboard(peer)
+    for (const [options, message] of [
+      [{ host: '0.0.0.0' }, /loopback unless token is set/],
+      [{ token: 'hunter2' }, /^token must be at least 16(?!.*hunter2)/],
+      [{ port: Number(new URL(taken.url).port) }, /EADDRINUSE/],
+      [{ actions: [{ label: 'a', run() {} }] }, /token must be set when actions is/],
+      [{ prot: 1 }, /no such option/],
+    ] as const) {
+      const refusal = { code: 'ERR_QUORATE_OPTION', message }
+      await assert.rejects(serveDashboard(peer, options as object), refusal)
+    }
+  })
+
+  it('refuses malformed and oversized requests', async () => {
+    await using server = await serveDashboard(peer, { token })
+    const { url } = server
+    const answers = [
+      await ask(url, { ...signedIn, 'content-type': 'application/json' }, '{'),
+      await ask(url, signedIn, '{}'),
+      await act(url, null),
+      await act(url, { type: 'constructor' }),
+      await act(url, { type: 'set', path: '/b' }),
+      await act(url, set('no-slash')),
+      await act(url, { type: 'release', path: '/a' }),
+      await act(url, { ...set('/b'), value: 'x'.repeat(2_000_000) }),
+      await ask(`${url}?view=keys&path=//`, signedIn),
+    ]
+    const statuses = answers.map(({ status }) => status)
+    assert.deepEqual(statuses, [400, 415, 400, 400, 400, 400, 400, 413, 400])
+  })
+
+  it('limits the requests that slow clients keep open, and recovers', async () => {
+    const gate = Promise.withResolvers<void>()
+    let running = 0
+    const run = () => {
+      running++
+      return gate.promise
+    }
+    await using server = await serveDashboard(peer, { token, actions: [{ label: 'Wait', run }] })
+    const slow = Array.from({ length: 64 }, () =>
+      act(server.url, { type: 'cluster-action', label: 'Wait' }),
+    )
+    await until('all are open', () => running === 64)
+    const status = async () => (await ask(`${server.url}?view=keys`, signedIn)).status
+    assert.equal(await status(), 503)
+    gate.resolve()
+    await Promise.all(slow)
+    await until('it answers again', async () => (await status()) === 200)
+  })
+
+  it('accepts a body that the framework has parsed, and wrapped requests', async () => {
+    using dashboard = createDashboard(peer, { token })
+    let hijacked = 0
+    await using likeExpress = await listen(async (request, response) =>
+      dashboard(Object.assign(request, { body: await json(request) }), response),
+    )
+    await using likeFastify = await listen(async (raw, response) =>
+      dashboard({ raw, body: await json(raw) }, { raw: response, hijack: () => hijacked++ }),
+    )
+    for (const [path, { url }] of Object.entries({ '/e': likeExpress, '/f': likeFastify })) {
+      await act(url, set(path))
+      assert.equal(text((await peer.state.get(path))?.value), 'written')
+    }
+    assert.equal(hijacked, 1)
+  })
+
+  it('removes its listeners when it closes', () => {
+    const before = peer.listenerCount('member:join')
+    createDashboard(peer).close()
+    assert.equal(peer.listenerCount('member:join'), before)
+  })
+})
