@@ -163,7 +163,8 @@ describe('The dashboard in a browser', function () {
   it('transfers leadership by keyboard alone', async () => {
     const leader = await leaderOf(peers)
     const next = peers[(peers.indexOf(leader) + 1) % peers.length]!
-    const page = await open(`${writable.url}#token=${token}`)
+    await using server = await serveDashboard(leader, { token })
+    const page = await open(`${server.url}#token=${token}`)
     await page.getByRole('radio', { checked: true }).waitFor()
     const isOnRing = () => page.evaluate<boolean>('document.activeElement.matches(".node")')
     await until('Tab reaches the ring', () => page.keyboard.press('Tab').then(isOnRing))

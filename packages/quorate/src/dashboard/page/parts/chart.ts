@@ -29,7 +29,7 @@ export function Chart({ title, unit, caption, samples, field }: ChartProps) {
   const drawn = runs.filter((run) => run.length > 0)
   const line = drawn.map((run) => `M${run.join('L')}h0`).join('')
   const area = drawn.map((run) => `M${run[0]?.[0]},${height}L${run.join('L')}V${height}z`).join('')
-  const latest = samples.at(-1)?.[field]
+  const latest = samples.slice(-3).findLast((sample) => sample[field] !== undefined)?.[field]
   return html`<section class="card chart ${field}">
     <h2>${title}</h2>
     <p class="figure">${latest === undefined ? '–' : figure(latest)} <small>${unit}</small></p>

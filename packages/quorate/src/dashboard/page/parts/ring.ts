@@ -47,7 +47,7 @@ export function Ring({ overview, selected, onSelect }: RingProps) {
   }
   return html`<svg class="ring" viewBox="-220 -204 440 408" role="radiogroup" aria-label="Peers" onKeyDown=${move}>
     ${rings.map(({ radius }) => html`<circle class="track" r=${radius} />`)}
-    ${leader && followers.map(({ x, y }) => html`<path class="link" d="M${leader.x} ${leader.y}Q0 0 ${x} ${y}" />`)}
+    ${leader && followers.map(({ x, y }) => html`<path class="link" d="M${leader.x} ${leader.y}L${x} ${y}" />`)}
     <g class="hub" aria-hidden="true">
       <circle r="42" /><text class="caption" y="-12">TERM</text>
       <text class=${term < 10_000 ? 'term' : 'name'} y="18">${count(term)}</text>

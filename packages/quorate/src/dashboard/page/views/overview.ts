@@ -20,7 +20,7 @@ export function OverviewTab({ overview }: { overview: Overview }) {
   // The selection does not follow the leader, or a button could change its target under the pointer.
   const [selectedId, select] = useState(overview.leader)
   const selected = peers.find(({ id }) => id === selectedId) ?? peers[0]
-  const isWriting = samples.slice(-10).some(({ writeMs }) => writeMs !== undefined)
+  const isWriting = samples.slice(-3).some(({ writeMs }) => writeMs !== undefined)
   return html`<${Tiles} overview=${overview} />
     <div class="overview">
       <section class="card topology">
