@@ -13,6 +13,8 @@ const observer = await createPeer({
   ...cluster,
   name: 'dashboard',
   voter: false,
+  // The dashboard shows what the observer would warn of, such as being alone at the start.
+  logger: { debug() {}, info() {}, warn() {}, error: console.error },
   discovery: { lan: false },
 })
 const fleet = new Fleet({ ...cluster, discovery: { lan: false, seeds: [observer.address] } })

@@ -75,7 +75,7 @@ export class Sampler {
     if (this.#watchedUntil === undefined || now.at > this.#watchedUntil) {
       this.#watchedUntil = undefined
       writeChannel.unsubscribe(this.#onWrite)
-    } else if (!this.#isTiming) void this.#timeRead()
+    } else if (now.hasSession && !this.#isTiming) void this.#timeRead()
     this.#schedule()
   }
 

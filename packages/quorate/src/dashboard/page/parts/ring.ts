@@ -73,7 +73,7 @@ function Node(props: { place: Place; isSelected: boolean; onSelect: (id: string)
   const { place, isSelected, onSelect } = props
   const { peer, x, y, size, hasLabel } = place
   const description = `${peer.name}, ${peer.role}, ${peer.status}`
-  const labelY = y < -1 ? -size - 26 : size + 20
+  const labelY = y < 1 ? -size - 26 : size + 20
   return html`<g class="node ${peer.role} ${toneOf(peer)}" transform="translate(${x} ${y})" role="radio"
     aria-checked=${isSelected} aria-label=${description} tabindex=${isSelected ? 0 : -1} onClick=${() => onSelect(peer.id)}>
     <title>${description}</title>

@@ -32,7 +32,7 @@ export function KeysTab({ overview, path }: { overview: Overview; path: string }
       !isLeaf &&
       html`<section class="card">
         <header>
-          <${Filter} label="Filter by the start of a name" value=${filter} onInput=${search} />
+          <${Filter} label="Filter by prefix" value=${filter} onInput=${search} />
           ${overview.canAct && html`<button class="primary" onClick=${() => setCreating(true)}>New key</button>`}
         </header>
         <${ListStatus} live=${live} filter=${filter} title="No keys here" hint="Keys appear as soon as a peer writes them." />

@@ -15,7 +15,7 @@ export function PeersTab({ overview }: { overview: Overview }) {
   )
   return html`<section class="card">
     <header>
-      <${Filter} label="Filter by name, role or status" value=${filter} onInput=${setFilter} />
+      <${Filter} label="Filter peers" value=${filter} onInput=${setFilter} />
       <span class="muted">${plural(peers.length, 'peer')}</span>
     </header>
     ${
