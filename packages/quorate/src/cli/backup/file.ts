@@ -1,0 +1,28 @@
+/** Writes a file so that its path holds either the earlier content or all of the new. */
+import { randomUUID } from 'node:crypto'
+import { open, realpath, rename, rm, stat, writeFile } from 'node:fs/promises'
+import { dirname } from 'node:path'
+
+/** Only the owner can read the file, because values may be confidential. */
+export async function writeAtomically(
+  path: string,
+  chunks: Iterable<Uint8Array>,
+  signal: AbortSignal,
+): Promise<void> {
+  const existing = await stat(path).catch(() => undefined)
+  // Renaming would replace a device or a named pipe, instead of writing to it.
+  if (existing !== undefined && !existing.isFile()) return await writeFile(path, chunks, { signal })
+  const target = existing === undefined ? path : await realpath(path)
+  const partial = `${target}.${randomUUID().slice(0, 8)}.partial`
+  try {
+    await writeFile(partial, chunks, { flag: 'wx', mode: 0o600, flush: true, signal })
+    await rename(partial, target)
+  } catch (error) {
+    await rm(partial, { force: true })
+    throw error
+  }
+  // Windows cannot sync a directory.
+  if (process.platform === 'win32') return
+  const directory = await open(dirname(target))
+  await directory.sync().finally(() => directory.close())
+}

@@ -1,0 +1,33 @@
+/** Chooses the keys of a backup: those that would remain if every session ended. */
+import type { KeyValue } from '../../index.ts'
+import { isMarker } from './markers.ts'
+
+/** Yields the paths above a path, the nearest first, without the root. */
+export function* ancestorsOf(path: string): Generator<string> {
+  for (let end = path.lastIndexOf('/'); end > 0; end = path.lastIndexOf('/', end - 1)) {
+    yield path.slice(0, end)
+  }
+}
+
+/**
+ * Leaves out ephemeral keys, and containers with only such keys below them, which nothing would
+ * ever delete. `keys` must list each key before the keys below it.
+ */
+export function lastingKeys<K extends Pick<KeyValue, 'path' | 'owner' | 'isContainer'>>(
+  keys: readonly K[],
+): K[] {
+  const parents = new Set<string>()
+  const parentsOfKept = new Set<string>()
+  const kept: K[] = []
+  for (const key of keys.toReversed()) {
+    const { path, owner, isContainer } = key
+    const isEmptied = isContainer && parents.has(path) && !parentsOfKept.has(path)
+    const isKept = owner === undefined && !isEmptied && !isMarker(path)
+    if (isKept) kept.push(key)
+    for (const ancestor of ancestorsOf(path)) {
+      parents.add(ancestor)
+      if (isKept) parentsOfKept.add(ancestor)
+    }
+  }
+  return kept.reverse()
+}

@@ -1,0 +1,128 @@
+/** `transfer`, `voters`, `reconfigure` and `recover`. */
+import type { Command } from 'commander'
+import { parseInteger, parseNumbers, parseTiming, type TimingFlag } from '../arguments.ts'
+import { findMember, membersOf } from '../connection/roles.ts'
+import type { Context } from '../context.ts'
+import { exitCodes, Failure } from '../failure.ts'
+import { examples } from '../help.ts'
+import { confirm } from '../terminal/confirm.ts'
+import { table } from '../terminal/table.ts'
+
+/** Changes that wait for old sessions and leases take a few session timeouts. */
+const slowChangeMs = 90_000
+
+interface Settings {
+  readonly timing?: TimingFlag
+  readonly limits?: Record<string, number>
+}
+
+export function addAdminCommands(program: Command, context: Context): void {
+  program
+    .command('transfer')
+    .description('transfer the leadership to another voter')
+    .argument('<peer>', 'its name, address or id')
+    .addHelpText('after', examples('quorate transfer api-2'))
+    .action((name: string) => transfer(context, name))
+  program
+    .command('voters')
+    .description('list the voters, or set their target number')
+    .argument('[count]', 'an odd number from 1 to 63', parseInteger)
+    .addHelpText('after', examples('quorate voters', 'quorate voters 3'))
+    .action((count: number | undefined) => voters(context, count))
+  program
+    .command('reconfigure')
+    .description("change the cluster's timing or limits")
+    .option('--timing <preset|name=ms,…>', 'local, lan, wan, or single values', parseTiming)
+    .option('--limits <name=number,…>', 'such as valueBytes or storeBytes', parseNumbers)
+    .addHelpText(
+      'after',
+      examples(
+        'quorate reconfigure --timing wan',
+        'quorate reconfigure --timing sessionTimeoutMs=8000 --limits storeBytes=536870912',
+      ),
+    )
+    .action((settings: Settings) => reconfigure(context, settings))
+  program
+    .command('recover')
+    .description('make a running peer start a new cluster after the majority is lost (unsafe)')
+    .argument('[peer]', 'its name, address or id; needed if several peers are running')
+    .option('--accept-data-loss', 'do not ask for confirmation')
+    .addHelpText('after', examples('quorate recover api-1', 'quorate recover --accept-data-loss'))
+    .action((name: string | undefined, flags: { acceptDataLoss?: boolean }) =>
+      recover(context, name, flags.acceptDataLoss === true),
+    )
+}
+
+async function transfer(context: Context, text: string): Promise<void> {
+  const peer = await context.connect()
+  const { id, name } = findMember(membersOf(peer), text)
+  await context.ask(peer, (options) => peer.transferLeadership(id, { ...options, forward: true }))
+  await context.output.result({ leader: { id, name }, term: peer.term }, () => [
+    `${name} is the leader in term ${peer.term}`,
+  ])
+}
+
+async function voters(context: Context, count: number | undefined): Promise<void> {
+  const peer = await context.connect()
+  await context.ask(peer, (options) =>
+    count === undefined ? peer.state.sync(options) : peer.setVoters(count, options),
+  )
+  const target = peer.inspect().votersWanted
+  const rows = peer.quorum.voters.map(({ id, name }) => {
+    const status = peer.members.get(id)?.status ?? 'unknown'
+    return { id, name, status, isLeader: id === peer.leader?.id }
+  })
+  await context.output.result({ target, voters: rows }, () => [
+    ...table([
+      ['NAME', 'ROLE', 'STATUS', 'ID'],
+      ...rows.map((one) => [one.name, one.isLeader ? 'leader' : 'voter', one.status, one.id]),
+    ]),
+    `The target is ${target}. The cluster approaches it as far as it has peers.`,
+  ])
+}
+
+async function reconfigure(context: Context, settings: Settings): Promise<void> {
+  if (settings.timing === undefined && settings.limits === undefined) {
+    throw new Failure(exitCodes.usage, 'pass --timing, --limits or both')
+  }
+  const peer = await context.connect()
+  await context.ask(peer, (options) => peer.reconfigure({ ...settings, ...options }), slowChangeMs)
+  await context.output.result(settings, () => ['Reconfigured the cluster'])
+}
+
+async function recover(
+  context: Context,
+  text: string | undefined,
+  isConfirmed: boolean,
+): Promise<void> {
+  const { output } = context
+  const peer = await context.find()
+  if (peer.leader !== undefined) {
+    const problem = `${peer.leader.name} leads the cluster, so it needs no recovery`
+    throw new Failure(exitCodes.refused, problem)
+  }
+  const survivors = membersOf(peer).filter(
+    ({ role, status }) => status === 'alive' && (role === 'voter' || role === 'learner'),
+  )
+  const [only, ...others] = survivors
+  if (only === undefined) throw new Failure(exitCodes.refused, 'no running peer has data to recover')
+  if (text === undefined && others.length > 0) {
+    const names = survivors.map(({ name, role }) => `${name} (${role})`).join(', ')
+    throw new Failure(exitCodes.usage, `name the peer whose data to keep: ${names}`)
+  }
+  const { id, name } = text === undefined ? only : findMember(survivors, text)
+  if (!isConfirmed) {
+    output.note(`${name} will start a new cluster from its own data. Writes that it lacks are lost.`)
+    output.note('First stop the missing voters for good, or there may be two clusters.')
+    await confirm(name, '--accept-data-loss', context.signal)
+  }
+  output.note(`Asking ${name} to recover. It first waits for the old sessions to end.`)
+  const recovered = await context.ask(
+    peer,
+    (options) => peer.recover({ acceptDataLoss: true, peer: id, ...options }),
+    slowChangeMs,
+  )
+  await output.result({ ...recovered, peer: { id, name } }, () => [
+    `${name} leads the new cluster ${recovered.cluster}, in epoch ${recovered.epoch}`,
+  ])
+}

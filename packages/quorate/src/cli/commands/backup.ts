@@ -1,0 +1,111 @@
+/** `backup` and `restore`. */
+import { createReadStream } from 'node:fs'
+import type { Command } from 'commander'
+import { pipe } from 'it-pipe'
+import { realTime } from '../../real-time.ts'
+import { parseToken } from '../arguments.ts'
+import { writeAtomically } from '../backup/file.ts'
+import { decodeBackup, encodeBackup, type Header } from '../backup/format.ts'
+import { restoreMarker } from '../backup/markers.ts'
+import { restore } from '../backup/restore.ts'
+import { lastingKeys } from '../backup/selection.ts'
+import type { Context } from '../context.ts'
+import { unlessAborted } from '../deadline.ts'
+import { exitCodes, Failure, failureOf } from '../failure.ts'
+import { examples } from '../help.ts'
+import { readSubtree } from '../subtree.ts'
+import { counted } from '../terminal/text.ts'
+
+interface RestoreFlags {
+  readonly replace?: boolean
+  readonly check?: boolean
+  readonly aboveToken?: bigint
+}
+
+export function addBackupCommands(program: Command, context: Context): void {
+  program
+    .command('backup')
+    .description('save all keys but the ephemeral ones, as of one revision')
+    .argument('<file>', 'the file to write, or - for stdout')
+    .addHelpText('after', examples('quorate backup orders.backup', 'quorate backup - | gzip > b.gz'))
+    .action((file: string) => backUp(context, file))
+  program
+    .command('restore')
+    .description('write a backup to a running cluster, and raise its fencing tokens')
+    .argument('<file>', 'the file to read, or - for stdin')
+    .option('--replace', 'replace the keys of a cluster that is not empty')
+    .option('--check', 'only check the file; needs no cluster')
+    .option('--above-token <token>', 'make all later fencing tokens exceed this one', parseToken)
+    .addHelpText(
+      'after',
+      examples('quorate restore orders.backup --check', 'quorate restore orders.backup --replace'),
+    )
+    .action((file: string, flags: RestoreFlags) => restoreFrom(context, file, flags))
+}
+
+function describe({ keys, cluster, revision, createdAt }: Header): string {
+  return `${counted(keys, 'key')} of cluster ${cluster} (revision ${revision}, ${createdAt})`
+}
+
+async function backUp(context: Context, file: string): Promise<void> {
+  const { output, signal } = context
+  const peer = await context.connect()
+  const { cursor, keys: all } = await context.ask(peer, (options) => readSubtree(peer, '/', options))
+  if (all.some(({ path }) => path === restoreMarker)) {
+    const text = `a restore is unfinished; finish it, or delete ${restoreMarker} to accept the keys as they are`
+    throw new Failure(exitCodes.refused, text)
+  }
+  const keys = lastingKeys(all)
+  const { cluster, log } = peer.inspect()
+  const header: Header = {
+    cluster: cluster.name,
+    clusterId: cursor.cluster,
+    epoch: cursor.epoch,
+    revision: cursor.revision,
+    sequence: log.sequence,
+    createdAt: new Date(realTime.dateNow()).toISOString(),
+    keys: keys.length,
+  }
+  await pipe(
+    keys,
+    function* (source) {
+      for (const [done, key] of source.entries()) {
+        output.progress('Saving', done, keys.length)
+        yield key
+      }
+    },
+    (source) => encodeBackup(header, source),
+    (chunks) => (file === '-' ? toStdout(context, chunks) : writeAtomically(file, chunks, signal)),
+  ).catch((error) => {
+    signal.throwIfAborted()
+    const problem = failureOf(error).message
+    throw new Failure(exitCodes.failed, `cannot write the backup to ${file}: ${problem}`)
+  })
+  if (file === '-') output.note(`Saved ${describe(header)}`)
+  else await output.result({ file, ...header }, () => [`Saved ${describe(header)} to ${file}`])
+}
+
+async function toStdout({ output, signal }: Context, chunks: Iterable<Buffer>): Promise<void> {
+  for (const chunk of chunks) await unlessAborted(output.write(chunk), signal)
+}
+
+async function restoreFrom(context: Context, file: string, flags: RestoreFlags): Promise<void> {
+  const { output, signal } = context
+  const source = file === '-' ? process.stdin : createReadStream(file)
+  const backup = await unlessAborted(decodeBackup(source), signal)
+  const { header, sha256 } = backup
+  if (flags.check) {
+    return await output.result({ ...header, sha256 }, () => [`Intact: ${describe(header)}`])
+  }
+  const peer = await context.connect()
+  await restore({
+    peer,
+    backup,
+    mayReplace: flags.replace === true,
+    aboveToken: flags.aboveToken,
+    ask: (request) => context.ask(peer, request),
+    progress: (what, done, total) => output.progress(what, done, total),
+  })
+  const { epoch, revision } = peer.state.cursor
+  await output.result({ keys: header.keys, epoch, revision }, () => [`Restored ${describe(header)}`])
+}

@@ -1,0 +1,169 @@
+/** `get`, `set`, `delete` and `ls`. */
+import { type Command, Option } from 'commander'
+import type { KeyValue, Peer } from '../../index.ts'
+import { parseDuration, parseInteger, parsePath } from '../arguments.ts'
+import type { Context } from '../context.ts'
+import { unlessAborted } from '../deadline.ts'
+import { exitCodes, Failure } from '../failure.ts'
+import { examples } from '../help.ts'
+import { kindOf, readSubtree } from '../subtree.ts'
+import { table } from '../terminal/table.ts'
+import { encodeValue, safeText, shownValue } from '../terminal/text.ts'
+
+/** The highest `limits.valueBytes` that a cluster can have. */
+const maxValueBytes = 2 * 1024 * 1024
+
+interface Flags {
+  readonly ifVersion?: number
+  readonly ttl?: number
+  readonly recursive?: boolean
+  readonly long?: boolean
+}
+
+export function addKeyCommands(program: Command, context: Context): void {
+  const ifVersion = () =>
+    new Option('--if-version <n>', 'only if the key has this version').argParser(parseInteger)
+  program
+    .command('get')
+    .description('print a value: byte for byte to a pipe or file, escaped on a terminal')
+    .argument('<path>', 'the key', parsePath)
+    .addHelpText('after', examples('quorate get /config/limit', 'quorate get /logo > logo.png'))
+    .action((path: string) => get(context, path))
+  program
+    .command('set')
+    .description('set a key')
+    .argument('<path>', 'the key', parsePath)
+    .argument('[value]', 'the value; by default it is read from stdin')
+    .addOption(ifVersion())
+    .addOption(
+      new Option('--ttl <duration>', 'create a key that expires; it must not exist yet')
+        .argParser(parseDuration)
+        .conflicts('ifVersion'),
+    )
+    .addHelpText(
+      'after',
+      examples(
+        'quorate set /config/limit 100',
+        'quorate set /logo < logo.png',
+        'quorate set /owner me --if-version 0    # only if the key does not exist',
+        'quorate set /maintenance on --ttl 10m',
+      ),
+    )
+    .action((path: string, value: string | undefined, flags: Flags) =>
+      set(context, path, value, flags),
+    )
+  program
+    .command('delete')
+    .aliases(['del', 'rm'])
+    .description('delete a key')
+    .argument('<path>', 'the key', parsePath)
+    .option('-r, --recursive', 'also delete all keys below it')
+    .addOption(ifVersion())
+    .addHelpText('after', examples('quorate delete /config/limit', 'quorate delete -r /config'))
+    .action((path: string, flags: Flags) => remove(context, path, flags))
+  program
+    .command('ls')
+    .description('list the paths below a path')
+    .argument('[path]', 'the parent', parsePath, '/')
+    .option('-r, --recursive', 'list the keys of all levels')
+    .option('-l, --long', 'show kind, version, revision and size')
+    .addHelpText('after', examples('quorate ls', 'quorate ls -rl /config'))
+    .action((path: string, flags: Flags) => list(context, path, flags))
+}
+
+async function get(context: Context, path: string): Promise<void> {
+  const { output } = context
+  const peer = await context.connect()
+  const key = await context.ask(peer, (options) => peer.state.get(path, options))
+  if (key === undefined) throw missing(peer, path)
+  if (output.isJson) return await output.result({ ...detailsOf(key), ...encodeValue(key.value) }, () => [])
+  if (!output.isTerminal) return await output.write(key.value)
+  await output.write(`${safeText(shownValue(key.value)).replace(/\n$/, '')}\n`)
+}
+
+function missing({ state }: Peer, path: string): Failure {
+  const hasChildren = state.local.children(path).names.length > 0
+  const hint = hasChildren ? '; there are keys below it, which `quorate ls` lists' : ''
+  return new Failure(exitCodes.notFound, `there is no key ${path}${hint}`)
+}
+
+async function set(
+  context: Context,
+  path: string,
+  text: string | undefined,
+  { ifVersion, ttl }: Flags,
+): Promise<void> {
+  const value =
+    text === undefined ? await unlessAborted(readStdin(), context.signal) : Buffer.from(text)
+  const peer = await context.connect()
+  const { revision, version } = await context.ask(peer, async (options) =>
+    ttl === undefined
+      ? await peer.state.set(path, value, { ...options, ...conditionOf(ifVersion) })
+      : { ...(await peer.state.create(path, value, { ...options, ttlMs: ttl })), version: 1 },
+  )
+  await context.output.result({ path, version, revision }, () => [
+    `Set ${path} (version ${version}, revision ${revision})`,
+  ])
+}
+
+async function readStdin(): Promise<Uint8Array> {
+  if (process.stdin.isTTY) {
+    throw new Failure(exitCodes.usage, 'give the value as an argument, or pipe it to stdin')
+  }
+  const chunks: Buffer[] = []
+  let size = 0
+  for await (const chunk of process.stdin) {
+    size += chunk.length
+    if (size > maxValueBytes) {
+      throw new Failure(exitCodes.refused, `no value can have more than ${maxValueBytes} bytes`)
+    }
+    chunks.push(chunk)
+  }
+  return Buffer.concat(chunks)
+}
+
+function conditionOf(ifVersion: number | undefined): { ifVersion?: number } {
+  return ifVersion === undefined ? {} : { ifVersion }
+}
+
+async function remove(context: Context, path: string, flags: Flags): Promise<void> {
+  const peer = await context.connect()
+  const how = { recursive: flags.recursive === true, ...conditionOf(flags.ifVersion) }
+  const { revision } = await context.ask(peer, (options) =>
+    peer.state.delete(path, { ...options, ...how }),
+  )
+  await context.output.result({ path, revision }, () => [`Deleted ${path} (revision ${revision})`])
+}
+
+type Details = ReturnType<typeof detailsOf>
+
+/** A `folder` is a path that is no key itself, but has keys below it. */
+type Listed = Partial<Omit<Details, 'kind'>> & { path: string; kind: Details['kind'] | 'folder' }
+
+function detailsOf(key: KeyValue) {
+  const { path, version, revision, ttlMs } = key
+  return { path, kind: kindOf(key), version, revision, size: key.value.length, ttlMs }
+}
+
+async function list(context: Context, path: string, { recursive, long }: Flags): Promise<void> {
+  const peer = await context.connect()
+  const { local } = peer.state
+  const rows = await context.ask(peer, async (options): Promise<Listed[]> => {
+    if (recursive) return (await readSubtree(peer, path, options)).keys.map(detailsOf)
+    await peer.state.sync(options)
+    return local.children(path).names.map((name) => {
+      const child = `${path === '/' ? '' : path}/${name}`
+      const key = local.get(child)
+      return key === undefined ? { path: child, kind: 'folder' } : detailsOf(key)
+    })
+  })
+  if (rows.length === 0 && path !== '/' && local.get(path) === undefined) throw missing(peer, path)
+  await context.output.result(rows, () =>
+    long
+      ? table([
+          ['KIND', 'VERSION', 'REVISION', 'SIZE', 'PATH'],
+          ...rows.map((row) => [row.kind, row.version, row.revision, row.size, row.path]),
+        ])
+      : rows.map((row) => row.path),
+  )
+}

@@ -1,0 +1,68 @@
+/** `serve`: runs a peer that has no application. */
+import type { Command } from 'commander'
+import type { PeerOptions } from '../../index.ts'
+import { parseBootstrap, parseInteger, parseNumbers, parseTiming } from '../arguments.ts'
+import { flag, peerOptionsOf } from '../connection/flags.ts'
+import type { Context } from '../context.ts'
+import { whenAborted } from '../deadline.ts'
+import { exitCodes, Failure } from '../failure.ts'
+import { examples } from '../help.ts'
+import { Interrupted } from '../interrupts.ts'
+import { stderrLogger } from '../terminal/logger.ts'
+
+type Flags = Pick<PeerOptions, 'bootstrap' | 'name' | 'voters' | 'priority' | 'timing' | 'limits'> & {
+  readonly data?: string
+  readonly adopt?: boolean
+  readonly election?: 'bully' | 'ring'
+}
+
+export function addServeCommand(program: Command, context: Context): void {
+  const command = program
+    .command('serve')
+    .description('run a plain peer, such as a third voter beside two replicas')
+    .addHelpText(
+      'after',
+      examples(
+        'quorate serve -c orders --bootstrap auto',
+        'quorate serve -c orders --bootstrap 3 --data /var/lib/quorate --listen 10.0.0.7:7400 \\',
+        '  --seeds 10.0.0.5:7400,10.0.0.6:7400 --secret-file /etc/quorate/secret',
+      ),
+    )
+    .action((flags: Flags) => serve(context, flags))
+  const options = [
+    flag('--bootstrap <auto|n>', 'how to start a cluster; by default, only join one').argParser(
+      parseBootstrap,
+    ),
+    flag('--data <directory>', 'where to store the state; by default, in memory'),
+    flag('--name <name>', "this peer's display name"),
+    flag('--voters <n>', 'the target number of voters of a new cluster').argParser(parseInteger),
+    flag('--priority <n>', 'preference for leadership, -100 to 100').argParser(parseInteger),
+    flag('--timing <preset|name=ms,…>', "the cluster's timing").argParser(parseTiming),
+    flag('--limits <name=number,…>', "the cluster's limits").argParser(parseNumbers),
+    flag('--election <algorithm>', "the cluster's algorithm").choices(['bully', 'ring']),
+  ]
+  for (const option of options) command.addOption(option)
+  command.option('--adopt', 'accept a copied or moved --data directory')
+}
+
+async function serve(context: Context, flags: Flags): Promise<void> {
+  const { output, signal } = context
+  const { data, adopt, election, ...options } = flags
+  if (adopt && data === undefined) throw new Failure(exitCodes.usage, '--adopt needs --data')
+  const peer = await context.start({
+    ...(await peerOptionsOf(context.flags)),
+    ...options,
+    storage: data === undefined ? undefined : { directory: data, adopt },
+    election: { algorithm: election },
+    logger: stderrLogger(output, context.flags.verbose ? 'debug' : 'info'),
+  })
+  const { id, name, address } = peer
+  // A server keeps running when the reader of its output has gone.
+  const announce = (event: string, text: string) =>
+    void output.result({ event, id, name, address }, () => [text]).catch(() => {})
+  announce('listening', `${name} is listening on ${address}`)
+  peer.once('session:open', () => announce('ready', `${name} is ready`))
+  await whenAborted(signal)
+  await peer.stop()
+  if (!(signal.reason instanceof Interrupted)) throw signal.reason
+}

@@ -1,0 +1,47 @@
+/** `ui`: serves the dashboard from an observer. */
+import { type Command, Option } from 'commander'
+import { parsePort } from '../arguments.ts'
+import type { Context } from '../context.ts'
+import { whenAborted } from '../deadline.ts'
+import { examples } from '../help.ts'
+import { Interrupted } from '../interrupts.ts'
+
+interface Flags {
+  readonly port: number
+  readonly host: string
+  readonly token?: string
+}
+
+export function addUiCommand(program: Command, context: Context): void {
+  program
+    .command('ui')
+    .description('serve the dashboard')
+    .addOption(
+      new Option('-p, --port <n>', 'the HTTP port; 0 picks a free one')
+        .env('QUORATE_UI_PORT')
+        .argParser(parsePort)
+        .default(7480),
+    )
+    .addOption(
+      new Option('--host <address>', 'the HTTP address; any but loopback needs a token')
+        .env('QUORATE_UI_HOST')
+        .default('127.0.0.1'),
+    )
+    .addOption(
+      new Option('--token <token>', 'enables actions; prefer the variable').env('QUORATE_UI_TOKEN'),
+    )
+    .addHelpText('after', examples('quorate ui -c orders --port 8080'))
+    .action((flags: Flags) => ui(context, flags))
+}
+
+async function ui(context: Context, flags: Flags): Promise<void> {
+  const { output, signal } = context
+  const { serveDashboard } = await import('../../dashboard/index.ts')
+  // A cluster without a quorum is when an operator needs the dashboard most.
+  const dashboard = await serveDashboard(await context.find(), flags)
+  const { url } = dashboard
+  output.result({ url }, () => [`The dashboard is at ${url}`]).catch(() => {})
+  await whenAborted(signal)
+  await dashboard.close()
+  if (!(signal.reason instanceof Interrupted)) throw signal.reason
+}

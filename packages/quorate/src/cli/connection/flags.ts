@@ -1,0 +1,98 @@
+/** The flags that all commands share, and the peer options that they stand for. */
+import { readFile } from 'node:fs/promises'
+import { type Command, Option } from 'commander'
+import type { PeerOptions } from '../../options/peer-options.ts'
+import { type Listen, parseList, parseListen, parseTimeout } from '../arguments.ts'
+import { pause } from '../deadline.ts'
+import { exitCodes, Failure } from '../failure.ts'
+import { localHostFor } from './local-host.ts'
+import { readSecret } from './secret.ts'
+
+export interface SharedFlags {
+  readonly cluster?: string
+  readonly seeds?: readonly string[]
+  readonly dns?: readonly string[]
+  readonly peersFile?: string
+  readonly lan: boolean
+  readonly secretFile?: string
+  readonly listen?: Listen
+  readonly advertise?: string
+  readonly transport?: 'tcp' | 'quic'
+  readonly timeout: number
+  readonly json?: boolean
+  readonly verbose?: boolean
+}
+
+/** A flag that can also be set by its variable: `--secret-file` by `QUORATE_SECRET_FILE`. */
+export function flag(flags: string, description: string): Option {
+  const option = new Option(flags, description)
+  return option.env(`QUORATE_${option.name().toUpperCase().replaceAll('-', '_')}`)
+}
+
+export function addSharedFlags(program: Command): void {
+  const options = [
+    flag('-c, --cluster <name>', "the cluster's name"),
+    flag('--seeds <host:port,…>', 'addresses of some peers').argParser(parseList),
+    flag('--dns <name[:port],…>', 'DNS names that list the peers').argParser(parseList),
+    flag('--peers-file <file>', 'a file that lists the peers'),
+    new Option('--no-lan', 'do not use multicast DNS (env: QUORATE_LAN=false)'),
+    flag('--secret-file <file>', 'a file with the secret; or set QUORATE_SECRET'),
+    flag('--listen <host[:port]>', 'by default, the route to the peers').argParser(parseListen),
+    flag('--advertise <host:port>', 'where the peers reach this process, behind NAT'),
+    flag('--transport <name>', "the cluster's transport").choices(['tcp', 'quic']),
+    flag('--timeout <duration>', 'how long to wait for the cluster')
+      .argParser(parseTimeout)
+      .default(5_000, '5s'),
+    new Option('--json', 'print JSON, one document on each line'),
+    new Option('-v, --verbose', "print the peer's log to stderr"),
+  ]
+  for (const option of options) program.addOption(option)
+}
+
+/**
+ * The flags for an observer. It may run in the environment of `quorate serve`, as under
+ * `docker exec`. The address in the variables then belongs to that peer, and serves as a seed.
+ */
+export function observerFlags(program: Command): SharedFlags {
+  const flags = program.opts<SharedFlags>()
+  const { host = '127.0.0.1', port } = flags.listen ?? {}
+  if (program.getOptionValueSource('listen') !== 'env' || !port) return flags
+  const { advertise, listen: _, ...rest } = flags
+  const isWildcard = host === '0.0.0.0' || host === '::'
+  const own = isWildcard ? advertise : `${host.includes(':') ? `[${host}]` : host}:${port}`
+  return { ...rest, seeds: [...(own === undefined ? [] : [own]), ...(flags.seeds ?? [])] }
+}
+
+export function usesLan({ lan }: SharedFlags): boolean {
+  return lan && !/^(false|0|off|no)$/i.test(process.env.QUORATE_LAN?.trim() ?? '')
+}
+
+export async function peerOptionsOf(flags: SharedFlags): Promise<PeerOptions> {
+  const { cluster, seeds = [], dns = [], peersFile, listen, advertise, transport } = flags
+  if (cluster === undefined) {
+    throw new Failure(exitCodes.usage, 'name the cluster with --cluster or QUORATE_CLUSTER')
+  }
+  const secret = await readSecret(flags.secretFile)
+  const targets = [...seeds, ...dns, ...(await addressesIn(peersFile))]
+  const host =
+    listen?.host ??
+    (await Promise.race([localHostFor(targets), pause(flags.timeout).then(() => undefined)]))
+  if (secret === undefined && host !== undefined && !/^(127\.|::1$|localhost$)/.test(host)) {
+    const text = `a peer on ${host} needs the cluster's secret; set QUORATE_SECRET or pass --secret-file`
+    throw new Failure(exitCodes.usage, text)
+  }
+  return {
+    cluster,
+    secret,
+    transport,
+    listen: { host, port: listen?.port },
+    advertise: advertise === undefined ? undefined : [advertise],
+    discovery: { lan: usesLan(flags), seeds, dns: dns.length > 0 ? dns : undefined, file: peersFile },
+  }
+}
+
+/** Only helps to choose a route. The peer reads the file itself, and reports its problems. */
+async function addressesIn(file: string | undefined): Promise<string[]> {
+  const text = file === undefined ? '' : await readFile(file, 'utf8').catch(() => '')
+  return parseList(text.replace(/#.*/g, '')).filter((entry) => /:\d+$/.test(entry))
+}

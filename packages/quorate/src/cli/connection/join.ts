@@ -1,0 +1,67 @@
+/** Waits for an observer to join, and explains why it could not. */
+import type { Peer } from '../../peer.ts'
+import { pause } from '../deadline.ts'
+import { exitCodes, Failure } from '../failure.ts'
+import { type SharedFlags, usesLan } from './flags.ts'
+import { isPresent, membersOf } from './roles.ts'
+
+const pollMs = 10
+
+/** While a leader is sending a large store, the wait may last this many timeouts. */
+const maxCatchUpTimeouts = 24
+
+/**
+ * Resolves with whether the peer has a session within the timeout. It does not wait for `ready()`,
+ * which also waits for the cluster to tolerate a failure.
+ *
+ * @throws QuorateError ERR_QUORATE_NOT_ADMITTED, and the signal's reason
+ */
+export async function join(peer: Peer, timeoutMs: number, signal: AbortSignal): Promise<boolean> {
+  let refusal: unknown
+  peer.ready().catch((error) => {
+    refusal = error
+  })
+  const start = performance.now()
+  while (!peer.state.session.isHeld) {
+    signal.throwIfAborted()
+    if (refusal !== undefined) throw refusal
+    const limitMs = peer.leader === undefined ? timeoutMs : maxCatchUpTimeouts * timeoutMs
+    if (performance.now() - start > limitMs) return false
+    await pause(pollMs)
+  }
+  return true
+}
+
+/** Says where the peer looked. `problems` are the warnings of its discovery methods. */
+export function noClusterFailure(
+  peer: Peer,
+  flags: SharedFlags,
+  problems: Iterable<string>,
+): Failure {
+  const { cluster, seeds = [], dns = [], peersFile, timeout } = flags
+  const places = [
+    ...(seeds.length > 0 ? [`the seeds ${seeds.join(', ')}`] : []),
+    ...(dns.length > 0 ? [`the DNS names ${dns.join(', ')}`] : []),
+    ...(peersFile === undefined ? [] : [`the file ${peersFile}`]),
+    ...(usesLan(flags) ? ['multicast DNS'] : []),
+  ]
+  const lines = [
+    `found no peer of cluster "${cluster}" within ${timeout / 1_000} s`,
+    `looked at ${places.join('; ') || 'nothing'}, from ${peer.address}`,
+    ...problems,
+    'check the name and the secret; for peers on other hosts, pass --seeds, --dns or --listen',
+  ]
+  return new Failure(exitCodes.unavailable, lines.join('. '))
+}
+
+/** Explains a cluster that was found but does not answer. */
+export function noQuorumFailure(peer: Peer): Failure {
+  const listed = (some: readonly { name: string }[]) => some.map(({ name }) => name).join(', ')
+  const present = membersOf(peer).filter(isPresent)
+  const { missing, isAvailable } = peer.quorum
+  const problem = isAvailable
+    ? 'the cluster did not answer in time; try a longer --timeout'
+    : 'the cluster has no leader with a majority of the voters'
+  const absent = missing.length > 0 ? `; missing: ${listed(missing)}` : ''
+  return new Failure(exitCodes.unavailable, `${problem} (running: ${listed(present)}${absent})`)
+}

@@ -1,0 +1,89 @@
+/** What a command works with: its output, its interrupts, and a peer that is stopped afterwards. */
+import type { Command } from 'commander'
+import { createPeer } from '../create-peer.ts'
+import { type Logger, silentLogger } from '../logger.ts'
+import type { PeerOptions } from '../options/peer-options.ts'
+import type { Peer } from '../peer.ts'
+import { observerFlags, peerOptionsOf, type SharedFlags } from './connection/flags.ts'
+import { join, noClusterFailure, noQuorumFailure } from './connection/join.ts'
+import { isPresent, membersOf } from './connection/roles.ts'
+import { pause, withDeadline } from './deadline.ts'
+import { Interrupts } from './interrupts.ts'
+import { stderrLogger } from './terminal/logger.ts'
+import { Output } from './terminal/output.ts'
+
+/** An observer that has not left by then is cut off, and its session will expire by itself. */
+const maxLeaveMs = 2_000
+
+export class Context {
+  readonly output = new Output(process.stdout, process.stderr)
+  readonly interrupts = new Interrupts()
+  /** The exit code, if the command does not throw. */
+  exitCode = 0
+  readonly #program: Command
+  #observer: Peer | undefined
+
+  constructor(program: Command) {
+    this.#program = program
+  }
+
+  get flags(): SharedFlags {
+    return this.#program.opts<SharedFlags>()
+  }
+
+  /** Aborts when the user interrupts the command, or its peer stops after a fatal error. */
+  get signal(): AbortSignal {
+    return this.interrupts.signal
+  }
+
+  /** Starts a peer whose fatal error ends the command. */
+  async start(options: PeerOptions): Promise<Peer> {
+    const peer = await createPeer(options)
+    peer.on('fatal', ({ error }) => this.interrupts.abort(error))
+    return peer
+  }
+
+  /** Joins the cluster as an observer, which needs a quorum. */
+  async connect(): Promise<Peer> {
+    const peer = await this.find()
+    if (!peer.state.session.isHeld) throw noQuorumFailure(peer)
+    return peer
+  }
+
+  /** Like `connect`, but after the timeout it settles for a cluster that has no quorum. */
+  async find(): Promise<Peer> {
+    const flags = observerFlags(this.#program)
+    const problems = new Map<string, string>()
+    const log = flags.verbose ? stderrLogger(this.output, 'debug') : silentLogger
+    const warn: Logger['warn'] = (fields, message) => {
+      const { source, err } = fields as { source?: string; err?: Error }
+      if (source?.endsWith('-discovery') && err) problems.set(source, err.message)
+      log.warn(fields, message)
+    }
+    const options = await peerOptionsOf(flags)
+    const peer = await this.start({ ...options, voter: false, logger: { ...log, warn } })
+    this.#observer = peer
+    if (await join(peer, flags.timeout, this.signal)) return peer
+    const isFound = membersOf(peer).some((one) => isPresent(one) && one.role !== 'observer')
+    if (isFound) return peer
+    throw noClusterFailure(peer, flags, problems.values())
+  }
+
+  /** Runs one request to the cluster, for at most `--timeout` plus `extraMs`. */
+  ask<T>(
+    peer: Peer,
+    request: (options: { signal: AbortSignal }) => Promise<T>,
+    extraMs = 0,
+  ): Promise<T> {
+    const ms = Math.min(this.flags.timeout + extraMs, 2 ** 31 - 1)
+    const deadline = { ms, signal: this.signal, reason: () => noQuorumFailure(peer) }
+    return withDeadline(deadline, (signal) => request({ signal }))
+  }
+
+  async close(): Promise<void> {
+    await Promise.race([this.#observer?.stop().catch(() => {}), pause(maxLeaveMs)])
+    // After an interrupt, a reader that has stopped reading must not keep the process alive.
+    const flushed = this.output.flush()
+    await (this.signal.aborted ? Promise.race([flushed, pause(maxLeaveMs)]) : flushed)
+  }
+}

@@ -1,0 +1,38 @@
+/** Signals that limit how long the command waits. */
+import { realTime } from '../real-time.ts'
+
+/** Runs `work` with a signal that aborts with `signal`, or with `reason()` after `ms`. */
+export async function withDeadline<T>(
+  { ms, signal, reason }: { ms: number; signal: AbortSignal; reason: () => Error },
+  work: (signal: AbortSignal) => Promise<T>,
+): Promise<T> {
+  const late = new AbortController()
+  const timer = realTime.setTimeout(() => late.abort(reason()), ms)
+  try {
+    return await work(AbortSignal.any([signal, late.signal]))
+  } finally {
+    realTime.clearTimeout(timer)
+  }
+}
+
+export function pause(ms: number): Promise<void> {
+  return new Promise((resolve) => realTime.setTimeout(resolve, ms))
+}
+
+/** Resolves when the signal has aborted. */
+export function whenAborted(signal: AbortSignal): Promise<void> {
+  return new Promise((resolve) => {
+    if (signal.aborted) resolve()
+    else signal.addEventListener('abort', () => resolve(), { once: true })
+  })
+}
+
+/** Rejects with the signal's reason if it aborts first. The work itself continues. */
+export function unlessAborted<T>(work: Promise<T>, signal: AbortSignal): Promise<T> {
+  return new Promise((resolve, reject) => {
+    const abort = () => reject(signal.reason)
+    if (signal.aborted) abort()
+    signal.addEventListener('abort', abort)
+    work.then(resolve, reject).finally(() => signal.removeEventListener('abort', abort))
+  })
+}

@@ -1,0 +1,42 @@
+/** Turns the signals that ask a process to stop into an `AbortSignal`. */
+import { exitCodeOfSignal, Failure } from './failure.ts'
+
+const stopSignals = ['SIGINT', 'SIGTERM', 'SIGHUP'] as const
+
+/** The reason of the abort, when a signal caused it. */
+export class Interrupted extends Failure {
+  constructor(signal: NodeJS.Signals) {
+    super(exitCodeOfSignal(signal), `interrupted by ${signal}`)
+  }
+}
+
+export class Interrupts {
+  readonly #abort = new AbortController()
+  #forward: ((signal: NodeJS.Signals) => void) | undefined
+  #wasInterrupted = false
+
+  constructor() {
+    for (const name of stopSignals) process.on(name, () => this.#on(name))
+  }
+
+  get signal(): AbortSignal {
+    return this.#abort.signal
+  }
+
+  abort(reason: unknown): void {
+    this.#abort.abort(reason)
+  }
+
+  /** Passes the signals to `forward` instead of aborting. Undefined restores the default. */
+  divert(forward: ((signal: NodeJS.Signals) => void) | undefined): void {
+    this.#forward = forward
+  }
+
+  #on(name: NodeJS.Signals): void {
+    if (this.#forward !== undefined) return this.#forward(name)
+    // A second Ctrl-C skips the graceful shutdown. Supervisors may repeat the other signals.
+    if (this.#wasInterrupted && name === 'SIGINT') process.exit(exitCodeOfSignal(name))
+    this.#wasInterrupted = true
+    this.abort(new Interrupted(name))
+  }
+}

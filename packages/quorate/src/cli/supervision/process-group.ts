@@ -1,0 +1,62 @@
+/** A command together with the processes that it starts. */
+import { type ChildProcess, spawn, spawnSync } from 'node:child_process'
+import { once } from 'node:events'
+import { pause } from '../deadline.ts'
+import { exitCodeOfSignal, exitCodes, Failure, hasCode } from '../failure.ts'
+
+const isWindows = process.platform === 'win32'
+const pollMs = 10
+
+export class ProcessGroup {
+  readonly id: number
+  /** Resolves with the command's exit code, as a shell would report it. */
+  readonly exited: Promise<number>
+
+  /** @throws Failure with the code of a shell, if the command cannot be started */
+  static async start(command: readonly string[], env: NodeJS.ProcessEnv): Promise<ProcessGroup> {
+    const [file = '', ...args] = command
+    try {
+      // `detached` is the only way to get a process group. On Windows it would open a console.
+      const child = spawn(file, args, { env, stdio: 'inherit', detached: !isWindows })
+      if (child.pid === undefined) await once(child, 'spawn')
+      return new ProcessGroup(child)
+    } catch (error) {
+      if (hasCode(error, 'ENOENT')) {
+        throw new Failure(exitCodes.noSuchCommand, `command not found: ${file}`)
+      }
+      throw new Failure(exitCodes.cannotRun, `cannot run ${file}: ${(error as Error).message}`)
+    }
+  }
+
+  private constructor(child: ChildProcess) {
+    this.id = child.pid as number
+    this.exited = new Promise((resolve) => {
+      child.once('exit', (code, signal) => resolve(code ?? exitCodeOfSignal(signal ?? 'SIGKILL')))
+    })
+  }
+
+  /** Signals every process of the group. Returns whether there was one. */
+  signal(signal: NodeJS.Signals | 0): boolean {
+    try {
+      if (!isWindows) return process.kill(-this.id, signal)
+      // Windows has neither groups nor signals: it can only end the tree of a running process.
+      process.kill(this.id, 0)
+      if (signal !== 0) spawnSync('taskkill', ['/pid', String(this.id), '/t', '/f'])
+      return true
+    } catch {
+      return false
+    }
+  }
+
+  /** Sends SIGTERM, and SIGKILL to what remains after `graceMs`. */
+  async end(graceMs: number): Promise<void> {
+    const killAt = performance.now() + graceMs
+    let isRunning = this.signal('SIGTERM')
+    while (isRunning && performance.now() < killAt) {
+      await pause(pollMs)
+      isRunning = this.signal(0)
+    }
+    if (isRunning) this.signal('SIGKILL')
+    await this.exited
+  }
+}

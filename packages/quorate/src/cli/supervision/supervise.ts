@@ -1,0 +1,51 @@
+/** Keeps a command and its children running only while a lock is held. */
+import { pause } from '../deadline.ts'
+import type { ProcessGroup } from './process-group.ts'
+import type { Watchdog } from './watchdog.ts'
+
+const pollMs = 25
+
+export interface Supervision {
+  readonly group: Pick<ProcessGroup, 'id' | 'exited' | 'end'>
+  readonly watchdog: Pick<Watchdog, 'killIn'>
+  readonly held: { readonly isHeld: boolean; readonly signal: AbortSignal }
+  /** How long the session is certain to last from now. */
+  readonly remainingMs: () => number
+  /** The time between SIGTERM and SIGKILL. */
+  readonly graceMs: number
+}
+
+export type Outcome = { readonly exitCode: number } | { readonly lostBecause: string }
+
+/**
+ * Resolves when no process of the group is left. If the session cannot be renewed, the grace period
+ * lies before its deadline, so that the command is gone when the next holder starts.
+ */
+export async function supervise(supervision: Supervision): Promise<Outcome> {
+  const { group, watchdog, held, remainingMs, graceMs } = supervision
+  let exitCode: number | undefined
+  // Children that outlive the command would run without the lock, so they end before its release.
+  let isOver = false
+  void group.exited.then(async (code) => {
+    if (isOver) return
+    if (held.isHeld) exitCode = code
+    await group.end(graceMs)
+    isOver = true
+  })
+  let longestMs = 0
+  for (;;) {
+    if (isOver && exitCode !== undefined) return { exitCode }
+    const leftMs = Math.max(remainingMs(), 0)
+    longestMs = Math.max(longestMs, leftMs)
+    watchdog.killIn(group.id, leftMs)
+    // A longer notice would end the command during an ordinary change of leader.
+    const isExpiring = leftMs <= Math.min(graceMs, longestMs / 4)
+    if (!held.isHeld || isExpiring) {
+      const lostBecause = held.signal.reason?.message ?? 'the session could not be renewed in time'
+      isOver = true
+      await group.end(Math.min(graceMs, leftMs))
+      return exitCode === undefined ? { lostBecause } : { exitCode }
+    }
+    await pause(pollMs)
+  }
+}

@@ -1,0 +1,22 @@
+/** Asks the user to confirm a step that cannot be undone. */
+import { createInterface } from 'node:readline/promises'
+import { unlessAborted } from '../deadline.ts'
+import { exitCodes, Failure } from '../failure.ts'
+import { safeLine } from './text.ts'
+
+/** Resolves once the user has typed `word`. Without a terminal, names the `flag` to pass instead. */
+export async function confirm(word: string, flag: string, signal: AbortSignal): Promise<void> {
+  if (!process.stdin.isTTY) {
+    throw new Failure(exitCodes.usage, `nothing has changed; to confirm, pass ${flag}`)
+  }
+  const prompt = createInterface({ input: process.stdin, output: process.stderr, terminal: false })
+  const closed = new Promise<string>((resolve) => prompt.once('close', () => resolve('')))
+  try {
+    const asked = prompt.question(`To continue, type "${safeLine(word)}": `)
+    const answer = await unlessAborted(Promise.race([asked, closed]), signal)
+    if (answer.trim() === word) return
+    throw new Failure(exitCodes.refused, 'not confirmed; nothing has changed')
+  } finally {
+    prompt.close()
+  }
+}
