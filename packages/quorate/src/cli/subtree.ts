@@ -1,6 +1,7 @@
 /** Reads many keys at one revision. */
-import type { Cursor, KeyValue, Peer } from '../index.ts'
+
 import { stoppedError } from '../errors.ts'
+import type { Cursor, KeyValue, Peer } from '../index.ts'
 
 export interface Subtree {
   readonly cursor: Cursor

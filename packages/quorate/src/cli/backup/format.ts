@@ -110,7 +110,8 @@ async function* splitLines(chunks: AsyncIterable<Buffer> | Iterable<Buffer>) {
 function requireStart(bytes: Buffer): void {
   const length = Math.min(bytes.length, start.length)
   if (bytes.subarray(0, length).equals(start.subarray(0, length))) return
-  const hint = bytes[0] === 0x1f ? '; if it is compressed, use: gunzip < FILE | quorate restore -' : ''
+  const hint =
+    bytes[0] === 0x1f ? '; if it is compressed, use: gunzip < FILE | quorate restore -' : ''
   throw new Failure(exitCodes.damaged, `the file is not a Quorate backup, or is damaged${hint}`)
 }
 
@@ -131,7 +132,8 @@ async function collect(lines: AsyncIterable<Buffer>): Promise<Backup> {
     hash.update(line)
   }
   if (header === undefined) throw damaged('it is empty')
-  if (sha256 === undefined) throw damaged(`it ends after ${keys.length} of ${header.keys} keys, without a checksum`)
+  if (sha256 === undefined)
+    throw damaged(`it ends after ${keys.length} of ${header.keys} keys, without a checksum`)
   return { header, keys, sha256 }
 }
 

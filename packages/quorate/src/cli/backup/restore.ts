@@ -4,12 +4,13 @@
  * last step that the restore is unfinished.
  */
 import type { Peer } from '../../peer.ts'
+import { realTime } from '../../real-time.ts'
 import { exitCodes, Failure, failureOf, hasCode } from '../failure.ts'
 import { readSubtree } from '../subtree.ts'
 import type { Backup, SavedKey } from './format.ts'
 import { restoreMarker, restoreOwner } from './markers.ts'
 import { planRestore, refusal } from './plan.ts'
-import { epochAfter } from './tokens.ts'
+import { countersFor } from './tokens.ts'
 
 type Waiting = { readonly signal: AbortSignal }
 
@@ -31,7 +32,9 @@ export async function restore(restoring: Restoring): Promise<void> {
   const { peer, backup, mayReplace, aboveToken, ask } = restoring
   const { state } = peer
   requireFit(peer, backup.keys)
-  await ask((options) => state.create(restoreOwner, new Uint8Array(), { ...options, ephemeral: true })).catch((error) => {
+  await ask((options) =>
+    state.create(restoreOwner, new Uint8Array(), { ...options, ephemeral: true }),
+  ).catch((error) => {
     throw hasCode(error, 'ERR_QUORATE_KEY_EXISTS') ? refusal('another restore is running') : error
   })
   const session = state.session.signal
@@ -39,8 +42,14 @@ export async function restore(restoring: Restoring): Promise<void> {
   const maxStoreBytes = peer.inspect().store.bytesAtMost
   const obsolete = planRestore(backup, { keys, maxStoreBytes, mayReplace })
   // Tokens rise first, so that no holder ever sees restored data with a token from before.
-  const epoch = epochAfter(backup.header, cursor, aboveToken)
-  await ask((options) => peer.advance({ epoch, sequence: backup.header.sequence, ...options }))
+  const target = { ...cursor, sequence: peer.inspect().log.sequence }
+  const counters = countersFor({
+    header: backup.header,
+    target,
+    aboveToken,
+    nowMs: realTime.dateNow(),
+  })
+  if (counters !== undefined) await ask((options) => peer.advance({ ...counters, ...options }))
   // Without its session this restore no longer excludes another.
   const owning: Restoring = {
     ...restoring,
@@ -79,9 +88,14 @@ async function replaceKeys(restoring: Restoring, obsolete: readonly string[]): P
     }),
   )
   // Values that shrink go first, so that the store never exceeds its final size.
-  const grows = ({ path, value }: SavedKey) => value.length >= (state.local.get(path)?.value.length ?? 0)
-  const { first = [], last = [] } = Object.groupBy(backup.keys, (key) => (grows(key) ? 'last' : 'first'))
-  await inBatches(restoring, 'Restoring', [...first, ...last], (key, options) => write(peer, key, options))
+  const grows = ({ path, value }: SavedKey) =>
+    value.length >= (state.local.get(path)?.value.length ?? 0)
+  const { first = [], last = [] } = Object.groupBy(backup.keys, (key) =>
+    grows(key) ? 'last' : 'first',
+  )
+  await inBatches(restoring, 'Restoring', [...first, ...last], (key, options) =>
+    write(peer, key, options),
+  )
 }
 
 /** Never uses a plain `set`, which would make a persistent key of a TTL key that has just expired. */

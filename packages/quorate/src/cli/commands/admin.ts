@@ -56,7 +56,7 @@ export function addAdminCommands(program: Command, context: Context): void {
 async function transfer(context: Context, text: string): Promise<void> {
   const peer = await context.connect()
   const { id, name } = findMember(membersOf(peer), text)
-  await context.ask(peer, (options) => peer.transferLeadership(id, { ...options, forward: true }))
+  await context.ask(peer, (options) => peer.transferLeadership(id, options))
   await context.output.result({ leader: { id, name }, term: peer.term }, () => [
     `${name} is the leader in term ${peer.term}`,
   ])
@@ -105,14 +105,17 @@ async function recover(
     ({ role, status }) => status === 'alive' && (role === 'voter' || role === 'learner'),
   )
   const [only, ...others] = survivors
-  if (only === undefined) throw new Failure(exitCodes.refused, 'no running peer has data to recover')
+  if (only === undefined)
+    throw new Failure(exitCodes.refused, 'no running peer has data to recover')
   if (text === undefined && others.length > 0) {
     const names = survivors.map(({ name, role }) => `${name} (${role})`).join(', ')
     throw new Failure(exitCodes.usage, `name the peer whose data to keep: ${names}`)
   }
   const { id, name } = text === undefined ? only : findMember(survivors, text)
   if (!isConfirmed) {
-    output.note(`${name} will start a new cluster from its own data. Writes that it lacks are lost.`)
+    output.note(
+      `${name} will start a new cluster from its own data. Writes that it lacks are lost.`,
+    )
     output.note('First stop the missing voters for good, or there may be two clusters.')
     await confirm(name, '--accept-data-loss', context.signal)
   }

@@ -27,7 +27,10 @@ export function addBackupCommands(program: Command, context: Context): void {
     .command('backup')
     .description('save all keys but the ephemeral ones, as of one revision')
     .argument('<file>', 'the file to write, or - for stdout')
-    .addHelpText('after', examples('quorate backup orders.backup', 'quorate backup - | gzip > b.gz'))
+    .addHelpText(
+      'after',
+      examples('quorate backup orders.backup', 'quorate backup - | gzip > b.gz'),
+    )
     .action((file: string) => backUp(context, file))
   program
     .command('restore')
@@ -50,7 +53,9 @@ function describe({ keys, cluster, revision, createdAt }: Header): string {
 async function backUp(context: Context, file: string): Promise<void> {
   const { output, signal } = context
   const peer = await context.connect()
-  const { cursor, keys: all } = await context.ask(peer, (options) => readSubtree(peer, '/', options))
+  const { cursor, keys: all } = await context.ask(peer, (options) =>
+    readSubtree(peer, '/', options),
+  )
   if (all.some(({ path }) => path === restoreMarker)) {
     const text = `a restore is unfinished; finish it, or delete ${restoreMarker} to accept the keys as they are`
     throw new Failure(exitCodes.refused, text)
@@ -107,5 +112,7 @@ async function restoreFrom(context: Context, file: string, flags: RestoreFlags):
     progress: (what, done, total) => output.progress(what, done, total),
   })
   const { epoch, revision } = peer.state.cursor
-  await output.result({ keys: header.keys, epoch, revision }, () => [`Restored ${describe(header)}`])
+  await output.result({ keys: header.keys, epoch, revision }, () => [
+    `Restored ${describe(header)}`,
+  ])
 }

@@ -76,7 +76,8 @@ async function get(context: Context, path: string): Promise<void> {
   const peer = await context.connect()
   const key = await context.ask(peer, (options) => peer.state.get(path, options))
   if (key === undefined) throw missing(peer, path)
-  if (output.isJson) return await output.result({ ...detailsOf(key), ...encodeValue(key.value) }, () => [])
+  if (output.isJson)
+    return await output.result({ ...detailsOf(key), ...encodeValue(key.value) }, () => [])
   if (!output.isTerminal) return await output.write(key.value)
   await output.write(`${safeText(shownValue(key.value)).replace(/\n$/, '')}\n`)
 }

@@ -101,7 +101,9 @@ async function acquire(context: Context, peer: Peer, name: string, flags: Flags)
   if (flags.try) throw reason()
   if (process.stderr.isTTY) output.note(`Waiting, because ${text}`)
   if (flags.wait === undefined) return await named.acquire({ signal })
-  return await withDeadline({ ms: flags.wait, signal, reason }, (signal) => named.acquire({ signal }))
+  return await withDeadline({ ms: flags.wait, signal, reason }, (signal) =>
+    named.acquire({ signal }),
+  )
 }
 
 function forwardSignals({ interrupts }: Context, group: ProcessGroup): void {

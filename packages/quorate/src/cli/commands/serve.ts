@@ -10,7 +10,10 @@ import { examples } from '../help.ts'
 import { Interrupted } from '../interrupts.ts'
 import { stderrLogger } from '../terminal/logger.ts'
 
-type Flags = Pick<PeerOptions, 'bootstrap' | 'name' | 'voters' | 'priority' | 'timing' | 'limits'> & {
+type Flags = Pick<
+  PeerOptions,
+  'bootstrap' | 'name' | 'voters' | 'priority' | 'timing' | 'limits'
+> & {
   readonly data?: string
   readonly adopt?: boolean
   readonly election?: 'bully' | 'ring'

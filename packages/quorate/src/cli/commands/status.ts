@@ -13,7 +13,10 @@ export function addStatusCommands(program: Command, context: Context): void {
   program
     .command('status')
     .description('show the leader, the quorum and the store; exits with 3 without a quorum')
-    .addHelpText('after', examples('quorate status -c orders', 'quorate status --json | jq .leader'))
+    .addHelpText(
+      'after',
+      examples('quorate status -c orders', 'quorate status --json | jq .leader'),
+    )
     .action(() => status(context))
   program
     .command('members')
@@ -37,7 +40,10 @@ async function status(context: Context): Promise<void> {
       ['Epoch', cluster.epoch ?? undefined],
       ['Leader', leader === null ? 'none' : `${leader.name} (term ${leader.term})`],
       ['Quorum', quorum.isAvailable ? 'available' : 'lost'],
-      ['Voters', `${names(quorum.voters)}${now.votersWanted ? ` (target ${now.votersWanted})` : ''}`],
+      [
+        'Voters',
+        `${names(quorum.voters)}${now.votersWanted ? ` (target ${now.votersWanted})` : ''}`,
+      ],
       ...(quorum.missing.length > 0 ? [['Missing', names(quorum.missing)]] : []),
       ['Members', `${now.members} running`],
       ['Revision', now.revision ?? undefined],

@@ -60,8 +60,13 @@ async function watch(context: Context, path: string, flags: Flags): Promise<void
 
 function eventsOf(batch: WatchBatch): WatchEvent[] {
   const { revision } = batch.cursor
-  if (batch.type === 'changes') return batch.changes.map((key) => ({ type: key.type, revision, key }))
-  const current = batch.entries.map((key) => ({ type: 'current' as const, revision: key.revision, key }))
+  if (batch.type === 'changes')
+    return batch.changes.map((key) => ({ type: key.type, revision, key }))
+  const current = batch.entries.map((key) => ({
+    type: 'current' as const,
+    revision: key.revision,
+    key,
+  }))
   return [{ type: 'resync', revision }, ...current]
 }
 

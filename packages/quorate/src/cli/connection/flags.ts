@@ -87,7 +87,12 @@ export async function peerOptionsOf(flags: SharedFlags): Promise<PeerOptions> {
     transport,
     listen: { host, port: listen?.port },
     advertise: advertise === undefined ? undefined : [advertise],
-    discovery: { lan: usesLan(flags), seeds, dns: dns.length > 0 ? dns : undefined, file: peersFile },
+    discovery: {
+      lan: usesLan(flags),
+      seeds,
+      dns: dns.length > 0 ? dns : undefined,
+      file: peersFile,
+    },
   }
 }
 

@@ -1,0 +1,40 @@
+/** Raises the counters from which fencing tokens and sequential keys are made. */
+import { isClockEpoch, type PeerId, QuorateError } from '@quorate/kernel'
+import { maxCounters } from '@quorate/replicated-state'
+import { isWhole, requireFields, requireRule } from '../options/rules.ts'
+import { checkOptions, type Waiting } from '../state/operation-arguments.ts'
+import type { State } from '../state/state.ts'
+import type { AdminRequests } from './admin-requests.ts'
+
+/** Each is a minimum. A counter that is omitted or already higher keeps counting as it was. */
+export interface AdvanceOptions extends Waiting {
+  readonly epoch?: number | undefined
+  readonly revision?: number | undefined
+  /** The next sequential key gets a higher number than this. */
+  readonly sequence?: number | undefined
+}
+
+export interface AdvancePorts {
+  readonly state: Pick<State, 'sync' | 'cursor'>
+  readonly admin: Pick<AdminRequests, 'changeSettings'>
+  readonly nameOf: (id: PeerId) => string
+}
+
+export async function advance(ports: AdvancePorts, options: AdvanceOptions): Promise<void> {
+  requireFields(undefined, options, ['epoch', 'revision', 'sequence', 'signal'])
+  const { epoch = 1, revision = 0, sequence = 0, signal } = options
+  checkOptions({ signal })
+  const counters = { epoch, revision, sequence }
+  for (const name of ['epoch', 'revision', 'sequence'] as const) {
+    const [value, max] = [counters[name], maxCounters[name]]
+    requireRule(name, value, isWhole(value, 0, max), `a whole number from 0 to ${max}`)
+  }
+  await ports.state.sync({ signal })
+  // Peers infer from the kind of epoch how the cluster recovers.
+  const keepsKind = !isClockEpoch(epoch) || isClockEpoch(ports.state.cursor.epoch)
+  requireRule('epoch', epoch, keepsKind, "below 2^32, unless the cluster uses bootstrap: 'auto'")
+  const peers = await ports.admin.changeSettings({ feature: 'advance', counters }, signal)
+  if (peers.length === 0) return
+  const text = `cannot raise the fencing tokens while these peers run an earlier release: ${peers.map(ports.nameOf).join(', ')}; upgrade them first`
+  throw new QuorateError('ERR_QUORATE_FEATURE_UNSUPPORTED', text, { feature: 'advance', peers })
+}

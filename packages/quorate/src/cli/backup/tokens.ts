@@ -1,0 +1,50 @@
+/**
+ * Chooses the counters that a cluster needs before it takes over a backup's data.
+ *
+ * The old cluster kept issuing tokens after the backup, so the next epoch is needed to be above
+ * them all. That epoch may have been used too: by a recovery, or by an earlier restore of the same
+ * file. The revision therefore starts at a number derived from the wall clock, which grows faster
+ * than a cluster's revisions do.
+ */
+import { clockEpoch, isClockEpoch, nextEpoch, tokenOf } from '@quorate/kernel'
+import type { AdvanceOptions, Cursor } from '../../index.ts'
+import type { Header } from './format.ts'
+
+/** Fits the 48 bits of a token's revision until the year 2108. */
+const revisionsPerMs = 64
+
+export interface Takeover {
+  readonly header: Pick<Header, 'clusterId' | 'epoch' | 'revision' | 'sequence'>
+  /** The position and sequence number of the cluster that is restored to. */
+  readonly target: Cursor & { readonly sequence: number }
+  /** A fencing token that all later ones must exceed. */
+  readonly aboveToken: bigint | undefined
+  readonly nowMs: number
+}
+
+/** Returns undefined if the cluster's counters are high enough as they are. */
+export function countersFor(takeover: Takeover): AdvanceOptions | undefined {
+  const { header, target, aboveToken = -1n } = takeover
+  const { sequence } = header
+  const ofBackup = firstUnusedToken(takeover)
+  const token = ofBackup > aboveToken ? ofBackup : aboveToken + 1n
+  // Compare with the start of the epoch, because the leader's token does not count revisions.
+  if (tokenOf(target.epoch, 0) >= token) {
+    return target.sequence >= sequence ? undefined : { sequence }
+  }
+  // The cluster keeps its kind of epoch.
+  if (isClockEpoch(target.epoch)) return { epoch: Number(token >> 20n) + 1, sequence }
+  return { epoch: Number(token >> 48n) + 1, revision: Number(token % 2n ** 48n), sequence }
+}
+
+/** A token above all that the backup's cluster may have issued, unless the target knows them. */
+function firstUnusedToken({ header, target, nowMs }: Takeover): bigint {
+  const { clusterId, epoch, revision } = header
+  // A cluster that has run on since the backup has issued all those tokens itself.
+  if (target.cluster === clusterId && target.revision >= revision) return 0n
+  if (!isClockEpoch(epoch)) {
+    return tokenOf(nextEpoch(epoch), Math.max(nowMs * revisionsPerMs, revision))
+  }
+  // Such a cluster recovers by itself, so it may have begun an epoch at any time until now.
+  return tokenOf(clockEpoch(nowMs, epoch), revision)
+}

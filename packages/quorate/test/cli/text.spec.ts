@@ -1,0 +1,29 @@
+import assert from 'node:assert/strict'
+import { parseDuration, parseListen } from '../../src/cli/arguments.ts'
+import { decodeSecret } from '../../src/cli/connection/secret.ts'
+import { safeJson, safeLine } from '../../src/cli/terminal/text.ts'
+
+describe('Text in the command', () => {
+  it('cannot control the terminal, as a line or as JSON', () => {
+    const text = 'é\x1b\x9b\u202e\r\n'
+    assert.equal(safeLine(text), 'é\\u001b\\u009b\\u202e\\r\\n')
+    assert.equal(safeJson(text), `"${safeLine(text)}"`)
+  })
+
+  it('gives the same secret however an editor saved it', () => {
+    const utf16 = Buffer.from('\ufeffsecret\r\n', 'utf16le')
+    const files = ['secret\n', '\ufeffsecret\r\n'].map((text) => Buffer.from(text))
+    for (const file of [...files, utf16, Buffer.from(utf16).swap16()]) {
+      assert.equal(decodeSecret(file), 'secret')
+    }
+    assert.deepEqual(decodeSecret(Buffer.of(200, 10)), Uint8Array.of(200, 10))
+  })
+
+  it('has durations and addresses as people type them', () => {
+    assert.deepEqual(['250ms', '1.5', '2m'].map(parseDuration), [250, 1_500, 120_000])
+    assert.throws(() => parseDuration('soon'), /500ms/)
+    assert.deepEqual(parseListen('[::1]:7400'), { host: '::1', port: 7400 })
+    assert.deepEqual(parseListen('::1'), { host: '::1' })
+    assert.throws(() => parseListen('7400'), /:7400/)
+  })
+})

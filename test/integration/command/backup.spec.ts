@@ -1,0 +1,121 @@
+import assert from 'node:assert/strict'
+import { mkdtempSync, readFileSync, rmSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { lock } from '@quorate/recipes'
+import {
+  bootstrapPeers,
+  bytes,
+  createPeer,
+  stopAll,
+  text,
+  uniqueCluster,
+} from '@quorate/test-support/peers'
+import type { Peer } from 'quorate'
+import { envOf, run, start } from './run.ts'
+
+async function tokenOf(peer: Peer): Promise<bigint> {
+  await using held = await lock(peer, 'token').acquire()
+  return held.fencingToken
+}
+
+describe('quorate backup and restore', function () {
+  this.timeout(60_000)
+  let folder: string
+  let file: string
+  let peers: Peer[] = []
+
+  async function cluster(size = 1, workers = 0): Promise<Peer> {
+    const added = await bootstrapPeers(size, { cluster: uniqueCluster('backup') }, workers)
+    peers.push(...added)
+    return added.at(-1) as Peer
+  }
+
+  async function succeed(peer: Peer, ...args: string[]): Promise<void> {
+    const { code, stderr } = await run(peer, ...args)
+    assert.equal(code, 0, stderr)
+    await peer.state.sync()
+  }
+
+  beforeEach(() => {
+    folder = mkdtempSync(join(tmpdir(), 'quorate-backup-'))
+    file = join(folder, 'backup')
+  })
+
+  afterEach(async () => {
+    await stopAll(peers)
+    peers = []
+    rmSync(folder, { recursive: true })
+  })
+
+  it('carries keys, their kinds, sequence numbers and tokens into new clusters', async () => {
+    const old = await cluster()
+    await old.state.create('/box', bytes(''), { container: true })
+    const item = await old.state.create('/box/n-', bytes('1'), { sequential: true })
+    await old.state.create('/ttl', bytes('2'), { ttlMs: 600_000 })
+    await old.state.create('/mine', bytes(''), { ephemeral: true })
+    await succeed(old, 'backup', file)
+    const lastToken = await tokenOf(old)
+
+    const next = await cluster(2, 1)
+    const holder = await lock(next, 'busy').acquire()
+    const waiter = lock(next, 'busy').acquire()
+    await succeed(next, 'restore', file)
+    const { local } = next.state
+    assert.equal(local.get('/box')?.isContainer, true)
+    assert.equal(local.get('/ttl')?.ttlMs, 600_000)
+    assert.equal(text(local.get(item.path)?.value), '1')
+    assert.equal(local.get('/mine'), undefined)
+    assert.equal(holder.isHeld, true)
+    await holder.release()
+    assert.ok((await waiter).fencingToken > lastToken, 'a waiter from before gets a high token')
+
+    const again = await cluster()
+    await succeed(again, 'restore', file)
+    assert.ok((await tokenOf(again)) > (await tokenOf(next)))
+    assert.ok((again.leadership?.fencingToken ?? 0n) > 2n ** 48n)
+    assert.ok(
+      (await again.state.create('/box/n-', bytes(''), { sequential: true })).path > item.path,
+    )
+  })
+
+  it("keeps tokens rising between clusters with 'auto' and with expect", async () => {
+    const auto = async () => {
+      const peer = await createPeer({ cluster: uniqueCluster('auto'), bootstrap: 'auto' })
+      peers.push(peer)
+      await peer.ready()
+      return peer
+    }
+    const [earlier, source] = [await auto(), await auto()]
+    const id = earlier.state.cursor.cluster
+    await source.state.set('/a', bytes('1'))
+    await succeed(source, 'backup', file)
+    for (const target of [earlier, await cluster()]) {
+      await succeed(target, 'restore', file)
+      assert.ok((await tokenOf(target)) > (await tokenOf(source)))
+    }
+    assert.equal(earlier.state.cursor.cluster, id)
+  })
+
+  it('refuses a cut file and a cluster with keys, and finishes an interrupted restore', async () => {
+    const peer = await cluster()
+    const paths = Array.from({ length: 3_000 }, (_, i) => `/k/${i}`)
+    await Promise.all(paths.map((path) => peer.state.set(path, bytes(path))))
+    await succeed(peer, 'backup', file)
+    await peer.state.delete('/k', { recursive: true })
+    await peer.state.set('/other', bytes(''))
+    const cut = readFileSync(file).subarray(0, -1)
+    assert.equal((await start(envOf(peer), ['restore', '-', '--replace'], cut).done).code, 6)
+    assert.equal((await run(peer, 'restore', file)).code, 5)
+    assert.deepEqual((await peer.state.children('/')).names, ['other'])
+
+    const changes = peer.state.watch('/k')
+    const restore = start(envOf(peer), ['restore', file, '--replace'])
+    for await (const _ of changes) break
+    restore.child.kill('SIGTERM')
+    assert.match((await restore.done).stderr, /unfinished/)
+    await succeed(peer, 'restore', file)
+    assert.deepEqual(peer.state.local.children('/').names, ['k'])
+    assert.equal(peer.state.local.children('/k').names.length, paths.length)
+  })
+})
