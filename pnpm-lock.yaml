@@ -85,9 +85,6 @@ importers:
       '@quorate/membership':
         specifier: workspace:*
         version: link:../../packages/membership
-      quorate:
-        specifier: workspace:../../packages/quorate
-        version: link:../../packages/quorate
 
   examples/lan-discovery:
     dependencies:

@@ -25,7 +25,7 @@ import {
   type Configuration,
   claimsLeadership,
   defaultLimits,
-  epochOf,
+  epochInForce,
   features,
   type Limits,
   type ReplicatedState,
@@ -293,6 +293,7 @@ export class Cluster implements Machine<ClusterInput, ClusterEffect> {
       case 'withdraw-seats':
         return this.#context.to('state', input)
       case 'change-settings':
+      case 'ask-transfer':
       case 'ask-recovery':
       case 'withdraw-request':
       case 'answer-recovery':
@@ -474,6 +475,7 @@ export class Cluster implements Machine<ClusterInput, ClusterEffect> {
 
   #onElectionEffects(effects: readonly ElectionEffect[], now: Instant): void {
     this.#autopilot.onElection(effects, now)
+    this.#admin.transfers.onElection(effects, now)
     this.#shutdown?.onElection(effects, now)
     routeElection(this.#context, effects, this.election.durableTerm)
   }
@@ -547,7 +549,10 @@ export class Cluster implements Machine<ClusterInput, ClusterEffect> {
   #nameCluster(): void {
     const { configuration, hasBegun } = this.state
     if (configuration === undefined || !hasBegun) return
-    this.watches.joined(configuration.foundingId, epochOf(configuration))
+    this.watches.joined(
+      configuration.foundingId,
+      epochInForce(configuration, this.state.appliedConfiguration),
+    )
     if (this.#hasAbandoned) this.watches.installed(0)
     this.#hasAbandoned = false
   }

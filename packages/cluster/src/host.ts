@@ -47,20 +47,26 @@ export class Host {
   readonly #ports: Ports
   readonly #notify: (notice: ClusterNotice) => void
   readonly #driver: Driver<ClusterInput, ClusterEffect>
+  readonly #synced: ((durationMs: number) => void) | undefined
   #unwritten: { readonly number: number; readonly records: readonly StorageRecord[] }[] = []
   #isWriting = false
   #isStopped = false
   #isMarked: boolean
 
-  /** `stepped`: called after each step, before the first of its effects is performed. */
+  /**
+   * `stepped`: called after each step, before the first of its effects is performed.
+   * `synced`: called with the duration of each write to durable storage.
+   */
   constructor(
     ports: Ports,
     options: ClusterOptions,
     notify: (notice: ClusterNotice) => void,
     stepped?: () => void,
+    synced?: (durationMs: number) => void,
   ) {
     this.#ports = ports
     this.#notify = notify
+    this.#synced = ports.storage.isDurable ? synced : undefined
     this.#isMarked = ports.stored?.values.has(featuresValue) === true
     this.cluster = new Cluster(ports, options)
     this.#driver = new Driver<ClusterInput, ClusterEffect>({
@@ -225,6 +231,7 @@ export class Host {
     if (this.#isStopped) return
     this.#isWriting = false
     if (error !== undefined) return this.#fail(error)
+    this.#synced?.(durationMs)
     for (const { number } of batch) this.#driver.dispatch({ type: 'persisted', number, durationMs })
     this.#write()
   }

@@ -15,7 +15,13 @@ import {
   QuorateError,
   type Timing,
 } from '@quorate/kernel'
-import { defaultLimits, type Feature, type Limits, limitsAtMost } from '@quorate/replicated-state'
+import {
+  type Counters,
+  defaultLimits,
+  type Feature,
+  type Limits,
+  limitsAtMost,
+} from '@quorate/replicated-state'
 import { Settings as WireSettings } from './wire/generated/frame.js'
 
 /**
@@ -108,6 +114,8 @@ export interface SettingsChange {
   readonly feature: Feature
   readonly timing?: Timing | undefined
   readonly limits?: Limits | undefined
+  /** Raises the cluster's counters to at least these. It needs the feature `advance`. */
+  readonly counters?: Counters | undefined
 }
 
 /** Applies a change. Applying it a second time changes nothing. */

@@ -117,6 +117,13 @@ function refusalError(
       const text = `${path}: the store would grow to ${size} bytes, above its limit of ${limit}; delete keys to free space`
       return new QuorateError('ERR_QUORATE_STORE_FULL', text, { size, limit })
     }
+    case 'not-a-counter':
+      return new QuorateError('ERR_QUORATE_NOT_A_COUNTER', `${path} holds no number`, { path })
+    case 'counter-overflow': {
+      const value = BigInt(refusal.sum)
+      const text = `${path} is ${value}: the sum would be beyond a signed 64-bit number`
+      return new QuorateError('ERR_QUORATE_COUNTER_OVERFLOW', text, { path, value })
+    }
     default:
       return new QuorateError('ERR_QUORATE_REFUSED', `${path}: ${refusal.code}`, {
         path,

@@ -59,9 +59,31 @@ export interface PeerEvents {
   fatal: [{ error: unknown }]
 }
 
+/** The compiler rejects this table if it lacks an event of `PeerEvents`. */
+const events: Record<keyof PeerEvents, true> = {
+  'member:join': true,
+  'member:suspect': true,
+  'member:alive': true,
+  'member:dead': true,
+  'member:leave': true,
+  'member:update': true,
+  'leader:change': true,
+  'quorum:lost': true,
+  'quorum:regained': true,
+  'session:open': true,
+  'session:suspend': true,
+  'session:resume': true,
+  'session:expire': true,
+  refused: true,
+  'storage:full': true,
+  'storage:freed': true,
+  fatal: true,
+}
+
 export class PeerEmitter extends GuardedEmitter<PeerEvents> {
   constructor(logger: Logger) {
     super({
+      events,
       onListenerError: (err, event) =>
         logger.error({ err, event }, 'an event listener of the application failed'),
     })

@@ -14,9 +14,10 @@ import {
   type Secrets,
   type Term,
 } from '@quorate/kernel'
-import { epochOf } from '@quorate/replicated-state'
+import { epochOf, isAdvancing } from '@quorate/replicated-state'
 import { checkAdminOptions } from './admin/admin-options.ts'
 import { AdminRequests } from './admin/admin-requests.ts'
+import { type AdvanceOptions, advance } from './admin/advance.ts'
 import { Features } from './admin/features.ts'
 import { type ReconfigureOptions, reconfigure } from './admin/reconfiguration.ts'
 import { type Recovered, type RecoverOptions, recover } from './admin/recovery.ts'
@@ -53,10 +54,12 @@ import { fullText, hasDiskQuorum, lacksDiskSpace, type Quorum, votersOf } from '
 import { Readiness } from './status/readiness.ts'
 
 /** The settings that a peer needs in addition to its host. */
-export type PeerSettings = Pick<ResolvedOptions, 'cluster' | 'timing'> & {
+export type PeerSettings = Pick<ResolvedOptions, 'cluster' | 'timing' | 'voter'> & {
   readonly logger?: Logger | undefined
   readonly bootstrap?: ResolvedOptions['bootstrap']
   readonly voter?: boolean | undefined
+  /** Called when the peer has stopped, for any reason, and has closed its ports. */
+  readonly onEnded?: (() => void) | undefined
 }
 
 export class Peer extends PeerEmitter {
@@ -68,6 +71,7 @@ export class Peer extends PeerEmitter {
   readonly #isObserver: boolean
   readonly #logger: Logger
   readonly #hasNoLogger: boolean
+  readonly #onEnded: (() => void) | undefined
   readonly #host: PeerHost
   readonly #requests: Requests
   readonly #transfers: Transfers
@@ -89,8 +93,10 @@ export class Peer extends PeerEmitter {
     const logger = guardedLogger(settings.logger ?? silentLogger)
     super(settings.logger === undefined ? guardedLogger(listenersLogger) : logger)
     this.#cluster = settings.cluster
+    this.#isObserver = settings.voter === false
     this.#logger = logger
     this.#hasNoLogger = settings.logger === undefined
+    this.#onEnded = settings.onEnded
     this.#host = createHost((notice) => this.#on(notice))
     const { cluster, clock } = this.#host
     this.#session = new Session(this.#host)
@@ -101,7 +107,9 @@ export class Peer extends PeerEmitter {
       if (notice.type === 'session') this.#onSession(notice)
       else this.#requests.onResult(notice.id, notice.result, notice.session)
     })
-    this.#transfers = new Transfers((to) => this.#host.dispatch({ type: 'transfer', to }))
+    this.#transfers = new Transfers((to) =>
+      this.#host.dispatch({ type: this.#isObserver ? 'ask-transfer' : 'transfer', to }),
+    )
     this.members = new Members(cluster.membership, this.#host.id, (metadata) => {
       if (this.#ended !== undefined) throw stoppedError()
       this.#host.dispatch({ type: 'metadata', metadata })
@@ -112,7 +120,6 @@ export class Peer extends PeerEmitter {
       (options) => this.recover(options),
       (command) => this.#host.dispatch(command),
     )
-    this.#isObserver = settings.voter === false
     const timing = currentTiming(cluster)
     this.features = new Features(this.#host, this.#admin)
     this.state = new State(cluster, this.#requests, this.#session, clock, this.features)
@@ -186,13 +193,16 @@ export class Peer extends PeerEmitter {
     if (!this.isLeader) return undefined
     this.#leadershipAbort ??= new AbortController()
     // A leader always has the cluster's configuration in its log.
-    const { configuration } = this.#host.cluster.state
-    if (configuration === undefined) return undefined
+    const { configuration, tree } = this.#host.cluster.state
+    if (configuration === undefined || isAdvancing(configuration, tree)) return undefined
     const { term } = this
     const isHeld = () => this.term === term && this.isLeader
     return {
       term,
-      fencingToken: leadershipToken(epochOf(configuration), term),
+      fencingToken: leadershipToken(
+        epochOf(configuration),
+        term + (configuration.floor?.revision ?? 0),
+      ),
       signal: this.#leadershipAbort.signal,
       get isHeld() {
         return isHeld()
@@ -236,7 +246,7 @@ export class Peer extends PeerEmitter {
 
   /**
    * Transfers leadership to another voter, and resolves when that voter leads. Call it on the
-   * leader. It takes a few round trips; writes wait for one or two of them, and none fails.
+   * leader, or on an observer, which asks the leader. It takes a few round trips; writes wait for one or two of them, and none fails.
    * Aborting `signal` ends the wait but not the transfer. If the new leader has a lower priority
    * than another healthy voter, it soon transfers leadership again.
    *
@@ -247,8 +257,24 @@ export class Peer extends PeerEmitter {
     if (typeof to !== 'string') throw optionError('id', to, 'the id of a voter')
     checkOptions(options)
     if (this.#ended !== undefined) throw stoppedError()
-    if (!this.isLeader) throw notLeaderError(this.leader)
-    if (to !== this.id) await this.#transfers.transfer(to, options.signal)
+    const { leader } = this
+    if (this.#isObserver ? leader === undefined : !this.isLeader) throw notLeaderError(leader)
+    if (to !== (leader?.id ?? this.id)) await this.#transfers.transfer(to, options.signal)
+  }
+
+  /**
+   * Raises the cluster's epoch, revision and sequence number to at least these values, and with
+   * them all later fencing tokens. Use it when the cluster takes over from another, as `quorate
+   * restore` does. It lowers nothing, changes no key, and cannot be undone.
+   *
+   * @throws QuorateError ERR_QUORATE_OPTION; ERR_QUORATE_FEATURE_UNSUPPORTED if a peer runs an earlier
+   * release (nothing has changed); ERR_QUORATE_STOPPED.
+   */
+  async advance(options: AdvanceOptions): Promise<void> {
+    await advance(
+      { state: this.state, admin: this.#admin, nameOf: (id) => this.#nameOf(id) },
+      options,
+    )
   }
 
   /** Returns this peer's status and counters as one JSON document. */
@@ -401,7 +427,7 @@ export class Peer extends PeerEmitter {
     this.#session.end()
     this.state.stop()
     this.#readiness.stop(reason)
-    await this.#host.close()
+    await this.#host.close().finally(this.#onEnded)
   }
 
   #on(notice: HostNotice): void {

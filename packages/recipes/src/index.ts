@@ -26,7 +26,12 @@ export {
   doubleBarrier,
   type Participation,
 } from './barriers/double-barrier.ts'
-export { type Config, type ConfigOptions, config } from './config/config.ts'
+export {
+  type Config,
+  type ConfigOptions,
+  config,
+  type PlainConfigOptions,
+} from './config/config.ts'
 export type { ConfigEvents, ConfigRefusal } from './config/events.ts'
 export type { ConfigVersion } from './config/history.ts'
 export type { Checked, Issue, StandardSchema } from './config/standard-schema.ts'
@@ -47,7 +52,7 @@ export { type ReadWriteLock, readWriteLock } from './locks/read-write-lock.ts'
 export { type Semaphore, type SemaphoreOptions, semaphore } from './locks/semaphore.ts'
 export type { ForceReleaseOptions, QueueEntry } from './locks/wait-queue.ts'
 export { type RecipeKey, type RecipeKind, recipeKeys } from './names/recipe-keys.ts'
-export { type Queue, type QueueOptions, queue } from './queue/queue.ts'
+export { type Queue, type QueueOptions, type QueueViews, queue } from './queue/queue.ts'
 export type { TakenItem } from './queue/taken-item.ts'
 export type { Calendar, CatchUp, Interval, Schedule } from './scheduler/occurrences.ts'
 export {

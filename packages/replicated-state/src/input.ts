@@ -1,6 +1,7 @@
 /** The machine's inputs: events from the host and other machines, and application requests. */
 import type { PeerId, Term } from '@quorate/kernel'
 import type { Submission } from './kv/operation.ts'
+import type { Counters } from './log/advance.ts'
 import type { Configuration } from './log/entry.ts'
 import type { StateMessage } from './message.ts'
 
@@ -74,7 +75,13 @@ export type StateInput =
    * Replaces the cluster's settings. Accepted only by a leader that may change the configuration
    * now, and whose latest configuration has the index `above`.
    */
-  | { readonly type: 'set-settings'; readonly settings: Uint8Array; readonly above: number }
+  | {
+      readonly type: 'set-settings'
+      readonly settings: Uint8Array
+      readonly above: number
+      /** Also raises these counters, in the same entry. */
+      readonly counters?: Counters | undefined
+    }
   /** Keeps a session open from now on: after an expiry, a new one is opened automatically. */
   | { readonly type: 'open-session' }
   | { readonly type: 'close-session' }

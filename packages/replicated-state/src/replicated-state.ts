@@ -287,7 +287,7 @@ export class ReplicatedState implements Machine<StateInput, StateEffect> {
       case 'withdraw-seats':
         return this.#voterCountRequests.withdraw(input.id)
       case 'set-settings':
-        return this.#leader?.setSettings(input.settings, input.above)
+        return this.#leader?.setSettings(input.settings, input.above, input.counters)
       case 'open-session':
         return this.#session.open()
       case 'close-session':

@@ -1,24 +1,26 @@
 /**
  * Says which spec files `npm test` and `npm run test:long` run. Every spec file outside `test/net`
- * belongs to exactly one of the two.
+ * and `test/browser` belongs to exactly one of the two.
  */
 import { globSync } from 'node:fs'
 import { root } from './root.js'
 
 const all = ['packages/*/test/**/*.spec.ts', 'test/**/*.spec.ts']
 
-/** Has its own command, `npm run test:net`. */
-const net = ['test/net/**/*.spec.ts']
+/** Has its own command, `npm run test:net` or `npm run test:browser`. */
+const net = ['test/{browser,net}/**/*.spec.ts']
 
 /** Takes long, needs root, or needs the package registry. */
 const long = [
-  'packages/simulator/test/{determinism,mutations,scenarios,seeds}.spec.ts',
+  'packages/simulator/test/{additions,determinism,mutations,scenarios,seeds}.spec.ts',
   'packages/recipes/test/*/chaos.spec.ts',
+  'packages/recipes/test/values/{fairness,scale}.spec.ts',
   'packages/runtime/test/{auth/handshake,links/streams,pubsub/pubsub,storage/damage}.spec.ts',
-  'test/{application,chaos,examples}/**/*.spec.ts',
-  'test/integration/{auto,network,operations,storage}/*.spec.ts',
+  'test/{application,chaos,deploy,examples}/**/*.spec.ts',
+  'test/integration/{auto,command,dashboard,network,operations,storage}/*.spec.ts',
   'test/integration/cluster/{bootstrap,cluster,discovery,pubsub,quorum,stalled-bootstrap}.spec.ts',
-  'test/integration/state/{long-log,stalled-thread,worker}.spec.ts',
+  'test/integration/state/{long-log,many-keys,stalled-thread,worker}.spec.ts',
+  'test/monitoring/*.spec.ts',
   'test/repo/docs/examples.spec.ts',
   'test/repo/packaging/**/*.spec.ts',
 ]

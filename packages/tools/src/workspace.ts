@@ -25,6 +25,8 @@ export interface Manifest {
   readonly devDependencies?: Ranges
   readonly publishConfig: {
     readonly access: string
+    /** The package's commands. */
+    readonly bin?: Readonly<Record<string, string>>
     /** A string names a file that is not built, such as `package.json`. */
     readonly exports: Readonly<Record<string, EntryPoint | string>>
     /** The package's private imports, such as the program of a worker thread. */
@@ -61,6 +63,7 @@ export function entrySourcesOf(one: Package): Record<string, string> {
   const files = [
     ...entryPointsOf(one).map(([, entry]) => entry.default),
     ...Object.values(one.manifest.publishConfig.imports ?? {}),
+    ...Object.values(one.manifest.publishConfig.bin ?? {}),
   ]
   const names = files.map((file) => posix.relative('dist', file).replace(/\.js$/, ''))
   return Object.fromEntries(names.map((name) => [name, join(one.path, 'src', `${name}.ts`)]))

@@ -1,10 +1,14 @@
 /** Upgrades a running in-memory cluster from the first release, one process at a time. */
 import assert from 'node:assert/strict'
+import { mkdtempSync, rmSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
 import { lock } from '@quorate/recipes'
 import { bytes, createPeer, text, uniqueCluster } from '@quorate/test-support/peers'
 import { PeerProcess } from '@quorate/test-support/processes/peer-process'
 import { buildRelease, type Released, whyNoRelease } from '@quorate/test-support/released'
 import { until, within } from '@quorate/test-support/until'
+import type { Peer } from 'quorate'
 
 describe('an upgrade from the first release', function () {
   this.timeout(180_000)
@@ -23,6 +27,36 @@ describe('an upgrade from the first release', function () {
   after(async () => {
     await Promise.all(processes.map((one) => one.kill()))
     release?.remove()
+  })
+
+  it('leaves a directory that the first release opens until a feature is enabled', async () => {
+    const directory = mkdtempSync(join(tmpdir(), 'quorate-upgrade-'))
+    const options = {
+      cluster: uniqueCluster('format'),
+      bootstrap: { expect: 1 },
+      storage: { directory },
+    }
+    const run = async (use: (peer: Peer) => Promise<unknown>) => {
+      await using peer = await createPeer(options)
+      await within('it is ready', peer.ready())
+      await use(peer)
+    }
+    try {
+      await run((peer) => peer.state.set('/a', bytes('a')))
+      const back = await PeerProcess.start(options, [], release?.program)
+      processes.push(back)
+      assert.equal(text((await back.ask<{ value: Uint8Array }>('state.get', '/a')).value), 'a')
+      await back.stop()
+
+      await run((peer) => peer.features.enable('recipes-2'))
+      const refused = new PeerProcess(options, [], release?.program)
+      processes.push(refused)
+      const { code, message } = await until('it is refused', () => refused.refusal, 30_000)
+      assert.equal(code, 'ERR_QUORATE_STORAGE')
+      assert.match(message, /format 4/)
+    } finally {
+      rmSync(directory, { recursive: true, force: true })
+    }
   })
 
   it('keeps every write and a held lock, and enables features only at the end', async () => {

@@ -43,6 +43,7 @@ describe('the text and JSON views', function () {
       code: 'ERR_QUORATE_VERSION_MISMATCH',
     })
     await assert.rejects(state.json.get(path, { signal: AbortSignal.abort() }))
+    assert.equal((await state.json.entries('/jobs', { limit: 1 })).entries[0]?.value, 1)
     await state.json.delete('/jobs', { recursive: true })
     assert.deepEqual(state.text.local.children('/jobs').names, [])
   })

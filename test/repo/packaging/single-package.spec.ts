@@ -61,6 +61,16 @@ describe('The single package, without its optional dependencies', function () {
         assert.equal(await application.run(node, entryPoints), `${major} quorate true function\n`)
       })
 
+      it('has the quorate command', () => {
+        const { bin, version } = JSON.parse(read('package.json'))
+        const command = join(installed, bin.quorate)
+        assert.match(read(bin.quorate), /^#!\/usr\/bin\/env node\n/)
+        assert.equal(
+          execFileSync(node, [command, '--version'], { encoding: 'utf8' }),
+          `${version}\n`,
+        )
+      })
+
       it('runs in memory, in a worker thread too', async () => {
         for (const worker of [false, true]) {
           assert.equal(await application.run(node, inMemory(worker)), 'held\n')

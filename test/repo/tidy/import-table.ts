@@ -88,6 +88,7 @@ export const importScopes: readonly ImportScope[] = [
       'quorate',
       'croner',
       'node:crypto',
+      'node:diagnostics_channel',
       'node:events',
       'node:fs/promises',
       'node:path',

@@ -12,6 +12,8 @@ export type AdminCommand =
   | { readonly type: 'change-settings'; readonly id: number; readonly change: SettingsChange }
   /** Asks a member for a forced recovery. Ends in a `recovery-answer` notice. */
   | { readonly type: 'ask-recovery'; readonly id: number; readonly peer: PeerId }
+  /** Asks the leader to transfer its leadership. Ends in a `transfer` notice. */
+  | { readonly type: 'ask-transfer'; readonly to: PeerId }
   /** Cancels either request. It may still take effect. */
   | { readonly type: 'withdraw-request'; readonly id: number }
   /** Answers a `recovery-asked` notice. */

@@ -7,7 +7,13 @@
 import type { Election } from '@quorate/election'
 import { earliest, type Instant, type PeerId, type Timing } from '@quorate/kernel'
 import type { Membership } from '@quorate/membership'
-import { maxSettingsBytes, type ReplicatedState } from '@quorate/replicated-state'
+import {
+  epochOf,
+  hasReached,
+  maxCounters,
+  maxSettingsBytes,
+  type ReplicatedState,
+} from '@quorate/replicated-state'
 import { equals } from 'uint8arrays/equals'
 import type { StepContext } from '../routing/step-context.ts'
 import {
@@ -55,12 +61,13 @@ export class SettingsChanges {
     this.#requests.delete(id)
   }
 
-  onRequest({ settings, above, cluster }: SetSettings): void {
+  onRequest({ settings, above, cluster, counters }: SetSettings): void {
     const { state, context } = this.#options
     if (cluster !== state.configuration?.foundingId) return context.mark('frame-of-other-cluster')
     const isReadable = settings.length <= maxSettingsBytes && decodeSettings(settings) !== undefined
-    if (!isReadable) return context.mark('message-unreadable')
-    context.to('state', { type: 'set-settings', settings, above })
+    const isInRange = counters === undefined || hasReached(maxCounters, counters)
+    if (!isReadable || !isInRange) return context.mark('message-unreadable')
+    context.to('state', { type: 'set-settings', settings, above, counters })
   }
 
   deadline(): Instant | undefined {
@@ -84,11 +91,15 @@ export class SettingsChanges {
     const settings = changeSettings(before, change) as Uint8Array<ArrayBuffer>
     const isEnabled = decodeSettings(before)?.features.includes(change.feature) === true
     const lacking = isEnabled ? [] : peersLacking(change.feature, membership, state)
-    if (lacking.length > 0 || equals(settings, before)) {
+    const { counters } = change
+    const { revision, sequence } = state.tree
+    const reached = { epoch: epochOf(applied.configuration), revision, sequence }
+    const isRaised = counters === undefined || hasReached(reached, counters)
+    if (lacking.length > 0 || (equals(settings, before) && isRaised)) {
       this.#requests.delete(id)
       return context.push({ type: 'settings-answer', id, lacking })
     }
-    const setSettings = { settings, above: applied.index, cluster }
+    const setSettings = { settings, above: applied.index, cluster, ...(counters && { counters }) }
     if (election.leader === self) this.onRequest(setSettings)
     else if (election.leader !== undefined) send(election.leader, { setSettings }, now)
   }

@@ -218,6 +218,8 @@ export class AutoBootstrap {
   get #isSuperseded(): boolean {
     const cluster = this.#cluster
     if (cluster === undefined || !isNewer(this.#sightings.latest, cluster)) return false
+    // `advance` raises the epoch of a cluster that stays the same.
+    if (this.#sightings.latest?.id === cluster.id) return false
     const { mode } = this.#options
     return mode === 'auto' || (mode === 'join' && isClockEpoch(cluster.epoch))
   }

@@ -19,7 +19,7 @@ export interface ClusterView {
   readonly membership: Pick<Membership, 'members' | 'get' | 'roundTripMs'>
   readonly state: Pick<
     ReplicatedState,
-    'configuration' | 'commitIndex' | 'appliedIndex' | 'tree' | 'limits'
+    'configuration' | 'commitIndex' | 'appliedIndex' | 'tree' | 'limits' | 'sessions'
   >
   readonly watches: WatchHub
   /** The limits on this peer's operations. */

@@ -15,6 +15,7 @@ import {
   type Ports,
 } from '@quorate/kernel'
 import { detached } from '../async-context.ts'
+import { publishSync } from '../diagnostics.ts'
 import type { HostFactory, PeerHost } from './peer-host.ts'
 
 /** The name defaults to the last characters of the peer's id. */
@@ -35,14 +36,15 @@ class PortsHost extends Host implements PeerHost {
   #isNotifying = false
 
   constructor(ports: Ports, options: ClusterOptions, notify: (notice: ClusterNotice) => void) {
-    super(ports, options, (notice) => {
+    const onNotice = (notice: ClusterNotice) => {
       this.#isNotifying = true
       try {
         notify(notice)
       } finally {
         this.#isNotifying = false
       }
-    })
+    }
+    super(ports, options, onNotice, undefined, (ms) => publishSync(ports.id, ms))
     this.name = options.name
     this.#ports = ports
   }

@@ -41,7 +41,8 @@ export interface PeerOptions {
   /**
    * Where this peer listens. TCP and UDP use the same port number; port 0 picks a free one. The
    * host is an IP address of this machine, or a wildcard (`0.0.0.0`, `::`), which requires
-   * `advertise`. Any host other than loopback requires a `secret`.
+   * `advertise` unless the machine has one obvious address. Any host
+   * other than loopback requires a `secret`.
    * @default { host: '127.0.0.1', port: 0 }
    */
   readonly listen?:
@@ -228,6 +229,13 @@ export interface PeerOptions {
    * @default false
    */
   readonly worker?: boolean | undefined
+  /**
+   * Calls `stop()` on SIGTERM and SIGINT, also while `ready()` waits. When all such peers have
+   * stopped, the signal ends the process, unless the application listens for that signal itself.
+   * See docs/how-to/deploy.md.
+   * @default false
+   */
+  readonly stopOnSignal?: boolean | undefined
   /** @default none; problems that need an operator become process warnings */
   readonly logger?: Logger | undefined
 }
@@ -259,6 +267,7 @@ export interface ResolvedOptions {
   readonly limits: Limits
   readonly timing: Timing
   readonly worker: boolean
+  readonly stopOnSignal?: boolean | undefined
   readonly logger: Logger | undefined
 }
 

@@ -47,6 +47,7 @@ const known: readonly (keyof PeerOptions)[] = [
   'limits',
   'timing',
   'worker',
+  'stopOnSignal',
   'logger',
 ]
 
@@ -85,6 +86,7 @@ function resolveAll(options: PeerOptions): ResolvedOptions {
     limits: resolveLimits(options.limits),
     timing: resolveTiming(options.timing ?? 'lan'),
     worker: resolveWorker(options),
+    stopOnSignal: resolveStopOnSignal(options.stopOnSignal),
     logger: resolveLogger(options.logger),
   }
 }
@@ -198,6 +200,11 @@ function resolveWorker({ worker = false, transport }: PeerOptions): boolean {
   const isSafe = !worker || transport !== 'quic'
   requireRule('worker', worker, isSafe, "false with transport 'quic'")
   return worker
+}
+
+function resolveStopOnSignal(stops = false): boolean {
+  requireRule('stopOnSignal', stops, typeof stops === 'boolean', 'true or false')
+  return stops
 }
 
 /** Matches the id of an Ed25519 identity in libp2p's format. */

@@ -95,9 +95,9 @@ const values = new Pieces(16_384)
 
 export function checkedValue(path: string, value: Uint8Array, limits: Limits): Uint8Array {
   if (!(value instanceof Uint8Array)) {
-    throw new QuorateError('ERR_QUORATE_VALUE', `the value of ${path} must be a Uint8Array`, {
-      path,
-    })
+    const view = typeof value === 'string' ? 'state.text for a string' : 'state.json for other data'
+    const text = `the value of ${path} must be a Uint8Array; use ${view}`
+    throw new QuorateError('ERR_QUORATE_VALUE', text, { path })
   }
   const { buffer } = value
   if (buffer instanceof ArrayBuffer && buffer.detached) {

@@ -20,6 +20,7 @@ import {
   stepsOf,
 } from '@quorate/replicated-state'
 import { queueMicrotask } from '@quorate/runtime'
+import { timedWrite, writeChannel } from '../diagnostics.ts'
 import {
   diskFullError,
   lapsedError,
@@ -135,6 +136,7 @@ export class Requests {
       if (full !== undefined) return this.#host.clock.soon(() => reject(diskFullError(full)))
       const id = ++this.#lastId
       const pending: PendingOperation = { operation, resolve, reject }
+      if (writeChannel.hasSubscribers) Object.assign(pending, timedWrite(this.#host, pending))
       this.#operations.set(id, pending)
       if (signal !== undefined) this.#abandonOnAbort(signal, id, pending)
       this.#gathered.push({ id, operation })

@@ -7,6 +7,8 @@ import type { Clock } from '@quorate/kernel'
 import { type Cursor, type KeyValue, readSubtree, type WatchBatch } from '@quorate/replicated-state'
 import type { Features } from '../admin/features.ts'
 import type { ClusterView } from '../host/peer-host.ts'
+import { jsonCodec, textCodec } from '../views/codecs.ts'
+import { StateView } from '../views/state-view.ts'
 import { copyOfKey } from './copies.ts'
 import {
   type AddOptions,
@@ -54,6 +56,10 @@ export interface LocalState {
 export class State {
   readonly local: LocalState
   readonly session: Session
+  /** The same keys, with values as UTF-8 text. */
+  readonly text: StateView<string, State> = new StateView<string, State>(this, textCodec)
+  /** The same keys, with values as JSON: `state.json.get<Order>(path)`. */
+  readonly json: StateView<unknown, State> = new StateView<unknown, State>(this, jsonCodec)
   /** The same object as `peer.features`. */
   readonly features: Features
   readonly #cluster: ClusterView
@@ -197,6 +203,13 @@ export class State {
       return { entries: entries.map(copyOfKey), hasMore, cursor: this.cursor }
     }
     return await this.#requests.read(take, options.signal)
+  }
+
+  /** The id of the peer whose session owns this ephemeral key, according to this replica. */
+  ownerOf(path: string): string | undefined {
+    const { tree, sessions } = this.#cluster.state
+    const owner = tree.get(checkedPath(path, this.#cluster.limits))?.owner
+    return owner === undefined ? undefined : sessions.get(owner)?.id.peer
   }
 
   /** Resolves when this replica has every write that was acknowledged before this call. */

@@ -41,6 +41,8 @@ export interface Inspection {
     readonly commitIndex: number
     readonly appliedIndex: number
     readonly revision: number
+    /** The number of the last sequential key. */
+    readonly sequence: number
   }
   readonly store: {
     readonly keys: number
@@ -48,6 +50,8 @@ export interface Inspection {
     readonly bytesAtMost: number
   }
   readonly watches: number
+  /** The open sessions of the whole cluster. */
+  readonly sessions: number
   readonly storage: 'memory' | 'disk' | 'disk-full'
   readonly session: { readonly id: string | undefined; readonly status: SessionStatus }
   readonly members: readonly Pick<Member, 'id' | 'name' | 'address' | 'status' | 'incarnation'>[]
@@ -97,6 +101,7 @@ export function inspect(sources: InspectionSources): Inspection {
       commitIndex: state.commitIndex,
       appliedIndex: state.appliedIndex,
       revision: state.tree.revision,
+      sequence: state.tree.sequence,
     },
     store: {
       keys: state.tree.size,
@@ -104,6 +109,7 @@ export function inspect(sources: InspectionSources): Inspection {
       bytesAtMost: state.limits.storeBytes,
     },
     watches: watches.size,
+    sessions: state.sessions.size,
     storage: host.isDurable ? (hasDiskSpace ? 'disk' : 'disk-full') : 'memory',
     session: { id: session.id, status: session.status },
     members: membership.members().map(({ id, name, address, status, incarnation }) => ({

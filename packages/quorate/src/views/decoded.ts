@@ -61,7 +61,7 @@ function decodedBatch<Value>(codec: Codec, batch: WatchBatch): DecodedBatch<Valu
  * If the value does not decode, reading `value` throws. One bad key then neither ends the watch nor
  * hides the other keys of its batch.
  */
-function decodedItem<Item extends KeyValue | Change, Value>(
+export function decodedItem<Item extends KeyValue | Change, Value>(
   codec: Codec,
   item: Item,
 ): Decoded<Item, Value> {

@@ -5,9 +5,16 @@
 import type { KeyValue, WatchBatch } from '@quorate/replicated-state'
 import type { CreateOptions, SetOptions } from '../state/key-operations.ts'
 import type { Waiting } from '../state/operation-arguments.ts'
+import type { Entries, EntriesRange } from '../state/ranges.ts'
 import type { Transaction } from '../state/transaction.ts'
 import type { Codec } from './codecs.ts'
-import { type Decoded, type DecodedBatch, decodedKey, decodedWatch } from './decoded.ts'
+import {
+  type Decoded,
+  type DecodedBatch,
+  decodedItem,
+  decodedKey,
+  decodedWatch,
+} from './decoded.ts'
 import { ViewTransaction } from './view-transaction.ts'
 
 /** The calls of `State` that a view wraps. `State` imports this file, so it cannot be imported. */
@@ -17,6 +24,7 @@ export interface ByteState {
   delete(path: string, options?: Waiting): Promise<unknown>
   get(path: string, options?: Waiting): Promise<KeyValue | undefined>
   children(path: string, options?: Waiting): Promise<unknown>
+  entries(path: string, options?: Waiting & EntriesRange): Promise<Entries>
   watch(path: string, options?: Waiting): AsyncIterableIterator<WatchBatch>
   transaction(): Transaction
   readonly local: {
@@ -80,6 +88,16 @@ export class StateView<Base, Bytes extends ByteState> {
     options?: Parameters<Bytes['get']>[1],
   ): Promise<Decoded<KeyValue, Value> | undefined> {
     return decodedKey(this.#codec, await this.#state.get(path, options))
+  }
+
+  /** Like `state.entries`. Reading a `value` that does not decode throws. */
+  async entries<Value extends Base = Base>(
+    path: string,
+    options?: Waiting & EntriesRange,
+  ): Promise<Omit<Entries, 'entries'> & { readonly entries: readonly Decoded<KeyValue, Value>[] }> {
+    const page = await this.#state.entries(path, options)
+    const entries = page.entries.map((key) => decodedItem<KeyValue, Value>(this.#codec, key))
+    return { ...page, entries }
   }
 
   /** Like `state.watch`. Reading a `value` that does not decode throws, and the watch goes on. */

@@ -84,6 +84,8 @@ export interface Stats {
   readonly counters: object
   /** Milliseconds. */
   readonly roundTrips: ReadonlyMap<PeerId, number>
+  /** The durations of the writes to disk since the last statistics. */
+  readonly syncsMs?: readonly number[]
 }
 
 export interface View {

@@ -62,6 +62,9 @@ export interface ReporterOptions {
   readonly bounds?: ReporterBounds
 }
 
+/** The most sync durations that wait for the next statistics. Further ones are not reported. */
+const maxSyncs = 8_192
+
 export class Reporter {
   readonly #options: ReporterOptions
   readonly #bounds: ReporterBounds
@@ -88,6 +91,7 @@ export class Reporter {
   /** Whether the main thread's replica belongs to a cluster whose log was discarded. */
   #isAbandoned = false
   #statsAt = Number.NEGATIVE_INFINITY
+  readonly #syncsMs: number[] = []
 
   constructor(options: ReporterOptions) {
     this.#options = options
@@ -100,6 +104,11 @@ export class Reporter {
   /** Called after each step of the state machine. */
   stepped(): void {
     this.#schedule()
+  }
+
+  /** Called with the duration of each write to disk. */
+  synced(durationMs: number): void {
+    if (this.#syncsMs.length < maxSyncs) this.#syncsMs.push(durationMs)
   }
 
   /** Called when the main thread acknowledges this many bytes. */
@@ -356,7 +365,7 @@ export class Reporter {
       const roundTripMs = membership.roundTripMs(id)
       if (roundTripMs !== undefined) roundTrips.set(id, roundTripMs)
     }
-    return { counters: { ...counters }, roundTrips }
+    return { counters: { ...counters }, roundTrips, syncsMs: this.#syncsMs.splice(0) }
   }
 }
 

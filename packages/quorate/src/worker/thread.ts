@@ -32,6 +32,7 @@ class Thread {
       { ...options, name },
       (notice) => this.#onNotice(notice),
       () => this.#onStepped(),
+      (durationMs) => this.#reporter.synced(durationMs),
     )
     const { id, address, clock, storage, counters } = ports
     postMessage({ type: 'opened', id, name, address, isDurable: storage.isDurable })

@@ -203,6 +203,7 @@ describe('options', () => {
       },
       timing: lanTiming,
       worker: false,
+      stopOnSignal: false,
       logger: undefined,
     })
   })

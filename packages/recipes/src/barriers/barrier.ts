@@ -6,8 +6,10 @@
  * not affect callers that have already passed. The key is not tied to a session, so the barrier
  * stays open if the peer that opened it dies.
  */
+
 import type { Waiting } from 'quorate'
-import { checkName, checkOptions, checkPeer, type RecipePeer } from '../arguments.ts'
+import { checkNoMore, checkOptions, checkPeer, type RecipePeer } from '../arguments.ts'
+import { recipePath } from '../names/recipe-keys.ts'
 import { isRefusal } from '../values/outcomes.ts'
 import { untilTrue } from '../waiting/until-true.ts'
 
@@ -27,10 +29,12 @@ export interface Barrier {
 }
 
 /** Returns the cluster-wide barrier with this name. */
-export function barrier(peer: RecipePeer, name: string): Barrier {
+export function barrier(peer: RecipePeer, name: string): Barrier
+export function barrier(peer: RecipePeer, name: string, ...extra: unknown[]): Barrier {
   checkPeer(peer)
+  checkNoMore('barrier(peer, name)', extra)
   const { state } = peer
-  const path = `/recipes/barriers/${checkName(name)}`
+  const path = recipePath('barriers', name)
   const isOpen = () => state.local.get(path) !== undefined
   return {
     async open(options = {}) {

@@ -11,6 +11,7 @@
  * - Rounds do not overlap. The barrier's key is a container, so it is deleted with its last child.
  *   Only then does the next round begin, with a new id.
  */
+
 import { randomUUID } from 'node:crypto'
 import { OperationAbandonedError, type Waiting } from 'quorate'
 import { checkName, checkOptions, checkPeer, requireFields } from '../arguments.ts'
@@ -20,6 +21,7 @@ import { removeIfMade } from '../ephemeral/own-key.ts'
 import { abandonOwnKey } from '../ephemeral/removal.ts'
 import { countError, requireRule, sessionLapsedError } from '../errors.ts'
 import { OwnKey } from '../locks/ticket.ts'
+import { recipePath } from '../names/recipe-keys.ts'
 import { childNames } from '../values/child-names.ts'
 import { setIfSame } from '../values/compare-and-set.ts'
 import { decodeJson, encodeJson, recordOf } from '../values/json.ts'
@@ -108,7 +110,7 @@ class BarrierRounds {
   constructor(peer: KeyPeer, name: string, count: number) {
     this.#peer = peer
     this.#name = name
-    this.#path = `/recipes/double-barriers/${name}`
+    this.#path = recipePath('double-barriers', name)
     this.#count = count
   }
 

@@ -21,6 +21,7 @@ export class ConfigEmitter<Output> extends GuardedEmitter<ConfigEvents<Output>> 
   /** `path` identifies the configuration in warnings. */
   constructor(path: string) {
     super({
+      events: { 'config:change': true, 'config:refused': true },
       onListenerError: (error, event) =>
         warnOf(`configuration ${path}, a listener of ${event} failed`, error),
       bindsListeners: false,

@@ -6,8 +6,8 @@ import { type Cursor, tokenOf } from 'quorate'
  * bits are the epoch, because revisions may be reused after a recovery or a new bootstrap. A
  * later contender has a later key and therefore a higher token.
  *
- * The epoch may be read at any time after the creation. A later epoch only raises the token, and
- * keys created in that epoch have higher revisions and so higher tokens still.
+ * The epoch is read at the grant. The previous holder read it while its replica still had its key,
+ * and this replica has applied that key's deletion, so it knows at least the same epoch.
  */
 export function fencingToken({ epoch }: Pick<Cursor, 'epoch'>, revision: number): bigint {
   return tokenOf(epoch, revision)

@@ -16,7 +16,7 @@ import { upTo } from './rules.ts'
 import { WaitQueue } from './wait-queue.ts'
 
 export interface SemaphoreOptions {
-  /** The maximum number of holders, from 1 to 1,000. Each waiter watches this many keys. */
+  /** The maximum number of holders, from 1 to 1,000. */
   readonly permits: number
 }
 

@@ -21,21 +21,26 @@ export type OwnKeyStatus = 'stands' | 'session-over' | 'removed'
 export class OwnKey {
   readonly path: string
   readonly mode: string
-  readonly fencingToken: bigint
   /** Aborts when the session that owns the key ends. */
   readonly sessionSignal: AbortSignal
   readonly #peer: RecipePeer
   readonly #session: string
+  readonly #revision: number
 
   /** Must be called in the event-loop iteration in which the replica applied the creation. */
   constructor(peer: RecipePeer, mode: string, { path, revision }: Created) {
     const { state } = peer
     this.path = path
     this.mode = mode
-    this.fencingToken = fencingToken(state.cursor, revision)
+    this.#revision = revision
     this.sessionSignal = state.session.signal
     this.#peer = peer
     this.#session = state.session.id
+  }
+
+  /** Read it at the grant: `peer.advance` may raise the epoch while a contender waits. */
+  get fencingToken(): bigint {
+    return fencingToken(this.#peer.state.cursor, this.#revision)
   }
 
   /** The ticket's status, checked against the clocks and this replica on each read. */

@@ -11,6 +11,7 @@
  * A release causes no thundering herd: a waiter watches only the key that blocks it, and of the
  * waiters for a semaphore only the first of each process watches the folder (`permit-line.ts`).
  */
+import { tracingChannel } from 'node:diagnostics_channel'
 import { QuorateError, realTime, type Waiting } from 'quorate'
 import { checkOptions, type RecipePeer } from '../arguments.ts'
 import { Held } from '../ephemeral/held.ts'
@@ -56,6 +57,9 @@ export interface WaitQueueOptions {
 /** A semaphore with more permits counts the earlier names instead of reading their keys. */
 const maxPermitsRead = 8
 
+/** `quorate/metrics` subscribes to this channel. Without a subscriber it only calls through. */
+const waitChannels = tracingChannel('quorate:lock-wait')
+
 export class WaitQueue {
   readonly #peer: RecipePeer
   readonly #folder: string
@@ -72,7 +76,12 @@ export class WaitQueue {
   }
 
   /** Waits in the queue until granted. An aborted call leaves no key. */
-  async acquire(mode: string, options: Waiting): Promise<Held> {
+  acquire(mode: string, options: Waiting): Promise<Held> {
+    const wait = { peer: this.#peer.id, mode }
+    return waitChannels.tracePromise(() => this.#acquire(mode, options), wait)
+  }
+
+  async #acquire(mode: string, options: Waiting): Promise<Held> {
     checkOptions(options)
     const { signal } = options
     for (;;) {

@@ -9,7 +9,9 @@
  *
  * Every put changes the folder's own key, whose version numbers the items.
  */
+
 import type { KeyValue } from 'quorate'
+import { recipePath } from '../names/recipe-keys.ts'
 import { childNames, eachName, lastName } from '../values/child-names.ts'
 import type { KeyState } from '../values/key-peer.ts'
 
@@ -23,7 +25,7 @@ export class QueueKeys {
 
   /** Escapes the name into one path segment, so that queues never share keys. */
   constructor(local: KeyState['local'], name: string) {
-    this.folder = `/recipes/queues/${name.replace(/[%/]/g, encodeURIComponent)}`
+    this.folder = recipePath('queues', name)
     this.items = `${this.folder}/items`
     this.#local = local
   }

@@ -2,15 +2,17 @@
  * Stores instances as sequential ephemeral keys. All peers see the same list in the same order, and
  * an instance is removed when its peer's session ends.
  */
+
 import type { RecipePeer } from '../arguments.ts'
 import { type Entry, entriesIn, entryAt, makeEntry } from '../ephemeral/entry.ts'
+import { recipePath } from '../names/recipe-keys.ts'
 import { childNames } from '../values/child-names.ts'
 import { endOfPeer } from '../waiting/end-of-peer.ts'
 import type { Instance, View } from './view.ts'
 
 export function consistentView(peer: RecipePeer, name: string): View {
   const { state } = peer
-  const folder = `/recipes/services/${name}`
+  const folder = recipePath('services', name)
   return {
     name,
     list: (data, signal) => makeEntry(peer, { folder, kind: 'instance', data }, signal),

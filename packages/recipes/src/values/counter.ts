@@ -9,9 +9,11 @@
  * `OperationAbandonedError`, whose `settled` gives the outcome. If the key is deleted or expires
  * concurrently, the log order decides whether the addition applies to the old value or to 0.
  */
+
 import { OperationAbandonedError, type QuorateError, type Waiting } from 'quorate'
-import { checkName, checkOptions, checkPeer, requireFields } from '../arguments.ts'
+import { checkOptions, checkPeer, requireFields } from '../arguments.ts'
 import { requireRule } from '../errors.ts'
+import { recipePath } from '../names/recipe-keys.ts'
 import { compareAndSet, setIfSame } from './compare-and-set.ts'
 import { counterOverflowError, notACounterError } from './key-errors.ts'
 import type { KeyPeer, KeyState } from './key-peer.ts'
@@ -44,7 +46,7 @@ export interface Counter {
 export function counter(peer: KeyPeer, name: string, options: CounterOptions = {}): Counter {
   checkPeer(peer)
   const { state } = peer
-  const path = `/recipes/counters/${checkName(name)}`
+  const path = recipePath('counters', name)
   requireFields(undefined, options, ['ttlMs'])
   const { ttlMs } = options
   // Validate `ttlMs`. Nothing is sent.

@@ -1,7 +1,6 @@
 /**
- * Wakes a waiter when one of its keys changes. The set of keys changes by only one or two between
- * waits, so the other watches stay open. Otherwise 100 waiters on a semaphore with 100 permits
- * would open 10,000 watches at every release.
+ * Wakes a waiter when one of its keys changes. The watches of keys that are still wanted stay open
+ * between waits.
  */
 
 import { onAbort } from 'quorate'

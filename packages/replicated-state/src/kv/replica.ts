@@ -71,6 +71,10 @@ export class Replica {
   set configuration(at: { index: number; configuration: Configuration }) {
     this.#configuration = at
     this.#limits = this.#limitsOf(at.configuration.settings)
+    const { floor } = at.configuration
+    if (floor === undefined) return
+    this.tree.revision = Math.max(this.tree.revision, floor.revision)
+    this.tree.sequence = Math.max(this.tree.sequence, floor.sequence)
   }
 
   /** Applies the next entry; returns what changed in the tree, if anything did. */

@@ -41,6 +41,8 @@ export function recover(store: Store, recovery: Recovery): boolean {
   if (before === undefined) return false
   const epoch = recovery.epoch ?? nextEpoch(epochOf(before))
   const configuration = { foundingId, epoch, voters: [id], seats: before.seats, settings }
-  store.append({ type: 'configuration', term, configuration })
+  // The leader's fencing token includes the floor, so it must stay.
+  const floor = before.floor && { floor: before.floor }
+  store.append({ type: 'configuration', term, configuration: { ...configuration, ...floor } })
   return true
 }

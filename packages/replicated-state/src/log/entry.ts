@@ -21,6 +21,8 @@ export interface Configuration {
   readonly seats: number
   /** The cluster's timing and limits, encoded by the layer that composes the machines. */
   readonly settings: Uint8Array
+  /** Applying this entry raises the store's revision and sequence number to at least these. */
+  readonly floor?: { readonly revision: number; readonly sequence: number }
 }
 
 /** A session as its holder identifies it. `number` increases within one boot of a peer. */

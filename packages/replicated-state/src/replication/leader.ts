@@ -10,6 +10,7 @@ import { KeyExpiry } from '../kv/key-expiry.ts'
 import type { Learners } from '../learners/learners.ts'
 import { Publication } from '../learners/publication.ts'
 import { maxOperationBytesUnsettled, maxOperationsUnsettled } from '../limits.ts'
+import { advanced, type Counters } from '../log/advance.ts'
 import {
   type Configuration,
   type Entry,
@@ -268,12 +269,13 @@ export class Leader {
   }
 
   /** Replaces the settings, unless the request is based on an old configuration. */
-  setSettings(settings: Uint8Array, above: number): void {
+  setSettings(settings: Uint8Array, above: number, counters?: Counters): void {
     const { log } = this.#options.store
     if (log.configuration === undefined || log.configurationIndex !== above) return
     if (!this.mayReconfigure) return
     this.#options.outbox.mark('settings-changed')
-    this.#configure({ ...log.configuration, settings })
+    const raised = counters && advanced(log.configuration, counters, this.#options.store)
+    this.#configure({ ...log.configuration, settings, ...raised })
   }
 
   /** The index up to which a peer has stored the log, as far as this leader knows. */

@@ -77,9 +77,9 @@ export class WatchHub {
    * resync.
    */
   joined(cluster: string, epoch = 1): void {
+    this.#epoch = epoch
     if (cluster === this.#cluster) return
     this.#cluster = cluster
-    this.#epoch = epoch
     for (const byPath of [this.#direct, this.#recursive]) {
       for (const { queues } of byPath.values()) for (const queue of queues) queue.joined(cluster)
     }

@@ -5,6 +5,7 @@
  */
 
 import type { Operation, Step } from '../kv/operation.ts'
+import { isDecimal } from '../kv/sums.ts'
 import { maxLogTime, maxSettingsBytes, maxVoters } from '../limits.ts'
 import {
   type Configuration,
@@ -109,6 +110,8 @@ function wireStep(step: Step): WireStep {
       return { set: step as WireSet }
     case 'delete':
       return { delete: step as WireDelete }
+    case 'add':
+      return { add: { path: step.path, delta: step.delta, ttlMs: step.ttlMs ?? 0 } }
     case 'check':
       return { check: step }
     case 'check-revision':
@@ -124,6 +127,11 @@ function readStep(wire: WireStep): Step | undefined {
     return isNumber(ifVersion) ? { type: 'set', path, value, ifVersion } : undefined
   }
   if (wire.delete !== undefined) return readDelete(wire.delete)
+  if (wire.add !== undefined) {
+    const { path, delta, ttlMs } = wire.add
+    if (!isNumber(ttlMs) || !isDecimal(delta)) return undefined
+    return { type: 'add', path, delta, ...(ttlMs === 0 ? {} : { ttlMs }) }
+  }
   if (wire.revisionCheck !== undefined) {
     const { path, revision } = wire.revisionCheck
     if (!isNumber(revision)) return undefined
@@ -162,7 +170,9 @@ export function wireConfiguration(configuration: Configuration): WireConfigurati
   const { foundingId, voters, seats } = configuration
   const settings = configuration.settings as Uint8Array<ArrayBuffer>
   const recoveries = epochOf(configuration) - 1
-  return { foundingId, voters: [...voters], seats, settings, recoveries }
+  const { revision: floorRevision = 0, sequence: floorSequence = 0 } = configuration.floor ?? {}
+  const floor = { floorRevision, floorSequence }
+  return { foundingId, voters: [...voters], seats, settings, recoveries, ...floor }
 }
 
 /** @internal */
@@ -177,8 +187,15 @@ export function readConfiguration(wire: WireConfiguration): Configuration | unde
     isSeats(seats) &&
     Number.isSafeInteger(1 + recoveries) &&
     settings.length <= maxSettingsBytes
-  if (!isValid) return undefined
-  const configuration = { foundingId, voters, seats, settings }
+  const floor = { revision: wire.floorRevision, sequence: wire.floorSequence }
+  if (!isValid || !isNumber(floor.revision) || !isNumber(floor.sequence)) return undefined
+  const configuration = {
+    foundingId,
+    voters,
+    seats,
+    settings,
+    ...(floor.revision > 0 && { floor }),
+  }
   return recoveries === 0 ? configuration : { ...configuration, epoch: 1 + recoveries }
 }
 

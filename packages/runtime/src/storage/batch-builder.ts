@@ -14,7 +14,7 @@
  * run holds at least one entry of the log, and no index is missing from the log's first to its
  * last.
  */
-import { assert, type StorageRecord } from '@quorate/kernel'
+import { assert, featuresValue, type StorageRecord } from '@quorate/kernel'
 import {
   checksumOf,
   encodeMeta,
@@ -26,8 +26,11 @@ import {
   valueKey,
 } from './records.ts'
 
-/** The format that this version writes. Any other format is refused. */
+/** The format that this version writes until a feature is enabled. */
 export const storeFormat = 3
+
+/** The same records, once the log may hold entries that the first release cannot read. */
+export const featuresFormat = 4
 
 /** A run ends at this size, so that loading can yield to the event loop between runs. */
 const runBytes = 64 * 1_024
@@ -124,7 +127,7 @@ export class BatchBuilder {
 
   #meta(): Meta {
     return {
-      format: storeFormat,
+      format: this.#values.has(featuresValue) ? featuresFormat : storeFormat,
       storeId: this.#storeId,
       sequence: this.#sequence,
       first: this.#first,

@@ -12,6 +12,7 @@ import {
   stepsOf,
 } from '@quorate/replicated-state'
 import { firstValueOf, textOf } from '../workload/history.ts'
+import { refusalOfSum, sumOf } from './model.ts'
 
 export interface OracleKey {
   readonly path: string
@@ -225,8 +226,10 @@ export class Oracle {
     if (type === 'check-revision') {
       return step.revision === (key?.revision ?? 0) ? undefined : 'version-mismatch'
     }
+    const ofSum = type === 'add' ? refusalOfSum(key && textOf(key.value), step.delta) : undefined
+    if (ofSum !== undefined) return ofSum
     const expected =
-      type === 'create' ? undefined : type === 'check' ? step.version : step.ifVersion
+      type === 'check' ? step.version : 'ifVersion' in step ? step.ifVersion : undefined
     if (expected !== undefined && expected !== (key?.version ?? 0)) return 'version-mismatch'
     if (type === 'delete' || type === 'check' || key !== undefined) return undefined
     if (this.#isBelowEphemeral(path)) return 'ephemeral-parent'
@@ -246,18 +249,24 @@ export class Oracle {
       return
     }
     const key = this.keys.get(path)
-    const { type, value } = step
+    const { type } = step
+    const value =
+      type === 'add'
+        ? Uint8Array.from(sumOf(key && textOf(key.value), step.delta), (digit) =>
+            digit.charCodeAt(0),
+          )
+        : step.value
     const isOwned = type === 'create' && step.ephemeral
     const owner = key === undefined ? (isOwned ? session : undefined) : key.owner
     const isContainer = key?.isContainer ?? (type === 'create' && step.container === true)
     const revision = this.revision + 1
     const version = (key?.version ?? 0) + 1
-    const ttlMs = key === undefined && type === 'create' ? step.ttlMs : key?.ttlMs
+    const ttlMs = key === undefined && type !== 'set' ? step.ttlMs : key?.ttlMs
     const expiresAt = ttlMs === undefined ? undefined : this.#time + ttlMs
     if (type === 'create' && step.sequential) this.#sequence = Number(path.slice(-16))
     const kind = { owner, isContainer, ttlMs, expiresAt }
     this.keys.set(path, { path, value, version, revision, ...kind })
-    keys.push({ path, version })
+    keys.push(type === 'add' ? { path, version, sum: textOf(value) } : { path, version })
     changes.push({ type: key === undefined ? 'create' : 'update', path, value, version, revision })
   }
 

@@ -60,7 +60,9 @@ export async function bundle(bundling: Bundling): Promise<readonly string[]> {
   })
   for (const { path, text } of outputFiles) {
     mkdirSync(dirname(path), { recursive: true })
-    writeFileSync(path, inAscii(hiddenFromBundlers(text, optional)))
+    writeFileSync(path, inAscii(hiddenFromBundlers(text, optional)), {
+      mode: text.startsWith('#!') ? 0o755 : 0o644,
+    })
   }
   const inPage = pageFiles.map((file) => relative(root, file).replaceAll(sep, '/'))
   return librariesOf([...filesIn(metafile), ...inPage]).map((library) => join(root, library))

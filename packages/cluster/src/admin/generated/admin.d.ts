@@ -4,6 +4,8 @@ export interface AdminMessage {
     setSettings?: SetSettings;
     recover?: Recover;
     recoveryReply?: RecoveryReply;
+    transfer?: Transfer;
+    transferReply?: TransferReply;
 }
 export declare namespace AdminMessage {
     const codec: () => Codec<AdminMessage, Partial<AdminMessage>>;
@@ -14,11 +16,40 @@ export interface SetSettings {
     settings: Uint8Array<ArrayBuffer>;
     above: number;
     cluster: string;
+    counters?: Counters;
 }
 export declare namespace SetSettings {
     const codec: () => Codec<SetSettings, Partial<SetSettings>>;
     function encode(obj: Partial<SetSettings>): Uint8Array<ArrayBuffer>;
     function decode(buf: Uint8Array, opts?: DecodeOptions<SetSettings>): SetSettings;
+}
+export interface Counters {
+    epoch: number;
+    revision: number;
+    sequence: number;
+}
+export declare namespace Counters {
+    const codec: () => Codec<Counters, Partial<Counters>>;
+    function encode(obj: Partial<Counters>): Uint8Array<ArrayBuffer>;
+    function decode(buf: Uint8Array, opts?: DecodeOptions<Counters>): Counters;
+}
+export interface Transfer {
+    target: string;
+    term: number;
+}
+export declare namespace Transfer {
+    const codec: () => Codec<Transfer, Partial<Transfer>>;
+    function encode(obj: Partial<Transfer>): Uint8Array<ArrayBuffer>;
+    function decode(buf: Uint8Array, opts?: DecodeOptions<Transfer>): Transfer;
+}
+export interface TransferReply {
+    target: string;
+    outcome: string;
+}
+export declare namespace TransferReply {
+    const codec: () => Codec<TransferReply, Partial<TransferReply>>;
+    function encode(obj: Partial<TransferReply>): Uint8Array<ArrayBuffer>;
+    function decode(buf: Uint8Array, opts?: DecodeOptions<TransferReply>): TransferReply;
 }
 export interface Recover {
     id: string;

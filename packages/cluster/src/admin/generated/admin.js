@@ -23,6 +23,14 @@ export var AdminMessage;
                     w.uint32(26);
                     RecoveryReply.codec().encode(obj.recoveryReply, w);
                 }
+                if (obj.transfer != null) {
+                    w.uint32(82);
+                    Transfer.codec().encode(obj.transfer, w);
+                }
+                if (obj.transferReply != null) {
+                    w.uint32(90);
+                    TransferReply.codec().encode(obj.transferReply, w);
+                }
                 if (opts.lengthDelimited !== false) {
                     w.ldelim();
                 }
@@ -47,6 +55,18 @@ export var AdminMessage;
                         case 3: {
                             obj.recoveryReply = RecoveryReply.codec().decode(reader, reader.uint32(), {
                                 limits: opts.limits?.recoveryReply
+                            });
+                            break;
+                        }
+                        case 10: {
+                            obj.transfer = Transfer.codec().decode(reader, reader.uint32(), {
+                                limits: opts.limits?.transfer
+                            });
+                            break;
+                        }
+                        case 11: {
+                            obj.transferReply = TransferReply.codec().decode(reader, reader.uint32(), {
+                                limits: opts.limits?.transferReply
                             });
                             break;
                         }
@@ -91,6 +111,10 @@ export var SetSettings;
                     w.uint32(26);
                     w.string(obj.cluster);
                 }
+                if (obj.counters != null) {
+                    w.uint32(82);
+                    Counters.codec().encode(obj.counters, w);
+                }
                 if (opts.lengthDelimited !== false) {
                     w.ldelim();
                 }
@@ -116,6 +140,12 @@ export var SetSettings;
                             obj.cluster = reader.string();
                             break;
                         }
+                        case 10: {
+                            obj.counters = Counters.codec().decode(reader, reader.uint32(), {
+                                limits: opts.limits?.counters
+                            });
+                            break;
+                        }
                         default: {
                             reader.skipType(tag & 7);
                             break;
@@ -136,6 +166,186 @@ export var SetSettings;
     }
     SetSettings.decode = decode;
 })(SetSettings || (SetSettings = {}));
+export var Counters;
+(function (Counters) {
+    let _codec;
+    Counters.codec = () => {
+        if (_codec == null) {
+            _codec = message((obj, w, opts = {}) => {
+                if (opts.lengthDelimited !== false) {
+                    w.fork();
+                }
+                if ((obj.epoch != null && obj.epoch !== 0)) {
+                    w.uint32(8);
+                    w.uint64Number(obj.epoch);
+                }
+                if ((obj.revision != null && obj.revision !== 0)) {
+                    w.uint32(16);
+                    w.uint64Number(obj.revision);
+                }
+                if ((obj.sequence != null && obj.sequence !== 0)) {
+                    w.uint32(24);
+                    w.uint64Number(obj.sequence);
+                }
+                if (opts.lengthDelimited !== false) {
+                    w.ldelim();
+                }
+            }, (reader, length, opts = {}) => {
+                const obj = {
+                    epoch: 0,
+                    revision: 0,
+                    sequence: 0
+                };
+                const end = length == null ? reader.len : reader.pos + length;
+                while (reader.pos < end) {
+                    const tag = reader.uint32();
+                    switch (tag >>> 3) {
+                        case 1: {
+                            obj.epoch = reader.uint64Number();
+                            break;
+                        }
+                        case 2: {
+                            obj.revision = reader.uint64Number();
+                            break;
+                        }
+                        case 3: {
+                            obj.sequence = reader.uint64Number();
+                            break;
+                        }
+                        default: {
+                            reader.skipType(tag & 7);
+                            break;
+                        }
+                    }
+                }
+                return obj;
+            });
+        }
+        return _codec;
+    };
+    function encode(obj) {
+        return encodeMessage(obj, Counters.codec());
+    }
+    Counters.encode = encode;
+    function decode(buf, opts) {
+        return decodeMessage(buf, Counters.codec(), opts);
+    }
+    Counters.decode = decode;
+})(Counters || (Counters = {}));
+export var Transfer;
+(function (Transfer) {
+    let _codec;
+    Transfer.codec = () => {
+        if (_codec == null) {
+            _codec = message((obj, w, opts = {}) => {
+                if (opts.lengthDelimited !== false) {
+                    w.fork();
+                }
+                if ((obj.target != null && obj.target !== '')) {
+                    w.uint32(10);
+                    w.string(obj.target);
+                }
+                if ((obj.term != null && obj.term !== 0)) {
+                    w.uint32(16);
+                    w.uint64Number(obj.term);
+                }
+                if (opts.lengthDelimited !== false) {
+                    w.ldelim();
+                }
+            }, (reader, length, opts = {}) => {
+                const obj = {
+                    target: '',
+                    term: 0
+                };
+                const end = length == null ? reader.len : reader.pos + length;
+                while (reader.pos < end) {
+                    const tag = reader.uint32();
+                    switch (tag >>> 3) {
+                        case 1: {
+                            obj.target = reader.string();
+                            break;
+                        }
+                        case 2: {
+                            obj.term = reader.uint64Number();
+                            break;
+                        }
+                        default: {
+                            reader.skipType(tag & 7);
+                            break;
+                        }
+                    }
+                }
+                return obj;
+            });
+        }
+        return _codec;
+    };
+    function encode(obj) {
+        return encodeMessage(obj, Transfer.codec());
+    }
+    Transfer.encode = encode;
+    function decode(buf, opts) {
+        return decodeMessage(buf, Transfer.codec(), opts);
+    }
+    Transfer.decode = decode;
+})(Transfer || (Transfer = {}));
+export var TransferReply;
+(function (TransferReply) {
+    let _codec;
+    TransferReply.codec = () => {
+        if (_codec == null) {
+            _codec = message((obj, w, opts = {}) => {
+                if (opts.lengthDelimited !== false) {
+                    w.fork();
+                }
+                if ((obj.target != null && obj.target !== '')) {
+                    w.uint32(10);
+                    w.string(obj.target);
+                }
+                if ((obj.outcome != null && obj.outcome !== '')) {
+                    w.uint32(18);
+                    w.string(obj.outcome);
+                }
+                if (opts.lengthDelimited !== false) {
+                    w.ldelim();
+                }
+            }, (reader, length, opts = {}) => {
+                const obj = {
+                    target: '',
+                    outcome: ''
+                };
+                const end = length == null ? reader.len : reader.pos + length;
+                while (reader.pos < end) {
+                    const tag = reader.uint32();
+                    switch (tag >>> 3) {
+                        case 1: {
+                            obj.target = reader.string();
+                            break;
+                        }
+                        case 2: {
+                            obj.outcome = reader.string();
+                            break;
+                        }
+                        default: {
+                            reader.skipType(tag & 7);
+                            break;
+                        }
+                    }
+                }
+                return obj;
+            });
+        }
+        return _codec;
+    };
+    function encode(obj) {
+        return encodeMessage(obj, TransferReply.codec());
+    }
+    TransferReply.encode = encode;
+    function decode(buf, opts) {
+        return decodeMessage(buf, TransferReply.codec(), opts);
+    }
+    TransferReply.decode = decode;
+})(TransferReply || (TransferReply = {}));
 export var Recover;
 (function (Recover) {
     let _codec;
@@ -212,7 +422,7 @@ export var RecoveryReply;
                 }
                 if ((obj.epoch != null && obj.epoch !== 0)) {
                     w.uint32(24);
-                    w.uint32(obj.epoch);
+                    w.uint64Number(obj.epoch);
                 }
                 if ((obj.reason != null && obj.reason !== '')) {
                     w.uint32(34);
@@ -246,7 +456,7 @@ export var RecoveryReply;
                             break;
                         }
                         case 3: {
-                            obj.epoch = reader.uint32();
+                            obj.epoch = reader.uint64Number();
                             break;
                         }
                         case 4: {

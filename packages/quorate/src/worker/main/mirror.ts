@@ -10,7 +10,7 @@ import type { Member } from '@quorate/membership'
 import {
   type Configuration,
   decodeEntry,
-  epochOf,
+  epochInForce,
   type Limits,
   limitsAtMost,
   Replica,
@@ -120,7 +120,10 @@ export class Mirror implements ClusterView {
 
   /** Sets the cluster id and epoch that every cursor carries. */
   #nameCluster(configuration: Configuration): void {
-    this.watches.joined(configuration.foundingId, epochOf(configuration))
+    this.watches.joined(
+      configuration.foundingId,
+      epochInForce(configuration, this.#replica.configuration),
+    )
   }
 
   #change({ put, removed }: ChangedMembers): void {
@@ -145,6 +148,7 @@ export class Mirror implements ClusterView {
     }
     // Discard the session updates, which this replica has no use for.
     this.#replica.takeNews()
+    if (this.#configuration !== undefined) this.#nameCluster(this.#configuration)
     for (const batch of batches) this.watches.applied(batch)
   }
 
@@ -161,6 +165,9 @@ export class Mirror implements ClusterView {
       },
       get appliedIndex() {
         return replica().last.index
+      },
+      get sessions() {
+        return replica().sessions
       },
       get tree(): Tree {
         return replica().tree

@@ -19,6 +19,8 @@ export interface ReceiverOptions {
   readonly holding: () => Pick<Holding, 'term' | 'session'>
   readonly warn: (source: Warning['source'], error: Error) => void
   readonly echoed: (number: number) => void
+  /** Called with the duration of each of the worker's writes to disk. */
+  readonly synced?: (durationMs: number) => void
   /** Acknowledges the bytes processed since the last call. */
   readonly taken: (size: number) => void
   /** See `EntryApplier`. */
@@ -121,6 +123,7 @@ export class Receiver {
     const before = new Map((members?.put ?? []).map(({ id }) => [id, membership.get(id)]))
     this.cluster.take(update)
     this.counters = figures?.counters ?? this.counters
+    for (const durationMs of figures?.syncsMs ?? []) this.#options.synced?.(durationMs)
     if (configuration !== undefined) this.deliver({ type: 'configuration', configuration })
     for (const [mark, times] of marks ?? []) this.deliver({ type: 'mark', mark, times })
     if (repeated !== undefined) {

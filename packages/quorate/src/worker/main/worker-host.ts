@@ -24,6 +24,7 @@ import {
   unseenSince,
 } from '@quorate/kernel'
 import { clockFrom, performanceOrigin, queueMicrotask, rotationRule } from '@quorate/runtime'
+import { publishSync } from '../../diagnostics.ts'
 import { workerEndedError } from '../../errors.ts'
 import type { ClusterView, HostFactory, HostNotice, PeerHost } from '../../host/peer-host.ts'
 import { guardedLogger, processWarningLogger, warning } from '../../logger.ts'
@@ -106,6 +107,7 @@ class WorkerHost implements PeerHost {
       holding: () => this.#holding.read(),
       warn: (source, error) => log.warn({ source, err: error }, warning),
       echoed: (number) => this.#onEcho(number),
+      synced: (durationMs) => publishSync(this.id, durationMs),
       taken: (size) => this.#post({ type: 'taken', size }),
       clock: this.clock,
     })

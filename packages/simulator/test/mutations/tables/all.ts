@@ -217,8 +217,8 @@ const invariantMutations: readonly Mutation[] = [
     edits: [
       {
         file: apply,
-        find: 'for (const path of [...session.keys].sort()) edit.delete(path)',
-        replace: 'for (const path of [...session.keys]) edit.delete(path)',
+        find: 'yield* sorted([...session.keys], (a, b) => (a < b ? -1 : 1))',
+        replace: '[...session.keys]',
       },
     ],
     seeds: [2, 1],
@@ -227,7 +227,7 @@ const invariantMutations: readonly Mutation[] = [
   {
     invariant: 'L3',
     name: 'a failed transaction keeps the effects of its first steps',
-    edits: [{ file: apply, find: '        edit.undo()\n', replace: '' }],
+    edits: [{ file: apply, find: '        yield* edit.undo()\n', replace: '' }],
     // The leftover changes show in later results, watches and reads of these keys.
     alsoSeenBy: ['S3', 'W1', 'S4'],
     seeds: [4, 1],

@@ -8,7 +8,7 @@ export const stateMutations: readonly Mutation[] = [
     edits: [
       {
         file: 'replicated-state/src/kv/replica.ts',
-        find: "      edit.undo()\n      session.outcomes.push({ ok: false, error: { code: 'store-full'",
+        find: "      yield* edit.undo()\n      session.outcomes.push({ ok: false, error: { code: 'store-full'",
         replace: "      session.outcomes.push({ ok: false, error: { code: 'store-full'",
       },
     ],
