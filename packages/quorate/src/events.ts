@@ -74,6 +74,7 @@ const events: Record<keyof PeerEvents, true> = {
   'session:suspend': true,
   'session:resume': true,
   'session:expire': true,
+  'cluster:recover': true,
   refused: true,
   'storage:full': true,
   'storage:freed': true,
