@@ -21,6 +21,8 @@ export type SystemName = (typeof systemNames)[number]
 export interface Arguments {
   readonly mode: 'compare' | 'growth' | 'profile'
   readonly isQuick: boolean
+  /** Whether to measure only the figures that the documentation shows. */
+  readonly isHeadline: boolean
   /** Whether to save the samples in the repository. */
   readonly shouldWrite: boolean
   readonly repetitions: number
@@ -28,8 +30,8 @@ export interface Arguments {
   readonly systems: ReadonlySet<SystemName>
 }
 
-export const usage = `npm run bench -- [--quick] [--repetitions N] [--rows A,B] [--systems A,B]
-npm run bench -- --write [--repetitions N]
+export const usage = `npm run bench -- [--quick] [--headline] [--repetitions N] [--rows A,B] [--systems A,B]
+npm run bench -- --write [--headline] [--repetitions N]
 npm run bench -- --growth | --profile [--quick]
 rows: ${groups.join()}; systems: ${systemNames.join()}; repetitions from 1 to 99`
 
@@ -39,6 +41,7 @@ export function readArguments(args: readonly string[]): Arguments {
     args: [...args],
     options: {
       quick: { type: 'boolean', default: false },
+      headline: { type: 'boolean', default: false },
       growth: { type: 'boolean', default: false },
       profile: { type: 'boolean', default: false },
       write: { type: 'boolean', default: false },
@@ -47,7 +50,7 @@ export function readArguments(args: readonly string[]): Arguments {
       systems: { type: 'string', default: systemNames.join() },
     },
   })
-  const { quick: isQuick, growth, profile, write: shouldWrite } = values
+  const { quick: isQuick, headline: isHeadline, growth, profile, write: shouldWrite } = values
   if (growth && profile) throw new Error('pass either --growth or --profile, not both')
   const repetitions = Number(values.repetitions ?? (isQuick ? 1 : 3))
   if (!Number.isInteger(repetitions) || repetitions < 1 || repetitions > 99) {
@@ -58,9 +61,11 @@ export function readArguments(args: readonly string[]): Arguments {
   const systems = chosen('--systems', values.systems, systemNames)
   const hasEverything = rows.size === groups.length && systems.size === systemNames.length
   if (shouldWrite && (mode !== 'compare' || isQuick || !hasEverything)) {
-    throw new Error('--write saves only a full comparison; combine it only with --repetitions')
+    throw new Error(
+      '--write saves only a full comparison; combine it only with --headline or --repetitions',
+    )
   }
-  return { mode, isQuick, shouldWrite, repetitions, rows, systems }
+  return { mode, isQuick, isHeadline, shouldWrite, repetitions, rows, systems }
 }
 
 function chosen<T extends string>(name: string, list: string, known: readonly T[]): Set<T> {

@@ -3,6 +3,7 @@
  *
  *     npm run bench                 all rows, three times each, in under 15 minutes
  *     npm run bench -- --write      the same, and saves all samples
+ *     npm run bench -- --headline   only the figures that the documentation shows, in 6 minutes
  *     npm run bench -- --quick      each row once and briefly, as a smoke test
  *     npm run bench -- --rows writes,reads --systems quorate,etcd --repetitions 5
  *     npm run bench -- --growth     Quorate only: how it scales
@@ -10,19 +11,22 @@
  *
  * Each system runs as three processes with disks. A row is measured on all systems before the next
  * row starts. The table shows medians, and the slowest hand-over of a lock. A system that is not
- * installed is left out with a message. `--write` replaces `docs/results/side-by-side.json`, so it
- * needs a full run of all three systems.
+ * installed is left out with a message. `--write` replaces the samples and the chart in
+ * `docs/results`, and the tables of the README and the performance page, so it needs all three
+ * systems.
  */
 import { execFileSync } from 'node:child_process'
-import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
+import { mkdtempSync, rmSync } from 'node:fs'
 import { availableParallelism, cpus, release, tmpdir, totalmem } from 'node:os'
 import { join } from 'node:path'
 import process from 'node:process'
 import { type Arguments, readArguments, type SystemName, usage } from './arguments.ts'
 import { growth } from './growth.ts'
 import { lockRows } from './lock-rows.ts'
+import { isHeadline, ratioCells, ratioHead, resultsOf } from './report/headline.ts'
+import { pagesOf, saveFile } from './report/pages.ts'
 import { profile } from './report/profile.ts'
-import { type Measured, tableOf } from './report/table.ts'
+import { type Measured, markdown, tableOf } from './report/table.ts'
 import { type Effort, type Row, rows, type Trial, warmUp } from './rows.ts'
 import { etcd } from './systems/etcd.ts'
 import { killAll } from './systems/program.ts'
@@ -34,10 +38,11 @@ const size = 3
 const keys = 64
 const valueBytes = 100
 const thorough: Effort = { loadMs: 2_000, rounds: 50 }
+const brief: Effort = { loadMs: 1_500, rounds: 50 }
 const quick: Effort = { loadMs: 500, rounds: 10 }
 
 const given = argumentsOrExit()
-const effort = given.isQuick ? quick : thorough
+const effort = given.isQuick ? quick : given.isHeadline ? brief : thorough
 const directory = mkdtempSync(join(tmpdir(), 'quorate-bench-'))
 process.once('exit', () => {
   killAll()
@@ -69,12 +74,15 @@ function argumentsOrExit(): Arguments {
 }
 
 async function compare({ repetitions, rows: wanted, systems: named }: Arguments): Promise<void> {
+  // Fail before the run, not after it, if a page has lost its table.
+  if (given.shouldWrite) pagesOf([])
   const systems = [quorate, zookeeper, etcd]
     .filter(({ name }) => named.has(name))
     .filter(isInstalled)
   console.log(`${systems.map((it) => it.version()).join('; ')}\n`)
   const measured: Measured[] = []
   for (const row of [...rows, ...lockRows].filter(({ group }) => wanted.has(group))) {
+    if (given.isHeadline && !row.figures.some(isHeadline)) continue
     const samples = await samplesOf(row, systems, repetitions)
     const some = row.figures.map((figure, i) => ({
       figure,
@@ -87,6 +95,8 @@ async function compare({ repetitions, rows: wanted, systems: named }: Arguments)
   await Promise.all([...kept.values()].map((it) => it.end()))
   const names = systems.map(({ name }) => name)
   console.log(`\n${tableOf(measured, names)}`)
+  const results = resultsOf(measured)
+  if (results.length > 0) console.log(`\n${markdown(ratioHead, results.map(ratioCells))}`)
   for (const note of notes) console.log(`! ${note}`)
   if (!given.shouldWrite) return
   if (systems.length === named.size) save(systems, measured, repetitions)
@@ -167,7 +177,6 @@ function save(
   measured: readonly Measured[],
   repetitions: number,
 ): void {
-  const file = new URL('../../../../docs/results/side-by-side.json', import.meta.url)
   const machine = {
     cpu: cpus()[0]?.model,
     cores: availableParallelism(),
@@ -191,6 +200,9 @@ function save(
     notes,
     measured,
   }
-  mkdirSync(new URL('.', file), { recursive: true })
-  writeFileSync(file, `${JSON.stringify(run, undefined, 1)}\n`)
+  const json = (value: object) => `${JSON.stringify(value, undefined, 1)}\n`
+  const shown = measured.filter(({ figure }) => isHeadline(figure))
+  saveFile('docs/results/headline.json', json({ ...run, measured: shown }))
+  if (!given.isHeadline) saveFile('docs/results/side-by-side.json', json(run))
+  for (const [path, text] of pagesOf(measured)) saveFile(path, text)
 }

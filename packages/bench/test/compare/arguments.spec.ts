@@ -31,6 +31,7 @@ describe('comparison benchmark: arguments', () => {
   it('saves samples only with --write, and only of a full comparison', () => {
     assert.equal(readArguments([]).shouldWrite, false)
     assert.equal(readArguments(['--write', '--repetitions', '5']).shouldWrite, true)
+    assert.equal(readArguments(['--write', '--headline']).isHeadline, true)
     for (const other of ['--quick', '--growth', '--profile', '--rows=reads', '--systems=etcd']) {
       assert.throws(() => readArguments(['--write', other]), /only a full comparison/)
     }
