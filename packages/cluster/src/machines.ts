@@ -46,6 +46,7 @@ export function createMachines(
       limitsOf,
       settingsOf: decodeSettings,
       gossip: ports.gossip !== undefined,
+      shortcuts: options.shortcuts ?? true,
       ...(compaction === undefined ? {} : { compaction }),
     }),
     founding:

@@ -139,6 +139,9 @@ export const maxReadsOpen = 16_384
 export const maxCancelledReads = 1_024
 export const maxLearners = 1_024
 
+/** From this many listening learners on, a follower publishes. That delays them by one hop. */
+export const minDelegatedListeners = 4
+
 /** The approximate memory that a log entry uses in addition to its bytes. */
 export const entryOverheadBytes = 200
 

@@ -21,6 +21,8 @@ export type StateBody =
       readonly commit: number
       /** Asks for an acknowledgement even if the message has nothing new. */
       readonly probe: boolean
+      /** Asks the receiver to publish the entries that this message commits. */
+      readonly publish?: boolean
     }
   /** The log matches the leader's up to `index`. Entries up to `persisted` survive a crash. */
   | {
@@ -28,6 +30,8 @@ export type StateBody =
       readonly index: number
       readonly persisted: number
       readonly commit: number
+      /** How many learners the sender would reach by publishing; absent if none. */
+      readonly listeners?: number
     }
   /** The entry at `index` is missing or different. The hint is the last position that may match. */
   | {

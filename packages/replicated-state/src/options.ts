@@ -27,6 +27,11 @@ export interface ReplicatedStateOptions {
   readonly settingsOf?: SettingsOf
   /** Whether the host has a pubsub port. @default false */
   readonly gossip?: boolean
+  /**
+   * Whether to save the leader work that the first release does: reads confirmed by their request,
+   * and publishing by a follower. Peers with and without it work together. @default false
+   */
+  readonly shortcuts?: boolean
 }
 
 /** Kept for followers that lag: a snapshot costs more than the entries they lack. */

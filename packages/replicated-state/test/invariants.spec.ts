@@ -6,13 +6,14 @@ const { SEEDS, SEED, SHOW } = globalThis.process.env
 const seeds = Number(SEEDS ?? 12)
 const firstSeed = Number(SEED ?? 1)
 
-/** Runs five voters and two learners under every kind of fault, and then without faults. */
+/** Runs voters and learners under every kind of fault, and then without faults. */
 function live(seed: number): { net: MiniNetwork; checkers: Checkers } {
   const net = new MiniNetwork(seed)
   net.hasGossip = seed % 3 !== 0
+  net.takesShortcuts = (id) => seed % 5 > 1 || (seed % 5 === 1 && id !== 'a')
   const checkers = new Checkers(net)
   const voters = ['a', 'b', 'c', 'd', 'e'].slice(0, seed % 2 === 0 ? 3 : 5)
-  for (const id of [...voters, 'x', 'y']) net.add(id)
+  for (const id of [...voters, ...(seed % 4 === 0 ? ['v', 'w', 'x', 'y'] : ['x', 'y'])]) net.add(id)
   for (const node of net.nodes.values()) node.start()
   net.diskMs = 1 + net.random.next() * 8
   net.found(voters)

@@ -147,6 +147,13 @@ export class SimulatedPeer {
     return new ReplicatedState({ id: this.#id, boot, timing, random: seededRandom(0), restored })
   }
 
+  /** Draws only in a mixed cluster, so that other runs keep their traces. */
+  #takesShortcuts(): boolean {
+    const { plan, world } = this.#simulation
+    const { shortcutShare = 0 } = plan
+    return shortcutShare === 1 || (shortcutShare > 0 && world.chance(shortcutShare))
+  }
+
   #newRun(process: SimulatedProcess, hasBootstrap: boolean): ProcessRun {
     const { plan, world, list } = this.#simulation
     const bootstrap = list === undefined ? { expect: plan.expect } : 'auto'
@@ -158,6 +165,7 @@ export class SimulatedPeer {
         name: this.name,
         timing: plan.timing,
         features: plan.features ?? [],
+        shortcuts: this.#takesShortcuts(),
         voters: plan.voters,
         algorithm: plan.algorithm,
         priority: this.#options.priority,

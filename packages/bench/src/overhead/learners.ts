@@ -1,58 +1,84 @@
 /**
- * Measures what learners cost the leader over real sockets: its thread's CPU time for a batch of
- * writes, minus the idle cost. This process is the leader, and one other process runs all learners.
- * Run it with `npm run bench:learners`.
+ * Measures what learners cost the leader over real sockets: its outgoing bytes and its thread's CPU
+ * time per write, heartbeats included. This process is the leader. A second one runs the two other
+ * voters, and a third all learners.
+ *
+ *     npm run bench:learners -- [COUNT…]   default: 10 and 100 learners
  */
-import { fork } from 'node:child_process'
+import { type ChildProcess, fork } from 'node:child_process'
 import { randomUUID } from 'node:crypto'
 import { once } from 'node:events'
 import { setTimeout as delay } from 'node:timers/promises'
-import { createPeer, type PeerOptions } from 'quorate'
+import { createPeer, type Peer, type PeerOptions } from 'quorate'
 
-const batches = 100
+const batches = 50
 const writesPerBatch = 10
-/** The pause between batches, which lets fifty learners in one process keep up. */
-const pauseMs = 60
+/** The pause between batches, which lets a hundred learners in one process keep up. */
+const pauseMs = 100
 const value = new Uint8Array(100)
 
-const [given, count] = process.argv.slice(2)
-if (given === undefined) {
-  console.log(`leader's CPU time for ${writesPerBatch} writes at a time, in milliseconds`)
-  for (const gossip of [true, false]) {
-    for (const learners of [5, 20, 50]) await measure(learners, gossip)
+const args = process.argv.slice(2)
+if (process.send !== undefined) await runPeers(JSON.parse(args[0] ?? ''), Number(args[1]))
+else {
+  const counts = args.length > 0 ? args.map(Number) : [10, 100]
+  if (!counts.every((count) => Number.isInteger(count) && count > 0)) {
+    throw new Error(`expected numbers of learners, but got ${args.join(' ')}`)
   }
-} else await learn(JSON.parse(given), Number(count))
+  for (const gossip of [true, false]) for (const count of counts) await measure(count, gossip)
+}
 
-async function learn(options: PeerOptions, learners: number): Promise<void> {
+async function runPeers(options: PeerOptions, count: number): Promise<void> {
   process.once('disconnect', () => process.exit())
-  for (let i = 0; i < learners; i++) await (await createPeer(options)).ready()
+  if (options.bootstrap === undefined) {
+    for (let i = 0; i < count; i++) await (await createPeer(options)).ready()
+  } else {
+    const peers = await Promise.all(Array.from({ length: count }, () => createPeer(options)))
+    await Promise.all(peers.map((peer) => peer.ready()))
+  }
   process.send?.('ready')
 }
 
 async function measure(learners: number, gossip: boolean): Promise<void> {
-  const options = { cluster: `learners-${randomUUID()}`, voters: 1, timing: 'wan', gossip } as const
-  const founding = { discovery: { lan: false }, bootstrap: { expect: 1 } }
-  await using leader = await createPeer({ ...options, ...founding })
-  await leader.ready()
+  const options = { cluster: `learners-${randomUUID()}`, voters: 3, timing: 'wan', gossip } as const
+  const bootstrap = { expect: 3 }
+  const own = { ...options, bootstrap, priority: 1, discovery: { lan: false } }
+  await using leader = await createPeer(own)
   const joining = { ...options, discovery: { lan: false, seeds: [leader.address] } }
-  const child = fork(import.meta.filename, [JSON.stringify(joining), String(learners)])
-  const costMs = async (writes: number) => {
-    const before = process.threadCpuUsage()
-    for (let batch = 0; batch < batches; batch++) {
-      await Promise.all(Array.from({ length: writes }, (_, i) => leader.state.set(`/${i}`, value)))
-      await delay(pauseMs)
-    }
-    const { user, system } = process.threadCpuUsage(before)
-    return (user + system) / 1_000 / batches
+  const children: ChildProcess[] = []
+  const start = async (given: PeerOptions, count: number) => {
+    const child = fork(import.meta.filename, [JSON.stringify(given), String(count)])
+    children.push(child)
+    await once(child, 'message', { signal: AbortSignal.timeout(300_000) })
   }
   try {
-    await once(child, 'message', { signal: AbortSignal.timeout(180_000) })
+    await start({ ...joining, bootstrap }, 2)
+    await start(joining, learners)
     // Warm up, so that V8 has compiled the hot code.
-    await costMs(writesPerBatch)
-    const ms = (await costMs(writesPerBatch)) - (await costMs(0))
-    const figures = `${ms.toFixed(2)}, per learner ${(ms / learners).toFixed(3)}`
-    console.log(`${learners} learners, ${gossip ? 'with' : 'without'} gossip: ${figures}`)
+    await costOfWrites(leader)
+    const { bytes, ms } = await costOfWrites(leader)
+    const cost = `${Math.round(bytes(learners))} bytes and ${ms.toFixed(2)} ms per write`
+    console.log(`${learners} learners, gossip ${gossip ? 'on' : 'off'}: ${cost}`)
   } finally {
-    child.kill('SIGKILL')
+    for (const child of children) child.kill('SIGKILL')
+  }
+}
+
+async function costOfWrites(leader: Peer) {
+  const before = leader.inspect().network
+  const cpuBefore = process.threadCpuUsage()
+  for (let batch = 0; batch < batches; batch++) {
+    const paths = Array.from({ length: writesPerBatch }, (_, i) => `/${i}`)
+    await Promise.all(paths.map((path) => leader.state.set(path, value)))
+    await delay(pauseMs)
+  }
+  const { user, system } = process.threadCpuUsage(cpuBefore)
+  if (!leader.isLeader) throw new Error('another peer leads; run this on a quieter machine')
+  const after = leader.inspect().network
+  const writes = batches * writesPerBatch
+  const perWrite = (counter: string) => ((after[counter] ?? 0) - (before[counter] ?? 0)) / writes
+  return {
+    /** A publication is counted once, but written to each learner. */
+    bytes: (learners: number) => perWrite('frameBytesOut') + learners * perWrite('gossipBytesOut'),
+    ms: (user + system) / 1_000 / writes,
   }
 }

@@ -10,13 +10,19 @@ import type { Store } from '../log/store.ts'
 import type { Outbox } from '../outbox.ts'
 import type { Progress } from '../replication/progress.ts'
 import type { Learners } from './learners.ts'
+import type { Publisher } from './publisher.ts'
 
 export interface LearnerFeedOptions {
   readonly store: Store
   readonly outbox: Outbox
   readonly timing: Timing
   readonly learners: Learners
+  readonly publisher: Pick<Publisher, 'follower'>
 }
+
+/** While a follower publishes, each such group of learners adds two heartbeats between probes. */
+const learnersPerProbeInterval = 20
+const maxProbeIntervals = 5
 
 export class LearnerFeed {
   readonly #options: LearnerFeedOptions
@@ -44,14 +50,20 @@ export class LearnerFeed {
     const { commitIndex } = this.#options.store
     const isBehind = progress.match < commitIndex || progress.knownCommit < commitIndex
     if (!isBehind) progress.askAt = undefined
-    else if (!progress.isProbing) progress.askAt ??= now + 2 * this.#options.timing.beatMs
+    else if (!progress.isProbing && progress.askAt === undefined) {
+      progress.askAt = now + this.#probeIntervalMs
+      progress.askFor = commitIndex
+    }
   }
 
   /**
    * Makes the next append an empty probe that asks whether the learner has all committed entries.
+   * A probe would overtake a follower's latest publications, so it then asks for older entries.
    */
   ask(progress: Progress): void {
-    progress.probe(this.#options.store.commitIndex + 1)
+    const { store, publisher } = this.#options
+    const older = Math.max(progress.askFor, store.log.base.index)
+    progress.probe((publisher.follower === undefined ? store.commitIndex : older) + 1)
     progress.isLate = true
     progress.isFedByGossip = true
     this.#options.outbox.mark('learner-asked')
@@ -60,5 +72,13 @@ export class LearnerFeed {
   /** Falls back to the stream for a while, because published entries did not arrive. */
   failed(progress: Progress, now: Instant): void {
     if (progress.isFedByGossip) progress.streamedUntil = now + 20 * this.#options.timing.beatMs
+  }
+
+  /** Once a follower publishes, probes are most of what a learner costs the leader. */
+  get #probeIntervalMs(): number {
+    const { timing, learners, publisher } = this.#options
+    if (publisher.follower === undefined) return 2 * timing.beatMs
+    const groups = Math.ceil(learners.listeners / learnersPerProbeInterval)
+    return 2 * timing.beatMs * Math.min(groups, maxProbeIntervals)
   }
 }

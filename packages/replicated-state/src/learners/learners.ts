@@ -41,6 +41,11 @@ export class Learners {
     return this.#listening.size > 0
   }
 
+  /** How many learners receive committed entries by pubsub. */
+  get listeners(): number {
+    return this.#listening.size
+  }
+
   /** Whether `peer` is a learner that receives committed entries by pubsub. */
   isListening(peer: PeerId): boolean {
     return this.#listening.has(peer)

@@ -25,33 +25,35 @@ export class Publication {
     this.#upTo = options.store.commitIndex
   }
 
-  /** Publishes the entries committed since the last call, if any learner listens. */
-  flush(): void {
-    const { store, learners, outbox } = this.#options
-    let next = this.#upTo + 1
-    this.#upTo = store.commitIndex
-    if (!learners.isAnyListening) return
-    while (next <= this.#upTo) {
-      const maxCount = Math.min(maxEntriesPerMessage, this.#upTo - next + 1)
-      const entries = store.log.slice(next, targetPublishedBytes, maxCount)
-      if ((entries[0] as Encoded).bytes.length <= maxPublishedEntryBytes) {
-        this.#publish(next, entries)
-      } else outbox.mark('gossip-too-large')
-      next += entries.length
+  /**
+   * Publishes the entries committed since the last call, if any learner listens. While a follower
+   * publishes instead, `delegatedIndex` says how far it is, so that the leader can resume there.
+   */
+  flush(delegatedIndex?: number): void {
+    const { store, learners } = this.#options
+    const after = Math.max(this.#upTo, store.log.base.index)
+    this.#upTo = Math.max(after, delegatedIndex ?? store.commitIndex)
+    if (delegatedIndex === undefined && learners.isAnyListening) {
+      publishCommitted(this.#options, after)
     }
   }
+}
 
-  #publish(first: number, entries: readonly Encoded[]): void {
-    const { store, outbox } = this.#options
-    const previousIndex = first - 1
-    outbox.mark('gossip-published')
-    outbox.publish({
-      type: 'append',
-      previousTerm: store.log.term(previousIndex) as number,
-      previousIndex,
-      entries,
-      commit: previousIndex + entries.length,
-      probe: false,
-    })
+/** Publishes the committed entries after index `after`, which must not be compacted. */
+export function publishCommitted(
+  { store, outbox }: Pick<PublicationOptions, 'store' | 'outbox'>,
+  after: number,
+): void {
+  const { log, commitIndex } = store
+  for (let previousIndex = after; previousIndex < commitIndex; ) {
+    const maxCount = Math.min(maxEntriesPerMessage, commitIndex - previousIndex)
+    const entries = log.slice(previousIndex + 1, targetPublishedBytes, maxCount)
+    const commit = previousIndex + entries.length
+    if ((entries[0] as Encoded).bytes.length <= maxPublishedEntryBytes) {
+      const previousTerm = log.term(previousIndex) as number
+      outbox.mark('gossip-published')
+      outbox.publish({ type: 'append', previousTerm, previousIndex, entries, commit, probe: false })
+    } else outbox.mark('gossip-too-large')
+    previousIndex = commit
   }
 }

@@ -5,6 +5,7 @@
  * (invariant L1).
  */
 import { assert, type PeerId } from '@quorate/kernel'
+import { publishCommitted } from '../learners/publication.ts'
 import { maxUnwrittenBytes } from '../limits.ts'
 import type { Store } from '../log/store.ts'
 import type { StateBody } from '../message.ts'
@@ -15,6 +16,7 @@ type Append = StateBody & { type: 'append' }
 export class Follower {
   readonly #store: Store
   readonly #outbox: Outbox
+  readonly #listeners: () => number
   #leader: PeerId | undefined
   /** Up to here the log agrees with that of this term's leader. */
   #matched = 0
@@ -23,7 +25,9 @@ export class Follower {
   /** The stored index last reported to this leader. */
   #reportedPersisted = 0
 
-  constructor(store: Store, outbox: Outbox) {
+  /** `listeners`: how many learners this peer offers to publish to. */
+  constructor(store: Store, outbox: Outbox, listeners: () => number = () => 0) {
+    this.#listeners = listeners
     this.#store = store
     this.#outbox = outbox
   }
@@ -45,7 +49,9 @@ export class Follower {
       this.#reject(message)
       return false
     }
+    const { commitIndex } = this.#store
     this.#take(message)
+    if (message.publish) publishCommitted({ store: this.#store, outbox: this.#outbox }, commitIndex)
     this.#askedUpTo = this.#matched
     return true
   }
@@ -115,7 +121,9 @@ export class Follower {
     // Entries that wait for the disk are acknowledged once, when they are stored.
     if (!isAsked && Math.min(persisted, this.#askedUpTo) <= this.#reportedPersisted) return
     this.#reportedPersisted = persisted
-    this.#outbox.send(this.#leader, { type: 'append-ack', index, persisted, commit: commitIndex })
+    const ack = { type: 'append-ack', index, persisted, commit: commitIndex } as const
+    const listeners = this.#listeners()
+    this.#outbox.send(this.#leader, listeners > 0 ? { ...ack, listeners } : ack)
   }
 
   /** Acknowledges again on a new link, because earlier acknowledgements may be lost. */

@@ -8,7 +8,6 @@ import { assert, earliest } from '@quorate/kernel'
 import type { SessionTimeouts } from '../client/session-timeouts.ts'
 import { KeyExpiry } from '../kv/key-expiry.ts'
 import type { Learners } from '../learners/learners.ts'
-import { Publication } from '../learners/publication.ts'
 import { maxOperationBytesUnsettled, maxOperationsUnsettled } from '../limits.ts'
 import { advanced, type Counters } from '../log/advance.ts'
 import {
@@ -26,7 +25,7 @@ import { CrashReports } from '../sessions/crash-reports.ts'
 import { Expiry } from '../sessions/session-expiry.ts'
 import type { Session } from '../sessions/sessions.ts'
 import { committedIndex } from './commit.ts'
-import { type Request, type Round, Rounds } from './read-index.ts'
+import { isConfirmedByRequest, type Request, type Round, Rounds } from './read-index.ts'
 import { lastToSend, Replication } from './replication.ts'
 import { TransferBuffer } from './transfer-buffer.ts'
 
@@ -40,6 +39,8 @@ export interface LeaderOptions {
   readonly timeouts: SessionTimeouts
   readonly links: ReadonlySet<PeerId>
   readonly learners: Learners
+  /** See `ReplicatedStateOptions.shortcuts`. */
+  readonly shortcuts: boolean
   readonly nextConfirmId: () => number
   /** Sends an answer, or hands it to this peer itself. */
   readonly answer: (to: PeerId, body: StateBody) => void
@@ -56,7 +57,6 @@ type Body<Type extends StateBody['type']> = StateBody & { type: Type }
 export class Leader {
   readonly #options: LeaderOptions
   readonly #replication: Replication
-  readonly #publication: Publication
   readonly #rounds: Rounds
   readonly #expiry: Expiry
   readonly #keyExpiry: KeyExpiry
@@ -75,7 +75,6 @@ export class Leader {
     this.#options = options
     const { store, outbox, timing, nextConfirmId, term, now } = options
     this.#replication = new Replication(options)
-    this.#publication = new Publication(options)
     this.#rounds = new Rounds(outbox, nextConfirmId)
     this.#expiry = new Expiry({
       ...timing,
@@ -129,6 +128,7 @@ export class Leader {
       return
     }
     if (first <= held) outbox.mark('operation-doubled')
+    this.#replication.prefer(from)
     const time = this.#keyExpiry.note(now)
     for (let i = held + 1 - first; i < operations.length; i++) {
       if (this.#isFull) {
@@ -211,7 +211,10 @@ export class Leader {
   }
 
   onReadRequest(from: PeerId, { id }: Body<'read-request'>): void {
-    this.#rounds.add({ type: 'read', from, id })
+    const { id: leader, store, shortcuts, answer } = this.#options
+    if (shortcuts && this.isReady && isConfirmedByRequest(store, leader, from)) {
+      answer(from, { type: 'read-reply', id, index: store.commitIndex })
+    } else this.#rounds.add({ type: 'read', from, id })
   }
 
   onCrash(from: PeerId, { peer, bootCounter }: Body<'crash'>, now: Instant): void {
@@ -337,7 +340,6 @@ export class Leader {
       this.#servedLearners = learners.changes
       this.#replication.serve([...voters, ...learners.peers()], learners.positions)
     }
-    this.#publication.flush()
     this.#replication.flush(now)
   }
 

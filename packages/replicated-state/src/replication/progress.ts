@@ -34,6 +34,10 @@ export class Progress {
   isFedByGossip = false
   /** When to probe the learner; undefined if it has all committed entries or was already probed. */
   askAt: Instant | undefined
+  /** The commit index when that probe was scheduled. */
+  askFor = 0
+  /** How many learners the follower would reach by publishing. */
+  listeners = 0
   /** After pubsub has failed, the learner is served by stream until this instant. */
   streamedUntil = 0
   /** When the leader began waiting for an answer; undefined if none is outstanding. */

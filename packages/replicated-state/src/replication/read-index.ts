@@ -5,9 +5,10 @@
  * round at once. A keep-alive has seconds to spare and uses the next regular heartbeat; otherwise
  * every session of a large cluster would cause extra rounds.
  */
-import type { PeerId } from '@quorate/kernel'
+import { majority, type PeerId } from '@quorate/kernel'
 import { maxRequestsWaiting, maxRoundsInFlight } from '../limits.ts'
 import type { SessionHandle } from '../log/entry.ts'
+import type { Store } from '../log/store.ts'
 import type { Outbox } from '../outbox.ts'
 
 export type Request =
@@ -26,6 +27,24 @@ export interface Round {
    * arrival.
    */
   readonly index: number
+}
+
+/**
+ * Whether a read request needs no round, because its sender and the leader are a majority. The
+ * leader must have committed an entry of its own term.
+ *
+ * The sender was in this term after its reads began, and the leader still is. The first leader of a
+ * later term has the latest voter set, because that set is committed, so it needs the vote of one
+ * of the two. It was therefore not elected when the reads began, and the commit index covers every
+ * write that was acknowledged by then. The argument uses no clock and no disk. A late, duplicated or
+ * relayed request is harmless, because its answer serves only reads that began before it was sent.
+ */
+export function isConfirmedByRequest(store: Store, leader: PeerId, from: PeerId): boolean {
+  const { configuration, configurationIndex } = store.log
+  if (configuration === undefined || configurationIndex > store.commitIndex) return false
+  const { voters } = configuration
+  const areTwoVoters = from !== leader && voters.includes(from) && voters.includes(leader)
+  return areTwoVoters && majority(voters.length) <= 2
 }
 
 export class Rounds {

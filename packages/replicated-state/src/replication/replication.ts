@@ -7,6 +7,8 @@ import type { Instant, PeerId, Timing } from '@quorate/kernel'
 import { earliest } from '@quorate/kernel'
 import { LearnerFeed } from '../learners/learner-feed.ts'
 import type { Learners } from '../learners/learners.ts'
+import { Publication } from '../learners/publication.ts'
+import { Publisher } from '../learners/publisher.ts'
 import {
   maxEntriesPerMessage,
   maxMessagesInFlight,
@@ -30,11 +32,15 @@ export interface ReplicationOptions {
   /** The peers to which this peer has an open outbound link. */
   readonly links: ReadonlySet<PeerId>
   readonly learners: Learners
+  /** See `ReplicatedStateOptions.shortcuts`. */
+  readonly shortcuts: boolean
 }
 
 export class Replication {
   readonly #options: ReplicationOptions
   readonly #feed: LearnerFeed
+  readonly #publisher: Publisher
+  readonly #publication: Publication
   readonly #progress = new Map<PeerId, Progress>()
   /**
    * The last index and commit index at the last flush; initially, the last index before this term.
@@ -43,10 +49,14 @@ export class Replication {
   #servedCommit = 0
   /** Peers whose progress has changed since the last flush. */
   readonly #touched = new Set<PeerId>()
+  /** The peer whose operations were appended last. */
+  #caller: PeerId | undefined
 
   constructor(options: ReplicationOptions) {
     this.#options = options
-    this.#feed = new LearnerFeed(options)
+    this.#publisher = new Publisher(options, this.#progress)
+    this.#publication = new Publication(options)
+    this.#feed = new LearnerFeed({ ...options, publisher: this.#publisher })
     this.#servedLast = options.store.log.last.index
   }
 
@@ -85,6 +95,11 @@ export class Replication {
     return this.#progress.get(peer)?.accepted
   }
 
+  /** Serves this peer before the others from now on, because its application waits. */
+  prefer(peer: PeerId): void {
+    if (this.#options.shortcuts) this.#caller = peer
+  }
+
   onLink(peer: PeerId, isOpen: boolean): void {
     const progress = this.#progress.get(peer)
     if (progress === undefined) return
@@ -99,6 +114,7 @@ export class Replication {
     progress.match = Math.max(progress.match, ack.persisted)
     progress.knownCommit = Math.max(progress.knownCommit, ack.commit)
     progress.sentCommit = Math.max(progress.sentCommit, ack.commit)
+    progress.listeners = ack.listeners ?? 0
     if (progress.transfer !== undefined && ack.index >= progress.transfer.image.last.index) {
       progress.transfer = undefined
     }
@@ -143,25 +159,21 @@ export class Replication {
     progress.waitingSince = now
   }
 
-  /** Sends each peer what it needs, and retries messages that have been unanswered for too long. */
+  /**
+   * Publishes committed entries, sends each peer what it needs, and retries messages that have been
+   * unanswered for too long.
+   */
   flush(now: Instant): void {
-    const { store, links } = this.#options
+    const { store, shortcuts } = this.#options
+    if (shortcuts) this.#publisher.review(now)
+    this.#publication.flush(this.#publisher.publishedIndex)
     const last = lastToSend(store)
     const hasChanged = last !== this.#servedLast || store.commitIndex !== this.#servedCommit
     this.#servedLast = last
     this.#servedCommit = store.commitIndex
-    for (const [peer, progress] of this.#progress) {
-      const { transfer } = progress
-      // If the peer returned, it would receive the rest of this snapshot and then need another.
-      const isOutdated = transfer !== undefined && transfer.image.last.index < store.log.base.index
-      if (isOutdated && !links.has(peer)) progress.transfer = undefined
-      const isDue = now >= (this.#dueAt(progress) ?? Number.POSITIVE_INFINITY)
-      const isAwaited = hasChanged || isDue || progress.awaitsSnapshot || this.#touched.has(peer)
-      if (!isAwaited) continue
-      if (!links.has(peer)) continue
-      if (isDue && progress.waitingSince === undefined) this.#feed.ask(progress)
-      else if (isDue) this.#retry(peer, progress, now)
-      this.#advance(peer, progress, now)
+    if (this.#caller !== undefined) this.#flushPeer(this.#caller, hasChanged, now)
+    for (const peer of this.#progress.keys()) {
+      if (peer !== this.#caller) this.#flushPeer(peer, hasChanged, now)
     }
     this.#touched.clear()
   }
@@ -173,6 +185,22 @@ export class Replication {
       first = earliest(first, this.#dueAt(progress))
     }
     return first
+  }
+
+  #flushPeer(peer: PeerId, hasLogChanged: boolean, now: Instant): void {
+    const { store, links } = this.#options
+    const progress = this.#progress.get(peer)
+    if (progress === undefined) return
+    const { transfer } = progress
+    // If the peer returned, it would receive the rest of this snapshot and then need another.
+    const isOutdated = transfer !== undefined && transfer.image.last.index < store.log.base.index
+    if (isOutdated && !links.has(peer)) progress.transfer = undefined
+    const isDue = now >= (this.#dueAt(progress) ?? Number.POSITIVE_INFINITY)
+    const isAwaited = hasLogChanged || isDue || progress.awaitsSnapshot || this.#touched.has(peer)
+    if (!isAwaited || !links.has(peer)) return
+    if (isDue && progress.waitingSince === undefined) this.#feed.ask(progress)
+    else if (isDue) this.#retry(peer, progress, now)
+    this.#advance(peer, progress, now)
   }
 
   #advance(peer: PeerId, progress: Progress, now: Instant): void {
@@ -226,6 +254,7 @@ export class Replication {
       entries,
       commit: commitIndex,
       probe,
+      ...(peer === this.#publisher.follower && { publish: true }),
     })
     progress.sentCommit = commitIndex
     progress.waitingSince ??= now

@@ -33,9 +33,9 @@ export function encode(message: StateMessage): Uint8Array {
   const { term, cluster } = message
   switch (message.type) {
     case 'append': {
-      const { previousTerm, previousIndex, commit, probe } = message
+      const { previousTerm, previousIndex, commit, probe, publish } = message
       const entries = message.entries.map(({ bytes }) => bytes)
-      const append = { previousTerm, previousIndex, commit, probe, entries }
+      const append = { previousTerm, previousIndex, commit, probe, entries, publish }
       return Frame.encode({ term, cluster, append } as Partial<Frame>)
     }
     case 'append-ack':
@@ -93,9 +93,9 @@ function readLogBody(frame: Frame): StateBody | undefined {
   const { append, appendAck, appendReject, snapshotChunk, snapshotAck, follow } = frame
   if (append !== undefined) return readAppend(append, frame.term)
   if (appendAck !== undefined) {
-    const { index, persisted, commit } = appendAck
+    const { index, persisted, commit, listeners } = appendAck
     if (!isNumber(index) || !isNumber(persisted) || !isNumber(commit)) return undefined
-    return { type: 'append-ack', index, persisted, commit }
+    return { type: 'append-ack', index, persisted, commit, ...(listeners > 0 && { listeners }) }
   }
   if (appendReject !== undefined) {
     const { index, hintTerm, hintIndex } = appendReject
@@ -161,7 +161,7 @@ function readRequestBody(frame: Frame): StateBody | undefined {
 }
 
 function readAppend(append: NonNullable<Frame['append']>, term: Term): StateBody | undefined {
-  const { previousTerm, previousIndex, commit, probe } = append
+  const { previousTerm, previousIndex, commit, probe, publish } = append
   if (!isNumber(previousTerm) || !isNumber(previousIndex) || !isNumber(commit)) return undefined
   if (!isNumber(previousIndex + append.entries.length)) return undefined
   const entries: Encoded[] = []
@@ -174,7 +174,8 @@ function readAppend(append: NonNullable<Frame['append']>, term: Term): StateBody
     entries.push(encoded)
   }
   if (lastTerm > term) return undefined
-  return { type: 'append', previousTerm, previousIndex, commit, probe, entries }
+  const body = { type: 'append', previousTerm, previousIndex, commit, probe, entries } as const
+  return publish ? { ...body, publish } : body
 }
 
 function readChunk(wire: NonNullable<Frame['snapshotChunk']>): StateBody | undefined {

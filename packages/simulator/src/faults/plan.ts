@@ -101,6 +101,11 @@ export interface Plan {
    * unless the run needs them.
    */
   readonly features?: readonly Feature[] | undefined
+  /**
+   * The share of process runs that take the shortcuts which the first release lacks. They change
+   * every trace, so there are none before `firstReconfiguringSeed`.
+   */
+  readonly shortcutShare?: number | undefined
   /** If set, the run has replicas with `bootstrap: 'auto'`, and faults and checkers of its own. */
   readonly auto?: AutoPlan | undefined
   /** How long faults occur. */
@@ -139,7 +144,8 @@ export const firstReconfiguringSeed = 1_000_000
 /** Draws a plan from the seed. `changes` overrides the drawn values. */
 export function drawPlan(world: World, changes: Partial<Plan> = {}): Plan {
   const auto = isAutoSeed(world.seed) ? drawAutoPlan(world.seed) : undefined
-  const drawn = { ...drawWhole(world), ...(auto && { auto }), ...changes }
+  const shortcutShare = drawShortcutShare(world.seed)
+  const drawn = { ...drawWhole(world), shortcutShare, ...(auto && { auto }), ...changes }
   if (drawn.auto !== undefined) {
     const store = seededRandom(world.seed ^ 0xa0d15c).next() < 0.2 ? 'durable' : 'memory'
     return { ...drawn, store, features, looksAround: true, ...changes }
@@ -218,6 +224,11 @@ function drawWhole(world: World): Plan {
   const slowSync = seededRandom(world.seed ^ 0x510e5)
   // From 200 ms to just below the hung-disk limit, evenly on a logarithmic scale.
   return slowSync.next() < 0.3 ? { ...plan, slowSyncMs: 200 * 24.5 ** slowSync.next() } : plan
+}
+
+function drawShortcutShare(seed: number): number {
+  if (seed < firstReconfiguringSeed) return 0
+  return seededRandom(seed ^ 0x5c07).next() < 1 / 3 ? 0.5 : 1
 }
 
 function drawStoreBytes(seed: number): number {

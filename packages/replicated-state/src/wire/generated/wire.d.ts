@@ -30,6 +30,7 @@ export interface Append {
     commit: number;
     probe: boolean;
     entries: Uint8Array<ArrayBuffer>[];
+    publish: boolean;
 }
 export declare namespace Append {
     const codec: () => Codec<Append, Partial<Append>>;
@@ -40,6 +41,7 @@ export interface AppendAck {
     index: number;
     persisted: number;
     commit: number;
+    listeners: number;
 }
 export declare namespace AppendAck {
     const codec: () => Codec<AppendAck, Partial<AppendAck>>;

@@ -240,6 +240,10 @@ export var Append;
                         w.bytes(value);
                     }
                 }
+                if ((obj.publish != null && obj.publish !== false)) {
+                    w.uint32(48);
+                    w.bool(obj.publish);
+                }
                 if (opts.lengthDelimited !== false) {
                     w.ldelim();
                 }
@@ -249,7 +253,8 @@ export var Append;
                     previousIndex: 0,
                     commit: 0,
                     probe: false,
-                    entries: []
+                    entries: [],
+                    publish: false
                 };
                 const end = length == null ? reader.len : reader.pos + length;
                 while (reader.pos < end) {
@@ -276,6 +281,10 @@ export var Append;
                                 throw new MaxLengthError('Decode error - repeated field "entries" had too many elements');
                             }
                             obj.entries.push(reader.bytes());
+                            break;
+                        }
+                        case 6: {
+                            obj.publish = reader.bool();
                             break;
                         }
                         default: {
@@ -319,6 +328,10 @@ export var AppendAck;
                     w.uint32(24);
                     w.uint64Number(obj.commit);
                 }
+                if ((obj.listeners != null && obj.listeners !== 0)) {
+                    w.uint32(32);
+                    w.uint32(obj.listeners);
+                }
                 if (opts.lengthDelimited !== false) {
                     w.ldelim();
                 }
@@ -326,7 +339,8 @@ export var AppendAck;
                 const obj = {
                     index: 0,
                     persisted: 0,
-                    commit: 0
+                    commit: 0,
+                    listeners: 0
                 };
                 const end = length == null ? reader.len : reader.pos + length;
                 while (reader.pos < end) {
@@ -342,6 +356,10 @@ export var AppendAck;
                         }
                         case 3: {
                             obj.commit = reader.uint64Number();
+                            break;
+                        }
+                        case 4: {
+                            obj.listeners = reader.uint32();
                             break;
                         }
                         default: {

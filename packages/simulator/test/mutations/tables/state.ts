@@ -87,4 +87,26 @@ export const stateMutations: readonly Mutation[] = [
     seeds: [8, 3],
     plan: { ...faults(['crash', 1_500], ['isolate', 1_500]), operationEveryMs: 40 },
   },
+  {
+    invariant: 'S4',
+    name: 'a new leader confirms a read by its request before it knows the commit index',
+    edits: [
+      {
+        file: 'replicated-state/src/replication/leader.ts',
+        find: 'shortcuts && this.isReady && isConfirmedByRequest',
+        replace: 'shortcuts && isConfirmedByRequest',
+      },
+    ],
+    seeds: [3, 14],
+    plan: {
+      ...faults(['crash', 1_500], ['isolate', 1_500]),
+      shortcutShare: 1,
+      peers: 3,
+      expect: 3,
+      candidates: 3,
+      voters: 3,
+      operationEveryMs: 20,
+      safetyMs: 16_000,
+    },
+  },
 ]

@@ -1,0 +1,52 @@
+import assert from 'node:assert/strict'
+import { LearnerCluster } from '../support/learner-cluster.ts'
+
+function written(cluster: LearnerCluster, writes = 40): LearnerCluster {
+  cluster.write(writes)
+  assert.ok(cluster.net.runUntil(() => cluster.hasDelivered, 2_000))
+  return cluster
+}
+
+describe('a follower that publishes for the leader', function () {
+  this.timeout(60_000)
+
+  it('reaches every learner, and the leader streams nothing to them', () => {
+    const { publishers, streamed } = written(new LearnerCluster({ learners: 5 }))
+    assert.deepEqual([...publishers], ['b'])
+    assert.equal(streamed, 0)
+  })
+
+  it("keeps the leader's bytes at 100 learners below twice those at 10", () => {
+    const bytesAt = (learners: number) => written(new LearnerCluster({ learners }), 100).leaderBytes
+    const [few, many] = [bytesAt(10), bytesAt(100)]
+    assert.ok(many <= 2 * few, `${many} and ${few} bytes`)
+  })
+
+  it('is not used for a few learners', () => {
+    assert.deepEqual([...written(new LearnerCluster({ learners: 3 })).publishers], ['a'])
+  })
+
+  it('is never a peer of the first release', () => {
+    const publishersWith = (...current: string[]) => {
+      const takesShortcuts = (id: string) => current.includes(id)
+      return [...written(new LearnerCluster({ learners: 5, takesShortcuts })).publishers]
+    }
+    assert.deepEqual(publishersWith('a'), ['a'])
+    assert.deepEqual(publishersWith('a', 'c'), ['c'])
+    assert.deepEqual(publishersWith('b', 'c'), ['a'])
+  })
+
+  for (const fault of ['crashes', 'stalls']) {
+    it(`is replaced when it ${fault}`, () => {
+      const cluster = written(new LearnerCluster({ learners: 5 }))
+      const publisher = cluster.net.node('b')
+      if (fault === 'crashes') publisher.crash()
+      else publisher.isPaused = true
+      written(cluster, 150)
+      cluster.publishers.clear()
+      cluster.streamed = 0
+      assert.deepEqual([...written(cluster).publishers], ['c'])
+      assert.equal(cluster.streamed, 0)
+    })
+  }
+})
