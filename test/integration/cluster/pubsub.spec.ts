@@ -29,12 +29,16 @@ onEachTransport('learners', function (transport) {
 
   afterEach(() => stopAll(peers))
 
-  /** Starts three voters and two learners, with a `gossip` option for each group. */
-  async function start(voters: boolean, learners: boolean): Promise<[Peer[], Peer[]]> {
+  /** Starts three voters and some learners, with a `gossip` option for each group. */
+  async function start(
+    voters: boolean,
+    learners: boolean,
+    names = ['l1', 'l2'],
+  ): Promise<[Peer[], Peer[]]> {
     const cluster = uniqueCluster('gossip')
     const initialVoters = await bootstrapPeers(3, { cluster, transport, gossip: voters, voters: 3 })
     peers = [...initialVoters]
-    for (const name of ['l1', 'l2']) {
+    for (const name of names) {
       const learner = await createPeer({ cluster, transport, name, gossip: learners, voter: false })
       peers.push(learner)
       await within('it joins', learner.ready())
@@ -78,6 +82,19 @@ onEachTransport('learners', function (transport) {
     }
     for (const voter of voters) assert.equal(shown(voter).network.gossipIn, 0)
     assert.ok(voters.some((voter) => shown(voter).network.gossipOut > writes / 2))
+  })
+
+  it('receive entries from a follower instead of the leader, once they are four', async () => {
+    const [voters, learners] = await start(true, true, ['l1', 'l2', 'l3', 'l4'])
+    const taken = (learner: Peer) => shown(learner).marks['gossip-taken'] ?? 0
+    await until('they take what the leader has not published', async () => {
+      const leader = await leaderOf(voters)
+      const published = shown(leader).network.gossipOut
+      const before = learners.map(taken)
+      for (let i = 0; i < 20; i++) await leader.state.set('/more', bytes(`${i}`))
+      const haveTaken = learners.every((learner, i) => taken(learner) > (before[i] ?? 0) + 10)
+      return haveTaken && shown(leader).network.gossipOut === published
+    })
   })
 
   for (const [name, voters, learners] of [

@@ -1,7 +1,7 @@
 /**
  * How the leader serves a learner that listens to pubsub. Once the stream has caught the learner
  * up, the leader stops streaming, and the learner gets committed entries by pubsub. If a commit is
- * still unacknowledged after two heartbeats, one empty append asks for the learner's position. If
+ * still unacknowledged after a few heartbeats, one empty append asks for the learner's position. If
  * entries are missing, pubsub has failed, so the leader streams from the gap and keeps streaming
  * for a while.
  */

@@ -171,9 +171,11 @@ export class Replication {
     const hasChanged = last !== this.#servedLast || store.commitIndex !== this.#servedCommit
     this.#servedLast = last
     this.#servedCommit = store.commitIndex
-    if (this.#caller !== undefined) this.#flushPeer(this.#caller, hasChanged, now)
-    for (const peer of this.#progress.keys()) {
-      if (peer !== this.#caller) this.#flushPeer(peer, hasChanged, now)
+    const caller = this.#caller
+    const first = caller === undefined ? undefined : this.#progress.get(caller)
+    if (caller !== undefined && first !== undefined) this.#flushPeer(caller, first, hasChanged, now)
+    for (const [peer, progress] of this.#progress) {
+      if (progress !== first) this.#flushPeer(peer, progress, hasChanged, now)
     }
     this.#touched.clear()
   }
@@ -187,10 +189,8 @@ export class Replication {
     return first
   }
 
-  #flushPeer(peer: PeerId, hasLogChanged: boolean, now: Instant): void {
+  #flushPeer(peer: PeerId, progress: Progress, hasLogChanged: boolean, now: Instant): void {
     const { store, links } = this.#options
-    const progress = this.#progress.get(peer)
-    if (progress === undefined) return
     const { transfer } = progress
     // If the peer returned, it would receive the rest of this snapshot and then need another.
     const isOutdated = transfer !== undefined && transfer.image.last.index < store.log.base.index

@@ -38,8 +38,10 @@ export function encode(message: StateMessage): Uint8Array {
       const append = { previousTerm, previousIndex, commit, probe, entries, publish }
       return Frame.encode({ term, cluster, append } as Partial<Frame>)
     }
-    case 'append-ack':
-      return Frame.encode({ term, cluster, appendAck: message })
+    case 'append-ack': {
+      const { index, persisted, commit, listeners = 0 } = message
+      return Frame.encode({ term, cluster, appendAck: { index, persisted, commit, listeners } })
+    }
     case 'append-reject':
       return Frame.encode({ term, cluster, appendReject: message })
     case 'snapshot-chunk':

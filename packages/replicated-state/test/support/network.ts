@@ -225,7 +225,9 @@ export class Node {
       this.#ticks = 0
       this.#ticksSince = this.net.time
     }
-    if (++this.#ticks > 50) throw new Error(`${this.id} spins: deadline ${this.state.deadline()}`)
+    // A leader has a deadline for each peer, and they may all be close together.
+    if (++this.#ticks > Math.max(50, this.net.nodes.size))
+      throw new Error(`${this.id} spins: deadline ${this.state.deadline()}`)
   }
 
   #arm(): void {
