@@ -52,7 +52,7 @@ async function measure(learners: number, gossip: boolean): Promise<void> {
   }
   try {
     await start({ ...joining, bootstrap }, 2)
-    await start(joining, learners)
+    await start({ ...joining, voter: false }, learners)
     // Warm up, so that V8 has compiled the hot code.
     await costOfWrites(leader)
     const { bytes, ms } = await costOfWrites(leader)
