@@ -120,7 +120,7 @@ export class Peer extends PeerEmitter {
       (options) => this.recover(options),
       (command) => this.#host.dispatch(command),
     )
-    const timing = currentTiming(cluster)
+    const timing = currentTiming(cluster, settings.timing)
     this.features = new Features(this.#host, this.#admin)
     this.state = new State(cluster, this.#requests, this.#session, clock, this.features)
     const expect = settings.bootstrap === 'auto' ? undefined : settings.bootstrap?.expect

@@ -3,20 +3,22 @@ import type { ClusterView } from '../host/peer-host.ts'
 
 /**
  * A view of the timing that follows reconfigurations. Its session timeout is the longest one that
- * may still be in use, because its users wait for sessions to end.
+ * may still be in use, because its users wait for sessions to end. `initial` serves a custom host that
+ * reports no settings.
  */
 export function currentTiming(
-  cluster: Pick<ClusterView, 'settings'>,
+  cluster: Partial<Pick<ClusterView, 'settings'>>,
+  initial: Timing,
 ): Pick<Timing, 'beatMs' | 'stickinessMs' | 'sessionTimeoutMs'> {
   return {
     get beatMs() {
-      return cluster.settings.timing.beatMs
+      return (cluster.settings?.timing ?? initial).beatMs
     },
     get stickinessMs() {
-      return cluster.settings.timing.stickinessMs
+      return (cluster.settings?.timing ?? initial).stickinessMs
     },
     get sessionTimeoutMs() {
-      return cluster.settings.maxSessionTimeoutMs
+      return cluster.settings?.maxSessionTimeoutMs ?? initial.sessionTimeoutMs
     },
   }
 }

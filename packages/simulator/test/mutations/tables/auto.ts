@@ -20,14 +20,14 @@ export const autoMutations: readonly Mutation[] = [
         replace: ': Number.POSITIVE_INFINITY',
       },
     ],
-    seeds: [1],
+    seeds: [1, 2],
     plan: replicas(12_000, 'lose-hosts'),
   },
   {
     invariant: 'A2',
     name: 'an automatic epoch ignores the clock',
     edits: [{ file: 'kernel/src/epoch.ts', find: 'Math.floor(wallMs), ', replace: '' }],
-    seeds: [1],
+    seeds: [1, 2],
     plan: replicas(12_000, 'replace-all'),
   },
   {
@@ -40,7 +40,7 @@ export const autoMutations: readonly Mutation[] = [
         replace: 'a.last.index < b.last.index',
       },
     ],
-    seeds: [1],
+    seeds: [4],
     plan: replicas(6_000, 'restart', 'partition'),
   },
   {
@@ -53,7 +53,7 @@ export const autoMutations: readonly Mutation[] = [
         replace: "listing.kind !== 'host'",
       },
     ],
-    seeds: [1],
+    seeds: [2, 3],
     plan: replicas(8_000, 'restart'),
   },
 ]
