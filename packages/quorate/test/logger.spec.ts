@@ -23,7 +23,7 @@ describe('runtime warnings without a logger', () => {
     for (const cluster of ['orders', 'bills']) {
       const logger = processWarningLogger(cluster)
       for (const source of ['lan-discovery', 'storage', 'admission', 'discovery', 'discovery']) {
-        logger.warn({ source, err: new Error(`of ${source}`) }, 'trouble')
+        logger.warn({ source, err: new Error(`of ${source}`) }, 'problem')
       }
     }
     await new Promise(setImmediate)

@@ -1,4 +1,7 @@
-/** Mocha's spec reporter, which also writes the counts and failures to the file in TEST_COUNTS. */
+/**
+ * Mocha's spec reporter, which also writes to the file in TEST_COUNTS: the numbers of passed, failed
+ * and skipped tests on one line, and the titles of the failed ones as JSON on the next.
+ */
 import { writeFileSync } from 'node:fs'
 import Mocha from 'mocha'
 
@@ -15,7 +18,8 @@ export default class CountingReporter extends Mocha.reporters.Spec {
     runner.once('end', () => {
       const { passes: passed = 0, pending: skipped = 0 } = runner.stats ?? {}
       const file = process.env.TEST_COUNTS
-      if (file !== undefined) writeFileSync(file, JSON.stringify({ passed, skipped, failed }))
+      const text = `${passed} ${failed.length} ${skipped}\n${JSON.stringify(failed)}\n`
+      if (file !== undefined) writeFileSync(file, text)
     })
   }
 }

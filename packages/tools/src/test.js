@@ -49,12 +49,13 @@ function run(args) {
     },
   )
   try {
-    const seen = JSON.parse(readFileSync(counts, 'utf8'))
+    const [numbers = '', titles = ''] = readFileSync(counts, 'utf8').split('\n')
     rmSync(counts)
-    passed += seen.passed
-    skipped += seen.skipped
-    failed.push(...seen.failed)
-    if (status === 0 || seen.failed.length > 0) return
+    const [ok = 0, bad = 0, left = 0] = numbers.split(' ').map(Number)
+    passed += ok
+    skipped += left
+    failed.push(...JSON.parse(titles))
+    if (status === 0 || bad > 0) return
   } catch {
     // Mocha wrote no counts.
   }
