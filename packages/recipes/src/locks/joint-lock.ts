@@ -7,7 +7,7 @@ import type { KeyPeer } from '../values/key-peer.ts'
 import { isRefusal } from '../values/outcomes.ts'
 import { JointQueue } from './joint-queue.ts'
 import { exclusive } from './rules.ts'
-import { type ForceReleaseOptions, type QueueEntry, WaitQueue } from './wait-queue.ts'
+import { type ForceReleaseOptions, type QueueEntry, WaitQueue, waitChannels } from './wait-queue.ts'
 
 export class JointLock {
   readonly #peer: KeyPeer
@@ -21,7 +21,12 @@ export class JointLock {
     }))
   }
 
-  async acquire(options: Waiting): Promise<Held> {
+  acquire(options: Waiting): Promise<Held> {
+    const wait = { peer: this.#peer.id, mode: 'lock' }
+    return waitChannels.tracePromise(() => this.#acquire(options), wait)
+  }
+
+  async #acquire(options: Waiting): Promise<Held> {
     checkOptions(options)
     return await new JointQueue(this.#peer, await this.#folders(options)).acquire(options.signal)
   }

@@ -14,12 +14,15 @@ import type { KeyPeer } from '../values/key-peer.ts'
 import { isSessionsEnd, retryWhileDiskFull } from '../values/outcomes.ts'
 import { unlessAborted } from '../waiting/abort.ts'
 import { refuseIfStopped } from '../waiting/end-of-peer.ts'
+import { paceAbort } from '../waiting/pace.ts'
 import { Wakeup } from '../waiting/wakeup.ts'
-import { decodeTag, encodeTag } from './contenders.ts'
+import { encodeTag, listContenders, nearestContenders, tagOf } from './contenders.ts'
 import { OwnKey } from './ticket.ts'
 
 /** One key in each queue. */
 type OwnKeys = readonly [OwnKey, ...OwnKey[]]
+
+const modes = new Set(['lock'])
 
 export class JointQueue {
   readonly #peer: KeyPeer
@@ -51,7 +54,7 @@ export class JointQueue {
   async tryAcquire(signal: AbortSignal | undefined): Promise<Held | undefined> {
     const { state } = this.#peer
     await state.sync({ signal })
-    if (this.#folders.some((folder) => this.#contenders(folder).length > 0)) return undefined
+    if (this.#folders.some((folder) => this.#last(folder) !== undefined)) return undefined
     for (;;) {
       const keys = await this.#enqueue(signal)
       if (keys === undefined) continue
@@ -94,6 +97,7 @@ export class JointQueue {
     const wakeup = new Wakeup(this.#peer.state, signal)
     try {
       for (;;) {
+        if (signal?.aborted) await paceAbort(signal)
         signal?.throwIfAborted()
         for (const key of keys) {
           const { status } = key
@@ -111,27 +115,19 @@ export class JointQueue {
 
   /** Returns the key right before this caller's in each queue that has one. */
   #blockers(keys: OwnKeys): string[] {
-    return keys.flatMap(({ path }) => {
-      const folder = path.slice(0, path.lastIndexOf('/'))
-      return this.#contenders(folder).findLast((other) => other < path) ?? []
-    })
+    return keys.flatMap(({ path }) => this.#last(path.slice(0, path.lastIndexOf('/')), path) ?? [])
   }
 
-  /** Lists the keys of a queue in log order, which is the order of their names. */
-  #contenders(folder: string): string[] {
-    const { local } = this.#peer.state
-    return local
-      .children(folder)
-      .names.filter((name) => /^lock-\d{16}$/.test(name))
-      .map((name) => `${folder}/${name}`)
-      .filter((path) => local.get(path) !== undefined)
+  /** The last key of a queue, or the last one before the key `before`. */
+  #last(folder: string, before?: string): string | undefined {
+    return nearestContenders(this.#peer.state.local, folder, { modes, limit: 1, before })[0]?.path
   }
 
   #pathOfAttempt(folder: string, attempt: string): string | undefined {
-    return this.#contenders(folder).find((path) => {
-      const key = this.#peer.state.local.get(path)
-      return key !== undefined && decodeTag(key.value)?.attempt === attempt
-    })
+    const { state } = this.#peer
+    return listContenders(state, folder, modes).findLast(
+      (place) => tagOf(state.local, place)?.attempt === attempt,
+    )?.path
   }
 
   #abandon(keys: readonly OwnKey[]): void {

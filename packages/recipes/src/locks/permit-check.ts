@@ -8,12 +8,33 @@ import { PeerCache } from '../values/peer-cache.ts'
 import { contenderOf, decodeTag } from './contenders.ts'
 
 const checks = new PeerCache<PermitCheck>()
+/**
+ * Kept apart from `checks`, because a check skips the name that it is given. That is safe only for
+ * a contender of this process, whose number of permits is known.
+ */
+const checksOfTries = new PeerCache<PermitCheck>()
 
-export function permitCheck(state: RecipeState, folder: string, permits: number): PermitCheck {
+export function permitCheck(
+  state: RecipeState,
+  folder: string,
+  permits: number,
+  cache = checks,
+): PermitCheck {
   // A recovered cluster may reuse numbers.
   const { cluster, epoch } = state.cursor
   const key = `${cluster}/${epoch}/${permits}${folder}`
-  return checks.get(state, key, () => new PermitCheck(state.local, folder, permits))
+  return cache.get(state, key, () => new PermitCheck(state.local, folder, permits))
+}
+
+/** Whether every name before that of the contender `before` is a contender too. */
+export function hasOnlyContenders(
+  state: RecipeState,
+  folder: string,
+  { permits, before }: { readonly permits: number; readonly before: string },
+): boolean {
+  const check = permitCheck(state, folder, permits, checksOfTries)
+  check.otherBefore(before)
+  return check.isPlainUpTo(before)
 }
 
 export class PermitCheck {

@@ -24,7 +24,7 @@ import { unlessAborted } from '../waiting/abort.ts'
 import { paceAbort } from '../waiting/pace.ts'
 import { Wakeup } from '../waiting/wakeup.ts'
 import { encodeTag, listContenders, type Nearest, nearestContenders, tagOf } from './contenders.ts'
-import { permitCheck } from './permit-check.ts'
+import { hasOnlyContenders, permitCheck } from './permit-check.ts'
 import { PlaceInLine } from './permit-line.ts'
 import type { Contender, Rule } from './rules.ts'
 import type { OwnKey } from './ticket.ts'
@@ -58,7 +58,7 @@ export interface WaitQueueOptions {
 const maxPermitsRead = 8
 
 /** `quorate/metrics` subscribes to this channel. Without a subscriber it only calls through. */
-const waitChannels = tracingChannel('quorate:lock-wait')
+export const waitChannels = tracingChannel('quorate:lock-wait')
 
 export class WaitQueue {
   readonly #peer: RecipePeer
@@ -105,7 +105,7 @@ export class WaitQueue {
     const { state } = this.#peer
     await state.sync({ signal })
     // This check usually settles it without a write.
-    if (this.#blockers(mode, undefined).length > 0) return undefined
+    if (this.#isFull(mode)) return undefined
     for (;;) {
       const ownKey = await this.#enqueue(mode, signal)
       if (ownKey === undefined) continue
@@ -246,6 +246,21 @@ export class WaitQueue {
     const isCertain =
       permits > maxPermitsRead && permitCheck(state, this.#folder, permits).isPlainUpTo(before)
     return isCertain || this.#blockers(mode, path).length > 0 ? this.#folder : undefined
+  }
+
+  /** Whether a new contender would have to wait. */
+  #isFull(mode: string): boolean {
+    const permits = this.#permits?.count ?? 0
+    if (permits > maxPermitsRead) {
+      const [last] = this.#nearest({ limit: 1 })
+      if (last === undefined) return false
+      const { state } = this.#peer
+      const before = this.#nameOf(last.path)
+      const range = { after: `${mode}-`, before, limit: 0 }
+      if (childNames(state.local, this.#folder, range).count + 1 < permits) return false
+      if (hasOnlyContenders(state, this.#folder, { permits, before })) return true
+    }
+    return this.#blockers(mode, undefined).length > 0
   }
 
   /** The blockers of the contender at `path`, or of a new contender. */

@@ -42,6 +42,13 @@ async function costOf(job: Job, size: number): Promise<number> {
 const jobs: Record<string, Job> = {
   'waiters for a lock': (peer, size) =>
     times(size, async () => await (await lock(peer, 'l').acquire()).release()),
+  'waiters for several locks': (peer, size) =>
+    times(size, () => lock(peer, ['a', 'b']).run(() => {})),
+  'holders of a semaphore that refuses a try': async (peer, permits) => {
+    const full = semaphore(peer, 's', { permits })
+    await times(permits, () => full.acquire())
+    await times(permits, async () => assert.equal(await full.tryAcquire(), undefined))
+  },
   'readers and writers': (peer, size) => {
     const { read, write } = readWriteLock(peer, 'l')
     let calls = 0
@@ -94,7 +101,8 @@ describe('a semaphore with many permits', () => {
     await costOf(async (peer) => {
       await semaphore(peer, `s/permit-${'0'.repeat(16)}`, { permits: 1 }).acquire()
       const outer = semaphore(peer, 's', { permits: 20 })
-      await times(20, () => outer.acquire())
+      await times(19, () => outer.acquire())
+      assert.notEqual(await outer.tryAcquire(), undefined)
       assert.equal(await outer.tryAcquire(), undefined)
     }, 1)
   })
