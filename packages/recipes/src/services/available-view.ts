@@ -30,6 +30,10 @@ export function availableView(peer: GossipPeer, name: string): View {
     list: (data, signal) => list(peer, name, { data, signal }),
     sync: async ({ signal }) => signal?.throwIfAborted(),
     instances: () => peer.members.list().flatMap((member) => instancesOf(member, name)),
+    instance(id) {
+      const member = peer.members.get(id.slice(0, id.indexOf('/')))
+      return member && instancesOf(member, name).find((instance) => instance.id === id)
+    },
     changes: ({ signal }) => changes(peer, signal),
     ended: (signal) => endOfPeer(peer, signal),
   }

@@ -18,18 +18,16 @@ export function consistentView(peer: RecipePeer, name: string): View {
     list: (data, signal) => makeEntry(peer, { folder, kind: 'instance', data }, signal),
     sync: (options) => state.sync(options),
     instances: () => entriesIn(state.local, folder).map(instanceOf),
-    keys: {
-      // Names only grow, so a new instance changes the last name, and a removal alone the count.
-      version() {
-        const { cluster, epoch } = state.cursor
-        const range = { after: 'instance-', before: 'instance-:', limit: 1, reverse: true }
-        const { names, count } = childNames(state.local, folder, range)
-        return `${cluster}/${epoch}/${count}/${names[0]}`
-      },
-      instance(id) {
-        const entry = entryAt(state.local, id)
-        return entry && instanceOf(entry)
-      },
+    // Names only grow, so a new instance changes the last name, and a removal alone the count.
+    version() {
+      const { cluster, epoch } = state.cursor
+      const range = { after: 'instance-', before: 'instance-:', limit: 1, reverse: true }
+      const { names, count } = childNames(state.local, folder, range)
+      return `${cluster}/${epoch}/${count}/${names[0]}`
+    },
+    instance(id) {
+      const entry = entryAt(state.local, id)
+      return entry && instanceOf(entry)
     },
     async *changes({ signal }) {
       yield* state.watch(folder, { from: 'snapshot', signal })

@@ -1,5 +1,6 @@
 /** Picks among the instances of one service. All handles of a peer share one rotation. */
 import type { GossipPeer } from './available-view.ts'
+import { Reused } from './reused.ts'
 import type { Instance, View } from './view.ts'
 
 /**
@@ -8,32 +9,49 @@ import type { Instance, View } from './view.ts'
  */
 export type PickStrategy = 'round-robin' | 'random' | 'nearest'
 
+/**
+ * A picked instance is always listed. With 16 or more instances, picks may take 100 ms to notice a
+ * changed round trip, or a new instance in a view that has no version.
+ */
 export class Picker {
   /** The instances in id order, and the view's version when they were read. */
   #sorted: readonly Instance[] = []
   #version: string | undefined
+  readonly #unversioned = new Reused<Instance>()
+  readonly #nearest = new Reused<Instance>()
   /** The id that each rotation returned last. */
   readonly #last = { 'round-robin': '', nearest: '' }
 
   pick(peer: GossipPeer, view: View, strategy: PickStrategy): Instance | undefined {
-    const version = view.keys?.version()
-    if (version === undefined || version !== this.#version) {
-      this.#sorted = view.instances().toSorted((a, b) => (a.id < b.id ? -1 : 1))
-      this.#version = version
-    }
+    this.#refresh(view)
     const picked = this.#choose(peer, strategy)
-    if (picked === undefined || view.keys === undefined) return picked
-    const current = view.keys.instance(picked.id)
+    if (picked === undefined) return undefined
+    const current = view.instance(picked.id)
     if (current !== undefined) return current
-    // Other code has overwritten the key, or the folder's version hid a change.
+    // The list is outdated, or other code has overwritten the key.
     this.#version = undefined
+    this.#unversioned.forget()
     return this.pick(peer, view, strategy)
+  }
+
+  #refresh(view: View): void {
+    const version = view.version?.()
+    if (version !== undefined && version === this.#version) return
+    this.#version = version
+    const read = () => {
+      this.#nearest.forget()
+      const list = view.instances().toSorted((a, b) => (a.id < b.id ? -1 : 1))
+      return { list, read: list.length }
+    }
+    this.#sorted = view.version === undefined ? this.#unversioned.get(read) : read().list
   }
 
   #choose(peer: GossipPeer, strategy: PickStrategy): Instance | undefined {
     const all = this.#sorted
     if (strategy === 'random') return all[Math.floor(Math.random() * all.length)]
-    const next = after(strategy === 'nearest' ? nearest(peer, all) : all, this.#last[strategy])
+    const measure = () => ({ list: nearest(peer, all), read: all.length })
+    const candidates = strategy === 'nearest' ? this.#nearest.get(measure) : all
+    const next = after(candidates, this.#last[strategy])
     this.#last[strategy] = next?.id ?? ''
     return next
   }

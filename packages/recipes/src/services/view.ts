@@ -29,12 +29,10 @@ export interface View {
   readonly sync: (options: Waiting) => Promise<void>
   /** Returns the instances in a stable order. */
   readonly instances: () => Instance[]
-  /** Set if the view can be read in parts, so that a pick need not read every instance. */
-  readonly keys?: {
-    /** Changes whenever an instance is listed or unlisted. */
-    readonly version: () => string
-    readonly instance: (id: string) => Instance | undefined
-  }
+  /** Returns one of `instances` without reading the others, or undefined if it is not listed. */
+  readonly instance: (id: string) => Instance | undefined
+  /** Changes whenever an instance is listed or unlisted. Set if the view can tell that cheaply. */
+  readonly version?: () => string
   /** Yields once at the start, and then whenever `instances` may have changed. */
   readonly changes: (options: Waiting) => AsyncGenerator<unknown, void, undefined>
   /** Resolves when the peer has stopped; rejects with the reason of `signal`. */
