@@ -11,7 +11,7 @@ import type { Codec } from './codecs.ts'
 import {
   type Decoded,
   type DecodedBatch,
-  decodedItem,
+  decodedItems,
   decodedKey,
   decodedWatch,
 } from './decoded.ts'
@@ -96,7 +96,7 @@ export class StateView<Base, Bytes extends ByteState> {
     options?: Waiting & EntriesRange,
   ): Promise<Omit<Entries, 'entries'> & { readonly entries: readonly Decoded<KeyValue, Value>[] }> {
     const page = await this.#state.entries(path, options)
-    const entries = page.entries.map((key) => decodedItem<KeyValue, Value>(this.#codec, key))
+    const entries = await decodedItems<KeyValue, Value>(this.#codec, page.entries)
     return { ...page, entries }
   }
 
