@@ -20,6 +20,7 @@ const long = [
   'test/integration/{auto,command,dashboard,network,operations,storage}/*.spec.ts',
   'test/integration/cluster/{bootstrap,cluster,discovery,pubsub,quorum,stalled-bootstrap}.spec.ts',
   'test/integration/state/{long-log,many-keys,stalled-thread,worker}.spec.ts',
+  'test/integration/recipes/mass-aborts.spec.ts',
   'test/monitoring/*.spec.ts',
   'test/repo/docs/examples.spec.ts',
   'test/repo/packaging/**/*.spec.ts',

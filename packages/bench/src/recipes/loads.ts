@@ -29,6 +29,7 @@ function burst(
 function line(
   name: string,
   acquire: (peer: Peer, size: number, i: number) => Promise<AsyncDisposable>,
+  keysEach = 1,
 ): Load {
   async function prepare(peer: Peer, size: number): Promise<() => Promise<number>> {
     const join = (i: number) => {
@@ -39,7 +40,7 @@ function line(
     }
     const contenders = Array.from({ length: size }, (_, i) => join(i))
     await contenders[0]
-    while (peer.inspect().store.keys < size) await peer.state.sync()
+    while (peer.inspect().store.keys < keysEach * size) await peer.state.sync()
     let next = 0
     return async () => {
       const i = next++ % size
@@ -51,8 +52,18 @@ function line(
   return { name, size: 200, unit: 'contenders', prepare }
 }
 
+function picks(name: string, strategy: recipes.PickStrategy): Load {
+  async function prepare(peer: Peer, size: number): Promise<() => Promise<number>> {
+    await times(size, (port) => recipes.services(peer, 'api').announce({ port }))
+    return async () =>
+      Array.from({ length: 10_000 }, () => recipes.services(peer, 'api').pick(strategy)).length
+  }
+  return { name, size: 20, unit: 'instances', prepare }
+}
+
 export const loads: readonly Load[] = [
   line('`lock`', (peer) => recipes.lock(peer, 'l').acquire()),
+  line('`lock` of two names', (peer) => recipes.lock(peer, ['a', 'b']).acquire(), 2),
   line('`readWriteLock`', (peer, _, i) =>
     recipes.readWriteLock(peer, 'l')[i % 5 === 0 ? 'write' : 'read'].acquire(),
   ),
@@ -104,14 +115,24 @@ export const loads: readonly Load[] = [
       }
     },
   },
+  picks('`services.pick`', 'round-robin'),
+  picks("`services.pick('nearest')`", 'nearest'),
   {
-    name: '`services.pick`',
-    size: 20,
-    unit: 'instances',
-    async prepare(peer, size) {
-      await times(size, (port) => recipes.services(peer, 'api').announce({ port }))
-      return async () =>
-        Array.from({ length: 10_000 }, () => recipes.services(peer, 'api').pick()).length
+    name: '`scheduler`: one run',
+    size: 10,
+    unit: 'schedulers',
+    // The interval grows with the size, so that both sizes have as many runs in a second.
+    prepare: async (peer, size) => async () => {
+      const runs = 1_000
+      const { promise, resolve } = Promise.withResolvers<void>()
+      let done = 0
+      const run = () => ++done === runs && resolve()
+      const started = Array.from({ length: size }, (_, i) =>
+        recipes.scheduler(peer, `job-${i}`, { schedule: { every: 10 * size }, run }),
+      )
+      await promise
+      await Promise.all(started.map((one) => one.stop()))
+      return done
     },
   },
 ]

@@ -139,6 +139,16 @@ describe('a store whose committed entries delete many keys', () => {
     })
   }
 
+  it('drops a half-applied entry when it abandons its cluster', () => {
+    const store = storeWith(100, [ending])
+    store.clear()
+    assert.equal(store.isWorking, false)
+    store.append(opening(1))
+    store.append(entryOf({ type: 'create', path: '/new', value, ephemeral: true }, 1))
+    store.commitTo(2)
+    assert.deepEqual([store.appliedIndex, store.replica.tree.children('/')], [2, ['new']])
+  })
+
   it('pauses between entries that are large only together', () => {
     const store = storeWith(
       1_500,

@@ -1,4 +1,4 @@
-/** Further injected bugs in TTL keys. `all.ts` explains the rows. */
+/** Further injected bugs in TTL keys and additions. `all.ts` explains the rows. */
 import { faults, type Mutation } from '../mutation.ts'
 
 const keyExpiry = 'replicated-state/src/kv/key-expiry.ts'
@@ -32,5 +32,21 @@ export const keyMutations: readonly Mutation[] = [
     alsoSeenBy: ['S3', 'W1', 'S4'],
     seeds: [4, 5],
     plan: { ...faults(), operationEveryMs: 40, safetyMs: 20_000 },
+  },
+  {
+    invariant: 'L3',
+    name: 'an addition to an existing counter reports its sum but does not store it',
+    edits: [
+      {
+        file: 'replicated-state/src/kv/edit.ts',
+        find: 'this.#put(key.path, encodeSum(sum), key, key)',
+        replace: 'this.#put(key.path, encodeSum(String(before)), key, key)',
+      },
+    ],
+    // Later sums, watches and reads then show the old number.
+    alsoSeenBy: ['S3', 'W1', 'S4'],
+    // Earlier seeds draw no additions.
+    seeds: [1_000_002],
+    plan: { ...faults(), operationEveryMs: 40, safetyMs: 16_000 },
   },
 ]
