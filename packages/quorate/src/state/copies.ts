@@ -5,7 +5,7 @@
  */
 import { inspect } from 'node:util'
 import type { Member as MemberRecord } from '@quorate/membership'
-import { keysOfResync, type WatchBatch } from '@quorate/replicated-state'
+import { type KeyValue, keysOfResync, type WatchBatch } from '@quorate/replicated-state'
 import { decodeMetadata, type Metadata } from '../status/metadata.ts'
 
 type Of<T extends WatchBatch['type']> = Extract<WatchBatch, { readonly type: T }>
@@ -58,7 +58,21 @@ export function copierOfLargeBatch(batch: WatchBatch): (() => WatchBatch | undef
   if (batch.type === 'changes') {
     return copierOf(batch.changes, (changes) => ({ type: 'changes', cursor, changes }))
   }
-  return copierOf(keysOfResync(batch) ?? [], (entries) => ({ type: 'resync', cursor, entries }))
+  const complete = (entries: readonly KeyValue[]): WatchBatch => ({
+    type: 'resync',
+    cursor,
+    entries,
+  })
+  const { list = [], gather } = keysOfResync(batch)
+  if (gather === undefined) return copierOf(list, complete)
+  const gathering = gather()
+  let copier: (() => WatchBatch | undefined) | undefined
+  return () => {
+    if (copier !== undefined) return copier()
+    const { done, value } = gathering.next()
+    if (done === true) copier = copierOf(value, complete) ?? (() => complete(value.map(copyOfKey)))
+    return undefined
+  }
 }
 
 function copierOf<K extends { readonly value: Uint8Array }>(

@@ -4,7 +4,13 @@
  * `local`.
  */
 import type { Clock } from '@quorate/kernel'
-import { type Cursor, type KeyValue, readSubtree, type WatchBatch } from '@quorate/replicated-state'
+import {
+  type Cursor,
+  type KeyValue,
+  readForResync,
+  readSubtree,
+  type WatchBatch,
+} from '@quorate/replicated-state'
 import type { Features } from '../admin/features.ts'
 import type { ClusterView } from '../host/peer-host.ts'
 import { jsonCodec, textCodec } from '../views/codecs.ts'
@@ -230,7 +236,7 @@ export class State {
     const { watches, state } = this.#cluster
     const watch = new Watch({
       open: () =>
-        watches.watch({ path, recursive, from }, () => state.tree.entries(path, recursive)),
+        watches.watch({ path, recursive, from }, () => readForResync(state.tree, path, recursive)),
       signal,
       line: this.#line,
       ended: (ended) => this.#watches.delete(ended),

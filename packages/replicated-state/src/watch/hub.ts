@@ -176,7 +176,7 @@ export class WatchHub {
 }
 
 /** Whether a watch of `watched` sees changes of the key at `path`. */
-function isSeen(path: string, watched: string, recursive: boolean): boolean {
+export function isSeen(path: string, watched: string, recursive: boolean): boolean {
   if (path === watched) return true
   if (!recursive) return parentOf(path) === watched
   return watched === rootPath || path.startsWith(`${watched}/`)

@@ -1,6 +1,7 @@
 /** One watch's undelivered changes: its position in the feed that all watches of its path share. */
 import type { Change, ChangeBatch } from '../kv/edit.ts'
 import type { KeyList, KeyValue } from '../kv/key-table.ts'
+import type { Sliced } from '../kv/sliced.ts'
 import { Queue } from '../queue.ts'
 import type { Reader, WatchFeed } from './feed.ts'
 
@@ -22,6 +23,8 @@ export type ReadEntries = () => {
   readonly entries: readonly KeyValue[]
   /** The same keys, for a reader that goes through them incrementally. */
   readonly list?: KeyList
+  /** Finds the keys in slices. Set instead of `list` if even listing them would take long. */
+  readonly gather?: () => Sliced<readonly KeyValue[]>
 }
 
 interface WatchQueueOptions {
@@ -38,11 +41,13 @@ interface WatchQueueOptions {
   readonly onClose: () => void
 }
 
-const lists = new WeakMap<WatchBatch, KeyList>()
+type ResyncSource = Pick<ReturnType<ReadEntries>, 'list' | 'gather'>
 
-/** The keys of a resync, without building all of `entries`. Undefined if its source has no list. */
-export function keysOfResync(batch: WatchBatch): KeyList | undefined {
-  return lists.get(batch)
+const sources = new WeakMap<WatchBatch, ResyncSource>()
+
+/** The ways to the keys of a resync that do not build all of `entries` at once. */
+export function keysOfResync(batch: WatchBatch): ResyncSource {
+  return sources.get(batch) ?? {}
 }
 
 export class WatchQueue implements Reader {
@@ -83,7 +88,7 @@ export class WatchQueue implements Reader {
           return state.entries
         },
       }
-      if (state.list !== undefined) lists.set(batch, state.list)
+      sources.set(batch, state)
       return batch
     }
     const batch = this.#past.shift() ?? feed.take(this)
