@@ -1,5 +1,5 @@
 /** The members as an operator sees them, and how to name one. */
-import { decodeTags } from '../../cluster/index.ts'
+import { decodeTags } from '@quorate/cluster'
 import type { Peer } from '../../peer.ts'
 import type { Member } from '../../state/copies.ts'
 import { exitCodes, Failure } from '../failure.ts'

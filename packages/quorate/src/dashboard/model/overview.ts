@@ -1,5 +1,5 @@
 /** The view of the cluster's status and peers. */
-import { decodeTags } from '../../cluster/index.ts'
+import { decodeTags } from '@quorate/cluster'
 import type { Peer } from '../../peer.ts'
 import { realTime } from '../../real-time.ts'
 import type { Member } from '../../state/copies.ts'
