@@ -1,7 +1,11 @@
 import assert from 'node:assert/strict'
+import { tokenOf } from '@quorate/kernel'
 import { decodeBackup, encodeBackup } from '../../src/cli/backup/format.ts'
+import { restoreMarker } from '../../src/cli/backup/markers.ts'
+import { planRestore } from '../../src/cli/backup/plan.ts'
 import { lastingKeys } from '../../src/cli/backup/selection.ts'
 import { countersFor } from '../../src/cli/backup/tokens.ts'
+import type { KeyValue } from '../../src/index.ts'
 
 const header = {
   cluster: 'a',
@@ -41,6 +45,40 @@ describe('A backup', () => {
     const takeover = { header, target, nowMs: 1, aboveToken: undefined }
     assert.equal(countersFor(takeover), undefined)
     const raised = countersFor({ ...takeover, aboveToken: 2n ** 49n + 5n })
-    assert.deepEqual(raised, { epoch: 3, revision: 6, sequence: 3 })
+    assert.deepEqual(raised, { epoch: 4, revision: 0, sequence: 3 })
+  })
+
+  describe('restored to a new cluster with counted epochs', () => {
+    const target = { cluster: 'new', epoch: 1, revision: 0, sequence: 0 }
+    const nowMs = Date.UTC(2026, 0)
+    const firstLeaderToken = (epoch: number, aboveToken?: bigint) =>
+      tokenOf(
+        countersFor({ header: { ...header, epoch }, target, nowMs, aboveToken })?.epoch ?? 1,
+        1,
+      )
+
+    it("puts the leader's token above those of an automatic cluster", () => {
+      assert.ok(firstLeaderToken(nowMs - 60_000) > tokenOf(nowMs, 99))
+    })
+
+    it("puts the leader's token above the given token", () => {
+      for (const given of [tokenOf(2, 7), tokenOf(5, 7)]) {
+        assert.ok(firstLeaderToken(1, given) > given)
+      }
+    })
+  })
+
+  it('resumes an unfinished restore, but needs --replace to undo a write made since', () => {
+    const backup = { header, keys, sha256: 'sum' }
+    const key = (path: string, value: string) =>
+      ({ path, value: Buffer.from(value), isContainer: false }) as unknown as KeyValue
+    const plan = (mayReplace: boolean, ...more: readonly object[]) => {
+      const all = [key(restoreMarker, 'sum'), ...(more as KeyValue[])]
+      return planRestore(backup, { keys: all, maxStoreBytes: 2 ** 20, mayReplace })
+    }
+    assert.deepEqual(plan(false, ...keys), [])
+    assert.throws(() => plan(false, ...keys, key('/new', '1')), /such as \/new;.*--replace/)
+    assert.throws(() => plan(false, { ...keys[0], value: Buffer.from('newer') }), /--replace/)
+    assert.deepEqual(plan(true, ...keys, key('/new', '1')), ['/new'])
   })
 })

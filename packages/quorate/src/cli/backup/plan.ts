@@ -29,8 +29,18 @@ export function planRestore(backup: Backup, { keys, maxStoreBytes, mayReplace }:
   const existing = lastingKeys(keys)
   const marker = keys.find(({ path }) => path === restoreMarker)
   const isResumed = marker !== undefined && Buffer.from(marker.value).toString() === backup.sha256
-  if (existing.length > 0 && !mayReplace && !isResumed) {
-    const found = `${counted(existing.length, 'key')}, such as ${existing[0]?.path}`
+  const saved = new Map(backup.keys.map((key) => [key.path, key]))
+  const isKept = ({ path, isContainer, ttlMs }: KeyValue) => {
+    const key = saved.get(path)
+    return key !== undefined && key.isContainer === isContainer && key.ttlMs === ttlMs
+  }
+  const isRestored = (key: KeyValue) =>
+    isKept(key) && Buffer.compare(key.value, (saved.get(key.path) as SavedKey).value) === 0
+  // The application may have written since the restore was interrupted.
+  const foreign = isResumed ? existing.filter((key) => !isRestored(key)) : existing
+  if (foreign.length > 0 && !mayReplace) {
+    const noun = isResumed ? 'other key' : 'key'
+    const found = `${counted(foreign.length, noun)}, such as ${foreign[0]?.path}`
     throw refusal(`the cluster already has ${found}; to replace all keys, pass --replace`)
   }
   const ephemeral = keys.filter(({ owner, path }) => owner !== undefined && !isMarker(path))
@@ -44,11 +54,6 @@ export function planRestore(backup: Backup, { keys, maxStoreBytes, mayReplace }:
   if (bytes > maxStoreBytes) {
     const sizes = `${shownBytes(bytes)}, and the cluster's limit is ${shownBytes(maxStoreBytes)}`
     throw refusal(`the keys need ${sizes}; raise storeBytes with \`quorate reconfigure\``)
-  }
-  const saved = new Map(backup.keys.map((key) => [key.path, key]))
-  const isKept = ({ path, isContainer, ttlMs }: KeyValue) => {
-    const key = saved.get(path)
-    return key !== undefined && key.isContainer === isContainer && key.ttlMs === ttlMs
   }
   return existing
     .filter((key) => !isKept(key))

@@ -34,7 +34,14 @@ export function countersFor(takeover: Takeover): AdvanceOptions | undefined {
   }
   // The cluster keeps its kind of epoch.
   if (isClockEpoch(target.epoch)) return { epoch: Number(token >> 20n) + 1, sequence }
-  return { epoch: Number(token >> 48n) + 1, revision: Number(token % 2n ** 48n), sequence }
+  // The leader's token counts terms, which start again, so only a later epoch puts it above a token.
+  const ownEpoch = countedEpochOf(ofBackup) + (ofBackup > 0n && isClockEpoch(header.epoch) ? 1 : 0)
+  const epoch = Math.max(ownEpoch, countedEpochOf(aboveToken) + 1)
+  return { epoch, revision: Number(ofBackup % 2n ** 48n), sequence }
+}
+
+function countedEpochOf(token: bigint): number {
+  return Number(token >> 48n) + 1
 }
 
 /** A token above all that the backup's cluster may have issued, unless the target knows them. */
