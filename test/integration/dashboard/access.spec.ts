@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict'
 import { once } from 'node:events'
 import { createServer, type RequestListener } from 'node:http'
-import type { AddressInfo } from 'node:net'
-import { json } from 'node:stream/consumers'
+import { type AddressInfo, connect } from 'node:net'
+import { buffer, json } from 'node:stream/consumers'
 import { bootstrapPeers, text, uniqueCluster } from '@quorate/test-support/peers'
 import { until } from '@quorate/test-support/until'
 import type { Peer } from 'quorate'
@@ -54,6 +54,14 @@ describe('Dashboard: access', () => {
       const answer = await ask(`${server.url}?view=keys`, headers)
       assert.equal(answer.status, status, JSON.stringify(headers))
     }
+  })
+
+  it('recognizes a proxy that adds no header by its HTTP version', async () => {
+    await using server = await serveDashboard(peer)
+    const { host, hostname, port } = new URL(server.url)
+    const socket = connect(Number(port), hostname)
+    socket.write(`GET /?view=keys HTTP/1.0\r\nHost: ${host}\r\n\r\n`)
+    assert.match(String(await buffer(socket)), /^HTTP\/1\.1 403 /)
   })
 
   it('refuses a client on another address without a token, whatever its Host says', async () => {

@@ -59,10 +59,8 @@ function dispatch(peer: Peer, action: Action, options: DashboardOptions, signal:
     }
     case 'release':
       return release(peer, action.path, signal)
-    case 'transfer': {
-      const how = { signal, ...(!peer.isLeader && { forward: true }) }
-      return peer.transferLeadership(action.peer, how)
-    }
+    case 'transfer':
+      return peer.transferLeadership(action.peer, { signal })
     case 'cluster-action':
       return labelled(options.actions ?? [], action.label).run()
     case 'peer-action': {

@@ -32,12 +32,13 @@ export class Access {
   }
 
   /** Checks where a request comes from. Applies to every request. */
-  checkSource({ headers, socket }: IncomingMessage): void {
+  checkSource({ headers, httpVersion, socket }: IncomingMessage): void {
     // HTTP/2 has `:authority` in place of Host.
     const host = String(headers.host ?? headers[':authority'] ?? '').toLowerCase()
     const name = nameOf(host)
     if (this.#tokenDigest === undefined) {
-      const isProxied = proxyHeaders.some((header) => header in headers)
+      // With a bare `proxy_pass`, nginx adds none of the headers, but may use HTTP/1.0. No browser does.
+      const isProxied = httpVersion === '1.0' || proxyHeaders.some((header) => header in headers)
       if (isProxied || !isLoopback(socket.remoteAddress ?? '') || !isLoopback(name)) {
         const fix = 'set the token option to use another address or a proxy'
         throw new HttpError(403, `without a token the dashboard answers only on loopback; ${fix}`)
