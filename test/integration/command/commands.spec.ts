@@ -8,6 +8,7 @@ import {
   uniqueCluster,
 } from '@quorate/test-support/peers'
 import type { Peer } from 'quorate'
+import { ask, token } from '../dashboard/client.ts'
 import { envOf, run, start } from './run.ts'
 
 describe('The command', function () {
@@ -58,6 +59,18 @@ describe('The command', function () {
     assert.equal(peer.inspect().settings.limits.valueBytes, 99)
   })
 
+  it('lists the members and the voters, and sets their target', async () => {
+    const members: { name: string; role: string }[] = JSON.parse(
+      (await run(peer, 'members', '--json')).stdout,
+    )
+    const roles = members.filter(({ role }) => role !== 'observer').map(({ role }) => role)
+    assert.deepEqual(roles, ['leader', 'voter', 'voter'])
+    const { stdout } = await run(peer, 'voters', '7')
+    assert.equal(stdout.match(/^p\d +(leader|voter) +alive /gm)?.length, 3, stdout)
+    assert.match(stdout, /The target is 7\./)
+    assert.equal((await run(peer, 'voters', '4')).code, 2)
+  })
+
   it('says where it looked for a cluster', async () => {
     const { code, stderr } = await run(peer, 'status', '-c', 'other', '--timeout', '300ms')
     assert.equal(code, 3)
@@ -70,6 +83,16 @@ describe('The command', function () {
     assert.equal((await fetch(url)).status, 200)
     ui.child.kill('SIGTERM')
     assert.equal((await ui.done).code, 0)
+  })
+
+  it('serves the dashboard under the host names that it is given', async () => {
+    const env = { ...envOf(peer), QUORATE_UI_TOKEN: token }
+    const ui = start(env, ['ui', '--port', '0', '--allowed-hosts', 'a.example,b.example'])
+    const [url] = await ui.prints(/http:\S+/)
+    assert.equal((await ask(url, { host: 'b.example' })).status, 200)
+    assert.equal((await ask(url, { host: 'c.example' })).status, 403)
+    ui.child.kill('SIGTERM')
+    await ui.done
   })
 
   it('serves peers, and recovers the survivor only when confirmed', async () => {

@@ -1,6 +1,6 @@
 /** `ui`: serves the dashboard from an observer. */
 import { type Command, Option } from 'commander'
-import { parsePort } from '../arguments.ts'
+import { parseList, parsePort } from '../arguments.ts'
 import type { Context } from '../context.ts'
 import { whenAborted } from '../deadline.ts'
 import { examples } from '../help.ts'
@@ -10,6 +10,7 @@ interface Flags {
   readonly port: number
   readonly host: string
   readonly token?: string
+  readonly allowedHosts?: readonly string[]
 }
 
 export function addUiCommand(program: Command, context: Context): void {
@@ -29,6 +30,11 @@ export function addUiCommand(program: Command, context: Context): void {
     )
     .addOption(
       new Option('--token <token>', 'enables actions; prefer the variable').env('QUORATE_UI_TOKEN'),
+    )
+    .addOption(
+      new Option('--allowed-hosts <name,…>', 'more host names for browsers; needs a token')
+        .env('QUORATE_UI_ALLOWED_HOSTS')
+        .argParser(parseList),
     )
     .addHelpText('after', examples('quorate ui -c orders --port 8080'))
     .action((flags: Flags) => ui(context, flags))
