@@ -36,9 +36,12 @@ export function parsePort(text: string): number {
   throw new InvalidArgumentError('Use a port from 0 to 65535.')
 }
 
+/** Raising tokens cannot be undone, so a mistyped one must not take them out of a signed BIGINT. */
+const tokenLimit = 9n * 10n ** 18n
+
 export function parseToken(text: string): bigint {
-  if (/^\d{1,40}$/.test(text.trim())) return BigInt(text.trim())
-  throw new InvalidArgumentError('Use a fencing token, which is a whole number.')
+  if (/^\d{1,40}$/.test(text.trim()) && BigInt(text) < tokenLimit) return BigInt(text)
+  throw new InvalidArgumentError(`Use a fencing token, which is a whole number below ${tokenLimit}.`)
 }
 
 /** Parses a list separated by commas or spaces. A repeated flag adds to the list. */

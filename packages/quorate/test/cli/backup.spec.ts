@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict'
 import { tokenOf } from '@quorate/kernel'
+import { parseToken } from '../../src/cli/arguments.ts'
 import { decodeBackup, encodeBackup } from '../../src/cli/backup/format.ts'
 import { restoreMarker } from '../../src/cli/backup/markers.ts'
 import { planRestore } from '../../src/cli/backup/plan.ts'
@@ -66,6 +67,11 @@ describe('A backup', () => {
         assert.ok(firstLeaderToken(1, given) > given)
       }
     })
+  })
+
+  it('takes no token that would push later ones out of a signed BIGINT', () => {
+    assert.equal(parseToken(' 8999999999999999999 '), 8_999_999_999_999_999_999n)
+    assert.throws(() => parseToken('99999999999999999999999'), /below/)
   })
 
   it('resumes an unfinished restore, but needs --replace to undo a write made since', () => {
