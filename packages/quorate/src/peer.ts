@@ -108,7 +108,7 @@ export class Peer extends PeerEmitter {
       else this.#requests.onResult(notice.id, notice.result, notice.session)
     })
     this.#transfers = new Transfers((to) =>
-      this.#host.dispatch({ type: this.#isObserver ? 'ask-transfer' : 'transfer', to }),
+      this.#host.dispatch({ type: this.isLeader ? 'transfer' : 'ask-transfer', to }),
     )
     this.members = new Members(cluster.membership, this.#host.id, (metadata) => {
       if (this.#ended !== undefined) throw stoppedError()
@@ -246,19 +246,26 @@ export class Peer extends PeerEmitter {
 
   /**
    * Transfers leadership to another voter, and resolves when that voter leads. Call it on the
-   * leader, or on an observer, which asks the leader. It takes a few round trips; writes wait for one or two of them, and none fails.
+   * leader. An observer asks the leader, and so does any other peer with `forward: true`. It takes a
+   * few round trips; writes wait for one or two of them, and none fails.
    * Aborting `signal` ends the wait but not the transfer. If the new leader has a lower priority
    * than another healthy voter, it soon transfers leadership again.
    *
    * @throws QuorateError ERR_QUORATE_NOT_LEADER, which names the leader (nothing has changed);
    * ERR_QUORATE_TRANSFER_FAILED with the reason; ERR_QUORATE_STOPPED.
    */
-  async transferLeadership(to: PeerId, options: Waiting = {}): Promise<void> {
+  async transferLeadership(
+    to: PeerId,
+    options: Waiting & { readonly forward?: boolean | undefined } = {},
+  ): Promise<void> {
     if (typeof to !== 'string') throw optionError('id', to, 'the id of a voter')
-    checkOptions(options)
+    const { forward = false, ...waiting } = options ?? {}
+    if (typeof forward !== 'boolean') throw optionError('forward', forward, 'true or false')
+    checkOptions(Object.hasOwn(options ?? {}, 'forward') ? waiting : options)
     if (this.#ended !== undefined) throw stoppedError()
     const { leader } = this
-    if (this.#isObserver ? leader === undefined : !this.isLeader) throw notLeaderError(leader)
+    const mayAsk = this.#isObserver || forward
+    if (mayAsk ? leader === undefined : !this.isLeader) throw notLeaderError(leader)
     if (to !== (leader?.id ?? this.id)) await this.#transfers.transfer(to, options.signal)
   }
 

@@ -10,6 +10,17 @@ async function makeLeader(serving: Peer, { id }: Peer) {
 }
 
 describe('Dashboard: "Make leader"', () => {
+  it('works on a follower, for another voter and for itself', async () => {
+    await using cluster = await createTestCluster()
+    const leader = await cluster.leader()
+    const [serving, other] = cluster.peers.filter((one) => one !== leader) as [Peer, Peer]
+    for (const next of [other, serving]) {
+      const { status, text } = await makeLeader(serving, next)
+      assert.equal(status, 200, text)
+      assert.equal(await cluster.leader(), next)
+    }
+  })
+
   it('works on an observer', async () => {
     await using cluster = await createTestCluster()
     const leader = await cluster.leader()

@@ -60,7 +60,7 @@ function dispatch(peer: Peer, action: Action, options: DashboardOptions, signal:
     case 'release':
       return release(peer, action.path, signal)
     case 'transfer':
-      return peer.transferLeadership(action.peer, { signal })
+      return peer.transferLeadership(action.peer, { signal, forward: true })
     case 'cluster-action':
       return labelled(options.actions ?? [], action.label).run()
     case 'peer-action': {
