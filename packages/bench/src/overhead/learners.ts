@@ -11,10 +11,10 @@ import { once } from 'node:events'
 import { setTimeout as delay } from 'node:timers/promises'
 import { createPeer, type Peer, type PeerOptions } from 'quorate'
 
-const batches = 50
+const batches = 15
 const writesPerBatch = 10
 /** The pause between batches, which lets a hundred learners in one process keep up. */
-const pauseMs = 100
+const pauseMs = 400
 const value = new Uint8Array(100)
 
 const args = process.argv.slice(2)
