@@ -320,6 +320,8 @@ export class Store {
     this.log.reset(nowhere, undefined)
     this.persistence.truncated(1)
     this.#replica = new Replica(nowhere, this.limitsOf)
+    this.#sliced = undefined
+    this.#isBehind = false
     this.#commitIndex = 0
     this.#followerSnapshot = undefined
     this.#pendingSnapshot = undefined

@@ -106,10 +106,14 @@ describe('a store whose committed entries delete many keys', () => {
     steps: [deletion, { type: 'check', path: '/b', version: 1 }],
   }
 
-  function storeWith(deletedKeysPerTurn: number, last: readonly Entry[]): Store {
+  function storeWith(
+    deletedKeysPerTurn: number,
+    last: readonly Entry[],
+    outbox = new Outbox(),
+  ): Store {
     const compaction = { ...defaultCompaction, deletedKeysPerTurn }
     const options = { onNews: () => {}, restored: undefined, isDurable: false, limitsOf: undefined }
-    const store = new Store({ ...options, outbox: new Outbox(), compaction })
+    const store = new Store({ ...options, outbox, compaction })
     store.append(opening(1))
     for (let i = 1; i <= keys; i++) {
       store.append(entryOf({ type: 'create', path: `/a/${i}`, value, ephemeral: true }, i))
@@ -138,6 +142,21 @@ describe('a store whose committed entries delete many keys', () => {
       assert.equal(store.replica.tree.size, left)
     })
   }
+
+  it('forgets a paused entry when it is cleared for another cluster', () => {
+    const outbox = new Outbox()
+    const store = storeWith(100, [ending], outbox)
+    const former = store.replica.tree
+    outbox.take()
+    store.clear()
+    store.append(opening(7))
+    store.commitTo(1)
+    for (let turns = 0; turns < 100 && store.isWorking; turns++) store.work()
+    assert.deepEqual([store.appliedIndex, store.replica.sessions.of('a')?.id.number], [1, 7])
+    assert.equal(store.isWorking, false)
+    assert.ok(!outbox.take().some(({ type }) => type === 'applied'), 'no change is reported')
+    assert.equal(former.countChildren('/a'), keys)
+  })
 
   it('pauses between entries that are large only together', () => {
     const store = storeWith(
