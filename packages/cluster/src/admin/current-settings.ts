@@ -51,6 +51,8 @@ export type Verdict =
 /** How long a restarted peer whose options differ from its log waits to hear from another voter. */
 const undecidedMs = 2_000
 
+const noFeatures: readonly string[] = []
+
 export class CurrentSettings {
   /** The timing that all machines share. It changes in place, so they must not copy its values. */
   readonly timing: Timing
@@ -76,9 +78,10 @@ export class CurrentSettings {
   }
 
   view(applied: Configuration | undefined): SettingsView {
-    const features = applied && decodeSettings(applied.settings)?.features
-    // Features are only ever added.
-    if (features !== undefined && features.length !== this.#view.features.length) {
+    const features = (applied && decodeSettings(applied.settings)?.features) ?? noFeatures
+    const known = this.#view.features
+    // A cluster only adds features, but the one that replaces it may have others.
+    if (features.length !== known.length || features.some((name, i) => name !== known[i])) {
       this.#view = { ...this.#view, features }
     }
     return this.#view
