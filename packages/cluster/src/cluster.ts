@@ -155,6 +155,7 @@ export class Cluster implements Machine<ClusterInput, ClusterEffect> {
       name: options.cluster,
       mode: isAuto ? 'auto' : expect === undefined ? 'join' : 'expect',
       settings: this.#settings,
+      ownTimeoutMs: options.timing.sessionTimeoutMs,
       maxSessionTimeoutMs: () => this.settings.maxSessionTimeoutMs,
       context: this.#context,
     })

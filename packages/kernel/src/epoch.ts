@@ -10,6 +10,9 @@ const minClockEpoch = 2 ** 32
 /** The least step between two clock epochs. It leaves a billion tokens for revisions that were lost. */
 const clockEpochStep = 1_000
 
+/** The highest counted epoch whose tokens fit a signed BIGINT. */
+export const maxCountedEpoch = 2 ** 15
+
 export function isClockEpoch(epoch: number): boolean {
   return epoch >= minClockEpoch
 }
@@ -22,6 +25,11 @@ export function nextEpoch(epoch: number): number {
 /** The clock epoch that begins at `wallMs`. It exceeds `latest` even if that clock is behind. */
 export function clockEpoch(wallMs: number, latest: number): number {
   return Math.max(Math.floor(wallMs), minClockEpoch, latest + clockEpochStep)
+}
+
+/** The clock epoch whose tokens begin where this epoch's do. `advance` can take a counted one far. */
+export function asClockEpoch(epoch: number): number {
+  return Number(tokenOf(epoch, 0) >> 20n)
 }
 
 /**

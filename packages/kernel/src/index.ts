@@ -16,7 +16,14 @@
  * @packageDocumentation
  */
 
-export { clockEpoch, isClockEpoch, nextEpoch, tokenOf } from './epoch.ts'
+export {
+  asClockEpoch,
+  clockEpoch,
+  isClockEpoch,
+  maxCountedEpoch,
+  nextEpoch,
+  tokenOf,
+} from './epoch.ts'
 export { assert, InvariantError, QuorateError, unreachable } from './errors.ts'
 export {
   type Address,

@@ -78,6 +78,48 @@ onEachThread("bootstrap 'auto' with discovery.resolve", function (worker) {
     }
   })
 
+  it('a longer session timeout does not let a delisted replica outlast a new bootstrap', async () => {
+    // Each reading names only the latest replica, so the two never meet.
+    let fails = false
+    let readings = 0
+    const old = await start(() => {
+      if (fails) throw new Error('unreachable')
+      readings++
+      return everyone().slice(0, 1)
+    })
+    await within('ready', old.ready())
+    await old.reconfigure({ timing: { sessionTimeoutMs: 12_000 } })
+    readings = 0
+    await until('readings under the new timeout', () => readings >= 2)
+    const lost = await lock(old, 'job').acquire()
+    fails = true
+    const fresh = await start(() => everyone().slice(1))
+    const held = await within('the lock', lock(fresh, 'job').acquire())
+    assert.deepEqual([lost.isHeld, held.isHeld], [false, true])
+  })
+
+  it('a replica keeps its lock when the session timeout is raised', async () => {
+    let readings = 0
+    const first = await start(() => everyone())
+    await within('ready', first.ready())
+    const longer = { sessionTimeoutMs: 10_000 }
+    const list = () => {
+      readings++
+      return everyone()
+    }
+    // One replica has the old options, and one already has the new.
+    const second = await start(list, { timing: longer })
+    await within('ready', second.ready())
+    const held = await Promise.all(peers.map((peer) => lock(peer, peer.id).acquire()))
+    await first.reconfigure({ timing: longer })
+    readings = 0
+    await until('readings under the new timeout', () => readings >= 2)
+    assert.deepEqual(
+      held.map(({ isHeld }) => isHeld),
+      [true, true],
+    )
+  })
+
   it('a replica that is not listed says so, and starts nothing', async () => {
     const peer = await start(() => [])
     await assert.rejects(peer.ready({ signal: AbortSignal.timeout(2_500) }))

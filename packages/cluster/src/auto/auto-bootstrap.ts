@@ -8,6 +8,7 @@
  */
 import {
   type Address,
+  asClockEpoch,
   clockEpoch,
   earliest,
   type Instant,
@@ -51,6 +52,8 @@ export interface AutoBootstrapOptions {
   readonly timing: Timing
   /** The settings of a cluster that this peer bootstraps. */
   readonly settings: Uint8Array
+  /** The session timeout in this peer's options, which the cluster's may differ from. */
+  readonly ownTimeoutMs: number
   readonly maxSessionTimeoutMs: () => number
   readonly context: StepContext
   readonly membership: Pick<Membership, 'members' | 'get'>
@@ -93,7 +96,12 @@ export class AutoBootstrap {
     const { ports, mode, timing, context } = options
     const { list, address } = ports
     if (mode === 'auto' && list !== undefined) {
-      this.#listing = new Listing({ kind: list.kind, lagMs: list.lagMs, address, timing })
+      const { kind, lagMs } = list
+      const timeouts = {
+        ownTimeoutMs: options.ownTimeoutMs,
+        maxTimeoutMs: options.maxSessionTimeoutMs,
+      }
+      this.#listing = new Listing({ kind, lagMs, address, timing, ...timeouts })
     }
     this.#permit = new Permit(context)
     this.#census = new Census({
@@ -408,7 +416,11 @@ export class AutoBootstrap {
 
   #startCluster(listing: Listing): void {
     const { ports, state, context } = this.#options
-    const epoch = clockEpoch(listing.wallMs(this.#now), this.#sightings.latest?.epoch ?? 0)
+    const latest = Math.max(
+      this.#sightings.latest?.epoch ?? 0,
+      asClockEpoch(this.#cluster?.epoch ?? 1),
+    )
+    const epoch = clockEpoch(listing.wallMs(this.#now), latest)
     const digits = () => integerBelow(ports.random, 65_536).toString(16).padStart(4, '0')
     const foundingId = Array.from({ length: 8 }, digits).join('')
     // The feature keeps out earlier releases, which would compute other tokens from this epoch.

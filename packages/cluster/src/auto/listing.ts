@@ -5,6 +5,9 @@
  * A reading of an external list is a lease. A replica that was delisted at time d sees its address
  * until d + lag at the latest, and so holds nothing after d + lag + the lease. The others therefore
  * act on a list only after it has been unchanged for that long.
+ *
+ * The others may never have seen a reconfiguration, and share only the options with this replica. So
+ * the lease is never longer than the options say, and the wait never shorter.
  */
 import {
   type Address,
@@ -23,7 +26,12 @@ const never = Number.NEGATIVE_INFINITY
 
 export interface ListingOptions extends Pick<ReplicaList, 'kind' | 'lagMs'> {
   readonly address: Address
+  /** The cluster's timing. It changes in place. */
   readonly timing: Timing
+  /** The session timeout in this replica's options. */
+  readonly ownTimeoutMs: number
+  /** The longest session timeout under which the cluster's grants may still be running. */
+  readonly maxTimeoutMs: () => number
 }
 
 export class Listing {
@@ -32,7 +40,8 @@ export class Listing {
   #readAt: Instant = never
   #askedAt: Instant = never
   #unchangedSince: Instant = never
-  #confirmedUntil: Instant = never
+  /** When the latest reading that showed this replica began. */
+  #confirmedAt: Instant = never
   #resumedAt: Instant = never
   #wallOffsetMs = 0
   #hasShrunk = false
@@ -60,7 +69,10 @@ export class Listing {
 
   /** Until when this replica counts as listed. An exact list never drops a live replica. */
   get confirmedUntil(): Instant {
-    return this.#confirmedUntil
+    if (this.#confirmedAt === never) return never
+    if (this.#isExact) return Number.POSITIVE_INFINITY
+    const { maxTimeoutMs, timing } = this.#options
+    return this.#confirmedAt + safeShareMs(this.#leaseMs(maxTimeoutMs()), timing.driftBound)
   }
 
   /** Whether an address has ever left the list. Its replica may have been in a cluster. */
@@ -72,6 +84,10 @@ export class Listing {
     return this.#options.kind !== 'external'
   }
 
+  #leaseMs(timeoutMs: number): number {
+    return leaseShare * Math.min(timeoutMs, this.#options.ownTimeoutMs)
+  }
+
   wallMs(now: Instant): number {
     return now + this.#wallOffsetMs
   }
@@ -80,16 +96,17 @@ export class Listing {
   settlesAt(timeoutMs: number): Instant {
     if (this.#isExact) return never
     if (this.#readAt < this.#unchangedSince + this.lagMs) return Number.POSITIVE_INFINITY
-    const { driftBound } = this.#options.timing
-    return this.#unchangedSince + this.lagMs * (1 + driftBound) + leaseShare * timeoutMs
+    const { timing, ownTimeoutMs } = this.#options
+    const leaseMs = leaseShare * Math.max(timeoutMs, ownTimeoutMs)
+    return this.#unchangedSince + this.lagMs * (1 + timing.driftBound) + leaseMs
   }
 
   /** When the next reading is due. An exact list is read again only while a cluster is being sought. */
   dueAt(isSeeking: boolean): Instant | undefined {
     const { timing } = this.#options
     if (!this.#isExact)
-      return this.#askedAt + (leaseShare * timing.sessionTimeoutMs) / readingsPerLease
-    const isNeeded = isSeeking || this.#confirmedUntil === never
+      return this.#askedAt + this.#leaseMs(timing.sessionTimeoutMs) / readingsPerLease
+    const isNeeded = isSeeking || this.#confirmedAt === never
     return isNeeded ? this.#askedAt + timing.probeIntervalMs : undefined
   }
 
@@ -100,26 +117,22 @@ export class Listing {
   onReading({ startedAt, addresses, wallMs }: ListReading, now: Instant): void {
     // Readings may overlap, and one that began before a suspension is older than it looks.
     if (startedAt < this.#readAt || startedAt < this.#resumedAt) return
-    const { address, timing } = this.#options
-    const leaseMs = leaseShare * timing.sessionTimeoutMs
+    const { address, maxTimeoutMs } = this.#options
     const listed = new Set(addresses)
     const hasLost = [...this.#addresses].some((known) => !listed.has(known))
     // The list may have changed and changed back during a long gap.
-    const hasGap = startedAt - this.#readAt > leaseMs
+    const hasGap = startedAt - this.#readAt > this.#leaseMs(maxTimeoutMs())
     if (hasLost || hasGap || listed.size !== this.#addresses.size) this.#unchangedSince = now
     this.#hasShrunk ||= hasLost
     this.#addresses = listed
     this.#readAt = startedAt
     this.#wallOffsetMs = wallMs - now
-    if (!listed.has(address)) return
-    this.#confirmedUntil = this.#isExact
-      ? Number.POSITIVE_INFINITY
-      : startedAt + safeShareMs(leaseMs, timing.driftBound)
+    if (listed.has(address)) this.#confirmedAt = startedAt
   }
 
   /** Handles a system suspension in which the clock missed `lostMs`. */
   resumed(lostMs: number, now: Instant): void {
-    this.#confirmedUntil -= lostMs
+    this.#confirmedAt -= lostMs
     this.#readAt -= lostMs
     this.#askedAt = never
     this.#resumedAt = now

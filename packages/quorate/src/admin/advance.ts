@@ -1,5 +1,5 @@
 /** Raises the counters from which fencing tokens and sequential keys are made. */
-import { isClockEpoch, type PeerId, QuorateError } from '@quorate/kernel'
+import { isClockEpoch, maxCountedEpoch, type PeerId, QuorateError } from '@quorate/kernel'
 import { maxCounters } from '@quorate/replicated-state'
 import { isWhole, requireFields, requireRule } from '../options/rules.ts'
 import { checkOptions, type Waiting } from '../state/operation-arguments.ts'
@@ -30,9 +30,11 @@ export async function advance(ports: AdvancePorts, options: AdvanceOptions): Pro
     requireRule(name, value, isWhole(value, 0, max), `a whole number from 0 to ${max}`)
   }
   await ports.state.sync({ signal })
-  // Peers infer from the kind of epoch how the cluster recovers.
-  const keepsKind = !isClockEpoch(epoch) || isClockEpoch(ports.state.cursor.epoch)
-  requireRule('epoch', epoch, keepsKind, "below 2^32, unless the cluster uses bootstrap: 'auto'")
+  // A higher counted epoch overflows a BIGINT, and at 2^32 a recovery would make it a clock epoch,
+  // whose tokens are far lower.
+  const fits = epoch <= maxCountedEpoch || isClockEpoch(ports.state.cursor.epoch)
+  const rule = `at most ${maxCountedEpoch}, unless the cluster was started by bootstrap: 'auto'`
+  requireRule('epoch', epoch, fits, rule)
   const peers = await ports.admin.changeSettings({ feature: 'advance', counters }, signal)
   if (peers.length === 0) return
   const text = `cannot raise the fencing tokens while these peers run an earlier release: ${peers.map(ports.nameOf).join(', ')}; upgrade them first`

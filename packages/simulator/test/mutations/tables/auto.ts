@@ -16,8 +16,8 @@ export const autoMutations: readonly Mutation[] = [
     edits: [
       {
         file: 'cluster/src/auto/listing.ts',
-        find: ': startedAt + safeShareMs(leaseMs, timing.driftBound)',
-        replace: ': Number.POSITIVE_INFINITY',
+        find: 'if (this.#isExact) return Number.POSITIVE_INFINITY',
+        replace: 'return Number.POSITIVE_INFINITY',
       },
     ],
     seeds: [1],
