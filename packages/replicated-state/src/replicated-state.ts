@@ -435,6 +435,7 @@ export class ReplicatedState implements Machine<StateInput, StateEffect> {
     this.#formerTree = this.tree
     this.#session.giveUp()
     this.#client.abandon()
+    this.#voterCountRequests.abandon()
     this.#store.clear()
     this.#settledIndex = 0
     this.#emittedConfiguration = undefined

@@ -45,6 +45,14 @@ export class VoterCountRequests {
     this.#voterCountRequests.delete(id)
   }
 
+  /** Keeps the requests for the next cluster, whose log indexes start again. */
+  abandon(): void {
+    this.#known = 0
+    for (const [id, { seats }] of this.#voterCountRequests) {
+      this.#voterCountRequests.set(id, { seats, above: 0 })
+    }
+  }
+
   onApplied(applied: Applied | undefined): void {
     if (applied === undefined || applied.index === this.#known) return
     this.#known = applied.index
