@@ -1,0 +1,69 @@
+/** Raising the counters behind fencing tokens and sequential keys. */
+import assert from 'node:assert/strict'
+import { mkdtempSync, rmSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { onEachThread } from '@quorate/test-support/each-thread'
+import { createPeer, stopAll, uniqueCluster } from '@quorate/test-support/peers'
+import { until, within } from '@quorate/test-support/until'
+import { type Peer, type PeerOptions, tokenOf } from 'quorate'
+import { lock } from 'quorate/recipes'
+
+onEachThread('peer.advance', function (worker) {
+  this.timeout(60_000)
+  let cluster: string
+  let directory: string
+  let peers: Peer[]
+
+  beforeEach(() => {
+    cluster = uniqueCluster('advance')
+    directory = mkdtempSync(join(tmpdir(), 'quorate-advance-'))
+    peers = []
+  })
+  afterEach(async () => {
+    await stopAll(peers)
+    rmSync(directory, { recursive: true, force: true })
+  })
+
+  async function start(options: Partial<PeerOptions>): Promise<Peer> {
+    const peer = await createPeer({ cluster, worker, ...options })
+    peers.push(peer)
+    await within('ready', peer.ready(), 20_000)
+    return peer
+  }
+
+  async function tokenAt(peer: Peer): Promise<bigint> {
+    await using held = await within('the lock', lock(peer, 'job').acquire())
+    return held.fencingToken
+  }
+
+  it('keeps a held lock, and raises the tokens of its waiter and after a restart', async () => {
+    const options = { bootstrap: { expect: 1 }, storage: { directory } }
+    const first = await start(options)
+    const observer = await start({ voter: false, discovery: { seeds: [first.address] } })
+    const led = await until('a leader', () => first.leadership?.fencingToken)
+    const held = await lock(first, 'job').acquire()
+    const waiting = tokenAt(observer)
+    await observer.advance({ epoch: 3, revision: 1_000 })
+    assert.equal(held.isHeld, true)
+    await held.release()
+    assert.ok((await waiting) > tokenOf(3, 0))
+    const last = await tokenAt(first)
+    assert.ok(last > tokenOf(3, 1_000))
+    const raised = await until('a leader', () => first.leadership?.fencingToken)
+    assert.ok(raised > led)
+    await observer.stop()
+    await first.stop()
+    const again = await start(options)
+    assert.ok((await tokenAt(again)) > last)
+    assert.ok((await until('a leader', () => again.leadership?.fencingToken)) > raised)
+  })
+
+  it('refuses an epoch whose tokens would not fit a BIGINT', async () => {
+    const peer = await start({ bootstrap: { expect: 1 } })
+    await assert.rejects(peer.advance({ epoch: 2 ** 32 - 1 }), {
+      code: 'ERR_QUORATE_OPTION',
+      message: /at most 32768/,
+    })
+  })
+})
