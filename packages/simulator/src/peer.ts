@@ -168,6 +168,7 @@ export class SimulatedPeer {
           keptEntries: plan.keepEntries,
           keptBytes: 16 * 1_024 * 1_024,
           keysPerTurn: plan.keysPerTurn,
+          ...(plan.auto?.faults.includes('many-keys') && { deletedKeysPerTurn: 1 }),
           partBytes: plan.partBytes,
           retoldEntries: plan.retoldEntries,
         },

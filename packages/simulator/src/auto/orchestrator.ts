@@ -8,20 +8,30 @@ import type { Simulation } from '../simulation.ts'
 import { addressOf } from '../world/links.ts'
 import type { SimulatedList } from '../world/replica-list.ts'
 import type { AutoFaultKind, AutoPlan } from './plan.ts'
+import { Requests, requestKinds } from './requests.ts'
 
 const maxReplicas = 7
 
 /** The faults that make sense for each kind of list. Voters with disks must keep a majority. */
 const possible: Record<AutoPlan['kind'] | 'durable', readonly AutoFaultKind[] | undefined> = {
   external: undefined,
-  host: ['scale-up', 'scale-down', 'restart', 'lose-hosts', 'replace-all', 'pause'],
-  fixed: ['restart', 'pause', 'suspend', 'partition'],
-  durable: ['scale-up', 'restart', 'pause', 'suspend', 'partition', 'list-outage'],
+  host: [
+    'scale-up',
+    'scale-down',
+    'restart',
+    'lose-hosts',
+    'replace-all',
+    'pause',
+    ...requestKinds,
+  ],
+  fixed: ['restart', 'pause', 'suspend', 'partition', ...requestKinds],
+  durable: ['scale-up', 'restart', 'pause', 'suspend', 'partition', 'list-outage', ...requestKinds],
 }
 
 export class Orchestrator {
   /** The replicas that should be running. */
   readonly replicas = new Set<SimulatedPeer>()
+  readonly requests: Requests
   readonly #simulation: Simulation
   readonly #list: SimulatedList
   readonly #plan: AutoPlan
@@ -33,6 +43,7 @@ export class Orchestrator {
     this.#simulation = simulation
     this.#list = list
     this.#plan = plan
+    this.requests = new Requests(simulation, plan)
   }
 
   start(): void {
@@ -112,6 +123,8 @@ export class Orchestrator {
           this.#for(12_000, () => this.#list.outages.delete(machine))
         }
         return
+      default:
+        for (const { run } of some.slice(0, 1)) if (run !== undefined) this.requests.send(kind, run)
     }
   }
 

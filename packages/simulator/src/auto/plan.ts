@@ -12,6 +12,9 @@ export const autoFaultKinds = [
   'partition',
   'delist',
   'list-outage',
+  'reconfigure',
+  'advance',
+  'many-keys',
 ] as const
 export type AutoFaultKind = (typeof autoFaultKinds)[number]
 

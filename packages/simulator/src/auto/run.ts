@@ -14,7 +14,7 @@ const meetingMs = 4_000
 /** Returns the number of operations. */
 export function runAuto(simulation: Simulation, plan: AutoPlan): number {
   const { world } = simulation
-  const { safetyMs, timing, store } = simulation.plan
+  const { safetyMs, store } = simulation.plan
   const list = new SimulatedList(world, plan)
   const holders = new Holders(simulation)
   const epochs = new Epochs(simulation, list)
@@ -28,7 +28,7 @@ export function runAuto(simulation: Simulation, plan: AutoPlan): number {
   world.runUntil(2 * safetyMs)
   orchestrator.stop()
   // The list is right once every reading shows its last change.
-  const healsMs = (plan.kind === 'host' ? 2 : 4) * timing.sessionTimeoutMs
+  const healsMs = (plan.kind === 'host' ? 2 : 4) * orchestrator.requests.maxTimeoutMs
   const lagMs = plan.kind === 'external' ? plan.lagMs : 0
   healing.expectWithin(lagMs + healsMs, orchestrator.replicas)
   if (

@@ -24,7 +24,8 @@ export class Healing implements Observer {
   readonly onStart = (run: ProcessRun): void => this.#writeSoon(run)
 
   readonly onNotice = (run: ProcessRun, notice: ClusterNotice): void => {
-    if (notice.type !== 'result') return
+    // The orchestrator's own operations have negative ids.
+    if (notice.type !== 'result' || notice.id < 0) return
     if (notice.result.ok) this.#wroteAt.set(run, this.#simulation.world.now)
     this.#writeSoon(run)
   }

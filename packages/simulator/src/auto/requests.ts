@@ -1,0 +1,55 @@
+/** What applications ask of automatic replicas, so that it meets their recoveries. */
+import type { ClusterCommand } from '@quorate/cluster'
+import { defaultLimits } from '@quorate/replicated-state'
+import type { ProcessRun } from '../process-run.ts'
+import type { Simulation } from '../simulation.ts'
+import type { AutoPlan } from './plan.ts'
+
+export const requestKinds = ['reconfigure', 'advance', 'many-keys'] as const
+type RequestKind = (typeof requestKinds)[number]
+
+/** Their session's end takes about a second, at one key per turn. */
+const ephemeralKeys = 300
+
+export class Requests {
+  /** The longest session timeout that was asked for. */
+  maxTimeoutMs: number
+  readonly #simulation: Simulation
+  readonly #plan: AutoPlan
+  #lastId = 0
+
+  constructor(simulation: Simulation, plan: AutoPlan) {
+    this.#simulation = simulation
+    this.#plan = plan
+    this.maxTimeoutMs = simulation.plan.timing.sessionTimeoutMs
+  }
+
+  send(kind: RequestKind, run: ProcessRun): void {
+    // In a small store, these keys would leave no space for a new replica's writes.
+    if (kind === 'many-keys' && this.#simulation.plan.storeBytes < defaultLimits.storeBytes) return
+    run.process.arrive('stream', () => run.host.dispatch(this.#command(kind, run)))
+  }
+
+  #command(kind: RequestKind, { host: { cluster } }: ProcessRun): ClusterCommand {
+    const { world, plan } = this.#simulation
+    if (kind === 'many-keys') {
+      const create = { type: 'create', value: Uint8Array.of(), ephemeral: true } as const
+      const operations = Array.from({ length: ephemeralKeys }, () => ({
+        id: --this.#lastId,
+        operation: { ...create, path: `/many/${-this.#lastId}` },
+      }))
+      return { type: 'operate', operations }
+    }
+    if (kind === 'advance') {
+      const { epoch, revision } = cluster.watches.cursor
+      const counters = { epoch: epoch + 1, revision: revision + 1_000, sequence: 0 }
+      return { type: 'change-settings', id: 1, change: { feature: kind, counters } }
+    }
+    // A replica that missed an increase cannot know how long an observer's session lasts.
+    const factor = world.pick(this.#plan.hasObserver ? [0.7, 1] : [0.7, 1, 3])
+    const sessionTimeoutMs = Math.round(factor * plan.timing.sessionTimeoutMs)
+    this.maxTimeoutMs = Math.max(this.maxTimeoutMs, sessionTimeoutMs)
+    const timing = { ...plan.timing, sessionTimeoutMs }
+    return { type: 'change-settings', id: 2, change: { feature: kind, timing } }
+  }
+}
