@@ -8,6 +8,7 @@
  */
 import {
   type Address,
+  asClockEpoch,
   clockEpoch,
   earliest,
   type Instant,
@@ -32,6 +33,7 @@ import { Census, type Finding } from './census.ts'
 import { Claim } from './claim.ts'
 import { Listing } from './listing.ts'
 import { Permit } from './permit.ts'
+import { Promises } from './promises.ts'
 import { Sightings } from './sightings.ts'
 import {
   type ClusterName,
@@ -51,6 +53,8 @@ export interface AutoBootstrapOptions {
   readonly timing: Timing
   /** The settings of a cluster that this peer bootstraps. */
   readonly settings: Uint8Array
+  /** The session timeout in this peer's options, which the cluster's may differ from. */
+  readonly ownTimeoutMs: number
   readonly maxSessionTimeoutMs: () => number
   readonly context: StepContext
   readonly membership: Pick<Membership, 'members' | 'get'>
@@ -73,12 +77,12 @@ export class AutoBootstrap {
   readonly #listing: Listing | undefined
   readonly #census: Census
   readonly #permit: Permit
+  readonly #promises = new Promises()
   readonly #sightings = new Sightings()
   #cluster: ClusterName | undefined
   #origin: ReplicaStatus['origin']
   #replaced: ReplacedNotice | undefined
   #claim: Claim | undefined
-  #promisedUntil: Instant = never
   /** A better replica is polling, so this one need not. */
   #deferredUntil: Instant = never
   #startedAt: Instant | undefined
@@ -93,7 +97,12 @@ export class AutoBootstrap {
     const { ports, mode, timing, context } = options
     const { list, address } = ports
     if (mode === 'auto' && list !== undefined) {
-      this.#listing = new Listing({ kind: list.kind, lagMs: list.lagMs, address, timing })
+      const { kind, lagMs } = list
+      const timeouts = {
+        ownTimeoutMs: options.ownTimeoutMs,
+        maxTimeoutMs: options.maxSessionTimeoutMs,
+      }
+      this.#listing = new Listing({ kind, lagMs, address, timing, ...timeouts })
     }
     this.#permit = new Permit(context)
     this.#census = new Census({
@@ -127,7 +136,7 @@ export class AutoBootstrap {
       newer: this.#isSuperseded ? this.#sightings.latest : undefined,
       isPinned: this.#isPinned,
       hasLog: this.#cluster !== undefined,
-      isRecovering: this.#claim !== undefined || this.#now < this.#promisedUntil,
+      isRecovering: this.#claim !== undefined || this.#now < this.#promises.until,
       silent: this.#silent,
     })
   }
@@ -166,6 +175,7 @@ export class AutoBootstrap {
   onConfiguration(configuration: Configuration): void {
     this.#cluster = { id: configuration.foundingId, epoch: epochOf(configuration) }
     this.#sightings.onCluster(this.#cluster)
+    this.#promises.release(this.#cluster, configuration.voters)
     this.#sightings.onVoters(configuration.voters, (peer) => this.#options.membership.get(peer))
     this.#updatePermit()
   }
@@ -211,7 +221,7 @@ export class AutoBootstrap {
     if (isSeeking) this.#seek(listing)
     else this.#rest()
     if (listing !== undefined) this.#readIfDue(listing, isSeeking)
-    this.#wakeAt(this.#census.deadline, this.#promisedUntil, this.holdsUntil)
+    this.#wakeAt(this.#census.deadline, this.#promises.until, this.holdsUntil)
     this.#updatePermit()
   }
 
@@ -257,7 +267,7 @@ export class AutoBootstrap {
 
   #updatePermit(): void {
     const now = this.#now
-    const isIdle = this.#claim !== undefined || now < this.#promisedUntil
+    const isIdle = this.#claim !== undefined || now < this.#promises.until
     const mayHold = now < this.holdsUntil && !isIdle && !this.#isSuperseded
     if (mayHold === this.#permit.mayHold) return
     if (!mayHold) {
@@ -275,7 +285,7 @@ export class AutoBootstrap {
     if (yields) this.#deferredUntil = this.#now + this.#census.promiseMs
     if (promises) {
       this.#claim = undefined
-      this.#promisedUntil = Math.max(this.#promisedUntil, this.#now + poll.promiseMs)
+      this.#promises.give(poll.status, this.#now, poll.promiseMs)
     }
     this.#updatePermit()
     const promiseMs = promises ? poll.promiseMs : 0
@@ -299,7 +309,7 @@ export class AutoBootstrap {
     const now = this.#now
     const since = this.#leaderlessSince
     if (since === undefined || this.#isStopping) return false
-    if (now >= this.holdsUntil || now < this.#promisedUntil) return false
+    if (now >= this.holdsUntil || now < this.#promises.until) return false
     if (this.#cluster === undefined || this.#permit.needsProof || !this.mayHold) return true
     if (this.#isPinned) return false
     const at = since + leaderlessTimeouts * this.#options.timing.stickinessMs
@@ -408,7 +418,11 @@ export class AutoBootstrap {
 
   #startCluster(listing: Listing): void {
     const { ports, state, context } = this.#options
-    const epoch = clockEpoch(listing.wallMs(this.#now), this.#sightings.latest?.epoch ?? 0)
+    const latest = Math.max(
+      this.#sightings.latest?.epoch ?? 0,
+      asClockEpoch(this.#cluster?.epoch ?? 1),
+    )
+    const epoch = clockEpoch(listing.wallMs(this.#now), latest)
     const digits = () => integerBelow(ports.random, 65_536).toString(16).padStart(4, '0')
     const foundingId = Array.from({ length: 8 }, digits).join('')
     // The feature keeps out earlier releases, which would compute other tokens from this epoch.

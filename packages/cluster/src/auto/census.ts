@@ -22,6 +22,8 @@ interface Target {
   /** How many polls were sent since the last answer. */
   unanswered: number
   probedAt: Instant | undefined
+  /** The earliest time of the next probe. Probing a busy replica costs it a handshake. */
+  probeAt: Instant
 }
 
 export interface CensusOptions {
@@ -31,7 +33,7 @@ export interface CensusOptions {
 }
 
 /** How often a finding is renewed within the time that it stays valid. */
-const renewals = 4
+const renewals = 8
 
 export class Census {
   readonly #options: CensusOptions
@@ -47,10 +49,13 @@ export class Census {
     return this.#deadline
   }
 
-  /** How long a replica promises to stay idle after a poll. */
+  /**
+   * How long a replica promises to stay idle after a poll. A replica whose event loop stalls for longer
+   * makes a claim start over.
+   */
   get promiseMs(): number {
     const { sessionTimeoutMs, probeTimeoutMs } = this.#options.timing
-    return Math.max(sessionTimeoutMs / 4, renewals * probeTimeoutMs)
+    return Math.max(sessionTimeoutMs / 2, renewals * probeTimeoutMs)
   }
 
   /** Discards all findings, and whatever is still under way. */
@@ -77,10 +82,12 @@ export class Census {
       this.#targets.set(address, target)
       if (now >= target.pollAt) {
         poll(address, now)
-        target.pollAt = now + timing.probeTimeoutMs
+        const pauseMs = (1 + target.unanswered) * timing.probeTimeoutMs
+        target.pollAt = now + Math.min(pauseMs, this.promiseMs / renewals)
         // A running replica answers the first poll, so it needs no probe.
-        if (target.unanswered++ > 0 && target.probedAt === undefined) {
+        if (target.unanswered++ > 0 && target.probedAt === undefined && now >= target.probeAt) {
           target.probedAt = now
+          target.probeAt = now + this.promiseMs
           probe({ type: 'probe', address, connectTimeoutMs: this.promiseMs })
         }
       }
@@ -103,7 +110,9 @@ export class Census {
     if (target?.probedAt === undefined) return
     const askedAt = target.probedAt
     target.probedAt = undefined
-    if (isRefused) this.#record(target, { address, askedAt, status: undefined, hasPromised: false })
+    if (!isRefused) return
+    target.probeAt = askedAt
+    this.#record(target, { address, askedAt, status: undefined, hasPromised: false })
   }
 
   /** The findings that were asked for after `oldest`, and the addresses that have none. */
@@ -127,5 +136,5 @@ export class Census {
 }
 
 function unexamined(now: Instant): Target {
-  return { finding: undefined, pollAt: now, unanswered: 0, probedAt: undefined }
+  return { finding: undefined, pollAt: now, unanswered: 0, probedAt: undefined, probeAt: now }
 }
