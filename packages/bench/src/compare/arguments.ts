@@ -18,6 +18,9 @@ export type Group = (typeof groups)[number]
 const systemNames = ['quorate', 'ZooKeeper', 'etcd'] as const
 export type SystemName = (typeof systemNames)[number]
 
+/** The columns of the documentation's tables. `--headline` measures no other system. */
+export const headlineSystems: readonly SystemName[] = ['quorate', 'ZooKeeper', 'etcd']
+
 export interface Arguments {
   readonly mode: 'compare' | 'growth' | 'profile'
   readonly isQuick: boolean
@@ -64,6 +67,9 @@ export function readArguments(args: readonly string[]): Arguments {
     throw new Error(
       '--write saves only a full comparison; combine it only with --headline or --repetitions',
     )
+  }
+  if (isHeadline) {
+    for (const name of systems) if (!headlineSystems.includes(name)) systems.delete(name)
   }
   return { mode, isQuick, isHeadline, shouldWrite, repetitions, rows, systems }
 }

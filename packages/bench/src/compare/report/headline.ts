@@ -1,5 +1,5 @@
 /** The figures that the documentation shows, their targets, and their tables. */
-import type { SystemName } from '../arguments.ts'
+import { headlineSystems } from '../arguments.ts'
 import { type Measured, median, ratio, written } from './table.ts'
 
 export interface Headline {
@@ -75,8 +75,6 @@ export const readmeHeadlines: readonly Headline[] = [
   { label: idleMemory, title: 'Idle memory per process' },
 ]
 
-const systems: readonly SystemName[] = ['quorate', 'ZooKeeper', 'etcd']
-
 export function isHeadline({ label }: { readonly label: string }): boolean {
   return headlines.some((headline) => headline.label === label)
 }
@@ -107,7 +105,7 @@ export function readmeCells({ title, measured }: HeadlineResult): string[] {
 }
 
 function mediansOf({ figure, samples }: Measured): string[] {
-  return systems.map((system) => {
+  return headlineSystems.map((system) => {
     const own = samples[system] ?? []
     return own.length === 0 ? '–' : written(median(own), figure.unit)
   })
