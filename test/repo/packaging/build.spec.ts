@@ -111,7 +111,7 @@ describe('The built packages', function () {
     const licences = (name: string) =>
       readFileSync(join(directory, 'node_modules', name, 'THIRD-PARTY-LICENSES'), 'utf8')
     const text = licences('@quorate/runtime')
-    for (const library of ['libp2p', '@chainsafe/libp2p-noise', '@noble/curves', 'multicast-dns']) {
+    for (const library of ['libp2p', '@chainsafe/libp2p-noise', '@noble/hashes', 'multicast-dns']) {
       assert.match(text, new RegExp(`^${library} \\d+\\.\\d+\\.\\d+ \\(.+\\)$`, 'm'))
     }
     assert.match(text, /Copyright \(c\) 2015 Mathias Buus/)
@@ -129,6 +129,12 @@ describe('The built packages', function () {
       const text = readFileSync(new URL(url), 'utf8')
       assert.equal(text.length, Buffer.byteLength(text), url)
     }
+  })
+
+  it('run a peer without collation tables, `node:cluster` or the standard input', async () => {
+    const program = join(directory, 'frugal.js')
+    writeFileSync(program, frugalApplication)
+    assert.equal((await run(process.execPath, [program])).stdout, '[]\n')
   })
 
   for (const { major, node } of nodes) {
@@ -265,6 +271,24 @@ registerHooks({
 })
 await import('quorate')
 console.log(JSON.stringify(files))
+`
+
+/** Prints the costly features that two linked peers have used. */
+const frugalApplication = `
+const used = new Set()
+String.prototype.localeCompare = () => used.add('localeCompare') && 0
+Object.defineProperty(process, 'stdin', { get: () => void used.add('stdin') })
+const { createPeer } = await import('quorate')
+const peers = []
+while (peers.length < 2) {
+  const discovery = { lan: false, seeds: peers.map(({ address }) => address) }
+  const listen = { host: '127.0.0.1', port: 0 }
+  peers.push(await createPeer({ cluster: 'frugal', listen, discovery, bootstrap: { expect: 2 } }))
+}
+await Promise.all(peers.map((peer) => peer.ready()))
+await Promise.all(peers.map((peer) => peer.stop()))
+if (process.moduleLoadList.includes('NativeModule cluster')) used.add('cluster')
+console.log(JSON.stringify([...used]))
 `
 
 const application = `

@@ -12,12 +12,7 @@ import { isBuiltin } from 'node:module'
 import { dirname, join, relative, sep } from 'node:path'
 import { build, type Metafile, type Plugin } from 'esbuild'
 import { embeddedPage } from './embedded-page.ts'
-
-/**
- * Modules that a library imports but never calls. Noise uses Node's hashes, yet every process would
- * compile this WebAssembly at startup and hold more than a megabyte for it.
- */
-const neverCalled = { '@chainsafe/as-sha256': join(import.meta.dirname, 'never-called.ts') }
+import { editedLibraries, neverCalled } from './trimmed-libraries.ts'
 
 /** Makes the libraries use real time when an application's tests install fake timers. */
 const libraryGlobals = join(import.meta.dirname, '../../../runtime/src/time/library-globals.ts')
@@ -46,7 +41,7 @@ export async function bundle(bundling: Bundling): Promise<readonly string[]> {
     entryPoints,
     outdir: output,
     external: [...external, ...optional],
-    plugins: [importBuiltins, embeddedPage((files) => pageFiles.push(...files))],
+    plugins: [importBuiltins, editedLibraries, embeddedPage((files) => pageFiles.push(...files))],
     alias: neverCalled,
     inject: hasRuntime ? [libraryGlobals] : [],
     bundle: true,

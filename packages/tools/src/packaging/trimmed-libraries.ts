@@ -1,0 +1,64 @@
+/**
+ * Leaves out of the bundle what libp2p loads but Quorate does not use. Every process would otherwise
+ * spend memory and start time on it. Nothing here changes what is sent or stored.
+ */
+import { readFile } from 'node:fs/promises'
+import { join } from 'node:path'
+import type { Plugin } from 'esbuild'
+
+/** Modules that a library imports but never calls, as esbuild's `alias` option takes them. */
+export const neverCalled: Readonly<Record<string, string>> = Object.fromEntries(
+  [
+    // Noise uses Node's hashes and key exchange, and a faster cipher.
+    '@chainsafe/as-sha256',
+    '@noble/curves/ed25519.js',
+    '@noble/ciphers/chacha.js',
+    // Every peer has an Ed25519 key. A handshake with this kind of key fails.
+    '@noble/curves/secp256k1.js',
+    // The runtime gives libp2p a logger of its own.
+    '@libp2p/logger',
+  ].map((name) => [name, join(import.meta.dirname, 'never-called.ts')]),
+)
+
+interface Edit {
+  readonly file: RegExp
+  readonly find: RegExp
+  readonly replacement: string
+}
+
+const edits: readonly Edit[] = [
+  {
+    // Any order suits the address book. The first `localeCompare` loads 3 MB of collation tables.
+    file: /@libp2p.peer-store.dist.src.utils.(dedupe-addresses|to-peer-pb)\.js$/,
+    find: /return (a[\w.()]*)\.localeCompare\((b[\w.()]*)\);/g,
+    replacement: 'return $1 < $2 ? -1 : Number($1 > $2);',
+  },
+  {
+    // The address book's locks stay within one thread. This file would load `node:cluster`, and
+    // listen to the messages of the application's workers.
+    file: /mortice.dist.src.node\.js$/,
+    find: /^.*\bexport default\b.*$/s,
+    replacement: 'export default () => new EventTarget();',
+  },
+  {
+    // Importing `process` reads all its properties, which opens the three standard streams.
+    file: /libp2p.dist.src.user-agent\.js$/,
+    find: /^import process from 'node:process';/m,
+    replacement: '',
+  },
+]
+
+/** Applies the edits. The build fails if a new version of a file no longer has the edited text. */
+export const editedLibraries: Plugin = {
+  name: 'edited-libraries',
+  setup(build) {
+    for (const { file, find, replacement } of edits) {
+      build.onLoad({ filter: file }, async ({ path }) => {
+        const text = await readFile(path, 'utf8')
+        const contents = text.replace(find, replacement)
+        if (contents !== text) return { contents }
+        throw new Error(`${path} no longer matches ${find}; update trimmed-libraries.ts`)
+      })
+    }
+  },
+}
