@@ -15,6 +15,7 @@
  * last.
  */
 import { assert, featuresValue, type StorageRecord } from '@quorate/kernel'
+import { RecordBuffers } from './record-buffers.ts'
 import {
   checksumOf,
   encodeMeta,
@@ -71,6 +72,7 @@ export class BatchBuilder {
   readonly #values: Map<string, number>
   readonly #starts: number[]
   readonly #checksums: number[]
+  readonly #buffers = new RecordBuffers()
   #sequence: number
   #first: number
   #last: number
@@ -125,6 +127,11 @@ export class BatchBuilder {
     return operations
   }
 
+  /** Call when a batch is durable and nothing reads it any more. Later batches overwrite it. */
+  release(operations: readonly Operation[]): void {
+    for (const each of operations) if (each.type === 'put') this.#buffers.release(each.value)
+  }
+
   #meta(): Meta {
     return {
       format: this.#values.has(featuresValue) ? featuresFormat : storeFormat,
@@ -142,7 +149,7 @@ export class BatchBuilder {
   #value(name: string, bytes: Uint8Array, draft: Draft): void {
     const key = valueKey(name)
     this.#values.set(name, this.#sequence)
-    const value = encodeValueRecord(key, this.#sequence, bytes)
+    const value = encodeValueRecord(key, this.#sequence, bytes, this.#buffers.allocate)
     draft.operations.push({ type: 'put', key, value })
     draft.isAppending = false
   }
@@ -195,7 +202,8 @@ export class BatchBuilder {
 
   #addRun(first: number, entries: readonly Uint8Array[], operations: Operation[]): void {
     const before = this.#checksums.at(-1) ?? 0
-    const value = encodeRun({ first, entries, sequence: this.#sequence, before })
+    const run = { first, entries, sequence: this.#sequence, before }
+    const value = encodeRun(run, this.#buffers.allocate)
     this.#starts.push(first)
     this.#checksums.push(checksumOf(value))
     operations.push({ type: 'put', key: runKey(first), value })

@@ -22,7 +22,7 @@ const defaultHungMs = 5_000
 export interface DiskStorageOptions {
   readonly directory: string
   readonly builder: BatchBuilder
-  /** Resolves when the whole batch is on disk. */
+  /** Resolves when the whole batch is on disk. Its buffers are reused afterwards. */
   readonly batch: (operations: readonly Operation[]) => Promise<void>
   /**
    * Reopens the store after a batch failed for lack of space. The store then holds all earlier
@@ -93,6 +93,7 @@ export class DiskStorage implements Storage {
       if (this.#report === undefined || !isOutOfResources(error)) throw this.#failed(error)
       await this.#waitForSpace(operations, error)
     }
+    this.#options.builder.release(operations)
     this.#options.durable(sequence)
   }
 

@@ -74,6 +74,9 @@ export type Key =
   | { readonly kind: 'value'; readonly name: string }
   | { readonly kind: 'run'; readonly first: number }
 
+/** Returns a buffer of this length, which the caller overwrites completely. */
+type Allocate = (length: number) => Buffer
+
 export function valueKey(name: string): Uint8Array {
   const text = textEncoder.encode(name)
   const key = new Uint8Array(1 + text.length)
@@ -99,10 +102,11 @@ export function readKey(key: Uint8Array): Key | undefined {
 }
 
 /** Encodes all entries in one record, so writing hundreds costs little more than writing one. */
-export function encodeRun({ first, entries, sequence, before }: Run): Uint8Array {
+export function encodeRun(run: Run, allocate: Allocate = Buffer.allocUnsafe): Uint8Array {
+  const { first, entries, sequence, before } = run
   let length = runHeadBytes + lengthBytes * entries.length
   for (const entry of entries) length += entry.length
-  const record = Buffer.allocUnsafe(length)
+  const record = allocate(length)
   let at = writeWhole(record, checksumBytes, first)
   at = writeWhole(record, at, sequence)
   at = record.writeUInt32BE(before, at)
@@ -144,8 +148,9 @@ export function encodeValueRecord(
   key: Uint8Array,
   sequence: number,
   bytes: Uint8Array,
+  allocate: Allocate = Buffer.allocUnsafe,
 ): Uint8Array {
-  const record = Buffer.allocUnsafe(checksumBytes + wholeBytes + bytes.length)
+  const record = allocate(checksumBytes + wholeBytes + bytes.length)
   record.set(bytes, writeWhole(record, checksumBytes, sequence))
   return withChecksum(key, record)
 }
