@@ -46,6 +46,9 @@ const columns = Object.keys(column).length
 /** A higher share would save memory, but move more keys for each change. */
 const minUsedShare = 0.4
 
+/** A large value that fills this much of its frame or entry stays there, shared with the log. */
+const minBufferShare = 15 / 16
+
 /** How many pages any change may compact, however little it wrote: a millisecond at most. */
 const cleanedPages = 4
 
@@ -106,8 +109,10 @@ export class KeyTable {
   put(key: KeyValue): Uint8Array {
     const { path, value } = key
     const before = this.#places.get(path)
+    // The map keeps the first string of a path, so a row with the new one would hold a second copy.
+    const kept = typeof before === 'number' ? pageAt(this.#pages, before).path(rowOf(before)) : path
     if (before !== undefined) this.#release(before)
-    const place = value.length > maxPagedValueBytes ? withOwnValue(key) : this.#write(key)
+    const place = value.length > maxPagedValueBytes ? withOwnValue(key) : this.#write(key, kept)
     this.#places.set(path, place)
     this.#valueBytes += value.length
     if (typeof place !== 'number') return place.value
@@ -153,10 +158,10 @@ export class KeyTable {
     this.#drop(number)
   }
 
-  #write(key: KeyValue): number {
+  #write(key: KeyValue, path = key.path): number {
     if (!(this.#pages[this.#newest] as Page).hasSpaceFor(key.value)) this.#startPage()
     const page = this.#pages[this.#newest] as Page
-    const row = page.add(key.path, key.value)
+    const row = page.add(path, key.value)
     page.setNumber(row, column.version, key.version)
     page.setNumber(row, column.revision, key.revision)
     page.setNumber(row, column.owner, key.owner ?? 0)
@@ -221,10 +226,11 @@ function keyIn(page: Page, row: number): KeyValue {
   }
 }
 
-/** Input bytes never change, so only a view into a larger buffer needs a copy. */
+/** Input bytes never change, so only a view that would retain a much larger buffer needs a copy. */
 function withOwnValue(key: KeyValue): KeyValue {
   const { value } = key
-  return value.length === value.buffer.byteLength ? key : { ...key, value: new Uint8Array(value) }
+  const isMostOfBuffer = value.length >= minBufferShare * value.buffer.byteLength
+  return isMostOfBuffer ? key : { ...key, value: new Uint8Array(value) }
 }
 
 function placeOf(number: number, row: number): number {

@@ -19,6 +19,14 @@ function heldBytes(table: KeyTable): number {
 }
 
 describe('the table of keys', () => {
+  it('shares a large value with a frame that it fills, and copies it out of a larger one', () => {
+    const table = new KeyTable()
+    const frame = new Uint8Array(100_000).fill(7)
+    const put = (bytes: number) => table.put({ ...keyOf(1, 0, 1), value: frame.subarray(-bytes) })
+    assert.equal(put(99_900).buffer, frame.buffer)
+    assert.equal(put(50_000).buffer.byteLength, 50_000)
+  })
+
   it('is a map in creation order whose lists stay unchanged, over many pages', () => {
     const step = fc.record({
       name: fc.nat(150),
