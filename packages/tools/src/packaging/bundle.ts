@@ -7,7 +7,7 @@
  * apart from a digit added on a clash, and comments name the source file of the lines below them.
  * Stack traces are therefore readable without source maps.
  */
-import { existsSync, mkdirSync, writeFileSync } from 'node:fs'
+import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { isBuiltin } from 'node:module'
 import { dirname, join, relative, sep } from 'node:path'
 import { build, type Metafile, type Plugin } from 'esbuild'
@@ -41,7 +41,12 @@ export async function bundle(bundling: Bundling): Promise<readonly string[]> {
     entryPoints,
     outdir: output,
     external: [...external, ...optional],
-    plugins: [importBuiltins, editedLibraries, embeddedPage((files) => pageFiles.push(...files))],
+    plugins: [
+      importBuiltins,
+      editedLibraries,
+      undividedPeer,
+      embeddedPage((files) => pageFiles.push(...files)),
+    ],
     alias: neverCalled,
     inject: hasRuntime ? [libraryGlobals] : [],
     bundle: true,
@@ -76,6 +81,20 @@ const importBuiltins: Plugin = {
     )
     build.onLoad({ filter: /./, namespace }, ({ path }) => ({
       contents: `import builtin from '${path}'\nmodule.exports = builtin`,
+    }))
+  },
+}
+
+/**
+ * esbuild makes a file for each combination of entry points that share code, and every application
+ * would load them all. These entry points are only used with a peer, so they may import all of it.
+ */
+const undividedPeer: Plugin = {
+  name: 'undivided-peer',
+  setup(build) {
+    build.onLoad({ filter: /quorate.src.(dashboard|metrics|testing).index\.ts$/ }, ({ path }) => ({
+      contents: `${readFileSync(path, 'utf8')}\nimport '../index.ts'`,
+      loader: 'ts',
     }))
   },
 }
