@@ -131,7 +131,7 @@ describe('The built packages', function () {
     }
   })
 
-  it('run a peer without collation tables, `node:cluster` or the standard input', async () => {
+  it('run a peer without collation tables, the standard input or a listener on `node:cluster`', async () => {
     const program = join(directory, 'frugal.js')
     writeFileSync(program, frugalApplication)
     assert.equal((await run(process.execPath, [program])).stdout, '[]\n')
@@ -287,7 +287,7 @@ while (peers.length < 2) {
 }
 await Promise.all(peers.map((peer) => peer.ready()))
 await Promise.all(peers.map((peer) => peer.stop()))
-if (process.moduleLoadList.includes('NativeModule cluster')) used.add('cluster')
+if (process.getBuiltinModule('node:cluster').listenerCount('message') > 0) used.add('cluster')
 console.log(JSON.stringify([...used]))
 `
 

@@ -34,8 +34,8 @@ const edits: readonly Edit[] = [
     replacement: 'return $1 < $2 ? -1 : Number($1 > $2);',
   },
   {
-    // The address book's locks stay within one thread. This file would load `node:cluster`, and
-    // listen to the messages of the application's workers.
+    // The address book's locks stay within one thread. This file would open a channel to other
+    // threads, and listen to the messages of the application's `node:cluster` workers.
     file: /mortice.dist.src.node\.js$/,
     find: /^.*\bexport default\b.*$/s,
     replacement: 'export default () => new EventTarget();',
