@@ -39,6 +39,8 @@ async function measure(keys: number): Promise<void> {
       cluster: 'keys',
       name,
       timing: values.timing,
+      // The default limit holds about 700,000 of these keys.
+      limits: { storeBytes: 512 * 2 ** 20 },
       listen: { host: '127.0.0.1', port: 0 },
       discovery: { lan: false, seeds },
       bootstrap: seeds.length === 0 ? { expect: 1 } : undefined,
