@@ -7,17 +7,12 @@
  * apart from a digit added on a clash, and comments name the source file of the lines below them.
  * Stack traces are therefore readable without source maps.
  */
-import { existsSync, mkdirSync, writeFileSync } from 'node:fs'
+import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { isBuiltin } from 'node:module'
 import { dirname, join, relative, sep } from 'node:path'
 import { build, type Metafile, type Plugin } from 'esbuild'
 import { embeddedPage } from './embedded-page.ts'
-
-/**
- * Modules that a library imports but never calls. Noise uses Node's hashes, yet every process would
- * compile this WebAssembly at startup and hold more than a megabyte for it.
- */
-const neverCalled = { '@chainsafe/as-sha256': join(import.meta.dirname, 'never-called.ts') }
+import { editedLibraries, neverCalled } from './trimmed-libraries.ts'
 
 /** Makes the libraries use real time when an application's tests install fake timers. */
 const libraryGlobals = join(import.meta.dirname, '../../../runtime/src/time/library-globals.ts')
@@ -46,7 +41,12 @@ export async function bundle(bundling: Bundling): Promise<readonly string[]> {
     entryPoints,
     outdir: output,
     external: [...external, ...optional],
-    plugins: [importBuiltins, embeddedPage((files) => pageFiles.push(...files))],
+    plugins: [
+      importBuiltins,
+      editedLibraries,
+      undividedPeer,
+      embeddedPage((files) => pageFiles.push(...files)),
+    ],
     alias: neverCalled,
     inject: hasRuntime ? [libraryGlobals] : [],
     bundle: true,
@@ -81,6 +81,20 @@ const importBuiltins: Plugin = {
     )
     build.onLoad({ filter: /./, namespace }, ({ path }) => ({
       contents: `import builtin from '${path}'\nmodule.exports = builtin`,
+    }))
+  },
+}
+
+/**
+ * esbuild makes a file for each combination of entry points that share code, and every application
+ * would load them all. These entry points are only used with a peer, so they may import all of it.
+ */
+const undividedPeer: Plugin = {
+  name: 'undivided-peer',
+  setup(build) {
+    build.onLoad({ filter: /quorate.src.(dashboard|metrics|testing).index\.ts$/ }, ({ path }) => ({
+      contents: `${readFileSync(path, 'utf8')}\nimport '../index.ts'`,
+      loader: 'ts',
     }))
   },
 }
