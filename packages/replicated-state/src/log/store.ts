@@ -218,6 +218,8 @@ export class Store {
     const { parts, isDone, last } = writer
     if (!isDone) {
       if (purpose !== 'image') this.#snapshotStorage.put(parts)
+      // A compaction never stores a part twice: whatever restarts the set of parts abandons it.
+      if (purpose === 'compaction') writer.release()
       return
     }
     this.#pendingSnapshot = undefined
@@ -350,8 +352,8 @@ export class Store {
   /**
    * The tail for lagging followers stays in memory only. After a restart, the snapshot covers it.
    */
-  #compactBehind({ parts, last }: SnapshotWriter): void {
-    this.#addSnapshot(parts)
+  #compactBehind({ parts, last, releasedBytes }: SnapshotWriter): void {
+    this.#addSnapshot(parts, releasedBytes)
     this.persistence.add({ type: 'compact', upTo: last.index })
     this.#cut(this.#keptAt(last.index))
   }
@@ -387,8 +389,8 @@ export class Store {
     this.#outbox.mark('log-compacted')
   }
 
-  #addSnapshot(parts: readonly Uint8Array[]): void {
-    this.#storedSnapshotBytes = new Rope(parts).length
+  #addSnapshot(parts: readonly Uint8Array[], releasedBytes = 0): void {
+    this.#storedSnapshotBytes = releasedBytes + new Rope(parts).length
     this.#snapshotStorage.finish(parts)
   }
 

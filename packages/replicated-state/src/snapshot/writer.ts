@@ -16,6 +16,8 @@ export interface SnapshotPace {
   readonly partBytes: number
 }
 
+const released = new Uint8Array(0)
+
 export class SnapshotWriter {
   /** The entry that was applied last. */
   readonly last: Position
@@ -28,6 +30,7 @@ export class SnapshotWriter {
   #next = 0
   #pieces: Uint8Array[]
   #isDone = false
+  #releasedBytes = 0
 
   constructor(replica: Replica, { keysPerTurn, partBytes }: SnapshotPace) {
     this.last = replica.last
@@ -41,6 +44,20 @@ export class SnapshotWriter {
 
   get isDone(): boolean {
     return this.#isDone
+  }
+
+  /** The size of the parts that `release` has emptied. */
+  get releasedBytes(): number {
+    return this.#releasedBytes
+  }
+
+  /** Empties the parts so far, once storage has them. They would add up to a copy of the state. */
+  release(): void {
+    const { parts } = this
+    for (let i = parts.length - 1; i >= 0 && parts[i] !== released; i--) {
+      this.#releasedBytes += (parts[i] as Uint8Array).length
+      parts[i] = released
+    }
   }
 
   /** Does one event-loop iteration's share of writing. */

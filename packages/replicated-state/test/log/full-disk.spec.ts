@@ -156,6 +156,26 @@ describe('a snapshot that is written incrementally', () => {
     assert.deepEqual(encodeSnapshot(read), bytes, 'the decoded state encodes to the same bytes')
   })
 
+  it('holds no part after its release, and still knows their size', () => {
+    const replica = new Replica({ term: 3, index: 70 })
+    replica.configuration = { index: 1, configuration }
+    for (let i = 1; i <= 50; i++) {
+      const key = { path: `/${i}`, version: 1, revision: i, owner: undefined, ...lasting }
+      replica.tree.put({ ...key, isContainer: false, value: new Uint8Array(100) })
+    }
+    const writer = new SnapshotWriter(replica, { keysPerTurn: 3, partBytes: 1_000 })
+    const stored: Uint8Array[] = []
+    while (!writer.isDone) {
+      writer.work()
+      stored.push(...writer.parts.slice(stored.length))
+      writer.release()
+      assert.ok(writer.parts.every(({ length }) => length === 0))
+    }
+    const bytes = encodeSnapshot(replica)
+    assert.deepEqual(Buffer.concat(stored), Buffer.from(bytes))
+    assert.equal(writer.releasedBytes, bytes.length)
+  })
+
   for (const [count, size] of [
     [4_000, 10],
     [20, 60_000],

@@ -8,6 +8,11 @@
 export const maxFrameBytes = 4 * 2 ** 20
 
 const firstBufferBytes = 64 * 2 ** 10
+/** Most large frames then need only one more buffer. Each discarded one hastens a full collection. */
+const bufferGrowth = 32
+
+/** A frame of this length is worth a write of its own, instead of a copy. */
+const minUncopiedBytes = 128 * 2 ** 10
 
 /** How many bytes a frame of this length takes on the stream. */
 export function framedBytes(length: number): number {
@@ -22,13 +27,44 @@ export function joinFrames(frames: readonly Uint8Array[], totalBytes: number): U
   const joined = Buffer.allocUnsafe(totalBytes)
   let offset = 0
   for (const frame of frames) {
-    let rest = frame.byteLength
-    for (; rest >= 0x80; rest >>>= 7) joined[offset++] = (rest & 0x7f) | 0x80
-    joined[offset++] = rest
+    offset = putLength(joined, offset, frame.byteLength)
     joined.set(frame, offset)
     offset += frame.byteLength
   }
   return new Uint8Array(joined.buffer, joined.byteOffset, offset)
+}
+
+/** The same bytes as `joinFrames`, in several chunks if that avoids copying a large frame. */
+export function chunksOf(frames: readonly Uint8Array[], totalBytes: number): Uint8Array[] {
+  if (totalBytes < minUncopiedBytes) return [joinFrames(frames, totalBytes)]
+  const chunks: Uint8Array[] = []
+  let small: Uint8Array[] = []
+  const joinSmall = () => {
+    const bytes = small.reduce((sum, { byteLength }) => sum + framedBytes(byteLength), 0)
+    if (small.length > 0) chunks.push(joinFrames(small, bytes))
+    small = []
+  }
+  for (const frame of frames) {
+    if (frame.byteLength < minUncopiedBytes) {
+      small.push(frame)
+      continue
+    }
+    joinSmall()
+    const prefix = new Uint8Array(framedBytes(frame.byteLength) - frame.byteLength)
+    putLength(prefix, 0, frame.byteLength)
+    chunks.push(prefix, frame)
+  }
+  joinSmall()
+  return chunks
+}
+
+/** Returns the end offset. */
+function putLength(bytes: Uint8Array, offset: number, length: number): number {
+  let at = offset
+  let rest = length
+  for (; rest >= 0x80; rest >>>= 7) bytes[at++] = (rest & 0x7f) | 0x80
+  bytes[at] = rest
+  return at + 1
 }
 
 export class FrameReader {
@@ -90,8 +126,8 @@ export class FrameReader {
     const count = Math.min(this.#length - this.#filled, chunk.byteLength - offset)
     let buffer = frame
     if (this.#filled + count > buffer.byteLength) {
-      const doubled = Math.max(this.#filled + count, buffer.byteLength * 2)
-      buffer = new Uint8Array(Math.min(this.#length, doubled))
+      const grown = Math.max(this.#filled + count, buffer.byteLength * bufferGrowth)
+      buffer = new Uint8Array(Math.min(this.#length, grown))
       buffer.set(frame.subarray(0, this.#filled))
       this.#frame = buffer
     }

@@ -15,7 +15,7 @@ import { type Dial, parseMultiaddr } from '../libp2p/node.ts'
 import { withoutUnheardEvents } from '../libp2p/patches/unheard-events.ts'
 import type { Transport } from '../libp2p/transport.ts'
 import { clearTimeout, setTimeout } from '../time/real-time.ts'
-import { framedBytes, joinFrames } from './frames.ts'
+import { chunksOf, framedBytes } from './frames.ts'
 import { StallDetector, watchedOf } from './stall-detector.ts'
 
 /**
@@ -194,11 +194,11 @@ export class Link {
       counters.linksSilent++
       return this.#cutOff('writes no longer reach the other side')
     }
-    const joined = joinFrames(this.#waiting, this.#waitingBytes)
+    const chunks = chunksOf(this.#waiting, this.#waitingBytes)
     this.#waiting = []
     this.#waitingBytes = 0
     try {
-      stream.send(joined)
+      for (const chunk of chunks) stream.send(chunk)
     } catch {
       // libp2p throws once the stream is closing: its close event has come, or is about to.
       if (this.isOpen && stream.writeStatus === 'writable') this.#close('local')

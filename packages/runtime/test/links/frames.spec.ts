@@ -1,6 +1,12 @@
 import assert from 'node:assert/strict'
 import { integerBelow, seededRandom } from '@quorate/kernel'
-import { FrameReader, framedBytes, joinFrames, maxFrameBytes } from '../../src/links/frames.ts'
+import {
+  chunksOf,
+  FrameReader,
+  framedBytes,
+  joinFrames,
+  maxFrameBytes,
+} from '../../src/links/frames.ts'
 
 function join(frames: readonly Uint8Array[]): Uint8Array {
   const total = frames.reduce((sum, frame) => sum + framedBytes(frame.byteLength), 0)
@@ -67,6 +73,15 @@ describe('frames', () => {
     assert.equal(reader.push(join([frameOf(1), frameOf(2), frameOf(3)])), false)
     assert.equal(reader.push(join([frameOf(4)])), false)
     assert.deepEqual(read, [1, 2])
+  })
+
+  it('are sent as the same bytes when the large ones are not copied', () => {
+    const frames = [200_000, 1, 300, 131_072, 131_073, 7].map((length) => frameOf(length))
+    const joined = join(frames)
+    const chunks = chunksOf(frames, joined.byteLength)
+    assert.ok(Buffer.concat(chunks).equals(joined))
+    const isUncopied = frames.map((frame) => chunks.includes(frame))
+    assert.deepEqual(isUncopied, [true, false, false, true, true, false])
   })
 
   it('cost no memory for a length that is only declared', () => {

@@ -2,6 +2,8 @@
  * libp2p's Noise throws and catches errors for each message, which is a tenth of a link's cost. Its
  * decoder throws one when the length prefix is incomplete, and Node throws two to detect that a
  * cipher key is plain bytes. This patch avoids all three without changing the wire format.
+ *
+ * Noise also copies each long message into an output buffer that Node's cipher never uses.
  */
 
 import { createSecretKey, type KeyObject } from 'node:crypto'
@@ -17,7 +19,11 @@ import { withoutUnheardEvents } from './unheard-events.ts'
 /** Noise's private message decoder. */
 interface Decoding {
   decoder?: { lengthDecoder?: (bytes: { readonly byteLength: number }) => number }
+  decrypt?: Decrypt
+  readonly handshake?: { readonly decrypt?: Decrypt }
 }
+
+type Decrypt = (message: { readonly byteLength: number }) => unknown
 
 /** Arguments: the text, nonce, associated data, key and an optional output buffer. */
 type Cipher = (
@@ -68,6 +74,11 @@ function release<Secured extends Pick<SecuredConnection<unknown>, 'connection'>>
   const decode = required(decoder.lengthDecoder, "Noise's lengthDecoder")
   // The buffer is too short even for an empty message, so the decoder waits for more.
   decoder.lengthDecoder = (bytes) => (bytes.byteLength < lengthBytes ? 0 : decode(bytes))
+  const { handshake } = connection
+  const decryptShort = required(connection.decrypt, "Noise's decrypt").bind(connection)
+  const decryptLong = required(handshake?.decrypt, "Noise's session cipher").bind(handshake)
+  connection.decrypt = (message) =>
+    message.byteLength < nodeCipherBytes ? decryptShort(message) : decryptLong(message)
   return secured
 }
 

@@ -1,9 +1,10 @@
 /**
  * libp2p's TCP transport writes a byte list segment by segment, and Noise puts each message's
  * length in its own segment. One message then takes two system calls and two packets, and wakes the
- * receiver for two bytes. This patch writes each list in one piece.
+ * receiver for two bytes. This patch writes each list with one system call.
  */
 
+import type { Socket } from 'node:net'
 import type { MultiaddrConnection, Transport } from '@libp2p/interface'
 import { withChangedUpgrader } from './changed-upgrader.ts'
 import { required } from './required.ts'
@@ -11,15 +12,24 @@ import { withoutUnheardEvents } from './unheard-events.ts'
 
 /** The part of libp2p's connections that writes; every one built on @libp2p/utils has it. */
 interface Writer {
-  sendData?: (list: ByteList) => unknown
+  sendData?: (list: ByteList) => SendResult
+  readonly socket?: Socket
 }
 
-interface ByteList {
+interface SendResult {
+  readonly sentBytes: number
+  readonly canSendMore: boolean
+}
+
+interface ByteList extends Iterable<Uint8Array> {
   readonly byteLength: number
   subarray: () => Uint8Array
   consume: (bytes: number) => void
   append: (bytes: Uint8Array) => void
 }
+
+/** A shorter list is cheaper to copy into one buffer than to write as a vector. */
+const minVectorBytes = 16_384
 
 /** Changes a transport so that its connections write each list in one piece. */
 export function withWholeWrites<Components, T extends Transport>(
@@ -36,11 +46,21 @@ export function withWholeWrites<Components, T extends Transport>(
 function joinWrites(connection: MultiaddrConnection): MultiaddrConnection {
   const writer = withoutUnheardEvents(connection) as Writer
   const sendData = required(writer.sendData, "a connection's sendData").bind(connection)
+  const socket = required(writer.socket, "a connection's socket")
   writer.sendData = (list) => {
+    if (list.byteLength >= minVectorBytes) return writeVector(socket, list)
     const joined = list.subarray()
     list.consume(list.byteLength)
     list.append(joined)
     return sendData(list)
   }
   return connection
+}
+
+function writeVector(socket: Socket, list: ByteList): SendResult {
+  let canSendMore = true
+  socket.cork()
+  for (const segment of list) canSendMore = socket.write(segment)
+  socket.uncork()
+  return { sentBytes: list.byteLength, canSendMore }
 }
