@@ -22,7 +22,7 @@ export type { SessionStatus, StateEffect, StateMark } from './effect.ts'
 export { type Feature, features, isFeature } from './features.ts'
 export type { StateInput } from './input.ts'
 export type { Change, ChangeBatch } from './kv/edit.ts'
-export type { KeyValue } from './kv/key-table.ts'
+export type { KeyList, KeyValue } from './kv/key-table.ts'
 export {
   type Applied,
   type Check,
@@ -42,6 +42,7 @@ export {
 } from './kv/operation.ts'
 export { nameOf, parentOf, pathProblem, rootPath } from './kv/paths.ts'
 export { Replica } from './kv/replica.ts'
+export { readSubtree } from './kv/subtree.ts'
 export type { Tree } from './kv/tree.ts'
 export {
   defaultLimits,
@@ -77,7 +78,13 @@ export type { Session, Sessions } from './sessions/sessions.ts'
 export { SnapshotReader } from './snapshot/reader.ts'
 export { SnapshotWriter } from './snapshot/writer.ts'
 export { WatchHub, type WatchHubOptions, type WatchOptions } from './watch/hub.ts'
-export type { Cursor, ReadEntries, WatchBatch, WatchQueue } from './watch/queue.ts'
+export {
+  type Cursor,
+  keysOfResync,
+  type ReadEntries,
+  type WatchBatch,
+  type WatchQueue,
+} from './watch/queue.ts'
 export { decodeEntry } from './wire/entry-codec.ts'
 export { isSeats } from './wire/ranges.ts'
 export { decode, encode } from './wire/wire.ts'

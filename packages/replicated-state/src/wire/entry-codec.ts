@@ -5,6 +5,7 @@
  */
 
 import type { Operation, Step } from '../kv/operation.ts'
+import { isDecimal } from '../kv/sums.ts'
 import { maxLogTime, maxSettingsBytes, maxVoters } from '../limits.ts'
 import {
   type Configuration,
@@ -109,6 +110,8 @@ function wireStep(step: Step): WireStep {
       return { set: step as WireSet }
     case 'delete':
       return { delete: step as WireDelete }
+    case 'add':
+      return { add: { path: step.path, delta: step.delta, ttlMs: step.ttlMs ?? 0 } }
     case 'check':
       return { check: step }
     case 'check-revision':
@@ -124,6 +127,11 @@ function readStep(wire: WireStep): Step | undefined {
     return isNumber(ifVersion) ? { type: 'set', path, value, ifVersion } : undefined
   }
   if (wire.delete !== undefined) return readDelete(wire.delete)
+  if (wire.add !== undefined) {
+    const { path, delta, ttlMs } = wire.add
+    if (!isNumber(ttlMs) || !isDecimal(delta)) return undefined
+    return { type: 'add', path, delta, ...(ttlMs === 0 ? {} : { ttlMs }) }
+  }
   if (wire.revisionCheck !== undefined) {
     const { path, revision } = wire.revisionCheck
     if (!isNumber(revision)) return undefined

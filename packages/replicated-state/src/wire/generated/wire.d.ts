@@ -185,6 +185,7 @@ export interface Operation {
     set?: Set;
     delete?: Delete;
     transaction?: Transaction;
+    add?: Add;
 }
 export declare namespace Operation {
     const codec: () => Codec<Operation, Partial<Operation>>;
@@ -205,6 +206,7 @@ export interface Step {
     delete?: Delete;
     check?: Check;
     revisionCheck?: RevisionCheck;
+    add?: Add;
 }
 export declare namespace Step {
     const codec: () => Codec<Step, Partial<Step>>;
@@ -261,6 +263,16 @@ export declare namespace Delete {
     const codec: () => Codec<Delete, Partial<Delete>>;
     function encode(obj: Partial<Delete>): Uint8Array<ArrayBuffer>;
     function decode(buf: Uint8Array, opts?: DecodeOptions<Delete>): Delete;
+}
+export interface Add {
+    path: string;
+    delta: string;
+    ttlMs: number;
+}
+export declare namespace Add {
+    const codec: () => Codec<Add, Partial<Add>>;
+    function encode(obj: Partial<Add>): Uint8Array<ArrayBuffer>;
+    function decode(buf: Uint8Array, opts?: DecodeOptions<Add>): Add;
 }
 export interface LogEntry {
     term: number;
@@ -376,6 +388,7 @@ export interface SnapshotResult {
     step?: number;
     size: number;
     limit: number;
+    sum?: string;
 }
 export declare namespace SnapshotResult {
     const codec: () => Codec<SnapshotResult, Partial<SnapshotResult>>;
@@ -385,6 +398,7 @@ export declare namespace SnapshotResult {
 export interface SnapshotStep {
     version?: number;
     sequence?: number;
+    sum?: string;
 }
 export declare namespace SnapshotStep {
     const codec: () => Codec<SnapshotStep, Partial<SnapshotStep>>;

@@ -1267,6 +1267,10 @@ export var Operation;
                     w.uint32(34);
                     Transaction.codec().encode(obj.transaction, w);
                 }
+                if (obj.add != null) {
+                    w.uint32(50);
+                    Add.codec().encode(obj.add, w);
+                }
                 if (opts.lengthDelimited !== false) {
                     w.ldelim();
                 }
@@ -1297,6 +1301,12 @@ export var Operation;
                         case 4: {
                             obj.transaction = Transaction.codec().decode(reader, reader.uint32(), {
                                 limits: opts.limits?.transaction
+                            });
+                            break;
+                        }
+                        case 6: {
+                            obj.add = Add.codec().decode(reader, reader.uint32(), {
+                                limits: opts.limits?.add
                             });
                             break;
                         }
@@ -1404,6 +1414,10 @@ export var Step;
                     w.uint32(42);
                     RevisionCheck.codec().encode(obj.revisionCheck, w);
                 }
+                if (obj.add != null) {
+                    w.uint32(50);
+                    Add.codec().encode(obj.add, w);
+                }
                 if (opts.lengthDelimited !== false) {
                     w.ldelim();
                 }
@@ -1440,6 +1454,12 @@ export var Step;
                         case 5: {
                             obj.revisionCheck = RevisionCheck.codec().decode(reader, reader.uint32(), {
                                 limits: opts.limits?.revisionCheck
+                            });
+                            break;
+                        }
+                        case 6: {
+                            obj.add = Add.codec().decode(reader, reader.uint32(), {
+                                limits: opts.limits?.add
                             });
                             break;
                         }
@@ -1800,6 +1820,72 @@ export var Delete;
     }
     Delete.decode = decode;
 })(Delete || (Delete = {}));
+export var Add;
+(function (Add) {
+    let _codec;
+    Add.codec = () => {
+        if (_codec == null) {
+            _codec = message((obj, w, opts = {}) => {
+                if (opts.lengthDelimited !== false) {
+                    w.fork();
+                }
+                if ((obj.path != null && obj.path !== '')) {
+                    w.uint32(10);
+                    w.string(obj.path);
+                }
+                if ((obj.delta != null && obj.delta !== '')) {
+                    w.uint32(18);
+                    w.string(obj.delta);
+                }
+                if ((obj.ttlMs != null && obj.ttlMs !== 0)) {
+                    w.uint32(24);
+                    w.uint64Number(obj.ttlMs);
+                }
+                if (opts.lengthDelimited !== false) {
+                    w.ldelim();
+                }
+            }, (reader, length, opts = {}) => {
+                const obj = {
+                    path: '',
+                    delta: '',
+                    ttlMs: 0
+                };
+                const end = length == null ? reader.len : reader.pos + length;
+                while (reader.pos < end) {
+                    const tag = reader.uint32();
+                    switch (tag >>> 3) {
+                        case 1: {
+                            obj.path = reader.string();
+                            break;
+                        }
+                        case 2: {
+                            obj.delta = reader.string();
+                            break;
+                        }
+                        case 3: {
+                            obj.ttlMs = reader.uint64Number();
+                            break;
+                        }
+                        default: {
+                            reader.skipType(tag & 7);
+                            break;
+                        }
+                    }
+                }
+                return obj;
+            });
+        }
+        return _codec;
+    };
+    function encode(obj) {
+        return encodeMessage(obj, Add.codec());
+    }
+    Add.encode = encode;
+    function decode(buf, opts) {
+        return decodeMessage(buf, Add.codec(), opts);
+    }
+    Add.decode = decode;
+})(Add || (Add = {}));
 export var LogEntry;
 (function (LogEntry) {
     let _codec;
@@ -2615,6 +2701,10 @@ export var SnapshotResult;
                     w.uint32(72);
                     w.uint64Number(obj.limit);
                 }
+                if (obj.sum != null) {
+                    w.uint32(82);
+                    w.string(obj.sum);
+                }
                 if (opts.lengthDelimited !== false) {
                     w.ldelim();
                 }
@@ -2674,6 +2764,10 @@ export var SnapshotResult;
                             obj.limit = reader.uint64Number();
                             break;
                         }
+                        case 10: {
+                            obj.sum = reader.string();
+                            break;
+                        }
                         default: {
                             reader.skipType(tag & 7);
                             break;
@@ -2711,6 +2805,10 @@ export var SnapshotStep;
                     w.uint32(16);
                     w.uint64Number(obj.sequence);
                 }
+                if (obj.sum != null) {
+                    w.uint32(26);
+                    w.string(obj.sum);
+                }
                 if (opts.lengthDelimited !== false) {
                     w.ldelim();
                 }
@@ -2726,6 +2824,10 @@ export var SnapshotStep;
                         }
                         case 2: {
                             obj.sequence = reader.uint64Number();
+                            break;
+                        }
+                        case 3: {
+                            obj.sum = reader.string();
                             break;
                         }
                         default: {
