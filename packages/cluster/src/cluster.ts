@@ -286,6 +286,7 @@ export class Cluster implements Machine<ClusterInput, ClusterEffect> {
       case 'withdraw-read':
       case 'set-seats':
       case 'withdraw-seats':
+      case 'renew-leases':
         return this.#context.to('state', input)
       case 'change-settings':
       case 'ask-recovery':

@@ -67,7 +67,7 @@ export type ClusterCommand =
   | AdminCommand
   | Extract<StateInput, { type: 'operate' | 'withdraw' | 'read' | 'withdraw-read' }>
   | Extract<MembershipInput, { type: 'metadata' }>
-  | Extract<StateInput, { type: 'set-seats' | 'withdraw-seats' }>
+  | Extract<StateInput, { type: 'set-seats' | 'withdraw-seats' | 'renew-leases' }>
   /**
    * Unsafe forced recovery: starts a new cluster with this id from the state that this peer has
    * left. Does nothing if this peer knows a leader or has no cluster.
@@ -100,7 +100,7 @@ export type ClusterNotice =
   | ReplacedNotice
   | Extract<StateEffect, { type: 'result' | 'readable' | 'read-refused' | 'seats-set' }>
   | Extract<StateEffect, { type: 'applied' | 'installed' | 'abandoned' | 'session' }>
-  | Extract<StateEffect, { type: 'configuration' }>
+  | Extract<StateEffect, { type: 'configuration' | 'lease' | 'leases-renewed' }>
   | Extract<ElectionEffect, { type: 'role' | 'leader' | 'transfer' }>
   | Extract<MembershipEffect, { type: 'member' }>
   /** Increments a counter. `times`: the occurrences since its last notice. @default 1 */

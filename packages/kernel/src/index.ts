@@ -58,3 +58,4 @@ export {
 export { Pieces } from './wire/slab.ts'
 export { decodeMessage, WireReader } from './wire/wire-reader.ts'
 export { encodeMessage, WireWriter } from './wire/wire-writer.ts'
+export { putText, textOf } from './wire/utf8.ts'

@@ -2,6 +2,7 @@
 import type { Instant, PeerId, StorageRecord } from '@quorate/kernel'
 import type { ChangeBatch } from './kv/edit.ts'
 import type { OperationResult } from './kv/operation.ts'
+import type { LeaseEvent, Renewal } from './leases/leases.ts'
 import type { Configuration, Position, SessionId } from './log/entry.ts'
 import type { StateMessage } from './message.ts'
 
@@ -24,6 +25,7 @@ export type StateMark =
   | 'gossip-too-large'
   | 'learner-asked'
   | 'learners-full'
+  | 'lease-expired'
   | 'keep-alive-refused'
   | 'keys-expired'
   | 'log-compacted'
@@ -81,6 +83,9 @@ export type StateEffect =
   | { readonly type: 'readable'; readonly id: number }
   /** The read was refused without being sent, because too many reads are waiting. */
   | { readonly type: 'read-refused'; readonly id: number }
+  /** These leases last for their timeouts, counted from when the request was dispatched. */
+  | ({ readonly type: 'leases-renewed' } & Renewal)
+  | LeaseEvent
   | { readonly type: 'applied'; readonly batch: ChangeBatch }
   /** A snapshot replaced the state, so watches must resync. */
   | { readonly type: 'installed'; readonly revision: number }

@@ -1,6 +1,7 @@
 /** The machine's inputs: events from the host and other machines, and application requests. */
 import type { PeerId, Term } from '@quorate/kernel'
 import type { Submission } from './kv/operation.ts'
+import type { Renewal } from './leases/leases.ts'
 import type { Configuration } from './log/entry.ts'
 import type { StateMessage } from './message.ts'
 
@@ -65,6 +66,8 @@ export type StateInput =
    */
   | { readonly type: 'read'; readonly id: number; readonly isUnrefusable?: boolean }
   | { readonly type: 'withdraw-read'; readonly id: number }
+  /** Asks the leader once. A `leases-renewed` effect may follow; the caller repeats it if not. */
+  | ({ readonly type: 'renew-leases' } & Renewal)
   /** Adds or removes one voter. Accepted only by a leader that may change the voters now. */
   | { readonly type: 'reconfigure'; readonly voters: readonly PeerId[] }
   /** Sets the target number of voters. Ends in a `seats-set` effect. */

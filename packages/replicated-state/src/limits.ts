@@ -65,6 +65,17 @@ export const deletedKeysPerTurn = 4_096
 /** A page of a subtree ends once its values have this size. */
 export const maxPageBytes = 16 * mib
 
+/** Live leases, which include the sessions of ZooKeeper's clients. */
+export const maxLeases = 10_000
+export const minLeaseTimeoutMs = 100
+/** 24 hours. */
+export const maxLeaseTimeoutMs = 86_400_000
+export const maxLeaseSecretLength = 128
+/** The steps of one ZooKeeper multi. */
+export const maxStrictSteps = 4_096
+/** A ZooKeeper container stays at least this long, because clients add its first child later. */
+export const containerLingerMs = 60_000
+
 /** The length of peer ids, nonces and cluster ids. */
 export const maxIdLength = 128
 export const maxVoters = 63

@@ -4,6 +4,7 @@
  */
 import type { PeerId, Term, Timing } from '@quorate/kernel'
 import type { Operation } from './kv/operation.ts'
+import type { Renewal } from './leases/leases.ts'
 import type { Entry, SessionHandle } from './log/entry.ts'
 
 /** An entry with the bytes that are stored and forwarded. The leader encodes it once. */
@@ -84,6 +85,8 @@ export type StateBody =
       /** Set once the cluster has been reconfigured: the timeout that the holder may count on. */
       readonly grant?: Pick<Timing, 'sessionTimeoutMs' | 'driftBound'>
     }
+  | ({ readonly type: 'renew-leases' } & Renewal)
+  | ({ readonly type: 'leases-renewed' } & Renewal)
   | { readonly type: 'read-request'; readonly id: number }
   | { readonly type: 'read-reply'; readonly id: number; readonly index: number }
   /**
@@ -113,5 +116,6 @@ export function claimsLeadership(message: StateMessage): boolean {
  */
 export function speaksForTerm(message: StateMessage): boolean {
   const { type } = message
+  if (type === 'leases-renewed') return true
   return claimsLeadership(message) || type === 'keep-alive-ack' || type === 'read-reply'
 }

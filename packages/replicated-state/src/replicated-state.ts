@@ -89,6 +89,10 @@ export class ReplicatedState implements Machine<StateInput, StateEffect> {
       outbox,
       onNews: ({ type, session }) =>
         type === 'opened' ? this.#onSessionOpened(session) : this.#onSessionEnded(session),
+      onLease: (event) => {
+        this.#leader?.onLeaseChanged(event.lease, this.#now)
+        outbox.emit(event)
+      },
       restored,
       compaction: options.compaction ?? defaultCompaction,
       isDurable: options.isDurable ?? true,
@@ -130,6 +134,11 @@ export class ReplicatedState implements Machine<StateInput, StateEffect> {
   /** The tree as of the last applied entry: reading it is a local read. */
   get tree(): Tree {
     return this.#formerTree ?? this.#store.replica.tree
+  }
+
+  /** The whole state as of the last applied entry, for reading only. */
+  get replica(): Replica {
+    return this.#store.replica
   }
 
   /** The limits on operations. Until a cluster is known, these are the highest possible limits. */
@@ -276,6 +285,8 @@ export class ReplicatedState implements Machine<StateInput, StateEffect> {
         return this.#reads.read(input.id, input.isUnrefusable)
       case 'withdraw-read':
         return this.#reads.withdraw(input.id)
+      case 'renew-leases':
+        return this.#leaderRoute.isReachable ? this.#leaderRoute.send(input) : undefined
       case 'reconfigure':
         return this.#leader?.reconfigure(input.voters, this.#now)
       case 'set-seats':
@@ -361,6 +372,10 @@ export class ReplicatedState implements Machine<StateInput, StateEffect> {
         return this.#leader?.onKeepAlive(from, body, now)
       case 'keep-alive-ack':
         return this.#session.onKeepAliveAck(body, now)
+      case 'renew-leases':
+        return this.#leader?.onRenewLeases(from, body, now)
+      case 'leases-renewed':
+        return this.#outbox.emit({ type: body.type, id: body.id, attachments: body.attachments })
       case 'read-request':
         return this.#leader?.onReadRequest(from, body)
       case 'read-reply':

@@ -33,6 +33,8 @@ export function routeState(context: StepContext, effect: StateEffect, durableTer
     case 'readable':
     case 'read-refused':
     case 'seats-set':
+    case 'lease':
+    case 'leases-renewed':
     case 'listen':
     case 'mark':
       return context.push(effect)

@@ -2,7 +2,10 @@
  * The changes of one revision, made in order and in place on the tree. Either all of them take
  * effect, or all are undone. Each step sees the effects of the earlier steps.
  */
+import type { Leases } from '../leases/leases.ts'
 import type { LogTime } from '../log/entry.ts'
+import { type NodeEvent, RecordEdit } from '../nodes/record-edit.ts'
+import type { NodeRecords } from '../nodes/records.ts'
 import type { Session, Sessions } from '../sessions/sessions.ts'
 import type { KeyValue } from './key-table.ts'
 import {
@@ -30,18 +33,30 @@ export interface Change {
 export interface ChangeBatch {
   readonly revision: number
   readonly changes: readonly Change[]
+  /** The same changes as ZooKeeper's clients see them. Set only while node records are kept. */
+  readonly nodes?: readonly NodeEvent[]
 }
+
+/** A session or a lease. */
+export type Owner = Pick<Session, 'handle' | 'keys'>
 
 /** The state to edit, and the log time of the edit. */
 export interface Edited {
   readonly tree: Tree
   readonly sessions: Sessions
+  readonly leases: Leases
+  readonly records: NodeRecords
   readonly time: LogTime
 }
 
 export class Edit {
+  /** Undefined unless node records are kept. */
+  readonly records: RecordEdit | undefined
   readonly #tree: Tree
   readonly #sessions: Sessions
+  readonly #leases: Leases
+  readonly #bytesBefore: number
+  readonly #recordBytes: number
   readonly #revision: number
   readonly #time: LogTime
   readonly #sequenceBefore: number
@@ -53,7 +68,11 @@ export class Edit {
   /** Containers created by this edit. They stay until a later edit empties them. */
   #newContainers: Set<string> | undefined
 
-  constructor({ tree, sessions, time }: Edited) {
+  constructor({ tree, sessions, leases, records, time }: Edited) {
+    if (records.areKept) this.records = new RecordEdit(tree, records, time + records.wallOffsetMs)
+    this.#leases = leases
+    this.#bytesBefore = tree.bytes
+    this.#recordBytes = records.bytes
     this.#tree = tree
     this.#sessions = sessions
     this.#time = time
@@ -62,7 +81,7 @@ export class Edit {
   }
 
   /** Returns the step's outcome, or the reason it is refused. A refused step changes nothing. */
-  *perform(step: Step, session: Session): Sliced<StepOutcome | StepError> {
+  *perform(step: Step, session: Owner): Sliced<StepOutcome | StepError> {
     switch (step.type) {
       case 'create':
         return this.#create(step, session)
@@ -81,26 +100,42 @@ export class Edit {
 
   /** Deletes a key that exists. */
   delete(path: string): void {
+    this.records?.beforeRemove(path)
     this.#deleted(this.#tree.remove(path) as KeyValue)
     this.#emptied.push(path)
   }
 
   #deleted(key: KeyValue): void {
-    if (key.owner !== undefined) this.#sessions.get(key.owner)?.keys.delete(key.path)
+    if (key.owner !== undefined) this.#owner(key.owner)?.keys.delete(key.path)
     const { path, value, version } = key
     this.#note({ type: 'delete', path, value, version, revision: this.#revision }, key)
   }
 
+  #owner(handle: number): Owner | undefined {
+    return this.#sessions.get(handle) ?? this.#leases.get(handle)
+  }
+
+  /** The error if the changes so far have grown the store beyond the limit. */
+  overflow(limit: number): StepError | undefined {
+    const size = this.#tree.bytes + this.#recordBytes + (this.records?.addedBytes ?? 0)
+    // Allow edits that do not grow the store; otherwise a full store could not be emptied.
+    const isOver = size > limit && size > this.#bytesBefore + this.#recordBytes
+    return isOver ? { code: 'store-full', size, limit } : undefined
+  }
+
   /** Commits the changes and returns them; undefined when there are none. */
   *finish(): Sliced<ChangeBatch | undefined> {
-    if (this.#changes.length === 0) return undefined
     for (const path of this.#emptied) {
       this.#dropContainers(path)
       yield 1
     }
+    // A change of an ACL is only in the records, and takes no revision.
+    this.records?.commit()
+    if (this.#changes.length === 0) return undefined
     this.#tree.revision = this.#revision
     this.#tree.clean()
-    return { revision: this.#revision, changes: this.#changes }
+    const batch = { revision: this.#revision, changes: this.#changes }
+    return this.records === undefined ? batch : { ...batch, nodes: this.records.events }
   }
 
   /** Reverts all changes of this edit. */
@@ -110,7 +145,7 @@ export class Edit {
       const { path } = this.#changes[i] as Change
       const before = this.#before[i]
       const { owner } = before ?? (this.#tree.get(path) as KeyValue)
-      const owned = owner === undefined ? undefined : this.#sessions.get(owner)?.keys
+      const owned = owner === undefined ? undefined : this.#owner(owner)?.keys
       if (before === undefined) {
         this.#tree.remove(path)
         owned?.delete(path)
@@ -125,7 +160,7 @@ export class Edit {
 
   #create(
     { path: prefix, value, ephemeral, sequential, container, ttlMs }: Of<'create'>,
-    session: Session,
+    session: Owner,
   ): StepOutcome | StepError {
     const sequence = sequential ? this.#nextSequence(prefix) : undefined
     const path = sequence === undefined ? prefix : sequentialPath(prefix, sequence)
@@ -179,6 +214,7 @@ export class Edit {
     if (isMissing) return { code: 'key-missing' }
     if (mismatch !== undefined) return mismatch
     if (recursive) {
+      if (this.records !== undefined) yield* this.records.beforeRemoveAll(path)
       // Delete children first, so that no watch sees a key outlive its parent.
       for (const each of yield* this.#tree.removingAll(path)) {
         this.#deleted(each)
@@ -202,6 +238,7 @@ export class Edit {
     const expiresAt = ttlMs === undefined ? undefined : this.#time + ttlMs
     const key = { path, value, version, revision, owner, isContainer, ttlMs, expiresAt }
     const type = before === undefined ? 'create' : 'update'
+    this.records?.beforePut(path)
     this.#note({ type, path, value: this.#tree.put(key), version, revision }, before)
     return { version }
   }

@@ -2,6 +2,12 @@
  * Operations on the shared tree, and their results. An operation is applied at most once. Its
  * result is reported accurately, or as unknown when it can no longer be determined.
  */
+import {
+  type LeaseOperation,
+  type LeaseOutcome,
+  leaseActionProblem,
+  sizeOfAction,
+} from '../leases/operation.ts'
 import { type Limits, maxTtlMs } from '../limits.ts'
 import { pathProblem } from './paths.ts'
 import { isDecimal } from './sums.ts'
@@ -80,7 +86,7 @@ export interface Transaction {
   readonly steps: readonly Step[]
 }
 
-export type Operation = KeyOperation | Transaction
+export type Operation = KeyOperation | Transaction | LeaseOperation
 
 /** Why the state refused a step: nothing changed. */
 export type StepError =
@@ -123,7 +129,7 @@ export interface StepOutcome {
 
 /** The outcome of applying an operation. It is the same on every replica. */
 export type Outcome =
-  | { readonly ok: true; readonly revision: number; readonly steps: readonly StepOutcome[] }
+  | { readonly ok: true; readonly revision: number; readonly steps: readonly StepOutcome[]; readonly lease?: LeaseOutcome }
   | { readonly ok: false; readonly error: OperationError }
 
 /** Why an operation was certainly not applied and never will be. */
@@ -146,18 +152,28 @@ export interface Applied {
 
 /** The result for the submitter. `keys` has one item per step; a single operation is one step. */
 export type OperationResult =
-  | { readonly ok: true; readonly revision: number; readonly keys: readonly Applied[] }
+  | { readonly ok: true; readonly revision: number; readonly keys: readonly Applied[]; readonly lease?: LeaseOutcome }
   | { readonly ok: false; readonly error: OperationError }
   | { readonly ok: false; readonly notApplied: true; readonly reason: NotAppliedReason }
   /** The operation was sent, but the state that recorded its outcome is gone. Very rare. */
   | { readonly ok: false; readonly unknown: true }
 
+/** The native steps of an operation. Of the lease operations, only `create` has one. */
 export function stepsOf(operation: Operation): readonly Step[] {
+  if (operation.type === 'lease') {
+    if (operation.action.type !== 'create') return []
+    const { path, value, sequential } = operation.action
+    return [{ type: 'create', path, value, ephemeral: false, ...(sequential && { sequential }) }]
+  }
   return operation.type === 'transaction' ? operation.steps : [operation]
 }
 
 /** Describes why an operation is invalid in any state; undefined if it is valid. */
 export function operationProblem(operation: Operation, limits: Limits): string | undefined {
+  if (operation.type === 'lease') {
+    const [step] = stepsOf(operation)
+    return step ? stepProblem(step, limits) : leaseActionProblem(operation.action, limits)
+  }
   if (operation.type !== 'transaction') return stepProblem(operation, limits)
   const { steps } = operation
   const { transactionSteps, transactionBytes } = limits
@@ -238,6 +254,7 @@ export function sequentialPath(prefix: string, sequence: number): string {
 
 /** The approximate size of an operation in memory and on the wire, in bytes. */
 export function sizeOf(operation: Operation): number {
+  if (operation.type === 'lease') return sizeOfAction(operation.action)
   let bytes = 0
   for (const step of stepsOf(operation)) {
     bytes += step.path.length + ('value' in step ? step.value.length : 0) + 32
@@ -250,13 +267,16 @@ export function sizeOf(operation: Operation): number {
  * unit, because a few hundred transactions would block the event loop for longer than a lease.
  */
 export function weightOf(operation: Operation, size: number): number {
-  return stepsOf(operation).length + Math.floor(size / bytesPerOperation)
+  const isStrict = operation.type === 'lease' && operation.action.type === 'write'
+  const { length } = isStrict ? operation.action.steps : stepsOf(operation)
+  return Math.max(1, length) + Math.floor(size / bytesPerOperation)
 }
 
 /** The result as its submitter sees it. */
 export function resultOf(operation: Operation, outcome: Outcome): OperationResult {
   if (!outcome.ok) return outcome
-  const { revision } = outcome
+  const { revision, lease } = outcome
+  if (lease !== undefined) return { ok: true, revision, keys: [], lease }
   const keys = stepsOf(operation).map(({ path }, i) => appliedOf(path, outcome.steps[i] ?? {}))
   return { ok: true, revision, keys }
 }

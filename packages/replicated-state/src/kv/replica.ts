@@ -6,6 +6,10 @@
  * duplicate and a higher one has lost its predecessor; neither has any effect (invariant S3).
  */
 import type { Term } from '@quorate/kernel'
+import { LeaseActions } from '../leases/lease-actions.ts'
+import { type LeaseEvent, Leases } from '../leases/leases.ts'
+import { postponeExpiry } from '../nodes/lingering.ts'
+import { NodeRecords } from '../nodes/records.ts'
 import { defaultLimits, type Limits, type LimitsOf, maxExpiredKeysPerEntry } from '../limits.ts'
 import type {
   Configuration,
@@ -15,7 +19,7 @@ import type {
   SessionHandle,
   SessionId,
 } from '../log/entry.ts'
-import { nowhere } from '../log/entry.ts'
+import { epochOf, nowhere } from '../log/entry.ts'
 import { Session, Sessions } from '../sessions/sessions.ts'
 import { appended, type ChangeBatch, Edit } from './edit.ts'
 import { type Operation, operationProblem, type StepOutcome, stepsOf } from './operation.ts'
@@ -31,6 +35,10 @@ export interface SessionEvent {
 export class Replica {
   readonly tree = new Tree()
   readonly sessions = new Sessions()
+  readonly leases = new Leases()
+  readonly records = new NodeRecords(this.tree)
+  readonly #leaseActions = new LeaseActions(this, (event) => this.#leaseEvents.push(event))
+  #leaseEvents: LeaseEvent[] = []
   #last: Position = nowhere
   #configuration: { readonly index: number; readonly configuration: Configuration } | undefined
   readonly #limitsOf: LimitsOf
@@ -56,6 +64,11 @@ export class Replica {
   /** Advances log time to that of an entry or a snapshot. */
   advance(time: LogTime = 0): void {
     this.#time = Math.max(this.#time, time)
+  }
+
+  /** The epoch as of the last applied entry. */
+  get epoch(): number {
+    return epochOf(this.#configuration?.configuration ?? {})
   }
 
   /** The entry that was applied last. */
@@ -97,7 +110,12 @@ export class Replica {
   countImplied(entry: Entry, max: number): number {
     if (entry.type === 'end-session') return this.sessions.get(entry.session)?.keys.size ?? 0
     if (entry.type === 'open-session') return this.sessions.of(entry.session.peer)?.keys.size ?? 0
+    if (entry.type === 'end-lease') return this.leases.get(entry.lease)?.keys.size ?? 0
     if (entry.type !== 'operation') return 0
+    if (entry.operation.type === 'lease') {
+      const { action } = entry.operation
+      return action.type === 'close' ? (this.leases.get(action.by.lease)?.keys.size ?? 0) : 0
+    }
     let count = 0
     for (const step of stepsOf(entry.operation)) {
       if (step.type === 'delete' && step.recursive)
@@ -117,6 +135,7 @@ export class Replica {
         return undefined
       case 'configuration':
         this.configuration = { index, configuration: entry.configuration }
+        if (this.records.areKept) this.records.beginEpoch(this.epoch)
         return undefined
       case 'open-session':
         return yield* this.#open(entry.session, index)
@@ -128,6 +147,8 @@ export class Replica {
       case 'expire-keys':
         this.advance(entry.time)
         return yield* this.#expireKeys()
+      case 'end-lease':
+        return yield* this.#leaseActions.end(this.leases.get(entry.lease))
     }
   }
 
@@ -137,6 +158,11 @@ export class Replica {
     const events = this.#events
     this.#events = []
     return events
+  }
+
+  /** Returns the lease events since the last call. */
+  takeLeaseEvents(): readonly LeaseEvent[] {
+    return this.#leaseEvents.length === 0 ? noEvents : this.#leaseEvents.splice(0)
   }
 
   *#open(id: SessionId, handle: SessionHandle): Sliced<ChangeBatch | undefined> {
@@ -175,7 +201,10 @@ export class Replica {
       session.outcomes.push({ ok: false, error: { code: 'invalid', problem } })
       return undefined
     }
-    return yield* this.#perform(operation, session)
+    if (operation.type !== 'lease') return yield* this.#perform(operation, session)
+    const done = yield* this.#leaseActions.perform(operation.action, this.#last.index + 1)
+    session.outcomes.push(done.outcome)
+    return done.batch
   }
 
   /** Deletes a bounded number of expired keys, the longest overdue first. */
@@ -184,14 +213,13 @@ export class Replica {
     for (let left = maxExpiredKeysPerEntry; left > 0; left--) {
       const first = this.tree.nextExpiry
       if (first === undefined || first.at >= this.#time) break
-      edit.delete(first.path)
+      if (!postponeExpiry(this, first.path)) edit.delete(first.path)
     }
     return yield* edit.finish()
   }
 
   *#perform(operation: Operation, session: Session): Sliced<ChangeBatch | undefined> {
     const edit = new Edit(this)
-    const bytesBefore = this.tree.bytes
     let steps: StepOutcome[] = []
     for (const each of stepsOf(operation)) {
       const done = yield* edit.perform(each, session)
@@ -204,12 +232,10 @@ export class Replica {
       }
       steps = appended(steps, done)
     }
-    const { bytes: size } = this.tree
-    const { storeBytes: limit } = this.#limits
-    // Allow operations that do not grow the store; otherwise a full store could not be emptied.
-    if (size > limit && size > bytesBefore) {
+    const overflow = edit.overflow(this.#limits.storeBytes)
+    if (overflow !== undefined) {
       yield* edit.undo()
-      session.outcomes.push({ ok: false, error: { code: 'store-full', size, limit } })
+      session.outcomes.push({ ok: false, error: overflow })
       return undefined
     }
     const batch = yield* edit.finish()
@@ -218,4 +244,4 @@ export class Replica {
   }
 }
 
-const noEvents: readonly SessionEvent[] = []
+const noEvents: readonly never[] = []

@@ -85,6 +85,11 @@ export class Tree {
     return this.#shown?.keys.has(path) ? this.#shown.keys.get(path) : this.#keys.get(path)
   }
 
+  /** Whether the path is a key. It is cheaper than `get`. */
+  has(path: string): boolean {
+    return this.#shown === undefined ? this.#keys.has(path) : this.get(path) !== undefined
+  }
+
   /** The sorted names one level below `path`, those of implicit parents included. */
   children(path: string, range: Range = {}): string[] {
     return this.#level(path)?.paths(ofPaths(path, range)).map(nameOf) ?? []

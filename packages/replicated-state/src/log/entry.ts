@@ -69,6 +69,8 @@ export type Entry =
     }
   /** Deletes keys whose time to live has passed by now, the longest overdue first. */
   | { readonly type: 'expire-keys'; readonly term: Term; readonly time?: LogTime }
+  /** Ends a lease that was not renewed in time, and deletes its keys. */
+  | { readonly type: 'end-lease'; readonly term: Term; readonly lease: SessionHandle }
 
 export const nowhere: Position = { term: 0, index: 0 }
 

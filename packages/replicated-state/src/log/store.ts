@@ -8,6 +8,7 @@
 import { assert, type StorageRecord, type Stored } from '@quorate/kernel'
 import type { ChangeBatch } from '../kv/edit.ts'
 import { Replica, type SessionEvent } from '../kv/replica.ts'
+import type { LeaseEvent } from '../leases/leases.ts'
 import type { Sliced } from '../kv/sliced.ts'
 import {
   deletedKeysPerTurn,
@@ -66,6 +67,7 @@ export interface StoreOptions {
   readonly outbox: Outbox
   /** Receives each session event, after the key changes that came with it were emitted. */
   readonly onNews: (events: SessionEvent) => void
+  readonly onLease?: (event: LeaseEvent) => void
   readonly restored: Stored | undefined
   readonly compaction: Compaction
   /** Whether persisted data survives a restart. Only then are snapshots worth writing. */
@@ -78,6 +80,7 @@ export class Store {
   readonly persistence: Persistence
   readonly #outbox: Outbox
   readonly #onSessionEvent: (events: SessionEvent) => void
+  readonly #onLease: StoreOptions['onLease']
   readonly #compaction: Compaction
   readonly #isDurable: boolean
   /** Derives a replica's limits from its configuration. */
@@ -97,6 +100,7 @@ export class Store {
     const { outbox, onNews, restored, compaction, isDurable, limitsOf } = options
     this.#outbox = outbox
     this.#onSessionEvent = onNews
+    this.#onLease = options.onLease
     this.#compaction = compaction
     this.#isDurable = isDurable
     this.limitsOf = limitsOf
@@ -167,6 +171,7 @@ export class Store {
     this.log.applied(this.appliedIndex)
     if (batch !== undefined) this.#outbox.emit({ type: 'applied', batch })
     for (const events of this.#replica.takeNews()) this.#onSessionEvent(events)
+    for (const event of this.#replica.takeLeaseEvents()) this.#onLease?.(event)
   }
 
   /**
@@ -467,6 +472,7 @@ export class Store {
     while (this.#commitIndex < index) {
       this.#replica.apply(this.log.entry(++this.#commitIndex) as Entry)
       this.#replica.takeNews()
+      this.#replica.takeLeaseEvents()
       this.log.applied(this.#commitIndex)
     }
   }

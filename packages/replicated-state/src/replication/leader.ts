@@ -9,6 +9,8 @@ import type { SessionTimeouts } from '../client/session-timeouts.ts'
 import { KeyExpiry } from '../kv/key-expiry.ts'
 import type { Learners } from '../learners/learners.ts'
 import { Publication } from '../learners/publication.ts'
+import { LeaseExpiry } from '../leases/lease-expiry.ts'
+import type { LeaseHandle } from '../leases/leases.ts'
 import { maxOperationBytesUnsettled, maxOperationsUnsettled } from '../limits.ts'
 import {
   type Configuration,
@@ -59,6 +61,7 @@ export class Leader {
   readonly #rounds: Rounds
   readonly #expiry: Expiry
   readonly #keyExpiry: KeyExpiry
+  readonly #leaseExpiry: LeaseExpiry
   readonly #reports: CrashReports
   readonly #transferBuffer = new TransferBuffer()
   /** The index of this term's first entry. Once it is applied, so are all earlier entries. */
@@ -82,6 +85,7 @@ export class Leader {
         return options.timeouts.expiryMs
       },
     })
+    this.#leaseExpiry = new LeaseExpiry(store, now)
     this.#reports = new CrashReports(timing)
     for (const session of store.replica.sessions.alive()) this.#expiry.onHeard(session.handle, now)
     let { time } = store.replica
@@ -209,6 +213,15 @@ export class Leader {
     this.#rounds.add({ type: 'keep-alive', from, session, id })
   }
 
+  onRenewLeases(from: PeerId, message: Body<'renew-leases'>, now: Instant): void {
+    const attachments = this.#leaseExpiry.renew(message.attachments, now)
+    if (attachments.length > 0) this.#rounds.add({ type: 'renewal', from, id: message.id, attachments })
+  }
+
+  onLeaseChanged(lease: LeaseHandle, now: Instant): void {
+    this.#leaseExpiry.onChanged(lease, now)
+  }
+
   onReadRequest(from: PeerId, { id }: Body<'read-request'>): void {
     this.#rounds.add({ type: 'read', from, id })
   }
@@ -323,6 +336,7 @@ export class Leader {
       this.#expire(due)
     }
     this.#expireKeys(now)
+    if (this.#mayExpireKeys) this.#expireLeases(now)
     if (this.isReady) this.#rounds.flush(this.#options.store.commitIndex)
   }
 
@@ -345,6 +359,7 @@ export class Leader {
       this.#replication.deadline(),
       this.#expiry.deadline(),
       this.#mayExpireKeys ? this.#keyExpiry.deadline(replica) : undefined,
+      this.#mayExpireKeys ? this.#leaseExpiry.deadline() : undefined,
     )
   }
 
@@ -360,6 +375,15 @@ export class Leader {
     outbox.mark(cause)
     const index = this.#append({ type: 'expire-keys', term, time: this.#keyExpiry.note(now) })
     this.#keyExpiry.onAppended(index, now)
+  }
+
+  #expireLeases(now: Instant): void {
+    const { term, outbox } = this.#options
+    const expiry = this.#leaseExpiry
+    for (let lease = expiry.due(now); lease !== undefined; lease = expiry.due(now)) {
+      outbox.mark('lease-expired')
+      this.#append({ type: 'end-lease', term, lease })
+    }
   }
 
   #configure(configuration: Configuration): void {
@@ -394,6 +418,9 @@ export class Leader {
       case 'end-session':
         this.#expiry.onEnding(entry.session)
         return
+      case 'end-lease':
+        this.#leaseExpiry.onEnding(entry.lease)
+        return
       case 'noop':
       case 'configuration':
       case 'expire-keys':
@@ -421,6 +448,11 @@ export class Leader {
     const { from, id } = request
     if (request.type === 'read') {
       answer(from, { type: 'read-reply', id, index })
+      return
+    }
+    if (request.type === 'renewal') {
+      const attachments = request.attachments.filter((each) => this.#leaseExpiry.holds(each))
+      answer(from, { type: 'leases-renewed', id, attachments })
       return
     }
     const { session } = request

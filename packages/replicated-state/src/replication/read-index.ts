@@ -2,15 +2,18 @@
  * Requests that the leader answers only after a majority has acknowledged a heartbeat sent after
  * they arrived. That proves that no other peer led when they arrived (Raft §6.4; executions 6 and
  * 20 in docs/explanation/executions.md). Many requests share one heartbeat round. A read starts a
- * round at once. A keep-alive has seconds to spare and uses the next regular heartbeat; otherwise
+ * round at once, and so does a renewal of leases, for which clients' replies may wait.
+ * A keep-alive has seconds to spare and uses the next regular heartbeat; otherwise
  * every session of a large cluster would cause extra rounds.
  */
 import type { PeerId } from '@quorate/kernel'
+import type { Renewal } from '../leases/leases.ts'
 import { maxRequestsWaiting, maxRoundsInFlight } from '../limits.ts'
 import type { SessionHandle } from '../log/entry.ts'
 import type { Outbox } from '../outbox.ts'
 
 export type Request =
+  | ({ readonly type: 'renewal'; readonly from: PeerId } & Renewal)
   | { readonly type: 'read'; readonly from: PeerId; readonly id: number }
   | {
       readonly type: 'keep-alive'
@@ -45,7 +48,7 @@ export class Rounds {
   add(request: Request): void {
     if (this.#waiting.length >= maxRequestsWaiting) return
     this.#waiting.push(request)
-    if (request.type === 'read') this.#isReaderWaiting = true
+    if (request.type !== 'keep-alive') this.#isReaderWaiting = true
   }
 
   /** Requests one round for all waiting requests. It starts at once if any of them is a read. */

@@ -55,6 +55,7 @@ export class Session {
     let bytes = sessionBytes
     for (const outcome of this.outcomes) {
       bytes += resultBytes + (outcome.ok ? stepBytes * outcome.steps.length : 0)
+      if (outcome.ok) bytes += resultBytes * (outcome.lease?.nodes?.length ?? 0)
     }
     return bytes
   }

@@ -5,7 +5,7 @@
 import type { Replica } from '../kv/replica.ts'
 import { type LimitsOf, targetSliceBytes } from '../limits.ts'
 import { Rope } from './rope.ts'
-import { keysField, readHead, readKeys, readTail } from './snapshot.ts'
+import { isOfHead, keysField, readHead, readKeys, readTail } from './snapshot.ts'
 
 /** Decodes a whole snapshot at once, which may take long. Returns undefined if it is malformed. */
 export function decodeSnapshot(
@@ -66,7 +66,7 @@ export class SnapshotReader {
   #read(): boolean {
     const bytes = this.#bytes
     if (this.#replica === undefined) {
-      this.#at = this.#skip(Number.POSITIVE_INFINITY, (field) => field < keysField)
+      this.#at = this.#skip(Number.POSITIVE_INFINITY, isOfHead)
       this.#replica = readHead(bytes.range(0, this.#at), this.#limitsOf)
       if (this.#replica === undefined) return false
     }

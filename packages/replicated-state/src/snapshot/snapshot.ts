@@ -13,6 +13,7 @@ import { isDecimal } from '../kv/sums.ts'
 import {
   type LimitsOf,
   maxEndedSessions,
+  maxLeases,
   maxLimits,
   maxOpenings,
   maxResults,
@@ -35,9 +36,16 @@ import {
   type SnapshotSession as WireSession,
 } from '../wire/generated/wire.js'
 import { isNumber } from '../wire/ranges.ts'
+import type { NodeRecord } from '../nodes/records.ts'
+import { readLeaseOutcome, readLeases, readRecord, wireLeaseOutcome, wireLeases, wireRecord } from './leases-and-nodes.ts'
 
 /** The number of the field that holds the keys. The fields before and after it are small. */
 export const keysField = 9
+
+/** Whether a field comes before the keys. Later releases added those above 11. */
+export function isOfHead(field: number): boolean {
+  return field < keysField || field > 11
+}
 
 const decodeOptions = {
   limits: {
@@ -46,16 +54,19 @@ const decodeOptions = {
     ended: maxEndedSessions,
     ended$: { results: maxResults },
     openings: maxOpenings,
+    leases: maxLeases,
   },
 }
 
 /** Encodes the whole state at once, which may take long; see `SnapshotWriter`. */
 export function encodeSnapshot(replica: Replica): Uint8Array {
-  return concat([encodeHead(replica), encodeKeys(replica.tree.keys()), encodeTail(replica)])
+  const items = [encodeKeys(replica.tree.keys()), encodeRecords(replica.records.list())]
+  return concat([encodeHead(replica), ...items, encodeTail(replica)])
 }
 
 /** Encodes the fields before the keys. */
-export function encodeHead({ last, tree, sessions, configuration }: Replica): Uint8Array {
+export function encodeHead(replica: Replica): Uint8Array {
+  const { last, tree, sessions, configuration } = replica
   return Snapshot.encode({
     lastTerm: last.term,
     lastIndex: last.index,
@@ -65,6 +76,7 @@ export function encodeHead({ last, tree, sessions, configuration }: Replica): Ui
     sessions: Array.from(sessions.alive(), wireSession),
     ended: Array.from(sessions.allEnded(), wireSession),
     openings: Array.from(sessions.openings(), wireSessionId),
+    ...wireLeases(replica),
   } as Partial<Snapshot>)
 }
 
@@ -72,6 +84,11 @@ export function encodeHead({ last, tree, sessions, configuration }: Replica): Ui
 export function encodeKeys(keys: readonly KeyValue[]): Uint8Array {
   // Undefined fields are omitted, just as 0 would be.
   return Snapshot.encode({ keys } as unknown as Partial<Snapshot>)
+}
+
+/** Encodes some of the node records, which follow the keys. */
+export function encodeRecords(records: readonly NodeRecord[]): Uint8Array {
+  return Snapshot.encode({ keys: records.map(wireRecord) } as Partial<Snapshot>)
 }
 
 /** Encodes the fields after the keys. */
@@ -91,7 +108,7 @@ export function readHead(bytes: Uint8Array, limitsOf: LimitsOf | undefined): Rep
   const replica = new Replica(last, limitsOf)
   replica.configuration = { index: configurationIndex, configuration }
   replica.tree.revision = revision
-  return readSessions(wire, replica) ? replica : undefined
+  return readSessions(wire, replica) && readLeases(wire, replica) ? replica : undefined
 }
 
 /** Decodes the fields after the keys. Returns false if they are invalid. May throw. */
@@ -126,8 +143,12 @@ function readSessions(wire: Snapshot, { sessions }: Replica): boolean {
 }
 
 /** Adds some of the keys to a state. Returns false if they are invalid for it. May throw. */
-export function readKeys(bytes: Uint8Array, { tree, sessions }: Replica): boolean {
+export function readKeys(bytes: Uint8Array, { tree, sessions, leases, records }: Replica): boolean {
   for (const wireKey of Snapshot.decode(bytes).keys) {
+    if (wireKey.node !== undefined) {
+      if (readRecord(wireKey, records)) continue
+      return false
+    }
     const key = readKey(wireKey)
     if (key === undefined) return false
     const { size } = tree
@@ -136,7 +157,7 @@ export function readKeys(bytes: Uint8Array, { tree, sessions }: Replica): boolea
     if (tree.size === size) return false
     const { path, owner = 0 } = key
     if (owner === 0) continue
-    const session = sessions.get(owner)
+    const session = sessions.get(owner) ?? leases.get(owner)
     if (session === undefined) return false
     session.keys.add(path)
   }
@@ -187,7 +208,8 @@ function readSession(wire: WireSession): Session | undefined {
 function wireOutcome(outcome: Outcome): SnapshotResult {
   const none = { revision: 0, steps: [], code: '', problem: '', ...noNumbers }
   if (!outcome.ok) return { ...none, ...outcome.error }
-  return { ...none, revision: outcome.revision, steps: [...outcome.steps] }
+  const lease = outcome.lease && { lease: wireLeaseOutcome(outcome.lease) }
+  return { ...none, ...lease, revision: outcome.revision, steps: [...outcome.steps] }
 }
 
 const noNumbers = { expected: 0, actual: 0, size: 0, limit: 0 }
@@ -199,6 +221,10 @@ function readOutcome(wire: SnapshotResult): Outcome | undefined {
     const error = readError(wire)
     if (error === undefined) return undefined
     return { ok: false, error: step === undefined ? error : { ...error, step } }
+  }
+  if (wire.lease !== undefined) {
+    const lease = readLeaseOutcome(wire.lease)
+    return lease && { ok: true, revision, steps: [], lease }
   }
   const isValid = steps.every(
     ({ version = 0, sequence = 0, sum = '0' }) =>

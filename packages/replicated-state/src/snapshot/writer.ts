@@ -8,7 +8,8 @@ import type { KeyList, KeyValue } from '../kv/key-table.ts'
 import type { Replica } from '../kv/replica.ts'
 import { targetSliceBytes } from '../limits.ts'
 import type { Position } from '../log/entry.ts'
-import { encodeHead, encodeKeys, encodeTail } from './snapshot.ts'
+import type { NodeRecord } from '../nodes/records.ts'
+import { encodeHead, encodeKeys, encodeRecords, encodeTail } from './snapshot.ts'
 
 /** The maximum keys per event-loop iteration, and the approximate size of a part in bytes. */
 export interface SnapshotPace {
@@ -22,6 +23,8 @@ export class SnapshotWriter {
   /** The output so far, in parts of about `partBytes`. */
   readonly parts: Uint8Array[] = []
   readonly #keys: KeyList
+  readonly #records: readonly NodeRecord[]
+  #nextRecord = 0
   readonly #tail: Uint8Array
   readonly #keysPerTurn: number
   readonly #partBytes: number
@@ -32,6 +35,7 @@ export class SnapshotWriter {
   constructor(replica: Replica, { keysPerTurn, partBytes }: SnapshotPace) {
     this.last = replica.last
     this.#keys = replica.tree.list()
+    this.#records = replica.records.list()
     this.#tail = encodeTail(replica)
     this.#keysPerTurn = keysPerTurn
     this.#partBytes = partBytes
@@ -54,11 +58,18 @@ export class SnapshotWriter {
       bytes += key.value.length
     }
     if (keys.length > 0) this.#pieces.push(encodeKeys(keys))
-    this.#isDone = this.#next === this.#keys.length
+    else this.#writeRecords()
+    this.#isDone = this.#next === this.#keys.length && this.#nextRecord === this.#records.length
     if (this.#isDone) this.#pieces.push(this.#tail)
     const size = this.#pieces.reduce((sum, piece) => sum + piece.length, 0)
     if (size < this.#partBytes && !this.#isDone) return
     this.parts.push(concat(this.#pieces, size))
     this.#pieces = []
+  }
+
+  #writeRecords(): void {
+    const records = this.#records.slice(this.#nextRecord, this.#nextRecord + this.#keysPerTurn)
+    this.#nextRecord += records.length
+    if (records.length > 0) this.#pieces.push(encodeRecords(records))
   }
 }

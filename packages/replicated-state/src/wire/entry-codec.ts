@@ -25,6 +25,7 @@ import {
   type Set as WireSet,
   type Step as WireStep,
 } from './generated/wire.js'
+import { readLeaseAction, wireLeaseAction } from './lease-codec.ts'
 import { isId, isNumber, isSeats } from './ranges.ts'
 
 const decodeOptions = {
@@ -63,6 +64,8 @@ export function encodeEntry(entry: Entry, commit = 0): Uint8Array {
       const operationOf = { session, sequence, acknowledged, operation, time }
       return LogEntry.encode({ term, commit, operation: operationOf })
     }
+    case 'end-lease':
+      return LogEntry.encode({ term, commit, endLease: { lease: entry.lease } })
     case 'expire-keys':
       return LogEntry.encode({ term, commit, expireKeys: { time: entry.time ?? 0 } })
   }
@@ -82,12 +85,17 @@ export function decodeEntry(bytes: Uint8Array): Decoded | undefined {
 
 /** @internal */
 export function wireOperation(operation: Operation): WireOperation {
+  if (operation.type === 'lease') return { lease: wireLeaseAction(operation.action) }
   if (operation.type !== 'transaction') return wireStep(operation)
   return { transaction: { steps: operation.steps.map(wireStep) } }
 }
 
 /** @internal */
 export function readOperation(wire: WireOperation): Operation | undefined {
+  if (wire.lease !== undefined) {
+    const action = readLeaseAction(wire.lease)
+    return action && { type: 'lease', action }
+  }
   if (wire.transaction === undefined) {
     const step = readStep(wire)
     return step?.type === 'check' || step?.type === 'check-revision' ? undefined : step
@@ -219,6 +227,10 @@ function readEntry(wire: LogEntry): Entry | undefined {
   if (wire.expireKeys !== undefined) {
     const { time } = wire.expireKeys
     return isLogTime(time) ? { type: 'expire-keys', term, ...at(time) } : undefined
+  }
+  if (wire.endLease !== undefined) {
+    const { lease } = wire.endLease
+    return isNumber(lease) ? { type: 'end-lease', term, lease } : undefined
   }
   if (wire.noop !== undefined) return { type: 'noop', term }
   if (wire.openSession !== undefined) {

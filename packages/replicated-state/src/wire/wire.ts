@@ -6,7 +6,9 @@ import type { Term } from '@quorate/kernel'
 import { type Operation, sizeOf } from '../kv/operation.ts'
 import {
   maxEntriesPerMessage,
+  maxLeases,
   maxLimits,
+  maxStrictSteps,
   maxOperationBytes,
   maxOperationsInFlight,
   maxSnapshotBytes,
@@ -14,6 +16,7 @@ import {
 import type { Encoded, StateBody, StateMessage } from '../message.ts'
 import { decodeEntry, readOperation, wireOperation } from './entry-codec.ts'
 import { Frame } from './generated/wire.js'
+import { isAttachment } from './lease-codec.ts'
 import { isId, isNumber, isSeats } from './ranges.ts'
 
 const decodeOptions = {
@@ -21,8 +24,10 @@ const decodeOptions = {
     append: { entries: maxEntriesPerMessage },
     operations: {
       operations: maxOperationsInFlight,
-      operations$: { transaction: { steps: maxLimits.transactionSteps } },
+      operations$: { transaction: { steps: maxLimits.transactionSteps }, lease: { steps: maxStrictSteps } },
     },
+    renewLeases: { attachments: maxLeases },
+    leasesRenewed: { attachments: maxLeases },
   },
 }
 
@@ -71,6 +76,10 @@ export function encode(message: StateMessage): Uint8Array {
       return Frame.encode({ term, cluster, readReply: message })
     case 'crash':
       return Frame.encode({ term, cluster, crash: message })
+    case 'renew-leases':
+      return Frame.encode({ term, cluster, renewLeases: message } as unknown as Frame)
+    case 'leases-renewed':
+      return Frame.encode({ term, cluster, leasesRenewed: message } as unknown as Frame)
     case 'set-seats':
       return Frame.encode({ term, cluster, setSeats: message })
   }
@@ -81,7 +90,7 @@ export function decode(bytes: Uint8Array): StateMessage | undefined {
     const frame = Frame.decode(bytes, decodeOptions)
     const { term, cluster } = frame
     if (!isNumber(term) || !isCluster(cluster)) return undefined
-    const body = readLogBody(frame) ?? readRequestBody(frame)
+    const body = readLogBody(frame) ?? readRequestBody(frame) ?? readRenewal(frame)
     return body === undefined ? undefined : { ...body, term, cluster }
   } catch {
     return undefined
@@ -158,6 +167,13 @@ function readRequestBody(frame: Frame): StateBody | undefined {
     return isSeats(seats) && isNumber(above) ? { type: 'set-seats', seats, above } : undefined
   }
   return undefined
+}
+
+function readRenewal({ renewLeases, leasesRenewed }: Frame): StateBody | undefined {
+  const renewal = renewLeases ?? leasesRenewed
+  if (renewal === undefined || !Number.isSafeInteger(renewal.id)) return undefined
+  if (!renewal.attachments.every(isAttachment)) return undefined
+  return { type: renewLeases === undefined ? 'leases-renewed' : 'renew-leases', ...renewal }
 }
 
 function readAppend(append: NonNullable<Frame['append']>, term: Term): StateBody | undefined {

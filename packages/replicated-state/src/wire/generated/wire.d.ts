@@ -18,6 +18,8 @@ export interface Frame {
     readReply?: ReadReply;
     crash?: Crash;
     setSeats?: SetSeats;
+    renewLeases?: Renewal;
+    leasesRenewed?: Renewal;
 }
 export declare namespace Frame {
     const codec: () => Codec<Frame, Partial<Frame>>;
@@ -185,6 +187,7 @@ export interface Operation {
     set?: Set;
     delete?: Delete;
     transaction?: Transaction;
+    lease?: LeaseAction;
     add?: Add;
 }
 export declare namespace Operation {
@@ -282,6 +285,7 @@ export interface LogEntry {
     endSession?: SessionEnd;
     operation?: SessionOperation;
     expireKeys?: KeyExpiry;
+    endLease?: LeaseEnd;
     commit: number;
 }
 export declare namespace LogEntry {
@@ -360,6 +364,9 @@ export interface Snapshot {
     keys: SnapshotKey[];
     sequence: number;
     time: number;
+    leases: SnapshotLease[];
+    epochs: EpochStart[];
+    wallOffsetMs: number;
 }
 export declare namespace Snapshot {
     const codec: () => Codec<Snapshot, Partial<Snapshot>>;
@@ -388,6 +395,7 @@ export interface SnapshotResult {
     step?: number;
     size: number;
     limit: number;
+    lease?: LeaseOutcome;
     sum?: string;
 }
 export declare namespace SnapshotResult {
@@ -423,9 +431,165 @@ export interface SnapshotKey {
     isContainer: boolean;
     ttlMs: number;
     expiresAt: number;
+    node?: SnapshotNode;
 }
 export declare namespace SnapshotKey {
     const codec: () => Codec<SnapshotKey, Partial<SnapshotKey>>;
     function encode(obj: Partial<SnapshotKey>): Uint8Array<ArrayBuffer>;
     function decode(buf: Uint8Array, opts?: DecodeOptions<SnapshotKey>): SnapshotKey;
+}
+export interface Attachment {
+    epoch: number;
+    lease: number;
+    attachment: number;
+}
+export declare namespace Attachment {
+    const codec: () => Codec<Attachment, Partial<Attachment>>;
+    function encode(obj: Partial<Attachment>): Uint8Array<ArrayBuffer>;
+    function decode(buf: Uint8Array, opts?: DecodeOptions<Attachment>): Attachment;
+}
+export interface Renewal {
+    id: number;
+    attachments: Attachment[];
+}
+export declare namespace Renewal {
+    const codec: () => Codec<Renewal, Partial<Renewal>>;
+    function encode(obj: Partial<Renewal>): Uint8Array<ArrayBuffer>;
+    function decode(buf: Uint8Array, opts?: DecodeOptions<Renewal>): Renewal;
+}
+export interface LeaseEnd {
+    lease: number;
+}
+export declare namespace LeaseEnd {
+    const codec: () => Codec<LeaseEnd, Partial<LeaseEnd>>;
+    function encode(obj: Partial<LeaseEnd>): Uint8Array<ArrayBuffer>;
+    function decode(buf: Uint8Array, opts?: DecodeOptions<LeaseEnd>): LeaseEnd;
+}
+export interface AclEntry {
+    rights: number;
+    scheme: string;
+    id: string;
+}
+export declare namespace AclEntry {
+    const codec: () => Codec<AclEntry, Partial<AclEntry>>;
+    function encode(obj: Partial<AclEntry>): Uint8Array<ArrayBuffer>;
+    function decode(buf: Uint8Array, opts?: DecodeOptions<AclEntry>): AclEntry;
+}
+export interface Identity {
+    scheme: string;
+    id: string;
+}
+export declare namespace Identity {
+    const codec: () => Codec<Identity, Partial<Identity>>;
+    function encode(obj: Partial<Identity>): Uint8Array<ArrayBuffer>;
+    function decode(buf: Uint8Array, opts?: DecodeOptions<Identity>): Identity;
+}
+export interface LeaseAction {
+    kind: number;
+    by?: Attachment;
+    serial: number;
+    wallMs: number;
+    identities: Identity[];
+    steps: StrictStep[];
+    lease: number;
+    secret: string;
+    timeoutMs: number;
+    path: string;
+    value: Uint8Array<ArrayBuffer>;
+    sequential: boolean;
+}
+export declare namespace LeaseAction {
+    const codec: () => Codec<LeaseAction, Partial<LeaseAction>>;
+    function encode(obj: Partial<LeaseAction>): Uint8Array<ArrayBuffer>;
+    function decode(buf: Uint8Array, opts?: DecodeOptions<LeaseAction>): LeaseAction;
+}
+export interface StrictStep {
+    kind: number;
+    path: string;
+    value: Uint8Array<ArrayBuffer>;
+    isNull: boolean;
+    version: number;
+    acl: AclEntry[];
+    ephemeral: boolean;
+    sequential: boolean;
+    container: boolean;
+    ttlMs: number;
+}
+export declare namespace StrictStep {
+    const codec: () => Codec<StrictStep, Partial<StrictStep>>;
+    function encode(obj: Partial<StrictStep>): Uint8Array<ArrayBuffer>;
+    function decode(buf: Uint8Array, opts?: DecodeOptions<StrictStep>): StrictStep;
+}
+export interface SnapshotLease {
+    handle: number;
+    epoch: number;
+    secret: string;
+    timeoutMs: number;
+    attachment: number;
+    writes: number;
+}
+export declare namespace SnapshotLease {
+    const codec: () => Codec<SnapshotLease, Partial<SnapshotLease>>;
+    function encode(obj: Partial<SnapshotLease>): Uint8Array<ArrayBuffer>;
+    function decode(buf: Uint8Array, opts?: DecodeOptions<SnapshotLease>): SnapshotLease;
+}
+export interface EpochStart {
+    epoch: number;
+    revision: number;
+}
+export declare namespace EpochStart {
+    const codec: () => Codec<EpochStart, Partial<EpochStart>>;
+    function encode(obj: Partial<EpochStart>): Uint8Array<ArrayBuffer>;
+    function decode(buf: Uint8Array, opts?: DecodeOptions<EpochStart>): EpochStart;
+}
+export interface NodeStat {
+    created: number;
+    changed: number;
+    childrenChanged: number;
+    createdAt: number;
+    changedAt: number;
+    dataChanges: number;
+    aclChanges: number;
+    childrenCreated: number;
+    children: number;
+    dataBytes: number;
+    owner: number;
+}
+export declare namespace NodeStat {
+    const codec: () => Codec<NodeStat, Partial<NodeStat>>;
+    function encode(obj: Partial<NodeStat>): Uint8Array<ArrayBuffer>;
+    function decode(buf: Uint8Array, opts?: DecodeOptions<NodeStat>): NodeStat;
+}
+export interface SnapshotNode {
+    history?: NodeStat;
+    acl: AclEntry[];
+    isNull: boolean;
+    lingers: number;
+}
+export declare namespace SnapshotNode {
+    const codec: () => Codec<SnapshotNode, Partial<SnapshotNode>>;
+    function encode(obj: Partial<SnapshotNode>): Uint8Array<ArrayBuffer>;
+    function decode(buf: Uint8Array, opts?: DecodeOptions<SnapshotNode>): SnapshotNode;
+}
+export interface NodeOutcome {
+    stat?: NodeStat;
+    sequence?: number;
+}
+export declare namespace NodeOutcome {
+    const codec: () => Codec<NodeOutcome, Partial<NodeOutcome>>;
+    function encode(obj: Partial<NodeOutcome>): Uint8Array<ArrayBuffer>;
+    function decode(buf: Uint8Array, opts?: DecodeOptions<NodeOutcome>): NodeOutcome;
+}
+export interface LeaseOutcome {
+    refusal: string;
+    step?: number;
+    granted?: Attachment;
+    timeoutMs: number;
+    hasNodes: boolean;
+    nodes: NodeOutcome[];
+}
+export declare namespace LeaseOutcome {
+    const codec: () => Codec<LeaseOutcome, Partial<LeaseOutcome>>;
+    function encode(obj: Partial<LeaseOutcome>): Uint8Array<ArrayBuffer>;
+    function decode(buf: Uint8Array, opts?: DecodeOptions<LeaseOutcome>): LeaseOutcome;
 }

@@ -79,6 +79,14 @@ export var Frame;
                     w.uint32(138);
                     SetSeats.codec().encode(obj.setSeats, w);
                 }
+                if (obj.renewLeases != null) {
+                    w.uint32(162);
+                    Renewal.codec().encode(obj.renewLeases, w);
+                }
+                if (obj.leasesRenewed != null) {
+                    w.uint32(170);
+                    Renewal.codec().encode(obj.leasesRenewed, w);
+                }
                 if (opts.lengthDelimited !== false) {
                     w.ldelim();
                 }
@@ -186,6 +194,18 @@ export var Frame;
                         case 17: {
                             obj.setSeats = SetSeats.codec().decode(reader, reader.uint32(), {
                                 limits: opts.limits?.setSeats
+                            });
+                            break;
+                        }
+                        case 20: {
+                            obj.renewLeases = Renewal.codec().decode(reader, reader.uint32(), {
+                                limits: opts.limits?.renewLeases
+                            });
+                            break;
+                        }
+                        case 21: {
+                            obj.leasesRenewed = Renewal.codec().decode(reader, reader.uint32(), {
+                                limits: opts.limits?.leasesRenewed
                             });
                             break;
                         }
@@ -1267,6 +1287,10 @@ export var Operation;
                     w.uint32(34);
                     Transaction.codec().encode(obj.transaction, w);
                 }
+                if (obj.lease != null) {
+                    w.uint32(58);
+                    LeaseAction.codec().encode(obj.lease, w);
+                }
                 if (obj.add != null) {
                     w.uint32(50);
                     Add.codec().encode(obj.add, w);
@@ -1301,6 +1325,12 @@ export var Operation;
                         case 4: {
                             obj.transaction = Transaction.codec().decode(reader, reader.uint32(), {
                                 limits: opts.limits?.transaction
+                            });
+                            break;
+                        }
+                        case 7: {
+                            obj.lease = LeaseAction.codec().decode(reader, reader.uint32(), {
+                                limits: opts.limits?.lease
                             });
                             break;
                         }
@@ -1923,6 +1953,10 @@ export var LogEntry;
                     w.uint32(58);
                     KeyExpiry.codec().encode(obj.expireKeys, w);
                 }
+                if (obj.endLease != null) {
+                    w.uint32(74);
+                    LeaseEnd.codec().encode(obj.endLease, w);
+                }
                 if ((obj.commit != null && obj.commit !== 0)) {
                     w.uint32(64);
                     w.uint64Number(obj.commit);
@@ -1976,6 +2010,12 @@ export var LogEntry;
                         case 7: {
                             obj.expireKeys = KeyExpiry.codec().decode(reader, reader.uint32(), {
                                 limits: opts.limits?.expireKeys
+                            });
+                            break;
+                        }
+                        case 9: {
+                            obj.endLease = LeaseEnd.codec().decode(reader, reader.uint32(), {
+                                limits: opts.limits?.endLease
                             });
                             break;
                         }
@@ -2456,6 +2496,22 @@ export var Snapshot;
                     w.uint32(88);
                     w.uint64Number(obj.time);
                 }
+                if (obj.leases != null && obj.leases.length > 0) {
+                    for (const value of obj.leases) {
+                        w.uint32(98);
+                        SnapshotLease.codec().encode(value, w);
+                    }
+                }
+                if (obj.epochs != null && obj.epochs.length > 0) {
+                    for (const value of obj.epochs) {
+                        w.uint32(106);
+                        EpochStart.codec().encode(value, w);
+                    }
+                }
+                if ((obj.wallOffsetMs != null && obj.wallOffsetMs !== 0)) {
+                    w.uint32(113);
+                    w.double(obj.wallOffsetMs);
+                }
                 if (opts.lengthDelimited !== false) {
                     w.ldelim();
                 }
@@ -2470,7 +2526,10 @@ export var Snapshot;
                     openings: [],
                     keys: [],
                     sequence: 0,
-                    time: 0
+                    time: 0,
+                    leases: [],
+                    epochs: [],
+                    wallOffsetMs: 0
                 };
                 const end = length == null ? reader.len : reader.pos + length;
                 while (reader.pos < end) {
@@ -2540,6 +2599,28 @@ export var Snapshot;
                         }
                         case 11: {
                             obj.time = reader.uint64Number();
+                            break;
+                        }
+                        case 12: {
+                            if (opts.limits?.leases != null && obj.leases.length === opts.limits.leases) {
+                                throw new MaxLengthError('Decode error - repeated field "leases" had too many elements');
+                            }
+                            obj.leases.push(SnapshotLease.codec().decode(reader, reader.uint32(), {
+                                limits: opts.limits?.leases$
+                            }));
+                            break;
+                        }
+                        case 13: {
+                            if (opts.limits?.epochs != null && obj.epochs.length === opts.limits.epochs) {
+                                throw new MaxLengthError('Decode error - repeated field "epochs" had too many elements');
+                            }
+                            obj.epochs.push(EpochStart.codec().decode(reader, reader.uint32(), {
+                                limits: opts.limits?.epochs$
+                            }));
+                            break;
+                        }
+                        case 14: {
+                            obj.wallOffsetMs = reader.double();
                             break;
                         }
                         default: {
@@ -2701,6 +2782,10 @@ export var SnapshotResult;
                     w.uint32(72);
                     w.uint64Number(obj.limit);
                 }
+                if (obj.lease != null) {
+                    w.uint32(90);
+                    LeaseOutcome.codec().encode(obj.lease, w);
+                }
                 if (obj.sum != null) {
                     w.uint32(82);
                     w.string(obj.sum);
@@ -2762,6 +2847,12 @@ export var SnapshotResult;
                         }
                         case 9: {
                             obj.limit = reader.uint64Number();
+                            break;
+                        }
+                        case 11: {
+                            obj.lease = LeaseOutcome.codec().decode(reader, reader.uint32(), {
+                                limits: opts.limits?.lease
+                            });
                             break;
                         }
                         case 10: {
@@ -2948,6 +3039,10 @@ export var SnapshotKey;
                     w.uint32(64);
                     w.uint64Number(obj.expiresAt);
                 }
+                if (obj.node != null) {
+                    w.uint32(74);
+                    SnapshotNode.codec().encode(obj.node, w);
+                }
                 if (opts.lengthDelimited !== false) {
                     w.ldelim();
                 }
@@ -2998,6 +3093,12 @@ export var SnapshotKey;
                             obj.expiresAt = reader.uint64Number();
                             break;
                         }
+                        case 9: {
+                            obj.node = SnapshotNode.codec().decode(reader, reader.uint32(), {
+                                limits: opts.limits?.node
+                            });
+                            break;
+                        }
                         default: {
                             reader.skipType(tag & 7);
                             break;
@@ -3018,3 +3119,1129 @@ export var SnapshotKey;
     }
     SnapshotKey.decode = decode;
 })(SnapshotKey || (SnapshotKey = {}));
+export var Attachment;
+(function (Attachment) {
+    let _codec;
+    Attachment.codec = () => {
+        if (_codec == null) {
+            _codec = message((obj, w, opts = {}) => {
+                if (opts.lengthDelimited !== false) {
+                    w.fork();
+                }
+                if ((obj.epoch != null && obj.epoch !== 0)) {
+                    w.uint32(8);
+                    w.uint64Number(obj.epoch);
+                }
+                if ((obj.lease != null && obj.lease !== 0)) {
+                    w.uint32(16);
+                    w.uint64Number(obj.lease);
+                }
+                if ((obj.attachment != null && obj.attachment !== 0)) {
+                    w.uint32(24);
+                    w.uint64Number(obj.attachment);
+                }
+                if (opts.lengthDelimited !== false) {
+                    w.ldelim();
+                }
+            }, (reader, length, opts = {}) => {
+                const obj = {
+                    epoch: 0,
+                    lease: 0,
+                    attachment: 0
+                };
+                const end = length == null ? reader.len : reader.pos + length;
+                while (reader.pos < end) {
+                    const tag = reader.uint32();
+                    switch (tag >>> 3) {
+                        case 1: {
+                            obj.epoch = reader.uint64Number();
+                            break;
+                        }
+                        case 2: {
+                            obj.lease = reader.uint64Number();
+                            break;
+                        }
+                        case 3: {
+                            obj.attachment = reader.uint64Number();
+                            break;
+                        }
+                        default: {
+                            reader.skipType(tag & 7);
+                            break;
+                        }
+                    }
+                }
+                return obj;
+            });
+        }
+        return _codec;
+    };
+    function encode(obj) {
+        return encodeMessage(obj, Attachment.codec());
+    }
+    Attachment.encode = encode;
+    function decode(buf, opts) {
+        return decodeMessage(buf, Attachment.codec(), opts);
+    }
+    Attachment.decode = decode;
+})(Attachment || (Attachment = {}));
+export var Renewal;
+(function (Renewal) {
+    let _codec;
+    Renewal.codec = () => {
+        if (_codec == null) {
+            _codec = message((obj, w, opts = {}) => {
+                if (opts.lengthDelimited !== false) {
+                    w.fork();
+                }
+                if ((obj.id != null && obj.id !== 0)) {
+                    w.uint32(9);
+                    w.double(obj.id);
+                }
+                if (obj.attachments != null && obj.attachments.length > 0) {
+                    for (const value of obj.attachments) {
+                        w.uint32(18);
+                        Attachment.codec().encode(value, w);
+                    }
+                }
+                if (opts.lengthDelimited !== false) {
+                    w.ldelim();
+                }
+            }, (reader, length, opts = {}) => {
+                const obj = {
+                    id: 0,
+                    attachments: []
+                };
+                const end = length == null ? reader.len : reader.pos + length;
+                while (reader.pos < end) {
+                    const tag = reader.uint32();
+                    switch (tag >>> 3) {
+                        case 1: {
+                            obj.id = reader.double();
+                            break;
+                        }
+                        case 2: {
+                            if (opts.limits?.attachments != null && obj.attachments.length === opts.limits.attachments) {
+                                throw new MaxLengthError('Decode error - repeated field "attachments" had too many elements');
+                            }
+                            obj.attachments.push(Attachment.codec().decode(reader, reader.uint32(), {
+                                limits: opts.limits?.attachments$
+                            }));
+                            break;
+                        }
+                        default: {
+                            reader.skipType(tag & 7);
+                            break;
+                        }
+                    }
+                }
+                return obj;
+            });
+        }
+        return _codec;
+    };
+    function encode(obj) {
+        return encodeMessage(obj, Renewal.codec());
+    }
+    Renewal.encode = encode;
+    function decode(buf, opts) {
+        return decodeMessage(buf, Renewal.codec(), opts);
+    }
+    Renewal.decode = decode;
+})(Renewal || (Renewal = {}));
+export var LeaseEnd;
+(function (LeaseEnd) {
+    let _codec;
+    LeaseEnd.codec = () => {
+        if (_codec == null) {
+            _codec = message((obj, w, opts = {}) => {
+                if (opts.lengthDelimited !== false) {
+                    w.fork();
+                }
+                if ((obj.lease != null && obj.lease !== 0)) {
+                    w.uint32(8);
+                    w.uint64Number(obj.lease);
+                }
+                if (opts.lengthDelimited !== false) {
+                    w.ldelim();
+                }
+            }, (reader, length, opts = {}) => {
+                const obj = {
+                    lease: 0
+                };
+                const end = length == null ? reader.len : reader.pos + length;
+                while (reader.pos < end) {
+                    const tag = reader.uint32();
+                    switch (tag >>> 3) {
+                        case 1: {
+                            obj.lease = reader.uint64Number();
+                            break;
+                        }
+                        default: {
+                            reader.skipType(tag & 7);
+                            break;
+                        }
+                    }
+                }
+                return obj;
+            });
+        }
+        return _codec;
+    };
+    function encode(obj) {
+        return encodeMessage(obj, LeaseEnd.codec());
+    }
+    LeaseEnd.encode = encode;
+    function decode(buf, opts) {
+        return decodeMessage(buf, LeaseEnd.codec(), opts);
+    }
+    LeaseEnd.decode = decode;
+})(LeaseEnd || (LeaseEnd = {}));
+export var AclEntry;
+(function (AclEntry) {
+    let _codec;
+    AclEntry.codec = () => {
+        if (_codec == null) {
+            _codec = message((obj, w, opts = {}) => {
+                if (opts.lengthDelimited !== false) {
+                    w.fork();
+                }
+                if ((obj.rights != null && obj.rights !== 0)) {
+                    w.uint32(8);
+                    w.uint32(obj.rights);
+                }
+                if ((obj.scheme != null && obj.scheme !== '')) {
+                    w.uint32(18);
+                    w.string(obj.scheme);
+                }
+                if ((obj.id != null && obj.id !== '')) {
+                    w.uint32(26);
+                    w.string(obj.id);
+                }
+                if (opts.lengthDelimited !== false) {
+                    w.ldelim();
+                }
+            }, (reader, length, opts = {}) => {
+                const obj = {
+                    rights: 0,
+                    scheme: '',
+                    id: ''
+                };
+                const end = length == null ? reader.len : reader.pos + length;
+                while (reader.pos < end) {
+                    const tag = reader.uint32();
+                    switch (tag >>> 3) {
+                        case 1: {
+                            obj.rights = reader.uint32();
+                            break;
+                        }
+                        case 2: {
+                            obj.scheme = reader.string();
+                            break;
+                        }
+                        case 3: {
+                            obj.id = reader.string();
+                            break;
+                        }
+                        default: {
+                            reader.skipType(tag & 7);
+                            break;
+                        }
+                    }
+                }
+                return obj;
+            });
+        }
+        return _codec;
+    };
+    function encode(obj) {
+        return encodeMessage(obj, AclEntry.codec());
+    }
+    AclEntry.encode = encode;
+    function decode(buf, opts) {
+        return decodeMessage(buf, AclEntry.codec(), opts);
+    }
+    AclEntry.decode = decode;
+})(AclEntry || (AclEntry = {}));
+export var Identity;
+(function (Identity) {
+    let _codec;
+    Identity.codec = () => {
+        if (_codec == null) {
+            _codec = message((obj, w, opts = {}) => {
+                if (opts.lengthDelimited !== false) {
+                    w.fork();
+                }
+                if ((obj.scheme != null && obj.scheme !== '')) {
+                    w.uint32(10);
+                    w.string(obj.scheme);
+                }
+                if ((obj.id != null && obj.id !== '')) {
+                    w.uint32(18);
+                    w.string(obj.id);
+                }
+                if (opts.lengthDelimited !== false) {
+                    w.ldelim();
+                }
+            }, (reader, length, opts = {}) => {
+                const obj = {
+                    scheme: '',
+                    id: ''
+                };
+                const end = length == null ? reader.len : reader.pos + length;
+                while (reader.pos < end) {
+                    const tag = reader.uint32();
+                    switch (tag >>> 3) {
+                        case 1: {
+                            obj.scheme = reader.string();
+                            break;
+                        }
+                        case 2: {
+                            obj.id = reader.string();
+                            break;
+                        }
+                        default: {
+                            reader.skipType(tag & 7);
+                            break;
+                        }
+                    }
+                }
+                return obj;
+            });
+        }
+        return _codec;
+    };
+    function encode(obj) {
+        return encodeMessage(obj, Identity.codec());
+    }
+    Identity.encode = encode;
+    function decode(buf, opts) {
+        return decodeMessage(buf, Identity.codec(), opts);
+    }
+    Identity.decode = decode;
+})(Identity || (Identity = {}));
+export var LeaseAction;
+(function (LeaseAction) {
+    let _codec;
+    LeaseAction.codec = () => {
+        if (_codec == null) {
+            _codec = message((obj, w, opts = {}) => {
+                if (opts.lengthDelimited !== false) {
+                    w.fork();
+                }
+                if ((obj.kind != null && obj.kind !== 0)) {
+                    w.uint32(8);
+                    w.uint32(obj.kind);
+                }
+                if (obj.by != null) {
+                    w.uint32(18);
+                    Attachment.codec().encode(obj.by, w);
+                }
+                if ((obj.serial != null && obj.serial !== 0)) {
+                    w.uint32(24);
+                    w.uint64Number(obj.serial);
+                }
+                if ((obj.wallMs != null && obj.wallMs !== 0)) {
+                    w.uint32(32);
+                    w.uint64Number(obj.wallMs);
+                }
+                if (obj.identities != null && obj.identities.length > 0) {
+                    for (const value of obj.identities) {
+                        w.uint32(42);
+                        Identity.codec().encode(value, w);
+                    }
+                }
+                if (obj.steps != null && obj.steps.length > 0) {
+                    for (const value of obj.steps) {
+                        w.uint32(50);
+                        StrictStep.codec().encode(value, w);
+                    }
+                }
+                if ((obj.lease != null && obj.lease !== 0)) {
+                    w.uint32(56);
+                    w.uint64Number(obj.lease);
+                }
+                if ((obj.secret != null && obj.secret !== '')) {
+                    w.uint32(66);
+                    w.string(obj.secret);
+                }
+                if ((obj.timeoutMs != null && obj.timeoutMs !== 0)) {
+                    w.uint32(72);
+                    w.uint64Number(obj.timeoutMs);
+                }
+                if ((obj.path != null && obj.path !== '')) {
+                    w.uint32(82);
+                    w.string(obj.path);
+                }
+                if ((obj.value != null && obj.value.byteLength > 0)) {
+                    w.uint32(90);
+                    w.bytes(obj.value);
+                }
+                if ((obj.sequential != null && obj.sequential !== false)) {
+                    w.uint32(96);
+                    w.bool(obj.sequential);
+                }
+                if (opts.lengthDelimited !== false) {
+                    w.ldelim();
+                }
+            }, (reader, length, opts = {}) => {
+                const obj = {
+                    kind: 0,
+                    serial: 0,
+                    wallMs: 0,
+                    identities: [],
+                    steps: [],
+                    lease: 0,
+                    secret: '',
+                    timeoutMs: 0,
+                    path: '',
+                    value: nothing,
+                    sequential: false
+                };
+                const end = length == null ? reader.len : reader.pos + length;
+                while (reader.pos < end) {
+                    const tag = reader.uint32();
+                    switch (tag >>> 3) {
+                        case 1: {
+                            obj.kind = reader.uint32();
+                            break;
+                        }
+                        case 2: {
+                            obj.by = Attachment.codec().decode(reader, reader.uint32(), {
+                                limits: opts.limits?.by
+                            });
+                            break;
+                        }
+                        case 3: {
+                            obj.serial = reader.uint64Number();
+                            break;
+                        }
+                        case 4: {
+                            obj.wallMs = reader.uint64Number();
+                            break;
+                        }
+                        case 5: {
+                            if (opts.limits?.identities != null && obj.identities.length === opts.limits.identities) {
+                                throw new MaxLengthError('Decode error - repeated field "identities" had too many elements');
+                            }
+                            obj.identities.push(Identity.codec().decode(reader, reader.uint32(), {
+                                limits: opts.limits?.identities$
+                            }));
+                            break;
+                        }
+                        case 6: {
+                            if (opts.limits?.steps != null && obj.steps.length === opts.limits.steps) {
+                                throw new MaxLengthError('Decode error - repeated field "steps" had too many elements');
+                            }
+                            obj.steps.push(StrictStep.codec().decode(reader, reader.uint32(), {
+                                limits: opts.limits?.steps$
+                            }));
+                            break;
+                        }
+                        case 7: {
+                            obj.lease = reader.uint64Number();
+                            break;
+                        }
+                        case 8: {
+                            obj.secret = reader.string();
+                            break;
+                        }
+                        case 9: {
+                            obj.timeoutMs = reader.uint64Number();
+                            break;
+                        }
+                        case 10: {
+                            obj.path = reader.string();
+                            break;
+                        }
+                        case 11: {
+                            obj.value = reader.bytes();
+                            break;
+                        }
+                        case 12: {
+                            obj.sequential = reader.bool();
+                            break;
+                        }
+                        default: {
+                            reader.skipType(tag & 7);
+                            break;
+                        }
+                    }
+                }
+                return obj;
+            });
+        }
+        return _codec;
+    };
+    function encode(obj) {
+        return encodeMessage(obj, LeaseAction.codec());
+    }
+    LeaseAction.encode = encode;
+    function decode(buf, opts) {
+        return decodeMessage(buf, LeaseAction.codec(), opts);
+    }
+    LeaseAction.decode = decode;
+})(LeaseAction || (LeaseAction = {}));
+export var StrictStep;
+(function (StrictStep) {
+    let _codec;
+    StrictStep.codec = () => {
+        if (_codec == null) {
+            _codec = message((obj, w, opts = {}) => {
+                if (opts.lengthDelimited !== false) {
+                    w.fork();
+                }
+                if ((obj.kind != null && obj.kind !== 0)) {
+                    w.uint32(8);
+                    w.uint32(obj.kind);
+                }
+                if ((obj.path != null && obj.path !== '')) {
+                    w.uint32(18);
+                    w.string(obj.path);
+                }
+                if ((obj.value != null && obj.value.byteLength > 0)) {
+                    w.uint32(26);
+                    w.bytes(obj.value);
+                }
+                if ((obj.isNull != null && obj.isNull !== false)) {
+                    w.uint32(32);
+                    w.bool(obj.isNull);
+                }
+                if ((obj.version != null && obj.version !== 0)) {
+                    w.uint32(40);
+                    w.sint32(obj.version);
+                }
+                if (obj.acl != null && obj.acl.length > 0) {
+                    for (const value of obj.acl) {
+                        w.uint32(50);
+                        AclEntry.codec().encode(value, w);
+                    }
+                }
+                if ((obj.ephemeral != null && obj.ephemeral !== false)) {
+                    w.uint32(56);
+                    w.bool(obj.ephemeral);
+                }
+                if ((obj.sequential != null && obj.sequential !== false)) {
+                    w.uint32(64);
+                    w.bool(obj.sequential);
+                }
+                if ((obj.container != null && obj.container !== false)) {
+                    w.uint32(72);
+                    w.bool(obj.container);
+                }
+                if ((obj.ttlMs != null && obj.ttlMs !== 0)) {
+                    w.uint32(80);
+                    w.uint64Number(obj.ttlMs);
+                }
+                if (opts.lengthDelimited !== false) {
+                    w.ldelim();
+                }
+            }, (reader, length, opts = {}) => {
+                const obj = {
+                    kind: 0,
+                    path: '',
+                    value: nothing,
+                    isNull: false,
+                    version: 0,
+                    acl: [],
+                    ephemeral: false,
+                    sequential: false,
+                    container: false,
+                    ttlMs: 0
+                };
+                const end = length == null ? reader.len : reader.pos + length;
+                while (reader.pos < end) {
+                    const tag = reader.uint32();
+                    switch (tag >>> 3) {
+                        case 1: {
+                            obj.kind = reader.uint32();
+                            break;
+                        }
+                        case 2: {
+                            obj.path = reader.string();
+                            break;
+                        }
+                        case 3: {
+                            obj.value = reader.bytes();
+                            break;
+                        }
+                        case 4: {
+                            obj.isNull = reader.bool();
+                            break;
+                        }
+                        case 5: {
+                            obj.version = reader.sint32();
+                            break;
+                        }
+                        case 6: {
+                            if (opts.limits?.acl != null && obj.acl.length === opts.limits.acl) {
+                                throw new MaxLengthError('Decode error - repeated field "acl" had too many elements');
+                            }
+                            obj.acl.push(AclEntry.codec().decode(reader, reader.uint32(), {
+                                limits: opts.limits?.acl$
+                            }));
+                            break;
+                        }
+                        case 7: {
+                            obj.ephemeral = reader.bool();
+                            break;
+                        }
+                        case 8: {
+                            obj.sequential = reader.bool();
+                            break;
+                        }
+                        case 9: {
+                            obj.container = reader.bool();
+                            break;
+                        }
+                        case 10: {
+                            obj.ttlMs = reader.uint64Number();
+                            break;
+                        }
+                        default: {
+                            reader.skipType(tag & 7);
+                            break;
+                        }
+                    }
+                }
+                return obj;
+            });
+        }
+        return _codec;
+    };
+    function encode(obj) {
+        return encodeMessage(obj, StrictStep.codec());
+    }
+    StrictStep.encode = encode;
+    function decode(buf, opts) {
+        return decodeMessage(buf, StrictStep.codec(), opts);
+    }
+    StrictStep.decode = decode;
+})(StrictStep || (StrictStep = {}));
+export var SnapshotLease;
+(function (SnapshotLease) {
+    let _codec;
+    SnapshotLease.codec = () => {
+        if (_codec == null) {
+            _codec = message((obj, w, opts = {}) => {
+                if (opts.lengthDelimited !== false) {
+                    w.fork();
+                }
+                if ((obj.handle != null && obj.handle !== 0)) {
+                    w.uint32(8);
+                    w.uint64Number(obj.handle);
+                }
+                if ((obj.epoch != null && obj.epoch !== 0)) {
+                    w.uint32(16);
+                    w.uint64Number(obj.epoch);
+                }
+                if ((obj.secret != null && obj.secret !== '')) {
+                    w.uint32(26);
+                    w.string(obj.secret);
+                }
+                if ((obj.timeoutMs != null && obj.timeoutMs !== 0)) {
+                    w.uint32(32);
+                    w.uint64Number(obj.timeoutMs);
+                }
+                if ((obj.attachment != null && obj.attachment !== 0)) {
+                    w.uint32(40);
+                    w.uint64Number(obj.attachment);
+                }
+                if ((obj.writes != null && obj.writes !== 0)) {
+                    w.uint32(48);
+                    w.uint64Number(obj.writes);
+                }
+                if (opts.lengthDelimited !== false) {
+                    w.ldelim();
+                }
+            }, (reader, length, opts = {}) => {
+                const obj = {
+                    handle: 0,
+                    epoch: 0,
+                    secret: '',
+                    timeoutMs: 0,
+                    attachment: 0,
+                    writes: 0
+                };
+                const end = length == null ? reader.len : reader.pos + length;
+                while (reader.pos < end) {
+                    const tag = reader.uint32();
+                    switch (tag >>> 3) {
+                        case 1: {
+                            obj.handle = reader.uint64Number();
+                            break;
+                        }
+                        case 2: {
+                            obj.epoch = reader.uint64Number();
+                            break;
+                        }
+                        case 3: {
+                            obj.secret = reader.string();
+                            break;
+                        }
+                        case 4: {
+                            obj.timeoutMs = reader.uint64Number();
+                            break;
+                        }
+                        case 5: {
+                            obj.attachment = reader.uint64Number();
+                            break;
+                        }
+                        case 6: {
+                            obj.writes = reader.uint64Number();
+                            break;
+                        }
+                        default: {
+                            reader.skipType(tag & 7);
+                            break;
+                        }
+                    }
+                }
+                return obj;
+            });
+        }
+        return _codec;
+    };
+    function encode(obj) {
+        return encodeMessage(obj, SnapshotLease.codec());
+    }
+    SnapshotLease.encode = encode;
+    function decode(buf, opts) {
+        return decodeMessage(buf, SnapshotLease.codec(), opts);
+    }
+    SnapshotLease.decode = decode;
+})(SnapshotLease || (SnapshotLease = {}));
+export var EpochStart;
+(function (EpochStart) {
+    let _codec;
+    EpochStart.codec = () => {
+        if (_codec == null) {
+            _codec = message((obj, w, opts = {}) => {
+                if (opts.lengthDelimited !== false) {
+                    w.fork();
+                }
+                if ((obj.epoch != null && obj.epoch !== 0)) {
+                    w.uint32(8);
+                    w.uint64Number(obj.epoch);
+                }
+                if ((obj.revision != null && obj.revision !== 0)) {
+                    w.uint32(16);
+                    w.uint64Number(obj.revision);
+                }
+                if (opts.lengthDelimited !== false) {
+                    w.ldelim();
+                }
+            }, (reader, length, opts = {}) => {
+                const obj = {
+                    epoch: 0,
+                    revision: 0
+                };
+                const end = length == null ? reader.len : reader.pos + length;
+                while (reader.pos < end) {
+                    const tag = reader.uint32();
+                    switch (tag >>> 3) {
+                        case 1: {
+                            obj.epoch = reader.uint64Number();
+                            break;
+                        }
+                        case 2: {
+                            obj.revision = reader.uint64Number();
+                            break;
+                        }
+                        default: {
+                            reader.skipType(tag & 7);
+                            break;
+                        }
+                    }
+                }
+                return obj;
+            });
+        }
+        return _codec;
+    };
+    function encode(obj) {
+        return encodeMessage(obj, EpochStart.codec());
+    }
+    EpochStart.encode = encode;
+    function decode(buf, opts) {
+        return decodeMessage(buf, EpochStart.codec(), opts);
+    }
+    EpochStart.decode = decode;
+})(EpochStart || (EpochStart = {}));
+export var NodeStat;
+(function (NodeStat) {
+    let _codec;
+    NodeStat.codec = () => {
+        if (_codec == null) {
+            _codec = message((obj, w, opts = {}) => {
+                if (opts.lengthDelimited !== false) {
+                    w.fork();
+                }
+                if ((obj.created != null && obj.created !== 0)) {
+                    w.uint32(8);
+                    w.uint64Number(obj.created);
+                }
+                if ((obj.changed != null && obj.changed !== 0)) {
+                    w.uint32(16);
+                    w.uint64Number(obj.changed);
+                }
+                if ((obj.childrenChanged != null && obj.childrenChanged !== 0)) {
+                    w.uint32(24);
+                    w.uint64Number(obj.childrenChanged);
+                }
+                if ((obj.createdAt != null && obj.createdAt !== 0)) {
+                    w.uint32(32);
+                    w.uint64Number(obj.createdAt);
+                }
+                if ((obj.changedAt != null && obj.changedAt !== 0)) {
+                    w.uint32(40);
+                    w.uint64Number(obj.changedAt);
+                }
+                if ((obj.dataChanges != null && obj.dataChanges !== 0)) {
+                    w.uint32(48);
+                    w.uint64Number(obj.dataChanges);
+                }
+                if ((obj.aclChanges != null && obj.aclChanges !== 0)) {
+                    w.uint32(56);
+                    w.uint64Number(obj.aclChanges);
+                }
+                if ((obj.childrenCreated != null && obj.childrenCreated !== 0)) {
+                    w.uint32(64);
+                    w.uint64Number(obj.childrenCreated);
+                }
+                if ((obj.children != null && obj.children !== 0)) {
+                    w.uint32(72);
+                    w.uint64Number(obj.children);
+                }
+                if ((obj.dataBytes != null && obj.dataBytes !== 0)) {
+                    w.uint32(80);
+                    w.uint64Number(obj.dataBytes);
+                }
+                if ((obj.owner != null && obj.owner !== 0)) {
+                    w.uint32(88);
+                    w.uint64Number(obj.owner);
+                }
+                if (opts.lengthDelimited !== false) {
+                    w.ldelim();
+                }
+            }, (reader, length, opts = {}) => {
+                const obj = {
+                    created: 0,
+                    changed: 0,
+                    childrenChanged: 0,
+                    createdAt: 0,
+                    changedAt: 0,
+                    dataChanges: 0,
+                    aclChanges: 0,
+                    childrenCreated: 0,
+                    children: 0,
+                    dataBytes: 0,
+                    owner: 0
+                };
+                const end = length == null ? reader.len : reader.pos + length;
+                while (reader.pos < end) {
+                    const tag = reader.uint32();
+                    switch (tag >>> 3) {
+                        case 1: {
+                            obj.created = reader.uint64Number();
+                            break;
+                        }
+                        case 2: {
+                            obj.changed = reader.uint64Number();
+                            break;
+                        }
+                        case 3: {
+                            obj.childrenChanged = reader.uint64Number();
+                            break;
+                        }
+                        case 4: {
+                            obj.createdAt = reader.uint64Number();
+                            break;
+                        }
+                        case 5: {
+                            obj.changedAt = reader.uint64Number();
+                            break;
+                        }
+                        case 6: {
+                            obj.dataChanges = reader.uint64Number();
+                            break;
+                        }
+                        case 7: {
+                            obj.aclChanges = reader.uint64Number();
+                            break;
+                        }
+                        case 8: {
+                            obj.childrenCreated = reader.uint64Number();
+                            break;
+                        }
+                        case 9: {
+                            obj.children = reader.uint64Number();
+                            break;
+                        }
+                        case 10: {
+                            obj.dataBytes = reader.uint64Number();
+                            break;
+                        }
+                        case 11: {
+                            obj.owner = reader.uint64Number();
+                            break;
+                        }
+                        default: {
+                            reader.skipType(tag & 7);
+                            break;
+                        }
+                    }
+                }
+                return obj;
+            });
+        }
+        return _codec;
+    };
+    function encode(obj) {
+        return encodeMessage(obj, NodeStat.codec());
+    }
+    NodeStat.encode = encode;
+    function decode(buf, opts) {
+        return decodeMessage(buf, NodeStat.codec(), opts);
+    }
+    NodeStat.decode = decode;
+})(NodeStat || (NodeStat = {}));
+export var SnapshotNode;
+(function (SnapshotNode) {
+    let _codec;
+    SnapshotNode.codec = () => {
+        if (_codec == null) {
+            _codec = message((obj, w, opts = {}) => {
+                if (opts.lengthDelimited !== false) {
+                    w.fork();
+                }
+                if (obj.history != null) {
+                    w.uint32(10);
+                    NodeStat.codec().encode(obj.history, w);
+                }
+                if (obj.acl != null && obj.acl.length > 0) {
+                    for (const value of obj.acl) {
+                        w.uint32(18);
+                        AclEntry.codec().encode(value, w);
+                    }
+                }
+                if ((obj.isNull != null && obj.isNull !== false)) {
+                    w.uint32(24);
+                    w.bool(obj.isNull);
+                }
+                if ((obj.lingers != null && obj.lingers !== 0)) {
+                    w.uint32(32);
+                    w.uint32(obj.lingers);
+                }
+                if (opts.lengthDelimited !== false) {
+                    w.ldelim();
+                }
+            }, (reader, length, opts = {}) => {
+                const obj = {
+                    acl: [],
+                    isNull: false,
+                    lingers: 0
+                };
+                const end = length == null ? reader.len : reader.pos + length;
+                while (reader.pos < end) {
+                    const tag = reader.uint32();
+                    switch (tag >>> 3) {
+                        case 1: {
+                            obj.history = NodeStat.codec().decode(reader, reader.uint32(), {
+                                limits: opts.limits?.history
+                            });
+                            break;
+                        }
+                        case 2: {
+                            if (opts.limits?.acl != null && obj.acl.length === opts.limits.acl) {
+                                throw new MaxLengthError('Decode error - repeated field "acl" had too many elements');
+                            }
+                            obj.acl.push(AclEntry.codec().decode(reader, reader.uint32(), {
+                                limits: opts.limits?.acl$
+                            }));
+                            break;
+                        }
+                        case 3: {
+                            obj.isNull = reader.bool();
+                            break;
+                        }
+                        case 4: {
+                            obj.lingers = reader.uint32();
+                            break;
+                        }
+                        default: {
+                            reader.skipType(tag & 7);
+                            break;
+                        }
+                    }
+                }
+                return obj;
+            });
+        }
+        return _codec;
+    };
+    function encode(obj) {
+        return encodeMessage(obj, SnapshotNode.codec());
+    }
+    SnapshotNode.encode = encode;
+    function decode(buf, opts) {
+        return decodeMessage(buf, SnapshotNode.codec(), opts);
+    }
+    SnapshotNode.decode = decode;
+})(SnapshotNode || (SnapshotNode = {}));
+export var NodeOutcome;
+(function (NodeOutcome) {
+    let _codec;
+    NodeOutcome.codec = () => {
+        if (_codec == null) {
+            _codec = message((obj, w, opts = {}) => {
+                if (opts.lengthDelimited !== false) {
+                    w.fork();
+                }
+                if (obj.stat != null) {
+                    w.uint32(10);
+                    NodeStat.codec().encode(obj.stat, w);
+                }
+                if (obj.sequence != null) {
+                    w.uint32(16);
+                    w.uint64Number(obj.sequence);
+                }
+                if (opts.lengthDelimited !== false) {
+                    w.ldelim();
+                }
+            }, (reader, length, opts = {}) => {
+                const obj = {};
+                const end = length == null ? reader.len : reader.pos + length;
+                while (reader.pos < end) {
+                    const tag = reader.uint32();
+                    switch (tag >>> 3) {
+                        case 1: {
+                            obj.stat = NodeStat.codec().decode(reader, reader.uint32(), {
+                                limits: opts.limits?.stat
+                            });
+                            break;
+                        }
+                        case 2: {
+                            obj.sequence = reader.uint64Number();
+                            break;
+                        }
+                        default: {
+                            reader.skipType(tag & 7);
+                            break;
+                        }
+                    }
+                }
+                return obj;
+            });
+        }
+        return _codec;
+    };
+    function encode(obj) {
+        return encodeMessage(obj, NodeOutcome.codec());
+    }
+    NodeOutcome.encode = encode;
+    function decode(buf, opts) {
+        return decodeMessage(buf, NodeOutcome.codec(), opts);
+    }
+    NodeOutcome.decode = decode;
+})(NodeOutcome || (NodeOutcome = {}));
+export var LeaseOutcome;
+(function (LeaseOutcome) {
+    let _codec;
+    LeaseOutcome.codec = () => {
+        if (_codec == null) {
+            _codec = message((obj, w, opts = {}) => {
+                if (opts.lengthDelimited !== false) {
+                    w.fork();
+                }
+                if ((obj.refusal != null && obj.refusal !== '')) {
+                    w.uint32(10);
+                    w.string(obj.refusal);
+                }
+                if (obj.step != null) {
+                    w.uint32(16);
+                    w.uint32(obj.step);
+                }
+                if (obj.granted != null) {
+                    w.uint32(26);
+                    Attachment.codec().encode(obj.granted, w);
+                }
+                if ((obj.timeoutMs != null && obj.timeoutMs !== 0)) {
+                    w.uint32(32);
+                    w.uint64Number(obj.timeoutMs);
+                }
+                if ((obj.hasNodes != null && obj.hasNodes !== false)) {
+                    w.uint32(40);
+                    w.bool(obj.hasNodes);
+                }
+                if (obj.nodes != null && obj.nodes.length > 0) {
+                    for (const value of obj.nodes) {
+                        w.uint32(50);
+                        NodeOutcome.codec().encode(value, w);
+                    }
+                }
+                if (opts.lengthDelimited !== false) {
+                    w.ldelim();
+                }
+            }, (reader, length, opts = {}) => {
+                const obj = {
+                    refusal: '',
+                    timeoutMs: 0,
+                    hasNodes: false,
+                    nodes: []
+                };
+                const end = length == null ? reader.len : reader.pos + length;
+                while (reader.pos < end) {
+                    const tag = reader.uint32();
+                    switch (tag >>> 3) {
+                        case 1: {
+                            obj.refusal = reader.string();
+                            break;
+                        }
+                        case 2: {
+                            obj.step = reader.uint32();
+                            break;
+                        }
+                        case 3: {
+                            obj.granted = Attachment.codec().decode(reader, reader.uint32(), {
+                                limits: opts.limits?.granted
+                            });
+                            break;
+                        }
+                        case 4: {
+                            obj.timeoutMs = reader.uint64Number();
+                            break;
+                        }
+                        case 5: {
+                            obj.hasNodes = reader.bool();
+                            break;
+                        }
+                        case 6: {
+                            if (opts.limits?.nodes != null && obj.nodes.length === opts.limits.nodes) {
+                                throw new MaxLengthError('Decode error - repeated field "nodes" had too many elements');
+                            }
+                            obj.nodes.push(NodeOutcome.codec().decode(reader, reader.uint32(), {
+                                limits: opts.limits?.nodes$
+                            }));
+                            break;
+                        }
+                        default: {
+                            reader.skipType(tag & 7);
+                            break;
+                        }
+                    }
+                }
+                return obj;
+            });
+        }
+        return _codec;
+    };
+    function encode(obj) {
+        return encodeMessage(obj, LeaseOutcome.codec());
+    }
+    LeaseOutcome.encode = encode;
+    function decode(buf, opts) {
+        return decodeMessage(buf, LeaseOutcome.codec(), opts);
+    }
+    LeaseOutcome.decode = decode;
+})(LeaseOutcome || (LeaseOutcome = {}));

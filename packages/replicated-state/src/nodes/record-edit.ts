@@ -1,0 +1,126 @@
+/**
+ * The changes that one edit makes to the node records, and the events that they cause. Each method
+ * runs just before the tree changes. Nothing is stored until `commit`, so there is nothing to undo.
+ */
+import { childOf, parentOf, rootPath } from '../kv/paths.ts'
+import type { Sliced } from '../kv/sliced.ts'
+import type { Tree } from '../kv/tree.ts'
+import type { Acl } from './acl.ts'
+import { bytesOfRecord, type NodeRecord, type NodeRecords, newRecord } from './records.ts'
+
+/** A change as ZooKeeper reports it. Unlike a `Change`, it covers implicit parents too. */
+export interface NodeEvent {
+  readonly type: 'created' | 'deleted' | 'changed' | 'children-changed'
+  readonly path: string
+  /** Only a client that may read the node is sent the event. */
+  readonly acl: Acl
+}
+
+export class RecordEdit {
+  readonly events: NodeEvent[] = []
+  readonly #tree: Tree
+  readonly #records: NodeRecords
+  readonly #revision: number
+  readonly #wallMs: number
+  readonly #changed = new Map<string, NodeRecord | undefined>()
+
+  constructor(tree: Tree, records: NodeRecords, wallMs: number) {
+    this.#tree = tree
+    this.#records = records
+    this.#revision = tree.revision + 1
+    this.#wallMs = wallMs
+  }
+
+  /** How much `commit` would add to the size of the records. */
+  get addedBytes(): number {
+    let bytes = 0
+    for (const [path, record] of this.#changed) {
+      bytes += bytesOfRecord(record) - bytesOfRecord(this.#records.stored(path))
+    }
+    return bytes
+  }
+
+  /** The record of a node that exists, with the changes so far. */
+  of(path: string): NodeRecord {
+    return this.#changed.get(path) ?? this.#records.of(path)
+  }
+
+  replace(record: NodeRecord): void {
+    this.#changed.set(record.path, record)
+  }
+
+  /** Adds the attributes that only strict steps have to the node that was just created. */
+  complete(path: string, fields: Pick<NodeRecord, 'acl' | 'isNull' | 'lingers'>): void {
+    const acl = this.#records.shared(fields.acl)
+    this.replace({ ...this.of(path), ...fields, acl })
+    // The node's own event comes just before its parent's.
+    this.events[this.events.length - 2] = { type: 'created', path, acl }
+  }
+
+  beforePut(path: string): void {
+    if (this.#records.exists(path)) this.#onChanged(this.of(path))
+    else this.#onCreated(path)
+  }
+
+  /** A key with children stays as an implicit parent, which has no data. */
+  beforeRemove(path: string): void {
+    if (this.#tree.hasChildren(path)) this.#onChanged({ ...this.of(path), lingers: undefined })
+    else this.#onDeletedWithParents(path)
+  }
+
+  *beforeRemoveAll(path: string): Sliced<void> {
+    yield* this.#onChildrenDeleted(path)
+    this.#onDeletedWithParents(path)
+  }
+
+  commit(): void {
+    for (const [path, record] of this.#changed) this.#records.set(path, record)
+  }
+
+  #onCreated(path: string): void {
+    const above = parentOf(path)
+    if (!this.#records.exists(above)) this.#onCreated(above)
+    this.#note('created', newRecord(path, this.#revision, this.#wallMs))
+    const parent = this.of(above)
+    const childrenCreated = parent.childrenCreated + 1
+    this.#note('children-changed', { ...parent, childrenCreated, childrenChanged: this.#revision })
+  }
+
+  #onChanged(record: NodeRecord): void {
+    this.#note('changed', {
+      ...record,
+      changed: this.#revision,
+      changedAt: this.#wallMs,
+      dataChanges: record.dataChanges + 1,
+      isNull: false,
+    })
+  }
+
+  *#onChildrenDeleted(path: string): Sliced<void> {
+    for (const name of this.#tree.children(path)) {
+      const child = childOf(path, name)
+      if (this.#tree.hasChildren(child)) yield* this.#onChildrenDeleted(child)
+      this.#onDeleted(child)
+      yield 1
+    }
+  }
+
+  /** An implicit parent goes with its last child. */
+  #onDeletedWithParents(path: string): void {
+    this.#onDeleted(path)
+    const above = parentOf(path)
+    if (above === rootPath || this.#tree.has(above) || this.#tree.countChildren(above) > 1) return
+    this.#onDeletedWithParents(above)
+  }
+
+  #onDeleted(path: string): void {
+    this.events.push({ type: 'deleted', path, acl: this.of(path).acl })
+    this.#changed.set(path, undefined)
+    this.#note('children-changed', { ...this.of(parentOf(path)), childrenChanged: this.#revision })
+  }
+
+  #note(type: NodeEvent['type'], record: NodeRecord): void {
+    this.replace(record)
+    this.events.push({ type, path: record.path, acl: record.acl })
+  }
+}

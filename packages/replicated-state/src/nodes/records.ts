@@ -1,0 +1,175 @@
+/**
+ * What ZooKeeper knows about a node and a key does not hold. A *node* is a key, an implicit parent or
+ * the root. Records begin with the first lease that a gateway opens, so other clusters pay nothing
+ * for them. A node that has not changed since then has no record, and reads as fixed defaults.
+ */
+import { tokenOf } from '@quorate/kernel'
+import { rootPath } from '../kv/paths.ts'
+import type { Tree } from '../kv/tree.ts'
+import { type Acl, openAcl, sizeOfIdentities } from './acl.ts'
+
+/** The fields that a node's record and its `NodeStat` share. */
+interface NodeHistory {
+  /** The revisions of the node's creation, its last change, and the last change of its children. */
+  readonly created: number
+  readonly changed: number
+  readonly childrenChanged: number
+  /** Wall-clock times in milliseconds. They decide nothing. */
+  readonly createdAt: number
+  readonly changedAt: number
+  readonly dataChanges: number
+  readonly aclChanges: number
+  /** How many children were ever created. It numbers sequential nodes. */
+  readonly childrenCreated: number
+}
+
+/** Immutable; a change replaces it. */
+export interface NodeRecord extends NodeHistory {
+  readonly path: string
+  readonly acl: Acl
+  /** Whether the key's empty value stands for ZooKeeper's null. */
+  readonly isNull: boolean
+  /** Set if the key's time to live ends only once it has no children. */
+  readonly lingers: 'container' | 'ttl' | undefined
+}
+
+/** Everything that ZooKeeper's Stat is derived from. */
+export interface NodeStat extends NodeHistory {
+  readonly children: number
+  readonly dataBytes: number
+  /** The handle of the session or lease that owns the key, or 0. */
+  readonly owner: number
+}
+
+/** An epoch and the first revision that it gave. */
+export interface EpochStart {
+  readonly epoch: number
+  readonly revision: number
+}
+
+const recordBytes = 192
+const maxSharedAcls = 1_024
+
+export class NodeRecords {
+  /** Oldest first. It is empty until records begin. */
+  readonly epochs: EpochStart[] = []
+  /** The wall clock minus log time, according to the latest entry from a gateway. */
+  wallOffsetMs = 0
+  readonly #tree: Tree
+  readonly #records = new Map<string, NodeRecord>()
+  /** Lets equal lists share their memory. It is not part of the state. */
+  readonly #acls = new Map<string, Acl>()
+  #bytes = 0
+
+  constructor(tree: Tree) {
+    this.#tree = tree
+  }
+
+  get areKept(): boolean {
+    return this.epochs.length > 0
+  }
+
+  /** The approximate memory that the records use. It counts towards the store's limit. */
+  get bytes(): number {
+    return this.#bytes
+  }
+
+  /** Begins to keep records, or notes that a recovery has begun another epoch. */
+  beginEpoch(epoch: number): void {
+    if (this.epochs.at(-1)?.epoch === epoch) return
+    this.epochs.push({ epoch, revision: this.#tree.revision + 1 })
+  }
+
+  /** The epoch that gave this revision. Revisions from before the records count as the first. */
+  epochOf(revision: number): number {
+    const { epochs } = this
+    let at = epochs.length - 1
+    while (at > 0 && (epochs[at] as EpochStart).revision > revision) at--
+    return epochs[at]?.epoch ?? 1
+  }
+
+  /** The revision as a number that also grows across recoveries. */
+  zxidOf(revision: number): bigint {
+    return revision === 0 ? 0n : tokenOf(this.epochOf(revision), revision)
+  }
+
+  exists(path: string): boolean {
+    return path === rootPath || this.#tree.has(path) || this.#tree.hasChildren(path)
+  }
+
+  stored(path: string): NodeRecord | undefined {
+    return this.#records.get(path)
+  }
+
+  /** The record of a node that exists. */
+  of(path: string): NodeRecord {
+    const stored = this.#records.get(path)
+    if (stored !== undefined) return stored
+    const key = this.#tree.get(path)
+    return {
+      ...newRecord(path, key?.revision ?? 0, 0),
+      dataChanges: (key?.version ?? 1) - 1,
+      childrenCreated: this.#tree.countChildren(path),
+    }
+  }
+
+  statOf(record: NodeRecord): NodeStat {
+    const key = this.#tree.get(record.path)
+    return {
+      created: record.created,
+      changed: record.changed,
+      childrenChanged: record.childrenChanged,
+      createdAt: record.createdAt,
+      changedAt: record.changedAt,
+      dataChanges: record.dataChanges,
+      aclChanges: record.aclChanges,
+      childrenCreated: record.childrenCreated,
+      children: this.#tree.countChildren(record.path),
+      dataBytes: key?.value.length ?? 0,
+      owner: key?.owner ?? 0,
+    }
+  }
+
+  /** All records in canonical order. Later changes do not affect the list. */
+  list(): readonly NodeRecord[] {
+    return [...this.#records.values()]
+  }
+
+  /** Stores a record, or deletes it if it is undefined. */
+  set(path: string, record: NodeRecord | undefined): void {
+    this.#bytes += bytesOfRecord(record) - bytesOfRecord(this.#records.get(path))
+    if (record === undefined) this.#records.delete(path)
+    else this.#records.set(path, record)
+  }
+
+  shared(acl: Acl): Acl {
+    if (acl.length === 0) return openAcl
+    const name = JSON.stringify(acl.map(({ rights, scheme, id }) => [rights, scheme, id]))
+    const known = this.#acls.get(name)
+    if (known !== undefined || name.length > 4_096) return known ?? acl
+    if (this.#acls.size >= maxSharedAcls) this.#acls.clear()
+    this.#acls.set(name, acl)
+    return acl
+  }
+}
+
+export function newRecord(path: string, revision: number, wallMs: number): NodeRecord {
+  return {
+    path,
+    created: revision,
+    changed: revision,
+    childrenChanged: revision,
+    createdAt: wallMs,
+    changedAt: wallMs,
+    dataChanges: 0,
+    aclChanges: 0,
+    childrenCreated: 0,
+    acl: openAcl,
+    isNull: false,
+    lingers: undefined,
+  }
+}
+
+export function bytesOfRecord(record: NodeRecord | undefined): number {
+  return record === undefined ? 0 : recordBytes + sizeOfIdentities(record.acl)
+}

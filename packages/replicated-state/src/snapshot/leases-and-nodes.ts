@@ -1,0 +1,79 @@
+/** The parts of a snapshot that exist only once the feature `zookeeper` has been used. */
+import { pathProblem, rootPath } from '../kv/paths.ts'
+import type { Replica } from '../kv/replica.ts'
+import {
+  isLeaseTimeout,
+  type LeaseOutcome,
+  type LeaseRefusal,
+  leaseRefusals,
+} from '../leases/operation.ts'
+import { maxLimits } from '../limits.ts'
+import type { NodeRecord, NodeRecords } from '../nodes/records.ts'
+import type {
+  Snapshot,
+  SnapshotKey,
+  LeaseOutcome as WireOutcome,
+} from '../wire/generated/wire.js'
+import { isNumber } from '../wire/ranges.ts'
+
+const lingerKinds = [undefined, 'container', 'ttl'] as const
+
+/** The fields for the snapshot's head. */
+export function wireLeases({ leases, records }: Replica): Partial<Snapshot> {
+  return { leases: [...leases.alive()], epochs: records.epochs, wallOffsetMs: records.wallOffsetMs }
+}
+
+export function readLeases(wire: Snapshot, { leases, records }: Replica): boolean {
+  for (const lease of wire.leases) {
+    const { secret: _, ...numbers } = lease
+    if (!areNumbers(numbers) || !isLeaseTimeout(lease.timeoutMs)) return false
+    leases.add({ ...lease, keys: new Set() })
+  }
+  for (const start of wire.epochs) records.epochs.push(start)
+  records.wallOffsetMs = wire.wallOffsetMs
+  return wire.epochs.every(areNumbers) && Number.isFinite(wire.wallOffsetMs)
+}
+
+/** Records follow the keys in the same field, so that they are written and read in slices too. */
+export function wireRecord(record: NodeRecord): Partial<SnapshotKey> {
+  const { path, acl, isNull, lingers } = record
+  const node = { history: record, acl, isNull, lingers: lingerKinds.indexOf(lingers) }
+  return { path, node } as unknown as Partial<SnapshotKey>
+}
+
+export function readRecord({ path, node }: SnapshotKey, records: NodeRecords): boolean {
+  if (node?.history === undefined || !areNumbers(node.history)) return false
+  if (path !== rootPath && pathProblem(path, maxLimits.pathBytes) !== undefined) return false
+  if (!records.exists(path) || node.lingers >= lingerKinds.length) return false
+  const { children: _children, dataBytes: _bytes, owner: _owner, ...history } = node.history
+  const acl = records.shared(node.acl)
+  const { isNull } = node
+  records.set(path, { path, ...history, acl, isNull, lingers: lingerKinds[node.lingers] })
+  return true
+}
+
+export function wireLeaseOutcome(outcome: LeaseOutcome): WireOutcome {
+  const { granted, nodes } = outcome
+  const wire = { ...outcome, timeoutMs: granted?.timeoutMs, hasNodes: nodes !== undefined }
+  return wire as unknown as WireOutcome
+}
+
+export function readLeaseOutcome(wire: WireOutcome): LeaseOutcome | undefined {
+  const { step, granted, timeoutMs, nodes } = wire
+  const refusal = wire.refusal as LeaseRefusal | ''
+  if (refusal !== '') {
+    if (!leaseRefusals.includes(refusal)) return undefined
+    return step === undefined ? { refusal } : { refusal, step }
+  }
+  if (granted !== undefined) {
+    return areNumbers({ ...granted, timeoutMs }) ? { granted: { ...granted, timeoutMs } } : undefined
+  }
+  if (!nodes.every(({ stat = {}, sequence = 0 }) => areNumbers(stat) && isNumber(sequence))) {
+    return undefined
+  }
+  return wire.hasNodes ? { nodes } : {}
+}
+
+function areNumbers(fields: object): boolean {
+  return Object.values(fields).every(isNumber)
+}

@@ -1,0 +1,281 @@
+/** One client's connection: its handshake, its buffers in both directions, and its end. */
+import { type Instant, tokenOf } from '@quorate/kernel'
+import type { Attachment, Identity, NodeEvent, OperationResult } from '@quorate/replicated-state'
+import type { CloseReason, ConnectionId } from '../contract.ts'
+import {
+  handshakeTimeoutMs,
+  maxFrameBytes,
+  maxHandshakeBytes,
+  maxUnsentBytes,
+  maxUnsentReplyBytes,
+} from '../limits.ts'
+import type { Watches } from '../nodes/watches.ts'
+import { passwordBytes } from '../wire/codes.ts'
+import { FrameSplitter } from '../wire/frames.ts'
+import { JuteWriter, MalformedError } from '../wire/jute.ts'
+import { type Answer, writeEvent, writeHandshake, writeReply } from '../wire/replies.ts'
+import { decodeHandshake, decodeRequest, type Handshake } from '../wire/requests.ts'
+import type { Context } from './context.ts'
+import { Credentials } from './credentials.ts'
+import { actionOf, isAhead, negotiatedTimeoutMs } from './handshake.ts'
+import { Liveness } from './liveness.ts'
+import { type Client, Pipeline } from './pipeline.ts'
+
+/** The gateway, as its connections see it. */
+export interface Connections {
+  readonly context: Context
+  readonly watches: Watches<Connection>
+  /** Returns the reply if the first four bytes are a four-letter word. */
+  answerWord: (first: number) => Uint8Array | undefined
+  /** Asks for a call of `flush`. */
+  wake: (connection: Connection) => void
+  enableFeature: () => void
+  onAttached: (connection: Connection) => void
+  onClosed: (connection: Connection) => void
+}
+
+interface Session {
+  readonly by: Attachment
+  readonly pipeline: Pipeline
+  readonly liveness: Liveness
+}
+
+export class Connection implements Client {
+  readonly id: ConnectionId
+  readonly credentials: Credentials
+  readonly #gateway: Connections
+  readonly #context: Context
+  readonly #openedAt: Instant
+  readonly #input = new FrameSplitter()
+  readonly #output = new JuteWriter()
+  /** Bytes given to the socket that the operating system has not taken yet. */
+  #unwrittenBytes = 0
+  #handshake: Handshake | undefined
+  /** The command that opens or attaches the lease. */
+  #command: number | undefined
+  #session: Session | undefined
+  #phase: 'open' | 'finishing' | 'closed' = 'open'
+  #isPaused = false
+  /** The revision of the last reply. */
+  #revision = 0
+
+  constructor(gateway: Connections, id: ConnectionId, ip: string) {
+    this.id = id
+    this.#gateway = gateway
+    this.#context = gateway.context
+    this.#openedAt = this.#context.now
+    this.credentials = new Credentials(this.#context.options, ip)
+  }
+
+  /** Undefined until the lease is attached. */
+  get session(): Session | undefined {
+    return this.#session
+  }
+
+  get identities(): readonly Identity[] {
+    return this.credentials.identities
+  }
+
+  get lease(): number {
+    return this.#session?.by.lease ?? 0
+  }
+
+  get takesReplies(): boolean {
+    return this.#unsentBytes < maxUnsentReplyBytes
+  }
+
+  /** Whether output waits for a renewal. */
+  get isHeldBack(): boolean {
+    return this.#phase !== 'closed' && this.#output.length > 0
+  }
+
+  get #unsentBytes(): number {
+    return this.#output.length + this.#unwrittenBytes
+  }
+
+  onReceived(bytes: Uint8Array): void {
+    if (this.#phase !== 'open') return
+    this.#input.push(bytes)
+    this.#session?.liveness.onHeard(this.#context.now)
+    this.wake()
+  }
+
+  onWritten(count: number): void {
+    if (!this.takesReplies) this.wake()
+    this.#unwrittenBytes -= count
+  }
+
+  /** Handles the complete frames, and sends what may be sent. */
+  flush(): void {
+    try {
+      if (this.#session === undefined) this.#shakeHands()
+      else this.#serve(this.#session.pipeline)
+    } catch (error) {
+      if (!(error instanceof MalformedError)) throw error
+      this.close('malformed')
+    }
+    if (this.#phase === 'closed') return
+    this.#pause(this.#session?.pipeline.isFull ?? this.#handshake !== undefined)
+    const { now, options } = this.#context
+    const { minDriftBound } = options.peer.cluster.settings
+    if (!this.isHeldBack || !this.#session?.liveness.mayWrite(now, minDriftBound)) return
+    // A recovery waits only for the sessions of peers, so a peer without one promises nothing.
+    if (!options.peer.isSessionHeld) return
+    this.#send(this.#output.take())
+    if (this.#phase === 'finishing') this.close('finished')
+  }
+
+  /** Closes the connection if a deadline has passed. */
+  check(): void {
+    const { now, options } = this.#context
+    const ageMs = now - this.#openedAt
+    const problem = this.#session?.liveness.problem(now)
+    const isStranger = this.#handshake === undefined || !this.credentials.isAdmitted
+    if (problem !== undefined) this.close(problem)
+    else if (isStranger && ageMs > handshakeTimeoutMs) this.close('unauthenticated')
+    else if (this.#handshake !== undefined && this.#session === undefined) {
+      if (ageMs > negotiatedTimeoutMs(this.#handshake, options) / 3) this.close('no-quorum')
+      else this.wake()
+    } else if (this.isHeldBack) this.wake()
+  }
+
+  reply(xid: number, revision: number | undefined, answer: Answer): void {
+    const context = this.#context
+    const session = this.#session as Session
+    if (revision !== undefined) this.#revision = Math.max(this.#revision, revision)
+    const zxid = revision === undefined ? 0n : tokenOf(session.by.epoch, this.#revision)
+    writeReply(this.#output, xid, zxid, answer)
+    context.sent++
+    // The client's pings may be waiting in a socket that is not being read.
+    if (this.#isPaused) session.liveness.onHeard(context.now)
+  }
+
+  notify(type: NodeEvent['type'], path: string): void {
+    if (this.#phase !== 'open') return
+    if (this.#unsentBytes > maxUnsentBytes) return this.close('slow-client')
+    writeEvent(this.#output, type, path)
+    this.#context.sent++
+    this.wake()
+  }
+
+  watch(path: string, kind: number): void {
+    // A longer path cannot exist, so its watch would only take memory.
+    const isPossible = path.length <= this.#context.options.peer.cluster.limits.pathBytes
+    if (this.#phase !== 'open' || !isPossible) return
+    if (!this.#gateway.watches.add(this, path, kind)) this.close('too-many-watches')
+  }
+
+  watching(path: string): number {
+    return this.#gateway.watches.kindsOf(this, path)
+  }
+
+  unwatch(path: string, kinds: number): void {
+    this.#gateway.watches.remove(this, path, kinds)
+  }
+
+  wake(): void {
+    if (this.#phase !== 'closed') this.#gateway.wake(this)
+  }
+
+  finish(hasSessionEnded: boolean): void {
+    if (this.#phase !== 'open') return
+    this.#phase = 'finishing'
+    this.#session?.pipeline.stop()
+    if (hasSessionEnded) this.#sendLast(this.#output.take())
+  }
+
+  close(reason: CloseReason): void {
+    if (this.#phase === 'closed') return
+    this.#phase = 'closed'
+    this.#session?.pipeline.stop()
+    // A late attach would take the session from the client's next connection.
+    if (this.#command !== undefined) this.#context.withdraw(this.#command)
+    this.#gateway.onClosed(this)
+    this.#context.emit({ type: 'close', connection: this.id, reason })
+  }
+
+  #shakeHands(): void {
+    if (this.#phase !== 'open') return
+    this.#handshake ??= this.#readHandshake()
+    const handshake = this.#handshake
+    const context = this.#context
+    if (handshake === undefined || this.#command !== undefined) return
+    if (!context.options.peer.isSessionHeld || context.isFull) return
+    if (!context.isEnabled) return this.#gateway.enableFeature()
+    if (isAhead(handshake, context)) return this.#catchUp(handshake)
+    const { action, password } = actionOf(handshake, context)
+    this.#command = context.operate({ type: 'lease', action }, (result) =>
+      this.#onDecided(result, handshake, password),
+    )
+  }
+
+  /** This replica may only be a moment behind, so it catches up once before it turns the client away. */
+  #catchUp(handshake: Handshake): void {
+    this.#command = this.#context.sync(() => {
+      this.#command = undefined
+      if (isAhead(handshake, this.#context)) this.close('client-ahead')
+      else this.wake()
+    })
+  }
+
+  #readHandshake(): Handshake | undefined {
+    const first = this.#input.nextLength ?? 0
+    const text = first > maxHandshakeBytes ? this.#gateway.answerWord(first) : undefined
+    if (text !== undefined) return void this.#sendLast(text)
+    const frame = this.#input.next(maxHandshakeBytes)
+    return frame && decodeHandshake(frame)
+  }
+
+  #onDecided(result: OperationResult, { knowsReadOnly }: Handshake, password: Uint8Array): void {
+    if (this.#phase === 'closed') return
+    const { granted, refusal } = (result.ok && result.lease) || {}
+    if (refusal === 'lease-ended') {
+      const expired = { timeoutMs: 0, sessionId: 0n, password: new Uint8Array(passwordBytes) }
+      writeHandshake(this.#output, expired, knowsReadOnly)
+      return this.#sendLast(this.#output.take())
+    }
+    if (granted === undefined) return this.close(refusal ? 'too-many-connections' : 'write-lost')
+    const { timeoutMs, ...by } = granted
+    const sessionId = tokenOf(by.epoch, by.lease)
+    writeHandshake(this.#output, { timeoutMs, sessionId, password }, knowsReadOnly)
+    const pipeline = new Pipeline(this.#context, this, by)
+    this.#session = { by, pipeline, liveness: new Liveness(timeoutMs, this.#context.now) }
+    this.#gateway.onAttached(this)
+    this.wake()
+  }
+
+  #serve(pipeline: Pipeline): void {
+    do {
+      while (this.#phase === 'open' && !pipeline.isFull && this.#readRequest(pipeline)) {}
+      const wasFull = pipeline.isFull
+      pipeline.run()
+      if (!wasFull) return
+    } while (this.#phase === 'open' && !pipeline.isFull)
+  }
+
+  #readRequest(pipeline: Pipeline): boolean {
+    const frame = this.#input.next(maxFrameBytes)
+    if (frame === undefined) return false
+    const { xid, request } = decodeRequest(frame)
+    pipeline.push(xid, request, frame.length)
+    this.#context.received++
+    return true
+  }
+
+  #pause(isPaused: boolean): void {
+    if (isPaused === this.#isPaused) return
+    this.#isPaused = isPaused
+    this.#context.emit({ type: 'pause', connection: this.id, isPaused })
+  }
+
+  #send(bytes: Uint8Array): void {
+    this.#unwrittenBytes += bytes.length
+    this.#context.emit({ type: 'write', connection: this.id, bytes })
+  }
+
+  /** Sends bytes that need no renewal, because the client has no session after them. */
+  #sendLast(bytes: Uint8Array): void {
+    this.#send(bytes)
+    this.close('finished')
+  }
+}

@@ -1,0 +1,102 @@
+/** What all connections of a gateway share: the peer's requests, the watches and the effects. */
+import type { Instant } from '@quorate/kernel'
+import {
+  type Operation,
+  type OperationResult,
+  type Replica,
+  type Submission,
+  sizeOf,
+} from '@quorate/replicated-state'
+import type { GatewayEffect, GatewayOptions, PeerCommand } from '../contract.ts'
+import { maxWriteBytesInFlight, maxWritesInFlight } from '../limits.ts'
+
+export class Context {
+  readonly options: GatewayOptions
+  /** The time of the current step, including the time that suspensions hid from the clock. */
+  now: Instant = 0
+  /** Frames, for the four-letter words. */
+  received = 0
+  sent = 0
+  #effects: GatewayEffect[] = []
+  #submissions: Submission[] = []
+  readonly #operations = new Map<number, { size: number; done: (result: OperationResult) => void }>()
+  readonly #reads = new Map<number, (isReadable: boolean) => void>()
+  #bytesInFlight = 0
+
+  constructor(options: GatewayOptions) {
+    this.options = options
+  }
+
+  get replica(): Replica {
+    return this.options.peer.cluster.state.replica
+  }
+
+  get isEnabled(): boolean {
+    return this.options.peer.cluster.settings.features.includes('zookeeper')
+  }
+
+  get isFull(): boolean {
+    return this.#operations.size >= maxWritesInFlight || this.#bytesInFlight >= maxWriteBytesInFlight
+  }
+
+  get outstanding(): number {
+    return this.#operations.size + this.#reads.size
+  }
+
+  emit(effect: GatewayEffect): void {
+    this.#effects.push(effect)
+  }
+
+  command(command: PeerCommand): void {
+    this.emit({ type: 'command', command })
+  }
+
+  /** Returns the effects of this step. Its operations go to the peer as one batch. */
+  takeEffects(): readonly GatewayEffect[] {
+    if (this.#submissions.length > 0) {
+      this.command({ type: 'operate', operations: this.#submissions })
+      this.#submissions = []
+    }
+    const effects = this.#effects
+    this.#effects = []
+    return effects
+  }
+
+  /** Returns the id of the command. */
+  operate(operation: Operation, done: (result: OperationResult) => void): number {
+    const id = this.options.nextId()
+    const size = sizeOf(operation)
+    this.#operations.set(id, { size, done })
+    this.#bytesInFlight += size
+    this.#submissions.push({ id, operation })
+    return id
+  }
+
+  /** Asks for a linearizable read, and returns the id of the command. */
+  sync(done: (isReadable: boolean) => void): number {
+    const id = this.options.nextId()
+    this.#reads.set(id, done)
+    this.command({ type: 'read', id })
+    return id
+  }
+
+  /** Cancels a command, unless it has ended or was sent. */
+  withdraw(id: number): void {
+    if (this.#reads.delete(id)) this.command({ type: 'withdraw-read', id })
+    else if (this.#operations.has(id)) this.command({ type: 'withdraw', id })
+  }
+
+  onResult(id: number, result: OperationResult): void {
+    const pending = this.#operations.get(id)
+    if (pending === undefined) return
+    this.#operations.delete(id)
+    this.#bytesInFlight -= pending.size
+    pending.done(result)
+  }
+
+  onRead(id: number, isReadable: boolean): void {
+    const done = this.#reads.get(id)
+    this.#reads.delete(id)
+    done?.(isReadable)
+  }
+}

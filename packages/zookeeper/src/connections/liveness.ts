@@ -1,0 +1,58 @@
+/**
+ * Decides when a client's lease is renewed, and when the gateway may write to the client.
+ *
+ * A client gives its server up after hearing nothing for two thirds of its timeout. The gateway
+ * writes only during one third of the timeout after it sent a renewal that was confirmed. So the
+ * client gives up before the leader can end its lease (invariant Z4).
+ */
+import { type Instant, safeShareMs } from '@quorate/kernel'
+import { sweepEveryMs } from '../limits.ts'
+
+const never = Number.NEGATIVE_INFINITY
+
+export class Liveness {
+  readonly #timeoutMs: number
+  #heardAt: Instant
+  #askedAt: Instant = never
+  /** When the latest confirmed renewal was sent. */
+  #confirmedAt: Instant = never
+  /** When the first renewal after that one was sent. */
+  #unconfirmedSince: Instant | undefined
+
+  constructor(timeoutMs: number, now: Instant) {
+    this.#timeoutMs = timeoutMs
+    this.#heardAt = now
+  }
+
+  onHeard(now: Instant): void {
+    this.#heardAt = now
+  }
+
+  mayWrite(now: Instant, driftBound: number): boolean {
+    return now < this.#confirmedAt + safeShareMs(this.#timeoutMs, driftBound) - (2 * this.#timeoutMs) / 3
+  }
+
+  /** Whether to send a renewal now. Only a client that was heard since the last one gets another. */
+  isRenewalDue(now: Instant): boolean {
+    if (this.#heardAt <= this.#confirmedAt) return false
+    const pauseMs = this.#unconfirmedSince === undefined ? this.#timeoutMs / 12 : sweepEveryMs
+    return now >= this.#askedAt + pauseMs
+  }
+
+  onAsked(now: Instant): void {
+    this.#askedAt = now
+    this.#unconfirmedSince ??= now
+  }
+
+  onConfirmed(sentAt: Instant): void {
+    this.#confirmedAt = Math.max(this.#confirmedAt, sentAt)
+    this.#unconfirmedSince = undefined
+  }
+
+  /** Why the connection should close, so that the client tries another peer in time. */
+  problem(now: Instant): 'no-quorum' | 'silent' | undefined {
+    if (now - (this.#unconfirmedSince ?? now) > this.#timeoutMs / 3) return 'no-quorum'
+    // The end of the lease closes the connection sooner, unless this peer is cut off.
+    return now - this.#heardAt > 2 * this.#timeoutMs ? 'silent' : undefined
+  }
+}

@@ -1,0 +1,186 @@
+/**
+ * The requests of one connection. They take effect and are answered in the order sent (invariant
+ * Z1). Consecutive writes are in the log together. A read runs when all earlier requests are
+ * answered, and later writes wait for it, so it sees exactly the writes that came before it.
+ */
+import {
+  type Attachment,
+  type LeaseAction,
+  type OperationResult,
+  operationProblem,
+  Queue,
+} from '@quorate/replicated-state'
+import type { CloseReason } from '../contract.ts'
+import { maxQueuedBytes, maxQueuedRequests } from '../limits.ts'
+import { type Asker, answerQuery } from '../nodes/queries.ts'
+import { answerOf, translate } from '../nodes/writes.ts'
+import { errors } from '../wire/codes.ts'
+import type { Answer } from '../wire/replies.ts'
+import type { Request, Write } from '../wire/requests.ts'
+import type { Context } from './context.ts'
+import type { Credentials } from './credentials.ts'
+
+/** The connection that a pipeline belongs to. */
+export interface Client extends Asker {
+  readonly credentials: Credentials
+  /** Whether the client has taken enough of the earlier replies to be given more. */
+  readonly takesReplies: boolean
+  /** Without a revision, the reply has the zxid 0. */
+  reply: (xid: number, revision: number | undefined, answer: Answer) => void
+  /** Sends the replies so far, and then closes. */
+  finish: (hasSessionEnded: boolean) => void
+  close: (reason: CloseReason) => void
+  /** Asks for another call of `run`. */
+  wake: () => void
+}
+
+interface Slot {
+  readonly xid: number
+  readonly request: Request
+  readonly bytes: number
+  /** The id of the command to the peer, once there is one. */
+  command?: number
+  done?: { readonly revision: number; readonly answer: Answer }
+}
+
+export class Pipeline {
+  readonly #context: Context
+  readonly #client: Client
+  readonly #by: Attachment
+  readonly #slots = new Queue<Slot>()
+  /** How many slots, from the first, need no more than an answer. */
+  #started = 0
+  #bytes = 0
+  #serial = 0
+  #isClosing = false
+
+  constructor(context: Context, client: Client, by: Attachment) {
+    this.#context = context
+    this.#client = client
+    this.#by = by
+  }
+
+  get isFull(): boolean {
+    return this.#slots.length >= maxQueuedRequests || this.#bytes >= maxQueuedBytes
+  }
+
+  /** Whether the end of the session was submitted. */
+  get isClosing(): boolean {
+    return this.#isClosing
+  }
+
+  push(xid: number, request: Request, bytes: number): void {
+    this.#slots.push({ xid, request, bytes })
+    this.#bytes += bytes
+  }
+
+  /** Answers and submits as much as possible. The events of all applied entries must have been sent. */
+  run(): void {
+    do this.#start()
+    while (this.#answerFirst())
+  }
+
+  /** Answers the writes that were decided before this revision, so that they precede its events. */
+  answerBefore(revision: number): void {
+    while ((this.#slots.first?.done?.revision ?? revision) < revision && this.#answerFirst()) {}
+  }
+
+  /** Drops all requests. Submitted writes may still be applied, as in ZooKeeper. */
+  stop(): void {
+    const { first } = this.#slots
+    if (first?.request.type === 'sync' && first.command !== undefined) {
+      this.#context.withdraw(first.command)
+    }
+    this.#slots.clear()
+    this.#started = 0
+  }
+
+  /** Submits the writes that no read precedes. */
+  #start(): void {
+    while (!this.#isClosing && !this.#context.isFull) {
+      const slot = this.#slots.at(this.#started)
+      if (slot === undefined) return
+      const { request } = slot
+      const isWrite = request.type === 'write' && this.#client.credentials.isAdmitted
+      if (isWrite) this.#write(slot, request)
+      else if (request.type === 'close') this.#close(slot)
+      else if (request.type !== 'ping') return
+      this.#started++
+    }
+  }
+
+  /** Returns false if the first request has to wait. */
+  #answerFirst(): boolean {
+    const slot = this.#slots.first
+    if (slot === undefined) return false
+    const done = slot.done ?? (slot.command === undefined ? this.#perform(slot) : undefined)
+    if (done === undefined) return false
+    const { xid, request, bytes } = slot
+    this.#slots.shift()
+    this.#bytes -= bytes
+    if (this.#started > 0) this.#started--
+    const { revision, answer } = done
+    this.#client.reply(xid, request.type === 'auth' ? undefined : revision, answer)
+    const isRefused = answer === errors.authFailed || answer === errors.authRequired
+    const isFinal = isRefused || (request.type === 'unsupported' && request.isFinal)
+    if (isFinal || request.type === 'close') this.#client.finish(request.type === 'close')
+    return true
+  }
+
+  /** Performs the first request if it needs no entry in the log. */
+  #perform(slot: Slot): Slot['done'] {
+    if (!this.#client.takesReplies) return undefined
+    const { replica } = this.#context
+    const { credentials } = this.#client
+    const { request } = slot
+    const now = (answer: Answer) => ({ revision: replica.tree.revision, answer })
+    if (request.type === 'close') return undefined
+    if (request.type === 'ping') return now(errors.ok)
+    if (request.type === 'unsupported') return now(request.error)
+    if (request.type === 'auth') {
+      return now(credentials.add(request.scheme, request.credential) ? errors.ok : errors.authFailed)
+    }
+    if (!credentials.isAdmitted) return now(errors.authRequired)
+    if (request.type === 'write') return undefined
+    if (request.type !== 'sync') return now(answerQuery(request, this.#client, replica))
+    slot.command = this.#context.sync((isReadable) => {
+      if (!isReadable) return this.#client.close('no-quorum')
+      // Later entries of the peer's step may already be applied, and their events then go first.
+      slot.done = now((writer) => writer.text(request.path))
+      this.#client.wake()
+    })
+    return undefined
+  }
+
+  #write(slot: Slot, write: Write): void {
+    const { options, replica } = this.#context
+    const { identities } = this.#client
+    const { limits } = options.peer.cluster
+    const { steps, error } = translate(write, identities, limits)
+    const wallMs = Math.floor(options.wall())
+    const serial = ++this.#serial
+    const action = { type: 'write', by: this.#by, serial, wallMs, identities, steps } as const
+    if (operationProblem({ type: 'lease', action }, limits) === undefined) {
+      this.#submit(slot, action, (outcome) => answerOf(write, outcome, error, replica.records))
+    } else this.#submit(slot, { ...action, steps: [] }, () => errors.badArguments)
+  }
+
+  #close(slot: Slot): void {
+    this.#isClosing = true
+    this.#submit(slot, { type: 'close', by: this.#by }, () => errors.ok)
+  }
+
+  #submit(slot: Slot, action: LeaseAction, answer: (outcome: Decided) => Answer): void {
+    slot.command = this.#context.operate({ type: 'lease', action }, (result) => {
+      // The protocol has no error for an unknown outcome. A client learns of one by losing its connection.
+      if (!result.ok || result.lease === undefined) return this.#client.close('write-lost')
+      const { refusal } = result.lease
+      if (refusal === 'lease-ended') return this.#client.close('session-ended')
+      if (refusal === 'lease-moved') return this.#client.close('session-moved')
+      slot.done = { revision: result.revision, answer: answer(result.lease) }
+      this.#client.wake()
+    })
+  }
+}
+
+type Decided = NonNullable<Extract<OperationResult, { ok: true }>['lease']>

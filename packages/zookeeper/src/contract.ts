@@ -1,0 +1,103 @@
+/** What the gateway is given, and what it asks its host to do. */
+import type {
+  Limits,
+  ReplicatedState,
+  StateEffect,
+  StateInput,
+} from '@quorate/replicated-state'
+
+export type ConnectionId = number
+
+/** The peer as the gateway sees it. The values are read anew each time. */
+export interface PeerView {
+  readonly cluster: {
+    readonly state: Pick<ReplicatedState, 'replica'>
+    readonly limits: Limits
+    readonly election: { readonly role: string }
+    readonly settings: { readonly features: readonly string[]; readonly minDriftBound: number }
+  }
+  /** Whether the peer's own session is certainly valid. */
+  readonly isSessionHeld: boolean
+}
+
+export interface Crypto {
+  readonly randomBytes: (count: number) => Uint8Array
+  /** Returns the hash in base64. */
+  readonly hash: (algorithm: 'sha1' | 'sha256', bytes: Uint8Array) => string
+}
+
+export interface GatewaySettings {
+  /** If not empty, a client must authenticate as one of these ids of the scheme `digest`. */
+  readonly digests: readonly string[]
+  readonly minSessionTimeoutMs: number
+  readonly maxSessionTimeoutMs: number
+  readonly maxConnections: number
+}
+
+export interface GatewayOptions extends GatewaySettings {
+  readonly peer: PeerView
+  readonly crypto: Crypto
+  /** The wall clock, for the times in a Stat. */
+  readonly wall: () => number
+  /** Returns an id for a command that no other user of the peer has. */
+  readonly nextId: () => number
+}
+
+export type PeerCommand =
+  | Extract<StateInput, { type: 'operate' | 'withdraw' | 'read' | 'withdraw-read' | 'renew-leases' }>
+  | {
+      readonly type: 'change-settings'
+      readonly id: number
+      readonly change: { readonly feature: 'zookeeper' }
+    }
+
+export type PeerNotice =
+  | Extract<StateEffect, { type: 'result' | 'readable' | 'read-refused' | 'leases-renewed' }>
+  | Extract<StateEffect, { type: 'applied' | 'installed' | 'abandoned' | 'lease' }>
+  | { readonly type: 'settings-answer'; readonly id: number; readonly lacking: readonly string[] }
+
+export type SocketInput =
+  /** `ip` is the client's address without a port. */
+  | { readonly type: 'connected'; readonly connection: ConnectionId; readonly ip: string }
+  /** The gateway keeps views of the bytes, so they must not change. */
+  | { readonly type: 'received'; readonly connection: ConnectionId; readonly bytes: Uint8Array }
+  /** The operating system has taken this many bytes of earlier `write` effects. */
+  | { readonly type: 'written'; readonly connection: ConnectionId; readonly count: number }
+  | { readonly type: 'disconnected'; readonly connection: ConnectionId }
+
+export type GatewayInput =
+  | SocketInput
+  | PeerNotice
+  | { readonly type: 'tick' }
+  /** The answer to `wake`. The peer must have delivered all notices of its last step. */
+  | { readonly type: 'flush' }
+  | { readonly type: 'resumed'; readonly lostMs: number }
+
+export type CloseReason =
+  | 'finished'
+  | 'malformed'
+  | 'too-many-connections'
+  | 'too-many-watches'
+  | 'slow-client'
+  | 'unauthenticated'
+  | 'client-ahead'
+  | 'no-quorum'
+  | 'silent'
+  | 'session-ended'
+  | 'session-moved'
+  | 'write-lost'
+  | 'state-replaced'
+
+export type SocketEffect =
+  | { readonly type: 'write'; readonly connection: ConnectionId; readonly bytes: Uint8Array }
+  | { readonly type: 'pause'; readonly connection: ConnectionId; readonly isPaused: boolean }
+  /** With the reason `finished`, the written bytes should still be delivered. */
+  | { readonly type: 'close'; readonly connection: ConnectionId; readonly reason: CloseReason }
+  /** No client can be served until these peers support the feature `zookeeper`. */
+  | { readonly type: 'unsupported'; readonly peers: readonly string[] }
+
+export type GatewayEffect =
+  | SocketEffect
+  | { readonly type: 'command'; readonly command: PeerCommand }
+  /** Asks for a `flush` at the end of this event-loop iteration. */
+  | { readonly type: 'wake' }

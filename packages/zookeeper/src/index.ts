@@ -1,0 +1,27 @@
+/**
+ * ZooKeeper's client protocol on Quorate's replicated state, as a pure state machine. It takes bytes
+ * from sockets and notices from a peer, and returns bytes to write and commands for the peer.
+ * Applications use it through `quorate/zookeeper`.
+ *
+ * @packageDocumentation
+ */
+
+export type {
+  CloseReason,
+  ConnectionId,
+  Crypto,
+  GatewaySettings,
+  PeerCommand,
+  PeerView,
+  SocketEffect,
+  SocketInput,
+} from './contract.ts'
+export { GatewayHost, type GatewayHostOptions } from './host.ts'
+export {
+  defaultMaxConnections,
+  defaultMaxSessionTimeoutMs,
+  defaultMinSessionTimeoutMs,
+} from './limits.ts'
+export { errors, eventTypes, eventXid, opcodes } from './wire/codes.ts'
+export { FrameSplitter } from './wire/frames.ts'
+export { JuteReader, JuteWriter } from './wire/jute.ts'

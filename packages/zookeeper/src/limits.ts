@@ -1,0 +1,38 @@
+/** Size and time limits. They bound what one client, and all clients together, can make a peer hold. */
+
+const mib = 1_024 * 1_024
+
+/** ZooKeeper's default `jute.maxbuffer`. A longer request closes its connection unanswered. */
+export const maxFrameBytes = mib - 1
+/** The first frame holds only the handshake. */
+export const maxHandshakeBytes = 1_024
+
+export const defaultMaxConnections = 1_000
+export const defaultMinSessionTimeoutMs = 4_000
+export const defaultMaxSessionTimeoutMs = 40_000
+
+/** The time to send the handshake, and then to send a required credential. */
+export const handshakeTimeoutMs = 10_000
+export const maxIdentities = 16
+export const maxCredentialBytes = 1_024
+
+/** With this many unanswered requests, or bytes of them, the gateway stops reading the socket. */
+export const maxQueuedRequests = 1_024
+export const maxQueuedBytes = mib
+/** With this many reply bytes that the client has not taken, its further requests wait. */
+export const maxUnsentReplyBytes = mib
+/** Events cannot wait. A client that falls this far behind is closed, and resumes with setWatches. */
+export const maxUnsentBytes = 8 * mib
+
+/** The writes of all connections that wait for the log. More wait in their connections. */
+export const maxWritesInFlight = 4_096
+export const maxWriteBytesInFlight = 16 * mib
+
+/** Watched paths. A request for one more closes its connection. */
+export const maxWatchesPerConnection = 100_000
+export const maxWatches = 500_000
+
+/** How often renewals are sent or repeated, and deadlines are checked. */
+export const sweepEveryMs = 50
+/** Unanswered renewals that are remembered. */
+export const maxRenewalsInFlight = 256

@@ -1,0 +1,52 @@
+/** Converts between the ACLs that clients send and see, and those that the state holds. */
+import {
+  type Acl,
+  type AclEntry,
+  type Identity,
+  openAcl,
+  parseIpRange,
+  permits,
+  rights,
+} from '@quorate/replicated-state'
+
+const anyone = { scheme: 'world', id: 'anyone' }
+
+/** Drops doubles and expands the scheme `auth`. Returns undefined if the list is invalid. */
+export function storedAcl(
+  given: readonly AclEntry[],
+  identities: readonly Identity[],
+): Acl | undefined {
+  const [first] = given
+  if (first === undefined) return undefined
+  if (given.length === 1 && first.rights === rights.all && isAnyone(first)) return openAcl
+  const unique = new Map(given.map((entry) => [JSON.stringify(entry), entry]))
+  const authenticated = identities.filter(({ scheme }) => scheme === 'digest')
+  const acl: AclEntry[] = []
+  for (const entry of unique.values()) {
+    const ids = entry.scheme === 'auth' ? authenticated : [entry].filter(isValid)
+    if (ids.length === 0) return undefined
+    for (const { scheme, id } of ids) acl.push({ rights: entry.rights, scheme, id })
+  }
+  return acl
+}
+
+/** Hides the hashes of passwords from a client that may not change the list. */
+export function shownAcl(acl: Acl, identities: readonly Identity[]): readonly AclEntry[] {
+  if (acl.length === 0) return [{ rights: rights.all, ...anyone }]
+  if (permits(acl, rights.admin, identities)) return acl
+  return acl.map((entry) => (entry.scheme === 'digest' ? { ...entry, id: `${userOf(entry)}:x` } : entry))
+}
+
+/** The name in a digest, or the whole id in other schemes. */
+export function userOf({ scheme, id }: Identity): string {
+  return scheme === 'digest' ? (id.split(':', 1)[0] as string) : id
+}
+
+function isValid(entry: Identity): boolean {
+  if (entry.scheme === 'digest') return /^[^:]*:[^:]+:*$/.test(entry.id)
+  return entry.scheme === 'ip' ? parseIpRange(entry.id) !== undefined : isAnyone(entry)
+}
+
+function isAnyone({ scheme, id }: Identity): boolean {
+  return scheme === anyone.scheme && id === anyone.id
+}

@@ -1,0 +1,67 @@
+/** The replica as ZooKeeper's clients see it: with implicit parents, the root and `/zookeeper`. */
+import { type Acl, type NodeStat, type Replica, rights, rootPath } from '@quorate/replicated-state'
+
+export interface Node {
+  readonly stat: NodeStat
+  readonly acl: Acl
+  /** Undefined is ZooKeeper's null. */
+  readonly data: Uint8Array | undefined
+}
+
+const reservedName = 'zookeeper'
+const reservedRoot = `/${reservedName}`
+
+/** These nodes are empty and read-only. Curator reads `config` when it connects. */
+const reservedChildren = new Map([
+  [reservedRoot, ['config', 'quota']],
+  [`${reservedRoot}/config`, []],
+  [`${reservedRoot}/quota`, []],
+])
+
+const readOnly: Acl = [{ rights: rights.read, scheme: 'world', id: 'anyone' }]
+
+/** Whether the path is `/zookeeper` or below it. Native keys there are hidden. */
+export function isReserved(path: string): boolean {
+  return path.startsWith(reservedRoot) && (path[reservedRoot.length] ?? '/') === '/'
+}
+
+export function isReservedNode(path: string): boolean {
+  return reservedChildren.has(path)
+}
+
+export function nodeAt({ tree, records }: Replica, path: string): Node | undefined {
+  if (isReserved(path)) {
+    const children = reservedChildren.get(path)?.length
+    return children === undefined ? undefined : reservedNode(children)
+  }
+  if (!records.exists(path)) return undefined
+  const record = records.of(path)
+  const data = record.isNull ? undefined : tree.get(path)?.value
+  const stat = records.statOf(record)
+  if (path !== rootPath || records.exists(reservedRoot)) return { stat, acl: record.acl, data }
+  const counts = { children: stat.children + 1, childrenCreated: stat.childrenCreated + 1 }
+  return { stat: { ...stat, ...counts }, acl: record.acl, data }
+}
+
+export function childrenAt({ tree, records }: Replica, path: string): readonly string[] {
+  if (isReserved(path)) return reservedChildren.get(path) ?? []
+  const names = tree.children(path)
+  if (path === rootPath && !records.exists(reservedRoot)) names.push(reservedName)
+  return names
+}
+
+/** Counts the nodes at any depth below the path. */
+export function countBelow({ tree, records }: Replica, path: string): number {
+  if (isReserved(path)) return reservedChildren.get(path)?.length ?? 0
+  const count = (at: string) => tree.countBelow(at, Number.POSITIVE_INFINITY)
+  if (path !== rootPath) return count(path)
+  const hidden = records.exists(reservedRoot) ? 1 + count(reservedRoot) : 0
+  return count(path) - hidden + reservedChildren.size
+}
+
+function reservedNode(children: number): Node {
+  const revisions = { created: 0, changed: 0, childrenChanged: 0, createdAt: 0, changedAt: 0 }
+  const counts = { dataChanges: 0, aclChanges: 0, childrenCreated: children, children }
+  const stat = { ...revisions, ...counts, dataBytes: 0, owner: 0 }
+  return { stat, acl: readOnly, data: new Uint8Array(0) }
+}
