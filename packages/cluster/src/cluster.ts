@@ -25,7 +25,7 @@ import {
   type Configuration,
   claimsLeadership,
   defaultLimits,
-  epochOf,
+  epochInForce,
   features,
   type Limits,
   type ReplicatedState,
@@ -38,6 +38,7 @@ import { CurrentSettings, isReconfigured, type SettingsView } from './admin/curr
 import { featureBits } from './admin/feature-support.ts'
 import { AutoBootstrap } from './auto/auto-bootstrap.ts'
 import { Autopilot } from './autopilot/autopilot.ts'
+import { NewcomerStatus } from './autopilot/newcomers.ts'
 import { Connections } from './connections/connections.ts'
 import type { ClusterEffect, ClusterInput, ClusterOptions } from './contract.ts'
 import { BootstrapGuard } from './lifecycle/bootstrap-guard.ts'
@@ -71,6 +72,7 @@ export class Cluster implements Machine<ClusterInput, ClusterEffect> {
   readonly watches: WatchHub
   readonly #current: CurrentSettings
   readonly #admin: Admin
+  readonly #newcomer: NewcomerStatus
   readonly #founding: Founding | undefined
   readonly #auto: AutoBootstrap
   readonly #autopilot: Autopilot
@@ -139,6 +141,8 @@ export class Cluster implements Machine<ClusterInput, ClusterEffect> {
     const hasCrashed = (peer: PeerId) => connections.hasCrashed(peer)
     const shared = { id, timing, membership, election, state, standing: status, hasCrashed }
     this.#autopilot = new Autopilot({ ...shared, links: connections })
+    // A peer without features imitates the first release, which has no newcomers.
+    this.#newcomer = new NewcomerStatus(id, timing, !isObserver && supported.length > 0)
     this.#admin = new Admin({ ...shared, context: this.#context }, connections, boot.nonce)
     this.#rebootstrapGuard = new RebootstrapGuard({
       ...shared,
@@ -228,6 +232,7 @@ export class Cluster implements Machine<ClusterInput, ClusterEffect> {
       this.#autopilot.deadline(),
       this.#auto.deadline,
       this.#admin.deadline(),
+      this.#newcomer.deadline,
       this.#current.deadline,
       this.#rebootstrapGuard.deadline,
       this.#guard?.deadline,
@@ -289,6 +294,7 @@ export class Cluster implements Machine<ClusterInput, ClusterEffect> {
       case 'renew-leases':
         return this.#context.to('state', input)
       case 'change-settings':
+      case 'ask-transfer':
       case 'ask-recovery':
       case 'withdraw-request':
       case 'answer-recovery':
@@ -359,6 +365,7 @@ export class Cluster implements Machine<ClusterInput, ClusterEffect> {
     if (isDue(this.state.deadline(), now)) this.#context.to('state', { type: 'tick' })
     if (isDue(earliest(this.#rebootstrapGuard.deadline, this.#guard?.deadline), now))
       this.#updateStatus(now)
+    if (this.#newcomer.onTick(now)) this.#setJoinedAt(0, now)
     this.#connections.tick(now)
   }
 
@@ -469,6 +476,7 @@ export class Cluster implements Machine<ClusterInput, ClusterEffect> {
 
   #onElectionEffects(effects: readonly ElectionEffect[], now: Instant): void {
     this.#autopilot.onElection(effects, now)
+    this.#admin.transfers.onElection(effects, now)
     this.#shutdown?.onElection(effects, now)
     routeElection(this.#context, effects, this.election.durableTerm)
   }
@@ -542,7 +550,10 @@ export class Cluster implements Machine<ClusterInput, ClusterEffect> {
   #nameCluster(): void {
     const { configuration, hasBegun } = this.state
     if (configuration === undefined || !hasBegun) return
-    this.watches.joined(configuration.foundingId, epochOf(configuration))
+    this.watches.joined(
+      configuration.foundingId,
+      epochInForce(configuration, this.state.appliedConfiguration),
+    )
     if (this.#hasAbandoned) this.watches.installed(0)
     this.#hasAbandoned = false
   }
@@ -573,6 +584,14 @@ export class Cluster implements Machine<ClusterInput, ClusterEffect> {
   #onSession(status: SessionStatus, now: Instant): void {
     if (status === 'opened') this.#auto.onSessionOpened()
     if (status === 'closed' || status === 'expired') this.#shutdown?.closed(now)
+    if (status === 'opened' && this.#newcomer.onSessionOpened(now)) {
+      this.#setJoinedAt(this.state.session?.handle ?? 0, now)
+    }
+  }
+
+  #setJoinedAt(index: number, now: Instant): void {
+    this.standing.joinedAt = index
+    this.#updateStatus(now)
   }
 
   #onConfiguration(effect: Extract<StateEffect, { type: 'configuration' }>, now: Instant): void {
@@ -580,6 +599,7 @@ export class Cluster implements Machine<ClusterInput, ClusterEffect> {
     if (!this.#acceptSettings(effect.configuration, now)) return
     this.#auto.onConfiguration(effect.configuration)
     this.#autopilot.onVoters(voters, now)
+    this.#newcomer.onConfiguration(effect.configuration)
     // A voter must know its own log position before it campaigns.
     this.#context.to('election', { type: 'position', last: this.state.log.last })
     this.#context.toAll(this.#autopilot.newPriorities())

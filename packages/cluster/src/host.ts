@@ -8,6 +8,7 @@
 import {
   type Baseline,
   Driver,
+  featuresValue,
   type Instant,
   type Machine,
   type Ports,
@@ -23,6 +24,8 @@ import type {
   ClusterNotice,
   ClusterOptions,
 } from './contract.ts'
+import { valueRecord } from './routing/persistence.ts'
+import { decodeSettings } from './settings.ts'
 
 /**
  * A snapshot of the lease state and the clock baseline, so that another thread can check them by
@@ -44,19 +47,27 @@ export class Host {
   readonly #ports: Ports
   readonly #notify: (notice: ClusterNotice) => void
   readonly #driver: Driver<ClusterInput, ClusterEffect>
+  readonly #synced: ((durationMs: number) => void) | undefined
   #unwritten: { readonly number: number; readonly records: readonly StorageRecord[] }[] = []
   #isWriting = false
   #isStopped = false
+  #isMarked: boolean
 
-  /** `stepped`: called after each step, before the first of its effects is performed. */
+  /**
+   * `stepped`: called after each step, before the first of its effects is performed.
+   * `synced`: called with the duration of each write to durable storage.
+   */
   constructor(
     ports: Ports,
     options: ClusterOptions,
     notify: (notice: ClusterNotice) => void,
     stepped?: () => void,
+    synced?: (durationMs: number) => void,
   ) {
     this.#ports = ports
     this.#notify = notify
+    this.#synced = ports.storage.isDurable ? synced : undefined
+    this.#isMarked = ports.stored?.values.has(featuresValue) === true
     this.cluster = new Cluster(ports, options)
     this.#driver = new Driver<ClusterInput, ClusterEffect>({
       machine: stepped === undefined ? this.cluster : observed(this.cluster, stepped),
@@ -83,8 +94,8 @@ export class Host {
     if (!this.cluster.election.isLeader(this.#ports.clock.now())) return false
     const { unseenMs } = this
     if (unseenMs > suspensionMs) return false
-    const now = this.#ports.clock.now() + unseenMs
-    return now < this.cluster.holdsUntil && this.cluster.election.isLeader(now)
+    if (this.#ports.clock.now() + unseenMs >= this.cluster.holdsUntil) return false
+    return this.cluster.election.isLeader(this.#ports.clock.now() + unseenMs)
   }
 
   /** The end of the lease by this peer's clock; undefined without one. */
@@ -168,7 +179,7 @@ export class Host {
       case 'listen':
         return this.#ports.gossip?.listen(effect.isListening)
       case 'persist':
-        this.#unwritten.push({ number: effect.number, records: effect.records })
+        this.#unwritten.push({ number: effect.number, records: this.#marked(effect.records) })
         return this.#write()
       case 'configuration':
         this.#driver.limitDrift(this.cluster.settings.minDriftBound)
@@ -178,6 +189,18 @@ export class Host {
       default:
         return this.#notify(effect)
     }
+  }
+
+  /**
+   * Marks storage before it gets the first entry that enables a feature. The first release cannot
+   * read what may follow, and storage with this value has a format that it refuses.
+   */
+  #marked(records: readonly StorageRecord[]): readonly StorageRecord[] {
+    const { configuration } = this.cluster.state
+    if (this.#isMarked || configuration === undefined) return records
+    if ((decodeSettings(configuration.settings)?.features.length ?? 0) === 0) return records
+    this.#isMarked = true
+    return [valueRecord(featuresValue, Uint8Array.of(1)), ...records]
   }
 
   /** Keeps one write in flight. Records that arrive meanwhile are batched into the next one. */
@@ -208,6 +231,7 @@ export class Host {
     if (this.#isStopped) return
     this.#isWriting = false
     if (error !== undefined) return this.#fail(error)
+    this.#synced?.(durationMs)
     for (const { number } of batch) this.#driver.dispatch({ type: 'persisted', number, durationMs })
     this.#write()
   }

@@ -7,7 +7,7 @@
  * ```ts
  * import { createPeer } from 'quorate'
  *
- * await using peer = await createPeer({ cluster: 'orders', bootstrap: { expect: 1 } })
+ * await using peer = await createPeer({ cluster: 'orders', bootstrap: 'auto' })
  * await peer.ready()
  * await peer.state.create('/workers/a', new Uint8Array([1]), { ephemeral: true })
  * ```
@@ -28,6 +28,7 @@ export {
 } from '@quorate/kernel'
 export type { Change, Cursor, Feature, KeyValue, WatchBatch } from '@quorate/replicated-state'
 export type { ResolveFunction } from '@quorate/runtime'
+export type { AdvanceOptions } from './admin/advance.ts'
 export type { Features } from './admin/features.ts'
 export type { ReconfigureOptions } from './admin/reconfiguration.ts'
 export type { Recovered, RecoverOptions } from './admin/recovery.ts'
@@ -44,6 +45,7 @@ export { type RealTime, type RealTimer, realTime } from './real-time.ts'
 export type { Member } from './state/copies.ts'
 export type { Condition, CreateOptions, DeleteOptions, SetOptions } from './state/key-operations.ts'
 export type { Waiting } from './state/operation-arguments.ts'
+export type { ChildrenRange, Entries, EntriesRange } from './state/ranges.ts'
 export type { Session, SessionStatus } from './state/session.ts'
 export type { Children, LocalState, State, WatchOptions } from './state/state.ts'
 export type { Transaction, TransactionResult } from './state/transaction.ts'
@@ -52,3 +54,6 @@ export type { Leadership } from './status/leadership.ts'
 export type { Members } from './status/members.ts'
 export type { Json, Metadata } from './status/metadata.ts'
 export type { Quorum, QuorumVoter } from './status/quorum.ts'
+export type { Decoded, DecodedBatch } from './views/decoded.ts'
+export type { StateView } from './views/state-view.ts'
+export type { ViewTransaction } from './views/view-transaction.ts'

@@ -10,7 +10,7 @@
  * import { lock } from '@quorate/recipes'
  * import { createPeer } from 'quorate'
  *
- * await using peer = await createPeer({ cluster: 'orders', bootstrap: { expect: 1 } })
+ * await using peer = await createPeer({ cluster: 'orders', bootstrap: 'auto' })
  * await peer.ready()
  * await using held = await lock(peer, 'nightly-report').acquire()
  * console.log(held.isHeld, held.fencingToken)
@@ -26,7 +26,12 @@ export {
   doubleBarrier,
   type Participation,
 } from './barriers/double-barrier.ts'
-export { type Config, type ConfigOptions, config } from './config/config.ts'
+export {
+  type Config,
+  type ConfigOptions,
+  config,
+  type PlainConfigOptions,
+} from './config/config.ts'
 export type { ConfigEvents, ConfigRefusal } from './config/events.ts'
 export type { ConfigVersion } from './config/history.ts'
 export type { Checked, Issue, StandardSchema } from './config/standard-schema.ts'
@@ -40,12 +45,14 @@ export {
   parseFencingToken,
 } from './fencing/header.ts'
 export { type FencedUpdate, fencedUpdate, type Statement } from './fencing/sql.ts'
-export { type LeaderElection, type Leadership, leaderElection } from './locks/leader-election.ts'
+export { type LeaderElection, leaderElection } from './locks/leader-election.ts'
+export type { Leadership } from './locks/leadership.ts'
 export { type Acquirable, type Lock, lock, type Queued } from './locks/lock.ts'
 export { type ReadWriteLock, readWriteLock } from './locks/read-write-lock.ts'
 export { type Semaphore, type SemaphoreOptions, semaphore } from './locks/semaphore.ts'
 export type { ForceReleaseOptions, QueueEntry } from './locks/wait-queue.ts'
-export { type Queue, type QueueOptions, queue } from './queue/queue.ts'
+export { type RecipeKey, type RecipeKind, recipeKeys } from './names/recipe-keys.ts'
+export { type Queue, type QueueOptions, type QueueViews, queue } from './queue/queue.ts'
 export type { TakenItem } from './queue/taken-item.ts'
 export type { Calendar, CatchUp, Interval, Schedule } from './scheduler/occurrences.ts'
 export {

@@ -59,6 +59,7 @@ export {
   maxSettingsBytes,
   maxTtlMs as ttlMsAtMost,
 } from './limits.ts'
+export { type Counters, epochInForce, hasReached, isAdvancing, maxCounters } from './log/advance.ts'
 export {
   type Configuration,
   type Entry,

@@ -46,6 +46,8 @@ export interface Tags {
   readonly isObserver?: boolean
   /** The longest session timeout that may be in use; absent unless its cluster was reconfigured. */
   readonly reconfiguredTimeoutMs?: number
+  /** The log index at which it joined an in-memory cluster; absent unless that was recently. */
+  readonly joinedAt?: number
 }
 
 const none: Tags = {
@@ -80,6 +82,7 @@ export function encodeTags(tags: Tags): Uint8Array {
     slowSyncMs: tags.slowSyncMs ?? 0,
     features: tags.featureBits ?? 0,
     auto: tags.isAuto === true,
+    joinedAt: tags.joinedAt ?? 0,
     observer: tags.isObserver === true,
     reconfiguredTimeoutMs: Math.ceil(tags.reconfiguredTimeoutMs ?? 0),
   })
@@ -118,6 +121,7 @@ function read(bytes: Uint8Array): Tags {
       ...(wire.slowSyncMs > 0 && { slowSyncMs: wire.slowSyncMs }),
       ...(wire.features > 0 && { featureBits: wire.features }),
       ...(wire.auto && { isAuto: true }),
+      ...(wire.joinedAt > 0 && { joinedAt: wire.joinedAt }),
       ...(wire.observer && { isObserver: true }),
       ...(wire.reconfiguredTimeoutMs > 0 && { reconfiguredTimeoutMs: wire.reconfiguredTimeoutMs }),
     }

@@ -178,7 +178,9 @@ export function wireConfiguration(configuration: Configuration): WireConfigurati
   const { foundingId, voters, seats } = configuration
   const settings = configuration.settings as Uint8Array<ArrayBuffer>
   const recoveries = epochOf(configuration) - 1
-  return { foundingId, voters: [...voters], seats, settings, recoveries }
+  const { revision: floorRevision = 0, sequence: floorSequence = 0 } = configuration.floor ?? {}
+  const floor = { floorRevision, floorSequence }
+  return { foundingId, voters: [...voters], seats, settings, recoveries, ...floor }
 }
 
 /** @internal */
@@ -193,8 +195,15 @@ export function readConfiguration(wire: WireConfiguration): Configuration | unde
     isSeats(seats) &&
     Number.isSafeInteger(1 + recoveries) &&
     settings.length <= maxSettingsBytes
-  if (!isValid) return undefined
-  const configuration = { foundingId, voters, seats, settings }
+  const floor = { revision: wire.floorRevision, sequence: wire.floorSequence }
+  if (!isValid || !isNumber(floor.revision) || !isNumber(floor.sequence)) return undefined
+  const configuration = {
+    foundingId,
+    voters,
+    seats,
+    settings,
+    ...(floor.revision > 0 && { floor }),
+  }
   return recoveries === 0 ? configuration : { ...configuration, epoch: 1 + recoveries }
 }
 

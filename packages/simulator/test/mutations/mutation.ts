@@ -26,11 +26,13 @@ export interface Mutation {
 /** The files that hold the rows. */
 export const tableFiles = [
   './tables/all.ts',
+  './tables/auto.ts',
   './tables/bootstrap.ts',
   './tables/election.ts',
   './tables/keys.ts',
   './tables/state.ts',
   './tables/disks.ts',
+  './tables/reconfiguration.ts',
   './tables/crash-evidence.ts',
 ] as const
 

@@ -58,6 +58,7 @@ export interface Tags {
     observer: boolean;
     reconfiguredTimeoutMs: number;
     auto: boolean;
+    joinedAt: number;
 }
 export declare namespace Tags {
     const codec: () => Codec<Tags, Partial<Tags>>;

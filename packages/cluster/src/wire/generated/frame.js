@@ -350,6 +350,10 @@ export var Tags;
                     w.uint32(160);
                     w.bool(obj.auto);
                 }
+                if ((obj.joinedAt != null && obj.joinedAt !== 0)) {
+                    w.uint32(136);
+                    w.uint64Number(obj.joinedAt);
+                }
                 if (opts.lengthDelimited !== false) {
                     w.ldelim();
                 }
@@ -371,7 +375,8 @@ export var Tags;
                     features: 0,
                     observer: false,
                     reconfiguredTimeoutMs: 0,
-                    auto: false
+                    auto: false,
+                    joinedAt: 0
                 };
                 const end = length == null ? reader.len : reader.pos + length;
                 while (reader.pos < end) {
@@ -443,6 +448,10 @@ export var Tags;
                         }
                         case 20: {
                             obj.auto = reader.bool();
+                            break;
+                        }
+                        case 17: {
+                            obj.joinedAt = reader.uint64Number();
                             break;
                         }
                         default: {

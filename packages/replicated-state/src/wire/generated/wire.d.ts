@@ -306,6 +306,8 @@ export interface Configuration {
     settings: Uint8Array<ArrayBuffer>;
     seats: number;
     recoveries: number;
+    floorRevision: number;
+    floorSequence: number;
 }
 export declare namespace Configuration {
     const codec: () => Codec<Configuration, Partial<Configuration>>;

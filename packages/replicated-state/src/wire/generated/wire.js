@@ -2112,6 +2112,14 @@ export var Configuration;
                     w.uint32(40);
                     w.uint64Number(obj.recoveries);
                 }
+                if ((obj.floorRevision != null && obj.floorRevision !== 0)) {
+                    w.uint32(80);
+                    w.uint64Number(obj.floorRevision);
+                }
+                if ((obj.floorSequence != null && obj.floorSequence !== 0)) {
+                    w.uint32(88);
+                    w.uint64Number(obj.floorSequence);
+                }
                 if (opts.lengthDelimited !== false) {
                     w.ldelim();
                 }
@@ -2121,7 +2129,9 @@ export var Configuration;
                     voters: [],
                     settings: nothing,
                     seats: 0,
-                    recoveries: 0
+                    recoveries: 0,
+                    floorRevision: 0,
+                    floorSequence: 0
                 };
                 const end = length == null ? reader.len : reader.pos + length;
                 while (reader.pos < end) {
@@ -2148,6 +2158,14 @@ export var Configuration;
                         }
                         case 5: {
                             obj.recoveries = reader.uint64Number();
+                            break;
+                        }
+                        case 10: {
+                            obj.floorRevision = reader.uint64Number();
+                            break;
+                        }
+                        case 11: {
+                            obj.floorSequence = reader.uint64Number();
                             break;
                         }
                         default: {

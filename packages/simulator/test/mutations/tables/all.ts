@@ -6,11 +6,13 @@
  */
 
 import { faults, type Mutation, short } from '../mutation.ts'
+import { autoMutations } from './auto.ts'
 import { bootstrapMutations } from './bootstrap.ts'
 import { evidenceMutations } from './crash-evidence.ts'
 import { diskMutations } from './disks.ts'
 import { electionMutations } from './election.ts'
 import { keyMutations } from './keys.ts'
+import { reconfigurationMutations } from './reconfiguration.ts'
 import { stateMutations } from './state.ts'
 
 const apply = 'replicated-state/src/kv/replica.ts'
@@ -105,8 +107,8 @@ const invariantMutations: readonly Mutation[] = [
     edits: [
       {
         file: leadership,
-        find: 'this.#leaseUntil = newest.sentAt + this.#leaseMs',
-        replace: 'this.#leaseUntil = newest.sentAt + 3 * this.#leaseMs',
+        find: 'this.#roundLeaseMs[this.#round % windowRounds] = this.#leaseMs',
+        replace: 'this.#roundLeaseMs[this.#round % windowRounds] = 3 * this.#leaseMs',
       },
     ],
     seeds: [8, 1],
@@ -215,8 +217,8 @@ const invariantMutations: readonly Mutation[] = [
     edits: [
       {
         file: apply,
-        find: 'for (const path of [...session.keys].sort()) edit.delete(path)',
-        replace: 'for (const path of [...session.keys]) edit.delete(path)',
+        find: 'yield* sorted([...session.keys], (a, b) => (a < b ? -1 : 1))',
+        replace: '[...session.keys]',
       },
     ],
     seeds: [2, 1],
@@ -225,7 +227,7 @@ const invariantMutations: readonly Mutation[] = [
   {
     invariant: 'L3',
     name: 'a failed transaction keeps the effects of its first steps',
-    edits: [{ file: apply, find: '        edit.undo()\n', replace: '' }],
+    edits: [{ file: apply, find: '        yield* edit.undo()\n', replace: '' }],
     // The leftover changes show in later results, watches and reads of these keys.
     alsoSeenBy: ['S3', 'W1', 'S4'],
     seeds: [4, 1],
@@ -493,6 +495,8 @@ export const mutations: readonly Mutation[] = [
   ...electionMutations,
   ...keyMutations,
   ...stateMutations,
+  ...reconfigurationMutations,
   ...diskMutations,
   ...evidenceMutations,
+  ...autoMutations,
 ]
