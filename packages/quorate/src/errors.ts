@@ -4,7 +4,7 @@
  */
 import type { TransferOutcome } from '@quorate/election'
 import { type PeerId, QuorateError } from '@quorate/kernel'
-import type { NotAppliedReason, Operation, OperationError } from '@quorate/replicated-state'
+import { type NotAppliedReason, type Operation, type OperationError, stepsOf } from '@quorate/replicated-state'
 import type { Leader } from './events.ts'
 import type { SessionEnd } from './state/session.ts'
 import { describeMissing, type Quorum } from './status/quorum.ts'
@@ -85,6 +85,7 @@ export class TransactionFailedError extends QuorateError {
  * unchanged.
  */
 export function refusalOf(operation: Operation, refusal: OperationError): QuorateError {
+  if (operation.type === 'lease') return refusalError(stepsOf(operation)[0]?.path ?? 'the lease', refusal)
   if (operation.type !== 'transaction') return refusalError(operation.path, refusal)
   const index = refusal.step
   if (index === undefined) return refusalError('the transaction', refusal)
@@ -219,6 +220,24 @@ export function workerEndedError(cause: unknown): QuorateError {
   const why = cause instanceof Error ? `: ${cause.message}` : ''
   const text = `the worker thread of this peer has ended${why}`
   return new QuorateError('ERR_QUORATE_WORKER_ENDED', text, {}, { cause })
+}
+
+/** The lease is no longer held. The call that throws this changed nothing. */
+export function leaseEndedError(reason: keyof typeof leaseEndedTexts): QuorateError {
+  return new QuorateError('ERR_QUORATE_LEASE_ENDED', leaseEndedTexts[reason], { reason })
+}
+
+const leaseEndedTexts = {
+  expired: 'the lease has expired or could not be renewed in time; open a new one',
+  moved: 'the lease was taken over by another call of resumeLease',
+  released: 'the lease was released',
+}
+
+/** Some peers lack the feature `zookeeper`, so nothing has changed. */
+export function featureUnsupportedError(what: string, peers: readonly PeerId[] = []): QuorateError {
+  const which = peers.length === 0 ? 'the peers of earlier releases' : peers.join(', ')
+  const text = `cannot ${what} until every peer supports it; upgrade, start or replace ${which}`
+  return new QuorateError('ERR_QUORATE_FEATURE_UNSUPPORTED', text, { feature: 'zookeeper', peers })
 }
 
 /** The peer has stopped, or never started: nothing was sent. */

@@ -37,6 +37,8 @@ export { OperationAbandonedError, type Outcome, TransactionFailedError } from '.
 export type { Leader, PeerEvents } from './events.ts'
 export { GuardedEmitter, type GuardedEmitterOptions } from './guarded-emitter.ts'
 export { onPorts } from './host/ports-host.ts'
+export type { Lease } from './leases/lease.ts'
+export type { LeaseOptions } from './leases/leases.ts'
 export type { Logger } from './logger.ts'
 export { onAbort } from './on-abort.ts'
 export type { PeerOptions, TimingOptions } from './options/peer-options.ts'

@@ -24,7 +24,9 @@ import { type Recovered, type RecoverOptions, recover } from './admin/recovery.t
 import { askToRecover, RecoveryServer } from './admin/remote-recovery.ts'
 import { Transfers } from './admin/transfers.ts'
 import { detached } from './async-context.ts'
-import { notAdmittedError, notLeaderError, recoveryRefusedError, stoppedError } from './errors.ts'
+import { gatewayOpeners } from './host/gateway/registry.ts'
+import { Leases } from './leases/leases.ts'
+import { leaseEndedError, notAdmittedError, notLeaderError, recoveryRefusedError, stoppedError } from './errors.ts'
 import { type Leader, PeerEmitter } from './events.ts'
 import type { HostFactory, HostNotice, PeerHost } from './host/peer-host.ts'
 import {
@@ -67,6 +69,7 @@ export class Peer extends PeerEmitter {
   readonly state: State
   readonly features: Features
   readonly #admin: AdminRequests
+  readonly #leases: Leases
   readonly #recoveryServer: RecoveryServer
   readonly #isObserver: boolean
   readonly #logger: Logger
@@ -122,7 +125,13 @@ export class Peer extends PeerEmitter {
     )
     const timing = currentTiming(cluster)
     this.features = new Features(this.#host, this.#admin)
-    this.state = new State(cluster, this.#requests, this.#session, clock, this.features)
+    const { features } = this
+    const leases = new Leases({ host: this.#host, requests: this.#requests, session: this.#session, features })
+    this.#leases = leases
+    this.state = new State(cluster, this.#requests, this.#session, clock, { features, leases })
+    gatewayOpeners.set(this, (options) =>
+      this.#host.openGateway(options, (error) => this.#onGatewayWarning(error)),
+    )
     const expect = settings.bootstrap === 'auto' ? undefined : settings.bootstrap?.expect
     const isFailureTolerant = () => toleratesFailure(this.id, cluster)
     this.#readiness = new Readiness(clock, timing, () => cluster.canMeetAnybody, isFailureTolerant)
@@ -426,6 +435,7 @@ export class Peer extends PeerEmitter {
     this.#notReadyWarning.stop()
     this.#session.end()
     this.state.stop()
+    this.#leases.renewer.endAll(reason)
     this.#readiness.stop(reason)
     await this.#host.close().finally(this.#onEnded)
   }
@@ -478,13 +488,23 @@ export class Peer extends PeerEmitter {
         return this.#onFatal(notice.error)
       case 'configuration':
         return this.#quorum.onRoom(hasDiskQuorum(this.#host.cluster))
+      case 'lease':
+        return this.#leases.renewer.onLease(notice)
+      case 'leases-renewed':
+        return this.#leases.renewer.onRenewed(notice)
+      case 'abandoned':
+        return this.#leases.renewer.endAll(leaseEndedError('expired'))
       case 'replaced':
         return this.#onReplaced(notice)
-      case 'abandoned':
       case 'applied':
       case 'installed':
         return
     }
+  }
+
+  #onGatewayWarning(error: unknown): void {
+    this.#logger.warn({ peer: this.name, err: error }, 'the ZooKeeper gateway has a problem')
+    this.#warn(`the ZooKeeper gateway has a problem: ${error}`)
   }
 
   #onAdopted(difference: string): void {
@@ -494,6 +514,7 @@ export class Peer extends PeerEmitter {
   }
 
   #onReplaced({ previous, keptRevision }: Extract<ClusterNotice, { type: 'replaced' }>): void {
+    this.#leases.renewer.endAll(leaseEndedError('expired'))
     const text =
       keptRevision === 0
         ? "joined a newer cluster of the same name; the previous cluster's data is gone"

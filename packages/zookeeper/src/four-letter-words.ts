@@ -8,6 +8,7 @@ export interface Figures {
   readonly received: number
   readonly sent: number
   readonly outstanding: number
+  readonly closed: ReadonlyMap<string, number>
   readonly zxid: bigint
   readonly nodes: number
   readonly bytes: number
@@ -66,7 +67,8 @@ function metrics(figures: Figures): string {
     global_sessions: figures.sessions,
     approximate_data_size: figures.bytes,
   }
-  return Object.entries(values).map(([name, value]) => `zk_${name}\t${value}\n`).join('')
+  const closed = [...figures.closed].map(([why, count]) => [`closed_${why.replaceAll('-', '_')}`, count])
+  return [...Object.entries(values), ...closed].map(([name, value]) => `zk_${name}\t${value}\n`).join('')
 }
 
 function modeOf({ isLeader }: Figures): string {

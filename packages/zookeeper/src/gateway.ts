@@ -208,7 +208,7 @@ export class Gateway implements Machine<GatewayInput, GatewayEffect> {
   }
 
   #figures(): Figures {
-    const { replica, options, received, sent, outstanding } = this.#context
+    const { replica, options, received, sent, outstanding, closed } = this.#context
     const { tree, records, leases, epoch } = replica
     return {
       isServing: options.peer.isSessionHeld,
@@ -217,6 +217,7 @@ export class Gateway implements Machine<GatewayInput, GatewayEffect> {
       received,
       sent,
       outstanding,
+      closed,
       zxid: tokenOf(epoch, tree.revision),
       nodes: tree.size,
       bytes: tree.bytes + records.bytes,

@@ -50,6 +50,11 @@ export const importScopes: readonly ImportScope[] = [
     folder: 'packages/cluster/src',
     mayImport: [kernel, ...protocols, ...pureLibraries],
   },
+  {
+    name: 'zookeeper',
+    folder: 'packages/zookeeper/src',
+    mayImport: [kernel, '@quorate/replicated-state'],
+  },
   // The entry point `quorate/recipes` only re-exports. The rest of `quorate` must not use recipes.
   {
     name: 'quorate/recipes',
@@ -74,6 +79,7 @@ export const importScopes: readonly ImportScope[] = [
       ...protocols,
       '@quorate/cluster',
       '@quorate/runtime',
+      '@quorate/zookeeper',
       'node:*',
       ...pureLibraries,
     ],
@@ -103,6 +109,7 @@ export const importScopes: readonly ImportScope[] = [
       kernel,
       ...protocols,
       '@quorate/cluster',
+      '@quorate/zookeeper',
       ...['assert', 'crypto', 'fs', 'path', 'process', 'util', 'worker_threads', 'os', 'url'].map(
         (name) => `node:${name}`,
       ),

@@ -12,6 +12,8 @@ import type { Election } from '@quorate/election'
 import type { Address, Clock, Instant, PeerId, Secrets } from '@quorate/kernel'
 import type { Membership } from '@quorate/membership'
 import type { Limits, ReplicatedState, WatchHub } from '@quorate/replicated-state'
+import type { OpenGateway } from './gateway/gateways.ts'
+import type { ServerOptions } from './gateway/server.ts'
 
 /** What this peer knows of its cluster. */
 export interface ClusterView {
@@ -64,6 +66,8 @@ export interface PeerHost {
    * far. Returns undefined if they already do.
    */
   answered: () => Promise<void> | undefined
+  /** Serves ZooKeeper's clients from the thread that runs the machine, until the peer leaves. */
+  openGateway: (options: ServerOptions, warn: (error: unknown) => void) => Promise<OpenGateway>
   /** @throws QuorateError ERR_QUORATE_OPTION; nothing has changed. */
   rotateSecret: (secret: Secrets) => void
   /**

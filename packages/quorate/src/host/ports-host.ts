@@ -16,6 +16,7 @@ import {
 } from '@quorate/kernel'
 import { detached } from '../async-context.ts'
 import { publishSync } from '../diagnostics.ts'
+import { Gateways } from './gateway/gateways.ts'
 import type { HostFactory, PeerHost } from './peer-host.ts'
 
 /** The name defaults to the last characters of the peer's id. */
@@ -33,10 +34,12 @@ function nameOf({ id }: Ports, { name }: HostOptions): string {
 class PortsHost extends Host implements PeerHost {
   readonly name: string
   readonly #ports: Ports
+  readonly #gateways: Gateways
   #isNotifying = false
 
   constructor(ports: Ports, options: ClusterOptions, notify: (notice: ClusterNotice) => void) {
     const onNotice = (notice: ClusterNotice) => {
+      if (this.#gateways.onNotice(notice)) return
       this.#isNotifying = true
       try {
         notify(notice)
@@ -47,6 +50,7 @@ class PortsHost extends Host implements PeerHost {
     super(ports, options, onNotice, undefined, (ms) => publishSync(ports.id, ms))
     this.name = options.name
     this.#ports = ports
+    this.#gateways = new Gateways(this, ports.clock)
   }
 
   get id(): PeerId {
@@ -81,8 +85,11 @@ class PortsHost extends Host implements PeerHost {
     detached(() => rotate.call(this.#ports, secret))
   }
 
+  readonly openGateway: PeerHost['openGateway'] = (options, warn) => this.#gateways.open(options, warn)
+
   /** A step sets timers and opens sockets, which must not inherit the caller's async context. */
   override dispatch(command: ClusterCommand): void {
+    if (command.type === 'leave') void this.#gateways.close()
     detached(() => super.dispatch(command))
   }
 
@@ -103,7 +110,7 @@ class PortsHost extends Host implements PeerHost {
     return new Promise((resolve) => this.clock.soon(resolve))
   }
 
-  close(): Promise<void> {
-    return this.#ports.close()
+  async close(): Promise<void> {
+    await Promise.all([this.#gateways.close(), this.#ports.close()])
   }
 }

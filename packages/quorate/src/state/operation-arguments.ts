@@ -20,6 +20,7 @@ export interface OperationOptions extends Waiting {
   readonly sequential?: boolean | undefined
   readonly container?: boolean | undefined
   readonly ttlMs?: number | undefined
+  readonly timeoutMs?: number | undefined
   readonly ifVersion?: number | undefined
   readonly recursive?: boolean | undefined
   readonly from?: Cursor | 'now' | 'snapshot' | undefined

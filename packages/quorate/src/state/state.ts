@@ -9,6 +9,8 @@ import type { Features } from '../admin/features.ts'
 import type { ClusterView } from '../host/peer-host.ts'
 import { jsonCodec, textCodec } from '../views/codecs.ts'
 import { StateView } from '../views/state-view.ts'
+import type { Lease } from '../leases/lease.ts'
+import type { LeaseOptions, Leases } from '../leases/leases.ts'
 import { copyOfKey } from './copies.ts'
 import {
   type AddOptions,
@@ -30,7 +32,7 @@ import {
   type Entries,
   type EntriesRange,
 } from './ranges.ts'
-import type { Requests } from './requests.ts'
+import type { Committed, Requests } from './requests.ts'
 import type { Session } from './session.ts'
 import { Transaction } from './transaction.ts'
 import { Watch } from './watch.ts'
@@ -64,6 +66,7 @@ export class State {
   readonly features: Features
   readonly #cluster: ClusterView
   readonly #requests: Requests
+  readonly #leases: Leases
   readonly #watches = new Set<Watch>()
   readonly #line: WatchScheduler
   #isStopped = false
@@ -73,9 +76,10 @@ export class State {
     requests: Requests,
     session: Session,
     clock: Clock,
-    features: Features,
+    { features, leases }: { features: Features; leases: Leases },
   ) {
     this.features = features
+    this.#leases = leases
     this.#cluster = cluster
     this.#line = new WatchScheduler(clock)
     this.#requests = requests
@@ -100,18 +104,46 @@ export class State {
   /**
    * Creates a key that must not exist yet. The returned `path` includes the number of a sequential
    * key. After creating an ephemeral key, read `session.signal` before any other `await`, so that
-   * it is the signal of the key's session.
+   * it is the signal of the key's session. With `lease`, the key is ephemeral and belongs to that
+   * lease instead.
    * @throws QuorateError ERR_QUORATE_KEY_EXISTS, ERR_QUORATE_EPHEMERAL_PARENT,
-   * ERR_QUORATE_STORE_FULL { size, limit }, ERR_QUORATE_DISK_FULL { quorum }
+   * ERR_QUORATE_STORE_FULL { size, limit }, ERR_QUORATE_DISK_FULL { quorum }, ERR_QUORATE_LEASE_ENDED
    */
   async create(
     path: string,
     value: Uint8Array,
-    options: Waiting & CreateOptions = noOptions,
+    options: Waiting & CreateOptions & { readonly lease?: Lease } = noOptions,
   ): Promise<{ path: string; revision: number }> {
-    const operation = createOf({ path, value, options }, this.#cluster.limits)
-    const { revision, keys } = await this.#requests.operate(operation, options.signal)
+    let committed: Promise<Committed>
+    // An undefined lease is refused, because the key would silently be persistent.
+    if (options !== noOptions && Object.hasOwn(options ?? {}, 'lease')) {
+      const { lease, ...others } = options
+      const operation = createOf({ path, value, options: others }, this.#cluster.limits)
+      committed = this.#leases.create(lease as Lease, operation, options.signal)
+    } else {
+      const operation = createOf({ path, value, options }, this.#cluster.limits)
+      committed = this.#requests.operate(operation, options.signal)
+    }
+    const { revision, keys } = await committed
     return { path: keys[0]?.path ?? path, revision }
+  }
+
+  /**
+   * Opens a lease: an owner of ephemeral keys that has its own timeout and survives this process.
+   * @throws QuorateError ERR_QUORATE_FEATURE_UNSUPPORTED while a peer of an earlier release is in the
+   * cluster; ERR_QUORATE_TOO_MANY_LEASES; ERR_QUORATE_LEASE_ENDED if the first renewal took too long
+   */
+  lease(options: LeaseOptions): Promise<Lease> {
+    return this.#leases.open(options)
+  }
+
+  /**
+   * Takes over the lease with this token, on any peer. Its keys stay, and its previous holder can no
+   * longer renew it or write under it.
+   * @throws QuorateError ERR_QUORATE_LEASE_ENDED if the lease has expired or was released
+   */
+  resumeLease(token: string, options: Waiting = noOptions): Promise<Lease> {
+    return this.#leases.resume(token, options)
   }
 
   /**

@@ -8,6 +8,7 @@ import type { Configuration, SessionId } from '@quorate/replicated-state'
 import type { RuntimeWarning } from '@quorate/runtime'
 import type { ResolvedOptions } from '../options/peer-options.ts'
 import type { SerializedError } from './error-transfer.ts'
+import type { GatewayRequest, GatewayResponse } from './gateway-calls.ts'
 import type { ResolveRequest, ResolveResponse } from './resolve-calls.ts'
 
 /** The worker's `workerData`. */
@@ -23,6 +24,7 @@ export interface WorkerSettings {
 
 export type ToWorker =
   | ResolveResponse
+  | GatewayRequest
   | { readonly type: 'start' }
   | { readonly type: 'commands'; readonly commands: readonly ClusterCommand[] }
   /** The worker answers once it has dispatched all earlier commands. */
@@ -47,6 +49,7 @@ export type ToMain =
   | SnapshotPart
   | Update
   | ResolveRequest
+  | GatewayResponse
   /** A bug, or a mismatch with the cluster's settings. */
   | { readonly type: 'fatal'; readonly error: SerializedError }
   /** Everything is closed. */

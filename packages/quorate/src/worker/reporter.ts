@@ -136,6 +136,7 @@ export class Reporter {
       case 'readable':
       case 'read-refused':
       case 'seats-set':
+      case 'leases-renewed':
       case 'settings-answer':
       case 'settings-adopted':
       case 'recovery-answer':
@@ -376,6 +377,7 @@ function isKept(type: SerializedNotice['type']): boolean {
     'readable',
     'read-refused',
     'seats-set',
+    'leases-renewed',
     'settings-answer',
     'settings-adopted',
     'recovery-answer',

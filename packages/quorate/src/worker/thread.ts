@@ -10,6 +10,8 @@ import { expectsOthers, portsOptionsOf } from '../options/peer-options.ts'
 import { hasOtherMembers } from '../status/members.ts'
 import { serializeError } from './error-transfer.ts'
 import type { SerializedNotice, ToMain, ToWorker, WorkerSettings } from './messages.ts'
+import { Gateways } from '../host/gateway/gateways.ts'
+import { GatewayCallee } from './gateway-calls.ts'
 import { Reporter } from './reporter.ts'
 import { ResolveCaller } from './resolve-calls.ts'
 import { SharedLeases } from './shared-leases.ts'
@@ -21,6 +23,8 @@ class Thread {
   readonly #host: Host
   readonly #holding: SharedLeases
   readonly #reporter: Reporter
+  readonly #gateways: Gateways
+  readonly #gatewayCallee: GatewayCallee
 
   constructor(ports: RuntimePorts, settings: WorkerSettings, holding: SharedLeases) {
     const { options } = settings
@@ -35,6 +39,8 @@ class Thread {
       (durationMs) => this.#reporter.synced(durationMs),
     )
     const { id, address, clock, storage, counters } = ports
+    this.#gateways = new Gateways(this.#host, clock)
+    this.#gatewayCallee = new GatewayCallee(this.#gateways, postMessage)
     postMessage({ type: 'opened', id, name, address, isDurable: storage.isDurable })
     const post = (message: ToMain, transfer: readonly ArrayBuffer[]) =>
       postMessage(message, transfer)
@@ -55,8 +61,11 @@ class Thread {
       case 'start':
         return this.#host.start()
       case 'commands':
+        if (message.commands.some(({ type }) => type === 'leave')) void this.#gateways.close()
         for (const command of message.commands) this.#host.dispatch(command)
         return
+      case 'gateway':
+        return void this.#gatewayCallee.onRequest(message)
       case 'echo':
         return this.#reporter.echo(message.number)
       case 'rotate':
@@ -84,6 +93,7 @@ class Thread {
   }
 
   #onNotice(notice: ClusterNotice): void {
+    if (this.#gateways.onNotice(notice)) return
     if (notice.type !== 'fatal') return this.#reporter.notice(notice)
     this.#stop()
     postMessage({ type: 'fatal', error: serializeError(notice.error) })
@@ -92,6 +102,7 @@ class Thread {
   #stop(): void {
     this.#holding.close()
     this.#host.stop()
+    void this.#gateways.close()
   }
 
   #close(): void {

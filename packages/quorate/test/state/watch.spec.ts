@@ -136,7 +136,7 @@ describe('watches of one peer', () => {
     const watches = new WatchHub({ revision: 0 })
     const cluster = { watches, limits: defaultLimits } as unknown as ClusterView
     const clock = { now: () => 0, soon: () => {} } as unknown as Clock
-    const state = new State(cluster, {} as Requests, {} as Session, clock, {} as State['features'])
+    const state = new State(cluster, {} as Requests, {} as Session, clock, {} as never)
     /**
      * The memory in use after this many watches, each on a different path, have opened and closed.
      */

@@ -54,7 +54,7 @@ function readStep(wire: WireStep): StrictStep | undefined {
       return { type, path, version }
     case 'refuse':
       return { type }
-    case undefined:
+    default:
       return undefined
   }
 }

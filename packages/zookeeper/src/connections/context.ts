@@ -17,6 +17,8 @@ export class Context {
   /** Frames, for the four-letter words. */
   received = 0
   sent = 0
+  /** How many connections were closed for each reason. */
+  readonly closed = new Map<string, number>()
   #effects: GatewayEffect[] = []
   #submissions: Submission[] = []
   readonly #operations = new Map<number, { size: number; done: (result: OperationResult) => void }>()
@@ -44,6 +46,7 @@ export class Context {
   }
 
   emit(effect: GatewayEffect): void {
+    if (effect.type === 'close') this.closed.set(effect.reason, 1 + (this.closed.get(effect.reason) ?? 0))
     this.#effects.push(effect)
   }
 

@@ -1,7 +1,9 @@
 /** `serve`: runs a peer that has no application. */
 import type { Command } from 'commander'
 import type { PeerOptions } from '../../index.ts'
-import { parseBootstrap, parseInteger, parseNumbers, parseTiming } from '../arguments.ts'
+import { resolveZooKeeperOptions } from '../../zookeeper/options.ts'
+import { serveZooKeeper } from '../../zookeeper/serve.ts'
+import { parseBootstrap, parseInteger, parseList, parseNumbers, parseTiming } from '../arguments.ts'
 import { flag, peerOptionsOf } from '../connection/flags.ts'
 import type { Context } from '../context.ts'
 import { whenAborted } from '../deadline.ts'
@@ -17,6 +19,8 @@ type Flags = Pick<
   readonly data?: string
   readonly adopt?: boolean
   readonly election?: 'bully' | 'ring'
+  readonly zookeeper?: string
+  readonly zookeeperDigests?: string[]
 }
 
 export function addServeCommand(program: Command, context: Context): void {
@@ -27,6 +31,7 @@ export function addServeCommand(program: Command, context: Context): void {
       'after',
       examples(
         'quorate serve -c orders --bootstrap auto',
+        'quorate serve -c orders --bootstrap auto --zookeeper 127.0.0.1:2181',
         'quorate serve -c orders --bootstrap 3 --data /var/lib/quorate --listen 10.0.0.7:7400 \\',
         '  --seeds 10.0.0.5:7400,10.0.0.6:7400 --secret-file /etc/quorate/secret',
       ),
@@ -43,6 +48,8 @@ export function addServeCommand(program: Command, context: Context): void {
     flag('--timing <preset|name=ms,…>', "the cluster's timing").argParser(parseTiming),
     flag('--limits <name=number,…>', "the cluster's limits").argParser(parseNumbers),
     flag('--election <algorithm>', "the cluster's algorithm").choices(['bully', 'ring']),
+    flag('--zookeeper <host:port>', "serve ZooKeeper's clients; beyond loopback, needs digests"),
+    flag('--zookeeper-digests <name:hash,…>', 'clients must authenticate as one of these').argParser(parseList),
   ]
   for (const option of options) command.addOption(option)
   command.option('--adopt', 'accept a copied or moved --data directory')
@@ -50,7 +57,13 @@ export function addServeCommand(program: Command, context: Context): void {
 
 async function serve(context: Context, flags: Flags): Promise<void> {
   const { output, signal } = context
-  const { data, adopt, election, ...options } = flags
+  const { data, adopt, election, zookeeper, zookeeperDigests, ...options } = flags
+  if (zookeeperDigests !== undefined && zookeeper === undefined) {
+    throw new Failure(exitCodes.usage, '--zookeeper-digests needs --zookeeper')
+  }
+  const gatewayOptions = { listen: zookeeper, digests: zookeeperDigests }
+  // Refuse wrong options before the peer joins and becomes a voter.
+  if (zookeeper !== undefined) resolveZooKeeperOptions(gatewayOptions)
   if (adopt && data === undefined) throw new Failure(exitCodes.usage, '--adopt needs --data')
   const peer = await context.start({
     ...(await peerOptionsOf(context.flags)),
@@ -61,10 +74,15 @@ async function serve(context: Context, flags: Flags): Promise<void> {
   })
   const { id, name, address } = peer
   // A server keeps running when the reader of its output has gone.
-  const announce = (event: string, text: string) =>
-    void output.result({ event, id, name, address }, () => [text]).catch(() => {})
+  const announce = (event: string, text: string, more = {}) =>
+    void output.result({ event, id, name, address, ...more }, () => [text]).catch(() => {})
   announce('listening', `${name} is listening on ${address}`)
   peer.once('session:open', () => announce('ready', `${name} is ready`))
+  if (zookeeper !== undefined) {
+    const gateway = await serveZooKeeper(peer, gatewayOptions)
+    const text = `${name} serves ZooKeeper's clients on ${gateway.address}`
+    announce('zookeeper', text, { zookeeper: gateway.address })
+  }
   await whenAborted(signal)
   await peer.stop()
   if (!(signal.reason instanceof Interrupted)) throw signal.reason

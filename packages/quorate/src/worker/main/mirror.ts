@@ -148,6 +148,7 @@ export class Mirror implements ClusterView {
     }
     // Discard the session updates, which this replica has no use for.
     this.#replica.takeNews()
+    this.#replica.takeLeaseEvents()
     if (this.#configuration !== undefined) this.#nameCluster(this.#configuration)
     for (const batch of batches) this.watches.applied(batch)
   }

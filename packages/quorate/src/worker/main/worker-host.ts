@@ -30,6 +30,7 @@ import type { ClusterView, HostFactory, HostNotice, PeerHost } from '../../host/
 import { guardedLogger, processWarningLogger, warning } from '../../logger.ts'
 import type { ResolvedOptions } from '../../options/peer-options.ts'
 import { deserializeError } from '../error-transfer.ts'
+import { GatewayCaller } from '../gateway-calls.ts'
 import type { ToMain, ToWorker, WorkerSettings } from '../messages.ts'
 import { withOwnBytes } from '../own-bytes.ts'
 import { ResolveCallee } from '../resolve-calls.ts'
@@ -84,6 +85,7 @@ class WorkerHost implements PeerHost {
   #commands: ClusterCommand[] = []
   readonly #echoes = new Map<number, () => void>()
   readonly #callee: ResolveCallee
+  readonly #gateways = new GatewayCaller((request) => this.#post(request))
   #lastEcho = 0
   /** Once set, nothing is held and no notice is delivered. */
   #isStopped = false
@@ -201,6 +203,8 @@ class WorkerHost implements PeerHost {
     return new Promise((resolve) => this.#echoes.set(number, resolve))
   }
 
+  readonly openGateway: PeerHost['openGateway'] = (options, warn) => this.#gateways.open(options, warn)
+
   /** Validates in this thread, where the error reaches the caller, before forwarding the secret. */
   rotateSecret(secret: Secrets): void {
     this.#checkRotation(secret)
@@ -303,6 +307,8 @@ class WorkerHost implements PeerHost {
       case 'resolve':
       case 'end-resolve':
         return this.#callee.onRequest(message)
+      case 'gateway':
+        return this.#gateways.onResponse(message)
       case 'failed':
         return this.#onFailed(deserializeError(message.error))
       case 'image':
@@ -345,6 +351,7 @@ class WorkerHost implements PeerHost {
   #onExit(): void {
     this.#hasExited = true
     this.#exited.resolve()
+    this.#gateways.onExit()
     const error = workerEndedError(this.#failure)
     this.#opening.reject(this.#refusal ?? error)
     this.#onFatal(error)

@@ -1,0 +1,60 @@
+/** The ZooKeeper gateways of one peer. They run in the thread that runs the peer's state machine. */
+import type { ClusterNotice, Host } from '@quorate/cluster'
+import type { Clock } from '@quorate/kernel'
+import { stoppedError } from '../../errors.ts'
+import { GatewayServer, type ServerOptions } from './server.ts'
+
+/** A gateway that is listening. */
+export interface OpenGateway {
+  /** Where clients connect, `host:port`. */
+  readonly address: string
+  close: () => Promise<void>
+}
+
+export class Gateways {
+  readonly #host: Host
+  readonly #clock: Clock
+  readonly #servers = new Set<GatewayServer>()
+  readonly #closing = new Set<Promise<void>>()
+  /** Gateways count down, and the application's requests count up. */
+  #lastId = 0
+  #isClosed = false
+
+  constructor(host: Host, clock: Clock) {
+    this.#host = host
+    this.#clock = clock
+  }
+
+  async open(options: ServerOptions, warn: (error: unknown) => void): Promise<OpenGateway> {
+    if (this.#isClosed) throw stoppedError()
+    const nextId = () => --this.#lastId
+    const server = new GatewayServer(options, { host: this.#host, clock: this.#clock, nextId, warn })
+    const address = await server.listen()
+    this.#servers.add(server)
+    if (!this.#isClosed) return { address, close: () => this.#close(server) }
+    await this.#close(server)
+    throw stoppedError()
+  }
+
+  /** Returns true if the notice answers a gateway, and so is not for the application. */
+  onNotice(notice: ClusterNotice): boolean {
+    if (this.#lastId === 0 && this.#servers.size === 0) return false
+    for (const server of this.#servers) server.onNotice(notice)
+    return 'id' in notice && typeof notice.id === 'number' && notice.id < 0
+  }
+
+  /** Drops all clients at once, so that they move to other peers while this one leaves. */
+  async close(): Promise<void> {
+    this.#isClosed = true
+    for (const server of this.#servers) void this.#close(server)
+    await Promise.all(this.#closing)
+  }
+
+  async #close(server: GatewayServer): Promise<void> {
+    this.#servers.delete(server)
+    const closed = server.close()
+    this.#closing.add(closed)
+    await closed
+    this.#closing.delete(closed)
+  }
+}

@@ -1,0 +1,5 @@
+/** The entry point `quorate/zookeeper`: serves ZooKeeper's client protocol from a peer. */
+import '../node-version.ts'
+
+export { digestOf, type ZooKeeperOptions } from './options.ts'
+export { serveZooKeeper, type ZooKeeperGateway } from './serve.ts'

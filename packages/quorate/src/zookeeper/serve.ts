@@ -1,0 +1,33 @@
+/** Opens a port on which ZooKeeper's clients use a peer's keys. */
+import { detached } from '../async-context.ts'
+import { gatewayOpeners } from '../host/gateway/registry.ts'
+import { requireRule } from '../options/rules.ts'
+import type { Peer } from '../peer.ts'
+import { resolveZooKeeperOptions, type ZooKeeperOptions } from './options.ts'
+
+export interface ZooKeeperGateway extends AsyncDisposable {
+  /** Where clients connect, `host:port`. */
+  readonly address: string
+  /** Drops all connections. Their sessions stay, and can move to another peer's gateway. */
+  close: () => Promise<void>
+}
+
+/**
+ * Serves ZooKeeper's client protocol on the keys of this peer's cluster. Resolves when the port is
+ * open; clients are served while the peer has a session. The gateway closes when the peer stops.
+ *
+ * The first client enables the feature `zookeeper`, after which peers of earlier releases cannot join.
+ *
+ * @throws QuorateError ERR_QUORATE_OPTION, ERR_QUORATE_ADDRESS_IN_USE,
+ * ERR_QUORATE_ADDRESS_UNAVAILABLE, ERR_QUORATE_STOPPED
+ */
+export async function serveZooKeeper(
+  peer: Peer,
+  options: ZooKeeperOptions = {},
+): Promise<ZooKeeperGateway> {
+  const open = gatewayOpeners.get(peer)
+  requireRule('peer', typeof peer, open !== undefined, 'the result of `await createPeer()`')
+  const resolved = resolveZooKeeperOptions(options)
+  const { address, close } = await detached(() => open(resolved))
+  return { address, close, [Symbol.asyncDispose]: close }
+}
