@@ -217,6 +217,9 @@ importers:
       '@quorate/runtime':
         specifier: workspace:*
         version: link:../runtime
+      '@quorate/zookeeper':
+        specifier: workspace:*
+        version: link:../zookeeper
       commander:
         specifier: ^15.1.0
         version: 15.1.0
@@ -326,6 +329,9 @@ importers:
       '@quorate/replicated-state':
         specifier: workspace:*
         version: link:../replicated-state
+      '@quorate/zookeeper':
+        specifier: workspace:*
+        version: link:../zookeeper
 
   packages/test-support:
     dependencies:
@@ -348,6 +354,15 @@ importers:
         specifier: ^12.0.3
         version: 12.0.3
 
+  packages/zookeeper:
+    dependencies:
+      '@quorate/kernel':
+        specifier: workspace:*
+        version: link:../kernel
+      '@quorate/replicated-state':
+        specifier: workspace:*
+        version: link:../replicated-state
+
   test:
     dependencies:
       '@quorate/kernel':
@@ -365,6 +380,9 @@ importers:
       '@quorate/tools':
         specifier: workspace:*
         version: link:../packages/tools
+      '@quorate/zookeeper':
+        specifier: workspace:*
+        version: link:../packages/zookeeper
       quorate:
         specifier: workspace:../packages/quorate
         version: link:../packages/quorate

@@ -16,6 +16,7 @@ import { Simulation } from './simulation.ts'
 import { History } from './workload/history.ts'
 import { Workload } from './workload/workload.ts'
 import { World } from './world/world.ts'
+import { runZooKeeper } from './zookeeper/run.ts'
 
 /** Runs that hit all of these counters are counted separately. */
 const severeEvents = ['fault-disk-loss', 'writes-torn', 'voter-added', 'snapshot-installed']
@@ -49,16 +50,18 @@ export function runSeed(seed: number, options: RunOptions = {}): Outcome {
   const plan = drawPlan(world, options.plan)
   const simulation = new Simulation({ world, plan, write: options.write, without: options.without })
   simulation.trace.note('world', 'plan', () => describePlan(plan))
-  const { operations, recovery } =
-    plan.auto === undefined
-      ? runWithFaults(simulation)
-      : {
-          operations: runAuto(simulation, plan.auto),
-          recovery: { leaderlessMs: 0, operationMs: 0 },
-        }
+  const { operations, recovery } = runPlan(simulation)
   const { broken, trace, marks } = simulation
   const simulatedMs = world.now
   return { seed, plan, broken, digest: trace.digest, marks, operations, simulatedMs, recovery }
+}
+
+function runPlan(simulation: Simulation): Pick<Outcome, 'operations' | 'recovery'> {
+  const { auto, zookeeper } = simulation.plan
+  const recovery = { leaderlessMs: 0, operationMs: 0 }
+  if (auto !== undefined) return { operations: runAuto(simulation, auto), recovery }
+  if (zookeeper !== undefined) return { operations: runZooKeeper(simulation, zookeeper), recovery }
+  return runWithFaults(simulation)
 }
 
 function runWithFaults(simulation: Simulation): Pick<Outcome, 'operations' | 'recovery'> {
@@ -103,6 +106,7 @@ function runWithFaults(simulation: Simulation): Pick<Outcome, 'operations' | 're
 }
 
 export function describePlan(plan: Plan): string {
+  if (plan.zookeeper !== undefined) return `ZooKeeper, ${JSON.stringify(plan.zookeeper)}`
   if (plan.auto !== undefined) return `automatic, ${plan.store}, ${JSON.stringify(plan.auto)}`
   const { peers, expect, voters, candidates, store, keepEntries, hasGossip } = plan
   const { algorithm, priorities, faultEveryMs } = plan

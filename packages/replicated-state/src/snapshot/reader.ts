@@ -88,7 +88,8 @@ export class SnapshotReader {
       const key = this.#bytes.byte(at) as number
       // Field numbers below 16 have a one-byte tag, whose low three bits are the wire type.
       if (!isWanted(key >> 3)) return at
-      at = (key & 7) === 2 ? this.#afterBytes(at + 1) : this.#afterNumber(at + 1)
+      if ((key & 7) === 1) at += 9
+      else at = (key & 7) === 2 ? this.#afterBytes(at + 1) : this.#afterNumber(at + 1)
       if (at > this.#bytes.length) throw new RangeError('cut off')
     }
     return at

@@ -30,6 +30,10 @@ export const invariants = [
   'A2',
   'A3',
   'A4',
+  'Z1',
+  'Z2',
+  'Z3',
+  'Z4',
 ] as const
 export type Invariant = (typeof invariants)[number]
 

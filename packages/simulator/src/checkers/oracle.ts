@@ -140,6 +140,8 @@ export class Oracle {
         this.#time = Math.max(this.#time, entry.time ?? 0)
         this.#expire()
         return
+      // Runs with leases have checkers of their own.
+      case 'end-lease':
       case 'noop':
       case 'configuration':
         return

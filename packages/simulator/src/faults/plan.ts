@@ -6,6 +6,7 @@
 import type { Algorithm } from '@quorate/election'
 import { lanTiming, seededRandom, type Timing } from '@quorate/kernel'
 import { defaultLimits, type Feature, features } from '@quorate/replicated-state'
+import { drawZooKeeperPlan, isZooKeeperSeed, type ZooKeeperPlan } from '../zookeeper/plan.ts'
 import { type AutoPlan, drawAutoPlan, isAutoSeed } from '../auto/plan.ts'
 import type { DiskKind } from '../world/disk.ts'
 import type { World } from '../world/world.ts'
@@ -103,6 +104,8 @@ export interface Plan {
   readonly features?: readonly Feature[] | undefined
   /** If set, the run has replicas with `bootstrap: 'auto'`, and faults and checkers of its own. */
   readonly auto?: AutoPlan | undefined
+  /** If set, the run has ZooKeeper's clients, and faults and checkers of its own. */
+  readonly zookeeper?: ZooKeeperPlan | undefined
   /** How long faults occur. */
   readonly safetyMs: number
   /** How long the cluster has to recover after the faults end. */
@@ -143,6 +146,14 @@ export function drawPlan(world: World, changes: Partial<Plan> = {}): Plan {
   if (drawn.auto !== undefined) {
     const store = seededRandom(world.seed ^ 0xa0d15c).next() < 0.2 ? 'durable' : 'memory'
     return { ...drawn, store, features, looksAround: true, ...changes }
+  }
+  // A caller that chooses the faults asks for the usual kind of run.
+  const hasClients = isZooKeeperSeed(world.seed) && changes.faultEveryMs === undefined
+  const zookeeper = drawn.zookeeper ?? (hasClients ? drawZooKeeperPlan(world.seed) : undefined)
+  if (zookeeper !== undefined) {
+    const size = { peers: 3, expect: 3, voters: 3, candidates: 3 }
+    const { storeBytes } = defaultLimits
+    return { ...drawn, ...size, store: 'durable', storeBytes, features, zookeeper, ...changes }
   }
   const plan = drawn.faultEveryMs.has('reconfigure') ? { features, ...drawn } : drawn
   const isReplaced = plan.faultEveryMs.has('disk-loss') || plan.faultEveryMs.has('absence')

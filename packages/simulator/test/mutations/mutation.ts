@@ -34,6 +34,7 @@ export const tableFiles = [
   './tables/disks.ts',
   './tables/reconfiguration.ts',
   './tables/crash-evidence.ts',
+  './tables/zookeeper.ts',
 ] as const
 
 /** Enables only these faults, each with its mean interval in milliseconds. */

@@ -157,7 +157,7 @@ export class Pipeline {
     const { identities } = this.#client
     const { limits } = options.peer.cluster
     const { steps, error } = translate(write, identities, limits)
-    const wallMs = Math.floor(options.wall())
+    const wallMs = Math.max(0, Math.floor(options.wall()))
     const serial = ++this.#serial
     const action = { type: 'write', by: this.#by, serial, wallMs, identities, steps } as const
     if (operationProblem({ type: 'lease', action }, limits) === undefined) {

@@ -14,6 +14,7 @@ import { electionMutations } from './election.ts'
 import { keyMutations } from './keys.ts'
 import { reconfigurationMutations } from './reconfiguration.ts'
 import { stateMutations } from './state.ts'
+import { zookeeperMutations } from './zookeeper.ts'
 
 const apply = 'replicated-state/src/kv/replica.ts'
 const client = 'replicated-state/src/client/client.ts'
@@ -499,4 +500,5 @@ export const mutations: readonly Mutation[] = [
   ...diskMutations,
   ...evidenceMutations,
   ...autoMutations,
+  ...zookeeperMutations,
 ]

@@ -1,0 +1,60 @@
+/** Injected bugs in leases and in the ZooKeeper gateway. `all.ts` explains the rows. */
+import type { Mutation } from '../mutation.ts'
+
+const plan = { zookeeper: { clients: 4, faultEveryMs: 1_500 }, safetyMs: 16_000 }
+
+export const zookeeperMutations: readonly Mutation[] = [
+  {
+    invariant: 'Z1',
+    name: 'a write overtakes a waiting read',
+    edits: [
+      {
+        file: 'zookeeper/src/connections/pipeline.ts',
+        find: "else if (request.type !== 'ping') return",
+        replace: "else if (request.type === 'auth') return",
+      },
+    ],
+    seeds: [1, 2],
+    plan,
+  },
+  {
+    invariant: 'Z2',
+    name: 'reads are answered before the events are sent',
+    edits: [
+      {
+        file: 'zookeeper/src/gateway.ts',
+        find: '    for (const batch of this.#batches.splice(0))',
+        replace:
+          '    for (const each of this.#awake) each.flush()\n    for (const batch of this.#batches.splice(0))',
+      },
+    ],
+    seeds: [1, 2],
+    plan,
+  },
+  {
+    invariant: 'Z3',
+    name: 'the leader ends a lease a tenth of its timeout early',
+    edits: [
+      {
+        file: 'replicated-state/src/leases/lease-expiry.ts',
+        find: 'now + timeoutMs)',
+        replace: 'now + 0.9 * timeoutMs)',
+      },
+    ],
+    seeds: [1, 2],
+    plan,
+  },
+  {
+    invariant: 'Z4',
+    name: 'a gateway answers for as long as the lease lasts',
+    edits: [
+      {
+        file: 'zookeeper/src/connections/liveness.ts',
+        find: '(2 * this.#timeoutMs) / 3',
+        replace: '0',
+      },
+    ],
+    seeds: [1, 2],
+    plan,
+  },
+]

@@ -1,0 +1,61 @@
+/** Three `quorate serve --zookeeper` processes on loopback. */
+import { mkdtempSync, rmSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { fileURLToPath } from 'node:url'
+import { uniqueCluster } from '@quorate/test-support/peers'
+import { until } from '@quorate/test-support/until'
+import { freePorts, Program } from './programs.ts'
+import { fourLetters } from './raw-client.ts'
+
+const cli = fileURLToPath(new URL('../../../packages/quorate/src/cli/main.ts', import.meta.url))
+
+export class Cluster {
+  readonly peers: Program[] = []
+  /** Where clients connect, in the order of the peers. */
+  addresses: string[] = []
+  readonly #name = uniqueCluster('zookeeper')
+  #seeds: string[] = []
+  #directory = ''
+
+  /** Starts before the tests of the enclosing `describe`, and stops after them. */
+  static forSuite(): Cluster {
+    const cluster = new Cluster()
+    before(() => cluster.#start())
+    after(() => cluster.#stop())
+    return cluster
+  }
+
+  /** Starts a peer from its directory, and waits until it has a session. */
+  async startPeer(index: number): Promise<void> {
+    const peer = new Program(process.execPath, [
+      ...[cli, 'serve', '-c', this.#name, '--json', '--bootstrap', '3'],
+      ...['--listen', `${this.#seeds[index]}`, '--seeds', this.#seeds.join()],
+      ...['--data', join(this.#directory, `${index}`), '--zookeeper', `${this.addresses[index]}`],
+    ])
+    this.peers[index] = peer
+    await peer.line(/"event":"ready"/)
+  }
+
+  async leader(): Promise<number> {
+    const find = async () => {
+      const reports = await Promise.all(this.addresses.map((at) => fourLetters(at, 'srvr')))
+      const index = reports.findIndex((report) => report.includes('Mode: leader'))
+      return index >= 0 && { index }
+    }
+    return (await until('a peer leads', find, 30_000)).index
+  }
+
+  async #start(): Promise<void> {
+    this.#directory = mkdtempSync(join(tmpdir(), 'quorate-zookeeper-'))
+    const addresses = (await freePorts(6)).map((port) => `127.0.0.1:${port}`)
+    this.#seeds = addresses.slice(0, 3)
+    this.addresses = addresses.slice(3)
+    await Promise.all([0, 1, 2].map((index) => this.startPeer(index)))
+  }
+
+  async #stop(): Promise<void> {
+    await Promise.all(this.peers.map((peer) => peer.kill()))
+    rmSync(this.#directory, { recursive: true, force: true })
+  }
+}
