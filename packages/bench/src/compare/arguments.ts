@@ -15,7 +15,7 @@ export const groups = [
 ] as const
 export type Group = (typeof groups)[number]
 
-const systemNames = ['quorate', 'ZooKeeper', 'etcd'] as const
+const systemNames = ['quorate', 'gateway', 'ZooKeeper', 'etcd'] as const
 export type SystemName = (typeof systemNames)[number]
 
 export interface Arguments {

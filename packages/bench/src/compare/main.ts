@@ -8,10 +8,10 @@
  *     npm run bench -- --growth     Quorate only: how it scales
  *     npm run bench -- --profile    Quorate only: where a write spends its time
  *
- * Each system runs as three processes with disks. A row is measured on all systems before the next
+ * The column `gateway` is ZooKeeper's C client against Quorate. Each system runs as three processes with disks. A row is measured on all systems before the next
  * row starts. The table shows medians, and the slowest hand-over of a lock. A system that is not
  * installed is left out with a message. `--write` replaces `docs/results/side-by-side.json`, so it
- * needs a full run of all three systems.
+ * needs a full run of all systems.
  */
 import { execFileSync } from 'node:child_process'
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
@@ -25,6 +25,7 @@ import { profile } from './report/profile.ts'
 import { type Measured, tableOf } from './report/table.ts'
 import { type Effort, type Row, rows, type Trial, warmUp } from './rows.ts'
 import { etcd } from './systems/etcd.ts'
+import { gateway } from './systems/gateway.ts'
 import { killAll } from './systems/program.ts'
 import { quorate } from './systems/quorate.ts'
 import { Cluster, type System, type Timing } from './systems/system.ts'
@@ -69,7 +70,7 @@ function argumentsOrExit(): Arguments {
 }
 
 async function compare({ repetitions, rows: wanted, systems: named }: Arguments): Promise<void> {
-  const systems = [quorate, zookeeper, etcd]
+  const systems = [quorate, gateway, zookeeper, etcd]
     .filter(({ name }) => named.has(name))
     .filter(isInstalled)
   console.log(`${systems.map((it) => it.version()).join('; ')}\n`)

@@ -8,7 +8,7 @@ describe('comparison benchmark: arguments', () => {
     assert.equal(given.isQuick, false)
     assert.equal(given.repetitions, 3)
     assert.deepEqual([...given.rows], groups)
-    assert.deepEqual([...given.systems], ['quorate', 'ZooKeeper', 'etcd'])
+    assert.deepEqual([...given.systems], ['quorate', 'gateway', 'ZooKeeper', 'etcd'])
   })
 
   it('selects rows and systems, ignoring case', () => {

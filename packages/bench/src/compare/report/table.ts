@@ -28,7 +28,7 @@ export function median(values: readonly number[]): number {
  * How many times better Quorate is than the best other system. Undefined if either has no sample.
  */
 export function ratio({ figure, samples }: Measured): number | undefined {
-  const { quorate = [], ...others } = samples
+  const { quorate = [], gateway: _, ...others } = samples
   const medians = Object.values(others)
     .filter((it) => it.length > 0)
     .map(median)

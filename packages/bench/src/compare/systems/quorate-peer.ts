@@ -1,7 +1,7 @@
 /**
  * A Quorate peer and its application for the comparison. On standard input and output it speaks the
  * same protocol as the other systems' clients; see `client.h`. Usage: `quorate-peer.ts OPTIONS`,
- * with the options as JSON.
+ * with the options as JSON. A further argument is the address of a ZooKeeper gateway.
  */
 import process from 'node:process'
 import { createInterface } from 'node:readline'
@@ -9,6 +9,7 @@ import { lock } from '@quorate/recipes'
 import { monotonicMs } from '@quorate/test-support/monotonic'
 import { percentile } from '@quorate/test-support/percentiles'
 import { createPeer, type PeerOptions } from 'quorate'
+import { serveZooKeeper } from 'quorate/zookeeper'
 
 const beatMs = 2
 /** The number of local reads between two readings of the clock. */
@@ -31,6 +32,7 @@ const commands = {
 
 const peer = await createPeer(JSON.parse(process.argv[2] ?? '{}') as PeerOptions)
 const { state } = peer
+if (process.argv[3] !== undefined) await serveZooKeeper(peer, { listen: process.argv[3] })
 
 let value = new Uint8Array(100)
 let paths = ['/bench/k0']

@@ -9,8 +9,6 @@ import type { PeerOptions } from 'quorate'
 import type { Command } from './program.ts'
 import { addressOf, freePorts, type Place, type System, type Timing } from './system.ts'
 
-const network = 0
-
 let program: Promise<string> | undefined
 
 const presets = { default: 'lan', fast: 'local' } as const
@@ -28,14 +26,16 @@ export const quorate: System = {
     client: 'quorate-peer.ts: the application is in the peer',
   }),
   layOut: async (place: Place) => ({
-    peers: await commands(place),
+    peers: await commands(place, 0),
     client: undefined,
     survivorsClient: undefined,
     leads: async (_, peer) => (await peer.ask('leader')).leader === true,
   }),
 }
 
-async function commands({ size, directory, timing, nodeArguments = [] }: Place) {
+/** Returns the command of each peer, on the loopback subnet with this number. */
+export async function commands(place: Place, network: number): Promise<Command[]> {
+  const { size, directory, timing, nodeArguments = [] } = place
   program ??= builtProgram(new URL('quorate-peer.ts', import.meta.url))
   const path = await program
   const indexes = Array.from({ length: size }, (_, i) => i)

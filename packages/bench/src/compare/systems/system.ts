@@ -14,7 +14,7 @@ import { type Command, Program } from './program.ts'
 export type Timing = 'default' | 'fast'
 
 export interface System {
-  readonly name: 'quorate' | 'ZooKeeper' | 'etcd'
+  readonly name: 'quorate' | 'gateway' | 'ZooKeeper' | 'etcd'
   /**
    * Prepares what its clusters need. Returns undefined, or a sentence that says what is missing.
    */

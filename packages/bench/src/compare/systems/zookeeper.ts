@@ -87,7 +87,7 @@ async function commands({ size, directory, timing }: Place) {
 }
 
 /** Returns the server's status report, or nothing if it does not answer. */
-async function srvr(address: string): Promise<string> {
+export async function srvr(address: string): Promise<string> {
   const [host, port] = address.split(':')
   const socket = connect({ host: host as string, port: Number(port) })
   let said = ''

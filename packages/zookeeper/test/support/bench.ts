@@ -1,0 +1,162 @@
+/** A gateway on a single replica that commits every operation when the test lets it. */
+import { createHash } from 'node:crypto'
+import { defaultLimits, type Operation, Replica } from '@quorate/replicated-state'
+import type { GatewayInput, GatewaySettings, PeerCommand } from '../../src/contract.ts'
+import { Gateway } from '../../src/gateway.ts'
+import { FrameSplitter, JuteReader, JuteWriter, opcodes } from '../../src/index.ts'
+
+export type Writing = (out: JuteWriter) => unknown
+
+export function frameOf(write: Writing): Uint8Array {
+  const out = new JuteWriter()
+  out.frame(() => write(out))
+  return out.take()
+}
+
+export const handshake = frameOf((out) => out.int(0).long(0n).int(6_000).long(0n).buffer(new Uint8Array(16)))
+
+export function create(path: string, data = '', mode = 0): Writing {
+  return (out) => out.text(path).text(data).int(1).int(31).text('world').text('anyone').int(mode)
+}
+
+export class Socket {
+  readonly received = new FrameSplitter()
+  receivedBytes = 0
+  closed: string | undefined
+  isPaused = false
+  /** Whether the client takes what is written to it. */
+  isReading = true
+  readonly #bench: Bench
+  readonly #id: number
+
+  constructor(bench: Bench, id: number) {
+    this.#bench = bench
+    this.#id = id
+  }
+
+  send(bytes: Uint8Array): void {
+    this.#bench.input({ type: 'received', connection: this.#id, bytes })
+  }
+
+  request(opcode: number, write: Writing = () => {}): void {
+    this.send(frameOf((out) => write(out.int(1).int(opcode))))
+  }
+
+  /** Takes the error codes of the replies so far. An event counts as 0. */
+  errors(): number[] {
+    const errors: number[] = []
+    for (let frame = this.received.next(2 ** 30); frame; frame = this.received.next(2 ** 30)) {
+      errors.push(new JuteReader(frame.subarray(12)).int())
+    }
+    return errors
+  }
+}
+
+export class Bench {
+  readonly replica = new Replica()
+  now = 0
+  /** While false, commands wait. */
+  hasQuorum = true
+  /** The next operation is refused before it reaches the log. */
+  isOverloaded = false
+  readonly #gateway: Gateway
+  readonly #sockets: Socket[] = []
+  readonly #inputs: GatewayInput[] = []
+  readonly #commands: PeerCommand[] = []
+  #lastId = 0
+
+  constructor(settings: Partial<GatewaySettings> = {}) {
+    const session = { peer: 'a', boot: { counter: 1, nonce: 'n' }, number: 1 }
+    this.replica.apply({ type: 'open-session', term: 1, session })
+    const cluster = {
+      state: { replica: this.replica },
+      limits: defaultLimits,
+      election: { role: 'leader' },
+      settings: { features: ['zookeeper'], minDriftBound: 0.01 },
+    }
+    this.#gateway = new Gateway({
+      digests: [],
+      minSessionTimeoutMs: 4_000,
+      maxSessionTimeoutMs: 40_000,
+      maxConnections: 10,
+      ...settings,
+      peer: { cluster, isSessionHeld: true },
+      crypto: {
+        randomBytes: (count) => new Uint8Array(count).fill(this.#lastId),
+        hash: (algorithm, bytes) => createHash(algorithm).update(bytes).digest('base64'),
+      },
+      wall: () => 1_700_000_000_000 + this.now,
+      nextId: () => ++this.#lastId,
+    })
+  }
+
+  /** Opens a connection without a handshake. */
+  open(): Socket {
+    const socket = new Socket(this, this.#sockets.length)
+    this.#sockets.push(socket)
+    this.input({ type: 'connected', connection: this.#sockets.length - 1, ip: '127.0.0.1' })
+    return socket
+  }
+
+  connect(): Socket {
+    const socket = this.open()
+    socket.send(handshake)
+    socket.received.next(1_000)
+    return socket
+  }
+
+  /** Lets time pass, while these clients ping. */
+  pass(forMs: number, ...pinging: Socket[]): void {
+    for (const until = this.now + forMs; this.now < until; ) {
+      this.now += 50
+      this.input({ type: 'tick' })
+      for (const socket of pinging) socket.request(opcodes.ping)
+    }
+  }
+
+  /** Delivers the input and everything that follows from it. */
+  input(first: GatewayInput): void {
+    this.#inputs.push(first)
+    for (let input = this.#inputs.shift(); input; input = this.#inputs.shift()) {
+      for (const effect of this.#gateway.step(input, this.now)) {
+        if (effect.type === 'wake') this.#inputs.push({ type: 'flush' })
+        if (effect.type === 'command') this.#commands.push(effect.command)
+        if (!('connection' in effect)) continue
+        const { connection } = effect
+        const socket = this.#sockets[connection] as Socket
+        if (effect.type === 'close') socket.closed = effect.reason
+        else if (effect.type === 'pause') socket.isPaused = effect.isPaused
+        else {
+          const count = effect.bytes.length
+          socket.received.push(effect.bytes)
+          socket.receivedBytes += count
+          if (socket.isReading) this.#inputs.push({ type: 'written', connection, count })
+        }
+      }
+      // The peer delivers all notices of a step before the next flush.
+      if (this.hasQuorum) this.#inputs.unshift(...this.#commands.splice(0).flatMap((each) => this.#perform(each)))
+    }
+  }
+
+  #perform(command: PeerCommand): GatewayInput[] {
+    if (command.type === 'renew-leases') return [{ ...command, type: 'leases-renewed' }]
+    if (command.type === 'read') return [{ type: 'readable', id: command.id }]
+    if (command.type !== 'operate') return []
+    return command.operations.flatMap(({ id, operation }) => this.#operate(id, operation))
+  }
+
+  #operate(id: number, operation: Operation): GatewayInput[] {
+    if (this.isOverloaded) {
+      this.isOverloaded = false
+      return [{ type: 'result', id, result: { ok: false, notApplied: true, reason: 'overloaded' } }]
+    }
+    const session = this.replica.sessions.get(1)
+    const acknowledged = session?.applied ?? 0
+    const sequence = acknowledged + 1
+    const batch = this.replica.apply({ type: 'operation', term: 1, session: 1, sequence, acknowledged, operation })
+    const outcome = session?.outcome(sequence)
+    if (!outcome?.ok) throw new Error('the gateway submitted an invalid operation')
+    const applied = batch === undefined ? [] : [{ type: 'applied', batch } as const]
+    return [...applied, ...this.replica.takeLeaseEvents(), { type: 'result', id, result: { ...outcome, keys: [] } }]
+  }
+}
