@@ -14,11 +14,27 @@ describe('other clients', function () {
   const cluster = Cluster.forSuite()
 
   it('zkCli.sh creates, reads, lists and deletes', async () => {
-    const shell = new Program('/usr/share/zookeeper/bin/zkCli.sh', ['-server', cluster.addresses.join()])
-    const commands = ['create /shell hello', 'create -s /shell/n- x', 'create -c /shell/box', 'get -s /shell']
-    shell.child.stdin?.end([...commands, 'ls -R /shell', 'deleteall /shell', 'ls /', 'quit', ''].join('\n'))
+    const shell = new Program('/usr/share/zookeeper/bin/zkCli.sh', [
+      '-server',
+      cluster.addresses.join(),
+    ])
+    const commands = [
+      'create /shell hello',
+      'create -s /shell/n- x',
+      'create -c /shell/box',
+      'get -s /shell',
+    ]
+    shell.child.stdin?.end(
+      [...commands, 'ls -R /shell', 'deleteall /shell', 'ls /', 'quit', ''].join('\n'),
+    )
     await shell.exitCode
-    for (const line of ['Created /shell/n-0000000000', 'hello', 'numChildren = 2', '/shell/box', '[zookeeper]']) {
+    for (const line of [
+      'Created /shell/n-0000000000',
+      'hello',
+      'numChildren = 2',
+      '/shell/box',
+      '[zookeeper]',
+    ]) {
       assert.ok(shell.lines.includes(line), `${line} is missing in:\n${shell.output}`)
     }
   })
@@ -32,7 +48,10 @@ describe('other clients', function () {
       await call('mkdirp', '/node/a')
       const fired = Promise.withResolvers<{ name: string }>()
       await call('getData', '/node/a', fired.resolve)
-      const transaction = client.transaction().create('/node/b').setData('/node/a', Buffer.from('new'))
+      const transaction = client
+        .transaction()
+        .create('/node/b')
+        .setData('/node/a', Buffer.from('new'))
       await promisify(transaction.commit).call(transaction)
       assert.equal((await fired.promise).name, 'NODE_DATA_CHANGED')
       assert.deepEqual(await call('getChildren', '/node'), ['a', 'b'])

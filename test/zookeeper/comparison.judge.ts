@@ -4,13 +4,12 @@
  * pipelined burst, because concurrent bursts could be ordered differently.
  */
 import assert from 'node:assert/strict'
-import { mkdtempSync, rmSync } from 'node:fs'
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { integerBelow, seededRandom } from '@quorate/kernel'
 import { until } from '@quorate/test-support/until'
 import { eventXid, JuteReader, opcodes } from '@quorate/zookeeper'
-import { writeFileSync } from 'node:fs'
 import { type Drawn, Requests } from './comparison/requests.ts'
 import { Cluster } from './support/cluster.ts'
 import { freePorts, java, type Program } from './support/programs.ts'
@@ -34,9 +33,19 @@ describe("the comparison with Debian's ZooKeeper", function () {
     const file = join(directory, 'zoo.cfg')
     writeFileSync(file, [...settings, 'admin.enableServer=false', 'forceSync=no'].join('\n'))
     // The sweep of containers runs by the clock, so it is put off beyond the end of the test.
-    const flags = ['-Dzookeeper.extendedTypesEnabled=true', '-Dznode.container.checkIntervalMs=3600000']
-    server = java(['zookeeper'], [...flags, 'org.apache.zookeeper.server.ZooKeeperServerMain', file])
-    await until('ZooKeeper serves', async () => /Mode/.test(await fourLetters(address, 'srvr')), 90_000)
+    const flags = [
+      '-Dzookeeper.extendedTypesEnabled=true',
+      '-Dznode.container.checkIntervalMs=3600000',
+    ]
+    server = java(
+      ['zookeeper'],
+      [...flags, 'org.apache.zookeeper.server.ZooKeeperServerMain', file],
+    )
+    await until(
+      'ZooKeeper serves',
+      async () => /Mode/.test(await fourLetters(address, 'srvr')),
+      90_000,
+    )
   })
 
   after(async () => {
@@ -46,7 +55,10 @@ describe("the comparison with Debian's ZooKeeper", function () {
 
   for (let seed = 1; seed <= seeds; seed++) {
     it(`seed ${seed} gives the same replies and events`, async () => {
-      const [theirs, ours] = await Promise.all([play(seed, [address, address, address]), play(seed, cluster.addresses)])
+      const [theirs, ours] = await Promise.all([
+        play(seed, [address, address, address]),
+        play(seed, cluster.addresses),
+      ])
       assert.ok(theirs.flat().filter((line) => line.startsWith('event')).length > 0)
       assert.deepEqual(ours, theirs)
     })
@@ -88,7 +100,8 @@ class Recorder {
     client.onFrame = (xid, frame) => {
       const body = new JuteReader(frame.subarray(12))
       const error = body.int()
-      if (xid === eventXid) return void this.lines.push(`event ${[body.int(), body.int(), body.text()]}`)
+      if (xid === eventXid)
+        return void this.lines.push(`event ${[body.int(), body.int(), body.text()]}`)
       const request = this.#sent.shift()
       if (request === undefined) return
       const reply = error === 0 ? [request.read(body), body.isAtEnd] : error

@@ -7,7 +7,14 @@ import { Cluster } from './support/cluster.ts'
 import { java, type Program } from './support/programs.ts'
 import { fourLetters, RawClient } from './support/raw-client.ts'
 
-const jars = ['curator-recipes', 'curator-framework', 'curator-client', 'zookeeper', 'zookeeper-jute', 'guava']
+const jars = [
+  'curator-recipes',
+  'curator-framework',
+  'curator-client',
+  'zookeeper',
+  'zookeeper-jute',
+  'guava',
+]
 
 describe("faults under Curator's clients", function () {
   this.timeout(180_000)
@@ -35,7 +42,10 @@ describe("faults under Curator's clients", function () {
     return counts.indexOf(Math.max(...counts))
   }
 
-  const victims = { 'the peer that serves most clients': busiest, 'the leader': () => cluster.leader() }
+  const victims = {
+    'the peer that serves most clients': busiest,
+    'the leader': () => cluster.leader(),
+  }
   for (const [name, choose] of Object.entries(victims)) {
     it(`sessions, keys, watches and the lock survive kill -9 of ${name}`, async () => {
       const victim = await choose()
@@ -48,7 +58,8 @@ describe("faults under Curator's clients", function () {
       const victim = await choose()
       cluster.peers[victim]?.child.kill('SIGSTOP')
       await check().finally(() => cluster.peers[victim]?.child.kill('SIGCONT'))
-      const serves = async () => (await fourLetters(`${cluster.addresses[victim]}`, 'isro')) === 'rw'
+      const serves = async () =>
+        (await fourLetters(`${cluster.addresses[victim]}`, 'isro')) === 'rw'
       await until('the peer serves again', serves, 30_000)
       await check()
     })
@@ -63,7 +74,8 @@ describe("faults under Curator's clients", function () {
     assert.equal((await silent.create('/silent', 1)).error, errors.ok)
     await watcher.call(opcodes.sync, (out) => out.text('/'))
     await cluster.peers[leader]?.kill()
-    const isGone = async () => (await watcher.read(opcodes.exists, '/silent')).error === errors.noNode
+    const isGone = async () =>
+      (await watcher.read(opcodes.exists, '/silent')).error === errors.noNode
     await until('the key is gone', isGone, 5 * timeoutMs)
     assert.ok(performance.now() - since >= timeoutMs)
     const late = await RawClient.connect(`${cluster.addresses[(leader + 1) % 3]}`, silent.session)

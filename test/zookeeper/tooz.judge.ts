@@ -10,7 +10,9 @@ describe("tooz's coordination tests", function () {
   it('67 of 67 pass', async () => {
     const TOOZ_TEST_URL = `kazoo://${cluster.addresses[0]}?timeout=5`
     // The test that is left out would connect to a host that is not ours.
-    const report = await pytest('tooz.tests.test_coordination', ['-k', 'not bad_host'], { TOOZ_TEST_URL })
+    const report = await pytest('tooz.tests.test_coordination', ['-k', 'not bad_host'], {
+      TOOZ_TEST_URL,
+    })
     assert.match(report, /^67 passed, 8 skipped/m)
   })
 })

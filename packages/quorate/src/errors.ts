@@ -4,7 +4,12 @@
  */
 import type { TransferOutcome } from '@quorate/election'
 import { type PeerId, QuorateError } from '@quorate/kernel'
-import { type NotAppliedReason, type Operation, type OperationError, stepsOf } from '@quorate/replicated-state'
+import {
+  type NotAppliedReason,
+  type Operation,
+  type OperationError,
+  stepsOf,
+} from '@quorate/replicated-state'
 import type { Leader } from './events.ts'
 import type { SessionEnd } from './state/session.ts'
 import { describeMissing, type Quorum } from './status/quorum.ts'
@@ -85,7 +90,8 @@ export class TransactionFailedError extends QuorateError {
  * unchanged.
  */
 export function refusalOf(operation: Operation, refusal: OperationError): QuorateError {
-  if (operation.type === 'lease') return refusalError(stepsOf(operation)[0]?.path ?? 'the lease', refusal)
+  if (operation.type === 'lease')
+    return refusalError(stepsOf(operation)[0]?.path ?? 'the lease', refusal)
   if (operation.type !== 'transaction') return refusalError(operation.path, refusal)
   const index = refusal.step
   if (index === undefined) return refusalError('the transaction', refusal)

@@ -24,11 +24,17 @@ import { type Recovered, type RecoverOptions, recover } from './admin/recovery.t
 import { askToRecover, RecoveryServer } from './admin/remote-recovery.ts'
 import { Transfers } from './admin/transfers.ts'
 import { detached } from './async-context.ts'
-import { gatewayOpeners } from './host/gateway/registry.ts'
-import { Leases } from './leases/leases.ts'
-import { leaseEndedError, notAdmittedError, notLeaderError, recoveryRefusedError, stoppedError } from './errors.ts'
+import {
+  leaseEndedError,
+  notAdmittedError,
+  notLeaderError,
+  recoveryRefusedError,
+  stoppedError,
+} from './errors.ts'
 import { type Leader, PeerEmitter } from './events.ts'
+import { gatewayOpeners } from './host/gateway/registry.ts'
 import type { HostFactory, HostNotice, PeerHost } from './host/peer-host.ts'
+import { Leases } from './leases/leases.ts'
 import {
   guardedLogger,
   type Logger,
@@ -126,7 +132,12 @@ export class Peer extends PeerEmitter {
     const timing = currentTiming(cluster)
     this.features = new Features(this.#host, this.#admin)
     const { features } = this
-    const leases = new Leases({ host: this.#host, requests: this.#requests, session: this.#session, features })
+    const leases = new Leases({
+      host: this.#host,
+      requests: this.#requests,
+      session: this.#session,
+      features,
+    })
     this.#leases = leases
     this.state = new State(cluster, this.#requests, this.#session, clock, { features, leases })
     gatewayOpeners.set(this, (options) =>

@@ -40,16 +40,27 @@ export {
   sizeOf,
   stepsOf,
 } from './kv/operation.ts'
-export { nameOf, parentOf, pathProblem, rootPath } from './kv/paths.ts'
+export { childOf, nameOf, parentOf, pathProblem, rootPath } from './kv/paths.ts'
 export { Replica } from './kv/replica.ts'
 export { readSubtree } from './kv/subtree.ts'
 export type { Tree } from './kv/tree.ts'
+export type { Attachment, LeaseEvent, Renewal } from './leases/leases.ts'
+export {
+  isLeaseTimeout,
+  type LeaseAction,
+  type LeaseOutcome,
+  type LeaseRefusal,
+  type NodeOutcome,
+  type StrictStep,
+} from './leases/operation.ts'
 export {
   defaultLimits,
   keysPerTurn,
   type Limits,
   type LimitsOf,
   maxLearners as learnersAtMost,
+  maxLeases,
+  maxLeaseTimeoutMs,
   maxLimits as limitsAtMost,
   maxOperationBytesQueued as operationBytesQueuedAtMost,
   maxOperationsQueued as operationsQueuedAtMost,
@@ -57,7 +68,9 @@ export {
   maxReadsOpen as readsOpenAtMost,
   maxSessions as sessionsAtMost,
   maxSettingsBytes,
+  maxStrictSteps,
   maxTtlMs as ttlMsAtMost,
+  minLeaseTimeoutMs,
 } from './limits.ts'
 export { type Counters, epochInForce, hasReached, isAdvancing, maxCounters } from './log/advance.ts'
 export {
@@ -72,6 +85,19 @@ export {
 } from './log/entry.ts'
 export type { Compaction } from './log/store.ts'
 export { claimsLeadership, type StateMessage, speaksForTerm } from './message.ts'
+export {
+  type Acl,
+  type AclEntry,
+  type Identity,
+  openAcl,
+  parseIpRange,
+  permits,
+  rights,
+} from './nodes/acl.ts'
+export type { NodeEvent } from './nodes/record-edit.ts'
+export type { NodeRecords } from './nodes/records.ts'
+export type { NodeStat } from './nodes/stat.ts'
+export { isNodePath, numberedPath } from './nodes/strict-steps.ts'
 export type { ReplicatedStateOptions } from './options.ts'
 export { Queue } from './queue.ts'
 export { ReplicatedState } from './replicated-state.ts'
@@ -89,11 +115,3 @@ export {
 export { decodeEntry } from './wire/entry-codec.ts'
 export { isSeats } from './wire/ranges.ts'
 export { decode, encode } from './wire/wire.ts'
-export type { Attachment, LeaseEvent, Renewal } from './leases/leases.ts'
-export { isLeaseTimeout, type LeaseAction, type LeaseOutcome, type LeaseRefusal, type NodeOutcome, type StrictStep } from './leases/operation.ts'
-export { maxLeases, maxLeaseTimeoutMs, maxStrictSteps, minLeaseTimeoutMs } from './limits.ts'
-export { type Acl, type AclEntry, type Identity, openAcl, parseIpRange, permits, rights } from './nodes/acl.ts'
-export type { NodeEvent } from './nodes/record-edit.ts'
-export type { NodeRecords, NodeStat } from './nodes/records.ts'
-export { isNodePath, numberedPath } from './nodes/strict-steps.ts'
-export { childOf } from './kv/paths.ts'

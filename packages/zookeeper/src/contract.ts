@@ -1,10 +1,5 @@
 /** What the gateway is given, and what it asks its host to do. */
-import type {
-  Limits,
-  ReplicatedState,
-  StateEffect,
-  StateInput,
-} from '@quorate/replicated-state'
+import type { Limits, ReplicatedState, StateEffect, StateInput } from '@quorate/replicated-state'
 
 export type ConnectionId = number
 
@@ -37,6 +32,8 @@ export interface GatewaySettings {
 export interface GatewayOptions extends GatewaySettings {
   readonly peer: PeerView
   readonly crypto: Crypto
+  /** Whether too many voters have full disks for a write to commit. @default never */
+  readonly lacksDiskSpace?: () => boolean
   /** The wall clock, for the times in a Stat. */
   readonly wall: () => number
   /** Returns an id for a command that no other user of the peer has. */
@@ -44,7 +41,10 @@ export interface GatewayOptions extends GatewaySettings {
 }
 
 export type PeerCommand =
-  | Extract<StateInput, { type: 'operate' | 'withdraw' | 'read' | 'withdraw-read' | 'renew-leases' }>
+  | Extract<
+      StateInput,
+      { type: 'operate' | 'withdraw' | 'read' | 'withdraw-read' | 'renew-leases' }
+    >
   | {
       readonly type: 'change-settings'
       readonly id: number

@@ -67,8 +67,13 @@ function metrics(figures: Figures): string {
     global_sessions: figures.sessions,
     approximate_data_size: figures.bytes,
   }
-  const closed = [...figures.closed].map(([why, count]) => [`closed_${why.replaceAll('-', '_')}`, count])
-  return [...Object.entries(values), ...closed].map(([name, value]) => `zk_${name}\t${value}\n`).join('')
+  const closed = [...figures.closed].map(([why, count]) => [
+    `closed_${why.replaceAll('-', '_')}`,
+    count,
+  ])
+  return [...Object.entries(values), ...closed]
+    .map(([name, value]) => `zk_${name}\t${value}\n`)
+    .join('')
 }
 
 function modeOf({ isLeader }: Figures): string {

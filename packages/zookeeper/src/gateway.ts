@@ -162,6 +162,7 @@ export class Gateway implements Machine<GatewayInput, GatewayEffect> {
 
   #sweep(): void {
     const { epoch } = this.#context.replica
+    this.#context.lacksDiskSpace = this.#context.options.lacksDiskSpace?.() ?? false
     for (const connection of this.#connections.values()) {
       if ((connection.session?.by.epoch ?? epoch) === epoch) connection.check()
       else connection.close('state-replaced')

@@ -52,7 +52,9 @@ export class GatewayHost {
     const { type } = notice
     if (type === 'configuration') {
       this.#driver.limitDrift(this.#options.peer.cluster.settings.minDriftBound)
-    } else if (type === 'applied' ? !this.#gateway.isUnwatched : answers.has(type) || changes.has(type)) {
+    } else if (
+      type === 'applied' ? !this.#gateway.isUnwatched : answers.has(type) || changes.has(type)
+    ) {
       this.#driver.dispatch(notice as PeerNotice)
     }
   }

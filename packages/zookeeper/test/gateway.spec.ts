@@ -1,12 +1,19 @@
 /** The gateway's limits and guards. The simulator and the comparison with ZooKeeper cover the rest. */
 import assert from 'node:assert/strict'
 import { errors, JuteWriter, opcodes } from '../src/index.ts'
-import { maxFrameBytes, maxQueuedRequests, maxUnsentBytes, maxWatchesPerConnection } from '../src/limits.ts'
+import {
+  maxFrameBytes,
+  maxQueuedRequests,
+  maxUnsentBytes,
+  maxWatchesPerConnection,
+} from '../src/limits.ts'
 import { Bench, create, frameOf } from './support/bench.ts'
 
 const mib = 1_024 * 1_024
 
-describe('the gateway', () => {
+describe('the gateway', function () {
+  this.timeout(60_000)
+
   it('closes a connection as soon as it announces a frame beyond the limit', () => {
     const socket = new Bench().connect()
     socket.send(new JuteWriter().int(maxFrameBytes + 1).take())
@@ -37,6 +44,14 @@ describe('the gateway', () => {
     assert.ok(socket.isPaused && socket.receivedBytes < 2 * mib)
   })
 
+  it('stops applying the writes of a client that takes no replies', () => {
+    const socket = new Bench().connect()
+    socket.isReading = false
+    const write = create(`/${'n'.repeat(1_000)}`, '', 2)
+    for (let i = 0; i < 4_000 && !socket.isPaused; i++) socket.request(opcodes.create, write)
+    assert.ok(socket.isPaused && socket.receivedBytes < 2 * mib)
+  })
+
   it('closes a watcher that takes no events', () => {
     const bench = new Bench()
     const [watcher, writer] = [bench.connect(), bench.connect()]
@@ -52,8 +67,17 @@ describe('the gateway', () => {
 
   it('closes a connection that asks for too many watches', () => {
     const socket = new Bench().connect()
-    const paths = Array.from({ length: maxWatchesPerConnection + 1 }, (_, i) => `/${i.toString(36)}`)
-    socket.request(opcodes.setWatches, (out) => out.long(0n).int(0).list(paths, (path) => out.text(path)).int(0))
+    const paths = Array.from(
+      { length: maxWatchesPerConnection + 1 },
+      (_, i) => `/${i.toString(36)}`,
+    )
+    socket.request(opcodes.setWatches, (out) =>
+      out
+        .long(0n)
+        .int(0)
+        .list(paths, (path) => out.text(path))
+        .int(0),
+    )
     assert.equal(socket.closed, 'too-many-watches')
   })
 
@@ -65,7 +89,10 @@ describe('the gateway', () => {
       socket.request(opcodes.create, create(`/${i}`))
       return [socket.errors()[1], socket.closed]
     })
-    assert.deepEqual(results, [[errors.ok, undefined], [errors.authRequired, 'finished']])
+    assert.deepEqual(results, [
+      [errors.ok, undefined],
+      [errors.authRequired, 'finished'],
+    ])
     assert.deepEqual(bench.replica.tree.children('/'), ['0'])
   })
 
@@ -77,6 +104,17 @@ describe('the gateway', () => {
     Object.assign(bench, { hasQuorum: true, isOverloaded: true })
     bench.pass(50)
     assert.deepEqual([socket.closed, bench.replica.tree.size], ['write-lost', 0])
+  })
+
+  it('refuses data while the disks are full, and takes it again afterwards', () => {
+    const bench = new Bench()
+    const socket = bench.connect()
+    for (const lacksDiskSpace of [true, false]) {
+      bench.lacksDiskSpace = lacksDiskSpace
+      bench.pass(50)
+      socket.request(opcodes.create, create('/a'))
+    }
+    assert.deepEqual(socket.errors(), [errors.system, errors.ok])
   })
 
   it('answers pings for at most a third of the timeout without a quorum, and then closes', () => {
@@ -96,6 +134,10 @@ describe('the gateway', () => {
       socket.request(opcode)
       return [...socket.errors(), socket.closed]
     })
-    assert.deepEqual(results, [[-123, undefined], [-115, 'finished'], [-6, 'finished']])
+    assert.deepEqual(results, [
+      [-123, undefined],
+      [-115, 'finished'],
+      [-6, 'finished'],
+    ])
   })
 })

@@ -25,11 +25,16 @@ describe('leases and gateways, on a peer in this thread and one in a worker', fu
   it('a resumed lease keeps its keys, fences its last holder, and deletes them on release', async () => {
     const first = await plain.state.lease({ timeoutMs: 30_000 })
     assert.ok(first.isHeld)
-    const { path } = await plain.state.create('/l/a-', bytes('v'), { lease: first, sequential: true })
+    const { path } = await plain.state.create('/l/a-', bytes('v'), {
+      lease: first,
+      sequential: true,
+    })
     const second = await worker.state.resumeLease(`${first.token}\n`)
     await assert.rejects(plain.state.create('/l/b', bytes(''), { lease: first }), ended('moved'))
     assert.deepEqual([first.isHeld, first.signal.aborted, second.isHeld], [false, true, true])
-    await assert.rejects(worker.state.create(path, bytes(''), { lease: second }), { code: 'ERR_QUORATE_KEY_EXISTS' })
+    await assert.rejects(worker.state.create(path, bytes(''), { lease: second }), {
+      code: 'ERR_QUORATE_KEY_EXISTS',
+    })
     await second.release()
     assert.equal(await plain.state.get(path), undefined)
     await assert.rejects(plain.state.resumeLease(first.token), ended('expired'))
@@ -50,7 +55,9 @@ describe('leases and gateways, on a peer in this thread and one in a worker', fu
   it('a session moves between gateways, and shares its keys with native callers', async () => {
     await using one = await serveZooKeeper(plain, { listen: 0 })
     await using two = await serveZooKeeper(worker, { listen: 0, digests: [digestOf('a', 'b')] })
-    await assert.rejects(serveZooKeeper(worker, { listen: one.address }), { code: 'ERR_QUORATE_ADDRESS_IN_USE' })
+    await assert.rejects(serveZooKeeper(worker, { listen: one.address }), {
+      code: 'ERR_QUORATE_ADDRESS_IN_USE',
+    })
     assert.equal(await fourLetters(two.address, 'ruok'), 'imok')
     const first = await RawClient.connect(one.address)
     await first.create('/member', 1, 'python')
@@ -73,7 +80,11 @@ describe('leases and gateways, on a peer in this thread and one in a worker', fu
     await worker.state.create('/outlives', bytes(''), { lease })
     await worker.stop()
     assert.deepEqual([lease.signal.aborted, await fourLetters(address, 'ruok')], [true, ''])
-    await until('the key is gone', async () => (await plain.state.get('/outlives')) === undefined, 30_000)
+    await until(
+      'the key is gone',
+      async () => (await plain.state.get('/outlives')) === undefined,
+      30_000,
+    )
     assert.ok(performance.now() - since >= timeoutMs)
   })
 })

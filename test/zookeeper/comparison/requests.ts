@@ -13,11 +13,20 @@ type Entry = readonly [rights: number, scheme: string, id: string]
 
 const open: Entry[] = [[31, 'world', 'anyone']]
 const acls: Entry[][] = [
-  [[31, 'auth', ''], [1, 'world', 'anyone']],
+  [
+    [31, 'auth', ''],
+    [1, 'world', 'anyone'],
+  ],
   [[31, 'auth', '']],
-  [[29, 'world', 'anyone'], [29, 'world', 'anyone']],
+  [
+    [29, 'world', 'anyone'],
+    [29, 'world', 'anyone'],
+  ],
   [[31, 'ip', '127.0.0.0/8']],
-  [[31, 'ip', '10.0.0.1'], [25, 'world', 'anyone']],
+  [
+    [31, 'ip', '10.0.0.1'],
+    [25, 'world', 'anyone'],
+  ],
   [[31, 'digest', 'no-hash']],
   [],
 ]
@@ -38,8 +47,16 @@ export class Requests {
   draw(isPersistent: boolean): Drawn {
     const path = this.#path()
     const watch = !isPersistent && this.#chance(0.6)
-    const read = (opcode: number, reply: Drawn['read']): Drawn => ({ opcode, write: (out) => out.text(path).bool(watch), read: reply })
-    const ofPath = (opcode: number, reply: Drawn['read']): Drawn => ({ opcode, write: (out) => out.text(path), read: reply })
+    const read = (opcode: number, reply: Drawn['read']): Drawn => ({
+      opcode,
+      write: (out) => out.text(path).bool(watch),
+      read: reply,
+    })
+    const ofPath = (opcode: number, reply: Drawn['read']): Drawn => ({
+      opcode,
+      write: (out) => out.text(path),
+      read: reply,
+    })
     const mode = isPersistent ? path.length % 2 : 0
     return this.#pick<() => Drawn>([
       ...Array.from({ length: 6 }, () => () => this.#change()),
@@ -49,13 +66,19 @@ export class Requests {
       () => read(opcodes.getData, (body) => [dataOf(body), statOf(body)]),
       () => read(opcodes.getChildren, namesOf),
       () => read(opcodes.getChildren2, (body) => [namesOf(body), statOf(body)]),
-      () => ofPath(opcodes.getAcl, (body) => [body.list(() => [body.int(), body.text(), body.text()]), statOf(body)]),
+      () =>
+        ofPath(opcodes.getAcl, (body) => [
+          body.list(() => [body.int(), body.text(), body.text()]),
+          statOf(body),
+        ]),
       () => ofPath(opcodes.getAllChildrenNumber, (body) => body.int()),
       () => ofPath(opcodes.getEphemerals, namesOf),
       () => ofPath(opcodes.sync, (body) => body.text()),
       () => this.#multiRead(),
       () => {
-        const opcode = isPersistent ? opcodes.addWatch : this.#pick([opcodes.checkWatches, opcodes.removeWatches])
+        const opcode = isPersistent
+          ? opcodes.addWatch
+          : this.#pick([opcodes.checkWatches, opcodes.removeWatches])
         const kind = isPersistent ? mode : this.#pick([1, 2, 3])
         return { opcode, write: (out) => out.text(path).int(kind), read: () => 'done' }
       },
@@ -65,10 +88,24 @@ export class Requests {
   #change(): Drawn {
     const path = this.#path()
     const version = this.#pick([-1, -1, -1, 0, 1])
-    const data = this.#pick([undefined, new Uint8Array(0), Uint8Array.of(integerBelow(this.#random, 256))])
+    const data = this.#pick([
+      undefined,
+      new Uint8Array(0),
+      Uint8Array.of(integerBelow(this.#random, 256)),
+    ])
     const kind = this.#random.next()
-    if (kind < 0.25) return { opcode: opcodes.delete, write: (out) => out.text(path).int(version), read: () => 'done' }
-    if (kind < 0.5) return { opcode: opcodes.setData, write: (out) => out.text(path).buffer(data).int(version), read: statOf }
+    if (kind < 0.25)
+      return {
+        opcode: opcodes.delete,
+        write: (out) => out.text(path).int(version),
+        read: () => 'done',
+      }
+    if (kind < 0.5)
+      return {
+        opcode: opcodes.setData,
+        write: (out) => out.text(path).buffer(data).int(version),
+        read: statOf,
+      }
     const mode = this.#pick([0, 0, 0, 0, 0, 0, 1, 2, 3, 4, 5, 6])
     const plain = this.#pick([opcodes.create, opcodes.create2])
     const opcode = mode === 4 ? opcodes.createContainer : mode > 4 ? opcodes.createTtl : plain
@@ -85,22 +122,38 @@ export class Requests {
 
   #setAcl(path: string): Drawn {
     const [acl, version] = [this.#chance(0.5) ? open : this.#pick(acls), this.#pick([-1, -1, 0, 1])]
-    return { opcode: opcodes.setAcl, write: (out) => writeAcl(out.text(path), acl).int(version), read: statOf }
+    return {
+      opcode: opcodes.setAcl,
+      write: (out) => writeAcl(out.text(path), acl).int(version),
+      read: statOf,
+    }
   }
 
   #multi(): Drawn {
-    const check = (path: string, version: number) => ({ opcode: opcodes.check, write: (out: JuteWriter) => out.text(path).int(version) })
-    const step = () => (this.#chance(0.2) ? check(this.#path(), this.#pick([-1, 0])) : this.#change())
+    const check = (path: string, version: number) => ({
+      opcode: opcodes.check,
+      write: (out: JuteWriter) => out.text(path).int(version),
+    })
+    const step = () =>
+      this.#chance(0.2) ? check(this.#path(), this.#pick([-1, 0])) : this.#change()
     return multiOf(opcodes.multi, Array.from({ length: integerBelow(this.#random, 4) }, step))
   }
 
   #multiRead(): Drawn {
-    const step = (opcode: number, path: string) => ({ opcode, write: (out: JuteWriter) => out.text(path).bool(false) })
-    return multiOf(opcodes.multiRead, [step(opcodes.getData, this.#path()), step(opcodes.getChildren, this.#path())])
+    const step = (opcode: number, path: string) => ({
+      opcode,
+      write: (out: JuteWriter) => out.text(path).bool(false),
+    })
+    return multiOf(opcodes.multiRead, [
+      step(opcodes.getData, this.#path()),
+      step(opcodes.getChildren, this.#path()),
+    ])
   }
 
   #path(): string {
-    const names = Array.from({ length: this.#pick([1, 1, 2, 2, 3]) }, () => this.#pick(['a', 'b', 'é€']))
+    const names = Array.from({ length: this.#pick([1, 1, 2, 2, 3]) }, () =>
+      this.#pick(['a', 'b', 'é€']),
+    )
     return `${this.#root}/${names.join('/')}${this.#chance(0.02) ? this.#pick(['/', '/.', '\u0001']) : ''}`
   }
 

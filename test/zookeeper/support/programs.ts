@@ -47,7 +47,10 @@ export function python(args: readonly string[], env: Record<string, string> = {}
 export async function pytest(tests: string, args: readonly string[], env = {}): Promise<string> {
   const plugins = ['-p', 'pytest_timeout', '-p', 'no:cacheprovider', '--timeout', '90']
   const report = ['-q', '-rfE', '--tb', 'short', '--disable-warnings']
-  const run = python(['-m', 'pytest', '--pyargs', tests, '-c', '/dev/null', ...plugins, ...report, ...args], env)
+  const run = python(
+    ['-m', 'pytest', '--pyargs', tests, '-c', '/dev/null', ...plugins, ...report, ...args],
+    env,
+  )
   await run.exitCode
   return run.output
 }

@@ -65,10 +65,16 @@ export class RawClient {
     const client = new RawClient(address)
     await once(client.socket, 'connect')
     const reply = new JuteReader(
-      await client.#send((out) => out.int(0).long(lastZxid).int(timeoutMs).long(id).buffer(password)),
+      await client.#send((out) =>
+        out.int(0).long(lastZxid).int(timeoutMs).long(id).buffer(password),
+      ),
     )
     reply.int()
-    client.session = { timeoutMs: reply.int(), id: reply.long(), password: reply.buffer() ?? password }
+    client.session = {
+      timeoutMs: reply.int(),
+      id: reply.long(),
+      password: reply.buffer() ?? password,
+    }
     return client
   }
 
@@ -108,7 +114,13 @@ export class RawClient {
     const xid = reader.int()
     this.onFrame(xid, frame)
     if (xid !== eventXid) return this.#waiting.shift()?.resolve(frame)
-    const [, , type, , path] = [reader.long(), reader.int(), reader.int(), reader.int(), reader.text()]
+    const [, , type, , path] = [
+      reader.long(),
+      reader.int(),
+      reader.int(),
+      reader.int(),
+      reader.text(),
+    ]
     this.events.push(`${type} ${path}`)
   }
 }

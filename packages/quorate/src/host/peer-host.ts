@@ -12,8 +12,7 @@ import type { Election } from '@quorate/election'
 import type { Address, Clock, Instant, PeerId, Secrets } from '@quorate/kernel'
 import type { Membership } from '@quorate/membership'
 import type { Limits, ReplicatedState, WatchHub } from '@quorate/replicated-state'
-import type { OpenGateway } from './gateway/gateways.ts'
-import type { ServerOptions } from './gateway/server.ts'
+import type { OpenGateway, ServerOptions } from './gateway/contract.ts'
 
 /** What this peer knows of its cluster. */
 export interface ClusterView {

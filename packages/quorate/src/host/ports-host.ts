@@ -85,7 +85,8 @@ class PortsHost extends Host implements PeerHost {
     detached(() => rotate.call(this.#ports, secret))
   }
 
-  readonly openGateway: PeerHost['openGateway'] = (options, warn) => this.#gateways.open(options, warn)
+  readonly openGateway: PeerHost['openGateway'] = (options, warn) =>
+    this.#gateways.open(options, warn)
 
   /** A step sets timers and opens sockets, which must not inherit the caller's async context. */
   override dispatch(command: ClusterCommand): void {

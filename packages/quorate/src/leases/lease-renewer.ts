@@ -64,7 +64,13 @@ export class LeaseRenewer {
     for (const lease of this.#held.values()) {
       const leftMs = lease.leftMs(clock)
       if (leftMs <= 0) this.end(lease, leaseEndedError('expired'))
-      else pauseMs = Math.min(pauseMs, leftMs, lease.timeoutMs / 10, lease.isConfirmed ? pauseMs : retryMs)
+      else
+        pauseMs = Math.min(
+          pauseMs,
+          leftMs,
+          lease.timeoutMs / 10,
+          lease.isConfirmed ? pauseMs : retryMs,
+        )
     }
     if (this.#held.size === 0) return
     const id = ++this.#lastId

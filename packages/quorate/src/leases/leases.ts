@@ -65,9 +65,18 @@ export class Leases {
   }
 
   /** Creates a key that the lease owns. */
-  async create(lease: Lease, step: KeyOperation, signal: AbortSignal | undefined): Promise<Committed> {
+  async create(
+    lease: Lease,
+    step: KeyOperation,
+    signal: AbortSignal | undefined,
+  ): Promise<Committed> {
     const held = this.#held.get(lease)
-    requireRule('lease', typeof lease, held !== undefined, 'a lease that this peer opened or resumed')
+    requireRule(
+      'lease',
+      typeof lease,
+      held !== undefined,
+      'a lease that this peer opened or resumed',
+    )
     const isPlain = step.type === 'create' && !step.container && step.ttlMs === undefined
     requireRule('lease', 'a lease', isPlain, 'left out for a container or a key with ttlMs')
     held.ended.signal.throwIfAborted()
@@ -82,9 +91,14 @@ export class Leases {
     return committed
   }
 
-  async #hold(action: LeaseAction, password: string, signal: AbortSignal | undefined): Promise<Lease> {
+  async #hold(
+    action: LeaseAction,
+    password: string,
+    signal: AbortSignal | undefined,
+  ): Promise<Lease> {
     const { host, requests, features } = this.#parts
-    if (!(await features.enable('zookeeper', { signal }))) throw featureUnsupportedError('use leases')
+    if (!(await features.enable('zookeeper', { signal })))
+      throw featureUnsupportedError('use leases')
     const { lease: outcome } = await requests.operate({ type: 'lease', action }, signal)
     if (outcome?.refusal === 'too-many-leases') {
       const text = `the cluster has ${maxLeases} leases, which is its limit; release some first`

@@ -7,10 +7,10 @@ import type { Clock } from '@quorate/kernel'
 import { type Cursor, type KeyValue, readSubtree, type WatchBatch } from '@quorate/replicated-state'
 import type { Features } from '../admin/features.ts'
 import type { ClusterView } from '../host/peer-host.ts'
-import { jsonCodec, textCodec } from '../views/codecs.ts'
-import { StateView } from '../views/state-view.ts'
 import type { Lease } from '../leases/lease.ts'
 import type { LeaseOptions, Leases } from '../leases/leases.ts'
+import { jsonCodec, textCodec } from '../views/codecs.ts'
+import { StateView } from '../views/state-view.ts'
 import { copyOfKey } from './copies.ts'
 import {
   type AddOptions,

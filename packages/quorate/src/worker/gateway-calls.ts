@@ -1,7 +1,7 @@
 /** Opens and closes the gateways of a peer in a worker thread, at the main thread's request. */
 import { stoppedError } from '../errors.ts'
-import type { Gateways, OpenGateway } from '../host/gateway/gateways.ts'
-import type { ServerOptions } from '../host/gateway/server.ts'
+import type { OpenGateway, ServerOptions } from '../host/gateway/contract.ts'
+import type { Gateways } from '../host/gateway/gateways.ts'
 import { deserializeError, type SerializedError, serializeError } from './error-transfer.ts'
 
 /** Without options, it asks to close the gateway. */

@@ -7,7 +7,7 @@ import {
   defaultMaxSessionTimeoutMs,
   defaultMinSessionTimeoutMs,
 } from '@quorate/zookeeper'
-import type { ServerOptions } from '../host/gateway/server.ts'
+import type { ServerOptions } from '../host/gateway/contract.ts'
 import { isWhole, requireFields, requireRule } from '../options/rules.ts'
 
 export interface ZooKeeperOptions {
@@ -47,7 +47,8 @@ export function resolveZooKeeperOptions(options: ZooKeeperOptions): ServerOption
   const digestRule = 'a list of name:hash, with the SHA-1 of name:password in base64 (see digestOf)'
   // A mistaken value is likely to be a password.
   requireRule('digests', '(not shown)', areDigests, digestRule)
-  const listenRule = 'on loopback unless digests are required, because any client can change any key'
+  const listenRule =
+    'on loopback unless digests are required, because any client can change any key'
   requireRule('listen', listen, digests.length > 0 || isLoopback(host), listenRule)
   const isCount = isWhole(maxConnections, 1, maxLeases)
   requireRule('maxConnections', maxConnections, isCount, `a whole number from 1 to ${maxLeases}`)

@@ -129,7 +129,12 @@ export interface StepOutcome {
 
 /** The outcome of applying an operation. It is the same on every replica. */
 export type Outcome =
-  | { readonly ok: true; readonly revision: number; readonly steps: readonly StepOutcome[]; readonly lease?: LeaseOutcome }
+  | {
+      readonly ok: true
+      readonly revision: number
+      readonly steps: readonly StepOutcome[]
+      readonly lease?: LeaseOutcome
+    }
   | { readonly ok: false; readonly error: OperationError }
 
 /** Why an operation was certainly not applied and never will be. */
@@ -152,7 +157,12 @@ export interface Applied {
 
 /** The result for the submitter. `keys` has one item per step; a single operation is one step. */
 export type OperationResult =
-  | { readonly ok: true; readonly revision: number; readonly keys: readonly Applied[]; readonly lease?: LeaseOutcome }
+  | {
+      readonly ok: true
+      readonly revision: number
+      readonly keys: readonly Applied[]
+      readonly lease?: LeaseOutcome
+    }
   | { readonly ok: false; readonly error: OperationError }
   | { readonly ok: false; readonly notApplied: true; readonly reason: NotAppliedReason }
   /** The operation was sent, but the state that recorded its outcome is gone. Very rare. */

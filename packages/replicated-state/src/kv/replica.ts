@@ -8,8 +8,6 @@
 import type { Term } from '@quorate/kernel'
 import { LeaseActions } from '../leases/lease-actions.ts'
 import { type LeaseEvent, Leases } from '../leases/leases.ts'
-import { postponeExpiry } from '../nodes/lingering.ts'
-import { NodeRecords } from '../nodes/records.ts'
 import { defaultLimits, type Limits, type LimitsOf, maxExpiredKeysPerEntry } from '../limits.ts'
 import type {
   Configuration,
@@ -20,6 +18,8 @@ import type {
   SessionId,
 } from '../log/entry.ts'
 import { epochOf, nowhere } from '../log/entry.ts'
+import { postponeExpiry } from '../nodes/lingering.ts'
+import { NodeRecords } from '../nodes/records.ts'
 import { Session, Sessions } from '../sessions/sessions.ts'
 import { appended, type ChangeBatch, Edit } from './edit.ts'
 import { type Operation, operationProblem, type StepOutcome, stepsOf } from './operation.ts'

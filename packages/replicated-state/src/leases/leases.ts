@@ -2,10 +2,9 @@
  * The replicated lease table. A lease owns ephemeral keys, as a session does, but it has its own
  * timeout and outlives the peer that opened it. Any peer that knows its secret can attach to it.
  */
-import type { SessionHandle } from '../log/entry.ts'
 
 /** The log index of the entry that opened a lease. No session has the same handle. */
-export type LeaseHandle = SessionHandle
+export type LeaseHandle = number
 
 /** Identifies one holder of a lease. Each attach gives the next `attachment`, and fences the last. */
 export interface Attachment {

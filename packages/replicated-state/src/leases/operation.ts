@@ -12,7 +12,7 @@ import {
   minLeaseTimeoutMs,
 } from '../limits.ts'
 import { type Acl, type Identity, sizeOfIdentities } from '../nodes/acl.ts'
-import type { NodeStat } from '../nodes/records.ts'
+import type { NodeStat } from '../nodes/stat.ts'
 import type { Attachment, LeaseHandle } from './leases.ts'
 
 /** A step with ZooKeeper's rules. A `version` of -1 matches any. */
@@ -134,7 +134,8 @@ export function leaseActionProblem(action: LeaseAction, limits: Limits): string 
 }
 
 function writeProblem(action: LeaseAction & { type: 'write' }, limits: Limits): string | undefined {
-  if (action.steps.length > maxStrictSteps) return `a write may have at most ${maxStrictSteps} steps`
+  if (action.steps.length > maxStrictSteps)
+    return `a write may have at most ${maxStrictSteps} steps`
   if (sizeOfAction(action) > maxOperationBytes) return 'a write is too large'
   for (const step of action.steps) {
     if ('value' in step && step.value.length > limits.valueBytes) return 'a value is too large'

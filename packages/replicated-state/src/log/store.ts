@@ -8,8 +8,8 @@
 import { assert, type StorageRecord, type Stored } from '@quorate/kernel'
 import type { ChangeBatch } from '../kv/edit.ts'
 import { Replica, type SessionEvent } from '../kv/replica.ts'
-import type { LeaseEvent } from '../leases/leases.ts'
 import type { Sliced } from '../kv/sliced.ts'
+import type { LeaseEvent } from '../leases/leases.ts'
 import {
   deletedKeysPerTurn,
   entryOverheadBytes,

@@ -7,21 +7,7 @@ import { tokenOf } from '@quorate/kernel'
 import { rootPath } from '../kv/paths.ts'
 import type { Tree } from '../kv/tree.ts'
 import { type Acl, openAcl, sizeOfIdentities } from './acl.ts'
-
-/** The fields that a node's record and its `NodeStat` share. */
-interface NodeHistory {
-  /** The revisions of the node's creation, its last change, and the last change of its children. */
-  readonly created: number
-  readonly changed: number
-  readonly childrenChanged: number
-  /** Wall-clock times in milliseconds. They decide nothing. */
-  readonly createdAt: number
-  readonly changedAt: number
-  readonly dataChanges: number
-  readonly aclChanges: number
-  /** How many children were ever created. It numbers sequential nodes. */
-  readonly childrenCreated: number
-}
+import type { NodeHistory, NodeStat } from './stat.ts'
 
 /** Immutable; a change replaces it. */
 export interface NodeRecord extends NodeHistory {
@@ -31,14 +17,6 @@ export interface NodeRecord extends NodeHistory {
   readonly isNull: boolean
   /** Set if the key's time to live ends only once it has no children. */
   readonly lingers: 'container' | 'ttl' | undefined
-}
-
-/** Everything that ZooKeeper's Stat is derived from. */
-export interface NodeStat extends NodeHistory {
-  readonly children: number
-  readonly dataBytes: number
-  /** The handle of the session or lease that owns the key, or 0. */
-  readonly owner: number
 }
 
 /** An epoch and the first revision that it gave. */

@@ -216,7 +216,8 @@ export class Leader {
 
   onRenewLeases(from: PeerId, message: Body<'renew-leases'>, now: Instant): void {
     const attachments = this.#leaseExpiry.renew(message.attachments, now)
-    if (attachments.length > 0) this.#rounds.add({ type: 'renewal', from, id: message.id, attachments })
+    if (attachments.length > 0)
+      this.#rounds.add({ type: 'renewal', from, id: message.id, attachments })
   }
 
   onLeaseChanged(lease: LeaseHandle, now: Instant): void {

@@ -9,11 +9,7 @@ import {
 } from '../leases/operation.ts'
 import { maxLimits } from '../limits.ts'
 import type { NodeRecord, NodeRecords } from '../nodes/records.ts'
-import type {
-  Snapshot,
-  SnapshotKey,
-  LeaseOutcome as WireOutcome,
-} from '../wire/generated/wire.js'
+import type { Snapshot, SnapshotKey, LeaseOutcome as WireOutcome } from '../wire/generated/wire.js'
 import { isNumber } from '../wire/ranges.ts'
 
 const lingerKinds = [undefined, 'container', 'ttl'] as const
@@ -66,7 +62,9 @@ export function readLeaseOutcome(wire: WireOutcome): LeaseOutcome | undefined {
     return step === undefined ? { refusal } : { refusal, step }
   }
   if (granted !== undefined) {
-    return areNumbers({ ...granted, timeoutMs }) ? { granted: { ...granted, timeoutMs } } : undefined
+    return areNumbers({ ...granted, timeoutMs })
+      ? { granted: { ...granted, timeoutMs } }
+      : undefined
   }
   if (!nodes.every(({ stat = {}, sequence = 0 }) => areNumbers(stat) && isNumber(sequence))) {
     return undefined

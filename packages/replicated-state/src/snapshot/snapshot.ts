@@ -20,6 +20,7 @@ import {
   maxSessions,
 } from '../limits.ts'
 import type { Position } from '../log/entry.ts'
+import type { NodeRecord } from '../nodes/records.ts'
 import { Session } from '../sessions/sessions.ts'
 import {
   isLogTime,
@@ -36,8 +37,14 @@ import {
   type SnapshotSession as WireSession,
 } from '../wire/generated/wire.js'
 import { isNumber } from '../wire/ranges.ts'
-import type { NodeRecord } from '../nodes/records.ts'
-import { readLeaseOutcome, readLeases, readRecord, wireLeaseOutcome, wireLeases, wireRecord } from './leases-and-nodes.ts'
+import {
+  readLeaseOutcome,
+  readLeases,
+  readRecord,
+  wireLeaseOutcome,
+  wireLeases,
+  wireRecord,
+} from './leases-and-nodes.ts'
 
 /** The number of the field that holds the keys. The fields before and after it are small. */
 export const keysField = 9

@@ -8,10 +8,10 @@ import {
   maxEntriesPerMessage,
   maxLeases,
   maxLimits,
-  maxStrictSteps,
   maxOperationBytes,
   maxOperationsInFlight,
   maxSnapshotBytes,
+  maxStrictSteps,
 } from '../limits.ts'
 import type { Encoded, StateBody, StateMessage } from '../message.ts'
 import { decodeEntry, readOperation, wireOperation } from './entry-codec.ts'
@@ -24,7 +24,10 @@ const decodeOptions = {
     append: { entries: maxEntriesPerMessage },
     operations: {
       operations: maxOperationsInFlight,
-      operations$: { transaction: { steps: maxLimits.transactionSteps }, lease: { steps: maxStrictSteps } },
+      operations$: {
+        transaction: { steps: maxLimits.transactionSteps },
+        lease: { steps: maxStrictSteps },
+      },
     },
     renewLeases: { attachments: maxLeases },
     leasesRenewed: { attachments: maxLeases },

@@ -1,8 +1,8 @@
 /** Node records, strict steps and leases in a replica, and in its snapshots. */
 import assert from 'node:assert/strict'
 import { readFileSync } from 'node:fs'
-import { atOnce } from '../../src/kv/sliced.ts'
 import { type LeaseAction, type Operation, Replica, type StrictStep } from '../../src/index.ts'
+import { atOnce } from '../../src/kv/sliced.ts'
 import { decodeSnapshot } from '../../src/snapshot/reader.ts'
 import { encodeSnapshot } from '../../src/snapshot/snapshot.ts'
 import { decodeEntry, encodeEntry } from '../../src/wire/entry-codec.ts'
@@ -28,7 +28,15 @@ class Log {
 
   operate(operation: Operation) {
     const sequence = ++this.#sequence
-    const bytes = encodeEntry({ type: 'operation', term: 1, session: 2, sequence, acknowledged: 0, operation, time: this.time })
+    const bytes = encodeEntry({
+      type: 'operation',
+      term: 1,
+      session: 2,
+      sequence,
+      acknowledged: 0,
+      operation,
+      time: this.time,
+    })
     const { entry } = decodeEntry(bytes) ?? assert.fail('the entry cannot be read')
     const batch = atOnce(this.replica.applyInSlices(entry, 1))
     const events = batch?.nodes?.map(({ type, path }) => `${type} ${path}`)
@@ -41,12 +49,22 @@ class Log {
   }
 
   write(...steps: StrictStep[]) {
-    return this.lease({ type: 'write', by, serial: ++this.#serial, wallMs: 2_000, identities: [], steps })
+    return this.lease({
+      type: 'write',
+      by,
+      serial: ++this.#serial,
+      wallMs: 2_000,
+      identities: [],
+      steps,
+    })
   }
 
   expireAt(time: number): string[] {
     this.time = time
-    return this.replica.apply({ type: 'expire-keys', term: 1, time })?.changes.map(({ path }) => path) ?? []
+    return (
+      this.replica.apply({ type: 'expire-keys', term: 1, time })?.changes.map(({ path }) => path) ??
+      []
+    )
   }
 }
 
@@ -59,7 +77,10 @@ function create(path: string, more: Partial<StrictStep & { type: 'create' }> = {
 function filled(): Replica {
   const log = new Log()
   const acl = [{ rights: 1, scheme: 'digest', id: 'name:hash' }]
-  log.write(create('/box', { container: true }), create('/box/n-', { sequential: true, ephemeral: true, isNull: true, acl }))
+  log.write(
+    create('/box', { container: true }),
+    create('/box/n-', { sequential: true, ephemeral: true, isNull: true, acl }),
+  )
   log.write(create('/box'))
   return log.replica
 }
@@ -67,8 +88,18 @@ function filled(): Replica {
 describe('node records', () => {
   it('native writes report implicit parents as nodes that come and go', () => {
     const log = new Log()
-    assert.deepEqual(log.operate({ type: 'set', path: '/a/b', value }).events, ['created /a', 'children-changed /', 'created /a/b', 'children-changed /a'])
-    assert.deepEqual(log.operate({ type: 'delete', path: '/a/b' }).events, ['deleted /a/b', 'children-changed /a', 'deleted /a', 'children-changed /'])
+    assert.deepEqual(log.operate({ type: 'set', path: '/a/b', value }).events, [
+      'created /a',
+      'children-changed /',
+      'created /a/b',
+      'children-changed /a',
+    ])
+    assert.deepEqual(log.operate({ type: 'delete', path: '/a/b' }).events, [
+      'deleted /a/b',
+      'children-changed /a',
+      'deleted /a',
+      'children-changed /',
+    ])
   })
 
   it('a recursive delete leaves no record behind', () => {
@@ -76,7 +107,10 @@ describe('node records', () => {
     for (const path of ['/a/b/c/d', '/a/b/e', '/a/b']) log.operate({ type: 'set', path, value })
     const { events } = log.operate({ type: 'delete', path: '/a/b', recursive: true })
     assert.equal(events?.filter((event) => event.startsWith('deleted')).length, 5)
-    assert.deepEqual(log.replica.records.list().map(({ path }) => path), ['/'])
+    assert.deepEqual(
+      log.replica.records.list().map(({ path }) => path),
+      ['/'],
+    )
   })
 
   it('a version keeps growing when a key becomes an implicit parent and a key again', () => {
@@ -101,9 +135,16 @@ describe('node records', () => {
 
   it('a container waits for its first child, and a TTL node for its last', () => {
     const log = new Log()
-    log.write(create('/box', { container: true }), create('/ttl', { ttlMs: 10 }), create('/ttl/child'))
+    log.write(
+      create('/box', { container: true }),
+      create('/ttl', { ttlMs: 10 }),
+      create('/ttl/child'),
+    )
     assert.deepEqual(log.expireAt(61_000), [])
-    log.write(create('/box/a'), ...['/box/a', '/ttl/child'].map((path) => ({ type: 'delete', path, version: -1 }) as const))
+    log.write(
+      create('/box/a'),
+      ...['/box/a', '/ttl/child'].map((path) => ({ type: 'delete', path, version: -1 }) as const),
+    )
     assert.deepEqual(log.expireAt(122_000), ['/ttl', '/box'])
   })
 })
@@ -111,22 +152,41 @@ describe('node records', () => {
 describe('leases in a replica', () => {
   it('an attach needs the secret, and fences the previous holder', () => {
     const log = new Log()
-    assert.equal(log.lease({ type: 'attach', lease: 4, secret: 'x', timeoutMs: 0 })?.refusal, 'lease-ended')
-    assert.equal(log.lease({ type: 'attach', lease: 4, secret: 's', timeoutMs: 0 })?.granted?.attachment, 2)
+    assert.equal(
+      log.lease({ type: 'attach', lease: 4, secret: 'x', timeoutMs: 0 })?.refusal,
+      'lease-ended',
+    )
+    assert.equal(
+      log.lease({ type: 'attach', lease: 4, secret: 's', timeoutMs: 0 })?.granted?.attachment,
+      2,
+    )
     assert.equal(log.write(create('/late'))?.refusal, 'lease-moved')
   })
 
   it('a recovery ends the use of earlier leases, and keeps the zxids of earlier revisions', () => {
     const log = new Log()
-    log.replica.apply({ type: 'configuration', term: 1, configuration: { ...configuration, epoch: 2 } })
-    assert.equal(log.lease({ type: 'attach', lease: 4, secret: 's', timeoutMs: 0 })?.refusal, 'lease-ended')
+    log.replica.apply({
+      type: 'configuration',
+      term: 1,
+      configuration: { ...configuration, epoch: 2 },
+    })
+    assert.equal(
+      log.lease({ type: 'attach', lease: 4, secret: 's', timeoutMs: 0 })?.refusal,
+      'lease-ended',
+    )
     assert.equal(log.write(create('/late'))?.refusal, 'lease-ended')
-    assert.deepEqual([1, 2].map((revision) => log.replica.records.zxidOf(revision)), [1n, 2n ** 48n + 2n])
+    assert.deepEqual(
+      [1, 2].map((revision) => log.replica.records.zxidOf(revision)),
+      [1n, 2n ** 48n + 2n],
+    )
   })
 
   it('a stored snapshot with leases, records and outcomes opens whole', () => {
     // Never regenerate this file: it pins the format.
-    const stored = Buffer.from(readFileSync(new URL('snapshot.base64', import.meta.url), 'utf8'), 'base64')
+    const stored = Buffer.from(
+      readFileSync(new URL('snapshot.base64', import.meta.url), 'utf8'),
+      'base64',
+    )
     const [read, expected] = [decodeSnapshot(stored) ?? assert.fail('it cannot be read'), filled()]
     assert.deepEqual(encodeSnapshot(read), encodeSnapshot(expected))
     assert.deepEqual(read.records.list(), expected.records.list())

@@ -6,10 +6,10 @@
 import type { Algorithm } from '@quorate/election'
 import { lanTiming, seededRandom, type Timing } from '@quorate/kernel'
 import { defaultLimits, type Feature, features } from '@quorate/replicated-state'
-import { drawZooKeeperPlan, isZooKeeperSeed, type ZooKeeperPlan } from '../zookeeper/plan.ts'
 import { type AutoPlan, drawAutoPlan, isAutoSeed } from '../auto/plan.ts'
 import type { DiskKind } from '../world/disk.ts'
 import type { World } from '../world/world.ts'
+import { drawZooKeeperPlan, isZooKeeperSeed, type ZooKeeperPlan } from '../zookeeper/plan.ts'
 
 export const faultKinds = [
   'weather',

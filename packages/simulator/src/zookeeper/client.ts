@@ -2,7 +2,14 @@
  * A ZooKeeper client that speaks the real protocol. It sends bursts of requests, moves between peers,
  * and sometimes falls silent. It writes only its own node, and watches those of the others.
  */
-import { errors, eventXid, FrameSplitter, JuteReader, JuteWriter, opcodes } from '@quorate/zookeeper'
+import {
+  errors,
+  eventXid,
+  FrameSplitter,
+  JuteReader,
+  JuteWriter,
+  opcodes,
+} from '@quorate/zookeeper'
 import type { LeaseEnds } from '../checkers/zookeeper/lease-ends.ts'
 import { RequestOrder } from '../checkers/zookeeper/request-order.ts'
 import { WatchEvents } from '../checkers/zookeeper/watch-events.ts'
@@ -108,7 +115,11 @@ export class Client {
     }
     link.isOpen = true
     this.#call(link, opcodes.setWatches, (out) => {
-      out.long(this.#zxid).list(this.#events.paths, (path) => out.text(path)).int(0).int(0)
+      out
+        .long(this.#zxid)
+        .list(this.#events.paths, (path) => out.text(path))
+        .int(0)
+        .int(0)
     })
     this.#create(link, this.#path, 0)
     if (isNew) this.#create(link, '/ephemeral-', 3)
@@ -154,7 +165,12 @@ export class Client {
       link.order.onWritten(version)
       this.#events.onRead(this.#path, version, false)
     }
-    this.#call(link, opcodes.setData, (out) => out.text(this.#path).text(`${value}`).int(-1), onStat)
+    this.#call(
+      link,
+      opcodes.setData,
+      (out) => out.text(this.#path).text(`${value}`).int(-1),
+      onStat,
+    )
   }
 
   #create(link: Link, path: string, mode: number): void {

@@ -46,7 +46,8 @@ export class Gateways implements Observer {
       maxConnections: 100,
       nextId: () => -++this.#lastId,
       crypto: {
-        randomBytes: (count) => Uint8Array.from({ length: count }, () => simulation.world.between(0, 256)),
+        randomBytes: (count) =>
+          Uint8Array.from({ length: count }, () => simulation.world.between(0, 256)),
         hash: (algorithm, bytes) => createHash(algorithm).update(bytes).digest('base64'),
       },
       dispatch: (command) => {

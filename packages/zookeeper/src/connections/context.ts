@@ -14,6 +14,8 @@ export class Context {
   readonly options: GatewayOptions
   /** The time of the current step, including the time that suspensions hid from the clock. */
   now: Instant = 0
+  /** Whether full disks block writes, as of the last sweep. */
+  lacksDiskSpace = false
   /** Frames, for the four-letter words. */
   received = 0
   sent = 0
@@ -21,7 +23,10 @@ export class Context {
   readonly closed = new Map<string, number>()
   #effects: GatewayEffect[] = []
   #submissions: Submission[] = []
-  readonly #operations = new Map<number, { size: number; done: (result: OperationResult) => void }>()
+  readonly #operations = new Map<
+    number,
+    { size: number; done: (result: OperationResult) => void }
+  >()
   readonly #reads = new Map<number, (isReadable: boolean) => void>()
   #bytesInFlight = 0
 
@@ -38,7 +43,9 @@ export class Context {
   }
 
   get isFull(): boolean {
-    return this.#operations.size >= maxWritesInFlight || this.#bytesInFlight >= maxWriteBytesInFlight
+    return (
+      this.#operations.size >= maxWritesInFlight || this.#bytesInFlight >= maxWriteBytesInFlight
+    )
   }
 
   get outstanding(): number {
@@ -46,7 +53,8 @@ export class Context {
   }
 
   emit(effect: GatewayEffect): void {
-    if (effect.type === 'close') this.closed.set(effect.reason, 1 + (this.closed.get(effect.reason) ?? 0))
+    if (effect.type === 'close')
+      this.closed.set(effect.reason, 1 + (this.closed.get(effect.reason) ?? 0))
     this.#effects.push(effect)
   }
 

@@ -29,7 +29,9 @@ export class Liveness {
   }
 
   mayWrite(now: Instant, driftBound: number): boolean {
-    return now < this.#confirmedAt + safeShareMs(this.#timeoutMs, driftBound) - (2 * this.#timeoutMs) / 3
+    return (
+      now < this.#confirmedAt + safeShareMs(this.#timeoutMs, driftBound) - (2 * this.#timeoutMs) / 3
+    )
   }
 
   /** Whether to send a renewal now. Only a client that was heard since the last one gets another. */

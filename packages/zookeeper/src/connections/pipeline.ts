@@ -97,7 +97,7 @@ export class Pipeline {
 
   /** Submits the writes that no read precedes. */
   #start(): void {
-    while (!this.#isClosing && !this.#context.isFull) {
+    while (!this.#isClosing && !this.#context.isFull && this.#client.takesReplies) {
       const slot = this.#slots.at(this.#started)
       if (slot === undefined) return
       const { request } = slot
@@ -138,7 +138,9 @@ export class Pipeline {
     if (request.type === 'ping') return now(errors.ok)
     if (request.type === 'unsupported') return now(request.error)
     if (request.type === 'auth') {
-      return now(credentials.add(request.scheme, request.credential) ? errors.ok : errors.authFailed)
+      return now(
+        credentials.add(request.scheme, request.credential) ? errors.ok : errors.authFailed,
+      )
     }
     if (!credentials.isAdmitted) return now(errors.authRequired)
     if (request.type === 'write') return undefined
@@ -154,6 +156,11 @@ export class Pipeline {
 
   #write(slot: Slot, write: Write): void {
     const { options, replica } = this.#context
+    // As for native callers, deletes wait for disk space, because a released lock must go.
+    if (this.#context.lacksDiskSpace && write.changes.some((change) => 'data' in change)) {
+      slot.done = { revision: replica.tree.revision, answer: errors.system }
+      return
+    }
     const { identities } = this.#client
     const { limits } = options.peer.cluster
     const { steps, error } = translate(write, identities, limits)

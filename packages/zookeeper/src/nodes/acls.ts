@@ -34,7 +34,9 @@ export function storedAcl(
 export function shownAcl(acl: Acl, identities: readonly Identity[]): readonly AclEntry[] {
   if (acl.length === 0) return [{ rights: rights.all, ...anyone }]
   if (permits(acl, rights.admin, identities)) return acl
-  return acl.map((entry) => (entry.scheme === 'digest' ? { ...entry, id: `${userOf(entry)}:x` } : entry))
+  return acl.map((entry) =>
+    entry.scheme === 'digest' ? { ...entry, id: `${userOf(entry)}:x` } : entry,
+  )
 }
 
 /** The name in a digest, or the whole id in other schemes. */

@@ -45,7 +45,9 @@ export function answerQuery(query: Query, asker: Asker, replica: Replica): Answe
       return readAcl(query.path, asker, replica)
     case 'getAllChildrenNumber': {
       const node = permitted(nodeAt(replica, query.path), rights.read, asker)
-      return typeof node === 'number' ? node : (writer) => writer.int(countBelow(replica, query.path))
+      return typeof node === 'number'
+        ? node
+        : (writer) => writer.int(countBelow(replica, query.path))
     }
     case 'getEphemerals': {
       const owned = [...(replica.leases.get(asker.lease)?.keys ?? [])]
@@ -53,7 +55,8 @@ export function answerQuery(query: Query, asker: Asker, replica: Replica): Answe
       return (writer) => writer.list(paths, (path) => writer.text(path))
     }
     case 'whoAmI':
-      return (writer) => writer.list(asker.identities, (id) => writer.text(id.scheme).text(userOf(id)))
+      return (writer) =>
+        writer.list(asker.identities, (id) => writer.text(id.scheme).text(userOf(id)))
     case 'setWatches':
       restoreWatches(query, asker, replica)
       return errors.ok

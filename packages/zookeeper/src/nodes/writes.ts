@@ -32,7 +32,11 @@ const modes = { ephemeral: [1, 3], sequential: [2, 3, 6], container: 4, timed: [
 const maxTtlMs = 2 ** 40 - 1
 const noBytes = new Uint8Array(0)
 
-export function translate(write: Write, identities: readonly Identity[], limits: Limits): Translated {
+export function translate(
+  write: Write,
+  identities: readonly Identity[],
+  limits: Limits,
+): Translated {
   const steps: StrictStep[] = []
   for (const change of write.changes) {
     const step = stepOf(change, identities, limits)
@@ -43,7 +47,11 @@ export function translate(write: Write, identities: readonly Identity[], limits:
 }
 
 /** Returns an error code if the change is invalid in any state. */
-function stepOf(change: Change, identities: readonly Identity[], limits: Limits): StrictStep | number {
+function stepOf(
+  change: Change,
+  identities: readonly Identity[],
+  limits: Limits,
+): StrictStep | number {
   const { path } = change
   if (!path.startsWith('/') || path.includes('\0')) return errors.badArguments
   if (isReserved(path)) return reservedError(change)

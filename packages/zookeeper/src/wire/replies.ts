@@ -30,7 +30,9 @@ export function writeReply(writer: JuteWriter, xid: number, zxid: bigint, answer
 }
 
 export function writeEvent(writer: JuteWriter, type: NodeEvent['type'], path: string): void {
-  writeReply(writer, eventXid, -1n, () => writer.int(eventTypes[type]).int(connectedState).text(path))
+  writeReply(writer, eventXid, -1n, () =>
+    writer.int(eventTypes[type]).int(connectedState).text(path),
+  )
 }
 
 export function writeStat(writer: JuteWriter, stat: NodeStat, records: NodeRecords): void {

@@ -138,7 +138,11 @@ function readChange(opcode: number, reader: JuteReader): Change | undefined {
 }
 
 function readAcl(reader: JuteReader): AclEntry[] {
-  return reader.list(() => ({ rights: reader.int() >>> 0, scheme: reader.text(), id: reader.text() }))
+  return reader.list(() => ({
+    rights: reader.int() >>> 0,
+    scheme: reader.text(),
+    id: reader.text(),
+  }))
 }
 
 const nodeReads = new Map<number, NodeRead['type']>([
@@ -176,7 +180,8 @@ function readOther(opcode: number, reader: JuteReader): Request {
     case opcodes.removeWatches:
       return { type: 'removeWatches', path: reader.text(), mode: reader.int() }
     case opcodes.multi: {
-      const read = (type: number) => (type === opcodes.setAcl ? undefined : readChange(type, reader))
+      const read = (type: number) =>
+        type === opcodes.setAcl ? undefined : readChange(type, reader)
       return { type: 'write', isMulti: true, changes: readSteps(reader, read) }
     }
     case opcodes.multiRead: {

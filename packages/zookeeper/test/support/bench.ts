@@ -13,7 +13,9 @@ export function frameOf(write: Writing): Uint8Array {
   return out.take()
 }
 
-export const handshake = frameOf((out) => out.int(0).long(0n).int(6_000).long(0n).buffer(new Uint8Array(16)))
+export const handshake = frameOf((out) =>
+  out.int(0).long(0n).int(6_000).long(0n).buffer(new Uint8Array(16)),
+)
 
 export function create(path: string, data = '', mode = 0): Writing {
   return (out) => out.text(path).text(data).int(1).int(31).text('world').text('anyone').int(mode)
@@ -59,6 +61,7 @@ export class Bench {
   hasQuorum = true
   /** The next operation is refused before it reaches the log. */
   isOverloaded = false
+  lacksDiskSpace = false
   readonly #gateway: Gateway
   readonly #sockets: Socket[] = []
   readonly #inputs: GatewayInput[] = []
@@ -85,6 +88,7 @@ export class Bench {
         randomBytes: (count) => new Uint8Array(count).fill(this.#lastId),
         hash: (algorithm, bytes) => createHash(algorithm).update(bytes).digest('base64'),
       },
+      lacksDiskSpace: () => this.lacksDiskSpace,
       wall: () => 1_700_000_000_000 + this.now,
       nextId: () => ++this.#lastId,
     })
@@ -134,7 +138,8 @@ export class Bench {
         }
       }
       // The peer delivers all notices of a step before the next flush.
-      if (this.hasQuorum) this.#inputs.unshift(...this.#commands.splice(0).flatMap((each) => this.#perform(each)))
+      if (this.hasQuorum)
+        this.#inputs.unshift(...this.#commands.splice(0).flatMap((each) => this.#perform(each)))
     }
   }
 
@@ -153,10 +158,21 @@ export class Bench {
     const session = this.replica.sessions.get(1)
     const acknowledged = session?.applied ?? 0
     const sequence = acknowledged + 1
-    const batch = this.replica.apply({ type: 'operation', term: 1, session: 1, sequence, acknowledged, operation })
+    const batch = this.replica.apply({
+      type: 'operation',
+      term: 1,
+      session: 1,
+      sequence,
+      acknowledged,
+      operation,
+    })
     const outcome = session?.outcome(sequence)
     if (!outcome?.ok) throw new Error('the gateway submitted an invalid operation')
     const applied = batch === undefined ? [] : [{ type: 'applied', batch } as const]
-    return [...applied, ...this.replica.takeLeaseEvents(), { type: 'result', id, result: { ...outcome, keys: [] } }]
+    return [
+      ...applied,
+      ...this.replica.takeLeaseEvents(),
+      { type: 'result', id, result: { ...outcome, keys: [] } },
+    ]
   }
 }

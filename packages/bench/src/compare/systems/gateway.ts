@@ -27,12 +27,20 @@ export const gateway: System = {
   }),
   layOut: async (place) => {
     const hosts = Array.from({ length: place.size }, (_, i) => addressOf(network, i))
-    const addresses = await Promise.all(hosts.map(async (host) => `${host}:${await freePorts(host, 1)}`))
-    const peers = (await commands(place, network)).map((peer, i): Command => [...peer, `${addresses[i]}`])
+    const addresses = await Promise.all(
+      hosts.map(async (host) => `${host}:${await freePorts(host, 1)}`),
+    )
+    const peers = (await commands(place, network)).map(
+      (peer, i): Command => [...peer, `${addresses[i]}`],
+    )
     return {
       peers,
       client: (index) => [client, addresses[index] as string, sessionTimeoutMs],
-      survivorsClient: (leader) => [client, addresses.filter((_, i) => i !== leader).join(), sessionTimeoutMs],
+      survivorsClient: (leader) => [
+        client,
+        addresses.filter((_, i) => i !== leader).join(),
+        sessionTimeoutMs,
+      ],
       leads: async (index) => (await srvr(addresses[index] as string)).includes('Mode: leader'),
     }
   },

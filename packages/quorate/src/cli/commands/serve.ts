@@ -49,7 +49,10 @@ export function addServeCommand(program: Command, context: Context): void {
     flag('--limits <name=number,…>', "the cluster's limits").argParser(parseNumbers),
     flag('--election <algorithm>', "the cluster's algorithm").choices(['bully', 'ring']),
     flag('--zookeeper <host:port>', "serve ZooKeeper's clients; beyond loopback, needs digests"),
-    flag('--zookeeper-digests <name:hash,…>', 'clients must authenticate as one of these').argParser(parseList),
+    flag(
+      '--zookeeper-digests <name:hash,…>',
+      'clients must authenticate as one of these',
+    ).argParser(parseList),
   ]
   for (const option of options) command.addOption(option)
   command.option('--adopt', 'accept a copied or moved --data directory')

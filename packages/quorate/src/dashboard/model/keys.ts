@@ -34,7 +34,8 @@ function detailsOf(peer: Peer, path: string, maxBytes: number): KeyDetails | und
 /** The name of the peer that owns an ephemeral key, or the end of its id if gossip lacks the name. */
 export function ownerName(peer: Peer, path: string): string | undefined {
   const id = peer.state.ownerOf(path)
-  return id === undefined ? undefined : (peer.members.get(id)?.name ?? id.slice(-6))
+  if (id !== undefined) return peer.members.get(id)?.name ?? id.slice(-6)
+  return peer.state.local.get(path)?.owner === undefined ? undefined : 'a lease'
 }
 
 /** Returns text if the bytes are UTF-8 without control characters, and hexadecimal otherwise. */

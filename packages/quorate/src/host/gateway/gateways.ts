@@ -2,14 +2,8 @@
 import type { ClusterNotice, Host } from '@quorate/cluster'
 import type { Clock } from '@quorate/kernel'
 import { stoppedError } from '../../errors.ts'
-import { GatewayServer, type ServerOptions } from './server.ts'
-
-/** A gateway that is listening. */
-export interface OpenGateway {
-  /** Where clients connect, `host:port`. */
-  readonly address: string
-  close: () => Promise<void>
-}
+import type { OpenGateway, ServerOptions } from './contract.ts'
+import { GatewayServer } from './server.ts'
 
 export class Gateways {
   readonly #host: Host
@@ -28,7 +22,12 @@ export class Gateways {
   async open(options: ServerOptions, warn: (error: unknown) => void): Promise<OpenGateway> {
     if (this.#isClosed) throw stoppedError()
     const nextId = () => --this.#lastId
-    const server = new GatewayServer(options, { host: this.#host, clock: this.#clock, nextId, warn })
+    const server = new GatewayServer(options, {
+      host: this.#host,
+      clock: this.#clock,
+      nextId,
+      warn,
+    })
     const address = await server.listen()
     this.#servers.add(server)
     if (!this.#isClosed) return { address, close: () => this.#close(server) }

@@ -5,14 +5,10 @@ import { type AddressInfo, createServer, type Server, type Socket } from 'node:n
 import type { ClusterNotice, Host } from '@quorate/cluster'
 import { type Clock, formatAddress } from '@quorate/kernel'
 import { bindError } from '@quorate/runtime'
-import { GatewayHost, type GatewaySettings, type SocketEffect } from '@quorate/zookeeper'
+import { GatewayHost, type SocketEffect } from '@quorate/zookeeper'
 import { featureUnsupportedError } from '../../errors.ts'
-
-/** Plain data, so that it can be sent to a worker thread. */
-export interface ServerOptions extends GatewaySettings {
-  readonly host: string
-  readonly port: number
-}
+import { lacksDiskSpace } from '../../status/quorum.ts'
+import type { ServerOptions } from './contract.ts'
 
 interface Surroundings {
   readonly host: Host
@@ -44,6 +40,7 @@ export class GatewayServer {
       peer: host,
       clock,
       nextId,
+      lacksDiskSpace: () => lacksDiskSpace(host.cluster),
       crypto: {
         randomBytes,
         hash: (algorithm, bytes) => createHash(algorithm).update(bytes).digest('base64'),
@@ -55,7 +52,9 @@ export class GatewayServer {
         void this.close()
       },
     })
-    this.#server = createServer({ noDelay: true }, (socket) => this.#accept(socket))
+    this.#server = createServer({ noDelay: true, allowHalfOpen: true }, (socket) =>
+      this.#accept(socket),
+    )
     // Sockets that the gateway has finished with count too, until they have closed.
     this.#server.maxConnections = 2 * options.maxConnections
   }
@@ -91,6 +90,8 @@ export class GatewayServer {
     const gateway = this.#gateway
     this.#sockets.set(connection, socket)
     socket.on('data', (bytes: Buffer) => gateway.onSocket({ type: 'received', connection, bytes }))
+    // `echo ruok | nc` closes its side before the reply is written.
+    socket.on('end', () => gateway.onSocket({ type: 'disconnected', connection }))
     // An error is followed by `close`.
     socket.on('error', () => {})
     socket.on('close', () => {
@@ -110,7 +111,9 @@ export class GatewayServer {
     if (socket === undefined) return
     if (effect.type === 'write') {
       const count = effect.bytes.length
-      socket.write(effect.bytes, () => this.#gateway.onSocket({ type: 'written', connection, count }))
+      socket.write(effect.bytes, () =>
+        this.#gateway.onSocket({ type: 'written', connection, count }),
+      )
     } else if (effect.type === 'pause') socket[effect.isPaused ? 'pause' : 'resume']()
     else if (effect.reason === 'finished') this.#finish(socket)
     else socket.destroy()
@@ -120,7 +123,10 @@ export class GatewayServer {
   #finish(socket: Socket): void {
     const { clock } = this.#surroundings
     socket.end().resume()
-    socket.once('close', clock.setTimer(clock.now() + lingerMs, () => socket.destroy()))
+    socket.once(
+      'close',
+      clock.setTimer(clock.now() + lingerMs, () => socket.destroy()),
+    )
   }
 
   #warn(error: unknown): void {

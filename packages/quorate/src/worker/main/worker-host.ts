@@ -203,7 +203,8 @@ class WorkerHost implements PeerHost {
     return new Promise((resolve) => this.#echoes.set(number, resolve))
   }
 
-  readonly openGateway: PeerHost['openGateway'] = (options, warn) => this.#gateways.open(options, warn)
+  readonly openGateway: PeerHost['openGateway'] = (options, warn) =>
+    this.#gateways.open(options, warn)
 
   /** Validates in this thread, where the error reaches the caller, before forwarding the secret. */
   rotateSecret(secret: Secrets): void {

@@ -54,7 +54,8 @@ export class LeaseEnds implements Observer {
     const known = { ...before, ...change(before) }
     this.#leases.set(lease, known)
     const { timeoutMs, renewedAt, writtenAt, endedAt } = known
-    const ended = (since: number) => `lease ${lease} of ${timeoutMs} ms ended ${(endedAt - since).toFixed(0)} ms after`
+    const ended = (since: number) =>
+      `lease ${lease} of ${timeoutMs} ms ended ${(endedAt - since).toFixed(0)} ms after`
     if (endedAt < renewedAt + timeoutMs / (1 + this.#simulation.plan.timing.driftBound)) {
       this.#simulation.report('Z3', `${ended(renewedAt)} a renewal`)
     }

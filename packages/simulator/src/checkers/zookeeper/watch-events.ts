@@ -18,13 +18,17 @@ export class WatchEvents {
   }
 
   onEvent(path: string): void {
-    if (!this.#watched.delete(path)) this.#simulation.report('Z2', `${path}: an event without a watch`)
+    if (!this.#watched.delete(path))
+      this.#simulation.report('Z2', `${path}: an event without a watch`)
   }
 
   onRead(path: string, version: number, setsWatch: boolean): void {
     const watched = this.#watched.get(path) ?? version
     if (version > watched) {
-      this.#simulation.report('Z2', `${path}: version ${version} came before the event that ends ${watched}`)
+      this.#simulation.report(
+        'Z2',
+        `${path}: version ${version} came before the event that ends ${watched}`,
+      )
     }
     if (setsWatch) this.#watched.set(path, watched)
   }

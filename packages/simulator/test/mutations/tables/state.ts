@@ -8,8 +8,8 @@ export const stateMutations: readonly Mutation[] = [
     edits: [
       {
         file: 'replicated-state/src/kv/replica.ts',
-        find: "      yield* edit.undo()\n      session.outcomes.push({ ok: false, error: overflow",
-        replace: "      session.outcomes.push({ ok: false, error: overflow",
+        find: '      yield* edit.undo()\n      session.outcomes.push({ ok: false, error: overflow',
+        replace: '      session.outcomes.push({ ok: false, error: overflow',
       },
     ],
     // The leftover key shows in later results, watches and reads.
