@@ -77,15 +77,21 @@ async function play(seed: number, addresses: readonly string[]): Promise<string[
     const at = integerBelow(random, connections.length)
     const connection = connections[at] as Recorder
     await connection.sync()
-    const draw = () => connection.send(requests.draw(at === connections.length - 1))
-    await Promise.all(Array.from({ length: 1 + integerBelow(random, 24) }, draw))
+    const replies: Promise<unknown>[] = []
+    for (let left = 1 + integerBelow(random, 24); left > 0; left--) {
+      const request = requests.draw(at === connections.length - 1)
+      replies.push(connection.send(request))
+      // ZooKeeper checks a write against the old ACL for as long as a setACL before it is pending.
+      if (request.opcode === opcodes.setAcl) await Promise.all(replies)
+    }
+    await Promise.all(replies)
   }
   // The end of a session deletes its nodes in no particular order, so only the result is compared.
   await Promise.all(connections.map((connection) => connection.sync()))
   const received = connections.map(({ lines }) => lines.splice(0))
   await first.client.call(opcodes.close)
   await second.sync()
-  await Promise.all(Array.from({ length: 30 }, () => second.send(requests.draw(false))))
+  for (let i = 0; i < 30; i++) await second.send(requests.draw(false))
   for (const { client } of connections.slice(1)) await client.call(opcodes.close)
   return [...received, second.lines.filter((line) => !line.startsWith('event'))]
 }

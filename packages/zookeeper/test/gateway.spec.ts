@@ -96,6 +96,14 @@ describe('the gateway', function () {
     assert.deepEqual(bench.replica.tree.children('/'), ['0'])
   })
 
+  it("checkWatches sees only the connection's own watches", () => {
+    const bench = new Bench()
+    const [watcher, other] = [bench.connect(), bench.connect()]
+    watcher.request(opcodes.exists, (out) => out.text('/').bool(true))
+    for (const each of [watcher, other]) each.request(opcodes.checkWatches, (out) => out.text('/').int(2))
+    assert.deepEqual([watcher.errors()[1], other.errors()[0]], [errors.ok, errors.noWatcher])
+  })
+
   it('applies no write that follows a lost one', () => {
     const bench = new Bench()
     const socket = bench.connect()

@@ -76,9 +76,8 @@ export class Requests {
       () => ofPath(opcodes.sync, (body) => body.text()),
       () => this.#multiRead(),
       () => {
-        const opcode = isPersistent
-          ? opcodes.addWatch
-          : this.#pick([opcodes.checkWatches, opcodes.removeWatches])
+        // checkWatches is left out, because ZooKeeper 3.8.0 counts other connections' watches too.
+        const opcode = isPersistent ? opcodes.addWatch : opcodes.removeWatches
         const kind = isPersistent ? mode : this.#pick([1, 2, 3])
         return { opcode, write: (out) => out.text(path).int(kind), read: () => 'done' }
       },

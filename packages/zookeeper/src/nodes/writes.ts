@@ -1,6 +1,7 @@
 /** Translates a client's write into strict steps, and their outcome into the reply. */
 import {
   type Identity,
+  isNodePath,
   type LeaseOutcome,
   type LeaseRefusal,
   type Limits,
@@ -64,6 +65,7 @@ function stepOf(
       return { type: 'set', path, value: data ?? noBytes, isNull: data === undefined, version }
     }
     case 'setAcl': {
+      if (!isNodePath(path, limits.pathBytes)) return errors.badArguments
       const acl = storedAcl(change.acl, identities)
       return acl ? { type: 'set-acl', path, acl, version: change.version } : errors.invalidAcl
     }

@@ -54,7 +54,7 @@ export const zookeeperMutations: readonly Mutation[] = [
         replace: '0',
       },
     ],
-    seeds: [1, 2],
+    seeds: [4],
     plan,
   },
 ]
