@@ -113,6 +113,6 @@ export {
   type WatchQueue,
 } from './watch/queue.ts'
 export { readForResync } from './watch/resync.ts'
-export { decodeEntry } from './wire/entry-codec.ts'
+export { decodeEntry, encodeEntry } from './wire/entry-codec.ts'
 export { isSeats } from './wire/ranges.ts'
 export { decode, encode } from './wire/wire.ts'

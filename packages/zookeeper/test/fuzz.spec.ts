@@ -1,7 +1,7 @@
 /** Whatever bytes one client sends, the gateway keeps serving the others. */
 import assert from 'node:assert/strict'
 import { integerBelow, type Random, seededRandom } from '@quorate/kernel'
-import { decodeEntry, encodeEntry } from '../../replicated-state/src/wire/entry-codec.ts'
+import { decodeEntry, encodeEntry } from '@quorate/replicated-state'
 import { errors, opcodes } from '../src/index.ts'
 import { translate } from '../src/nodes/writes.ts'
 import { MalformedError } from '../src/wire/jute.ts'

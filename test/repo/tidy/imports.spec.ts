@@ -53,7 +53,7 @@ describe('tidy: imports', () => {
       ),
     )
     assert.deepEqual(open, [])
-    const pureNames = ['kernel', ...protocols, 'cluster']
+    const pureNames = ['kernel', ...protocols, 'cluster', 'zookeeper']
     assert.deepEqual(pureScopes.map(({ name }) => name).sort(), pureNames.sort())
   })
 

@@ -129,6 +129,7 @@ export class Pair {
       dispatch: (command: ClusterCommand) => host.dispatch(command),
       isFull: () => false,
       answered: () => undefined,
+      openGateway: () => Promise.reject(new Error('this host has no sockets')),
       rotateSecret: () => {},
       stop: () => {},
       close: () => Promise.resolve(),
