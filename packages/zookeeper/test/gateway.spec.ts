@@ -100,7 +100,8 @@ describe('the gateway', function () {
     const bench = new Bench()
     const [watcher, other] = [bench.connect(), bench.connect()]
     watcher.request(opcodes.exists, (out) => out.text('/').bool(true))
-    for (const each of [watcher, other]) each.request(opcodes.checkWatches, (out) => out.text('/').int(2))
+    for (const each of [watcher, other])
+      each.request(opcodes.checkWatches, (out) => out.text('/').int(2))
     assert.deepEqual([watcher.errors()[1], other.errors()[0]], [errors.ok, errors.noWatcher])
   })
 

@@ -69,7 +69,14 @@ export const importScopes: readonly ImportScope[] = [
   }).map(([name, libraries]) => ({
     name: `quorate/${name}`,
     folder: `packages/quorate/src/${name}`,
-    mayImport: [kernel, '@quorate/cluster', '@quorate/recipes', '@quorate/runtime', 'node:*', ...libraries],
+    mayImport: [
+      kernel,
+      '@quorate/cluster',
+      '@quorate/recipes',
+      '@quorate/runtime',
+      'node:*',
+      ...libraries,
+    ],
   })),
   {
     name: 'quorate',
