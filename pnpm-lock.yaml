@@ -116,6 +116,12 @@ importers:
         specifier: workspace:../../packages/quorate
         version: link:../../packages/quorate
 
+  examples/zookeeper-python:
+    dependencies:
+      quorate:
+        specifier: workspace:../../packages/quorate
+        version: link:../../packages/quorate
+
   packages/bench:
     dependencies:
       '@quorate/kernel':
