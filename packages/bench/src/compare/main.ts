@@ -9,7 +9,7 @@
  *     npm run bench -- --growth     Quorate only: how it scales
  *     npm run bench -- --profile    Quorate only: where a write spends its time
  *
- * Each system runs as three processes with disks. A row is measured on all systems before the next
+ * The column `gateway` is ZooKeeper's C client against Quorate. Each system runs as three processes with disks. A row is measured on all systems before the next
  * row starts. The table shows medians, and the slowest hand-over of a lock. A system that is not
  * installed is left out with a message. `--write` replaces the samples and the chart in
  * `docs/results`, and the tables of the README and the performance page, so it needs all three
@@ -29,6 +29,7 @@ import { profile } from './report/profile.ts'
 import { type Measured, markdown, tableOf } from './report/table.ts'
 import { type Effort, type Row, rows, type Trial, warmUp } from './rows.ts'
 import { etcd } from './systems/etcd.ts'
+import { gateway } from './systems/gateway.ts'
 import { killAll } from './systems/program.ts'
 import { quorate } from './systems/quorate.ts'
 import { Cluster, type System, type Timing } from './systems/system.ts'
@@ -76,7 +77,7 @@ function argumentsOrExit(): Arguments {
 async function compare({ repetitions, rows: wanted, systems: named }: Arguments): Promise<void> {
   // Fail before the run, not after it, if a page has lost its table.
   if (given.shouldWrite) pagesOf([])
-  const systems = [quorate, zookeeper, etcd]
+  const systems = [quorate, gateway, zookeeper, etcd]
     .filter(({ name }) => named.has(name))
     .filter(isInstalled)
   console.log(`${systems.map((it) => it.version()).join('; ')}\n`)
