@@ -3,7 +3,7 @@
  * mostly wait, so they run side by side, each with its own cluster on loopback.
  */
 import { execFile, spawnSync } from 'node:child_process'
-import { existsSync } from 'node:fs'
+import { existsSync, writeFileSync } from 'node:fs'
 import { fileURLToPath } from 'node:url'
 import { command } from '@quorate/tools/command'
 
@@ -28,6 +28,9 @@ const packages = {
 
 const judges = ['kazoo', 'tooz', 'comparison', 'curator', 'clients']
 
+/** The numbers of passed, failed and skipped tests, for the file in TEST_COUNTS. */
+const counts = { passing: 0, failing: 0, pending: 0 }
+
 const wanted = process.argv.length > 2 ? process.argv.slice(2) : judges
 const unknown = wanted.find((name) => !judges.includes(name))
 const missing = Object.entries(packages).filter(([, isInstalled]) => !isInstalled())
@@ -46,6 +49,8 @@ if (unknown !== undefined) {
       for (const name of lane) if (wanted.includes(name)) await run(name)
     }),
   )
+  const file = process.env.TEST_COUNTS
+  if (file !== undefined) writeFileSync(file, `${Object.values(counts).join(' ')}\n`)
 }
 
 function run(judge: string): Promise<void> {
@@ -54,6 +59,9 @@ function run(judge: string): Promise<void> {
   return new Promise((resolve) => {
     execFile(program, args, { maxBuffer: 2 ** 26 }, (error, stdout, stderr) => {
       console.log(stdout + stderr)
+      for (const [, count, kind] of stdout.matchAll(/^ {2}(\d+) (passing|failing|pending)/gm)) {
+        counts[kind as keyof typeof counts] += Number(count)
+      }
       if (error !== null) process.exitCode = 1
       resolve()
     })

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict'
-import { asClockEpoch, maxCountedEpoch, clockEpoch, nextEpoch, tokenOf } from '../src/epoch.ts'
+import { asClockEpoch, clockEpoch, maxCountedEpoch, nextEpoch, tokenOf } from '../src/epoch.ts'
 
 describe('epochs and tokens', () => {
   const wallMs = Date.UTC(2030, 0)

@@ -41,7 +41,9 @@ const tokenLimit = 9n * 10n ** 18n
 
 export function parseToken(text: string): bigint {
   if (/^\d{1,40}$/.test(text.trim()) && BigInt(text) < tokenLimit) return BigInt(text)
-  throw new InvalidArgumentError(`Use a fencing token, which is a whole number below ${tokenLimit}.`)
+  throw new InvalidArgumentError(
+    `Use a fencing token, which is a whole number below ${tokenLimit}.`,
+  )
 }
 
 /** Parses a list separated by commas or spaces. A repeated flag adds to the list. */

@@ -14,7 +14,7 @@ export function chartOf(results: readonly HeadlineResult[]): string {
   const height = bottom + 24
   const title = 'Quorate relative to the better of ZooKeeper and etcd. A black mark is the target.'
   return [
-    `<svg xmlns="http://www.w3.org/2000/svg" width="${width}" height="${height}" font-family="sans-serif" font-size="12" fill="${colors.text}">`,
+    `<svg xmlns="http://www.w3.org/2000/svg" width="${width}" height="${height}" font-family="sans-serif" font-size="12" fill="${colors.text}"><title>Quorate relative to the better of ZooKeeper and etcd</title>`,
     `<rect width="${width}" height="${height}" fill="#fff"/>`,
     text(width / 2, 18, title, 'middle'),
     ...ticks.map(
