@@ -7,7 +7,7 @@
  * - E2 One vote per term: a vote is durable before it is sent, and before the voter counts it
  *   itself.
  * - E3 One lease at any instant: a voter that acknowledged a heartbeat supports no other candidate
- *   for one stickiness period (the minimum election timeout), which outlasts the lease. The lease
+ *   for one election timeout (leader stickiness), which outlasts the lease. The lease
  *   depends on these acknowledgements and nothing else.
  * - E5 Terms never decrease: a new term is durable before any message is sent in it.
  */
@@ -49,7 +49,7 @@ export class Election implements Machine<ElectionInput, ElectionEffect> {
   readonly #outbox = new Outbox()
   #role: Role = 'follower'
   #leadership: Leadership | undefined
-  /** The leader, as far as known. Undefined once a stickiness period passes without a heartbeat. */
+  /** The leader, as far as known. Undefined once an election timeout passes without a heartbeat. */
   #leader: PeerId | undefined
   #now: Instant
 
@@ -145,7 +145,7 @@ export class Election implements Machine<ElectionInput, ElectionEffect> {
 
   #campaignsAt(): Instant | undefined {
     const { phase, until } = this.#campaignPhase
-    // Nothing is due during the stickiness period: an earlier tick would only be rescheduled.
+    // Nothing is due during the election timeout: an earlier tick would only be rescheduled.
     if (until !== undefined) return Math.max(until, this.#stickiness.until)
     if (phase.name !== 'idle') return undefined
     if (this.#leader === undefined && !this.#campaign.canCampaign()) return undefined

@@ -211,7 +211,7 @@ describe('election: campaigning', () => {
     assert.deepEqual(bench.sent(), [{ to: 'c', type: 'beat-ack', term: 5, round: 2 }])
   })
 
-  it('drops a silent leader after one stickiness period, and does not ask it', () => {
+  it('drops a silent leader after one election timeout, and does not ask it', () => {
     const bench = Bench.follower('b', three, 'c')
     assert.equal(bench.election.deadline(), bench.now + stickinessMs)
     bench.wait(stickinessMs - 1).tick()

@@ -73,7 +73,7 @@ for (const algorithm of ['bully', 'ring'] as const) {
       }
     })
 
-    it('a paused leader is replaced after the stickiness period, and is not the leader when it resumes', () => {
+    it('a paused leader is replaced after the election timeout, and is not the leader when it resumes', () => {
       const times: number[] = []
       for (let seed = 1; seed <= 100; seed++) {
         const [network, leader] = leadership({ seed, voters: three, drift: true, algorithm })
@@ -157,7 +157,7 @@ for (const algorithm of ['bully', 'ring'] as const) {
       }
     })
 
-    it('voters that all restart at once agree again after one stickiness period', () => {
+    it('voters that all restart at once agree again after one election timeout', () => {
       const [network] = leadership({ seed: 1, voters: three, algorithm })
       for (const id of three) network.crash(id, false)
       network.run(10)

@@ -8,8 +8,8 @@
  * import { lanTiming, seededRandom } from '@quorate/kernel'
  * import { Membership } from '@quorate/membership'
  *
- * const who = { cluster: 'orders', id: 'a', name: 'orders-a', address: '127.0.0.1:7401' }
- * const a = new Membership({ ...who, timing: lanTiming, random: seededRandom(1), now: 0 })
+ * const identity = { cluster: 'orders', id: 'a', name: 'orders-a', address: '127.0.0.1:7401' }
+ * const a = new Membership({ ...identity, timing: lanTiming, random: seededRandom(1), now: 0 })
  * const effects = a.step({ type: 'discovered', address: '127.0.0.1:7402' }, 5)
  * console.log(effects, a.deadline()) // a join datagram to that address; when to tick
  * ```

@@ -70,7 +70,7 @@ const leaderlessTimeouts = 2
 const searchIntervals = 2
 
 const never = Number.NEGATIVE_INFINITY
-const nobody: ReadonlySet<Address> = new Set()
+const noAddresses: ReadonlySet<Address> = new Set()
 
 export class AutoBootstrap {
   readonly #options: AutoBootstrapOptions
@@ -325,7 +325,8 @@ export class AutoBootstrap {
     const isOfLatest = ({ tags }: Member) => decodeTags(tags).clusterId === latest?.id
     const mayJoin = this.#isSuperseded && !this.#isPinned
     const members = mayJoin ? this.#liveMembers().filter(isOfLatest).slice(0, 3) : undefined
-    const addresses = members === undefined ? nobody : new Set(members.map((one) => one.address))
+    const addresses =
+      members === undefined ? noAddresses : new Set(members.map((one) => one.address))
     this.#census.examine(addresses, this.#now)
   }
 

@@ -1,6 +1,6 @@
 /**
- * What this replica knows from the list of replicas: who is listed, since when, and until when it may
- * rely on being listed itself.
+ * What this replica knows from the list of replicas: which addresses are listed, since when, and
+ * until when it may rely on being listed itself.
  *
  * A reading of an external list is a lease. A replica that was delisted at time d sees its address
  * until d + lag at the latest, and so holds nothing after d + lag + the lease. The others therefore

@@ -10,7 +10,7 @@
 import type { ElectionEffect } from '@quorate/election'
 import type { Instant, PeerId } from '@quorate/kernel'
 
-/** Leadership that lasts fewer than this many stickiness periods counts as a failure. */
+/** Leadership that lasts fewer than this many election timeouts counts as a failure. */
 const steadyPeriods = 10
 /** How many times the backoff doubles at most. */
 const maxDoublings = 8

@@ -4,10 +4,10 @@
  * the same rules:
  *
  * - The quorum is available as soon as this peer is elected by a majority or learns of a leader.
- * - It is lost after two continuous stickiness periods without a known leader, or with too many
+ * - It is lost after two continuous election timeouts without a known leader, or with too many
  *   full disks. (With full disks the leader stays, because no other can be elected, but writes
  *   nothing.) A leader steps down within one lease once no majority acknowledges it. A follower
- *   drops a silent leader after one stickiness period, and a crashed one when the evidence arrives.
+ *   drops a silent leader after one election timeout, and a crashed one when the evidence arrives.
  *   An election among connected voters fits into the remaining time, so a failover does not count
  *   as a loss.
  * - No loss is reported before the first quorum of this process run.

@@ -62,7 +62,7 @@ describe('quorum watch', () => {
     assert.equal(watch.isThere, true)
   })
 
-  it('is lost after two continuous stickiness periods without a known leader', () => {
+  it('is lost after two continuous election timeouts without a known leader', () => {
     const { watch, pass, told: reported } = setUp()
     watch.onLeader('a')
     watch.onLeader(undefined)

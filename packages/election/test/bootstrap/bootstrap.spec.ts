@@ -18,11 +18,11 @@ describe('bootstrap', () => {
     world.run(20)
     assert.equal(world.living().length, 1)
     assert.equal(new Set(world.foundings()).size, 1)
-    const founded = world.founder('c').effects.filter(({ type }) => type === 'founded')
+    const founded = world.peer('c').effects.filter(({ type }) => type === 'founded')
     assert.equal(founded.length, 1)
     assert.match(world.living()[0]?.id ?? '', /^[0-9a-f]{32}$/)
     world.run(10_000)
-    assert.equal(world.founder('a').machine.deadline(), undefined, 'no timer is left')
+    assert.equal(world.peer('a').machine.deadline(), undefined, 'no timer is left')
   })
 
   it('a lone peer bootstraps a cluster only if it expects one peer', () => {
@@ -40,7 +40,7 @@ describe('bootstrap', () => {
     const ids = ['a', 'b', 'c']
     const world = new World(1, 3, ids)
     world.seeAll(ids)
-    world.founder('c').machine.step({ type: 'candidates', peers: [] }, 0)
+    world.peer('c').machine.step({ type: 'candidates', peers: [] }, 0)
     world.run(3_000)
     assert.deepEqual(world.living(), [])
     world.seeAll(ids)
@@ -80,7 +80,7 @@ describe('bootstrap', () => {
     world.seeAll(ids)
     world.run(5_000)
     assert.deepEqual(world.living(), [])
-    const [refused] = world.founder('a').effects.filter(({ type }) => type === 'refused')
+    const [refused] = world.peer('a').effects.filter(({ type }) => type === 'refused')
     assert.deepEqual(refused, { type: 'refused', reason: 'too-many', candidates: 6 })
   })
 
@@ -93,7 +93,7 @@ describe('bootstrap', () => {
     world.seeAll(ids.slice(0, 5))
     world.run(5_000)
     assert.equal(world.living().length, 1)
-    assert.ok(!world.founder('a').effects.some(({ type }) => type === 'refused'))
+    assert.ok(!world.peer('a').effects.some(({ type }) => type === 'refused'))
   })
 
   it('refuses different settings, and both sides name the other peer', () => {
@@ -101,7 +101,7 @@ describe('bootstrap', () => {
     world.seeAll(['a', 'b', 'c'])
     world.run(5_000)
     assert.deepEqual(world.living(), [])
-    const at = (id: PeerId) => world.founder(id).effects.filter(({ type }) => type === 'refused')
+    const at = (id: PeerId) => world.peer(id).effects.filter(({ type }) => type === 'refused')
     const theirs = new Uint8Array([9])
     assert.deepEqual(at('a'), [
       { type: 'refused', reason: 'settings', peer: 'b', settings: theirs },
@@ -120,7 +120,7 @@ describe('bootstrap', () => {
     // The dead peer returns, learns of the old proposal, and joins no other proposal on its own.
     world.start('c')
     world.run(1_000)
-    assert.equal(world.founder('c').installed, undefined)
+    assert.equal(world.peer('c').installed, undefined)
   })
 
   it('skips a live peer that accepts nothing, even the proposer', () => {
@@ -138,7 +138,7 @@ describe('bootstrap', () => {
   it('a peer that installed informs the others, even after the proposer died', () => {
     const world = new World(1, 3, ['a', 'b', 'c'])
     world.seeAll(['a', 'b', 'c'])
-    for (let i = 0; i < 100 && world.founder('c').installed === undefined; i++) world.run(0.5)
+    for (let i = 0; i < 100 && world.peer('c').installed === undefined; i++) world.run(0.5)
     world.crash('a')
     world.run(500)
     assert.equal(world.living().length, 1)
@@ -196,15 +196,15 @@ describe('bootstrap', () => {
     world.run(100)
     world.crash('b')
     world.start('b')
-    assert.equal(world.founder('b').machine.state, 'accepted')
+    assert.equal(world.peer('b').machine.state, 'accepted')
     world.start('c')
     world.run(300)
     assert.equal(new Set(world.foundings()).size, 1)
-    world.founder('b').effects.length = 0
+    world.peer('b').effects.length = 0
     world.crash('b')
     world.start('b')
     world.run(10)
-    assert.ok(world.founder('b').effects.some(({ type }) => type === 'founded'))
+    assert.ok(world.peer('b').effects.some(({ type }) => type === 'founded'))
   })
 
   it('restores every state after a restart', () => {
@@ -302,7 +302,7 @@ describe('bootstrap: when only some members abandon', () => {
           type !== 'abandon' && !withdrawn.includes(to) && !withdrawn.includes(from)
         world.run(25 * roundMs)
         const isFounded = n - withdrawn.length >= majority(n)
-        for (const { id, machine } of world.founders.values()) {
+        for (const { id, machine } of world.peers.values()) {
           const state = isFounded ? 'installed' : 'ratified'
           if (!withdrawn.includes(id)) assert.equal(machine.state, state, split)
           // With two members, one abandonment is enough, so that member is free and tries again.
@@ -332,8 +332,8 @@ describe('bootstrap: when only some members abandon', () => {
       world.passes = (from, to, { type }) =>
         dying.includes(to) ? type === 'propose' : !dying.includes(from) || to === 'b'
       world.seeAll(ids)
-      while (world.founder('b').machine.state === 'free') world.run(0.1)
-      while (world.founder('b').machine.state === 'accepted') world.run(0.1)
+      while (world.peer('b').machine.state === 'free') world.run(0.1)
+      while (world.peer('b').machine.state === 'accepted') world.run(0.1)
       for (const id of dying) world.crash(id)
       world.run(2 * roundMs)
       assert.deepEqual(world.states().slice(0, n - deaths), Array(n - deaths).fill('installed'))
@@ -354,7 +354,7 @@ describe('bootstrap: when neither count can be reached', () => {
     world.passes = (from, to, { type }) =>
       to === 'c' ? type === 'propose' : from === 'c' ? to === 'b' : type !== 'ratify'
     world.seeAll(ids)
-    while (world.founder('b').machine.state !== 'ratified') world.run(0.1)
+    while (world.peer('b').machine.state !== 'ratified') world.run(0.1)
     world.crash('c')
     world.run(35 * roundMs)
     assert.deepEqual(world.states().slice(0, 2), ['abandoned', 'ratified'])
@@ -374,7 +374,7 @@ describe('bootstrap: when neither count can be reached', () => {
 /** The peers that this peer reported waiting for, one list per report. */
 function waiting(world: World, id: PeerId): (readonly PeerId[])[] {
   return world
-    .founder(id)
+    .peer(id)
     .effects.flatMap((effect) =>
       effect.type === 'refused' && effect.reason === 'waiting' ? [effect.peers] : [],
     )

@@ -28,7 +28,7 @@ describe('bootstrap: invariants', function () {
       }
       for (const voter of founded.voters) {
         if (dead.has(voter)) continue
-        assert.equal(world.founder(voter).machine.state, 'installed', `seed ${seed}: ${voter}`)
+        assert.equal(world.peer(voter).machine.state, 'installed', `seed ${seed}: ${voter}`)
       }
     }
     assert.ok(blocked <= seeds / 100, `${blocked} of ${seeds} runs wait for a dead member`)
@@ -57,7 +57,7 @@ function storm(world: World, expect: number, ids: readonly PeerId[]): ReadonlySe
     )
     if (random.next() < 0.1) island = new Set(ids.filter(() => random.next() < 0.3))
     if (random.next() < 0.1) island = new Set()
-    const victim = world.founder(anyone())
+    const victim = world.peer(anyone())
     if (random.next() < 0.03) {
       if (!victim.isUp && !dead.has(victim.id)) world.start(victim.id)
       else if (victim.isUp) world.crash(victim.id)
@@ -77,9 +77,9 @@ function calm(world: World, ids: readonly PeerId[], dead: ReadonlySet<PeerId>): 
   world.mostDelayMs = 2
   world.passes = () => true
   const living = ids.filter((id) => !dead.has(id))
-  for (const id of living) if (!world.founder(id).isUp) world.start(id)
+  for (const id of living) if (!world.peer(id).isUp) world.start(id)
   for (let i = 0; i < 60; i++) {
-    const outside = living.filter((id) => world.founder(id).installed === undefined)
+    const outside = living.filter((id) => world.peer(id).installed === undefined)
     for (const id of outside) world.see(id, outside)
     world.run(100)
   }

@@ -3,7 +3,7 @@ import { Leadership } from '../../src/leader/leader-lease.ts'
 import { Outbox } from '../../src/outbox.ts'
 import { VoterSet } from '../../src/voting/voter-set.ts'
 
-function leadership(voters: readonly string[]): { reign: Leadership; outbox: Outbox } {
+function leadership(voters: readonly string[]): { lease: Leadership; outbox: Outbox } {
   const voterSet = new VoterSet('a')
   voterSet.voters = voters
   const outbox = new Outbox()
@@ -11,12 +11,12 @@ function leadership(voters: readonly string[]): { reign: Leadership; outbox: Out
   const made = new Leadership({ id: 'a', term: 1, timing, voterSet, outbox })
   made.resetCount(0)
   outbox.take()
-  return { reign: made, outbox }
+  return { lease: made, outbox }
 }
 
 describe('leader lease', () => {
   it('the lease depends on the newest round that any majority acknowledged', () => {
-    const { reign: five } = leadership(['a', 'b', 'c', 'd', 'e'])
+    const { lease: five } = leadership(['a', 'b', 'c', 'd', 'e'])
     for (let round = 2; round <= 4; round++) five.beat(100 * round)
     five.onAck('a', 4, 401)
     five.onAck('b', 4, 401)
@@ -29,7 +29,7 @@ describe('leader lease', () => {
   })
 
   it('ignores an old, duplicate or invented acknowledgement', () => {
-    const { reign: three } = leadership(['a', 'b', 'c'])
+    const { lease: three } = leadership(['a', 'b', 'c'])
     for (let round = 2; round <= 3; round++) three.beat(100 * round)
     three.onAck('b', 3, 301)
     for (const round of [1, 2, 3, 4, 1_000_000]) three.onAck('b', round, 301)
@@ -43,7 +43,7 @@ describe('leader lease', () => {
   })
 
   it('does not count a leader that is not a voter', () => {
-    const { reign: outside } = leadership(['b', 'c', 'd'])
+    const { lease: outside } = leadership(['b', 'c', 'd'])
     outside.onAck('b', 1, 1)
     assert.equal(outside.leaseUntil, Number.NEGATIVE_INFINITY)
     outside.onAck('c', 1, 1)

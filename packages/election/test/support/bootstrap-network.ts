@@ -29,7 +29,7 @@ export interface BootstrapPeer {
  * Bootstrap machines in a simulated network with delays, losses, slow disks, crashes and restarts.
  */
 export class World {
-  readonly founders = new Map<PeerId, BootstrapPeer>()
+  readonly peers = new Map<PeerId, BootstrapPeer>()
   /** Every proposal that any peer ever installed, with its voters. */
   readonly everInstalled = new Map<string, readonly PeerId[]>()
   readonly random: Random
@@ -46,7 +46,7 @@ export class World {
     this.random = seededRandom(seed)
     this.#expect = expect
     for (const id of ids) {
-      this.founders.set(id, {
+      this.peers.set(id, {
         id,
         settings: id === other ? new Uint8Array([9]) : settings,
         machine: undefined as unknown as Founding,
@@ -61,12 +61,12 @@ export class World {
     }
   }
 
-  founder(id: PeerId): BootstrapPeer {
-    return this.founders.get(id) as BootstrapPeer
+  peer(id: PeerId): BootstrapPeer {
+    return this.peers.get(id) as BootstrapPeer
   }
 
   start(id: PeerId): void {
-    const initialVoter = this.founder(id)
+    const initialVoter = this.peer(id)
     initialVoter.isUp = true
     initialVoter.life++
     initialVoter.diskFreeAt = this.now
@@ -82,7 +82,7 @@ export class World {
   }
 
   crash(id: PeerId): void {
-    this.founder(id).isUp = false
+    this.peer(id).isUp = false
   }
 
   see(id: PeerId, peers: readonly PeerId[]): void {
@@ -94,7 +94,7 @@ export class World {
   }
 
   input(id: PeerId, input: FoundingInput): void {
-    const initialVoter = this.founder(id)
+    const initialVoter = this.peer(id)
     if (!initialVoter.isUp) return
     for (const effect of initialVoter.machine.step(input, this.now))
       this.#perform(initialVoter, effect)
@@ -118,16 +118,16 @@ export class World {
   }
 
   foundings(): string[] {
-    return [...this.founders.values()].map(({ installed }) => installed?.id.slice(0, 4) ?? '')
+    return [...this.peers.values()].map(({ installed }) => installed?.id.slice(0, 4) ?? '')
   }
 
   states(): string[] {
-    return [...this.founders.values()].map(({ machine }) => machine.state)
+    return [...this.peers.values()].map(({ machine }) => machine.state)
   }
 
   /** The proposals that live peers have installed. */
   living(): { id: string; voters: readonly PeerId[] }[] {
-    const living = [...this.founders.values()].filter(({ isUp }) => isUp)
+    const living = [...this.peers.values()].filter(({ isUp }) => isUp)
     const all = living.flatMap(({ installed }) => installed ?? [])
     return [...new Map(all.map((founding) => [founding.id, founding])).values()]
   }

@@ -3,7 +3,7 @@ import { BroadcastQueue } from '../../src/gossip/broadcast-queue.ts'
 import { updateBytes } from '../../src/wire/wire.ts'
 import { member, news } from '../support/single-machine.ts'
 
-describe('GossipQueue', () => {
+describe('BroadcastQueue', () => {
   it('keeps only the newest update about a member', () => {
     const queue = new BroadcastQueue(3)
     queue.add(news(member(1, { status: 'suspect' }), 'm2'))

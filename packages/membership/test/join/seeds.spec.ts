@@ -5,7 +5,7 @@ import { member } from '../support/single-machine.ts'
 
 const options = { retryMs: 200, slowestMs: 5_000, patienceMs: 300_000 }
 
-describe('Joiner', () => {
+describe('SeedList', () => {
   it('sends a join at once, retries with backoff, and eventually stops', () => {
     const joiner = new SeedList(options)
     joiner.discover('h:1', 1, 0)
@@ -70,7 +70,7 @@ describe('Joiner', () => {
   })
 })
 
-describe('Introductions', () => {
+describe('UnverifiedPeers', () => {
   it('asks relays again when the record of a peer arrives after their acks', () => {
     const introductions = new UnverifiedPeers(100)
     const unknownPeer = { id: 'm1', address: 'h:1', sequence: 1, isOwnWord: false }

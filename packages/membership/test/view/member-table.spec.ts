@@ -25,7 +25,7 @@ describe('outranks', () => {
   })
 })
 
-describe('Roster', () => {
+describe('MemberTable', () => {
   it('probes and samples only live members, never itself', () => {
     const view = table()
     const self = member(0, { id: 'me' })

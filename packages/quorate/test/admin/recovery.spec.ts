@@ -4,13 +4,13 @@ import type { ClusterCommand } from '@quorate/cluster'
 import { type RecoveryPorts, recover } from '../../src/admin/recovery.ts'
 
 function setUp() {
-  const vacancy = Promise.withResolvers<boolean>()
+  const leaderless = Promise.withResolvers<boolean>()
   const dispatched: ClusterCommand[] = []
   const cluster = {
     state: { configuration: {} },
   }
   const run = { isStopping: false }
-  const quorum = { isVacant: true, staysVacant: () => vacancy.promise }
+  const quorum = { isVacant: true, staysVacant: () => leaderless.promise }
   const dispatch = (command: ClusterCommand) => void dispatched.push(command)
   const ports = {
     cluster,
@@ -19,34 +19,34 @@ function setUp() {
     isStopping: () => run.isStopping,
     dispatch,
   } as unknown as RecoveryPorts
-  return { ports, run, vacancy, dispatched }
+  return { ports, run, leaderless, dispatched }
 }
 
 describe('a recovery', () => {
   it('never begins if it is cancelled first', async () => {
-    const { ports, vacancy, dispatched } = setUp()
+    const { ports, leaderless, dispatched } = setUp()
     const controller = new AbortController()
     const recovering = recover(ports, { acceptDataLoss: true, signal: controller.signal })
     controller.abort(new Error('enough'))
-    vacancy.resolve(true)
+    leaderless.resolve(true)
     await assert.rejects(recovering, { message: 'enough' })
     assert.deepEqual(dispatched, [])
   })
 
   it('does not begin if a leader appears during the wait, even briefly', async () => {
-    const { ports, vacancy, dispatched } = setUp()
+    const { ports, leaderless, dispatched } = setUp()
     const recovering = recover(ports, { acceptDataLoss: true })
-    vacancy.resolve(false)
+    leaderless.resolve(false)
     await assert.rejects(recovering, { data: { reason: 'quorum-there' } })
     assert.deepEqual(dispatched, [])
   })
 
   it('does not begin when the peer stops while it waits', async () => {
     for (const staysVacant of [false, true]) {
-      const { ports, run, vacancy, dispatched } = setUp()
+      const { ports, run, leaderless, dispatched } = setUp()
       const recovering = recover(ports, { acceptDataLoss: true })
       run.isStopping = true
-      vacancy.resolve(staysVacant)
+      leaderless.resolve(staysVacant)
       await assert.rejects(recovering, { code: 'ERR_QUORATE_STOPPED' })
       assert.deepEqual(dispatched, [])
     }

@@ -56,7 +56,7 @@ function aPeer() {
   return { peer, tell: report, answer, turn, end, create }
 }
 
-describe('SessionTurns', () => {
+describe('the order of sessions', () => {
   it('lets a successful caller resume before the next session opens', async () => {
     const { peer, tell: report, answer, turn, create } = aPeer()
     report(1, 'opened')

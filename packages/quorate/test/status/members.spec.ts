@@ -2,7 +2,7 @@ import assert from 'node:assert/strict'
 import type { Member as MemberRecord } from '@quorate/membership'
 import { hasOtherMembers, Members } from '../../src/status/members.ts'
 
-describe('hasCompany', () => {
+describe('hasOtherMembers', () => {
   for (const [status, is] of [
     ['alive', true],
     ['suspect', true],

@@ -4,7 +4,7 @@
  *
  * Safety: a grant depends only on earlier keys (`rules.ts`), which can only be removed. This
  * replica can therefore decide alone. What it has applied is committed. What it has not applied can
- * only remove a blocker or this contender's own key, which `Ticket.standing` covers. No reply,
+ * only remove a blocker or this contender's own key, which `Ticket.status` covers. No reply,
  * message order or remote clock matters.
  *
  * Fairness: the log assigns the numbers, and no contender is granted before those that block it.

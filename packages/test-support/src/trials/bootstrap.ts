@@ -36,7 +36,7 @@ export interface BootstrapPlan {
   /** When each process starts, in milliseconds. */
   readonly startAtMs: readonly number[]
   /** The process to kill and restart at once, and how long after the last start. */
-  readonly restart: { readonly founder: number; readonly afterMs: number } | undefined
+  readonly restart: { readonly initialVoter: number; readonly afterMs: number } | undefined
   /** Whether each process has a directory, so that it keeps its identity across a restart. */
   readonly hasStorage: boolean
 }
@@ -66,7 +66,7 @@ export function drawPlan(random: Random, kind: BootstrapKind): BootstrapPlan {
   return {
     expect,
     startAtMs,
-    restart: restarts ? { founder: initialVoter, afterMs } : undefined,
+    restart: restarts ? { initialVoter, afterMs } : undefined,
     hasStorage,
   }
 }
@@ -119,9 +119,9 @@ async function found(
   )
   if (restart !== undefined && spare !== undefined) {
     await delay(restart.afterMs)
-    await living[restart.founder]?.kill()
-    living[restart.founder] = spare
-    start(restart.founder)
+    await living[restart.initialVoter]?.kill()
+    living[restart.initialVoter] = spare
+    start(restart.initialVoter)
   }
   const readyAt = await settled(living)
   const statuses = await Promise.all(living.map((initialVoter) => initialVoter.look()))

@@ -49,7 +49,7 @@ const endTimeoutMs = 2_000
 
 /**
  * A peer takes at most this many session timeouts to give up its vote, plus a few seconds for the
- * rest of its shutdown (see `Departure`).
+ * rest of its shutdown (see `Shutdown`).
  */
 const leavingSessionTimeouts = 6
 const leavingMs = 10_000

@@ -80,7 +80,7 @@ export const suspendedHolder: Scenario = {
 /**
  * A session holder is suspended repeatedly, each time too briefly to notice. Both of its clocks run
  * as slowly as allowed, and the other peers' clocks as fast (S2). Guards `safeShareMs` in
- * kernel/timing.ts, which also subtracts the time that a slow wall clock can hide.
+ * kernel/src/timing.ts, which also subtracts the time that a slow wall clock can hide.
  */
 export const suspendedBriefly: Scenario = {
   name: 'a session holder that is suspended briefly, and often',

@@ -26,7 +26,8 @@ function isNew(script: Script, than: SimulatedPeer): () => boolean {
 }
 
 /**
- * Guards the order of steps in `#onQuiesced` (election.ts), and that operations wait (`HandOver`).
+ * Guards the order of steps in `#onQuiesced` (election.ts), and that operations wait
+ * (`TransferBuffer`).
  */
 export const transferUnderLoad: Scenario = {
   name: 'a transfer under load fails no write',
@@ -174,7 +175,7 @@ export const lateRequestsAfterTransfer: Scenario = {
 
 /**
  * The voter with the highest priority dies, returns, and leads again once it has caught up. No
- * further transfer follows. Guards `Succession.next`.
+ * further transfer follows. Guards `TransferPolicy.next`.
  */
 export const priorityReturns: Scenario = {
   name: 'the highest priority takes over again after a restart',
@@ -206,7 +207,7 @@ export const priorityReturns: Scenario = {
  * When the leader dies, only a voter with negative priority has the last committed entry (execution
  * 15 in docs/explanation/executions.md). Only that voter can be elected, and it transfers
  * leadership once another has caught up. Guards that `compareRanks` puts the log before priority,
- * and `Succession.next`.
+ * and `TransferPolicy.next`.
  */
 export const interimLeader: Scenario = {
   name: 'a voter with negative priority and the only complete log leads, then transfers leadership',
@@ -237,7 +238,7 @@ export const interimLeader: Scenario = {
 }
 
 /**
- * A leader that stops gracefully transfers leadership first (`Departure`), so no write waits for an
+ * A leader that stops gracefully transfers leadership first (`Shutdown`), so no write waits for an
  * election timeout.
  */
 export const leaderLeaves: Scenario = {

@@ -234,7 +234,7 @@ export const returnsUnheard: Scenario = {
 /**
  * A cut hides a peer's crash from two of three voters. The peer restarts from its disk on another
  * port and takes a lock. Then the voters see the old links close, and find the old port closed.
- * Guards that this evidence is not applied to the current run (`#isLatestLife` in
+ * Guards that this evidence is not applied to the current run (`#isLatestRun` in
  * connections/links.ts), which would release the lock.
  */
 export const movedBehindCut: Scenario = {

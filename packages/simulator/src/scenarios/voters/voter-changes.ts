@@ -275,7 +275,7 @@ export const shrinkingWhileDisksHang: Scenario = {
 /**
  * A peer sends its request for a target number of voters twice. The second copy arrives after
  * another peer has requested a different number. Guards that a request applies only on top of the
- * configuration that its sender knew (`onSetSeats` in replicated-state/src/replication/leader.ts).
+ * configuration that its sender knew (`onSetVoterCount` in replication/leader.ts).
  */
 export const lateVoterCountRequest: Scenario = {
   name: 'a late duplicate of a request for a number of voters changes nothing',
