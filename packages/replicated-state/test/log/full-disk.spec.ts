@@ -120,6 +120,25 @@ describe('with a full disk', () => {
     finish(bench)
     restores(bench)
   })
+
+  it('a compaction that it interrupts never stores a part that was released', () => {
+    for (const storedParts of [1, 2, 5]) {
+      const bench = new Bench('a', undefined, { compaction: { ...compaction, partBytes: 1 } })
+      bench.follow('b', 1)
+      bench.append('b', 1, 0, [opening, ...operations(1, 20)], 22)
+      for (let part = 1; part < storedParts; part++) {
+        bench.persist()
+        bench.step({ type: 'tick' }, 1)
+      }
+      assert.equal(recordsOf(bench).filter(({ type }) => type === 'value').length, storedParts)
+      bench.step({ type: 'storage', hasRoom: false })
+      bench.step({ type: 'storage', hasRoom: true })
+      bench.persist()
+      finish(bench)
+      assert.ok(recordsOf(bench).some(({ type }) => type === 'compact'))
+      restores(bench)
+    }
+  })
 })
 
 const lasting = { ttlMs: undefined, expiresAt: undefined }
