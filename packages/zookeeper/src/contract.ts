@@ -9,7 +9,12 @@ export interface PeerView {
     readonly state: Pick<ReplicatedState, 'replica'>
     readonly limits: Limits
     readonly election: { readonly role: string }
-    readonly settings: { readonly features: readonly string[]; readonly minDriftBound: number }
+    readonly settings: {
+      readonly features: readonly string[]
+      readonly timing: { readonly driftBound: number }
+      /** Only for measuring suspensions, where a lower bound is the safer one. */
+      readonly minDriftBound: number
+    }
   }
   /** Whether the peer's own session is certainly valid. */
   readonly isSessionHeld: boolean

@@ -21,6 +21,7 @@ export {
   defaultMaxConnections,
   defaultMaxSessionTimeoutMs,
   defaultMinSessionTimeoutMs,
+  maxDriftBound,
 } from './limits.ts'
 export { errors, eventTypes, eventXid, opcodes } from './wire/codes.ts'
 export { FrameSplitter } from './wire/frames.ts'

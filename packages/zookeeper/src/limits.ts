@@ -15,6 +15,8 @@ export const defaultMaxSessionTimeoutMs = 40_000
 export const handshakeTimeoutMs = 10_000
 export const maxIdentities = 16
 export const maxCredentialBytes = 1_024
+/** Every replica walks through a node's list for each step of a multi, without a pause. */
+export const maxAclEntries = 64
 
 /** With this many unanswered requests, or bytes of them, the gateway stops reading the socket. */
 export const maxQueuedRequests = 1_024
@@ -31,6 +33,9 @@ export const maxWriteBytesInFlight = 16 * mib
 /** Watched paths. A request for one more closes its connection. */
 export const maxWatchesPerConnection = 100_000
 export const maxWatches = 500_000
+
+/** With a much higher `timing.driftBound`, a renewal leaves no time in which a reply is safe. */
+export const maxDriftBound = 0.1
 
 /** How often renewals are sent or repeated, and deadlines are checked. */
 export const sweepEveryMs = 50

@@ -2,6 +2,7 @@
 import assert from 'node:assert/strict'
 import { errors, JuteWriter, opcodes } from '../src/index.ts'
 import {
+  maxAclEntries,
   maxFrameBytes,
   maxQueuedRequests,
   maxUnsentBytes,
@@ -134,6 +135,70 @@ describe('the gateway', function () {
     assert.ok(socket.errors().length > 0)
     bench.pass(1_000, socket)
     assert.deepEqual([socket.errors(), socket.closed], [[], 'no-quorum'])
+  })
+
+  it('stops answering sooner once the drift bound is raised', () => {
+    const bench = new Bench()
+    const socket = bench.connect()
+    bench.hasQuorum = false
+    bench.timing.driftBound = 0.1
+    bench.pass(500)
+    socket.request(opcodes.ping)
+    assert.deepEqual(socket.errors(), [])
+  })
+
+  it('sends an event at once to an idle client whose next ping is almost due', () => {
+    const bench = new Bench()
+    const [watcher, writer] = [bench.connect(), bench.connect()]
+    watcher.request(opcodes.exists, (out) => out.text('/a').bool(true))
+    bench.pass(1_950, writer)
+    writer.request(opcodes.create, create('/a'))
+    assert.deepEqual(watcher.errors(), [errors.noNode, errors.ok])
+  })
+
+  it('does not keep a silent client alive for the sake of its events', () => {
+    const bench = new Bench()
+    const [watcher, writer] = [bench.connect(), bench.connect()]
+    watcher.request(opcodes.exists, (out) => out.text('/a').bool(true))
+    bench.pass(2_500, writer)
+    writer.request(opcodes.create, create('/a'))
+    assert.deepEqual(watcher.errors(), [errors.noNode])
+  })
+
+  it('ends the new session of a client that leaves without a required credential', () => {
+    const bench = new Bench({ digests: ['super:xQJmxLMiHGwaqBvst5y6rkB6HQs='] })
+    const [member, refused] = [bench.connect(), bench.connect(), bench.connect()]
+    member.request(opcodes.auth, (out) => out.int(0).text('digest').text('super:admin'))
+    refused.request(opcodes.create, create('/a'))
+    for (const connection of [0, 2]) bench.input({ type: 'disconnected', connection })
+    bench.hasQuorum = false
+    bench.connect()
+    bench.input({ type: 'disconnected', connection: 3 })
+    bench.hasQuorum = true
+    bench.pass(50)
+    assert.deepEqual(
+      Array.from(bench.replica.leases.alive(), ({ handle }) => handle),
+      [2],
+    )
+  })
+
+  it('refuses an ACL beyond the limit, also one that `auth` expands to', () => {
+    const socket = new Bench().connect()
+    for (const name of 'ab') {
+      socket.request(opcodes.auth, (out) => out.int(0).text('digest').text(`${name}:password`))
+    }
+    socket.errors()
+    const createWith = (count: number, scheme: string) => {
+      const entries = Array.from({ length: count }, (_, i) => `10.0.0.${i}`)
+      socket.request(opcodes.create, (out) => {
+        out.text('/n-').text('')
+        out.list(entries, (id) => out.int(31).text(scheme).text(id)).int(2)
+      })
+    }
+    createWith(maxAclEntries, 'ip')
+    createWith(maxAclEntries + 1, 'ip')
+    createWith(maxAclEntries / 2 + 1, 'auth')
+    assert.deepEqual(socket.errors(), [errors.ok, errors.invalidAcl, errors.invalidAcl])
   })
 
   it("answers what it leaves out with ZooKeeper's own errors", () => {

@@ -54,7 +54,7 @@ export class LeaseRenewer {
       if (lease?.by.attachment !== attachment || lease.by.epoch !== epoch) continue
       // A lease that has lapsed stays lapsed, because the application may have seen that.
       if (lease.leftMs(clock) <= 0) this.end(lease, leaseEndedError('expired'))
-      else lease.confirm(sent, safeShareMs(lease.timeoutMs, cluster.settings.minDriftBound))
+      else lease.confirm(sent, safeShareMs(lease.timeoutMs, cluster.settings.timing.driftBound))
     }
   }
 

@@ -84,9 +84,15 @@ export class Connection implements Client {
     return this.#unsentBytes < maxUnsentReplyBytes
   }
 
-  /** Whether output waits for a renewal. */
+  /** Whether output waits, for a renewal or for the peer's own session. */
   get isHeldBack(): boolean {
     return this.#phase !== 'closed' && this.#output.length > 0
+  }
+
+  get awaitsRenewal(): boolean {
+    if (!this.isHeldBack) return false
+    const { now, options } = this.#context
+    return !this.#session?.liveness.mayWrite(now, options.peer.cluster.settings.timing.driftBound)
   }
 
   get #unsentBytes(): number {
@@ -116,11 +122,9 @@ export class Connection implements Client {
     }
     if (this.#phase === 'closed') return
     this.#pause(this.#session?.pipeline.isFull ?? this.#handshake !== undefined)
-    const { now, options } = this.#context
-    const { minDriftBound } = options.peer.cluster.settings
-    if (!this.isHeldBack || !this.#session?.liveness.mayWrite(now, minDriftBound)) return
+    if (!this.isHeldBack || this.awaitsRenewal) return
     // A recovery waits only for the sessions of peers, so a peer without one promises nothing.
-    if (!options.peer.isSessionHeld) return
+    if (!this.#context.options.peer.isSessionHeld) return
     this.#send(this.#output.take())
     if (this.#phase === 'finishing') this.close('finished')
   }
@@ -190,8 +194,17 @@ export class Connection implements Client {
     this.#session?.pipeline.stop()
     // A late attach would take the session from the client's next connection.
     if (this.#command !== undefined) this.#context.withdraw(this.#command)
+    if (this.#session !== undefined) this.#endUnusedLease(this.#session.by)
     this.#gateway.onClosed(this)
     this.#context.emit({ type: 'close', connection: this.id, reason })
+  }
+
+  /** Otherwise clients without a credential could fill the cluster's lease table by reconnecting. */
+  #endUnusedLease({ epoch, lease, attachment }: Attachment): void {
+    // A resumed session may hold keys from an earlier connection.
+    if (this.credentials.isAdmitted || attachment > 1) return
+    const action = { type: 'close', by: { epoch, lease, attachment } } as const
+    this.#context.operate({ type: 'lease', action }, () => {})
   }
 
   #shakeHands(): void {
@@ -227,8 +240,8 @@ export class Connection implements Client {
   }
 
   #onDecided(result: OperationResult, { knowsReadOnly }: Handshake, password: Uint8Array): void {
-    if (this.#phase === 'closed') return
     const { granted, refusal } = (result.ok && result.lease) || {}
+    if (this.#phase === 'closed') return granted && this.#endUnusedLease(granted)
     if (refusal === 'lease-ended') {
       const expired = { timeoutMs: 0, sessionId: 0n, password: new Uint8Array(passwordBytes) }
       writeHandshake(this.#output, expired, knowsReadOnly)

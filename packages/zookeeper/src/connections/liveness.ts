@@ -9,6 +9,8 @@ import { type Instant, safeShareMs } from '@quorate/kernel'
 import { sweepEveryMs } from '../limits.ts'
 
 const never = Number.NEGATIVE_INFINITY
+/** An idle client pings after a third of its timeout at the latest. */
+const overdueShare = 0.4
 
 export class Liveness {
   readonly #timeoutMs: number
@@ -34,9 +36,13 @@ export class Liveness {
     )
   }
 
-  /** Whether to send a renewal now. Only a client that was heard since the last one gets another. */
-  isRenewalDue(now: Instant): boolean {
-    if (this.#heardAt <= this.#confirmedAt) return false
+  /**
+   * Whether to send a renewal now. A client that was heard since the last one gets another. So does
+   * an idle client whose event would otherwise wait for its next ping, unless that ping is overdue.
+   */
+  isRenewalDue(now: Instant, isOutputWaiting: boolean): boolean {
+    const isPingOverdue = now - this.#heardAt > overdueShare * this.#timeoutMs
+    if (this.#heardAt <= this.#confirmedAt && (!isOutputWaiting || isPingOverdue)) return false
     const pauseMs = this.#unconfirmedSince === undefined ? this.#timeoutMs / 12 : sweepEveryMs
     return now >= this.#askedAt + pauseMs
   }

@@ -17,8 +17,8 @@ export class Renewals {
   ask(connections: Iterable<Connection>): void {
     const { now, options } = this.#context
     const attachments = []
-    for (const { session } of connections) {
-      if (!session?.liveness.isRenewalDue(now)) continue
+    for (const { session, awaitsRenewal } of connections) {
+      if (!session?.liveness.isRenewalDue(now, awaitsRenewal)) continue
       session.liveness.onAsked(now)
       attachments.push(session.by)
     }

@@ -8,10 +8,11 @@ import {
   permits,
   rights,
 } from '@quorate/replicated-state'
+import { maxAclEntries } from '../limits.ts'
 
 const anyone = { scheme: 'world', id: 'anyone' }
 
-/** Drops doubles and expands the scheme `auth`. Returns undefined if the list is invalid. */
+/** Drops doubles and expands the scheme `auth`. Returns undefined if the list is invalid or too long. */
 export function storedAcl(
   given: readonly AclEntry[],
   identities: readonly Identity[],
@@ -24,7 +25,7 @@ export function storedAcl(
   const acl: AclEntry[] = []
   for (const entry of unique.values()) {
     const ids = entry.scheme === 'auth' ? authenticated : [entry].filter(isValid)
-    if (ids.length === 0) return undefined
+    if (ids.length === 0 || acl.length + ids.length > maxAclEntries) return undefined
     for (const { scheme, id } of ids) acl.push({ rights: entry.rights, scheme, id })
   }
   return acl

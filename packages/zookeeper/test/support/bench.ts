@@ -62,6 +62,7 @@ export class Bench {
   /** The next operation is refused before it reaches the log. */
   isOverloaded = false
   lacksDiskSpace = false
+  readonly timing = { driftBound: 0.01 }
   readonly #gateway: Gateway
   readonly #sockets: Socket[] = []
   readonly #inputs: GatewayInput[] = []
@@ -75,7 +76,7 @@ export class Bench {
       state: { replica: this.replica },
       limits: defaultLimits,
       election: { role: 'leader' },
-      settings: { features: ['zookeeper'], minDriftBound: 0.01 },
+      settings: { features: ['zookeeper'], minDriftBound: 0.01, timing: this.timing },
     }
     this.#gateway = new Gateway({
       digests: [],

@@ -1,6 +1,7 @@
 /** The ZooKeeper gateways of one peer. They run in the thread that runs the peer's state machine. */
 import type { ClusterNotice, Host } from '@quorate/cluster'
-import type { Clock } from '@quorate/kernel'
+import { type Clock, optionError } from '@quorate/kernel'
+import { maxDriftBound } from '@quorate/zookeeper'
 import { stoppedError } from '../../errors.ts'
 import type { OpenGateway, ServerOptions } from './contract.ts'
 import { GatewayServer } from './server.ts'
@@ -21,6 +22,11 @@ export class Gateways {
 
   async open(options: ServerOptions, warn: (error: unknown) => void): Promise<OpenGateway> {
     if (this.#isClosed) throw stoppedError()
+    const { driftBound } = this.#host.cluster.settings.timing
+    if (driftBound > maxDriftBound) {
+      const rule = `at most ${maxDriftBound} to serve ZooKeeper's clients`
+      throw optionError('timing.driftBound', driftBound, rule)
+    }
     const nextId = () => --this.#lastId
     const server = new GatewayServer(options, {
       host: this.#host,
