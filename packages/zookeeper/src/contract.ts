@@ -3,7 +3,7 @@ import type { Limits, ReplicatedState, StateEffect, StateInput } from '@quorate/
 
 export type ConnectionId = number
 
-/** The peer as the gateway sees it. The values are read anew each time. */
+/** The peer as the gateway sees it. The gateway reads the values again for every use. */
 export interface PeerView {
   readonly cluster: {
     readonly state: Pick<ReplicatedState, 'replica'>

@@ -15,7 +15,7 @@ const changes: Readonly<Record<Recipe, (state: State) => object>> = {
   semaphore: withoutEarlierContenders,
   'double-barrier': () => ({}),
   queue: withoutTakings,
-  counter: withoutChecks,
+  counter: (state) => ({ ...withoutChecks(state), tryAdd: undefined }),
   config: withoutChecks,
   barrier: (state) => ({
     local: overlaid(state.local, { get: (path: string) => state.local.get(path) ?? { path } }),

@@ -33,7 +33,7 @@ const places = [
   ],
   ['log and replication', /packages\/replicated-state\//],
   ['requests and the facade', /packages\/quorate\/src\/(?!worker\/)/],
-  ['cluster: routes, mail, turns', /packages\/cluster\//],
+  ['cluster: routing and steps', /packages\/cluster\//],
   ['election, membership, kernel', /packages\/(election|membership|kernel)\//],
   ['libp2p and its streams', /packages\/runtime\/|node_modules/],
   ['Node: sockets, promises, timers', /^node:/],
