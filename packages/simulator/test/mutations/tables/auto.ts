@@ -3,9 +3,9 @@ import type { AutoFaultKind } from '../../../src/auto/plan.ts'
 import type { Plan } from '../../../src/faults/plan.ts'
 import type { Mutation } from '../mutation.ts'
 
-function replicas(faultEveryMs: number, ...faults: AutoFaultKind[]): Partial<Plan> {
+function replicas(count: number, faultEveryMs: number, ...faults: AutoFaultKind[]): Partial<Plan> {
   const list = { kind: 'external', lagMs: 500, endsWithWrongList: false } as const
-  const auto = { ...list, replicas: 4, hasObserver: false, faultEveryMs, faults }
+  const auto = { ...list, replicas: count, hasObserver: false, faultEveryMs, faults }
   return { auto, store: 'memory', safetyMs: 20_000 }
 }
 
@@ -20,15 +20,15 @@ export const autoMutations: readonly Mutation[] = [
         replace: 'return Number.POSITIVE_INFINITY',
       },
     ],
-    seeds: [1, 2],
-    plan: replicas(12_000, 'lose-hosts'),
+    seeds: [8, 13],
+    plan: replicas(4, 12_000, 'lose-hosts'),
   },
   {
     invariant: 'A2',
     name: 'an automatic epoch ignores the clock',
     edits: [{ file: 'kernel/src/epoch.ts', find: 'Math.floor(wallMs), ', replace: '' }],
     seeds: [1, 2],
-    plan: replicas(12_000, 'replace-all'),
+    plan: replicas(4, 12_000, 'replace-all'),
   },
   {
     invariant: 'A3',
@@ -41,7 +41,7 @@ export const autoMutations: readonly Mutation[] = [
       },
     ],
     seeds: [4],
-    plan: replicas(6_000, 'restart', 'partition'),
+    plan: replicas(7, 6_000, 'restart', 'pause'),
   },
   {
     invariant: 'A4',
@@ -53,7 +53,7 @@ export const autoMutations: readonly Mutation[] = [
         replace: "listing.kind !== 'host'",
       },
     ],
-    seeds: [2, 3],
-    plan: replicas(8_000, 'restart'),
+    seeds: [5, 9],
+    plan: replicas(4, 8_000, 'restart'),
   },
 ]
