@@ -5,6 +5,7 @@ import { join } from 'node:path'
 import { setTimeout as delay } from 'node:timers/promises'
 import { Lan } from '@quorate/test-support/net/lan'
 import { type Replica, Replicas } from '@quorate/test-support/processes/replicas'
+import { until } from '@quorate/test-support/until'
 import type { PeerOptions } from 'quorate'
 import { report } from './hosts.ts'
 
@@ -154,6 +155,7 @@ describe("bootstrap 'auto' under an orchestrator", function () {
     const on = (name: string) => ({ storage: { directory: join(directory, name) } })
     const all = [1, 2, 3].map((host) => start(host, on(`disk${host}`)))
     await settled()
+    await until('all three vote', () => all.every(({ lastWrite }) => lastWrite?.voters === 3))
     await replicas.kill()
     const [a, b, c] = all as [Replica, Replica, Replica]
     const empty = await restart(c, on('new'))

@@ -11,7 +11,8 @@ import {
   neededVoters,
   newcomersOf,
 } from '@quorate/cluster'
-import { majority, type PeerId } from '@quorate/kernel'
+import { isClockEpoch, majority, type PeerId } from '@quorate/kernel'
+import { epochOf } from '@quorate/replicated-state'
 import type { ClusterView } from '../host/peer-host.ts'
 
 type Seen = Pick<ClusterView, 'membership' | 'clusterId' | 'missingVoters'> & {
@@ -23,12 +24,15 @@ const fewest = 3
 
 /**
  * Also returns true if waiting would not help, because this peer cannot vote or too few peers are
- * present. Also true if the voters have disks, because they remain voters across a restart.
+ * present. Voters with disks remain voters across a restart, so they need no spare. But an
+ * automatic cluster begins with one voter, and depends on that disk until the voter set has grown.
  */
 export function toleratesFailure(id: PeerId, cluster: Seen): boolean {
   const { membership, clusterId, missingVoters, state } = cluster
   const { configuration } = state
-  if (configuration === undefined || areOfDisks(configuration.settings)) return true
+  if (configuration === undefined) return true
+  const hasDisks = areOfDisks(configuration.settings)
+  if (hasDisks && !isClockEpoch(epochOf(configuration))) return true
   const { voters, seats } = configuration
   const members = membership.members()
   const tagged = members.map((member) => ({ ...member, ...decodeTags(member.tags) }))
@@ -43,6 +47,7 @@ export function toleratesFailure(id: PeerId, cluster: Seen): boolean {
   const own = here.find((one) => one.id === id)
   const size = attainableVoters(seats, here.length)
   if (own === undefined || size < fewest) return true
+  if (hasDisks) return voters.length >= size
   // A voter has added a vote of its own. Learners would all count on the same spare voters.
   const isComplete = staying.length >= size && staying.length > majority(voters.length)
   if (!voters.includes(id) && !isComplete) return false

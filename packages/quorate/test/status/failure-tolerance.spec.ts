@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { encodeSettings } from '@quorate/cluster/internal/settings.ts'
 import { encodeTags } from '@quorate/cluster/internal/wire/tags.ts'
-import { lanTiming } from '@quorate/kernel'
+import { clockEpoch, lanTiming } from '@quorate/kernel'
 import type { Member } from '@quorate/membership'
 import { defaultLimits } from '@quorate/replicated-state'
 import { toleratesFailure } from '../../src/status/failure-tolerance.ts'
@@ -19,6 +19,7 @@ interface Shown {
   /** Whether the initial voters had disks. */
   readonly isDurable?: boolean
   readonly seats?: number
+  readonly epoch?: number
 }
 
 /** The result from the point of view of `x`. */
@@ -30,7 +31,7 @@ function find({
   learners = 'x',
   ...shown
 }: Shown): boolean {
-  const { isDurable = false, seats = 5 } = shown
+  const { isDurable = false, seats = 5, epoch = 1 } = shown
   const asMember = (id: string): Member => {
     const tags = encodeTags({
       expect: undefined,
@@ -65,7 +66,7 @@ function find({
       roundTripMs: () => undefined,
     },
     state: {
-      configuration: { foundingId: clusterId, voters: [...voters], seats, settings },
+      configuration: { foundingId: clusterId, epoch, voters: [...voters], seats, settings },
     },
     clusterId,
     missingVoters: [...missing, ...silent],
@@ -95,5 +96,14 @@ describe('failure tolerance', () => {
   it('is not awaited by a voter, or if the voters have disks', () => {
     assert.equal(find({ voters: 'abx', missing: 'b', learners: '' }), true)
     assert.equal(find({ voters: 'abc', missing: 'b', isDurable: true }), true)
+  })
+
+  it('waits until an automatic cluster with disks has grown beyond its first voter', () => {
+    const auto = { isDurable: true, epoch: clockEpoch(Date.UTC(2026, 0), 0) }
+    assert.equal(find({ ...auto, voters: 'a', learners: 'bx' }), false)
+    assert.equal(find({ ...auto, voters: 'ax', learners: 'b' }), false)
+    assert.equal(find({ ...auto, voters: 'abx', learners: '' }), true)
+    assert.equal(find({ ...auto, voters: 'abc', missing: 'c' }), true)
+    assert.equal(find({ ...auto, voters: 'a' }), true)
   })
 })
