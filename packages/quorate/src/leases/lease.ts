@@ -34,8 +34,7 @@ export class HeldLease {
   readonly by: Attachment
   readonly timeoutMs: number
   readonly ended = new AbortController()
-  /** Resolves with the first confirmed renewal, or the end. */
-  readonly confirmed = Promise.withResolvers<void>()
+  readonly #confirmed = Promise.withResolvers<void>()
   /** Until the first renewal, this only bounds the wait for it. */
   #until: Moment
   #isConfirmed = false
@@ -44,6 +43,11 @@ export class HeldLease {
     this.by = by
     this.timeoutMs = timeoutMs
     this.#until = { now: clock.now() + timeoutMs, wall: clock.wall() + timeoutMs }
+  }
+
+  /** Resolves with the first confirmed renewal, or the end. */
+  get confirmed(): Promise<void> {
+    return this.#confirmed.promise
   }
 
   get isConfirmed(): boolean {
@@ -59,11 +63,11 @@ export class HeldLease {
     if (this.#isConfirmed && sent.now + forMs <= this.#until.now) return
     this.#until = { now: sent.now + forMs, wall: sent.wall + forMs }
     this.#isConfirmed = true
-    this.confirmed.resolve()
+    this.#confirmed.resolve()
   }
 
   end(reason: unknown): void {
     this.ended.abort(reason)
-    this.confirmed.resolve()
+    this.#confirmed.resolve()
   }
 }

@@ -110,7 +110,7 @@ export class Leases {
     const held = new HeldLease(outcome.granted, host.clock)
     detached(() => this.renewer.add(held))
     const removeListener = signal && onAbort(signal, () => this.renewer.end(held, signal.reason))
-    await held.confirmed.promise.finally(removeListener)
+    await held.confirmed.finally(removeListener)
     held.ended.signal.throwIfAborted()
     const lease = this.#handleOf(held, `${held.by.lease}-${password}`)
     this.#held.set(lease, held)

@@ -92,7 +92,8 @@ const importBuiltins: Plugin = {
 const undividedPeer: Plugin = {
   name: 'undivided-peer',
   setup(build) {
-    build.onLoad({ filter: /quorate.src.(dashboard|metrics|testing).index\.ts$/ }, ({ path }) => ({
+    const filter = /quorate.src.((dashboard|metrics|testing|zookeeper).index|cli.main)\.ts$/
+    build.onLoad({ filter }, ({ path }) => ({
       contents: `${readFileSync(path, 'utf8')}\nimport '../index.ts'`,
       loader: 'ts',
     }))

@@ -1,10 +1,9 @@
 /** The ZooKeeper gateways of one peer. They run in the thread that runs the peer's state machine. */
 import type { ClusterNotice, Host } from '@quorate/cluster'
 import { type Clock, optionError } from '@quorate/kernel'
-import { maxDriftBound } from '@quorate/zookeeper'
 import { stoppedError } from '../../errors.ts'
 import type { OpenGateway, ServerOptions } from './contract.ts'
-import { GatewayServer } from './server.ts'
+import type { GatewayServer } from './server.ts'
 
 export class Gateways {
   readonly #host: Host
@@ -21,6 +20,11 @@ export class Gateways {
   }
 
   async open(options: ServerOptions, warn: (error: unknown) => void): Promise<OpenGateway> {
+    // Loaded here, so that a peer without a gateway does not pay for the protocol.
+    const [{ GatewayServer }, { maxDriftBound }] = await Promise.all([
+      import('./server.ts'),
+      import('@quorate/zookeeper'),
+    ])
     if (this.#isClosed) throw stoppedError()
     const { driftBound } = this.#host.cluster.settings.timing
     if (driftBound > maxDriftBound) {
