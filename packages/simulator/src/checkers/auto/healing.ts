@@ -16,6 +16,9 @@ export class Healing implements Observer {
   operations = 0
   readonly #simulation: Simulation
   readonly #wroteAt = new Map<ProcessRun, number>()
+  /** A peer whose own key does not fit a small store overwrites the key that was written last. */
+  readonly #sharedPaths = new Map<ProcessRun, string>()
+  #lastPath: string | undefined
 
   constructor(simulation: Simulation) {
     this.#simulation = simulation
@@ -26,7 +29,14 @@ export class Healing implements Observer {
   readonly onNotice = (run: ProcessRun, notice: ClusterNotice): void => {
     // The orchestrator's own operations have negative ids.
     if (notice.type !== 'result' || notice.id < 0) return
-    if (notice.result.ok) this.#wroteAt.set(run, this.#simulation.world.now)
+    const { result } = notice
+    const isFull = 'error' in result && result.error.code === 'store-full'
+    if (result.ok) {
+      this.#wroteAt.set(run, this.#simulation.world.now)
+      this.#lastPath = this.#pathOf(run)
+    } else if (isFull && this.#lastPath !== undefined) {
+      this.#sharedPaths.set(run, this.#lastPath)
+    }
     this.#writeSoon(run)
   }
 
@@ -62,11 +72,17 @@ export class Healing implements Observer {
     return undefined
   }
 
-  #writeSoon({ name, process, host }: ProcessRun): void {
+  #pathOf(run: ProcessRun): string {
+    return this.#sharedPaths.get(run) ?? `/${run.name}`
+  }
+
+  #writeSoon(run: ProcessRun): void {
+    const { process, host } = run
     const { world } = this.#simulation
     const write = () => {
       const id = ++this.operations
-      const operation = { type: 'set', path: `/${name}`, value: Uint8Array.of(id % 256) } as const
+      const path = this.#pathOf(run)
+      const operation = { type: 'set', path, value: Uint8Array.of(id % 256) } as const
       host.dispatch({ type: 'operate', operations: [{ id, operation }] })
     }
     world.after(world.between(1, writeEveryMs), () => process.arrive('stream', write))
