@@ -46,7 +46,7 @@ export const keyMutations: readonly Mutation[] = [
     // Later sums, watches and reads then show the old number.
     alsoSeenBy: ['S3', 'W1', 'S4'],
     // Earlier seeds draw no additions.
-    seeds: [1_000_002],
+    seeds: [1000002],
     plan: { ...faults(), operationEveryMs: 40, safetyMs: 16_000 },
   },
 ]
