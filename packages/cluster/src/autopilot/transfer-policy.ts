@@ -46,7 +46,7 @@ export class TransferPolicy {
   #better: readonly (readonly [PeerId, number])[] = []
   readonly #failures = new Map<PeerId, Failures>()
   /** The current leader, or the target of the latest transfer, and since when. */
-  #leadership: { readonly leader: PeerId; readonly since: Instant } | undefined
+  #leadership: { readonly leader: PeerId; readonly since: Instant; hasLed: boolean } | undefined
   #lookAt: Instant | undefined
   /** Since when this peer has been unfit to lead. */
   #unfitSince: Instant | undefined
@@ -118,20 +118,25 @@ export class TransferPolicy {
 
   #onLeader(leader: PeerId | undefined, now: Instant): void {
     // Having no known leader says nothing yet: the same leader may continue, or another may start.
-    if (leader === undefined || leader === this.#leadership?.leader) return
+    if (leader === undefined) return
+    if (leader === this.#leadership?.leader) {
+      this.#leadership.hasLed = true
+      return
+    }
     this.#onLeadershipEnded(now)
-    this.#leadership = { leader, since: now }
+    this.#leadership = { leader, since: now, hasLed: true }
   }
 
   #onTransfer({ target, outcome }: ElectionEffect & { type: 'transfer' }, now: Instant): void {
-    if (outcome === 'handed-over') this.#leadership = { leader: target, since: now }
+    if (outcome === 'handed-over') this.#leadership = { leader: target, since: now, hasLed: false }
     else if (outcome === 'unreachable' || outcome === 'behind') this.#failed(target, now)
   }
 
   #onLeadershipEnded(now: Instant): void {
     if (this.#leadership === undefined) return
-    const { leader, since } = this.#leadership
-    if (now < since + this.#steadyMs) this.#failed(leader, now)
+    const { leader, since, hasLed } = this.#leadership
+    // With slow disks, a failed election can take longer than a steady leadership.
+    if (!hasLed || now < since + this.#steadyMs) this.#failed(leader, now)
     else this.#failures.delete(leader)
   }
 

@@ -59,6 +59,15 @@ describe('transfer policy', () => {
     assert.equal(policy.next(130, true), 'a')
   })
 
+  it('backs off from a target that never led, however long the failed election took', () => {
+    const policy = leader({ me: 0, a: 1 })
+    leads(policy, 'me', 0)
+    transferred(policy, 'handed-over', 0)
+    leads(policy, 'me', 3 * steadyMs)
+    assert.equal(policy.next(3 * steadyMs, true), undefined)
+    assert.equal(policy.next(5 * steadyMs, true), 'a')
+  })
+
   it('backs off exponentially from a voter that lost leadership early, and resets after a stable term', () => {
     const policy = leader({ me: 0, a: 1 })
     const restsUntil = (from: number): number => {
