@@ -16,7 +16,9 @@ import { epochOf } from '@quorate/replicated-state'
 import type { ClusterView } from '../host/peer-host.ts'
 
 type Seen = Pick<ClusterView, 'membership' | 'clusterId' | 'missingVoters'> & {
-  readonly state: Pick<ClusterView['state'], 'configuration'>
+  readonly state: Pick<ClusterView['state'], 'configuration'> & {
+    readonly sessions: { readonly of: (peer: PeerId) => unknown }
+  }
 }
 
 /** A cluster with fewer voters tolerates no failure. */
@@ -37,7 +39,11 @@ export function toleratesFailure(id: PeerId, cluster: Seen): boolean {
   const members = membership.members()
   const tagged = members.map((member) => ({ ...member, ...decodeTags(member.tags) }))
   const going = new Set(tagged.flatMap((one) => (one.isRetiring ? [one.id] : [])))
-  const staying = voters.filter((voter) => !missingVoters.includes(voter) && !going.has(voter))
+  // A voter without a session may have only just come back, and the leader may be replacing it.
+  const staying = voters.filter(
+    (voter) =>
+      !missingVoters.includes(voter) && !going.has(voter) && state.sessions.of(voter) !== undefined,
+  )
   // A suspected member may only be paused, so it counts.
   const here = tagged.filter((one) => {
     const isSeen = one.status === 'alive' || one.status === 'suspect'

@@ -14,6 +14,8 @@ interface Shown {
   /** The peers that are missing but not yet declared dead. */
   readonly silent?: string
   readonly retiring?: string
+  /** The peers whose sessions have expired. */
+  readonly expired?: string
   /** The peers that are present but do not vote. */
   readonly learners?: string
   /** Whether the initial voters had disks. */
@@ -67,6 +69,7 @@ function find({
     },
     state: {
       configuration: { foundingId: clusterId, epoch, voters: [...voters], seats, settings },
+      sessions: { of: (id) => (shown.expired?.includes(id) ? undefined : {}) },
     },
     clusterId,
     missingVoters: [...missing, ...silent],
@@ -84,6 +87,10 @@ describe('failure tolerance', () => {
     assert.equal(find({ voters: 'abc', retiring: 'c' }), false, 'c is about to leave')
     assert.equal(find({ voters: 'ab' }), false, 'x will vote, too')
     assert.equal(find({ voters: 'abc', missing: 'b', silent: 'c' }), false, 'c may come back')
+  })
+
+  it('does not count on a voter that is back but has no session yet', () => {
+    assert.equal(find({ voters: 'abc', expired: 'b' }), false)
   })
 
   it('is not awaited if the cluster cannot reach it', () => {
