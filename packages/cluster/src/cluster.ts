@@ -84,6 +84,7 @@ export class Cluster implements Machine<ClusterInput, ClusterEffect> {
   readonly #settings: Uint8Array
   readonly #timing: Timing
   readonly #syncTime: SyncTime
+  readonly #shortcuts: boolean
   /** Only at a peer that may bootstrap with others, and only until it has a log. */
   #guard: BootstrapGuard | undefined
   #shutdown: Shutdown | undefined
@@ -137,10 +138,12 @@ export class Cluster implements Machine<ClusterInput, ClusterEffect> {
       clusterId: () => this.clusterId,
     })
     const { standing: status } = this
+    const { shortcuts = true } = options
+    this.#shortcuts = shortcuts
     const connections = this.#connections
     const hasCrashed = (peer: PeerId) => connections.hasCrashed(peer)
     const shared = { id, timing, membership, election, state, standing: status, hasCrashed }
-    this.#autopilot = new Autopilot({ ...shared, links: connections })
+    this.#autopilot = new Autopilot({ ...shared, links: connections, shortcuts })
     // A peer without features imitates the first release, which has no newcomers.
     this.#newcomer = new NewcomerStatus(id, timing, !isObserver && supported.length > 0)
     this.#admin = new Admin({ ...shared, context: this.#context }, connections, boot.nonce)
@@ -520,7 +523,7 @@ export class Cluster implements Machine<ClusterInput, ClusterEffect> {
     for (const notice of this.standing.newForeign(members)) this.#context.push(notice)
     const tags = this.standing.tagsIfChanged()
     if (tags !== undefined) this.#context.to('membership', { type: 'tags', tags })
-    this.#connections.want(this.standing.wantedLinks(members), now)
+    this.#connections.want(this.standing.wantedLinks(members, this.#shortcuts), now)
   }
 
   #updateGuard(members: readonly Member[], now: Instant): void {

@@ -59,7 +59,10 @@ export interface ClusterOptions {
   readonly adoptsSettings?: boolean | undefined
   /** The features that this peer supports. Fewer imitate an earlier release. @default all */
   readonly features?: readonly Feature[] | undefined
-  /** False imitates the first release's reads and pubsub; see `ReplicatedStateOptions`. @default true */
+  /**
+   * False imitates the first release's reads, pubsub (see `ReplicatedStateOptions`) and slower
+   * changes of the voters. @default true
+   */
   readonly shortcuts?: boolean | undefined
   /** How much of the applied log is kept for peers that lag. @default 8,192 entries or 16 MiB */
   readonly compaction?: Compaction | undefined

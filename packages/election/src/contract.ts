@@ -54,6 +54,8 @@ export type ElectionInput =
    * @default not patient
    */
   | { readonly type: 'confirm'; readonly id: number; readonly isPatient?: boolean }
+  /** Makes the leader send its next heartbeat now, because a decision waits for the answers. */
+  | { readonly type: 'heartbeat' }
   /** The machine was suspended. Clocks cannot be trusted across a suspension, so the lease ends. */
   | { readonly type: 'resumed' }
   /**

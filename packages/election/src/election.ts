@@ -201,6 +201,9 @@ export class Election implements Machine<ElectionInput, ElectionEffect> {
         if (this.#leadership !== undefined) this.#leadership.confirm(input, now)
         else this.#outbox.push({ type: 'unconfirmed', id: input.id })
         break
+      case 'heartbeat':
+        this.#leadership?.advanceHeartbeat(now)
+        break
       case 'resumed':
         if (this.#leadership !== undefined) this.#stepDown('step-down-lease', now)
         break

@@ -28,8 +28,9 @@ export interface ReplicatedStateOptions {
   /** Whether the host has a pubsub port. @default false */
   readonly gossip?: boolean
   /**
-   * Whether to save the leader work that the first release does: reads confirmed by their request,
-   * and publishing by a follower. Peers with and without it work together. @default false
+   * Whether to save work and time that the first release spends: reads confirmed by their request,
+   * publishing by a follower, and streaming to a joining peer. Peers with and without it work
+   * together. @default false
    */
   readonly shortcuts?: boolean
 }

@@ -25,6 +25,8 @@ export interface AutopilotOptions {
   readonly links: { readonly isOpen: (peer: PeerId) => boolean }
   /** Whether this peer has evidence that `peer` crashed. */
   readonly hasCrashed: (peer: PeerId) => boolean
+  /** Whether to review the voters at once when a peer joins or retires. */
+  readonly shortcuts: boolean
 }
 
 export class Autopilot {
@@ -54,6 +56,10 @@ export class Autopilot {
     this.#transferPolicy.onElection(effects, now)
     this.#planner.onLeader(election.leader, now)
     this.#planner.onLeadership(election.role === 'leader' ? election.term : undefined, now)
+    // The former leader may have handed over in order to retire.
+    if (!effects.some((effect) => effect.type === 'role' && effect.role === 'leader')) return
+    const voters = this.#options.state.configuration?.voters ?? []
+    if (voters.some((voter) => this.#tagsOf(voter).isRetiring)) this.#hurry(now)
   }
 
   /** Tracks a member's status. Followers do this too, because they may become the next leader. */
@@ -63,6 +69,13 @@ export class Autopilot {
     if (isGone(member) && voters.includes(id)) {
       this.#gone.set(id, { hasLeft: status === 'left', since: this.#gone.get(id)?.since ?? now })
     } else this.#gone.delete(id)
+    if (status !== 'alive' || !this.#isLeading) return
+    const { isRetiring, joinedAt } = decodeTags(member.tags)
+    if (isRetiring || joinedAt !== undefined) this.#hurry(now)
+  }
+
+  #hurry(now: Instant): void {
+    if (this.#options.shortcuts) this.#planner.hurry(now)
   }
 
   /**
@@ -97,8 +110,12 @@ export class Autopilot {
   work(now: Instant, isStopping: boolean): MachineInput[] {
     const inputs: MachineInput[] = []
     const { isFull } = this.#options.standing
+    const wasAsking = this.#planner.needsHeartbeat(now)
     const voters = this.#reviewVoters(now)
     if (voters !== undefined) inputs.push({ room: 'state', input: { type: 'reconfigure', voters } })
+    if (!wasAsking && this.#planner.needsHeartbeat(now)) {
+      inputs.push({ room: 'election', input: { type: 'heartbeat' } })
+    }
     const to = this.#transferPolicy.next(now, this.#isLeading && !isStopping, isFull)
     if (to !== undefined) inputs.push({ room: 'election', input: { type: 'transfer', to } })
     return inputs
@@ -213,6 +230,7 @@ export class Autopilot {
       hasLeft: gone?.hasLeft === true,
       goneSince: gone?.since ?? Number.POSITIVE_INFINITY,
       hasCrashed: this.#options.hasCrashed(peer),
+      session: this.#options.state.leading?.sessionOf(peer),
     }
   }
 

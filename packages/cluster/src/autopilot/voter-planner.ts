@@ -38,6 +38,8 @@ export interface Voter {
   readonly goneSince: Instant
   /** Whether this peer has evidence that it crashed. */
   readonly hasCrashed: boolean
+  /** The log index that opens its latest session, applied or not; undefined if it has none. */
+  readonly session?: number | undefined
 }
 
 export interface Electable {
@@ -62,6 +64,13 @@ export interface VoterPlannerView {
   readonly isFree: boolean
 }
 
+interface Change {
+  readonly next: readonly PeerId[] | undefined
+  readonly electable: readonly Electable[]
+  /** Since when an earlier review has waited for acknowledgements. */
+  readonly askedBefore: Instant | undefined
+}
+
 export interface VoterPlannerOptions {
   readonly timing: Pick<Timing, 'beatMs' | 'leaseMs' | 'sessionTimeoutMs'>
 }
@@ -78,10 +87,13 @@ const returnTimeouts = 6
 /** How many it gets to come back from a graceful stop. */
 const absenceTimeouts = 120
 
+/** The least time between two extra reviews, in heartbeats. A busy leader takes many more steps. */
+const extraReviewBeats = 0.1
+
 export class VoterPlanner {
   readonly #timing: VoterPlannerOptions['timing']
-  /** Since when each voter has been missing. */
-  readonly #missing = new Map<PeerId, Instant>()
+  /** Since when each voter has been missing, and the session that it had then. */
+  readonly #missing = new Map<PeerId, { readonly since: Instant; readonly session: number }>()
   /** Since when each voter has been known to be retiring. */
   readonly #retiring = new Map<PeerId, Instant>()
   /** Since when this peer has known no leader; undefined while it knows one. */
@@ -108,6 +120,8 @@ export class VoterPlanner {
    * Whether the last change depends on a retiring voter, which may be killed before it is removed.
    */
   #isUrgent = false
+  /** The extra reviews that `hurry` asked for. `index` is the commit index at the first of them. */
+  #hurry: { until: Instant; nextAt: Instant; index: number | undefined } | undefined
 
   constructor({ timing }: VoterPlannerOptions) {
     this.#timing = timing
@@ -152,14 +166,34 @@ export class VoterPlanner {
     this.#commitIndex = undefined
     this.#asksSince = undefined
     this.#isUrgent = false
+    this.#hurry = undefined
     this.#missing.clear()
     this.#retiring.clear()
+  }
+
+  /**
+   * Adds reviews until the next regular one, because a peer waits for a change of the voters to
+   * become ready or to stop. They apply the same rules, and continue as long as they find changes.
+   */
+  hurry(now: Instant): void {
+    const index = this.#isHurried(now) ? this.#hurry?.index : undefined
+    this.#hurry = { until: now + this.#reviewMs, nextAt: now, index }
+  }
+
+  /** Whether a review at `now` began to wait for acknowledgements, and should not wait long. */
+  needsHeartbeat(now: Instant): boolean {
+    return this.#asksSince === now && this.#isHurried(now)
+  }
+
+  #isHurried(now: Instant): boolean {
+    return this.#hurry !== undefined && now < this.#hurry.until
   }
 
   /** Whether a review is due. `isFree`: whether the voter set may be changed right now. */
   isDue(now: Instant, isFree: boolean): boolean {
     if (this.#reviewAt === undefined) return false
-    const isUnderWay = this.#isUrgent || this.#asksSince !== undefined
+    const isExtraDue = this.#isHurried(now) && now >= (this.#hurry?.nextAt ?? now)
+    const isUnderWay = this.#isUrgent || this.#asksSince !== undefined || isExtraDue
     return now >= this.#reviewAt || (isUnderWay && isFree)
   }
 
@@ -170,16 +204,38 @@ export class VoterPlanner {
 
   /** Returns the next voter set; undefined if no change is needed or possible yet. */
   review(view: VoterPlannerView, now: Instant): readonly PeerId[] | undefined {
+    const hurry = this.#isHurried(now) ? this.#hurry : undefined
+    const isEarly = now < (this.#reviewAt ?? now)
+    const isAnswer = isEarly && this.#asksSince !== undefined
+    const isExtra = isEarly && hurry !== undefined && !isAnswer && !this.#isUrgent
+    if (hurry !== undefined) {
+      hurry.nextAt = now + extraReviewBeats * this.#timing.beatMs
+      hurry.index ??= view.commitIndex
+    }
+    // The last change may have been committed a moment ago. A slower voter is not a failing one.
+    if (isExtra && view.voters.some((voter) => isStillStoring(voter, view.self))) return undefined
     const askedBefore = this.#asksSince
-    const isAnswer = askedBefore !== undefined && now < (this.#reviewAt ?? now)
-    if (!isAnswer) this.#begin(view, now)
-    const since = this.#asksSince ?? now
-    this.#asksSince = undefined
-    const committed = this.#committedBefore
+    if (!isAnswer && !isExtra) this.#begin(view, now)
+    const committed = this.#committedBefore ?? hurry?.index
     const electable =
       committed === undefined ? [] : view.learners.filter(({ stored }) => stored >= committed)
+    const wanted = this.#next(view, electable, now)
+    // A replacement may not have answered yet, so only a regular review gives up tolerance.
+    if (isExtra && wanted !== undefined && toleratesFewer(wanted, view.voters)) return undefined
+    const next = this.#whenConfirmed(view, { next: wanted, electable, askedBefore }, now)
+    if (next !== undefined && hurry !== undefined) this.hurry(now)
+    return next
+  }
+
+  /** Returns the next voter set once the peers that it depends on have been heard. */
+  #whenConfirmed(
+    view: VoterPlannerView,
+    { next, electable, askedBefore }: Change,
+    now: Instant,
+  ): readonly PeerId[] | undefined {
+    const since = this.#asksSince ?? now
+    this.#asksSince = undefined
     const staying = view.voters.filter((voter) => this.#stays(voter, now) || voter.id === view.self)
-    const next = this.#next(view, electable, now)
     const isSole = view.voters.length === 1
     if (next === undefined || !view.isFree) {
       // A distant learner appears absent between two heartbeats, and its answer may still arrive.
@@ -286,15 +342,19 @@ export class VoterPlanner {
   /**
    * Whether the voter has been missing too long to be expected back. Time under earlier leaders
    * counts, or a series of short terms would never replace any voter. But one timeout must fall in
-   * the current term, because the voter may have just come back.
+   * the current term, because the voter may have just come back. A voter that opens a session is
+   * back too, and `ready()` at other peers counts on it from then on.
    */
   #isLost(voter: Voter, now: Instant): boolean {
     if (voter.isPresent) {
       this.#missing.delete(voter.id)
       return false
     }
-    const since = this.#missing.get(voter.id) ?? now
-    this.#missing.set(voter.id, since)
+    const { session = 0 } = voter
+    const known = this.#missing.get(voter.id)
+    const missing = known === undefined || session > known.session ? { since: now, session } : known
+    this.#missing.set(voter.id, missing)
+    const { since } = missing
     const expectedMs = expectedTimeouts(voter) * this.#sessionTimeoutMs
     if (now - since < Math.min(expectedMs, this.#sessionTimeoutMs)) return false
     const goneSince = Math.max(voter.goneSince, this.#inTouchSince)
@@ -328,6 +388,14 @@ function towardNewcomers(
     joinedAt,
   )
   return removed && ids.filter((id) => id !== removed.id)
+}
+
+function toleratesFewer(next: readonly PeerId[], voters: readonly Voter[]): boolean {
+  return next.length - majority(next.length) < voters.length - majority(voters.length)
+}
+
+function isStillStoring({ id, isPresent, isStoring }: Voter, self: PeerId): boolean {
+  return id !== self && isPresent && !isStoring
 }
 
 /** For how many session timeouts a missing voter may still come back with its state. */

@@ -336,10 +336,14 @@ export class LocalStatus {
     return Math.max(this.slowSyncMs, ...times)
   }
 
-  wantedLinks(members: readonly Member[]): ReadonlySet<PeerId> {
-    const wanted = new Set<PeerId>()
-    for (const voter of this.#voters ?? []) wanted.add(voter)
+  /** `skipsLeft`: whether to stop dialling a learner that has left before its registration expires. */
+  wantedLinks(members: readonly Member[], skipsLeft = false): ReadonlySet<PeerId> {
+    const voters = this.#voters ?? []
+    const wanted = new Set<PeerId>(voters)
     if (wanted.has(this.#id)) for (const learner of this.learners) wanted.add(learner)
+    for (const { id, status } of skipsLeft ? members : []) {
+      if (status === 'left' && !voters.includes(id)) wanted.delete(id)
+    }
     // The local voter set may be missing or outdated, so also link to members tagged as voters.
     for (const member of members) {
       if (!isGone(member) && this.#isPromising(member)) wanted.add(member.id)

@@ -15,7 +15,7 @@ describe('autopilot', () => {
     const state = {
       configuration: undefined as object | undefined,
       commitIndex: 10,
-      leading: { mayReconfigure: true, isStoring: () => true },
+      leading: { mayReconfigure: true, isStoring: () => true, sessionOf: () => undefined },
       sessions: { of: () => undefined },
     }
     const autopilot = new Autopilot({

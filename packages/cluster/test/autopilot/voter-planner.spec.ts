@@ -34,6 +34,8 @@ interface Shown {
   /** How far the learners' logs reach; the commit index is 10. */
   readonly stored?: number
   readonly isFree?: boolean
+  /** The log index of each voter's latest session. */
+  readonly sessions?: Readonly<Record<string, number>>
 }
 
 function view(shown: Shown): VoterPlannerView {
@@ -61,6 +63,7 @@ function view(shown: Shown): VoterPlannerView {
     hasLeft: left.includes(id),
     goneSince: shown.gone?.[id] ?? Number.POSITIVE_INFINITY,
     hasCrashed: crashed.includes(id),
+    session: shown.sessions?.[id],
   })
   const stored = shown.stored ?? 10
   return {
@@ -98,6 +101,51 @@ describe('voter planner', () => {
       undefined,
       'the target number is reached',
     )
+  })
+
+  it('does not replace a missing voter that has just opened a session', () => {
+    const shown = { voters: 'abc', missing: 'b', learners: 'x', sessions: { b: 3 } }
+    const lostAt = reviewMs + sessionTimeoutMs
+    assert.equal(next(shown, lostAt), 'ac')
+    assert.equal(next({ ...shown, sessions: {} }, lostAt, leading(shown)), 'ac')
+    const planner = leading(shown)
+    const back = { ...shown, sessions: { b: 9 } }
+    assert.equal(next(back, lostAt, planner), undefined)
+    assert.equal(next(back, lostAt + sessionTimeoutMs, planner), 'ac', 'it stayed missing')
+  })
+
+  it('in a hurry, makes each change as soon as all voters have stored the one before', () => {
+    const planner = new VoterPlanner({ timing: lanTiming })
+    planner.onLeadership(1, 0)
+    assert.equal(planner.isDue(1, true), false)
+    planner.hurry(1)
+    assert.equal(planner.isDue(1, false), false)
+    assert.equal(planner.isDue(1, true), true)
+    assert.equal(next({ voters: 'abc', learners: 'xy', stored: 9 }, 1, planner), undefined)
+    assert.equal(planner.isDue(2, true), false, 'extra reviews are paced')
+    assert.equal(next({ voters: 'abc', learners: 'xy' }, 10, planner), 'abcx')
+    assert.equal(next({ voters: 'abcx', learners: 'y', hanging: 'x' }, 20, planner), undefined)
+    assert.equal(next({ voters: 'abcx', learners: 'y' }, 30, planner), 'abcxy')
+    assert.equal(next({ voters: 'abcxy' }, reviewMs, planner), undefined)
+    assert.equal(planner.isDue(reviewMs + 31, true), false, 'the hurry is over')
+  })
+
+  it('in a hurry, still waits for new acknowledgements from the voters that remain', () => {
+    const planner = leading({ voters: 'abcd' })
+    const shown = { voters: 'abcd', retiring: 'd' }
+    planner.hurry(reviewMs + 10)
+    assert.equal(next({ ...shown, heardAt: reviewMs }, reviewMs + 10, planner), undefined)
+    assert.equal(planner.needsHeartbeat(reviewMs + 10), true)
+    assert.equal(planner.needsHeartbeat(reviewMs + 11), false, 'one heartbeat is enough')
+    assert.equal(next({ ...shown, heardAt: reviewMs + 20 }, reviewMs + 21, planner), 'abc')
+  })
+
+  it('in a hurry, leaves a change that costs failure tolerance to the regular review', () => {
+    const shown = { voters: 'abc', retiring: 'c' }
+    const planner = leading({ voters: 'abc' })
+    planner.hurry(reviewMs + 10)
+    assert.equal(next(shown, reviewMs + 10, planner), undefined)
+    assert.equal(next(shown, 2 * reviewMs, planner), 'ab')
   })
 
   it('promotes only a learner that keeps up', () => {

@@ -124,6 +124,14 @@ describe('local status', () => {
     assert.equal(localStatus.conflict(members), undefined)
   })
 
+  it('stops dialling a learner that has left, but not a voter', () => {
+    const localStatus = new LocalStatus('me', 3, own)
+    localStatus.configure({ foundingId: first, voters: ['me', 'a'] })
+    localStatus.learners = ['b', 'c']
+    const members = [member('a', first, 'left'), member('b', first, 'left')]
+    assert.deepEqual([...localStatus.wantedLinks(members, true)], ['a', 'c'])
+  })
+
   it('joins neither of two clusters, and reports each once', () => {
     const localStatus = new LocalStatus('me', undefined, own)
     const members = [member('a', first), member('b', second)]

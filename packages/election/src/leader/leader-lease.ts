@@ -142,6 +142,12 @@ export class Leadership {
     if (now >= this.#nextHeartbeatAt && now < this.endsAt) this.beat(now)
   }
 
+  /** Makes the next heartbeat due now. A sole voter has only learners to ask, so they get it too. */
+  advanceHeartbeat(now: Instant): void {
+    this.#nextHeartbeatAt = now
+    if (this.#needed === 0) this.#heartbeats = 0
+  }
+
   /**
    * Sends a regular round. Learners get only some rounds: they are many and do not affect the
    * lease.

@@ -28,6 +28,16 @@ describe('leader lease', () => {
     assert.equal(five.leaseUntil, 400 + 350)
   })
 
+  it('sends the next heartbeat early on request', () => {
+    const { lease, outbox } = leadership(['a', 'b', 'c'])
+    lease.pace(10)
+    assert.equal(outbox.take().length, 0)
+    lease.advanceHeartbeat(10)
+    lease.pace(10)
+    lease.onAck('b', 2, 11)
+    assert.equal(lease.acknowledgedAt('b'), 10)
+  })
+
   it('ignores an old, duplicate or invented acknowledgement', () => {
     const { lease: three } = leadership(['a', 'b', 'c'])
     for (let round = 2; round <= 3; round++) three.beat(100 * round)

@@ -17,7 +17,7 @@ const graceMs = 400
  */
 const toleranceTimeouts = 2
 
-/** The first interval between failure tolerance checks. It doubles up to the heartbeat interval. */
+/** The first interval between failure tolerance checks. It doubles up to a quarter heartbeat. */
 const checkIntervalMs = 5
 
 /** The maximum number of distinct refusals to report. */
@@ -70,7 +70,7 @@ export class Readiness {
       for (const { resolve } of this.#waiting) resolve()
       return
     }
-    const laterMs = Math.min(2 * againMs, this.#timing.beatMs)
+    const laterMs = Math.min(2 * againMs, Math.max(checkIntervalMs, this.#timing.beatMs / 4))
     this.#disarm = this.#clock.setTimer(now + againMs, () => this.#check(until, laterMs))
   }
 

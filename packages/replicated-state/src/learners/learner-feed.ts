@@ -18,11 +18,16 @@ export interface LearnerFeedOptions {
   readonly timing: Timing
   readonly learners: Learners
   readonly publisher: Pick<Publisher, 'follower'>
+  /** See `ReplicatedStateOptions.shortcuts`. */
+  readonly shortcuts: boolean
 }
 
 /** While a follower publishes, each such group of learners adds two heartbeats between probes. */
 const learnersPerProbeInterval = 20
 const maxProbeIntervals = 5
+
+/** For how many heartbeats a joining peer stays on the stream. */
+const joiningBeats = 10
 
 export class LearnerFeed {
   readonly #options: LearnerFeedOptions
@@ -33,7 +38,13 @@ export class LearnerFeed {
 
   /** Switches a learner to pubsub once the stream has sent it everything. */
   begin(peer: PeerId, progress: Progress, now: Instant): void {
-    if (!this.#options.learners.isListening(peer) || now < progress.streamedUntil) return
+    const { learners, store, timing, shortcuts } = this.#options
+    // A joining peer subscribes only now, so it would miss the entry that opens its session.
+    if (shortcuts && !progress.hasCaughtUp && store.replica.sessions.of(peer) === undefined) {
+      progress.streamedUntil = now + joiningBeats * timing.beatMs
+    }
+    progress.hasCaughtUp = true
+    if (!learners.isListening(peer) || now < progress.streamedUntil) return
     progress.isFedByGossip = true
     this.watch(progress, now)
   }

@@ -51,7 +51,7 @@ export interface LeaderOptions {
 /** The part of the leader that other machines may query. */
 export type LeaderView = Pick<
   Leader,
-  'isReady' | 'isStoring' | 'lagOf' | 'mayReconfigure' | 'stored'
+  'isReady' | 'isStoring' | 'lagOf' | 'mayReconfigure' | 'sessionOf' | 'stored'
 >
 
 type Body<Type extends StateBody['type']> = StateBody & { type: Type }
@@ -70,7 +70,7 @@ export class Leader {
   /** For each session, the last sequence number in the log that may not be applied yet. */
   readonly #sequences = new Map<SessionHandle, number>()
   /** For each peer, the last session opening in the log that is not applied yet. */
-  readonly #openings = new Map<PeerId, SessionId>()
+  readonly #openings = new Map<PeerId, { readonly id: SessionId; readonly index: number }>()
   #servedVoters: readonly PeerId[] | undefined
   #servedLearners = -1
 
@@ -91,7 +91,7 @@ export class Leader {
     let { time } = store.replica
     for (let index = store.appliedIndex + 1; index <= store.log.last.index; index++) {
       const entry = store.log.entry(index) as Entry
-      this.#note(entry)
+      this.#note(entry, index)
       if ('time' in entry) time = Math.max(time, entry.time ?? 0)
     }
     this.#keyExpiry = new KeyExpiry({ timing, now, time })
@@ -188,7 +188,7 @@ export class Leader {
     const { bootCounter, bootNonce, number } = message
     const session = { peer: from, boot: { counter: bootCounter, nonce: bootNonce }, number }
     const { store, term } = this.#options
-    const inLog = this.#openings.get(from)
+    const inLog = this.#openings.get(from)?.id
     if (inLog !== undefined && !isLaterSession(session, inLog)) return
     if (!store.replica.sessions.mayOpen(session)) return
     this.#append({ type: 'open-session', term, session })
@@ -300,6 +300,11 @@ export class Leader {
     return this.#replication.match(peer)
   }
 
+  /** The index that opens the peer's latest session, applied or not; undefined if it has none. */
+  sessionOf(peer: PeerId): SessionHandle | undefined {
+    return this.#openings.get(peer)?.index ?? this.#options.store.replica.sessions.of(peer)?.handle
+  }
+
   /** Whether the peer has stored the latest configuration entry, as far as this leader knows. */
   isStoring(peer: PeerId): boolean {
     return this.stored(peer) >= this.#options.store.log.configurationIndex
@@ -317,7 +322,7 @@ export class Leader {
   }
 
   onSessionOpened({ handle, id }: Session, now: Instant): void {
-    const last = this.#openings.get(id.peer)
+    const last = this.#openings.get(id.peer)?.id
     if (last !== undefined && isSameSession(last, id)) this.#openings.delete(id.peer)
     // A later opening by the same peer is already in the log and will end this session.
     else if (last !== undefined) this.#expiry.onEnding(handle)
@@ -396,12 +401,12 @@ export class Leader {
   }
 
   #append(entry: Entry): number {
-    this.#note(entry)
+    this.#note(entry, this.#options.store.log.last.index + 1)
     return this.#options.store.append(entry)
   }
 
   /** Tracks the future effects of an entry that is not applied yet. */
-  #note(entry: Entry): void {
+  #note(entry: Entry, index: number): void {
     switch (entry.type) {
       case 'operation': {
         const held = this.#sequences.get(entry.session) ?? 0
@@ -410,9 +415,9 @@ export class Leader {
       }
       case 'open-session': {
         const { peer } = entry.session
-        const last = this.#openings.get(peer)
+        const last = this.#openings.get(peer)?.id
         if (last !== undefined && !isLaterSession(entry.session, last)) return
-        this.#openings.set(peer, entry.session)
+        this.#openings.set(peer, { id: entry.session, index })
         // The opening ends the peer's earlier session, so stop extending that session.
         const earlier = this.#options.store.replica.sessions.of(peer)
         if (earlier !== undefined && isLaterSession(entry.session, earlier.id)) {

@@ -40,6 +40,8 @@ export class Progress {
   listeners = 0
   /** After pubsub has failed, the learner is served by stream until this instant. */
   streamedUntil = 0
+  /** Whether the stream has ever sent the learner everything. */
+  hasCaughtUp = false
   /** When the leader began waiting for an answer; undefined if none is outstanding. */
   waitingSince: Instant | undefined
   /** The last index of every message with entries that is unanswered. */
