@@ -7,12 +7,13 @@
 import type { Socket } from 'node:net'
 import type { MultiaddrConnection, Transport } from '@libp2p/interface'
 import { withChangedUpgrader } from './changed-upgrader.ts'
+import { withDirectReads, withDirectWrites } from './direct-messages.ts'
 import { required } from './required.ts'
 import { withoutUnheardEvents } from './unheard-events.ts'
 
 /** The part of libp2p's connections that writes; every one built on @libp2p/utils has it. */
 interface Writer {
-  sendData?: (list: ByteList) => SendResult
+  sendData?: (bytes: ByteList | Uint8Array) => SendResult
   readonly socket?: Socket
 }
 
@@ -24,8 +25,6 @@ interface SendResult {
 interface ByteList extends Iterable<Uint8Array> {
   readonly byteLength: number
   subarray: () => Uint8Array
-  consume: (bytes: number) => void
-  append: (bytes: Uint8Array) => void
 }
 
 /** A shorter list is cheaper to copy into one buffer than to write as a vector. */
@@ -45,16 +44,14 @@ export function withWholeWrites<Components, T extends Transport>(
 
 function joinWrites(connection: MultiaddrConnection): MultiaddrConnection {
   const writer = withoutUnheardEvents(connection) as Writer
-  const sendData = required(writer.sendData, "a connection's sendData").bind(connection)
+  required(writer.sendData, "a connection's sendData")
   const socket = required(writer.socket, "a connection's socket")
-  writer.sendData = (list) => {
-    if (list.byteLength >= minVectorBytes) return writeVector(socket, list)
-    const joined = list.subarray()
-    list.consume(list.byteLength)
-    list.append(joined)
-    return sendData(list)
+  writer.sendData = (bytes) => {
+    const sentBytes = bytes.byteLength
+    if (sentBytes >= minVectorBytes && !ArrayBuffer.isView(bytes)) return writeVector(socket, bytes)
+    return { sentBytes, canSendMore: socket.write(bytes.subarray()) }
   }
-  return connection
+  return withDirectReads(withDirectWrites(connection))
 }
 
 function writeVector(socket: Socket, list: ByteList): SendResult {
