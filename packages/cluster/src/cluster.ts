@@ -215,6 +215,8 @@ export class Cluster implements Machine<ClusterInput, ClusterEffect> {
     this.#drain(now)
     this.#on(input, now)
     this.#drain(now)
+    // A third of all steps only send what the step before produced.
+    if (input.type === 'flush' && this.#shortcuts) return this.#context.take()
     this.#auto.work()
     this.#drain(now)
     this.#context.toAll(this.#autopilot.work(now, this.#shutdown !== undefined))
