@@ -16,7 +16,10 @@ export class Hold {
   readonly #ownKey: OwnKey
   /** Whether the holder is deleting the key itself and does not know the outcome yet. */
   readonly #isFinishing: () => boolean
-  readonly #end = new AbortController()
+  /** Most holders never read the signal, so it and the error of a release are made on demand. */
+  #controller: AbortController | undefined
+  /** Set when the hold ends. */
+  #reason: (() => unknown) | undefined
   readonly #watch: AsyncIterableIterator<unknown>
   /** Stops listening for the end of the session. */
   readonly #leaveSession: () => void
@@ -36,12 +39,15 @@ export class Hold {
 
   /** Aborts with the first reason when the hold ends. */
   get signal(): AbortSignal {
-    return this.#end.signal
+    this.#controller ??= new AbortController()
+    const { signal } = this.#controller
+    if (this.#reason !== undefined && !signal.aborted) this.#controller.abort(this.#reason())
+    return signal
   }
 
   /** Checks the clocks on each read. Once false, it stays false and the signal has aborted. */
   get isHeld(): boolean {
-    if (this.#end.signal.aborted) return false
+    if (this.#reason !== undefined) return false
     const { status } = this.#ownKey
     if (status === 'stands') return true
     if (status === 'removed' && this.#isFinishing()) return true
@@ -51,12 +57,17 @@ export class Hold {
 
   /** Ends the hold. Only the first reason is kept. */
   end(reason: unknown): void {
-    if (this.#end.signal.aborted) return
+    this.#end(() => reason)
+  }
+
+  #end(reason: () => unknown): void {
+    if (this.#reason !== undefined) return
+    this.#reason = reason
     this.#leaveSession()
     void this.#watch.return?.()
     this.#gone.promise.catch(() => {})
     this.#gone.resolve(removeOwnKey(this.#peer.state, this.#ownKey.path))
-    this.#end.abort(reason)
+    this.#controller?.abort(reason())
   }
 
   /**
@@ -65,7 +76,7 @@ export class Hold {
    */
   async release(path: string, options: Waiting): Promise<void> {
     checkOptions(options)
-    this.end(releasedError(path))
+    this.#end(() => releasedError(path))
     await unlessAborted(this.#settled(), options.signal)
   }
 
