@@ -53,8 +53,9 @@ async function measure(learners: number, gossip: boolean): Promise<void> {
   try {
     await start({ ...joining, bootstrap }, 2)
     await start({ ...joining, voter: false }, learners)
-    // Warm up, so that V8 has compiled the hot code.
-    await costOfWrites(leader)
+    // Warm up until V8 has compiled the hot code, and learners that fell behind meanwhile have
+    // returned from the stream to pubsub.
+    for (let round = 0; round < 2; round++) await costOfWrites(leader)
     const { bytes, ms } = await costOfWrites(leader)
     const cost = `${Math.round(bytes(learners))} bytes and ${ms.toFixed(2)} ms per write`
     console.log(`${learners} learners, gossip ${gossip ? 'on' : 'off'}: ${cost}`)
