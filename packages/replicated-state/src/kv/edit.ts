@@ -40,6 +40,9 @@ export interface ChangeBatch {
 /** A session or a lease. */
 export type Owner = Pick<Session, 'handle' | 'keys'>
 
+/** A step that writes one key and deletes none. */
+export type Write = Of<'create' | 'set' | 'add'>
+
 /** The state to edit, and the log time of the edit. */
 export interface Edited {
   readonly tree: Tree
@@ -83,18 +86,26 @@ export class Edit {
   /** Returns the step's outcome, or the reason it is refused. A refused step changes nothing. */
   *perform(step: Step, session: Owner): Sliced<StepOutcome | StepError> {
     switch (step.type) {
-      case 'create':
-        return this.#create(step, session)
-      case 'set':
-        return this.#set(step)
       case 'delete':
         return yield* this.#delete(step)
-      case 'add':
-        return this.#sum(step)
       case 'check':
         return versionMismatch(step.version, this.#tree.get(step.path)) ?? {}
       case 'check-revision':
         return mismatch(step.revision, this.#tree.get(step.path)?.revision ?? 0) ?? {}
+      default:
+        return this.write(step, session)
+    }
+  }
+
+  /** Like `perform`, for a step that never pauses. */
+  write(step: Write, session: Owner): StepOutcome | StepError {
+    switch (step.type) {
+      case 'create':
+        return this.#create(step, session)
+      case 'set':
+        return this.#set(step)
+      case 'add':
+        return this.#sum(step)
     }
   }
 
@@ -129,6 +140,11 @@ export class Edit {
       this.#dropContainers(path)
       yield 1
     }
+    return this.commit()
+  }
+
+  /** Like `finish`, for an edit that has deleted nothing. */
+  commit(): ChangeBatch | undefined {
     // A change of an ACL is only in the records, and takes no revision.
     this.records?.commit()
     if (this.#changes.length === 0) return undefined

@@ -21,7 +21,7 @@ import { epochOf, nowhere } from '../log/entry.ts'
 import { postponeExpiry } from '../nodes/lingering.ts'
 import { NodeRecords } from '../nodes/records.ts'
 import { Session, Sessions } from '../sessions/sessions.ts'
-import { appended, type ChangeBatch, Edit } from './edit.ts'
+import { appended, type ChangeBatch, Edit, type Write } from './edit.ts'
 import { type Operation, operationProblem, type StepOutcome, stepsOf } from './operation.ts'
 import { atOnce, type Sliced, sorted } from './sliced.ts'
 import { Tree } from './tree.ts'
@@ -92,7 +92,10 @@ export class Replica {
 
   /** Applies the next entry; returns what changed in the tree, if anything did. */
   apply(entry: Entry): ChangeBatch | undefined {
-    const batch = atOnce(this.#change(entry))
+    const batch =
+      entry.type === 'operation' && isWrite(entry.operation)
+        ? this.#write(entry, entry.operation)
+        : atOnce(this.#change(entry))
     this.#pass(entry)
     return batch
   }
@@ -146,7 +149,6 @@ export class Replica {
       case 'end-session':
         return yield* this.#end(this.sessions.get(entry.session), entry.isClosing)
       case 'operation':
-        this.advance(entry.time)
         return yield* this.#operate(entry)
       case 'expire-keys':
         this.advance(entry.time)
@@ -194,17 +196,43 @@ export class Replica {
     return batch
   }
 
-  *#operate(entry: Entry & { type: 'operation' }): Sliced<ChangeBatch | undefined> {
+  /** Returns the session that performs the operation; undefined if it is skipped or invalid. */
+  #admit(entry: OperationEntry): Session | undefined {
+    this.advance(entry.time)
     const session = this.sessions.get(entry.session)
     if (session === undefined) return undefined
     session.acknowledge(entry.acknowledged)
     if (!session.expects(entry.sequence)) return undefined
-    const { operation } = entry
-    const problem = operationProblem(operation, this.#limits)
-    if (problem !== undefined) {
-      session.outcomes.push({ ok: false, error: { code: 'invalid', problem } })
+    const problem = operationProblem(entry.operation, this.#limits)
+    if (problem === undefined) return session
+    session.outcomes.push({ ok: false, error: { code: 'invalid', problem } })
+    return undefined
+  }
+
+  /**
+   * Does what `#operate` does, without generators. Most entries write one key, and the generators
+   * would be a third of all that a peer allocates for them.
+   */
+  #write(entry: OperationEntry, step: Write): ChangeBatch | undefined {
+    const session = this.#admit(entry)
+    if (session === undefined) return undefined
+    const edit = new Edit(this)
+    const done = edit.write(step, session)
+    if ('code' in done) {
+      session.outcomes.push({ ok: false, error: done })
       return undefined
     }
+    const isFull = edit.overflow(this.#limits.storeBytes) !== undefined
+    if (isFull) return atOnce(this.#conclude(edit, [done], session))
+    const batch = edit.commit()
+    session.outcomes.push({ ok: true, revision: this.tree.revision, steps: [done] })
+    return batch
+  }
+
+  *#operate(entry: OperationEntry): Sliced<ChangeBatch | undefined> {
+    const session = this.#admit(entry)
+    if (session === undefined) return undefined
+    const { operation } = entry
     if (operation.type !== 'lease') return yield* this.#perform(operation, session)
     const done = yield* this.#leaseActions.perform(operation.action, this.#last.index + 1)
     session.outcomes.push(done.outcome)
@@ -236,6 +264,11 @@ export class Replica {
       }
       steps = appended(steps, done)
     }
+    return yield* this.#conclude(edit, steps, session)
+  }
+
+  /** Commits an edit whose steps have all succeeded, or undoes it if the store is too full. */
+  *#conclude(edit: Edit, steps: StepOutcome[], session: Session): Sliced<ChangeBatch | undefined> {
     const overflow = edit.overflow(this.#limits.storeBytes)
     if (overflow !== undefined) {
       yield* edit.undo()
@@ -246,6 +279,12 @@ export class Replica {
     session.outcomes.push({ ok: true, revision: this.tree.revision, steps })
     return batch
   }
+}
+
+type OperationEntry = Entry & { type: 'operation' }
+
+function isWrite(operation: Operation): operation is Write {
+  return operation.type === 'set' || operation.type === 'create' || operation.type === 'add'
 }
 
 const noEvents: readonly never[] = []

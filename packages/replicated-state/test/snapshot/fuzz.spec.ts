@@ -4,6 +4,7 @@ import { seededRandom } from '@quorate/kernel'
 import type { Entry } from '../../src/index.ts'
 import type { KeyOperation, Operation } from '../../src/kv/operation.ts'
 import { Replica } from '../../src/kv/replica.ts'
+import { atOnce } from '../../src/kv/sliced.ts'
 import { defaultLimits } from '../../src/limits.ts'
 import { SnapshotReader } from '../../src/snapshot/reader.ts'
 import { encodeSnapshot } from '../../src/snapshot/snapshot.ts'
@@ -84,10 +85,13 @@ describe('replicas and snapshots', () => {
       }
       let copies: Replica[] = []
       const one = new Replica(undefined, limitsOf)
+      // Only `apply` has a shorter path for a write of one key.
+      const sliced = new Replica(undefined, limitsOf)
       for (let i = 0; i < 200; i++) {
         const each = entry()
         const batch = one.apply(each)
         one.takeNews()
+        assert.deepEqual(atOnce(sliced.applyInSlices(each, 1)), batch, `seed ${seed}`)
         for (const copy of copies) {
           assert.deepEqual(copy.apply(each), batch, `seed ${seed}, entry ${index}`)
           copy.takeNews()
@@ -101,6 +105,7 @@ describe('replicas and snapshots', () => {
         }
         if (int(40) !== 0) continue
         const bytes = encodeSnapshot(one)
+        assert.deepEqual(encodeSnapshot(sliced), bytes, `seed ${seed}`)
         const writer = new SnapshotWriter(one, { keysPerTurn: 1 + int(3), partBytes: 1 + int(200) })
         while (!writer.isDone) writer.work()
         assert.deepEqual(Buffer.concat(writer.parts), Buffer.from(bytes))
