@@ -52,6 +52,9 @@ const minBufferShare = 15 / 16
 /** How many pages any change may compact, however little it wrote: a millisecond at most. */
 const cleanedPages = 4
 
+/** This many sparse pages may wait. Keys that change often then leave them without being moved. */
+const maxWaitingPages = 2
+
 export class KeyTable {
   readonly #places = new Map<string, Place>()
   readonly #pages: (Page | undefined)[] = [new Page(columns)]
@@ -134,7 +137,8 @@ export class KeyTable {
    * moved.
    */
   clean(): void {
-    for (let left = cleanedPages + 2 * this.#begun; left > 0 && this.#sparse.size > 0; left--) {
+    const share = cleanedPages + 2 * this.#begun
+    for (let left = share; left > 0 && this.#sparse.size > maxWaitingPages; left--) {
       const [oldest] = this.#sparse
       this.#evacuate(oldest as number)
     }

@@ -79,6 +79,17 @@ describe('the table of keys', () => {
     assert.ok(heldBytes(table) < 100_000, `${heldBytes(table)} bytes`)
   })
 
+  it('moves no key while a few keys are rewritten in turn', () => {
+    const table = new KeyTable()
+    const written = new Map<string, Uint8Array>()
+    for (let i = 0; i < 2_000; i++) {
+      const key = keyOf(i % 64, 100, i)
+      assert.equal(table.get(key.path)?.value.buffer, written.get(key.path)?.buffer)
+      written.set(key.path, table.put(key))
+      table.clean()
+    }
+  })
+
   it('frees sparse pages when most keys are removed, and retains no frame for a large value', () => {
     const table = new KeyTable()
     table.put({ ...keyOf(-1, 0, 1), value: new Uint8Array(2 ** 20).subarray(0, 600) })
