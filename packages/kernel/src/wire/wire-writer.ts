@@ -4,9 +4,11 @@
  * small messages.
  *
  * Every message is written into the same scratch buffer and copied out when it is finished. So each
- * takes only its own length, and nothing is reallocated while it grows. Finished messages are never
+ * takes only its own length, and nothing is reallocated while it grows. Long byte fields bypass the
+ * scratch buffer and are copied at most once, into the finished message. Finished messages are never
  * modified.
  */
+import { withMargins, wrap } from './margins.ts'
 import { Pieces } from './slab.ts'
 import { putText } from './utf8.ts'
 
@@ -19,6 +21,14 @@ const keptBytes = 4_194_304
 const numberBytes = 10
 /** A call to the engine costs as much as encoding this many code units in JavaScript. */
 const longText = 64
+/** From this length on, copying a message or a byte field costs more than keeping track of it. */
+const minLongBytes = 4_096
+
+/** A long byte field, and the offset in the scratch buffer where it belongs. */
+interface LongField {
+  at: number
+  readonly bytes: Uint8Array
+}
 
 /** The writer that generated codecs use. It has only the methods that our messages need. */
 export class WireWriter {
@@ -27,15 +37,20 @@ export class WireWriter {
   #at = 0
   /** The offsets of the length prefixes of the nested messages that are being written. */
   #open: number[] = []
+  /** In the order of their offsets. */
+  readonly #long: LongField[] = []
 
   /** Starts the next message and discards any unfinished one. */
   begin(): void {
     this.#at = 0
     this.#open.length = 0
+    if (this.#long.length > 0) this.#long.length = 0
   }
 
   finish(): Uint8Array {
-    const message = this.#pieces.copy(this.#bytes.subarray(0, this.#at))
+    const written = this.#bytes.subarray(0, this.#at)
+    const isSmall = this.#long.length === 0 && written.length < minLongBytes
+    const message = isSmall ? this.#pieces.copy(written) : this.#join(written, this.#long.splice(0))
     if (this.#bytes.length > keptBytes) this.#bytes = new Uint8Array(pieceBytes)
     return message
   }
@@ -79,8 +94,13 @@ export class WireWriter {
     return this
   }
 
+  /** The value must not change before `finish`. */
   bytes(value: Uint8Array): this {
     this.uint32(value.length)
+    if (value.length >= minLongBytes) {
+      this.#long.push({ at: this.#at, bytes: value })
+      return this
+    }
     this.#reserve(value.length)
     this.#bytes.set(value, this.#at)
     this.#at += value.length
@@ -121,21 +141,50 @@ export class WireWriter {
   /** Ends a nested message. Most are short enough for the one-byte length prefix. */
   ldelim(): this {
     const at = this.#open.pop() as number
-    const length = this.#at - at - 1
+    const begin = at + 1
+    const end = this.#at
+    const long = this.#long
+    let length = end - begin
+    let first = long.length
+    for (; first > 0 && (long[first - 1] as LongField).at > at; first--) {
+      length += (long[first - 1] as LongField).bytes.length
+    }
     if (length < 0x80) {
       this.#bytes[at] = length
       return this
     }
     let more = 0
     for (let rest = length; rest > 0x7f; rest >>>= 7) more++
-    this.#reserve(more)
-    const end = this.#at
-    const begin = end - length
+    // Writing the prefix below must not grow the buffer, which would keep only what precedes it.
+    this.#reserve(numberBytes)
     this.#bytes.copyWithin(begin + more, begin, end)
-    this.#at = begin - 1
+    for (let i = first; i < long.length; i++) (long[i] as LongField).at += more
+    this.#at = at
     this.uint32(length)
     this.#at = end + more
     return this
+  }
+
+  /** Returns the written bytes with the long fields in their places. */
+  #join(written: Uint8Array, long: readonly LongField[]): Uint8Array {
+    if (long.length === 1) {
+      const { at, bytes } = long[0] as LongField
+      const wrapped = wrap(written.subarray(0, at), bytes, written.subarray(at))
+      if (wrapped !== undefined) return wrapped
+    }
+    const length = long.reduce((sum, { bytes }) => sum + bytes.length, written.length)
+    const message = withMargins(length)
+    let from = 0
+    let to = 0
+    for (const { at, bytes } of long) {
+      message.set(written.subarray(from, at), to)
+      to += at - from
+      message.set(bytes, to)
+      to += bytes.length
+      from = at
+    }
+    message.set(written.subarray(from), to)
+    return message
   }
 
   /** Ensures capacity for `count` more bytes. */
@@ -163,10 +212,17 @@ interface Codec<T> {
   readonly encode: (message: T, writer: never, options: { lengthDelimited: boolean }) => void
 }
 
-const writer = new WireWriter()
+const sharedWriter = new WireWriter()
 
-/** Encodes a message with its generated codec. */
-export function encodeMessage<T>(message: T, codec: Codec<T>): Uint8Array<ArrayBuffer> {
+/**
+ * Encodes a message with its generated codec. Messages that are kept for long need a writer of
+ * their own, because each would retain a slab full of others that were only sent.
+ */
+export function encodeMessage<T>(
+  message: T,
+  codec: Codec<T>,
+  writer = sharedWriter,
+): Uint8Array<ArrayBuffer> {
   writer.begin()
   codec.encode(message, writer as never, { lengthDelimited: false })
   return writer.finish() as Uint8Array<ArrayBuffer>

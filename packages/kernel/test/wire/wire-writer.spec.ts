@@ -52,6 +52,27 @@ function write(writer: WireWriter, fields: readonly Field[]): void {
   }
 }
 
+function encoded(writer: WireWriter, fields: readonly Field[]): Uint8Array {
+  writer.begin()
+  write(writer, fields)
+  return writer.finish()
+}
+
+function assertBytes(bytes: Uint8Array, fields: readonly Field[]): void {
+  assert.equal(Buffer.compare(bytes, Uint8Array.from(expected(fields))), 0)
+}
+
+function counting(length: number, first = 0): Uint8Array {
+  return new Uint8Array(length).map((_, i) => (first + i) % 251)
+}
+
+/** A message that holds `inner` between two marks. */
+function enclosing(inner: Uint8Array, mark: number, padding = 0): Field[] {
+  const marked: Field = { kind: 'uint32', value: mark }
+  const padded: Field = { kind: 'bytes', value: counting(padding) }
+  return [marked, { kind: 'bytes', value: inner }, marked, padded]
+}
+
 const { message: fields } = fc.letrec<{ field: Field; message: readonly Field[] }>((tie) => ({
   message: fc.array(tie('field'), { maxLength: 8 }),
   field: fc.oneof(
@@ -70,7 +91,9 @@ const { message: fields } = fc.letrec<{ field: Field; message: readonly Field[] 
   ) as fc.Arbitrary<Field>,
 }))
 
-describe('the writer of messages', () => {
+describe('the writer of messages', function () {
+  this.timeout(30_000)
+
   it('matches the reference encoder, for any nesting and position in memory', () => {
     const writer = new WireWriter()
     const written: [Uint8Array, readonly Field[]][] = []
@@ -87,6 +110,56 @@ describe('the writer of messages', () => {
     for (const [bytes, message] of written.slice(0, 50)) {
       assert.deepEqual([...bytes], expected(message))
     }
+  })
+
+  it('puts long byte fields in their places, at any depth', () => {
+    const long = fc
+      .tuple(fc.constantFrom(4_095, 4_096, 16_380, 40_000), fc.nat(255))
+      .map(([length, first]): Field => ({ kind: 'bytes', value: counting(length, first) }))
+    const short = fc.nat(150).map((length): Field => ({ kind: 'bytes', value: counting(length) }))
+    const around = (inner: fc.Arbitrary<Field>) =>
+      fc
+        .array(fc.oneof(long, short, inner), { maxLength: 3 })
+        .map((value): Field => ({ kind: 'message', value }))
+    const writer = new WireWriter()
+    fc.assert(
+      fc.property(around(around(around(short))), (message) => {
+        assertBytes(encoded(writer, [message]), [message])
+      }),
+      { numRuns: 40 },
+    )
+  })
+
+  it('nests a large message without a copy, and shares the result with an equal one', () => {
+    const writer = new WireWriter()
+    const entry = encoded(writer, enclosing(counting(50_000), 1))
+    const nested = () => encoded(writer, enclosing(encoded(writer, enclosing(entry, 2)), 3))
+    const [first, second] = [nested(), nested()]
+    assert.equal(first.buffer, entry.buffer)
+    assert.equal(second.buffer, entry.buffer)
+    assert.notEqual(encoded(writer, enclosing(entry, 4)).buffer, entry.buffer)
+  })
+
+  it('never changes a message by nesting it, or a part of it, in others', () => {
+    const step = fc.record({
+      source: fc.nat(),
+      cut: fc.constantFrom(0, 0, 0, 1, 5),
+      mark: fc.nat(1),
+      padding: fc.constantFrom(0, 0, 100, 300),
+    })
+    const property = fc.property(fc.array(step, { minLength: 8, maxLength: 8 }), (steps) => {
+      const writer = new WireWriter()
+      const first = enclosing(counting(33_000), 0)
+      const written: [Uint8Array, Field[]][] = [[encoded(writer, first), first]]
+      for (const { source, cut, mark, padding } of steps) {
+        const [bytes] = written[source % written.length] as [Uint8Array, Field[]]
+        const inner = bytes.subarray(cut, bytes.length - cut)
+        const wanted = enclosing(inner.slice(), mark, padding)
+        written.push([encoded(writer, enclosing(inner, mark, padding)), wanted])
+      }
+      for (const [bytes, wanted] of written) assertBytes(bytes, wanted)
+    })
+    fc.assert(property, { numRuns: 15 })
   })
 
   it('writes a lone surrogate as three bytes, which do not decode to a character', () => {

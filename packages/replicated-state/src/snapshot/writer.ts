@@ -80,7 +80,9 @@ export class SnapshotWriter {
     if (this.#isDone) this.#pieces.push(this.#tail)
     const size = this.#pieces.reduce((sum, piece) => sum + piece.length, 0)
     if (size < this.#partBytes && !this.#isDone) return
-    this.parts.push(concat(this.#pieces, size))
+    // A large value makes a part by itself, which needs no copy.
+    const isWhole = this.#pieces.length === 1
+    this.parts.push(isWhole ? (this.#pieces[0] as Uint8Array) : concat(this.#pieces, size))
     this.#pieces = []
   }
 
