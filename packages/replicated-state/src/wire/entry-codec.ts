@@ -4,6 +4,7 @@
  * replica refuses it when applying it.
  */
 
+import { encodeMessage, WireWriter } from '@quorate/kernel'
 import type { Operation, Step } from '../kv/operation.ts'
 import { isDecimal } from '../kv/sums.ts'
 import { maxLogTime, maxSettingsBytes, maxVoters } from '../limits.ts'
@@ -41,33 +42,40 @@ export interface Decoded extends Encoded {
   readonly commit: number
 }
 
+/** The log keeps its entries, so they share no slab with messages. */
+const entryWriter = new WireWriter()
+
+function encodeWire(wire: Partial<LogEntry>): Uint8Array {
+  return encodeMessage(wire, LogEntry.codec(), entryWriter)
+}
+
 export function encodeEntry(entry: Entry, commit = 0): Uint8Array {
   const { term } = entry
   switch (entry.type) {
     case 'noop':
-      return LogEntry.encode({ term, commit, noop: {} })
+      return encodeWire({ term, commit, noop: {} })
     case 'configuration':
-      return LogEntry.encode({
+      return encodeWire({
         term,
         commit,
         configuration: wireConfiguration(entry.configuration),
       })
     case 'open-session':
-      return LogEntry.encode({ term, commit, openSession: wireSessionId(entry.session) })
+      return encodeWire({ term, commit, openSession: wireSessionId(entry.session) })
     case 'end-session': {
       const { session, isClosing } = entry
-      return LogEntry.encode({ term, commit, endSession: { session, isClosing } })
+      return encodeWire({ term, commit, endSession: { session, isClosing } })
     }
     case 'operation': {
       const { session, sequence, acknowledged, time = 0 } = entry
       const operation = wireOperation(entry.operation)
       const operationOf = { session, sequence, acknowledged, operation, time }
-      return LogEntry.encode({ term, commit, operation: operationOf })
+      return encodeWire({ term, commit, operation: operationOf })
     }
     case 'end-lease':
-      return LogEntry.encode({ term, commit, endLease: { lease: entry.lease } })
+      return encodeWire({ term, commit, endLease: { lease: entry.lease } })
     case 'expire-keys':
-      return LogEntry.encode({ term, commit, expireKeys: { time: entry.time ?? 0 } })
+      return encodeWire({ term, commit, expireKeys: { time: entry.time ?? 0 } })
   }
 }
 

@@ -110,6 +110,14 @@ const messages: StateMessage[] = [
 ]
 
 describe('wire', () => {
+  it('keeps log entries apart from messages, which they would otherwise retain', () => {
+    const operation = { type: 'set', path: '/a', value: new Uint8Array(100) } as const
+    const entry = { term: 1, session: 3, sequence: 1, acknowledged: 0, operation }
+    const bytes = encodeEntry({ type: 'operation', ...entry })
+    const append = { previousTerm: 1, previousIndex: 1, commit: 0, probe: false, entries: [bytes] }
+    assert.notEqual(Frame.encode({ term: 1, append } as Partial<Frame>).buffer, bytes.buffer)
+  })
+
   for (const message of messages) {
     it(`${message.type}: decoding undoes encoding`, () => {
       assert.deepEqual(decode(encode(message)), message)
