@@ -33,13 +33,16 @@ export const defaultLimits: Limits = {
 
 /**
  * The highest configurable limits: an operation must fit a 4 MiB frame, and a snapshot its bound.
+ *
+ * The first release caps `storeBytes` at 512 MiB. Its options cannot name a higher limit, so it
+ * stops at the difference instead of joining a cluster that has one.
  */
 export const maxLimits: Limits = {
   pathBytes: 2 * kib,
   valueBytes: 2 * mib,
   transactionSteps: 512,
   transactionBytes: 2 * mib,
-  storeBytes: 512 * mib,
+  storeBytes: 640 * mib,
 }
 export const maxPathLevels = 32
 /** No correct peer sends a larger operation. */
@@ -181,7 +184,7 @@ export const snapshotWindowBytes = 256 * kib
 /** Smaller than the window, so that the window refills while the rest is in flight. */
 export const snapshotChunkBytes = 64 * kib
 
-export const maxSnapshotBytes = 1_024 * mib
+export const maxSnapshotBytes = 2 * maxLimits.storeBytes
 
 /** The history from which a watch can resume, and how far it may fall behind before it resyncs. */
 export const maxHistoryBatches = 4_096

@@ -59,6 +59,20 @@ describe('an upgrade from the first release', function () {
     }
   })
 
+  it('keeps the first release out of a cluster whose store limit is above its highest', async () => {
+    const options = { cluster: uniqueCluster('large-store'), transport: 'tcp' } as const
+    const limits = { storeBytes: 640 * 2 ** 20 }
+    await using peer = await createPeer({ ...options, limits, bootstrap: { expect: 1 } })
+    await within('it is ready', peer.ready())
+    const highest = { ...options, limits: { storeBytes: 512 * 2 ** 20 } }
+    const old = await PeerProcess.start(highest, [], release?.program)
+    processes.push(old)
+    await assert.rejects(within('it is refused', old.ask('ready'), 20_000), {
+      code: 'ERR_QUORATE_SETTINGS',
+      message: /storeBytes is 536870912 here and 671088640/,
+    })
+  })
+
   it('keeps every write and a held lock, and enables features only at the end', async () => {
     const cluster = uniqueCluster('upgrade')
     const timing = { sessionTimeoutMs: 15_000 }

@@ -2,7 +2,7 @@
  * Measures how memory, restart and catch-up grow with the number of keys of 100 bytes. For each
  * count, a sole voter on disk writes the keys, is killed and restarts, and then a new peer joins.
  *
- * Usage: `npm run bench:keys [-- --keys 100000,800000 --timing lan]`. On a busy machine, use
+ * Usage: `npm run bench:keys [-- --keys 100000,1000000 --timing lan]`. On a busy machine, use
  * `--timing wan` and compare the CPU times.
  */
 import { type ChildProcess, fork } from 'node:child_process'
@@ -16,13 +16,13 @@ import type { Report } from './keys-peer.ts'
 
 const { values } = parseArgs({
   options: {
-    keys: { type: 'string', default: '100000,800000' },
+    keys: { type: 'string', default: '100000,1000000' },
     timing: { type: 'string', default: 'lan' },
   },
 })
 const counts = values.keys.split(',').map(Number)
 if (!counts.every((count) => Number.isSafeInteger(count) && count > 0)) {
-  throw new Error(`--keys takes counts such as 100000,800000, not '${values.keys}'`)
+  throw new Error(`--keys takes counts such as 100000,1000000, not '${values.keys}'`)
 }
 const program = await builtProgram(new URL('keys-peer.ts', import.meta.url))
 const megabyte = 1e6
@@ -39,8 +39,8 @@ async function measure(keys: number): Promise<void> {
       cluster: 'keys',
       name,
       timing: values.timing,
-      // A key counts 640 bytes, so even this highest limit holds only 839,000.
-      limits: { storeBytes: 512 * 2 ** 20 },
+      // A key counts 640 bytes, so this highest limit holds 1,048,000.
+      limits: { storeBytes: 640 * 2 ** 20 },
       listen: { host: '127.0.0.1', port: 0 },
       discovery: { lan: false, seeds },
       bootstrap: seeds.length === 0 ? { expect: 1 } : undefined,

@@ -123,9 +123,9 @@ const refused: [name: string, options: unknown, option: string, words: RegExp][]
   ],
   [
     'a store limit too large for a snapshot',
-    { cluster: 'a', limits: { storeBytes: 2 ** 29 + 1 } },
+    { cluster: 'a', limits: { storeBytes: 640 * 2 ** 20 + 1 } },
     'limits.storeBytes',
-    /to 536870912/,
+    /to 671088640/,
   ],
   ['metadata as a string', { cluster: 'a', metadata: 'api' }, 'metadata', /a plain object/],
   ['a negative time', { cluster: 'a', timing: { beatMs: -1 } }, 'timing.beatMs', /got -1/],
