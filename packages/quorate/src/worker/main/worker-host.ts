@@ -359,12 +359,18 @@ class WorkerHost implements PeerHost {
   }
 }
 
+/**
+ * Under sustained load, V8 grows a thread's young generation to its limit, by default 128 MB of
+ * resident memory. This limit makes that 32 MB. The old generation keeps its default.
+ */
+const resourceLimits = { maxYoungGenerationSizeMb: 48 }
+
 function startThread(workerData: WorkerSettings): Worker {
   try {
     // The application's Node flags, such as a preloaded agent or server, must not apply to this
     // thread.
     const env = { ...process.env, NODE_OPTIONS: '' }
-    return new Worker(program(), { workerData, name: 'quorate', execArgv: [], env })
+    return new Worker(program(), { workerData, name: 'quorate', execArgv: [], env, resourceLimits })
   } catch (error) {
     if (!(error instanceof DOMException) || error.name !== 'DataCloneError') throw error
     throw optionError('worker', true, `false with options that cannot be cloned: ${error.message}`)
