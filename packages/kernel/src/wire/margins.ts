@@ -7,8 +7,12 @@
  * Invariant: a byte that belongs to a returned message never changes.
  */
 
-/** Enough for the fields of all enclosing messages. */
-const marginBytes = 192
+/** From this length on, copying bytes costs more than keeping track of them. */
+export const minLongBytes = 4_096
+
+/** The size of each margin, and its maximum, which holds the fields of all enclosing messages. */
+const marginShare = 1 / 32
+const maxMarginBytes = 1_024
 
 /** The range of a buffer that belongs to messages. */
 interface Used {
@@ -20,6 +24,7 @@ const usedRanges = new WeakMap<ArrayBufferLike, Used>()
 
 /** Returns a message of this length for the caller to fill. */
 export function withMargins(length: number): Uint8Array {
+  const marginBytes = Math.min(maxMarginBytes, Math.floor(length * marginShare))
   const buffer = new ArrayBuffer(length + 2 * marginBytes)
   usedRanges.set(buffer, { from: marginBytes, to: marginBytes + length })
   return new Uint8Array(buffer, marginBytes, length)

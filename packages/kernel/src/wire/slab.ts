@@ -6,6 +6,7 @@
  *
  * A slab stays in memory as long as any of its values does.
  */
+import { minLongBytes, withMargins } from './margins.ts'
 
 /** The engine stores typed arrays up to this size without a separate buffer. */
 const tinyBytes = 64
@@ -24,6 +25,11 @@ export class Pieces {
   /** Returns a copy of the bytes that nothing else modifies. */
   copy(bytes: Uint8Array): Uint8Array {
     const { length } = bytes
+    if (length >= minLongBytes) {
+      const copy = withMargins(length)
+      copy.set(bytes)
+      return copy
+    }
     if (length <= tinyBytes || length > this.#pieceBytes * smallPart) return new Uint8Array(bytes)
     if (length > this.#piece.length - this.#used) {
       this.#piece = new Uint8Array(this.#pieceBytes)

@@ -8,7 +8,7 @@
  * scratch buffer and are copied at most once, into the finished message. Finished messages are never
  * modified.
  */
-import { withMargins, wrap } from './margins.ts'
+import { minLongBytes, withMargins, wrap } from './margins.ts'
 import { Pieces } from './slab.ts'
 import { putText } from './utf8.ts'
 
@@ -21,8 +21,6 @@ const keptBytes = 4_194_304
 const numberBytes = 10
 /** A call to the engine costs as much as encoding this many code units in JavaScript. */
 const longText = 64
-/** From this length on, copying a message or a byte field costs more than keeping track of it. */
-const minLongBytes = 4_096
 
 /** A long byte field, and the offset in the scratch buffer where it belongs. */
 interface LongField {
@@ -49,8 +47,10 @@ export class WireWriter {
 
   finish(): Uint8Array {
     const written = this.#bytes.subarray(0, this.#at)
-    const isSmall = this.#long.length === 0 && written.length < minLongBytes
-    const message = isSmall ? this.#pieces.copy(written) : this.#join(written, this.#long.splice(0))
+    const message =
+      this.#long.length === 0
+        ? this.#pieces.copy(written)
+        : this.#join(written, this.#long.splice(0))
     if (this.#bytes.length > keptBytes) this.#bytes = new Uint8Array(pieceBytes)
     return message
   }

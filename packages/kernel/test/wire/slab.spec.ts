@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict'
-import { Pieces } from '../../src/index.ts'
+import { Pieces, WireWriter } from '../../src/index.ts'
 
 describe('copies of values', () => {
   it('keep their bytes when the source or other copies change', () => {
@@ -17,6 +17,17 @@ describe('copies of values', () => {
     const [first, second, large] = [100, 100, 1_000].map((n) => pieces.copy(new Uint8Array(n)))
     assert.equal(first?.buffer, second?.buffer)
     assert.equal(large?.buffer.byteLength, 1_000)
+  })
+
+  it('are not copied again into a message when they are long', () => {
+    const copy = new Pieces(1_024).copy(new Uint8Array(100_000).fill(7))
+    const message = new WireWriter().uint32(1).bytes(copy).uint32(2).finish()
+    assert.equal(message.buffer, copy.buffer)
+    assert.deepEqual(
+      [...message.subarray(0, 5), ...message.subarray(-2)],
+      [1, 160, 141, 6, 7, 7, 2],
+    )
+    assert.deepEqual(copy, new Uint8Array(100_000).fill(7))
   })
 
   it('retain little memory when all other copies are gone', () => {

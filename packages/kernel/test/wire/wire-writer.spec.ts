@@ -145,7 +145,7 @@ describe('the writer of messages', function () {
       source: fc.nat(),
       cut: fc.constantFrom(0, 0, 0, 1, 5),
       mark: fc.nat(1),
-      padding: fc.constantFrom(0, 0, 100, 300),
+      padding: fc.constantFrom(0, 0, 400, 1_100),
     })
     const property = fc.property(fc.array(step, { minLength: 8, maxLength: 8 }), (steps) => {
       const writer = new WireWriter()
