@@ -122,6 +122,8 @@ export class VoterPlanner {
   #isUrgent = false
   /** The extra reviews that `hurry` asked for. `index` is the commit index at the first of them. */
   #hurry: { until: Instant; nextAt: Instant; index: number | undefined } | undefined
+  /** Whether the last review was an extra one, or continued one. */
+  #wasExtra = false
 
   constructor({ timing }: VoterPlannerOptions) {
     this.#timing = timing
@@ -207,23 +209,25 @@ export class VoterPlanner {
     const hurry = this.#isHurried(now) ? this.#hurry : undefined
     const isEarly = now < (this.#reviewAt ?? now)
     const isAnswer = isEarly && this.#asksSince !== undefined
-    const isExtra = isEarly && hurry !== undefined && !isAnswer && !this.#isUrgent
+    const isExtra = isAnswer ? this.#wasExtra : isEarly && hurry !== undefined && !this.#isUrgent
+    this.#wasExtra = isExtra
     if (hurry !== undefined) {
       hurry.nextAt = now + extraReviewBeats * this.#timing.beatMs
       hurry.index ??= view.commitIndex
     }
-    // The last change may have been committed a moment ago. A slower voter is not a failing one.
-    if (isExtra && view.voters.some((voter) => isStillStoring(voter, view.self))) return undefined
     const askedBefore = this.#asksSince
     if (!isAnswer && !isExtra) this.#begin(view, now)
     const committed = this.#committedBefore ?? hurry?.index
     const electable =
       committed === undefined ? [] : view.learners.filter(({ stored }) => stored >= committed)
     const wanted = this.#next(view, electable, now)
-    // A replacement may not have answered yet, so only a regular review gives up tolerance.
-    if (isExtra && wanted !== undefined && toleratesFewer(wanted, view.voters)) return undefined
-    const next = this.#whenConfirmed(view, { next: wanted, electable, askedBefore }, now)
-    if (next !== undefined && hurry !== undefined) this.hurry(now)
+    const allowed =
+      isExtra && wanted !== undefined && isPremature(wanted, view) ? undefined : wanted
+    const next = this.#whenConfirmed(view, { next: allowed, electable, askedBefore }, now)
+    if (next === undefined || hurry === undefined) return next
+    // The voters get a whole interval to store this change before a regular review judges them.
+    this.postpone(now)
+    this.hurry(now)
     return next
   }
 
@@ -390,12 +394,15 @@ function towardNewcomers(
   return removed && ids.filter((id) => id !== removed.id)
 }
 
-function toleratesFewer(next: readonly PeerId[], voters: readonly Voter[]): boolean {
-  return next.length - majority(next.length) < voters.length - majority(voters.length)
-}
-
-function isStillStoring({ id, isPresent, isStoring }: Voter, self: PeerId): boolean {
-  return id !== self && isPresent && !isStoring
+/**
+ * Whether a change must be left to a regular review. Right after a change or an election, a voter
+ * that has not answered may only be slower than the others, and so may a replacement.
+ */
+function isPremature(next: readonly PeerId[], { self, voters }: VoterPlannerView): boolean {
+  const toleranceOf = ({ length }: readonly unknown[]) => length - majority(length)
+  const isAwaited = ({ id, isPresent, isStoring, goneSince, hasCrashed }: Voter) =>
+    id !== self && !(isPresent && isStoring) && !hasCrashed && !Number.isFinite(goneSince)
+  return toleranceOf(next) < toleranceOf(voters) || voters.some(isAwaited)
 }
 
 /** For how many session timeouts a missing voter may still come back with its state. */

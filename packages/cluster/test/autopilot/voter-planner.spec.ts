@@ -126,8 +126,26 @@ describe('voter planner', () => {
     assert.equal(next({ voters: 'abc', learners: 'xy' }, 10, planner), 'abcx')
     assert.equal(next({ voters: 'abcx', learners: 'y', hanging: 'x' }, 20, planner), undefined)
     assert.equal(next({ voters: 'abcx', learners: 'y' }, 30, planner), 'abcxy')
-    assert.equal(next({ voters: 'abcxy' }, reviewMs, planner), undefined)
-    assert.equal(planner.isDue(reviewMs + 31, true), false, 'the hurry is over')
+    assert.equal(planner.deadline, 30 + reviewMs, 'the regular review waits for the last change')
+    assert.equal(next({ voters: 'abcxy' }, 30 + reviewMs, planner), undefined)
+    assert.equal(planner.isDue(reviewMs + 50, true), false, 'the hurry is over')
+  })
+
+  it('in a hurry, does not remove a voter that has not answered the new leader yet', () => {
+    const planner = new VoterPlanner({ timing: lanTiming })
+    planner.onLeadership(1, 0)
+    planner.hurry(1)
+    const shown = { voters: 'abcd', missing: 'd', seats: 3 }
+    assert.equal(next(shown, 2, planner), undefined)
+    assert.equal(next({ ...shown, gone: { d: 0 } }, 10, planner), 'abc')
+  })
+
+  it('in a hurry, keeps its tolerance if the replacement is absent when the answers arrive', () => {
+    const planner = leading({ voters: 'abc' })
+    const shown = { voters: 'abc', retiring: 'c' }
+    planner.hurry(reviewMs + 10)
+    assert.equal(next({ ...shown, learners: 'x', heardAt: 0 }, reviewMs + 10, planner), undefined)
+    assert.equal(next(shown, reviewMs + 11, planner), undefined)
   })
 
   it('in a hurry, still waits for new acknowledgements from the voters that remain', () => {
