@@ -38,7 +38,7 @@ import { CurrentSettings, isReconfigured, type SettingsView } from './admin/curr
 import { featureBits } from './admin/feature-support.ts'
 import { AutoBootstrap } from './auto/auto-bootstrap.ts'
 import { Autopilot } from './autopilot/autopilot.ts'
-import { NewcomerStatus } from './autopilot/newcomers.ts'
+import { NewcomerStatus, notJoinedYet } from './autopilot/newcomers.ts'
 import { Connections } from './connections/connections.ts'
 import type { ClusterEffect, ClusterInput, ClusterOptions } from './contract.ts'
 import { BootstrapGuard } from './lifecycle/bootstrap-guard.ts'
@@ -146,6 +146,7 @@ export class Cluster implements Machine<ClusterInput, ClusterEffect> {
     this.#autopilot = new Autopilot({ ...shared, links: connections, shortcuts })
     // A peer without features imitates the first release, which has no newcomers.
     this.#newcomer = new NewcomerStatus(id, timing, !isObserver && supported.length > 0)
+    if (shortcuts && this.#newcomer.isPending) status.joinedAt = notJoinedYet
     this.#admin = new Admin({ ...shared, context: this.#context }, connections, boot.nonce)
     this.#rebootstrapGuard = new RebootstrapGuard({
       ...shared,
@@ -606,6 +607,8 @@ export class Cluster implements Machine<ClusterInput, ClusterEffect> {
     this.#auto.onConfiguration(effect.configuration)
     this.#autopilot.onVoters(voters, now)
     this.#newcomer.onConfiguration(effect.configuration)
+    const { standing: status } = this
+    if (status.joinedAt === notJoinedYet && !this.#newcomer.isPending) status.joinedAt = 0
     // A voter must know its own log position before it campaigns.
     this.#context.to('election', { type: 'position', last: this.state.log.last })
     this.#context.toAll(this.#autopilot.newPriorities())

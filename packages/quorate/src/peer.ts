@@ -144,7 +144,8 @@ export class Peer extends PeerEmitter {
       this.#host.openGateway(options, (error) => this.#onGatewayWarning(error)),
     )
     const expect = settings.bootstrap === 'auto' ? undefined : settings.bootstrap?.expect
-    const isFailureTolerant = () => toleratesFailure(this.id, cluster)
+    const isFailureTolerant = (hasJustJoined: boolean) =>
+      toleratesFailure(this.id, cluster, hasJustJoined)
     this.#readiness = new Readiness(clock, timing, () => cluster.canMeetAnybody, isFailureTolerant)
     const isWell = () =>
       this.#readiness.hasJoined && this.#quorum.isThere && cluster.waitReason === undefined

@@ -8,13 +8,17 @@ import { type PeerRun, SimulatedCluster } from './support/cluster.ts'
 describe('a rolling update of an in-memory cluster', function () {
   this.timeout(30_000)
 
-  for (const [replicas, surge] of [
+  const updates = [
     [3, 2],
     [3, 3],
     [6, 4],
-  ] as const) {
-    it(`survives the loss of ${surge} of ${replicas} old replicas once ${surge} new ones are ready`, async () => {
-      const cluster = new SimulatedCluster(replicas + surge, 0)
+  ] as const
+  const seeds = [0, 100, 200]
+  for (const [replicas, surge, seed] of seeds.flatMap((s) =>
+    updates.map((u) => [...u, s] as const),
+  )) {
+    it(`survives the loss of ${surge} of ${replicas} old replicas once ${surge} new ones are ready (seed ${seed})`, async () => {
+      const cluster = new SimulatedCluster(seed + replicas + surge, 0)
       let machines = 0
       const startReady = async (count: number, expect?: number) => {
         const runs = Array.from({ length: count }, () => start(cluster, ++machines, expect))

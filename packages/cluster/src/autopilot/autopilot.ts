@@ -11,7 +11,7 @@ import type { MachineInput } from '../contract.ts'
 import { isGone, type LocalStatus } from '../lifecycle/local-status.ts'
 import { areOfDisks } from '../settings.ts'
 import { decodeTags, type Tags } from '../wire/tags.ts'
-import { newcomersOf } from './newcomers.ts'
+import { newcomersOf, notJoinedYet } from './newcomers.ts'
 import { type Fitness, TransferPolicy } from './transfer-policy.ts'
 import { type Voter, VoterPlanner } from './voter-planner.ts'
 
@@ -71,7 +71,7 @@ export class Autopilot {
     } else this.#gone.delete(id)
     if (status !== 'alive' || !this.#isLeading) return
     const { isRetiring, joinedAt } = decodeTags(member.tags)
-    if (isRetiring || joinedAt !== undefined) this.#hurry(now)
+    if (isRetiring || (joinedAt ?? notJoinedYet) !== notJoinedYet) this.#hurry(now)
   }
 
   #hurry(now: Instant): void {

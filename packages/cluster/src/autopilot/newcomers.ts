@@ -13,6 +13,12 @@ import { decodeTags } from '../wire/tags.ts'
 /** For how many session timeouts a peer is a newcomer: 30 s on a LAN, Kubernetes' grace period. */
 const newcomerTimeouts = 6
 
+/**
+ * The `joinedAt` tag of a peer that may become a newcomer. Other peers may find its session in the
+ * log before they hear its new tag. No session has this index, which is that of the bootstrap.
+ */
+export const notJoinedYet = 1
+
 export interface Newcomer {
   readonly id: PeerId
   /** The log index that opened its first session. */
@@ -25,7 +31,9 @@ export function newcomersOf(members: readonly Member[], cluster: string | undefi
   for (const { id, status, tags } of members) {
     const { joinedAt, clusterId, isRetiring } = decodeTags(tags)
     const isCounted = status === 'alive' && clusterId === cluster && !isRetiring
-    if (isCounted && joinedAt !== undefined) newcomers.push({ id, joinedAt })
+    if (isCounted && joinedAt !== undefined && joinedAt !== notJoinedYet) {
+      newcomers.push({ id, joinedAt })
+    }
   }
   return newcomers.sort((a, b) => b.joinedAt - a.joinedAt)
 }
@@ -56,6 +64,11 @@ export class NewcomerStatus {
 
   get deadline(): Instant | undefined {
     return this.#until
+  }
+
+  /** Whether this peer has had no session yet, and may become a newcomer. */
+  get isPending(): boolean {
+    return this.#phase === 'outside' || this.#phase === 'joining'
   }
 
   /** Initial voters replace no other peer, and voters with disks keep their votes in a restart. */

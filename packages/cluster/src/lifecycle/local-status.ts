@@ -72,7 +72,7 @@ export class LocalStatus {
   slowSyncMs = 0
   /** The longest session timeout that may be in use; 0 unless the cluster was reconfigured. */
   reconfiguredTimeoutMs = 0
-  /** The log index at which this peer joined; 0 unless it is a newcomer. */
+  /** The log index at which this peer joined; 0 unless it is a newcomer or `notJoinedYet`. */
   joinedAt = 0
   readonly #id: PeerId
   readonly #own: OwnTags

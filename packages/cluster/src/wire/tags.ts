@@ -46,7 +46,7 @@ export interface Tags {
   readonly isObserver?: boolean
   /** The longest session timeout that may be in use; absent unless its cluster was reconfigured. */
   readonly reconfiguredTimeoutMs?: number
-  /** The log index at which it joined an in-memory cluster; absent unless that was recently. */
+  /** The log index at which it recently joined an in-memory cluster, or `notJoinedYet`. */
   readonly joinedAt?: number
 }
 

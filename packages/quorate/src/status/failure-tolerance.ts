@@ -10,6 +10,7 @@ import {
   decodeTags,
   neededVoters,
   newcomersOf,
+  notJoinedYet,
 } from '@quorate/cluster'
 import { isClockEpoch, majority, type PeerId } from '@quorate/kernel'
 import { epochOf } from '@quorate/replicated-state'
@@ -17,7 +18,10 @@ import type { ClusterView } from '../host/peer-host.ts'
 
 type Seen = Pick<ClusterView, 'membership' | 'clusterId' | 'missingVoters'> & {
   readonly state: Pick<ClusterView['state'], 'configuration'> & {
-    readonly sessions: { readonly of: (peer: PeerId) => unknown }
+    readonly sessions: {
+      readonly of: (peer: PeerId) => unknown
+      readonly alive: () => Iterable<{ readonly id: { readonly peer: PeerId } }>
+    }
   }
 }
 
@@ -28,8 +32,10 @@ const fewest = 3
  * Also returns true if waiting would not help, because this peer cannot vote or too few peers are
  * present. Voters with disks remain voters across a restart, so they need no spare. But an
  * automatic cluster begins with one voter, and depends on that disk until the voter set has grown.
+ *
+ * `hasJustJoined`: whether this peer may not have met all live members yet.
  */
-export function toleratesFailure(id: PeerId, cluster: Seen): boolean {
+export function toleratesFailure(id: PeerId, cluster: Seen, hasJustJoined = false): boolean {
   const { membership, clusterId, missingVoters, state } = cluster
   const { configuration } = state
   if (configuration === undefined) return true
@@ -51,8 +57,10 @@ export function toleratesFailure(id: PeerId, cluster: Seen): boolean {
     return isSeen && one.clusterId === clusterId && mayVote
   })
   const own = here.find((one) => one.id === id)
+  if (own === undefined) return true
+  if (own.joinedAt !== undefined && mayOverlookNewcomer(cluster, hasJustJoined)) return false
   const size = attainableVoters(seats, here.length)
-  if (own === undefined || size < fewest) return true
+  if (size < fewest) return true
   if (hasDisks) return voters.length >= size
   // A voter has added a vote of its own. Learners would all count on the same spare voters.
   const isComplete = staying.length >= size && staying.length > majority(voters.length)
@@ -67,4 +75,16 @@ export function toleratesFailure(id: PeerId, cluster: Seen): boolean {
   if (since === undefined) return true
   const voting = newcomers.filter((one) => one.joinedAt >= since && staying.includes(one.id))
   return voting.length >= majority(voters.length)
+}
+
+/**
+ * Whether the log has the session of a peer about which gossip is behind. Peers that join together
+ * would otherwise each count too few newcomers. A peer that stays unknown is dead or stalled.
+ */
+function mayOverlookNewcomer({ membership, state }: Seen, hasJustJoined: boolean): boolean {
+  return [...state.sessions.alive()].some(({ id }) => {
+    const member = membership.get(id.peer)
+    if (member === undefined) return hasJustJoined
+    return member.status === 'alive' && decodeTags(member.tags).joinedAt === notJoinedYet
+  })
 }

@@ -55,7 +55,7 @@ function mainReason({ id, expect, cluster }: Waiting): string {
   }
   if (clusterId !== undefined) {
     const voters = tagged.filter((one) => one.isVoter && one.clusterId === clusterId)
-    return `the cluster that this peer is joining does not answer; check that a majority of its voters is running (${voters.length} reachable${namesOf(voters)})`
+    return `the cluster that this peer is joining does not answer, or is still sending a large state; check that a majority of its voters is running (${voters.length} reachable${namesOf(voters)})`
   }
   const own = membership.get(id)
   if (expect !== undefined && own !== undefined && decodeTags(own.tags).expect === undefined) {

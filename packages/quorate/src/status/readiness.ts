@@ -20,6 +20,9 @@ const toleranceTimeouts = 2
 /** The first interval between failure tolerance checks. It doubles up to a quarter heartbeat. */
 const checkIntervalMs = 5
 
+/** How many heartbeats after joining this peer may still need to meet all live members. */
+const meetingBeats = 8
+
 /** The maximum number of distinct refusals to report. */
 const maxReportedRefusals = 64
 
@@ -27,18 +30,19 @@ export class Readiness {
   readonly #clock: Clock
   readonly #timing: Pick<Timing, 'beatMs' | 'sessionTimeoutMs'>
   readonly #hasOtherMembers: () => boolean
-  readonly #toleratesFailure: () => boolean
+  readonly #toleratesFailure: (hasJustJoined: boolean) => boolean
   readonly #waiting = new Set<PromiseWithResolvers<void>>()
   readonly #reported = new Set<string>()
   #end: 'arrived' | { readonly reason: unknown } | undefined
   #isReady = false
+  #meetsMembersUntil: Instant = Number.NEGATIVE_INFINITY
   #disarm: (() => void) | undefined
 
   constructor(
     clock: Clock,
     timing: Pick<Timing, 'beatMs' | 'sessionTimeoutMs'>,
     hasOtherMembers: () => boolean,
-    toleratesFailure: () => boolean,
+    toleratesFailure: (hasJustJoined: boolean) => boolean,
   ) {
     this.#clock = clock
     this.#timing = timing
@@ -56,6 +60,7 @@ export class Readiness {
     this.#disarm?.()
     // A refusal after joining is a new problem, so report it again.
     this.#reported.clear()
+    this.#meetsMembersUntil = this.#clock.now() + meetingBeats * this.#timing.beatMs
     this.#check(
       this.#clock.now() + toleranceTimeouts * this.#timing.sessionTimeoutMs,
       checkIntervalMs,
@@ -65,7 +70,7 @@ export class Readiness {
   #check(until: Instant, againMs: number): void {
     const now = this.#clock.now()
     this.#disarm = undefined
-    this.#isReady = now >= until || this.#toleratesFailure()
+    this.#isReady = now >= until || this.#toleratesFailure(now < this.#meetsMembersUntil)
     if (this.#isReady) {
       for (const { resolve } of this.#waiting) resolve()
       return

@@ -1,4 +1,5 @@
 import assert from 'node:assert/strict'
+import { notJoinedYet } from '@quorate/cluster'
 import { encodeSettings } from '@quorate/cluster/internal/settings.ts'
 import { encodeTags } from '@quorate/cluster/internal/wire/tags.ts'
 import { clockEpoch, lanTiming } from '@quorate/kernel'
@@ -16,6 +17,11 @@ interface Shown {
   readonly retiring?: string
   /** The peers whose sessions have expired. */
   readonly expired?: string
+  /** The `joinedAt` tags. */
+  readonly joined?: Readonly<Record<string, number>>
+  /** The peers that have a session but are not known as members. */
+  readonly unknown?: string
+  readonly hasJustJoined?: boolean
   /** The peers that are present but do not vote. */
   readonly learners?: string
   /** Whether the initial voters had disks. */
@@ -48,6 +54,7 @@ function find({
       priority: 0,
       isForwarded: false,
       boot: 1,
+      joinedAt: shown.joined?.[id] ?? 0,
     })
     const status = missing.includes(id) ? 'dead' : silent.includes(id) ? 'suspect' : 'alive'
     const address = '127.0.0.1:1'
@@ -61,19 +68,27 @@ function find({
     isDurable,
     limits: defaultLimits,
   })
-  return toleratesFailure('x', {
-    membership: {
-      members: () => members,
-      get: (id) => members.find((member) => member.id === id),
-      roundTripMs: () => undefined,
+  return toleratesFailure(
+    'x',
+    {
+      membership: {
+        members: () => members,
+        get: (id) => members.find((member) => member.id === id),
+        roundTripMs: () => undefined,
+      },
+      state: {
+        configuration: { foundingId: clusterId, epoch, voters: [...voters], seats, settings },
+        sessions: {
+          of: (id) => (shown.expired?.includes(id) ? undefined : {}),
+          alive: () =>
+            [...voters, ...learners, ...(shown.unknown ?? '')].map((peer) => ({ id: { peer } })),
+        },
+      },
+      clusterId,
+      missingVoters: [...missing, ...silent],
     },
-    state: {
-      configuration: { foundingId: clusterId, epoch, voters: [...voters], seats, settings },
-      sessions: { of: (id) => (shown.expired?.includes(id) ? undefined : {}) },
-    },
-    clusterId,
-    missingVoters: [...missing, ...silent],
-  })
+    shown.hasJustJoined,
+  )
 }
 
 describe('failure tolerance', () => {
@@ -91,6 +106,14 @@ describe('failure tolerance', () => {
 
   it('does not count on a voter that is back but has no session yet', () => {
     assert.equal(find({ voters: 'abc', expired: 'b' }), false)
+  })
+
+  it('waits for gossip about peers that have joined at the same time', () => {
+    const shown = { voters: 'abcde', joined: { x: 9 } }
+    assert.equal(find(shown), true)
+    assert.equal(find({ ...shown, joined: { x: 9, e: notJoinedYet } }), false)
+    assert.equal(find({ ...shown, unknown: 'y', hasJustJoined: true }), false)
+    assert.equal(find({ ...shown, unknown: 'y' }), true, 'y is dead or stalled')
   })
 
   it('is not awaited if the cluster cannot reach it', () => {
