@@ -88,6 +88,8 @@ export class LocalStatus {
    */
   #mayReturn = false
   #voters: readonly PeerId[] | undefined
+  /** The voters before the latest configuration. */
+  #formerVoters: readonly PeerId[] = []
   #publishedTags: Uint8Array = new Uint8Array(0)
   readonly #reported = new Set<string>()
   /** The members with another transport that have been reported. */
@@ -250,6 +252,7 @@ export class LocalStatus {
   configure(configuration: Pick<Configuration, 'foundingId' | 'epoch' | 'voters'>): void {
     this.#clusterId = configuration.foundingId
     this.#epoch = epochOf(configuration)
+    if (configuration.voters !== this.#voters) this.#formerVoters = this.#voters ?? []
     this.#voters = configuration.voters
   }
 
@@ -336,13 +339,18 @@ export class LocalStatus {
     return Math.max(this.slowSyncMs, ...times)
   }
 
-  /** `skipsLeft`: whether to stop dialling a learner that has left before its registration expires. */
-  wantedLinks(members: readonly Member[], skipsLeft = false): ReadonlySet<PeerId> {
+  /**
+   * `savesDials`: whether to keep the link to a former voter until it registers as a learner, and to
+   * stop dialling a learner that has left before its registration expires.
+   */
+  wantedLinks(members: readonly Member[], savesDials = false): ReadonlySet<PeerId> {
     const voters = this.#voters ?? []
     const wanted = new Set<PeerId>(voters)
-    if (wanted.has(this.#id)) for (const learner of this.learners) wanted.add(learner)
-    for (const { id, status } of skipsLeft ? members : []) {
+    const isVoter = wanted.has(this.#id)
+    if (isVoter) for (const learner of this.learners) wanted.add(learner)
+    for (const { id, status } of savesDials ? members : []) {
       if (status === 'left' && !voters.includes(id)) wanted.delete(id)
+      if (status === 'alive' && isVoter && this.#formerVoters.includes(id)) wanted.add(id)
     }
     // The local voter set may be missing or outdated, so also link to members tagged as voters.
     for (const member of members) {

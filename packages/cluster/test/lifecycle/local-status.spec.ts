@@ -132,6 +132,16 @@ describe('local status', () => {
     assert.deepEqual([...localStatus.wantedLinks(members, true)], ['a', 'c'])
   })
 
+  it('keeps the link to a removed voter, which is about to register as a learner', () => {
+    const localStatus = new LocalStatus('me', 3, own)
+    localStatus.configure({ foundingId: first, voters: ['me', 'a', 'b'] })
+    localStatus.configure({ foundingId: first, voters: ['me', 'a'] })
+    const linksIf = (status: 'alive' | 'dead') => [
+      ...localStatus.wantedLinks([member('b', first, status, { isVoter: false })], true),
+    ]
+    assert.deepEqual([linksIf('alive'), linksIf('dead')], [['a', 'b'], ['a']])
+  })
+
   it('joins neither of two clusters, and reports each once', () => {
     const localStatus = new LocalStatus('me', undefined, own)
     const members = [member('a', first), member('b', second)]
