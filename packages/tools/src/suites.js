@@ -29,7 +29,9 @@ const long = [
 /** Does not depend on real time, so it can share the processor with other tests. */
 const parallel = [
   'packages/{kernel,membership,election,replicated-state,zookeeper,cluster,recipes,simulator}/test/**/*.spec.ts',
-  'test/repo/{compatibility,docs,tidy}/**/*.spec.ts',
+  'test/repo/{compatibility,tidy}/**/*.spec.ts',
+  // The examples start real peers.
+  'test/repo/docs/!(examples).spec.ts',
   'test/repo/packaging/*.spec.ts',
 ]
 
