@@ -69,12 +69,13 @@ export class LearnerFeed {
 
   /**
    * Makes the next append an empty probe that asks whether the learner has all committed entries.
-   * A probe would overtake a follower's latest publications, so it then asks for older entries.
+   * A probe can overtake the latest publications, which are signed first and may come from a
+   * follower, so it asks for older entries.
    */
   ask(progress: Progress): void {
-    const { store, publisher } = this.#options
+    const { store, shortcuts } = this.#options
     const older = Math.max(progress.askFor, store.log.base.index)
-    progress.probe((publisher.follower === undefined ? store.commitIndex : older) + 1)
+    progress.probe((shortcuts ? older : store.commitIndex) + 1)
     progress.isLate = true
     progress.isFedByGossip = true
     this.#options.outbox.mark('learner-asked')

@@ -26,6 +26,16 @@ describe('a follower that publishes for the leader', function () {
     assert.deepEqual([...written(new LearnerCluster({ learners: 3 })).publishers], ['a'])
   })
 
+  it("is not needed to keep the leader's probes from overtaking slow publications", () => {
+    const streamedIf = (shortcuts: boolean) => {
+      const cluster = new LearnerCluster({ learners: 2, takesShortcuts: () => shortcuts })
+      cluster.publishMs = 30
+      return written(cluster).streamed
+    }
+    assert.equal(streamedIf(true), 0)
+    assert.ok(streamedIf(false) > 0, 'the first release falls back to the stream')
+  })
+
   it('is never a peer of the first release', () => {
     const publishersWith = (...current: string[]) => {
       const takesShortcuts = (id: string) => current.includes(id)

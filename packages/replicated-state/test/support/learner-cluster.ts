@@ -22,6 +22,8 @@ export class LearnerCluster {
   leaderBytes = 0
   /** The entries that the leader has streamed to learners. */
   streamed = 0
+  /** How long a publication takes to arrive. */
+  publishMs = 1
   #writes = 0
 
   constructor({ learners, hasGossip = true, takesShortcuts = () => true }: LearnerClusterOptions) {
@@ -79,7 +81,7 @@ export class LearnerCluster {
   #deliver(from: Node, bytes: Uint8Array): void {
     const message = decode(bytes)
     assert.ok(message !== undefined)
-    this.net.after(1, () => {
+    this.net.after(this.publishMs, () => {
       for (const to of this.learners) to.input({ type: 'gossip', from: from.id, message })
     })
   }
