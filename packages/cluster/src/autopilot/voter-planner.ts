@@ -175,7 +175,7 @@ export class VoterPlanner {
 
   /**
    * Adds reviews until the next regular one, because a peer waits for a change of the voters to
-   * become ready or to stop. They apply the same rules, and continue as long as they find changes.
+   * become ready or to stop. They skip premature changes, and continue while they find others.
    */
   hurry(now: Instant): void {
     const index = this.#isHurried(now) ? this.#hurry?.index : undefined
@@ -272,7 +272,7 @@ export class VoterPlanner {
     const answerMs = asksVoters ? this.#answerMs : this.#learnerAnswerMs
     const isWaiting = now - (this.#asksSince ?? Number.NEGATIVE_INFINITY) <= answerMs
     if (!isWaiting) this.#asksSince = now
-    // When hurried, the previous change was just committed by the voters that the next one depends
+    // When urgent, the previous change was just committed by the voters that the next one depends
     // on, and learners have not received it yet.
     if (!this.#isUrgent) this.#committedBefore = undefined
     else if (asksVoters) this.#asksSince = Number.NEGATIVE_INFINITY
