@@ -114,6 +114,10 @@ export class Cluster implements Machine<ClusterInput, ClusterEffect> {
       ports,
       { ...options, timing },
       this.#settings,
+      {
+        maxGrantMs: (holder) => this.#auto.maxGrantMs(holder),
+        isLimited: () => this.#auto.hasLimitedGrants,
+      },
     )
     this.membership = membership
     this.election = election

@@ -2,7 +2,7 @@
 import { decodeVote, Election, Founding } from '@quorate/election'
 import { assert, type Ports } from '@quorate/kernel'
 import { Membership } from '@quorate/membership'
-import { ReplicatedState } from '@quorate/replicated-state'
+import { type GrantLimits, ReplicatedState } from '@quorate/replicated-state'
 import type { ClusterOptions } from './contract.ts'
 import { decodeSettings, limitsOf } from './settings.ts'
 
@@ -18,6 +18,7 @@ export function createMachines(
   ports: Ports,
   options: ClusterOptions,
   settings: Uint8Array,
+  grantLimits: GrantLimits,
 ): Machines {
   const { id, random, stored, boot, address, storage } = ports
   const { cluster, name, metadata, timing, algorithm, compaction, bootstrap } = options
@@ -45,6 +46,7 @@ export function createMachines(
       isDurable: storage.isDurable,
       limitsOf,
       settingsOf: decodeSettings,
+      grantLimits,
       gossip: ports.gossip !== undefined,
       shortcuts: options.shortcuts ?? true,
       ...(compaction === undefined ? {} : { compaction }),

@@ -18,6 +18,7 @@
  */
 
 export type { SessionView } from './client/own-session.ts'
+export type { GrantLimits } from './client/session-timeouts.ts'
 export type { SessionStatus, StateEffect, StateMark } from './effect.ts'
 export { type Feature, features, isFeature } from './features.ts'
 export type { StateInput } from './input.ts'

@@ -86,7 +86,7 @@ export type StateBody =
       readonly type: 'keep-alive-ack'
       readonly session: SessionHandle
       readonly id: number
-      /** Set once the cluster has been reconfigured: the timeout that the holder may count on. */
+      /** The timeout that the holder may count on, if it may differ from the holder's settings. */
       readonly grant?: Pick<Timing, 'sessionTimeoutMs' | 'driftBound'>
     }
   | ({ readonly type: 'renew-leases' } & Renewal)

@@ -1,13 +1,12 @@
 /** Options for `ReplicatedState`. */
-import type { Boot, PeerId, Random, Stored, Timing } from '@quorate/kernel'
-import type { SettingsOf } from './client/session-timeouts.ts'
+import type { Boot, PeerId, Random, Stored } from '@quorate/kernel'
+import type { SessionTimeoutsOptions } from './client/session-timeouts.ts'
 import type { LimitsOf } from './limits.ts'
 import type { Compaction } from './log/store.ts'
 
-export interface ReplicatedStateOptions {
+export interface ReplicatedStateOptions extends SessionTimeoutsOptions {
   readonly id: PeerId
   readonly boot: Boot
-  readonly timing: Timing
   /** Not used: replicated state draws no random numbers. Accepted for callers that pass it. */
   readonly random?: Random | undefined
   /** What storage held at start; undefined if it was empty. */
@@ -23,8 +22,6 @@ export interface ReplicatedStateOptions {
    * Derives the limits on operations from the cluster's settings. @default always `defaultLimits`
    */
   readonly limitsOf?: LimitsOf
-  /** Decodes the cluster's settings, if its timing can change. @default `timing` always applies */
-  readonly settingsOf?: SettingsOf
   /** Whether the host has a pubsub port. @default false */
   readonly gossip?: boolean
   /**

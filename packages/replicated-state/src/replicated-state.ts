@@ -109,7 +109,7 @@ export class ReplicatedState implements Machine<StateInput, StateEffect> {
     this.#leaderRoute = new LeaderRoute({ id, outbox, links: this.#links, deliver })
     const asking = { timing, outbox, route: this.#leaderRoute }
     this.#client = new Client({ ...asking, state: this })
-    this.#timeouts = new SessionTimeouts(this.#store, timing, options.settingsOf)
+    this.#timeouts = new SessionTimeouts(this.#store, options)
     this.#session = new OwnSession({
       timeouts: this.#timeouts,
       ...asking,

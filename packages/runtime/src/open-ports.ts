@@ -40,6 +40,7 @@ import { streamsAt, type Transport } from './libp2p/transport.ts'
 import { AddressProber } from './links/address-prober.ts'
 import { InboundStreams } from './links/inbound.ts'
 import { OutboundStreams } from './links/streams.ts'
+import { isLoopback } from './net/addresses.ts'
 import { AdvertisedName } from './net/advertised-name.ts'
 import { bindError, isInUse } from './net/bind-error.ts'
 import { frameProtocol } from './net/cluster-tag.ts'
@@ -48,6 +49,7 @@ import { ownHost } from './net/own-host.ts'
 import { isOwnHost, readInterfaces } from './net/system-interfaces.ts'
 import { type PortsOptions, type RuntimeWarning, resolveOptions } from './options.ts'
 import { GossipPort } from './pubsub/pubsub.ts'
+import { type HostRegistry, registerJoiner } from './replicas/host-registry.ts'
 import { ListPort, listKind } from './replicas/list-port.ts'
 import { memoryStorage } from './storage/memory-storage.ts'
 import { type Disk, openDisk } from './storage/open-disk.ts'
@@ -143,6 +145,8 @@ async function openChecked(checked: PortsOptions): Promise<RuntimePorts> {
       warn: warn('discovery'),
     }
     ports.list = list && (await ListPort.open({ ...list, ...listed }))
+    if (resolved.onlyJoins === true && isLoopback(resolved.listen.host))
+      ports.joinerEntry = await registerJoiner(cluster, ports.address)
     return ports
   } catch (error) {
     await (ports ?? disk)?.close()
@@ -187,6 +191,7 @@ class SocketPorts implements RuntimePorts {
   readonly storage: Storage
   readonly counters: Counters
   list: ListPort | undefined
+  joinerEntry: HostRegistry | undefined
   readonly #disk: Disk | undefined
   readonly #node: Node
   readonly #warn: (source: RuntimeWarning['source']) => (error: Error) => void
@@ -340,6 +345,7 @@ class SocketPorts implements RuntimePorts {
     await Promise.race([closed, timeout])
     clearTimeout(timer)
     await this.list?.close()
+    await this.joinerEntry?.close()
     await this.#disk?.close()
   }
 

@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict'
 import { setTimeout as delay } from 'node:timers/promises'
 import { mayBeWorker } from '@quorate/test-support/each-thread'
+import { monotonicMs } from '@quorate/test-support/monotonic'
 import { Replicas } from '@quorate/test-support/processes/replicas'
 import { timeScale, until } from '@quorate/test-support/until'
 
@@ -42,6 +43,23 @@ describe("bootstrap 'auto' on one host", function () {
     first.child.kill('SIGCONT')
     await replicas.writing()
     assert.deepEqual(first.recoveries, [])
+    replicas.assertOneHolder()
+  })
+
+  it('a new cluster waits for the session of a stopped observer that it never saw', async () => {
+    const discovery = { lan: true }
+    const first = replicas.start({ discovery })
+    await replicas.held()
+    const observer = replicas.start({ discovery, bootstrap: undefined, voter: false })
+    await replicas.writing()
+    await replicas.held()
+    observer.child.kill('SIGSTOP')
+    const stoppedAt = monotonicMs()
+    await replicas.kill([first])
+    await replicas.writing([replicas.start()])
+    assert.ok(monotonicMs() - stoppedAt > sessionTimeoutMs)
+    observer.child.kill('SIGCONT')
+    await replicas.held()
     replicas.assertOneHolder()
   })
 

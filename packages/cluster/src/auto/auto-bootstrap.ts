@@ -125,6 +125,21 @@ export class AutoBootstrap {
     return this.#listing?.confirmedUntil ?? Number.POSITIVE_INFINITY
   }
 
+  /** Whether this peer is not a replica, and its leader may be one. */
+  get hasLimitedGrants(): boolean {
+    const { latest, hasSeenReplica } = this.#sightings
+    return this.#listing === undefined && (latest !== undefined || hasSeenReplica)
+  }
+
+  /** A census finds every replica, but may miss other peers. So only their sessions are limited. */
+  maxGrantMs(holder: PeerId): number | undefined {
+    if (this.#listing === undefined) return undefined
+    const { ports, membership } = this.#options
+    const tags = membership.get(holder)?.tags
+    const isReplica = holder === ports.id || (tags !== undefined && decodeTags(tags).isAuto)
+    return isReplica ? Number.POSITIVE_INFINITY : this.#listing.maxGrantMs(this.#now)
+  }
+
   /** Why this peer takes no part in a cluster, as far as the list and the census explain it. */
   get waitReason(): string | undefined {
     const isWell = this.mayHold && this.#options.election.leader !== undefined
@@ -346,6 +361,8 @@ export class AutoBootstrap {
     this.#silent = silent
     const others = findings.filter(({ status }) => status?.id !== ports.id)
     if (needsProof) this.#tryToProve(listing, others)
+    if (this.#claim !== undefined && this.#claim.startedAt < listing.changedAt)
+      this.#claim = undefined
     if (!this.#mayClaim(listing, others)) this.#claim = undefined
     else if (silent.length > 0) return
     else if (this.#claim === undefined) this.#startClaim(listing)
@@ -365,7 +382,10 @@ export class AutoBootstrap {
   #mayClaim(listing: Listing, findings: readonly Finding[]): boolean {
     const { state, ports, timing } = this.#options
     const searchEndsAt = (this.#startedAt ?? never) + searchIntervals * timing.probeIntervalMs
-    const startsAt = Math.max(searchEndsAt, listing.settlesAt(this.#sessionTimeoutMs))
+    // A claim ends sessions. Where none is known, it can run while the list settles.
+    const { hasSeenCluster } = this.#sightings
+    const settlesAt = hasSeenCluster ? listing.settlesAt(this.#sessionTimeoutMs) : never
+    const startsAt = Math.max(searchEndsAt, settlesAt)
     this.#wakeAt(startsAt)
     if (this.#now < startsAt || this.#isPinned || !listing.addresses.has(ports.address))
       return false
@@ -408,13 +428,18 @@ export class AutoBootstrap {
     const now = this.#now
     if (findings.some(({ status, hasPromised }) => status !== undefined && !hasPromised)) return
     claim.onAllIdle(now, Math.min(...findings.map(({ askedAt }) => askedAt)) + validMs)
-    // A peer that is not a replica, such as an observer, may still have a session of the last leader.
-    const mayHavePredecessor = this.#sightings.hasSeenCluster || listing.hasShrunk
-    const waitMs = mayHavePredecessor ? this.#sessionTimeoutMs : 0
-    this.#wakeAt(claim.winsAt(waitMs))
-    if (now < claim.winsAt(waitMs) || listing.readAt < claim.readingFrom(waitMs, listing.lagMs))
-      return
+    const timeoutMs = this.#sessionTimeoutMs
+    const waitMs = this.#maySessionsRemain(listing, findings) ? timeoutMs : 0
+    const winsAt = Math.max(claim.winsAt(waitMs), listing.settlesAt(timeoutMs))
+    this.#wakeAt(winsAt)
+    if (now < winsAt || listing.readAt < claim.readingFrom(waitMs, listing.lagMs)) return
     this.#startCluster(listing)
+  }
+
+  /** Whether a peer that is not a replica, such as an observer, may still have an earlier session. */
+  #maySessionsRemain({ joiners }: Listing, findings: readonly Finding[]): boolean {
+    if (joiners === undefined || this.#sightings.hasSeenCluster) return true
+    return joiners.some((joiner) => !findings.some(({ address }) => address === joiner))
   }
 
   #startCluster(listing: Listing): void {

@@ -5,12 +5,12 @@
 import type { Instant } from '@quorate/kernel'
 
 export class Claim {
-  readonly #startedAt: Instant
+  readonly startedAt: Instant
   #idleSince: Instant | undefined
   #idleUntil: Instant = Number.NEGATIVE_INFINITY
 
   constructor(now: Instant) {
-    this.#startedAt = now
+    this.startedAt = now
   }
 
   /** Records that all replicas are idle now and will be until `until`. */
@@ -29,6 +29,6 @@ export class Claim {
    * that was listed again before the others went idle, and so may have found them unaware.
    */
   readingFrom(waitMs: number, lagMs: number): Instant {
-    return waitMs === 0 ? this.#startedAt : this.winsAt(lagMs)
+    return waitMs === 0 ? this.startedAt : this.winsAt(lagMs)
   }
 }

@@ -44,7 +44,7 @@ export class Listing {
   #confirmedAt: Instant = never
   #resumedAt: Instant = never
   #wallOffsetMs = 0
-  #hasShrunk = false
+  #joiners: readonly Address[] = []
 
   constructor(options: ListingOptions) {
     this.#options = options
@@ -75,9 +75,25 @@ export class Listing {
     return this.#confirmedAt + safeShareMs(this.#leaseMs(maxTimeoutMs()), timing.driftBound)
   }
 
-  /** Whether an address has ever left the list. Its replica may have been in a cluster. */
-  get hasShrunk(): boolean {
-    return this.#hasShrunk
+  /** The live peers that only join; undefined if the list cannot know them. */
+  get joiners(): readonly Address[] | undefined {
+    return this.kind === 'host' ? this.#joiners : undefined
+  }
+
+  /** When an external list last changed. */
+  get changedAt(): Instant {
+    return this.#isExact ? never : this.#unchangedSince
+  }
+
+  /**
+   * The longest session that a leader may grant to a peer that is not a replica. It ends with the
+   * leader's lease, and within the timeout that a new replica knows from its options. The last part
+   * of a lease is not granted, because shorter grants make a holder send keep-alives faster.
+   */
+  maxGrantMs(now: Instant): number {
+    const { ownTimeoutMs, maxTimeoutMs } = this.#options
+    const leftMs = Math.min(this.confirmedUntil - now, ownTimeoutMs)
+    return leftMs < this.#leaseMs(maxTimeoutMs()) / readingsPerLease ? 0 : leftMs
   }
 
   get #isExact(): boolean {
@@ -114,7 +130,7 @@ export class Listing {
     this.#askedAt = now
   }
 
-  onReading({ startedAt, addresses, wallMs }: ListReading, now: Instant): void {
+  onReading({ startedAt, addresses, joiners = [], wallMs }: ListReading, now: Instant): void {
     // Readings may overlap, and one that began before a suspension is older than it looks.
     if (startedAt < this.#readAt || startedAt < this.#resumedAt) return
     const { address, maxTimeoutMs } = this.#options
@@ -123,7 +139,7 @@ export class Listing {
     // The list may have changed and changed back during a long gap.
     const hasGap = startedAt - this.#readAt > this.#leaseMs(maxTimeoutMs())
     if (hasLost || hasGap || listed.size !== this.#addresses.size) this.#unchangedSince = now
-    this.#hasShrunk ||= hasLost
+    this.#joiners = joiners
     this.#addresses = listed
     this.#readAt = startedAt
     this.#wallOffsetMs = wallMs - now

@@ -12,6 +12,8 @@ export class Sightings {
   /** The newest automatically started cluster. */
   latest: ClusterName | undefined
   hasSeenCluster = false
+  /** Whether a member has had `bootstrap: 'auto'`. */
+  hasSeenReplica = false
   /** Whether a cluster's voters had disks, and so can come back. */
   hasSeenDisks = false
   /** The longest session timeout that a replica has reported. */
@@ -33,6 +35,7 @@ export class Sightings {
   onMember(member: Member, voters: readonly PeerId[]): void {
     const { clusterId, epoch, isVoter, isDurable, isAuto = false } = decodeTags(member.tags)
     if (voters.includes(member.id)) this.#voters.set(member.id, { address: member.address, isAuto })
+    this.hasSeenReplica ||= isAuto
     if (clusterId === undefined) return
     this.hasSeenCluster = true
     if (isGone(member)) return

@@ -287,7 +287,9 @@ type OfPorts = Pick<
 >
 
 /** Selects the options for opening the ports, in either thread. The secret is passed separately. */
-export function portsOptionsOf(options: OfPorts): OfPorts {
+export function portsOptionsOf(
+  options: OfPorts & Pick<ResolvedOptions, 'bootstrap'>,
+): OfPorts & Pick<PortsOptions, 'onlyJoins'> {
   return {
     cluster: options.cluster,
     listen: options.listen,
@@ -298,6 +300,7 @@ export function portsOptionsOf(options: OfPorts): OfPorts {
     allow: options.allow,
     discovery: options.discovery,
     list: options.list,
+    onlyJoins: options.bootstrap === undefined,
     gossip: options.gossip,
     storage: options.storage,
   }

@@ -28,7 +28,7 @@ export interface OwnSessionOptions {
   readonly id: PeerId
   readonly boot: Boot
   readonly timing: Timing
-  readonly timeouts: Pick<SessionTimeouts, 'grant'>
+  readonly timeouts: Pick<SessionTimeouts, 'grant' | 'isLimited'>
   readonly outbox: Outbox
   readonly route: LeaderRoute
   /** Called when a session has opened, so operations may be sent. */
@@ -39,7 +39,8 @@ export interface OwnSessionOptions {
 
 /**
  * `confirming`: the opening was applied, but took so long (on slow disks, for example) that little
- * of its timeout is left. The session opens when a keep-alive has given it a new deadline.
+ * of its timeout is left, or this peer's grants are limited. The session opens when a keep-alive has
+ * given it a new deadline.
  */
 type Phase = 'none' | 'opening' | 'confirming' | 'open' | 'closing'
 
@@ -154,7 +155,8 @@ export class OwnSession {
     }
     if (this.#phase !== 'opening') return
     this.#handle = session.handle
-    this.#deadline = (this.#openedAt ?? now) + this.#safeTimeoutMs()
+    const grantedMs = this.#options.timeouts.isLimited ? 0 : this.#safeTimeoutMs()
+    this.#deadline = (this.#openedAt ?? now) + grantedMs
     if (this.#hasTimeLeft(now)) return this.#becomeOpen(now)
     this.#phase = 'confirming'
     this.#sentAt = undefined

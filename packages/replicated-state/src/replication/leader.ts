@@ -470,7 +470,8 @@ export class Leader {
     // The session's end may have been appended during the round (execution 6 in
     // docs/explanation/executions.md).
     if (isAlive && !this.#expiry.isEnding(session)) {
-      const grant = this.#options.timeouts.changedGrant
+      const grant = this.#options.timeouts.grantTo(from)
+      if (grant?.sessionTimeoutMs === 0) return
       answer(from, { type: 'keep-alive-ack', session, id, ...(grant && { grant }) })
     } else outbox.mark('keep-alive-refused')
   }

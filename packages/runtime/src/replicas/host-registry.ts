@@ -1,5 +1,5 @@
 /**
- * The live replicas of one cluster on this machine. An entry lasts exactly as long as its process,
+ * The live peers of one cluster on this machine. An entry lasts exactly as long as its process,
  * whether that process runs, is stalled or is stopped.
  *
  * On Linux an entry is an abstract socket: the kernel removes it when the process ends, and it is
@@ -11,7 +11,7 @@ import { mkdir, readdir, readFile, rm, rmdir, writeFile } from 'node:fs/promises
 import { createServer } from 'node:net'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { type Address, QuorateError } from '@quorate/kernel'
+import { type Address, type ListReading, QuorateError } from '@quorate/kernel'
 import { registryName } from '../net/cluster-tag.ts'
 import { clearTimeout, setTimeout } from '../time/real-time.ts'
 
@@ -20,6 +20,9 @@ export interface HostRegistry {
   /** Removes this replica's entry. Never rejects. */
   readonly close: () => Promise<void>
 }
+
+/** Starts the entry of a peer that only joins. */
+const joinerMark = '+'
 
 /** Cleaners of temporary directories remove files that were not touched for days. */
 const touchIntervalMs = 3_600_000
@@ -34,6 +37,29 @@ export async function registerOnHost(cluster: string, address: Address): Promise
   } catch (cause) {
     const text = `bootstrap 'auto' cannot register this process in ${directory} (${(cause as Error).message}); make the temporary directory writable, or list the replicas in \`discovery\``
     throw new QuorateError('ERR_QUORATE_ADDRESS_UNAVAILABLE', text, { address })
+  }
+}
+
+/**
+ * Registers a peer that only joins, so that a new automatic cluster can wait for its session to end.
+ * Most clusters never read the entry, so a failure returns undefined.
+ */
+export async function registerJoiner(
+  cluster: string,
+  address: Address,
+): Promise<HostRegistry | undefined> {
+  const registry = await registerOnHost(cluster, joinerMark + address).catch(() => undefined)
+  // Reading a directory removes the entries of processes that have ended.
+  if (process.platform !== 'linux') await registry?.addresses().catch(() => {})
+  return registry
+}
+
+/** Sorts the entries of a registry into replicas and peers that only join. */
+export function byRole(entries: readonly string[]): Pick<ListReading, 'addresses' | 'joiners'> {
+  const isJoiner = (entry: string) => entry.startsWith(joinerMark)
+  return {
+    addresses: entries.filter((entry) => !isJoiner(entry)),
+    joiners: entries.filter(isJoiner).map((entry) => entry.slice(joinerMark.length)),
   }
 }
 

@@ -13,7 +13,7 @@ import { isLoopback } from '../net/addresses.ts'
 import { dateNow } from '../time/real-time.ts'
 import { OngoingWarning } from '../warnings.ts'
 import { readExternalList } from './external-list.ts'
-import { type HostRegistry, registerOnHost } from './host-registry.ts'
+import { byRole, type HostRegistry, registerOnHost } from './host-registry.ts'
 
 /** Readings overlap, so that one slow lookup does not end a replica's lease. */
 const maxReadings = 4
@@ -89,9 +89,12 @@ export class ListPort implements ReplicaList {
     const external = { sources, address, resolver: this.#resolver, closed: this.#closed.signal }
     this.#readings++
     try {
-      const addresses = await (this.#registry?.addresses() ?? readExternalList(external))
+      const listed =
+        this.#registry === undefined
+          ? { addresses: await readExternalList(external) }
+          : byRole(await this.#registry.addresses())
       this.#problem.isOver()
-      this.#handle?.({ type: 'listed', startedAt, addresses, wallMs: dateNow() })
+      this.#handle?.({ type: 'listed', startedAt, ...listed, wallMs: dateNow() })
     } catch (cause) {
       if (this.#handle === undefined) return
       const text = `the list of replicas cannot be read (${(cause as Error).message}); if that lasts, this replica gives up its locks and leadership`

@@ -6,7 +6,12 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { parseDnsName } from '../../src/discovery/dns-name.ts'
 import { readExternalList } from '../../src/replicas/external-list.ts'
-import { inDirectory, registerOnHost } from '../../src/replicas/host-registry.ts'
+import {
+  byRole,
+  inDirectory,
+  registerJoiner,
+  registerOnHost,
+} from '../../src/replicas/host-registry.ts'
 import { listKind } from '../../src/replicas/list-port.ts'
 
 describe('the registry of replicas on one host', () => {
@@ -19,6 +24,15 @@ describe('the registry of replicas on one host', () => {
     await Promise.all([b.close(), other.close()])
     assert.deepEqual(await a.addresses(), ['127.0.0.1:1'])
     await a.close()
+  })
+
+  it('tells peers that only join from replicas', async () => {
+    const cluster = randomUUID()
+    const replica = await registerOnHost(cluster, '127.0.0.1:1')
+    const joiner = await registerJoiner(cluster, '[::1]:2')
+    const listed = byRole(await replica.addresses())
+    await Promise.all([replica.close(), joiner?.close()])
+    assert.deepEqual(listed, { addresses: ['127.0.0.1:1'], joiners: ['[::1]:2'] })
   })
 
   it('in a directory, drops the entry of a process that has ended, and leaves nothing behind', async () => {

@@ -4,6 +4,7 @@
  */
 import type { Address } from '@quorate/kernel'
 import type { SimulatedPeer } from '../peer.ts'
+import type { ProcessRun } from '../process-run.ts'
 import type { Simulation } from '../simulation.ts'
 import { addressOf } from '../world/links.ts'
 import type { SimulatedList } from '../world/replica-list.ts'
@@ -78,7 +79,7 @@ export class Orchestrator {
   }
 
   inject(kind: AutoFaultKind): void {
-    const { world, topology, trace } = this.#simulation
+    const { world, trace } = this.#simulation
     const running = [...this.replicas].filter(({ run }) => run !== undefined)
     const share = world.between(0.2, 1)
     const some = running.filter(() => world.chance(share))
@@ -93,10 +94,13 @@ export class Orchestrator {
         for (const peer of some.slice(0, this.replicas.size - 1)) this.#remove(peer)
         return
       case 'restart':
+        this.#stallObserver()
         return this.#restart(some, running)
       case 'lose-hosts':
+        this.#stallObserver()
         return this.#replace(some, world.chance(0.5) ? 'cut' : 'power')
       case 'replace-all':
+        this.#stallObserver()
         return this.#replace(running, 'kill')
       case 'pause':
       case 'suspend':
@@ -108,7 +112,7 @@ export class Orchestrator {
       case 'partition':
         return this.#partition(
           some.map(({ machine }) => machine),
-          topology,
+          this.#simulation.peers.map(({ machine }) => machine),
         )
       case 'delist':
         // Some stay listed: a list that loses every replica and gets them back was wrong.
@@ -126,6 +130,19 @@ export class Orchestrator {
       default:
         for (const { run } of some.slice(0, 1)) if (run !== undefined) this.requests.send(kind, run)
     }
+  }
+
+  /** A stalled observer keeps its session, and cannot tell new replicas of its cluster. */
+  #stallObserver(): void {
+    const run = this.#observerByChance()
+    if (run === undefined) return
+    run.process.pause()
+    this.#for(15_000, () => run.process.resume())
+  }
+
+  #observerByChance(): ProcessRun | undefined {
+    const run = this.#simulation.runs().find(({ hasBootstrap }) => !hasBootstrap)
+    return run !== undefined && this.#simulation.world.chance(0.5) ? run : undefined
   }
 
   #run(peer: SimulatedPeer): void {
@@ -162,15 +179,21 @@ export class Orchestrator {
     })
   }
 
-  /** With `cut`, the old replicas keep running behind a partition after they were delisted. */
+  /**
+   * With `cut`, the old replicas keep running behind a partition after they were delisted. The
+   * observer may be on their side for a while.
+   */
   #replace(peers: readonly SimulatedPeer[], how: 'kill' | 'power' | 'cut'): void {
     const { topology, world } = this.#simulation
     const isOnHost = this.#plan.kind === 'host'
-    const lost = peers.map(({ machine }) => machine)
+    const isCut = how === 'cut' && !isOnHost
+    const observer = isCut ? this.#observerByChance() : undefined
+    const lost = [...peers, ...(observer ? [observer] : [])].map(({ machine }) => machine)
+    const others = Array.from({ length: 200 }, (_, i) => i).filter((i) => !lost.includes(i))
+    if (observer !== undefined) this.#partition([observer.machine], others)
     for (const peer of peers) {
       this.replicas.delete(peer)
-      if (how === 'cut' && !isOnHost) {
-        const others = Array.from({ length: 200 }, (_, i) => i).filter((i) => !lost.includes(i))
+      if (isCut) {
         topology.partition([[peer.machine], others])
         if (world.chance(0.5)) this.#list.outages.add(peer.machine)
         this.#for(40_000, () => peer.crash({ losesPower: true }))
@@ -182,8 +205,8 @@ export class Orchestrator {
     }
   }
 
-  #partition(machines: readonly number[], topology: Simulation['topology']): void {
-    const others = this.#simulation.peers.map(({ machine }) => machine)
+  #partition(machines: readonly number[], others: readonly number[]): void {
+    const { topology } = this.#simulation
     const pairs = machines.flatMap((a) =>
       others.filter((b) => !machines.includes(b)).map((b) => [a, b] as const),
     )

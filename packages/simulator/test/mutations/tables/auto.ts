@@ -1,5 +1,5 @@
 /** Injected bugs in `bootstrap: 'auto'`. */
-import type { AutoFaultKind } from '../../../src/auto/plan.ts'
+import type { AutoFaultKind, AutoPlan } from '../../../src/auto/plan.ts'
 import type { Plan } from '../../../src/faults/plan.ts'
 import type { Mutation } from '../mutation.ts'
 
@@ -7,6 +7,12 @@ function replicas(count: number, faultEveryMs: number, ...faults: AutoFaultKind[
   const list = { kind: 'external', lagMs: 500, endsWithWrongList: false } as const
   const auto = { ...list, replicas: count, hasObserver: false, faultEveryMs, faults }
   return { auto, store: 'memory', safetyMs: 20_000 }
+}
+
+/** One replica and an observer, which may be stalled or cut off when the replica is replaced. */
+function observed(kind: AutoPlan['kind'], fault: AutoFaultKind): Partial<Plan> {
+  const plan = replicas(1, 12_000, fault)
+  return { ...plan, auto: plan.auto && { ...plan.auto, kind, hasObserver: true } }
 }
 
 export const autoMutations: readonly Mutation[] = [
@@ -20,8 +26,47 @@ export const autoMutations: readonly Mutation[] = [
         replace: 'return Number.POSITIVE_INFINITY',
       },
     ],
-    seeds: [8, 13],
+    seeds: [3, 7],
     plan: replicas(4, 12_000, 'lose-hosts'),
+  },
+  {
+    invariant: 'A1',
+    name: 'a replica that has seen no cluster bootstraps without waiting',
+    edits: [
+      {
+        file: 'cluster/src/auto/auto-bootstrap.ts',
+        find: 'if (joiners === undefined || ',
+        replace: 'if (joiners === undefined) return this.#sightings.hasSeenCluster\nif (',
+      },
+    ],
+    seeds: [1, 4],
+    plan: observed('fixed', 'restart'),
+  },
+  {
+    invariant: 'A1',
+    name: 'a bootstrap on one host ignores a silent observer',
+    edits: [
+      {
+        file: 'cluster/src/auto/listing.ts',
+        find: 'this.#joiners = joiners',
+        replace: 'this.#joiners = []',
+      },
+    ],
+    seeds: [1, 4],
+    plan: observed('host', 'restart'),
+  },
+  {
+    invariant: 'A1',
+    name: 'a leader grants an observer more than its own lease',
+    edits: [
+      {
+        file: 'cluster/src/auto/listing.ts',
+        find: 'Math.min(this.confirmedUntil - now, ownTimeoutMs)',
+        replace: 'ownTimeoutMs',
+      },
+    ],
+    seeds: [19, 60],
+    plan: observed('external', 'lose-hosts'),
   },
   {
     invariant: 'A2',
@@ -40,7 +85,7 @@ export const autoMutations: readonly Mutation[] = [
         replace: 'a.last.index < b.last.index',
       },
     ],
-    seeds: [4],
+    seeds: [20, 30],
     plan: replicas(7, 6_000, 'restart', 'pause'),
   },
   {
@@ -53,7 +98,7 @@ export const autoMutations: readonly Mutation[] = [
         replace: "listing.kind !== 'host'",
       },
     ],
-    seeds: [5, 9],
+    seeds: [9, 1],
     plan: replicas(4, 8_000, 'restart'),
   },
 ]
