@@ -2,14 +2,16 @@
  * Lets a benchmark measure what an application runs: the published form of the packages, without a
  * type stripper in memory.
  */
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
+import { cpSync, mkdtempSync, realpathSync, rmSync, symlinkSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { basename, join } from 'node:path'
 import process from 'node:process'
 import { fileURLToPath } from 'node:url'
 import { build } from './build.ts'
 import { bundle } from './packaging/bundle.ts'
+import { buildSinglePackage } from './packaging/single-package.ts'
 import { root } from './root.js'
+import { manifestIn } from './workspace.ts'
 
 /**
  * Builds the packages into a temporary directory and compiles `source` beside them, so that it
@@ -17,13 +19,38 @@ import { root } from './root.js'
  *
  * @returns The path of the compiled program.
  */
-export async function builtProgram(source: URL): Promise<string> {
+export function builtProgram(source: URL): Promise<string> {
+  return compileBeside(build, source)
+}
+
+/** Like `builtProgram`, but with the single package, as the README installs it. */
+export function installedProgram(source: URL): Promise<string> {
+  return compileBeside(installSinglePackage, source)
+}
+
+/** `install` fills a directory's `node_modules`, and returns the names of the packages. */
+async function compileBeside(
+  install: (directory: string) => Promise<readonly string[]>,
+  source: URL,
+): Promise<string> {
   const output = mkdtempSync(join(tmpdir(), 'quorate-built-'))
   process.once('exit', () => rmSync(output, { recursive: true, force: true }))
   const path = fileURLToPath(source)
   const name = basename(path, '.ts')
-  const external = await build(output)
+  const external = await install(output)
   await bundle({ root, entryPoints: { [name]: path }, output, external })
   writeFileSync(join(output, 'package.json'), '{ "type": "module" }\n')
   return join(output, `${name}.js`)
+}
+
+async function installSinglePackage(directory: string): Promise<readonly string[]> {
+  const { name, optionalDependencies = {} } = manifestIn(root)
+  const modules = join(directory, 'node_modules')
+  await buildSinglePackage(join(modules, name))
+  cpSync(join(root, 'package.json'), join(modules, name, 'package.json'))
+  for (const library of Object.keys(optionalDependencies)) {
+    const installed = realpathSync(join(root, 'packages/runtime/node_modules', library))
+    symlinkSync(installed, join(modules, library), 'junction')
+  }
+  return [name]
 }

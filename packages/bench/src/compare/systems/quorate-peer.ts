@@ -5,11 +5,10 @@
  */
 import process from 'node:process'
 import { createInterface } from 'node:readline'
-import { lock } from '@quorate/recipes'
 import { monotonicMs } from '@quorate/test-support/monotonic'
 import { percentile } from '@quorate/test-support/percentiles'
 import { createPeer, type PeerOptions } from 'quorate'
-import { serveZooKeeper } from 'quorate/zookeeper'
+import { lock } from 'quorate/recipes'
 
 const beatMs = 2
 /** The number of local reads between two readings of the clock. */
@@ -32,7 +31,10 @@ const commands = {
 
 const peer = await createPeer(JSON.parse(process.argv[2] ?? '{}') as PeerOptions)
 const { state } = peer
-if (process.argv[3] !== undefined) await serveZooKeeper(peer, { listen: process.argv[3] })
+if (process.argv[3] !== undefined) {
+  const { serveZooKeeper } = await import('quorate/zookeeper')
+  await serveZooKeeper(peer, { listen: process.argv[3] })
+}
 
 let value = new Uint8Array(100)
 let paths = ['/bench/k0']

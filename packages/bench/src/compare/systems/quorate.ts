@@ -4,7 +4,7 @@
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import process from 'node:process'
-import { builtProgram } from '@quorate/tools/built-program'
+import { installedProgram } from '@quorate/tools/built-program'
 import type { PeerOptions } from 'quorate'
 import type { Command } from './program.ts'
 import { addressOf, freePorts, type Place, type System, type Timing } from './system.ts'
@@ -36,7 +36,7 @@ export const quorate: System = {
 /** Returns the command of each peer, on the loopback subnet with this number. */
 export async function commands(place: Place, network: number): Promise<Command[]> {
   const { size, directory, timing, nodeArguments = [] } = place
-  program ??= builtProgram(new URL('quorate-peer.ts', import.meta.url))
+  program ??= installedProgram(new URL('quorate-peer.ts', import.meta.url))
   const path = await program
   const indexes = Array.from({ length: size }, (_, i) => i)
   const ports = await Promise.all(indexes.map((i) => freePorts(addressOf(network, i), 1)))
