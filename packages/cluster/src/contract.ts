@@ -125,6 +125,7 @@ export type ClusterEffect =
   | Extract<StateEffect, { type: 'listen' }>
   | Extract<LinkEffect, { type: 'connect' | 'disconnect' | 'verify' }>
   | ProbeEffect
+  | { readonly type: 'register-joiner' }
   | { readonly type: 'read-list'; readonly startedAt: Instant }
   | {
       readonly type: 'persist'

@@ -174,6 +174,8 @@ export class Host {
         return this.#ports.prober?.end(effect.address)
       case 'read-list':
         return this.#ports.list?.read(effect.startedAt)
+      case 'register-joiner':
+        return this.#ports.registerJoiner?.()
       case 'publish':
         return this.#ports.gossip?.publish(effect.bytes)
       case 'listen':

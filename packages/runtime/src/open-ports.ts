@@ -40,7 +40,6 @@ import { streamsAt, type Transport } from './libp2p/transport.ts'
 import { AddressProber } from './links/address-prober.ts'
 import { InboundStreams } from './links/inbound.ts'
 import { OutboundStreams } from './links/streams.ts'
-import { isLoopback } from './net/addresses.ts'
 import { AdvertisedName } from './net/advertised-name.ts'
 import { bindError, isInUse } from './net/bind-error.ts'
 import { frameProtocol } from './net/cluster-tag.ts'
@@ -145,8 +144,6 @@ async function openChecked(checked: PortsOptions): Promise<RuntimePorts> {
       warn: warn('discovery'),
     }
     ports.list = list && (await ListPort.open({ ...list, ...listed }))
-    if (resolved.onlyJoins === true && isLoopback(resolved.listen.host))
-      ports.joinerEntry = await registerJoiner(cluster, ports.address)
     return ports
   } catch (error) {
     await (ports ?? disk)?.close()
@@ -191,7 +188,7 @@ class SocketPorts implements RuntimePorts {
   readonly storage: Storage
   readonly counters: Counters
   list: ListPort | undefined
-  joinerEntry: HostRegistry | undefined
+  readonly #cluster: string
   readonly #disk: Disk | undefined
   readonly #node: Node
   readonly #warn: (source: RuntimeWarning['source']) => (error: Error) => void
@@ -203,6 +200,7 @@ class SocketPorts implements RuntimePorts {
   readonly #discovery: Discovery
   readonly #advertisedName: AdvertisedName | undefined
   #handler: ((input: NetworkInput) => void) | undefined
+  #joinerEntry: Promise<HostRegistry | undefined> | undefined
   #closing: Promise<void> | undefined
 
   constructor(given: Given) {
@@ -228,6 +226,7 @@ class SocketPorts implements RuntimePorts {
     this.counters = counters
     this.storage = disk?.storage ?? memoryStorage
     this.#advertisedName = given.advertisedName
+    this.#cluster = cluster
     this.#disk = disk
     this.#node = node
     this.#warn = warn
@@ -320,6 +319,15 @@ class SocketPorts implements RuntimePorts {
     this.#advertisedName?.open()
   }
 
+  registerJoiner(): void {
+    if (this.#closing !== undefined) return
+    this.#joinerEntry ??= registerJoiner(this.#cluster, this.address).catch((cause: Error) => {
+      const text = `replicas that listen on loopback cannot see this peer, so a new cluster may not wait for its locks: ${cause.message}`
+      this.#warn('discovery')(new Error(text, { cause }))
+      return undefined
+    })
+  }
+
   rotateSecret(secrets: Secrets): void {
     const keyring = this.#keyring
     if (keyring === undefined) throw noSecretError()
@@ -345,7 +353,7 @@ class SocketPorts implements RuntimePorts {
     await Promise.race([closed, timeout])
     clearTimeout(timer)
     await this.list?.close()
-    await this.joinerEntry?.close()
+    await (await this.#joinerEntry)?.close()
     await this.#disk?.close()
   }
 

@@ -63,8 +63,6 @@ export interface PortsOptions {
   }
   /** Provides the port `list`, for `bootstrap: 'auto'`. `lagMs` is how far the list may lag. */
   readonly list?: { readonly lagMs: number } | undefined
-  /** Whether the peer never bootstraps. On loopback, the host's list then shows it as a joiner. */
-  readonly onlyJoins?: boolean | undefined
   /**
    * Where this peer keeps its identity and durable state: a directory of its own, created if
    * missing. `adopt` accepts a copied or restored directory, and is safe only if no peer has since

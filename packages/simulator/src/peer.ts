@@ -213,6 +213,7 @@ export class SimulatedPeer {
       streams: links.port(process),
       prober,
       list: list?.port(process, (input) => deliver(input)),
+      registerJoiner: () => void list?.joiners.add(process.address),
       gossip: plan.hasGossip ? gossip.port(process) : undefined,
       storage: this.#disk.open(process),
       stored: this.#disk.stored(),

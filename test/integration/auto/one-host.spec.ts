@@ -46,22 +46,27 @@ describe("bootstrap 'auto' on one host", function () {
     replicas.assertOneHolder()
   })
 
-  it('a new cluster waits for the session of a stopped observer that it never saw', async () => {
-    const discovery = { lan: true }
-    const first = replicas.start({ discovery })
-    await replicas.held()
-    const observer = replicas.start({ discovery, bootstrap: undefined, voter: false })
-    await replicas.writing()
-    await replicas.held()
-    observer.child.kill('SIGSTOP')
-    const stoppedAt = monotonicMs()
-    await replicas.kill([first])
-    await replicas.writing([replicas.start()])
-    assert.ok(monotonicMs() - stoppedAt > sessionTimeoutMs)
-    observer.child.kill('SIGCONT')
-    await replicas.held()
-    replicas.assertOneHolder()
-  })
+  for (const [kind, options] of [
+    ['observer', { bootstrap: undefined, voter: false }],
+    ['peer with `expect`', { bootstrap: { expect: 3 } }],
+  ] as const) {
+    it(`a new cluster waits for the session of a stopped ${kind} that it never saw`, async () => {
+      const discovery = { lan: true }
+      const first = replicas.start({ discovery })
+      await replicas.held()
+      const other = replicas.start({ discovery, ...options })
+      await replicas.writing()
+      await replicas.held()
+      other.child.kill('SIGSTOP')
+      const stoppedAt = monotonicMs()
+      await replicas.kill([first])
+      await replicas.writing([replicas.start()])
+      assert.ok(monotonicMs() - stoppedAt > sessionTimeoutMs)
+      other.child.kill('SIGCONT')
+      await replicas.held()
+      replicas.assertOneHolder()
+    })
+  }
 
   it('tokens keep rising when the only voter dies, and when everything dies', async () => {
     const first = replicas.start()

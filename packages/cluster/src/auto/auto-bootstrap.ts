@@ -89,6 +89,7 @@ export class AutoBootstrap {
   #leaderlessSince: Instant | undefined
   #silent: readonly Address[] = []
   #isStopping = false
+  #isRegistered = false
   #now: Instant = never
   #deadline: Instant | undefined
 
@@ -151,6 +152,7 @@ export class AutoBootstrap {
       newer: this.#isSuperseded ? this.#sightings.latest : undefined,
       isPinned: this.#isPinned,
       hasLog: this.#cluster !== undefined,
+      isSettled: this.#now >= (this.#listing?.settlesAt(this.#sessionTimeoutMs) ?? never),
       isRecovering: this.#claim !== undefined || this.#now < this.#promises.until,
       silent: this.#silent,
     })
@@ -230,6 +232,7 @@ export class AutoBootstrap {
     if (this.#options.election.leader !== undefined) this.#leaderlessSince = undefined
     else this.#leaderlessSince ??= now
     this.#updatePermit()
+    this.#registerIfNeeded()
     this.#deadline = undefined
     const listing = this.#listing
     const isSeeking = listing !== undefined && this.#isSeeking()
@@ -259,8 +262,10 @@ export class AutoBootstrap {
     return mode === 'join' && !isClockEpoch(epochOf(configuration))
   }
 
+  /** The longest session to wait for. The options bound an observer's, whatever the log says. */
   get #sessionTimeoutMs(): number {
-    return Math.max(this.#options.maxSessionTimeoutMs(), this.#sightings.sessionTimeoutMs)
+    const { ownTimeoutMs, maxSessionTimeoutMs } = this.#options
+    return Math.max(maxSessionTimeoutMs(), this.#sightings.sessionTimeoutMs, ownTimeoutMs)
   }
 
   #status(): ReplicaStatus {
@@ -278,6 +283,13 @@ export class AutoBootstrap {
       isPinned: this.#isPinned,
       sessionTimeoutMs: maxSessionTimeoutMs(),
     }
+  }
+
+  /** A limited session opens a round trip after this, so the host lists its holder by then. */
+  #registerIfNeeded(): void {
+    if (this.#isRegistered || !this.hasLimitedGrants) return
+    this.#isRegistered = true
+    this.#options.context.push({ type: 'register-joiner' })
   }
 
   #updatePermit(): void {

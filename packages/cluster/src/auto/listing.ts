@@ -75,7 +75,7 @@ export class Listing {
     return this.#confirmedAt + safeShareMs(this.#leaseMs(maxTimeoutMs()), timing.driftBound)
   }
 
-  /** The live peers that only join; undefined if the list cannot know them. */
+  /** The live peers that are not replicas; undefined if the list cannot know them. */
   get joiners(): readonly Address[] | undefined {
     return this.kind === 'host' ? this.#joiners : undefined
   }

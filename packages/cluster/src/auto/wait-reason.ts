@@ -13,6 +13,8 @@ export interface WaitView {
   readonly newer: ClusterName | undefined
   readonly isPinned: boolean
   readonly hasLog: boolean
+  /** Whether the list has been unchanged for long enough. */
+  readonly isSettled: boolean
   readonly isRecovering: boolean
   readonly silent: readonly Address[]
 }
@@ -32,7 +34,8 @@ export function waitReason(view: WaitView): string | undefined {
   if (silent.length > 0) {
     return `these addresses neither answer nor refuse a connection, so a cluster may be running there: ${named(silent)}; resume those replicas, check that UDP and TCP reach them, or remove them from the list`
   }
-  if (view.isRecovering) return 'a new cluster will start when all earlier sessions have ended'
+  if (view.isRecovering && (view.isSettled || view.hasLog))
+    return 'a new cluster will start when all earlier sessions have ended'
   if (view.hasLog) return undefined
   return 'this replica has not joined a cluster yet; it starts one only when the list of replicas has stopped changing and no other replica has one; with storage, a majority of the listed replicas must be running, and a cluster that it has seen on disks must come back'
 }

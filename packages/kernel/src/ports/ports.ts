@@ -28,6 +28,8 @@ export interface Ports {
   readonly prober?: Prober | undefined
   /** Needed for `bootstrap: 'auto'`. */
   readonly list?: ReplicaList | undefined
+  /** Adds this peer to the `joiners` of its host's list. It takes effect before it returns. */
+  readonly registerJoiner?: (() => void) | undefined
   /** Undefined when pubsub is disabled. */
   readonly gossip?: Gossip | undefined
   readonly storage: Storage

@@ -20,7 +20,7 @@ export interface ListReading {
   /** The value that was passed to `read`. */
   readonly startedAt: Instant
   readonly addresses: readonly Address[]
-  /** The live peers that only join, such as observers. Only the list of a host knows them. */
+  /** The live peers that are not replicas, such as observers. Only the list of a host knows them. */
   readonly joiners?: readonly Address[]
   /** The wall clock at the end of the reading, in milliseconds since 1970. */
   readonly wallMs: number

@@ -287,9 +287,7 @@ type OfPorts = Pick<
 >
 
 /** Selects the options for opening the ports, in either thread. The secret is passed separately. */
-export function portsOptionsOf(
-  options: OfPorts & Pick<ResolvedOptions, 'bootstrap'>,
-): OfPorts & Pick<PortsOptions, 'onlyJoins'> {
+export function portsOptionsOf(options: OfPorts): OfPorts {
   return {
     cluster: options.cluster,
     listen: options.listen,
@@ -300,7 +298,6 @@ export function portsOptionsOf(
     allow: options.allow,
     discovery: options.discovery,
     list: options.list,
-    onlyJoins: options.bootstrap === undefined,
     gossip: options.gossip,
     storage: options.storage,
   }

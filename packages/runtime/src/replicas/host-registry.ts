@@ -7,7 +7,8 @@
  * named after the process id, in the user's temporary directory.
  */
 import { once } from 'node:events'
-import { mkdir, readdir, readFile, rm, rmdir, writeFile } from 'node:fs/promises'
+import { mkdirSync, writeFileSync } from 'node:fs'
+import { readdir, readFile, rm, rmdir } from 'node:fs/promises'
 import { createServer } from 'node:net'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
@@ -17,17 +18,21 @@ import { clearTimeout, setTimeout } from '../time/real-time.ts'
 
 export interface HostRegistry {
   readonly addresses: () => Promise<Address[]>
-  /** Removes this replica's entry. Never rejects. */
+  /** Removes this peer's entry. Never rejects. */
   readonly close: () => Promise<void>
 }
 
-/** Starts the entry of a peer that only joins. */
+/** Starts the entry of a peer that is not a replica. */
 const joinerMark = '+'
 
 /** Cleaners of temporary directories remove files that were not touched for days. */
 const touchIntervalMs = 3_600_000
 
-/** @throws QuorateError ERR_QUORATE_ADDRESS_UNAVAILABLE if no entry can be made. */
+/**
+ * The entry exists when this returns, except in a Linux sandbox that needs the directory.
+ *
+ * @throws QuorateError ERR_QUORATE_ADDRESS_UNAVAILABLE if no entry can be made.
+ */
 export async function registerOnHost(cluster: string, address: Address): Promise<HostRegistry> {
   const name = registryName(cluster)
   const registry = process.platform === 'linux' ? await inKernel(name, address) : undefined
@@ -40,21 +45,12 @@ export async function registerOnHost(cluster: string, address: Address): Promise
   }
 }
 
-/**
- * Registers a peer that only joins, so that a new automatic cluster can wait for its session to end.
- * Most clusters never read the entry, so a failure returns undefined.
- */
-export async function registerJoiner(
-  cluster: string,
-  address: Address,
-): Promise<HostRegistry | undefined> {
-  const registry = await registerOnHost(cluster, joinerMark + address).catch(() => undefined)
-  // Reading a directory removes the entries of processes that have ended.
-  if (process.platform !== 'linux') await registry?.addresses().catch(() => {})
-  return registry
+/** Registers a peer that is not a replica, so that a new cluster can wait for its session to end. */
+export function registerJoiner(cluster: string, address: Address): Promise<HostRegistry> {
+  return registerOnHost(cluster, joinerMark + address)
 }
 
-/** Sorts the entries of a registry into replicas and peers that only join. */
+/** Sorts the entries of a registry into replicas and other peers. */
 export function byRole(entries: readonly string[]): Pick<ListReading, 'addresses' | 'joiners'> {
   const isJoiner = (entry: string) => entry.startsWith(joinerMark)
   return {
@@ -87,26 +83,30 @@ async function inKernel(name: string, address: Address): Promise<HostRegistry | 
 
 export async function inDirectory(directory: string, address: Address): Promise<HostRegistry> {
   const own = join(directory, `${process.pid}-${encodeURIComponent(address)}`)
-  const write = async (): Promise<void> => {
-    await mkdir(directory, { recursive: true, mode: 0o700 })
-    await writeFile(own, '').catch((error: NodeJS.ErrnoException) => {
-      // The last replica to leave has just removed the directory.
-      if (error.code !== 'ENOENT') throw error
-      return write()
-    })
+  const write = (): void => {
+    mkdirSync(directory, { recursive: true, mode: 0o700 })
+    try {
+      writeFileSync(own, '')
+    } catch (error) {
+      if ((error as NodeJS.ErrnoException).code !== 'ENOENT') throw error
+      // The last peer to leave has just removed the directory.
+      write()
+    }
   }
-  await write()
-  let touching = Promise.resolve()
+  write()
   const touch = () => {
-    touching = write().catch(() => {})
     timer = setTimeout(touch, touchIntervalMs).unref()
+    try {
+      write()
+    } catch {
+      // The entry is probably still there, and the next attempt may succeed.
+    }
   }
   let timer = setTimeout(touch, touchIntervalMs).unref()
   return {
     addresses: () => liveEntries(directory),
     close: async () => {
       clearTimeout(timer)
-      await touching
       await rm(own, { force: true }).catch(() => {})
       await rmdir(directory).catch(() => {})
     },

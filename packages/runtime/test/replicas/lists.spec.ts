@@ -26,18 +26,20 @@ describe('the registry of replicas on one host', () => {
     await a.close()
   })
 
-  it('tells peers that only join from replicas', async () => {
+  it('tells replicas from other peers', async () => {
     const cluster = randomUUID()
     const replica = await registerOnHost(cluster, '127.0.0.1:1')
     const joiner = await registerJoiner(cluster, '[::1]:2')
     const listed = byRole(await replica.addresses())
-    await Promise.all([replica.close(), joiner?.close()])
+    await Promise.all([replica.close(), joiner.close()])
     assert.deepEqual(listed, { addresses: ['127.0.0.1:1'], joiners: ['[::1]:2'] })
   })
 
   it('in a directory, drops the entry of a process that has ended, and leaves nothing behind', async () => {
     const directory = join(tmpdir(), `quorate-registry-${randomUUID()}`)
-    const registry = await inDirectory(directory, '[::1]:2')
+    const registering = inDirectory(directory, '[::1]:2')
+    assert.equal(readdirSync(directory).length, 1)
+    const registry = await registering
     const { pid } = spawnSync(process.execPath, ['-e', ''])
     writeFileSync(join(directory, `${pid}-127.0.0.1%3A1`), '')
     assert.deepEqual(await registry.addresses(), ['[::1]:2'])

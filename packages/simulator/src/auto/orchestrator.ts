@@ -44,7 +44,7 @@ export class Orchestrator {
     this.#simulation = simulation
     this.#list = list
     this.#plan = plan
-    this.requests = new Requests(simulation, plan)
+    this.requests = new Requests(simulation)
   }
 
   start(): void {

@@ -3,7 +3,6 @@ import type { ClusterCommand } from '@quorate/cluster'
 import { defaultLimits } from '@quorate/replicated-state'
 import type { ProcessRun } from '../process-run.ts'
 import type { Simulation } from '../simulation.ts'
-import type { AutoPlan } from './plan.ts'
 
 export const requestKinds = ['reconfigure', 'advance', 'many-keys'] as const
 type RequestKind = (typeof requestKinds)[number]
@@ -15,12 +14,10 @@ export class Requests {
   /** The longest session timeout that was asked for. */
   maxTimeoutMs: number
   readonly #simulation: Simulation
-  readonly #plan: AutoPlan
   #lastId = 0
 
-  constructor(simulation: Simulation, plan: AutoPlan) {
+  constructor(simulation: Simulation) {
     this.#simulation = simulation
-    this.#plan = plan
     this.maxTimeoutMs = simulation.plan.timing.sessionTimeoutMs
   }
 
@@ -45,8 +42,7 @@ export class Requests {
       const counters = { epoch: epoch + 1, revision: revision + 1_000, sequence: 0 }
       return { type: 'change-settings', id: 1, change: { feature: kind, counters } }
     }
-    // A replica that missed an increase cannot know how long an observer's session lasts.
-    const factor = world.pick(this.#plan.hasObserver ? [0.7, 1] : [0.7, 1, 3])
+    const factor = world.pick([0.7, 1, 3])
     const sessionTimeoutMs = Math.round(factor * plan.timing.sessionTimeoutMs)
     this.maxTimeoutMs = Math.max(this.maxTimeoutMs, sessionTimeoutMs)
     const timing = { ...plan.timing, sessionTimeoutMs }

@@ -23,11 +23,7 @@ export function runAuto(simulation: Simulation, plan: AutoPlan): number {
   simulation.list = list
   simulation.discovery.isSilent = !plan.hasObserver
   simulation.watch(new Leases(simulation), holders, epochs, healing)
-  if (plan.hasObserver) {
-    const observer = simulation.addPeer('observer', false)
-    list.joiners.push(addressAt(observer))
-    observer.start()
-  }
+  if (plan.hasObserver) simulation.addPeer('observer', false).start()
   orchestrator.start()
   world.runUntil(2 * safetyMs)
   orchestrator.stop()

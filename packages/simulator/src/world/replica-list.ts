@@ -16,8 +16,8 @@ export class SimulatedList {
   readonly outages = new Set<number>()
   /** The machines that read a list of their own, against the assumption. */
   readonly wrongLists = new Map<number, readonly Address[]>()
-  /** The peers that only join. Only the list of a host shows them. */
-  readonly joiners: Address[] = []
+  /** The other peers that have registered. Only the list of a host shows them. */
+  readonly joiners = new Set<Address>()
   readonly #world: World
   readonly #options: Pick<ReplicaList, 'kind' | 'lagMs'>
   readonly #versions: { readonly at: number; readonly addresses: readonly Address[] }[] = []
@@ -57,7 +57,7 @@ export class SimulatedList {
       const tookMs = world.between(0.1, kind === 'external' && world.chance(0.05) ? 1_500 : 10)
       const deliver = () => {
         for (const address of addresses) handle({ type: 'discovered', address })
-        const joiners = kind === 'host' ? this.joiners : []
+        const joiners = kind === 'host' ? [...this.joiners] : []
         handle({ type: 'listed', startedAt, addresses, joiners, wallMs: world.now + wallOffsetMs })
       }
       world.after(tookMs, () => process.arrive('stream', deliver))

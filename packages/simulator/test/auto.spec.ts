@@ -1,0 +1,71 @@
+/** Executions of `bootstrap: 'auto'` that random faults rarely reach. */
+import assert from 'node:assert/strict'
+import { lanTiming } from '@quorate/kernel'
+import { addressAt } from '../src/auto/orchestrator.ts'
+import { drawAutoPlan } from '../src/auto/plan.ts'
+import { Holders, holds } from '../src/checkers/auto/holders.ts'
+import { drawPlan } from '../src/faults/plan.ts'
+import { Simulation } from '../src/simulation.ts'
+import { SimulatedList } from '../src/world/replica-list.ts'
+import { World } from '../src/world/world.ts'
+
+function replicasOn(kind: 'host' | 'external') {
+  const world = new World(1)
+  const auto = { ...drawAutoPlan(1), kind, lagMs: 2_000, faults: [] }
+  const plan = drawPlan(world, { auto, store: 'memory', timing: lanTiming })
+  const simulation = new Simulation({ world, plan })
+  const list = new SimulatedList(world, auto)
+  simulation.list = list
+  simulation.watch(new Holders(simulation))
+  const start = (name: string, isReplica = true) => {
+    const peer = simulation.addPeer(name, isReplica)
+    if (isReplica) list.add(addressAt(peer))
+    peer.start()
+    assert.ok(peer.run)
+    return { peer, ...peer.run }
+  }
+  return { simulation, list, start, wait: (ms: number) => world.runUntil(world.now + ms) }
+}
+
+describe('automatic replicas', () => {
+  it("wait for an observer's session after missing an increase of the session timeout", () => {
+    const { simulation, list, start, wait } = replicasOn('host')
+    const first = start('first')
+    const reconfigure = (sessionTimeoutMs: number) => {
+      const change = { feature: 'reconfigure', timing: { ...lanTiming, sessionTimeoutMs } } as const
+      first.host.dispatch({ type: 'change-settings', id: sessionTimeoutMs, change })
+    }
+    wait(2_000)
+    reconfigure(2_000)
+    wait(15_000)
+    const second = start('second')
+    wait(3_000)
+    assert.equal(second.host.cluster.settings.maxSessionTimeoutMs, 2_000)
+    second.process.pause()
+    // Otherwise its socket buffers would tell it of the increase, and of the observer.
+    simulation.topology.partition([[second.machine], [first.machine, second.machine + 1]])
+    reconfigure(lanTiming.sessionTimeoutMs)
+    wait(8_000)
+    const observer = start('observer', false)
+    wait(3_000)
+    assert.ok(holds(observer))
+    observer.process.pause()
+    first.peer.crash({ losesPower: false })
+    list.remove(addressAt(first.peer))
+    simulation.topology.healAll()
+    second.process.resume()
+    wait(10_000)
+    assert.equal(simulation.broken, undefined)
+    assert.ok(second.host.isLeader)
+  })
+
+  it('say that they wait for the list while it keeps changing', () => {
+    const { list, start, wait } = replicasOn('external')
+    const { host } = start('first')
+    for (let i = 0; i < 4; i++) {
+      list.add(addressAt(start(`later${i}`).peer))
+      wait(4_000)
+      assert.match(host.cluster.waitReason ?? '', /has stopped changing/)
+    }
+  })
+})
