@@ -9,9 +9,9 @@ import { Simulation } from '../src/simulation.ts'
 import { SimulatedList } from '../src/world/replica-list.ts'
 import { World } from '../src/world/world.ts'
 
-function replicasOn(kind: 'host' | 'external') {
+function replicasOn(kind: 'host' | 'external', lagMs = 2_000) {
   const world = new World(1)
-  const auto = { ...drawAutoPlan(1), kind, lagMs: 2_000, faults: [] }
+  const auto = { ...drawAutoPlan(1), kind, lagMs, faults: [] }
   const plan = drawPlan(world, { auto, store: 'memory', timing: lanTiming })
   const simulation = new Simulation({ world, plan })
   const list = new SimulatedList(world, auto)
@@ -57,6 +57,31 @@ describe('automatic replicas', () => {
     wait(10_000)
     assert.equal(simulation.broken, undefined)
     assert.ok(second.host.isLeader)
+  })
+
+  it('grant an observer no more than their lease, also when its session opens', () => {
+    const { start, wait } = replicasOn('external')
+    start('first')
+    wait(9_000)
+    const { host, process } = start('observer', false)
+    let longestMs = 0
+    for (let i = 0; i < 500; i++) {
+      wait(10)
+      longestMs = Math.max(longestMs, (host.sessionDeadline ?? 0) - process.clock.now())
+    }
+    assert.ok(longestMs > 2_000 && longestMs <= 4_000, `${longestMs} ms`)
+  })
+
+  it('wait a whole session timeout after the list has changed', () => {
+    const { start, wait } = replicasOn('external', 0)
+    const first = start('first')
+    wait(2_000)
+    // It could have been a leader that granted a session just before it died.
+    start('second').peer.crash({ losesPower: false })
+    wait(5_500)
+    assert.equal(first.host.cluster.clusterId, undefined)
+    wait(5_000)
+    assert.ok(first.host.isLeader)
   })
 
   it('say that they wait for the list while it keeps changing', () => {

@@ -262,7 +262,7 @@ export class AutoBootstrap {
     return mode === 'join' && !isClockEpoch(epochOf(configuration))
   }
 
-  /** The longest session to wait for. The options bound an observer's, whatever the log says. */
+  /** The longest session to wait for. It includes the options', because the log may lack an increase. */
   get #sessionTimeoutMs(): number {
     const { ownTimeoutMs, maxSessionTimeoutMs } = this.#options
     return Math.max(maxSessionTimeoutMs(), this.#sightings.sessionTimeoutMs, ownTimeoutMs)
@@ -394,7 +394,7 @@ export class AutoBootstrap {
   #mayClaim(listing: Listing, findings: readonly Finding[]): boolean {
     const { state, ports, timing } = this.#options
     const searchEndsAt = (this.#startedAt ?? never) + searchIntervals * timing.probeIntervalMs
-    // A claim ends sessions. Where none is known, it can run while the list settles.
+    // A claim ends sessions. If no cluster is known, it is harmless before the list has settled.
     const { hasSeenCluster } = this.#sightings
     const settlesAt = hasSeenCluster ? listing.settlesAt(this.#sessionTimeoutMs) : never
     const startsAt = Math.max(searchEndsAt, settlesAt)

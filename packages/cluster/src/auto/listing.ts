@@ -108,13 +108,12 @@ export class Listing {
     return now + this.#wallOffsetMs
   }
 
-  /** When every replica that is not listed will have given up. `timeoutMs` is their session timeout. */
+  /** When every replica that is not listed will have given up. `timeoutMs` is their longest timeout. */
   settlesAt(timeoutMs: number): Instant {
     if (this.#isExact) return never
     if (this.#readAt < this.#unchangedSince + this.lagMs) return Number.POSITIVE_INFINITY
-    const { timing, ownTimeoutMs } = this.#options
-    const leaseMs = leaseShare * Math.max(timeoutMs, ownTimeoutMs)
-    return this.#unchangedSince + this.lagMs * (1 + timing.driftBound) + leaseMs
+    const { driftBound } = this.#options.timing
+    return this.#unchangedSince + this.lagMs * (1 + driftBound) + leaseShare * timeoutMs
   }
 
   /** When the next reading is due. An exact list is read again only while a cluster is being sought. */

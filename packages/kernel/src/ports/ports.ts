@@ -28,7 +28,7 @@ export interface Ports {
   readonly prober?: Prober | undefined
   /** Needed for `bootstrap: 'auto'`. */
   readonly list?: ReplicaList | undefined
-  /** Adds this peer to the `joiners` of its host's list. It takes effect before it returns. */
+  /** Adds this peer to the `joiners` of its host's list. Only a sandbox makes that take a moment. */
   readonly registerJoiner?: (() => void) | undefined
   /** Undefined when pubsub is disabled. */
   readonly gossip?: Gossip | undefined

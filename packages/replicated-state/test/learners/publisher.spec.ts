@@ -26,7 +26,7 @@ describe('a follower that publishes for the leader', function () {
     assert.deepEqual([...written(new LearnerCluster({ learners: 3 })).publishers], ['a'])
   })
 
-  it("is not needed to keep the leader's probes from overtaking slow publications", () => {
+  it("may be absent: the leader's probes do not overtake its own publications either", () => {
     const streamedIf = (shortcuts: boolean) => {
       const cluster = new LearnerCluster({ learners: 2, takesShortcuts: () => shortcuts })
       cluster.publishMs = 30
