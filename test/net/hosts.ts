@@ -256,8 +256,10 @@ export function noneDead(peers: readonly PeerProcess[], since: number): void {
   }
 }
 
-/** Prints a test's measurements, and asserts that none exceeds `maxMs`. */
+/** Prints a test's measurements, or the range of many, and asserts that none exceeds `maxMs`. */
 export function report(what: string, ms: readonly number[], maxMs = Infinity): void {
-  console.log(`        ${what}: ${ms.map((one) => `${one.toFixed(0)} ms`).join(', ')}`)
+  const format = (one: number) => `${one.toFixed(0)} ms`
+  const range = `${ms.length} times, ${format(Math.min(...ms))} to ${format(Math.max(...ms))}`
+  console.log(`        ${what}: ${ms.length > 10 ? range : ms.map(format).join(', ')}`)
   assert.ok(Math.max(...ms) <= maxMs * timeScale, `${what}: within ${maxMs * timeScale} ms`)
 }

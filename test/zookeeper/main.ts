@@ -3,9 +3,12 @@
  * mostly wait, so they run side by side, each with its own cluster on loopback.
  */
 import { execFile, spawnSync } from 'node:child_process'
-import { existsSync, writeFileSync } from 'node:fs'
+import { existsSync, mkdtempSync, rmSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { command } from '@quorate/tools/command'
+import { Results } from '@quorate/tools/results.js'
 
 const hasModule = (name: string) => () =>
   spawnSync('/usr/bin/python3', ['-s', '-c', `import ${name}`]).status === 0
@@ -28,8 +31,8 @@ const packages = {
 
 const judges = ['kazoo', 'tooz', 'comparison', 'curator', 'clients']
 
-/** The numbers of passed, failed and skipped tests, for the file in TEST_COUNTS. */
-const counts = { passing: 0, failing: 0, pending: 0 }
+const reporter = fileURLToPath(import.meta.resolve('@quorate/tools/counting-reporter.js'))
+const results = new Results()
 
 const wanted = process.argv.length > 2 ? process.argv.slice(2) : judges
 const unknown = wanted.find((name) => !judges.includes(name))
@@ -44,25 +47,31 @@ if (unknown !== undefined) {
 } else {
   // Each lane runs at most one Java server or client at a time, so that two cores suffice.
   const lanes = [['kazoo'], ['tooz', 'clients'], ['comparison', 'curator']]
-  await Promise.all(
-    lanes.map(async (lane) => {
-      for (const name of lane) if (wanted.includes(name)) await run(name)
-    }),
-  )
-  const file = process.env.TEST_COUNTS
-  if (file !== undefined) writeFileSync(file, `${Object.values(counts).join(' ')}\n`)
+  const directory = mkdtempSync(join(tmpdir(), 'quorate-judges-'))
+  try {
+    await Promise.all(
+      lanes.map(async (lane) => {
+        for (const name of lane) if (wanted.includes(name)) await run(name, join(directory, name))
+      }),
+    )
+  } finally {
+    rmSync(directory, { recursive: true, force: true })
+  }
+  results.finish()
 }
 
-function run(judge: string): Promise<void> {
+function run(judge: string, resultsFile: string): Promise<void> {
   const file = fileURLToPath(new URL(`${judge}.judge.ts`, import.meta.url))
-  const [program, args] = command('mocha', [file])
+  const [program, args] = command('mocha', [file, '--reporter', reporter])
+  const env = { ...process.env, TEST_COUNTS: resultsFile }
   return new Promise((resolve) => {
-    execFile(program, args, { maxBuffer: 2 ** 26 }, (error, stdout, stderr) => {
+    execFile(program, args, { maxBuffer: 2 ** 26, env }, (error, stdout, stderr) => {
       console.log(stdout + stderr)
-      for (const [, count, kind] of stdout.matchAll(/^ {2}(\d+) (passing|failing|pending)/gm)) {
-        counts[kind as keyof typeof counts] += Number(count)
-      }
-      if (error !== null) process.exitCode = 1
+      results.addRun(
+        `the judge ${judge}`,
+        resultsFile,
+        error === null ? 0 : (error.signal ?? error.code ?? 1),
+      )
       resolve()
     })
   })

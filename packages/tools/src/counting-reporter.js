@@ -1,9 +1,6 @@
-/**
- * Mocha's spec reporter, which also writes to the file in TEST_COUNTS: the numbers of passed, failed
- * and skipped tests on one line, and the titles of the failed ones as JSON on the next.
- */
-import { writeFileSync } from 'node:fs'
+/** Mocha's spec reporter, which also writes the results to the file in TEST_COUNTS. */
 import Mocha from 'mocha'
+import { Results } from './results.js'
 
 export default class CountingReporter extends Mocha.reporters.Spec {
   /**
@@ -12,14 +9,19 @@ export default class CountingReporter extends Mocha.reporters.Spec {
    */
   constructor(runner, options) {
     super(runner, options)
-    /** @type {string[]} */
-    const failed = []
-    runner.on('fail', (test) => failed.push(test.fullTitle()))
-    runner.once('end', () => {
-      const { passes: passed = 0, pending: skipped = 0 } = runner.stats ?? {}
-      const file = process.env.TEST_COUNTS
-      const text = `${passed} ${failed.length} ${skipped}\n${JSON.stringify(failed)}\n`
-      if (file !== undefined) writeFileSync(file, text)
-    })
+    const results = new Results()
+    runner.on('pass', () => results.passed++)
+    runner.on('pending', () => results.skipped++)
+    runner.on('fail', (test, error) => results.fail(test.fullTitle(), describe(error)))
+    runner.once('end', () => results.write())
   }
+}
+
+/**
+ * A stack lacks the message if that was changed after the error was created.
+ *
+ * @param {{ message?: unknown, stack?: unknown }} error
+ */
+function describe({ message = '', stack = '' }) {
+  return String(stack).includes(String(message)) ? String(stack) : `${message}\n${stack}`
 }

@@ -1,0 +1,87 @@
+/** A reader who has only the end of a log must learn which tests failed, and why. */
+import assert from 'node:assert/strict'
+import { spawnSync } from 'node:child_process'
+import { cpSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { delimiter, dirname, join } from 'node:path'
+import { command } from '@quorate/tools/command'
+import { Results } from '@quorate/tools/results.js'
+
+describe('the results of a test run', function () {
+  this.timeout(60_000)
+  let directory = ''
+
+  beforeEach(() => {
+    directory = mkdtempSync(join(tmpdir(), 'quorate-results-'))
+  })
+  afterEach(() => rmSync(directory, { recursive: true, force: true }))
+
+  function write(path: string, text: string) {
+    const file = join(directory, path)
+    mkdirSync(dirname(file), { recursive: true })
+    writeFileSync(file, text, { mode: 0o755 })
+    return file
+  }
+
+  function runMocha(source: string, args: string[] = []) {
+    const file = join(directory, 'counts')
+    const reporter = ['--reporter', 'packages/tools/src/counting-reporter.js']
+    const { status } = spawnSync(
+      ...command('mocha', ['--no-config', write('one.cjs', source), ...args, ...reporter]),
+      { env: { ...process.env, TEST_COUNTS: file } },
+    )
+    const results = new Results()
+    results.addRun('the run', file, status ?? 1)
+    return results
+  }
+
+  for (const args of [[], ['--parallel', '--jobs', '2']]) {
+    it(`have the title and the error of a failure${args.length > 0 ? ', in parallel' : ''}`, () => {
+      const { passed, failed, skipped, failures } = runMocha(
+        `describe('a lock', () => {
+          it('is free', () => {})
+          it('is fair')
+          it('is held', () => { throw new Error('two holders') })
+        })`,
+        args,
+      )
+      assert.deepEqual({ passed, failed, skipped }, { passed: 1, failed: 1, skipped: 1 })
+      assert.match(failures, /^failed: a lock is held\n {2}Error: two holders\n.*one\.cjs:4/)
+    })
+  }
+
+  it('count a run that ends early as a failure', () => {
+    const { failed, failures } = runMocha(`it('exits', () => process.exit(0))`)
+    assert.equal(failed, 1)
+    assert.equal(failures, 'failed: the run, which ended early with 0\n')
+  })
+
+  it('of all suites end the output of .ci/run', function () {
+    if (process.platform === 'win32') this.skip()
+    write('.ci/install-programs', '#!/bin/sh\n')
+    write('packages/tools/src/install.js', '')
+    write(
+      'bin/npm',
+      `#!/bin/sh
+      case $3 in
+        check) ;;
+        test) printf '2 1 0\\nfailed: a lock is held\\n  two holders\\n' > "$TEST_COUNTS"; exit 1 ;;
+        test:long) exit 9 ;;
+        *) echo "output of $3"; echo 1 0 0 > "$TEST_COUNTS" ;;
+      esac`,
+    )
+    cpSync('.ci/run', join(directory, '.ci/run'))
+    const { status, stdout } = spawnSync('bash', [join(directory, '.ci/run')], {
+      encoding: 'utf8',
+      env: { ...process.env, PATH: `${join(directory, 'bin')}${delimiter}${process.env.PATH}` },
+    })
+    assert.equal(status, 1)
+    assert.deepEqual(stdout.trimEnd().split('\n').slice(-5), [
+      'output of test:net',
+      'failed: a lock is held',
+      '  two holders',
+      'failed: npm run test:long, which ended with 9 after 0 tests passed',
+      '5 passed, 2 failed',
+    ])
+  })
+})
