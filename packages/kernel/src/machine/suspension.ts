@@ -30,10 +30,23 @@ export const suspensionMs = 25
 /** The wall clock's resolution. A smaller apparent gain is ignored. */
 const wallGrainMs = 1
 
+/**
+ * A reading that takes longer than this was interrupted, and is repeated. The pause would look like
+ * lost time, and make a lease appear to end earlier than it later does.
+ */
+const preciseMs = 0.05
+
 const maxReadings = 5
 
-/** Readings of the two clocks that are this close together are precise enough to compare. */
-const preciseMs = 5
+/** If every reading is interrupted, one that took longer than this does not move the baseline. */
+const usableMs = 5
+
+/** The wall clock, and the monotonic clock just before and just after it. */
+interface Reading {
+  readonly before: Instant
+  readonly wall: number
+  readonly after: Instant
+}
 
 /** The wall clock's lead when no time was lost, and when it was measured. */
 export interface Baseline {
@@ -52,9 +65,9 @@ export class Suspension {
   constructor(clock: Pick<Clock, 'now' | 'wall'>, driftBound: number) {
     this.#clock = clock
     this.#riseRate = riseRateOf(driftBound)
-    const wall = clock.wall()
-    this.#at = clock.now()
-    this.#lead = wall - this.#at
+    const { wall, after } = read(clock)
+    this.#at = after
+    this.#lead = wall - after
   }
 
   /** Lowers the drift bound. It never rises, because leases under the lower one may still run. */
@@ -83,9 +96,7 @@ export class Suspension {
    * or 0 if there was none. Each suspension is reported only once.
    */
   observe(): number {
-    const before = this.#clock.now()
-    const wall = this.#clock.wall()
-    const now = this.#clock.now()
+    const { before, wall, after: now } = read(this.#clock)
     // Time between the readings makes the lead look smaller, so the real loss is at least this.
     const lead = wall - now
     const baseline = this.#baseline(now)
@@ -94,7 +105,7 @@ export class Suspension {
       this.#move(lead, now)
       return lostMs
     }
-    if (now - before <= preciseMs) this.#move(Math.min(lead, baseline), now)
+    if (now - before <= usableMs) this.#move(Math.min(lead, baseline), now)
     return 0
   }
 
@@ -127,13 +138,17 @@ function lostSince(
   clock: Pick<Clock, 'now' | 'wall'>,
   riseRate: number,
 ): number {
+  const { before, wall } = read(clock)
+  const lostMs = wall - before - risenTo(before, lead, at, riseRate)
+  return lostMs < wallGrainMs ? 0 : lostMs
+}
+
+function read(clock: Pick<Clock, 'now' | 'wall'>): Reading {
   for (let attempt = 1; ; attempt++) {
     const before = clock.now()
     const wall = clock.wall()
-    const isPrecise = clock.now() - before < wallGrainMs / 2
-    if (!isPrecise && attempt < maxReadings) continue
-    const lostMs = wall - before - risenTo(before, lead, at, riseRate)
-    return lostMs < wallGrainMs ? 0 : lostMs
+    const after = clock.now()
+    if (after - before < preciseMs || attempt === maxReadings) return { before, wall, after }
   }
 }
 

@@ -30,6 +30,11 @@ class HandClocks {
   suspend(ms: number): void {
     this.walls += ms
   }
+
+  /** Pauses the process after the wall clock's reading, in every attempt of the next comparison. */
+  preemptEveryAttempt(ms: number): void {
+    for (let i = 0; i < 5; i++) this.afterWall.push(() => this.pass(ms))
+  }
 }
 
 function setUp(driftBound = 0.02): { clocks: HandClocks; suspension: Suspension } {
@@ -129,11 +134,10 @@ describe('suspension', () => {
     assert.equal(suspension.observe(), 500)
   })
 
-  it('is not seen in an observation that was preempted, only in the next', () => {
+  it('is not seen in an observation that is preempted in every attempt, only in the next', () => {
     const { clocks, suspension } = setUp(0)
     clocks.suspend(100)
-    // The process pauses between the wall clock reading and the second monotonic reading.
-    clocks.afterWall.push(() => clocks.pass(90))
+    clocks.preemptEveryAttempt(90)
     assert.equal(suspension.observe(), 0)
     assert.equal(suspension.unseenMs, 100, 'the baseline has not moved')
     assert.equal(suspension.observe(), 100)
@@ -141,16 +145,33 @@ describe('suspension', () => {
 
   it('is not reported for a preemption within an observation', () => {
     const { clocks, suspension } = setUp(0)
-    clocks.afterWall.push(() => clocks.pass(90))
+    clocks.preemptEveryAttempt(90)
     assert.equal(suspension.observe(), 0)
     assert.equal(suspension.unseenMs, 0)
     assert.equal(suspension.observe(), 0)
   })
 
+  it('leaves no lost time after a short preemption within an observation', () => {
+    for (const ms of [0.2, 1, 3, 5]) {
+      const { clocks, suspension } = setUp(0)
+      clocks.afterWall.push(() => clocks.pass(ms))
+      assert.equal(suspension.observe(), 0)
+      // The wall clock's rounding can add almost a millisecond.
+      clocks.walls += 0.9
+      assert.equal(suspension.unseenMs, 0, `after ${ms} ms`)
+    }
+  })
+
+  it('leaves no lost time after a preemption within the first reading', () => {
+    const clocks = new HandClocks()
+    clocks.afterWall.push(() => clocks.pass(90))
+    assert.equal(new Suspension(clocks, 0.02).unseenMs, 0)
+  })
+
   it('is detected at once if longer than the preemption, and eventually reported in full', () => {
     const { clocks, suspension } = setUp(0)
     clocks.suspend(1_000)
-    clocks.afterWall.push(() => clocks.pass(90))
+    clocks.preemptEveryAttempt(90)
     assert.equal(suspension.observe(), 910)
     assert.equal(suspension.unseenMs, 90)
     assert.equal(suspension.observe(), 90)
