@@ -10,6 +10,7 @@ import { globSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { join, resolve } from 'node:path'
 import { promisify } from 'node:util'
 import { uniqueCluster } from '@quorate/test-support/peers'
+import { startLimitMs } from '@quorate/test-support/processes/peer-process'
 import { timeScale, until } from '@quorate/test-support/until'
 import { command } from '@quorate/tools/command'
 import { pages, read } from './markdown.ts'
@@ -144,7 +145,11 @@ describe('examples in the documentation', function () {
   for (const example of examplesOfKind('three-processes')) {
     it(`${example.path}:${example.line} lists three workers, and two after a kill`, async () => {
       for (let i = 0; i < 3; i++) workers.push(startWorker(fileOf(example)))
-      for (const worker of workers) await until('three workers', () => listedBy(worker) === 3)
+      await until(
+        'three workers',
+        () => workers.every((worker) => listedBy(worker) === 3),
+        startLimitMs,
+      )
       const [killed, ...survivors] = workers
       killed?.child.kill('SIGKILL')
       for (const worker of survivors) await until('two workers', () => listedBy(worker) === 2)
