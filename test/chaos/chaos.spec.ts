@@ -46,6 +46,7 @@ describe('chaos on five real processes', function () {
         seconds: 0,
         first: ['long-stop'] as const,
         maxStopMs,
+        stays: true,
         until: words,
       }
       const log = await runLockChaos({ ...options, sabotage: 'deadline' })

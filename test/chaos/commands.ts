@@ -7,6 +7,8 @@ export interface ProcessSettings {
   readonly expect: number
   /** Counts the starts of the process, so that reports from different runs stay distinct. */
   readonly run: number
+  /** Whether the process starts as if it had received `stay`. */
+  readonly stays: boolean
   /** A deliberate bug that the checker must detect. */
   readonly sabotage: string | undefined
   /** Runs the peer in a worker thread, which continues while the application thread is blocked. */

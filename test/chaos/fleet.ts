@@ -16,6 +16,7 @@ const port = 7_400
 export interface FleetOptions<Reported> extends Pick<ActorOptions<Reported>, 'program' | 'tell'> {
   readonly name: string
   readonly sabotage: string | undefined
+  readonly stays?: boolean | undefined
 }
 
 export class Fleet<Reported> implements AsyncDisposable {
@@ -27,7 +28,7 @@ export class Fleet<Reported> implements AsyncDisposable {
   readonly #atOnce = () => this.#removeAtOnce()
 
   private constructor(options: FleetOptions<Reported>, network: Network | string) {
-    const { program, tell: report, name: what, sabotage } = options
+    const { program, tell: report, name: what, sabotage, stays = false } = options
     if (typeof network === 'string') this.hindrance = network
     else this.network = network
     process.once('exit', this.#atOnce)
@@ -39,7 +40,7 @@ export class Fleet<Reported> implements AsyncDisposable {
       // Mix main-thread and worker-thread peers in one cluster.
       const worker = mayBeWorker && number % 2 === 0
       const host = this.#hostOf(number)
-      const made = { cluster, name, directory, expect: size, sabotage, worker, host }
+      const made = { cluster, name, directory, expect: size, sabotage, stays, worker, host }
       const enter = this.network?.enter(number) ?? []
       return new Actor({ program, number, made, enter, tell: report })
     })

@@ -29,7 +29,7 @@ export async function runProcess<Reported>(
     sum: new AbortController(),
     stop: new AbortController(),
   }
-  let isToStay = false
+  let isToStay = made.stays
   let siblings: readonly number[] = []
   process.once('disconnect', () => {
     for (const pid of siblings) wake(pid)

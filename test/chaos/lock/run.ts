@@ -19,6 +19,8 @@ export interface RunOptions {
   /** The maximum length of a stop. @default 30000 */
   readonly maxStopMs?: number
   readonly sabotage?: Sabotage | undefined
+  /** Holders never release, so a fault cannot miss the critical section. Needs `until`. */
+  readonly stays?: boolean
   /** Ends the run at once when the checker reports a matching problem. */
   readonly until?: RegExp
   /** A number from 0 to 1. @default Math.random */
@@ -31,6 +33,7 @@ export async function runLockChaos(options: RunOptions): Promise<Log> {
     name: 'lock-chaos',
     program,
     sabotage: options.sabotage,
+    stays: options.stays,
     tell: (worker: Actor<Report>, reported: Report) => run.onReported(worker, reported),
   })
   return await run.toEnd(fleet)
