@@ -143,13 +143,22 @@ function lostSince(
   return lostMs < wallGrainMs ? 0 : lostMs
 }
 
+/** Returns the first precise reading, or else the quickest. */
 function read(clock: Pick<Clock, 'now' | 'wall'>): Reading {
-  for (let attempt = 1; ; attempt++) {
-    const before = clock.now()
-    const wall = clock.wall()
-    const after = clock.now()
-    if (after - before < preciseMs || attempt === maxReadings) return { before, wall, after }
+  let best = readOnce(clock)
+  for (let count = 1; count < maxReadings && durationOf(best) >= preciseMs; count++) {
+    const next = readOnce(clock)
+    if (durationOf(next) <= durationOf(best)) best = next
   }
+  return best
+}
+
+function readOnce(clock: Pick<Clock, 'now' | 'wall'>): Reading {
+  return { before: clock.now(), wall: clock.wall(), after: clock.now() }
+}
+
+function durationOf({ before, after }: Reading): number {
+  return after - before
 }
 
 function risenTo(now: Instant, lead: number, at: Instant, riseRate: number): number {

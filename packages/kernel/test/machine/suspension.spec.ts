@@ -168,6 +168,17 @@ describe('suspension', () => {
     assert.equal(new Suspension(clocks, 0.02).unseenMs, 0)
   })
 
+  it('is measured by the quickest reading when the clocks are slow to read', () => {
+    const { clocks, suspension } = setUp(0)
+    for (const ms of [0.06, 0.06, 0.06, 0.06, 30]) {
+      clocks.afterNow.push(
+        () => clocks.pass(ms),
+        () => {},
+      )
+    }
+    assert.equal(suspension.unseenMs, 0)
+  })
+
   it('is detected at once if longer than the preemption, and eventually reported in full', () => {
     const { clocks, suspension } = setUp(0)
     clocks.suspend(1_000)
