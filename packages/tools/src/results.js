@@ -34,8 +34,10 @@ export class Results {
    * @param {number | string} status Its exit code, or the signal that ended it.
    */
   addRun(name, file, status) {
-    if (!existsSync(file)) return this.fail(`${name}, which ended early with ${status}`)
-    const [numbers = '', ...failures] = readFileSync(file, 'utf8').split('\n')
+    const text = existsSync(file) ? readFileSync(file, 'utf8') : ''
+    const [numbers = '', ...failures] = text.split('\n')
+    if (!/^\d+ \d+ \d+$/.test(numbers))
+      return this.fail(`${name}, which ended early with ${status}`)
     const [passed = 0, failed = 0, skipped = 0] = numbers.split(' ').map(Number)
     this.passed += passed
     this.failed += failed

@@ -56,6 +56,12 @@ describe('the results of a test run', function () {
     assert.equal(failures, 'failed: the run, which ended early with 0\n')
   })
 
+  it('count an empty file as a failure', () => {
+    const results = new Results()
+    results.addRun('the run', write('counts', ''), 0)
+    assert.equal(results.failed, 1)
+  })
+
   it('of all suites end the output of .ci/run', function () {
     if (process.platform === 'win32') this.skip()
     write('.ci/install-programs', '#!/bin/sh\n')
