@@ -63,6 +63,7 @@ describe('the results of a test run', function () {
   })
 
   it('of all suites end the output of .ci/run', function () {
+    // `.ci/run` and the stubs below are POSIX shell scripts.
     if (process.platform === 'win32') this.skip()
     write('.ci/install-programs', '#!/bin/sh\n')
     write('packages/tools/src/install.js', '')

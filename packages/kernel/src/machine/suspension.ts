@@ -32,7 +32,7 @@ const wallGrainMs = 1
 
 /**
  * A reading that takes longer than this was interrupted, and is repeated. The pause would look like
- * lost time, and make a lease appear to end earlier than it later does.
+ * lost time, so the reported end of a lease would be too early.
  */
 const preciseMs = 0.05
 
