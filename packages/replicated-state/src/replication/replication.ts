@@ -227,11 +227,11 @@ export class Replication {
       if (!progress.isProbeSent) this.#append(peer, progress, now)
       return
     }
-    const last = lastToSend(store)
+    const last = lastToSendTo(peer, store)
     while (progress.next <= last && this.#isWindowOpen(progress)) this.#append(peer, progress, now)
     if (progress.next <= last) return
     if (progress.sentCommit < commitIndex) this.#append(peer, progress, now)
-    this.#feed.begin(peer, progress, now)
+    if (progress.next > lastToSend(store)) this.#feed.begin(peer, progress, now)
   }
 
   /** Sends one message with as many entries from `next` as fit, or with only the commit index. */
@@ -243,7 +243,7 @@ export class Replication {
     const probe = progress.isProbing
     // A peer drops a message with an unknown kind of entry. So a message ends with the entry that
     // enables a feature, which a peer of an earlier release must read to learn why it cannot go on.
-    const last = Math.min(lastToSend(store), log.settingsChangeAfter(previousIndex))
+    const last = Math.min(lastToSendTo(peer, store), log.settingsChangeAfter(previousIndex))
     const maxCount = Math.min(maxEntriesPerMessage, last - previousIndex)
     // Late entries may still be in flight, and sending them again would only add to the delay.
     const entries = progress.isLate ? [] : log.slice(progress.next, targetMessageBytes, maxCount)
@@ -354,4 +354,15 @@ export class Replication {
 export function lastToSend(store: Store): number {
   const { configurationIndex, last } = store.log
   return isChangeUnstored(store) ? configurationIndex - 1 : last.index
+}
+
+/**
+ * The last index that may be sent to `peer`. Until the voter set and an entry of this term are
+ * committed, a learner gets only committed entries. A candidate with another voter set may need
+ * its vote. If the learner had the best log, it would refuse that vote and never campaign itself.
+ */
+function lastToSendTo(peer: PeerId, store: Store): number {
+  const { log, commitIndex } = store
+  const isSettled = log.configurationIndex <= commitIndex && log.term(commitIndex) === log.last.term
+  return isSettled || log.configuration?.voters.includes(peer) ? lastToSend(store) : commitIndex
 }

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { decode, type StateEffect } from '../../src/index.ts'
-import { MiniNetwork, type Node } from '../support/network.ts'
+import { MiniNetwork, type Node, noFaults } from '../support/network.ts'
 
 const writes = 200
 const valueBytes = 1_000
@@ -16,6 +16,9 @@ interface Cost {
 /** Measures what a leader sends its learners during writes, and checks that all receive them. */
 function costOf(learners: number, hasGossip: boolean): Cost {
   const net = new MiniNetwork(7)
+  // With random delays, a probe may overtake a publication, and the counts would depend on the seed.
+  net.faults = { ...noFaults, delayMs: 0 }
+  net.diskMs = 0
   net.hasGossip = hasGossip
   net.publish = (from, bytes) => deliver(net, from, bytes)
   const voters = ['a', 'b', 'c']
@@ -61,7 +64,7 @@ function deliver(net: MiniNetwork, from: Node, bytes: Uint8Array): void {
   const message = decode(bytes)
   if (message === undefined) throw new Error('what was published can be read')
   for (const to of net.up) {
-    if (to !== from) net.after(1, () => to.input({ type: 'gossip', from: from.id, message }))
+    if (to !== from) net.after(0, () => to.input({ type: 'gossip', from: from.id, message }))
   }
 }
 

@@ -102,6 +102,7 @@ import {
   snapshotToLearner,
 } from './state/operations-and-watches.ts'
 import { allLeave, holderRestarted } from './state/orphaned-keys.ts'
+import { promotionInterrupted, removalInterrupted } from './voters/interrupted-changes.ts'
 import {
   everyDiskLost,
   lostUnderManyLeaders,
@@ -218,6 +219,8 @@ export const scenarios: readonly Scenario[] = [
   lateVoterCountRequest,
   oneAfterAnother,
   uncommittedChange,
+  removalInterrupted,
+  promotionInterrupted,
   removedVoterReturns,
   leadersRetire,
   killedWhileItRetires,
