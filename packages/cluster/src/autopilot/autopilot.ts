@@ -240,10 +240,10 @@ export class Autopilot {
    */
   #fitnessOf(peer: PeerId, now: Instant): Fitness {
     const { state } = this.#options
-    const { isRetiring, isFull } = this.#tagsOf(peer)
+    const { isRetiring, isFull, slowSyncMs = 0 } = this.#tagsOf(peer)
     const isStaying = state.sessions.of(peer) !== undefined && !isRetiring && !isFull
     const lag = state.leading?.isReady === true ? state.leading.lagOf(peer) : undefined
-    return { isReachable: isStaying && this.#isPresent(peer, now), lag }
+    return { isReachable: isStaying && this.#isPresent(peer, now), lag, slowSyncMs }
   }
 
   /**

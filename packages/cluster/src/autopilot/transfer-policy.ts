@@ -16,6 +16,11 @@ const steadyPeriods = 10
 const maxDoublings = 8
 /** A voter that lacks more entries than this will not catch up soon. */
 const maxLag = 1_024
+/**
+ * A transfer to a voter with a slow disk stops writes for several syncs, and another voter may win
+ * the election. So a leader first leads for this many of the target's syncs.
+ */
+const steadySyncs = 20
 
 /** The leader's view of a voter. */
 export interface Fitness {
@@ -23,6 +28,8 @@ export interface Fitness {
   readonly isReachable: boolean
   /** How many entries the voter lacks; undefined if unknown. */
   readonly lag: number | undefined
+  /** About how long its disk writes take. @default 0, which means that they are not slow */
+  readonly slowSyncMs?: number
 }
 
 export interface TransferPolicyOptions {
@@ -104,7 +111,13 @@ export class TransferPolicy {
     if (this.#lookAt === undefined || now < this.#lookAt) return undefined
     this.#lookAt = now + this.#lookEveryMs
     const rested = wanted.filter(([peer]) => now >= (this.#failures.get(peer)?.until ?? now))
-    return this.#best(rested, now)
+    const due = toAnyVoter ? rested : rested.filter(([peer]) => this.#hasLedLongEnough(peer, now))
+    return this.#best(due, now)
+  }
+
+  #hasLedLongEnough(target: PeerId, now: Instant): boolean {
+    const { slowSyncMs = 0 } = this.#fitnessOf(target, now)
+    return now >= (this.#leadership?.since ?? now) + steadySyncs * slowSyncMs
   }
 
   /** The voter that should take over when this leader stops. */

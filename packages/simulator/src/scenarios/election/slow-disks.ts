@@ -56,10 +56,44 @@ function bootstrap(syncMs: number, slowPeers: number): Scenario {
   }
 }
 
-export const slowDisks: readonly Scenario[] = syncTimesMs.flatMap((syncMs) => [
-  failover(syncMs, 'every voter'),
-  failover(syncMs, 'the voter that does not campaign'),
-  bootstrap(syncMs, 1),
-  bootstrap(syncMs, 2),
-  bootstrap(syncMs, 3),
-])
+/**
+ * A transfer to a voter with a slow disk takes several syncs, and other voters may campaign in the
+ * meantime and win. In seed 287000200 each winner then started another transfer at once. Guards the
+ * wait for slow targets in cluster/src/autopilot/transfer-policy.ts.
+ */
+const slowPreferredVoter: Scenario = {
+  name: 'a new leader serves writes before it transfers to a preferred voter with a slow disk',
+  run: (begin) => {
+    const script = begin({ priorities: [0, 0, 1] })
+    script.found()
+    const [first, , preferred] = script.peers as [SimulatedPeer, SimulatedPeer, SimulatedPeer]
+    script.until('the preferred voter leads', () => script.leader() === preferred, 5_000)
+    script.run(5_000)
+    script.slowDisk(preferred, 2_000)
+    script.done(script.set(first, '/a/1'))
+    script.run(2_500)
+    const before = script.marks('hand-over-taken')
+    script.isolate(preferred)
+    const isReplaced = () => ![undefined, preferred].includes(script.leader())
+    script.until('another voter leads', isReplaced, 5_000)
+    script.heal()
+    script.run(20_000)
+    const takeovers = script.marks('hand-over-taken')
+    script.check(takeovers === before, `no transfer in ten syncs, not ${takeovers - before}`)
+    writeEventually(script, first, 500)
+    script.healDisk(preferred)
+    script.until('the preferred voter leads again', () => script.leader() === preferred, 30_000)
+    script.conclude()
+  },
+}
+
+export const slowDisks: readonly Scenario[] = [
+  ...syncTimesMs.flatMap((syncMs) => [
+    failover(syncMs, 'every voter'),
+    failover(syncMs, 'the voter that does not campaign'),
+    bootstrap(syncMs, 1),
+    bootstrap(syncMs, 2),
+    bootstrap(syncMs, 3),
+  ]),
+  slowPreferredVoter,
+]
