@@ -73,6 +73,8 @@ export class Leader {
   readonly #openings = new Map<PeerId, { readonly id: SessionId; readonly index: number }>()
   #servedVoters: readonly PeerId[] | undefined
   #servedLearners = -1
+  /** The voter that this leader is removing, until the change is committed. */
+  #removedVoter: PeerId | undefined
 
   constructor(options: LeaderOptions) {
     this.#options = options
@@ -258,7 +260,7 @@ export class Leader {
    * voter keeps receiving the log, so that it learns of its removal.
    */
   reconfigure(voters: readonly PeerId[], now: Instant): void {
-    const { store, outbox, learners } = this.#options
+    const { store, outbox } = this.#options
     const { configuration } = store.log
     if (configuration === undefined || !this.mayReconfigure) return
     const added = voters.filter((voter) => !configuration.voters.includes(voter))
@@ -266,12 +268,20 @@ export class Leader {
     const isOfSoleVoter = configuration.voters.length === 1 && removed.length === 0
     const isOfOne = added.length + removed.length === 1
     assert(isOfOne || isOfSoleVoter, 'a change adds or removes exactly one voter')
-    for (const peer of removed) {
-      const index = this.#replication.match(peer)
-      learners.onFollow(peer, { term: store.log.term(index) ?? 0, index }, false, now)
-    }
     outbox.mark(added.length > 0 ? 'voter-added' : 'voter-removed')
     this.#configure({ ...configuration, voters })
+    this.#removedVoter = removed[0]
+    this.#registerRemovedVoter(now)
+  }
+
+  /** A removed voter cannot register as a learner, because it gets the change only once committed. */
+  #registerRemovedVoter(now: Instant): void {
+    const peer = this.#removedVoter
+    if (peer === undefined) return
+    const { store, learners } = this.#options
+    const index = this.#replication.match(peer)
+    learners.onFollow(peer, { term: store.log.term(index) ?? 0, index }, false, now)
+    if (store.log.configurationIndex <= store.commitIndex) this.#removedVoter = undefined
   }
 
   /**
@@ -354,6 +364,7 @@ export class Leader {
   /** Sends the log to every peer that needs it, and publishes committed entries. */
   replicate(now: Instant): void {
     const { store, learners } = this.#options
+    this.#registerRemovedVoter(now)
     const voters = store.log.configuration?.voters ?? []
     if (voters !== this.#servedVoters || learners.changes !== this.#servedLearners) {
       this.#servedVoters = voters

@@ -231,6 +231,7 @@ export class Replication {
     while (progress.next <= last && this.#isWindowOpen(progress)) this.#append(peer, progress, now)
     if (progress.next <= last) return
     if (progress.sentCommit < commitIndex) this.#append(peer, progress, now)
+    // A learner stays on the stream while entries are withheld from it.
     if (progress.next > lastToSend(store)) this.#feed.begin(peer, progress, now)
   }
 
@@ -357,9 +358,10 @@ export function lastToSend(store: Store): number {
 }
 
 /**
- * The last index that may be sent to `peer`. Until the voter set and an entry of this term are
- * committed, a learner gets only committed entries. A candidate with another voter set may need
- * its vote. If the learner had the best log, it would refuse that vote and never campaign itself.
+ * The last index that may be sent to `peer`. Until the latest configuration and an entry of this
+ * term are committed, a peer outside the voter set gets only committed entries. A candidate with
+ * another voter set may need that peer's vote. With the best log, the peer would refuse the vote,
+ * and as a learner it would never campaign itself.
  */
 function lastToSendTo(peer: PeerId, store: Store): number {
   const { log, commitIndex } = store

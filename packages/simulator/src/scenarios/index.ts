@@ -102,7 +102,11 @@ import {
   snapshotToLearner,
 } from './state/operations-and-watches.ts'
 import { allLeave, holderRestarted } from './state/orphaned-keys.ts'
-import { promotionInterrupted, removalInterrupted } from './voters/interrupted-changes.ts'
+import {
+  promotionInterrupted,
+  removalInterrupted,
+  removalOnSlowDisks,
+} from './voters/interrupted-changes.ts'
 import {
   everyDiskLost,
   lostUnderManyLeaders,
@@ -221,6 +225,7 @@ export const scenarios: readonly Scenario[] = [
   uncommittedChange,
   removalInterrupted,
   promotionInterrupted,
+  removalOnSlowDisks,
   removedVoterReturns,
   leadersRetire,
   killedWhileItRetires,

@@ -1,7 +1,7 @@
 /**
- * A leader dies during a change of voters, and a majority of the voters survives (V1). A peer that
- * is a learner in its own log never campaigns. If it had the best log and a candidate needed its
- * vote, no leader could be elected. These scenarios guard `lastToSendTo` in
+ * A change of voters is slow, or its leader dies and a majority of both sets survives (V1). A peer
+ * that is a learner in its own log never campaigns. If it had the best log and a candidate needed
+ * its vote, no leader could be elected. These scenarios guard `lastToSendTo` in
  * replicated-state/src/replication/replication.ts.
  */
 import type { SimulatedPeer } from '../../peer.ts'
@@ -54,6 +54,26 @@ export const promotionInterrupted: Scenario = {
     for (const rule of [promotion, ...appends]) rule.drop()
     script.heal()
     checkWrite(script, leader)
+  },
+}
+
+/** A voter learns of its removal only after the commit, so it cannot register as a learner before. */
+export const removalOnSlowDisks: Scenario = {
+  name: 'a removed voter keeps its leader while slow disks delay the change',
+  run: (begin) => {
+    const script = begin({ expect: 5, voters: 5 })
+    const { leader, others } = script.found()
+    for (const peer of script.peers) script.slowDisk(peer, 2_500)
+    script.setSeats(leader, 3)
+    const isCommitted = () => {
+      const follows = others.every((peer) => script.of(peer).election.leader === leader.id)
+      script.check(follows, 'every peer knows the leader')
+      return others.every((peer) => script.of(peer).state.committedVoters.length === 3)
+    }
+    script.until('all peers know the three voters', isCommitted, 30_000)
+    for (const peer of script.peers) script.healDisk(peer)
+    script.run(2_500)
+    script.conclude()
   },
 }
 
