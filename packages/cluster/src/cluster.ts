@@ -245,6 +245,7 @@ export class Cluster implements Machine<ClusterInput, ClusterEffect> {
       this.#admin.deadline(),
       this.#newcomer.deadline,
       this.#current.deadline,
+      this.#syncTime.deadline,
       this.#rebootstrapGuard.deadline,
       this.#guard?.deadline,
     )
@@ -267,7 +268,8 @@ export class Cluster implements Machine<ClusterInput, ClusterEffect> {
         return this.#onFlush(now)
       case 'persisted':
         this.#context.persisted(input.number)
-        return this.#onWriteTime(input.durationMs ?? 0, now)
+        if (this.#syncTime.record(input.durationMs ?? 0, now)) this.#reportSyncTime(now)
+        return
       case 'storage':
         return this.#onStorage(input.hasRoom, now)
       case 'looking-up':
@@ -353,8 +355,7 @@ export class Cluster implements Machine<ClusterInput, ClusterEffect> {
     this.#updateStatus(now)
   }
 
-  #onWriteTime(durationMs: number, now: Instant): void {
-    if (!this.#syncTime.record(durationMs, now)) return
+  #reportSyncTime(now: Instant): void {
     this.standing.slowSyncMs = this.#syncTime.slowMs
     this.#updateStatus(now)
   }
@@ -377,6 +378,7 @@ export class Cluster implements Machine<ClusterInput, ClusterEffect> {
     if (isDue(earliest(this.#rebootstrapGuard.deadline, this.#guard?.deadline), now))
       this.#updateStatus(now)
     if (this.#newcomer.onTick(now)) this.#setJoinedAt(0, now)
+    if (this.#syncTime.update(now)) this.#reportSyncTime(now)
     this.#connections.tick(now)
   }
 

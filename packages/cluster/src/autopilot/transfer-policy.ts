@@ -21,6 +21,8 @@ const maxLag = 1_024
  * the election. So a leader first leads for this many of the target's syncs.
  */
 const steadySyncs = 20
+/** The limit of that wait. A longer write was a hung disk or a stalled process. */
+const maxSlowWaitMs = 100_000
 
 /** The leader's view of a voter. */
 export interface Fitness {
@@ -55,6 +57,8 @@ export class TransferPolicy {
   /** The current leader, or the target of the latest transfer, and since when. */
   #leadership: { readonly leader: PeerId; readonly since: Instant; hasLed: boolean } | undefined
   #lookAt: Instant | undefined
+  /** Since when this peer has led without interruption. */
+  #leadingSince: Instant | undefined
   /** Since when this peer has been unfit to lead. */
   #unfitSince: Instant | undefined
 
@@ -103,6 +107,7 @@ export class TransferPolicy {
    * first get time to report it.
    */
   next(now: Instant, isLeading: boolean, toAnyVoter = false): PeerId | undefined {
+    this.#leadingSince = isLeading ? (this.#leadingSince ?? now) : undefined
     const wanted = toAnyVoter ? this.#others : this.#better
     this.#unfitSince = toAnyVoter ? (this.#unfitSince ?? now) : undefined
     const first = this.#unfitSince === undefined ? now : this.#unfitSince + this.#lookEveryMs
@@ -117,7 +122,7 @@ export class TransferPolicy {
 
   #hasLedLongEnough(target: PeerId, now: Instant): boolean {
     const { slowSyncMs = 0 } = this.#fitnessOf(target, now)
-    return now >= (this.#leadership?.since ?? now) + steadySyncs * slowSyncMs
+    return now >= (this.#leadingSince ?? now) + Math.min(steadySyncs * slowSyncMs, maxSlowWaitMs)
   }
 
   /** The voter that should take over when this leader stops. */

@@ -3,7 +3,7 @@
  * that bootstrapping can wait long enough and warnings can name the peer. Every change costs a
  * broadcast, so the value follows the measurements only roughly.
  */
-import type { Instant } from '@quorate/kernel'
+import { type Instant, isDue } from '@quorate/kernel'
 
 /** The reported time stays up this long after it changed, so that uneven writes cause no churn. */
 const minHoldMs = 5_000
@@ -11,6 +11,8 @@ const minHoldMs = 5_000
 export class SyncTime {
   readonly #thresholdMs: number
   #slowMs = 0
+  /** The same value for the last write alone. */
+  #latestMs = 0
   #changedAt: Instant = Number.NEGATIVE_INFINITY
 
   /** Writes that take less than `thresholdMs` are not slow. */
@@ -23,13 +25,22 @@ export class SyncTime {
     return this.#slowMs
   }
 
+  /** When to call `update`, because the last write was faster than reported and no other may follow. */
+  get deadline(): Instant | undefined {
+    return 2 * this.#latestMs < this.#slowMs ? this.#changedAt + minHoldMs : undefined
+  }
+
   /** Records a finished write. Returns true if `slowMs` changed. */
   record(durationMs: number, now: Instant): boolean {
-    const slowMs = durationMs < this.#thresholdMs ? 0 : Math.ceil(durationMs)
-    const isSlower = slowMs > 2 * this.#slowMs
-    const isFaster = 2 * slowMs < this.#slowMs && now - this.#changedAt >= minHoldMs
-    if (!isSlower && !isFaster) return false
-    this.#slowMs = slowMs
+    this.#latestMs = durationMs < this.#thresholdMs ? 0 : Math.ceil(durationMs)
+    return this.update(now)
+  }
+
+  /** Reports the last write's time if a change is due. Returns true if `slowMs` changed. */
+  update(now: Instant): boolean {
+    const isSlower = this.#latestMs > 2 * this.#slowMs
+    if (!isSlower && !isDue(this.deadline, now)) return false
+    this.#slowMs = this.#latestMs
     this.#changedAt = now
     return true
   }

@@ -50,14 +50,22 @@ describe('transfer policy', () => {
 
   it('leads for twenty syncs of a voter with a slow disk before it proposes that voter', () => {
     const policy = leader({ me: 0, a: 1 }, { a: { ...fit, slowSyncMs: 500 } })
-    leads(policy, 'me', 1_000)
+    assert.equal(policy.next(1_000, true), undefined)
     assert.equal(policy.next(10_800, true), undefined)
     assert.equal(policy.next(11_000, true), 'a')
+    policy.next(11_500, false)
+    assert.equal(policy.next(12_000, true), undefined, 'it waits again when it is elected again')
+    assert.equal(policy.next(22_000, true), 'a')
+  })
+
+  it('waits at most 100 s for a voter with a slow disk', () => {
+    const policy = leader({ me: 0, a: 1 }, { a: { ...fit, slowSyncMs: 600_000 } })
+    assert.equal(policy.next(0, true), undefined)
+    assert.equal(policy.next(100_000, true), 'a')
   })
 
   it('does not wait for a slow disk if it is stopping or cannot write', () => {
     const policy = leader({ me: 0, a: 0 }, { a: { ...fit, slowSyncMs: 500 } })
-    leads(policy, 'me', 0)
     assert.equal(policy.transferee(0), 'a')
     policy.next(0, true, true)
     assert.equal(policy.next(120, true, true), 'a')

@@ -22,4 +22,14 @@ describe('sync time', () => {
     assert.equal(time.record(1, 5_000), true)
     assert.equal(time.slowMs, 0)
   })
+
+  it('withdraws the report after five seconds if the last write before then was fast', () => {
+    const time = new SyncTime(200)
+    time.record(500, 0)
+    assert.equal(time.deadline, undefined)
+    time.record(1, 100)
+    assert.equal(time.deadline, 5_000)
+    assert.equal(time.update(5_000), true)
+    assert.deepEqual([time.slowMs, time.deadline], [0, undefined])
+  })
 })

@@ -87,6 +87,27 @@ const slowPreferredVoter: Scenario = {
   },
 }
 
+/** Guards that a peer withdraws its report of a slow disk, even if the cluster writes no more. */
+const preferredVoterAfterStall: Scenario = {
+  name: 'a preferred voter leads again soon after a single stalled write',
+  run: (begin) => {
+    const script = begin({ priorities: [0, 0, 1] })
+    script.found()
+    const preferred = script.peers[2] as SimulatedPeer
+    script.until('the preferred voter leads', () => script.leader() === preferred, 5_000)
+    script.run(5_000)
+    script.slowDisk(preferred, 5)
+    script.set(preferred, '/a/1')
+    script.run(2)
+    script.pause(preferred)
+    script.run(4_000)
+    script.resume(preferred)
+    script.check(script.leader() !== preferred, 'another voter leads')
+    script.until('the preferred voter leads again', () => script.leader() === preferred, 7_000)
+    script.conclude()
+  },
+}
+
 export const slowDisks: readonly Scenario[] = [
   ...syncTimesMs.flatMap((syncMs) => [
     failover(syncMs, 'every voter'),
@@ -96,4 +117,5 @@ export const slowDisks: readonly Scenario[] = [
     bootstrap(syncMs, 3),
   ]),
   slowPreferredVoter,
+  preferredVoterAfterStall,
 ]
