@@ -38,7 +38,7 @@ const invariantMutations: readonly Mutation[] = [
         replace: 'const isCommitted = store.log.configurationIndex <= store.log.last.index',
       },
     ],
-    seeds: [9, 19],
+    seeds: [15, 16],
     // An isolated leader keeps leading for one lease, and checks its voter set twice in that time.
     plan: {
       ...faults(['isolate', 1_500], ['set-voters', 1_500]),
@@ -222,7 +222,7 @@ const invariantMutations: readonly Mutation[] = [
         replace: '[...session.keys]',
       },
     ],
-    seeds: [2, 1],
+    seeds: [3, 5],
     plan: { ...faults(['isolate', 1_500], ['leave', 1_500]), safetyMs: 21_000 },
   },
   {
@@ -276,7 +276,7 @@ const invariantMutations: readonly Mutation[] = [
         replace: 'return this.#put(key.path, value, { ...key, owner: undefined }, key)',
       },
     ],
-    seeds: [10, 15],
+    seeds: [11, 12],
     plan: { safetyMs: 8_000 },
   },
   {
@@ -302,7 +302,7 @@ const invariantMutations: readonly Mutation[] = [
         replace: "    if (submitted === undefined) return this.#refuse(id, 'withdrawn')\n",
       },
     ],
-    seeds: [3],
+    seeds: [5, 7],
     plan: { safetyMs: 17_000 },
   },
   {
@@ -318,7 +318,7 @@ const invariantMutations: readonly Mutation[] = [
     // The second attempt sees the effect of the first: the version is too high, or the key exists.
     // No order in which each operation happens once explains that result.
     alsoSeenBy: ['S4'],
-    seeds: [18],
+    seeds: [2, 5],
     plan: {
       ...faults(['isolate', 1_500], ['pause', 1_500]),
       operationEveryMs: 40,

@@ -12,7 +12,7 @@ export const evidenceMutations: readonly Mutation[] = [
         replace: 'return this.#options.inbox.bootOf(peer)',
       },
     ],
-    seeds: [2, 10],
+    seeds: [4, 6],
     plan: { ...faults(['crash', 2_000]), store: 'durable', safetyMs: 16_000 },
   },
 ]

@@ -38,7 +38,7 @@ export const electionMutations: readonly Mutation[] = [
         replace: 'if (this.term > 0) this.#outbox.send(to, message)',
       },
     ],
-    seeds: [2],
+    seeds: [6, 7],
     plan: {
       ...faults(['partition', 2_000], ['slow-disk', 500]),
       store: 'durable',
@@ -56,7 +56,7 @@ export const electionMutations: readonly Mutation[] = [
           '    this.#sentAt[round % windowRounds] = now\n    if (!this.#voterSet.follows(from) || !this.#acknowledge(from, round)) return\n    this.#emitConfirmed()',
       },
     ],
-    seeds: [58],
+    seeds: [18, 197],
     plan: { ...faults(['slow-link', 100], ['isolate', 1_000], ['partition', 2_000]), ...short },
   },
   {
@@ -122,7 +122,7 @@ export const electionMutations: readonly Mutation[] = [
           'for (const voter of this.#acknowledged.keys()) {\n      if (voter === this.#id) continue',
       },
     ],
-    seeds: [10, 11],
+    seeds: [12, 29],
     plan: {
       ...faults(['partition', 1_000]),
       peers: 7,
@@ -198,7 +198,7 @@ export const electionMutations: readonly Mutation[] = [
         replace: "this.#phase = { name: 'resting', until: now + 1e9 * this.#jitter() }",
       },
     ],
-    seeds: [12, 24],
+    seeds: [14, 48],
     plan: { ...faults(['isolate', 1_200], ['partition', 1_200]), ...short },
   },
   {
@@ -218,7 +218,7 @@ export const electionMutations: readonly Mutation[] = [
     ],
     // A peer that is left alone in a higher term follows no leader, and completes no operation.
     alsoSeenBy: ['V1'],
-    seeds: [2, 1],
+    seeds: [4, 6],
     plan: { ...faults(['cut-one-way', 300], ['pause', 1_000]), ...short },
   },
   {

@@ -30,7 +30,7 @@ export const keyMutations: readonly Mutation[] = [
     ],
     // Reads, writes and watches then find the key deleted, although the log says that it exists.
     alsoSeenBy: ['S3', 'W1', 'S4'],
-    seeds: [4, 5],
+    seeds: [10, 11],
     plan: { ...faults(), operationEveryMs: 40, safetyMs: 20_000 },
   },
   {

@@ -12,7 +12,7 @@ export const reconfigurationMutations: readonly Mutation[] = [
         replace: 'this.#until = until',
       },
     ],
-    seeds: [3],
+    seeds: [11, 14],
     plan: {
       ...faults(['reconfigure', 400], ['isolate', 600], ['partition', 1_000]),
       safetyMs: 20_000,
