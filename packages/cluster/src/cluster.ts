@@ -205,6 +205,11 @@ export class Cluster implements Machine<ClusterInput, ClusterEffect> {
     return this.#auto.waitReason
   }
 
+  /** Whether this peer has heard of a newer automatic cluster than its own. */
+  get isSuperseded(): boolean {
+    return this.#auto.isSuperseded
+  }
+
   /** Whether there is a live member that this peer could open a link to. */
   get canMeetAnybody(): boolean {
     return this.standing.canMeetAnybody(this.membership.members())

@@ -361,8 +361,8 @@ export class Peer extends PeerEmitter {
    * With `peer`, this peer asks that member to recover, and returns its result or refusal.
    *
    * @throws QuorateError ERR_QUORATE_OPTION without `acceptDataLoss: true`;
-   * ERR_QUORATE_RECOVERY_REFUSED if there is or may soon be a leader, or this peer has no data
-   * (nothing has changed); ERR_QUORATE_STOPPED.
+   * ERR_QUORATE_RECOVERY_REFUSED if there is or may soon be a leader, this peer has no data, or a
+   * newer automatic cluster has started (nothing has changed); ERR_QUORATE_STOPPED.
    */
   async recover(options: RecoverOptions): Promise<Recovered> {
     checkAdminOptions(options, 'acceptDataLoss', 'peer')

@@ -1,4 +1,7 @@
 import assert from 'node:assert/strict'
+import { mkdtempSync, rmSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
 import { onEachThread } from '@quorate/test-support/each-thread'
 import { bytes, createPeer, stopAll, text, uniqueCluster } from '@quorate/test-support/peers'
 import { until, within } from '@quorate/test-support/until'
@@ -12,13 +15,18 @@ onEachThread("bootstrap 'auto' with discovery.resolve", function (worker) {
   let cluster: string
   let peers: Peer[]
   let warnings: string[]
+  let directory: string
 
   beforeEach(() => {
     cluster = uniqueCluster('lists')
     peers = []
     warnings = []
+    directory = mkdtempSync(join(tmpdir(), 'quorate-lists-'))
   })
-  afterEach(() => stopAll(peers))
+  afterEach(async () => {
+    await stopAll(peers)
+    rmSync(directory, { recursive: true, force: true })
+  })
 
   async function start(resolve: () => string[], more: Partial<PeerOptions> = {}): Promise<Peer> {
     const warn = (fields: { err?: Error; reason?: string }, message: string) =>
@@ -76,6 +84,29 @@ onEachThread("bootstrap 'auto' with discovery.resolve", function (worker) {
       assert.equal(batch.type, 'resync')
       break
     }
+  })
+
+  it('a peer with storage that has met a newer cluster refuses a forced recovery', async () => {
+    let isRight = false
+    const storage = { directory }
+    const older = await start(() => (isRight ? everyone() : everyone().slice(0, 1)), { storage })
+    await within('ready', older.ready())
+    await older.state.set('/owner', bytes('older'))
+    const { cluster: id } = older.state.cursor
+    const newer = await start(() => (isRight ? everyone() : everyone().slice(1)))
+    await within('ready', newer.ready())
+    isRight = true
+    await until('the older peer gives up', () => older.leader === undefined)
+    await assert.rejects(within('the refusal', older.recover({ acceptDataLoss: true })), {
+      code: 'ERR_QUORATE_RECOVERY_REFUSED',
+      data: { reason: 'superseded' },
+      message: /stop the replicas of the newer cluster and restart this peer/,
+    })
+    await stopAll(peers.splice(0))
+    const restarted = await start(everyone, { storage })
+    await within('ready', restarted.ready())
+    assert.equal(restarted.state.cursor.cluster, id)
+    assert.equal(text((await restarted.state.get('/owner'))?.value), 'older')
   })
 
   it('a longer session timeout does not let a delisted replica outlast a new bootstrap', async () => {

@@ -144,12 +144,12 @@ export class AutoBootstrap {
   /** Why this peer takes no part in a cluster, as far as the list and the census explain it. */
   get waitReason(): string | undefined {
     const isWell = this.mayHold && this.#options.election.leader !== undefined
-    if (isWell || (this.#listing === undefined && !this.#isSuperseded)) return undefined
+    if (isWell || (this.#listing === undefined && !this.isSuperseded)) return undefined
     return waitReason({
       address: this.#options.ports.address,
       listing: this.#listing,
       now: this.#now,
-      newer: this.#isSuperseded ? this.#sightings.latest : undefined,
+      newer: this.isSuperseded ? this.#sightings.latest : undefined,
       isPinned: this.#isPinned,
       hasLog: this.#cluster !== undefined,
       isSettled: this.#now >= (this.#listing?.settlesAt(this.#sessionTimeoutMs) ?? never),
@@ -223,7 +223,7 @@ export class AutoBootstrap {
     this.#census.onAnswer({ address, askedAt, status, hasPromised })
     // The old log stays until the new cluster is seen to work, because it may be needed again.
     const isCurrent = status.hasLeader && status.cluster?.id === this.#sightings.latest?.id
-    if (wasIdle && isCurrent && this.#isSuperseded && !this.#isPinned) this.#abandon(status)
+    if (wasIdle && isCurrent && this.isSuperseded && !this.#isPinned) this.#abandon(status)
   }
 
   /** Call after every input. */
@@ -243,7 +243,8 @@ export class AutoBootstrap {
     this.#updatePermit()
   }
 
-  get #isSuperseded(): boolean {
+  /** Whether this peer has heard of a newer cluster than its own, and so may hold nothing. */
+  get isSuperseded(): boolean {
     const cluster = this.#cluster
     if (cluster === undefined || !isNewer(this.#sightings.latest, cluster)) return false
     // `advance` raises the epoch of a cluster that stays the same.
@@ -295,7 +296,7 @@ export class AutoBootstrap {
   #updatePermit(): void {
     const now = this.#now
     const isIdle = this.#claim !== undefined || now < this.#promises.until
-    const mayHold = now < this.holdsUntil && !isIdle && !this.#isSuperseded
+    const mayHold = now < this.holdsUntil && !isIdle && !this.isSuperseded
     if (mayHold === this.#permit.mayHold) return
     if (!mayHold) {
       if (this.#cluster !== undefined) this.#options.context.mark('auto-gave-up')
@@ -350,7 +351,7 @@ export class AutoBootstrap {
     this.#silent = []
     const { latest } = this.#sightings
     const isOfLatest = ({ tags }: Member) => decodeTags(tags).clusterId === latest?.id
-    const mayJoin = this.#isSuperseded && !this.#isPinned
+    const mayJoin = this.isSuperseded && !this.#isPinned
     const members = mayJoin ? this.#liveMembers().filter(isOfLatest).slice(0, 3) : undefined
     const addresses =
       members === undefined ? noAddresses : new Set(members.map((one) => one.address))
@@ -408,7 +409,7 @@ export class AutoBootstrap {
     const { configuration } = state
     if (configuration === undefined) return !this.#mayHideDisks(listing, findings)
     // A newer cluster has come and gone, and only another epoch can exceed its tokens.
-    if (this.#isSuperseded || this.#silent.length > 0) return true
+    if (this.isSuperseded || this.#silent.length > 0) return true
     return this.#sightings.isMajorityGone(ports.id, configuration, findings, listing)
   }
 

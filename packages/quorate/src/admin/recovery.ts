@@ -23,7 +23,7 @@ export interface Recovered {
 }
 
 export interface RecoveryPorts {
-  readonly cluster: Pick<ClusterView, 'state' | 'watches' | 'clusterId'>
+  readonly cluster: Pick<ClusterView, 'state' | 'watches' | 'clusterId' | 'isSuperseded'>
   readonly quorum: QuorumWatch
   readonly requests: Requests
   readonly isStopping: () => boolean
@@ -40,10 +40,12 @@ export async function recover(ports: RecoveryPorts, options: RecoverOptions): Pr
   requireConsent(options)
   signal?.throwIfAborted()
   refuseUnlessLost(ports)
+  refuseIfSuperseded(ports)
   const isVacant = await ports.quorum.staysVacant()
   if (ports.isStopping()) throw stoppedError()
   // A leader appeared during the wait. Refuse even if it has gone again.
   if (!isVacant) throw leadsError()
+  refuseIfSuperseded(ports)
   signal?.throwIfAborted()
   const clusterId = randomUUID().replaceAll('-', '')
   dispatch({ type: 'recover', clusterId })
@@ -65,6 +67,15 @@ function refuseUnlessLost({ cluster, quorum }: RecoveryPorts): void {
     throw recoveryRefusedError('no-cluster', text)
   }
   if (!quorum.isVacant) throw leadsError()
+}
+
+/** The recovered cluster would still be the older of the two, so it could never have a leader. */
+function refuseIfSuperseded({ cluster }: RecoveryPorts): void {
+  if (cluster.isSuperseded !== true) return
+  const text =
+    'a newer cluster of this name has started, so this peer cannot lead; to keep its data on disk, ' +
+    'stop the replicas of the newer cluster and restart this peer'
+  throw recoveryRefusedError('superseded', text)
 }
 
 function leadsError(): Error {

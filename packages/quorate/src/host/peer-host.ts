@@ -32,6 +32,8 @@ export interface ClusterView {
   readonly unansweredAddresses: readonly Address[]
   /** What `bootstrap: 'auto'` is waiting for; undefined if nothing. */
   readonly waitReason?: string | undefined
+  /** Whether this peer has heard of a newer automatic cluster than its own. */
+  readonly isSuperseded?: boolean | undefined
   /** Whether there is a member that this peer can connect to. */
   readonly canMeetAnybody: boolean
 }

@@ -100,6 +100,7 @@ export interface View {
   readonly unansweredAddresses: readonly string[]
   readonly canMeetAnybody: boolean
   readonly waitReason?: string | undefined
+  readonly isSuperseded?: boolean
   readonly settings?: SettingsView
 }
 

@@ -32,6 +32,7 @@ export class ViewDifference {
       unansweredAddresses,
       canMeetAnybody,
       waitReason: this.#cluster.waitReason,
+      isSuperseded: this.#cluster.isSuperseded,
       settings: this.#cluster.settings,
     }
     if (this.#view !== undefined && isSame(view, this.#view)) return undefined
@@ -70,6 +71,7 @@ function isSame(a: View, b: View): boolean {
     a.role === b.role &&
     a.clusterId === b.clusterId &&
     a.waitReason === b.waitReason &&
+    a.isSuperseded === b.isSuperseded &&
     a.canMeetAnybody === b.canMeetAnybody &&
     a.unansweredAddresses.join() === b.unansweredAddresses.join() &&
     a.missingVoters.join() === b.missingVoters.join()

@@ -93,6 +93,10 @@ export class Mirror implements ClusterView {
     return this.#view.waitReason
   }
 
+  get isSuperseded(): boolean | undefined {
+    return this.#view.isSuperseded
+  }
+
   get canMeetAnybody(): boolean {
     return this.#view.canMeetAnybody
   }
