@@ -37,4 +37,24 @@ describe('a rolling restart', function () {
       assert.equal(text(entry.value), 'kept')
     }
   })
+
+  it('keeps the quorum when all four processes are killed as soon as four new ones are ready', async () => {
+    const cluster = uniqueCluster('rolling')
+    const start = async () => {
+      const peer = await PeerProcess.start({ cluster, bootstrap: { expect: 3 } })
+      processes.add(peer)
+      await within('it is ready', peer.ask('ready'), startLimitMs)
+      return peer
+    }
+    const voters = await bootstrapProcesses(cluster, 3)
+    for (const peer of voters) processes.add(peer)
+    const learner = await start()
+    await within('it is written', learner.ask('state.set', '/a', bytes('kept')))
+    const fresh = await Promise.all(Array.from({ length: 4 }, start))
+    await Promise.all([...voters, learner].map((old) => old.kill()))
+    for (const peer of fresh) {
+      const entry = await within('it reads', peer.ask<{ value: Uint8Array }>('state.get', '/a'))
+      assert.equal(text(entry.value), 'kept')
+    }
+  })
 })
