@@ -65,22 +65,18 @@ const slowPreferredVoter: Scenario = {
   name: 'a new leader serves writes before it transfers to a preferred voter with a slow disk',
   run: (begin) => {
     const script = begin({ priorities: [0, 0, 1] })
-    script.found()
-    const [first, , preferred] = script.peers as [SimulatedPeer, SimulatedPeer, SimulatedPeer]
-    script.until('the preferred voter leads', () => script.leader() === preferred, 5_000)
-    script.run(5_000)
+    const { other, preferred } = ledByPreferredVoter(script)
     script.slowDisk(preferred, 2_000)
-    script.done(script.set(first, '/a/1'))
+    script.done(script.set(other, '/a/1'))
     script.run(2_500)
     const before = script.marks('hand-over-taken')
     script.isolate(preferred)
-    const isReplaced = () => ![undefined, preferred].includes(script.leader())
-    script.until('another voter leads', isReplaced, 5_000)
+    script.until('another voter leads', () => isReplaced(script, preferred), 5_000)
     script.heal()
     script.run(20_000)
     const takeovers = script.marks('hand-over-taken')
     script.check(takeovers === before, `no transfer in ten syncs, not ${takeovers - before}`)
-    writeEventually(script, first, 500)
+    writeEventually(script, other, 500)
     script.healDisk(preferred)
     script.until('the preferred voter leads again', () => script.leader() === preferred, 30_000)
     script.conclude()
@@ -92,20 +88,30 @@ const preferredVoterAfterStall: Scenario = {
   name: 'a preferred voter leads again soon after a single stalled write',
   run: (begin) => {
     const script = begin({ priorities: [0, 0, 1] })
-    script.found()
-    const preferred = script.peers[2] as SimulatedPeer
-    script.until('the preferred voter leads', () => script.leader() === preferred, 5_000)
-    script.run(5_000)
+    const { preferred } = ledByPreferredVoter(script)
     script.slowDisk(preferred, 5)
     script.set(preferred, '/a/1')
     script.run(2)
     script.pause(preferred)
     script.run(4_000)
     script.resume(preferred)
-    script.check(script.leader() !== preferred, 'another voter leads')
+    script.check(isReplaced(script, preferred), 'another voter leads')
     script.until('the preferred voter leads again', () => script.leader() === preferred, 7_000)
     script.conclude()
   },
+}
+
+/** Bootstraps, and lets the third peer lead for so long that it gets no backoff when it stops. */
+function ledByPreferredVoter(script: Script): { other: SimulatedPeer; preferred: SimulatedPeer } {
+  script.found()
+  const [other, , preferred] = script.peers as [SimulatedPeer, SimulatedPeer, SimulatedPeer]
+  script.until('the preferred voter leads', () => script.leader() === preferred, 5_000)
+  script.run(5_000)
+  return { other, preferred }
+}
+
+function isReplaced(script: Script, leader: SimulatedPeer): boolean {
+  return ![undefined, leader].includes(script.leader())
 }
 
 export const slowDisks: readonly Scenario[] = [
