@@ -11,7 +11,7 @@ const minHoldMs = 5_000
 export class SyncTime {
   readonly #thresholdMs: number
   #slowMs = 0
-  /** The same value for the last write alone. */
+  /** How long the last write took, in whole milliseconds; 0 if it was not slow. */
   #latestMs = 0
   #changedAt: Instant = Number.NEGATIVE_INFINITY
 
@@ -25,7 +25,7 @@ export class SyncTime {
     return this.#slowMs
   }
 
-  /** When to call `update`, because the last write was faster than reported and no other may follow. */
+  /** When `update` will lower `slowMs`. An idle peer has no later write that would do so. */
   get deadline(): Instant | undefined {
     return 2 * this.#latestMs < this.#slowMs ? this.#changedAt + minHoldMs : undefined
   }
