@@ -46,7 +46,7 @@ import { onAbort } from './on-abort.ts'
 import type { ResolvedOptions } from './options/peer-options.ts'
 import { requireVoterCount } from './options/rules.ts'
 import { copyOfMember } from './state/copies.ts'
-import { checkOptions, type Waiting } from './state/operation-arguments.ts'
+import { type AbortOptions, checkOptions } from './state/operation-arguments.ts'
 import { Requests } from './state/requests.ts'
 import { Session } from './state/session.ts'
 import { SessionOrder } from './state/session-order.ts'
@@ -241,7 +241,7 @@ export class Peer extends PeerEmitter {
    * no other. The peer keeps trying, so you can call this again. If `signal` aborts, rejects with
    * the signal's reason, and a warning says why the peer has not joined.
    */
-  async ready(options: Waiting = {}): Promise<void> {
+  async ready(options: AbortOptions = {}): Promise<void> {
     checkOptions(options)
     const { signal } = options
     // Warn synchronously on abort: the process may exit because of it.
@@ -277,7 +277,7 @@ export class Peer extends PeerEmitter {
    */
   async transferLeadership(
     to: PeerId,
-    options: Waiting & { readonly forward?: boolean | undefined } = {},
+    options: AbortOptions & { readonly forward?: boolean | undefined } = {},
   ): Promise<void> {
     if (typeof to !== 'string') throw optionError('id', to, 'the id of a voter')
     const { forward = false, ...waiting } = options ?? {}
@@ -324,7 +324,7 @@ export class Peer extends PeerEmitter {
    *
    * @throws QuorateError ERR_QUORATE_OPTION, ERR_QUORATE_STOPPED
    */
-  async setVoters(voters: number, options: Waiting = {}): Promise<void> {
+  async setVoters(voters: number, options: AbortOptions = {}): Promise<void> {
     checkOptions(options)
     requireVoterCount('voters', voters)
     const { signal } = options

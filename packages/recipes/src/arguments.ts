@@ -1,5 +1,5 @@
 /** Validates the arguments of recipes before anything is sent. */
-import type { Peer, Session, State, Waiting } from 'quorate'
+import type { AbortOptions, Peer, Session, State } from 'quorate'
 import { requireRule } from './errors.ts'
 import { warnOnce } from './warning.ts'
 
@@ -42,7 +42,7 @@ export function requireFields(
 }
 
 /** Validates call options. `fields` lists the options allowed besides `signal`. */
-export function checkOptions(options: Waiting, ...fields: readonly string[]): void {
+export function checkOptions(options: AbortOptions, ...fields: readonly string[]): void {
   refuseCallback(options)
   // A bare signal has no own fields, so it would be silently ignored.
   const isBare = options instanceof AbortSignal

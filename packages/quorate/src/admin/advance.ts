@@ -2,12 +2,12 @@
 import { isClockEpoch, maxCountedEpoch, type PeerId, QuorateError } from '@quorate/kernel'
 import { maxCounters } from '@quorate/replicated-state'
 import { isWhole, requireFields, requireRule } from '../options/rules.ts'
-import { checkOptions, type Waiting } from '../state/operation-arguments.ts'
+import { type AbortOptions, checkOptions } from '../state/operation-arguments.ts'
 import type { State } from '../state/state.ts'
 import type { AdminRequests } from './admin-requests.ts'
 
 /** Each is a minimum. A counter that is omitted or already higher keeps counting as it was. */
-export interface AdvanceOptions extends Waiting {
+export interface AdvanceOptions extends AbortOptions {
   readonly epoch?: number | undefined
   readonly revision?: number | undefined
   /** The next sequential key gets a higher number than this. */

@@ -3,7 +3,7 @@ import { type Instant, optionError } from '@quorate/kernel'
 import { type Feature, features, isFeature } from '@quorate/replicated-state'
 import type { PeerHost } from '../host/peer-host.ts'
 import { onAbort } from '../on-abort.ts'
-import { checkOptions, type Waiting } from '../state/operation-arguments.ts'
+import { type AbortOptions, checkOptions } from '../state/operation-arguments.ts'
 import type { AdminRequests } from './admin-requests.ts'
 
 /** How long `enable` repeats a refusal without checking the peers again. */
@@ -36,7 +36,7 @@ export class Features {
    *
    * @throws QuorateError ERR_QUORATE_OPTION, ERR_QUORATE_STOPPED
    */
-  async enable(name: Feature, options: Waiting = {}): Promise<boolean> {
+  async enable(name: Feature, options: AbortOptions = {}): Promise<boolean> {
     if (!isFeature(name)) throw optionError('feature', name, `one of ${features.join(', ')}`)
     checkOptions(options)
     const { signal } = options

@@ -5,12 +5,12 @@ import type { ClusterView } from '../host/peer-host.ts'
 import type { PeerOptions } from '../options/peer-options.ts'
 import { resolveLimits, resolveTiming } from '../options/resolve.ts'
 import { requireRule } from '../options/rules.ts'
-import type { Waiting } from '../state/operation-arguments.ts'
+import type { AbortOptions } from '../state/operation-arguments.ts'
 import type { Requests } from '../state/requests.ts'
 import type { AdminRequests } from './admin-requests.ts'
 
 /** Takes the same values as the options. Whatever is left out keeps its current value. */
-export interface ReconfigureOptions extends Pick<PeerOptions, 'timing' | 'limits'>, Waiting {}
+export interface ReconfigureOptions extends Pick<PeerOptions, 'timing' | 'limits'>, AbortOptions {}
 
 export interface ReconfigurationPorts {
   readonly cluster: Pick<ClusterView, 'settings'>

@@ -1,7 +1,7 @@
 /** A lease as the application holds it. */
 import type { Clock, Instant } from '@quorate/kernel'
 import type { Attachment } from '@quorate/replicated-state'
-import type { Waiting } from '../state/operation-arguments.ts'
+import type { AbortOptions } from '../state/operation-arguments.ts'
 
 /**
  * Owns ephemeral keys, as a session does, but has its own timeout and survives its process. The peer
@@ -20,7 +20,7 @@ export interface Lease extends AsyncDisposable {
   /** Aborts when the lease is released, may have expired or was taken over, or the peer stops. */
   readonly signal: AbortSignal
   /** Ends the lease and deletes its keys. Does nothing once `signal` has aborted. */
-  release: (options?: Waiting) => Promise<void>
+  release: (options?: AbortOptions) => Promise<void>
 }
 
 /** A reading of both clocks. The wall clock covers a suspension, which the other one misses. */

@@ -15,13 +15,13 @@ import { featureUnsupportedError, leaseEndedError, stoppedError } from '../error
 import type { PeerHost } from '../host/peer-host.ts'
 import { onAbort } from '../on-abort.ts'
 import { requireRule } from '../options/rules.ts'
-import { checkOptions, type Waiting } from '../state/operation-arguments.ts'
+import { type AbortOptions, checkOptions } from '../state/operation-arguments.ts'
 import type { Committed, Requests } from '../state/requests.ts'
 import type { Session } from '../state/session.ts'
 import { HeldLease, type Lease } from './lease.ts'
 import { LeaseRenewer } from './lease-renewer.ts'
 
-export interface LeaseOptions extends Waiting {
+export interface LeaseOptions extends AbortOptions {
   /** How long the keys outlive the last renewal, from 100 ms to 24 hours. */
   readonly timeoutMs: number
 }
@@ -53,7 +53,7 @@ export class Leases {
     return await this.#hold(action, password, signal)
   }
 
-  async resume(token: string, options: Waiting): Promise<Lease> {
+  async resume(token: string, options: AbortOptions): Promise<Lease> {
     checkOptions(options)
     // A token is often read from a file, with a line break at its end.
     const match = typeof token === 'string' ? /^(\d{1,15})-([\da-f]{32})$/.exec(token.trim()) : null
@@ -120,7 +120,7 @@ export class Leases {
   #handleOf(held: HeldLease, token: string): Lease {
     const { host, requests, session } = this.#parts
     const { signal } = held.ended
-    const release = async (options: Waiting = {}) => {
+    const release = async (options: AbortOptions = {}) => {
       checkOptions(options)
       if (signal.aborted) return
       this.renewer.end(held, leaseEndedError('released'))

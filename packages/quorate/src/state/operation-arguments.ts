@@ -9,13 +9,16 @@ import {
 } from '@quorate/replicated-state'
 import { isWhole, requireFields, requireRule } from '../options/rules.ts'
 
-export interface Waiting {
+export interface AbortOptions {
   /** Cancels the call when it aborts. For a deadline, pass `AbortSignal.timeout(ms)`. */
   readonly signal?: AbortSignal | undefined
 }
 
+/** Another name for `AbortOptions`. */
+export type Waiting = AbortOptions
+
 /** The options of all operations. `checkOptions` takes the `fields` that one operation allows. */
-export interface OperationOptions extends Waiting {
+export interface OperationOptions extends AbortOptions {
   readonly ephemeral?: boolean | undefined
   readonly sequential?: boolean | undefined
   readonly container?: boolean | undefined

@@ -28,7 +28,7 @@ import {
   type SetOptions,
   setOf,
 } from './key-operations.ts'
-import { checkedPath, checkOptions, noOptions, type Waiting } from './operation-arguments.ts'
+import { type AbortOptions, checkedPath, checkOptions, noOptions } from './operation-arguments.ts'
 import {
   type Children,
   type ChildrenRange,
@@ -46,7 +46,7 @@ import { WatchScheduler } from './watch-scheduler.ts'
 
 export type { Children }
 
-export interface WatchOptions extends Waiting {
+export interface WatchOptions extends AbortOptions {
   /** The whole subtree, instead of the key itself and its direct children. @default false */
   readonly recursive?: boolean | undefined
   /** A cursor to resume from; `'snapshot'` begins with a resync. @default 'now' */
@@ -118,7 +118,7 @@ export class State {
   async create(
     path: string,
     value: Uint8Array,
-    options: Waiting & CreateOptions & { readonly lease?: Lease } = noOptions,
+    options: AbortOptions & CreateOptions & { readonly lease?: Lease } = noOptions,
   ): Promise<{ path: string; revision: number }> {
     let committed: Promise<Committed>
     // An undefined lease is refused, because the key would silently be persistent.
@@ -148,7 +148,7 @@ export class State {
    * longer renew it or write under it.
    * @throws QuorateError ERR_QUORATE_LEASE_ENDED if the lease has expired or was released
    */
-  resumeLease(token: string, options: Waiting = noOptions): Promise<Lease> {
+  resumeLease(token: string, options: AbortOptions = noOptions): Promise<Lease> {
     return this.#leases.resume(token, options)
   }
 
@@ -162,7 +162,7 @@ export class State {
   async set(
     path: string,
     value: Uint8Array,
-    options: Waiting & SetOptions = noOptions,
+    options: AbortOptions & SetOptions = noOptions,
   ): Promise<{ revision: number; version: number }> {
     const operation = setOf({ path, value, options }, this.#cluster.limits)
     const { revision, keys } = await this.#requests.operate(operation, options.signal)
@@ -175,7 +175,7 @@ export class State {
    */
   async delete(
     path: string,
-    options: Waiting & DeleteOptions = noOptions,
+    options: AbortOptions & DeleteOptions = noOptions,
   ): Promise<{ revision: number }> {
     const operation = deleteOf(path, options, this.#cluster.limits)
     const { revision } = await this.#requests.operate(operation, options.signal)
@@ -192,7 +192,7 @@ export class State {
   async tryAdd(
     path: string,
     delta: bigint,
-    options: Waiting & AddOptions = noOptions,
+    options: AbortOptions & AddOptions = noOptions,
   ): Promise<{ sum: bigint; revision: number } | undefined> {
     const operation = addOf({ path, delta, options }, this.#cluster.limits)
     const { signal } = options
@@ -213,7 +213,7 @@ export class State {
   }
 
   /** Reads a key. The result reflects every write acknowledged on any peer before this call. */
-  async get(path: string, options: Waiting = noOptions): Promise<KeyValue | undefined> {
+  async get(path: string, options: AbortOptions = noOptions): Promise<KeyValue | undefined> {
     checkOptions(options)
     checkedPath(path, this.#cluster.limits)
     const take = () => copyOfKey(this.#cluster.state.tree.get(path))
@@ -224,7 +224,10 @@ export class State {
    * Lists the names below a path, with the same guarantee as `get`. `'/'` lists the first level.
    * With a range, the cost depends on the names returned, and not on how many there are.
    */
-  async children(path: string, options: Waiting & ChildrenRange = noOptions): Promise<Children> {
+  async children(
+    path: string,
+    options: AbortOptions & ChildrenRange = noOptions,
+  ): Promise<Children> {
     checkOptions(options, ...childrenFields)
     checkedPath(path, this.#cluster.limits, true)
     const range = checkedChildrenRange(options)
@@ -232,7 +235,7 @@ export class State {
   }
 
   /** Reads one page of the keys that a watch of `path` sees, with the same guarantee as `get`. */
-  async entries(path: string, options: Waiting & EntriesRange = noOptions): Promise<Entries> {
+  async entries(path: string, options: AbortOptions & EntriesRange = noOptions): Promise<Entries> {
     checkOptions(options, 'recursive', 'after', 'before', 'limit')
     checkedPath(path, this.#cluster.limits, true)
     const range = checkedEntriesRange(options, this.#cluster.limits)
@@ -251,7 +254,7 @@ export class State {
   }
 
   /** Resolves when this replica has every write that was acknowledged before this call. */
-  async sync(options: Waiting = noOptions): Promise<void> {
+  async sync(options: AbortOptions = noOptions): Promise<void> {
     checkOptions(options)
     await this.#requests.read(() => undefined, options.signal)
   }

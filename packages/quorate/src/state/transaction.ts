@@ -12,7 +12,7 @@ import {
   type SetOptions,
   setOf,
 } from './key-operations.ts'
-import { checkOptions, type Waiting } from './operation-arguments.ts'
+import { type AbortOptions, checkOptions } from './operation-arguments.ts'
 import type { Committed } from './requests.ts'
 
 /**
@@ -66,7 +66,7 @@ export class Transaction {
    * @throws TransactionFailedError { index, path, expected, actual }: nothing changed;
    * QuorateError ERR_QUORATE_TRANSACTION_SIZE, ERR_QUORATE_STORE_FULL, ERR_QUORATE_DISK_FULL.
    */
-  async commit(options: Waiting = {}): Promise<TransactionResult> {
+  async commit(options: AbortOptions = {}): Promise<TransactionResult> {
     checkOptions(options)
     const steps = [...this.#steps]
     checkSize(steps, this.#limits)
@@ -82,7 +82,7 @@ export class Transaction {
 
 /** Rejects a `signal` on a step: only the whole transaction can be cancelled. */
 function ofStep<Options extends object>(options: Options): Options {
-  const { signal } = (options ?? {}) as Waiting
+  const { signal } = (options ?? {}) as AbortOptions
   requireRule('signal', signal, signal === undefined, 'given to commit()')
   return options
 }

@@ -4,7 +4,7 @@
  */
 import type { KeyValue, WatchBatch } from '@quorate/replicated-state'
 import type { CreateOptions, SetOptions } from '../state/key-operations.ts'
-import type { Waiting } from '../state/operation-arguments.ts'
+import type { AbortOptions } from '../state/operation-arguments.ts'
 import type { Entries, EntriesRange } from '../state/ranges.ts'
 import type { Transaction } from '../state/transaction.ts'
 import type { Codec } from './codecs.ts'
@@ -19,13 +19,13 @@ import { ViewTransaction } from './view-transaction.ts'
 
 /** The calls of `State` that a view wraps. `State` imports this file, so it cannot be imported. */
 export interface ByteState {
-  create(path: string, value: Uint8Array, options?: Waiting & CreateOptions): Promise<unknown>
-  set(path: string, value: Uint8Array, options?: Waiting & SetOptions): Promise<unknown>
-  delete(path: string, options?: Waiting): Promise<unknown>
-  get(path: string, options?: Waiting): Promise<KeyValue | undefined>
-  children(path: string, options?: Waiting): Promise<unknown>
-  entries(path: string, options?: Waiting & EntriesRange): Promise<Entries>
-  watch(path: string, options?: Waiting): AsyncIterableIterator<WatchBatch>
+  create(path: string, value: Uint8Array, options?: AbortOptions & CreateOptions): Promise<unknown>
+  set(path: string, value: Uint8Array, options?: AbortOptions & SetOptions): Promise<unknown>
+  delete(path: string, options?: AbortOptions): Promise<unknown>
+  get(path: string, options?: AbortOptions): Promise<KeyValue | undefined>
+  children(path: string, options?: AbortOptions): Promise<unknown>
+  entries(path: string, options?: AbortOptions & EntriesRange): Promise<Entries>
+  watch(path: string, options?: AbortOptions): AsyncIterableIterator<WatchBatch>
   transaction(): Transaction
   readonly local: {
     get(path: string): KeyValue | undefined
@@ -93,7 +93,7 @@ export class StateView<Base, Bytes extends ByteState> {
   /** Like `state.entries`. Reading a `value` that does not decode throws. */
   async entries<Value extends Base = Base>(
     path: string,
-    options?: Waiting & EntriesRange,
+    options?: AbortOptions & EntriesRange,
   ): Promise<Omit<Entries, 'entries'> & { readonly entries: readonly Decoded<KeyValue, Value>[] }> {
     const page = await this.#state.entries(path, options)
     const entries = await decodedItems<KeyValue, Value>(this.#codec, page.entries)
@@ -117,7 +117,12 @@ export class StateView<Base, Bytes extends ByteState> {
    * Rejects instead of throwing, as the wrapped calls do. It returns their own promise, because the
    * creator of an ephemeral key must read `session.signal` without further delay.
    */
-  #write(call: 'create' | 'set', path: string, value: Base, options?: Waiting): Promise<unknown> {
+  #write(
+    call: 'create' | 'set',
+    path: string,
+    value: Base,
+    options?: AbortOptions,
+  ): Promise<unknown> {
     try {
       return this.#state[call](path, this.#codec.encode(path, value), options)
     } catch (error) {

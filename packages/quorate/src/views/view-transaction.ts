@@ -5,7 +5,7 @@ import type {
   DeleteOptions,
   SetOptions,
 } from '../state/key-operations.ts'
-import type { Waiting } from '../state/operation-arguments.ts'
+import type { AbortOptions } from '../state/operation-arguments.ts'
 import type { Transaction, TransactionResult } from '../state/transaction.ts'
 import type { Codec } from './codecs.ts'
 
@@ -39,7 +39,7 @@ export class ViewTransaction<Base> {
     return this
   }
 
-  commit(options?: Waiting): Promise<TransactionResult> {
+  commit(options?: AbortOptions): Promise<TransactionResult> {
     return this.#transaction.commit(options)
   }
 }

@@ -7,7 +7,7 @@
  * stays open if the peer that opened it dies.
  */
 
-import type { Waiting } from 'quorate'
+import type { AbortOptions } from 'quorate'
 import { checkNoMore, checkOptions, checkPeer, type RecipePeer } from '../arguments.ts'
 import { recipePath } from '../names/recipe-keys.ts'
 import { isRefusal } from '../values/outcomes.ts'
@@ -15,17 +15,17 @@ import { untilTrue } from '../waiting/until-true.ts'
 
 export interface Barrier {
   /** Lets all current and future waiters pass. Does nothing if already open. */
-  open: (options?: Waiting) => Promise<void>
+  open: (options?: AbortOptions) => Promise<void>
   /** Makes later calls to `wait` block. Does nothing if already closed. */
-  close: (options?: Waiting) => Promise<void>
+  close: (options?: AbortOptions) => Promise<void>
   /**
    * Resolves when the barrier is open.
    *
    * @throws QuorateError ERR_QUORATE_STOPPED; or the reason of `signal`
    */
-  wait: (options?: Waiting) => Promise<void>
+  wait: (options?: AbortOptions) => Promise<void>
   /** Returns whether the barrier is open, as up to date as `state.get`. */
-  isOpen: (options?: Waiting) => Promise<boolean>
+  isOpen: (options?: AbortOptions) => Promise<boolean>
 }
 
 /** Returns the cluster-wide barrier with this name. */
@@ -62,7 +62,7 @@ export function barrier(peer: RecipePeer, name: string, ...extra: unknown[]): Ba
 
 async function unlessRefused(
   operation: () => Promise<unknown>,
-  { signal }: Waiting,
+  { signal }: AbortOptions,
   code: `ERR_QUORATE_${string}`,
 ): Promise<void> {
   // Check first, so that an abort reason is not mistaken for a refusal of the operation.

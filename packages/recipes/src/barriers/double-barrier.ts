@@ -13,7 +13,7 @@
  */
 
 import { randomUUID } from 'node:crypto'
-import { OperationAbandonedError, type Waiting } from 'quorate'
+import { type AbortOptions, OperationAbandonedError } from 'quorate'
 import { checkName, checkOptions, checkPeer, requireFields } from '../arguments.ts'
 import { encodeEntry, entriesIn, findEntry, pathOfAttempt } from '../ephemeral/entry.ts'
 import { Held } from '../ephemeral/held.ts'
@@ -52,7 +52,7 @@ export interface Participation extends AsyncDisposable {
    * @throws QuorateError ERR_QUORATE_SESSION_OVER: this peer is cut off and has left, but does not
    * know about the others; call again in the next session. ERR_QUORATE_STOPPED
    */
-  leave: (options?: Waiting) => Promise<void>
+  leave: (options?: AbortOptions) => Promise<void>
 }
 
 export interface DoubleBarrier {
@@ -67,7 +67,7 @@ export interface DoubleBarrier {
    * ERR_QUORATE_OVERLOADED, ERR_QUORATE_STORE_FULL, ERR_QUORATE_DISK_FULL: its key could not be
    * written
    */
-  enter: (options?: Waiting) => Promise<Participation>
+  enter: (options?: AbortOptions) => Promise<Participation>
 }
 
 /** The value stored in the barrier's key. */
@@ -150,7 +150,7 @@ class BarrierRounds {
   }
 
   #participation(held: Held, id: string): Participation {
-    const leave = async (options: Waiting = {}) => {
+    const leave = async (options: AbortOptions = {}) => {
       await held.release(options)
       const isOver = () => this.#round?.id !== id
       if (isOver()) return

@@ -9,7 +9,7 @@
  * No update is lost: each one commits only if the value it was computed from is still current. Its
  * history entry is written in the same transaction.
  */
-import type { Json, KeyValue, Waiting } from 'quorate'
+import type { AbortOptions, Json, KeyValue } from 'quorate'
 import { checkOptions, checkPeer } from '../arguments.ts'
 import { requireRule } from '../errors.ts'
 import { compareAndSet, setIfSame } from '../values/compare-and-set.ts'
@@ -22,7 +22,7 @@ import { type ConfigVersion, historyOf, historyPath, historySteps, maxHistory } 
 import { anyJson, check, isSchema, type Refused, type StandardSchema } from './standard-schema.ts'
 import { type Accepted, withUnknownFields } from './unknown-fields.ts'
 
-export interface ConfigOptions<Input, Output> extends Waiting {
+export interface ConfigOptions<Input, Output> extends AbortOptions {
   /** A schema from any Standard Schema library. Its input must be JSON-serializable. */
   readonly schema: StandardSchema<Input, Output>
   /** The value to use while nothing is stored. The schema must accept it. */
@@ -113,7 +113,7 @@ export class Config<Input, Output> extends ConfigEmitter<Output> implements Asyn
    */
   async update(
     change: (value: Output) => Input | Promise<Input>,
-    options: Waiting & { readonly replaceRefused?: boolean | undefined } = {},
+    options: AbortOptions & { readonly replaceRefused?: boolean | undefined } = {},
   ): Promise<Output> {
     checkOptions(options, 'replaceRefused')
     requireRule('change', change, typeof change === 'function', 'a function')
@@ -140,7 +140,7 @@ export class Config<Input, Output> extends ConfigEmitter<Output> implements Asyn
   }
 
   /** Returns the values stored by updates, oldest first, as up to date as `state.get`. */
-  async history(options: Waiting = {}): Promise<ConfigVersion[]> {
+  async history(options: AbortOptions = {}): Promise<ConfigVersion[]> {
     checkOptions(options)
     await this.#peer.state.sync(options)
     return historyOf(this.#peer.state.local, this.#path)

@@ -1,5 +1,5 @@
 /** A handle to a held resource, with a fencing token, an abort signal and `isHeld`. */
-import type { Waiting } from 'quorate'
+import type { AbortOptions } from 'quorate'
 import type { RecipePeer } from '../arguments.ts'
 import type { OwnKey } from '../locks/ticket.ts'
 import { Hold } from './hold.ts'
@@ -40,7 +40,7 @@ export class Held implements AsyncDisposable {
    * session has ended, which deletes the key anyway. A second call waits for the first. `signal`
    * cancels only the wait, never the release.
    */
-  async release(options: Waiting = {}): Promise<void> {
+  async release(options: AbortOptions = {}): Promise<void> {
     await this.#hold.release(this.#path, options)
   }
 

@@ -3,7 +3,7 @@
  * releases it. The hold ends once and always deletes the key: a session that seemed over may
  * survive (if the wall clock jumped forward and back) and would otherwise keep it.
  */
-import type { Waiting } from 'quorate'
+import type { AbortOptions } from 'quorate'
 import { onAbort } from 'quorate'
 import { checkOptions, type RecipePeer } from '../arguments.ts'
 import { releasedError } from '../errors.ts'
@@ -74,7 +74,7 @@ export class Hold {
    * Releases the hold. Resolves when the key is deleted or its session has ended, so a peer that is
    * cut off can stop without waiting for the others. `signal` cancels only the wait.
    */
-  async release(path: string, options: Waiting): Promise<void> {
+  async release(path: string, options: AbortOptions): Promise<void> {
     checkOptions(options)
     this.#end(() => releasedError(path))
     await unlessAborted(this.#settled(), options.signal)

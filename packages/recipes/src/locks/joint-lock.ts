@@ -1,5 +1,5 @@
 /** A lock that consists of several wait queues: one for each name, or two for a long name. */
-import type { Waiting } from 'quorate'
+import type { AbortOptions } from 'quorate'
 import { checkOptions } from '../arguments.ts'
 import type { Held } from '../ephemeral/held.ts'
 import { longestKey, recipePath, shortPath } from '../names/recipe-keys.ts'
@@ -21,22 +21,22 @@ export class JointLock {
     }))
   }
 
-  acquire(options: Waiting): Promise<Held> {
+  acquire(options: AbortOptions): Promise<Held> {
     const wait = { peer: this.#peer.id, mode: 'lock' }
     return waitChannels.tracePromise(() => this.#acquire(options), wait)
   }
 
-  async #acquire(options: Waiting): Promise<Held> {
+  async #acquire(options: AbortOptions): Promise<Held> {
     checkOptions(options)
     return await new JointQueue(this.#peer, await this.#folders(options)).acquire(options.signal)
   }
 
-  async tryAcquire(options: Waiting): Promise<Held | undefined> {
+  async tryAcquire(options: AbortOptions): Promise<Held | undefined> {
     checkOptions(options)
     return await new JointQueue(this.#peer, await this.#folders(options)).tryAcquire(options.signal)
   }
 
-  async queue(options: Waiting): Promise<QueueEntry[]> {
+  async queue(options: AbortOptions): Promise<QueueEntry[]> {
     checkOptions(options)
     const queues = await this.#queues(options)
     return (await Promise.all(queues.map((queue) => queue.queue(options)))).flat()
@@ -48,7 +48,7 @@ export class JointLock {
     return (await Promise.all(queues.map((queue) => queue.forceRelease(options)))).flat()
   }
 
-  async #queues(options: Waiting): Promise<WaitQueue[]> {
+  async #queues(options: AbortOptions): Promise<WaitQueue[]> {
     const folders = await this.#folders(options)
     return folders.map(
       (folder) => new WaitQueue(this.#peer, { folder, rules: { lock: exclusive } }),
@@ -59,7 +59,7 @@ export class JointLock {
    * All callers of a long name meet at its short path, whatever the limit is or becomes. If the
    * name's own path fits the limit they take that too, because an earlier release takes only that.
    */
-  async #folders({ signal }: Waiting): Promise<string[]> {
+  async #folders({ signal }: AbortOptions): Promise<string[]> {
     // A peer knows the cluster's limit only once it has joined.
     if (this.#paths.some(({ short }) => short !== undefined))
       await this.#peer.state.sync({ signal })

@@ -6,7 +6,7 @@
  * locks one by one would give no such token.
  */
 import { randomUUID } from 'node:crypto'
-import { OperationAbandonedError, onAbort, realTime, type Waiting } from 'quorate'
+import { type AbortOptions, OperationAbandonedError, onAbort, realTime } from 'quorate'
 import { Held } from '../ephemeral/held.ts'
 import { removeIfMade } from '../ephemeral/own-key.ts'
 import { abandonOwnKey, removeOwnKey } from '../ephemeral/removal.ts'
@@ -157,7 +157,7 @@ class JointHeld extends Held {
     return !this.#end.signal.aborted && super.isHeld && this.#others.every((held) => held.isHeld)
   }
 
-  override async release(options: Waiting = {}): Promise<void> {
+  override async release(options: AbortOptions = {}): Promise<void> {
     await Promise.all([
       super.release(options),
       ...this.#others.map((held) => held.release(options)),

@@ -7,7 +7,7 @@
  * before the cluster can delete the key. Candidates lead in queue order, and only the next one is
  * woken when the leader leaves.
  */
-import type { Waiting } from 'quorate'
+import type { AbortOptions } from 'quorate'
 import { checkNoMore, checkOptions, checkPeer, type RecipePeer } from '../arguments.ts'
 import { recipePath } from '../names/recipe-keys.ts'
 import { endingIterator } from '../waiting/ending-iterator.ts'
@@ -18,7 +18,7 @@ import { type ForceReleaseOptions, type QueueEntry, WaitQueue } from './wait-que
 
 export interface LeaderElection {
   /** Waits in the queue until this peer leads. Rejects like a lock's `acquire`. */
-  campaign: (options?: Waiting) => Promise<Leadership>
+  campaign: (options?: AbortOptions) => Promise<Leadership>
   /**
    * Calls `fn` whenever this peer leads. After a loss, it waits for `fn` to end and campaigns
    * again. If `fn` ends while this peer still leads, it resigns, and returns or throws what `fn`
@@ -30,15 +30,15 @@ export interface LeaderElection {
    */
   run: <Result>(
     fn: (leadership: Leadership) => Result,
-    options?: Waiting,
+    options?: AbortOptions,
   ) => Promise<Awaited<Result>>
   /**
    * Yields the current leader and each change, as this replica sees them, or undefined if there is
    * no leader. A slow reader gets only the latest value. Rejects with the reason of the signal.
    */
-  observe: (options?: Waiting) => AsyncGenerator<QueueEntry | undefined, void, undefined>
+  observe: (options?: AbortOptions) => AsyncGenerator<QueueEntry | undefined, void, undefined>
   /** Lists the leader, then the waiting candidates in order. */
-  queue: (options?: Waiting) => Promise<QueueEntry[]>
+  queue: (options?: AbortOptions) => Promise<QueueEntry[]>
   /** Removes the leader, or one `entry` of the queue, like a lock's `forceRelease`. */
   forceResign: (options?: ForceReleaseOptions) => Promise<QueueEntry[]>
 }
@@ -54,7 +54,7 @@ export function leaderElection(
   checkNoMore('leaderElection(peer, name)', extra)
   const folder = recipePath('elections', name)
   const waitQueue = new WaitQueue(peer, { folder, rules: { candidate: exclusive } })
-  const campaign = async (options: Waiting = {}, ...more: unknown[]) => {
+  const campaign = async (options: AbortOptions = {}, ...more: unknown[]) => {
     checkNoMore('campaign(options)', more)
     return leadershipOf(await waitQueue.acquire('candidate', options))
   }

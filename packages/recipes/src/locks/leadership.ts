@@ -1,5 +1,5 @@
 /** The handle of an election's leader. */
-import type { Waiting } from 'quorate'
+import type { AbortOptions } from 'quorate'
 import type { Held } from '../ephemeral/held.ts'
 
 /** This peer's leadership of an election. */
@@ -11,11 +11,11 @@ export interface Leadership extends AsyncDisposable {
   /** Whether this peer still leads, checked against the clocks on each read. */
   readonly isHeld: boolean
   /** Ends the leadership at once, and resolves when the next candidate can lead. */
-  resign: (options?: Waiting) => Promise<void>
+  resign: (options?: AbortOptions) => Promise<void>
 }
 
 export function leadershipOf(held: Held): Leadership {
-  const resign = (options?: Waiting) => held.release(options)
+  const resign = (options?: AbortOptions) => held.release(options)
   return {
     fencingToken: held.fencingToken,
     signal: held.signal,

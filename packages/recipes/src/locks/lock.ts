@@ -12,7 +12,7 @@
  *
  * The lock is not reentrant: a second `acquire` waits for the first. Pass the handle on instead.
  */
-import type { Waiting } from 'quorate'
+import type { AbortOptions } from 'quorate'
 import { checkNoMore, checkPeer, type RecipePeer } from '../arguments.ts'
 import type { Held } from '../ephemeral/held.ts'
 import { requireRule } from '../errors.ts'
@@ -33,21 +33,21 @@ export interface Acquirable {
    * @throws QuorateError ERR_QUORATE_FORCE_RELEASED when an operator removed it from the queue,
    * ERR_QUORATE_STOPPED when the peer stops, ERR_QUORATE_OVERLOADED when too many operations wait.
    */
-  acquire: (options?: Waiting) => Promise<Held>
+  acquire: (options?: AbortOptions) => Promise<Held>
   /** Returns undefined, and leaves no key, if a holder or an earlier waiter blocks the caller. */
-  tryAcquire: (options?: Waiting) => Promise<Held | undefined>
+  tryAcquire: (options?: AbortOptions) => Promise<Held | undefined>
   /**
    * Acquires, calls `fn`, releases, and returns or throws what `fn` did. `signal` cancels only the
    * wait for the resource. A loss cannot stop `fn`: it aborts `held.signal`, which `fn` should pass
    * on to its work.
    */
-  run: <Result>(fn: (held: Held) => Result, options?: Waiting) => Promise<Awaited<Result>>
+  run: <Result>(fn: (held: Held) => Result, options?: AbortOptions) => Promise<Awaited<Result>>
 }
 
 /** Lets operators inspect and remove holders and waiters. */
 export interface Queued {
   /** Lists all holders and waiters in arrival order, as up to date as `state.get`. */
-  queue: (options?: Waiting) => Promise<QueueEntry[]>
+  queue: (options?: AbortOptions) => Promise<QueueEntry[]>
   /**
    * Removes all holders, or one `entry` of the queue, and returns the removed entries. The next
    * waiter acquires at once, but the old holder's signal aborts only when its own replica sees the
@@ -76,7 +76,7 @@ export function lock(
   requireRule('names.length', names.length, names.length > 0, 'at least 1')
   if (typeof name !== 'string' || shortPath('locks', name) !== undefined) {
     const joint = new JointLock(peer as KeyPeer, names)
-    const acquire = (options: Waiting) => joint.acquire(options)
+    const acquire = (options: AbortOptions) => joint.acquire(options)
     return { ...acquirableOf(acquire, (options) => joint.tryAcquire(options)), ...queued(joint) }
   }
   const folder = recipePath('locks', name)
@@ -92,8 +92,8 @@ export function acquirable(waitQueue: WaitQueue, mode: string): Acquirable {
 }
 
 function acquirableOf(
-  acquire: (options: Waiting) => Promise<Held>,
-  tryAcquire: (options: Waiting) => Promise<Held | undefined>,
+  acquire: (options: AbortOptions) => Promise<Held>,
+  tryAcquire: (options: AbortOptions) => Promise<Held | undefined>,
 ): Acquirable {
   return {
     async acquire(options = {}, ...extra: unknown[]) {

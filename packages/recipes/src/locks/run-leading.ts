@@ -1,5 +1,5 @@
 /** Runs a function whenever this peer leads an election. */
-import type { Waiting } from 'quorate'
+import type { AbortOptions } from 'quorate'
 import { capacityRetryMs, isCapacityError, isRefusal } from '../values/outcomes.ts'
 import { pause } from '../waiting/pause.ts'
 import { textOf, warnOf } from '../warning.ts'
@@ -8,13 +8,13 @@ import { checkRun, settleRelease } from './run.ts'
 
 interface Candidate {
   readonly name: string
-  readonly campaign: (options: Waiting) => Promise<Leadership>
+  readonly campaign: (options: AbortOptions) => Promise<Leadership>
 }
 
 export function runLeading<Result>(
   candidate: Candidate,
   fn: (leadership: Leadership) => Result,
-  options: Waiting,
+  options: AbortOptions,
 ): Promise<Awaited<Result>> {
   const running: Promise<Awaited<Result>> = leadUntilDone(candidate, fn, options).catch((error) => {
     // Applications start this in the background, and an orderly shutdown must not crash them.
@@ -28,7 +28,7 @@ export function runLeading<Result>(
 async function leadUntilDone<Result>(
   candidate: Candidate,
   fn: (leadership: Leadership) => Result,
-  options: Waiting,
+  options: AbortOptions,
 ): Promise<Awaited<Result>> {
   checkRun(fn, options)
   const { signal } = options

@@ -1,11 +1,11 @@
 /** Runs a function while a resource is held, and releases the resource however the function ends. */
-import type { Waiting } from 'quorate'
+import type { AbortOptions } from 'quorate'
 import { checkOptions } from '../arguments.ts'
 import type { Held } from '../ephemeral/held.ts'
 import { requireRule } from '../errors.ts'
 import { warnOf } from '../warning.ts'
 
-export function checkRun(fn: unknown, options: Waiting): void {
+export function checkRun(fn: unknown, options: AbortOptions): void {
   requireRule('fn', fn, typeof fn === 'function', 'a function, as in run(fn, { signal })')
   checkOptions(options)
 }
@@ -15,9 +15,9 @@ export function checkRun(fn: unknown, options: Waiting): void {
  * release under a running function would let a second holder in.
  */
 export async function runHolding<Result>(
-  acquire: (options: Waiting) => Promise<Held>,
+  acquire: (options: AbortOptions) => Promise<Held>,
   fn: (held: Held) => Result,
-  options: Waiting,
+  options: AbortOptions,
 ): Promise<Awaited<Result>> {
   checkRun(fn, options)
   for (;;) {

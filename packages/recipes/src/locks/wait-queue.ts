@@ -12,7 +12,7 @@
  * waiters for a semaphore only the first of each process watches the folder (`permit-line.ts`).
  */
 import { tracingChannel } from 'node:diagnostics_channel'
-import { QuorateError, realTime, type Waiting } from 'quorate'
+import { type AbortOptions, QuorateError, realTime } from 'quorate'
 import { checkOptions, type RecipePeer } from '../arguments.ts'
 import { Held } from '../ephemeral/held.ts'
 import { makeOwnKey } from '../ephemeral/own-key.ts'
@@ -42,7 +42,7 @@ export interface QueueEntry {
   readonly since: Date | undefined
 }
 
-export interface ForceReleaseOptions extends Waiting {
+export interface ForceReleaseOptions extends AbortOptions {
   /** Removes only this holder or waiter. @default all holders */
   readonly entry?: QueueEntry | undefined
 }
@@ -76,12 +76,12 @@ export class WaitQueue {
   }
 
   /** Waits in the queue until granted. An aborted call leaves no key. */
-  acquire(mode: string, options: Waiting): Promise<Held> {
+  acquire(mode: string, options: AbortOptions): Promise<Held> {
     const wait = { peer: this.#peer.id, mode }
     return waitChannels.tracePromise(() => this.#acquire(mode, options), wait)
   }
 
-  async #acquire(mode: string, options: Waiting): Promise<Held> {
+  async #acquire(mode: string, options: AbortOptions): Promise<Held> {
     checkOptions(options)
     const { signal } = options
     for (;;) {
@@ -99,7 +99,7 @@ export class WaitQueue {
   }
 
   /** Returns undefined, and leaves no key, if another contender blocks this one. */
-  async tryAcquire(mode: string, options: Waiting): Promise<Held | undefined> {
+  async tryAcquire(mode: string, options: AbortOptions): Promise<Held | undefined> {
     checkOptions(options)
     const { signal } = options
     const { state } = this.#peer
@@ -116,7 +116,7 @@ export class WaitQueue {
   }
 
   /** Lists all holders and waiters in arrival order. */
-  async queue(options: Waiting): Promise<QueueEntry[]> {
+  async queue(options: AbortOptions): Promise<QueueEntry[]> {
     checkOptions(options)
     await this.#peer.state.sync(options)
     return this.localQueue()

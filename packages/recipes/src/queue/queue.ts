@@ -24,7 +24,7 @@
  * each item that is held, so the queue suits up to hundreds of consumers. It is not a message broker.
  */
 import { randomUUID } from 'node:crypto'
-import { type KeyValue, OperationAbandonedError, onAbort, type Waiting } from 'quorate'
+import { type AbortOptions, type KeyValue, OperationAbandonedError, onAbort } from 'quorate'
 import { checkName, checkOptions, checkPeer, requireFields } from '../arguments.ts'
 import { encodeEntry, pathOfAttempt } from '../ephemeral/entry.ts'
 import { removeIfMade } from '../ephemeral/own-key.ts'
@@ -56,9 +56,9 @@ export interface Queue<T = Uint8Array> {
    * @throws OperationAbandonedError: the item may be in the queue, and `settled` gives the outcome;
    * the reason of `signal` while it waits; and what `state.set` throws
    */
-  put: (value: T, options?: Waiting) => Promise<void>
+  put: (value: T, options?: AbortOptions) => Promise<void>
   /** Returns false, and adds nothing, if the queue is full. */
-  tryPut: (value: T, options?: Waiting) => Promise<boolean>
+  tryPut: (value: T, options?: AbortOptions) => Promise<boolean>
   /**
    * Takes the first free item, and waits if there is none. If `signal` aborts, rejects with its
    * reason and takes nothing.
@@ -66,11 +66,11 @@ export interface Queue<T = Uint8Array> {
    * @throws QuorateError ERR_QUORATE_STORE_FULL: every free item lost a consumer while the store
    * was full, and other writes used its reserved space; ERR_QUORATE_STOPPED
    */
-  take: (options?: Waiting) => Promise<TakenItem<T>>
+  take: (options?: AbortOptions) => Promise<TakenItem<T>>
   /** Returns undefined if no item is free. */
-  tryTake: (options?: Waiting) => Promise<TakenItem<T> | undefined>
+  tryTake: (options?: AbortOptions) => Promise<TakenItem<T> | undefined>
   /** Counts the waiting items and those taken but not done, as up to date as `state.get`. */
-  count: (options?: Waiting) => Promise<{ readonly waiting: number; readonly taken: number }>
+  count: (options?: AbortOptions) => Promise<{ readonly waiting: number; readonly taken: number }>
 }
 
 /** The same queue with decoded items. `T` is not checked at run time. */
@@ -119,7 +119,7 @@ function producer<T>(
 ): Pick<Queue<T>, 'put' | 'tryPut'> {
   const { state } = peer
   const hasSpace = () => keys.size < capacity
-  const attempt = async (turn: Turn, value: Uint8Array, options: Waiting) => {
+  const attempt = async (turn: Turn, value: Uint8Array, options: AbortOptions) => {
     await turn.wait(hasSpace)
     return await runSerialized(state, { path: keys.folder, signal: options.signal }, async () => {
       // Count synchronously with the read of the key that guards the count.
@@ -213,7 +213,7 @@ function checkedCopy({ state }: KeyPeer, keys: QueueKeys, value: Uint8Array): Ui
 async function putAt(
   { state }: KeyPeer,
   keys: QueueKeys,
-  { value, options }: { readonly value: Uint8Array; readonly options: Waiting },
+  { value, options }: { readonly value: Uint8Array; readonly options: AbortOptions },
 ): Promise<boolean> {
   // Check first, so that an abort reason is not mistaken for a refusal of the operation.
   options.signal?.throwIfAborted()

@@ -1,5 +1,5 @@
 /** An item that this peer has taken, until it is done, given back or lost. */
-import { type KeyValue, OperationAbandonedError, type Outcome, type Waiting } from 'quorate'
+import { type AbortOptions, type KeyValue, OperationAbandonedError, type Outcome } from 'quorate'
 import { checkOptions } from '../arguments.ts'
 import { Hold } from '../ephemeral/hold.ts'
 import { releasedError } from '../errors.ts'
@@ -82,7 +82,7 @@ export class TakenItem<T = Uint8Array> implements AsyncDisposable {
    * @throws QuorateError ERR_QUORATE_ITEM_LOST: the item is no longer held, and another consumer
    * has it or will get it; OperationAbandonedError: `settled` says whether the item was removed
    */
-  async done(options: Waiting = {}): Promise<void> {
+  async done(options: AbortOptions = {}): Promise<void> {
     checkOptions(options)
     if (this.#isDone) return
     // Check first, so that an abort reason is not mistaken for a refusal of the operation.
@@ -140,7 +140,7 @@ export class TakenItem<T = Uint8Array> implements AsyncDisposable {
    * gets it at once. After a failure, wait before giving it back; a held item blocks no others.
    * Does nothing if the item is done or lost. `signal` cancels only the wait, never the return.
    */
-  async giveBack(options: Waiting = {}): Promise<void> {
+  async giveBack(options: AbortOptions = {}): Promise<void> {
     await this.#hold.release(this.#path, options)
   }
 

@@ -12,11 +12,11 @@
  * deleted.
  */
 import {
+  type AbortOptions,
   type Json,
   OperationAbandonedError,
   type QuorateError,
   realTime,
-  type Waiting,
 } from 'quorate'
 import { checkName, checkOptions, checkPeer, requireFields } from '../arguments.ts'
 import { releasedError, requireRule } from '../errors.ts'
@@ -81,7 +81,7 @@ export interface Scheduler extends AsyncDisposable {
    * Resolves when the current run has finished and another peer can take over. Without a majority
    * this takes long. `signal` cancels only the wait; the scheduler still stops.
    */
-  stop: (options?: Waiting) => Promise<void>
+  stop: (options?: AbortOptions) => Promise<void>
 }
 
 /** The wall clock, and waiting for it. */
@@ -166,7 +166,7 @@ class RunningScheduler implements Scheduler {
     return this.#end.signal
   }
 
-  async stop(options: Waiting = {}): Promise<void> {
+  async stop(options: AbortOptions = {}): Promise<void> {
     checkOptions(options)
     this.#end.abort(releasedError(this.#path))
     await unlessAborted(this.#ended, options.signal)

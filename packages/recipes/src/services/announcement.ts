@@ -2,7 +2,7 @@
  * Keeps one instance of a service listed while it is healthy. It lists the instance again in each
  * new session, and removes it while it is unhealthy.
  */
-import type { Json, Waiting } from 'quorate'
+import type { AbortOptions, Json } from 'quorate'
 import { checkOptions } from '../arguments.ts'
 import { releasedError, stoppedError } from '../errors.ts'
 import { capacityRetryMs, isCapacityError, isRefusal } from '../values/outcomes.ts'
@@ -59,7 +59,7 @@ export class Announcement implements AsyncDisposable {
   /**
    * Resolves when the instance is unlisted. `signal` cancels only the wait, never the withdrawal.
    */
-  async withdraw(options: Waiting = {}): Promise<void> {
+  async withdraw(options: AbortOptions = {}): Promise<void> {
     checkOptions(options)
     this.#over(releasedError('the announcement'))
     await unlessAborted(this.#kept, options.signal)

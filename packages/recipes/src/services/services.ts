@@ -13,7 +13,7 @@
  * entry is read only from live members. Neither view proves that an instance responds, so clients
  * must handle failures.
  */
-import type { Json, Waiting } from 'quorate'
+import type { AbortOptions, Json } from 'quorate'
 import { checkName, checkOptions, checkPeer, requireFields } from '../arguments.ts'
 import { requireRule } from '../errors.ts'
 import { asJson } from '../values/json.ts'
@@ -33,7 +33,7 @@ export interface ServicesOptions {
   readonly view?: 'consistent' | 'available' | undefined
 }
 
-export interface AnnounceOptions extends Waiting {
+export interface AnnounceOptions extends AbortOptions {
   /** Lists the instance only while it is healthy. @default listed while its peer runs */
   readonly health?: HealthOptions | undefined
 }
@@ -51,12 +51,12 @@ export interface Services<T = Json> {
    */
   announce: (data: T, options?: AnnounceOptions) => Promise<Announcement>
   /** Lists the instances, as up to date as `state.get`. The `available` view answers locally. */
-  list: (options?: Waiting) => Promise<Instance<T>[]>
+  list: (options?: AbortOptions) => Promise<Instance<T>[]>
   /**
    * Yields all instances now and after each change that this replica sees. A slow reader gets only
    * the latest list. Ends when the peer stops, and rejects with the reason of `signal`.
    */
-  watch: (options?: Waiting) => AsyncGenerator<Instance<T>[], void, undefined>
+  watch: (options?: AbortOptions) => AsyncGenerator<Instance<T>[], void, undefined>
   /** Picks an instance known to this replica, or returns undefined if there is none. */
   pick: (strategy?: PickStrategy) => Instance<T> | undefined
 }

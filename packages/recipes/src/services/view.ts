@@ -1,5 +1,5 @@
 /** The interface to where instances are listed: replicated keys or gossiped metadata. */
-import type { Json, Waiting } from 'quorate'
+import type { AbortOptions, Json } from 'quorate'
 
 /** One announced instance of a service. */
 export interface Instance<T = Json> {
@@ -26,7 +26,7 @@ export interface View {
   /** Lists an instance. If `signal` aborts, rejects with its reason and lists nothing. */
   readonly list: (data: Json, signal: AbortSignal) => Promise<Listing>
   /** Resolves when `instances` is as recent as this view can be. */
-  readonly sync: (options: Waiting) => Promise<void>
+  readonly sync: (options: AbortOptions) => Promise<void>
   /** Returns the instances in a stable order. */
   readonly instances: () => Instance[]
   /** Returns one of `instances` without reading the others, or undefined if it is not listed. */
@@ -34,7 +34,7 @@ export interface View {
   /** Changes whenever an instance is listed or unlisted. Set if the view can tell that cheaply. */
   readonly version?: () => string
   /** Yields once at the start, and then whenever `instances` may have changed. */
-  readonly changes: (options: Waiting) => AsyncGenerator<unknown, void, undefined>
+  readonly changes: (options: AbortOptions) => AsyncGenerator<unknown, void, undefined>
   /** Resolves when the peer has stopped; rejects with the reason of `signal`. */
   readonly ended: (signal: AbortSignal) => Promise<void>
 }

@@ -10,7 +10,7 @@
  * concurrently, the log order decides whether the addition applies to the old value or to 0.
  */
 
-import { OperationAbandonedError, type QuorateError, type Waiting } from 'quorate'
+import { type AbortOptions, OperationAbandonedError, type QuorateError } from 'quorate'
 import { checkOptions, checkPeer, requireFields } from '../arguments.ts'
 import { requireRule } from '../errors.ts'
 import { recipePath } from '../names/recipe-keys.ts'
@@ -31,7 +31,7 @@ export interface CounterOptions {
 
 export interface Counter {
   /** Returns the value, or 0n before the first addition. As up to date as `state.get`. */
-  get: (options?: Waiting) => Promise<bigint>
+  get: (options?: AbortOptions) => Promise<bigint>
   /**
    * Adds atomically and resolves with the resulting sum. A negative `delta` subtracts. A number
    * must be a safe integer; the sum is a bigint in any case.
@@ -39,7 +39,7 @@ export interface Counter {
    * @throws QuorateError ERR_QUORATE_COUNTER_OVERFLOW beyond a signed 64-bit number,
    * ERR_QUORATE_NOT_A_COUNTER, ERR_QUORATE_CONTENDED: nothing has changed
    */
-  add: (delta: bigint | number, options?: Waiting) => Promise<bigint>
+  add: (delta: bigint | number, options?: AbortOptions) => Promise<bigint>
 }
 
 /** Returns the cluster-wide counter with this name. */

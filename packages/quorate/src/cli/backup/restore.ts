@@ -12,7 +12,7 @@ import { restoreMarker, restoreOwner } from './markers.ts'
 import { planRestore, refusal } from './plan.ts'
 import { countersFor } from './tokens.ts'
 
-type Waiting = { readonly signal: AbortSignal }
+type AbortOptions = { readonly signal: AbortSignal }
 
 export interface Restoring {
   readonly peer: Peer
@@ -21,7 +21,7 @@ export interface Restoring {
   /** A fencing token that all later ones must exceed. */
   readonly aboveToken: bigint | undefined
   /** Runs one request with a time limit. */
-  readonly ask: <T>(request: (options: Waiting) => Promise<T>) => Promise<T>
+  readonly ask: <T>(request: (options: AbortOptions) => Promise<T>) => Promise<T>
   readonly progress: (what: string, done: number, total: number) => void
 }
 
@@ -99,7 +99,7 @@ async function replaceKeys(restoring: Restoring, obsolete: readonly string[]): P
 }
 
 /** Never uses a plain `set`, which would make a persistent key of a TTL key that has just expired. */
-async function write({ state }: Peer, key: SavedKey, options: Waiting): Promise<unknown> {
+async function write({ state }: Peer, key: SavedKey, options: AbortOptions): Promise<unknown> {
   const { path, value, isContainer, ttlMs } = key
   for (;;) {
     const present = state.local.get(path)
@@ -121,7 +121,7 @@ async function inBatches<K extends Pick<SavedKey, 'value'>>(
   { ask, progress }: Restoring,
   what: string,
   keys: readonly K[],
-  change: (key: K, options: Waiting) => Promise<unknown>,
+  change: (key: K, options: AbortOptions) => Promise<unknown>,
 ): Promise<void> {
   for (let done = 0; done < keys.length; ) {
     const batch: K[] = []
