@@ -21,7 +21,14 @@ export {
   type Model,
   type Operation,
 } from './checkers/kv/linearizability.ts'
-export { bounds, type FaultKind, faultKinds, type Plan } from './faults/plan.ts'
+export {
+  bounds,
+  type FaultKind,
+  faultKinds,
+  type Plan,
+  type RunKind,
+  runKinds,
+} from './faults/plan.ts'
 export { Coverage, requiredMarks } from './observe/coverage.ts'
 export type { Broken } from './observe/observer.ts'
 export { describePlan, type Outcome, type RunOptions, runSeed } from './run-seed.ts'

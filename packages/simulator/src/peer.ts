@@ -34,8 +34,6 @@ export class SimulatedPeer {
   #boots = 0
   #runCount = 0
   #currentRun: ProcessRun | undefined
-  /** Whether it looks for an existing cluster, and probes silent addresses, before it bootstraps. */
-  looksAround: boolean
   /** The current latency range of disk writes. */
   diskLatencyMs: readonly [number, number] = [0.05, 1]
 
@@ -44,7 +42,6 @@ export class SimulatedPeer {
     this.#simulation = options.simulation
     this.name = options.name
     this.machine = options.machine
-    this.looksAround = options.simulation.plan.looksAround
     this.#id = this.#newId()
     this.#disk = this.#newDisk()
   }
@@ -147,13 +144,6 @@ export class SimulatedPeer {
     return new ReplicatedState({ id: this.#id, boot, timing, random: seededRandom(0), restored })
   }
 
-  /** Draws only in a mixed cluster, so that other runs keep their traces. */
-  #takesShortcuts(): boolean {
-    const { plan, world } = this.#simulation
-    const { shortcutShare = 0 } = plan
-    return shortcutShare === 1 || (shortcutShare > 0 && world.chance(shortcutShare))
-  }
-
   #newRun(process: SimulatedProcess, hasBootstrap: boolean): ProcessRun {
     const { plan, world, list } = this.#simulation
     const bootstrap = list === undefined ? { expect: plan.expect } : 'auto'
@@ -164,13 +154,10 @@ export class SimulatedPeer {
         cluster: this.#options.cluster,
         name: this.name,
         timing: plan.timing,
-        features: plan.features ?? [],
-        shortcuts: this.#takesShortcuts(),
         voters: plan.voters,
         algorithm: plan.algorithm,
         priority: this.#options.priority,
         limits: { ...defaultLimits, storeBytes: plan.storeBytes },
-        looksAround: this.looksAround,
         bootstrap: hasBootstrap ? bootstrap : undefined,
         compaction: {
           keptEntries: plan.keepEntries,
@@ -201,7 +188,7 @@ export class SimulatedPeer {
   #ports(process: SimulatedProcess): Ports {
     const { plan, world, topology, datagrams, links, gossip, discovery, list } = this.#simulation
     let deliver: Handle = () => {}
-    const prober = this.looksAround ? new SimulatedProber(world, topology, process) : undefined
+    const prober = new SimulatedProber(world, topology, process)
     return {
       id: process.id,
       boot: process.boot,
@@ -222,7 +209,7 @@ export class SimulatedPeer {
         topology.listen(process)
         datagrams.open(process, handle)
         links.open(process, handle)
-        prober?.open(handle)
+        prober.open(handle)
         gossip.open(process, handle)
         discovery.open(process, handle)
       },

@@ -9,7 +9,7 @@ import type { Invariant } from './checkers/invariants.ts'
 import { Liveness, type Recovery } from './checkers/raft/liveness.ts'
 import { checkSlowDisks } from './checkers/raft/slow-disks.ts'
 import { Faults } from './faults/faults.ts'
-import { drawPlan, type Plan } from './faults/plan.ts'
+import { drawPlan, kindOf, type Plan, type RunKind } from './faults/plan.ts'
 import { scaleUpDuringStall } from './faults/scale-up.ts'
 import type { Broken } from './observe/observer.ts'
 import { Simulation } from './simulation.ts'
@@ -36,6 +36,8 @@ export interface Outcome {
 export interface RunOptions {
   /** Receives the readable trace. */
   readonly write?: ((line: string) => void) | undefined
+  /** @default the kind that the seed has */
+  readonly kind?: RunKind | undefined
   /** Overrides parts of the plan that the seed draws. */
   readonly plan?: Partial<Plan>
   /** Disables the checkers of these invariants without changing the run. */
@@ -47,8 +49,10 @@ const restartMs = 600
 
 export function runSeed(seed: number, options: RunOptions = {}): Outcome {
   const world = new World(seed)
-  const plan = drawPlan(world, options.plan)
+  const { kind = kindOf(seed) } = options
+  const plan = drawPlan(world, kind, options.plan)
   const simulation = new Simulation({ world, plan, write: options.write, without: options.without })
+  simulation.count(`runs-${kind}`)
   simulation.trace.note('world', 'plan', () => describePlan(plan))
   const { operations, recovery } = runPlan(simulation)
   const { broken, trace, marks } = simulation

@@ -11,8 +11,8 @@ import { World } from '../src/world/world.ts'
 
 function replicasOn(kind: 'host' | 'external', lagMs = 2_000) {
   const world = new World(1)
-  const auto = { ...drawAutoPlan(1), kind, lagMs, faults: [] }
-  const plan = drawPlan(world, { auto, store: 'memory', timing: lanTiming })
+  const auto = { ...drawAutoPlan(world), kind, lagMs, faults: [] }
+  const plan = drawPlan(world, 'auto', { auto, store: 'memory', timing: lanTiming })
   const simulation = new Simulation({ world, plan })
   const list = new SimulatedList(world, auto)
   simulation.list = list

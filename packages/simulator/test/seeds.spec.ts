@@ -67,6 +67,7 @@ describe('the bound of M1', function () {
   it('gives extra time to a peer that probes slowly because of its own poor health', () => {
     // The run ends after the bound for a healthy peer, so only the health multiplier extends it.
     const { broken, plan, simulatedMs } = runSeed(39, {
+      kind: 'classic',
       plan: {
         safetyMs: 9_000,
         livenessMs: 7_000,

@@ -12,7 +12,7 @@ const net = ['test/{browser,net}/**/*.spec.ts']
 
 /** Takes long, needs root, or needs the package registry. */
 const long = [
-  'packages/simulator/test/{additions,determinism,mutations,scenarios,seeds}.spec.ts',
+  'packages/simulator/test/{determinism,mutations,scenarios,seeds}.spec.ts',
   'packages/recipes/test/*/chaos.spec.ts',
   'packages/recipes/test/values/{fairness,scale}.spec.ts',
   'packages/runtime/test/{auth/handshake,links/streams,pubsub/pubsub,storage/damage}.spec.ts',

@@ -1,5 +1,6 @@
 /** What a seed decides for a run of replicas with `bootstrap: 'auto'`. */
-import { type ReplicaList, seededRandom } from '@quorate/kernel'
+import type { ReplicaList } from '@quorate/kernel'
+import type { World } from '../world/world.ts'
 
 export const autoFaultKinds = [
   'scale-up',
@@ -31,23 +32,15 @@ export interface AutoPlan {
   readonly endsWithWrongList: boolean
 }
 
-/** From this seed on, every fourth run has automatic replicas. */
-const firstSeed = 1_000_000
-
-export function isAutoSeed(seed: number): boolean {
-  return seed >= firstSeed && seed % 4 === 3
-}
-
-export function drawAutoPlan(seed: number): AutoPlan {
-  const random = seededRandom(seed ^ 0xa070)
-  const draw = random.next()
+export function drawAutoPlan(world: World): AutoPlan {
+  const draw = world.random.next()
   return {
     kind: draw < 0.7 ? 'external' : draw < 0.88 ? 'host' : 'fixed',
-    lagMs: [0, 500, 2_000, 5_000][Math.floor(4 * random.next())] ?? 0,
-    replicas: 1 + Math.floor(6 * random.next()),
-    hasObserver: random.next() < 0.4,
-    faultEveryMs: 2_000 + 12_000 * random.next(),
-    faults: autoFaultKinds.filter(() => random.next() < 0.6),
-    endsWithWrongList: random.next() < 0.3,
+    lagMs: world.pick([0, 500, 2_000, 5_000]),
+    replicas: world.pick([1, 2, 3, 4, 5, 6]),
+    hasObserver: world.chance(0.4),
+    faultEveryMs: world.between(2_000, 14_000),
+    faults: autoFaultKinds.filter(() => world.chance(0.6)),
+    endsWithWrongList: world.chance(0.3),
   }
 }

@@ -3,7 +3,7 @@
  * damage to what the cluster must survive. For example, it never kills more than a minority of
  * memory voters.
  */
-import { majority, type PeerId, type Random, seededRandom } from '@quorate/kernel'
+import { majority, type PeerId } from '@quorate/kernel'
 import type { SimulatedPeer } from '../peer.ts'
 import { isLeading, type ProcessRun } from '../process-run.ts'
 import type { Simulation } from '../simulation.ts'
@@ -21,15 +21,12 @@ export class Faults {
   #isOver = false
   /** Process runs that were asked to leave. They exit soon afterwards. */
   readonly #leaving = new Set<ProcessRun>()
-  /** A separate random source, so that its draws barely affect the rest of the seed. */
-  readonly #random: Random
   /** The last time at which a fault worse than light packet loss was active. */
   #lastSevereFaultAt = 0
 
   constructor(simulation: Simulation, workload: Workload) {
     this.#simulation = simulation
     this.#workload = workload
-    this.#random = seededRandom(simulation.world.seed ^ 0x1eaf)
     this.#tearing = new Tearing(simulation, (peer) => {
       if (this.#isOver) return
       this.#happened('torn-write', () => peer.name)
@@ -391,11 +388,10 @@ export class Faults {
   #endAtOnce(run: ProcessRun): void {
     const { world, peers } = this.#simulation
     const peer = peers.find((one) => one.run === run)
-    const ms = (max: number) => max * this.#random.next()
-    world.after(0.01 + ms(10), () => {
+    world.after(world.between(0.01, 10), () => {
       if (peer === undefined || peer.run !== run || this.#isOver) return
       peer.crash()
-      world.after(1 + ms(this.#random.next() < 0.5 ? 50 : 3_000), () => this.#return(peer))
+      world.after(world.between(1, world.pick([50, 3_000])), () => this.#return(peer))
     })
   }
 

@@ -4,12 +4,12 @@
  * fault that is always present hides bugs that appear only without it.
  */
 import type { Algorithm } from '@quorate/election'
-import { lanTiming, seededRandom, type Timing } from '@quorate/kernel'
-import { defaultLimits, type Feature, features } from '@quorate/replicated-state'
-import { type AutoPlan, drawAutoPlan, isAutoSeed } from '../auto/plan.ts'
+import { lanTiming, type Timing } from '@quorate/kernel'
+import { defaultLimits } from '@quorate/replicated-state'
+import { type AutoPlan, drawAutoPlan } from '../auto/plan.ts'
 import type { DiskKind } from '../world/disk.ts'
 import type { World } from '../world/world.ts'
-import { drawZooKeeperPlan, isZooKeeperSeed, type ZooKeeperPlan } from '../zookeeper/plan.ts'
+import { drawZooKeeperPlan, type ZooKeeperPlan } from '../zookeeper/plan.ts'
 
 export const faultKinds = [
   'weather',
@@ -37,16 +37,18 @@ export const faultKinds = [
 ] as const
 export type FaultKind = (typeof faultKinds)[number]
 
-/** These faults use separate random sources, so that they do not affect the rest of the seed. */
-const ofOwnSource: readonly FaultKind[] = [
-  'transfer',
-  'full-disk',
-  'disk-loss',
-  'torn-write',
-  'several',
-  'absence',
-  'reconfigure',
-]
+/**
+ * `classic` runs use `bootstrap.expect` under the faults above. The other kinds have faults and
+ * checkers of their own.
+ */
+export const runKinds = ['classic', 'auto', 'zookeeper'] as const
+export type RunKind = (typeof runKinds)[number]
+
+/** Any eight consecutive seeds have five classic runs, two with `'auto'` and one with ZooKeeper. */
+export function kindOf(seed: number): RunKind {
+  if (seed % 4 === 3) return 'auto'
+  return seed % 8 === 6 ? 'zookeeper' : 'classic'
+}
 
 export interface Plan {
   readonly peers: number
@@ -83,11 +85,6 @@ export interface Plan {
   /** Whether peers are behind gateways and declare it. Only scripted scenarios set this. */
   readonly isForwarded: boolean
   /**
-   * Whether initial voters look for an existing cluster first. Set it when one may exist; otherwise
-   * it only delays the start.
-   */
-  readonly looksAround: boolean
-  /**
    * Whether the run ends by starting new peers while all others stall. True in a quarter of the
    * seeds.
    */
@@ -97,16 +94,6 @@ export interface Plan {
   /** Priorities in peer order. Missing ones are 0, and in half of the seeds all are missing. */
   readonly priorities: readonly number[]
   readonly timing: Timing
-  /**
-   * The features that the peers support. Gossiping them changes every trace, so there are none
-   * unless the run needs them.
-   */
-  readonly features?: readonly Feature[] | undefined
-  /**
-   * The share of process runs that take the shortcuts which the first release lacks. They change
-   * every trace, so there are none before `firstReconfiguringSeed`.
-   */
-  readonly shortcutShare?: number | undefined
   /** If set, the run has replicas with `bootstrap: 'auto'`, and faults and checkers of its own. */
   readonly auto?: AutoPlan | undefined
   /** If set, the run has ZooKeeper's clients, and faults and checkers of its own. */
@@ -141,120 +128,83 @@ const soonReplaced = {
   livenessMs: 20_000,
 } as const satisfies Partial<Plan>
 
-/** From this seed on, the timing and limits change during the run. */
-export const firstReconfiguringSeed = 1_000_000
-
-/** Draws a plan from the seed. `changes` overrides the drawn values. */
-export function drawPlan(world: World, changes: Partial<Plan> = {}): Plan {
-  const auto = isAutoSeed(world.seed) ? drawAutoPlan(world.seed) : undefined
-  const shortcutShare = drawShortcutShare(world.seed)
-  const drawn = { ...drawWhole(world), shortcutShare, ...(auto && { auto }), ...changes }
-  if (drawn.auto !== undefined) {
-    const store = seededRandom(world.seed ^ 0xa0d15c).next() < 0.2 ? 'durable' : 'memory'
-    return { ...drawn, store, features, looksAround: true, ...changes }
-  }
-  // A caller that chooses the faults asks for the usual kind of run.
-  const hasClients = isZooKeeperSeed(world.seed) && changes.faultEveryMs === undefined
-  const zookeeper = drawn.zookeeper ?? (hasClients ? drawZooKeeperPlan(world.seed) : undefined)
-  if (zookeeper !== undefined) {
-    const size = { peers: 3, expect: 3, voters: 3, candidates: 3 }
-    const { storeBytes } = defaultLimits
-    return { ...drawn, ...size, store: 'durable', storeBytes, features, zookeeper, ...changes }
-  }
-  const plan = drawn.faultEveryMs.has('reconfigure') ? { features, ...drawn } : drawn
-  const isReplaced = plan.faultEveryMs.has('disk-loss') || plan.faultEveryMs.has('absence')
-  return isReplaced ? { ...plan, ...soonReplaced, ...changes } : plan
+/** The share of seeds in which a fault occurs, and the range of its mean interval. */
+interface FaultRate {
+  readonly share: number
+  readonly everyMs: readonly [number, number]
+  readonly needsDisk?: boolean
 }
 
-function drawWhole(world: World): Plan {
-  const peers = 5 + Math.floor(world.between(0, 3))
-  const expect = world.chance(0.5) ? 3 : 5
-  const spare = Math.min(peers, 2 * expect - 1) - expect
-  const faultEveryMs = new Map<FaultKind, number>()
-  const isQuiet = world.chance(0.08)
-  for (const kind of faultKinds) {
-    if (ofOwnSource.includes(kind)) continue
-    if (!isQuiet && world.chance(0.45)) faultEveryMs.set(kind, world.between(1_500, 12_000))
+const usualRate: FaultRate = { share: 0.45, everyMs: [1_500, 12_000] }
+const rates: Partial<Record<FaultKind, FaultRate>> = {
+  several: { share: 0.2, everyMs: [3_000, 15_000] },
+  absence: { share: 0.15, everyMs: [3_000, 15_000] },
+  'disk-loss': { ...usualRate, needsDisk: true },
+  'torn-write': { share: 0.4, everyMs: [1_000, 6_000], needsDisk: true },
+  reconfigure: { share: 0.45, everyMs: [1_000, 8_000] },
+}
+
+/** Draws a plan of the given kind from the seed. `changes` overrides the drawn values. */
+export function drawPlan(world: World, kind: RunKind, changes: Partial<Plan> = {}): Plan {
+  const drawn = drawClassicPlan(world)
+  if (kind === 'auto') {
+    const store = world.chance(0.2) ? 'durable' : 'memory'
+    return { ...drawn, store, auto: drawAutoPlan(world), ...changes }
   }
-  const leading = drawLeading(world.seed)
-  if (!isQuiet && leading.transferEveryMs !== undefined) {
-    faultEveryMs.set('transfer', leading.transferEveryMs)
+  if (kind === 'zookeeper') {
+    const size = { peers: 3, expect: 3, voters: 3, candidates: 3 }
+    const { storeBytes } = defaultLimits
+    const zookeeper = drawZooKeeperPlan(world)
+    return { ...drawn, ...size, store: 'durable', storeBytes, zookeeper, ...changes }
   }
-  const fullDisk = seededRandom(world.seed ^ 0xf0111)
-  if (!isQuiet && fullDisk.next() < 0.45) {
-    faultEveryMs.set('full-disk', 1_500 + 10_500 * fullDisk.next())
-  }
-  const plan: Plan = {
+  const { faultEveryMs } = { ...drawn, ...changes }
+  const isReplaced = faultEveryMs.has('disk-loss') || faultEveryMs.has('absence')
+  return { ...drawn, ...(isReplaced && soonReplaced), ...changes }
+}
+
+function drawClassicPlan(world: World): Plan {
+  const peers = world.pick([5, 6, 7])
+  const expect = world.pick([3, 5])
+  const extraCandidates = Math.min(peers, 2 * expect - 1) - expect
+  const store = world.chance(0.7) ? 'durable' : 'memory'
+  const priorities = Array.from({ length: 7 }, () => world.pick([-2, -1, 0, 1, 2]))
+  const smallStoreBytes = Math.floor(world.between(4_000, 14_000))
+  return {
     peers,
     expect,
     voters: world.pick([3, 5, 5, 7]),
-    candidates: expect + Math.floor(world.between(0, spare + 1)),
-    store: world.chance(0.7) ? 'durable' : 'memory',
+    candidates: expect + Math.floor(world.between(0, extraCandidates + 1)),
+    store,
     keepEntries: world.pick([10, 50, 8_192]),
-    keysPerTurn: Math.ceil(4 * seededRandom(world.seed ^ 0x5a95).next()),
-    partBytes: [64, 256, 1_048_576][world.seed % 3] ?? 64,
-    retoldEntries: [0, 0, 5, 4_096][world.seed % 4] ?? 0,
-    storeBytes: drawStoreBytes(world.seed),
-    // A separate random source, so that it does not affect the rest of the seed.
-    hasGossip: seededRandom(world.seed ^ 0x6055).next() >= 1 / 3,
-    // These also use separate sources.
-    isMoving: seededRandom(world.seed ^ 0x90c7).next() < 1 / 3,
-    leftBehind: seededRandom(world.seed ^ 0x1e7df0).next() < 0.25 ? 0.7 : 0,
-    endsAtOnce: seededRandom(world.seed ^ 0x2e099a).next() < 0.25,
+    keysPerTurn: world.pick([1, 2, 3, 4]),
+    partBytes: world.pick([64, 256, 1_048_576]),
+    retoldEntries: world.pick([0, 0, 5, 4_096]),
+    storeBytes: world.chance(0.2) ? smallStoreBytes : defaultLimits.storeBytes,
+    hasGossip: world.chance(2 / 3),
+    isMoving: world.chance(1 / 3),
+    leftBehind: world.chance(0.25) ? 0.7 : 0,
+    endsAtOnce: world.chance(0.25),
     isForwarded: false,
-    looksAround: false,
-    scalesUpDuringStall: seededRandom(world.seed ^ 0x5ca1e).next() < 0.25,
-    algorithm: leading.algorithm,
-    priorities: leading.priorities,
+    scalesUpDuringStall: world.chance(0.25),
+    algorithm: world.pick(['bully', 'ring'] as const),
+    priorities: world.chance(0.5) ? [] : priorities,
     timing: lanTiming,
     safetyMs: 48_000,
     livenessMs: bounds.livenessMs,
     operationEveryMs: world.between(60, 160),
-    faultEveryMs,
+    faultEveryMs: world.chance(0.08) ? new Map() : drawFaults(world, store),
+    // From 200 ms to just below the hung-disk limit, evenly on a logarithmic scale.
+    slowSyncMs: world.chance(0.3) ? 200 * 24.5 ** world.between(0, 1) : undefined,
     linkBreakMs: world.between(500, 15_000),
   }
-  const several = seededRandom(world.seed ^ 0x3e2c8e)
-  if (!isQuiet && several.next() < 0.2) {
-    faultEveryMs.set('several', 3_000 + 12_000 * several.next())
-  }
-  const absence = seededRandom(world.seed ^ 0x4e03e4)
-  if (!isQuiet && absence.next() < 0.15) {
-    faultEveryMs.set('absence', 3_000 + 12_000 * absence.next())
-  }
-  const diskLoss = seededRandom(world.seed ^ 0xd15c)
-  if (!isQuiet && plan.store === 'durable' && diskLoss.next() < 0.45) {
-    faultEveryMs.set('disk-loss', 1_500 + 10_500 * diskLoss.next())
-  }
-  const torn = seededRandom(world.seed ^ 0x702e)
-  if (!isQuiet && plan.store === 'durable' && torn.next() < 0.4) {
-    faultEveryMs.set('torn-write', 1_000 + 5_000 * torn.next())
-  }
-  if (world.seed >= firstReconfiguringSeed) {
-    faultEveryMs.set('reconfigure', 1_000 + 7_000 * seededRandom(world.seed ^ 0x2ec0f).next())
-  }
-  const slowSync = seededRandom(world.seed ^ 0x510e5)
-  // From 200 ms to just below the hung-disk limit, evenly on a logarithmic scale.
-  return slowSync.next() < 0.3 ? { ...plan, slowSyncMs: 200 * 24.5 ** slowSync.next() } : plan
 }
 
-function drawShortcutShare(seed: number): number {
-  if (seed < firstReconfiguringSeed) return 0
-  return seededRandom(seed ^ 0x5c07).next() < 1 / 3 ? 0.5 : 1
-}
-
-function drawStoreBytes(seed: number): number {
-  const random = seededRandom(seed ^ 0x5708e)
-  return random.next() < 0.2 ? 4_000 + Math.floor(10_000 * random.next()) : defaultLimits.storeBytes
-}
-
-/** Uses a separate random source, so that it does not affect the rest of the seed. */
-function drawLeading(
-  seed: number,
-): Pick<Plan, 'algorithm' | 'priorities'> & { readonly transferEveryMs: number | undefined } {
-  const random = seededRandom(seed ^ 0xe1ec)
-  const algorithm = random.next() < 0.5 ? 'bully' : 'ring'
-  const areEqual = random.next() < 0.5
-  const priorities = Array.from({ length: 7 }, () => Math.floor(5 * random.next()) - 2)
-  const transferEveryMs = random.next() < 0.45 ? 1_500 + 10_500 * random.next() : undefined
-  return { algorithm, priorities: areEqual ? [] : priorities, transferEveryMs }
+function drawFaults(world: World, store: DiskKind): Map<FaultKind, number> {
+  const faultEveryMs = new Map<FaultKind, number>()
+  for (const kind of faultKinds) {
+    const { share, everyMs, needsDisk } = rates[kind] ?? usualRate
+    if (needsDisk && store === 'memory') continue
+    if (world.chance(share)) faultEveryMs.set(kind, world.between(...everyMs))
+  }
+  return faultEveryMs
 }

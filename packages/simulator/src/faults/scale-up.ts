@@ -25,7 +25,6 @@ export function scaleUpDuringStall(simulation: Simulation): void {
   const added: ProcessRun[] = []
   for (let i = 1; i <= plan.expect; i++) {
     const peer = simulation.addPeer(`n${i}`, true)
-    peer.looksAround = true
     world.after(world.between(0, 500), () => added.push(peer.start()))
   }
   world.runUntil(world.now + stallMs + 500)

@@ -3,13 +3,14 @@
  * proves nothing about code that it never reaches, so the run fails if a required counter stays at
  * zero.
  */
-import { faultKinds } from '../faults/plan.ts'
+import { faultKinds, runKinds } from '../faults/plan.ts'
 
 /** The counters that a thousand seeds must hit at least once. */
 export const requiredMarks: readonly string[] = [
-  // Only seeds from `firstReconfiguringSeed` on reconfigure.
-  ...faultKinds.filter((kind) => kind !== 'reconfigure').map((kind) => `fault-${kind}`),
+  ...runKinds.map((kind) => `runs-${kind}`),
+  ...faultKinds.map((kind) => `fault-${kind}`),
   'all-disks-slow',
+  'app-add',
   'app-applied',
   'app-refused',
   'app-store-full',

@@ -40,8 +40,6 @@ export interface Setting {
   readonly write?: ((line: string) => void) | undefined
   /** Whether peers are behind gateways and declare it. @default false */
   readonly isForwarded?: boolean
-  /** Whether initial voters look for an existing cluster first. @default false */
-  readonly looksAround?: boolean
   /** Disables these invariants. The checkers assume a single log, and one cluster at a time. */
   readonly without?: readonly Invariant[]
   /** A cluster of another name, whose network this one shares. */
@@ -358,7 +356,6 @@ function planOf({ expect = 3, store = 'durable', keepEntries = 8_192, ...rest }:
     leftBehind: rest.leftBehind ?? 0,
     endsAtOnce: false,
     isForwarded: rest.isForwarded ?? false,
-    looksAround: rest.looksAround ?? false,
     scalesUpDuringStall: false,
     algorithm: rest.algorithm ?? 'bully',
     priorities: rest.priorities ?? [],

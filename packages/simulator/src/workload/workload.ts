@@ -29,8 +29,6 @@ const read = [...plain, ...ephemeral, ...nested, container, ...contained, ...tim
 const parents = ['/a', '/b', '/e', '/f', '/n', '/n/x', '/k', '/k/c', '/q', '/t']
 
 const summed = [`${counters}/1`, `${counters}/2`]
-/** Only later seeds draw additions, so that the traces of the earlier ones stay as they are. */
-export const firstSeedWithAdditions = 1_000_001
 
 export class Workload implements Observer {
   readonly #simulation: Simulation
@@ -85,7 +83,7 @@ export class Workload implements Observer {
     // The operations of a burst are in flight together when a fault occurs.
     const burst = world.chance(0.1) ? 5 : 1
     for (let i = 0; i < burst; i++) {
-      if (world.seed >= firstSeedWithAdditions && world.chance(0.2)) this.#count(application)
+      if (world.chance(0.2)) this.#count(application)
       else if (world.chance(0.35)) this.#read(application)
       else application.write(drawOperation(world, application.run))
     }
@@ -100,6 +98,7 @@ export class Workload implements Observer {
     if (kind < 0.25) application.read('get', path)
     else if (kind < 0.3) application.write(() => ({ type: 'delete', path }))
     else {
+      this.#simulation.count('app-add')
       const sign = world.chance(0.3) ? '-' : ''
       const deltaOf = (digits: string) =>
         sign + (kind < 0.45 ? `6${digits.padStart(18, '0')}` : digits)

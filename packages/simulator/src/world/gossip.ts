@@ -2,7 +2,7 @@
  * Simulated pubsub. A published message reaches the subscribers in the same cluster. For each of
  * them it may be lost, duplicated, reordered or seconds late. It needs no link, only an uncut path.
  */
-import { type Gossip, type Random, seededRandom } from '@quorate/kernel'
+import type { Gossip } from '@quorate/kernel'
 import type { Handle } from './datagrams.ts'
 import type { Interfere } from './links.ts'
 import type { SimulatedProcess } from './process.ts'
@@ -29,8 +29,6 @@ export interface GossipOptions {
 
 export class GossipNetwork {
   readonly #options: GossipOptions
-  /** A separate random source, so that pubsub does not affect the rest of the seed. */
-  readonly #random: Random
   readonly #handles = new Map<SimulatedProcess, Handle>()
   readonly #listening = new Set<SimulatedProcess>()
   published = 0
@@ -39,7 +37,6 @@ export class GossipNetwork {
 
   constructor(options: GossipOptions) {
     this.#options = options
-    this.#random = seededRandom(options.world.seed ^ 0x60551b)
   }
 
   port(process: SimulatedProcess): Gossip {
@@ -79,7 +76,7 @@ export class GossipNetwork {
     const isLate = this.#chance(late)
     if (isLate) this.late++
     const { delayMs, jitterMs } = topology.weather
-    const delay = delayMs + (isLate ? latestMs : 2 * jitterMs) * this.#random.next()
+    const delay = delayMs + world.between(0, isLate ? latestMs : 2 * jitterMs)
     const deliver = (frame: Uint8Array): void =>
       to.arrive('stream', () => {
         if (!this.#listening.has(to)) return
@@ -94,6 +91,6 @@ export class GossipNetwork {
 
   /** Random faults are off when `interfere` is set, so that it alone controls delivery. */
   #chance(probability: number): boolean {
-    return this.#options.interfere === undefined && this.#random.next() < probability
+    return this.#options.interfere === undefined && this.#options.world.chance(probability)
   }
 }

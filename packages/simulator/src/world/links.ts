@@ -6,7 +6,7 @@
  * Those frames can also arrive late. After a process closes a link or dies, its kernel keeps
  * sending the buffered data for a minute or more, long after the next link is in use.
  */
-import { type Address, type PeerId, type Random, type Streams, seededRandom } from '@quorate/kernel'
+import type { Address, PeerId, Streams } from '@quorate/kernel'
 import type { Handle } from './datagrams.ts'
 import type { SimulatedProcess } from './process.ts'
 import type { Topology } from './topology.ts'
@@ -78,15 +78,12 @@ export class LinkNetwork {
   readonly #shut = new Set<Address>()
   /** Links that the dialler has closed, with frames that wait for the path to heal. */
   readonly #leftBehind = new Set<Link>()
-  /** A separate random source, so that its draws do not affect the rest of the seed. */
-  readonly #random: Random
   frames = 0
   /** The number of frames retransmitted after their link had closed. */
   framesLeftBehind = 0
 
   constructor(options: LinkOptions) {
     this.#options = options
-    this.#random = seededRandom(options.world.seed ^ 0x1ef7)
     this.#world = options.world
     this.#topology = options.topology
     this.#topology.onHeal(() => this.#onHeal())
@@ -274,18 +271,17 @@ export class LinkNetwork {
 
   /** TCP notices a healed path at its next retransmission, and those back off exponentially. */
   #retransmit(link: Link): void {
-    const soonMs = this.#world.between(0, 200)
     const stalledMs = this.#world.now - link.stalledSince
     const { leftBehind = 0 } = this.#options
-    const isSlow = leftBehind > 0 && this.#random.next() < 0.5
-    const waitsMs = isSlow ? stalledMs * this.#random.next() : soonMs
+    const isSlow = leftBehind > 0 && this.#world.chance(0.5)
+    const waitsMs = this.#world.between(0, isSlow ? stalledMs : 200)
     this.#world.after(waitsMs, () => this.#flush(link))
   }
 
   /** Leaves the buffered data to the kernel when the dialler closes the link or dies. */
   #leaveBehind(link: Link): void {
     const { leftBehind = 0 } = this.#options
-    if (leftBehind === 0 || this.#random.next() >= leftBehind) return
+    if (!this.#world.chance(leftBehind)) return
     link.isLeftBehind = true
     link.arrivesUntil = this.#world.now + leftBehindMs
     this.#leftBehind.add(link)

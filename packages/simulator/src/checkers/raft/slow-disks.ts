@@ -3,7 +3,6 @@
  * leader and completes a write at every peer. The bounds grow with the sync time, because every
  * vote and every commit waits for a sync.
  */
-import { seededRandom } from '@quorate/kernel'
 import { bounds } from '../../faults/plan.ts'
 import { isLeading, type ProcessRun } from '../../process-run.ts'
 import type { Simulation } from '../../simulation.ts'
@@ -22,16 +21,15 @@ export function checkSlowDisks(simulation: Simulation, workload: Workload, syncM
   const { world, peers, trace } = simulation
   const leader = peers.find(({ run }) => run !== undefined && isLeading(run))
   if (leader === undefined || simulation.broken !== undefined) return
-  const random = seededRandom(world.seed ^ 0x510d15c)
-  const slowShare = random.next() < 0.5 ? 1 : 0.6
+  const slowShare = world.pick([1, 0.6])
   trace.note('world', 'slow-disks', () => `up to ${syncMs.toFixed(0)} ms a sync`)
   simulation.count('all-disks-slow')
   for (const peer of peers) {
-    if (random.next() < slowShare) peer.diskLatencyMs = [0.8 * syncMs, syncMs]
+    if (world.chance(slowShare)) peer.diskLatencyMs = [0.8 * syncMs, syncMs]
   }
   leader.crash()
   // The majority may need this voter, because other voters can still be down.
-  world.after(1_000 * random.next(), () => leader.start())
+  world.after(world.between(0, 1_000), () => leader.start())
 
   const within = (limitMs: number, what: string, isDone: () => boolean): boolean => {
     const end = world.now + limitMs

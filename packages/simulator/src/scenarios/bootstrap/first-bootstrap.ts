@@ -147,7 +147,7 @@ export const crashesAgainAndAgain: Scenario = {
   name: 'one of four bootstrapping peers crashes repeatedly',
   run: (begin) => {
     for (const seed of [7, 9, 10, 11]) {
-      const script = begin({ seed, store: 'memory', isForwarded: true, looksAround: true })
+      const script = begin({ seed, store: 'memory', isForwarded: true })
       const hasLeader = () => script.leader() !== undefined
       for (let runs = 1; !hasLeader(); runs++) {
         script.check(runs < 10, 'the others bootstrap')
@@ -211,7 +211,7 @@ export const othersReplacedSince: Scenario = {
 export const startedBesideACluster: Scenario = {
   name: 'three new peers start beside a cluster, with a long address list',
   run: (begin) => {
-    const script = begin({ looksAround: true })
+    const script = begin()
     script.found()
     const { discovery } = script.simulation
     discovery.isSilent = true
@@ -234,7 +234,7 @@ export const startedBesideACluster: Scenario = {
 export const startedBesideAName: Scenario = {
   name: 'three new peers start beside a cluster whose DNS name resolves slowly',
   run: (begin) => {
-    const script = begin({ looksAround: true })
+    const script = begin()
     script.found()
     const { discovery } = script.simulation
     discovery.isSilent = true

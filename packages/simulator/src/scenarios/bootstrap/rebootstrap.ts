@@ -116,7 +116,7 @@ export const successorsFar: Scenario = {
   name: 'all voters are replaced at once, far from a lock holder',
   run: (begin) => {
     for (const seed of [1, 2, 3]) {
-      const far = { seed, looksAround: true, without: invariants }
+      const far = { seed, without: invariants }
       const [unproven, forwarded, durable] = [
         begin({ ...far, store: 'memory' }),
         begin({ ...far, store: 'memory', isForwarded: true }),

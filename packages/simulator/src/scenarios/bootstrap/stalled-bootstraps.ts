@@ -13,7 +13,7 @@ export const scaleUpWhileStalled: Scenario = {
   run: (begin) => {
     for (const store of ['memory', 'durable'] as const) {
       for (const stallMs of [1_500, longStallMs]) {
-        const script = begin({ store, looksAround: true })
+        const script = begin({ store })
         const voters = bootstrap(script)
         for (const voter of voters) script.pause(voter)
         const added = startThree(script)
@@ -28,7 +28,7 @@ export const scaleUpWhileStalled: Scenario = {
 export const stallWhileJoining: Scenario = {
   name: 'new peers wait for voters that stall after answering and are declared dead',
   run: (begin) => {
-    const script = begin({ store: 'memory', looksAround: true })
+    const script = begin({ store: 'memory' })
     const voters = bootstrap(script)
     const added = startThree(script)
     for (const voter of voters) for (const peer of added) script.bar(peer, voter)
@@ -47,7 +47,7 @@ export const stalledVotersKnownByGossip: Scenario = {
   run: (begin) => {
     // The learner reports the voters as alive at first, and as dead later.
     for (const startAfterMs of [0, 10_000]) {
-      const script = begin({ store: 'memory', looksAround: true })
+      const script = begin({ store: 'memory' })
       const voters = bootstrap(script)
       const learner = script.add({ hasBootstrap: false })
       learner.start()
@@ -70,7 +70,7 @@ export const stalledClusterKilled: Scenario = {
     for (const losesPower of [false, true]) {
       // The other checkers assume a single log.
       const without = invariants.filter((invariant) => invariant !== 'B1')
-      const script = begin({ store: 'memory', looksAround: true, without })
+      const script = begin({ store: 'memory', without })
       const voters = bootstrap(script)
       for (const voter of voters) script.pause(voter)
       const added = startThree(script)
@@ -87,7 +87,7 @@ export const bootstrapBesideOtherAddresses: Scenario = {
   run: (begin) => {
     const neighbour = begin()
     const others = addressesOf(neighbour, bootstrap(neighbour))
-    const script = begin({ beside: neighbour, looksAround: true })
+    const script = begin({ beside: neighbour })
     list(script, startThree(script), [...others, '10.0.0.99:7000'])
     // Membership asks these addresses one at a time, which takes about a second.
     script.settle(2_000)
