@@ -24,11 +24,7 @@ export interface ReplicatedStateOptions extends SessionTimeoutsOptions {
   readonly limitsOf?: LimitsOf
   /** Whether the host has a pubsub port. @default false */
   readonly gossip?: boolean
-  /**
-   * Whether to save work and time that the first release spends: reads confirmed by their request,
-   * publishing by a follower, and streaming to a joining peer. Peers with and without it work
-   * together. @default false
-   */
+  /** Ignored. Accepted for callers that pass it. */
   readonly shortcuts?: boolean
 }
 

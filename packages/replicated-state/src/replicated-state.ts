@@ -49,7 +49,7 @@ const workEveryMs = 1
 
 export class ReplicatedState implements Machine<StateInput, StateEffect> {
   readonly #id: PeerId
-  readonly #options: Pick<ReplicatedStateOptions, 'timing' | 'gossip' | 'shortcuts'>
+  readonly #options: Pick<ReplicatedStateOptions, 'timing' | 'gossip'>
   readonly #outbox = new Outbox()
   readonly #links = new Set<PeerId>()
   readonly #learners: Learners
@@ -80,9 +80,9 @@ export class ReplicatedState implements Machine<StateInput, StateEffect> {
   #formerTree: Tree | undefined
 
   constructor(options: ReplicatedStateOptions) {
-    const { id, boot, timing, restored, gossip = false, shortcuts = false } = options
+    const { id, boot, timing, restored, gossip = false } = options
     // Do not retain `restored`: it may be as large as the state, and is never read again.
-    this.#options = { timing, gossip, shortcuts }
+    this.#options = { timing, gossip }
     this.#id = id
     const outbox = this.#outbox
     this.#store = new Store({
@@ -98,8 +98,7 @@ export class ReplicatedState implements Machine<StateInput, StateEffect> {
       isDurable: options.isDurable ?? true,
       limitsOf: options.limitsOf,
     })
-    const listeners = () => (shortcuts ? this.#learners.listeners : 0)
-    this.#follower = new Follower(this.#store, outbox, listeners)
+    this.#follower = new Follower(this.#store, outbox, () => this.#learners.listeners)
     const components = { store: this.#store, outbox, follower: this.#follower }
     this.#snapshotReceiver = new SnapshotReceiver({
       ...components,
@@ -495,7 +494,6 @@ export class ReplicatedState implements Machine<StateInput, StateEffect> {
       timeouts: this.#timeouts,
       links: this.#links,
       learners: this.#learners,
-      shortcuts: this.#options.shortcuts === true,
       nextConfirmId: () => ++this.#confirms,
       answer: (to, body) => {
         if (to === this.#id) this.#onBody(to, body)

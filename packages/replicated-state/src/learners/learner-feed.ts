@@ -18,8 +18,6 @@ export interface LearnerFeedOptions {
   readonly timing: Timing
   readonly learners: Learners
   readonly publisher: Pick<Publisher, 'follower'>
-  /** See `ReplicatedStateOptions.shortcuts`. */
-  readonly shortcuts: boolean
 }
 
 /** While a follower publishes, each such group of learners adds two heartbeats between probes. */
@@ -38,9 +36,9 @@ export class LearnerFeed {
 
   /** Switches a learner to pubsub once the stream has sent it everything. */
   begin(peer: PeerId, progress: Progress, now: Instant): void {
-    const { learners, store, timing, shortcuts } = this.#options
+    const { learners, store, timing } = this.#options
     // A joining peer subscribes only now, so it would miss the entry that opens its session.
-    if (shortcuts && !progress.hasCaughtUp && store.replica.sessions.of(peer) === undefined) {
+    if (!progress.hasCaughtUp && store.replica.sessions.of(peer) === undefined) {
       progress.streamedUntil = now + joiningBeats * timing.beatMs
     }
     progress.hasCaughtUp = true
@@ -73,9 +71,9 @@ export class LearnerFeed {
    * follower, so it asks for older entries.
    */
   ask(progress: Progress): void {
-    const { store, shortcuts } = this.#options
+    const { store } = this.#options
     const older = Math.max(progress.askFor, store.log.base.index)
-    progress.probe((shortcuts ? older : store.commitIndex) + 1)
+    progress.probe(older + 1)
     progress.isLate = true
     progress.isFedByGossip = true
     this.#options.outbox.mark('learner-asked')

@@ -3,7 +3,7 @@
  * write per learner, and the leader is the busiest peer.
  *
  * Safety does not depend on the choice: a follower publishes only committed entries, which every
- * leader of its term holds. A follower of the first release reports no listeners, so it is never
+ * leader of its term holds. A follower of 0.1.0 reports no listeners, so it is never
  * chosen.
  */
 import type { Instant, PeerId, Timing } from '@quorate/kernel'

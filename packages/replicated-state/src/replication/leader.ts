@@ -41,8 +41,6 @@ export interface LeaderOptions {
   readonly timeouts: SessionTimeouts
   readonly links: ReadonlySet<PeerId>
   readonly learners: Learners
-  /** See `ReplicatedStateOptions.shortcuts`. */
-  readonly shortcuts: boolean
   readonly nextConfirmId: () => number
   /** Sends an answer, or hands it to this peer itself. */
   readonly answer: (to: PeerId, body: StateBody) => void
@@ -227,8 +225,8 @@ export class Leader {
   }
 
   onReadRequest(from: PeerId, { id }: Body<'read-request'>): void {
-    const { id: leader, store, shortcuts, answer } = this.#options
-    if (shortcuts && this.isReady && isConfirmedByRequest(store, leader, from)) {
+    const { id: leader, store, answer } = this.#options
+    if (this.isReady && isConfirmedByRequest(store, leader, from)) {
       answer(from, { type: 'read-reply', id, index: store.commitIndex })
     } else this.#rounds.add({ type: 'read', from, id })
   }

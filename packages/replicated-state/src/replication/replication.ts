@@ -32,8 +32,6 @@ export interface ReplicationOptions {
   /** The peers to which this peer has an open outbound link. */
   readonly links: ReadonlySet<PeerId>
   readonly learners: Learners
-  /** See `ReplicatedStateOptions.shortcuts`. */
-  readonly shortcuts: boolean
 }
 
 export class Replication {
@@ -97,7 +95,7 @@ export class Replication {
 
   /** Serves this peer before the others from now on, because its application waits. */
   prefer(peer: PeerId): void {
-    if (this.#options.shortcuts) this.#caller = peer
+    this.#caller = peer
   }
 
   onLink(peer: PeerId, isOpen: boolean): void {
@@ -164,8 +162,8 @@ export class Replication {
    * unanswered for too long.
    */
   flush(now: Instant): void {
-    const { store, shortcuts } = this.#options
-    if (shortcuts) this.#publisher.review(now)
+    const { store } = this.#options
+    this.#publisher.review(now)
     this.#publication.flush(this.#publisher.publishedIndex)
     const last = lastToSend(store)
     const hasChanged = last !== this.#servedLast || store.commitIndex !== this.#servedCommit

@@ -9,7 +9,7 @@ interface Cost {
   /** What the leader sent to learners, for each of them. */
   readonly messages: number
   readonly entries: number
-  /** Messages that it published, whatever the number of learners. */
+  /** Messages that it or a follower published, whatever the number of learners. */
   readonly published: number
 }
 
@@ -31,32 +31,35 @@ function costOf(learners: number, hasGossip: boolean): Cost {
   leader.input({ type: 'open-session' })
   const isServed = ({ state }: Node) => state.appliedIndex === leader.state.appliedIndex
   assert.ok(net.runUntil(() => net.up.every(isServed), 5_000))
-  net.run(3_000)
+  net.run(1_500)
+  // A learner that has just joined moves to pubsub after the next entry that is streamed to it.
+  write(leader, 0)
+  net.run(1_500)
 
   let messages = 0
   let entries = 0
   let published = 0
   const isLearner = new Set(others)
   net.onStep = (node: Node, effects: readonly StateEffect[]) => {
-    if (node !== leader) return
     for (const effect of effects) {
       if (effect.type === 'publish') published++
-      if (effect.type !== 'send' || !isLearner.has(effect.to)) continue
+      if (node !== leader || effect.type !== 'send' || !isLearner.has(effect.to)) continue
       messages++
       if (effect.message.type === 'append') entries += effect.message.entries.length
     }
   }
-  for (let n = 0; n < writes; n++) {
-    const value = new Uint8Array(valueBytes)
-    leader.input({
-      type: 'operate',
-      operations: [{ id: n, operation: { type: 'set', path: `/k${n}`, value } }],
-    })
+  for (let n = 1; n <= writes; n++) {
+    write(leader, n)
     net.run(10)
   }
   net.run(5_000)
-  for (const id of others) assert.equal(net.node(id).state.tree.revision, writes)
+  for (const id of others) assert.equal(net.node(id).state.tree.revision, writes + 1)
   return { messages: messages / learners, entries: entries / learners, published }
+}
+
+function write(leader: Node, id: number): void {
+  const operation = { type: 'set', path: `/k${id}`, value: new Uint8Array(valueBytes) } as const
+  leader.input({ type: 'operate', operations: [{ id, operation }] })
 }
 
 /** Lossless pubsub. Lost messages would be streamed, which is a separate cost. */
@@ -76,7 +79,9 @@ describe('what learners cost their leader', function () {
     assert.equal(few.published, writes)
     assert.equal(few.entries, 0)
     assert.ok(few.messages < writes / 5, `${few.messages} messages to each`)
-    assert.deepEqual(costOf(50, true), few, 'among 50 the same for each, and as many publications')
+    const many = costOf(50, true)
+    assert.deepEqual([many.published, many.entries], [writes, 0])
+    assert.ok(many.messages < few.messages, 'each of 50 learners is probed less often')
   })
 
   it('without pubsub: a stream of all entries for each', () => {

@@ -27,23 +27,17 @@ describe('a follower that publishes for the leader', function () {
   })
 
   it("may be absent: the leader's probes do not overtake its own publications either", () => {
-    const streamedIf = (shortcuts: boolean) => {
-      const cluster = new LearnerCluster({ learners: 2, takesShortcuts: () => shortcuts })
-      cluster.publishMs = 30
-      return written(cluster).streamed
-    }
-    assert.equal(streamedIf(true), 0)
-    assert.ok(streamedIf(false) > 0, 'the first release falls back to the stream')
+    const cluster = new LearnerCluster({ learners: 2 })
+    cluster.publishMs = 30
+    assert.equal(written(cluster).streamed, 0)
   })
 
-  it('is never a peer of the first release', () => {
-    const publishersWith = (...current: string[]) => {
-      const takesShortcuts = (id: string) => current.includes(id)
-      return [...written(new LearnerCluster({ learners: 5, takesShortcuts })).publishers]
-    }
-    assert.deepEqual(publishersWith('a'), ['a'])
-    assert.deepEqual(publishersWith('a', 'c'), ['c'])
+  it('is never a peer that reports no listeners, as 0.1.0 does', () => {
+    const publishersWith = (...withoutListeners: string[]) => [
+      ...written(new LearnerCluster({ learners: 5, withoutListeners })).publishers,
+    ]
     assert.deepEqual(publishersWith('b', 'c'), ['a'])
+    assert.deepEqual(publishersWith('b'), ['c'])
   })
 
   for (const fault of ['crashes', 'stalls']) {

@@ -33,6 +33,9 @@ class Leading extends Bench {
     this.ack('b', 1)
     this.ack('c', 1)
     this.step({ type: 'open-session' })
+    // A learner without a session is joining, and stays on the stream.
+    const boot = { bootCounter: 1, bootNonce: 'x1' }
+    this.receive<'open-session'>('x', { type: 'open-session', ...boot, number: 1 })
     this.commitAll()
     // The learner keeps up: at this point it has been sent everything.
     this.answer()
@@ -92,7 +95,7 @@ describe('a leader with pubsub', () => {
       assert.deepEqual(published(bench.all), [])
       assert.equal(streamed(bench.all)[0]?.entries.length, 1, 'it is streamed immediately')
       if (setting.gossip === false) continue
-      bench.receive<'follow'>('x', { type: 'follow', lastTerm: 1, lastIndex: 4, listens: true })
+      bench.receive<'follow'>('x', { type: 'follow', lastTerm: 1, lastIndex: 5, listens: true })
       assert.deepEqual(published(bench.all), [])
     }
   })

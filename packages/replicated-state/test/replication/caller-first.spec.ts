@@ -3,7 +3,7 @@ import { Bench, sent } from '../support/harness.ts'
 
 describe('the order in which a leader serves its followers', () => {
   it('starts with the follower whose write it is, for the entry and for its commit', () => {
-    const leader = new Bench('a', undefined, { shortcuts: true })
+    const leader = new Bench('a')
     const commit = () => [...leader.commitAll('b'), ...leader.commitAll('c')]
     leader.lead(1)
     commit()

@@ -1,8 +1,9 @@
 import assert from 'node:assert/strict'
+import type { ReplicatedStateOptions } from '../../src/index.ts'
 import { Bench, sent } from '../support/harness.ts'
 
-function readyLeader(shortcuts = true): Bench {
-  const leader = new Bench('a', undefined, { shortcuts })
+function readyLeader(options: Partial<ReplicatedStateOptions> = {}): Bench {
+  const leader = new Bench('a', undefined, options)
   leader.lead(1)
   leader.commitAll()
   return leader
@@ -21,8 +22,8 @@ describe('a read that its request confirms', () => {
     assert.equal(reactionTo(readyLeader(), 'c'), 'index 2 to c')
   })
 
-  it('needs a round without the shortcut', () => {
-    assert.equal(reactionTo(readyLeader(false), 'c'), 'round')
+  it('is answered at once with `shortcuts: false` too, because the option is ignored', () => {
+    assert.equal(reactionTo(readyLeader({ shortcuts: false }), 'c'), 'index 2 to c')
   })
 
   it('needs a round if it comes from a learner or from the leader', () => {
@@ -33,7 +34,7 @@ describe('a read that its request confirms', () => {
   })
 
   it('waits until the leader has committed an entry of its term', () => {
-    const leader = new Bench('a', undefined, { shortcuts: true })
+    const leader = new Bench('a')
     leader.lead(1)
     assert.equal(reactionTo(leader, 'c'), 'nothing')
   })

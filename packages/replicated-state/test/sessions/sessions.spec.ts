@@ -60,7 +60,7 @@ describe('sessions', () => {
     keepAlive(bench, session, 5)
     keepAlive(bench, session, 6)
     assert.deepEqual(asked(), [true], 'the second one waits for the next round')
-    bench.receive<'read-request'>('b', { type: 'read-request', id: 1 })
+    bench.receive<'read-request'>('x', { type: 'read-request', id: 1 })
     assert.deepEqual(asked(), [true, false], 'it shares the read’s round')
     const acks = sent(bench.confirmAll(), 'keep-alive-ack')
     assert.deepEqual(

@@ -7,7 +7,8 @@ import { MiniNetwork, type Node } from './network.ts'
 export interface LearnerClusterOptions {
   readonly learners: number
   readonly hasGossip?: boolean
-  readonly takesShortcuts?: (id: PeerId) => boolean
+  /** Voters whose acknowledgements lack the number of listeners, like those of 0.1.0. */
+  readonly withoutListeners?: readonly PeerId[]
 }
 
 const voters = ['a', 'b', 'c']
@@ -26,10 +27,16 @@ export class LearnerCluster {
   publishMs = 1
   #writes = 0
 
-  constructor({ learners, hasGossip = true, takesShortcuts = () => true }: LearnerClusterOptions) {
+  constructor({ learners, hasGossip = true, withoutListeners = [] }: LearnerClusterOptions) {
     const { net } = this
     net.hasGossip = hasGossip
-    net.takesShortcuts = takesShortcuts
+    const send = net.send.bind(net)
+    net.send = (from, to, bytes) => {
+      const message = withoutListeners.includes(from.id) ? decode(bytes) : undefined
+      if (message?.type !== 'append-ack') return send(from, to, bytes)
+      const { listeners: _, ...older } = message
+      send(from, to, encode(older))
+    }
     net.publish = (from, bytes) => this.#deliver(from, bytes)
     // As in production, learners have no links to each other.
     const link = net.link.bind(net)

@@ -113,7 +113,6 @@ export class Node {
       restored: this.boots > 1 ? this.disk.stored() : undefined,
       compaction: this.net.compaction,
       gossip: this.net.hasGossip,
-      shortcuts: this.net.takesShortcuts(this.id),
     })
     this.net.onStart?.(this)
     this.input({ type: 'role', role: 'follower', term: this.term })
@@ -256,7 +255,6 @@ export class MiniNetwork {
   diskMs = 1
   faults: Faults = noFaults
   hasGossip = false
-  takesShortcuts: (id: PeerId) => boolean = () => false
   compaction = { keptEntries: 50, keptBytes: 1_000_000 }
   voters: readonly PeerId[] = []
   onStart: ((node: Node) => void) | undefined
