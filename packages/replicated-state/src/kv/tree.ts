@@ -32,7 +32,7 @@ interface Earlier {
 }
 
 export class Tree {
-  readonly #expiries = new ExpiryQueue()
+  readonly #expiries = new ExpiryQueue<string>()
   readonly #keys = new KeyTable()
   readonly #levels = new Map<string, Level>()
   #sequence = 0
@@ -78,7 +78,8 @@ export class Tree {
 
   /** The key that expires first, and when. Ties are broken by path. */
   get nextExpiry(): { readonly path: string; readonly at: LogTime } | undefined {
-    return this.#expiries.first
+    const { first } = this.#expiries
+    return first && { path: first.key, at: first.at }
   }
 
   get(path: string): KeyValue | undefined {

@@ -8,8 +8,7 @@ import { assert, earliest } from '@quorate/kernel'
 import type { SessionTimeouts } from '../client/session-timeouts.ts'
 import { KeyExpiry } from '../kv/key-expiry.ts'
 import type { Learners } from '../learners/learners.ts'
-import { LeaseExpiry } from '../leases/lease-expiry.ts'
-import type { LeaseHandle } from '../leases/leases.ts'
+import type { Attachment, LeaseHandle } from '../leases/leases.ts'
 import { maxOperationBytesUnsettled, maxOperationsUnsettled } from '../limits.ts'
 import { advanced, type Counters } from '../log/advance.ts'
 import {
@@ -24,10 +23,10 @@ import type { Store } from '../log/store.ts'
 import type { StateBody } from '../message.ts'
 import type { Outbox } from '../outbox.ts'
 import { CrashReports } from '../sessions/crash-reports.ts'
-import { Expiry } from '../sessions/session-expiry.ts'
+import { ExpiryTable } from '../sessions/expiry-table.ts'
 import type { Session } from '../sessions/sessions.ts'
 import { committedIndex } from './commit.ts'
-import { isConfirmedByRequest, type Request, type Round, Rounds } from './read-index.ts'
+import { isConfirmedByRequest, ReadIndex, type Request, type Round } from './read-index.ts'
 import { lastToSend, Replication } from './replication.ts'
 import { TransferBuffer } from './transfer-buffer.ts'
 
@@ -57,10 +56,10 @@ type Body<Type extends StateBody['type']> = StateBody & { type: Type }
 export class Leader {
   readonly #options: LeaderOptions
   readonly #replication: Replication
-  readonly #rounds: Rounds
-  readonly #expiry: Expiry
+  readonly #rounds: ReadIndex
+  readonly #expiry: ExpiryTable
   readonly #keyExpiry: KeyExpiry
-  readonly #leaseExpiry: LeaseExpiry
+  readonly #leaseExpiry = new ExpiryTable()
   readonly #reports: CrashReports
   readonly #transferBuffer = new TransferBuffer()
   /** The index of this term's first entry. Once it is applied, so are all earlier entries. */
@@ -78,16 +77,11 @@ export class Leader {
     this.#options = options
     const { store, outbox, timing, nextConfirmId, term, now } = options
     this.#replication = new Replication(options)
-    this.#rounds = new Rounds(outbox, nextConfirmId)
-    this.#expiry = new Expiry({
-      ...timing,
-      get sessionTimeoutMs() {
-        return options.timeouts.expiryMs
-      },
-    })
-    this.#leaseExpiry = new LeaseExpiry(store, now)
+    this.#rounds = new ReadIndex(outbox, nextConfirmId)
+    this.#expiry = new ExpiryTable(() => options.timeouts.expiryMs)
     this.#reports = new CrashReports(timing)
-    for (const session of store.replica.sessions.alive()) this.#expiry.onHeard(session.handle, now)
+    for (const { handle } of store.replica.sessions.alive()) this.#expiry.extend(handle, now)
+    for (const { handle } of store.replica.leases.alive()) this.onLeaseChanged(handle, now)
     let { time } = store.replica
     for (let index = store.appliedIndex + 1; index <= store.log.last.index; index++) {
       const entry = store.log.entry(index) as Entry
@@ -208,20 +202,24 @@ export class Leader {
     if (this.#holder(session) !== from) return
     if (this.#expiry.isEnding(session)) return
     if (this.#options.store.replica.sessions.get(session) !== undefined) {
-      this.#expiry.onHeard(session, now)
+      this.#expiry.extend(session, now)
     }
     this.#reports.onHeard(from)
     this.#rounds.add({ type: 'keep-alive', from, session, id })
   }
 
   onRenewLeases(from: PeerId, message: Body<'renew-leases'>, now: Instant): void {
-    const attachments = this.#leaseExpiry.renew(message.attachments, now)
+    const attachments = this.#stillHeld(message.attachments)
+    for (const { lease } of attachments) this.onLeaseChanged(lease, now)
     if (attachments.length > 0)
       this.#rounds.add({ type: 'renewal', from, id: message.id, attachments })
   }
 
-  onLeaseChanged(lease: LeaseHandle, now: Instant): void {
-    this.#leaseExpiry.onChanged(lease, now)
+  /** Restarts the timeout of a lease that was opened, attached or renewed, or forgets an ended one. */
+  onLeaseChanged(handle: LeaseHandle, now: Instant): void {
+    const lease = this.#options.store.replica.leases.get(handle)
+    if (lease === undefined) this.#leaseExpiry.onEnded(handle)
+    else this.#leaseExpiry.extend(handle, now, lease.timeoutMs)
   }
 
   onReadRequest(from: PeerId, { id }: Body<'read-request'>): void {
@@ -334,7 +332,7 @@ export class Leader {
     if (last !== undefined && isSameSession(last, id)) this.#openings.delete(id.peer)
     // A later opening by the same peer is already in the log and will end this session.
     else if (last !== undefined) this.#expiry.onEnding(handle)
-    if (!this.#expiry.isEnding(handle)) this.#expiry.onHeard(handle, now)
+    this.#expiry.extend(handle, now)
   }
 
   onSessionEnded({ handle }: Session): void {
@@ -457,6 +455,15 @@ export class Leader {
     return entry?.type === 'open-session' ? entry.session.peer : undefined
   }
 
+  /** The attachments that hold their lease, unless the end of the lease is in the log. */
+  #stillHeld(attachments: readonly Attachment[]): Attachment[] {
+    const { leases, epoch } = this.#options.store.replica
+    return attachments.filter(
+      (by) =>
+        typeof leases.attached(by, epoch) !== 'string' && !this.#leaseExpiry.isEnding(by.lease),
+    )
+  }
+
   #expire(session: SessionHandle): void {
     const { term } = this.#options
     this.#append({ type: 'end-session', term, session, isClosing: false })
@@ -470,8 +477,11 @@ export class Leader {
       return
     }
     if (request.type === 'renewal') {
-      const attachments = request.attachments.filter((each) => this.#leaseExpiry.holds(each))
-      answer(from, { type: 'leases-renewed', id, attachments })
+      answer(from, {
+        type: 'leases-renewed',
+        id,
+        attachments: this.#stillHeld(request.attachments),
+      })
       return
     }
     const { session } = request

@@ -50,14 +50,14 @@ export function isConfirmedByRequest(store: Store, leader: PeerId, from: PeerId)
   return areTwoVoters && majority(voters.length) <= 2
 }
 
-export class Rounds {
+export class ReadIndex {
   readonly #outbox: Outbox
   readonly #nextId: () => number
   #waiting: Request[] = []
   #isReaderWaiting = false
   readonly #asked = new Map<number, Round>()
   /** The round in `#asked` that waits for a regular heartbeat. */
-  #patient: number | undefined
+  #deferred: number | undefined
 
   constructor(outbox: Outbox, nextId: () => number) {
     this.#outbox = outbox
@@ -74,25 +74,25 @@ export class Rounds {
   flush(commitIndex: number): void {
     if (this.#waiting.length === 0 || !this.#mayAsk()) return
     const id = this.#nextId()
-    const isPatient = !this.#isReaderWaiting
-    if (isPatient) this.#patient = id
+    const isDeferred = !this.#isReaderWaiting
+    if (isDeferred) this.#deferred = id
     this.#asked.set(id, { requests: this.#waiting, index: commitIndex })
     this.#waiting = []
     this.#isReaderWaiting = false
-    this.#outbox.emit({ type: 'confirm', id, isPatient })
+    this.#outbox.emit({ type: 'confirm', id, isPatient: isDeferred })
   }
 
   #mayAsk(): boolean {
-    const patient = this.#patient === undefined ? 0 : 1
-    if (!this.#isReaderWaiting) return patient === 0
-    return this.#asked.size - patient < maxRoundsInFlight
+    const deferred = this.#deferred === undefined ? 0 : 1
+    if (!this.#isReaderWaiting) return deferred === 0
+    return this.#asked.size - deferred < maxRoundsInFlight
   }
 
   /** Removes and returns a round that was confirmed or never will be. */
   take(id: number): Round | undefined {
     const round = this.#asked.get(id)
     this.#asked.delete(id)
-    if (this.#patient === id) this.#patient = undefined
+    if (this.#deferred === id) this.#deferred = undefined
     return round
   }
 }

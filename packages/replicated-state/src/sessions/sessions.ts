@@ -150,8 +150,8 @@ export class Sessions {
     this.#ended.set(session.handle, session)
     this.#endedBytes += session.bytes
     for (const [handle, oldest] of this.#ended) {
-      const isMuch = this.#endedBytes > maxEndedSessionBytes
-      if (this.#ended.size <= maxEndedSessions && !isMuch) return
+      const isOverByteLimit = this.#endedBytes > maxEndedSessionBytes
+      if (this.#ended.size <= maxEndedSessions && !isOverByteLimit) return
       // Drop the whole session. Without its results, its operations would look unapplied.
       this.#ended.delete(handle)
       this.#endedBytes -= oldest.bytes

@@ -1,0 +1,53 @@
+/**
+ * Decides, during one leader's term, when the sessions or leases of silent holders end. The holder
+ * stops first: it counts from when it sent a keep-alive or renewal and assumes the worst clock
+ * drift, while the leader counts from when it received it (invariant S2). A new leader does not
+ * know what earlier leaders promised, so it grants every handle a full timeout.
+ */
+import { type Instant, isDue } from '@quorate/kernel'
+import { ExpiryQueue } from '../kv/expiry-queue.ts'
+
+export class ExpiryTable {
+  readonly #sharedTimeoutMs: () => number
+  readonly #queue = new ExpiryQueue<number>()
+  /** Handles whose end is already in the log. The leader no longer extends them. */
+  readonly #ending = new Set<number>()
+
+  /**
+   * Sessions share one timeout. It is read whenever a deadline is needed, so that a change of the
+   * settings applies to running sessions. A lease has its own timeout instead.
+   */
+  constructor(sharedTimeoutMs: () => number = () => 0) {
+    this.#sharedTimeoutMs = sharedTimeoutMs
+  }
+
+  /** Restarts the timeout of a handle that was heard from or is new to this leader. */
+  extend(handle: number, now: Instant, ownTimeoutMs = 0): void {
+    if (!this.#ending.has(handle)) this.#queue.set(handle, now + ownTimeoutMs)
+  }
+
+  /** An entry that ends the handle was appended. */
+  onEnding(handle: number): void {
+    this.#queue.set(handle, undefined)
+    this.#ending.add(handle)
+  }
+
+  onEnded(handle: number): void {
+    this.#queue.set(handle, undefined)
+    this.#ending.delete(handle)
+  }
+
+  isEnding(handle: number): boolean {
+    return this.#ending.has(handle)
+  }
+
+  /** Returns a handle that has timed out and must be ended now, if there is one. */
+  due(now: Instant): number | undefined {
+    return isDue(this.deadline(), now) ? this.#queue.first?.key : undefined
+  }
+
+  deadline(): Instant | undefined {
+    const { first } = this.#queue
+    return first && first.at + this.#sharedTimeoutMs()
+  }
+}
