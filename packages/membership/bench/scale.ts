@@ -3,7 +3,7 @@
  * lose 1 % and 5 % of their datagrams. The table gives the seconds from a crash until the first
  * member, and all members, declare it dead: the median of four crashes, and the slowest.
  *
- * `npm run bench:scale` runs all sizes and `-- --members 100` runs one. `-- --stalls 10` instead
+ * `npm run bench -- scale` runs all sizes and `--members 100` runs one. `--stalls 10` instead
  * simulates ten members for ten hours, with one stalling for 1.5 s every minute.
  */
 import { parseArgs } from 'node:util'

@@ -1,6 +1,6 @@
 /**
  * Measures the leader's replication machine with up to 1,000 simulated learners. It has no sockets
- * or heartbeats; `npm run bench:learners` has both.
+ * or heartbeats; `npm run bench -- learners` has both.
  */
 import { LearnerCluster } from '../test/support/learner-cluster.ts'
 

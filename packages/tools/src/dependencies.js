@@ -15,6 +15,13 @@ export const pnpm = 'pnpm@12.21.0'
 /** Whether this process was started by `installDependencies`: pnpm runs the root's `prepare` script. */
 export const isInsideInstall = process.env.QUORATE_INSTALLING === root
 
+/** The Node.js 24 that the install provides. */
+export const pinnedNode = join(
+  root,
+  'node_modules/node/bin',
+  process.platform === 'win32' ? 'node.exe' : 'node',
+)
+
 const stamp = join(root, 'node_modules/.installed')
 
 /**

@@ -6,17 +6,14 @@
  * pinned Node.js, with the library versions of the lock file.
  */
 import { spawnSync } from 'node:child_process'
-import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
-import { installDependencies, isInsideInstall } from './dependencies.js'
+import { installDependencies, isInsideInstall, pinnedNode } from './dependencies.js'
 import { root } from './root.js'
 
 if (!isInsideInstall) {
   installDependencies({ forTests: false })
-  const executable = process.platform === 'win32' ? 'node.exe' : 'node'
-  const node = join(root, 'node_modules/node/bin', executable)
   const program = fileURLToPath(new URL('packaging/single-package.ts', import.meta.url))
-  const { status, error } = spawnSync(node, [program], { cwd: root, stdio: 'inherit' })
+  const { status, error } = spawnSync(pinnedNode, [program], { cwd: root, stdio: 'inherit' })
   if (error !== undefined) throw error
   process.exitCode = status ?? 1
 }

@@ -30,6 +30,7 @@ const runs = {
 }
 const reporter = 'packages/tools/src/counting-reporter.js'
 
+console.log(`Testing on Node.js ${process.version}`)
 const directory = mkdtempSync(join(tmpdir(), 'quorate-test-'))
 const results = new Results()
 try {

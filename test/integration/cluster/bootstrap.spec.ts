@@ -1,5 +1,5 @@
 /**
- * Processes that start at the same time bootstrap exactly one cluster. `npm run bench:founding`
+ * Processes that start at the same time bootstrap exactly one cluster. `npm run bench -- bootstrap`
  * repeats this many more times, and with more processes.
  */
 import assert from 'node:assert/strict'

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict'
-import { readFileSync } from 'node:fs'
+import { globSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { repairAll } from '@quorate/tools/protons-repairs'
 import { root } from '@quorate/tools/root.js'
@@ -14,6 +14,15 @@ describe('The manifests', () => {
     assert.equal(single.version, main?.version)
     const exports = JSON.stringify(main?.publishConfig.exports)
     assert.deepEqual(single.exports, JSON.parse(exports.replaceAll('./dist/', './dist/single/')))
+  })
+
+  it('every package, the changelog and the install page have the version of the root', () => {
+    const read = (path: string) => readFileSync(join(root, path), 'utf8')
+    for (const path of globSync('{packages/*,examples/*,test}/package.json', { cwd: root })) {
+      assert.equal(JSON.parse(read(path)).version, single.version, path)
+    }
+    assert.equal(/^## (\d.*)$/m.exec(read('CHANGELOG.md'))?.[1], single.version)
+    assert.ok(read('docs/how-to/install.md').includes(`quorate-${single.version}.tgz`))
   })
 
   it('the root declares the optional libraries of all packages, at the same exact versions', () => {

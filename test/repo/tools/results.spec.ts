@@ -66,7 +66,7 @@ describe('the results of a test run', function () {
     // `.ci/run` and the stubs below are POSIX shell scripts.
     if (process.platform === 'win32') this.skip()
     write('.ci/install-programs', '#!/bin/sh\n')
-    write('packages/tools/src/install.js', '')
+    write('packages/tools/src/run.js', '')
     write(
       'bin/npm',
       `#!/bin/sh

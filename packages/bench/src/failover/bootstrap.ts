@@ -2,11 +2,11 @@
  * Checks repeatedly that processes which start together bootstrap exactly one cluster, and measures
  * how long they take. The processes are real, and find each other by multicast on loopback.
  *
- *     npm run bench:founding -- [tries]       default: 50 tries each with 3, 5 and 9 processes
- *     npm run bench:founding -- --restart     kills one process meanwhile and restarts it at once
- *     npm run bench:founding -- --storage     with directories, so a restart keeps the identity
- *     npm run bench:founding -- --majority    a majority bootstraps, and the others join
- *     npm run bench:founding -- --sizes 3,5 --seed 7
+ *     npm run bench -- bootstrap [tries]       default: 50 tries each with 3, 5 and 9 processes
+ *     npm run bench -- bootstrap --restart     kills one process meanwhile and restarts it at once
+ *     npm run bench -- bootstrap --storage     with directories, so a restart keeps the identity
+ *     npm run bench -- bootstrap --majority    a majority bootstraps, and the others join
+ *     npm run bench -- bootstrap --sizes 3,5 --seed 7
  *
  * Each process starts at a random moment within 300 ms, and a kill happens within a second of the
  * last start. The seed determines both. Exits with 1 unless every try formed one cluster.
@@ -58,7 +58,7 @@ function readArguments() {
     Number.isInteger(value) && value >= 1 && value <= most
   const areWhole = isWhole(tries, 10_000) && sizes.every((size) => isWhole(size, 9))
   if (!areWhole || !Number.isInteger(Number(values.seed))) {
-    console.error('npm run bench:founding -- [tries] [--sizes 3,5,9] [--restart] [--storage]')
+    console.error('npm run bench -- bootstrap [tries] [--sizes 3,5,9] [--restart] [--storage]')
     console.error('  [--majority] [--seed n]: from 1 try, from 1 to 9 processes')
     process.exit(2)
   }

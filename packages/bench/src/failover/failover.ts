@@ -2,9 +2,9 @@
  * Measures the time from a kill -9 or SIGSTOP of the leader to the next acknowledged write, and
  * where that time goes. Each peer is a process on this machine.
  *
- *     npm run bench:failover -- [trials] [peers]   default: 50 trials with 5 peers
- *     npm run bench:failover -- --transport quic   QUIC, which gives no crash evidence
- *     npm run bench:failover -- --fault stop       SIGSTOP, which only the timeouts detect
+ *     npm run bench -- failover [trials] [peers]   default: 50 trials with 5 peers
+ *     npm run bench -- failover --transport quic   QUIC, which gives no crash evidence
+ *     npm run bench -- failover --fault stop       SIGSTOP, which only the timeouts detect
  *
  * The cluster is idle before each trial, as most are when they lose their leader. A follower writes
  * every 2 ms without waiting for earlier writes. The measured write is the first one submitted
@@ -151,7 +151,7 @@ function readArguments() {
   const areTrials = Number.isInteger(trials) && trials >= 1
   if (!isKnown || !areTrials || !Number.isInteger(peers) || peers < 3 || peers > 9) {
     console.error(
-      'npm run bench:failover -- [--transport tcp|quic] [--fault kill|stop] [trials] [peers]',
+      'npm run bench -- failover [--transport tcp|quic] [--fault kill|stop] [trials] [peers]',
     )
     console.error('trials from 1, peers from 3 to 9')
     process.exit(2)

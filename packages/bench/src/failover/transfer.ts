@@ -2,7 +2,7 @@
  * Measures the cost of a leadership transfer under load: the longest time without an acknowledged
  * write at each peer, and the number of failed writes. Each peer is a process on this machine.
  *
- *     npm run bench:transfer -- [trials] [algorithm]     default: 50 trials with bully
+ *     npm run bench -- transfer [trials] [algorithm]     default: 50 trials with bully
  *
  * All five peers write continuously, one value after another. The leader transfers to each other
  * peer in turn. An equally long period without a transfer shows the machine's own pauses.
@@ -79,7 +79,7 @@ interface Trial {
 const [count = '50', algorithm = 'bully'] = process.argv.slice(2)
 const wanted = Number(count)
 if (!Number.isInteger(wanted) || wanted < 1 || !['bully', 'ring'].includes(algorithm)) {
-  console.error('npm run bench:transfer -- [trials] [algorithm]: trials from 1, bully or ring.')
+  console.error('npm run bench -- transfer [trials] [algorithm]: trials from 1, bully or ring.')
   process.exit(2)
 }
 const cluster = `bench-${process.pid}-${randomBytes(3).toString('hex')}`

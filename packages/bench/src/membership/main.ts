@@ -1,7 +1,7 @@
 /**
  * Compares Quorate's membership with Debian's serf, in one run on one machine:
  *
- *     npm run bench:membership -- [--write] [trials] [members]    default: 10 trials, 10 members
+ *     npm run bench -- membership [--write] [trials] [members]    default: 10 trials, 10 members
  *
  * Each member is a process with its own loopback address in a private network namespace, so this
  * needs root, `ip` and `nft`. Every system gets the same trials: kill -9, SIGSTOP (a silent host),
@@ -54,13 +54,13 @@ if (
   size > 50
 ) {
   console.error(
-    'npm run bench:membership -- [--write] [trials] [members]: trials from 1, members from 10 to 50.',
+    'npm run bench -- membership [--write] [trials] [members]: trials from 1, members from 10 to 50.',
   )
   process.exit(2)
 }
 const missing = missingTools()
 if (missing !== undefined) {
-  console.error(`npm run bench:membership cannot run here: ${missing}`)
+  console.error(`npm run bench -- membership cannot run here: ${missing}`)
   process.exit(2)
 }
 

@@ -1,4 +1,4 @@
-/** Runs some of the members of `bench:many` in one process. */
+/** Runs some of the members of the benchmark `many` in one process. */
 import process from 'node:process'
 import { monotonicMs } from '@quorate/test-support/monotonic'
 import { createPeer, type Peer } from 'quorate'

@@ -2,7 +2,7 @@
  * Runs many real members on one machine. Measures the time until each sees all others, and their
  * idle cost.
  *
- *     npm run bench:many -- [members] [processes]     default: 100 members in 4 processes
+ *     npm run bench -- many [members] [processes]     default: 100 members in 4 processes
  *
  * Five members bootstrap a cluster, and the others join it. All start at once, and find each other
  * by multicast DNS on loopback.
@@ -29,7 +29,7 @@ const [members = 100, processes = 4] = process.argv.slice(2).map(Number)
 const isWhole = (value: number, least: number, most: number) =>
   Number.isInteger(value) && value >= least && value <= most
 if (!isWhole(members, 5, 500) || !isWhole(processes, 1, members)) {
-  console.error('npm run bench:many -- [members] [processes]: members from 5 to 500.')
+  console.error('npm run bench -- many [members] [processes]: members from 5 to 500.')
   process.exit(2)
 }
 

@@ -1,6 +1,6 @@
 /**
  * Measures the cost of this machine and Node without any Quorate code, using three processes that
- * do only what replication needs (`floor-peer.js`). Run it with `npm run bench:floor`.
+ * do only what replication needs (`floor-peer.js`). Run it with `npm run bench -- floor`.
  */
 import { type ChildProcess, fork } from 'node:child_process'
 import { once } from 'node:events'

@@ -2,7 +2,7 @@
  * Measures how memory, restart and catch-up grow with the number of keys of 100 bytes. For each
  * count, a sole voter on disk writes the keys, is killed and restarts, and then a new peer joins.
  *
- * Usage: `npm run bench:keys [-- --keys 100000,1000000 --timing lan]`. On a busy machine, use
+ * Usage: `npm run bench -- keys [--keys 100000,1000000 --timing lan]`. On a busy machine, use
  * `--timing wan` and compare the CPU times.
  */
 import { type ChildProcess, fork } from 'node:child_process'

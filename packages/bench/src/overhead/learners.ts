@@ -3,7 +3,7 @@
  * time per write, heartbeats included. This process is the leader. A second one runs the two other
  * voters, and a third all learners.
  *
- *     npm run bench:learners -- [COUNT…]   default: 10 and 100 learners
+ *     npm run bench -- learners [COUNT…]   default: 10 and 100 learners
  */
 import { type ChildProcess, fork } from 'node:child_process'
 import { randomUUID } from 'node:crypto'

@@ -3,7 +3,7 @@
  * reports event-loop stalls during compaction and while a new peer receives the state. It also
  * reports the restart time after a kill -9 of one peer and of all peers.
  *
- * Usage: `npm run bench:snapshots [-- --keys 100000 --founders 3]`. With more processes than cores,
+ * Usage: `npm run bench -- snapshots [--keys 100000 --founders 3]`. With more processes than cores,
  * event loops also stall while they wait for a core; `--founders 1` shows the cost of snapshots
  * alone.
  */

@@ -2,7 +2,7 @@
  * Measures what `worker: true` costs per operation. It alternates between two followers of one
  * cluster, one in a worker thread and one in the main thread.
  *
- *     npm run bench:worker -- [rounds]      default: 5 rounds per row
+ *     npm run bench -- worker [rounds]      default: 5 rounds per row
  *
  * The leader is a third process on this machine. The state is in memory, and values have 100 bytes.
  * The table shows the medians of the rounds.
@@ -41,7 +41,7 @@ const rows: readonly Row[] = [
 
 const rounds = Number(process.argv[2] ?? 5)
 if (!Number.isInteger(rounds) || rounds < 1) {
-  console.error('npm run bench:worker -- [rounds]: rounds from 1.')
+  console.error('npm run bench -- worker [rounds]: rounds from 1.')
   process.exit(2)
 }
 const cluster = `bench-${process.pid}-${randomBytes(3).toString('hex')}`

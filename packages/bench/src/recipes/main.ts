@@ -4,6 +4,8 @@
  * doubles. An argument selects the recipes whose name contains it.
  */
 import { setImmediate } from 'node:timers/promises'
+import { setFlagsFromString } from 'node:v8'
+import { runInNewContext } from 'node:vm'
 import { createPeer, type Peer } from 'quorate'
 import { type Load, loads } from './loads.ts'
 
@@ -11,9 +13,13 @@ const operations = 1_000
 /** Below this many bytes per unit, a measurement of the heap is mostly noise. */
 const noiseBytes = 8_192
 
+// The flag adds `gc` only to contexts that are created afterwards.
+setFlagsFromString('--expose-gc')
+const collectGarbage: () => void = runInNewContext('gc')
+
 async function heapBytes(): Promise<number> {
   await setImmediate()
-  globalThis.gc?.()
+  collectGarbage()
   const { heapUsed, arrayBuffers } = process.memoryUsage()
   return heapUsed + arrayBuffers
 }

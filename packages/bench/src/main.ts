@@ -1,0 +1,33 @@
+/** `npm run bench -- [NAME] [ARGUMENTS…]` runs one benchmark. Without a name, it runs `compare`. */
+import { fileURLToPath } from 'node:url'
+
+const programs = new Map([
+  ['compare', './compare/main.ts'],
+  ['bootstrap', './failover/bootstrap.ts'],
+  ['failover', './failover/failover.ts'],
+  ['floor', './overhead/floor.ts'],
+  ['keys', './overhead/keys.ts'],
+  ['learners', './overhead/learners.ts'],
+  ['many', './membership/many.ts'],
+  ['membership', './membership/main.ts'],
+  ['recipes', './recipes/main.ts'],
+  ['scale', '../../membership/bench/scale.ts'],
+  ['snapshots', './overhead/snapshots.ts'],
+  ['transfer', './failover/transfer.ts'],
+  ['worker', './overhead/worker.ts'],
+])
+
+const args = process.argv.slice(2)
+const name = args[0]?.startsWith('-') ? 'compare' : (args.shift() ?? 'compare')
+const program = programs.get(name)
+if (program === undefined) {
+  console.error(
+    `There is no benchmark "${name}". Choose one of: ${[...programs.keys()].join(', ')}`,
+  )
+  process.exitCode = 2
+} else {
+  const url = new URL(program, import.meta.url)
+  // The benchmark sees the command line that it would have if Node.js had started it.
+  process.argv = [process.execPath, fileURLToPath(url), ...args]
+  await import(url.href)
+}

@@ -1,0 +1,22 @@
+/**
+ * Lets Node.js 22 run the sources and tests. It strips types but cannot parse `using`, so esbuild
+ * compiles the files that have it, as it does in the build. `run.js` preloads this file.
+ */
+import { readFileSync } from 'node:fs'
+import { createRequire, registerHooks } from 'node:module'
+
+const usingDeclaration = /^\s*(await )?using \w+ =/m
+
+if (Number.parseInt(process.versions.node, 10) < 24) {
+  registerHooks({
+    load(url, context, nextLoad) {
+      const isTypeScript = url.startsWith('file:') && url.endsWith('.ts')
+      const text = isTypeScript ? readFileSync(new URL(url), 'utf8') : ''
+      if (!usingDeclaration.test(text)) return nextLoad(url, context)
+      /** @type {typeof import('esbuild')} */
+      const { transformSync } = createRequire(import.meta.url)('esbuild')
+      const { code } = transformSync(text, { loader: 'ts', target: 'node22' })
+      return { format: 'module', source: code, shortCircuit: true }
+    },
+  })
+}
