@@ -1,0 +1,68 @@
+name: CI
+
+on:
+  push:
+    branches: [main]
+  pull_request:
+
+permissions:
+  contents: read
+
+concurrency:
+  group: ${{ github.workflow }}-${{ github.ref }}
+  cancel-in-progress: ${{ github.event_name == 'pull_request' }}
+
+defaults:
+  run:
+    shell: bash
+
+jobs:
+  quick:
+    name: Check and test (${{ matrix.os }}, Node ${{ matrix.node }})
+    runs-on: ${{ matrix.os }}
+    timeout-minutes: 40
+    strategy:
+      fail-fast: false
+      matrix:
+        os: [ubuntu-latest, macos-latest, windows-latest]
+        node: [22, 24]
+    steps:
+      - uses: actions/checkout@v4
+        with:
+          # The upgrade tests run earlier releases from their commits.
+          fetch-depth: 0
+      - uses: actions/setup-node@v4
+        with:
+          node-version: ${{ matrix.node }}
+      # Without QUORATE_NODE, every script runs on the Node 24 that the repository installs.
+      - name: Select the Node under test
+        run: echo "QUORATE_NODE=$(node --print process.execPath)" >> "$GITHUB_ENV"
+      - name: Install, and verify the Node under test
+        env:
+          EXPECTED: ${{ matrix.node }}
+        run: |
+          major=$(node packages/tools/src/run.js --print 'process.versions.node.split(".")[0]')
+          test "$major" = "$EXPECTED"
+      # macOS has only 127.0.0.1, and tests use its neighbours as further hosts.
+      - name: Add loopback addresses
+        if: runner.os == 'macOS'
+        run: for n in {2..9}; do sudo ifconfig lo0 alias "127.0.0.$n"; done
+      - run: npm run check
+      - run: npm test
+
+  full:
+    name: All suites
+    runs-on: ubuntu-latest
+    timeout-minutes: 120
+    container:
+      # .ci/run installs Debian 12's packages as root.
+      image: node:24-bookworm
+      # The tests create network namespaces and mount small disks. An init process reaps orphans.
+      options: --privileged --init
+    steps:
+      - uses: actions/checkout@v4
+        with:
+          fetch-depth: 0
+      # The checkout belongs to the runner's user, so git would refuse it to root.
+      - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
+      - run: .ci/run
