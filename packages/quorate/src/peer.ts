@@ -518,6 +518,8 @@ export class Peer extends PeerEmitter {
       case 'applied':
       case 'installed':
         return
+      default:
+        notice satisfies never
     }
   }
 

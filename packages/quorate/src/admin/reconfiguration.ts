@@ -1,7 +1,7 @@
 /** Changes the timing and limits of a running cluster. */
 import type { SettingsChange, SettingsView } from '@quorate/cluster'
 import { type PeerId, QuorateError } from '@quorate/kernel'
-import type { ClusterView } from '../host/peer-host.ts'
+import type { ClusterView } from '../host/view.ts'
 import type { PeerOptions } from '../options/peer-options.ts'
 import { resolveLimits, resolveTiming } from '../options/resolve.ts'
 import { requireRule } from '../options/rules.ts'

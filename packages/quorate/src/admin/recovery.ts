@@ -3,7 +3,7 @@ import { randomUUID } from 'node:crypto'
 import type { ClusterCommand, QuorumWatch } from '@quorate/cluster'
 import { optionError, type PeerId } from '@quorate/kernel'
 import { recoveryRefusedError, stoppedError } from '../errors.ts'
-import type { ClusterView } from '../host/peer-host.ts'
+import type { ClusterView } from '../host/view.ts'
 import type { Requests } from '../state/requests.ts'
 
 export interface RecoverOptions {
@@ -71,7 +71,7 @@ function refuseUnlessLost({ cluster, quorum }: RecoveryPorts): void {
 
 /** The recovered cluster would still be the older of the two, so it could never have a leader. */
 function refuseIfSuperseded({ cluster }: RecoveryPorts): void {
-  if (cluster.isSuperseded !== true) return
+  if (!cluster.isSuperseded) return
   const text =
     'a newer cluster of this name has started, so this peer cannot lead; to keep its data on disk, ' +
     'stop the replicas of the newer cluster and restart this peer'

@@ -7,36 +7,10 @@
  * never reports it as held when the machine itself would not.
  */
 
-import type { ClusterCommand, ClusterNotice, SettingsView } from '@quorate/cluster'
-import type { Election } from '@quorate/election'
+import type { ClusterCommand, ClusterNotice } from '@quorate/cluster'
 import type { Address, Clock, Instant, PeerId, Secrets } from '@quorate/kernel'
-import type { Membership } from '@quorate/membership'
-import type { Limits, ReplicatedState, WatchHub } from '@quorate/replicated-state'
 import type { OpenGateway, ServerOptions } from './gateway/contract.ts'
-
-/** What this peer knows of its cluster. */
-export interface ClusterView {
-  readonly election: Pick<Election, 'term' | 'leader' | 'role'>
-  readonly membership: Pick<Membership, 'members' | 'get' | 'roundTripMs'>
-  readonly state: Pick<
-    ReplicatedState,
-    'configuration' | 'commitIndex' | 'appliedIndex' | 'tree' | 'limits' | 'sessions'
-  >
-  readonly watches: WatchHub
-  /** The limits on this peer's operations. */
-  readonly limits: Limits
-  readonly settings: SettingsView
-  readonly clusterId: string | undefined
-  readonly missingVoters: readonly PeerId[]
-  /** The addresses that keep this peer from bootstrapping: they accept connections but have not answered. */
-  readonly unansweredAddresses: readonly Address[]
-  /** What `bootstrap: 'auto'` is waiting for; undefined if nothing. */
-  readonly waitReason?: string | undefined
-  /** Whether this peer has heard of a newer automatic cluster than its own. */
-  readonly isSuperseded?: boolean | undefined
-  /** Whether there is a member that this peer can connect to. */
-  readonly canMeetAnybody: boolean
-}
+import type { ClusterView } from './view.ts'
 
 export interface PeerHost {
   readonly id: PeerId

@@ -12,7 +12,7 @@ import {
   type WatchBatch,
 } from '@quorate/replicated-state'
 import type { Features } from '../admin/features.ts'
-import type { ClusterView } from '../host/peer-host.ts'
+import type { ClusterView } from '../host/view.ts'
 import type { Lease } from '../leases/lease.ts'
 import type { LeaseOptions, Leases } from '../leases/leases.ts'
 import { jsonCodec, textCodec } from '../views/codecs.ts'

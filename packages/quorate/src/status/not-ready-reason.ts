@@ -3,7 +3,7 @@
 import { decodeTags } from '@quorate/cluster'
 import type { Member } from '@quorate/membership'
 import { learnersAtMost } from '@quorate/replicated-state'
-import type { ClusterView } from '../host/peer-host.ts'
+import type { ClusterView } from '../host/view.ts'
 import { fullText } from './quorum.ts'
 
 export interface Waiting {

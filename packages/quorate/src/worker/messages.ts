@@ -1,14 +1,14 @@
 /** The messages between a peer's main thread and its worker thread. They arrive in order. */
 
-import type { ClusterCommand, ClusterNotice, SettingsView } from '@quorate/cluster'
-import type { Role } from '@quorate/election'
-import type { Address, Instant, PeerId, Secrets, Term } from '@quorate/kernel'
+import type { ClusterCommand, ClusterNotice } from '@quorate/cluster'
+import type { Address, Instant, PeerId, Secrets } from '@quorate/kernel'
 import type { Member } from '@quorate/membership'
 import type { Configuration, SessionId } from '@quorate/replicated-state'
-import type { RuntimeWarning } from '@quorate/runtime'
+import type { PlainView } from '../host/view.ts'
 import type { ResolvedOptions } from '../options/peer-options.ts'
 import type { SerializedError } from './error-transfer.ts'
 import type { GatewayRequest, GatewayResponse } from './gateway-calls.ts'
+import type { SerializedNotice } from './notices.ts'
 import type { ResolveRequest, ResolveResponse } from './resolve-calls.ts'
 
 /** The worker's `workerData`. */
@@ -57,7 +57,7 @@ export type ToMain =
 
 /** One part of a snapshot, for a replica that cannot receive every entry. */
 export interface SnapshotPart {
-  readonly type: 'image'
+  readonly type: 'snapshot'
   readonly bytes: Uint8Array
   readonly isFirst: boolean
   readonly isLast: boolean
@@ -65,21 +65,25 @@ export interface SnapshotPart {
 }
 
 /** An update. The main thread applies all of it before it delivers the first notice. */
-export interface Update {
+export interface Update extends Changes {
   readonly type: 'update'
   /** The approximate size in bytes. */
   readonly size: number
-  readonly view: View | undefined
   readonly configuration: Configuration | undefined
-  readonly members: ChangedMembers | undefined
   readonly commitIndex: number
   /** The next committed entries, concatenated. */
   readonly entries: { readonly bytes: Uint8Array; readonly lengths: Uint32Array } | undefined
+  readonly stats: Stats | undefined
+}
+
+/** The parts of an update that must not arrive before the entries that preceded them. */
+export interface Changes {
+  readonly view?: PlainView | undefined
+  readonly members?: ChangedMembers | undefined
   /** Set if notices or entries were dropped: the current state of what they would have reported. */
-  readonly repeated: CatchUp | undefined
+  readonly catchUp?: CatchUp | undefined
   readonly notices: readonly SerializedNotice[]
-  readonly marks: ReadonlyMap<string, number> | undefined
-  readonly figures: Stats | undefined
+  readonly marks?: ReadonlyMap<string, number> | undefined
 }
 
 /** Statistics that change constantly. They are sent once a second. */
@@ -89,19 +93,6 @@ export interface Stats {
   readonly roundTrips: ReadonlyMap<PeerId, number>
   /** The durations of the writes to disk since the last statistics. */
   readonly syncsMs?: readonly number[]
-}
-
-export interface View {
-  readonly term: Term
-  readonly leader: PeerId | undefined
-  readonly role: Role
-  readonly clusterId: string | undefined
-  readonly missingVoters: readonly PeerId[]
-  readonly unansweredAddresses: readonly string[]
-  readonly canMeetAnybody: boolean
-  readonly waitReason?: string | undefined
-  readonly isSuperseded?: boolean
-  readonly settings?: SettingsView
 }
 
 export interface ChangedMembers {
@@ -122,14 +113,3 @@ export interface CatchUp {
   /** The last unreported notice that named a leader, if any. */
   readonly passed?: CatchUp['leader']
 }
-
-/** A notice that can be cloned. */
-export type SerializedNotice =
-  | Exclude<ClusterNotice, { type: 'storage' | 'fatal' | 'mark' }>
-  | { readonly type: 'storage'; readonly lack: SerializedError | undefined }
-  | { readonly type: 'echo'; readonly number: number }
-  | {
-      readonly type: 'warning'
-      readonly source: RuntimeWarning['source']
-      readonly error: SerializedError
-    }

@@ -12,12 +12,12 @@
 
 import type { ClusterNotice, Host } from '@quorate/cluster'
 import type { PeerId } from '@quorate/kernel'
-import { copyOfBytes } from '../state/copies.ts'
 import { EntryQueue } from './entry-queue.ts'
 import { serializeError } from './error-transfer.ts'
-import type { CatchUp, SerializedNotice, SnapshotPart, Stats, Update } from './messages.ts'
+import type { CatchUp, Changes, SnapshotPart, Stats, Update } from './messages.ts'
+import { deliveries, type SerializedNotice, type ThreadNotice } from './notices.ts'
 import { SnapshotSender } from './snapshot-sender.ts'
-import { ViewDifference } from './view-difference.ts'
+import { cloneableMember, ViewDifference } from './view-difference.ts'
 
 export interface ReporterBounds {
   /** The maximum of sent but unacknowledged bytes. @default 4 MiB */
@@ -46,8 +46,7 @@ const partBytes = 256
  * Everything except entries, captured at one moment. Sent once the main thread has the entries up
  * to `upTo`.
  */
-interface PendingUpdate
-  extends Pick<Update, 'view' | 'members' | 'repeated' | 'notices' | 'marks'> {
+interface PendingUpdate extends Changes {
   readonly upTo: number
 }
 
@@ -117,65 +116,24 @@ export class Reporter {
     this.#schedule()
   }
 
-  notice(notice: ClusterNotice): void {
-    switch (notice.type) {
-      // The main thread learns of these by applying the entries itself.
-      case 'applied':
-      case 'installed':
-      case 'configuration':
-        return
-      // The owner of this reporter sends fatal errors immediately.
-      case 'fatal':
-        return
-      case 'abandoned':
-        return this.#onAbandoned()
-      case 'mark':
-        this.#marks.set(notice.mark, (this.#marks.get(notice.mark) ?? 0) + 1)
-        return
-      case 'result':
-      case 'readable':
-      case 'read-refused':
-      case 'seats-set':
-      case 'leases-renewed':
-      case 'settings-answer':
-      case 'settings-adopted':
-      case 'recovery-answer':
-      case 'recovery-asked':
-      case 'transfer':
-      case 'left':
-      case 'refused':
-      case 'replaced':
-        this.#notices.push(notice)
-        return this.#schedule()
-      case 'storage':
-        return this.event({ type: 'storage', lack: notice.lack && serializeError(notice.lack) })
-      case 'member': {
-        const { tags, metadata } = notice.member
-        // These are views into packets, and cloning a view would clone the whole packet.
-        const copied = { tags: copyOfBytes(tags), metadata: copyOfBytes(metadata) }
-        return this.event({ ...notice, member: { ...notice.member, ...copied } })
-      }
-      case 'leader':
-        this.#leader = notice
-        if (notice.leader !== undefined) this.#passed = notice
-        return this.event(notice)
-      default:
-        return this.event(notice)
+  /** Queues a notice by its rule in `deliveries`. The caller sends a fatal error itself. */
+  notice(notice: Exclude<ClusterNotice, { type: 'fatal' }> | ThreadNotice): void {
+    const delivery = deliveries[notice.type]
+    if (delivery === 'derived') return
+    this.#schedule()
+    if (notice.type === 'mark') {
+      this.#marks.set(notice.mark, (this.#marks.get(notice.mark) ?? 0) + (notice.times ?? 1))
+      return
     }
-  }
-
-  /** Queues an echo behind the notices of all earlier commands. */
-  echo(number: number): void {
-    this.#notices.push({ type: 'echo', number })
-    this.#schedule()
-  }
-
-  /** Queues a notice that may be dropped if the main thread falls behind. */
-  event(event: SerializedNotice): void {
-    this.#schedule()
-    if (this.#needsCatchUp) return event.type === 'storage' ? this.#keep(event) : undefined
-    this.#notices.push(event)
-    if (++this.#events > this.#bounds.notices) this.#dropEvents()
+    if (notice.type === 'abandoned') this.#onAbandoned()
+    if (notice.type === 'leader') {
+      this.#leader = notice
+      if (notice.leader !== undefined) this.#passed = notice
+    }
+    if (delivery === 'droppable' && this.#needsCatchUp) return
+    this.#notices.push(serialized(notice))
+    if (delivery === 'kept') return
+    if (this.#needsCatchUp || ++this.#events > this.#bounds.notices) this.#dropEvents()
   }
 
   #schedule(): void {
@@ -243,19 +201,12 @@ export class Reporter {
 
   #dropEvents(): void {
     this.#needsCatchUp = true
-    const storage = this.#notices.findLast(({ type }) => type === 'storage')
-    this.#notices = this.#notices.filter(({ type }) => isKept(type))
-    if (storage !== undefined) this.#keep(storage)
+    const latest = new Map(this.#notices.map((notice) => [notice.type, notice]))
+    this.#notices = this.#notices.filter((notice) => {
+      const delivery = deliveries[notice.type]
+      return delivery === 'kept' || (delivery === 'latest' && latest.get(notice.type) === notice)
+    })
     this.#events = 0
-  }
-
-  /**
-   * Keeps only the latest storage notice. It cannot be dropped, because no view includes the
-   * storage state.
-   */
-  #keep(storage: SerializedNotice): void {
-    this.#notices = this.#notices.filter(({ type }) => type !== 'storage')
-    this.#notices.push(storage)
   }
 
   #beginSnapshot(): void {
@@ -267,13 +218,13 @@ export class Reporter {
     this.#pendingUpdate ??= this.#gather()
   }
 
-  #sendSnapshot(image: SnapshotSender): void {
+  #sendSnapshot(snapshot: SnapshotSender): void {
     if (this.#unacknowledgedBytes >= this.#bounds.windowBytes) return
-    for (const part of image.next()) {
+    for (const part of snapshot.next()) {
       this.#unacknowledgedBytes += part.size
       this.#options.post(part, [part.bytes.buffer as ArrayBuffer])
     }
-    if (image.isDone) this.#snapshot = undefined
+    if (snapshot.isDone) this.#snapshot = undefined
     this.#schedule()
   }
 
@@ -287,29 +238,17 @@ export class Reporter {
     const isCurrent = !this.#isLost && !this.#isAbandoned
     const configuration = isCurrent ? this.#difference.takeConfiguration() : undefined
     const pendingUpdate = this.#takePendingUpdate()
-    const figures = this.#statsIfDue()
-    if ([configuration, entries, pendingUpdate, figures].every((part) => part === undefined))
+    const stats = this.#statsIfDue()
+    if ([configuration, entries, pendingUpdate, stats].every((part) => part === undefined))
       return false
-    const { view, members, repeated, notices = [], marks } = pendingUpdate ?? {}
-    const changed = members?.put.length ?? 0
-    const parts = notices.length + changed + (figures?.roundTrips.size ?? 0)
+    const { upTo: _, ...changes }: PendingUpdate = pendingUpdate ?? { upTo: 0, notices: [] }
+    const { notices, members } = changes
+    const parts = notices.length + (members?.put.length ?? 0) + (stats?.roundTrips.size ?? 0)
     const size = messageBytes + parts * partBytes + (entries?.bytes.length ?? 0)
     const { commitIndex } = host.cluster.state
     this.#unacknowledgedBytes += size
     post(
-      {
-        type: 'update',
-        size,
-        view,
-        configuration,
-        members,
-        commitIndex,
-        entries,
-        repeated,
-        notices,
-        marks,
-        figures,
-      },
+      { type: 'update', size, configuration, commitIndex, entries, stats, ...changes },
       entries === undefined ? [] : [entries.bytes.buffer as ArrayBuffer],
     )
     return true
@@ -320,24 +259,18 @@ export class Reporter {
     const view = this.#difference.takeView()
     const members = this.#difference.takeMembers()
     const notices = this.#notices
-    const repeated = this.#needsCatchUp ? this.#catchUp() : undefined
+    const catchUp = this.#needsCatchUp ? this.#catchUp() : undefined
     const marks = this.#marks.size > 0 ? this.#marks : undefined
     const isEmpty =
-      notices.length === 0 && [view, members, repeated, marks].every((part) => part === undefined)
+      notices.length === 0 && [view, members, catchUp, marks].every((part) => part === undefined)
     if (isEmpty) return undefined
     this.#notices = []
     this.#events = 0
     this.#marks = new Map()
     this.#needsCatchUp = false
     this.#passed = undefined
-    return {
-      upTo: this.#options.host.cluster.state.appliedIndex,
-      view,
-      members,
-      notices,
-      repeated,
-      marks,
-    }
+    const upTo = this.#options.host.cluster.state.appliedIndex
+    return { upTo, view, members, notices, catchUp, marks }
   }
 
   #takePendingUpdate(): PendingUpdate | undefined {
@@ -370,23 +303,10 @@ export class Reporter {
   }
 }
 
-/** Whether a notice must never be dropped: answers, and notices that a peer emits only once. */
-function isKept(type: SerializedNotice['type']): boolean {
-  const kept = [
-    'result',
-    'readable',
-    'read-refused',
-    'seats-set',
-    'leases-renewed',
-    'settings-answer',
-    'settings-adopted',
-    'recovery-answer',
-    'recovery-asked',
-    'transfer',
-    'left',
-    'echo',
-    'refused',
-    'replaced',
-  ]
-  return kept.includes(type)
+function serialized(
+  notice: Exclude<ClusterNotice, { type: 'fatal' | 'mark' }> | ThreadNotice,
+): SerializedNotice {
+  if (notice.type === 'member') return { ...notice, member: cloneableMember(notice.member) }
+  if (notice.type !== 'storage') return notice
+  return { type: 'storage', lack: notice.lack && serializeError(notice.lack) }
 }

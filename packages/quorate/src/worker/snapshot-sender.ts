@@ -25,7 +25,7 @@ export class SnapshotSender {
       this.#isFirst = false
       const isLast = isDone && i === parts.length - 1
       const bytes = copyOfBytes(part)
-      return { type: 'image', bytes, isFirst, isLast, size: bytes.length }
+      return { type: 'snapshot', bytes, isFirst, isLast, size: bytes.length }
     })
   }
 }

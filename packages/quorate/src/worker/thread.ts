@@ -11,7 +11,8 @@ import { expectsOthers, portsOptionsOf } from '../options/peer-options.ts'
 import { hasOtherMembers } from '../status/members.ts'
 import { serializeError } from './error-transfer.ts'
 import { GatewayCallee } from './gateway-calls.ts'
-import type { SerializedNotice, ToMain, ToWorker, WorkerSettings } from './messages.ts'
+import type { ToMain, ToWorker, WorkerSettings } from './messages.ts'
+import type { ThreadNotice } from './notices.ts'
 import { Reporter } from './reporter.ts'
 import { ResolveCaller } from './resolve-calls.ts'
 import { SharedLeases } from './shared-leases.ts'
@@ -67,7 +68,7 @@ class Thread {
       case 'gateway':
         return void this.#gatewayCallee.onRequest(message)
       case 'echo':
-        return this.#reporter.echo(message.number)
+        return this.#reporter.notice(message)
       case 'rotate':
         return this.#ports.rotateSecret(message.secret)
       case 'resolved':
@@ -128,7 +129,7 @@ async function open(settings: WorkerSettings): Promise<void> {
   // However this thread exits, this runs before its sockets close.
   process.once('exit', () => holding.close())
   let thread: Thread | undefined
-  const early: SerializedNotice[] = []
+  const early: ThreadNotice[] = []
   const ports = await openPorts({
     ...portsOptionsOf(options),
     discovery: { ...options.discovery, resolve: settings.hasResolve ? caller.resolve : undefined },
@@ -138,12 +139,12 @@ async function open(settings: WorkerSettings): Promise<void> {
     warn: ({ source, error }) => {
       const warning = { type: 'warning', source, error: serializeError(error) } as const
       if (thread === undefined) early.push(warning)
-      else thread.reporter.event(warning)
+      else thread.reporter.notice(warning)
     },
   })
   try {
     thread = new Thread(ports, settings, holding)
-    for (const warning of early) thread.reporter.event(warning)
+    for (const warning of early) thread.reporter.notice(warning)
     parentPort?.on('message', (message: ToWorker) => thread?.on(message))
   } catch (error) {
     await ports.close()

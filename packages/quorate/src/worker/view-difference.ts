@@ -1,16 +1,18 @@
 /** Tracks which parts of this peer's cluster view the main thread has not received yet. */
 
+import { isDeepStrictEqual } from 'node:util'
 import type { Cluster } from '@quorate/cluster'
 import type { PeerId } from '@quorate/kernel'
 import type { Member } from '@quorate/membership'
 import type { Configuration } from '@quorate/replicated-state'
+import { type PlainView, plainViewOf } from '../host/view.ts'
 import { copyOfBytes } from '../state/copies.ts'
-import type { ChangedMembers, View } from './messages.ts'
+import type { ChangedMembers } from './messages.ts'
 
 /** Each method returns what has changed since its last call. */
 export class ViewDifference {
   readonly #cluster: Cluster
-  #view: View | undefined
+  #view: PlainView | undefined
   #configuration: Configuration | undefined
   #list: readonly Member[] | undefined
   #members: ReadonlyMap<PeerId, Member> = new Map()
@@ -19,23 +21,9 @@ export class ViewDifference {
     this.#cluster = cluster
   }
 
-  takeView(): View | undefined {
-    const { election, clusterId, missingVoters, unansweredAddresses, canMeetAnybody } =
-      this.#cluster
-    const { term, leader, role } = election
-    const view = {
-      term,
-      leader,
-      role,
-      clusterId,
-      missingVoters,
-      unansweredAddresses,
-      canMeetAnybody,
-      waitReason: this.#cluster.waitReason,
-      isSuperseded: this.#cluster.isSuperseded,
-      settings: this.#cluster.settings,
-    }
-    if (this.#view !== undefined && isSame(view, this.#view)) return undefined
+  takeView(): PlainView | undefined {
+    const view = plainViewOf(this.#cluster)
+    if (isDeepStrictEqual(view, this.#view)) return undefined
     this.#view = view
     return view
   }
@@ -57,28 +45,14 @@ export class ViewDifference {
     const now = new Map(list.map((member) => [member.id, member]))
     this.#list = list
     this.#members = now
-    const put = list.filter((member) => before.get(member.id) !== member).map(copied)
+    const put = list.filter((member) => before.get(member.id) !== member).map(cloneableMember)
     const removed = [...before.keys()].filter((id) => !now.has(id))
     return put.length === 0 && removed.length === 0 ? undefined : { put, removed }
   }
 }
 
-function isSame(a: View, b: View): boolean {
-  return (
-    a.term === b.term &&
-    a.leader === b.leader &&
-    a.settings === b.settings &&
-    a.role === b.role &&
-    a.clusterId === b.clusterId &&
-    a.waitReason === b.waitReason &&
-    a.isSuperseded === b.isSuperseded &&
-    a.canMeetAnybody === b.canMeetAnybody &&
-    a.unansweredAddresses.join() === b.unansweredAddresses.join() &&
-    a.missingVoters.join() === b.missingVoters.join()
-  )
-}
-
-function copied(member: Member): Member {
+/** A member's bytes are views into packets, and cloning a view would clone the whole packet. */
+export function cloneableMember(member: Member): Member {
   const { tags, metadata } = member
   return { ...member, tags: copyOfBytes(tags), metadata: copyOfBytes(metadata) }
 }

@@ -44,6 +44,7 @@ function text(members: readonly Member[], say: Partial<Waiting['cluster']> = {},
     clusterId: undefined,
     missingVoters: [],
     unansweredAddresses: [],
+    waitReason: undefined,
     ...say,
   }
   return notReadyReason({ id: 'me', expect, cluster })

@@ -2,7 +2,6 @@
 import assert from 'node:assert/strict'
 import { Host } from '@quorate/cluster'
 import { lanTiming, type Ports, seededRandom } from '@quorate/kernel'
-import { defaultLimits } from '@quorate/replicated-state'
 import type { HostNotice } from '../../src/host/peer-host.ts'
 import { Receiver } from '../../src/worker/main/receiver.ts'
 import { Reporter, reporterBounds } from '../../src/worker/reporter.ts'
@@ -29,7 +28,6 @@ describe('a peer without a log', () => {
     const notices: HostNotice[] = []
     const host = new Host(ports, { cluster: 'x', name: 'a', timing: lanTiming }, nothing)
     const receiver = new Receiver({
-      limits: defaultLimits,
       notify: (notice) => notices.push(notice),
       warn: nothing,
       holding: () => host.holding,

@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict'
 import type { WatchBatch } from '@quorate/replicated-state'
 import type { HostNotice } from '../../src/host/peer-host.ts'
+import { plainViewOf } from '../../src/host/view.ts'
 import { Pair } from './support/pair.ts'
 
 const bounds = { windowBytes: 8_192, notices: 8, entryBytes: 16_384 }
@@ -38,9 +39,9 @@ describe('a reporter and its receiver', () => {
     assert.deepEqual(there.membership.members(), cluster.membership.members())
     assert.deepEqual(there.state.configuration, cluster.state.configuration)
     assert.deepEqual(there.watches.cursor, cluster.watches.cursor)
-    for (const name of ['clusterId', 'missingVoters', 'canMeetAnybody'] as const) {
-      assert.deepEqual(there[name], cluster[name], name)
-    }
+    const { watches: _, state: __, membership: ___, ...plain } = there
+    assert.deepEqual(plain, plainViewOf(cluster))
+    assert.equal(plain.clusterId, cluster.clusterId)
     for (const name of ['commitIndex', 'appliedIndex', 'limits'] as const) {
       assert.deepEqual(there.state[name], cluster.state[name], name)
     }

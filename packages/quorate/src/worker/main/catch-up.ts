@@ -6,7 +6,8 @@
 import type { ClusterNotice } from '@quorate/cluster'
 import type { PeerId, Term } from '@quorate/kernel'
 import type { Member } from '@quorate/membership'
-import type { Update, View } from '../messages.ts'
+import type { PlainView } from '../../host/view.ts'
+import type { CatchUp, Changes } from '../messages.ts'
 
 type Notice<T extends ClusterNotice['type']> = Extract<ClusterNotice, { type: T }>
 
@@ -39,20 +40,24 @@ export function note(reported: Reported, notice: ClusterNotice): void {
  */
 export function catchUpNotices(
   reported: Reported,
-  { view, repeated, members }: Pick<Update, 'repeated' | 'members'> & { readonly view: View },
+  {
+    election,
+    catchUp,
+    members,
+  }: Pick<Changes, 'catchUp' | 'members'> & Pick<PlainView, 'election'>,
   memberOf: (id: PeerId) => Member | undefined,
 ): readonly ClusterNotice[] {
   return [
-    ...ofSession(reported.session, repeated?.session),
-    ...ofLeadership(reported.ledTerm, view),
-    ...ofLeader(reported, repeated),
+    ...ofSession(reported.session, catchUp?.session),
+    ...ofLeadership(reported.ledTerm, election),
+    ...ofLeader(reported, catchUp),
     ...(members?.put ?? []).flatMap((member) => ofMember(memberOf(member.id), member)),
   ]
 }
 
 function ofSession(
   reported: Notice<'session'> | undefined,
-  now: NonNullable<Update['repeated']>['session'],
+  now: CatchUp['session'],
 ): Notice<'session'>[] {
   const isSame = reported !== undefined && reported.id.number === now?.id.number
   const notices: Notice<'session'>[] = []
@@ -74,7 +79,10 @@ function ofSession(
   return notices
 }
 
-function ofLeadership(reported: Term | undefined, { role, term }: View): Notice<'role'>[] {
+function ofLeadership(
+  reported: Term | undefined,
+  { role, term }: PlainView['election'],
+): Notice<'role'>[] {
   const ledTerm = role === 'leader' ? term : undefined
   if (reported === ledTerm) return []
   const end = { type: 'role', role: 'follower', term } as const
@@ -87,9 +95,9 @@ function ofLeadership(reported: Term | undefined, { role, term }: View): Notice<
  * came and went is reported if no leader is known before or after, because forced recovery waits
  * for a period without any leader.
  */
-function ofLeader(reported: Reported, repeated: Update['repeated']): Notice<'leader'>[] {
-  if (repeated?.leader === undefined) return []
-  const { leader: now, passed } = repeated
+function ofLeader(reported: Reported, catchUp: CatchUp | undefined): Notice<'leader'>[] {
+  if (catchUp?.leader === undefined) return []
+  const { leader: now, passed } = catchUp
   const isSame = reported.leader === now.leader
   if (isSame && now.leader === undefined) return passed === undefined ? [] : [passed, now]
   return isSame && reported.leaderTerm === now.term ? [] : [now]

@@ -4,130 +4,89 @@
  * synchronous, and match those of a peer without a worker.
  */
 
-import { limitsOf, type SettingsView } from '@quorate/cluster'
-import { lanTiming, type PeerId } from '@quorate/kernel'
+import { limitsOf } from '@quorate/cluster'
+import type { PeerId } from '@quorate/kernel'
 import type { Member } from '@quorate/membership'
 import {
+  type ChangeBatch,
   type Configuration,
   decodeEntry,
   epochInForce,
-  type Limits,
+  type LeaseEvent,
   limitsAtMost,
   Replica,
-  type Tree,
   WatchHub,
 } from '@quorate/replicated-state'
-import type { ClusterView } from '../../host/peer-host.ts'
-import type { ChangedMembers, Update, View } from '../messages.ts'
+import type { ClusterView, PlainView } from '../../host/view.ts'
+import type { ChangedMembers, Update } from '../messages.ts'
 
-/** The view before the first update. */
-const nothingSeen: View = {
-  term: 0,
-  leader: undefined,
-  role: 'follower',
-  clusterId: undefined,
-  missingVoters: [],
-  unansweredAddresses: [],
-  canMeetAnybody: false,
-}
-
-export class Mirror implements ClusterView {
-  /** Stands in until the first view arrives, which is before the application gets the peer. */
-  readonly #initial: SettingsView
-  readonly watches = new WatchHub({ revision: 0 })
-  readonly state: ClusterView['state']
-  readonly membership: ClusterView['membership']
+export class Mirror {
+  /** It has the fields of `PlainView` from the first view on, before the application gets the peer. */
+  readonly cluster: ClusterView
   #replica = new Replica(undefined, limitsOf)
-  #view = nothingSeen
   #configuration: Configuration | undefined
   #commitIndex = 0
   #members = new Map<PeerId, Member>()
   #list: readonly Member[] | undefined
   #roundTrips: ReadonlyMap<PeerId, number> = new Map()
 
-  /** `limits` are the limits on this peer's operations. */
-  constructor(limits: Limits) {
-    const { sessionTimeoutMs: maxSessionTimeoutMs, driftBound: minDriftBound } = lanTiming
-    this.#initial = { timing: lanTiming, limits, features: [], maxSessionTimeoutMs, minDriftBound }
-    this.state = this.#stateView()
-    this.membership = {
-      members: () => {
-        this.#list ??= [...this.#members.values()]
-        return this.#list
+  constructor() {
+    const parts: Omit<ClusterView, keyof PlainView> = {
+      watches: new WatchHub({ revision: 0 }),
+      state: this.#state(),
+      membership: {
+        members: () => {
+          this.#list ??= [...this.#members.values()]
+          return this.#list
+        },
+        get: (id) => this.#members.get(id),
+        roundTripMs: (id) => this.#roundTrips.get(id),
       },
-      get: (id) => this.#members.get(id),
-      roundTripMs: (id) => this.#roundTrips.get(id),
     }
+    this.cluster = parts as ClusterView
   }
 
-  /** The latest view from the worker. */
-  get view(): View {
-    return this.#view
-  }
-
-  get settings(): SettingsView {
-    return this.#view.settings ?? this.#initial
-  }
-
-  get limits(): Limits {
-    return this.settings.limits
-  }
-
-  get election(): ClusterView['election'] {
-    return this.#view
-  }
-
-  get clusterId(): string | undefined {
-    return this.#view.clusterId
-  }
-
-  get missingVoters(): readonly PeerId[] {
-    return this.#view.missingVoters
-  }
-
-  get unansweredAddresses(): ClusterView['unansweredAddresses'] {
-    return this.#view.unansweredAddresses
-  }
-
-  get waitReason(): string | undefined {
-    return this.#view.waitReason
-  }
-
-  get isSuperseded(): boolean | undefined {
-    return this.#view.isSuperseded
-  }
-
-  get canMeetAnybody(): boolean {
-    return this.#view.canMeetAnybody
-  }
-
-  /** Applies an update and notifies the watches. */
-  take({ view, configuration, members, commitIndex, entries, figures }: Update): void {
-    if (figures !== undefined) this.#roundTrips = figures.roundTrips
-    if (view !== undefined) this.#view = view
+  /**
+   * Applies an update, and returns the lease events of its entries. It notifies the watches last,
+   * so that a watcher finds each change in the state.
+   */
+  take(update: Update): readonly LeaseEvent[] {
+    const { view, configuration, members, commitIndex, entries, stats } = update
+    if (stats !== undefined) this.#roundTrips = stats.roundTrips
+    Object.assign(this.cluster, view)
     if (members !== undefined) this.#change(members)
     this.#commitIndex = commitIndex
-    if (configuration !== undefined) {
-      this.#configuration = configuration
-      this.#nameCluster(configuration)
-    }
-    if (entries !== undefined) this.#apply(entries)
+    this.#configuration = configuration ?? this.#configuration
+    const batches = entries === undefined ? [] : this.#apply(entries)
+    Object.assign(this.cluster.state, this.#state())
+    if ((configuration ?? entries) !== undefined) this.#nameCluster(this.#configuration)
+    for (const batch of batches) this.cluster.watches.applied(batch)
+    return this.#replica.takeLeaseEvents()
   }
 
-  /** Replaces the state with a snapshot. The changes that led to it are unknown. */
-  install(replica: Replica): void {
+  /**
+   * Replaces the state with a snapshot. The changes that led to it are unknown, so it returns the
+   * net change of each lease.
+   */
+  install(replica: Replica): readonly LeaseEvent[] {
+    const before = [...this.#replica.leases.alive()]
     this.#replica = replica
-    const { configuration } = replica.configuration ?? {}
-    if (configuration !== undefined) this.#nameCluster(configuration)
-    this.watches.installed(replica.tree.revision)
+    Object.assign(this.cluster.state, this.#state())
+    this.#nameCluster(replica.configuration?.configuration)
+    this.cluster.watches.installed(replica.tree.revision)
+    return before.flatMap((lease) => {
+      const attachment = replica.leases.get(lease.handle)?.attachment ?? 0
+      return attachment === lease.attachment
+        ? []
+        : { type: 'lease', lease: lease.handle, attachment }
+    })
   }
 
   /** Sets the cluster id and epoch that every cursor carries. */
-  #nameCluster(configuration: Configuration): void {
-    this.watches.joined(
-      configuration.foundingId,
-      epochInForce(configuration, this.#replica.configuration),
-    )
+  #nameCluster(configuration: Configuration | undefined): void {
+    if (configuration === undefined) return
+    const epoch = epochInForce(configuration, this.#replica.configuration)
+    this.cluster.watches.joined(configuration.foundingId, epoch)
   }
 
   #change({ put, removed }: ChangedMembers): void {
@@ -136,11 +95,7 @@ export class Mirror implements ClusterView {
     this.#list = undefined
   }
 
-  /**
-   * Applies all entries before it notifies watches, so that a watcher finds each change in the
-   * state.
-   */
-  #apply({ bytes, lengths }: NonNullable<Update['entries']>): void {
+  #apply({ bytes, lengths }: NonNullable<Update['entries']>): ChangeBatch[] {
     const batches = []
     let at = 0
     for (const length of lengths) {
@@ -152,34 +107,18 @@ export class Mirror implements ClusterView {
     }
     // Discard the session updates, which this replica has no use for.
     this.#replica.takeNews()
-    this.#replica.takeLeaseEvents()
-    if (this.#configuration !== undefined) this.#nameCluster(this.#configuration)
-    for (const batch of batches) this.watches.applied(batch)
+    return batches
   }
 
-  #stateView(): ClusterView['state'] {
-    const replica = () => this.#replica
-    const configuration = () => this.#configuration
-    const commitIndex = () => this.#commitIndex
+  #state(): ClusterView['state'] {
+    const replica = this.#replica
     return {
-      get configuration() {
-        return configuration()
-      },
-      get commitIndex() {
-        return commitIndex()
-      },
-      get appliedIndex() {
-        return replica().last.index
-      },
-      get sessions() {
-        return replica().sessions
-      },
-      get tree(): Tree {
-        return replica().tree
-      },
-      get limits() {
-        return replica().configuration === undefined ? limitsAtMost : replica().limits
-      },
+      configuration: this.#configuration,
+      commitIndex: this.#commitIndex,
+      appliedIndex: replica.last.index,
+      sessions: replica.sessions,
+      tree: replica.tree,
+      limits: replica.configuration === undefined ? limitsAtMost : replica.limits,
     }
   }
 }

@@ -3,17 +3,17 @@
 import type { ClusterNotice, Holding } from '@quorate/cluster'
 import type { Clock } from '@quorate/kernel'
 import type { HostNotice } from '../../host/peer-host.ts'
+import type { ClusterView } from '../../host/view.ts'
 import { deserializeError } from '../error-transfer.ts'
-import type { SerializedNotice, SnapshotPart, Update } from '../messages.ts'
+import type { SnapshotPart, Update } from '../messages.ts'
+import type { SerializedNotice } from '../notices.ts'
 import { catchUpNotices, note, type Reported } from './catch-up.ts'
-import { EntryApplier } from './intake.ts'
+import { EntryApplier } from './entry-applier.ts'
 import { Mirror } from './mirror.ts'
 
 type Warning = Extract<SerializedNotice, { type: 'warning' }>
 
 export interface ReceiverOptions {
-  /** The limits on this peer's operations. */
-  readonly limits: Mirror['limits']
   readonly notify: (notice: HostNotice) => void
   /** Returns the worker's current lease term and session number. */
   readonly holding: () => Pick<Holding, 'term' | 'session'>
@@ -29,7 +29,8 @@ export interface ReceiverOptions {
 }
 
 export class Receiver {
-  readonly cluster: Mirror
+  readonly #mirror = new Mirror()
+  readonly cluster: ClusterView = this.#mirror.cluster
   /** The latest network counters from the worker. */
   counters: object = {}
   readonly #options: ReceiverOptions
@@ -45,9 +46,10 @@ export class Receiver {
 
   constructor(options: ReceiverOptions) {
     this.#options = options
-    this.cluster = new Mirror(options.limits)
     this.#applier = new EntryApplier({
-      install: (replica) => this.cluster.install(replica),
+      install: (replica) => {
+        for (const event of this.#mirror.install(replica)) this.deliver(event)
+      },
       update: (update) => this.#onUpdate(update),
       taken: options.taken,
       reportEveryBytes: options.reportEveryBytes,
@@ -118,16 +120,18 @@ export class Receiver {
   }
 
   #onUpdate(update: Update): void {
-    const { repeated, notices, marks, figures, members, configuration } = update
+    const { catchUp, notices, marks, stats, members, configuration } = update
     const { membership } = this.cluster
     const before = new Map((members?.put ?? []).map(({ id }) => [id, membership.get(id)]))
-    this.cluster.take(update)
-    this.counters = figures?.counters ?? this.counters
-    for (const durationMs of figures?.syncsMs ?? []) this.#options.synced?.(durationMs)
+    for (const event of this.#mirror.take(update)) this.deliver(event)
+    this.counters = stats?.counters ?? this.counters
+    for (const durationMs of stats?.syncsMs ?? []) this.#options.synced?.(durationMs)
     if (configuration !== undefined) this.deliver({ type: 'configuration', configuration })
     for (const [mark, times] of marks ?? []) this.deliver({ type: 'mark', mark, times })
-    if (repeated !== undefined) {
-      const seen = { repeated, members, view: this.cluster.view }
+    if (catchUp !== undefined) {
+      // The leases of an abandoned cluster would count as held again in the next cluster's session.
+      if (notices.some(({ type }) => type === 'abandoned')) this.deliver({ type: 'abandoned' })
+      const seen = { catchUp, members, election: this.cluster.election }
       for (const notice of catchUpNotices(this.#reported, seen, (id) => before.get(id)))
         this.deliver(notice)
     }

@@ -26,7 +26,8 @@ import {
 import { clockFrom, performanceOrigin, queueMicrotask, rotationRule } from '@quorate/runtime'
 import { publishSync } from '../../diagnostics.ts'
 import { workerEndedError } from '../../errors.ts'
-import type { ClusterView, HostFactory, HostNotice, PeerHost } from '../../host/peer-host.ts'
+import type { HostFactory, HostNotice, PeerHost } from '../../host/peer-host.ts'
+import type { ClusterView } from '../../host/view.ts'
 import { guardedLogger, processWarningLogger, warning } from '../../logger.ts'
 import type { ResolvedOptions } from '../../options/peer-options.ts'
 import { deserializeError } from '../error-transfer.ts'
@@ -97,14 +98,13 @@ class WorkerHost implements PeerHost {
 
   constructor(resolved: ResolvedOptions) {
     const { logger, worker: _, ...options } = resolved
-    const { cluster, secret, limits } = options
+    const { cluster, secret } = options
     this.#checkRotation = rotationRule(cluster, secret)
     const origin = performanceOrigin()
     this.clock = clockFrom(origin)
     this.opened = this.#opening.promise
     const log = guardedLogger(logger ?? processWarningLogger(cluster))
     this.#receiver = new Receiver({
-      limits,
       notify: (notice) => this.#deliver(notice),
       holding: () => this.#holding.read(),
       warn: (source, error) => log.warn({ source, err: error }, warning),
@@ -312,10 +312,11 @@ class WorkerHost implements PeerHost {
         return this.#gateways.onResponse(message)
       case 'failed':
         return this.#onFailed(deserializeError(message.error))
-      case 'image':
+      case 'snapshot':
       case 'update':
         this.#receiver.receive(message)
-        for (const limit of this.#limits) limit.watch()
+        // Until the peer exists, nothing is held and the view may be incomplete.
+        if (this.#isDelivered) for (const limit of this.#limits) limit.watch()
         return
       case 'fatal':
         return this.#onFatal(deserializeError(message.error))

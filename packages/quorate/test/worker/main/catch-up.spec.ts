@@ -2,17 +2,9 @@ import assert from 'node:assert/strict'
 import type { ClusterNotice } from '@quorate/cluster'
 import type { Member } from '@quorate/membership'
 import { catchUpNotices, note, type Reported } from '../../../src/worker/main/catch-up.ts'
-import type { CatchUp, View } from '../../../src/worker/messages.ts'
+import type { CatchUp } from '../../../src/worker/messages.ts'
 
-const view: View = {
-  term: 5,
-  leader: 'b',
-  role: 'follower',
-  clusterId: 'c',
-  missingVoters: [],
-  unansweredAddresses: [],
-  canMeetAnybody: true,
-}
+const election = { term: 5, leader: 'b', role: 'follower' } as const
 const boot = { counter: 1, nonce: 'n' }
 const sessionOf = (number: number, status: 'connected' | 'suspended' = 'connected') => ({
   id: { peer: 'a', boot, number },
@@ -57,10 +49,10 @@ const noMember = () => undefined
 
 describe('catch-up notices', () => {
   it('report the end of what was held, and what is held instead', () => {
-    const repeated: CatchUp = { session: sessionOf(4, 'suspended'), leader: leaderIn(5, 'b') }
+    const catchUp: CatchUp = { session: sessionOf(4, 'suspended'), leader: leaderIn(5, 'b') }
     const notices = catchUpNotices(
       reportedBefore(),
-      { view, repeated, members: undefined },
+      { election, catchUp, members: undefined },
       noMember,
     )
     assert.deepEqual(shown(notices), [
@@ -73,10 +65,10 @@ describe('catch-up notices', () => {
   })
 
   it('end the previous leadership before they report a new one', () => {
-    const leads = { ...view, leader: 'a', role: 'leader', term: 7 } as const
+    const leads = { ...election, leader: 'a', role: 'leader', term: 7 } as const
     const seen = {
-      view: leads,
-      repeated: { session: sessionOf(1), leader: leaderIn(7) },
+      election: leads,
+      catchUp: { session: sessionOf(1), leader: leaderIn(7) },
       members: undefined,
     }
     assert.deepEqual(shown(catchUpNotices(reportedBefore(), seen, noMember)), [
@@ -87,10 +79,10 @@ describe('catch-up notices', () => {
   })
 
   it('do not name this peer as leader before it has a lease', () => {
-    const leads = { ...view, leader: 'a', role: 'leader', term: 7 } as const
+    const leads = { ...election, leader: 'a', role: 'leader', term: 7 } as const
     const seen = {
-      view: leads,
-      repeated: { session: sessionOf(1), leader: leaderIn(3) },
+      election: leads,
+      catchUp: { session: sessionOf(1), leader: leaderIn(3) },
       members: undefined,
     }
     assert.deepEqual(shown(catchUpNotices(reportedBefore(), seen, noMember)), [
@@ -100,10 +92,10 @@ describe('catch-up notices', () => {
   })
 
   it('are empty if nothing has changed', () => {
-    const same = { ...view, leader: 'a', role: 'leader', term: 3 } as const
+    const same = { ...election, leader: 'a', role: 'leader', term: 3 } as const
     const seen = {
-      view: same,
-      repeated: { session: sessionOf(1), leader: leaderIn(3) },
+      election: same,
+      catchUp: { session: sessionOf(1), leader: leaderIn(3) },
       members: undefined,
     }
     assert.deepEqual(catchUpNotices(reportedBefore(), seen, noMember), [])
@@ -111,10 +103,10 @@ describe('catch-up notices', () => {
 
   it('report the end of a session that has no successor', () => {
     const reported = reportedBefore()
-    const same = { ...view, leader: 'a', role: 'leader', term: 3 } as const
+    const same = { ...election, leader: 'a', role: 'leader', term: 3 } as const
     const seen = {
-      view: same,
-      repeated: { session: undefined, leader: leaderIn(3) },
+      election: same,
+      catchUp: { session: undefined, leader: leaderIn(3) },
       members: undefined,
     }
     const notices = catchUpNotices(reported, seen, noMember)
@@ -128,10 +120,10 @@ describe('catch-up notices', () => {
     const changes = [undefined, ...statuses].map((before) =>
       statuses.flatMap((status) => {
         const members = { put: [memberOf(status)], removed: [] }
-        const same = { ...view, leader: 'a', role: 'leader', term: 3 } as const
+        const same = { ...election, leader: 'a', role: 'leader', term: 3 } as const
         const seen = {
-          view: same,
-          repeated: { session: sessionOf(1), leader: leaderIn(3) },
+          election: same,
+          catchUp: { session: sessionOf(1), leader: leaderIn(3) },
           members,
         }
         const known = before === undefined ? undefined : memberOf(before)

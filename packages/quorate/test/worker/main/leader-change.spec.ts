@@ -9,7 +9,7 @@ describe('leader:change after dropped notices', () => {
     const pair = Pair.begun(bounds)
     for (let n = 0; n < 60; n++) pair.set(`/k/${n}`, 200)
     for (let n = 0; n < 20; n++) {
-      pair.reporter.event({ type: 'storage', lack: undefined })
+      pair.reporter.notice({ type: 'storage', lack: undefined })
       pair.suspend(6_000)
       pair.pass(1_000)
     }

@@ -19,7 +19,7 @@ describe('catch-up notices combined with queued notices', () => {
     pair.receiver.deliver({ type: 'leader', leader: 'b', term: 1 })
     // The main thread is blocked: the window fills up, and events are dropped.
     for (let n = 0; n < 60; n++) pair.set(`/k/${n}`, 200)
-    for (let n = 0; n < 80; n++) pair.reporter.event({ type: 'storage', lack: undefined })
+    for (let n = 0; n < 80; n++) pair.reporter.notice({ type: 'storage', lack: undefined })
     pair.turn()
     // Meanwhile this peer campaigns. The main thread then frees the window, and the snapshot
     // starts.
@@ -29,7 +29,7 @@ describe('catch-up notices combined with queued notices', () => {
     reporter.notice = (reported) => {
       notice(reported)
       if (reported.type === 'role' && reported.role === 'candidate') isCandidate = true
-      const isBegun = () => pair.sent.some(({ type }) => type === 'image')
+      const isBegun = () => pair.sent.some(({ type }) => type === 'snapshot')
       if (!isCandidate || isBegun()) return
       while (pair.sent[0]?.type === 'update') pair.receiver.receive(pair.sent.shift() as never)
       reporter.flush()

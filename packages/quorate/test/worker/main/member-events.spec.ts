@@ -14,7 +14,7 @@ describe('members', () => {
     for (let n = 0; n < 16; n++) pair.set(`/k/${n}`, 900_000)
     const error = { name: 'E', message: '' }
     for (let n = 0; n < 9; n++) {
-      pair.reporter.event({ type: 'warning', source: 'link', error } as never)
+      pair.reporter.notice({ type: 'warning', source: 'link', error } as never)
     }
     pair.host.dispatch({ type: 'metadata', metadata: new Uint8Array([123, 125]) } as never)
     assert.ok(pair.noticed.some((notice) => notice.type === 'member'))
@@ -24,7 +24,7 @@ describe('members', () => {
     let needsCatchUp = false
     for (let turns = 0; turns < 2_000; turns++) {
       const sent = pair.sent.shift()
-      if (sent?.type === 'image' && !needsCatchUp) {
+      if (sent?.type === 'snapshot' && !needsCatchUp) {
         needsCatchUp = true
         for (let n = 0; n < 3; n++) pair.ask(`/l/${n}`, 900_000)
       }

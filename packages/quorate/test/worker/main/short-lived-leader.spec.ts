@@ -15,7 +15,7 @@ describe('a leader that came and went while events were dropped', () => {
     assert.equal(pair.receiver.reported.leader, undefined)
     const before = pair.delivered.length
     for (let n = 0; n < 60; n++) pair.set(`/k/${n}`, 200)
-    for (let n = 0; n < 20; n++) pair.reporter.event({ type: 'storage', lack: undefined })
+    for (let n = 0; n < 20; n++) pair.reporter.notice({ type: 'storage', lack: undefined })
     pair.reporter.notice({ type: 'leader', leader: 'b', term: 2 })
     pair.reporter.notice({ type: 'leader', leader: undefined, term: 2 })
     pair.deliver()

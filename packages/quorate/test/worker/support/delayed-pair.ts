@@ -36,10 +36,13 @@ export class Apart {
       void this.#asked.push(() => pair.host.dispatch(command))
     const answered = () => {
       const number = ++this.#lastEcho
-      this.#asked.push(() => pair.reporter.echo(number))
+      this.#asked.push(() => pair.reporter.notice({ type: 'echo', number }))
       return new Promise<void>((resolve) => this.#echoes.set(number, resolve))
     }
     this.peer = pair.peer({ clock, dispatch, answered })
+    // As with `createPeer`, the first view arrives before the application can use the peer.
+    pair.reporter.flush()
+    this.hear(1)
   }
 
   /** Delivers this many messages to the worker. */

@@ -8,7 +8,7 @@ import { type ClusterCommand, type ClusterNotice, type Holding, Host } from '@qu
 import { encodeSettings } from '@quorate/cluster/internal/settings.ts'
 import { encodeFoundingRecord } from '@quorate/election'
 import { lanTiming, type Ports, seededRandom, suspensionMs } from '@quorate/kernel'
-import { defaultLimits, type KeyValue } from '@quorate/replicated-state'
+import type { KeyValue } from '@quorate/replicated-state'
 import type { HostNotice, PeerHost } from '../../../src/host/peer-host.ts'
 import { Peer } from '../../../src/peer.ts'
 import { Receiver } from '../../../src/worker/main/receiver.ts'
@@ -53,6 +53,7 @@ export class Pair {
       (notice) => {
         this.noticed.push(notice)
         if (!isDeepStrictEqual(this.holding, this.host.holding)) this.hasty.push(notice)
+        if (notice.type === 'fatal') throw notice.error
         this.reporter.notice(notice)
       },
       () => {
@@ -69,7 +70,6 @@ export class Pair {
       ...(bounds === undefined ? {} : { bounds }),
     })
     this.receiver = new Receiver({
-      limits: defaultLimits,
       notify: (notice) => {
         this.onDeliver?.(notice)
         this.delivered.push(notice)
@@ -179,7 +179,6 @@ export class Pair {
   newlyReceived(): Receiver['cluster'] {
     const soon: (() => void)[] = []
     const receiver = new Receiver({
-      limits: defaultLimits,
       notify: () => {},
       warn: () => {},
       holding: () => this.host.holding,

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict'
-import { EntryApplier } from '../../../src/worker/main/intake.ts'
+import { EntryApplier } from '../../../src/worker/main/entry-applier.ts'
 import { SnapshotSender } from '../../../src/worker/snapshot-sender.ts'
 import { Pair } from '../support/pair.ts'
 
@@ -8,7 +8,7 @@ describe('a snapshot for the main thread', () => {
   function turnsOf(timeSliceMs: number): { readonly turns: number; readonly longestMs: number } {
     const pair = Pair.begun()
     for (let n = 0; n < 256; n++) pair.set(`/s/${n}`, 65_536)
-    const image = new SnapshotSender(pair.host.cluster.state.image())
+    const snapshot = new SnapshotSender(pair.host.cluster.state.image())
     const soon: (() => void)[] = []
     let now = 0
     let isInstalled = false
@@ -22,7 +22,7 @@ describe('a snapshot for the main thread', () => {
       clock: { now: () => now++, soon: (callback) => soon.push(callback) },
       fatal: (error) => assert.fail(String(error)),
     })
-    while (!image.isDone) for (const part of image.next()) applier.receive(part)
+    while (!snapshot.isDone) for (const part of snapshot.next()) applier.receive(part)
     let turns = 0
     let longestMs = 0
     for (; !isInstalled; turns++) {

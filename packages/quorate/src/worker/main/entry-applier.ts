@@ -65,7 +65,7 @@ export class EntryApplier {
       while (!this.#isReading && !this.#isStopped) {
         const message = this.#waiting.shift()
         if (message === undefined) return
-        if (message.type === 'image') this.#onPart(message)
+        if (message.type === 'snapshot') this.#onPart(message)
         else this.#options.update(message)
         this.#taken(message.size)
       }
