@@ -4,10 +4,10 @@ import type { Invariant } from './checkers/invariants.ts'
 import { parseRequest, type Request, usage } from './program/arguments.ts'
 import { runMany } from './program/many-seeds.ts'
 import { runSeed } from './run-seed.ts'
-import { scenarios } from './scenarios/index.ts'
+import { scenarios } from './scenarios/all.ts'
 import { runScenario, slugOf } from './scenarios/scenario.ts'
 
-const header = `${'true time'.padStart(10)}  ${'who'.padEnd(6)} ${'what'.padEnd(16)} detail`
+const header = `${'true time'.padStart(10)}  ${'peer'.padEnd(6)} ${'event'.padEnd(16)} detail`
 
 process.exitCode = await main(process.argv.slice(2))
 
@@ -64,6 +64,6 @@ function runOne(seed: number, without: readonly Invariant[] | undefined): number
     console.log('Every invariant held.')
     return 0
   }
-  console.log(`Broken at ${broken.at.toFixed(1)} ms: ${broken.law}: ${broken.text}`)
+  console.log(`Broken at ${broken.at.toFixed(1)} ms: ${broken.invariant}: ${broken.text}`)
   return 1
 }

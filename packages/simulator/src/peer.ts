@@ -163,9 +163,9 @@ export class SimulatedPeer {
           keptEntries: plan.keepEntries,
           keptBytes: 16 * 1_024 * 1_024,
           keysPerTurn: plan.keysPerTurn,
-          ...(plan.auto?.faults.includes('many-keys') && { deletedKeysPerTurn: 1 }),
+          deletedKeysPerTurn: plan.deletedKeysPerTurn,
           partBytes: plan.partBytes,
-          retoldEntries: plan.retoldEntries,
+          retoldEntries: plan.reemittedEntries,
         },
       },
       (notice) => {

@@ -1,6 +1,6 @@
 /** One process run of a peer: the process, its production host, and its identity. */
 
-import type { Host } from '@quorate/cluster'
+import type { ClusterCommand, Host } from '@quorate/cluster'
 import type { PeerId } from '@quorate/kernel'
 import type { SimulatedProcess } from './world/process.ts'
 
@@ -21,4 +21,9 @@ export interface ProcessRun {
 /** Whether the process leads by its own clocks. A suspended one answers as it would on resuming. */
 export function isLeading(run: ProcessRun): boolean {
   return run.process.isAlive && run.host.isLeader
+}
+
+/** Gives the process a command. A paused process takes it when it resumes. */
+export function dispatch({ process, host }: ProcessRun, command: ClusterCommand): void {
+  process.arrive('stream', () => host.dispatch(command))
 }

@@ -3,7 +3,7 @@
  * ends the faults and checks that the cluster recovers. All checkers are active throughout.
  */
 
-import { runAuto } from './auto/run.ts'
+import { AutoRun } from './auto/run.ts'
 import { watchAll } from './checkers/all.ts'
 import type { Invariant } from './checkers/invariants.ts'
 import { Liveness, type Recovery } from './checkers/raft/liveness.ts'
@@ -60,10 +60,25 @@ export function runSeed(seed: number, options: RunOptions = {}): Outcome {
   return { seed, plan, broken, digest: trace.digest, marks, operations, simulatedMs, recovery }
 }
 
+/** A run that threw: a simulator bug, or a Quorate bug that escaped through a port. */
+export interface Thrown {
+  readonly seed: number
+  readonly thrown: string
+}
+
+/** Like `runSeed`, but an error is a result, so that the other seeds of a range still run. */
+export function trySeed(seed: number, options: RunOptions): Outcome | Thrown {
+  try {
+    return runSeed(seed, options)
+  } catch (error) {
+    return { seed, thrown: (error instanceof Error && error.stack) || String(error) }
+  }
+}
+
 function runPlan(simulation: Simulation): Pick<Outcome, 'operations' | 'recovery'> {
   const { auto, zookeeper } = simulation.plan
   const recovery = { leaderlessMs: 0, operationMs: 0 }
-  if (auto !== undefined) return { operations: runAuto(simulation, auto), recovery }
+  if (auto !== undefined) return { operations: new AutoRun(simulation, auto).complete(), recovery }
   if (zookeeper !== undefined) return { operations: runZooKeeper(simulation, zookeeper), recovery }
   return runWithFaults(simulation)
 }
@@ -100,7 +115,8 @@ function runWithFaults(simulation: Simulation): Pick<Outcome, 'operations' | 're
       checkSlowDisks(simulation, workload, plan.slowSyncMs)
     }
   }
-  if (severeEvents.every((mark) => simulation.marks.has(mark))) simulation.count('all-hardships')
+  if (severeEvents.every((mark) => simulation.marks.has(mark)))
+    simulation.count('all-severe-events')
   simulation.count('datagrams-lost', simulation.datagrams.lost)
   simulation.count('datagrams-doubled', simulation.datagrams.doubled)
   simulation.count('gossip-lost', simulation.gossip.lost)

@@ -10,7 +10,7 @@ import type { Plan } from './faults/plan.ts'
 import type { Broken, Observer } from './observe/observer.ts'
 import { Trace } from './observe/trace.ts'
 import { SimulatedPeer } from './peer.ts'
-import type { ProcessRun } from './process-run.ts'
+import { isLeading, type ProcessRun } from './process-run.ts'
 import { DatagramNetwork } from './world/datagrams.ts'
 import { Discovery } from './world/discovery.ts'
 import { GossipNetwork } from './world/gossip.ts'
@@ -129,19 +129,38 @@ export class Simulation {
     return runs
   }
 
+  /** Returns the peer with a valid lease. */
+  leader(): SimulatedPeer | undefined {
+    return this.peers.find(({ run }) => run !== undefined && isLeading(run))
+  }
+
   /**
    * Reports an invariant violation, or a bug that a peer found in itself (`fatal`). The first
    * report stops the world, and later ones are ignored.
    */
   report(invariant: Invariant | 'fatal', text: string): void {
     if (this.#broken !== undefined || this.#without.has(invariant)) return
-    this.#broken = { law: invariant, text, at: this.world.now }
+    this.#broken = { invariant, text, at: this.world.now }
     this.trace.note('world', `BROKEN ${invariant}`, () => text)
     this.world.stop()
   }
 
   count(mark: string, times = 1): void {
     this.marks.set(mark, (this.marks.get(mark) ?? 0) + times)
+  }
+
+  /**
+   * Runs the world until `isDone`, which is asked every `stepMs`. Returns false if `withinMs` passes
+   * or an invariant breaks first.
+   */
+  until(isDone: () => boolean, withinMs: number, stepMs = 100): boolean {
+    const { world } = this
+    const deadline = world.now + withinMs
+    while (!isDone()) {
+      if (world.isStopped || world.now >= deadline) return false
+      world.runUntil(world.now + stepMs)
+    }
+    return true
   }
 
   /** Ends the liveness phase: the checkers examine the final state. */

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict'
-import { scenarios } from '../src/scenarios/index.ts'
+import { scenarios } from '../src/scenarios/all.ts'
 import { runScenario, type Scenario, slugOf } from '../src/scenarios/scenario.ts'
 
 describe('scenarios', function () {
@@ -20,7 +20,7 @@ describe('scenarios', function () {
       name: 'violates an invariant',
       run: (begin) => {
         const script = begin()
-        script.found()
+        script.bootstrap()
         script.simulation.report('L1', 'on purpose')
         script.conclude()
       },
@@ -32,10 +32,10 @@ describe('scenarios', function () {
     const digests = [1, 2].map(() => {
       let digest = ''
       runScenario({
-        name: 'founds',
+        name: 'bootstraps',
         run: (begin) => {
           const script = begin()
-          script.found()
+          script.bootstrap()
           script.conclude()
           digest = script.simulation.trace.digest
         },

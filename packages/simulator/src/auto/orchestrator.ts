@@ -4,7 +4,7 @@
  */
 import type { Address } from '@quorate/kernel'
 import type { SimulatedPeer } from '../peer.ts'
-import type { ProcessRun } from '../process-run.ts'
+import { dispatch, type ProcessRun } from '../process-run.ts'
 import type { Simulation } from '../simulation.ts'
 import { addressOf } from '../world/links.ts'
 import type { SimulatedList } from '../world/replica-list.ts'
@@ -171,8 +171,7 @@ export class Orchestrator {
     const { world } = this.#simulation
     const { run } = peer
     this.replicas.delete(peer)
-    const leave = () => run?.host.dispatch({ type: 'leave', retires: true })
-    if (world.chance(0.5)) run?.process.arrive('stream', leave)
+    if (world.chance(0.5) && run !== undefined) dispatch(run, { type: 'leave', retires: true })
     this.#for(2_000, () => {
       this.#kill(peer)
       this.#list.remove(addressAt(peer))

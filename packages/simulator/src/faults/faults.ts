@@ -5,10 +5,9 @@
  */
 import { majority, type PeerId } from '@quorate/kernel'
 import type { SimulatedPeer } from '../peer.ts'
-import { isLeading, type ProcessRun } from '../process-run.ts'
+import { dispatch, type ProcessRun } from '../process-run.ts'
 import type { Simulation } from '../simulation.ts'
 import type { Workload } from '../workload/workload.ts'
-import type { SimulatedProcess } from '../world/process.ts'
 import { calm, type Weather } from '../world/topology.ts'
 import type { FaultKind } from './plan.ts'
 import { drawChange } from './reconfiguration.ts'
@@ -83,58 +82,40 @@ export class Faults {
     const everyMs = plan.faultEveryMs.get(kind) ?? 0
     world.after(-Math.log(1 - world.random.next()) * everyMs, () => {
       if (this.#isOver) return
-      this.#happen(kind)
+      this.#injectors[kind]()
       this.#plan(kind)
     })
   }
 
-  #happen(kind: FaultKind): void {
-    switch (kind) {
-      case 'weather':
-        return this.#changeWeather()
-      case 'cut-one-way':
-        return this.#cutOneWay()
-      case 'isolate':
-        return this.#isolate()
-      case 'partition':
-        return this.#partition()
-      case 'crash':
-        return this.#crash(false)
-      case 'power-off':
-        return this.#crash(true)
-      case 'several':
-        return this.#hitSeveral()
-      case 'absence':
-        return this.#absent()
-      case 'pause':
-        return this.#pause()
-      case 'suspend':
-        return this.#suspend()
-      case 'clock':
-        return this.#changeClock()
-      case 'clock-step':
-        return this.#stepClock()
-      case 'slow-disk':
-        return this.#slowDisk()
-      case 'full-disk':
-        return this.#fillDisk()
-      case 'disk-loss':
-        return this.#loseDisk()
-      case 'torn-write':
-        return this.#tearing.arm()
-      case 'slow-link':
-        return this.#slowLink()
-      case 'link-break':
-        return this.#breakLink()
-      case 'leave':
-        return this.#leave()
-      case 'set-voters':
-        return this.#setVoters()
-      case 'transfer':
-        return this.#transfer()
-      case 'reconfigure':
-        return this.#reconfigure()
-    }
+  readonly #injectors: Record<FaultKind, () => void> = {
+    weather: () => this.#changeWeather(),
+    'cut-one-way': () => this.#cutOneWay(),
+    isolate: () => this.#isolate(),
+    partition: () => this.#partition(),
+    crash: () => this.#crash(false),
+    'power-off': () => this.#crash(true),
+    several: () => this.#hitSeveral(),
+    absence: () => this.#atVictim((run) => this.#absent(run)),
+    pause: () => this.#atVictim((run) => this.#stall('pause', run)),
+    suspend: () => this.#atVictim((run) => this.#stall('suspend', run)),
+    clock: () => this.#changeClock(),
+    'clock-step': () => this.#atVictim((run) => this.#stepClock(run)),
+    'slow-disk': () => this.#slowDisk(),
+    'full-disk': () => this.#fillDisk(),
+    'disk-loss': () => this.#loseDisk(),
+    'torn-write': () => this.#tearing.arm(),
+    'slow-link': () => this.#slowLink(),
+    'link-break': () => this.#breakLink(),
+    leave: () => this.#atVictim((run, peer) => this.#leave(run, peer)),
+    'set-voters': () => this.#atVictim((run) => this.#setVoters(run)),
+    transfer: () => this.#transfer(),
+    reconfigure: () => this.#atVictim((run) => this.#reconfigure(run)),
+  }
+
+  /** Applies a fault that needs a running process. Nothing happens if the victim is down or paused. */
+  #atVictim(inject: (run: ProcessRun, peer: SimulatedPeer) => void): void {
+    const peer = this.#victim()
+    if (peer.run?.process.isRunning) inject(peer.run, peer)
   }
 
   #changeWeather(): void {
@@ -167,12 +148,12 @@ export class Faults {
   #isolate(): void {
     const { world, peers } = this.#simulation
     const { name, machine } = this.#victim()
-    const way = world.pick(['in', 'out', 'both'])
-    this.#happened('isolate', () => `${name} ${way}`)
+    const direction = world.pick(['in', 'out', 'both'])
+    this.#happened('isolate', () => `${name} ${direction}`)
     const others = peers.map((peer) => peer.machine).filter((other) => other !== machine)
     this.#cut([
-      ...(way === 'in' ? [] : others.map((other): [number, number] => [machine, other])),
-      ...(way === 'out' ? [] : others.map((other): [number, number] => [other, machine])),
+      ...(direction === 'in' ? [] : others.map((other): [number, number] => [machine, other])),
+      ...(direction === 'out' ? [] : others.map((other): [number, number] => [other, machine])),
     ])
   }
 
@@ -238,42 +219,32 @@ export class Faults {
   }
 
   /** Stalls a process for so long that the cluster replaces it as a voter. */
-  #absent(): void {
+  #absent(run: ProcessRun): void {
     const { world } = this.#simulation
-    const { run } = this.#victim()
-    if (run === undefined || run.process.isPaused || !this.#mayLose(run)) return
+    if (!this.#mayLose(run)) return
     const lastsMs = world.between(8_000, 35_000)
     this.#happened('absence', () => `${run.name} ${lastsMs.toFixed(0)} ms`)
-    if (world.chance(0.5)) run.process.pause()
-    else run.process.suspend()
-    this.#noteSevereFault()
-    world.after(lastsMs, () => {
-      this.#noteSevereFault()
-      run.process.resume()
-    })
+    this.#stallFor(lastsMs, world.chance(0.5) ? 'pause' : 'suspend', run)
   }
 
-  #pause(): void {
-    this.#stall('pause', (process) => process.pause())
-  }
-
-  #suspend(): void {
-    this.#stall('suspend', (process) => process.suspend())
-  }
-
-  /** Stalls a process for a while. */
-  #stall(kind: 'pause' | 'suspend', stop: (process: SimulatedProcess) => void): void {
-    const { world } = this.#simulation
-    const { run } = this.#victim()
-    if (run === undefined || run.process.isPaused) return
-    const lastsMs = world.chance(0.5) ? world.between(20, 1_000) : world.between(1_000, 9_000)
+  #stall(kind: 'pause' | 'suspend', run: ProcessRun): void {
+    const lastsMs = this.#drawStallMs()
     this.#happened(kind, () => `${run.name} ${lastsMs.toFixed(0)} ms`)
-    stop(run.process)
+    this.#stallFor(lastsMs, kind, run)
+  }
+
+  #stallFor(lastsMs: number, kind: 'pause' | 'suspend', { process }: ProcessRun): void {
+    process[kind]()
     this.#noteSevereFault()
-    world.after(lastsMs, () => {
+    this.#simulation.world.after(lastsMs, () => {
       this.#noteSevereFault()
-      run.process.resume()
+      process.resume()
     })
+  }
+
+  #drawStallMs(): number {
+    const { world } = this.#simulation
+    return world.chance(0.5) ? world.between(20, 1_000) : world.between(1_000, 9_000)
   }
 
   #changeClock(): void {
@@ -293,10 +264,8 @@ export class Faults {
    * step next to a suspension could hide the suspension, which no peer can detect
    * (docs/reference/guarantees.md).
    */
-  #stepClock(): void {
+  #stepClock(run: ProcessRun): void {
     const { world } = this.#simulation
-    const { run } = this.#victim()
-    if (run === undefined || run.process.isPaused) return
     const furthestMs = world.pick([50, 1_000, 10_000])
     const byMs = world.between(-furthestMs, furthestMs)
     const { process, host } = run
@@ -323,7 +292,7 @@ export class Faults {
   #fillDisk(): void {
     const { world } = this.#simulation
     const peer = this.#victim()
-    const lastsMs = world.chance(0.5) ? world.between(20, 1_000) : world.between(1_000, 9_000)
+    const lastsMs = this.#drawStallMs()
     this.#happened('full-disk', () => `${peer.name} ${lastsMs.toFixed(0)} ms`)
     peer.isDiskFull = true
     world.after(lastsMs, () => {
@@ -366,16 +335,13 @@ export class Faults {
     links.break(run.process, to, by)
   }
 
-  #leave(): void {
-    const { world } = this.#simulation
-    const peer = this.#victim()
-    const { run } = peer
-    if (run === undefined || run.process.isPaused || !this.#mayLose(run)) return
+  #leave(run: ProcessRun, peer: SimulatedPeer): void {
+    const { world, plan } = this.#simulation
+    if (!this.#mayLose(run)) return
     this.#happened('leave', () => run.name)
     this.#noteSevereFault()
     this.#leaving.add(run)
-    const { plan } = this.#simulation
-    this.#workload.application(run)?.leave(plan.store === 'memory' || world.chance(0.5))
+    dispatch(run, { type: 'leave', retires: plan.store === 'memory' || world.chance(0.5) })
     // The process exits shortly after leaving, or when the wait for it times out.
     world.after(world.between(1_000, 4_000), () => {
       if (peer.run !== run || this.#isOver) return
@@ -395,36 +361,29 @@ export class Faults {
     })
   }
 
-  #setVoters(): void {
+  #setVoters(run: ProcessRun): void {
     const { world } = this.#simulation
-    const { run } = this.#victim()
-    if (run === undefined || run.process.isPaused) return
-    const seats = world.pick([1, 3, 5, 7])
-    this.#happened('set-voters', () => `${run.name} ${seats}`)
-    this.#workload.application(run)?.setSeats(seats)
+    const count = world.pick([1, 3, 5, 7])
+    this.#happened('set-voters', () => `${run.name} ${count}`)
+    this.#workload.application(run).setVoterCount(count)
   }
 
   /** Asks a random peer to change the timing and limits. A later request replaces its earlier one. */
-  #reconfigure(): void {
+  #reconfigure(run: ProcessRun): void {
     const { world, plan } = this.#simulation
-    const { run } = this.#victim()
-    if (run === undefined || run.process.isPaused) return
     const change = drawChange(world, plan)
     this.#happened('reconfigure', () => `${run.name} ${JSON.stringify(change.timing)}`)
-    run.process.arrive('stream', () =>
-      run.host.dispatch({ type: 'change-settings', id: 1, change }),
-    )
+    dispatch(run, { type: 'change-settings', id: 1, change })
   }
 
   /** Asks the leader to transfer leadership to a random peer, which may be a learner or down. */
   #transfer(): void {
     const { world, peers } = this.#simulation
-    const leader = peers.find(({ run }) => run !== undefined && isLeading(run))
+    const leader = this.#simulation.leader()
     const to = world.pick(peers).id
     if (leader?.run === undefined) return
-    const { process, host } = leader.run
     this.#happened('transfer', () => `${leader.name} to ${to}`)
-    process.arrive('stream', () => host.dispatch({ type: 'transfer', to }))
+    dispatch(leader.run, { type: 'transfer', to })
   }
 
   /** Restarts a peer after a fault, unless `stop` has already decided which peers restart. */
@@ -439,7 +398,7 @@ export class Faults {
 
   #victim(): SimulatedPeer {
     const { world, peers } = this.#simulation
-    const leader = peers.find(({ run }) => run !== undefined && isLeading(run))
+    const leader = this.#simulation.leader()
     return leader !== undefined && world.chance(0.35) ? leader : world.pick(peers)
   }
 

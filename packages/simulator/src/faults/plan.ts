@@ -62,10 +62,12 @@ export interface Plan {
   readonly keepEntries: number
   /** The number of keys that a snapshot writes or reads per event-loop iteration. */
   readonly keysPerTurn: number
+  /** The number of keys that a replica deletes per event-loop iteration. */
+  readonly deletedKeysPerTurn: number
   /** The approximate size of the parts in which a large snapshot is stored. */
   readonly partBytes: number
   /** A restart applies the entries that its log marks as committed, except this many at the end. */
-  readonly retoldEntries: number
+  readonly reemittedEntries: number
   /** The limit on the total size of all keys. In a fifth of the seeds the store sometimes fills. */
   readonly storeBytes: number
   /** Whether peers have a pubsub port. False in a third of the seeds. */
@@ -128,6 +130,40 @@ const soonReplaced = {
   livenessMs: 20_000,
 } as const satisfies Partial<Plan>
 
+const defaultPlan: Plan = {
+  peers: 3,
+  expect: 3,
+  voters: 3,
+  candidates: 3,
+  store: 'durable',
+  keepEntries: 8_192,
+  keysPerTurn: 2,
+  deletedKeysPerTurn: 4_096,
+  partBytes: 128,
+  reemittedEntries: 0,
+  storeBytes: defaultLimits.storeBytes,
+  hasGossip: true,
+  isMoving: false,
+  leftBehind: 0,
+  endsAtOnce: false,
+  isForwarded: false,
+  scalesUpDuringStall: false,
+  algorithm: 'bully',
+  priorities: [],
+  timing: lanTiming,
+  safetyMs: 48_000,
+  livenessMs: bounds.livenessMs,
+  operationEveryMs: 0,
+  faultEveryMs: new Map(),
+  linkBreakMs: 1_000,
+}
+
+/** The plan of a scenario, which draws nothing. The target number of voters defaults to `expect`. */
+export function scriptedPlan(changes: Partial<Plan>): Plan {
+  const { expect = 3 } = changes
+  return { ...defaultPlan, peers: expect, voters: expect, candidates: expect, ...changes }
+}
+
 /** The share of seeds in which a fault occurs, and the range of its mean interval. */
 interface FaultRate {
   readonly share: number
@@ -149,7 +185,10 @@ export function drawPlan(world: World, kind: RunKind, changes: Partial<Plan> = {
   const drawn = drawClassicPlan(world)
   if (kind === 'auto') {
     const store = world.chance(0.2) ? 'durable' : 'memory'
-    return { ...drawn, store, auto: drawAutoPlan(world), ...changes }
+    const auto = { ...drawAutoPlan(world), ...changes.auto }
+    // A few hundred keys then take as many iterations to delete as a million do in production.
+    const slowly = auto.faults.includes('many-keys') && { deletedKeysPerTurn: 1 }
+    return { ...drawn, store, ...slowly, auto, ...changes }
   }
   if (kind === 'zookeeper') {
     const size = { peers: 3, expect: 3, voters: 3, candidates: 3 }
@@ -170,6 +209,7 @@ function drawClassicPlan(world: World): Plan {
   const priorities = Array.from({ length: 7 }, () => world.pick([-2, -1, 0, 1, 2]))
   const smallStoreBytes = Math.floor(world.between(4_000, 14_000))
   return {
+    ...defaultPlan,
     peers,
     expect,
     voters: world.pick([3, 5, 5, 7]),
@@ -178,19 +218,15 @@ function drawClassicPlan(world: World): Plan {
     keepEntries: world.pick([10, 50, 8_192]),
     keysPerTurn: world.pick([1, 2, 3, 4]),
     partBytes: world.pick([64, 256, 1_048_576]),
-    retoldEntries: world.pick([0, 0, 5, 4_096]),
+    reemittedEntries: world.pick([0, 0, 5, 4_096]),
     storeBytes: world.chance(0.2) ? smallStoreBytes : defaultLimits.storeBytes,
     hasGossip: world.chance(2 / 3),
     isMoving: world.chance(1 / 3),
     leftBehind: world.chance(0.25) ? 0.7 : 0,
     endsAtOnce: world.chance(0.25),
-    isForwarded: false,
     scalesUpDuringStall: world.chance(0.25),
     algorithm: world.pick(['bully', 'ring'] as const),
     priorities: world.chance(0.5) ? [] : priorities,
-    timing: lanTiming,
-    safetyMs: 48_000,
-    livenessMs: bounds.livenessMs,
     operationEveryMs: world.between(60, 160),
     faultEveryMs: world.chance(0.08) ? new Map() : drawFaults(world, store),
     // From 200 ms to just below the hung-disk limit, evenly on a logarithmic scale.

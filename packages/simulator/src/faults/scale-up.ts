@@ -8,8 +8,6 @@ import type { ProcessRun } from '../process-run.ts'
 import type { Simulation } from '../simulation.ts'
 import { bounds } from './plan.ts'
 
-const lookMs = 100
-
 export function scaleUpDuringStall(simulation: Simulation): void {
   const { world, plan, trace } = simulation
   // The other checkers have given their verdicts, and they assume a single log.
@@ -28,11 +26,8 @@ export function scaleUpDuringStall(simulation: Simulation): void {
     world.after(world.between(0, 500), () => added.push(peer.start()))
   }
   world.runUntil(world.now + stallMs + 500)
-  const deadline = world.now + bounds.livenessMs
   const findWaiting = () => added.find(({ host }) => !host.isSessionHeld)
-  while (!world.isStopped && world.now < deadline && findWaiting() !== undefined) {
-    world.runUntil(world.now + lookMs)
-  }
+  simulation.until(() => findWaiting() === undefined, bounds.livenessMs)
   const waiting = findWaiting()
   if (waiting === undefined) return
   simulation.report('V1', `${waiting.name} has no session ${bounds.livenessMs} ms after the stall`)

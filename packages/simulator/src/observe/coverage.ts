@@ -74,8 +74,8 @@ export class Coverage {
     }
   }
 
-  missing(): string[] {
-    return requiredMarks.filter((mark) => (this.#counts.get(mark) ?? 0) === 0)
+  missing(required = requiredMarks): string[] {
+    return required.filter((mark) => (this.#counts.get(mark) ?? 0) === 0)
   }
 
   /** Formats names and counts in columns. */

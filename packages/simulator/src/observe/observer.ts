@@ -33,7 +33,7 @@ export interface Observer {
 /** The first invariant violation of a run. */
 export interface Broken {
   /** `fatal` means that a peer stopped itself because one of its own assertions failed. */
-  readonly law: Invariant | 'fatal'
+  readonly invariant: Invariant | 'fatal'
   readonly text: string
   /** In true time. */
   readonly at: number

@@ -25,15 +25,15 @@ export class Trace {
     return `${this.#notes}-${this.#hash.toString(16).padStart(8, '0')}`
   }
 
-  /** `who` is a peer's name or `world`. `detail` is called only if the line is written. */
-  note(who: string, event: string, detail?: () => string): void {
+  /** `source` is a peer's name or `world`. `detail` is called only if the line is written. */
+  note(source: string, event: string, detail?: () => string): void {
     this.#notes++
     // Microseconds are fine enough to tell any two schedules apart.
     this.#mix(Math.floor(this.#world.now * 1_000) >>> 0)
-    this.#mixText(who)
+    this.#mixText(source)
     this.#mixText(event)
     this.#write?.(
-      `${this.#world.now.toFixed(2).padStart(10)}  ${who.padEnd(6)} ${event.padEnd(16)} ${detail?.() ?? ''}`,
+      `${this.#world.now.toFixed(2).padStart(10)}  ${source.padEnd(6)} ${event.padEnd(16)} ${detail?.() ?? ''}`,
     )
   }
 

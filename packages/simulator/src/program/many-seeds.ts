@@ -5,8 +5,9 @@ import type { Invariant } from '../checkers/invariants.ts'
 import type { Recovery } from '../checkers/raft/liveness.ts'
 import { bounds } from '../faults/plan.ts'
 import { Coverage, requiredMarks, seedsForCoverage } from '../observe/coverage.ts'
-import { runSeed } from '../run-seed.ts'
-import { failureOf, type Report, reportOf } from './report.ts'
+import { type Outcome, type Thrown, trySeed } from '../run-seed.ts'
+
+type Report = Outcome | Thrown
 
 export interface ManySeeds {
   readonly start: number
@@ -31,15 +32,7 @@ export async function runMany(request: ManySeeds): Promise<boolean> {
 export async function runSeeds(request: ManySeeds, add: (report: Report) => void): Promise<void> {
   const { start, seeds, jobs, without } = request
   if (jobs > 1) return runOnThreads(request, add)
-  for (let i = 0; i < seeds; i++) add(runHere(start + i, without))
-}
-
-function runHere(seed: number, without: readonly Invariant[] | undefined): Report {
-  try {
-    return reportOf(runSeed(seed, { without }))
-  } catch (error) {
-    return failureOf(seed, error)
-  }
+  for (let i = 0; i < seeds; i++) add(trySeed(start + i, { without }))
 }
 
 async function runOnThreads(
@@ -70,7 +63,7 @@ async function runOnThreads(
 class Summary {
   readonly #seeds: number
   readonly #coverage = new Coverage()
-  readonly #failures: Report[] = []
+  readonly #failures: { readonly seed: number; readonly invariant: string }[] = []
   readonly #worst = new Map<keyof Recovery, { readonly ms: number; readonly seed: number }>()
   #done = 0
   #operations = 0
@@ -82,15 +75,8 @@ class Summary {
 
   add(report: Report): void {
     this.#done++
-    this.#operations += report.operations
-    this.#simulatedMs += report.simulatedMs
-    this.#coverage.add(report.marks)
-    this.#worsen('leaderlessMs', report)
-    this.#worsen('operationMs', report)
-    if (report.law !== undefined) {
-      this.#failures.push(report)
-      console.log(`seed ${report.seed}: ${report.law} ${report.text}`)
-    }
+    if ('thrown' in report) this.#fail(report.seed, 'thrown', report.thrown)
+    else this.#addOutcome(report)
     const isTime = this.#done % 50 === 0 || this.#done === this.#seeds
     if (process.stdout.isTTY) process.stdout.write(`\r${this.#progress()}`)
     else if (isTime) console.log(this.#progress())
@@ -110,17 +96,29 @@ class Summary {
       console.log('Every invariant held.')
       return missing.length === 0
     }
-    for (const [invariant, reports] of Map.groupBy(this.#failures, (report) => report.law)) {
-      const seeds = reports.map(({ seed }) => seed).sort((a, b) => a - b)
+    for (const [invariant, failures] of Map.groupBy(this.#failures, (one) => one.invariant)) {
+      const seeds = failures.map(({ seed }) => seed).sort((a, b) => a - b)
       console.log(`Broken: ${invariant} in seeds ${seeds.join(', ')}.`)
     }
     return false
   }
 
-  #worsen(what: keyof Recovery, { seed, recovery }: Report): void {
-    const ms = recovery?.[what]
-    if (ms === undefined || ms <= (this.#worst.get(what)?.ms ?? -1)) return
-    this.#worst.set(what, { ms, seed })
+  #addOutcome({ seed, broken, operations, simulatedMs, marks, recovery }: Outcome): void {
+    this.#operations += operations
+    this.#simulatedMs += simulatedMs
+    this.#coverage.add(marks)
+    if (broken !== undefined) {
+      return this.#fail(seed, broken.invariant, `at ${broken.at.toFixed(1)} ms: ${broken.text}`)
+    }
+    for (const what of ['leaderlessMs', 'operationMs'] as const) {
+      const ms = recovery[what]
+      if (ms > (this.#worst.get(what)?.ms ?? -1)) this.#worst.set(what, { ms, seed })
+    }
+  }
+
+  #fail(seed: number, invariant: string, text: string): void {
+    this.#failures.push({ seed, invariant })
+    console.log(`seed ${seed}: ${invariant} ${text}`)
   }
 
   /** V1: describes the slowest recovery of any seed. */

@@ -10,7 +10,7 @@ export const evidenceTakenBack: Scenario = {
   name: 'retracted crash evidence leaves no timer due',
   run: (begin) => {
     const script = begin()
-    const { leader, others } = script.found()
+    const { leader, others } = script.bootstrap()
     const holder = others[0]
     script.hold({ when: 'crash' })
     script.crash(holder)
@@ -34,7 +34,7 @@ export const restoredTerm: Scenario = {
   name: 'a peer restarted in the current term takes part again',
   run: (begin) => {
     const script = begin()
-    const { leader, others } = script.found()
+    const { leader, others } = script.bootstrap()
     const { term } = script.of(leader).election
     const restarted = others[0]
     script.crash(restarted)

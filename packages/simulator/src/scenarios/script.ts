@@ -2,44 +2,24 @@
  * The toolkit for writing scenarios: it starts peers and applies faults and operations step by
  * step. Only delays and identities are random, decided by the seed. All checkers are active.
  */
-import type { Algorithm } from '@quorate/election'
-import { lanTiming } from '@quorate/kernel'
-import { defaultLimits, type Operation } from '@quorate/replicated-state'
+import type { Operation } from '@quorate/replicated-state'
 import { watchAll } from '../checkers/all.ts'
 import type { Invariant } from '../checkers/invariants.ts'
 import { Liveness } from '../checkers/raft/liveness.ts'
-import { bounds, type Plan } from '../faults/plan.ts'
+import { bounds, type Plan, scriptedPlan } from '../faults/plan.ts'
 import type { SimulatedPeer } from '../peer.ts'
-import { isLeading, type ProcessRun } from '../process-run.ts'
+import { dispatch, type ProcessRun } from '../process-run.ts'
 import { Simulation } from '../simulation.ts'
+import type { Application } from '../workload/application.ts'
 import { describeOperation, History, type Read, type Write } from '../workload/history.ts'
 import { Workload } from '../workload/workload.ts'
 import { World } from '../world/world.ts'
 import { type Held, MessageRules, type Selection } from './messages.ts'
 
-export interface Setting {
+/** Whatever is not set comes from `scriptedPlan`. */
+export interface Setting extends Partial<Plan> {
   readonly seed?: number
-  /** The number of initial voters. @default 3 */
-  readonly expect?: number
-  /** The target number of voters. @default `expect` */
-  readonly voters?: number
-  /** @default 'durable' */
-  readonly store?: Plan['store']
-  /** Applied entries that stay in the log. @default 8192 */
-  readonly keepEntries?: number
-  /** @default 'bully' */
-  readonly algorithm?: Algorithm
-  /** Priorities in peer order; missing ones are 0. @default all 0 */
-  readonly priorities?: readonly number[]
-  /** @default true */
-  readonly hasGossip?: boolean
-  /** How long a stalled link lasts before it breaks. @default 1000 */
-  readonly linkBreakMs?: number
-  /** The share of closed links whose buffered data still arrives. @default 0 */
-  readonly leftBehind?: number
   readonly write?: ((line: string) => void) | undefined
-  /** Whether peers are behind gateways and declare it. @default false */
-  readonly isForwarded?: boolean
   /** Disables these invariants. The checkers assume a single log, and one cluster at a time. */
   readonly without?: readonly Invariant[]
   /** A cluster of another name, whose network this one shares. */
@@ -66,7 +46,7 @@ export class Script {
     this.#cluster = beside === undefined ? 'scenario' : `not-${beside.#cluster}`
     this.simulation = new Simulation({
       world: this.world,
-      plan: planOf(setting),
+      plan: scriptedPlan(setting),
       write: setting.write,
       without: setting.without,
       interfere: this.#rules.interfere,
@@ -76,7 +56,8 @@ export class Script {
     this.#workload = new Workload(this.simulation, history)
     this.#liveness = new Liveness(this.simulation, this.#workload)
     const watched = { history, workload: this.#workload, liveness: this.#liveness }
-    watchAll(this.simulation, { ...watched, gentleForMs: () => 0 })
+    // Automatic replicas have checkers of their own, in `AutoRun`.
+    if (setting.auto === undefined) watchAll(this.simulation, { ...watched, gentleForMs: () => 0 })
     this.simulation.watch({
       onNotice: (run, { type }) => {
         if (type === 'left') this.world.after(0.01, () => this.#peerOf(run)?.crash())
@@ -97,7 +78,10 @@ export class Script {
   }
 
   /** Bootstraps the cluster. Returns the leader and the other peers, lowest rank first. */
-  found(): { leader: SimulatedPeer; others: [SimulatedPeer, SimulatedPeer, ...SimulatedPeer[]] } {
+  bootstrap(): {
+    leader: SimulatedPeer
+    others: [SimulatedPeer, SimulatedPeer, ...SimulatedPeer[]]
+  } {
     for (let i = 0; i < this.simulation.plan.expect; i++) this.add({ hasBootstrap: true }).start()
     const leader = this.settle()
     const others = this.peers.filter((peer) => peer !== leader)
@@ -116,7 +100,7 @@ export class Script {
 
   /** Returns the peer with a valid lease. The checkers ensure that there is at most one. */
   leader(): SimulatedPeer | undefined {
-    return this.peers.find(({ run }) => run !== undefined && isLeading(run))
+    return this.simulation.leader()
   }
 
   /** Returns this peer's cluster state machine. */
@@ -214,9 +198,7 @@ export class Script {
   // Operations
 
   write(peer: SimulatedPeer, make: (value: Uint8Array) => Operation): Write {
-    const write = this.#application(peer)?.write(make)
-    if (write === undefined) throw new ScriptError(`${peer.name} has no application`)
-    return write
+    return this.#application(peer).write(make)
   }
 
   set(peer: SimulatedPeer, path: string): Write {
@@ -235,31 +217,27 @@ export class Script {
   }
 
   read(peer: SimulatedPeer, path: string): Read {
-    const read = this.#application(peer)?.read('get', path)
-    if (read === undefined) throw new ScriptError(`${peer.name} has no application`)
-    return read
+    return this.#application(peer).read('get', path)
   }
 
   /** Asks the leader to transfer leadership to `to`. */
   transfer(leader: SimulatedPeer, to: SimulatedPeer): void {
     this.#note('transfer', () => `${leader.name} to ${to.name}`)
-    const { process, host } = this.runOf(leader)
-    process.arrive('stream', () => host.dispatch({ type: 'transfer', to: to.id }))
+    dispatch(this.runOf(leader), { type: 'transfer', to: to.id })
   }
 
   /** Forces a recovery of the cluster from this peer's state. */
   recover(peer: SimulatedPeer, clusterId: string): void {
     this.#note('recover', () => peer.name)
-    const { process, host } = this.runOf(peer)
-    process.arrive('stream', () => host.dispatch({ type: 'recover', clusterId }))
+    dispatch(this.runOf(peer), { type: 'recover', clusterId })
   }
 
   leave(peer: SimulatedPeer, retires = false): void {
-    this.#application(peer)?.leave(retires)
+    dispatch(this.runOf(peer), { type: 'leave', retires })
   }
 
-  setSeats(peer: SimulatedPeer, seats: number): void {
-    this.#application(peer)?.setSeats(seats)
+  setVoterCount(peer: SimulatedPeer, count: number): void {
+    this.#application(peer).setVoterCount(count)
   }
 
   // Waiting and asserting
@@ -276,12 +254,9 @@ export class Script {
   /** Runs until the condition holds, and returns how long that took. */
   until(what: string, holds: () => boolean, withinMs: number): number {
     const start = this.world.now
-    while (!holds()) {
-      const waited = this.world.now - start
-      if (waited > withinMs) throw new ScriptError(`not true within ${withinMs} ms: ${what}`)
-      this.world.runUntil(this.world.now + stepMs)
-      this.#checkInvariants()
-    }
+    const isReached = this.simulation.until(holds, withinMs, stepMs)
+    this.#checkInvariants()
+    if (!isReached) throw new ScriptError(`not true within ${withinMs} ms: ${what}`)
     this.#note('reached', () => what)
     return this.world.now - start
   }
@@ -321,7 +296,7 @@ export class Script {
     )
   }
 
-  #application(peer: SimulatedPeer): ReturnType<Workload['application']> {
+  #application(peer: SimulatedPeer): Application {
     return this.#workload.application(this.runOf(peer))
   }
 
@@ -331,39 +306,10 @@ export class Script {
 
   #checkInvariants(): void {
     const { broken } = this.simulation
-    if (broken !== undefined) throw new ScriptError(`${broken.law}: ${broken.text}`)
+    if (broken !== undefined) throw new ScriptError(`${broken.invariant}: ${broken.text}`)
   }
 
   #note(event: string, detail?: () => string): void {
     this.simulation.trace.note('script', event, detail)
-  }
-}
-
-function planOf({ expect = 3, store = 'durable', keepEntries = 8_192, ...rest }: Setting): Plan {
-  return {
-    peers: expect,
-    expect,
-    voters: rest.voters ?? expect,
-    candidates: expect,
-    store,
-    keepEntries,
-    keysPerTurn: 2,
-    partBytes: 128,
-    retoldEntries: 0,
-    storeBytes: defaultLimits.storeBytes,
-    hasGossip: rest.hasGossip ?? true,
-    isMoving: false,
-    leftBehind: rest.leftBehind ?? 0,
-    endsAtOnce: false,
-    isForwarded: rest.isForwarded ?? false,
-    scalesUpDuringStall: false,
-    algorithm: rest.algorithm ?? 'bully',
-    priorities: rest.priorities ?? [],
-    timing: lanTiming,
-    safetyMs: 0,
-    livenessMs: bounds.livenessMs,
-    operationEveryMs: 0,
-    faultEveryMs: new Map(),
-    linkBreakMs: rest.linkBreakMs ?? 1_000,
   }
 }

@@ -5,7 +5,7 @@
 
 import type { ClusterNotice } from '@quorate/cluster'
 import type { Operation, OperationResult } from '@quorate/replicated-state'
-import type { ProcessRun } from '../process-run.ts'
+import { dispatch, type ProcessRun } from '../process-run.ts'
 import type { Simulation } from '../simulation.ts'
 import { describeOperation, type History, type Read, textOf, type Write } from './history.ts'
 
@@ -34,9 +34,7 @@ export class Application {
     const id = ++this.#lastId
     this.#writes.set(id, write)
     trace.note(this.run.name, 'operate', () => `#${id} ${describeOperation(write.operation)}`)
-    this.#dispatch(() => {
-      this.run.host.dispatch({ type: 'operate', operations: [{ id, operation: write.operation }] })
-    })
+    dispatch(this.run, { type: 'operate', operations: [{ id, operation: write.operation }] })
     return write
   }
 
@@ -46,13 +44,13 @@ export class Application {
     const id = ++this.#lastId
     this.#reads.set(id, read)
     trace.note(this.run.name, 'read', () => `#${id} ${kind} ${path}`)
-    this.#dispatch(() => this.run.host.dispatch({ type: 'read', id }))
+    dispatch(this.run, { type: 'read', id })
     return read
   }
 
   /** Cancels all pending writes and reads. */
   withdraw(): void {
-    this.#dispatch(() => {
+    this.run.process.arrive('stream', () => {
       for (const [id, write] of this.#writes) {
         write.isWithdrawn = true
         this.#simulation.count('app-withdraw')
@@ -66,18 +64,11 @@ export class Application {
     })
   }
 
-  /** Leaves the cluster gracefully, and permanently if `retires` is true. */
-  leave(retires: boolean): void {
-    this.#dispatch(() => this.run.host.dispatch({ type: 'leave', retires }))
-  }
-
   /** Requests a target number of voters, and cancels the request after a while. */
-  setSeats(seats: number): void {
+  setVoterCount(count: number): void {
     const id = ++this.#lastId
-    this.#dispatch(() => this.run.host.dispatch({ type: 'set-seats', id, seats }))
-    this.#simulation.world.after(3_000, () => {
-      this.#dispatch(() => this.run.host.dispatch({ type: 'withdraw-seats', id }))
-    })
+    dispatch(this.run, { type: 'set-seats', id, seats: count })
+    this.#simulation.world.after(3_000, () => dispatch(this.run, { type: 'withdraw-seats', id }))
   }
 
   onNotice(notice: ClusterNotice): void {
@@ -112,11 +103,6 @@ export class Application {
     }
     this.#simulation.count('app-read')
     this.#simulation.trace.note(this.run.name, 'was read', () => JSON.stringify([id, read.seen]))
-  }
-
-  /** Runs inside the process, so a paused application submits nothing. */
-  #dispatch(run: () => void): void {
-    this.run.process.arrive('stream', run)
   }
 }
 

@@ -4,6 +4,7 @@
  */
 
 import type { ClusterNotice } from '@quorate/cluster'
+import { assert } from '@quorate/kernel'
 import type { Operation, Step } from '@quorate/replicated-state'
 import type { Observer } from '../observe/observer.ts'
 import type { ProcessRun } from '../process-run.ts'
@@ -41,8 +42,10 @@ export class Workload implements Observer {
     this.#history = history
   }
 
-  application(run: ProcessRun): Application | undefined {
-    return this.#applications.get(run)
+  application(run: ProcessRun): Application {
+    const application = this.#applications.get(run)
+    assert(application !== undefined, 'a running process has an application')
+    return application
   }
 
   start(): void {

@@ -9,8 +9,8 @@ import type { SimulatedProcess } from './process.ts'
 import type { Topology } from './topology.ts'
 import type { World } from './world.ts'
 
-/** How often a running probe looks at its address. */
-const lookMs = 20
+/** How often a running probe checks its address. */
+const checkEveryMs = 20
 
 interface Probe {
   readonly address: Address
@@ -42,20 +42,20 @@ export class SimulatedProber implements Prober {
     if (this.#probes.has(address)) return
     const probe = { address, connectTimeoutMs, reachedAt: this.#world.now, isAccepted: false }
     this.#probes.set(address, probe)
-    this.#world.after(lookMs, () => this.#look(probe))
+    this.#world.after(checkEveryMs, () => this.#check(probe))
   }
 
   end(address: Address): void {
     this.#probes.delete(address)
   }
 
-  #look(probe: Probe): void {
+  #check(probe: Probe): void {
     if (!this.#process.isAlive || this.#probes.get(probe.address) !== probe) return
     const result = this.#resultOf(probe)
     const isSilent = result?.result === 'silent'
     if (result !== undefined && !(isSilent && probe.isAccepted)) this.#report(probe, result)
     if (isSilent) probe.isAccepted = true
-    if (result === undefined || isSilent) this.#world.after(lookMs, () => this.#look(probe))
+    if (result === undefined || isSilent) this.#world.after(checkEveryMs, () => this.#check(probe))
   }
 
   #resultOf(probe: Probe): ProbeResult | undefined {

@@ -1,6 +1,7 @@
 /**
- * A4: within four session timeouts of the list being right, every replica writes again, all in one
- * cluster with one state. This checker is also the run's workload: each peer writes its own key.
+ * A4: within four session timeouts of the list being right (two on one host), plus the time to copy
+ * and delete the keys, every replica writes again, all in one cluster with one state. This checker is
+ * also the run's workload: each peer writes its own key.
  */
 
 import { isDeepStrictEqual } from 'node:util'
@@ -11,6 +12,8 @@ import type { ProcessRun } from '../../process-run.ts'
 import type { Simulation } from '../../simulation.ts'
 
 const writeEveryMs = 400
+/** A replica does the next slice of work after 1 ms, on a timer that fires up to 1.2 ms late. */
+const maxTurnMs = 2.2
 
 export class Healing implements Observer {
   operations = 0
@@ -40,8 +43,11 @@ export class Healing implements Observer {
     this.#writeSoon(run)
   }
 
-  /** Runs the world for `ms`, and reports unless these replicas then work as one cluster. */
-  expectWithin(ms: number, replicas: Iterable<SimulatedPeer>): void {
+  /**
+   * Reports unless these replicas work as one cluster within `timeoutsMs` plus the time for their
+   * keys. Returns how long they took.
+   */
+  expectWithin(timeoutsMs: number, replicas: Iterable<SimulatedPeer>): number {
     const { world } = this.#simulation
     const since = world.now
     const runs = [...replicas].flatMap(({ run }) => run ?? [])
@@ -53,11 +59,27 @@ export class Healing implements Observer {
       const clusters = new Set(runs.map(({ host }) => host.cluster.clusterId))
       return clusters.size > 1 ? `the replicas are in ${clusters.size} clusters` : undefined
     }
-    while (!world.isStopped && world.now < since + ms && problem() !== undefined) {
-      world.runUntil(world.now + 100)
+    let keys = 0
+    const boundMs = () => {
+      // A replica that was paused may still add keys, and the count falls as they are deleted.
+      keys = Math.max(keys, ...runs.map(({ host }) => host.cluster.state.tree.size))
+      return timeoutsMs + this.#keysMs(keys)
     }
+    const isOver = () => world.now >= since + boundMs() || problem() === undefined
+    this.#simulation.until(isOver, Number.POSITIVE_INFINITY)
     const text = problem() ?? this.#difference(runs)
-    if (text !== undefined) this.#simulation.report('A4', `after ${ms} ms, ${text}`)
+    if (text !== undefined)
+      this.#simulation.report('A4', `after ${boundMs().toFixed(0)} ms, ${text}`)
+    return world.now - since
+  }
+
+  /**
+   * Four steps follow each other. The recovering replica deletes the keys of the old sessions, and
+   * writes a snapshot that may still contain them. Then the others read it, and delete them too.
+   */
+  #keysMs(keys: number): number {
+    const { keysPerTurn, deletedKeysPerTurn } = this.#simulation.plan
+    return 2 * (keys / deletedKeysPerTurn + keys / keysPerTurn) * maxTurnMs
   }
 
   #difference(runs: readonly ProcessRun[]): string | undefined {

@@ -85,7 +85,6 @@ export class Liveness implements Observer {
 
   #ask(run: ProcessRun): void {
     const application = this.#workload.application(run)
-    if (application === undefined) return
     const set = () => application.write((value) => ({ type: 'set', path: `/v/${run.name}`, value }))
     const get = () => application.read('get', '/v/1')
     const probe: Probe = {

@@ -22,7 +22,7 @@ const aftereffectsMs = 15_000
 /** The length of an unconfirmed suspicion in probe intervals, at the simulator's cluster size. */
 const suspicionIntervals = 20
 
-const lookAgainMs = 100
+const checkEveryMs = 100
 
 export class Members implements Observer {
   readonly #simulation: Simulation
@@ -53,7 +53,7 @@ export class Members implements Observer {
     const isPending = (run: ProcessRun) =>
       this.#undetectedCrashes(run).length > 0 && this.#hasTimeLeft(run)
     while (simulation.broken === undefined && simulation.runs().some(isPending)) {
-      simulation.world.runUntil(simulation.world.now + lookAgainMs)
+      simulation.world.runUntil(simulation.world.now + checkEveryMs)
       for (const run of simulation.runs()) this.#checkDeaths(run)
     }
   }

@@ -4,7 +4,7 @@
  * vote and every commit waits for a sync.
  */
 import { bounds } from '../../faults/plan.ts'
-import { isLeading, type ProcessRun } from '../../process-run.ts'
+import type { ProcessRun } from '../../process-run.ts'
 import type { Simulation } from '../../simulation.ts'
 import type { Write } from '../../workload/history.ts'
 import type { Workload } from '../../workload/workload.ts'
@@ -19,7 +19,7 @@ const stepMs = 50
 /** Slows the disks of a healthy cluster, crashes its leader, and reports if it does not recover. */
 export function checkSlowDisks(simulation: Simulation, workload: Workload, syncMs: number): void {
   const { world, peers, trace } = simulation
-  const leader = peers.find(({ run }) => run !== undefined && isLeading(run))
+  const leader = simulation.leader()
   if (leader === undefined || simulation.broken !== undefined) return
   const slowShare = world.pick([1, 0.6])
   trace.note('world', 'slow-disks', () => `up to ${syncMs.toFixed(0)} ms a sync`)
@@ -32,21 +32,15 @@ export function checkSlowDisks(simulation: Simulation, workload: Workload, syncM
   world.after(world.between(0, 1_000), () => leader.start())
 
   const within = (limitMs: number, what: string, isDone: () => boolean): boolean => {
-    const end = world.now + limitMs
-    while (simulation.broken === undefined && !isDone()) {
-      if (world.now < end) world.runUntil(world.now + stepMs)
-      else {
-        const times = `${limitMs.toFixed(0)} ms with syncs of ${syncMs.toFixed(0)} ms`
-        simulation.report('V1', `no ${what} within ${times}`)
-        return false
-      }
-    }
-    return true
+    if (simulation.until(isDone, limitMs, stepMs)) return true
+    const times = `${limitMs.toFixed(0)} ms with syncs of ${syncMs.toFixed(0)} ms`
+    simulation.report('V1', `no ${what} within ${times}`)
+    return false
   }
-  const hasLeader = () => simulation.runs().some(isLeading)
+  const hasLeader = () => simulation.leader() !== undefined
   if (!within(bounds.operationMs + syncsPerElection * syncMs, 'leader', hasLeader)) return
 
-  const writes = new Map<ProcessRun, Write | undefined>()
+  const writes = new Map<ProcessRun, Write>()
   const hasWritten = (run: ProcessRun): boolean => {
     const write = writes.get(run)
     if (write !== undefined && write.result === undefined) return false
@@ -55,7 +49,7 @@ export function checkSlowDisks(simulation: Simulation, workload: Workload, syncM
     const path = `/v/${run.name}`
     writes.set(
       run,
-      workload.application(run)?.write((value) => ({ type: 'set', path, value })),
+      workload.application(run).write((value) => ({ type: 'set', path, value })),
     )
     return false
   }

@@ -15,7 +15,7 @@ export const abandonedCluster: Scenario = {
   name: 'a peer abandons a cluster before it has the log, and joins another with the same term',
   run: (begin) => {
     const script = begin()
-    const { leader, others } = script.found()
+    const { leader, others } = script.bootstrap()
     const [survivor, next] = others
     script.done(script.set(leader, '/a/1'))
     script.until('the survivor has the write', () => has(script, survivor, '/a/1'), 1_000)
@@ -60,7 +60,7 @@ export const restartedTooFast: Scenario = {
   name: 'all peers of a memory cluster restart faster than they can join',
   run: (begin) => {
     const script = begin({ expect: 3, voters: 3, store: 'memory' })
-    const { leader, others } = script.found()
+    const { leader, others } = script.bootstrap()
     for (const [i, old] of [...others, leader].entries()) {
       script.crash(old)
       const restarted = script.add({ hasBootstrap: true })

@@ -212,7 +212,7 @@ export const startedBesideACluster: Scenario = {
   name: 'three new peers start beside a cluster, with a long address list',
   run: (begin) => {
     const script = begin()
-    script.found()
+    script.bootstrap()
     const { discovery } = script.simulation
     discovery.isSilent = true
     const addressOf = (peer: SimulatedPeer) => script.runOf(peer).process.address
@@ -235,7 +235,7 @@ export const startedBesideAName: Scenario = {
   name: 'three new peers start beside a cluster whose DNS name resolves slowly',
   run: (begin) => {
     const script = begin()
-    script.found()
+    script.bootstrap()
     const { discovery } = script.simulation
     discovery.isSilent = true
     const addressOf = (peer: SimulatedPeer) => script.runOf(peer).process.address

@@ -45,7 +45,7 @@ interface Replacement {
 function replaceVoters(script: Script, replacement: Replacement): number {
   const { end, isCutOff, distanceMs = 0, switchMs = 0 } = replacement
   const holders = new Holders(script)
-  const { leader, others } = script.found()
+  const { leader, others } = script.bootstrap()
   const learner = script.add({ hasBootstrap: false })
   learner.start()
   script.settle()
@@ -154,7 +154,7 @@ export const lastVoterUnheard: Scenario = {
   run: (begin) => {
     const script = begin({ store: 'memory', without: invariants })
     const holders = new Holders(script)
-    const { leader, others } = script.found()
+    const { leader, others } = script.bootstrap()
     const [holder, ...lost] = others
     holders.lock(holder)
     for (const voter of [leader, ...lost]) losePower(voter)

@@ -39,7 +39,7 @@ export const recovered: Scenario = {
   run: (begin) => {
     const script = begin({ keepEntries: 4 })
     const refusals = refusalsIn(script)
-    const { leader, others } = script.found()
+    const { leader, others } = script.bootstrap()
     const [survivor, returning] = others
     script.done(script.set(leader, '/a/1'))
     script.done(script.lock(returning, '/e/lock'))
@@ -129,7 +129,7 @@ export const recoveredForWaiting: Scenario = {
   run: (begin) => {
     for (const keepEntries of [4, 8_192]) {
       const script = begin({ keepEntries })
-      const { leader, others } = script.found()
+      const { leader, others } = script.bootstrap()
       const [survivor, other] = others
       for (let n = 0; n < 40; n++) script.done(script.set(leader, `/a/${n}`))
       script.until('the survivor has the writes', () => has(script, survivor, '/a/39'), 1_000)
@@ -165,7 +165,7 @@ export const diesRecovering: Scenario = {
       [70, true],
     ] as const) {
       const script = begin()
-      const { leader, others } = script.found()
+      const { leader, others } = script.bootstrap()
       const [survivor, other] = others
       script.done(script.set(leader, '/a/1'))
       script.until('the survivor has the write', () => has(script, survivor, '/a/1'), 1_000)
@@ -205,7 +205,7 @@ export const recoveredByLearner: Scenario = {
   run: (begin) => {
     const script = begin({ store: 'memory' })
     const refusals = refusalsIn(script)
-    const { leader, others } = script.found()
+    const { leader, others } = script.bootstrap()
     const learner = script.add({ hasBootstrap: false })
     const bystander = script.add({ hasBootstrap: false })
     learner.start()

@@ -95,7 +95,7 @@ export const bootstrapBesideOtherAddresses: Scenario = {
 }
 
 function bootstrap(script: Script): SimulatedPeer[] {
-  const { leader, others } = script.found()
+  const { leader, others } = script.bootstrap()
   return [leader, ...others]
 }
 

@@ -12,7 +12,7 @@ export const twoClusters: Scenario = {
     const script = begin()
     for (let i = 0; i < 3; i++) script.add({ hasBootstrap: true }).start()
     const other = begin({ beside: script })
-    const { leader } = other.found()
+    const { leader } = other.bootstrap()
     const mine = script.settle()
     for (let i = 0; i < 5; i++) {
       script.done(script.set(mine, '/a/1'))

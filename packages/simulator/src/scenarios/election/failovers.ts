@@ -10,7 +10,7 @@ export const equalSurvivors: Scenario = {
   name: 'two survivors with equal logs, and the first ballots are lost',
   run: (begin) => {
     const script = begin()
-    const { leader, others } = script.found()
+    const { leader, others } = script.bootstrap()
     const isBallot = new Set(['pre-vote', 'vote', 'answer'])
     const ballots = script.hold({ when: ({ type }) => isBallot.has(type) })
     script.crash(leader)
@@ -32,7 +32,7 @@ export const crashAndPause: Scenario = {
   name: 'a crashed leader is replaced in tens of milliseconds, a paused one after the minimum election timeout',
   run: (begin) => {
     const script = begin({ expect: 5 })
-    const { leader: first } = script.found()
+    const { leader: first } = script.bootstrap()
     const { stickinessMs, beatMs } = script.simulation.plan.timing
     script.crash(first)
     const crashMs = script.until('another peer leads', () => script.leader() !== undefined, 2_000)
@@ -68,7 +68,7 @@ export const gatewayRefuses: Scenario = {
   name: 'a gateway refuses connections to a live leader',
   run: (begin) => {
     const script = begin({ isForwarded: true })
-    const { leader } = script.found()
+    const { leader } = script.bootstrap()
     const { stickinessMs, beatMs } = script.simulation.plan.timing
     script.shutGateway(leader)
     const isAnother = () => script.leader() !== undefined && script.leader() !== leader
@@ -91,7 +91,7 @@ export const bestLacksAnEntry: Scenario = {
   name: 'the voter that campaigns at once on crash evidence lacks the last entry',
   run: (begin) => {
     const script = begin()
-    const { leader, others } = script.found()
+    const { leader, others } = script.bootstrap()
     const [other, best] = others
     const entries = script.hold({ from: leader, to: best, when: 'append' })
     const before = script.done(script.set(other, '/a/1'))

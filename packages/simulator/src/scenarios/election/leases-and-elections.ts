@@ -12,7 +12,7 @@ export const restartedVoter: Scenario = {
   run: (begin) => {
     // Stalled links stay open, so that the leader has no other reason to end its lease.
     const script = begin({ linkBreakMs: 60_000 })
-    const { leader, others } = script.found()
+    const { leader, others } = script.bootstrap()
     const [voter, rival] = others
     script.cutBothWays(leader, rival)
     script.run(700)
@@ -37,7 +37,7 @@ export const oneWayLeader: Scenario = {
   name: 'a leader that can send but not receive steps down',
   run: (begin) => {
     const script = begin({ linkBreakMs: 60_000 })
-    const { leader, others } = script.found()
+    const { leader, others } = script.bootstrap()
     for (const peer of others) script.cut(peer, leader)
     const isAnother = () => script.leader() !== undefined && script.leader() !== leader
     script.until('another peer leads', isAnother, 1_500)
@@ -56,7 +56,7 @@ export const bestVoterReachesNobody: Scenario = {
   name: 'the top-ranked voter hears all peers but reaches only one',
   run: (begin) => {
     const script = begin({ expect: 5, linkBreakMs: 60_000 })
-    const { leader, others } = script.found()
+    const { leader, others } = script.bootstrap()
     const best = others.at(-1) as typeof leader
     for (const peer of others.slice(1, -1)) script.cut(best, peer)
     script.crash(leader)
@@ -76,7 +76,7 @@ export const stuckInHigherTerm: Scenario = {
   name: 'a voter stuck in a higher term comes back',
   run: (begin) => {
     const script = begin()
-    const { leader, others } = script.found()
+    const { leader, others } = script.bootstrap()
     const [rival, stuck] = others
     const { term } = script.of(leader).election
     script.crash(leader)

@@ -11,7 +11,7 @@ export const selfVoteNotDurable: Scenario = {
   name: 'the vote of a candidate for itself counts only when it is durable',
   run: (begin) => {
     const script = begin()
-    const { leader, others } = script.found()
+    const { leader, others } = script.bootstrap()
     const [rival, candidate] = others
     script.slowDisk(candidate, 1e6)
     const requests = script.hold({ from: candidate, when: 'vote-request' })

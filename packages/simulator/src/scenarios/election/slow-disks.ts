@@ -23,7 +23,7 @@ function failover(
     name: `the leader crashes while ${slow} takes ${syncMs} ms to sync`,
     run: (begin) => {
       const script = begin()
-      const { leader, others } = script.found()
+      const { leader, others } = script.bootstrap()
       const { term } = script.of(leader).election
       for (const peer of slow === 'every voter' ? others : [others[0]])
         script.slowDisk(peer, syncMs)
@@ -103,7 +103,7 @@ const preferredVoterAfterStall: Scenario = {
 
 /** Bootstraps, and lets the third peer lead for so long that it gets no backoff when it stops. */
 function ledByPreferredVoter(script: Script): { other: SimulatedPeer; preferred: SimulatedPeer } {
-  script.found()
+  script.bootstrap()
   const [other, , preferred] = script.peers as [SimulatedPeer, SimulatedPeer, SimulatedPeer]
   script.until('the preferred voter leads', () => script.leader() === preferred, 5_000)
   script.run(5_000)

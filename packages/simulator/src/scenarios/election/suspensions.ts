@@ -15,7 +15,7 @@ export const suspendedLeader: Scenario = {
     // The seed decides whether timers or sockets run first on waking.
     for (const seed of [1, 2, 3]) {
       const script = begin({ seed, linkBreakMs: 60_000 })
-      const { leader } = script.found()
+      const { leader } = script.bootstrap()
       const { host, process } = script.runOf(leader)
       script.suspend(leader)
       const isAnother = () => script.leader() !== undefined && script.leader() !== leader
@@ -50,7 +50,7 @@ export const suspendedHolder: Scenario = {
   run: (begin) => {
     for (const seed of [1, 2, 3]) {
       const script = begin({ seed, linkBreakMs: 60_000 })
-      const { leader, others } = script.found()
+      const { leader, others } = script.bootstrap()
       const holder = others[0]
       const { host, process } = script.runOf(holder)
       script.done(script.lock(holder, '/e/lock'))
@@ -86,7 +86,7 @@ export const suspendedBriefly: Scenario = {
   name: 'a session holder that is suspended briefly, and often',
   run: (begin) => {
     const script = begin({ seed: 3, linkBreakMs: 60_000 })
-    const { leader, others } = script.found()
+    const { leader, others } = script.bootstrap()
     const [holder, third] = others
     script.done(script.lock(holder, '/e/lock'))
     const { clock } = script.runOf(holder).process

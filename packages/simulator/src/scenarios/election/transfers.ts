@@ -33,7 +33,7 @@ export const transferUnderLoad: Scenario = {
   name: 'a transfer under load fails no write',
   run: (begin) => {
     const script = begin({ expect: 5 })
-    const { leader, others } = script.found()
+    const { leader, others } = script.bootstrap()
     const { writes, failed, waiting } = load(script, script.peers, 400)
     script.run(100)
     const [target] = others
@@ -58,7 +58,7 @@ export const targetDies: readonly Scenario[] = steps.map((step) => ({
   name: `the target of a transfer dies at its ${step}`,
   run: (begin) => {
     const script = begin({ expect: 5 })
-    const { leader, others } = script.found()
+    const { leader, others } = script.bootstrap()
     const { term } = script.of(leader).election
     const [target] = others
     const { writes, failed, waiting } = load(script, [leader, ...others.slice(1)], 200)
@@ -91,7 +91,7 @@ export const leaderDiesAfterTimeoutNow: Scenario = {
   name: 'the leader dies after sending TimeoutNow',
   run: (begin) => {
     const script = begin({ expect: 5, linkBreakMs: 60_000 })
-    const { leader, others } = script.found()
+    const { leader, others } = script.bootstrap()
     const [target] = others
     const held = script.hold({ from: leader, when: 'hand-over' })
     script.transfer(leader, target)
@@ -118,7 +118,7 @@ export const lateTimeoutNow: Scenario = {
   name: 'a late, duplicated TimeoutNow starts no election',
   run: (begin) => {
     const script = begin()
-    const { leader, others } = script.found()
+    const { leader, others } = script.bootstrap()
     const [target] = others
     const held = script.hold({ from: leader, when: 'hand-over' })
     script.transfer(leader, target)
@@ -145,7 +145,7 @@ export const lateRequestsAfterTransfer: Scenario = {
   name: 'vote requests from an earlier transfer do not override the lease of a later leader',
   run: (begin) => {
     const script = begin({ linkBreakMs: 60_000 })
-    const { leader, others } = script.found()
+    const { leader, others } = script.bootstrap()
     const [target, third] = others
     const isFromTransfer = (message: Message) =>
       message.type === 'vote-request' && message.handedOver !== undefined
@@ -245,7 +245,7 @@ export const leaderLeaves: Scenario = {
   name: 'a leader that stops transfers leadership first',
   run: (begin) => {
     const script = begin({ expect: 5 })
-    const { leader, others } = script.found()
+    const { leader, others } = script.bootstrap()
     const { writes, failed, waiting } = load(script, others, 400)
     script.run(50)
     script.leave(leader)

@@ -16,7 +16,7 @@ export const voteWhilePersisting: Scenario = {
   name: 'a vote is requested while older entries are still being persisted',
   run: (begin) => {
     const script = begin()
-    const { leader, others } = script.found()
+    const { leader, others } = script.bootstrap()
     // With equal logs, the rival would campaign first.
     const [voter, rival] = others
     script.slowDisk(voter, 40)
@@ -48,7 +48,7 @@ export const leadersDiskFull: Scenario = {
   name: 'the disk of the leader is full for a while',
   run: (begin) => {
     const script = begin({ keepEntries: 10 })
-    const { leader: former, others } = script.found()
+    const { leader: former, others } = script.bootstrap()
     const session = script.of(former).state.session?.id.number
     script.fillDisk(former)
     script.set(former, '/a/1')
@@ -80,7 +80,7 @@ export const leadersDiskHangs: Scenario = {
   name: 'the disk of the leader hangs',
   run: (begin) => {
     const script = begin()
-    const { leader: former, others } = script.found()
+    const { leader: former, others } = script.bootstrap()
     script.slowDisk(former, 20_000)
     script.done(script.set(others[0], '/a/1'))
     const isOther = () => script.leader() !== undefined && script.leader() !== former
@@ -101,7 +101,7 @@ export const mostDisksFull: Scenario = {
   name: 'two of three disks fill up at once',
   run: (begin) => {
     const script = begin()
-    const { leader, others } = script.found()
+    const { leader, others } = script.bootstrap()
     script.done(script.set(leader, '/a/1'))
     const [other] = others
     script.fillDisk(leader)
@@ -136,9 +136,9 @@ export const voterCountWhileDiskFull: Scenario = {
   name: 'the target number of voters changes while the disk of the leader is full',
   run: (begin) => {
     const script = begin()
-    const { leader, others } = script.found()
+    const { leader, others } = script.bootstrap()
     script.fillDisk(leader)
-    script.setSeats(leader, 5)
+    script.setVoterCount(leader, 5)
     const isOther = () => script.leader() !== undefined && script.leader() !== leader
     script.until('another peer leads', isOther, 2_000)
     const write = script.done(script.set(others[0], '/a/1'))
@@ -158,10 +158,10 @@ export const voterCountCompactedWhileDiskFull: Scenario = {
   name: 'a new target number of voters is compacted while the disk of the leader is full',
   run: (begin) => {
     const script = begin({ keepEntries: 4 })
-    const { leader, others } = script.found()
+    const { leader, others } = script.bootstrap()
     const answers = others.map((from) => script.hold({ from, to: leader, when: 'prepared' }))
     script.fillDisk(leader)
-    script.setSeats(leader, 5)
+    script.setVoterCount(leader, 5)
     script.run(100)
     for (let n = 0; n < 20; n++) script.done(script.set(others[0], `/a/${n % 9}`))
     script.check(script.leader() === leader, 'no voter could take over')
@@ -182,7 +182,7 @@ export const changeWhileDiskHangs: Scenario = {
   name: 'the voters are changed while the disk of the leader hangs',
   run: (begin) => {
     const script = begin({ expect: 3, voters: 5 })
-    const { leader: former, others } = script.found()
+    const { leader: former, others } = script.bootstrap()
     script.slowDisk(former, 20_000)
     for (let i = 0; i < 2; i++) script.add({ hasBootstrap: false }).start()
     const isChanging = () => script.of(former).state.configuration?.voters.length === 4
@@ -206,7 +206,7 @@ export const latePersisted: Scenario = {
   name: 'the write of a truncated entry completes late',
   run: (begin) => {
     const script = begin()
-    const { leader: author, others } = script.found()
+    const { leader: author, others } = script.bootstrap()
     const [holder, third] = others
     const appends = script.hold({ from: author, to: third, when: 'append' })
     script.slowDisk(author, 1e6)

@@ -16,7 +16,7 @@ export const cutFromTheLeader: Scenario = {
   name: 'a follower is cut off from the leader only',
   run: (begin) => {
     const script = begin()
-    const { leader, others } = script.found()
+    const { leader, others } = script.bootstrap()
     const [cutOff, between] = others
     const lock = script.done(script.lock(cutOff, '/lock'))
     script.check(lock.result?.ok === true, 'it has the lock')
@@ -47,7 +47,7 @@ export const joinsWithoutTheLeader: Scenario = {
   run: (begin) => {
     for (const hasGossip of [true, false]) {
       const script = begin({ hasGossip })
-      const { leader } = script.found()
+      const { leader } = script.bootstrap()
       const joining = script.add({ hasBootstrap: false })
       script.cutBothWays(leader, joining)
       joining.start()
@@ -107,7 +107,7 @@ function oneWay(toFollower: boolean): Scenario {
     run: (begin) => {
       // A real link is closed after this much silence (runtime/src/links/stall-detector.ts).
       const script = begin({ linkBreakMs: 9_000 })
-      const { leader, others } = script.found()
+      const { leader, others } = script.bootstrap()
       const [cutOff] = others
       const lock = script.done(script.lock(cutOff, '/lock'))
       script.check(lock.result?.ok === true, 'it has the lock')
@@ -171,7 +171,7 @@ export const returnsBehindFirewall: Scenario = {
   run: (begin) => {
     for (const barred of [1, 2]) {
       const script = begin({ priorities: [5, 0, 0], linkBreakMs: 9_000 })
-      script.found()
+      script.bootstrap()
       const [preferred] = script.peers as [SimulatedPeer]
       script.until('the preferred voter leads', () => script.leader() === preferred, 10_000)
       script.crash(preferred)
@@ -190,7 +190,7 @@ export const returnsUnknown: Scenario = {
   name: 'a crashed peer leads again and a learner cannot reach it',
   run: (begin) => {
     const script = begin({ priorities: [5, 0, 0] })
-    script.found()
+    script.bootstrap()
     const [preferred] = script.peers as [SimulatedPeer]
     const learner = script.add({ hasBootstrap: false })
     learner.start()
@@ -218,7 +218,7 @@ export const returnsUnheard: Scenario = {
   run: (begin) => {
     for (const seed of [2, 3, 4, 6, 8, 9]) {
       const script = begin({ seed, linkBreakMs: 9_000 })
-      const { leader, others } = script.found()
+      const { leader, others } = script.bootstrap()
       const [returning] = others
       script.crash(returning)
       script.cut(returning, leader)
@@ -241,7 +241,7 @@ export const movedBehindCut: Scenario = {
   name: 'crash evidence for an earlier run arrives after the restart',
   run: (begin) => {
     const script = begin({ linkBreakMs: 9_000 })
-    const { others } = script.found()
+    const { others } = script.bootstrap()
     const holder = script.add({ hasBootstrap: false })
     holder.start()
     script.settle()
@@ -279,7 +279,7 @@ export const bootstrapAroundACut: Scenario = {
 
 function ledByThePreferred(begin: Parameters<Scenario['run']>[0]) {
   const script = begin({ priorities: [5, 0, 0] })
-  script.found()
+  script.bootstrap()
   const [preferred, cutOff] = script.peers as [SimulatedPeer, SimulatedPeer]
   script.until('the preferred voter leads', () => script.leader() === preferred, 10_000)
   return { script, preferred, cutOff }

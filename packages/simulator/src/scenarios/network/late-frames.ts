@@ -13,7 +13,7 @@ export const lateFramesOfEarlierRun: Scenario = {
   name: 'frames of an earlier run arrive after the restart',
   run: (begin) => {
     const script = begin({ leftBehind: 1, linkBreakMs: 60_000 })
-    const { leader, others } = script.found()
+    const { leader, others } = script.bootstrap()
     const [holder] = others
     script.done(script.lock(holder, '/e/lock'))
     script.cut(holder, leader)
@@ -45,7 +45,7 @@ export const lateFramesOfClosedLink: Scenario = {
   run: (begin) => {
     for (const seed of [1, 2, 3]) {
       const script = begin({ seed, leftBehind: 1, linkBreakMs: 60_000 })
-      const { leader, others } = script.found()
+      const { leader, others } = script.bootstrap()
       const [cutOff] = others
       script.isolate(cutOff)
       for (let i = 0; i < 5; i++) {

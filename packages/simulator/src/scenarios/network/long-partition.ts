@@ -21,7 +21,7 @@ export const cutForAnHour: Scenario = {
   name: 'two of six are cut off for an hour, and return by themselves',
   run: (begin) => {
     const script = begin({ expect: 5, voters: 5, keepEntries: 10 })
-    const { leader, others } = script.found()
+    const { leader, others } = script.bootstrap()
     const [restarted] = others
     script.add({ hasBootstrap: false }).start()
     script.settle()
@@ -62,7 +62,7 @@ export const cutEvenly: Scenario = {
   name: 'three and three voters are cut apart for an hour, and find each other by themselves',
   run: (begin) => {
     const script = begin({ expect: 6, voters: 7 })
-    const { leader } = script.found()
+    const { leader } = script.bootstrap()
     script.done(script.set(leader, '/a/1'))
     const [some, others] = [script.peers.slice(0, 3), script.peers.slice(3)]
     cutInTwo(script, some, others)

@@ -9,7 +9,7 @@ export const withoutGossip: Scenario = {
   name: 'learners without pubsub',
   run: (begin) => {
     const script = begin()
-    const { leader } = script.found()
+    const { leader } = script.bootstrap()
     const learner = script.add({ hasBootstrap: false })
     learner.start()
     script.settle()
@@ -43,7 +43,7 @@ export const staleGossip: Scenario = {
   name: 'a stale pubsub batch',
   run: (begin) => {
     const script = begin()
-    const { leader, others } = script.found()
+    const { leader, others } = script.bootstrap()
     const [knowing, unknowing] = [1, 2].map(() => script.add({ hasBootstrap: false }))
     if (knowing === undefined || unknowing === undefined) return
     knowing.start()

@@ -26,7 +26,7 @@ export const figureEight: Scenario = {
   name: 'Figure 8: old entries on a majority are not committed by counting',
   run: (begin) => {
     const script = begin()
-    const { leader: a, others } = script.found()
+    const { leader: a, others } = script.bootstrap()
     const oldTerm = script.of(a).election.term
     const appends = script.hold({ when: 'append' })
     for (let i = 0; i < oldEntries; i++) {

@@ -37,7 +37,7 @@ export const heavyTransactions: Scenario = {
   name: 'large concurrent transactions cause no election',
   run: (begin) => {
     const script = begin()
-    const { leader } = script.found()
+    const { leader } = script.bootstrap()
     const { term } = script.of(leader).election
     applyingTakesTime(script)
     // Checkers identify an operation by its first value, and no value may be written twice.

@@ -14,7 +14,7 @@ export const holdersKilledAfterRestarts: Scenario = {
   run: (begin) => {
     for (const store of ['durable', 'memory'] as const) {
       const script = begin({ store })
-      const { others } = script.found()
+      const { others } = script.bootstrap()
       // From the second round on, the surviving follower is the one that restarted last.
       for (const round of [0, 1, 2, 3]) {
         const holder = round % 2 === 0 ? others[0] : others[1]

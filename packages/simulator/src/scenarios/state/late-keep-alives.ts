@@ -20,7 +20,7 @@ export const deposedLeader: Scenario = {
     // The seed decides whether timers or sockets run first on waking.
     for (const seed of [1, 2, 3]) {
       const script = begin({ seed, expect: 5, linkBreakMs: 60_000 })
-      const { leader, others } = script.found()
+      const { leader, others } = script.bootstrap()
       const holder = others[0]
       script.done(script.lock(holder, '/e/lock'))
       for (const peer of others.slice(1)) script.cutBothWays(holder, peer)
@@ -54,7 +54,7 @@ export const expiryAppended: Scenario = {
   name: 'an expiry is appended, then a keep-alive of that session arrives',
   run: (begin) => {
     const script = begin()
-    const { leader, others } = script.found()
+    const { leader, others } = script.bootstrap()
     const holder = others[0]
     const session = script.of(holder).state.session?.handle
     script.done(script.lock(holder, '/e/lock'))

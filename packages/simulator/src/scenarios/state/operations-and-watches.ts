@@ -13,7 +13,7 @@ export const operationInFlight: Scenario = {
   name: 'an operation in flight when its leader dies is applied exactly once',
   run: (begin) => {
     const script = begin()
-    const { leader, others } = script.found()
+    const { leader, others } = script.bootstrap()
     const [submitter, other] = others
     script.done(script.set(submitter, '/a/1'))
     const appends = script.hold({ from: leader, to: submitter, when: 'append' })
@@ -42,7 +42,7 @@ export const resumedWatch: Scenario = {
   name: 'a watch resumed after compaction gets one resync',
   run: (begin) => {
     const script = begin({ keepEntries: 10 })
-    const { leader, others } = script.found()
+    const { leader, others } = script.bootstrap()
     const watcher = others[0]
     for (let i = 0; i < 5; i++) script.done(script.set(leader, '/a/1'))
     script.run(50)
@@ -82,7 +82,7 @@ export const snapshotToLearner: Scenario = {
   name: 'a snapshot goes to a learner while the leader changes',
   run: (begin) => {
     const script = begin({ keepEntries: 10 })
-    const { leader, others } = script.found()
+    const { leader, others } = script.bootstrap()
     const long = 'x'.repeat(900)
     const writes = Array.from({ length: 320 }, (_, i) => script.set(leader, `/s/${i}${long}`))
     for (const write of writes) script.done(write)
@@ -125,7 +125,7 @@ export const replyToEarlierRun: Scenario = {
   name: 'the reply to a read arrives after the reader has restarted',
   run: (begin) => {
     const script = begin()
-    const { leader, others } = script.found()
+    const { leader, others } = script.bootstrap()
     const [reader] = others
     const { index } = script.of(leader).state.log.last
     const acknowledged = script.hold({ to: leader, when: 'beat-ack' })

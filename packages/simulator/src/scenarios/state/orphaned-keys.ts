@@ -18,7 +18,7 @@ export const holderRestarted: Scenario = {
   name: 'a holder restarted within half a second does not inherit its keys',
   run: (begin) => {
     const script = begin()
-    const { leader, others } = script.found()
+    const { leader, others } = script.bootstrap()
     const holder = others[0]
     script.done(script.lock(holder, '/e/lock'))
     const before = script.of(holder).state.session?.handle
@@ -49,7 +49,7 @@ export const allLeave: Scenario = {
   name: 'all voters stop gracefully, and all their keys are deleted',
   run: (begin) => {
     const script = begin()
-    script.found()
+    script.bootstrap()
     for (const peer of script.peers) script.done(script.lock(peer, `/e/${peer.name}`))
     const left: string[] = []
     script.simulation.watch({

@@ -15,9 +15,9 @@ export const removalInterrupted: Scenario = {
   name: 'the leader dies while it reaches only the voter that it is removing',
   run: (begin) => {
     const script = begin({ expect: 5, voters: 5, store: 'memory' })
-    const { leader, others } = script.found()
+    const { leader, others } = script.bootstrap()
     const held = others.map((to) => ({ to, rule: script.hold({ to, when: carriesVoters(3) }) }))
-    script.setSeats(leader, 3)
+    script.setVoterCount(leader, 3)
     script.until('the leader removes a second voter', () => countAt(script, leader) === 3, 5_000)
     const staying = votersAt(script, leader)
     for (const { to, rule } of held) if (!staying.includes(to.id)) rule.release()
@@ -38,11 +38,11 @@ export const promotionInterrupted: Scenario = {
   name: 'a new leader dies while it reaches only a learner that the former leader promoted',
   run: (begin) => {
     const script = begin({ expect: 3, voters: 3, store: 'memory', hasGossip: false })
-    const { leader, others } = script.found()
+    const { leader, others } = script.bootstrap()
     for (let i = 0; i < 2; i++) script.add({ hasBootstrap: false }).start()
     script.settle()
     const promotion = script.hold({ from: leader, when: carriesVoters(4) })
-    script.setSeats(leader, 5)
+    script.setVoterCount(leader, 5)
     script.until('the leader promotes a learner', () => countAt(script, leader) === 4, 5_000)
     const appends = [leader, ...others].map((to) => script.hold({ to, when: 'append' }))
     script.isolate(leader)
@@ -62,9 +62,9 @@ export const removalOnSlowDisks: Scenario = {
   name: 'a removed voter keeps its leader while slow disks delay the change',
   run: (begin) => {
     const script = begin({ expect: 5, voters: 5 })
-    const { leader, others } = script.found()
+    const { leader, others } = script.bootstrap()
     for (const peer of script.peers) script.slowDisk(peer, 2_500)
-    script.setSeats(leader, 3)
+    script.setVoterCount(leader, 3)
     const isCommitted = () => {
       const follows = others.every((peer) => script.of(peer).election.leader === leader.id)
       script.check(follows, 'every peer knows the leader')

@@ -14,7 +14,7 @@ export const everyDiskLost: Scenario = {
   name: 'every disk is lost, one after another',
   run: (begin) => {
     const script = begin()
-    const { leader, others } = script.found()
+    const { leader, others } = script.bootstrap()
     script.done(script.set(leader, '/a/1'))
     for (const peer of [leader, ...others]) {
       const lost = peer.id
@@ -48,7 +48,7 @@ export const lostUnderManyLeaders: Scenario = {
   run: (begin) => {
     for (const areRestarted of [false, true]) {
       const script = begin()
-      const { leader, others } = script.found()
+      const { leader, others } = script.bootstrap()
       const [losing, second] = others
       script.loseDisk(losing)
       const restarted = areRestarted ? [leader, second] : []
@@ -77,7 +77,7 @@ export const successorLost: Scenario = {
   run: (begin) => {
     for (let run = 0; run < 8; run++) {
       const script = begin({ expect: 1, voters: 1 })
-      const { leader } = script.found()
+      const { leader } = script.bootstrap()
       const learners = [script.add({ hasBootstrap: false }), script.add({ hasBootstrap: false })]
       for (const learner of learners) learner.start()
       script.settle()
@@ -105,7 +105,7 @@ export const missedWhileCutOff: Scenario = {
   name: 'a leader that was cut off waits the full time for a voter with a disk',
   run: (begin) => {
     const script = begin()
-    const { leader, others } = script.found()
+    const { leader, others } = script.bootstrap()
     const [cutOff, crashing] = others
     script.isolate(cutOff)
     script.run(35_000)

@@ -48,7 +48,7 @@ export const quorumLost: Scenario = {
   run: (begin) => {
     const script = begin()
     const watches = new Watches(script)
-    const { leader } = script.found()
+    const { leader } = script.bootstrap()
     const learner = script.add({ hasBootstrap: false })
     learner.start()
     script.settle()

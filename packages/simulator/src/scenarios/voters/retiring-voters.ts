@@ -11,7 +11,7 @@ export const leadersRetire: Scenario = {
   name: 'leaders retire one after another',
   run: (begin) => {
     const script = begin({ expect: 5, voters: 5, store: 'memory' })
-    script.found()
+    script.bootstrap()
     for (let left = 4; left >= 1; left--) {
       const leader = script.leader() as SimulatedPeer
       script.done(script.set(leader, '/a/1'))
@@ -38,7 +38,7 @@ export const lostWhileOneRetires: Scenario = {
   run: (begin) => {
     for (let afterMs = 1_900; afterMs <= 2_300; afterMs += 10) {
       const script = begin({ expect: 3, voters: 3, store: 'memory' })
-      const { leader, others } = script.found()
+      const { leader, others } = script.bootstrap()
       const [lost, retiring] = others
       script.isolate(lost)
       script.run(afterMs)
@@ -65,7 +65,7 @@ export const killedWhileItRetires: Scenario = {
     // A power loss looks like a cut. A voter with a proven crash is removed first.
     for (const losesPower of [true, false]) {
       const script = begin({ expect: 5, voters: 5, store: 'memory' })
-      const { leader, others } = script.found()
+      const { leader, others } = script.bootstrap()
       const [lost, retiring, dying] = others as [SimulatedPeer, SimulatedPeer, SimulatedPeer]
       script.isolate(lost)
       script.run(4_500)
@@ -160,7 +160,7 @@ export const retiresDuringRestart: Scenario = {
   name: 'a voter retires while the other one restarts',
   run: (begin) => {
     const script = begin({ expect: 3, voters: 3, store: 'durable' })
-    const { leader, others } = script.found()
+    const { leader, others } = script.bootstrap()
     const [first, restarting] = others
     script.leave(first, true)
     script.until('the first voter has left', () => first.run === undefined, 5_000)
@@ -234,7 +234,7 @@ export const crashWhileOneRetires: Scenario = {
   run: (begin) => {
     for (let afterMs = 0; afterMs <= 500; afterMs += 20) {
       const script = begin({ expect: 3, voters: 3, store: 'memory' })
-      const { leader, others } = script.found()
+      const { leader, others } = script.bootstrap()
       const fourth = script.add({ hasBootstrap: false })
       fourth.start()
       script.settle()
@@ -282,7 +282,7 @@ export const neverLetIn: Scenario = {
   name: 'the last voter does not wait for a peer that cannot join',
   run: (begin) => {
     const script = begin({ expect: 1, store: 'memory' })
-    const { leader } = script.found()
+    const { leader } = script.bootstrap()
     const outsider = script.add({ hasBootstrap: false })
     script.bar(outsider, leader)
     script.bar(leader, outsider)
@@ -305,7 +305,7 @@ export const successorSuspected: Scenario = {
   name: 'the last voter waits for a peer that is only suspected',
   run: (begin) => {
     const script = begin({ expect: 1, store: 'memory' })
-    const { leader } = script.found()
+    const { leader } = script.bootstrap()
     const staying = script.add({ hasBootstrap: false })
     staying.start()
     script.settle()

@@ -29,9 +29,9 @@ export const growth: Scenario = {
       script.run(1_000)
       agreeOn(script, voters)
     }
-    script.setSeats(script.peers.at(-1) as SimulatedPeer, 3)
+    script.setVoterCount(script.peers.at(-1) as SimulatedPeer, 3)
     agreeOn(script, 3)
-    script.setSeats(script.peers.at(-1) as SimulatedPeer, 7)
+    script.setVoterCount(script.peers.at(-1) as SimulatedPeer, 7)
     agreeOn(script, 7)
     script.conclude()
   },
@@ -117,8 +117,8 @@ export const shrinkingForgotten: Scenario = {
   name: 'one of two voters crashes before its removal of the other is durable',
   run: (begin) => {
     const script = begin({ expect: 3, voters: 3 })
-    const { leader } = script.found()
-    script.setSeats(leader, 1)
+    const { leader } = script.bootstrap()
+    script.setVoterCount(leader, 1)
     const areTwo = () => script.of(leader).state.committedVoters.length === 2
     script.until('two peers vote', areTwo, 5_000)
     script.slowDisk(leader, 1e6)
@@ -141,7 +141,7 @@ export const oneAfterAnother: Scenario = {
   name: 'the peers of a cluster of seven are killed one after another',
   run: (begin) => {
     const script = begin({ expect: 5, voters: 5, store: 'memory' })
-    script.found()
+    script.bootstrap()
     for (let i = 0; i < 2; i++) script.add({ hasBootstrap: false }).start()
     script.settle()
     script.run(2_000)
@@ -167,7 +167,7 @@ export const uncommittedChange: Scenario = {
   name: 'a change of voters is not committed when its leader dies',
   run: (begin) => {
     const script = begin({ expect: 3, voters: 5 })
-    const { leader, others } = script.found()
+    const { leader, others } = script.bootstrap()
     const held = others.map((to) => script.hold({ from: leader, to, when: carriesVoters }))
     for (let i = 0; i < 2; i++) script.add({ hasBootstrap: false }).start()
     script.until(
@@ -195,12 +195,12 @@ export const shrinkingAfterDeath: Scenario = {
   run: (begin) => {
     for (const place of [0, 1]) {
       const script = begin({ expect: 3, voters: 3, store: 'memory' })
-      const { leader, others } = script.found()
+      const { leader, others } = script.bootstrap()
       const inOrder = votersAt(script, leader).filter((id) => id !== leader.id)
       const victim = others.find(({ id }) => id === inOrder[place]) as SimulatedPeer
       script.isolate(victim)
       script.run(60)
-      script.setSeats(leader, 1)
+      script.setVoterCount(leader, 1)
       script.until('one peer votes', () => votersAt(script, leader).length === 1, 10_000)
       script.crash(victim)
       script.heal()
@@ -220,7 +220,7 @@ export const shrinkingWhileOneStalls: Scenario = {
   run: (begin) => {
     for (const isFirst of [true, false]) {
       const script = begin({ expect: 5, voters: 5, store: 'memory' })
-      const { leader, others } = script.found()
+      const { leader, others } = script.bootstrap()
       const inOrder = votersAt(script, leader)
         .map((id) => others.find((peer) => peer.id === id))
         .filter((peer) => peer !== undefined)
@@ -231,9 +231,9 @@ export const shrinkingWhileOneStalls: Scenario = {
       script.run(1_000)
       script.pause(still)
       script.run(3_500)
-      script.setSeats(leader, 3)
+      script.setVoterCount(leader, 3)
       script.until('one voter is removed', () => votersAt(script, leader).length === 4, 2_000)
-      script.setSeats(leader, 5)
+      script.setVoterCount(leader, 5)
       script.crash(dying)
       script.run(1_000)
       script.runOf(still).process.resume()
@@ -260,11 +260,11 @@ export const shrinkingWhileDisksHang: Scenario = {
       [5, 0],
     ] as const) {
       const script = begin({ expect, voters: expect })
-      const { leader, others } = script.found()
+      const { leader, others } = script.bootstrap()
       for (let n = 0; n < (expect - 1) / 2; n++) {
         script.slowDisk(others[hanging + n] as SimulatedPeer, 1e6)
       }
-      script.setSeats(leader, 1)
+      script.setVoterCount(leader, 1)
       agreeOn(script, 1)
       const write = script.done(script.set(leader, '/a/1'))
       script.check(write.result?.ok === true, 'the leader can write')
@@ -281,14 +281,14 @@ export const lateVoterCountRequest: Scenario = {
   name: 'a late duplicate of a request for a number of voters changes nothing',
   run: (begin) => {
     const script = begin({ expect: 3, voters: 3 })
-    const { leader, others } = script.found()
+    const { leader, others } = script.bootstrap()
     const wanted = () => script.of(leader).state.configuration?.seats
     const held = script.hold({ from: others[0], when: 'set-seats' })
-    script.setSeats(others[0], 7)
+    script.setVoterCount(others[0], 7)
     script.until('it has asked twice', () => held.count === 2, 1_000)
     held.deliverOne()
     script.until('the first target applies', () => wanted() === 7, 1_000)
-    script.setSeats(others[1], 5)
+    script.setVoterCount(others[1], 5)
     script.until('the second target applies', () => wanted() === 5, 1_000)
     script.run(50)
     held.release()
@@ -306,7 +306,7 @@ export const removedVoterReturns: Scenario = {
   name: 'a removed voter returns without disrupting the leader',
   run: (begin) => {
     const script = begin({ expect: 3, voters: 3 })
-    const { others } = script.found()
+    const { others } = script.bootstrap()
     const [removed] = others
     script.add({ hasBootstrap: false }).start()
     script.settle()
@@ -338,7 +338,7 @@ export const lostWhileOneIsRemoved: Scenario = {
   run: (begin) => {
     const play = (crashAt: number) => {
       const script = begin({ expect: 5, voters: 5, store: 'memory' })
-      const { leader, others } = script.found()
+      const { leader, others } = script.bootstrap()
       const [still, lost, dying] = others as [SimulatedPeer, SimulatedPeer, SimulatedPeer]
       script.add({ hasBootstrap: false }).start()
       script.settle()
@@ -375,7 +375,7 @@ export const stoppedForLong: Scenario = {
   name: 'a voter stays stopped for longer than its graceful leave is remembered',
   run: (begin) => {
     const script = begin()
-    const { leader, others } = script.found()
+    const { leader, others } = script.bootstrap()
     const [stopped] = others
     script.add({ hasBootstrap: false }).start()
     script.settle()
