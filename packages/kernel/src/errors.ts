@@ -32,20 +32,26 @@ export class InvariantError extends QuorateError {
 }
 
 matchAcrossCopies(QuorateError, 'QuorateError')
-matchAcrossCopies(InvariantError, 'InvariantError')
+matchAcrossCopies(InvariantError, 'InvariantError', 'ERR_QUORATE_INVARIANT')
 
 /**
- * Makes `instanceof errorClass` true for the same class of another copy of this module. The single
- * package `quorate` contains one copy, and an application may install `@quorate/kernel` beside it.
- * Subclasses inherit the method but keep the ordinary check.
+ * Gives an error class a name that a minifier cannot change, and makes `instanceof` true for the
+ * same class of another copy of the package. A subclass of `QuorateError` passes its one `code`,
+ * which also identifies the errors of 0.2.0. Further subclasses keep the ordinary check.
  */
-function matchAcrossCopies(errorClass: { readonly prototype: Error }, name: string): void {
-  const brand = Symbol.for(`quorate.${name}`)
-  Object.defineProperty(errorClass.prototype, brand, { value: true })
+export function matchAcrossCopies(
+  errorClass: { readonly prototype: QuorateError },
+  name: string,
+  code?: QuorateError['code'],
+): void {
+  Object.defineProperty(errorClass, 'name', { value: name })
+  Object.defineProperty(errorClass.prototype, Symbol.for(`quorate.${name}`), { value: true })
   Object.defineProperty(errorClass, Symbol.hasInstance, {
     value(this: unknown, value: unknown): boolean {
       if (this !== errorClass) return Function.prototype[Symbol.hasInstance].call(this, value)
-      return typeof value === 'object' && value !== null && brand in value
+      const error = Object(value)
+      const isOurs = Symbol.for('quorate.QuorateError') in error
+      return isOurs && (code === undefined || error.code === code)
     },
   })
 }

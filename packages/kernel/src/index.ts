@@ -24,7 +24,7 @@ export {
   nextEpoch,
   tokenOf,
 } from './epoch.ts'
-export { assert, InvariantError, QuorateError, unreachable } from './errors.ts'
+export { assert, InvariantError, matchAcrossCopies, QuorateError, unreachable } from './errors.ts'
 export {
   type Address,
   type Boot,

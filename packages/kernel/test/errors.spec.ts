@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict'
-import { InvariantError, QuorateError } from '../src/errors.ts'
+import { InvariantError, matchAcrossCopies, QuorateError } from '../src/errors.ts'
 
 /** A query makes Node.js evaluate the module a second time. */
 const copyUrl: string = '../src/errors.ts?copy'
@@ -18,6 +18,15 @@ describe('instanceof with two copies of the error classes', () => {
     assert(new Special('ERR_QUORATE_A', 'a') instanceof Special)
     assert.equal(new QuorateError('ERR_QUORATE_A', 'a') instanceof Special, false)
     assert.equal(new copy.QuorateError('ERR_QUORATE_A', 'a') instanceof InvariantError, false)
+  })
+
+  it('names a minified class, and matches its errors from a copy that does not mark them', () => {
+    const minified = class extends QuorateError {}
+    const unmarked = class extends copy.QuorateError {}
+    matchAcrossCopies(minified, 'SpecialError', 'ERR_QUORATE_A')
+    assert.equal(new minified('ERR_QUORATE_A', 'a').name, 'SpecialError')
+    assert(new unmarked('ERR_QUORATE_A', 'a') instanceof minified)
+    assert.equal(new unmarked('ERR_QUORATE_B', 'b') instanceof minified, false)
   })
 
   it('matches no other value', () => {

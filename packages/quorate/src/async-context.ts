@@ -6,6 +6,7 @@
  * stores alive for good, and every later event would run in them.
  */
 import { AsyncResource } from 'node:async_hooks'
+import { processWide } from './process-wide.ts'
 
 class Scope extends AsyncResource {
   /** Tells leak detectors, such as Jest's `--detectOpenHandles`, that this keeps no process alive. */
@@ -16,8 +17,11 @@ class Scope extends AsyncResource {
 
 const newScope = () => new Scope('Quorate')
 
-/** The context in which this module was loaded. Node has no API for an empty one. */
-const root = newScope()
+/**
+ * The context in which the first copy of this module was loaded. Node has no API for an empty one,
+ * and a framework may load a later copy during a request.
+ */
+const root = processWide('rootScope', newScope)
 
 /** Calls `work` at once, outside the caller's context. A caller that awaits the result keeps its own. */
 export function detached<T>(work: () => T): T {

@@ -3,7 +3,7 @@
  * retry is safe. Every other error is a plain `QuorateError` with a code.
  */
 import type { TransferOutcome } from '@quorate/election'
-import { type PeerId, QuorateError } from '@quorate/kernel'
+import { matchAcrossCopies, type PeerId, QuorateError } from '@quorate/kernel'
 import {
   type NotAppliedReason,
   type Operation,
@@ -56,6 +56,12 @@ export class OperationAbandonedError extends QuorateError {
   }
 }
 
+matchAcrossCopies(
+  OperationAbandonedError,
+  'OperationAbandonedError',
+  'ERR_QUORATE_OPERATION_ABANDONED',
+)
+
 const abandonedTexts = {
   'not-applied': 'the operation was not applied and never will be; it is safe to retry',
   unknown:
@@ -84,6 +90,12 @@ export class TransactionFailedError extends QuorateError {
     this.actual = actual
   }
 }
+
+matchAcrossCopies(
+  TransactionFailedError,
+  'TransactionFailedError',
+  'ERR_QUORATE_TRANSACTION_FAILED',
+)
 
 /**
  * The error for an operation that reached the log but was rejected when applied. State is

@@ -9,6 +9,7 @@ import { constants } from 'node:os'
 import { isMainThread } from 'node:worker_threads'
 import { optionError } from '@quorate/kernel'
 import { clockFrom, performanceOrigin } from '@quorate/runtime'
+import { processWide } from './process-wide.ts'
 
 type Signal = 'SIGTERM' | 'SIGINT'
 
@@ -51,10 +52,7 @@ export function stopOnSignal(): SignalStop {
     throw optionError('stopOnSignal', true, rule)
   }
   // Copies of this package share one listener, or each would take the other's for the application's.
-  const shared = globalThis as Record<symbol, SignalStops | undefined>
-  const key = Symbol.for('quorate.stopOnSignal')
-  shared[key] ??= new SignalStops()
-  return shared[key].add()
+  return processWide('stopOnSignal', () => new SignalStops()).add()
 }
 
 class SignalStops {

@@ -12,6 +12,7 @@ import {
 } from '@opentelemetry/api'
 import { requireFields, requireRule } from '../options/rules.ts'
 import type { Peer } from '../peer.ts'
+import { processWide } from '../process-wide.ts'
 import { type Labels, type Observed, observedMetrics, type Timed, timedMetrics } from './catalog.ts'
 import { checkPeer } from './peer-argument.ts'
 import type { PeerMonitor } from './peer-monitor.ts'
@@ -27,10 +28,11 @@ export interface OpenTelemetryOptions {
   readonly meterProvider?: MeterProviderLike | undefined
 }
 
-const peerSets = new WeakMap<MeterProviderLike, PeerSet>()
+const peerSets = processWide('openTelemetry', () => new WeakMap<MeterProviderLike, PeerSet>())
 
 /**
- * Reports a peer to an OpenTelemetry meter provider. Several peers can share a provider.
+ * Reports a peer to an OpenTelemetry meter provider. Several peers can share a provider. A peer that
+ * is registered again is reported once, until each of its registrations is disposed.
  *
  * @throws QuorateError ERR_QUORATE_OPTION
  */

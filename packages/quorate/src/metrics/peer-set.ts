@@ -6,7 +6,7 @@ import { isClosed } from './peer-argument.ts'
 import { PeerMonitor } from './peer-monitor.ts'
 
 export interface Registration {
-  /** Stops reporting this peer. A second call does nothing. */
+  /** Stops reporting this peer, unless it has another registration. A second call does nothing. */
   readonly dispose: () => void
   readonly [Symbol.dispose]: () => void
 }
@@ -20,35 +20,43 @@ export interface PeerSetOptions {
 
 export class PeerSet {
   readonly #options: PeerSetOptions
-  readonly #monitors = new Set<PeerMonitor>()
+  /** Each peer's monitor, with the registrations that are not disposed yet. */
+  readonly #monitors = new Map<PeerMonitor, Set<() => void>>()
 
   constructor(options: PeerSetOptions) {
     this.#options = options
   }
 
-  get monitors(): ReadonlySet<PeerMonitor> {
-    return this.#monitors
+  get monitors(): PeerMonitor[] {
+    return [...this.#monitors.keys()]
   }
 
   /**
    * Adds a peer, which replaces the stopped peers of its cluster.
    *
-   * @throws QuorateError ERR_QUORATE_OPTION if a running peer has the same labels.
+   * @throws QuorateError ERR_QUORATE_OPTION if another running peer has the same labels.
    */
   add(peer: Peer): Registration {
+    const monitor = this.monitors.find((one) => one.peer === peer) ?? this.#start(peer)
+    const registrations = this.#monitors.get(monitor) ?? new Set()
+    const dispose = () => {
+      if (registrations.delete(dispose) && registrations.size === 0) this.#remove(monitor)
+    }
+    this.#monitors.set(monitor, registrations.add(dispose))
+    return { dispose, [Symbol.dispose]: dispose }
+  }
+
+  #start(peer: Peer): PeerMonitor {
     const monitor: PeerMonitor = new PeerMonitor(peer, (metric, seconds, labels) =>
       this.#options.record(monitor, metric, seconds, labels),
     )
-    const siblings = [...this.#monitors].filter(({ cluster }) => cluster === monitor.cluster)
+    const siblings = this.monitors.filter(({ cluster }) => cluster === monitor.cluster)
     if (siblings.some((other) => other.peer.name === peer.name && !isClosed(other.peer))) {
-      const rule = 'registered only once, and named unlike the other peers of its cluster'
-      throw optionError('peer', peer.name, rule)
+      throw optionError('peer', peer.name, 'named unlike the other peers of its cluster')
     }
     for (const other of siblings) if (isClosed(other.peer)) this.#remove(other)
-    this.#monitors.add(monitor)
     monitor.start()
-    const dispose = () => this.#remove(monitor)
-    return { dispose, [Symbol.dispose]: dispose }
+    return monitor
   }
 
   #remove(monitor: PeerMonitor): void {

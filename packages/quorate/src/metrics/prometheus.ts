@@ -5,6 +5,7 @@
 import { Counter, Gauge, Histogram, type Metric, Registry } from 'prom-client'
 import { requireFields, requireRule } from '../options/rules.ts'
 import type { Peer } from '../peer.ts'
+import { processWide } from '../process-wide.ts'
 import {
   type Labels,
   type Observed,
@@ -46,11 +47,13 @@ export interface PrometheusMetrics extends Registration {
 /** Plain `cluster` would clash with the label that many Prometheus setups add to every series. */
 const peerLabelNames = ['quorate_cluster', 'quorate_peer']
 
-const ownRegistry = new Registry()
-const exporters = new WeakMap<RegistryLike, PrometheusExporter>()
+const ownRegistry = processWide('prometheusRegistry', () => new Registry())
+/** A registry accepts each metric name once, so all copies of the package use one exporter for it. */
+const exporters = processWide('prometheus', () => new WeakMap<RegistryLike, PrometheusExporter>())
 
 /**
- * Reports a peer to a Prometheus registry. Several peers can share a registry.
+ * Reports a peer to a Prometheus registry. Several peers can share a registry. A peer that is
+ * registered again is reported once, until each of its registrations is disposed.
  *
  * @throws QuorateError ERR_QUORATE_OPTION
  */

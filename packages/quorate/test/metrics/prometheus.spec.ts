@@ -103,10 +103,24 @@ describe('Prometheus metrics', () => {
     assert.deepEqual(channels.filter(hasSubscribers), [])
   })
 
-  it('refuse a peer that is registered already, and a registry in place of the options', async () => {
+  it('show a peer that is registered twice once, until both registrations are disposed', async () => {
     await using monitored = await monitoredCluster()
-    const { registry, leader } = monitored
-    assert.throws(() => prometheusMetrics(leader, { registry }), /only once/)
+    const { cluster, registry, registrations, leader } = monitored
+    const again = prometheusMetrics(leader, { registry })
+    await leader.state.set('/a', value)
+    again.dispose()
+    again.dispose()
+    const read = await scrape(registry, leader)
+    assert.deepEqual([read('up'), read('write_duration_seconds_count')], [1, 1])
+    registrations[cluster.peers.indexOf(leader)]?.dispose()
+    assert.equal((await scrape(registry, leader))('up'), undefined)
+  })
+
+  it('refuse a second running peer of one name, and a registry in place of the options', async () => {
+    await using monitored = await monitoredCluster()
+    const { cluster, registry, leader } = monitored
+    const namesake = await cluster.addPeer({ name: leader.name })
+    assert.throws(() => prometheusMetrics(namesake, { registry }), /named unlike/)
     assert.throws(() => prometheusMetrics(leader, registry as never), /such as \{ registry \}/)
   })
 

@@ -3,8 +3,9 @@
  * and none can pass it. So only the first watches the semaphore, and it wakes the next when it
  * leaves. A release therefore wakes one waiter per process, however many wait.
  */
+import { peerTables } from '../values/peer-cache.ts'
 
-const lasts = new WeakMap<object, Map<string, PlaceInLine>>()
+const lastsOf = peerTables<PlaceInLine>()
 
 export class PlaceInLine {
   /** The last waiter of each semaphore, by folder. */
@@ -17,8 +18,7 @@ export class PlaceInLine {
 
   /** Joins the line. `onFirst` is called when the last earlier waiter leaves. */
   constructor(state: object, key: { folder: string; path: string }, onFirst: () => void) {
-    this.#lasts = lasts.get(state) ?? new Map()
-    lasts.set(state, this.#lasts)
+    this.#lasts = lastsOf(state)
     this.#folder = key.folder
     this.#path = key.path
     this.#onFirst = onFirst

@@ -61,7 +61,7 @@ export interface Services<T = Json> {
   pick: (strategy?: PickStrategy) => Instance<T> | undefined
 }
 
-const pickers = new PeerCache<Picker>()
+const pickers = new PeerCache<Picker>('pickers')
 
 /** Returns the cluster-wide service with this name. */
 export function services<T = Json>(

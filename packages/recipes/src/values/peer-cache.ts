@@ -1,17 +1,45 @@
 /**
  * What the handles of one recipe share within a peer, because applications often create a new handle
- * for each call. An entry must be safe to forget: only the most recently used ones are kept.
+ * for each call.
  */
+
+/** Returns the table of the peer with this `state`. */
+export type PeerTables<T> = (state: object) => Map<string, T>
+
+/**
+ * Keeps one table for each peer. Tables with a `sharedName` are the same for all copies of this
+ * package in the process. The copies may be of different versions, so choose a new name when the
+ * public members of an entry change.
+ */
+export function peerTables<T>(sharedName?: string): PeerTables<T> {
+  const tables: WeakMap<object, Map<string, T>> = sharedName ? shared(sharedName) : new WeakMap()
+  return (state) => {
+    const table = tables.get(state) ?? new Map<string, T>()
+    tables.set(state, table)
+    return table
+  }
+}
+
+function shared<T>(name: string): WeakMap<object, T> {
+  const slots = globalThis as Record<symbol, WeakMap<object, T> | undefined>
+  const key = Symbol.for(`quorate.recipes.${name}`)
+  slots[key] ??= new WeakMap()
+  return slots[key]
+}
 
 const maxEntries = 4_096
 
+/** An entry must be safe to forget: only the most recently used ones are kept. */
 export class PeerCache<T> {
-  readonly #entries = new WeakMap<object, Map<string, T>>()
+  readonly #tableOf: PeerTables<T>
+
+  constructor(sharedName?: string) {
+    this.#tableOf = peerTables(sharedName)
+  }
 
   /** Returns the entry of this `state` under the key, and creates it if there is none. */
   get(state: object, key: string, create: () => T): T {
-    const entries = this.#entries.get(state) ?? new Map<string, T>()
-    this.#entries.set(state, entries)
+    const entries = this.#tableOf(state)
     const entry = entries.get(key) ?? create()
     entries.delete(key)
     entries.set(key, entry)

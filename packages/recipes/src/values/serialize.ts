@@ -5,9 +5,10 @@
 import { realTime } from 'quorate'
 import { unlessAborted } from '../waiting/abort.ts'
 import { paceAbort } from '../waiting/pace.ts'
+import { peerTables } from './peer-cache.ts'
 
 /** For each path, a promise that resolves when the last queued operation has finished. */
-const lines = new WeakMap<object, Map<string, Promise<void>>>()
+const linesOf = peerTables<Promise<void>>('serialized')
 
 export interface SerializeOptions {
   readonly path: string
@@ -23,8 +24,7 @@ export async function runSerialized<T>(
   { path, signal, turnMs }: SerializeOptions,
   run: () => Promise<T>,
 ): Promise<T> {
-  const ofState = lines.get(state) ?? new Map<string, Promise<void>>()
-  lines.set(state, ofState)
+  const ofState = linesOf(state)
   const before = ofState.get(path) ?? Promise.resolve()
   const { promise: done, resolve: finish } = Promise.withResolvers<void>()
   // An aborted operation is skipped only after the earlier ones have finished.

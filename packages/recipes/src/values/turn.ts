@@ -33,7 +33,7 @@ interface Line {
  */
 const waryCalls = 8
 
-const lines = new PeerCache<Line>()
+const lines = new PeerCache<Line>('turns')
 
 export interface TurnOptions {
   /** The key that the calls compete for. */

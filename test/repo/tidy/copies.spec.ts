@@ -1,0 +1,67 @@
+/** Code that would break with two copies of the package in one process, or under a minifier. */
+import assert from 'node:assert/strict'
+import { sourceFiles } from './sources.ts'
+
+const shipped = sourceFiles().filter(({ path }) =>
+  /^packages\/(?!bench|simulator|test-support|tools)[^/]+\/src\//.test(path),
+)
+
+/** The code that may be given a peer of another copy. */
+const besidePeer = shipped.filter(({ path }) =>
+  /^packages\/(recipes\/src|quorate\/src(\/(dashboard(?!\/page\/)|host\/gateway|metrics|testing|zookeeper)\/|\/[^/]+$))/.test(
+    path,
+  ),
+)
+
+/** Module state that each copy keeps for itself, with the reason why that is correct. */
+const perCopy = {
+  'packages/quorate/src/dashboard/page-bundle.ts bundled': 'a cache',
+  'packages/quorate/src/on-abort.ts waiting': 'each copy adds one listener to a signal',
+  'packages/recipes/src/locks/contenders.ts lastListings': 'a cache',
+  'packages/recipes/src/locks/contenders.ts tags': 'a cache',
+  'packages/recipes/src/locks/permit-check.ts checks': 'a cache',
+  'packages/recipes/src/locks/permit-check.ts checksOfTries': 'a cache',
+  'packages/recipes/src/locks/permit-line.ts lastsOf': 'each copy waits as a process would',
+  'packages/recipes/src/scheduler/cron.ts parsed': 'a cache',
+  'packages/recipes/src/waiting/pace.ts paces': 'each copy paces its own calls',
+  'packages/recipes/src/warning.ts warned': 'each copy warns once',
+}
+
+/** Returns `path name` for each match, where the name is the pattern's first group. */
+function find(files: typeof shipped, pattern: RegExp): string[] {
+  return files.flatMap(({ path, text }) =>
+    [...text.matchAll(pattern)].map(([, name]) => `${path} ${name}`),
+  )
+}
+
+describe('tidy: two copies of the package', () => {
+  it('every subclass of QuorateError is passed to matchAcrossCopies', () => {
+    const subclasses = find(shipped, /class (\w+) extends QuorateError\b/g)
+    const matched = find(shipped, /^matchAcrossCopies\(\s*(\w+),\s*'\1',\s*'ERR_/gm)
+    assert.ok(subclasses.length > 0)
+    assert.deepEqual(matched, subclasses)
+  })
+
+  it('only QuorateError reads the name of a class', () => {
+    assert.deepEqual(find(shipped, /\b(constructor\.name|new\.target\.name)\b/g), [
+      'packages/kernel/src/errors.ts new.target.name',
+    ])
+  })
+
+  it('code beside a peer uses instanceof only with classes that match across copies', () => {
+    const builtIn = / (AbortSignal|Error|Promise|Uint8Array)$/
+    // The dashboard throws and catches its `HttpError` within one request.
+    const own = / (Quorate|OperationAbandoned|TransactionFailed|Http)Error$/
+    const uses = find(besidePeer, /\binstanceof ([A-Z]\w*)/g)
+    assert.deepEqual(
+      uses.filter((use) => !builtIn.test(use) && !own.test(use)),
+      [],
+    )
+  })
+
+  it('code beside a peer shares its module state, or is listed with a reason', () => {
+    const state =
+      /^(?:export )?(?:let |const (?=\w+(?::[^=]+)? =\s+(?:Symbol\(|new Weak|(?:new (?:Map|Set|PeerCache|Registry)|peerTables)(?:<.*>)?\(\))))(\w+)/gm
+    assert.deepEqual(find(besidePeer, state), Object.keys(perCopy))
+  })
+})
