@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { lanTiming, longestLeaseMs } from '@quorate/kernel'
-import { fair, Network } from './support/network.ts'
+import { Network, noFaults } from './support/network.ts'
 
 const seeds = 300
 const five = ['a', 'b', 'c', 'd', 'e']
@@ -12,7 +12,7 @@ function storm(network: Network, ms: number): void {
   const { random } = network
   const ids = [...network.peers.keys()]
   const pick = () => ids[Math.floor(random.next() * ids.length)] as string
-  network.weather = {
+  network.faults = {
     loss: 0.3 * random.next(),
     doubled: 0.2 * random.next(),
     delayMs: [0.1, random.next() < 0.5 ? 3 : 120 * random.next()],
@@ -31,13 +31,13 @@ function strike(network: Network, id: string, other: string): void {
   const { random } = network
   const peer = network.peer(id)
   const kind = random.next()
-  if (!peer.isUp) network.start(id)
+  if (!peer.isUp) network.peer(id).start()
   else if (kind < 0.1) transferTo(network, id)
-  else if (kind < 0.25) network.crash(id, random.next() < 0.8)
-  else if (kind < 0.45) network.pause(id, 1_000 * random.next())
+  else if (kind < 0.25) network.peer(id).crash(random.next() < 0.8)
+  else if (kind < 0.45) network.peer(id).pause(1_000 * random.next())
   else if (kind < 0.6) {
-    network.crash(id)
-    network.after(5 * random.next(), () => network.start(id))
+    network.peer(id).crash()
+    network.after(5 * random.next(), () => network.peer(id).start())
   } else if (kind < 0.85 && id !== other) {
     network.cut(id, other)
     if (random.next() < 0.5) network.cut(other, id)
@@ -54,8 +54,8 @@ function transferTo(network: Network, to: string): void {
 
 function calm(network: Network): void {
   network.heal()
-  network.weather = fair
-  for (const peer of network.peers.values()) if (!peer.isUp) network.start(peer.id)
+  network.faults = noFaults
+  for (const peer of network.peers.values()) if (!peer.isUp) peer.start()
 }
 
 /** Whether all peers follow one leader with a valid lease. */
@@ -110,13 +110,13 @@ for (const algorithm of ['bully', 'ring'] as const) {
           drift: true,
           algorithm,
         })
-        network.weather = { ...fair, loss: 0.2, doubled: 0.1, delayMs: [0.2, 5], diskMs: [0, 3] }
+        network.faults = { ...noFaults, loss: 0.2, doubled: 0.1, delayMs: [0.2, 5], diskMs: [0, 3] }
         assert.ok(
           network.run(3_000, () => network.leaders().length === 1),
           `seed ${seed}`,
         )
         const { id } = network.leaders()[0] ?? assert.fail('expected a leader')
-        network.crash(id)
+        network.peer(id).crash()
         assert.ok(
           network.run(3_000, () => network.leaders().length === 1),
           `seed ${seed}, crash`,

@@ -31,7 +31,7 @@ describe('paper: bully', () => {
       network.run(100)
       const [leader] = network.leaders()
       assert.ok(leader !== undefined)
-      network.crash(leader.id)
+      leader.crash()
       network.run(200)
       const expected = leader.id === 'e' ? 'd' : 'e'
       if (network.leaders()[0]?.id === expected) best++
@@ -45,10 +45,10 @@ describe('paper: bully', () => {
     network.run(1_000)
     const [first] = network.leaders()
     assert.ok(first !== undefined)
-    network.crash(first.id)
+    network.peer(first.id).crash()
     network.run(200)
     const [second] = network.leaders()
-    network.start(first.id)
+    network.peer(first.id).start()
     network.run(3_000)
     assert.deepEqual(network.leaders(), [second])
   })
@@ -101,7 +101,7 @@ describe('paper: ring', () => {
       network.run(300)
       const [leader] = network.leaders()
       assert.ok(leader !== undefined)
-      network.crash(leader.id)
+      leader.crash()
       network.run(200)
       if (network.leaders()[0]?.id === (leader.id === 'e' ? 'd' : 'e')) best++
     }
@@ -115,7 +115,7 @@ describe('paper: ring', () => {
       const network = new Network({ seed, voters: five, algorithm: 'ring' })
       network.run(300)
       network.sent.clear()
-      network.crash(network.leaders()[0]?.id ?? 'a')
+      network.peer(network.leaders()[0]?.id ?? 'a').crash()
       network.run(50)
       messages += network.sent.get('token') ?? 0
     }

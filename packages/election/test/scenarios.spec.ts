@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict'
-import { fair, Network, type Peer } from './support/network.ts'
+import { Network, noFaults, type Peer } from './support/network.ts'
 
 const three = ['a', 'b', 'c']
 const five = ['a', 'b', 'c', 'd', 'e']
@@ -59,9 +59,9 @@ for (const algorithm of ['bully', 'ring'] as const) {
             voters: seed % 2 === 0 ? three : five,
             algorithm,
           })
-          network.weather = { ...fair, diskMs: [disk, disk] }
+          network.faults = { ...noFaults, diskMs: [disk, disk] }
           const start = network.now
-          network.crash(leader.id)
+          leader.crash()
           assert.ok(network.run(1_000, another(network, leader)), `seed ${seed}`)
           times.push(network.now - start)
         }
@@ -78,7 +78,7 @@ for (const algorithm of ['bully', 'ring'] as const) {
       for (let seed = 1; seed <= 100; seed++) {
         const [network, leader] = leadership({ seed, voters: three, drift: true, algorithm })
         const start = network.now
-        network.pause(leader.id, 3_000)
+        leader.pause(3_000)
         assert.ok(network.run(2_000, another(network, leader)), `seed ${seed}`)
         times.push(network.now - start)
         network.run(3_000)
@@ -93,8 +93,8 @@ for (const algorithm of ['bully', 'ring'] as const) {
     it('two remaining voters with equal ranks always elect a leader, however unlucky their links', () => {
       for (let seed = 1; seed <= 200; seed++) {
         const [network, leader] = leadership({ seed, voters: three, algorithm })
-        network.weather = { ...fair, loss: 0.3, delayMs: [0.1, 40] }
-        network.crash(leader.id, seed % 2 === 0)
+        network.faults = { ...noFaults, loss: 0.3, delayMs: [0.1, 40] }
+        leader.crash(seed % 2 === 0)
         assert.ok(network.run(5_000, another(network, leader)), `seed ${seed}`)
       }
     })
@@ -149,8 +149,8 @@ for (const algorithm of ['bully', 'ring'] as const) {
         // crashed.
         isolate(network, leader.id, 'in')
         isolate(network, leader.id, 'out')
-        network.crash(one)
-        network.start(one)
+        network.peer(one).crash()
+        network.peer(one).start()
         network.input(other, { type: 'not-alive', peer: leader.id })
         // E3 is checked at every event.
         assert.ok(network.run(3_000, another(network, leader)), `seed ${seed}`)
@@ -159,9 +159,9 @@ for (const algorithm of ['bully', 'ring'] as const) {
 
     it('voters that all restart at once agree again after one election timeout', () => {
       const [network] = leadership({ seed: 1, voters: three, algorithm })
-      for (const id of three) network.crash(id, false)
+      for (const id of three) network.peer(id).crash(false)
       network.run(10)
-      for (const id of three) network.start(id)
+      for (const id of three) network.peer(id).start()
       const start = network.now
       assert.equal(
         network.run(399, () => network.leaders().length > 0),
@@ -178,11 +178,11 @@ for (const algorithm of ['bully', 'ring'] as const) {
         learners: ['y', 'z'],
         algorithm,
       })
-      network.crash(leader.id)
+      leader.crash()
       network.run(100)
       const [next] = network.leaders()
       assert.equal(network.peer('z').election.leader, next?.id)
-      network.pause(next?.id ?? 'a', 2_000)
+      network.peer(next?.id ?? 'a').pause(2_000)
       network.run(500)
       assert.equal(network.leaders().length, 0, 'learners do not count')
       assert.equal(network.peer('z').election.leader, undefined)

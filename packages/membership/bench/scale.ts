@@ -42,7 +42,7 @@ function settled(members: number): Network {
       address: `10.0.${n >> 8}.${n & 255}:7400`,
     }),
   )
-  introduceAll(network, peers)
+  introduceAll(peers)
   // Every member already has these updates, so skip their delivery to save time.
   let gossiped: number
   network.intercept = (_from, _to, bytes) => {
@@ -69,7 +69,7 @@ function dialMs({ random, loss }: Network): number {
   return ms
 }
 
-function introduceAll(network: Network, peers: readonly Peer[]): void {
+function introduceAll(peers: readonly Peer[]): void {
   for (const from of peers) {
     const self = from.machine.get(from.id)
     if (self === undefined) throw new Error('a member must be in its own view')
@@ -77,7 +77,7 @@ function introduceAll(network: Network, peers: readonly Peer[]): void {
     const message = { type: 'gossip' } as const
     const bytes = encode({ cluster, from: from.id, message, news })
     for (const to of peers) {
-      if (to !== from) network.input(to, { type: 'stream', from: from.id, bytes })
+      if (to !== from) to.input({ type: 'stream', from: from.id, bytes })
     }
   }
 }
@@ -93,8 +93,8 @@ interface Row {
 }
 
 function measure(network: Network, members: number, loss: number): Row {
-  network.loss = loss
-  for (const peer of network.live()) peer.events.length = 0
+  network.faults = { ...network.faults, loss }
+  for (const peer of network.up) peer.events.length = 0
   const load = loadOf(network)
   const crashed = new Set<string>()
   const firstMs: number[] = []
@@ -103,15 +103,13 @@ function measure(network: Network, members: number, loss: number): Row {
     const { id, at } = crashOne(network)
     crashed.add(id)
     network.run(crashEveryMs)
-    const heardMs = network
-      .live()
+    const heardMs = network.up
       .map((peer) => peer.events.find((event) => event.id === id && event.change === 'dead'))
       .map((event) => (event === undefined ? Number.POSITIVE_INFINITY : event.at - at))
     firstMs.push(Math.min(...heardMs))
     allMs.push(Math.max(...heardMs))
   }
-  const falseDeaths = network
-    .live()
+  const falseDeaths = network.up
     .flatMap(({ events }) => events)
     .filter(({ id, change }) => change === 'dead' && !crashed.has(id)).length
   return { members, loss, firstMs, allMs, falseDeaths, ...load }
@@ -119,7 +117,7 @@ function measure(network: Network, members: number, loss: number): Row {
 
 /** Measures what the average member sends while idle. */
 function loadOf(network: Network): Pick<Row, 'bytesPerSecond' | 'datagramsPerSecond'> {
-  const peers = network.live()
+  const peers = network.up
   const sent = () => ({
     bytes: peers.reduce((sum, { bytesSent }) => sum + bytesSent, 0),
     packets: peers.reduce((sum, { packetsSent }) => sum + packetsSent, 0),
@@ -135,20 +133,21 @@ function loadOf(network: Network): Pick<Row, 'bytesPerSecond' | 'datagramsPerSec
 }
 
 function crashOne(network: Network): { id: string; at: number } {
-  const peers = network.live()
+  const peers = network.up
   const peer = peers[Math.floor(network.random.next() * peers.length)] as Peer
-  network.crash(peer)
+  peer.crash()
   return { id: peer.id, at: network.now }
 }
 
 /** Stalls one member for 1.5 s each minute. */
 function stalls(hours: number): void {
   const network = settled(10)
-  network.loss = 0.05
-  for (const peer of network.live()) peer.events.length = 0
+  network.faults = { ...network.faults, loss: 0.05 }
+  for (const peer of network.up) peer.events.length = 0
   for (let minute = 0; minute < hours * 60; minute++) {
-    const peers = network.live()
-    network.pause(peers[Math.floor(network.random.next() * peers.length)] as Peer, 1_500)
+    const peers = network.up
+    const paused = peers[Math.floor(network.random.next() * peers.length)] as Peer
+    paused.pause(1_500)
     network.run(60_000)
   }
   const suspicions = network.changes('suspect').length

@@ -38,7 +38,7 @@ describe('healing', function () {
   it('the address of a member that left is not contacted again', () => {
     const network = Network.joined(4, { seed: 6 })
     const leaver = network.peer('p3')
-    network.input(leaver, { type: 'leave' })
+    leaver.input({ type: 'leave' })
     network.run(120_000)
     assert.equal(network.peer('p0').machine.get('p3'), undefined, 'reaped')
     let asked = 0
@@ -85,9 +85,9 @@ describe('healing', function () {
   it('a member wrongly declared dead refutes that before it would be probed', () => {
     const network = Network.joined(6, { seed: 7 })
     const falselySuspected = network.peer('p1')
-    network.pause(falselySuspected, 50)
-    for (const peer of network.live()) {
-      if (peer !== falselySuspected) network.input(peer, { type: 'crashed', peer: 'p1' })
+    falselySuspected.pause(50)
+    for (const peer of network.up) {
+      if (peer !== falselySuspected) peer.input({ type: 'crashed', peer: 'p1' })
     }
     assert.ok(network.runUntil(() => network.statuses('p1').includes('dead'), 50) !== undefined)
     const tookMs = network.runUntil(() => network.agrees(), 1_000)
@@ -100,12 +100,12 @@ describe('identities and addresses', function () {
 
   it('a member that restarts at another address replaces its previous run', () => {
     const network = Network.joined(4, { seed: 9 })
-    network.crash(network.peer('p2'))
+    network.peer('p2').crash()
     network.run(300)
     const next = network.add('p2', { address: '127.0.0.1:9999' })
-    network.input(next, { type: 'discovered', address: network.peer('p0').address })
+    next.input({ type: 'discovered', address: network.peer('p0').address })
     const hasMoved = () =>
-      network.live().every(({ machine }) => machine.get('p2')?.address === '127.0.0.1:9999')
+      network.up.every(({ machine }) => machine.get('p2')?.address === '127.0.0.1:9999')
     assert.ok(network.runUntil(() => network.agrees() && hasMoved(), 2_000) !== undefined)
     network.run(30_000)
     assert.equal(next.isCloned, false, 'its previous run did not answer')
@@ -115,13 +115,13 @@ describe('identities and addresses', function () {
   it('another identity on an old address does not keep the former one alive', () => {
     const network = Network.joined(4, { seed: 10 })
     const { address } = network.peer('p2')
-    network.crash(network.peer('p2'))
+    network.peer('p2').crash()
     const next = network.add('new', { address })
-    network.input(next, { type: 'discovered', address: network.peer('p0').address })
+    next.input({ type: 'discovered', address: network.peer('p0').address })
     const isDead = () =>
       ['p0', 'p1', 'p3'].every((id) => network.peer(id).machine.get('p2')?.status === 'dead')
     assert.ok(network.runUntil(isDead, 10_000) !== undefined)
-    assert.ok(network.live().every(({ machine }) => machine.get('new')?.status === 'alive'))
+    assert.ok(network.up.every(({ machine }) => machine.get('new')?.status === 'alive'))
     const asked = new Set<string | undefined>()
     network.intercept = (_from, to, bytes) => {
       if (to === address) asked.add(decode(bytes)?.message.type)
@@ -137,7 +137,7 @@ describe('identities and addresses', function () {
   function clone(network: Network, at: Peer): { first: Peer; second: Peer } {
     const first = network.peer('p1')
     const second = network.addClone('p1', '127.0.0.1:9998')
-    network.input(second, { type: 'discovered', address: at.address })
+    second.input({ type: 'discovered', address: at.address })
     return { first, second }
   }
 
@@ -149,9 +149,9 @@ describe('identities and addresses', function () {
       // A lost claim is repeated at the next view comparison.
       assert.ok(network.runUntil(() => second.isCloned, 10_000) !== undefined, `seed ${seed}`)
       assert.equal(first.isCloned, false)
-      network.loss = 0
+      network.faults = { ...network.faults, loss: 0 }
       const isBack = () =>
-        network.live().every(({ machine }) => machine.get('p1')?.address === first.address)
+        network.up.every(({ machine }) => machine.get('p1')?.address === first.address)
       assert.ok(network.runUntil(() => isBack() && network.agrees(), 15_000) !== undefined)
     }
   })
@@ -224,7 +224,7 @@ describe('identities and addresses', function () {
   it('two members may have the same name', () => {
     const network = new Network({ seed: 4 })
     const [a, b] = [network.add('a', { name: 'same' }), network.add('b', { name: 'same' })]
-    network.input(a, { type: 'discovered', address: b.address })
+    a.input({ type: 'discovered', address: b.address })
     network.run(5_000)
     assert.ok(network.agrees())
   })

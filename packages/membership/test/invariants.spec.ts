@@ -6,7 +6,7 @@ const seeds = 50
 
 /** M3: no peer has a higher incarnation for a member than the member itself. */
 function assertOwnersLead(network: Network): void {
-  for (const { machine } of network.live()) {
+  for (const { machine } of network.up) {
     for (const { id, incarnation } of machine.members()) {
       const owner = network.peers.get(id)
       if (owner === undefined || !owner.isUp) continue
@@ -23,7 +23,7 @@ function oddAndEvenApart(from: string, to: string): boolean {
 }
 
 function anyone(network: Network): Peer {
-  const peers = network.live()
+  const peers = network.up
   return peers[Math.floor(network.random.next() * peers.length)] as Peer
 }
 
@@ -35,7 +35,7 @@ describe('membership invariants', function () {
     for (let seed = 0; seed < seeds; seed++) {
       const network = Network.joined(2 + (seed % 9), { seed, loss: 0.05 })
       network.run(1_000 + 17 * seed)
-      network.crash(network.peer('p1'))
+      network.peer('p1').crash()
       const all = () => network.statuses('p1').every((status) => status === 'dead')
       const tookMs = network.runUntil(all, 8_000)
       assert.ok(tookMs !== undefined, `seed ${seed}: ${network.statuses('p1')}`)
@@ -46,7 +46,7 @@ describe('membership invariants', function () {
   it('M1: half of the members crash at once', () => {
     for (let seed = 0; seed < 10; seed++) {
       const network = Network.joined(8, { seed, loss: 0.05 })
-      for (const id of ['p1', 'p3', 'p5', 'p7']) network.crash(network.peer(id))
+      for (const id of ['p1', 'p3', 'p5', 'p7']) network.peer(id).crash()
       const all = () =>
         ['p1', 'p3', 'p5', 'p7'].every((id) =>
           network.statuses(id).every((status) => status === 'dead'),
@@ -61,13 +61,13 @@ describe('membership invariants', function () {
       const network = Network.joined(5 + (seed % 6), {
         seed,
         loss: 0.05,
-        doubles: 0.05,
-        latencyMs: [0.1, 30],
+        doubled: 0.05,
+        delayMs: [0.1, 30],
       })
       network.run(60_000)
       assert.deepEqual(network.changes('dead'), [], `seed ${seed}`)
       suspicions += network.changes('suspect').length
-      network.loss = 0
+      network.faults = { ...network.faults, loss: 0 }
       network.run(7_000)
       assert.ok(network.agrees(), `seed ${seed}: views agree once nothing is lost`)
       assertOwnersLead(network)
@@ -80,7 +80,7 @@ describe('membership invariants', function () {
     for (let seed = 0; seed < seeds; seed++) {
       const network = Network.joined(2 + (seed % 9), { seed, loss: 0.05 })
       for (let stall = 0; stall < 4; stall++) {
-        network.pause(anyone(network), 1_500)
+        anyone(network).pause(1_500)
         network.run(3_000)
       }
       assert.deepEqual(network.changes('dead'), [], `seed ${seed}`)
@@ -92,7 +92,7 @@ describe('membership invariants', function () {
   it('M2: one false crash report causes no death', () => {
     for (let seed = 0; seed < seeds; seed++) {
       const network = Network.joined(3 + (seed % 8), { seed, loss: 0.05 })
-      network.input(network.peer('p1'), { type: 'crashed', peer: 'p2' })
+      network.peer('p1').input({ type: 'crashed', peer: 'p2' })
       assert.ok(network.changes('suspect').length > 0)
       network.run(8_000)
       assert.deepEqual(network.changes('dead'), [], `seed ${seed}`)
@@ -102,8 +102,8 @@ describe('membership invariants', function () {
 
   it('M2: one false crash report does not kill a stalled member of a larger group', () => {
     const network = Network.joined(5, { seed: 4 })
-    network.pause(network.peer('p2'), 400)
-    network.input(network.peer('p1'), { type: 'crashed', peer: 'p2' })
+    network.peer('p2').pause(400)
+    network.peer('p1').input({ type: 'crashed', peer: 'p2' })
     network.run(8_000)
     assert.deepEqual(network.changes('dead'), [])
   })
@@ -113,8 +113,8 @@ describe('membership invariants', function () {
     for (let seed = 0; seed < 20; seed++) {
       const network = Network.joined(10, { seed })
       network.run(100 + 13 * seed)
-      network.crash(network.peer('p4'))
-      for (const peer of network.live()) network.input(peer, { type: 'crashed', peer: 'p4' })
+      network.peer('p4').crash()
+      for (const peer of network.up) peer.input({ type: 'crashed', peer: 'p4' })
       const all = () => network.statuses('p4').every((status) => status === 'dead')
       tookMs.push(network.runUntil(all, 10_000) ?? Number.POSITIVE_INFINITY)
     }
@@ -126,11 +126,11 @@ describe('membership invariants', function () {
     for (let seed = 0; seed < 20; seed++) {
       const network = Network.joined(10, { seed })
       network.run(100 + 13 * seed)
-      network.crash(network.peer('p4'))
+      network.peer('p4').crash()
       const { address: late } = network.peer('p9')
       network.passes = (_from, to) => to !== late
-      for (const peer of network.live()) {
-        if (peer.id !== 'p9') network.input(peer, { type: 'crashed', peer: 'p4' })
+      for (const peer of network.up) {
+        if (peer.id !== 'p9') peer.input({ type: 'crashed', peer: 'p4' })
       }
       network.run(20)
       const isKnown = (status: string | undefined) => status === 'dead'
@@ -145,8 +145,8 @@ describe('membership invariants', function () {
   it('a crash that one member observes is known within four probe intervals', () => {
     for (let seed = 0; seed < 20; seed++) {
       const network = Network.joined(10, { seed })
-      network.crash(network.peer('p4'))
-      network.input(network.peer('p0'), { type: 'crashed', peer: 'p4' })
+      network.peer('p4').crash()
+      network.peer('p0').input({ type: 'crashed', peer: 'p4' })
       const all = () => network.statuses('p4').every((status) => status === 'dead')
       const tookMs = network.runUntil(all, 10_000) ?? Number.POSITIVE_INFINITY
       assert.ok(tookMs >= 600 && tookMs < 800, `seed ${seed}: took ${tookMs} ms`)
@@ -155,17 +155,17 @@ describe('membership invariants', function () {
 
   it('with two members, one crash report is enough', () => {
     const network = Network.joined(2)
-    network.crash(network.peer('p1'))
-    network.input(network.peer('p0'), { type: 'crashed', peer: 'p1' })
+    network.peer('p1').crash()
+    network.peer('p0').input({ type: 'crashed', peer: 'p1' })
     assert.deepEqual(network.statuses('p1'), ['dead'])
   })
 
   it('with three members, two crash reports are needed', () => {
     const network = Network.joined(3)
-    network.crash(network.peer('p2'))
-    network.input(network.peer('p0'), { type: 'crashed', peer: 'p2' })
+    network.peer('p2').crash()
+    network.peer('p0').input({ type: 'crashed', peer: 'p2' })
     assert.equal(network.peer('p0').machine.get('p2')?.status, 'suspect')
-    network.input(network.peer('p1'), { type: 'crashed', peer: 'p2' })
+    network.peer('p1').input({ type: 'crashed', peer: 'p2' })
     network.run(3)
     assert.deepEqual(network.statuses('p2'), ['dead', 'dead'])
   })
@@ -176,7 +176,7 @@ describe('membership invariants', function () {
       network.passes = oddAndEvenApart
       network.run(20_000)
       assert.equal(network.peer('p0').machine.get('p1')?.status, 'dead', `seed ${seed}`)
-      for (const { events } of network.live()) events.length = 0
+      for (const { events } of network.up) events.length = 0
       network.passes = () => true
       assert.ok(network.runUntil(() => network.agrees(), 5_000) !== undefined, `seed ${seed}`)
       network.run(5_000)
@@ -201,7 +201,7 @@ describe('membership invariants', function () {
     network.run(2_000)
     const [changed, uninformed] = [network.peer('p1'), network.peer('p2')]
     network.passes = (_from, to) => to !== uninformed.address
-    network.input(changed, { type: 'tags', tags: new Uint8Array([7]) })
+    changed.input({ type: 'tags', tags: new Uint8Array([7]) })
     network.run(500)
     network.passes = () => true
     const isIncluded = () => uninformed.machine.get('p1')?.tags[0] === 7
@@ -215,12 +215,12 @@ describe('membership invariants', function () {
     const sleeper = network.peer('p4')
     const gone = network.peer('p3')
     // The paused peer keeps a view with a member that the others have since reaped.
-    network.pause(sleeper, 75_000)
-    network.crash(gone)
+    sleeper.pause(75_000)
+    gone.crash()
     network.run(74_000)
     assert.equal(network.peer('p0').machine.get('p3'), undefined, 'reaped')
     assert.equal(sleeper.machine.get('p3')?.status, 'alive')
-    for (const { events } of network.live()) events.length = 0
+    for (const { events } of network.up) events.length = 0
     network.run(20_000)
     for (const id of ['p0', 'p1', 'p2']) {
       const seen = network.peer(id).events.filter((event) => event.id === 'p3')

@@ -11,7 +11,7 @@ describe('joining', () => {
       const network = new Network({ seed, loss: 0.05 })
       const first = network.add('p0')
       for (let n = 1; n < 10; n++) {
-        network.input(network.add(`p${n}`), { type: 'discovered', address: first.address })
+        network.add(`p${n}`).input({ type: 'discovered', address: first.address })
       }
       const took = network.runUntil(() => network.agrees(), 5_000)
       tookMs.push(took ?? Number.POSITIVE_INFINITY)
@@ -25,7 +25,7 @@ describe('joining', () => {
       const network = new Network({ seed, loss: 0.2 })
       const peers = Array.from({ length: 6 }, (_, n) => network.add(`p${n}`))
       for (const peer of peers) {
-        for (const { address } of peers) network.input(peer, { type: 'discovered', address })
+        for (const { address } of peers) peer.input({ type: 'discovered', address })
       }
       assert.ok(network.runUntil(() => network.agrees(), 2_000) !== undefined, `seed ${seed}`)
       for (const { id, events } of peers) {
@@ -39,7 +39,7 @@ describe('joining', () => {
   it('an address that answers later is joined then', () => {
     const network = new Network({ seed: 1 })
     const early = network.add('p0')
-    network.input(early, { type: 'discovered', address: '127.0.0.1:7002' })
+    early.input({ type: 'discovered', address: '127.0.0.1:7002' })
     network.run(30_000)
     network.add('p1')
     assert.ok(network.runUntil(() => network.agrees(), 5_100) !== undefined)
@@ -50,7 +50,7 @@ describe('joining', () => {
     const [a, b] = ['127.0.0.1:7001', '127.0.0.1:7002']
     network.passes = (from, to) => !((from === a && to === b) || (from === b && to === a))
     const peers = Array.from({ length: 4 }, (_, n) => network.add(`p${n}`))
-    for (const peer of peers) network.input(peer, { type: 'discovered', address: '127.0.0.1:7004' })
+    for (const peer of peers) peer.input({ type: 'discovered', address: '127.0.0.1:7004' })
     assert.ok(network.runUntil(() => network.agrees(), 2_000) !== undefined)
     network.run(20_000)
     assert.ok(network.agrees())
@@ -207,7 +207,7 @@ describe('leaving', () => {
       const network = Network.joined(10, { seed, loss: 0.05 })
       const leaver = network.peer('p3')
       const start = network.now
-      network.input(leaver, { type: 'leave' })
+      leaver.input({ type: 'leave' })
       assert.ok((network.runUntil(() => leaver.hasLeft, 1_000) ?? 999) <= 200)
       const all = () => network.statuses('p3').every((status) => status === 'left')
       network.runUntil(all, 1_000)
@@ -251,15 +251,14 @@ describe('leaving', () => {
 describe('identity', () => {
   it('a restart with the same id replaces the previous run', () => {
     const network = Network.joined(4, { seed: 9 })
-    network.input(network.peer('p2'), { type: 'tags', tags: new Uint8Array([1]) })
+    network.peer('p2').input({ type: 'tags', tags: new Uint8Array([1]) })
     network.run(500)
-    network.crash(network.peer('p2'))
+    network.peer('p2').crash()
     network.run(300)
     const address = '127.0.0.1:9999'
     const next = network.add('p2', { address })
-    network.input(next, { type: 'discovered', address: network.peer('p0').address })
-    const isNew = () =>
-      network.live().every(({ machine }) => machine.get('p2')?.address === address)
+    next.input({ type: 'discovered', address: network.peer('p0').address })
+    const isNew = () => network.up.every(({ machine }) => machine.get('p2')?.address === address)
     assert.ok(network.runUntil(() => network.agrees() && isNew(), 2_000) !== undefined)
     assert.deepEqual(next.machine.get('p2')?.tags, new Uint8Array(0))
   })
@@ -309,7 +308,7 @@ describe('identity', () => {
   })
 
   it('two members that suspect each other settle, however many suspicions are in flight', () => {
-    const network = Network.joined(2, { seed: 9, doubles: 0.9 })
+    const network = Network.joined(2, { seed: 9, doubled: 0.9 })
     const [a, b] = [...network.peers.values()]
     assert.ok(a && b)
     const late: [string, Uint8Array][] = []
@@ -322,7 +321,7 @@ describe('identity', () => {
     const sentBefore = a.packetsSent + b.packetsSent
     for (const [from, bytes] of late) {
       const to = from === a.address ? b : a
-      for (let i = 0; i < 20; i++) network.input(to, { type: 'datagram', from, bytes })
+      for (let i = 0; i < 20; i++) to.input({ type: 'datagram', from, bytes })
     }
     network.run(1_000)
     const sent = a.packetsSent + b.packetsSent - sentBefore
@@ -336,9 +335,9 @@ describe('tags', () => {
   it('reach everyone with a new incarnation, as an update', () => {
     const network = Network.joined(5, { seed: 6 })
     const tags = new Uint8Array([1, 2, 3])
-    network.input(network.peer('p1'), { type: 'tags', tags })
+    network.peer('p1').input({ type: 'tags', tags })
     network.run(300)
-    for (const { id, machine, events } of network.live()) {
+    for (const { id, machine, events } of network.up) {
       assert.deepEqual(machine.get('p1')?.tags, tags)
       assert.deepEqual(
         events.map((event) => `${event.change} ${event.id}`),
@@ -347,7 +346,7 @@ describe('tags', () => {
       )
     }
     const before = network.peer('p1').machine.get('p1')?.incarnation
-    network.input(network.peer('p1'), { type: 'tags', tags: tags.slice() })
+    network.peer('p1').input({ type: 'tags', tags: tags.slice() })
     assert.equal(
       network.peer('p1').machine.get('p1')?.incarnation,
       before,
@@ -365,12 +364,12 @@ describe('metadata', () => {
   it('reaches everyone with a new incarnation, beside the tags, as an update', () => {
     const network = Network.joined(5, { seed: 6 })
     const metadata = new Uint8Array([1, 2, 3])
-    network.input(network.peer('p1'), { type: 'tags', tags: new Uint8Array([9]) })
+    network.peer('p1').input({ type: 'tags', tags: new Uint8Array([9]) })
     network.run(300)
-    for (const { events } of network.live()) events.length = 0
-    network.input(network.peer('p1'), { type: 'metadata', metadata })
+    for (const { events } of network.up) events.length = 0
+    network.peer('p1').input({ type: 'metadata', metadata })
     network.run(300)
-    for (const { id, machine, events } of network.live()) {
+    for (const { id, machine, events } of network.up) {
       assert.deepEqual(machine.get('p1')?.metadata, metadata)
       assert.deepEqual(machine.get('p1')?.tags, new Uint8Array([9]))
       assert.deepEqual(
@@ -380,7 +379,7 @@ describe('metadata', () => {
       )
     }
     const before = network.peer('p1').machine.get('p1')?.incarnation
-    network.input(network.peer('p1'), { type: 'metadata', metadata: metadata.slice() })
+    network.peer('p1').input({ type: 'metadata', metadata: metadata.slice() })
     assert.equal(
       network.peer('p1').machine.get('p1')?.incarnation,
       before,
@@ -405,11 +404,11 @@ describe('metadata', () => {
     const peers = Array.from({ length: 5 }, (_, n) =>
       network.add(id(n), { cluster, name, address: `${host}:${7_000 + n}` }),
     )
-    for (const peer of peers) network.input(peer, { type: 'discovered', address: `${host}:7000` })
+    for (const peer of peers) peer.input({ type: 'discovered', address: `${host}:7000` })
     network.run(2_000)
     for (const [n, peer] of peers.entries()) {
-      network.input(peer, { type: 'tags', tags: new Uint8Array(128).fill(n) })
-      network.input(peer, { type: 'metadata', metadata: new Uint8Array(512).fill(n) })
+      peer.input({ type: 'tags', tags: new Uint8Array(128).fill(n) })
+      peer.input({ type: 'metadata', metadata: new Uint8Array(512).fill(n) })
     }
     network.run(400)
     for (const { machine } of peers) {
@@ -417,7 +416,7 @@ describe('metadata', () => {
     }
     // The ping itself tells the target that it is suspected, however large its record is.
     const [first, second] = peers as [(typeof peers)[0], (typeof peers)[0]]
-    network.input(first, { type: 'crashed', peer: second.id })
+    first.input({ type: 'crashed', peer: second.id })
     let included = 0
     network.intercept = (from, to, bytes) => {
       const packet = decode(bytes)
@@ -468,17 +467,17 @@ describe('datagrams', function () {
       network.add(long(n), { cluster, name: name(n), address: `${host}:${7_000 + n}` }),
     )
     for (const peer of peers) {
-      network.input(peer, {
+      peer.input({
         type: 'tags',
         tags: new Uint8Array(128).fill(Number.parseInt(peer.id, 10)),
       })
-      network.input(peer, { type: 'metadata', metadata: new Uint8Array(512).fill(7) })
-      network.input(peer, { type: 'discovered', address: `${host}:7000` })
+      peer.input({ type: 'metadata', metadata: new Uint8Array(512).fill(7) })
+      peer.input({ type: 'discovered', address: `${host}:7000` })
     }
     assert.ok(network.runUntil(() => network.agrees(), 10_000) !== undefined)
-    network.loss = 0.3
+    network.faults = { ...network.faults, loss: 0.3 }
     network.run(3_000)
-    network.input(peers[5] as (typeof peers)[0], { type: 'crashed', peer: long(6) })
+    network.peer(long(5)).input({ type: 'crashed', peer: long(6) })
     network.run(3_000)
     const longest = Math.max(...peers.map(({ largestPacket }) => largestPacket))
     assert.ok(longest > 1_200 && longest <= 1_350, `${longest} bytes`)
@@ -491,7 +490,7 @@ describe('datagrams', function () {
     const first = network.add(id(0), { cluster: 'production-orders', name: 'orders-0' })
     for (let n = 1; n < 10; n++) {
       const peer = network.add(id(n), { cluster: 'production-orders', name: `orders-${n}` })
-      network.input(peer, { type: 'discovered', address: first.address })
+      peer.input({ type: 'discovered', address: first.address })
     }
     network.run(5_000)
     const before = first.bytesSent

@@ -80,7 +80,7 @@ describe('SWIM', () => {
     const perMember = (size: number) => {
       const network = Network.joined(size, { seed: 4 })
       network.run(5_000)
-      const sent = () => network.live().reduce((sum, { packetsSent }) => sum + packetsSent, 0)
+      const sent = () => network.up.reduce((sum, { packetsSent }) => sum + packetsSent, 0)
       const before = sent()
       network.run(20_000)
       return (sent() - before) / size
@@ -91,7 +91,7 @@ describe('SWIM', () => {
 
   it('§3.2: every member detects a crash (completeness)', () => {
     const network = Network.joined(8, { seed: 3 })
-    network.crash(network.peer('p3'))
+    network.peer('p3').crash()
     const all = () => network.statuses('p3').every((status) => status === 'dead')
     assert.ok(network.runUntil(all, 10_000) !== undefined)
     const dead = network.changes('dead')
@@ -133,7 +133,7 @@ describe('SWIM', () => {
       if (isGossip && packet?.news.some(({ member: { tags } }) => tags.length === 30)) included++
       return false
     }
-    network.input(network.peer('p0'), { type: 'tags', tags: new Uint8Array(30).fill(42) })
+    network.peer('p0').input({ type: 'tags', tags: new Uint8Array(30).fill(42) })
     network.run(2_000)
     assert.ok(included > 7 && included <= 8 * 3 * Math.ceil(Math.log2(9)), `sent ${included} times`)
   })

@@ -7,17 +7,18 @@ const seeds = Number(SEEDS ?? 12)
 const firstSeed = Number(SEED ?? 1)
 
 /** Runs voters and learners under every kind of fault, and then without faults. */
-function live(seed: number): { net: MiniNetwork; checkers: Checkers } {
+function runWithFaults(seed: number): { net: MiniNetwork; checkers: Checkers } {
   const net = new MiniNetwork(seed)
   net.hasGossip = seed % 3 !== 0
   const checkers = new Checkers(net)
   const voters = ['a', 'b', 'c', 'd', 'e'].slice(0, seed % 2 === 0 ? 3 : 5)
   for (const id of [...voters, ...(seed % 4 === 0 ? ['v', 'w', 'x', 'y'] : ['x', 'y'])]) net.add(id)
-  for (const node of net.nodes.values()) node.start()
-  net.diskMs = 1 + net.random.next() * 8
-  net.found(voters)
+  for (const node of net.peers.values()) node.start()
+  const diskMs = [0, net.between([1, 9])] as const
+  net.faults = { ...noFaults, diskMs }
+  net.bootstrap(voters)
   assert.ok(net.electAny())
-  for (const node of net.nodes.values()) node.input({ type: 'open-session' })
+  for (const node of net.peers.values()) node.input({ type: 'open-session' })
   net.run(50)
   for (let round = 0; round < 80; round++) {
     disturb(net, voters)
@@ -30,22 +31,20 @@ function live(seed: number): { net: MiniNetwork; checkers: Checkers } {
 
 function disturb(net: MiniNetwork, voters: readonly string[]): void {
   const dice = net.random.next()
-  const node = pick(net, [...net.nodes.values()])
-  const down = voters.filter((id) => !net.node(id).isUp).length
-  if (dice < 0.06) net.faults = { loss: 0.1, double: 0.1, reorder: 0.2, delayMs: 20 }
-  else if (dice < 0.14) net.faults = { ...noFaults, delayMs: 1 + net.random.next() * 15 }
-  else if (dice < 0.2) net.cut(node.id, pick(net, [...net.nodes.values()]).id)
+  const node = pick(net, [...net.peers.values()])
+  const down = voters.filter((id) => !net.peer(id).isUp).length
+  const clean = { ...net.faults, loss: 0, doubled: 0, reordered: 0 }
+  const lossy = { ...net.faults, loss: 0.1, doubled: 0.1, reordered: 0.2 }
+  if (dice < 0.06) net.faults = { ...lossy, delayMs: [0.05, 20] }
+  else if (dice < 0.14) net.faults = { ...clean, delayMs: [0.05, net.between([1, 16])] }
+  else if (dice < 0.2) net.cut(node.id, pick(net, [...net.peers.values()]).id)
   else if (dice < 0.28) net.heal()
   else if (dice < 0.36 && node.isUp && down < voters.length / 2 - 1) node.crash()
   else if (dice < 0.5 && !node.isUp) revive(node)
-  else if (dice < 0.55 && node.isUp) node.isPaused = true
-  else if (dice < 0.62) for (const { isPaused, resume } of wrapped(net)) isPaused && resume()
+  else if (dice < 0.55 && node.isUp) node.pause()
+  else if (dice < 0.62) for (const paused of net.up) paused.resume()
   else if (dice < 0.75) net.electAny()
   else if (dice < 0.77 && net.leader !== undefined) net.leader.stepDown()
-}
-
-function wrapped(net: MiniNetwork): { isPaused: boolean; resume: () => void }[] {
-  return net.up.map((node) => ({ isPaused: node.isPaused, resume: () => node.resume() }))
 }
 
 function revive(node: Node): void {
@@ -54,7 +53,7 @@ function revive(node: Node): void {
 }
 
 function act(net: MiniNetwork, checkers: Checkers): void {
-  const node = pick(net, [...net.nodes.values()])
+  const node = pick(net, [...net.peers.values()])
   const dice = net.random.next()
   const path = `/k${Math.floor(net.random.next() * 6)}`
   if (dice < 0.3) checkers.submit(node, 'set', path)
@@ -69,17 +68,17 @@ function settle(net: MiniNetwork, checkers: Checkers): void {
   net.faults = noFaults
   net.heal()
   for (const node of net.up) if (node.isPaused) node.resume()
-  for (const node of net.nodes.values()) if (!node.isUp) revive(node)
+  for (const node of net.peers.values()) if (!node.isUp) revive(node)
   net.run(100)
   assert.ok(net.electAny(), 'a connected majority can elect')
   assert.ok(
-    net.runUntil(() => checkers.open === 0, 6_000),
+    net.run(6_000, () => checkers.open === 0),
     `V1: ${checkers.open} operations and reads never end`,
   )
   const hasCaughtUp = () =>
     new Set(net.up.map(({ state }) => state.appliedIndex)).size === 1 &&
     net.up.every(({ state }) => state.session?.status === 'connected')
-  assert.ok(net.runUntil(hasCaughtUp, 6_000), 'every peer catches up')
+  assert.ok(net.run(6_000, hasCaughtUp), 'every peer catches up')
   checkers.finish()
 }
 
@@ -94,7 +93,7 @@ describe('the invariants, under loss, duplication, reordering, partitions, crash
 
   for (let seed = firstSeed; seed < firstSeed + seeds; seed++) {
     it(`seed ${seed}`, () => {
-      const { net, checkers } = live(seed)
+      const { net, checkers } = runWithFaults(seed)
       for (const key of Object.keys(total) as (keyof typeof total)[]) {
         total[key] += checkers.counts[key]
       }

@@ -114,6 +114,7 @@ export const importScopes: readonly ImportScope[] = [
     // The command line needs files, flags and the console. Sockets and timers are not allowed.
     mayImport: [
       kernel,
+      '@quorate/kernel/testing',
       ...protocols,
       '@quorate/cluster',
       '@quorate/zookeeper',

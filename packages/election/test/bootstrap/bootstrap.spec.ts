@@ -17,7 +17,7 @@ describe('bootstrap', () => {
     world.seeAll(['a', 'b', 'c'])
     world.run(20)
     assert.equal(world.living().length, 1)
-    assert.equal(new Set(world.foundings()).size, 1)
+    assert.equal(new Set(world.installedIds()).size, 1)
     const founded = world.peer('c').effects.filter(({ type }) => type === 'founded')
     assert.equal(founded.length, 1)
     assert.match(world.living()[0]?.id ?? '', /^[0-9a-f]{32}$/)
@@ -45,7 +45,7 @@ describe('bootstrap', () => {
     assert.deepEqual(world.living(), [])
     world.seeAll(ids)
     world.run(3_000)
-    assert.equal(new Set(world.foundings()).size, 1)
+    assert.equal(new Set(world.installedIds()).size, 1)
   })
 
   it('does not send an acceptance before it is durable', () => {
@@ -111,14 +111,14 @@ describe('bootstrap', () => {
 
   it('a member that dies before it accepts is replaced by another candidate', () => {
     const world = new World(1, 3, ['a', 'b', 'c', 'd'])
-    world.crash('c')
+    world.peer('c').crash()
     for (const id of ['a', 'b']) world.see(id, ['a', 'b', 'c'])
     world.run(200)
     for (const id of ['a', 'b', 'd']) world.see(id, ['a', 'b', 'd'])
     world.run(3_000)
     assert.deepEqual(world.living()[0]?.voters, ['a', 'b', 'd'])
     // The dead peer returns, learns of the old proposal, and joins no other proposal on its own.
-    world.start('c')
+    world.peer('c').start()
     world.run(1_000)
     assert.equal(world.peer('c').installed, undefined)
   })
@@ -139,7 +139,7 @@ describe('bootstrap', () => {
     const world = new World(1, 3, ['a', 'b', 'c'])
     world.seeAll(['a', 'b', 'c'])
     for (let i = 0; i < 100 && world.peer('c').installed === undefined; i++) world.run(0.5)
-    world.crash('a')
+    world.peer('a').crash()
     world.run(500)
     assert.equal(world.living().length, 1)
   })
@@ -191,18 +191,18 @@ describe('bootstrap', () => {
 
   it('after a restart, an acceptance still binds and an installation is announced again', () => {
     const world = new World(1, 3, ['a', 'b', 'c'])
-    world.crash('c')
+    world.peer('c').crash()
     for (const id of ['a', 'b']) world.see(id, ['a', 'b', 'c'])
     world.run(100)
-    world.crash('b')
-    world.start('b')
+    world.peer('b').crash()
+    world.peer('b').start()
     assert.equal(world.peer('b').machine.state, 'accepted')
-    world.start('c')
+    world.peer('c').start()
     world.run(300)
-    assert.equal(new Set(world.foundings()).size, 1)
+    assert.equal(new Set(world.installedIds()).size, 1)
     world.peer('b').effects.length = 0
-    world.crash('b')
-    world.start('b')
+    world.peer('b').crash()
+    world.peer('b').start()
     world.run(10)
     assert.ok(world.peer('b').effects.some(({ type }) => type === 'founded'))
   })
@@ -334,12 +334,12 @@ describe('bootstrap: when only some members abandon', () => {
       world.seeAll(ids)
       while (world.peer('b').machine.state === 'free') world.run(0.1)
       while (world.peer('b').machine.state === 'accepted') world.run(0.1)
-      for (const id of dying) world.crash(id)
+      for (const id of dying) world.peer(id).crash()
       world.run(2 * roundMs)
       assert.deepEqual(world.states().slice(0, n - deaths), Array(n - deaths).fill('installed'))
       // A member that returns with its disk learns of the cluster.
       world.passes = () => true
-      for (const id of dying) world.start(id)
+      for (const id of dying) world.peer(id).start()
       world.run(2 * roundMs)
       assert.deepEqual(world.states(), Array(n).fill('installed'))
     })
@@ -355,7 +355,7 @@ describe('bootstrap: when neither count can be reached', () => {
       to === 'c' ? type === 'propose' : from === 'c' ? to === 'b' : type !== 'ratify'
     world.seeAll(ids)
     while (world.peer('b').machine.state !== 'ratified') world.run(0.1)
-    world.crash('c')
+    world.peer('c').crash()
     world.run(35 * roundMs)
     assert.deepEqual(world.states().slice(0, 2), ['abandoned', 'ratified'])
     world.passes = () => true
@@ -365,7 +365,7 @@ describe('bootstrap: when neither count can be reached', () => {
     for (const id of ['a', 'b']) {
       assert.deepEqual(waiting(world, id), [['c']], `${id} names the peer it waits for`)
     }
-    world.start('c')
+    world.peer('c').start()
     world.run(40 * roundMs)
     assert.deepEqual(world.states(), Array(3).fill('installed'))
   })

@@ -44,9 +44,12 @@ function storm(world: World, expect: number, ids: readonly PeerId[]): ReadonlySe
   const anyone = () => ids[Math.floor(random.next() * ids.length)] as PeerId
   const deaths = random.next() < 0.5 ? 0 : expect - majority(expect)
   const dead = new Set<PeerId>()
-  world.loss = 0.35 * Math.sqrt(random.next())
-  world.mostDelayMs = random.next() < 0.5 ? 20 : 1_000
-  world.mostDiskMs = 30 * random.next()
+  world.faults = {
+    loss: 0.35 * Math.sqrt(random.next()),
+    doubled: 0,
+    delayMs: [0.1, random.next() < 0.5 ? 20 : 1_000],
+    diskMs: [0, 30 * random.next()],
+  }
   let island = new Set<PeerId>()
   world.passes = (from, to) => island.has(from) === island.has(to)
   for (let at = 0; at < 5_000; at += 50) {
@@ -59,11 +62,11 @@ function storm(world: World, expect: number, ids: readonly PeerId[]): ReadonlySe
     if (random.next() < 0.1) island = new Set()
     const victim = world.peer(anyone())
     if (random.next() < 0.03) {
-      if (!victim.isUp && !dead.has(victim.id)) world.start(victim.id)
-      else if (victim.isUp) world.crash(victim.id)
+      if (!victim.isUp && !dead.has(victim.id)) victim.start()
+      else if (victim.isUp) victim.crash()
     }
     if (random.next() < 0.01 && dead.size < deaths) {
-      world.crash(victim.id)
+      victim.crash()
       dead.add(victim.id)
     }
     world.run(50)
@@ -73,11 +76,10 @@ function storm(world: World, expect: number, ids: readonly PeerId[]): ReadonlySe
 
 /** Ends the faults: no message is lost, and all peers except the dead are up and see each other. */
 function calm(world: World, ids: readonly PeerId[], dead: ReadonlySet<PeerId>): void {
-  world.loss = 0
-  world.mostDelayMs = 2
+  world.faults = { ...world.faults, loss: 0, delayMs: [0.1, 2] }
   world.passes = () => true
   const living = ids.filter((id) => !dead.has(id))
-  for (const id of living) if (!world.peer(id).isUp) world.start(id)
+  for (const id of living) if (!world.peer(id).isUp) world.peer(id).start()
   for (let i = 0; i < 60; i++) {
     const outside = living.filter((id) => world.peer(id).installed === undefined)
     for (const id of outside) world.see(id, outside)

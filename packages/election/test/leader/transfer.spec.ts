@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { lanTiming } from '@quorate/kernel'
 import { Bench } from '../support/harness.ts'
-import { fair, Network, type Peer } from '../support/network.ts'
+import { Network, noFaults, type Peer } from '../support/network.ts'
 
 const three = ['a', 'b', 'c']
 const last = { term: 4, index: 10 }
@@ -288,7 +288,7 @@ for (const algorithm of ['bully', 'ring'] as const) {
     it('keeps the leader if the target is gone', () => {
       const [network, leader, target] = leadership(1)
       const { term } = leader.election
-      network.crash(target)
+      network.peer(target).crash()
       network.input(leader.id, { type: 'transfer', to: target })
       network.run(1_000)
       assert.deepEqual(network.leaders(), [leader])
@@ -314,7 +314,7 @@ for (const algorithm of ['bully', 'ring'] as const) {
     it('never allows two leases, and ends with a leader, despite lost, duplicate and late messages', () => {
       for (let seed = 1; seed <= 100; seed++) {
         const [network] = leadership(seed)
-        network.weather = { ...fair, loss: 0.2, doubled: 0.3, delayMs: [0.2, 60] }
+        network.faults = { ...noFaults, loss: 0.2, doubled: 0.3, delayMs: [0.2, 60] }
         for (let i = 0; i < 20; i++) {
           for (const { id } of network.leaders()) {
             const to = three[Math.floor(3 * network.random.next())] ?? 'a'
@@ -322,7 +322,7 @@ for (const algorithm of ['bully', 'ring'] as const) {
           }
           network.run(100)
         }
-        network.weather = fair
+        network.faults = noFaults
         assert.ok(
           network.run(2_000, () => network.leaders().length === 1),
           `seed ${seed}`,

@@ -1,5 +1,7 @@
+/** Bootstrap machines on the test network, with delays, losses, slow disks, crashes and restarts. */
 import assert from 'node:assert/strict'
-import { type PeerId, type Random, seededRandom } from '@quorate/kernel'
+import type { PeerId } from '@quorate/kernel'
+import { TestNetwork, TestProcess } from '@quorate/kernel/testing'
 import {
   decodeFoundingMessage,
   encodeFoundingMessage,
@@ -12,77 +14,76 @@ import {
 export const roundMs = 30
 export const settings = new Uint8Array([1, 2, 3])
 
-export interface BootstrapPeer {
-  readonly id: PeerId
-  readonly settings: Uint8Array
-  machine: Founding
-  isUp: boolean
-  life: number
-  diskFreeAt: number
-  stored: Uint8Array | undefined
-  /** The proposal that this peer has durably installed. */
-  installed: { id: string; voters: readonly PeerId[] } | undefined
-  readonly effects: FoundingEffect[]
+interface Proposal {
+  readonly id: string
+  readonly voters: readonly PeerId[]
 }
 
-/**
- * Bootstrap machines in a simulated network with delays, losses, slow disks, crashes and restarts.
- */
-export class World {
-  readonly peers = new Map<PeerId, BootstrapPeer>()
-  /** Every proposal that any peer ever installed, with its voters. */
-  readonly everInstalled = new Map<string, readonly PeerId[]>()
-  readonly random: Random
-  readonly #expect: number
-  now = 0
-  loss = 0
-  mostDelayMs = 5
-  mostDiskMs = 0
-  /** Decides which messages are delivered, apart from random loss. */
-  passes: (from: PeerId, to: PeerId, message: FoundingMessage) => boolean = () => true
-  #queue: { at: number; run: () => void }[] = []
+export class BootstrapPeer extends TestProcess<FoundingInput, FoundingEffect> {
+  readonly effects: FoundingEffect[] = []
+  machine!: Founding
+  settings: Uint8Array = settings
+  stored: Uint8Array | undefined
+  /** The proposal that this peer has durably installed. */
+  installed: Proposal | undefined
+  readonly #world: World
 
-  constructor(seed: number, expect: number, ids: readonly PeerId[], other?: PeerId) {
-    this.random = seededRandom(seed)
-    this.#expect = expect
-    for (const id of ids) {
-      this.peers.set(id, {
-        id,
-        settings: id === other ? new Uint8Array([9]) : settings,
-        machine: undefined as unknown as Founding,
-        isUp: false,
-        life: 0,
-        diskFreeAt: 0,
-        stored: undefined,
-        installed: undefined,
-        effects: [],
-      })
-      this.start(id)
+  constructor(world: World, id: PeerId) {
+    super(world, id, { type: 'tick' })
+    this.#world = world
+  }
+
+  start(): void {
+    const { id, settings, stored: restored } = this
+    const { expect } = this.#world
+    const random = this.#world.fork()
+    this.machine = new Founding({ id, expect, settings, random, roundMs, restored })
+    this.boot(this.machine)
+  }
+
+  protected perform(effects: readonly FoundingEffect[]): void {
+    for (const effect of effects) {
+      this.effects.push(effect)
+      if (effect.type === 'send') this.#send(effect.to, effect.message)
+      else if (effect.type === 'persist') {
+        const store = () => {
+          this.stored = effect.bytes
+        }
+        this.write(store, { type: 'persisted', token: effect.token })
+      } else if (effect.type === 'founded') {
+        assert.ok((this.installed?.id ?? effect.id) === effect.id, 'installing is final')
+        this.#world.everInstalled.set(effect.id, effect.voters)
+        this.installed = { id: effect.id, voters: effect.voters }
+      }
     }
   }
 
-  peer(id: PeerId): BootstrapPeer {
-    return this.peers.get(id) as BootstrapPeer
+  #send(to: PeerId, sent: FoundingMessage): void {
+    const world = this.#world
+    if (!world.passes(this.id, to, sent)) return
+    const message = decodeFoundingMessage(encodeFoundingMessage(sent))
+    assert.ok(message !== undefined)
+    world.transmit(() => world.input(to, { type: 'message', from: this.id, message }))
   }
+}
 
-  start(id: PeerId): void {
-    const initialVoter = this.peer(id)
-    initialVoter.isUp = true
-    initialVoter.life++
-    initialVoter.diskFreeAt = this.now
-    initialVoter.machine = new Founding({
-      id,
-      expect: this.#expect,
-      settings: initialVoter.settings,
-      random: seededRandom(this.random.next() * 2 ** 32),
-      roundMs,
-      restored: initialVoter.stored,
-    })
-    this.#arm(initialVoter)
-  }
+export class World extends TestNetwork<BootstrapPeer> {
+  /** Every proposal that any peer ever installed, with its voters. */
+  readonly everInstalled = new Map<string, readonly PeerId[]>()
+  readonly expect: number
+  /** Decides which messages are delivered, apart from random loss. */
+  passes: (from: PeerId, to: PeerId, message: FoundingMessage) => boolean = () => true
 
-  crash(id: PeerId): void {
-    this.peer(id).isUp = false
+  /** The peer `other` has different settings. */
+  constructor(seed: number, expect: number, ids: readonly PeerId[], other?: PeerId) {
+    super(seed, { loss: 0, doubled: 0, delayMs: [0.1, 5.1] })
+    this.expect = expect
+    for (const id of ids) {
+      const peer = new BootstrapPeer(this, id)
+      if (id === other) peer.settings = new Uint8Array([9])
+      this.peers.set(id, peer)
+      peer.start()
+    }
   }
 
   see(id: PeerId, peers: readonly PeerId[]): void {
@@ -94,30 +95,10 @@ export class World {
   }
 
   input(id: PeerId, input: FoundingInput): void {
-    const initialVoter = this.peer(id)
-    if (!initialVoter.isUp) return
-    for (const effect of initialVoter.machine.step(input, this.now))
-      this.#perform(initialVoter, effect)
-    this.#arm(initialVoter)
+    this.peer(id).input(input)
   }
 
-  after(ms: number, run: () => void): void {
-    const at = this.now + ms
-    const index = this.#queue.findLastIndex((other) => other.at <= at)
-    this.#queue.splice(index + 1, 0, { at, run })
-  }
-
-  run(ms: number): void {
-    const end = this.now + ms
-    for (let next = this.#queue[0]; next !== undefined && next.at <= end; next = this.#queue[0]) {
-      this.#queue.shift()
-      this.now = next.at
-      next.run()
-    }
-    this.now = end
-  }
-
-  foundings(): string[] {
+  installedIds(): string[] {
     return [...this.peers.values()].map(({ installed }) => installed?.id.slice(0, 4) ?? '')
   }
 
@@ -126,49 +107,8 @@ export class World {
   }
 
   /** The proposals that live peers have installed. */
-  living(): { id: string; voters: readonly PeerId[] }[] {
-    const living = [...this.peers.values()].filter(({ isUp }) => isUp)
-    const all = living.flatMap(({ installed }) => installed ?? [])
-    return [...new Map(all.map((founding) => [founding.id, founding])).values()]
-  }
-
-  #perform(initialVoter: BootstrapPeer, effect: FoundingEffect): void {
-    initialVoter.effects.push(effect)
-    const { life: processRun } = initialVoter
-    if (effect.type === 'persist') {
-      initialVoter.diskFreeAt =
-        Math.max(initialVoter.diskFreeAt, this.now) + this.mostDiskMs * this.random.next()
-      this.after(initialVoter.diskFreeAt - this.now, () => {
-        if (initialVoter.life !== processRun || !initialVoter.isUp) return
-        initialVoter.stored = effect.bytes
-        this.input(initialVoter.id, { type: 'persisted', token: effect.token })
-      })
-    } else if (effect.type === 'send') {
-      if (
-        this.random.next() < this.loss ||
-        !this.passes(initialVoter.id, effect.to, effect.message)
-      ) {
-        return
-      }
-      const message = decodeFoundingMessage(encodeFoundingMessage(effect.message))
-      assert.ok(message !== undefined)
-      this.after(0.1 + this.mostDelayMs * this.random.next(), () => {
-        this.input(effect.to, { type: 'message', from: initialVoter.id, message })
-      })
-    } else if (effect.type === 'founded') {
-      assert.ok((initialVoter.installed?.id ?? effect.id) === effect.id, 'installing is final')
-      this.everInstalled.set(effect.id, effect.voters)
-      initialVoter.installed = { id: effect.id, voters: effect.voters }
-    }
-  }
-
-  #arm(initialVoter: BootstrapPeer): void {
-    const deadline = initialVoter.machine.deadline()
-    if (deadline === undefined || !initialVoter.isUp) return
-    const { life: processRun } = initialVoter
-    this.after(Math.max(deadline - this.now, 0), () => {
-      if (initialVoter.life !== processRun || initialVoter.machine.deadline() !== deadline) return
-      this.input(initialVoter.id, { type: 'tick' })
-    })
+  living(): Proposal[] {
+    const all = this.up.flatMap(({ installed }) => installed ?? [])
+    return [...new Map(all.map((proposal) => [proposal.id, proposal])).values()]
   }
 }

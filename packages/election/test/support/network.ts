@@ -1,11 +1,10 @@
 /**
- * Many election machines in one simulated network: links that lose, duplicate, delay and reorder
- * messages, slow disks, drifting clocks, pauses, and crashes with a restart from the stored vote.
- * The network runs on true time, and each machine sees it through its own clock. The invariants are
- * checked throughout.
+ * Election machines on the test network, with slow disks, drifting clocks, pauses, and crashes with
+ * a restart from the stored vote. The invariants are checked throughout.
  */
 import assert from 'node:assert/strict'
-import { lanTiming, type PeerId, type Random, seededRandom, type Timing } from '@quorate/kernel'
+import { lanTiming, type PeerId, type Timing } from '@quorate/kernel'
+import { type Faults, TestNetwork, TestProcess } from '@quorate/kernel/testing'
 import {
   type Algorithm,
   comparePositions,
@@ -14,65 +13,131 @@ import {
   Election,
   type ElectionEffect,
   type ElectionInput,
-  type ElectionMark,
   type ElectionMessage,
   encodeElectionMessage,
   type Position,
   type TransferOutcome,
 } from '../../src/index.ts'
 
-export interface Weather {
-  /** The fraction of messages that is lost, and the fraction that is duplicated. */
-  loss: number
-  doubled: number
-  delayMs: readonly [least: number, most: number]
-  diskMs: readonly [least: number, most: number]
-}
+export const noFaults: Faults = { loss: 0, doubled: 0, delayMs: [0.2, 0.4] }
 
-export const fair: Weather = { loss: 0, doubled: 0, delayMs: [0.2, 0.4], diskMs: [0, 0] }
-
-export interface Peer {
-  readonly id: PeerId
-  election: Election
-  life: number
-  isUp: boolean
-  pausedUntil: number
-  /** Its clock shows `offset + rate · true time`. */
-  readonly rate: number
-  readonly offset: number
+export class Peer extends TestProcess<ElectionInput, ElectionEffect> {
+  election!: Election
   stored: Uint8Array | undefined
-  last: Position
-  highestTerm: number
-  readonly backlog: (() => void)[]
-  diskFreeAt: number
+  last: Position = { term: 0, index: 1 }
+  #highestTerm = 0
+  readonly #network: Network
+
+  constructor(network: Network, id: PeerId) {
+    super(network, id, { type: 'tick' })
+    this.#network = network
+  }
+
+  /** Starts the peer from its stored state. */
+  start(): void {
+    const network = this.#network
+    this.election = new Election({
+      id: this.id,
+      timing: network.timing,
+      algorithm: network.algorithm,
+      random: network.fork(),
+      restored: this.stored === undefined ? undefined : decodeVote(this.stored),
+      hasRestarted: this.boots > 0,
+      now: this.now,
+    })
+    this.boot(this.election)
+    this.input({ type: 'position', last: this.last })
+    this.input({ type: 'learners', learners: network.learners })
+    this.input({ type: 'voters', voters: network.voters })
+    for (const other of network.up) {
+      network.link(this, other)
+      network.link(other, this)
+    }
+  }
+
+  /** kill -9. Each live peer gets crash evidence after a moment, unless that is prevented. */
+  override crash(hasEvidence = true): void {
+    super.crash()
+    const network = this.#network
+    const { id: peer, boots } = this
+    for (const other of network.up) {
+      network.after(network.between([1, 3]), () => {
+        if (this.boots !== boots) return
+        other.deliver({ type: 'disconnected', peer })
+        if (!hasEvidence) return
+        other.deliver({ type: 'not-alive', peer })
+        other.deliver({ type: 'crashed', peer })
+      })
+    }
+  }
+
+  setPosition(last: Position): void {
+    this.last = last
+    this.deliver({ type: 'position', last })
+  }
+
+  protected perform(effects: readonly ElectionEffect[]): void {
+    assert.ok(this.election.term >= this.#highestTerm, 'E5: a term decreased')
+    this.#highestTerm = this.election.durableTerm
+    for (const effect of effects) this.#perform(effect)
+  }
+
+  #perform(effect: ElectionEffect): void {
+    const network = this.#network
+    if (effect.type === 'send') this.#send(effect.to, effect.message)
+    else if (effect.type === 'mark') network.count(effect.mark)
+    else if (effect.type === 'confirmed') network.checkConfirmed(effect.id)
+    else if (effect.type === 'role' && effect.role === 'leader')
+      network.checkTerm(this, effect.term)
+    else if (effect.type === 'quiesce' && effect.target !== undefined) this.#catchUp(effect.target)
+    else if (effect.type === 'transfer') {
+      network.transfers.push({ from: this.id, to: effect.target, outcome: effect.outcome })
+    } else if (effect.type === 'persist') {
+      const store = () => {
+        this.stored = effect.bytes
+      }
+      this.write(store, { type: 'persisted', token: effect.token })
+    }
+  }
+
+  #send(to: PeerId, sent: ElectionMessage): void {
+    const network = this.#network
+    network.sent.set(sent.type, (network.sent.get(sent.type) ?? 0) + 1)
+    network.checkVote(this, to, sent)
+    const message = decodeElectionMessage(encodeElectionMessage(sent))
+    assert.ok(message !== undefined)
+    network.transmit(() => {
+      if (!network.isCut(this.id, to))
+        network.input(to, { type: 'message', from: this.id, message })
+    })
+  }
+
+  /** Imitates the log: appends stop, and the target catches up if this leader reaches it. */
+  #catchUp(target: PeerId): void {
+    const network = this.#network
+    const { last } = this
+    this.after(network.between(network.faults.delayMs), () => {
+      if (network.isCut(this.id, target)) return
+      const { term } = this.election
+      const peer = network.peer(target)
+      peer.deliver({ type: 'observe', from: this.id, term, leads: true })
+      if (this.election.role !== 'leader' || peer.election.term !== term || !peer.isUp) return
+      if (peer.isPaused || comparePositions(this.last, last) !== 0) return
+      peer.setPosition(last)
+      this.deliver({ type: 'quiesced', target })
+    })
+  }
 }
 
-interface Happening {
-  readonly at: number
-  readonly order: number
-  readonly run: () => void
-}
-
-export class Network {
-  readonly peers = new Map<PeerId, Peer>()
-  readonly marks = new Map<ElectionMark, number>()
+export class Network extends TestNetwork<Peer> {
   readonly sent = new Map<ElectionMessage['type'], number>()
-  readonly confirmed: { id: number; peer: PeerId; at: number }[] = []
   readonly transfers: { from: PeerId; to: PeerId; outcome: TransferOutcome }[] = []
-  readonly unconfirmed: { id: number; peer: PeerId; at: number }[] = []
   readonly timing: Timing
-  now = 0
-  weather: Weather = fair
-  /** The directed links that are cut, as `from>to`. */
-  readonly cuts = new Set<string>()
-  readonly learners: PeerId[] = []
-  readonly #algorithm: Algorithm
-  readonly #random: Random
-  readonly #queue: Happening[] = []
-  #order = 0
+  readonly algorithm: Algorithm
+  readonly voters: readonly PeerId[]
+  readonly learners: readonly PeerId[]
   readonly #leaderOf = new Map<number, PeerId>()
   readonly #votes = new Map<string, PeerId>()
-  readonly #voters: readonly PeerId[]
   /** The longest log position that a majority has held, for each term of such entries. */
   readonly #committed = new Map<number, Position>()
   /** For each requested confirmation, the highest term that had been won at the time. */
@@ -88,182 +153,64 @@ export class Network {
     drift?: boolean
     algorithm?: Algorithm
   }) {
-    this.#algorithm = options.algorithm ?? 'bully'
-    this.#random = seededRandom(options.seed)
+    super(options.seed, noFaults)
+    this.algorithm = options.algorithm ?? 'bully'
     this.timing = options.timing ?? lanTiming
-    this.#voters = options.voters
-    this.learners.push(...(options.learners ?? []))
+    this.voters = options.voters
+    this.learners = options.learners ?? []
     const rho = options.drift === true ? this.timing.driftBound : 0
-    for (const id of [...options.voters, ...this.learners]) {
-      const rate = 1 + rho * (2 * this.#random.next() - 1)
-      const peer: Peer = {
-        id,
-        election: undefined as unknown as Election,
-        life: 0,
-        isUp: false,
-        pausedUntil: 0,
-        rate,
-        offset: 1000 * this.#random.next(),
-        stored: undefined,
-        last: { term: 0, index: 1 },
-        highestTerm: 0,
-        backlog: [],
-        diskFreeAt: 0,
-      }
+    for (const id of [...this.voters, ...this.learners]) {
+      const peer = new Peer(this, id)
+      peer.rate = 1 + this.between([-rho, rho])
+      peer.offset = this.between([0, 1_000])
       this.peers.set(id, peer)
     }
-    for (const id of this.peers.keys()) this.start(id)
-  }
-
-  get random(): Random {
-    return this.#random
-  }
-
-  peer(id: PeerId): Peer {
-    return this.peers.get(id) as Peer
+    for (const peer of this.peers.values()) peer.start()
   }
 
   leaders(): Peer[] {
-    return [...this.peers.values()].filter((peer) => peer.isUp && this.isLeader(peer))
+    return this.up.filter((peer) => this.isLeader(peer))
   }
 
   isLeader(peer: Peer): boolean {
-    return peer.isUp && peer.election.isLeader(this.clock(peer))
-  }
-
-  clock(peer: Peer): number {
-    return peer.offset + peer.rate * this.now
-  }
-
-  /** Starts a peer from its stored state. */
-  start(id: PeerId): void {
-    const peer = this.peer(id)
-    peer.isUp = true
-    peer.life++
-    peer.pausedUntil = 0
-    peer.backlog.length = 0
-    peer.diskFreeAt = 0
-    const restored = peer.stored === undefined ? undefined : decodeVote(peer.stored)
-    peer.election = new Election({
-      id,
-      timing: this.timing,
-      algorithm: this.#algorithm,
-      random: seededRandom(Math.floor(this.#random.next() * 2 ** 32)),
-      restored,
-      hasRestarted: peer.life > 1,
-      now: this.clock(peer),
-    })
-    this.input(id, { type: 'position', last: peer.last })
-    this.input(id, { type: 'learners', learners: this.learners })
-    this.input(id, { type: 'voters', voters: this.#voters })
-    for (const other of this.peers.values()) {
-      if (other === peer || !other.isUp) continue
-      this.after(this.#between([0.2, 2]), () => this.#link(id, other.id))
-      this.after(this.#between([0.2, 2]), () => this.#link(other.id, id))
-    }
-  }
-
-  /** kill -9. Each live peer gets crash evidence after a moment, unless that is prevented. */
-  crash(id: PeerId, evidence = true): void {
-    const peer = this.peer(id)
-    const { life: processRun } = peer
-    peer.isUp = false
-    for (const other of this.peers.values()) {
-      if (other === peer || !other.isUp) continue
-      this.after(this.#between([1, 3]), () => {
-        if (peer.life !== processRun) return
-        this.input(other.id, { type: 'disconnected', peer: id })
-        if (!evidence) return
-        this.input(other.id, { type: 'not-alive', peer: id })
-        this.input(other.id, { type: 'crashed', peer: id })
-      })
-    }
-  }
-
-  pause(id: PeerId, ms: number): void {
-    const peer = this.peer(id)
-    peer.pausedUntil = this.now + ms
-    this.after(ms, () => this.#wake(peer))
-  }
-
-  /** Drops all messages from one peer to the other. */
-  cut(from: PeerId, to: PeerId): void {
-    this.cuts.add(`${from}>${to}`)
-  }
-
-  /** Heals all cuts and reopens all links. */
-  heal(): void {
-    this.cuts.clear()
-    for (const from of this.peers.values()) {
-      for (const to of this.peers.keys()) {
-        if (from.isUp && from.id !== to)
-          this.after(this.#between([0.2, 2]), () => this.#link(from.id, to))
-      }
-    }
-  }
-
-  /** Schedules an event in `ms` of true time. */
-  after(ms: number, run: () => void): void {
-    const happening = { at: this.now + ms, order: this.#order++, run }
-    const queue = this.#queue
-    let low = 0
-    let high = queue.length
-    while (low < high) {
-      const middle = (low + high) >>> 1
-      const other = queue[middle] as Happening
-      if (other.at > happening.at || (other.at === happening.at && other.order > happening.order)) {
-        low = middle + 1
-      } else high = middle
-    }
-    queue.splice(low, 0, happening)
-  }
-
-  run(ms: number, until: () => boolean = () => false): boolean {
-    const end = this.now + ms
-    while (!until()) {
-      const next = this.#queue.at(-1)
-      if (next === undefined || next.at > end) {
-        this.now = end
-        return until()
-      }
-      this.#queue.pop()
-      this.now = next.at
-      next.run()
-      this.#checkLeases()
-    }
-    return true
+    return peer.isUp && peer.election.isLeader(peer.now)
   }
 
   input(id: PeerId, input: ElectionInput): void {
-    const peer = this.peer(id)
-    if (!peer.isUp) return
-    if (peer.pausedUntil > this.now) {
-      peer.backlog.push(() => this.input(id, input))
-      return
-    }
-    const effects = peer.election.step(input, this.clock(peer))
-    assert.ok(peer.election.term >= peer.highestTerm, 'E5: a term decreased')
-    peer.highestTerm = peer.election.durableTerm
-    for (const effect of effects) this.#perform(peer, effect)
-    this.#arm(peer)
+    this.peer(id).deliver(input)
+  }
+
+  /** Heals all cuts and reopens all links. */
+  override heal(): void {
+    super.heal()
+    for (const from of this.up) for (const to of this.peers.values()) this.link(from, to)
+  }
+
+  /** Opens a link after a moment. */
+  link(from: Peer, to: Peer): void {
+    if (from === to) return
+    this.after(this.between([0.2, 2]), () => {
+      if (!to.isUp) return
+      from.deliver({ type: 'connected', peer: to.id })
+      from.deliver({ type: 'alive', peer: to.id })
+    })
   }
 
   /** The leader appends an entry, and each follower that it reaches copies it. */
   replicate(): void {
-    for (const leader of this.peers.values()) {
-      if (!leader.isUp || leader.pausedUntil > this.now || leader.election.role !== 'leader')
-        continue
+    const running = this.up.filter(({ isPaused }) => !isPaused)
+    for (const leader of running) {
+      if (leader.election.role !== 'leader') continue
       const { term } = leader.election
       const last = { term, index: leader.last.index + 1 }
-      this.#setPosition(leader, last)
-      for (const peer of this.peers.values()) {
-        if (peer === leader || !peer.isUp || peer.pausedUntil > this.now) continue
-        if (this.cuts.has(`${leader.id}>${peer.id}`) || this.#random.next() < 0.3) continue
-        this.input(peer.id, { type: 'observe', from: leader.id, term, leads: true })
-        if (peer.election.term === term) this.#setPosition(peer, last)
+      leader.setPosition(last)
+      for (const peer of running) {
+        if (peer === leader || this.isCut(leader.id, peer.id) || this.random.next() < 0.3) continue
+        peer.input({ type: 'observe', from: leader.id, term, leads: true })
+        if (peer.election.term === term) peer.setPosition(last)
       }
-      const holders = this.#voters.filter((id) => comparePositions(this.peer(id).last, last) === 0)
-      if (2 * holders.length > this.#voters.length) this.#committed.set(term, last)
+      const holders = this.voters.filter((id) => comparePositions(this.peer(id).last, last) === 0)
+      if (2 * holders.length > this.voters.length) this.#committed.set(term, last)
     }
   }
 
@@ -277,115 +224,7 @@ export class Network {
     }
   }
 
-  count(mark: ElectionMark): number {
-    return this.marks.get(mark) ?? 0
-  }
-
-  #setPosition(peer: Peer, last: Position): void {
-    peer.last = last
-    this.input(peer.id, { type: 'position', last })
-  }
-
-  /** Imitates the log: appends stop, and the target catches up if the leader reaches it. */
-  #catchUp(leader: Peer, target: PeerId): void {
-    const { last, life: processRun } = leader
-    this.after(this.#between(this.weather.delayMs), () => {
-      if (leader.life !== processRun || !leader.isUp || this.cuts.has(`${leader.id}>${target}`))
-        return
-      const { term } = leader.election
-      this.input(target, { type: 'observe', from: leader.id, term, leads: true })
-      const peer = this.peer(target)
-      if (leader.election.role !== 'leader' || peer.election.term !== term || !peer.isUp) return
-      if (peer.pausedUntil > this.now || comparePositions(leader.last, last) !== 0) return
-      this.#setPosition(peer, last)
-      this.input(leader.id, { type: 'quiesced', target })
-    })
-  }
-
-  #wake(peer: Peer): void {
-    if (!peer.isUp || peer.pausedUntil > this.now) return
-    for (const run of peer.backlog.splice(0)) run()
-  }
-
-  #link(from: PeerId, to: PeerId): void {
-    if (!this.peer(from).isUp || !this.peer(to).isUp) return
-    this.input(from, { type: 'connected', peer: to })
-    this.input(from, { type: 'alive', peer: to })
-  }
-
-  #perform(peer: Peer, effect: ElectionEffect): void {
-    switch (effect.type) {
-      case 'send':
-        this.#send(peer, effect.to, effect.message)
-        break
-      case 'persist': {
-        const { life: processRun } = peer
-        // Writes complete strictly in order, however long each takes.
-        peer.diskFreeAt = Math.max(peer.diskFreeAt, this.now) + this.#between(this.weather.diskMs)
-        this.after(peer.diskFreeAt - this.now, () => {
-          if (peer.life !== processRun || !peer.isUp) return
-          peer.stored = effect.bytes
-          this.input(peer.id, { type: 'persisted', token: effect.token })
-        })
-        break
-      }
-      case 'role':
-        if (effect.role === 'leader') this.#checkTerm(peer, effect.term)
-        break
-      case 'quiesce':
-        if (effect.target !== undefined) this.#catchUp(peer, effect.target)
-        break
-      case 'transfer':
-        this.transfers.push({ from: peer.id, to: effect.target, outcome: effect.outcome })
-        break
-      case 'mark':
-        this.marks.set(effect.mark, this.count(effect.mark) + 1)
-        break
-      case 'confirmed':
-        this.#checkConfirmed(effect.id)
-        this.confirmed.push({ id: effect.id, peer: peer.id, at: this.now })
-        break
-      case 'unconfirmed':
-        this.unconfirmed.push({ id: effect.id, peer: peer.id, at: this.now })
-        break
-      case 'leader':
-        break
-    }
-  }
-
-  #send(from: Peer, to: PeerId, message: ElectionMessage): void {
-    this.sent.set(message.type, (this.sent.get(message.type) ?? 0) + 1)
-    this.#checkVote(from, to, message)
-    const copies = this.#random.next() < this.weather.doubled ? 2 : 1
-    const bytes = encodeElectionMessage(message)
-    for (let copy = 0; copy < copies; copy++) {
-      if (this.#random.next() < this.weather.loss) continue
-      this.after(this.#between(this.weather.delayMs), () => {
-        if (this.cuts.has(`${from.id}>${to}`)) return
-        const received = decodeElectionMessage(bytes)
-        assert.ok(received !== undefined)
-        this.input(to, { type: 'message', from: from.id, message: received })
-      })
-    }
-  }
-
-  #arm(peer: Peer): void {
-    const deadline = peer.election.deadline()
-    if (deadline === undefined) return
-    const { life: processRun } = peer
-    const wait = Math.max((deadline - this.clock(peer)) / peer.rate, 0)
-    this.after(wait, () => {
-      if (peer.life !== processRun || !peer.isUp || peer.election.deadline() !== deadline) return
-      if (this.clock(peer) < deadline) this.#arm(peer)
-      else this.input(peer.id, { type: 'tick' })
-    })
-  }
-
-  #between([least, most]: readonly [number, number]): number {
-    return least + (most - least) * this.#random.next()
-  }
-
-  #checkTerm(peer: Peer, term: number): void {
+  checkTerm(peer: Peer, term: number): void {
     const other = this.#leaderOf.get(term) ?? peer.id
     assert.equal(other, peer.id, `E1: two leaders in term ${term}`)
     this.#leaderOf.set(term, peer.id)
@@ -397,14 +236,14 @@ export class Network {
     this.#wonTerm = Math.max(this.#wonTerm, term)
   }
 
-  #checkConfirmed(id: number): void {
+  checkConfirmed(id: number): void {
     const asked = this.#asked.get(id)
     if (asked === undefined) return
     assert.ok(asked.wonTerm <= asked.term, 'a deposed leader was confirmed')
     this.#asked.delete(id)
   }
 
-  #checkVote(from: Peer, to: PeerId, message: ElectionMessage): void {
+  checkVote(from: Peer, to: PeerId, message: ElectionMessage): void {
     if (message.type === 'vote' && message.granted) this.#oneVote(from, message.term, to)
     if (message.type === 'vote-request') this.#oneVote(from, message.term, from.id)
     if (message.type === 'vote-request' || message.type === 'beat' || message.type === 'beat-ack') {
@@ -422,7 +261,7 @@ export class Network {
     assert.deepEqual(stored, { term, vote: to }, 'a vote is durable before it is sent')
   }
 
-  #checkLeases(): void {
+  protected override checkInvariants(): void {
     let leader: Peer | undefined
     for (const peer of this.peers.values()) {
       if (!this.isLeader(peer)) continue

@@ -16,7 +16,7 @@ function record(network: Network, peer: Peer): Uint8Array[] {
 
 function replay(network: Network, recorded: readonly Uint8Array[], from: string): void {
   for (const bytes of recorded) {
-    for (const peer of network.live()) network.input(peer, { type: 'datagram', from, bytes })
+    for (const peer of network.up) peer.input({ type: 'datagram', from, bytes })
     network.run(1)
   }
 }
@@ -31,23 +31,23 @@ describe('a replayed datagram', () => {
       const network = Network.joined(3)
       const gone = network.add('gone')
       const recorded = record(network, gone)
-      network.input(gone, { type: 'discovered', address: network.peer('p0').address })
+      gone.input({ type: 'discovered', address: network.peer('p0').address })
       network.run(2_000)
       const last = network.add('p3')
-      network.input(last, { type: 'discovered', address: gone.address })
+      last.input({ type: 'discovered', address: gone.address })
       network.run(10_000)
       assert.ok(network.agrees())
       const types = new Set(recorded.map((bytes) => decode(bytes)?.message.type))
       assert.ok(['join', 'ack', 'sync'].every((type) => types.has(type as Message['type'])))
-      network.crash(gone)
+      gone.crash()
       network.run(90_000)
       const fresh = network.add('fresh')
-      network.input(fresh, { type: 'discovered', address: network.peer('p0').address })
+      fresh.input({ type: 'discovered', address: network.peer('p0').address })
       network.run(2_000)
       const machines = ['p0', 'p1', 'p2', 'p3', 'fresh'].map((id) => network.peer(id).machine)
       const nobody = machines.map(() => undefined)
       assert.deepEqual(statusesOf('gone', ...machines), nobody, 'forgotten')
-      for (const peer of network.live()) peer.events.length = 0
+      for (const peer of network.up) peer.events.length = 0
       replay(network, recorded, from === '127.0.0.1:9999' ? from : gone.address)
       network.run(20_000)
       assert.deepEqual([network.changes('join'), network.changes('alive')], [[], []])

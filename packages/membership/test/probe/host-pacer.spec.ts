@@ -15,7 +15,7 @@ class IcmpLimit {
     this.#network = network
     this.#at = network.now
     network.intercept = (from, to) => {
-      const isOpen = network.live().some(({ address }) => address === to)
+      const isOpen = network.up.some(({ address }) => address === to)
       if (hostOf(from) === source && hostOf(to) === target && !isOpen && this.tokens() >= 1) {
         this.#tokens--
       }
@@ -45,7 +45,7 @@ class IcmpLimit {
 function joined(addresses: readonly [Address, ...Address[]]): Network {
   const network = new Network()
   for (const address of addresses) {
-    network.input(network.add(address, { address }), { type: 'discovered', address: addresses[0] })
+    network.add(address, { address }).input({ type: 'discovered', address: addresses[0] })
   }
   assert.notEqual(
     network.runUntil(() => network.agrees(), 3_000),
@@ -54,9 +54,9 @@ function joined(addresses: readonly [Address, ...Address[]]): Network {
   return network
 }
 
-function discover(network: Network, peers: readonly Peer[], seeds: readonly Address[]): void {
+function discover(peers: readonly Peer[], seeds: readonly Address[]): void {
   for (const peer of peers) {
-    for (const address of seeds) network.input(peer, { type: 'discovered', address })
+    for (const address of seeds) peer.input({ type: 'discovered', address })
   }
 }
 
@@ -67,7 +67,7 @@ describe('datagrams to closed ports on the host of a live member', () => {
   it('leave ICMP errors for crash evidence when a seed is dead', () => {
     const network = joined(['10.0.0.1:7400', '10.0.0.2:7400'])
     const limit = new IcmpLimit(network, '10.0.0.1', '10.0.0.2')
-    discover(network, network.live(), ports(2, 1))
+    discover(network.up, ports(2, 1))
     assert.ok(limit.fewestDuring(20_000) >= 4)
   })
 
@@ -75,11 +75,11 @@ describe('datagrams to closed ports on the host of a live member', () => {
     const network = joined(['10.0.0.2:7400', ...ports(1, 3)])
     const limit = new IcmpLimit(network, '10.0.0.1', '10.0.0.2')
     const seeds = ports(2, 8)
-    discover(network, network.live(), seeds)
+    discover(network.up, seeds)
     network.run(12_000)
     // Discovery repeats its list every 3 s. This runs past the five minutes of patience with a seed.
     for (let ms = 0; ms < 330_000; ms += 3_000) {
-      discover(network, network.live(), seeds)
+      discover(network.up, seeds)
       assert.ok(limit.fewestDuring(3_000) >= 2, `after ${ms} ms`)
     }
   })
@@ -88,8 +88,8 @@ describe('datagrams to closed ports on the host of a live member', () => {
     const network = joined(['10.0.0.1:7400', '10.0.0.2:7400', '10.0.0.3:7400', ...ports(2, 2)])
     const limit = new IcmpLimit(network, '10.0.0.1', '10.0.0.2')
     for (const id of ports(2, 2)) {
-      network.crash(network.peer(id))
-      for (const peer of network.live()) network.input(peer, { type: 'crashed', peer: id })
+      network.peer(id).crash()
+      for (const peer of network.up) peer.input({ type: 'crashed', peer: id })
       network.run(10_000)
       assert.deepEqual(new Set(network.statuses(id)), new Set(['dead']))
       assert.ok(limit.tokens() >= 4)
@@ -101,7 +101,7 @@ describe('datagrams to closed ports on the host of a live member', () => {
     const network = joined(['10.0.0.1:7400', '10.0.0.2:7400'])
     let joins = 0
     network.intercept = (_from, to) => to === '10.0.0.2:7401' && ++joins > 0
-    discover(network, [network.peer('10.0.0.1:7400')], ports(2, 1))
+    discover([network.peer('10.0.0.1:7400')], ports(2, 1))
     network.run(1_500)
     assert.equal(joins, 2)
   })
@@ -109,7 +109,7 @@ describe('datagrams to closed ports on the host of a live member', () => {
   it('reach each seed in turn, so a late seed that knows no other peer is found', () => {
     for (const address of ports(2, 4)) {
       const network = joined(['10.0.0.1:7400', '10.0.0.2:7400'])
-      discover(network, [network.peer('10.0.0.1:7400')], ports(2, 4))
+      discover([network.peer('10.0.0.1:7400')], ports(2, 4))
       network.run(30_000)
       network.add(address, { address })
       // The next join is due within 5 s, and then waits for at most one turn of each seed.
@@ -122,7 +122,7 @@ describe('datagrams to closed ports on the host of a live member', () => {
 
   it('are not paced from that host itself, so a late seed on a shared list is found as before', () => {
     const network = joined(['10.0.0.2:7400', ...ports(1, 3)])
-    discover(network, network.live(), ports(2, 8))
+    discover(network.up, ports(2, 8))
     network.run(30_000)
     network.add('late', { address: '10.0.0.2:7408' })
     assert.notEqual(
@@ -146,7 +146,7 @@ describe('datagrams to closed ports on the host of a live member', () => {
   it('find a dead member that restarts without seeds, even if only another host can reach it', () => {
     const alone = '10.0.0.2:7401'
     const network = joined(['10.0.0.1:7400', '10.0.0.2:7400', alone])
-    network.crash(network.peer(alone))
+    network.peer(alone).crash()
     network.run(20_000)
     network.add(alone, { address: alone })
     network.passes = (from, to) =>

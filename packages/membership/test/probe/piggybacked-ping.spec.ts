@@ -103,7 +103,7 @@ describe('a ping piggybacked on an ack', () => {
   it('saves datagrams: two that probe each other send three instead of four', () => {
     const network = Network.joined(10, { seed: 6 })
     network.run(30_000)
-    const sent = () => network.live().reduce((sum, { packetsSent }) => sum + packetsSent, 0)
+    const sent = () => network.up.reduce((sum, { packetsSent }) => sum + packetsSent, 0)
     const before = sent()
     network.run(20_000)
     // Each probes once in an interval: with a ping and an ack for each there would be 10 a second.

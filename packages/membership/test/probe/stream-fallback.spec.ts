@@ -18,7 +18,7 @@ describe('streams', () => {
     network.run(60_000)
     assert.deepEqual(network.changes('suspect'), [])
     assert.ok(network.agrees())
-    for (const { id, marks } of network.live()) {
+    for (const { id, marks } of network.up) {
       assert.ok((marks.get('datagrams-blocked') ?? 0) > 0, `${id} noticed`)
     }
   })
@@ -33,7 +33,7 @@ describe('streams', () => {
     const network = Network.joined(5, { seed: 4 })
     network.streamPasses = () => true
     network.run(30_000)
-    for (const { marks } of network.live()) assert.equal(marks.get('datagrams-blocked'), undefined)
+    for (const { marks } of network.up) assert.equal(marks.get('datagrams-blocked'), undefined)
   })
 
   it('a ping over a link is answered over a link', () => {

@@ -17,20 +17,19 @@ interface Cost {
 function costOf(learners: number, hasGossip: boolean): Cost {
   const net = new MiniNetwork(7)
   // With random delays, a probe may overtake a publication, and the counts would depend on the seed.
-  net.faults = { ...noFaults, delayMs: 0 }
-  net.diskMs = 0
+  net.faults = { ...noFaults, delayMs: [0.05, 0.05], diskMs: [0, 0] }
   net.hasGossip = hasGossip
   net.publish = (from, bytes) => deliver(net, from, bytes)
   const voters = ['a', 'b', 'c']
   const others = Array.from({ length: learners }, (_, i) => `l${i}`)
   for (const id of [...voters, ...others]) net.add(id)
-  for (const node of net.nodes.values()) node.start()
-  net.found(voters)
-  const leader = net.node('a')
+  for (const node of net.peers.values()) node.start()
+  net.bootstrap(voters)
+  const leader = net.peer('a')
   assert.ok(net.elect(leader))
   leader.input({ type: 'open-session' })
   const isServed = ({ state }: Node) => state.appliedIndex === leader.state.appliedIndex
-  assert.ok(net.runUntil(() => net.up.every(isServed), 5_000))
+  assert.ok(net.run(5_000, () => net.up.every(isServed)))
   net.run(1_500)
   // A learner that has just joined moves to pubsub after the next entry that is streamed to it.
   write(leader, 0)
@@ -53,7 +52,7 @@ function costOf(learners: number, hasGossip: boolean): Cost {
     net.run(10)
   }
   net.run(5_000)
-  for (const id of others) assert.equal(net.node(id).state.tree.revision, writes + 1)
+  for (const id of others) assert.equal(net.peer(id).state.tree.revision, writes + 1)
   return { messages: messages / learners, entries: entries / learners, published }
 }
 

@@ -3,7 +3,7 @@ import { LearnerCluster } from '../support/learner-cluster.ts'
 
 function written(cluster: LearnerCluster, writes = 40): LearnerCluster {
   cluster.write(writes)
-  assert.ok(cluster.net.runUntil(() => cluster.hasDelivered, 2_000))
+  assert.ok(cluster.net.run(2_000, () => cluster.hasDelivered))
   return cluster
 }
 
@@ -43,9 +43,9 @@ describe('a follower that publishes for the leader', function () {
   for (const fault of ['crashes', 'stalls']) {
     it(`is replaced when it ${fault}`, () => {
       const cluster = written(new LearnerCluster({ learners: 5 }))
-      const publisher = cluster.net.node('b')
+      const publisher = cluster.net.peer('b')
       if (fault === 'crashes') publisher.crash()
-      else publisher.isPaused = true
+      else publisher.pause()
       written(cluster, 150)
       cluster.publishers.clear()
       cluster.streamed = 0

@@ -52,12 +52,12 @@ function written(seed: number, compaction: MiniNetwork['compaction']) {
   const net = new MiniNetwork(seed)
   net.compaction = compaction
   for (const id of ['a', 'b', 'c']) net.add(id).start()
-  net.found(['a', 'b', 'c'])
+  net.bootstrap(['a', 'b', 'c'])
   net.run(50)
-  const [a, c] = [net.node('a'), net.node('c')]
+  const [a, c] = [net.peer('a'), net.peer('c')]
   net.elect(a)
   a.input({ type: 'open-session' })
-  assert.ok(net.runUntil(() => a.state.session !== undefined, 1_000))
+  assert.ok(net.run(1_000, () => a.state.session !== undefined))
   let id = 0
   const set = (path: string, bytes: number) => {
     const operation = { type: 'set', path, value: new Uint8Array(bytes) } as const
@@ -215,10 +215,10 @@ describe('snapshots', () => {
     c.crash()
     write(10, 500_000)
     write(300, 500_000)
-    net.faults = { ...net.faults, delayMs: 20 }
+    net.faults = { ...net.faults, delayMs: [0.05, 20] }
     c.start()
     const isBegun = () => (net.marks.get('snapshot-sent') ?? 0) > 0
-    assert.ok(net.runUntil(isBegun, 2_000))
+    assert.ok(net.run(2_000, isBegun))
     net.run(60)
     c.crash()
     write(600, 50_000)
@@ -228,7 +228,7 @@ describe('snapshots', () => {
       for (const { message } of sent(effects, 'snapshot-chunk')) sentBytes += message.chunk.length
     }
     c.start()
-    assert.ok(net.runUntil(() => c.state.appliedIndex >= a.state.commitIndex, 20_000))
+    assert.ok(net.run(20_000, () => c.state.appliedIndex >= a.state.commitIndex))
     assert.ok(sentBytes > 0 && sentBytes < 7_000_000, `${sentBytes} bytes`)
   })
 
@@ -236,8 +236,8 @@ describe('snapshots', () => {
     const { net, a, c, set } = written(1, { keptEntries: 512, keptBytes: 800_000 })
     c.crash()
     for (let key = 0; key < 9; key++) set(`/large/${key}`, 500_000)
-    assert.ok(net.runUntil(() => a.state.tree.size === 9, 10_000))
-    net.faults = { ...net.faults, delayMs: 50 }
+    assert.ok(net.run(10_000, () => a.state.tree.size === 9))
+    net.faults = { ...net.faults, delayMs: [0.05, 50] }
     const load = () => {
       for (let n = 0; n < 4; n++) set(`/small/${n}`, 8_192)
       net.after(5, load)
@@ -246,7 +246,7 @@ describe('snapshots', () => {
     net.run(500)
     c.start()
     const isThere = () => a.state.commitIndex - c.state.appliedIndex < 256
-    assert.ok(net.runUntil(isThere, 5_000), 'it never catches up')
+    assert.ok(net.run(5_000, isThere), 'it never catches up')
     net.run(100)
     assert.ok(isThere())
     assert.equal(net.marks.get('snapshot-sent'), 1)

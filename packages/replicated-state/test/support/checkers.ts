@@ -19,20 +19,20 @@ import type { MiniNetwork, Node } from './network.ts'
 
 interface Attempt {
   readonly node: PeerId
-  readonly life: number
+  readonly run: number
   result: OperationResult | undefined
 }
 
 interface Read {
   readonly node: PeerId
-  readonly life: number
+  readonly run: number
   /** The highest revision acknowledged to any client when the read began. */
   readonly least: number
 }
 
 /** What one process run of a peer has seen. */
 interface Seen {
-  readonly life: number
+  readonly run: number
   revision: number
   hub: WatchHub
   watch: WatchQueue
@@ -62,8 +62,8 @@ export class Checkers {
 
   get open(): number {
     const attempts = [...this.#attempts.values()].filter(({ result }) => result === undefined)
-    return [...attempts, ...this.#reads.values()].filter(({ node, life: run }) => {
-      const { isUp, boots } = this.#net.node(node)
+    return [...attempts, ...this.#reads.values()].filter(({ node, run }) => {
+      const { isUp, boots } = this.#net.peer(node)
       return isUp && boots === run
     }).length
   }
@@ -72,7 +72,7 @@ export class Checkers {
   submit(node: Node, type: 'create' | 'set' | 'delete', path: string, ephemeral = false): void {
     if (!node.isUp || node.isPaused) return
     const id = ++this.#nextId
-    this.#attempts.set(id, { node: node.id, life: node.boots, result: undefined })
+    this.#attempts.set(id, { node: node.id, run: node.boots, result: undefined })
     const value = fromString(`${id}`)
     if (type === 'create') {
       node.input({
@@ -87,7 +87,7 @@ export class Checkers {
   read(node: Node): void {
     if (!node.isUp || node.isPaused) return
     const id = ++this.#nextId
-    this.#reads.set(id, { node: node.id, life: node.boots, least: this.#acknowledged })
+    this.#reads.set(id, { node: node.id, run: node.boots, least: this.#acknowledged })
     node.input({ type: 'read', id })
   }
 
@@ -129,7 +129,7 @@ export class Checkers {
       node.state.tree.entries('/', true),
     )
     const mirror = new Map()
-    this.#seen.set(node.id, { life: node.boots, revision, hub, watch, mirror, mirrorRevision: 0 })
+    this.#seen.set(node.id, { run: node.boots, revision, hub, watch, mirror, mirrorRevision: 0 })
   }
 
   #onStep(node: Node, effects: readonly StateEffect[]): void {
@@ -212,7 +212,7 @@ export class Checkers {
     }
     for (const [handle, peer] of this.#known) {
       if (alive.has(handle) || handle > state.appliedIndex) continue
-      const holder = this.#net.node(peer)
+      const holder = this.#net.peer(peer)
       const view = holder.isUp ? holder.state.session : undefined
       const isHeld = view?.handle === handle && view.isAlive(holder.now)
       assert.ok(!isHeld, `S2: the holder of ${handle} stops before the cluster gives it up`)

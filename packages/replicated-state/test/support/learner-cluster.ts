@@ -45,9 +45,9 @@ export class LearnerCluster {
     }
     for (const id of voters) net.add(id)
     this.learners = Array.from({ length: learners }, (_, i) => net.add(`l${i}`))
-    for (const node of net.nodes.values()) node.start()
-    net.found(voters)
-    this.leader = net.node('a')
+    for (const node of net.peers.values()) node.start()
+    net.bootstrap(voters)
+    this.leader = net.peer('a')
     assert.ok(net.elect(this.leader))
     this.leader.input({ type: 'open-session' })
     net.run(1_500)

@@ -1,11 +1,11 @@
 /**
- * A small seeded simulation for the machine, with delays, loss, duplicates, partitions, crashes,
- * restarts, pauses and drifting clocks. Its trivial election keeps the real one's contract: one
- * leader per term, chosen among voters whose log is complete enough, with heartbeat rounds as real
- * messages.
+ * Replicated-state machines on the test network, over links that can close. Its trivial election
+ * keeps the real one's contract: one leader per term, chosen among voters whose log is complete
+ * enough, with heartbeat rounds as real messages.
  */
 import type { PeerId, StorageRecord, Stored, Term, Timing } from '@quorate/kernel'
-import { lanTiming, majority, seededRandom } from '@quorate/kernel'
+import { lanTiming, majority } from '@quorate/kernel'
+import { type Faults, type OrderedLink, TestNetwork, TestProcess } from '@quorate/kernel/testing'
 import {
   type Configuration,
   claimsLeadership,
@@ -14,25 +14,16 @@ import {
   ReplicatedState,
   type StateEffect,
   type StateInput,
-  type StateMark,
 } from '../../src/index.ts'
 
 export const timing: Timing = { ...lanTiming, sessionTimeoutMs: 400 }
 
-export interface Faults {
-  /** Chances per message. */
-  loss: number
-  double: number
-  reorder: number
-  delayMs: number
-}
+export const noFaults: Faults = { loss: 0, doubled: 0, delayMs: [0.05, 1.05], diskMs: [0, 1] }
 
-export const noFaults: Faults = { loss: 0, double: 0, reorder: 0, delayMs: 1 }
-
-interface Event {
-  readonly at: number
-  readonly order: number
-  readonly run: () => void
+interface Link extends OrderedLink {
+  isOpen: boolean
+  /** How often the link has closed. */
+  epoch: number
 }
 
 /** What survives a crash. */
@@ -64,105 +55,52 @@ class Disk {
   }
 }
 
-export class Node {
-  readonly id: PeerId
+export class Node extends TestProcess<StateInput, StateEffect> {
   readonly net: MiniNetwork
   readonly disk = new Disk()
-  readonly rate: number
-  boots = 0
   state!: ReplicatedState
-  isUp = false
-  isPaused = false
   isLeading = false
   term: Term = 0
   leader: PeerId | undefined
-  /** What arrived during a pause. */
-  waiting: (() => void)[] = []
-  readonly effects: StateEffect[] = []
-  #writes: { token: number; records: readonly StorageRecord[]; life: number }[] = []
-  #armedFor: number | undefined
-  #ticks = 0
-  #ticksSince = 0
 
-  constructor(net: MiniNetwork, id: PeerId, rate: number) {
+  constructor(net: MiniNetwork, id: PeerId) {
+    super(net, id, { type: 'tick' })
     this.net = net
-    this.id = id
-    this.rate = rate
-  }
-
-  /** This peer's own clock. */
-  get now(): number {
-    return this.net.time * this.rate
+    this.rate = 1 + net.between([-timing.driftBound, timing.driftBound])
   }
 
   start(): void {
-    this.boots++
-    this.isUp = true
-    this.isPaused = false
+    const counter = this.boots + 1
     this.isLeading = false
     this.leader = undefined
-    this.waiting = []
-    this.#writes = []
-    this.#armedFor = undefined
     this.term = this.disk.term
     this.state = new ReplicatedState({
       id: this.id,
-      boot: { counter: this.boots, nonce: `n${this.boots}` },
+      boot: { counter, nonce: `n${counter}` },
       timing,
-      random: this.net.random,
-      restored: this.boots > 1 ? this.disk.stored() : undefined,
+      restored: counter > 1 ? this.disk.stored() : undefined,
       compaction: this.net.compaction,
       gossip: this.net.hasGossip,
     })
+    this.boot(this.state)
     this.net.onStart?.(this)
     this.input({ type: 'role', role: 'follower', term: this.term })
-    for (const other of this.net.nodes.values()) this.net.link(this, other)
+    for (const other of this.net.peers.values()) this.net.link(this, other)
   }
 
-  crash(): void {
-    this.isUp = false
+  override crash(): void {
+    super.crash()
     this.isLeading = false
-    // A crash keeps a prefix of what was being written.
-    const kept = Math.floor(this.net.random.next() * (this.#writes.length + 1))
-    for (const { records } of this.#writes.slice(0, kept)) this.disk.write(records)
-    this.#writes = []
     const { id, boots } = this
-    for (const other of this.net.nodes.values()) {
+    for (const other of this.net.peers.values()) {
       const hadLink = this.net.hasLink(other, this)
       this.net.unlink(this, other)
       // The operating system reports a dead process promptly and accurately.
       if (!hadLink) continue
       this.net.after(2, () => {
-        if (this.isUp) return
-        other.whenAwake(() => other.input({ type: 'crashed', peer: id, bootCounter: boots }))
+        if (!this.isUp) other.deliver({ type: 'crashed', peer: id, bootCounter: boots })
       })
     }
-  }
-
-  /** Runs when the process is able to: at once, or after its pause. */
-  whenAwake(run: () => void): void {
-    const processRun = this.boots
-    const guarded = () => {
-      if (this.isUp && this.boots === processRun) run()
-    }
-    if (this.isPaused) this.waiting.push(guarded)
-    else guarded()
-  }
-
-  resume(): void {
-    this.isPaused = false
-    const waiting = this.waiting
-    this.waiting = []
-    for (const run of waiting) this.whenAwake(run)
-    if (this.isUp) this.input({ type: 'tick' })
-  }
-
-  input(input: StateInput): void {
-    if (!this.isUp) return
-    const effects = this.state.step(input, this.now)
-    for (const effect of effects) this.#perform(effect)
-    this.net.onStep?.(this, effects)
-    this.#arm()
   }
 
   adopt(term: Term, leader: PeerId | undefined): void {
@@ -196,64 +134,26 @@ export class Node {
     this.input({ type: 'leader', leader: undefined, term: this.term })
   }
 
-  #perform(effect: StateEffect): void {
+  protected perform(effects: readonly StateEffect[]): void {
     const { net } = this
-    if (effect.type === 'send') net.send(this, effect.to, encode(effect.message))
-    else if (effect.type === 'publish') net.publish(this, encode(effect.message))
-    else if (effect.type === 'persist') this.#write(effect.token, effect.records)
-    else if (effect.type === 'confirm') net.confirm(this, effect.id)
-    else if (effect.type === 'mark') net.count(effect.mark)
-  }
-
-  #write(token: number, records: readonly StorageRecord[]): void {
-    this.#writes.push({ token, records, life: this.boots })
-    const processRun = this.boots
-    this.net.after(this.net.random.next() * this.net.diskMs, () => {
-      if (!this.isUp || this.boots !== processRun) return
-      // In order: the oldest first, whichever timer fires.
-      const write = this.#writes.shift()
-      if (write === undefined) return
-      this.disk.write(write.records)
-      this.whenAwake(() => this.input({ type: 'persisted', token: write.token }))
-    })
-  }
-
-  /** A deadline that stays in the past would spin a real timer. */
-  #countTick(): void {
-    if (this.net.time > this.#ticksSince + 1) {
-      this.#ticks = 0
-      this.#ticksSince = this.net.time
+    for (const effect of effects) {
+      if (effect.type === 'send') net.send(this, effect.to, encode(effect.message))
+      else if (effect.type === 'publish') net.publish(this, encode(effect.message))
+      else if (effect.type === 'confirm') net.confirm(this, effect.id)
+      else if (effect.type === 'mark') net.count(effect.mark)
+      else if (effect.type === 'persist') {
+        this.write(() => this.disk.write(effect.records), {
+          type: 'persisted',
+          token: effect.token,
+        })
+      }
     }
-    // A leader has a deadline for each peer, and they may all be close together.
-    if (++this.#ticks > Math.max(50, this.net.nodes.size))
-      throw new Error(`${this.id} spins: deadline ${this.state.deadline()}`)
-  }
-
-  #arm(): void {
-    const deadline = this.state.deadline()
-    if (deadline === undefined || deadline === this.#armedFor) return
-    this.#armedFor = deadline
-    const processRun = this.boots
-    this.net.after(Math.max(0, deadline / this.rate - this.net.time) + 0.001, () => {
-      if (this.boots !== processRun || this.#armedFor !== deadline) return
-      this.#armedFor = undefined
-      this.#countTick()
-      this.whenAwake(() => this.input({ type: 'tick' }))
-    })
+    net.onStep?.(this, effects)
   }
 }
 
-export class MiniNetwork {
-  readonly random
-  readonly nodes = new Map<PeerId, Node>()
-  readonly marks = new Map<StateMark, number>()
-  readonly #cuts = new Set<string>()
-  readonly #links = new Map<string, { epoch: number; isOpen: boolean; lastAt: number }>()
-  #events: Event[] = []
-  #orders = 0
-  time = 0
-  diskMs = 1
-  faults: Faults = noFaults
+export class MiniNetwork extends TestNetwork<Node> {
+  readonly #links = new Map<string, Link>()
   hasGossip = false
   compaction = { keptEntries: 50, keptBytes: 1_000_000 }
   voters: readonly PeerId[] = []
@@ -261,22 +161,13 @@ export class MiniNetwork {
   onStep: ((node: Node, effects: readonly StateEffect[]) => void) | undefined
 
   constructor(seed: number) {
-    this.random = seededRandom(seed)
+    super(seed, noFaults)
   }
 
   add(id: PeerId): Node {
-    const drift = (this.random.next() * 2 - 1) * timing.driftBound
-    const node = new Node(this, id, 1 + drift)
-    this.nodes.set(id, node)
+    const node = new Node(this, id)
+    this.peers.set(id, node)
     return node
-  }
-
-  node(id: PeerId): Node {
-    return this.nodes.get(id) as Node
-  }
-
-  get up(): Node[] {
-    return [...this.nodes.values()].filter(({ isUp }) => isUp)
   }
 
   /** The leader of the highest term. */
@@ -284,63 +175,26 @@ export class MiniNetwork {
     return this.up.filter(({ isLeading }) => isLeading).sort((a, b) => b.term - a.term)[0]
   }
 
-  found(voters: readonly PeerId[]): void {
+  bootstrap(voters: readonly PeerId[]): void {
     this.voters = voters
     const fixed = { foundingId: 'f'.repeat(32), seats: 5, settings: new Uint8Array([1, 2, 3]) }
     const configuration: Configuration = { ...fixed, voters }
-    for (const id of voters) this.node(id).input({ type: 'found', configuration })
+    for (const id of voters) this.peer(id).input({ type: 'found', configuration })
     this.#beat()
-  }
-
-  after(delayMs: number, run: () => void): void {
-    const event = { at: this.time + delayMs, order: this.#orders++, run }
-    // A sorted array with binary insertion: plenty for a few nodes.
-    let low = 0
-    let high = this.#events.length
-    while (low < high) {
-      const middle = (low + high) >>> 1
-      const other = this.#events[middle] as Event
-      if (other.at > event.at) high = middle
-      else low = middle + 1
-    }
-    this.#events.splice(low, 0, event)
-  }
-
-  run(forMs: number): void {
-    const until = this.time + forMs
-    for (let next = this.#events[0]; next !== undefined && next.at <= until; ) {
-      this.#events.shift()
-      this.time = Math.max(this.time, next.at)
-      next.run()
-      next = this.#events[0]
-    }
-    this.time = until
-  }
-
-  /** Runs until something holds; false when it does not within the time. */
-  runUntil(holds: () => boolean, withinMs: number): boolean {
-    for (let passed = 0; passed < withinMs && !holds(); passed += 5) this.run(5)
-    return holds()
-  }
-
-  count(mark: StateMark): void {
-    this.marks.set(mark, (this.marks.get(mark) ?? 0) + 1)
   }
 
   // Links are one-way and ordered until they close. A close loses the messages in flight.
 
-  cut(a: PeerId, b: PeerId): void {
-    this.#cuts.add(`${a} ${b}`)
-    this.unlink(this.node(a), this.node(b))
+  /** Cuts both directions. */
+  override cut(a: PeerId, b: PeerId): void {
+    super.cut(a, b)
+    super.cut(b, a)
+    this.unlink(this.peer(a), this.peer(b))
   }
 
-  heal(): void {
-    this.#cuts.clear()
+  override heal(): void {
+    super.heal()
     for (const a of this.up) for (const b of this.up) this.link(a, b)
-  }
-
-  isCut(a: PeerId, b: PeerId): boolean {
-    return this.#cuts.has(`${a} ${b}`) || this.#cuts.has(`${b} ${a}`)
   }
 
   hasLink(from: Node, to: Node): boolean {
@@ -349,50 +203,30 @@ export class MiniNetwork {
 
   link(a: Node, b: Node): void {
     if (a === b || !a.isUp || !b.isUp || this.isCut(a.id, b.id)) return
-    for (const [from, to] of [
-      [a, b],
-      [b, a],
-    ] as const) {
-      const link = this.#link(from, to)
-      if (link.isOpen) continue
-      link.isOpen = true
-      const { epoch } = link
-      this.after(this.random.next() * this.faults.delayMs, () => {
-        if (link.epoch !== epoch) return
-        from.whenAwake(() => from.input({ type: 'link', peer: to.id, isOpen: true }))
-      })
-    }
+    this.#open(a, b)
+    this.#open(b, a)
   }
 
   unlink(a: Node, b: Node): void {
-    if (a === b) return
-    for (const [from, to] of [
-      [a, b],
-      [b, a],
-    ] as const) {
-      const link = this.#link(from, to)
-      if (!link.isOpen) continue
-      link.isOpen = false
-      link.epoch++
-      from.whenAwake(() => from.input({ type: 'link', peer: to.id, isOpen: false }))
-    }
+    this.#close(a, b)
+    this.#close(b, a)
   }
 
   send(from: Node, toId: PeerId, bytes: Uint8Array): void {
-    const to = this.nodes.get(toId)
+    const to = this.peers.get(toId)
     if (to === undefined) return
     this.#transmit(from, to, () => this.#receive(from, to, bytes))
   }
 
   /** Publishes to every reachable peer. Each copy may be lost, duplicated or late. */
   publish(from: Node, bytes: Uint8Array): void {
-    for (const to of this.nodes.values()) {
+    for (const to of this.peers.values()) {
       for (let copies = this.random.next() * 2.2; copies > 0.2; copies--) {
         const lateMs = this.random.next() < 0.1 ? 1_000 : 3
         this.after(this.random.next() * lateMs, () => {
           const message = decode(bytes)
           if (to === from || !to.isUp || this.isCut(from.id, to.id) || !message) return
-          to.whenAwake(() => to.input({ type: 'gossip', from: from.id, message }))
+          to.deliver({ type: 'gossip', from: from.id, message })
         })
       }
     }
@@ -405,10 +239,10 @@ export class MiniNetwork {
    */
   elect(candidate: Node): boolean {
     if (!candidate.isUp || candidate.isPaused) return false
-    const term = Math.max(...[...this.nodes.values()].map((node) => node.disk.term)) + 1
+    const term = Math.max(...[...this.peers.values()].map((node) => node.disk.term)) + 1
     const mine = candidate.state.log.last
     const granting = this.voters
-      .map((id) => this.node(id))
+      .map((id) => this.peer(id))
       .filter((voter) => {
         if (!voter.isUp || voter.isPaused || this.isCut(voter.id, candidate.id)) return false
         const { last } = voter.state.log
@@ -422,7 +256,7 @@ export class MiniNetwork {
 
   /** Elects the first voter that can win. */
   electAny(): boolean {
-    const voters = this.voters.map((id) => this.node(id))
+    const voters = this.voters.map((id) => this.peer(id))
     voters.sort(() => this.random.next() - 0.5)
     return voters.some((voter) => this.elect(voter))
   }
@@ -438,7 +272,7 @@ export class MiniNetwork {
     }
     this.after(0, () => leader.whenAwake(check))
     for (const voterId of this.voters) {
-      const voter = this.node(voterId)
+      const voter = this.peer(voterId)
       if (voter === leader) continue
       this.#transmit(leader, voter, () => {
         if (voter.term > term) return
@@ -449,14 +283,14 @@ export class MiniNetwork {
         })
       })
     }
-    this.after(500, () => leader.whenAwake(() => leader.input({ type: 'unconfirmed', id })))
+    this.after(500, () => leader.deliver({ type: 'unconfirmed', id }))
   }
 
   #beat(): void {
     for (const leader of this.up) {
       if (!leader.isLeading || leader.isPaused) continue
       const { term } = leader
-      for (const node of this.nodes.values()) {
+      for (const node of this.peers.values()) {
         if (node === leader) continue
         this.#transmit(leader, node, () => {
           if (node.term > term) {
@@ -481,24 +315,33 @@ export class MiniNetwork {
   #transmit(from: Node, to: Node, run: () => void): void {
     const link = this.#link(from, to)
     if (!link.isOpen || !to.isUp) return
-    const { loss, double, reorder, delayMs } = this.faults
-    if (this.random.next() < loss) return
-    const copies = this.random.next() < double ? 2 : 1
-    for (let copy = 0; copy < copies; copy++) {
-      let at = this.time + 0.05 + this.random.next() * delayMs
-      if (this.random.next() >= reorder) at = Math.max(at, link.lastAt)
-      link.lastAt = Math.max(link.lastAt, at)
-      const { epoch } = link
-      const processRun = to.boots
-      this.after(at - this.time, () => {
-        if (link.epoch === epoch && to.boots === processRun) to.whenAwake(run)
-      })
-    }
+    const { epoch } = link
+    this.transmit(() => {
+      if (link.epoch === epoch) to.whenAwake(run)
+    }, link)
   }
 
-  #link(from: Node, to: Node): { epoch: number; isOpen: boolean; lastAt: number } {
+  #open(from: Node, to: Node): void {
+    const link = this.#link(from, to)
+    if (link.isOpen) return
+    link.isOpen = true
+    const { epoch } = link
+    this.after(this.between(this.faults.delayMs), () => {
+      if (link.epoch === epoch) from.deliver({ type: 'link', peer: to.id, isOpen: true })
+    })
+  }
+
+  #close(from: Node, to: Node): void {
+    const link = this.#link(from, to)
+    if (!link.isOpen) return
+    link.isOpen = false
+    link.epoch++
+    from.deliver({ type: 'link', peer: to.id, isOpen: false })
+  }
+
+  #link(from: Node, to: Node): Link {
     const key = `${from.id} ${to.id}`
-    const link = this.#links.get(key) ?? { epoch: 0, isOpen: false, lastAt: 0 }
+    const link = this.#links.get(key) ?? { epoch: 0, isOpen: false, lastArrivalAt: 0 }
     this.#links.set(key, link)
     return link
   }
