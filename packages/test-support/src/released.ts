@@ -1,5 +1,5 @@
 /**
- * Provides the first release from git history, for tests of upgrades. Node runs its sources
+ * Provides earlier releases from git history, for tests of upgrades. Node runs their sources
  * directly, with this checkout's third-party libraries.
  */
 import { execFileSync, spawnSync } from 'node:child_process'
@@ -17,14 +17,19 @@ import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
 import { fileURLToPath, pathToFileURL } from 'node:url'
 
-export const releasedCommit = '2020659'
+const commits = { '0.1.0': '2020659', '0.2.0': '82fcc3bd' } as const
+export type Version = keyof typeof commits
+export const versions = Object.keys(commits) as Version[]
 
 const root = fileURLToPath(new URL('../../..', import.meta.url))
+/** 0.1.0 has no `cluster` and no `zookeeper`. */
 const packages = [
   'kernel',
   'membership',
   'election',
   'replicated-state',
+  'cluster',
+  'zookeeper',
   'runtime',
   'quorate',
   'recipes',
@@ -32,50 +37,49 @@ const packages = [
 
 export interface Released {
   /** The URLs of its entry points, for `import()`. */
-  readonly quorate: string
-  readonly recipes: string
+  readonly quorate: () => string
+  readonly recipes: () => string
   /** The `program` of a `PeerProcess` that runs this release. */
-  readonly program: URL
-  /** Deletes the temporary folder. */
-  readonly remove: () => void
+  readonly program: () => URL
 }
 
-/** Why the release cannot be built here, as a reason to skip a test; undefined if it can. */
-export function whyNoRelease(): string | undefined {
-  const { status } = spawnSync('git', ['cat-file', '-e', `${releasedCommit}^{commit}`], {
-    cwd: root,
-  })
-  if (status === 0) return undefined
-  return `commit ${releasedCommit} is not in this checkout's git history; fetch the full history`
-}
-
-/** Builds the release in a temporary folder. */
-export function buildRelease(): Released {
-  const folder = realpathSync(mkdtempSync(join(tmpdir(), 'quorate-released-')))
-  const remove = () => rmSync(folder, { recursive: true, force: true })
-  try {
-    extract(folder)
+/**
+ * Builds the release before the tests of the current `describe`, and deletes it after them. They are
+ * skipped if the git history lacks it. The result is usable once they run.
+ */
+export function useRelease(version: Version): Released {
+  let folder = ''
+  before(function () {
+    const commit = commits[version]
+    if (spawnSync('git', ['cat-file', '-e', `${commit}^{commit}`], { cwd: root }).status !== 0) {
+      console.log(`    skipped: commit ${commit} is not in this checkout; fetch the full history`)
+      this.skip()
+    }
+    folder = realpathSync(mkdtempSync(join(tmpdir(), 'quorate-released-')))
+    extract(commit, folder)
     linkLibraries(folder)
-  } catch (error) {
-    remove()
-    throw error
-  }
+  })
+  after(() => {
+    if (folder !== '') rmSync(folder, { recursive: true, force: true })
+  })
   const url = (path: string) => pathToFileURL(join(folder, 'packages', path))
   return {
-    quorate: url('quorate/src/index.ts').href,
-    recipes: url('recipes/src/index.ts').href,
-    program: url('test-support/src/processes/peer-program.ts'),
-    remove,
+    quorate: () => url('quorate/src/index.ts').href,
+    recipes: () => url('recipes/src/index.ts').href,
+    program: () => url('test-support/src/processes/peer-program.ts'),
   }
 }
 
-function extract(folder: string): void {
-  const paths = packages.flatMap((name) => [
+function extract(commit: string, folder: string): void {
+  const git = (...args: string[]) => execFileSync('git', args, { cwd: root, encoding: 'utf8' })
+  const wanted = packages.flatMap((name) => [
     `packages/${name}/src`,
     `packages/${name}/package.json`,
   ])
-  const archive = join(folder, 'release.tar')
-  execFileSync('git', ['archive', '-o', archive, releasedCommit, ...paths], { cwd: root })
+  const paths = git('ls-tree', '--name-only', commit, ...wanted)
+    .trim()
+    .split('\n')
+  git('archive', '-o', join(folder, 'release.tar'), commit, ...paths)
   execFileSync('tar', ['-xf', 'release.tar'], { cwd: folder })
   // This checkout's peer program then imports the released `quorate`.
   for (const path of ['src', 'package.json']) {
@@ -93,9 +97,10 @@ function linkLibraries(folder: string): void {
     symlinkSync(realpathSync(target), path, 'junction')
   }
   for (const name of packages) {
-    link(name === 'quorate' ? name : `@quorate/${name}`, join(folder, 'packages', name))
+    const released = join(folder, 'packages', name)
+    if (existsSync(released)) link(name === 'quorate' ? name : `@quorate/${name}`, released)
   }
-  for (const name of [...packages, 'cluster']) {
+  for (const name of packages) {
     const installed = join(root, 'packages', name, 'node_modules')
     for (const library of librariesIn(installed)) link(library, join(installed, library))
   }

@@ -79,6 +79,20 @@ describe('quorate backup and restore', function () {
     )
   })
 
+  // The command of 0.2.0 wrote the file. Never regenerate it with later code.
+  it('restores a file of format 1 that 0.2.0 wrote', async () => {
+    const peer = await cluster()
+    await succeed(peer, 'restore', join(import.meta.dirname, 'fixtures/format-1.backup'))
+    const { local } = peer.state
+    assert.deepEqual(local.children('/').names, ['box', 'größe', 'ttl'])
+    assert.deepEqual([...(local.get('/größe')?.value ?? [])], [0, 10, 255])
+    assert.equal(local.get('/box')?.isContainer, true)
+    assert.equal(local.get('/ttl')?.ttlMs, 600_000)
+    const [item] = local.children('/box').names
+    assert.equal(text(local.get(`/box/${item}`)?.value), 'item')
+    assert.ok((await peer.state.create('/box/n-', bytes(''), { sequential: true })).path > `/box/${item}`)
+  })
+
   it("keeps tokens rising between clusters with 'auto' and with expect", async () => {
     const auto = async () => {
       const peer = await createPeer({ cluster: uniqueCluster('auto'), bootstrap: 'auto' })

@@ -1,9 +1,9 @@
-/** The recipes of the first release and of this one agree, in a cluster with peers of both. */
+/** The recipes of an earlier release and of this one agree, in a cluster with peers of both. */
 import assert from 'node:assert/strict'
 import { setImmediate } from 'node:timers/promises'
 import * as current from '@quorate/recipes'
 import { bytes, createPeer, stopAll, text, uniqueCluster } from '@quorate/test-support/peers'
-import { buildRelease, type Released, whyNoRelease } from '@quorate/test-support/released'
+import { useRelease, type Version, versions } from '@quorate/test-support/released'
 import { until, within } from '@quorate/test-support/until'
 import type { Peer } from 'quorate'
 
@@ -15,23 +15,23 @@ interface Side {
 const times = <T>(count: number, call: (i: number) => Promise<T>) =>
   Promise.all(Array.from({ length: count }, (_, i) => call(i)))
 
-describe('recipes in a cluster with peers of the first release', function () {
-  this.timeout(90_000)
-  let release: Released | undefined
+for (const version of versions) {
+  describe(`recipes in a cluster with peers of ${version}`, function () {
+    this.timeout(90_000)
+    testRecipesWith(version)
+  })
+}
+
+function testRecipesWith(version: Version): void {
+  const release = useRelease(version)
   let sides: Side[] = []
   let old: Side
   let fresh: Side
   const onAll = <T>(call: (side: Side) => Promise<T>) => Promise.all(sides.map(call))
 
-  before(async function () {
-    const reason = whyNoRelease()
-    if (reason !== undefined) {
-      console.log(`    skipped: ${reason}`)
-      this.skip()
-    }
-    release = buildRelease()
-    const quorate: { createPeer: typeof createPeer } = await import(release.quorate)
-    const recipes: typeof current = await import(release.recipes)
+  before(async () => {
+    const quorate: { createPeer: typeof createPeer } = await import(release.quorate())
+    const recipes: typeof current = await import(release.recipes())
     const cluster = uniqueCluster('mixed')
     const options = { cluster, transport: 'tcp', timing: { sessionTimeoutMs: 15_000 } } as const
     old = { peer: await quorate.createPeer({ ...options, bootstrap: { expect: 1 } }), recipes }
@@ -49,7 +49,6 @@ describe('recipes in a cluster with peers of the first release', function () {
 
   after(async () => {
     await stopAll(sides.map(({ peer }) => peer))
-    release?.remove()
   })
 
   /** Returns the most holders at one time, of this many callers on each peer. */
@@ -137,4 +136,4 @@ describe('recipes in a cluster with peers of the first release', function () {
       runs.map((_, i) => (runs[0] as number) + 200 * i),
     )
   })
-})
+}
