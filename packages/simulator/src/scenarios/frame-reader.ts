@@ -1,6 +1,6 @@
 /**
  * Reads the frames that peers exchange, independently of the production decoder. It needs little
- * more than each part's component (`room`), so a minimal protobuf reader is enough.
+ * more than each part's component, so a minimal protobuf reader is enough.
  */
 
 /** The component numbers. Election and state messages carry terms. */
@@ -23,7 +23,7 @@ const termField = 1
 const leaderFields: readonly number[] = [3, 6, 13, 15]
 
 export interface FramePart {
-  readonly room: number
+  readonly component: number
   readonly message: Uint8Array
 }
 
@@ -59,13 +59,13 @@ export function cutFrame(frame: Uint8Array): (FramePart & { readonly frame: Uint
 }
 
 function readPart(part: Uint8Array): FramePart {
-  let room = 0
+  let component = 0
   let message: Uint8Array = noBytes
   for (const { field, value, bytes } of fieldsOf(part)) {
-    if (field === componentField) room = value
+    if (field === componentField) component = value
     else if (field === messageField) message = bytes ?? message
   }
-  return { room, message }
+  return { component, message }
 }
 
 /**

@@ -82,8 +82,8 @@ export class MessageRules {
 
   readonly interfere: Interfere = (frame, from, to) => {
     if (this.#rules.length === 0) return to.deliver(frame)
-    for (const { room, message: bytes, frame: cut } of cutFrame(frame)) {
-      this.#pass(decode(room, bytes), cut, from.id, to)
+    for (const { component, message: bytes, frame: cut } of cutFrame(frame)) {
+      this.#pass(decode(component, bytes), cut, from.id, to)
     }
   }
 
@@ -94,8 +94,8 @@ export class MessageRules {
   }
 }
 
-function decode(room: number, bytes: Uint8Array): Message | undefined {
-  if (room === electionComponent) return decodeElectionMessage(bytes)
-  if (room === stateComponent) return decodeStateMessage(bytes)
-  return room === bootstrapComponent ? decodeFoundingMessage(bytes) : undefined
+function decode(component: number, bytes: Uint8Array): Message | undefined {
+  if (component === electionComponent) return decodeElectionMessage(bytes)
+  if (component === stateComponent) return decodeStateMessage(bytes)
+  return component === bootstrapComponent ? decodeFoundingMessage(bytes) : undefined
 }

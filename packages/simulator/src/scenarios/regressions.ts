@@ -2,7 +2,7 @@
 import type { Scenario } from './scenario.ts'
 
 /**
- * Crash evidence is reported, then retracted when the peer is heard again (seeds 9 and 15). A
+ * Crash evidence is reported, then retracted when the peer is heard again. A
  * deadline stayed in the past, so the timer fired in a loop. Guards `onNotCrashed` in
  * crash-reports.ts.
  */
@@ -26,7 +26,7 @@ export const evidenceTakenBack: Scenario = {
 }
 
 /**
- * A peer restarts from its disk during the term that it has stored (seed 5; V1). Its election state
+ * A peer restarts from its disk during the term that it has stored (V1). Its election state
  * did not change, so the replicated state never learned the term and dropped every append. Guards
  * that the role is passed to the replicated state at startup (cluster.ts).
  */

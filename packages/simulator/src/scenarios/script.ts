@@ -77,12 +77,23 @@ export class Script {
     return this.simulation.addPeer(name, hasBootstrap, this.#cluster)
   }
 
+  /** Adds a peer and starts it. */
+  start(options: { readonly hasBootstrap: boolean }): SimulatedPeer {
+    return this.startMany(1, options)[0] as SimulatedPeer
+  }
+
+  startMany(count: number, options: { readonly hasBootstrap: boolean }): SimulatedPeer[] {
+    const added = Array.from({ length: count }, () => this.add(options))
+    for (const peer of added) peer.start()
+    return added
+  }
+
   /** Bootstraps the cluster. Returns the leader and the other peers, lowest rank first. */
   bootstrap(): {
     leader: SimulatedPeer
     others: [SimulatedPeer, SimulatedPeer, ...SimulatedPeer[]]
   } {
-    for (let i = 0; i < this.simulation.plan.expect; i++) this.add({ hasBootstrap: true }).start()
+    for (let i = 0; i < this.simulation.plan.expect; i++) this.start({ hasBootstrap: true })
     const leader = this.settle()
     const others = this.peers.filter((peer) => peer !== leader)
     others.sort((a, b) => (a.id < b.id ? -1 : 1))
@@ -214,6 +225,12 @@ export class Script {
     const what = `${describeOperation(write.operation)} is answered`
     this.until(what, () => write.result !== undefined, withinMs)
     return write
+  }
+
+  /** Sets a key, and checks that the write succeeds. */
+  checkWrite(peer: SimulatedPeer, path = '/a/1', withinMs?: number): void {
+    const { result } = this.done(this.set(peer, path), withinMs)
+    this.check(result?.ok === true, `${peer.name} can write (${JSON.stringify(result)})`)
   }
 
   read(peer: SimulatedPeer, path: string): Read {

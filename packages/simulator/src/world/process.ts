@@ -18,7 +18,7 @@ const turnMs = 0.05
 
 export type Arrival = 'datagram' | 'stream' | 'disk'
 
-interface Waiting {
+interface QueuedInput {
   readonly kind: Arrival
   readonly run: () => void
 }
@@ -47,7 +47,7 @@ export class SimulatedProcess {
   readonly clock: SimulatedClock
   readonly #world: World
   readonly #stepped: (process: SimulatedProcess) => void
-  #inbox: Waiting[] = []
+  #inbox: QueuedInput[] = []
   #due: (() => void)[] = []
   #soons: (() => void)[] = []
   #isAlive = true
@@ -167,9 +167,9 @@ export class SimulatedProcess {
     this.#world.after(turnMs, () => this.#turn(false))
   }
 
-  #takeTurnOfInbox(): Waiting[] {
-    const taken: Waiting[] = []
-    const left: Waiting[] = []
+  #takeTurnOfInbox(): QueuedInput[] {
+    const taken: QueuedInput[] = []
+    const left: QueuedInput[] = []
     let datagrams = 0
     for (const item of this.#inbox) {
       if (item.kind === 'datagram' && ++datagrams > datagramsPerTurn) left.push(item)

@@ -88,14 +88,14 @@ export class Terms implements Observer {
   }
 
   readonly onFrame = (run: ProcessRun, to: PeerId | undefined, frame: Uint8Array): void => {
-    for (const { room, message: bytes } of readParts(frame)) {
-      if (room === stateComponent) {
+    for (const { component, message: bytes } of readParts(frame)) {
+      if (component === stateComponent) {
         const spoken = readStateTerm(bytes)
         if (spoken !== undefined) this.#speaks(run, spoken)
       }
-      const carried = room === relayComponent ? readRelay(bytes) : undefined
+      const carried = component === relayComponent ? readRelay(bytes) : undefined
       if (carried !== undefined) this.onFrame(run, carried.to, carried.frame)
-      if (room !== electionComponent) continue
+      if (component !== electionComponent) continue
       const message = decodeElectionMessage(bytes)
       if (message === undefined) continue
       const { type, term } = message

@@ -63,8 +63,7 @@ export const restartedTooFast: Scenario = {
     const { leader, others } = script.bootstrap()
     for (const [i, old] of [...others, leader].entries()) {
       script.crash(old)
-      const restarted = script.add({ hasBootstrap: true })
-      restarted.start()
+      const restarted = script.start({ hasBootstrap: true })
       // The last old voter is still running when these two find the cluster.
       if (i === 1) {
         const isJoining = () => script.of(restarted).clusterId !== undefined
@@ -75,8 +74,7 @@ export const restartedTooFast: Scenario = {
     script.until('they abandon the old cluster', () => script.marks('cluster-given-up') > 1, 30_000)
     script.settle()
     const [, , , first] = script.peers as SimulatedPeer[]
-    const write = script.done(script.set(first as SimulatedPeer, '/a/1'))
-    script.check(write.result?.ok === true, 'the new peers can write')
+    script.checkWrite(first as SimulatedPeer)
     script.conclude()
   },
 }
@@ -96,14 +94,12 @@ export const survivorRestarts: Scenario = {
     const [survivor, ...lost] = initialVoters as [SimulatedPeer, ...SimulatedPeer[]]
     script.done(script.set(survivor, '/a/1'))
     for (const each of lost) script.crash(each)
-    const others = [1, 2].map(() => script.add({ hasBootstrap: true }))
-    for (const each of others) each.start()
+    const others = script.startMany(2, { hasBootstrap: true })
     script.run(3_000)
     script.crash(survivor)
     script.until('they abandon the cluster', () => script.marks('cluster-given-up') > 1, 30_000)
     // A peer that never saw the cluster is willing to bootstrap with them.
-    const fresh = script.add({ hasBootstrap: true })
-    fresh.start()
+    const fresh = script.start({ hasBootstrap: true })
     script.run(5_000)
     script.check(script.of(fresh).clusterId === undefined, 'no second cluster is bootstrapped')
     survivor.start()

@@ -8,7 +8,7 @@ import type { Script } from '../script.ts'
 const patienceMs = 20_000
 
 function startAll(script: Script, count: number): readonly SimulatedPeer[] {
-  for (let i = 0; i < count; i++) script.add({ hasBootstrap: true }).start()
+  for (let i = 0; i < count; i++) script.start({ hasBootstrap: true })
   return script.peers
 }
 
@@ -46,13 +46,13 @@ export const deathAfterAccepting: Scenario = {
     const peers = startAll(script, 4)
     const proposals = holdProposals(script)
     const victim = membersOf(proposals, peers).at(-1) as SimulatedPeer
-    const words = script.hold({ from: victim, when: () => true })
+    const replies = script.hold({ from: victim, when: () => true })
     proposals.release()
-    const hasAccepted = () => words.messages.some(({ type }) => type === 'accept')
+    const hasAccepted = () => replies.messages.some(({ type }) => type === 'accept')
     script.until('the victim has accepted', hasAccepted, 2_000)
     script.crash(victim)
     script.until('the others bootstrap', () => script.leader() !== undefined, patienceMs)
-    words.drop()
+    replies.drop()
     victim.start()
     script.settle()
     script.conclude()
@@ -61,7 +61,7 @@ export const deathAfterAccepting: Scenario = {
 
 /**
  * The last acceptance reaches a minority in time, and the majority only after it has abandoned the
- * proposal (seed 357; V1). If the minority installed the cluster alone, it could never elect a
+ * proposal (V1). If the minority installed the cluster alone, it could never elect a
  * leader, and the others would be too few for another cluster. Guards that a cluster starts only
  * when a majority is known never to abandon it (election/src/bootstrap/bootstrap.ts).
  */
@@ -122,13 +122,13 @@ export const othersReplaced: Scenario = {
       const script = begin({ store: 'memory' })
       const peers = startAll(script, 3).slice()
       const proposals = holdProposals(script)
-      const words = script.hold({ when: 'ratify' })
+      const replies = script.hold({ when: 'ratify' })
       const [, ...others] = membersOf(proposals, peers)
       if (lost === 'propose') proposals.drop()
       else proposals.release()
       // Each of the three sends to both others.
-      if (lost === 'ratify') script.until('all have ratified', () => words.count >= 6, 1_000)
-      words.drop()
+      if (lost === 'ratify') script.until('all have ratified', () => replies.count >= 6, 1_000)
+      replies.drop()
       for (const other of others) script.crash(other)
       startAll(script, 2)
       script.settle(patienceMs)
@@ -177,7 +177,7 @@ export const othersReplacedSince: Scenario = {
     const proposals = holdProposals(script)
     const returning = membersOf(proposals, initialVoters).at(-1) as SimulatedPeer
     const others = initialVoters.filter((initialVoter) => initialVoter !== returning)
-    const words = script.hold({
+    const replies = script.hold({
       to: returning,
       when: ({ type }) => type !== 'propose' && type !== 'accept',
     })
@@ -186,7 +186,7 @@ export const othersReplacedSince: Scenario = {
     script.until('it has ratified', () => own.count > 0, 5_000)
     script.crash(returning)
     own.drop()
-    words.drop()
+    replies.drop()
     startAll(script, 3)
     script.settle()
     for (const gone of [returning, ...others]) {

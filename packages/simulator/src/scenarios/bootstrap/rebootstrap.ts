@@ -46,8 +46,7 @@ function replaceVoters(script: Script, replacement: Replacement): number {
   const { end, isCutOff, distanceMs = 0, switchMs = 0 } = replacement
   const holders = new Holders(script)
   const { leader, others } = script.bootstrap()
-  const learner = script.add({ hasBootstrap: false })
-  learner.start()
+  const learner = script.start({ hasBootstrap: false })
   script.settle()
   holders.lock(learner)
   for (const voter of [leader, ...others]) end(voter)
@@ -110,7 +109,7 @@ export const successorsUnproven: Scenario = {
 /**
  * All voters are gone without proof: they lost power, or they are behind gateways, or they lost
  * their disks and are expected back. Their replacements find each other long before they find the
- * remaining learner. Guards that they look for existing peers first (`#looksForMs`).
+ * remaining learner. Guards that they look for existing peers first (cluster/src/lifecycle/rebootstrap-guard.ts).
  */
 export const successorsFar: Scenario = {
   name: 'all voters are replaced at once, far from a lock holder',
@@ -158,8 +157,7 @@ export const lastVoterUnheard: Scenario = {
     const [holder, ...lost] = others
     holders.lock(holder)
     for (const voter of [leader, ...lost]) losePower(voter)
-    const joining = [1, 2, 3].map(() => script.add({ hasBootstrap: true }))
-    for (const one of joining) one.start()
+    const joining = script.startMany(3, { hasBootstrap: true })
     const { clusterId } = script.of(holder)
     const areJoining = () => joining.every((one) => script.of(one).clusterId === clusterId)
     script.until('they join the old cluster', areJoining, 1_000)

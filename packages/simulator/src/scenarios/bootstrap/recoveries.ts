@@ -3,12 +3,9 @@ import type { SimulatedPeer } from '../../peer.ts'
 import type { Scenario } from '../scenario.ts'
 import type { Script } from '../script.ts'
 import { has } from '../state/orphaned-keys.ts'
+import { votersAt } from '../voters/voter-changes.ts'
 
 const recoveredId = '5ec0'.repeat(8)
-
-function votersAt(script: Script, peer: SimulatedPeer): readonly string[] {
-  return script.of(peer).state.configuration?.voters ?? []
-}
 
 /** Returns the epoch and revision, in the order in which fencing compares them. */
 function pairAt(script: Script, peer: SimulatedPeer): readonly [number, number] {
@@ -89,8 +86,7 @@ export const recovered: Scenario = {
       reported?.reason.includes('joins that one only after a restart') === true,
       'what to do',
     )
-    const joined = [1, 2].map(() => script.add({ hasBootstrap: false }))
-    for (const peer of joined) peer.start()
+    const joined = script.startMany(2, { hasBootstrap: false })
     script.until('the new peers vote', () => votersAt(script, survivor).length === 3, 20_000)
     script.check(!votersAt(script, survivor).includes(returning.id), 'the old voter does not vote')
     for (const peer of joined) {
@@ -135,8 +131,7 @@ export const recoveredForWaiting: Scenario = {
       script.until('the survivor has the writes', () => has(script, survivor, '/a/39'), 1_000)
       script.crash(leader)
       script.crash(other)
-      const waiting = [1, 2].map(() => script.add({ hasBootstrap: false }))
-      for (const peer of waiting) peer.start()
+      const waiting = script.startMany(2, { hasBootstrap: false })
       script.run(3_000)
       script.slowDisk(survivor, 40)
       script.recover(survivor, recoveredId)

@@ -16,7 +16,7 @@ export const scaleUpWhileStalled: Scenario = {
         const script = begin({ store })
         const voters = bootstrap(script)
         for (const voter of voters) script.pause(voter)
-        const added = startThree(script)
+        const added = script.startMany(3, { hasBootstrap: true })
         script.run(stallMs)
         checkWaiting(script, added, voters)
         resumeAndJoin(script, voters)
@@ -30,7 +30,7 @@ export const stallWhileJoining: Scenario = {
   run: (begin) => {
     const script = begin({ store: 'memory' })
     const voters = bootstrap(script)
-    const added = startThree(script)
+    const added = script.startMany(3, { hasBootstrap: true })
     for (const voter of voters) for (const peer of added) script.bar(peer, voter)
     const areJoining = () => added.every((peer) => script.of(peer).clusterId !== undefined)
     script.until('the new peers know the cluster', areJoining, 1_000)
@@ -49,13 +49,12 @@ export const stalledVotersKnownByGossip: Scenario = {
     for (const startAfterMs of [0, 10_000]) {
       const script = begin({ store: 'memory' })
       const voters = bootstrap(script)
-      const learner = script.add({ hasBootstrap: false })
-      learner.start()
+      const learner = script.start({ hasBootstrap: false })
       script.settle()
       script.simulation.discovery.isSilent = true
       for (const voter of voters) script.pause(voter)
       script.run(startAfterMs)
-      const added = startThree(script)
+      const added = script.startMany(3, { hasBootstrap: true })
       list(script, added, addressesOf(script, [learner]))
       script.run(longStallMs)
       checkWaiting(script, added, voters)
@@ -73,7 +72,7 @@ export const stalledClusterKilled: Scenario = {
       const script = begin({ store: 'memory', without })
       const voters = bootstrap(script)
       for (const voter of voters) script.pause(voter)
-      const added = startThree(script)
+      const added = script.startMany(3, { hasBootstrap: true })
       script.run(10_000)
       checkWaiting(script, added, voters)
       for (const voter of voters) voter.crash({ losesPower })
@@ -88,7 +87,7 @@ export const bootstrapBesideOtherAddresses: Scenario = {
     const neighbour = begin()
     const others = addressesOf(neighbour, bootstrap(neighbour))
     const script = begin({ beside: neighbour })
-    list(script, startThree(script), [...others, '10.0.0.99:7000'])
+    list(script, script.startMany(3, { hasBootstrap: true }), [...others, '10.0.0.99:7000'])
     // Membership asks these addresses one at a time, which takes about a second.
     script.settle(2_000)
   },
@@ -97,12 +96,6 @@ export const bootstrapBesideOtherAddresses: Scenario = {
 function bootstrap(script: Script): SimulatedPeer[] {
   const { leader, others } = script.bootstrap()
   return [leader, ...others]
-}
-
-function startThree(script: Script): SimulatedPeer[] {
-  const added = [1, 2, 3].map(() => script.add({ hasBootstrap: true }))
-  for (const peer of added) peer.start()
-  return added
 }
 
 function addressesOf(script: Script, peers: readonly SimulatedPeer[]): Address[] {

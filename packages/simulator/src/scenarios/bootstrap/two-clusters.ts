@@ -10,7 +10,7 @@ export const twoClusters: Scenario = {
   name: 'two clusters of different names on one network never mix',
   run: (begin) => {
     const script = begin()
-    for (let i = 0; i < 3; i++) script.add({ hasBootstrap: true }).start()
+    for (let i = 0; i < 3; i++) script.start({ hasBootstrap: true })
     const other = begin({ beside: script })
     const { leader } = other.bootstrap()
     const mine = script.settle()

@@ -94,8 +94,7 @@ export const bestLacksAnEntry: Scenario = {
     const { leader, others } = script.bootstrap()
     const [other, best] = others
     const entries = script.hold({ from: leader, to: best, when: 'append' })
-    const before = script.done(script.set(other, '/a/1'))
-    script.check(before.result?.ok === true, 'a majority has the entry')
+    script.checkWrite(other)
     script.crash(leader)
     entries.drop()
     const meanwhile = [script.set(other, '/a/2'), script.set(best, '/a/3')]

@@ -58,7 +58,7 @@ function bootstrap(syncMs: number, slowPeers: number): Scenario {
 
 /**
  * A transfer to a voter with a slow disk takes several syncs, and other voters may campaign in the
- * meantime and win. In seed 287000200 each winner then started another transfer at once. Guards the
+ * meantime and win. In a random run, each winner then started another transfer at once. Guards the
  * wait for slow targets in cluster/src/autopilot/transfer-policy.ts.
  */
 const slowPreferredVoter: Scenario = {

@@ -7,8 +7,11 @@ import type { Message } from '../messages.ts'
 import type { Scenario } from '../scenario.ts'
 import type { Script } from '../script.ts'
 
-/** Writes at the given peers every few milliseconds, and counts failed and pending writes. */
-function load(script: Script, peers: readonly SimulatedPeer[], forMs: number) {
+/** Waits for at least `minWrites` writes to be answered, and checks that none failed. */
+type CheckWrites = (minWrites: number, withinMs: number) => void
+
+/** Writes at the given peers every few milliseconds. */
+function load(script: Script, peers: readonly SimulatedPeer[], forMs: number): CheckWrites {
   const writes: ReturnType<Script['set']>[] = []
   for (let at = 0; at < forMs; at += 4) {
     script.world.after(at, () => {
@@ -16,9 +19,12 @@ function load(script: Script, peers: readonly SimulatedPeer[], forMs: number) {
       if (peer.run !== undefined) writes.push(script.set(peer, `/a/${writes.length % 5}`))
     })
   }
-  const failed = () => writes.filter(({ result }) => result?.ok === false).length
-  const waiting = () => writes.filter(({ result }) => result === undefined).length
-  return { writes, failed, waiting }
+  return (minWrites, withinMs) => {
+    const areAnswered = () => writes.length >= minWrites && writes.every(({ result }) => result)
+    script.until('all writes are answered', areAnswered, withinMs)
+    const failed = writes.filter(({ result }) => result?.ok === false).length
+    script.check(failed === 0, `${failed} of ${writes.length} writes failed`)
+  }
 }
 
 function isNew(script: Script, than: SimulatedPeer): () => boolean {
@@ -34,15 +40,14 @@ export const transferUnderLoad: Scenario = {
   run: (begin) => {
     const script = begin({ expect: 5 })
     const { leader, others } = script.bootstrap()
-    const { writes, failed, waiting } = load(script, script.peers, 400)
+    const checkWrites = load(script, script.peers, 400)
     script.run(100)
     const [target] = others
     script.transfer(leader, target)
     const gapMs = script.until('another peer leads', isNew(script, leader), 200)
     script.check(script.leader() === target, 'the transferee leads although it ranks lowest')
     script.check(gapMs < 40, `a few round trips suffice; it took ${gapMs.toFixed(1)} ms`)
-    script.until('all writes are answered', () => writes.length >= 100 && waiting() === 0, 1_000)
-    script.check(failed() === 0, `${failed()} of ${writes.length} writes failed`)
+    checkWrites(100, 1_000)
     script.conclude()
   },
 }
@@ -61,7 +66,7 @@ export const targetDies: readonly Scenario[] = steps.map((step) => ({
     const { leader, others } = script.bootstrap()
     const { term } = script.of(leader).election
     const [target] = others
-    const { writes, failed, waiting } = load(script, [leader, ...others.slice(1)], 200)
+    const checkWrites = load(script, [leader, ...others.slice(1)], 200)
     const held = script.hold({ when: step })
     script.run(50)
     script.transfer(leader, target)
@@ -75,8 +80,7 @@ export const targetDies: readonly Scenario[] = steps.map((step) => ({
       script.check(script.leader() === leader, 'the old leader still leads')
       script.check(script.of(leader).election.term === term, 'its term is unchanged')
     }
-    script.until('all writes are answered', () => writes.length >= 50 && waiting() === 0, 2_000)
-    script.check(failed() === 0, `${failed()} of ${writes.length} writes failed`)
+    checkWrites(50, 2_000)
     target.start()
     script.conclude()
   },
@@ -181,7 +185,7 @@ export const priorityReturns: Scenario = {
   name: 'the highest priority takes over again after a restart',
   run: (begin) => {
     const script = begin({ priorities: [0, 5, 0] })
-    for (let i = 0; i < 3; i++) script.add({ hasBootstrap: true }).start()
+    for (let i = 0; i < 3; i++) script.start({ hasBootstrap: true })
     const [, best] = script.peers as [SimulatedPeer, SimulatedPeer, SimulatedPeer]
     script.until('the preferred voter leads', () => script.leader() === best, 5_000)
     script.settle()
@@ -192,10 +196,9 @@ export const priorityReturns: Scenario = {
     const interimLeader = script.settle()
     for (let i = 0; i < 20; i++) script.done(script.set(interimLeader, '/a/1'))
     best.start()
-    const { writes, failed, waiting } = load(script, [interimLeader], 2_000)
+    const checkWrites = load(script, [interimLeader], 2_000)
     script.until('the preferred voter leads again', () => script.leader() === best, 3_000)
-    script.until('all writes are answered', () => writes.length > 100 && waiting() === 0, 3_000)
-    script.check(failed() === 0, `${failed()} of ${writes.length} writes failed`)
+    checkWrites(101, 3_000)
     const { term } = script.of(best).election
     script.run(3_000)
     script.check(script.of(best).election.term === term, 'no other voter takes over')
@@ -213,7 +216,7 @@ export const interimLeader: Scenario = {
   name: 'a voter with negative priority and the only complete log leads, then transfers leadership',
   run: (begin) => {
     const script = begin({ priorities: [0, -1, 0] })
-    for (let i = 0; i < 3; i++) script.add({ hasBootstrap: true }).start()
+    for (let i = 0; i < 3; i++) script.start({ hasBootstrap: true })
     const [first, interimLeader, third] = script.peers as [
       SimulatedPeer,
       SimulatedPeer,
@@ -246,14 +249,13 @@ export const leaderLeaves: Scenario = {
   run: (begin) => {
     const script = begin({ expect: 5 })
     const { leader, others } = script.bootstrap()
-    const { writes, failed, waiting } = load(script, others, 400)
+    const checkWrites = load(script, others, 400)
     script.run(50)
     script.leave(leader)
     const gapMs = script.until('another peer leads', isNew(script, leader), 500)
     script.check(gapMs < 40, `the change is immediate; it took ${gapMs.toFixed(1)} ms`)
     script.check(script.marks('step-down-transfer') === 1, 'the leader stepped down by a transfer')
-    script.until('all writes are answered', () => writes.length >= 100 && waiting() === 0, 1_000)
-    script.check(failed() === 0, `${failed()} of ${writes.length} writes failed`)
+    checkWrites(100, 1_000)
     script.conclude()
   },
 }

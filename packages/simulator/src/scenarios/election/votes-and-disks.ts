@@ -141,8 +141,7 @@ export const voterCountWhileDiskFull: Scenario = {
     script.setVoterCount(leader, 5)
     const isOther = () => script.leader() !== undefined && script.leader() !== leader
     script.until('another peer leads', isOther, 2_000)
-    const write = script.done(script.set(others[0], '/a/1'))
-    script.check(write.result?.ok === true, 'peers with disk space can write')
+    script.checkWrite(others[0])
     script.check(script.of(others[0]).state.configuration?.seats === 5, 'the new target applies')
     script.conclude()
   },
@@ -184,13 +183,12 @@ export const changeWhileDiskHangs: Scenario = {
     const script = begin({ expect: 3, voters: 5 })
     const { leader: former, others } = script.bootstrap()
     script.slowDisk(former, 20_000)
-    for (let i = 0; i < 2; i++) script.add({ hasBootstrap: false }).start()
+    for (let i = 0; i < 2; i++) script.start({ hasBootstrap: false })
     const isChanging = () => script.of(former).state.configuration?.voters.length === 4
     script.until('the leader appends a change', isChanging, 4_000)
     const isOther = () => script.leader() !== undefined && script.leader() !== former
     script.until('another peer leads', isOther, 8_000)
-    const write = script.done(script.set(others[0], '/a/1'))
-    script.check(write.result?.ok === true, 'peers with working disks can write')
+    script.checkWrite(others[0])
     script.conclude()
   },
 }

@@ -6,6 +6,9 @@ import type { SimulatedPeer } from '../../peer.ts'
 import type { Scenario } from '../scenario.ts'
 import type { Script } from '../script.ts'
 
+/** The first peer is preferred as the leader. */
+const priorities = [5, 0, 0]
+
 /**
  * The path between the leader and a follower is cut for half a minute, and then heals. Guards
  * relaying through the third peer, and returning to the direct path
@@ -23,10 +26,7 @@ export const cutFromTheLeader: Scenario = {
     const { term } = script.of(leader).election
     const session = script.of(cutOff).state.session?.id.number
     script.cutBothWays(leader, cutOff)
-    for (let second = 0; second < 30; second++) {
-      writesAll(script, 2_000)
-      script.run(1_000)
-    }
+    keepWriting(script, 30)
     const isAsBefore = () =>
       script.of(leader).election.term === term &&
       script.of(cutOff).state.session?.id.number === session
@@ -35,7 +35,7 @@ export const cutFromTheLeader: Scenario = {
     script.run(5_000)
     // The relay is no longer needed.
     script.isolate(between)
-    writesAll(script, 2_000, [leader, cutOff])
+    writesAll(script, [leader, cutOff])
     script.check(isAsBefore(), 'the term and the session are unchanged')
     script.conclude()
   },
@@ -53,10 +53,7 @@ export const joinsWithoutTheLeader: Scenario = {
       joining.start()
       script.settle(5_000)
       const session = script.of(joining).state.session?.id.number
-      for (let second = 0; second < 20; second++) {
-        writesAll(script, 2_000)
-        script.run(1_000)
-      }
+      keepWriting(script, 20)
       script.check(script.of(joining).state.session?.id.number === session, 'its session survives')
       script.conclude()
     }
@@ -74,11 +71,9 @@ export const cutFromTheOnlyVoter: Scenario = {
   run: (begin) => {
     for (const others of [2, 6]) {
       const script = begin({ expect: 1, voters: 1 })
-      const voter = script.add({ hasBootstrap: true })
-      voter.start()
+      const voter = script.start({ hasBootstrap: true })
       script.settle()
-      const learners = Array.from({ length: others }, () => script.add({ hasBootstrap: false }))
-      for (const learner of learners) learner.start()
+      const learners = script.startMany(others, { hasBootstrap: false })
       script.settle()
       const [cutOff] = learners as [SimulatedPeer]
       const between = learners.at(-1)
@@ -87,10 +82,7 @@ export const cutFromTheOnlyVoter: Scenario = {
         if (other !== cutOff && other !== between) script.cutBothWays(other, cutOff)
       }
       script.run(10_000)
-      for (let second = 0; second < 20; second++) {
-        writesAll(script, 2_000)
-        script.run(1_000)
-      }
+      keepWriting(script, 20)
       script.conclude()
     }
   },
@@ -116,7 +108,7 @@ function oneWay(toFollower: boolean): Scenario {
       else script.cut(cutOff, leader)
       script.run(8_000)
       script.check(script.of(cutOff).state.session?.id.number === session, 'its session survives')
-      writesAll(script, 2_000)
+      writesAll(script)
       script.conclude()
     },
   }
@@ -129,10 +121,10 @@ export const oneWayToLeader = oneWay(false)
 export const restartedBehindRelay: Scenario = {
   name: 'a leader that restarts behind a broken path leads again',
   run: (begin) => {
-    const { script, preferred, cutOff } = ledByThePreferred(begin)
+    const { script, preferred, cutOff } = ledByThePreferred(begin({ priorities }))
     script.cutBothWays(preferred, cutOff)
     script.run(3_000)
-    writesAll(script, 2_000)
+    writesAll(script)
     script.crash(preferred)
     script.run(1_000)
     preferred.start()
@@ -140,7 +132,7 @@ export const restartedBehindRelay: Scenario = {
     script.run(2_000)
     const follows = () => script.of(cutOff).election.leader === preferred.id
     script.until('the cut-off voter follows it', follows, 5_000)
-    writesAll(script, 2_000)
+    writesAll(script)
     script.conclude()
   },
 }
@@ -149,13 +141,13 @@ export const restartedBehindRelay: Scenario = {
 export const returnsBehindRelay: Scenario = {
   name: 'a crashed peer returns behind a broken path',
   run: (begin) => {
-    const { script, preferred, cutOff } = ledByThePreferred(begin)
+    const { script, preferred, cutOff } = ledByThePreferred(begin({ priorities }))
     script.crash(preferred)
     script.run(1_000)
     script.cutBothWays(preferred, cutOff)
     preferred.start()
     script.run(10_000)
-    writesAll(script, 2_000)
+    writesAll(script)
     script.conclude()
   },
 }
@@ -170,16 +162,13 @@ export const returnsBehindFirewall: Scenario = {
   name: 'a crashed peer returns behind a firewall that blocks one other peer',
   run: (begin) => {
     for (const barred of [1, 2]) {
-      const script = begin({ priorities: [5, 0, 0], linkBreakMs: 9_000 })
-      script.bootstrap()
-      const [preferred] = script.peers as [SimulatedPeer]
-      script.until('the preferred voter leads', () => script.leader() === preferred, 10_000)
+      const { script, preferred } = ledByThePreferred(begin({ priorities, linkBreakMs: 9_000 }))
       script.crash(preferred)
       script.run(1_000)
       script.bar(script.peers[barred] as SimulatedPeer, preferred)
       preferred.start()
       script.run(10_000)
-      writesAll(script, 2_000)
+      writesAll(script)
       script.conclude()
     }
   },
@@ -189,11 +178,10 @@ export const returnsBehindFirewall: Scenario = {
 export const returnsUnknown: Scenario = {
   name: 'a crashed peer leads again and a learner cannot reach it',
   run: (begin) => {
-    const script = begin({ priorities: [5, 0, 0] })
+    const script = begin({ priorities })
     script.bootstrap()
     const [preferred] = script.peers as [SimulatedPeer]
-    const learner = script.add({ hasBootstrap: false })
-    learner.start()
+    const learner = script.start({ hasBootstrap: false })
     script.settle()
     script.until('the preferred voter leads', () => script.leader() === preferred, 10_000)
     script.crash(preferred)
@@ -202,7 +190,7 @@ export const returnsUnknown: Scenario = {
     preferred.start()
     script.until('the preferred voter leads', () => script.leader() === preferred, 20_000)
     script.run(10_000)
-    writesAll(script, 2_000)
+    writesAll(script)
     script.conclude()
   },
 }
@@ -226,7 +214,7 @@ export const returnsUnheard: Scenario = {
       returning.start()
       const hasSession = () => script.of(returning).state.session !== undefined
       script.until('it has a session', hasSession, 2_000)
-      writesAll(script, 2_000)
+      writesAll(script)
     }
   },
 }
@@ -242,8 +230,7 @@ export const movedBehindCut: Scenario = {
   run: (begin) => {
     const script = begin({ linkBreakMs: 9_000 })
     const { others } = script.bootstrap()
-    const holder = script.add({ hasBootstrap: false })
-    holder.start()
+    const holder = script.start({ hasBootstrap: false })
     script.settle()
     for (const voter of others) script.cutBothWays(holder, voter)
     script.crash(holder)
@@ -271,23 +258,26 @@ export const bootstrapAroundACut: Scenario = {
       script.cutBothWays(a, b)
       for (const peer of script.peers) peer.start()
       script.settle(10_000)
-      writesAll(script, 2_000)
+      writesAll(script)
       script.conclude()
     }
   },
 }
 
-function ledByThePreferred(begin: Parameters<Scenario['run']>[0]) {
-  const script = begin({ priorities: [5, 0, 0] })
+function ledByThePreferred(script: Script) {
   script.bootstrap()
   const [preferred, cutOff] = script.peers as [SimulatedPeer, SimulatedPeer]
   script.until('the preferred voter leads', () => script.leader() === preferred, 10_000)
   return { script, preferred, cutOff }
 }
 
-function writesAll(script: Script, withinMs: number, peers = script.peers): void {
-  for (const peer of peers as readonly SimulatedPeer[]) {
-    const write = script.done(script.set(peer, '/a/1'), withinMs)
-    script.check(write.result?.ok === true, `${peer.name} writes`)
+function writesAll(script: Script, peers = script.peers): void {
+  for (const peer of peers) script.checkWrite(peer)
+}
+
+function keepWriting(script: Script, seconds: number): void {
+  for (let second = 0; second < seconds; second++) {
+    writesAll(script)
+    script.run(1_000)
   }
 }

@@ -23,7 +23,7 @@ export const cutForAnHour: Scenario = {
     const script = begin({ expect: 5, voters: 5, keepEntries: 10 })
     const { leader, others } = script.bootstrap()
     const [restarted] = others
-    script.add({ hasBootstrap: false }).start()
+    script.start({ hasBootstrap: false })
     script.settle()
     const few = [leader, restarted]
     const many = script.peers.filter((peer) => !few.includes(peer))
@@ -51,7 +51,7 @@ export const cutForAnHour: Scenario = {
     for (const peer of few) {
       for (const { name } of many)
         script.check(has(script, peer, `/a/${name}-60`), 'no write is missing')
-      script.check(script.done(script.set(peer, '/a/1')).result?.ok === true, 'it writes')
+      script.checkWrite(peer)
     }
     script.conclude()
   },

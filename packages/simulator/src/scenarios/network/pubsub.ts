@@ -10,8 +10,7 @@ export const withoutGossip: Scenario = {
   run: (begin) => {
     const script = begin()
     const { leader } = script.bootstrap()
-    const learner = script.add({ hasBootstrap: false })
-    learner.start()
+    const learner = script.start({ hasBootstrap: false })
     script.settle()
     script.until('the learner uses pubsub', () => script.marks('learner-asked') > 0, 2_000)
     const gossip = script.hold({ isGossip: true, when: 'append' })

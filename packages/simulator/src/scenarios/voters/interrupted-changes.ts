@@ -10,7 +10,7 @@ import type { Scenario } from '../scenario.ts'
 import type { Script } from '../script.ts'
 import { votersAt } from './voter-changes.ts'
 
-/** In seed 287000993 only the removed voter received its removal, and the others needed its vote. */
+/** In a random run, only the removed voter received its removal, and the others needed its vote. */
 export const removalInterrupted: Scenario = {
   name: 'the leader dies while it reaches only the voter that it is removing',
   run: (begin) => {
@@ -25,7 +25,7 @@ export const removalInterrupted: Scenario = {
     script.crash(leader)
     script.run(20)
     for (const { rule } of held.filter(({ to }) => staying.includes(to.id))) rule.drop()
-    checkWrite(script, others[0])
+    checkRecovery(script, others[0])
   },
 }
 
@@ -39,7 +39,7 @@ export const promotionInterrupted: Scenario = {
   run: (begin) => {
     const script = begin({ expect: 3, voters: 3, store: 'memory', hasGossip: false })
     const { leader, others } = script.bootstrap()
-    for (let i = 0; i < 2; i++) script.add({ hasBootstrap: false }).start()
+    for (let i = 0; i < 2; i++) script.start({ hasBootstrap: false })
     script.settle()
     const promotion = script.hold({ from: leader, when: carriesVoters(4) })
     script.setVoterCount(leader, 5)
@@ -53,7 +53,7 @@ export const promotionInterrupted: Scenario = {
     script.run(20)
     for (const rule of [promotion, ...appends]) rule.drop()
     script.heal()
-    checkWrite(script, leader)
+    checkRecovery(script, leader)
   },
 }
 
@@ -77,10 +77,10 @@ export const removalOnSlowDisks: Scenario = {
   },
 }
 
-function checkWrite(script: Script, peer: SimulatedPeer): void {
+function checkRecovery(script: Script, peer: SimulatedPeer): void {
   script.until('a survivor leads', () => script.leader() !== undefined, 5_000)
   script.settle(10_000)
-  script.check(script.done(script.set(peer, '/a/1')).result?.ok === true, 'a write succeeds')
+  script.checkWrite(peer)
   script.conclude()
 }
 

@@ -39,7 +39,7 @@ export const everyDiskLost: Scenario = {
 
 /**
  * A voter loses its disk, and the other two transfer leadership more often than a leader waits for
- * a lost voter (seeds 261012050 and 261018823). In the second run both have restarted and never saw
+ * a lost voter. In the second run both have restarted and never saw
  * the lost voter. Guards that a leader counts from when it first missed the member, not from its
  * election (cluster/src/autopilot/voter-planner.ts).
  */
@@ -68,7 +68,7 @@ export const lostUnderManyLeaders: Scenario = {
 }
 
 /**
- * The sole voter retires just after a learner has gone permanently silent (seed 261012179). Guards
+ * The sole voter retires just after a learner has gone permanently silent. Guards
  * that it hears from its successor once more (cluster/src/autopilot/voter-planner.ts), so that it
  * does not promote the dead learner.
  */
@@ -88,10 +88,7 @@ export const successorLost: Scenario = {
       script.leave(leader, true)
       script.until('the live learner leads', () => script.leader() === staying, 5_000)
       script.until('the voter is gone', () => leader.run === undefined, 5_000)
-      script.check(
-        script.done(script.set(staying, '/a/1')).result?.ok === true,
-        'the new leader can write',
-      )
+      script.checkWrite(staying)
     }
   },
 }
@@ -111,7 +108,7 @@ export const missedWhileCutOff: Scenario = {
     script.run(35_000)
     script.crash(crashing)
     script.heal()
-    script.add({ hasBootstrap: false }).start()
+    script.start({ hasBootstrap: false })
     if (script.settle(20_000) === leader) script.transfer(leader, cutOff)
     script.run(20_000)
     script.check(script.leader() === cutOff, 'the cut-off peer leads')

@@ -49,8 +49,7 @@ export const quorumLost: Scenario = {
     const script = begin()
     const watches = new Watches(script)
     const { leader } = script.bootstrap()
-    const learner = script.add({ hasBootstrap: false })
-    learner.start()
+    const learner = script.start({ hasBootstrap: false })
     script.settle()
     script.done(script.set(leader, '/a/1'))
     const misses = (peer: SimulatedPeer, ...others: SimulatedPeer[]) =>

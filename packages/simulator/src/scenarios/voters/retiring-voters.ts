@@ -28,7 +28,7 @@ export const leadersRetire: Scenario = {
 
 /**
  * One of three voters is cut off, and another retires at about the time when the first is removed.
- * In seed 60000341 the change relied on the retiring voter, which then left, so the remaining pair
+ * In a random run, the change relied on the retiring voter, which then left, so the remaining pair
  * never had a majority. Guards that the retiring voter waits for the next change
  * (cluster/src/lifecycle/shutdown.ts), and that a leader relies on it for a shorter time
  * (cluster/src/autopilot/voter-planner.ts).
@@ -46,8 +46,7 @@ export const lostWhileOneRetires: Scenario = {
       script.until('the retiring voter has left', () => retiring.run === undefined, 20_000)
       script.run(500)
       script.crash(lost)
-      const write = script.done(script.set(leader, '/a/1'))
-      script.check(write.result?.ok === true, 'the remaining voter can write')
+      script.checkWrite(leader)
       script.conclude()
     }
   },
@@ -55,7 +54,7 @@ export const lostWhileOneRetires: Scenario = {
 
 /**
  * Of five voters, one is cut off, one retires and one dies. The first is removed, and the retiring
- * voter is killed before it has left. In seed 130012431 that left two live voters of four, forever.
+ * voter is killed before it has left. In a random run, that left two live voters of four, forever.
  * Guards that a change that relies on a retiring voter is followed by the next change at once
  * (cluster/src/autopilot/voter-planner.ts).
  */
@@ -76,8 +75,7 @@ export const killedWhileItRetires: Scenario = {
       script.until('the first voter is removed', isRemoved, 2_500)
       script.run(20)
       script.crash(retiring)
-      const write = script.done(script.set(leader, '/a/1'))
-      script.check(write.result?.ok === true, 'the remaining two can write')
+      script.checkWrite(leader)
       script.heal()
       script.conclude()
     }
@@ -100,11 +98,9 @@ export const allVotersRetire: Scenario = {
       [1, 2, 1],
     ] as const) {
       const script = begin({ expect, voters: expect, store: 'memory' })
-      const voters = Array.from({ length: expect }, () => script.add({ hasBootstrap: true }))
-      for (const voter of voters) voter.start()
+      const voters = script.startMany(expect, { hasBootstrap: true })
       script.settle()
-      const others = Array.from({ length: staying }, () => script.add({ hasBootstrap: false }))
-      for (const other of others) other.start()
+      const others = script.startMany(staying, { hasBootstrap: false })
       script.settle()
       script.done(script.set(script.leader() as SimulatedPeer, '/a/1'))
       for (const voter of voters) script.leave(voter, true)
@@ -113,8 +109,7 @@ export const allVotersRetire: Scenario = {
       agreeOn(script, left)
       script.settle()
       const [other] = others as [SimulatedPeer]
-      const write = script.done(script.set(other, '/a/2'))
-      script.check(write.result?.ok === true, 'the remaining peers can write')
+      script.checkWrite(other, '/a/2')
       script.check(script.of(other).state.tree.get('/a/1') !== undefined, 'the write is kept')
       script.conclude()
     }
@@ -133,8 +128,7 @@ export const comesAtTheEnd: Scenario = {
   run: (begin) => {
     for (let afterMs = 0; afterMs <= 400; afterMs += 10) {
       const script = begin({ expect: 2, voters: 3, store: 'memory' })
-      const initialVoters = [1, 2].map(() => script.add({ hasBootstrap: true }))
-      for (const initialVoter of initialVoters) initialVoter.start()
+      const initialVoters = script.startMany(2, { hasBootstrap: true })
       const last = script.settle()
       const first = initialVoters.find((initialVoter) => initialVoter !== last) as SimulatedPeer
       script.leave(first, true)
@@ -171,8 +165,7 @@ export const retiresDuringRestart: Scenario = {
     script.run(2_000)
     restarting.start()
     script.settle()
-    const write = script.done(script.set(restarting, '/a/2'))
-    script.check(write.result?.ok === true, 'the restarted voter can write')
+    script.checkWrite(restarting, '/a/2')
     script.check(script.of(restarting).state.tree.get('/a/1') !== undefined, 'the write is kept')
     script.conclude()
   },
@@ -191,11 +184,9 @@ export const promotedAsItRetires: Scenario = {
     // With eight peers, its announcement does not always reach the leader first.
     const start = (seed: number) => {
       const script = begin({ seed, expect: 1, voters: 3 })
-      const first = script.add({ hasBootstrap: true })
-      first.start()
+      const first = script.start({ hasBootstrap: true })
       script.settle()
-      const others = Array.from({ length: 7 }, () => script.add({ hasBootstrap: false }))
-      for (const other of others) other.start()
+      const others = script.startMany(7, { hasBootstrap: false })
       script.settle()
       script.leave(first, true)
       return { script, first, others }
@@ -216,8 +207,7 @@ export const promotedAsItRetires: Scenario = {
       const areGone = () => first.run === undefined && going.run === undefined
       script.until('both have left', areGone, 6_000)
       script.settle()
-      const write = script.done(script.set(others[0] as SimulatedPeer, '/a/1'))
-      script.check(write.result?.ok === true, 'the remaining peers can write')
+      script.checkWrite(others[0] as SimulatedPeer)
       script.conclude()
     }
   },
@@ -235,15 +225,13 @@ export const crashWhileOneRetires: Scenario = {
     for (let afterMs = 0; afterMs <= 500; afterMs += 20) {
       const script = begin({ expect: 3, voters: 3, store: 'memory' })
       const { leader, others } = script.bootstrap()
-      const fourth = script.add({ hasBootstrap: false })
-      fourth.start()
+      script.start({ hasBootstrap: false })
       script.settle()
       const [retiring, crashing] = others
       script.leave(retiring, true)
       script.run(afterMs)
       script.crash(crashing)
-      const write = script.done(script.set(leader, '/a/1'))
-      script.check(write.result?.ok === true, 'the remaining peers can write')
+      script.checkWrite(leader)
     }
   },
 }
@@ -258,8 +246,7 @@ export const staysAfterBootstrap: Scenario = {
   run: (begin) => {
     for (const seed of [1, 2, 3]) {
       const script = begin({ seed, expect: 3, store: 'memory' })
-      const all = Array.from({ length: 5 }, () => script.add({ hasBootstrap: true }))
-      for (const one of all) one.start()
+      const all = script.startMany(5, { hasBootstrap: true })
       const isIn = (one: SimulatedPeer) => script.of(one).state.session?.status === 'connected'
       script.until('all have joined', () => all.every(isIn), 5_000)
       const staying = all.find((one) => !votersAt(script, one).includes(one.id)) as SimulatedPeer
@@ -306,8 +293,7 @@ export const successorSuspected: Scenario = {
   run: (begin) => {
     const script = begin({ expect: 1, store: 'memory' })
     const { leader } = script.bootstrap()
-    const staying = script.add({ hasBootstrap: false })
-    staying.start()
+    const staying = script.start({ hasBootstrap: false })
     script.settle()
     script.done(script.set(leader, '/a/1'))
     script.pause(staying)

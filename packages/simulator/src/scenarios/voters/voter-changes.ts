@@ -19,11 +19,10 @@ export const growth: Scenario = {
   name: 'voters grow from one to five, in pairs',
   run: (begin) => {
     const script = begin({ expect: 1, voters: 5, store: 'memory' })
-    const first = script.add({ hasBootstrap: true })
-    first.start()
+    script.start({ hasBootstrap: true })
     script.settle()
     for (const voters of [1, 3, 3, 5, 5, 5]) {
-      script.add({ hasBootstrap: false }).start()
+      script.start({ hasBootstrap: false })
       script.settle()
       agreeOn(script, voters)
       script.run(1_000)
@@ -38,7 +37,7 @@ export const growth: Scenario = {
 }
 
 /**
- * A sole voter promotes learners, and the first of them has died unnoticed. In seed 6000943 that
+ * A sole voter promotes learners, and the first of them has died unnoticed. In a random run, that
  * learner was promoted alone, so the cluster never had a majority again. Guards that two are
  * promoted at once.
  */
@@ -52,8 +51,7 @@ export const growthWhileOneDies: Scenario = {
     const taken = votersAt(script, first)[1]
     script.crash(others.find(({ id }) => id === taken) as SimulatedPeer)
     for (const each of held) each.drop()
-    const write = script.done(script.set(first, '/a/1'))
-    script.check(write.result?.ok === true, 'the first voter can write')
+    script.checkWrite(first)
     script.conclude()
   },
 }
@@ -109,7 +107,7 @@ export const growthWithWriteUnderWay: Scenario = {
 
 /**
  * The voter set shrinks from two to one, and the leader loses power before it has stored the
- * change. In seed 30 the other peer had received the change, so it stopped voting and rejected the
+ * change. In a random run, the other peer had received the change, so it stopped voting and rejected the
  * leader's shorter log. Guards that a change of voters is replicated only after the leader has
  * stored it (`lastToSend` in replicated-state/src/replication/replication.ts).
  */
@@ -142,7 +140,7 @@ export const oneAfterAnother: Scenario = {
   run: (begin) => {
     const script = begin({ expect: 5, voters: 5, store: 'memory' })
     script.bootstrap()
-    for (let i = 0; i < 2; i++) script.add({ hasBootstrap: false }).start()
+    for (let i = 0; i < 2; i++) script.start({ hasBootstrap: false })
     script.settle()
     script.run(2_000)
     for (let living = 7; living > 3; living--) {
@@ -150,8 +148,7 @@ export const oneAfterAnother: Scenario = {
       script.crash(victim)
       script.settle()
       script.run(replacedMs)
-      const write = script.done(script.set(script.leader() as SimulatedPeer, '/a/1'))
-      script.check(write.result?.ok === true, `${living - 1} of seven can write`)
+      script.checkWrite(script.leader() as SimulatedPeer)
     }
     script.conclude()
   },
@@ -169,7 +166,7 @@ export const uncommittedChange: Scenario = {
     const script = begin({ expect: 3, voters: 5 })
     const { leader, others } = script.bootstrap()
     const held = others.map((to) => script.hold({ from: leader, to, when: carriesVoters }))
-    for (let i = 0; i < 2; i++) script.add({ hasBootstrap: false }).start()
+    for (let i = 0; i < 2; i++) script.start({ hasBootstrap: false })
     script.until(
       'the leader has appended a change',
       () => script.of(leader).state.configuration?.voters.length === 4,
@@ -186,8 +183,7 @@ export const uncommittedChange: Scenario = {
 }
 
 /**
- * The target drops from three voters to one just after a voter has lost power unnoticed (seed
- * 9400590). The intermediate set of two needs both its voters. Guards that the voter heard from
+ * The target drops from three voters to one just after a voter has lost power unnoticed. The intermediate set of two needs both its voters. Guards that the voter heard from
  * least recently is removed first.
  */
 export const shrinkingAfterDeath: Scenario = {
@@ -211,7 +207,7 @@ export const shrinkingAfterDeath: Scenario = {
 
 /**
  * Of five voters, one has been dead for a while and another is stalled. The target is lowered
- * briefly, and a third voter dies after the first removal. In seed 256000107 the stalled voter was
+ * briefly, and a third voter dies after the first removal. In a random run, the stalled voter was
  * removed, which left two dead voters of four forever. Guards that the voter that has been gone
  * longest is removed first (cluster/src/autopilot/voter-planner.ts).
  */
@@ -236,10 +232,9 @@ export const shrinkingWhileOneStalls: Scenario = {
       script.setVoterCount(leader, 5)
       script.crash(dying)
       script.run(1_000)
-      script.runOf(still).process.resume()
+      script.resume(still)
       script.settle(10_000)
-      const write = script.done(script.set(leader, '/a/1'))
-      script.check(write.result?.ok === true, 'the remaining three can write')
+      script.checkWrite(leader)
       script.conclude()
     }
   },
@@ -266,8 +261,7 @@ export const shrinkingWhileDisksHang: Scenario = {
       }
       script.setVoterCount(leader, 1)
       agreeOn(script, 1)
-      const write = script.done(script.set(leader, '/a/1'))
-      script.check(write.result?.ok === true, 'the leader can write')
+      script.checkWrite(leader)
     }
   },
 }
@@ -308,7 +302,7 @@ export const removedVoterReturns: Scenario = {
     const script = begin({ expect: 3, voters: 3 })
     const { others } = script.bootstrap()
     const [removed] = others
-    script.add({ hasBootstrap: false }).start()
+    script.start({ hasBootstrap: false })
     script.settle()
     script.isolate(removed)
     const isReplaced = () => !votersAt(script, script.leader()).includes(removed.id)
@@ -328,7 +322,7 @@ export const removedVoterReturns: Scenario = {
 
 /**
  * Of five voters, one stalls and one loses power. A third loses power just before the stalled one
- * is removed. In seed 140005067 the change relied on that third voter, which left two live voters
+ * is removed. In a random run, the change relied on that third voter, which left two live voters
  * of four, although the stalled one would have made three of five. Guards that the leader hears
  * once more from the voters that a change relies on before proposing it
  * (cluster/src/autopilot/voter-planner.ts).
@@ -340,7 +334,7 @@ export const lostWhileOneIsRemoved: Scenario = {
       const script = begin({ expect: 5, voters: 5, store: 'memory' })
       const { leader, others } = script.bootstrap()
       const [still, lost, dying] = others as [SimulatedPeer, SimulatedPeer, SimulatedPeer]
-      script.add({ hasBootstrap: false }).start()
+      script.start({ hasBootstrap: false })
       script.settle()
       script.pause(still)
       script.run(4_000)
@@ -354,10 +348,9 @@ export const lostWhileOneIsRemoved: Scenario = {
       if (isRemoved()) return script.now
       dying.crash({ losesPower: true })
       script.run(2_000)
-      script.runOf(still).process.resume()
+      script.resume(still)
       script.settle(10_000)
-      const write = script.done(script.set(leader, '/a/1'))
-      script.check(write.result?.ok === true, 'the remaining three can write')
+      script.checkWrite(leader)
       script.conclude()
       return script.now
     }
@@ -377,7 +370,7 @@ export const stoppedForLong: Scenario = {
     const script = begin()
     const { leader, others } = script.bootstrap()
     const [stopped] = others
-    script.add({ hasBootstrap: false }).start()
+    script.start({ hasBootstrap: false })
     script.settle()
     script.leave(stopped)
     const isForgotten = () => script.of(leader).membership.get(stopped.id) === undefined
@@ -391,11 +384,9 @@ export const stoppedForLong: Scenario = {
 
 /** Bootstraps a cluster of one, and starts two peers that it does not know yet. */
 function followed(script: Script): { first: SimulatedPeer; others: SimulatedPeer[] } {
-  const first = script.add({ hasBootstrap: true })
-  first.start()
+  const first = script.start({ hasBootstrap: true })
   script.settle()
-  const others = [1, 2].map(() => script.add({ hasBootstrap: false }))
-  for (const other of others) other.start()
+  const others = script.startMany(2, { hasBootstrap: false })
   return { first, others }
 }
 
