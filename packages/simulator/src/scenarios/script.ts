@@ -109,6 +109,12 @@ export class Script {
     return leader
   }
 
+  /** Waits until a peer other than `former` leads, and returns how long that took. */
+  failover(former: SimulatedPeer, withinMs: number): number {
+    const isReplaced = () => ![undefined, former].includes(this.leader())
+    return this.until(`another peer than ${former.name} leads`, isReplaced, withinMs)
+  }
+
   /** Returns the peer with a valid lease. The checkers ensure that there is at most one. */
   leader(): SimulatedPeer | undefined {
     return this.simulation.leader()

@@ -42,7 +42,7 @@ export class Expiries implements Observer {
     this.#simulation.report('S6', `${text}, its time to live is ${ttlMs} ms`)
   }
 
-  readonly onNotice = (_life: ProcessRun, notice: ClusterNotice): void => {
+  readonly onNotice = (_run: ProcessRun, notice: ClusterNotice): void => {
     if (notice.type === 'role' && notice.role === 'leader') {
       this.#ledSince = this.#simulation.world.now
     }

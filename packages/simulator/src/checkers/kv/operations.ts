@@ -34,7 +34,7 @@ export class Operations implements Observer {
     this.#oracle = oracle
   }
 
-  readonly onNotice = (_life: ProcessRun, notice: ClusterNotice): void => {
+  readonly onNotice = (_run: ProcessRun, notice: ClusterNotice): void => {
     if (notice.type === 'result') this.#hasNewResults = true
   }
 

@@ -42,8 +42,7 @@ export const crashAndPause: Scenario = {
     )
     const second = script.settle()
     script.pause(second)
-    const another = () => script.leader() !== undefined && script.leader() !== second
-    const pauseMs = script.until('another peer leads', another, 2_000)
+    const pauseMs = script.failover(second, 2_000)
     const longest = stickinessMs * 1.5
     script.check(
       pauseMs > stickinessMs - 2 * beatMs,
@@ -71,8 +70,7 @@ export const gatewayRefuses: Scenario = {
     const { leader } = script.bootstrap()
     const { stickinessMs, beatMs } = script.simulation.plan.timing
     script.shutGateway(leader)
-    const isAnother = () => script.leader() !== undefined && script.leader() !== leader
-    const tookMs = script.until('another peer leads', isAnother, 2_000)
+    const tookMs = script.failover(leader, 2_000)
     script.check(
       tookMs > stickinessMs - 2 * beatMs,
       `failover waits for the timeout; it took ${tookMs.toFixed(0)} ms`,

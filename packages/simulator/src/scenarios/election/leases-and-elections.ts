@@ -22,8 +22,7 @@ export const restartedVoter: Scenario = {
     voter.start()
     script.run(100)
     script.check(script.leader() === leader, 'the lease is still valid')
-    const another = () => script.leader() !== undefined && script.leader() !== leader
-    script.until('another peer leads', another, 2_000)
+    script.failover(leader, 2_000)
     script.conclude()
   },
 }
@@ -39,8 +38,7 @@ export const oneWayLeader: Scenario = {
     const script = begin({ linkBreakMs: 60_000 })
     const { leader, others } = script.bootstrap()
     for (const peer of others) script.cut(peer, leader)
-    const isAnother = () => script.leader() !== undefined && script.leader() !== leader
-    script.until('another peer leads', isAnother, 1_500)
+    script.failover(leader, 1_500)
     script.done(script.set(others[0], '/a/1'))
     script.conclude()
   },

@@ -71,7 +71,7 @@ const slowPreferredVoter: Scenario = {
     script.run(2_500)
     const before = script.marks('hand-over-taken')
     script.isolate(preferred)
-    script.until('another voter leads', () => isReplaced(script, preferred), 5_000)
+    script.failover(preferred, 5_000)
     script.heal()
     script.run(20_000)
     const takeovers = script.marks('hand-over-taken')
@@ -95,7 +95,7 @@ const preferredVoterAfterStall: Scenario = {
     script.pause(preferred)
     script.run(4_000)
     script.resume(preferred)
-    script.check(isReplaced(script, preferred), 'another voter leads')
+    script.check(![undefined, preferred].includes(script.leader()), 'another voter leads')
     script.until('the preferred voter leads again', () => script.leader() === preferred, 7_000)
     script.conclude()
   },
@@ -108,10 +108,6 @@ function ledByPreferredVoter(script: Script): { other: SimulatedPeer; preferred:
   script.until('the preferred voter leads', () => script.leader() === preferred, 5_000)
   script.run(5_000)
   return { other, preferred }
-}
-
-function isReplaced(script: Script, leader: SimulatedPeer): boolean {
-  return ![undefined, leader].includes(script.leader())
 }
 
 export const slowDisks: readonly Scenario[] = [

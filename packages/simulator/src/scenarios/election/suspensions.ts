@@ -18,8 +18,7 @@ export const suspendedLeader: Scenario = {
       const { leader } = script.bootstrap()
       const { host, process } = script.runOf(leader)
       script.suspend(leader)
-      const isAnother = () => script.leader() !== undefined && script.leader() !== leader
-      script.until('another peer leads', isAnother, 3_000)
+      script.failover(leader, 3_000)
       const isBelieved = host.cluster.election.isLeader(process.clock.now())
       script.check(isBelieved, 'the old lease is still valid by the monotonic clock')
       script.check(!host.isLeader, 'isLeader is false on waking')

@@ -27,10 +27,6 @@ function load(script: Script, peers: readonly SimulatedPeer[], forMs: number): C
   }
 }
 
-function isNew(script: Script, than: SimulatedPeer): () => boolean {
-  return () => script.leader() !== undefined && script.leader() !== than
-}
-
 /**
  * Guards the order of steps in `#onQuiesced` (election.ts), and that operations wait
  * (`TransferBuffer`).
@@ -44,7 +40,7 @@ export const transferUnderLoad: Scenario = {
     script.run(100)
     const [target] = others
     script.transfer(leader, target)
-    const gapMs = script.until('another peer leads', isNew(script, leader), 200)
+    const gapMs = script.failover(leader, 200)
     script.check(script.leader() === target, 'the transferee leads although it ranks lowest')
     script.check(gapMs < 40, `a few round trips suffice; it took ${gapMs.toFixed(1)} ms`)
     checkWrites(100, 1_000)
@@ -160,8 +156,7 @@ export const lateRequestsAfterTransfer: Scenario = {
     // Keep the later term out of the logs, so that only its lease blocks the transferee.
     const appends = script.hold({ when: 'append' })
     script.isolate(target)
-    const isAnother = () => script.leader() !== undefined && script.leader() !== target
-    script.until('the others elect a leader', isAnother, 2_000)
+    script.failover(target, 2_000)
     const next = script.leader() as SimulatedPeer
     const follower = next === leader ? third : leader
     script.run(60)
@@ -192,7 +187,7 @@ export const priorityReturns: Scenario = {
     // A short leadership would count as a failed one.
     script.run(5_000)
     script.crash(best)
-    script.until('another peer leads', isNew(script, best), 1_000)
+    script.failover(best, 1_000)
     const interimLeader = script.settle()
     for (let i = 0; i < 20; i++) script.done(script.set(interimLeader, '/a/1'))
     best.start()
@@ -252,7 +247,7 @@ export const leaderLeaves: Scenario = {
     const checkWrites = load(script, others, 400)
     script.run(50)
     script.leave(leader)
-    const gapMs = script.until('another peer leads', isNew(script, leader), 500)
+    const gapMs = script.failover(leader, 500)
     script.check(gapMs < 40, `the change is immediate; it took ${gapMs.toFixed(1)} ms`)
     script.check(script.marks('step-down-transfer') === 1, 'the leader stepped down by a transfer')
     checkWrites(100, 1_000)

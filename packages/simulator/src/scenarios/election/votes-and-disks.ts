@@ -52,8 +52,7 @@ export const leadersDiskFull: Scenario = {
     const session = script.of(former).state.session?.id.number
     script.fillDisk(former)
     script.set(former, '/a/1')
-    const isOther = () => script.leader() !== undefined && script.leader() !== former
-    script.until('another peer leads', isOther, 2_000)
+    script.failover(former, 2_000)
     for (let n = 0; n < 40; n++) script.done(script.set(former, `/a/${n % 9}`))
     script.run(6_000)
     script.check(script.of(former).state.session?.id.number === session, 'its session has survived')
@@ -83,8 +82,7 @@ export const leadersDiskHangs: Scenario = {
     const { leader: former, others } = script.bootstrap()
     script.slowDisk(former, 20_000)
     script.done(script.set(others[0], '/a/1'))
-    const isOther = () => script.leader() !== undefined && script.leader() !== former
-    script.until('another peer leads', isOther, 8_000)
+    script.failover(former, 8_000)
     for (let n = 0; n < 20; n++) script.done(script.set(others[0], `/a/${n % 9}`))
     script.healDisk(former)
     script.until('it writes again', () => script.marks('storage-freed') > 0, 25_000)
@@ -139,8 +137,7 @@ export const voterCountWhileDiskFull: Scenario = {
     const { leader, others } = script.bootstrap()
     script.fillDisk(leader)
     script.setVoterCount(leader, 5)
-    const isOther = () => script.leader() !== undefined && script.leader() !== leader
-    script.until('another peer leads', isOther, 2_000)
+    script.failover(leader, 2_000)
     script.checkWrite(others[0])
     script.check(script.of(others[0]).state.configuration?.seats === 5, 'the new target applies')
     script.conclude()
@@ -165,8 +162,7 @@ export const voterCountCompactedWhileDiskFull: Scenario = {
     for (let n = 0; n < 20; n++) script.done(script.set(others[0], `/a/${n % 9}`))
     script.check(script.leader() === leader, 'no voter could take over')
     for (const each of answers) each.drop()
-    const isOther = () => script.leader() !== undefined && script.leader() !== leader
-    script.until('another peer leads', isOther, 20_000)
+    script.failover(leader, 20_000)
     script.done(script.set(others[0], '/a/1'))
     script.conclude()
   },
@@ -186,8 +182,7 @@ export const changeWhileDiskHangs: Scenario = {
     for (let i = 0; i < 2; i++) script.start({ hasBootstrap: false })
     const isChanging = () => script.of(former).state.configuration?.voters.length === 4
     script.until('the leader appends a change', isChanging, 4_000)
-    const isOther = () => script.leader() !== undefined && script.leader() !== former
-    script.until('another peer leads', isOther, 8_000)
+    script.failover(former, 8_000)
     script.checkWrite(others[0])
     script.conclude()
   },

@@ -1,5 +1,7 @@
 /** Replication to learners over pubsub. */
+import type { SimulatedPeer } from '../../peer.ts'
 import type { Scenario } from '../scenario.ts'
+import type { Script } from '../script.ts'
 
 /**
  * No published message arrives (V1, S3), so learners get the missing entries over their link within
@@ -12,7 +14,7 @@ export const withoutGossip: Scenario = {
     const { leader } = script.bootstrap()
     const learner = script.start({ hasBootstrap: false })
     script.settle()
-    script.until('the learner uses pubsub', () => script.marks('learner-asked') > 0, 2_000)
+    switchToPubsub(script, leader, 1)
     const gossip = script.hold({ isGossip: true, when: 'append' })
     const taken = script.marks('gossip-taken')
     const { state } = script.of(learner)
@@ -43,16 +45,10 @@ export const staleGossip: Scenario = {
   run: (begin) => {
     const script = begin()
     const { leader, others } = script.bootstrap()
-    const [knowing, unknowing] = [1, 2].map(() => script.add({ hasBootstrap: false }))
-    if (knowing === undefined || unknowing === undefined) return
-    knowing.start()
-    unknowing.start()
+    const knowing = script.start({ hasBootstrap: false })
+    const unknowing = script.start({ hasBootstrap: false })
     script.settle()
-    script.until('the learners use pubsub', () => script.marks('learner-asked') > 1, 3_000)
-    // After a pubsub failure the leader uses the link for a second, then tries pubsub again.
-    script.run(1_100)
-    script.done(script.set(leader, '/a/0'))
-    script.run(300)
+    switchToPubsub(script, leader, 2)
     const late = [knowing, unknowing].map((to) =>
       script.hold({ from: leader, to, isGossip: true, when: 'append' }),
     )
@@ -60,8 +56,7 @@ export const staleGossip: Scenario = {
     script.until('the batch is published', () => late.every(({ count }) => count > 0), 500)
     for (const peer of script.peers) if (peer !== unknowing) script.cutBothWays(peer, unknowing)
     script.crash(leader)
-    const isLed = () => script.leader() !== undefined
-    script.until('another peer leads', isLed, 2_000)
+    script.failover(leader, 2_000)
     const { election, state } = script.of(knowing)
     const { term } = script.of(others[0]).election
     script.until('a learner knows the new term', () => election.term === term, 1_000)
@@ -82,4 +77,15 @@ export const staleGossip: Scenario = {
     leader.start()
     script.conclude()
   },
+}
+
+/** A learner that has just joined stays on its link for ten heartbeats, and switches at a write. */
+function switchToPubsub(script: Script, leader: SimulatedPeer, learners: number): void {
+  script.run(1_100)
+  script.checkWrite(leader, '/b/0')
+  script.run(300)
+  const before = script.marks('gossip-taken')
+  script.checkWrite(leader, '/b/0')
+  script.run(300)
+  script.check(script.marks('gossip-taken') - before === learners, 'the learners use pubsub')
 }
