@@ -4,12 +4,7 @@ import { detached } from './async-context.ts'
 import { onPorts } from './host/ports-host.ts'
 import { guardedLogger, processWarningLogger, warning } from './logger.ts'
 import { defaultName } from './options/default-name.ts'
-import {
-  expectsOthers,
-  type PeerOptions,
-  portsOptionsOf,
-  type ResolvedOptions,
-} from './options/peer-options.ts'
+import { expectsOthers, type PeerOptions, type ResolvedOptions } from './options/peer-options.ts'
 import { resolveOptions } from './options/resolve.ts'
 import { Peer } from './peer.ts'
 import { hasOtherMembers } from './status/members.ts'
@@ -52,7 +47,7 @@ async function createHere(options: ResolvedOptions, onEnded?: () => void): Promi
   const log = guardedLogger(logger ?? processWarningLogger(cluster))
   let peer: Peer | undefined
   const ports = await openPorts({
-    ...portsOptionsOf(resolved),
+    ...resolved,
     secret,
     // Membership knows whether other peers exist. A single-voter bootstrap expects none.
     isAlone: () =>

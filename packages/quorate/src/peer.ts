@@ -15,7 +15,6 @@ import {
   type Term,
 } from '@quorate/kernel'
 import { epochOf, isAdvancing } from '@quorate/replicated-state'
-import { checkAdminOptions } from './admin/admin-options.ts'
 import { AdminRequests } from './admin/admin-requests.ts'
 import { type AdvanceOptions, advance } from './admin/advance.ts'
 import { Features } from './admin/features.ts'
@@ -96,7 +95,7 @@ export class Peer extends PeerEmitter {
   readonly #cluster: string
   #leadershipAbort: AbortController | undefined
   #stopping: Promise<void> | undefined
-  #ended: { readonly reason: unknown } | undefined
+  #hasEnded = false
 
   constructor(createHost: HostFactory, settings: PeerSettings) {
     const logger = guardedLogger(settings.logger ?? silentLogger)
@@ -120,7 +119,7 @@ export class Peer extends PeerEmitter {
       this.#host.dispatch({ type: this.isLeader ? 'transfer' : 'ask-transfer', to }),
     )
     this.members = new Members(cluster.membership, this.#host.id, (metadata) => {
-      if (this.#ended !== undefined) throw stoppedError()
+      if (this.#hasEnded) throw stoppedError()
       this.#host.dispatch({ type: 'metadata', metadata })
       return this.#host.answered()
     })
@@ -147,11 +146,12 @@ export class Peer extends PeerEmitter {
     const isFailureTolerant = (hasJustJoined: boolean) =>
       toleratesFailure(this.id, cluster, hasJustJoined)
     this.#readiness = new Readiness(clock, timing, () => cluster.canMeetAnybody, isFailureTolerant)
-    const isWell = () =>
+    const hasNoProblem = () =>
       this.#readiness.hasJoined && this.#quorum.isThere && cluster.waitReason === undefined
     this.#notReadyWarning = new NotReadyWarning({
       clock,
-      problem: () => (isWell() ? undefined : notReadyReason({ id: this.id, expect, cluster })),
+      problem: () =>
+        hasNoProblem() ? undefined : notReadyReason({ id: this.id, expect, cluster }),
       warn: (reason) => {
         this.#logger.warn({ peer: this.name, reason }, 'waiting for the cluster')
         this.#warn(`waiting for the cluster: ${reason}`)
@@ -162,7 +162,7 @@ export class Peer extends PeerEmitter {
     this.#quorum = new QuorumWatch({ clock, timing, tell: report, heard })
     // Start in the next event-loop iteration, so that the caller can listen for the first events.
     clock.soon(() => {
-      if (this.#ended === undefined) this.#host.start()
+      if (!this.#hasEnded) this.#host.start()
     })
   }
 
@@ -191,14 +191,14 @@ export class Peer extends PeerEmitter {
 
   /** Whether a quorum is available from this peer's point of view, and which voters are missing. */
   get quorum(): Quorum {
-    const isAvailable = this.#ended === undefined && this.#quorum.isThere
+    const isAvailable = !this.#hasEnded && this.#quorum.isThere
     const { voters, missing } = votersOf(this.#host.cluster, (id) => this.#nameOf(id))
     return { isAvailable, isThere: isAvailable, voters, missing }
   }
 
   /** True only during a lease granted by a majority. Checks the clock on every read. */
   get isLeader(): boolean {
-    if (this.#ended !== undefined) return false
+    if (this.#hasEnded) return false
     return this.#host.isLeader
   }
 
@@ -206,7 +206,7 @@ export class Peer extends PeerEmitter {
    * When this leader's lease ends, on the `performance.now()` timeline. Undefined without a lease.
    */
   get leaseUntil(): Instant | undefined {
-    return this.#ended === undefined ? this.#host.leaseUntil : undefined
+    return this.#hasEnded ? undefined : this.#host.leaseUntil
   }
 
   /** This peer's leadership of the whole cluster. Undefined unless it is the leader. */
@@ -245,8 +245,8 @@ export class Peer extends PeerEmitter {
     checkOptions(options)
     const { signal } = options
     // Warn synchronously on abort: the process may exit because of it.
-    const letGo = signal && onAbort(signal, () => this.#notReadyWarning.warnNow())
-    await this.#readiness.wait(signal).finally(letGo)
+    const removeListener = signal && onAbort(signal, () => this.#notReadyWarning.warnNow())
+    await this.#readiness.wait(signal).finally(removeListener)
   }
 
   /**
@@ -261,7 +261,7 @@ export class Peer extends PeerEmitter {
    * with was not accepted before, or the peer was started without a secret. Nothing has changed.
    */
   rotateSecret(secret: Secrets): void {
-    if (this.#ended !== undefined) throw stoppedError()
+    if (this.#hasEnded) throw stoppedError()
     this.#host.rotateSecret(secret)
   }
 
@@ -283,7 +283,7 @@ export class Peer extends PeerEmitter {
     const { forward = false, ...waiting } = options ?? {}
     if (typeof forward !== 'boolean') throw optionError('forward', forward, 'true or false')
     checkOptions(Object.hasOwn(options ?? {}, 'forward') ? waiting : options)
-    if (this.#ended !== undefined) throw stoppedError()
+    if (this.#hasEnded) throw stoppedError()
     const { leader } = this
     const mayAsk = this.#isObserver || forward
     if (mayAsk ? leader === undefined : !this.isLeader) throw notLeaderError(leader)
@@ -342,7 +342,7 @@ export class Peer extends PeerEmitter {
    * earlier release is in the cluster (nothing has changed); ERR_QUORATE_STOPPED.
    */
   async reconfigure(options: ReconfigureOptions): Promise<void> {
-    checkAdminOptions(options, 'timing', 'limits')
+    checkOptions(options, 'timing', 'limits')
     const { cluster } = this.#host
     const nameOf = (id: PeerId) => this.#nameOf(id)
     await reconfigure({ cluster, requests: this.#requests, admin: this.#admin, nameOf }, options)
@@ -365,7 +365,7 @@ export class Peer extends PeerEmitter {
    * newer automatic cluster has started (nothing has changed); ERR_QUORATE_STOPPED.
    */
   async recover(options: RecoverOptions): Promise<Recovered> {
-    checkAdminOptions(options, 'acceptDataLoss', 'peer')
+    checkOptions(options, 'acceptDataLoss', 'peer')
     if (this.#stopping !== undefined) throw stoppedError()
     if ((options?.peer ?? this.id) !== this.id) return await askToRecover(this.#admin, options)
     if (this.#isObserver) {
@@ -443,7 +443,7 @@ export class Peer extends PeerEmitter {
   }
 
   async #end(reason: unknown): Promise<void> {
-    this.#ended = { reason }
+    this.#hasEnded = true
     this.#host.stop()
     this.#leadershipAbort?.abort(reason)
     this.#sessionOrder.stop()

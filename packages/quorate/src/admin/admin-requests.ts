@@ -2,15 +2,14 @@
 import type { AdminCommand, AdminNotice, RecoveryOutcome, SettingsChange } from '@quorate/cluster'
 import type { PeerId } from '@quorate/kernel'
 import { stoppedError } from '../errors.ts'
-import { onAbort } from '../on-abort.ts'
+import { PendingCalls } from '../pending-calls.ts'
 
 type Answer = Extract<AdminNotice, { id: number }>
 
 export class AdminRequests {
   readonly #dispatch: (command: AdminCommand) => void
-  readonly #pending = new Map<number, PromiseWithResolvers<Answer>>()
+  readonly #pending = new PendingCalls<Answer>()
   #lastId = 0
-  #isStopped = false
 
   constructor(dispatch: (command: AdminCommand) => void) {
     this.#dispatch = dispatch
@@ -28,33 +27,20 @@ export class AdminRequests {
   }
 
   onAnswer(answer: Answer): void {
-    this.#pending.get(answer.id)?.resolve(answer)
+    this.#pending.resolve(answer.id, answer)
   }
 
   /** Rejects all pending and future requests, because the peer has stopped. */
   stop(): void {
-    this.#isStopped = true
-    for (const { reject } of this.#pending.values()) reject(stoppedError())
+    this.#pending.stop(stoppedError)
   }
 
-  async #ask(command: (id: number) => AdminCommand, signal?: AbortSignal): Promise<Answer> {
-    if (this.#isStopped) throw stoppedError()
-    signal?.throwIfAborted()
+  #ask(command: (id: number) => AdminCommand, signal?: AbortSignal): Promise<Answer> {
     const id = ++this.#lastId
-    const answer = Promise.withResolvers<Answer>()
-    this.#pending.set(id, answer)
-    const removeListener =
-      signal &&
-      onAbort(signal, () => {
-        answer.reject(signal.reason)
-        this.#dispatch({ type: 'withdraw-request', id })
-      })
-    try {
-      this.#dispatch(command(id))
-      return await answer.promise
-    } finally {
-      removeListener?.()
-      this.#pending.delete(id)
-    }
+    return this.#pending.wait(id, {
+      signal,
+      send: () => this.#dispatch(command(id)),
+      withdraw: () => this.#dispatch({ type: 'withdraw-request', id }),
+    })
   }
 }

@@ -2,7 +2,7 @@
 import { type Instant, optionError } from '@quorate/kernel'
 import { type Feature, features, isFeature } from '@quorate/replicated-state'
 import type { PeerHost } from '../host/peer-host.ts'
-import { onAbort } from '../on-abort.ts'
+import { PendingCalls } from '../pending-calls.ts'
 import { type AbortOptions, checkOptions } from '../state/operation-arguments.ts'
 import type { AdminRequests } from './admin-requests.ts'
 
@@ -17,8 +17,8 @@ export class Features {
   readonly #host: Pick<PeerHost, 'cluster' | 'clock'>
   readonly #requests: AdminRequests
   readonly #refusedUntil = new Map<Feature, Instant>()
-  /** The request that all concurrent callers share. */
-  readonly #shared = new Map<Feature, SharedRequest>()
+  /** Concurrent callers share one request. */
+  readonly #enabling = new PendingCalls<boolean, Feature>()
 
   constructor(host: Pick<PeerHost, 'cluster' | 'clock'>, requests: AdminRequests) {
     this.#host = host
@@ -44,47 +44,22 @@ export class Features {
     if (this.has(name)) return true
     const refusedUntil = this.#refusedUntil.get(name)
     if (refusedUntil !== undefined && this.#host.clock.now() < refusedUntil) return false
-    return await this.#wait(name, signal)
+    const request = new AbortController()
+    return await this.#enabling.wait(name, {
+      signal,
+      send: () => void this.#request(name, request.signal),
+      withdraw: () => request.abort(),
+    })
   }
 
-  async #wait(name: Feature, signal: AbortSignal | undefined): Promise<boolean> {
-    const shared = this.#shared.get(name) ?? this.#request(name)
-    const caller = Promise.withResolvers<boolean>()
-    shared.callers.add(caller)
-    const removeListener = signal && onAbort(signal, () => caller.reject(signal.reason))
+  /** Once `signal` has aborted, the callers that wait for the feature belong to a later request. */
+  async #request(feature: Feature, signal: AbortSignal): Promise<void> {
     try {
-      return await caller.promise
-    } finally {
-      removeListener?.()
-      shared.callers.delete(caller)
-      if (shared.callers.size === 0 && this.#forget(name, shared)) shared.controller.abort()
+      const lacking = await this.#requests.changeSettings({ feature }, signal)
+      if (lacking.length > 0) this.#refusedUntil.set(feature, this.#host.clock.now() + refusalMs)
+      if (!signal.aborted) this.#enabling.resolve(feature, lacking.length === 0)
+    } catch (error) {
+      if (!signal.aborted) this.#enabling.reject(feature, error)
     }
   }
-
-  #request(feature: Feature): SharedRequest {
-    const shared: SharedRequest = { callers: new Set(), controller: new AbortController() }
-    this.#shared.set(feature, shared)
-    this.#requests.changeSettings({ feature }, shared.controller.signal).then(
-      (lacking) => {
-        this.#forget(feature, shared)
-        if (lacking.length > 0) this.#refusedUntil.set(feature, this.#host.clock.now() + refusalMs)
-        for (const { resolve } of shared.callers) resolve(lacking.length === 0)
-      },
-      (error) => {
-        this.#forget(feature, shared)
-        for (const { reject } of shared.callers) reject(error)
-      },
-    )
-    return shared
-  }
-
-  /** Keeps later callers from joining this request. Returns false if they already could not. */
-  #forget(name: Feature, shared: SharedRequest): boolean {
-    return this.#shared.get(name) === shared && this.#shared.delete(name)
-  }
-}
-
-interface SharedRequest {
-  readonly callers: Set<PromiseWithResolvers<boolean>>
-  readonly controller: AbortController
 }

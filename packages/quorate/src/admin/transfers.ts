@@ -3,12 +3,11 @@ import type { TransferOutcome } from '@quorate/election'
 import type { PeerId } from '@quorate/kernel'
 import { notLeaderError, stoppedError, transferFailedError } from '../errors.ts'
 import type { Leader } from '../events.ts'
-
-type Waiting = PromiseWithResolvers<void>
+import { PendingCalls } from '../pending-calls.ts'
 
 export class Transfers {
   readonly #start: (to: PeerId) => void
-  readonly #waiting = new Map<PeerId, Set<Waiting>>()
+  readonly #pending = new PendingCalls<void, PeerId>()
   /** The targets that were told to campaign. The next leader decides their outcome. */
   readonly #handedOver = new Set<PeerId>()
 
@@ -17,24 +16,9 @@ export class Transfers {
   }
 
   /** Resolves when that voter leads. Aborting the signal ends the wait but not the transfer. */
-  async transfer(to: PeerId, signal: AbortSignal | undefined): Promise<void> {
-    signal?.throwIfAborted()
-    const waiting: Waiting = Promise.withResolvers()
-    const others = this.#waiting.get(to)
-    const same = others ?? new Set<Waiting>()
-    same.add(waiting)
-    this.#waiting.set(to, same)
-    const giveUp = () => waiting.reject(signal?.reason)
-    signal?.addEventListener('abort', giveUp, { once: true })
+  transfer(to: PeerId, signal: AbortSignal | undefined): Promise<void> {
     // A second request for the same target shares the transfer in progress.
-    if (others === undefined) this.#start(to)
-    try {
-      await waiting.promise
-    } finally {
-      signal?.removeEventListener('abort', giveUp)
-      same.delete(waiting)
-      if (same.size === 0 && this.#waiting.get(to) === same) this.#waiting.delete(to)
-    }
+    return this.#pending.wait(to, { signal, send: () => this.#start(to) })
   }
 
   onTransfer(target: PeerId, outcome: TransferOutcome, leader: Leader | undefined): void {
@@ -45,7 +29,7 @@ export class Transfers {
       this.onLeader(leader?.id)
       return
     }
-    this.#fail(
+    this.#pending.reject(
       target,
       outcome === 'not-leader' ? notLeaderError(leader) : transferFailedError(target, outcome),
     )
@@ -54,22 +38,16 @@ export class Transfers {
   /** Handles a new leader. Transfers already handed over to a different target fail. */
   onLeader(leader: PeerId | undefined): void {
     if (leader === undefined) return
-    for (const [target, waiting] of this.#waiting) {
-      if (target === leader) for (const { resolve } of waiting) resolve()
+    for (const target of this.#pending.keys()) {
+      if (target === leader) this.#pending.resolve(target)
       else if (this.#handedOver.has(target)) {
-        this.#fail(target, transferFailedError(target, 'interrupted'))
+        this.#pending.reject(target, transferFailedError(target, 'interrupted'))
       }
     }
     this.#handedOver.clear()
   }
 
   stop(): void {
-    for (const target of [...this.#waiting.keys()]) this.#fail(target, stoppedError())
-  }
-
-  #fail(target: PeerId, error: Error): void {
-    const waiting = this.#waiting.get(target)
-    this.#waiting.delete(target)
-    for (const { reject } of waiting ?? []) reject(error)
+    this.#pending.stop(stoppedError)
   }
 }

@@ -24,20 +24,29 @@ type HostOptions = Omit<ClusterOptions, 'name'> & { readonly name?: string | und
 
 /** Returns a host factory that runs a peer on these ports. */
 export function onPorts(ports: Ports, options: HostOptions): HostFactory {
-  return (notify) => new PortsHost(ports, { ...options, name: nameOf(ports, options) }, notify)
+  const name = options.name ?? ports.id.slice(-6)
+  const synced = (durationMs: number) => publishSync(ports.id, durationMs)
+  return (notify) => new PortsHost(ports, { ...options, name }, notify, { synced })
 }
 
-function nameOf({ id }: Ports, { name }: HostOptions): string {
-  return name ?? id.slice(-6)
+/** See the constructor of `Host`. */
+interface Hooks {
+  readonly stepped?: () => void
+  readonly synced: (durationMs: number) => void
 }
 
-class PortsHost extends Host implements PeerHost {
+export class PortsHost extends Host implements PeerHost {
   readonly name: string
   readonly #ports: Ports
   readonly #gateways: Gateways
   #isNotifying = false
 
-  constructor(ports: Ports, options: ClusterOptions, notify: (notice: ClusterNotice) => void) {
+  constructor(
+    ports: Ports,
+    options: ClusterOptions,
+    notify: (notice: ClusterNotice) => void,
+    { stepped, synced }: Hooks,
+  ) {
     const onNotice = (notice: ClusterNotice) => {
       if (this.#gateways.onNotice(notice)) return
       this.#isNotifying = true
@@ -47,7 +56,7 @@ class PortsHost extends Host implements PeerHost {
         this.#isNotifying = false
       }
     }
-    super(ports, options, onNotice, undefined, (ms) => publishSync(ports.id, ms))
+    super(ports, options, onNotice, stepped, synced)
     this.name = options.name
     this.#ports = ports
     this.#gateways = new Gateways(this, ports.clock)
@@ -92,6 +101,11 @@ class PortsHost extends Host implements PeerHost {
   override dispatch(command: ClusterCommand): void {
     if (command.type === 'leave') void this.#gateways.close()
     detached(() => super.dispatch(command))
+  }
+
+  override stop(): void {
+    super.stop()
+    void this.#gateways.close()
   }
 
   sessionUntil(number: number): Instant | undefined {

@@ -271,38 +271,6 @@ export interface ResolvedOptions {
   readonly logger: Logger | undefined
 }
 
-type OfPorts = Pick<
-  ResolvedOptions,
-  | 'cluster'
-  | 'listen'
-  | 'transport'
-  | 'crashEvidence'
-  | 'trustedSubnets'
-  | 'advertise'
-  | 'allow'
-  | 'discovery'
-  | 'list'
-  | 'gossip'
-  | 'storage'
->
-
-/** Selects the options for opening the ports, in either thread. The secret is passed separately. */
-export function portsOptionsOf(options: OfPorts): OfPorts {
-  return {
-    cluster: options.cluster,
-    listen: options.listen,
-    transport: options.transport,
-    crashEvidence: options.crashEvidence,
-    trustedSubnets: options.trustedSubnets,
-    advertise: options.advertise,
-    allow: options.allow,
-    discovery: options.discovery,
-    list: options.list,
-    gossip: options.gossip,
-    storage: options.storage,
-  }
-}
-
 /** Whether the peer should warn if it finds no other. A replica may well be the only one. */
 export function expectsOthers({ bootstrap }: Pick<ResolvedOptions, 'bootstrap'>): boolean {
   return bootstrap !== 'auto' && bootstrap?.expect !== 1

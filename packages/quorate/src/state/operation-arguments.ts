@@ -17,30 +17,22 @@ export interface AbortOptions {
 /** Another name for `AbortOptions`. */
 export type Waiting = AbortOptions
 
-/** The options of all operations. `checkOptions` takes the `fields` that one operation allows. */
+/** The options whose values `checkOptions` validates. It takes the `fields` that one call allows. */
 export interface OperationOptions extends AbortOptions {
   readonly ephemeral?: boolean | undefined
   readonly sequential?: boolean | undefined
   readonly container?: boolean | undefined
   readonly ttlMs?: number | undefined
-  readonly timeoutMs?: number | undefined
   readonly ifVersion?: number | undefined
   readonly recursive?: boolean | undefined
   readonly from?: Cursor | 'now' | 'snapshot' | undefined
-  readonly acceptDataLoss?: boolean | undefined
-  readonly after?: string | undefined
-  readonly before?: string | undefined
-  readonly limit?: number | undefined
   readonly reverse?: boolean | undefined
 }
 
 /** The default for omitted options. It skips validation. */
 export const noOptions = Object.freeze({})
 
-export function checkOptions(
-  options: OperationOptions,
-  ...fields: readonly (keyof OperationOptions)[]
-): void {
+export function checkOptions(options: OperationOptions, ...fields: readonly string[]): void {
   if (options === noOptions) return
   // A bare signal has no own fields, so it would be silently ignored.
   const isBare = options instanceof AbortSignal
@@ -49,14 +41,7 @@ export function checkOptions(
   const { signal, ifVersion, from } = options
   const isSignal = signal === undefined || signal instanceof AbortSignal
   requireRule('signal', signal, isSignal, 'an AbortSignal')
-  const flags = [
-    'ephemeral',
-    'sequential',
-    'container',
-    'recursive',
-    'reverse',
-    'acceptDataLoss',
-  ] as const
+  const flags = ['ephemeral', 'sequential', 'container', 'recursive', 'reverse'] as const
   for (const flag of flags) {
     const value = options[flag]
     const isFlag = value === undefined || typeof value === 'boolean'

@@ -7,7 +7,6 @@
  * message and one log write, and a hundred reads cost one query, instead of one machine step each.
  */
 
-import type { ClusterCommand } from '@quorate/cluster'
 import {
   type NotAppliedReason,
   type Operation,
@@ -32,10 +31,12 @@ import {
   stoppedError,
 } from '../errors.ts'
 import type { PeerHost } from '../host/peer-host.ts'
+import { within } from '../host/within.ts'
 import { onAbort } from '../on-abort.ts'
+import { PendingCalls } from '../pending-calls.ts'
 import type { Quorum } from '../status/quorum.ts'
 import type { Session, SessionEnd } from './session.ts'
-import { type PendingRead, type Reader, SharedRead } from './shared-read.ts'
+import { type Reader, SharedRead } from './shared-read.ts'
 import { SlicedTasks } from './sliced-tasks.ts'
 import { TimeSlice } from './time-slice.ts'
 
@@ -51,11 +52,6 @@ interface PendingOperation {
   finished?: () => void
   /** The error caused by this peer's shutdown. It is delivered once the peer has left. */
   refusal?: { readonly outcome: Outcome; readonly error: Error }
-}
-
-interface Question {
-  readonly begin: (id: number) => ClusterCommand
-  readonly withdraw: 'withdraw-read' | 'withdraw-seats'
 }
 
 /** A batch is dispatched without waiting for more once it has this many operations or bytes. */
@@ -84,7 +80,9 @@ export class Requests {
   readonly #lackingQuorum: () => Quorum | undefined
   readonly #lacksDiskSpace: () => boolean
   readonly #operations = new Map<number, PendingOperation>()
-  readonly #reads = new Map<number, PendingRead>()
+  readonly #reads = new Map<number, SharedRead>()
+  /** The calls of `confirm` and `setVoterCount`. They take their ids from the same counter. */
+  readonly #calls = new PendingCalls()
   /** Full batches that wait for the next event-loop iteration. */
   readonly #batches: Submission[][] = []
   /** Totals for all operations not yet dispatched, whether gathered or in a batch. */
@@ -144,8 +142,8 @@ export class Requests {
       this.#gatheredBytes += size
       this.#waiting.operations++
       this.#waiting.bytes += size
-      const isMuch = this.#gatheredBytes >= maxBatchBytes
-      if (isMuch || this.#gathered.length >= maxBatchOperations) this.#dispatchBatch()
+      const hasMaxBytes = this.#gatheredBytes >= maxBatchBytes
+      if (hasMaxBytes || this.#gathered.length >= maxBatchOperations) this.#dispatchBatch()
       else this.#dispatchSoon()
     })
   }
@@ -273,40 +271,21 @@ export class Requests {
    * Resolves when a majority has confirmed this replica's contents. Never rejected for overload.
    */
   confirm(signal: AbortSignal | undefined): Promise<void> {
-    const begin = (id: number) => ({ type: 'read', id, isUnrefusable: true }) as const
-    return this.#ask(() => undefined, signal, { begin, withdraw: 'withdraw-read' })
+    const id = ++this.#lastId
+    return this.#calls.wait(id, {
+      signal,
+      send: () => this.#host.dispatch({ type: 'read', id, isUnrefusable: true }),
+      withdraw: () => this.#host.dispatch({ type: 'withdraw-read', id }),
+    })
   }
 
   /** Resolves when this replica has applied a configuration with this target number of voters. */
-  setVoterCount(seats: number, signal: AbortSignal | undefined): Promise<void> {
-    const begin = (id: number) => ({ type: 'set-seats', id, seats }) as const
-    return this.#ask(() => undefined, signal, { begin, withdraw: 'withdraw-seats' })
-  }
-
-  #ask<T>(take: () => T, signal: AbortSignal | undefined, question: Question): Promise<T> {
-    const { begin, withdraw } = question
-    return new Promise((resolve, reject) => {
-      if (this.#isStopped) throw stoppedError()
-      signal?.throwIfAborted()
-      const id = ++this.#lastId
-      const abandon = () => {
-        this.#reads.delete(id)
-        this.#host.dispatch({ type: withdraw, id })
-        reject(signal?.reason)
-      }
-      const finished = () => signal?.removeEventListener('abort', abandon)
-      this.#reads.set(id, {
-        take: () => {
-          finished()
-          resolve(take())
-        },
-        reject: (reason) => {
-          finished()
-          reject(reason)
-        },
-      })
-      signal?.addEventListener('abort', abandon, { once: true })
-      this.#host.dispatch(begin(id))
+  setVoterCount(voters: number, signal: AbortSignal | undefined): Promise<void> {
+    const id = ++this.#lastId
+    return this.#calls.wait(id, {
+      signal,
+      send: () => this.#host.dispatch({ type: 'set-seats', id, seats: voters }),
+      withdraw: () => this.#host.dispatch({ type: 'withdraw-seats', id }),
     })
   }
 
@@ -349,8 +328,8 @@ export class Requests {
     if (refusal === undefined || pending.settle !== undefined) return false
     // Bound the memory that a flood of requests can use during shutdown.
     const bytes = this.#refusedBytes + sizeOf(pending.operation)
-    const isMuch = bytes > operationBytesQueuedAtMost
-    if (isMuch || this.#operations.size > operationsQueuedAtMost) return false
+    const exceedsMaxBytes = bytes > operationBytesQueuedAtMost
+    if (exceedsMaxBytes || this.#operations.size > operationsQueuedAtMost) return false
     this.#refusedBytes = bytes
     pending.refusal = refusal
     return true
@@ -358,22 +337,17 @@ export class Requests {
 
   /** Calls back when the machine has answered all commands so far, or after a short timeout. */
   #onAnswered(callback: () => void): void {
-    const { clock } = this.#host
     const answered = this.#host.answered()
-    if (answered === undefined) return callback()
-    const late = Promise.withResolvers<void>()
-    const cancel = clock.setTimer(clock.now() + answeredWithinMs, late.resolve)
-    void Promise.race([answered, late.promise]).then(() => {
-      cancel()
-      callback()
-    })
+    if (answered === undefined) callback()
+    else void within(this.#host.clock, answeredWithinMs, answered).then(callback)
   }
 
   /** A read can proceed, or the requested number of voters is applied. */
   onReadable(id: number): void {
     const pending = this.#reads.get(id)
     this.#reads.delete(id)
-    pending?.take()
+    if (pending === undefined) this.#calls.resolve(id)
+    else pending.take()
   }
 
   /** The machine rejected a read because too many are pending. */
@@ -398,6 +372,7 @@ export class Requests {
     for (const read of this.#reads.values()) read.reject(stoppedError())
     this.#operations.clear()
     this.#reads.clear()
+    this.#calls.stop(stoppedError)
   }
 }
 

@@ -3,24 +3,18 @@
  * them all, because each reads the replica at the moment the machine declares it up to date.
  */
 
-export interface PendingRead {
-  /** Reads the replica at the moment the machine declares it up to date. */
-  readonly take: () => void
-  readonly reject: (reason: unknown) => void
-}
-
 /** One waiting caller. */
 export interface Reader {
   readonly take: () => unknown
   readonly resolve: (taken: never) => void
   readonly reject: (reason: unknown) => void
   /** Its index among the readers. */
-  readonly place: number
+  readonly index: number
   /** Removes the abort listener, if the read has a signal. */
   finished: (() => void) | undefined
 }
 
-export class SharedRead implements PendingRead {
+export class SharedRead {
   /** In call order. A finished reader's entry is undefined. */
   readonly #readers: (Reader | undefined)[] = []
   readonly #all: { open: number }
@@ -39,7 +33,7 @@ export class SharedRead implements PendingRead {
   }
 
   add<T>(take: () => T, resolve: (taken: T) => void, reject: Reader['reject']): Reader {
-    const reader = { take, resolve, reject, place: this.#readers.length, finished: undefined }
+    const reader = { take, resolve, reject, index: this.#readers.length, finished: undefined }
     this.#readers.push(reader)
     this.#open++
     this.#all.open++
@@ -51,6 +45,7 @@ export class SharedRead implements PendingRead {
     reader.reject(reason)
   }
 
+  /** Reads the replica at the moment the machine declares it up to date. */
   take(): void {
     for (const reader of this.#readers) {
       if (reader === undefined) continue
@@ -68,8 +63,8 @@ export class SharedRead implements PendingRead {
     for (const reader of this.#readers) if (reader !== undefined) this.drop(reader, reason)
   }
 
-  #finish({ place, finished }: Reader): void {
-    this.#readers[place] = undefined
+  #finish({ index, finished }: Reader): void {
+    this.#readers[index] = undefined
     this.#open--
     this.#all.open--
     finished?.()

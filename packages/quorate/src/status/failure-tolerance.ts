@@ -41,7 +41,7 @@ export function toleratesFailure(id: PeerId, cluster: Seen, hasJustJoined = fals
   if (configuration === undefined) return true
   const hasDisks = areOfDisks(configuration.settings)
   if (hasDisks && !isClockEpoch(epochOf(configuration))) return true
-  const { voters, seats } = configuration
+  const { voters, seats: targetVoters } = configuration
   const members = membership.members()
   const tagged = members.map((member) => ({ ...member, ...decodeTags(member.tags) }))
   const going = new Set(tagged.flatMap((one) => (one.isRetiring ? [one.id] : [])))
@@ -59,7 +59,7 @@ export function toleratesFailure(id: PeerId, cluster: Seen, hasJustJoined = fals
   const own = here.find((one) => one.id === id)
   if (own === undefined) return true
   if (own.joinedAt !== undefined && mayOverlookNewcomer(cluster, hasJustJoined)) return false
-  const size = attainableVoters(seats, here.length)
+  const size = attainableVoters(targetVoters, here.length)
   if (size < fewest) return true
   if (hasDisks) return voters.length >= size
   // A voter has added a vote of its own. Learners would all count on the same spare voters.

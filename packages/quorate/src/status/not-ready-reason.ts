@@ -6,7 +6,7 @@ import { learnersAtMost } from '@quorate/replicated-state'
 import type { ClusterView } from '../host/view.ts'
 import { fullText } from './quorum.ts'
 
-export interface Waiting {
+export interface JoiningPeer {
   readonly id: string
   /** The value of `bootstrap.expect`. Undefined if this peer only joins. */
   readonly expect: number | undefined
@@ -18,9 +18,9 @@ export interface Waiting {
   }
 }
 
-export function notReadyReason(waiting: Waiting): string {
-  const { waitReason, membership } = waiting.cluster
-  return (waitReason ?? mainReason(waiting)) + slowSyncs(membership.members())
+export function notReadyReason(peer: JoiningPeer): string {
+  const { waitReason, membership } = peer.cluster
+  return (waitReason ?? mainReason(peer)) + slowSyncs(membership.members())
 }
 
 /** Names the members whose disks delay elections and commits; empty if there are none. */
@@ -33,7 +33,7 @@ function slowSyncs(members: readonly Member[]): string {
   return `; disk syncs are slow on ${slow.length} of the peers${listed(slow)}; elections and writes wait for them, so use faster disks or reduce their load`
 }
 
-function mainReason({ id, expect, cluster }: Waiting): string {
+function mainReason({ id, expect, cluster }: JoiningPeer): string {
   const { membership, state, clusterId, missingVoters } = cluster
   const isHere = ({ status }: Member) => status === 'alive' || status === 'suspect'
   const others = membership.members().filter((member) => member.id !== id && isHere(member))

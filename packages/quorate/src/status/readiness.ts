@@ -8,6 +8,7 @@
  * lost voter.
  */
 import type { Clock, Instant, Timing } from '@quorate/kernel'
+import { PendingCalls } from '../pending-calls.ts'
 
 /** How long to wait after a refusal, in case other peers accept this one. */
 const graceMs = 400
@@ -31,10 +32,9 @@ export class Readiness {
   readonly #timing: Pick<Timing, 'beatMs' | 'sessionTimeoutMs'>
   readonly #hasOtherMembers: () => boolean
   readonly #toleratesFailure: (hasJustJoined: boolean) => boolean
-  readonly #waiting = new Set<PromiseWithResolvers<void>>()
+  readonly #waiting = new PendingCalls<void, 'ready'>()
   readonly #reported = new Set<string>()
-  #end: 'arrived' | { readonly reason: unknown } | undefined
-  #isReady = false
+  #phase: 'joining' | 'joined' | 'ready' | 'stopped' = 'joining'
   #meetsMembersUntil: Instant = Number.NEGATIVE_INFINITY
   #disarm: (() => void) | undefined
 
@@ -51,12 +51,12 @@ export class Readiness {
   }
 
   get hasJoined(): boolean {
-    return this.#end === 'arrived'
+    return this.#phase === 'joined' || this.#phase === 'ready'
   }
 
   joined(): void {
-    if (this.#end !== undefined) return
-    this.#end = 'arrived'
+    if (this.#phase !== 'joining') return
+    this.#phase = 'joined'
     this.#disarm?.()
     // A refusal after joining is a new problem, so report it again.
     this.#reported.clear()
@@ -70,10 +70,9 @@ export class Readiness {
   #check(until: Instant, againMs: number): void {
     const now = this.#clock.now()
     this.#disarm = undefined
-    this.#isReady = now >= until || this.#toleratesFailure(now < this.#meetsMembersUntil)
-    if (this.#isReady) {
-      for (const { resolve } of this.#waiting) resolve()
-      return
+    if (now >= until || this.#toleratesFailure(now < this.#meetsMembersUntil)) {
+      this.#phase = 'ready'
+      return this.#waiting.resolve('ready')
     }
     const laterMs = Math.min(2 * againMs, Math.max(checkIntervalMs, this.#timing.beatMs / 4))
     this.#disarm = this.#clock.setTimer(now + againMs, () => this.#check(until, laterMs))
@@ -81,9 +80,9 @@ export class Readiness {
 
   /** Rejects current and future waits, because the peer has stopped. */
   stop(reason: unknown): void {
-    this.#end = { reason }
+    this.#phase = 'stopped'
     this.#disarm?.()
-    this.#fail(reason)
+    this.#waiting.stop(() => reason)
   }
 
   /**
@@ -91,10 +90,10 @@ export class Readiness {
    * another peer is heard in time. With `isFinal`, they are rejected regardless.
    */
   refused(error: Error, isFinal = false): boolean {
-    if (this.#end === undefined && this.#disarm === undefined) {
+    if (this.#phase === 'joining' && this.#disarm === undefined) {
       this.#disarm = this.#clock.setTimer(this.#clock.now() + graceMs, () => {
         this.#disarm = undefined
-        if (isFinal || !this.#hasOtherMembers()) this.#fail(error)
+        if (isFinal || !this.#hasOtherMembers()) this.#waiting.reject('ready', error)
       })
     }
     const isNew = !this.#reported.has(error.message) && this.#reported.size < maxReportedRefusals
@@ -106,21 +105,6 @@ export class Readiness {
   /** Rejects with the signal's reason, the reason the peer stopped, or the refusal. */
   async wait(signal: AbortSignal | undefined): Promise<void> {
     signal?.throwIfAborted()
-    if (this.#end !== undefined && this.#end !== 'arrived') throw this.#end.reason
-    if (this.#isReady) return
-    const waiting = Promise.withResolvers<void>()
-    this.#waiting.add(waiting)
-    const abort = () => waiting.reject(signal?.reason)
-    signal?.addEventListener('abort', abort, { once: true })
-    try {
-      await waiting.promise
-    } finally {
-      signal?.removeEventListener('abort', abort)
-      this.#waiting.delete(waiting)
-    }
-  }
-
-  #fail(reason: unknown): void {
-    for (const { reject } of this.#waiting) reject(reason)
+    if (this.#phase !== 'ready') await this.#waiting.wait('ready', { signal })
   }
 }

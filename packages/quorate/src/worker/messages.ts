@@ -1,15 +1,16 @@
 /** The messages between a peer's main thread and its worker thread. They arrive in order. */
 
 import type { ClusterCommand, ClusterNotice } from '@quorate/cluster'
-import type { Address, Instant, PeerId, Secrets } from '@quorate/kernel'
+import type { Instant, PeerId, Secrets } from '@quorate/kernel'
 import type { Member } from '@quorate/membership'
 import type { Configuration, SessionId } from '@quorate/replicated-state'
+import type { ServerOptions } from '../host/gateway/contract.ts'
+import type { PeerHost } from '../host/peer-host.ts'
 import type { PlainView } from '../host/view.ts'
 import type { ResolvedOptions } from '../options/peer-options.ts'
 import type { SerializedError } from './error-transfer.ts'
-import type { GatewayRequest, GatewayResponse } from './gateway-calls.ts'
 import type { SerializedNotice } from './notices.ts'
-import type { ResolveRequest, ResolveResponse } from './resolve-calls.ts'
+import type { CallMessage } from './thread-calls.ts'
 
 /** The worker's `workerData`. */
 export interface WorkerSettings {
@@ -22,9 +23,22 @@ export interface WorkerSettings {
   readonly memory: SharedArrayBuffer
 }
 
+/** What the main thread calls in the worker. The main thread chooses a gateway's `id`. */
+export type WorkerFunctions = {
+  /** Resolves with the gateway's address. */
+  readonly openGateway: (gateway: { id: number; options: ServerOptions }) => Promise<string>
+  readonly closeGateway: (id: number) => Promise<void>
+  /** Stops the peer, and resolves when everything is closed. */
+  readonly close: () => Promise<void>
+}
+
+/** What the worker calls in the main thread, where `discovery.resolve` exists. */
+export type MainFunctions = {
+  readonly resolve: (_: undefined, signal: AbortSignal) => Promise<readonly string[]>
+}
+
 export type ToWorker =
-  | ResolveResponse
-  | GatewayRequest
+  | CallMessage
   | { readonly type: 'start' }
   | { readonly type: 'commands'; readonly commands: readonly ClusterCommand[] }
   /** The worker answers once it has dispatched all earlier commands. */
@@ -33,27 +47,21 @@ export type ToWorker =
   /** Acknowledges this many bytes as processed. */
   | { readonly type: 'taken'; readonly size: number }
   | { readonly type: 'stop' }
-  | { readonly type: 'close' }
 
 export type ToMain =
   /** The sockets are open. */
   | {
       readonly type: 'opened'
-      readonly id: PeerId
-      readonly name: string
-      readonly address: Address
-      readonly isDurable: boolean
+      readonly identity: Pick<PeerHost, 'id' | 'name' | 'address' | 'isDurable'>
     }
   /** The sockets could not be opened. Nothing is left open. */
   | { readonly type: 'failed'; readonly error: SerializedError }
   | SnapshotPart
   | Update
-  | ResolveRequest
-  | GatewayResponse
+  | CallMessage
+  | { readonly type: 'gateway-warning'; readonly id: number; readonly error: SerializedError }
   /** A bug, or a mismatch with the cluster's settings. */
   | { readonly type: 'fatal'; readonly error: SerializedError }
-  /** Everything is closed. */
-  | { readonly type: 'closed'; readonly error: SerializedError | undefined }
 
 /** One part of a snapshot, for a replica that cannot receive every entry. */
 export interface SnapshotPart {

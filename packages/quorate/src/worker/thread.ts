@@ -3,58 +3,49 @@
  * does without a worker.
  */
 import { parentPort, workerData } from 'node:worker_threads'
-import { type ClusterNotice, Host } from '@quorate/cluster'
-import { clockFrom, openPorts, type RuntimePorts } from '@quorate/runtime'
-import { Gateways } from '../host/gateway/gateways.ts'
+import type { ClusterNotice } from '@quorate/cluster'
+import { clockFrom, openPorts, type ResolveFunction, type RuntimePorts } from '@quorate/runtime'
+import type { OpenGateway } from '../host/gateway/contract.ts'
+import { PortsHost } from '../host/ports-host.ts'
 import { defaultName } from '../options/default-name.ts'
-import { expectsOthers, portsOptionsOf } from '../options/peer-options.ts'
+import { expectsOthers } from '../options/peer-options.ts'
 import { hasOtherMembers } from '../status/members.ts'
 import { serializeError } from './error-transfer.ts'
-import { GatewayCallee } from './gateway-calls.ts'
-import type { ToMain, ToWorker, WorkerSettings } from './messages.ts'
+import type {
+  MainFunctions,
+  ToMain,
+  ToWorker,
+  WorkerFunctions,
+  WorkerSettings,
+} from './messages.ts'
 import type { ThreadNotice } from './notices.ts'
 import { Reporter } from './reporter.ts'
-import { ResolveCaller } from './resolve-calls.ts'
 import { SharedLeases } from './shared-leases.ts'
+import { ThreadCalls } from './thread-calls.ts'
 
-const caller = new ResolveCaller((request) => postMessage(request))
+const calls = new ThreadCalls<MainFunctions>(post)
 
 class Thread {
-  readonly #ports: RuntimePorts
-  readonly #host: Host
+  readonly reporter: Reporter
+  readonly #host: PortsHost
   readonly #holding: SharedLeases
-  readonly #reporter: Reporter
-  readonly #gateways: Gateways
-  readonly #gatewayCallee: GatewayCallee
+  readonly #gateways = new Map<number, OpenGateway>()
 
-  constructor(ports: RuntimePorts, settings: WorkerSettings, holding: SharedLeases) {
-    const { options } = settings
-    const name = options.name ?? defaultName(ports.id)
-    this.#ports = ports
-    this.#holding = holding
-    this.#host = new Host(
-      ports,
-      { ...options, name },
-      (notice) => this.#onNotice(notice),
-      () => this.#onStepped(),
-      (durationMs) => this.#reporter.synced(durationMs),
-    )
+  constructor(ports: RuntimePorts, { options }: WorkerSettings, holding: SharedLeases) {
     const { id, address, clock, storage, counters } = ports
-    this.#gateways = new Gateways(this.#host, clock)
-    this.#gatewayCallee = new GatewayCallee(this.#gateways, postMessage)
-    postMessage({ type: 'opened', id, name, address, isDurable: storage.isDurable })
-    const post = (message: ToMain, transfer: readonly ArrayBuffer[]) =>
-      postMessage(message, transfer)
-    this.#reporter = new Reporter({ host: this.#host, post, clock, counters })
-    this.#reporter.flush()
-  }
-
-  get reporter(): Reporter {
-    return this.#reporter
+    const name = options.name ?? defaultName(id)
+    this.#holding = holding
+    this.#host = new PortsHost(ports, { ...options, name }, (notice) => this.#onNotice(notice), {
+      stepped: () => this.#onStepped(),
+      synced: (durationMs) => this.reporter.synced(durationMs),
+    })
+    post({ type: 'opened', identity: { id, name, address, isDurable: storage.isDurable } })
+    this.reporter = new Reporter({ host: this.#host, post, clock, counters })
+    this.reporter.flush()
   }
 
   get isAlone(): boolean {
-    return !hasOtherMembers(this.#host.cluster.membership.members(), this.#ports.id)
+    return !hasOtherMembers(this.#host.cluster.membership.members(), this.#host.id)
   }
 
   on(message: ToWorker): void {
@@ -62,26 +53,37 @@ class Thread {
       case 'start':
         return this.#host.start()
       case 'commands':
-        if (message.commands.some(({ type }) => type === 'leave')) void this.#gateways.close()
         for (const command of message.commands) this.#host.dispatch(command)
         return
-      case 'gateway':
-        return void this.#gatewayCallee.onRequest(message)
       case 'echo':
-        return this.#reporter.notice(message)
+        return this.reporter.notice(message)
       case 'rotate':
-        return this.#ports.rotateSecret(message.secret)
-      case 'resolved':
-        return caller.onResponse(message)
+        return this.#host.rotateSecret(message.secret)
       case 'taken':
-        return this.#reporter.taken(message.size)
+        return this.reporter.taken(message.size)
       case 'stop':
         return this.#stop()
-      case 'close':
-        this.#stop()
-        this.#close()
-        return
+      default:
+        return calls.receive(message, this.#functions)
     }
+  }
+
+  readonly #functions: WorkerFunctions = {
+    openGateway: async ({ id, options }) => {
+      const warn = (error: unknown) =>
+        post({ type: 'gateway-warning', id, error: serializeError(error) })
+      const gateway = await this.#host.openGateway(options, warn)
+      this.#gateways.set(id, gateway)
+      return gateway.address
+    },
+    closeGateway: async (id) => {
+      await this.#gateways.get(id)?.close()
+      this.#gateways.delete(id)
+    },
+    close: () => {
+      this.#stop()
+      return this.#host.close()
+    },
   }
 
   /**
@@ -90,33 +92,22 @@ class Thread {
    */
   #onStepped(): void {
     this.#holding.write(this.#host.holding)
-    this.#reporter.stepped()
+    this.reporter.stepped()
   }
 
   #onNotice(notice: ClusterNotice): void {
-    if (this.#gateways.onNotice(notice)) return
-    if (notice.type !== 'fatal') return this.#reporter.notice(notice)
+    if (notice.type !== 'fatal') return this.reporter.notice(notice)
     this.#stop()
-    postMessage({ type: 'fatal', error: serializeError(notice.error) })
+    post({ type: 'fatal', error: serializeError(notice.error) })
   }
 
   #stop(): void {
     this.#holding.close()
     this.#host.stop()
-    void this.#gateways.close()
-  }
-
-  #close(): void {
-    const closed = (error: unknown) =>
-      postMessage({
-        type: 'closed',
-        error: error === undefined ? undefined : serializeError(error),
-      })
-    this.#ports.close().then(() => closed(undefined), closed)
   }
 }
 
-function postMessage(message: ToMain, transfer: readonly ArrayBuffer[] = []): void {
+function post(message: ToMain, transfer: readonly ArrayBuffer[] = []): void {
   parentPort?.postMessage(message, transfer)
 }
 
@@ -130,9 +121,10 @@ async function open(settings: WorkerSettings): Promise<void> {
   process.once('exit', () => holding.close())
   let thread: Thread | undefined
   const early: ThreadNotice[] = []
+  const resolve: ResolveFunction = ({ signal }) => calls.call('resolve', undefined, signal)
   const ports = await openPorts({
-    ...portsOptionsOf(options),
-    discovery: { ...options.discovery, resolve: settings.hasResolve ? caller.resolve : undefined },
+    ...options,
+    discovery: { ...options.discovery, resolve: settings.hasResolve ? resolve : undefined },
     secret,
     clock: clockFrom(origin),
     isAlone: () => expectsOthers(options) && thread?.isAlone === true,
@@ -153,5 +145,5 @@ async function open(settings: WorkerSettings): Promise<void> {
 }
 
 open(workerData as WorkerSettings).catch((error: unknown) => {
-  postMessage({ type: 'failed', error: serializeError(error) })
+  post({ type: 'failed', error: serializeError(error) })
 })

@@ -86,7 +86,7 @@ class Bench {
     })
   }
 
-  told(type: 'role' | 'session'): string[] {
+  reported(type: 'role' | 'session'): string[] {
     return this.notices.flatMap((notice) => {
       if (notice.type === 'role' && type === 'role') return [notice.role]
       return notice.type === 'session' && type === 'session' ? [notice.status] : []
@@ -205,7 +205,7 @@ describe('host', () => {
     assert.equal(host.leaseUntil, undefined)
     assert.equal(host.isSessionHeld, true)
     assert.equal(host.sessionDeadline, deadline - lostMs)
-    assert.deepEqual(bench.told('role').at(-1), 'leader')
+    assert.deepEqual(bench.reported('role').at(-1), 'leader')
   })
 
   it('reports a suspension to the machine with the next input, and its answers stay the same', () => {
@@ -219,7 +219,7 @@ describe('host', () => {
     assert.equal(host.unseenMs, 0)
     assert.equal(host.isLeader, false)
     assert.equal(host.sessionDeadline, deadline - lostMs)
-    assert.ok(bench.told('role').includes('follower'))
+    assert.ok(bench.reported('role').includes('follower'))
     const marks = bench.notices.flatMap((notice) => (notice.type === 'mark' ? [notice.mark] : []))
     assert.equal(marks.filter((mark) => mark === 'suspension-noticed').length, 1)
   })
@@ -230,7 +230,7 @@ describe('host', () => {
     bench.wall += lanTiming.sessionTimeoutMs
     assert.equal(host.isSessionHeld, false)
     host.dispatch({ type: 'read', id: 1 })
-    assert.equal(bench.told('session').at(-1), 'expired')
+    assert.equal(bench.reported('session').at(-1), 'expired')
     assert.equal(host.sessionDeadline, undefined)
     bench.pass(2_000)
     assert.equal(host.isLeader, true, 'it is re-elected')

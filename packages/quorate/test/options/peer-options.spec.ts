@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { lanTiming, localTiming, QuorateError, wanTiming } from '@quorate/kernel'
 import { defaultLimits } from '@quorate/replicated-state'
-import { type PeerOptions, portsOptionsOf } from '../../src/options/peer-options.ts'
+import type { PeerOptions } from '../../src/options/peer-options.ts'
 import { resolveOptions, resolveTimes } from '../../src/options/resolve.ts'
 
 const refused: [name: string, options: unknown, option: string, words: RegExp][] = [
@@ -210,7 +210,7 @@ describe('options', () => {
 
   it('passes the crash evidence option to the ports', () => {
     for (const crashEvidence of ['auto', 'off'] as const) {
-      const ports = portsOptionsOf(resolveOptions({ cluster: 'orders', crashEvidence }))
+      const ports = resolveOptions({ cluster: 'orders', crashEvidence })
       assert.equal(ports.crashEvidence, crashEvidence === 'auto')
     }
   })

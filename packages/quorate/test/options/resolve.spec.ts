@@ -2,7 +2,7 @@ import assert from 'node:assert/strict'
 import { inspect } from 'node:util'
 import { lanTiming } from '@quorate/kernel'
 import { createPeer } from '../../src/create-peer.ts'
-import { type PeerOptions, portsOptionsOf } from '../../src/options/peer-options.ts'
+import type { PeerOptions } from '../../src/options/peer-options.ts'
 import { resolveOptions } from '../../src/options/resolve.ts'
 
 const resolve = (options: object) => resolveOptions({ cluster: 'a', ...options })
@@ -74,7 +74,7 @@ describe('timing aliases', () => {
 
 describe('trusted subnets', () => {
   it('reach the ports, with crash evidence on', () => {
-    const ports = portsOptionsOf(resolve({ crashEvidence: { trustedSubnets: ['10.0.0.0/8'] } }))
+    const ports = resolve({ crashEvidence: { trustedSubnets: ['10.0.0.0/8'] } })
     assert.deepEqual([ports.crashEvidence, ports.trustedSubnets], [true, ['10.0.0.0/8']])
   })
 

@@ -224,7 +224,7 @@ describe('requests', () => {
     })
 
     it('are all dispatched before a callback can abort one of them', async () => {
-      const { requests, commands, turns, time, told: reported } = makeRequests()
+      const { requests, commands, turns, time, reported } = makeRequests()
       const controller = new AbortController()
       requests.operate(operation, undefined).catch(() => {})
       time.now = 10

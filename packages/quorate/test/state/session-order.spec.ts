@@ -53,12 +53,12 @@ function aPeer() {
       (error) => error.outcome as string,
     )
   turn()
-  return { peer, tell: report, answer, turn, end, create }
+  return { peer, report, answer, turn, end, create }
 }
 
 describe('the order of sessions', () => {
   it('lets a successful caller resume before the next session opens', async () => {
-    const { peer, tell: report, answer, turn, create } = aPeer()
+    const { peer, report, answer, turn, create } = aPeer()
     report(1, 'opened')
     assert.equal(peer.state.session.isHeld, true, 'the first session opens without delay')
     const created = create()
@@ -74,7 +74,7 @@ describe('the order of sessions', () => {
   })
 
   it("delivers the next session's results after that session opens", async () => {
-    const { tell: report, answer, turn, create } = aPeer()
+    const { report, answer, turn, create } = aPeer()
     report(1, 'opened')
     report(1, 'expired')
     const created = create()
@@ -86,7 +86,7 @@ describe('the order of sessions', () => {
   })
 
   it('never reports an already ended session as held, and also delays the one after it', async () => {
-    const { peer, tell: report, answer, turn, create } = aPeer()
+    const { peer, report, answer, turn, create } = aPeer()
     const opened: string[] = []
     peer.on('session:open', ({ id }) => opened.push(`${id.at(-1)} ${peer.state.session.isHeld}`))
     report(1, 'opened')
@@ -105,7 +105,7 @@ describe('the order of sessions', () => {
   })
 
   it('delivers no session notices after the peer has stopped', async () => {
-    const { peer, tell: report, turn, end } = aPeer()
+    const { peer, report, turn, end } = aPeer()
     const opened: string[] = []
     peer.on('session:open', ({ id }) => opened.push(id))
     report(1, 'opened')

@@ -12,12 +12,12 @@ function aSession() {
   const session = new Session({ clock, sessionUntil: (n) => (n === 1 ? 9 : undefined) })
   const report = (status: SessionNotice['status']) =>
     session.on({ type: 'session', status, id, deadline: 9 })
-  return { session, tell: report }
+  return { session, report }
 }
 
 describe('Session', () => {
   it('ends at once when its peer stops, before the cluster knows', () => {
-    const { session, tell: report } = aSession()
+    const { session, report } = aSession()
     report('opened')
     assert.deepEqual([session.isHeld, session.signal.aborted], [true, false])
     session.end()
@@ -26,7 +26,7 @@ describe('Session', () => {
   })
 
   it("ignores the machine's notices after it has ended", () => {
-    const { session, tell: report } = aSession()
+    const { session, report } = aSession()
     report('opened')
     session.end()
     for (const status of ['suspended', 'connected', 'opened'] as const) {
@@ -40,7 +40,7 @@ describe('Session', () => {
 
   for (const status of ['expired', 'closed'] as const) {
     it(`aborts its signal when it is ${status}, and gives the next session a new one`, () => {
-      const { session, tell: report } = aSession()
+      const { session, report } = aSession()
       report('opened')
       const { signal } = session
       report('suspended')

@@ -26,7 +26,7 @@ interface Shown {
   readonly learners?: string
   /** Whether the initial voters had disks. */
   readonly isDurable?: boolean
-  readonly seats?: number
+  readonly targetVoters?: number
   readonly epoch?: number
 }
 
@@ -39,7 +39,7 @@ function find({
   learners = 'x',
   ...shown
 }: Shown): boolean {
-  const { isDurable = false, seats = 5, epoch = 1 } = shown
+  const { isDurable = false, targetVoters = 5, epoch = 1 } = shown
   const asMember = (id: string): Member => {
     const tags = encodeTags({
       expect: undefined,
@@ -64,7 +64,7 @@ function find({
   const settings = encodeSettings({
     timing: lanTiming,
     algorithm: 'bully',
-    voters: seats,
+    voters: targetVoters,
     isDurable,
     limits: defaultLimits,
   })
@@ -77,7 +77,13 @@ function find({
         roundTripMs: () => undefined,
       },
       state: {
-        configuration: { foundingId: clusterId, epoch, voters: [...voters], seats, settings },
+        configuration: {
+          foundingId: clusterId,
+          epoch,
+          voters: [...voters],
+          seats: targetVoters,
+          settings,
+        },
         sessions: {
           of: (id) => (shown.expired?.includes(id) ? undefined : {}),
           alive: () =>
@@ -119,7 +125,7 @@ describe('failure tolerance', () => {
   it('is not awaited if the cluster cannot reach it', () => {
     assert.equal(find({ voters: 'a' }), true, 'only one of two peers votes')
     assert.equal(find({ voters: 'a', learners: 'xy' }), false)
-    assert.equal(find({ voters: 'a', learners: 'xy', seats: 1 }), true)
+    assert.equal(find({ voters: 'a', learners: 'xy', targetVoters: 1 }), true)
     assert.equal(find({ voters: 'ab', missing: 'b' }), true)
   })
 

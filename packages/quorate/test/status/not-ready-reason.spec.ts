@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { encodeTags, type Tags } from '@quorate/cluster/internal/wire/tags.ts'
 import type { Member, MemberStatus } from '@quorate/membership'
-import { notReadyReason, type Waiting } from '../../src/status/not-ready-reason.ts'
+import { type JoiningPeer, notReadyReason } from '../../src/status/not-ready-reason.ts'
 
 const clusterId = '00112233445566778899aabbccddeeff'
 
@@ -33,8 +33,12 @@ function member(id: string, say: Partial<Tags>, status: MemberStatus = 'alive'):
   }
 }
 
-function text(members: readonly Member[], say: Partial<Waiting['cluster']> = {}, expect?: number) {
-  const cluster: Waiting['cluster'] = {
+function text(
+  members: readonly Member[],
+  say: Partial<JoiningPeer['cluster']> = {},
+  expect?: number,
+) {
+  const cluster: JoiningPeer['cluster'] = {
     membership: {
       members: () => members,
       get: (id) => members.find((one) => one.id === id),
@@ -97,7 +101,7 @@ describe('the not-ready reason', () => {
 
   it('names the voters that are missing', () => {
     const configuration = { voters: ['a', 'b', 'me'] } as unknown as NonNullable<
-      Waiting['cluster']['state']['configuration']
+      JoiningPeer['cluster']['state']['configuration']
     >
     const say = { clusterId, state: { configuration }, missingVoters: ['a', 'x'] }
     const reported = text([member('a', { clusterId, isVoter: true }, 'dead')], say)

@@ -27,7 +27,7 @@ function setUp() {
       timer.callback()
     }
   }
-  const arrival = new Readiness(
+  const readiness = new Readiness(
     clock,
     lanTiming,
     () => hasOtherMembers,
@@ -36,32 +36,32 @@ function setUp() {
   const meet = () => {
     hasOtherMembers = true
   }
-  const spare = (can: boolean) => {
+  const setTolerance = (can: boolean) => {
     toleratesFailure = can
   }
-  return { arrival, pass, meet, spare, timers }
+  return { readiness, pass, meet, setTolerance, timers }
 }
 
 const refusal = new Error('refused by a')
 
 describe('readiness', () => {
   it('rejects if the peer is refused and hears from no other; a later wait can succeed', async () => {
-    const { arrival, pass } = setUp()
-    const waiting = arrival.wait(undefined)
-    assert.equal(arrival.refused(refusal), true)
-    assert.equal(arrival.refused(refusal), false, 'a repeated refusal is not new')
+    const { readiness, pass } = setUp()
+    const waiting = readiness.wait(undefined)
+    assert.equal(readiness.refused(refusal), true)
+    assert.equal(readiness.refused(refusal), false, 'a repeated refusal is not new')
     pass(400)
     await assert.rejects(waiting, refusal)
-    const again = arrival.wait(undefined)
+    const again = readiness.wait(undefined)
     pass(5_000)
-    arrival.joined()
+    readiness.joined()
     await again
-    await arrival.wait(undefined)
-    assert.ok(arrival.hasJoined)
+    await readiness.wait(undefined)
+    assert.ok(readiness.hasJoined)
   })
 
   it('remembers a bounded number of refusals, however many addresses refuse it', () => {
-    const { arrival } = setUp()
+    const { readiness } = setUp()
     setFlagsFromString('--expose-gc')
     const collect: () => void = runInNewContext('gc')
     const heapUsed = () => {
@@ -70,72 +70,72 @@ describe('readiness', () => {
     }
     const before = heapUsed()
     const reported = Array.from({ length: 50_000 }, (_, i) =>
-      arrival.refused(new Error(`${i} refused it ${'.'.repeat(200)}${i}`)),
+      readiness.refused(new Error(`${i} refused it ${'.'.repeat(200)}${i}`)),
     )
     assert.equal(reported.filter((isNew) => isNew).length, 64)
     assert.ok(heapUsed() - before < 5_000_000)
-    assert.equal(arrival.hasJoined, false)
+    assert.equal(readiness.hasJoined, false)
   })
 
   it('does not reject if another peer is heard in time, or after joining', async () => {
-    const { arrival, pass, meet, timers } = setUp()
-    const waiting = arrival.wait(undefined)
-    arrival.refused(refusal)
+    const { readiness, pass, meet, timers } = setUp()
+    const waiting = readiness.wait(undefined)
+    readiness.refused(refusal)
     meet()
     pass(400)
-    arrival.refused(refusal)
-    arrival.joined()
+    readiness.refused(refusal)
+    readiness.joined()
     await waiting
     assert.equal(timers.size, 0)
-    assert.equal(arrival.refused(refusal), true, 'a refusal after joining is reported again')
+    assert.equal(readiness.refused(refusal), true, 'a refusal after joining is reported again')
     assert.equal(timers.size, 0)
   })
 
   it('resolves when the cluster can lose a voter, or after two session timeouts', async () => {
-    const { arrival, pass, spare, timers } = setUp()
-    spare(false)
+    const { readiness, pass, setTolerance, timers } = setUp()
+    setTolerance(false)
     let isReady = false
-    const waiting = arrival.wait(undefined).then(() => {
+    const waiting = readiness.wait(undefined).then(() => {
       isReady = true
     })
-    arrival.joined()
-    assert.ok(arrival.hasJoined)
+    readiness.joined()
+    assert.ok(readiness.hasJoined)
     for (let ms = 0; ms < 1_000; ms += 5) pass(5)
     await Promise.resolve()
     assert.equal(isReady, false)
-    spare(true)
+    setTolerance(true)
     pass(lanTiming.beatMs)
     await waiting
-    spare(false)
-    await arrival.wait(undefined)
+    setTolerance(false)
+    await readiness.wait(undefined)
     assert.equal(timers.size, 0)
 
     const lonely = setUp()
-    lonely.spare(false)
-    lonely.arrival.joined()
-    const inconclusive = lonely.arrival.wait(undefined)
+    lonely.setTolerance(false)
+    lonely.readiness.joined()
+    const inconclusive = lonely.readiness.wait(undefined)
     lonely.pass(2 * lanTiming.sessionTimeoutMs)
     await inconclusive
 
     const ended = setUp()
-    ended.spare(false)
-    ended.arrival.joined()
-    const stopped = ended.arrival.wait(undefined)
-    ended.arrival.stop(new Error('stopped'))
+    ended.setTolerance(false)
+    ended.readiness.joined()
+    const stopped = ended.readiness.wait(undefined)
+    ended.readiness.stop(new Error('stopped'))
     await assert.rejects(stopped, /stopped/)
     assert.equal(ended.timers.size, 0)
   })
 
   it('rejects with the reason of the signal, or the reason the peer stopped', async () => {
-    const { arrival } = setUp()
-    await assert.rejects(arrival.wait(AbortSignal.abort(new Error('too late'))), /too late/)
+    const { readiness } = setUp()
+    await assert.rejects(readiness.wait(AbortSignal.abort(new Error('too late'))), /too late/)
     const abort = new AbortController()
-    const waiting = arrival.wait(abort.signal)
+    const waiting = readiness.wait(abort.signal)
     abort.abort(new Error('given up'))
     await assert.rejects(waiting, /given up/)
-    const other = arrival.wait(undefined)
-    arrival.stop(new Error('stopped'))
+    const other = readiness.wait(undefined)
+    readiness.stop(new Error('stopped'))
     await assert.rejects(other, /stopped/)
-    await assert.rejects(arrival.wait(undefined), /stopped/)
+    await assert.rejects(readiness.wait(undefined), /stopped/)
   })
 })

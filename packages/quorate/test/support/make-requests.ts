@@ -51,7 +51,7 @@ export function makeRequests({ answer, isLate = false, isSilent, lacking }: Answ
   const host = { clock, dispatch, answered: () => answered, isFull }
   const session = { endOf: (number?: number) => ends.get(number) }
   const requests: Requests = new Requests(host, session, () => lacking)
-  return { requests, commands, full, timers, turns, time, told: reported, stopAt, ends }
+  return { requests, commands, full, timers, turns, time, reported, stopAt, ends }
 }
 
 /** For a peer that is stopping but has not left yet. */

@@ -9,7 +9,7 @@ function passed(error: unknown): Error & { code?: string; data?: unknown } {
 
 describe('an error sent to another thread', () => {
   it('keeps its class, code, data and cause', () => {
-    const cause = Object.assign(new TypeError('no room'), { code: 'ENOSPC' })
+    const cause = Object.assign(new TypeError('no space'), { code: 'ENOSPC' })
     const error = new QuorateError('ERR_QUORATE_STORAGE', 'the disk', { problem: 'x' }, { cause })
     const there = passed(error)
     assert.ok(there instanceof QuorateError)
@@ -19,7 +19,7 @@ describe('an error sent to another thread', () => {
       [name, message, code, data, stack],
     )
     const { name: causeName, message: why, code: causeCode } = there.cause as typeof there
-    assert.deepEqual([causeName, why, causeCode], ['TypeError', 'no room', 'ENOSPC'])
+    assert.deepEqual([causeName, why, causeCode], ['TypeError', 'no space', 'ENOSPC'])
   })
 
   it('is an Error, whatever was thrown', () => {

@@ -101,17 +101,17 @@ async function recover(
     const problem = `${peer.leader.name} leads the cluster, so it needs no recovery`
     throw new Failure(exitCodes.refused, problem)
   }
-  const survivors = membersOf(peer).filter(
+  const candidates = membersOf(peer).filter(
     ({ role, status }) => status === 'alive' && (role === 'voter' || role === 'learner'),
   )
-  const [only, ...others] = survivors
+  const [only, ...others] = candidates
   if (only === undefined)
     throw new Failure(exitCodes.refused, 'no running peer has data to recover')
   if (text === undefined && others.length > 0) {
-    const names = survivors.map(({ name, role }) => `${name} (${role})`).join(', ')
+    const names = candidates.map(({ name, role }) => `${name} (${role})`).join(', ')
     throw new Failure(exitCodes.usage, `name the peer whose data to keep: ${names}`)
   }
-  const { id, name } = text === undefined ? only : findMember(survivors, text)
+  const { id, name } = text === undefined ? only : findMember(candidates, text)
   if (!isConfirmed) {
     output.note(
       `${name} will start a new cluster from its own data. Writes that it lacks are lost.`,

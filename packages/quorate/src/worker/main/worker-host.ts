@@ -23,24 +23,35 @@ import {
   suspensionMs,
   unseenSince,
 } from '@quorate/kernel'
-import { clockFrom, performanceOrigin, queueMicrotask, rotationRule } from '@quorate/runtime'
+import {
+  clockFrom,
+  performanceOrigin,
+  queueMicrotask,
+  type ResolveFunction,
+  rotationRule,
+} from '@quorate/runtime'
 import { publishSync } from '../../diagnostics.ts'
-import { workerEndedError } from '../../errors.ts'
+import { stoppedError, workerEndedError } from '../../errors.ts'
 import type { HostFactory, HostNotice, PeerHost } from '../../host/peer-host.ts'
 import type { ClusterView } from '../../host/view.ts'
+import { within } from '../../host/within.ts'
 import { guardedLogger, processWarningLogger, warning } from '../../logger.ts'
 import type { ResolvedOptions } from '../../options/peer-options.ts'
+import { PendingCalls } from '../../pending-calls.ts'
 import { deserializeError } from '../error-transfer.ts'
-import { GatewayCaller } from '../gateway-calls.ts'
-import type { ToMain, ToWorker, WorkerSettings } from '../messages.ts'
+import type {
+  MainFunctions,
+  ToMain,
+  ToWorker,
+  WorkerFunctions,
+  WorkerSettings,
+} from '../messages.ts'
 import { withOwnBytes } from '../own-bytes.ts'
-import { ResolveCallee } from '../resolve-calls.ts'
 import { SharedLeases } from '../shared-leases.ts'
+import { ThreadCalls } from '../thread-calls.ts'
 import { LeaseTimer } from './lease-timer.ts'
 import { PendingRequests } from './pending.ts'
 import { Receiver } from './receiver.ts'
-
-type Opened = Extract<ToMain, { type: 'opened' }>
 
 /**
  * How long to wait for a terminated thread. Its handles are closed at once, but it exits only when
@@ -63,10 +74,15 @@ const leavingMs = 10_000
 export async function inWorker(options: ResolvedOptions): Promise<HostFactory> {
   const host = new WorkerHost(options)
   await host.opened
-  return (notify) => host.post(notify)
+  return (notify) => host.attach(notify)
 }
 
 class WorkerHost implements PeerHost {
+  // The worker reports these four when its sockets are open.
+  id: PeerId = ''
+  name = ''
+  address: Address = ''
+  isDurable = false
   readonly clock: Clock
   /** Rejects if the ports could not be opened. Nothing is left open in that case. */
   readonly opened: Promise<void>
@@ -77,21 +93,21 @@ class WorkerHost implements PeerHost {
   readonly #receiver: Receiver
   readonly #pending = new PendingRequests()
   /** The timers for the lease and the session. */
-  readonly #limits: readonly LeaseTimer[]
+  readonly #leaseTimers: readonly LeaseTimer[]
   readonly #exited = Promise.withResolvers<void>()
-  readonly #closed = Promise.withResolvers<void>()
-  #notify: (notice: HostNotice) => void = () => {}
+  readonly #calls = new ThreadCalls<WorkerFunctions>((message) => this.#post(message))
+  readonly #functions: MainFunctions
+  readonly #echoes = new PendingCalls()
+  readonly #gatewayWarnings = new Map<number, (error: unknown) => void>()
+  /** Numbers the echoes and the gateways. */
+  #lastId = 0
+  /** Undefined until the peer exists. */
+  #notify: ((notice: HostNotice) => void) | undefined
   #endLeaving: (() => void) | undefined
-  #opened: Opened | undefined
   #commands: ClusterCommand[] = []
-  readonly #echoes = new Map<number, () => void>()
-  readonly #callee: ResolveCallee
-  readonly #gateways = new GatewayCaller((request) => this.#post(request))
-  #lastEcho = 0
   /** Once set, nothing is held and no notice is delivered. */
   #isStopped = false
   #hasExited = false
-  #isDelivered = false
   /** Why the thread failed to start, and the error that ended it. */
   #refusal: unknown
   #failure: unknown
@@ -108,16 +124,16 @@ class WorkerHost implements PeerHost {
       notify: (notice) => this.#deliver(notice),
       holding: () => this.#holding.read(),
       warn: (source, error) => log.warn({ source, err: error }, warning),
-      echoed: (number) => this.#onEcho(number),
+      echoed: (number) => this.#echoes.resolve(number),
       synced: (durationMs) => publishSync(this.id, durationMs),
       taken: (size) => this.#post({ type: 'taken', size }),
       clock: this.clock,
     })
     this.#receiver.begun.then(() => this.#opening.resolve())
-    this.#limits = this.#timeLimits()
+    this.#leaseTimers = this.#createLeaseTimers()
     const { memory } = this.#holding
     const { resolve, ...discovery } = options.discovery
-    this.#callee = new ResolveCallee(resolve, (response) => this.#post(response))
+    this.#functions = { resolve: (_, signal) => callResolve(resolve as ResolveFunction, signal) }
     const hasResolve = resolve !== undefined
     const settings: WorkerSettings = {
       options: { ...options, discovery },
@@ -126,28 +142,11 @@ class WorkerHost implements PeerHost {
       memory,
     }
     this.#worker = startThread(settings)
-    this.#closed.promise.catch(() => {})
     this.#worker.on('message', (message: ToMain) => this.#onMessage(message))
     this.#worker.on('error', (error) => {
       this.#failure = error
     })
     this.#worker.on('exit', () => this.#onExit())
-  }
-
-  get id(): PeerId {
-    return this.#opened?.id ?? ''
-  }
-
-  get name(): string {
-    return this.#opened?.name ?? ''
-  }
-
-  get address(): Address {
-    return this.#opened?.address ?? ''
-  }
-
-  get isDurable(): boolean {
-    return this.#opened?.isDurable === true
   }
 
   get cluster(): ClusterView {
@@ -198,13 +197,19 @@ class WorkerHost implements PeerHost {
   /** Also resolves if the peer stops. */
   answered(): Promise<void> | undefined {
     if (this.#isStopped || this.#hasExited) return undefined
-    const number = ++this.#lastEcho
-    this.#post({ type: 'echo', number })
-    return new Promise((resolve) => this.#echoes.set(number, resolve))
+    const number = ++this.#lastId
+    return this.#echoes.wait(number, { send: () => this.#post({ type: 'echo', number }) })
   }
 
-  readonly openGateway: PeerHost['openGateway'] = (options, warn) =>
-    this.#gateways.open(options, warn)
+  readonly openGateway: PeerHost['openGateway'] = async (options, warn) => {
+    const id = ++this.#lastId
+    const forget = () => void this.#gatewayWarnings.delete(id)
+    const close = () => this.#untilExit(this.#calls.call('closeGateway', id)).finally(forget)
+    this.#gatewayWarnings.set(id, warn)
+    const opening = this.#calls.call('openGateway', { id, options })
+    opening.catch(forget)
+    return { address: await opening, close }
+  }
 
   /** Validates in this thread, where the error reaches the caller, before forwarding the secret. */
   rotateSecret(secret: Secrets): void {
@@ -212,29 +217,32 @@ class WorkerHost implements PeerHost {
     this.#post({ type: 'rotate', secret })
   }
 
-  post(notify: (notice: HostNotice) => void): PeerHost {
+  attach(notify: (notice: HostNotice) => void): PeerHost {
     this.#notify = notify
-    this.#isDelivered = true
     return this
   }
 
   stop(): void {
     this.#isStopped = true
-    for (const limit of this.#limits) limit.stop()
+    for (const timer of this.#leaseTimers) timer.stop()
     this.#endLeaving?.()
     this.#receiver.stop()
-    for (const number of [...this.#echoes.keys()]) this.#onEcho(number)
+    for (const number of this.#echoes.keys()) this.#echoes.resolve(number)
     this.#post({ type: 'stop' })
   }
 
   async close(): Promise<void> {
-    this.#post({ type: 'close' })
     try {
-      await Promise.race([this.#closed.promise, this.#exited.promise])
+      await this.#untilExit(this.#calls.call('close', undefined))
     } finally {
       void this.#worker.terminate()
-      await this.#ended()
+      await within(this.clock, endTimeoutMs, this.#exited.promise)
     }
+  }
+
+  /** A thread that has exited has closed everything, so its exit also ends a call to close. */
+  #untilExit(closing: Promise<void>): Promise<void> {
+    return Promise.race([this.#exited.promise, closing])
   }
 
   /**
@@ -247,17 +255,7 @@ class WorkerHost implements PeerHost {
     this.#endLeaving = this.clock.setTimer(at, () => void this.#worker.terminate())
   }
 
-  /**
-   * Resolves when the thread has exited, or after a timeout that leaves it to the operating system.
-   */
-  async #ended(): Promise<void> {
-    const late = Promise.withResolvers<void>()
-    const cancel = this.clock.setTimer(this.clock.now() + endTimeoutMs, late.resolve)
-    await Promise.race([this.#exited.promise, late.promise])
-    cancel()
-  }
-
-  #timeLimits(): readonly LeaseTimer[] {
+  #createLeaseTimers(): readonly LeaseTimer[] {
     const receiver = this.#receiver
     const ofLease = {
       clock: this.clock,
@@ -300,30 +298,25 @@ class WorkerHost implements PeerHost {
   #onMessage(message: ToMain): void {
     switch (message.type) {
       case 'opened':
-        this.#opened = message
+        Object.assign(this, message.identity)
         // Node starts measuring the loop at the first call, so call it once while the thread is
         // running.
         this.#worker.performance.eventLoopUtilization()
         return
-      case 'resolve':
-      case 'end-resolve':
-        return this.#callee.onRequest(message)
-      case 'gateway':
-        return this.#gateways.onResponse(message)
+      case 'gateway-warning':
+        return this.#gatewayWarnings.get(message.id)?.(deserializeError(message.error))
       case 'failed':
         return this.#onFailed(deserializeError(message.error))
       case 'snapshot':
       case 'update':
         this.#receiver.receive(message)
         // Until the peer exists, nothing is held and the view may be incomplete.
-        if (this.#isDelivered) for (const limit of this.#limits) limit.watch()
+        if (this.#notify !== undefined) for (const timer of this.#leaseTimers) timer.watch()
         return
       case 'fatal':
         return this.#onFatal(deserializeError(message.error))
-      case 'closed':
-        if (message.error === undefined) this.#closed.resolve()
-        else this.#closed.reject(deserializeError(message.error))
-        return
+      default:
+        return this.#calls.receive(message, this.#functions)
     }
   }
 
@@ -340,23 +333,29 @@ class WorkerHost implements PeerHost {
   #deliver(notice: HostNotice): void {
     this.#pending.onNotice(notice)
     // If the peer was never returned, report the error to the caller of `createPeer`.
-    if (notice.type === 'fatal' && !this.#isDelivered) this.#onFailed(notice.error)
-    else this.#notify(notice)
-  }
-
-  #onEcho(number: number): void {
-    const resolve = this.#echoes.get(number)
-    this.#echoes.delete(number)
-    resolve?.()
+    if (notice.type === 'fatal' && this.#notify === undefined) this.#onFailed(notice.error)
+    else this.#notify?.(notice)
   }
 
   #onExit(): void {
     this.#hasExited = true
     this.#exited.resolve()
-    this.#gateways.onExit()
+    this.#calls.stop(stoppedError)
     const error = workerEndedError(this.#failure)
     this.#opening.reject(this.#refusal ?? error)
     this.#onFatal(error)
+  }
+}
+
+/** The worker checks the entries. A thrown value that is no error is not quoted, as in this thread. */
+async function callResolve(
+  resolve: ResolveFunction,
+  signal: AbortSignal,
+): Promise<readonly string[]> {
+  try {
+    return await resolve({ signal })
+  } catch (error) {
+    throw error instanceof Error ? error : new Error('it threw something that is not an Error')
   }
 }
 
