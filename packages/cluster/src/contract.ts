@@ -19,8 +19,8 @@ import type {
 } from '@quorate/replicated-state'
 import type { AdminCommand, AdminNotice } from './admin/contract.ts'
 import type { ReplacedNotice } from './auto/status.ts'
+import type { ProbeEffect } from './bootstrap/bootstrap-guard.ts'
 import type { LinkEffect } from './connections/links.ts'
-import type { ProbeEffect } from './lifecycle/bootstrap-guard.ts'
 
 export interface ClusterOptions {
   /** The cluster name. Peers with another cluster name are ignored. */
@@ -33,7 +33,7 @@ export interface ClusterOptions {
   /** The peers that the ports admit. @default all peers */
   readonly allow?: readonly PeerId[] | undefined
   /**
-   * Whether to look for peers left from a lost cluster before bootstrapping; see `RebootstrapGuard`.
+   * Whether to search for peers left from a lost cluster before bootstrapping; see `RebootstrapGuard`.
    *
    * @default true
    */
@@ -57,12 +57,9 @@ export interface ClusterOptions {
    * @default false
    */
   readonly adoptsSettings?: boolean | undefined
-  /** The features that this peer supports. Fewer imitate an earlier release. @default all */
+  /** The features that this peer supports. @default all */
   readonly features?: readonly Feature[] | undefined
-  /**
-   * False imitates the first release's reads, pubsub (see `ReplicatedStateOptions`) and slower
-   * changes of the voters. @default true
-   */
+  /** @deprecated Has no effect. */
   readonly shortcuts?: boolean | undefined
   /** How much of the applied log is kept for peers that lag. @default 8,192 entries or 16 MiB */
   readonly compaction?: Compaction | undefined
@@ -141,7 +138,7 @@ export type ClusterEffect =
  * An input for one state machine, from another or from the host. Inputs are handled one at a time.
  */
 export type MachineInput =
-  | { readonly room: 'membership'; readonly input: MembershipInput }
-  | { readonly room: 'founding'; readonly input: FoundingInput }
-  | { readonly room: 'election'; readonly input: ElectionInput }
-  | { readonly room: 'state'; readonly input: StateInput }
+  | { readonly machine: 'membership'; readonly input: MembershipInput }
+  | { readonly machine: 'bootstrap'; readonly input: FoundingInput }
+  | { readonly machine: 'election'; readonly input: ElectionInput }
+  | { readonly machine: 'state'; readonly input: StateInput }

@@ -194,7 +194,7 @@ export class Host {
   }
 
   /**
-   * Marks storage before it gets the first entry that enables a feature. The first release cannot
+   * Marks storage before it gets the first entry that enables a feature. Version 0.1.0 cannot
    * read what may follow, and storage with this value has a format that it refuses.
    */
   #marked(records: readonly StorageRecord[]): readonly StorageRecord[] {

@@ -6,12 +6,14 @@ import { type GrantLimits, ReplicatedState } from '@quorate/replicated-state'
 import type { ClusterOptions } from './contract.ts'
 import { decodeSettings, limitsOf } from './settings.ts'
 
+export const machineNames = ['membership', 'bootstrap', 'election', 'state'] as const
+
 export interface Machines {
   readonly membership: Membership
   readonly election: Election
   readonly state: ReplicatedState
-  /** Undefined at a peer that only joins. */
-  readonly founding: Founding | undefined
+  /** Only with `bootstrap.expect`. */
+  readonly bootstrap: Founding | undefined
 }
 
 export function createMachines(
@@ -48,10 +50,9 @@ export function createMachines(
       settingsOf: decodeSettings,
       grantLimits,
       gossip: ports.gossip !== undefined,
-      shortcuts: options.shortcuts ?? true,
       ...(compaction === undefined ? {} : { compaction }),
     }),
-    founding:
+    bootstrap:
       typeof bootstrap !== 'object'
         ? undefined
         : new Founding({ id, expect: bootstrap.expect, settings, random, roundMs, restored }),

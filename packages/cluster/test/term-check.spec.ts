@@ -85,24 +85,24 @@ class Bench {
     if (effect.type === 'mark') this.marks.push(effect.mark)
     if (effect.type === 'refused') this.refusals.push(effect.reason)
     if (effect.type !== 'frame') return
-    for (const { room, message: bytes } of decodeFrame(effect.bytes)?.parts ?? []) {
-      if (room === 'boot') this.reportedBoots.push([effect.to, Boot.decode(bytes).latest])
-      if (room === 'boot' || room === 'detour') continue
-      const message = room === 'election' ? decodeElectionMessage(bytes) : decode(bytes)
-      if (room !== 'founding' && message !== undefined) this.#sent.push({ to: effect.to, message })
+    for (const { kind, message: bytes } of decodeFrame(effect.bytes)?.parts ?? []) {
+      if (kind === 'boot') this.reportedBoots.push([effect.to, Boot.decode(bytes).latest])
+      if (kind === 'boot' || kind === 'relay') continue
+      const message = kind === 'election' ? decodeElectionMessage(bytes) : decode(bytes)
+      if (kind !== 'bootstrap' && message !== undefined) this.#sent.push({ to: effect.to, message })
     }
   }
 }
 
 const election = (message: ElectionMessage): Part => ({
-  room: 'election',
+  kind: 'election',
   message: encodeElectionMessage(message),
 })
 
 const probe = (term: Term): Part => {
   const append = { type: 'append', previousTerm: 0, previousIndex: 1, entries: [] } as const
   const message = encode({ ...append, term, cluster: clusterId, commit: 1, probe: true })
-  return { room: 'state', message }
+  return { kind: 'state', message }
 }
 
 describe('term check', () => {
@@ -159,7 +159,7 @@ describe('term check', () => {
 })
 
 describe('boot counter check', () => {
-  const known = (latest: number): Part => ({ room: 'boot', message: Boot.encode({ latest }) })
+  const known = (latest: number): Part => ({ kind: 'boot', message: Boot.encode({ latest }) })
 
   it('ignores a frame from a run that has ended, and replies with the latest boot counter', () => {
     const bench = new Bench().receiveOf(3, 'b', probe(5))
@@ -186,7 +186,7 @@ describe('boot counter check', () => {
 describe('relayed frames', () => {
   const passedOn = (from: PeerId, ...parts: readonly Part[]): Part => {
     const frame = encodeFrame({ clusterId, bootCounter: 1, parts }) as Uint8Array<ArrayBuffer>
-    return { room: 'detour', message: Detour.encode({ from, frame }) }
+    return { kind: 'relay', message: Detour.encode({ from, frame }) }
   }
   const benchOfLiving = (): Bench => {
     const bench = new Bench()
@@ -221,7 +221,7 @@ describe('relayed frames', () => {
         return step(...args)
       },
     })
-    const part: Part = { room: 'membership', message: Uint8Array.of(1) }
+    const part: Part = { kind: 'membership', message: Uint8Array.of(1) }
     const full = Array.from({ length: 128 }, () => part)
     bench.receive('c', ...Array.from({ length: 50 }, () => passedOn('b', ...full)))
     assert.ok(count <= 128, `${count} messages`)

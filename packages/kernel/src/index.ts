@@ -25,6 +25,7 @@ export {
   tokenOf,
 } from './epoch.ts'
 export { assert, InvariantError, matchAcrossCopies, QuorateError, unreachable } from './errors.ts'
+export { forgetOldest } from './forget-oldest.ts'
 export {
   type Address,
   type Boot,
@@ -53,6 +54,7 @@ export { featuresValue, type Storage, type StorageRecord, type Stored } from './
 export type { Position } from './position.ts'
 export { majority, majorityValue, type Tally, tally } from './quorum.ts'
 export { integerBelow, type Random, seededRandom, shuffled } from './random.ts'
+export { RepeatedRequests } from './repeated-requests.ts'
 export { mayHoldSecret, notShown, shownOfUnknown, withoutSecrets } from './secrecy.ts'
 export {
   lanTiming,

@@ -77,6 +77,10 @@ export class CurrentSettings {
     return this.#undecidedUntil
   }
 
+  get maxSessionTimeoutMs(): number {
+    return this.#view.maxSessionTimeoutMs
+  }
+
   view(applied: Configuration | undefined): SettingsView {
     const features = (applied && decodeSettings(applied.settings)?.features) ?? noFeatures
     const known = this.#view.features

@@ -3,12 +3,15 @@
  * leader. The requesting peer repeats the request until it has the outcome. The asked peer
  * remembers each request, so a repetition never starts a second recovery.
  */
-import type { Instant, PeerId } from '@quorate/kernel'
+import { forgetOldest, type Instant, type PeerId, RepeatedRequests } from '@quorate/kernel'
+import type { ClusterInput } from '../contract.ts'
 import { isGone } from '../lifecycle/local-status.ts'
+import type { Component } from '../routing/component.ts'
+import type { Inbound } from '../routing/inbox.ts'
+import type { Parts } from '../routing/parts.ts'
 import type { RecoveryOutcome } from './contract.ts'
 import { supports } from './feature-support.ts'
 import type { Recover, RecoveryReply } from './generated/admin.js'
-import type { AdminOptions } from './settings-changes.ts'
 
 const askEveryMs = 100
 const maxRemembered = 256
@@ -19,53 +22,80 @@ interface Received {
   outcome: RecoveryOutcome | undefined
 }
 
-export class RemoteRecoveries {
-  readonly #options: AdminOptions
+export class RemoteRecoveries implements Component {
+  readonly #parts: Parts
   /** Tells this process run's requests from those of an earlier run. */
   readonly #nonce: string
   /** The member that each of this peer's requests goes to. */
-  readonly #asked = new Map<number, PeerId>()
+  readonly #asked = new RepeatedRequests<number, PeerId>()
   readonly #received = new Map<string, Received>()
-  #askAt: Instant = Number.NEGATIVE_INFINITY
 
-  constructor(options: AdminOptions, nonce: string) {
-    this.#options = options
+  constructor(parts: Parts, nonce: string) {
+    this.#parts = parts
     this.#nonce = nonce
   }
 
-  ask(id: number, peer: PeerId): void {
-    this.#asked.set(id, peer)
-    this.#askAt = Number.NEGATIVE_INFINITY
+  onInput(input: ClusterInput, now: Instant): void {
+    if (input.type === 'ask-recovery') this.#asked.add(input.id, input.peer)
+    else if (input.type === 'withdraw-request') this.#cancel(input.id, now)
+    else if (input.type === 'answer-recovery') this.#answer(input.key, input.outcome, now)
   }
 
-  withdraw(id: number, now: Instant): void {
-    const peer = this.#asked.get(id)
-    if (peer === undefined) return
-    this.#asked.delete(id)
-    this.#options.send(peer, { recover: { id: this.#wireId(id), isCancelled: true } }, now)
+  onMessage(from: PeerId, inbound: Inbound, now: Instant): void {
+    if (inbound.type !== 'admin') return
+    const { recover, recoveryReply } = inbound.message
+    if (recover !== undefined) this.#onRequest(from, recover, now)
+    else if (recoveryReply !== undefined) this.#onReply(from, recoveryReply)
   }
 
-  onRequest(from: PeerId, { id, isCancelled }: Recover, now: Instant): void {
-    const key = `${from}/${id}`
-    const known = this.#received.get(key)
-    if (known?.outcome !== undefined) return this.answer(key, known.outcome, now)
-    if (known === undefined) this.#received.set(key, { from, id, outcome: undefined })
-    const [oldest = ''] = this.#received.keys()
-    if (this.#received.size > maxRemembered) this.#received.delete(oldest)
-    if (known === undefined || isCancelled) {
-      this.#options.context.push({ type: 'recovery-asked', key, from, isCancelled })
+  deadline(): Instant | undefined {
+    return this.#asked.deadline()
+  }
+
+  work(now: Instant): void {
+    for (const [id, peer] of this.#asked.takeDue(now, askEveryMs)) {
+      const refusal = this.#refusalOf(peer)
+      const recover = { id: this.#wireId(id), isCancelled: false }
+      if (refusal !== undefined) this.#finish(id, refusal)
+      else this.#parts.connections.sendAdmin(peer, { recover }, now)
     }
   }
 
-  answer(key: string, outcome: RecoveryOutcome, now: Instant): void {
+  #cancel(id: number, now: Instant): void {
+    const peer = this.#asked.get(id)
+    if (peer === undefined) return
+    this.#asked.delete(id)
+    this.#parts.connections.sendAdmin(
+      peer,
+      { recover: { id: this.#wireId(id), isCancelled: true } },
+      now,
+    )
+  }
+
+  #onRequest(from: PeerId, { id, isCancelled }: Recover, now: Instant): void {
+    const key = `${from}/${id}`
+    const known = this.#received.get(key)
+    if (known?.outcome !== undefined) return this.#answer(key, known.outcome, now)
+    if (known === undefined) this.#received.set(key, { from, id, outcome: undefined })
+    forgetOldest(this.#received, maxRemembered)
+    if (known === undefined || isCancelled) {
+      this.#parts.context.push({ type: 'recovery-asked', key, from, isCancelled })
+    }
+  }
+
+  #answer(key: string, outcome: RecoveryOutcome, now: Instant): void {
     const received = this.#received.get(key)
     if (received === undefined) return
     received.outcome = outcome
     const empty = { id: received.id, cluster: '', epoch: 0, reason: '', text: '' }
-    this.#options.send(received.from, { recoveryReply: { ...empty, ...outcome } }, now)
+    this.#parts.connections.sendAdmin(
+      received.from,
+      { recoveryReply: { ...empty, ...outcome } },
+      now,
+    )
   }
 
-  onReply(from: PeerId, reply: RecoveryReply): void {
+  #onReply(from: PeerId, reply: RecoveryReply): void {
     const { cluster, epoch, reason, text } = reply
     for (const [id, peer] of this.#asked) {
       if (peer !== from || this.#wireId(id) !== reply.id) continue
@@ -73,22 +103,8 @@ export class RemoteRecoveries {
     }
   }
 
-  deadline(): Instant | undefined {
-    return this.#asked.size > 0 ? this.#askAt : undefined
-  }
-
-  work(now: Instant): void {
-    if (this.#asked.size === 0 || now < this.#askAt) return
-    this.#askAt = now + askEveryMs
-    for (const [id, peer] of this.#asked) {
-      const refusal = this.#refusalOf(peer)
-      if (refusal !== undefined) this.#finish(id, refusal)
-      else this.#options.send(peer, { recover: { id: this.#wireId(id), isCancelled: false } }, now)
-    }
-  }
-
   #refusalOf(peer: PeerId): RecoveryOutcome | undefined {
-    const member = this.#options.membership.get(peer)
+    const member = this.#parts.membership.get(peer)
     if (member === undefined || isGone(member)) {
       const text = `${member?.name ?? peer} is not a live member; check the members and ask one that is running`
       return { reason: 'unreachable', text }
@@ -101,7 +117,7 @@ export class RemoteRecoveries {
 
   #finish(id: number, outcome: RecoveryOutcome): void {
     this.#asked.delete(id)
-    this.#options.context.push({ type: 'recovery-answer', id, outcome })
+    this.#parts.context.push({ type: 'recovery-answer', id, outcome })
   }
 
   #wireId(id: number): string {

@@ -4,34 +4,42 @@
  * a failure from the reply.
  */
 import type { ElectionEffect, TransferOutcome } from '@quorate/election'
-import type { Instant, PeerId, Term } from '@quorate/kernel'
+import { type Instant, type PeerId, RepeatedRequests, type Term } from '@quorate/kernel'
+import type { ClusterInput } from '../contract.ts'
+import type { Component } from '../routing/component.ts'
+import type { Inbound } from '../routing/inbox.ts'
+import type { Parts } from '../routing/parts.ts'
 import { supports } from './feature-support.ts'
 import type { Transfer, TransferReply } from './generated/admin.js'
-import type { AdminOptions } from './settings-changes.ts'
 
 const askEveryMs = 100
 const maxAskers = 64
 const failures: readonly TransferOutcome[] = ['not-a-voter', 'busy', 'unreachable', 'behind']
 
-export class RemoteTransfers {
-  readonly #options: AdminOptions
+export class RemoteTransfers implements Component {
+  readonly #parts: Parts
   /** This peer's requests by target, each with the term that it is for. */
-  readonly #asked = new Map<PeerId, Term>()
+  readonly #asked = new RepeatedRequests<PeerId, Term>()
   /** At the leader: the target that each observer is waiting for. */
   readonly #askers = new Map<PeerId, PeerId>()
-  #askAt: Instant = Number.NEGATIVE_INFINITY
 
-  constructor(options: AdminOptions) {
-    this.#options = options
+  constructor(parts: Parts) {
+    this.#parts = parts
   }
 
-  ask(target: PeerId): void {
-    this.#asked.set(target, this.#options.election.term)
-    this.#askAt = Number.NEGATIVE_INFINITY
+  onInput(input: ClusterInput): void {
+    if (input.type === 'ask-transfer') this.#asked.add(input.to, this.#parts.election.term)
   }
 
-  onRequest(from: PeerId, { target, term }: Transfer): void {
-    const { election, context } = this.#options
+  onMessage(from: PeerId, inbound: Inbound): void {
+    if (inbound.type !== 'admin') return
+    const { transfer, transferReply } = inbound.message
+    if (transfer !== undefined) this.#onRequest(from, transfer)
+    else if (transferReply !== undefined) this.#onReply(from, transferReply)
+  }
+
+  #onRequest(from: PeerId, { target, term }: Transfer): void {
+    const { election, context } = this.#parts
     const isCurrent = election.role === 'leader' && election.term === term
     if (!isCurrent || (this.#askers.size >= maxAskers && !this.#askers.has(from))) return
     this.#askers.set(from, target)
@@ -46,38 +54,36 @@ export class RemoteTransfers {
         if (awaited !== target) continue
         this.#askers.delete(asker)
         if (!failures.includes(outcome)) continue
-        this.#options.send(asker, { transferReply: { target, outcome } }, now)
+        this.#parts.connections.sendAdmin(asker, { transferReply: { target, outcome } }, now)
       }
     }
   }
 
-  onReply(from: PeerId, { target, outcome }: TransferReply): void {
+  #onReply(from: PeerId, { target, outcome }: TransferReply): void {
     const failure = failures.find((one) => one === outcome)
-    const isAwaited = this.#asked.has(target) && from === this.#options.election.leader
+    const isAwaited = this.#asked.has(target) && from === this.#parts.election.leader
     if (isAwaited && failure !== undefined) this.#finish(target, failure)
   }
 
   deadline(): Instant | undefined {
-    return this.#asked.size > 0 ? this.#askAt : undefined
+    return this.#asked.deadline()
   }
 
   work(now: Instant): void {
-    if (this.#asked.size === 0 || now < this.#askAt) return
-    this.#askAt = now + askEveryMs
-    const { election, membership, send } = this.#options
+    const { election, membership, connections } = this.#parts
     const { leader } = election
-    if (leader === undefined) return
-    for (const [target, term] of this.#asked) {
+    for (const [target, term] of this.#asked.takeDue(now, askEveryMs)) {
+      if (leader === undefined) return
       if (leader === target) this.#finish(target, 'handed-over')
       else if (term !== election.term) this.#finish(target, 'interrupted')
       // The release that introduced this feature also introduced these requests.
       else if (!supports(membership.get(leader), 'advance')) this.#finish(target, 'not-leader')
-      else send(leader, { transfer: { target, term } }, now)
+      else connections.sendAdmin(leader, { transfer: { target, term } }, now)
     }
   }
 
   #finish(target: PeerId, outcome: TransferOutcome): void {
     this.#asked.delete(target)
-    this.#options.context.push({ type: 'transfer', target, outcome })
+    this.#parts.context.push({ type: 'transfer', target, outcome })
   }
 }

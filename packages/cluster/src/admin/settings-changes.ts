@@ -4,9 +4,7 @@
  * configuration. So a late duplicate changes nothing, and the voters whose support was checked are
  * the ones that must store the entry. A request is repeated until this peer has applied the change.
  */
-import type { Election } from '@quorate/election'
-import { earliest, type Instant, type PeerId, type Timing } from '@quorate/kernel'
-import type { Membership } from '@quorate/membership'
+import { earliest, type Instant, type PeerId, RepeatedRequests } from '@quorate/kernel'
 import {
   epochOf,
   hasReached,
@@ -15,7 +13,10 @@ import {
   type ReplicatedState,
 } from '@quorate/replicated-state'
 import { equals } from 'uint8arrays/equals'
-import type { StepContext } from '../routing/step-context.ts'
+import type { ClusterInput } from '../contract.ts'
+import type { Component } from '../routing/component.ts'
+import type { Inbound } from '../routing/inbox.ts'
+import type { Parts } from '../routing/parts.ts'
 import {
   changeSettings,
   decodeSettings,
@@ -23,46 +24,36 @@ import {
   withoutFormerTimeout,
 } from '../settings.ts'
 import { peersLacking } from './feature-support.ts'
-import type { AdminMessage, SetSettings } from './generated/admin.js'
-
-export interface AdminOptions {
-  readonly id: PeerId
-  readonly timing: Timing
-  readonly membership: Membership
-  readonly election: Election
-  readonly state: ReplicatedState
-  readonly context: StepContext
-  /** Sends a message if a link is open, and otherwise asks for a link. */
-  readonly send: (to: PeerId, message: Partial<AdminMessage>, now: Instant) => void
-}
+import type { SetSettings } from './generated/admin.js'
 
 type Applied = NonNullable<ReplicatedState['appliedConfiguration']>
 
 const heartbeatsPerRetry = 4
 
-export class SettingsChanges {
-  readonly #options: AdminOptions
-  readonly #requests = new Map<number, SettingsChange>()
-  #askAt: Instant = Number.NEGATIVE_INFINITY
+export class SettingsChanges implements Component {
+  readonly #parts: Parts
+  readonly #requests = new RepeatedRequests<number, SettingsChange>()
+  /** The index of the applied configuration on which the requests were last based. */
   #askedAbove = 0
   /** At a leader: when the grants under the former session timeout of these settings have ended. */
   #former: { readonly term: number; readonly settings: Uint8Array; at: Instant } | undefined
 
-  constructor(options: AdminOptions) {
-    this.#options = options
+  constructor(parts: Parts) {
+    this.#parts = parts
   }
 
-  ask(id: number, change: SettingsChange): void {
-    this.#requests.set(id, change)
-    this.#askAt = Number.NEGATIVE_INFINITY
+  onInput(input: ClusterInput): void {
+    if (input.type === 'change-settings') this.#requests.add(input.id, input.change)
+    else if (input.type === 'withdraw-request') this.#requests.delete(input.id)
   }
 
-  withdraw(id: number): void {
-    this.#requests.delete(id)
+  onMessage(_from: PeerId, inbound: Inbound): void {
+    const request = inbound.type === 'admin' ? inbound.message.setSettings : undefined
+    if (request !== undefined) this.#onRequest(request)
   }
 
-  onRequest({ settings, above, cluster, counters }: SetSettings): void {
-    const { state, context } = this.#options
+  #onRequest({ settings, above, cluster, counters }: SetSettings): void {
+    const { state, context } = this.#parts
     if (cluster !== state.configuration?.foundingId) return context.mark('frame-of-other-cluster')
     const isReadable = settings.length <= maxSettingsBytes && decodeSettings(settings) !== undefined
     const isInRange = counters === undefined || hasReached(maxCounters, counters)
@@ -71,22 +62,21 @@ export class SettingsChanges {
   }
 
   deadline(): Instant | undefined {
-    return earliest(this.#requests.size > 0 ? this.#askAt : undefined, this.#former?.at)
+    return earliest(this.#requests.deadline(), this.#former?.at)
   }
 
   work(now: Instant): void {
-    const applied = this.#options.state.appliedConfiguration
+    const applied = this.#parts.state.appliedConfiguration
     if (applied !== undefined) this.#dropFormerTimeout(applied, now)
-    if (this.#requests.size === 0) return
-    if (now < this.#askAt && (applied?.index ?? 0) === this.#askedAbove) return
-    this.#askAt = now + heartbeatsPerRetry * this.#options.timing.beatMs
+    if ((applied?.index ?? 0) !== this.#askedAbove) this.#requests.hurry()
     this.#askedAbove = applied?.index ?? 0
-    if (applied === undefined) return
-    for (const [id, change] of this.#requests) this.#advance(id, change, applied, now)
+    const due = this.#requests.takeDue(now, heartbeatsPerRetry * this.#parts.timing.beatMs)
+    if (applied !== undefined)
+      for (const [id, change] of due) this.#advance(id, change, applied, now)
   }
 
   #advance(id: number, change: SettingsChange, applied: Applied, now: Instant): void {
-    const { id: self, membership, state, election, context, send } = this.#options
+    const { id: self, membership, state, election, context, connections } = this.#parts
     const { settings: before, foundingId: cluster } = applied.configuration
     const settings = changeSettings(before, change) as Uint8Array<ArrayBuffer>
     const isEnabled = decodeSettings(before)?.features.includes(change.feature) === true
@@ -100,8 +90,9 @@ export class SettingsChanges {
       return context.push({ type: 'settings-answer', id, lacking })
     }
     const setSettings = { settings, above: applied.index, cluster, ...(counters && { counters }) }
-    if (election.leader === self) this.onRequest(setSettings)
-    else if (election.leader !== undefined) send(election.leader, { setSettings }, now)
+    if (election.leader === self) this.#onRequest(setSettings)
+    else if (election.leader !== undefined)
+      connections.sendAdmin(election.leader, { setSettings }, now)
   }
 
   /**
@@ -110,7 +101,7 @@ export class SettingsChanges {
    * run out, also those of earlier leaders (S2).
    */
   #dropFormerTimeout({ index, configuration: { settings } }: Applied, now: Instant): void {
-    const { state, election, timing, context } = this.#options
+    const { state, election, timing, context } = this.#parts
     const agreed = state.leading?.isReady === true ? decodeSettings(settings) : undefined
     if (agreed === undefined || agreed.maxSessionTimeoutMs === agreed.timing.sessionTimeoutMs) {
       this.#former = undefined

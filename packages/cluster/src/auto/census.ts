@@ -4,7 +4,7 @@
  * never looks newer than it is.
  */
 import { type Address, earliest, type Instant, type Timing } from '@quorate/kernel'
-import type { ProbeEffect } from '../lifecycle/bootstrap-guard.ts'
+import type { ProbeEffect } from '../bootstrap/bootstrap-guard.ts'
 import type { ReplicaStatus } from './status.ts'
 
 export interface Finding {
@@ -35,6 +35,14 @@ export interface CensusOptions {
 /** How often a finding is renewed within the time that it stays valid. */
 const renewals = 8
 
+/**
+ * How long a replica promises to stay idle after a poll. A replica whose event loop stalls for longer
+ * makes a claim start over.
+ */
+export function promiseMsOf({ sessionTimeoutMs, probeTimeoutMs }: CensusOptions['timing']): number {
+  return Math.max(sessionTimeoutMs / 2, renewals * probeTimeoutMs)
+}
+
 export class Census {
   readonly #options: CensusOptions
   readonly #targets = new Map<Address, Target>()
@@ -47,15 +55,6 @@ export class Census {
 
   get deadline(): Instant | undefined {
     return this.#deadline
-  }
-
-  /**
-   * How long a replica promises to stay idle after a poll. A replica whose event loop stalls for longer
-   * makes a claim start over.
-   */
-  get promiseMs(): number {
-    const { sessionTimeoutMs, probeTimeoutMs } = this.#options.timing
-    return Math.max(sessionTimeoutMs / 2, renewals * probeTimeoutMs)
   }
 
   /** Discards all findings, and whatever is still under way. */
@@ -71,6 +70,7 @@ export class Census {
   /** Sets the addresses to examine, and sends the polls that are due. */
   examine(addresses: ReadonlySet<Address>, now: Instant): void {
     const { timing, poll, probe } = this.#options
+    const promiseMs = promiseMsOf(timing)
     for (const [address, { probedAt }] of this.#targets) {
       if (addresses.has(address)) continue
       this.#targets.delete(address)
@@ -83,12 +83,12 @@ export class Census {
       if (now >= target.pollAt) {
         poll(address, now)
         const pauseMs = (1 + target.unanswered) * timing.probeTimeoutMs
-        target.pollAt = now + Math.min(pauseMs, this.promiseMs / renewals)
+        target.pollAt = now + Math.min(pauseMs, promiseMs / renewals)
         // A running replica answers the first poll, so it needs no probe.
         if (target.unanswered++ > 0 && target.probedAt === undefined && now >= target.probeAt) {
           target.probedAt = now
-          target.probeAt = now + this.promiseMs
-          probe({ type: 'probe', address, connectTimeoutMs: this.promiseMs })
+          target.probeAt = now + promiseMs
+          probe({ type: 'probe', address, connectTimeoutMs: promiseMs })
         }
       }
       this.#deadline = earliest(this.#deadline, target.pollAt)
@@ -130,7 +130,7 @@ export class Census {
     if (finding.askedAt < Math.max(this.#since, target.finding?.askedAt ?? this.#since))
       return false
     target.finding = finding
-    target.pollAt = finding.askedAt + this.promiseMs / renewals
+    target.pollAt = finding.askedAt + promiseMsOf(this.#options.timing) / renewals
     return true
   }
 }

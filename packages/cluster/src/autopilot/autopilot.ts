@@ -3,43 +3,33 @@
  * leadership when another voter should lead. It observes members, links and the log, and only makes
  * proposals: the log and the election decide when a proposal is safe to apply.
  */
-import type { Election, ElectionEffect } from '@quorate/election'
-import { earliest, type Instant, isClockEpoch, type PeerId, type Timing } from '@quorate/kernel'
-import type { Member, Membership } from '@quorate/membership'
-import type { ReplicatedState } from '@quorate/replicated-state'
-import type { MachineInput } from '../contract.ts'
-import { isGone, type LocalStatus } from '../lifecycle/local-status.ts'
+import type { ElectionEffect } from '@quorate/election'
+import { earliest, type Instant, isClockEpoch, type PeerId } from '@quorate/kernel'
+import type { Member } from '@quorate/membership'
+import type { Configuration } from '@quorate/replicated-state'
+import type { ClusterInput } from '../contract.ts'
+import { isGone } from '../lifecycle/local-status.ts'
+import type { Component } from '../routing/component.ts'
+import type { Parts } from '../routing/parts.ts'
 import { areOfDisks } from '../settings.ts'
 import { decodeTags, type Tags } from '../wire/tags.ts'
 import { newcomersOf, notJoinedYet } from './newcomers.ts'
 import { type Fitness, TransferPolicy } from './transfer-policy.ts'
 import { type Voter, VoterPlanner } from './voter-planner.ts'
 
-export interface AutopilotOptions {
-  readonly id: PeerId
-  readonly timing: Timing
-  readonly membership: Membership
-  readonly election: Election
-  readonly state: ReplicatedState
-  readonly standing: LocalStatus
-  readonly links: { readonly isOpen: (peer: PeerId) => boolean }
-  /** Whether this peer has evidence that `peer` crashed. */
-  readonly hasCrashed: (peer: PeerId) => boolean
-  /** Whether to review the voters at once when a peer joins or retires. */
-  readonly shortcuts: boolean
-}
-
-export class Autopilot {
-  readonly #options: AutopilotOptions
+export class Autopilot implements Component {
+  readonly #parts: Parts
   readonly #planner: VoterPlanner
   readonly #transferPolicy: TransferPolicy
   /** Voters that died or left. Membership forgets them long before the autopilot replaces them. */
   readonly #gone = new Map<PeerId, { readonly hasLeft: boolean; readonly since: Instant }>()
+  /** A stopping peer transfers leadership through its shutdown instead. */
+  #isStopping = false
 
-  constructor(options: AutopilotOptions) {
-    const { id, timing } = options
-    this.#options = options
-    this.#planner = new VoterPlanner(options)
+  constructor(parts: Parts) {
+    const { id, timing } = parts
+    this.#parts = parts
+    this.#planner = new VoterPlanner(parts)
     this.#transferPolicy = new TransferPolicy({
       id,
       timing,
@@ -51,86 +41,69 @@ export class Autopilot {
     return earliest(this.#planner.deadline, this.#transferPolicy.deadline())
   }
 
+  onInput(input: ClusterInput): void {
+    if (input.type === 'leave') this.#isStopping = true
+  }
+
   onElection(effects: readonly ElectionEffect[], now: Instant): void {
-    const { election } = this.#options
+    const { election } = this.#parts
     this.#transferPolicy.onElection(effects, now)
     this.#planner.onLeader(election.leader, now)
     this.#planner.onLeadership(election.role === 'leader' ? election.term : undefined, now)
     // The former leader may have handed over in order to retire.
     if (!effects.some((effect) => effect.type === 'role' && effect.role === 'leader')) return
-    const voters = this.#options.state.configuration?.voters ?? []
-    if (voters.some((voter) => this.#tagsOf(voter).isRetiring)) this.#hurry(now)
+    const voters = this.#parts.state.configuration?.voters ?? []
+    if (voters.some((voter) => this.#tagsOf(voter).isRetiring)) this.#planner.hurry(now)
   }
 
   /** Tracks a member's status. Followers do this too, because they may become the next leader. */
   onMember(member: Member, now: Instant): void {
     const { id, status } = member
-    const voters = this.#options.state.configuration?.voters ?? []
+    const voters = this.#parts.state.configuration?.voters ?? []
     if (isGone(member) && voters.includes(id)) {
       this.#gone.set(id, { hasLeft: status === 'left', since: this.#gone.get(id)?.since ?? now })
     } else this.#gone.delete(id)
     if (status !== 'alive' || !this.#isLeading) return
     const { isRetiring, joinedAt } = decodeTags(member.tags)
-    if (isRetiring || (joinedAt ?? notJoinedYet) !== notJoinedYet) this.#hurry(now)
-  }
-
-  #hurry(now: Instant): void {
-    if (this.#options.shortcuts) this.#planner.hurry(now)
+    if (isRetiring || (joinedAt ?? notJoinedYet) !== notJoinedYet) this.#planner.hurry(now)
   }
 
   /**
    * Tracks a new voter set. Some voters may have gone before this peer met them or knew they were
    * voters.
    */
-  onVoters(voters: readonly PeerId[], now: Instant): void {
-    const { id, membership } = this.#options
+  onConfiguration({ voters }: Configuration, now: Instant): void {
+    const { id, membership } = this.#parts
     for (const peer of this.#gone.keys()) if (!voters.includes(peer)) this.#gone.delete(peer)
     for (const peer of voters) {
       const member = membership.get(peer)
       const isHere = peer === id || (member !== undefined && !isGone(member))
       if (!isHere && !this.#gone.has(peer)) this.#gone.set(peer, { hasLeft: false, since: now })
     }
+    this.onStatus()
   }
 
-  /** Returns the voter priorities that the election does not know yet. */
-  newPriorities(): MachineInput[] {
-    const { state, standing: localStatus, membership } = this.#options
+  /** Passes on the voter priorities that the election does not know yet. */
+  onStatus(): void {
+    const { state, localStatus, membership, context } = this.#parts
     const voters = state.configuration?.voters ?? []
     const priorities = localStatus.priorities(voters, (peer) => membership.get(peer))
-    return this.#transferPolicy.learn(priorities).map(([peer, priority]) => ({
-      room: 'election',
-      input: { type: 'priority', peer, priority },
-    }))
+    for (const [peer, priority] of this.#transferPolicy.learn(priorities)) {
+      context.to('election', { type: 'priority', peer, priority })
+    }
   }
 
-  /**
-   * Returns the changes to propose now. A stopping peer transfers leadership through its shutdown
-   * instead.
-   */
-  work(now: Instant, isStopping: boolean): MachineInput[] {
-    const inputs: MachineInput[] = []
-    const { isFull } = this.#options.standing
+  /** Proposes the changes that are due. */
+  work(now: Instant): void {
+    const { localStatus, context } = this.#parts
     const wasAsking = this.#planner.needsHeartbeat(now)
     const voters = this.#reviewVoters(now)
-    if (voters !== undefined) inputs.push({ room: 'state', input: { type: 'reconfigure', voters } })
-    if (!wasAsking && this.#planner.needsHeartbeat(now)) {
-      inputs.push({ room: 'election', input: { type: 'heartbeat' } })
-    }
-    const to = this.#transferPolicy.next(now, this.#isLeading && !isStopping, isFull)
-    if (to !== undefined) inputs.push({ room: 'election', input: { type: 'transfer', to } })
-    return inputs
-  }
-
-  /**
-   * The voters in the local log that a write cannot count on: those that are not alive with an open
-   * link, and those without free disk space, which may include this peer.
-   */
-  get missingVoters(): readonly PeerId[] {
-    const { id, state, membership, links } = this.#options
-    const isSeen = (peer: PeerId) =>
-      peer === id || (membership.get(peer)?.status === 'alive' && links.isOpen(peer))
-    const voters = state.configuration?.voters ?? []
-    return voters.filter((peer) => !isSeen(peer) || this.#tagsOf(peer).isFull)
+    if (voters !== undefined) context.to('state', { type: 'reconfigure', voters })
+    if (!wasAsking && this.#planner.needsHeartbeat(now))
+      context.to('election', { type: 'heartbeat' })
+    const mayTransfer = this.#isLeading && !this.#isStopping
+    const to = this.#transferPolicy.next(now, mayTransfer, localStatus.isFull)
+    if (to !== undefined) context.to('election', { type: 'transfer', to })
   }
 
   /**
@@ -143,7 +116,7 @@ export class Autopilot {
 
   /** Whether there is no other voter, and no peer that could become one. */
   isAlone(): boolean {
-    const { id, state, standing: localStatus, membership } = this.#options
+    const { id, state, localStatus, membership } = this.#parts
     const voters = state.configuration?.voters ?? []
     if (voters.some((voter) => voter !== id)) return false
     // A peer that just joined may not have acknowledged anything yet, or may have requested the log
@@ -155,20 +128,14 @@ export class Autopilot {
     return !others.some((other) => !isGone(other) && this.#mayVote(other.id))
   }
 
-  /** Whether `peer` has left permanently. */
-  hasRetired(peer: PeerId): boolean {
-    const hasLeft = this.#options.membership.get(peer)?.status === 'left'
-    return hasLeft && this.#tagsOf(peer).isRetiring
-  }
-
   get #isLeading(): boolean {
-    return this.#options.election.role === 'leader'
+    return this.#parts.election.role === 'leader'
   }
 
   #reviewVoters(now: Instant): readonly PeerId[] | undefined {
     // Only the leader reviews the voter set.
     if (this.#planner.deadline === undefined) return undefined
-    const { id, state, standing: localStatus } = this.#options
+    const { id, state, localStatus } = this.#parts
     const { configuration, commitIndex, leading } = state
     const isFree = leading?.mayReconfigure === true && !localStatus.isFull
     if (!this.#planner.isDue(now, isFree)) return undefined
@@ -184,10 +151,10 @@ export class Autopilot {
         stored: leading.stored(learner),
         heardAt: this.#heardAt(learner),
       }))
-    const { seats, foundingId } = configuration
-    const newcomers = newcomersOf(this.#options.membership.members(), foundingId)
+    const { seats: targetVoters, foundingId } = configuration
+    const newcomers = newcomersOf(this.#parts.membership.members(), foundingId)
     return this.#planner.review(
-      { self: id, voters, seats, learners, newcomers, commitIndex, isFree },
+      { self: id, voters, targetVoters, learners, newcomers, commitIndex, isFree },
       now,
     )
   }
@@ -204,14 +171,14 @@ export class Autopilot {
     const { isDurable, isRetiring, isFull, isObserver, isAuto } = this.#tagsOf(peer)
     if (isObserver === true) return false
     // An automatic cluster relies on every leader giving up when it is delisted.
-    const { configuration } = this.#options.state
+    const { configuration } = this.#parts.state
     if (isAuto !== true && isClockEpoch(configuration?.epoch ?? 1)) return false
     return (isDurable || !this.#votersHaveDisks) && !isRetiring && !isFull
   }
 
   /** Whether all voters use disk storage. */
   get #votersHaveDisks(): boolean {
-    const { configuration } = this.#options.state
+    const { configuration } = this.#parts.state
     return configuration !== undefined && areOfDisks(configuration.settings)
   }
 
@@ -220,17 +187,17 @@ export class Autopilot {
     const gone = this.#gone.get(peer)
     return {
       id: peer,
-      isPresent: peer === this.#options.id || this.#isPresent(peer, now),
+      isPresent: peer === this.#parts.id || this.#isPresent(peer, now),
       heardAt: this.#heardAt(peer),
       isFull,
-      isStoring: this.#options.state.leading?.isStoring(peer) === true,
+      isStoring: this.#parts.state.leading?.isStoring(peer) === true,
       isRetiring,
       // This peer has no tags for a voter that it has never met.
       isDurable: isDurable || this.#votersHaveDisks,
       hasLeft: gone?.hasLeft === true,
       goneSince: gone?.since ?? Number.POSITIVE_INFINITY,
-      hasCrashed: this.#options.hasCrashed(peer),
-      session: this.#options.state.leading?.sessionOf(peer),
+      hasCrashed: this.#parts.connections.hasCrashed(peer),
+      session: this.#parts.state.leading?.sessionOf(peer),
     }
   }
 
@@ -239,7 +206,7 @@ export class Autopilot {
    * retiring).
    */
   #fitnessOf(peer: PeerId, now: Instant): Fitness {
-    const { state } = this.#options
+    const { state } = this.#parts
     const { isRetiring, isFull, slowSyncMs = 0 } = this.#tagsOf(peer)
     const isStaying = state.sessions.of(peer) !== undefined && !isRetiring && !isFull
     const lag = state.leading?.isReady === true ? state.leading.lagOf(peer) : undefined
@@ -251,22 +218,22 @@ export class Autopilot {
    * acknowledgements stop immediately.
    */
   #isPresent(peer: PeerId, now: Instant): boolean {
-    const { election, links, timing } = this.#options
+    const { election, connections, timing } = this.#parts
     const { reign: leadership } = election
     const heardAt = leadership === undefined ? now : leadership.acknowledgedAt(peer)
     const isHeard = now - heardAt <= timing.leaseMs
-    return isHeard && this.#isAlive(peer) && links.isOpen(peer)
+    return isHeard && this.#isAlive(peer) && connections.isOpen(peer)
   }
 
   #heardAt(peer: PeerId): Instant {
-    return this.#options.election.reign?.acknowledgedAt(peer) ?? Number.NEGATIVE_INFINITY
+    return this.#parts.election.reign?.acknowledgedAt(peer) ?? Number.NEGATIVE_INFINITY
   }
 
   #isAlive(peer: PeerId): boolean {
-    return this.#options.membership.get(peer)?.status === 'alive'
+    return this.#parts.membership.get(peer)?.status === 'alive'
   }
 
   #tagsOf(peer: PeerId): Tags {
-    return decodeTags(this.#options.membership.get(peer)?.tags ?? new Uint8Array(0))
+    return decodeTags(this.#parts.membership.get(peer)?.tags ?? new Uint8Array(0))
   }
 }

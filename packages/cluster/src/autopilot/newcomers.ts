@@ -4,9 +4,11 @@
  * than a majority, the voters survive that. Once there are as many, a majority of the votes must
  * move to the latest newcomers, because any earlier peer may be one of those being replaced.
  */
-import { type Instant, majority, type PeerId, type Timing } from '@quorate/kernel'
+import { type Instant, isDue, majority, type PeerId } from '@quorate/kernel'
 import type { Member } from '@quorate/membership'
-import type { Configuration } from '@quorate/replicated-state'
+import type { Configuration, StateEffect } from '@quorate/replicated-state'
+import type { Component } from '../routing/component.ts'
+import type { Parts } from '../routing/parts.ts'
 import { areOfDisks } from '../settings.ts'
 import { decodeTags } from '../wire/tags.ts'
 
@@ -45,51 +47,46 @@ export function neededVoters(newcomers: readonly Newcomer[], size: number): read
 }
 
 /** The number of voters that the autopilot aims for: the target, or an odd number of peers. */
-export function attainableVoters(seats: number, peers: number): number {
-  return Math.min(seats, peers % 2 === 0 ? peers - 1 : peers)
+export function attainableVoters(targetVoters: number, peers: number): number {
+  return Math.min(targetVoters, peers % 2 === 0 ? peers - 1 : peers)
 }
 
-/** Tracks whether this peer is a newcomer. */
-export class NewcomerStatus {
-  readonly #id: PeerId
-  readonly #timing: Timing
-  #phase: 'outside' | 'joining' | 'new' | 'settled'
+/** Tracks whether this peer is a newcomer, in the `joinedAt` of its status. */
+export class NewcomerStatus implements Component {
+  readonly #parts: Parts
+  #hasLog = false
+  /** When this peer stops being a newcomer; undefined unless it is one. */
   #until: Instant | undefined
 
-  constructor(id: PeerId, timing: Timing, mayBeNewcomer: boolean) {
-    this.#id = id
-    this.#timing = timing
-    this.#phase = mayBeNewcomer ? 'outside' : 'settled'
+  constructor(parts: Parts) {
+    this.#parts = parts
+    parts.localStatus.joinedAt = notJoinedYet
   }
 
-  get deadline(): Instant | undefined {
+  deadline(): Instant | undefined {
     return this.#until
-  }
-
-  /** Whether this peer has had no session yet, and may become a newcomer. */
-  get isPending(): boolean {
-    return this.#phase === 'outside' || this.#phase === 'joining'
   }
 
   /** Initial voters replace no other peer, and voters with disks keep their votes in a restart. */
   onConfiguration({ voters, settings }: Configuration): void {
-    if (this.#phase !== 'outside') return
-    this.#phase = voters.includes(this.#id) || areOfDisks(settings) ? 'settled' : 'joining'
+    if (!this.#hasLog && (voters.includes(this.#parts.id) || areOfDisks(settings))) this.#set(0)
+    this.#hasLog = true
   }
 
-  /** Returns true if this session makes the peer a newcomer. */
-  onSessionOpened(now: Instant): boolean {
-    if (this.#phase !== 'joining') return false
-    this.#phase = 'new'
-    this.#until = now + newcomerTimeouts * this.#timing.sessionTimeoutMs
-    return true
+  onState(effect: StateEffect, now: Instant): void {
+    const { localStatus, state, timing } = this.#parts
+    if (effect.type !== 'session' || effect.status !== 'opened') return
+    if (!this.#hasLog || localStatus.joinedAt !== notJoinedYet) return
+    this.#set(state.session?.handle ?? 0, now + newcomerTimeouts * timing.sessionTimeoutMs)
   }
 
-  /** Returns true if the peer has just stopped being a newcomer. */
-  onTick(now: Instant): boolean {
-    if (this.#until === undefined || now < this.#until) return false
-    this.#phase = 'settled'
-    this.#until = undefined
-    return true
+  work(now: Instant): void {
+    if (isDue(this.#until, now)) this.#set(0)
+  }
+
+  #set(joinedAt: number, until?: Instant): void {
+    this.#until = until
+    this.#parts.localStatus.joinedAt = joinedAt
+    this.#parts.context.statusChanged()
   }
 }

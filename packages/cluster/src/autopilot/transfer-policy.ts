@@ -56,7 +56,7 @@ export class TransferPolicy {
   readonly #failures = new Map<PeerId, Failures>()
   /** The current leader, or the target of the latest transfer, and since when. */
   #leadership: { readonly leader: PeerId; readonly since: Instant; hasLed: boolean } | undefined
-  #lookAt: Instant | undefined
+  #checkAt: Instant | undefined
   /** Since when this peer has led without interruption. */
   #leadingSince: Instant | undefined
   /** Since when this peer has been unfit to lead. */
@@ -72,13 +72,13 @@ export class TransferPolicy {
     return steadyPeriods * this.#timing.stickinessMs
   }
 
-  get #lookEveryMs(): number {
+  get #checkEveryMs(): number {
     return 4 * this.#timing.roundMs
   }
 
   /** When to call `next` again; undefined while there is no possible target. */
   deadline(): Instant | undefined {
-    return this.#lookAt
+    return this.#checkAt
   }
 
   /** Sets the voters and their priorities. Returns the priorities that changed. */
@@ -110,11 +110,11 @@ export class TransferPolicy {
     this.#leadingSince = isLeading ? (this.#leadingSince ?? now) : undefined
     const wanted = toAnyVoter ? this.#others : this.#better
     this.#unfitSince = toAnyVoter ? (this.#unfitSince ?? now) : undefined
-    const first = this.#unfitSince === undefined ? now : this.#unfitSince + this.#lookEveryMs
+    const first = this.#unfitSince === undefined ? now : this.#unfitSince + this.#checkEveryMs
     const isWanted = isLeading && wanted.length > 0
-    this.#lookAt = isWanted ? Math.max(this.#lookAt ?? first, first) : undefined
-    if (this.#lookAt === undefined || now < this.#lookAt) return undefined
-    this.#lookAt = now + this.#lookEveryMs
+    this.#checkAt = isWanted ? Math.max(this.#checkAt ?? first, first) : undefined
+    if (this.#checkAt === undefined || now < this.#checkAt) return undefined
+    this.#checkAt = now + this.#checkEveryMs
     const rested = wanted.filter(([peer]) => now >= (this.#failures.get(peer)?.until ?? now))
     const due = toAnyVoter ? rested : rested.filter(([peer]) => this.#hasLedLongEnough(peer, now))
     return this.#best(due, now)

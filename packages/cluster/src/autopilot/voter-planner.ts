@@ -54,7 +54,7 @@ export interface VoterPlannerView {
   readonly self: PeerId
   readonly voters: readonly Voter[]
   /** The target number of voters. */
-  readonly seats: number
+  readonly targetVoters: number
   /** The learners that are present and eligible to become voters. */
   readonly learners: readonly Electable[]
   /** The latest first. @default none */
@@ -209,6 +209,8 @@ export class VoterPlanner {
     const hurry = this.#isHurried(now) ? this.#hurry : undefined
     const isEarly = now < (this.#reviewAt ?? now)
     const isAnswer = isEarly && this.#asksSince !== undefined
+    // An extra review must not call `#begin`. It would move the index that learners have to reach
+    // on every step, so a busy leader would never find one that keeps up.
     const isExtra = isAnswer ? this.#wasExtra : isEarly && hurry !== undefined && !this.#isUrgent
     this.#wasExtra = isExtra
     if (hurry !== undefined) {
@@ -246,6 +248,7 @@ export class VoterPlanner {
       if (isSole && askedBefore === since) this.#asksSince = since
       return undefined
     }
+    // A sole voter that added a dead learner could commit nothing, not even that voter's removal.
     if (isSole) {
       const taken = electable.filter(({ id }) => next.includes(id))
       if (taken.every(({ heardAt }) => heardAt >= since)) return next
@@ -256,6 +259,8 @@ export class VoterPlanner {
     const left = staying.filter(({ id }) => next.includes(id))
     const needed = majority(next.length)
     if (left.length < needed) return undefined
+    // A voter that lost power looks present for a while. If the new majority needed it, the change
+    // would stop a cluster that still works.
     const heard = left.filter(({ id, heardAt }) => id === view.self || heardAt >= since)
     if (heard.length < needed) {
       this.#asksSince = since
@@ -286,31 +291,37 @@ export class VoterPlanner {
     electable: readonly Electable[],
     now: Instant,
   ): readonly PeerId[] | undefined {
-    const { self, voters, seats } = view
+    const { self, voters, targetVoters } = view
     const ids = voters.map(({ id }) => id)
     const without = (gone: PeerId) => ids.filter((id) => id !== gone)
     const others = voters.filter(({ id }) => id !== self)
-    const goes = voters.some(({ id, isRetiring }) => id === self && isRetiring)
+    const isSelfRetiring = voters.some(({ id, isRetiring }) => id === self && isRetiring)
     const leaving = others.filter(({ isRetiring }) => isRetiring)
     // Remove an absent voter first: it cannot help to commit the removal of the others.
     const retiring = leaving.find(({ isPresent }) => !isPresent) ?? leaving[0]
     const lost = leastNeeded(others.filter((voter) => this.#isLost(voter, now)))
+    // Without a replacement, removing a lost voter would leave an even set that tolerates no more
+    // failures, and the voter could not help if it returned. A retiring voter changes that: once it
+    // has left, the lost one might be needed for every majority.
     if (lost !== undefined && (electable.length > 0 || retiring !== undefined)) {
       return without(lost.id)
     }
     if (retiring !== undefined) return this.#without(retiring, view, electable)
-    const moved = goes ? undefined : towardNewcomers(view, electable)
+    // The next leader moves the votes. This one might remove the voter that it is transferring to.
+    const moved = isSelfRetiring ? undefined : towardNewcomers(view, electable)
     if (moved !== undefined) return moved
     const surplus = lost ?? leastNeeded(others)
     // A retiring leader needs a voter to transfer leadership to, even if the target is one voter.
-    if (ids.length > seats && surplus !== undefined && !goes) return without(surplus.id)
+    if (ids.length > targetVoters && surplus !== undefined && !isSelfRetiring)
+      return without(surplus.id)
     const pair = electable.slice(0, 2).map(({ id }) => id)
     if (ids.length === 1) {
-      const taken = seats > 2 && pair.length === 2 ? pair : pair.slice(0, goes ? 1 : 0)
+      const taken =
+        targetVoters > 2 && pair.length === 2 ? pair : pair.slice(0, isSelfRetiring ? 1 : 0)
       return taken.length > 0 ? [...ids, ...taken] : undefined
     }
     const completesPair = pair.length === 2 || (ids.length % 2 === 0 && pair.length === 1)
-    return completesPair && ids.length < seats ? [...ids, ...pair.slice(0, 1)] : undefined
+    return completesPair && ids.length < targetVoters ? [...ids, ...pair.slice(0, 1)] : undefined
   }
 
   /**
@@ -319,16 +330,19 @@ export class VoterPlanner {
    */
   #without(
     retiring: Voter,
-    { voters, seats, learners, commitIndex }: VoterPlannerView,
+    { voters, targetVoters, learners, commitIndex }: VoterPlannerView,
     electable: readonly Electable[],
   ): readonly PeerId[] | undefined {
     const ids = voters.map(({ id }) => id)
     const left = ids.filter((id) => id !== retiring.id)
     const isOdd = ids.length % 2 === 1
-    if (!retiring.isPresent || !isOdd || ids.length > seats || learners.length === 0) return left
+    // A replacement is added first only to an odd set within the target. Otherwise the set would
+    // grow at every review, or its larger majority would count on a voter that is already absent.
+    if (!retiring.isPresent || !isOdd || ids.length > targetVoters || learners.length === 0)
+      return left
     // In a term's first review no learner is known to keep up, except one with the whole log.
-    const transferee = electable[0] ?? learners.find(({ stored }) => stored >= commitIndex)
-    if (transferee !== undefined) return [...ids, transferee.id]
+    const replacement = electable[0] ?? learners.find(({ stored }) => stored >= commitIndex)
+    if (replacement !== undefined) return [...ids, replacement.id]
     return this.#committedBefore === undefined ? undefined : left
   }
 
@@ -368,17 +382,17 @@ export class VoterPlanner {
 
 /**
  * The next step in moving votes to the newcomers that need them: first add one, then remove the
- * voter that joined earliest. It applies only to a complete set whose voters are all well.
+ * voter that joined earliest. It applies only to a complete set whose voters are all present and can write.
  */
 function towardNewcomers(
-  { self, voters, seats, learners, newcomers = [] }: VoterPlannerView,
+  { self, voters, targetVoters, learners, newcomers = [] }: VoterPlannerView,
   electable: readonly Electable[],
 ): readonly PeerId[] | undefined {
   const ids = voters.map(({ id }) => id)
-  const size = attainableVoters(seats, ids.length + learners.length)
+  const size = attainableVoters(targetVoters, ids.length + learners.length)
   const needed = neededVoters(newcomers, size)
-  const areWell = voters.every(({ isPresent, isFull }) => isPresent && !isFull)
-  if (needed.length === 0 || ids.length < size || !areWell) return undefined
+  const areHealthy = voters.every(({ isPresent, isFull }) => isPresent && !isFull)
+  if (needed.length === 0 || ids.length < size || !areHealthy) return undefined
   const isNeeded = (peer: PeerId) => needed.some(({ id }) => id === peer)
   if (ids.length === size) {
     const added = electable.find(({ id }) => isNeeded(id))

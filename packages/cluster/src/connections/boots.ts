@@ -7,8 +7,8 @@
  * restored, or a copy of it may have run. A live peer would then be ignored without knowing why, so
  * the sender of an outdated frame is notified.
  */
-import { type PeerId, unreachable } from '@quorate/kernel'
-import type { InboundBoot, Inbox } from '../routing/inbox.ts'
+import type { PeerId } from '@quorate/kernel'
+import type { Inbound, Inbox } from '../routing/inbox.ts'
 import type { StepContext } from '../routing/step-context.ts'
 import { overtakenRefusal } from '../settings.ts'
 import { Boot } from '../wire/generated/frame.js'
@@ -52,7 +52,7 @@ export class Boots {
     return this.#options.latestBootOf(peer)
   }
 
-  on(peer: PeerId, inbound: InboundBoot): void {
+  on(peer: PeerId, inbound: Inbound): void {
     const { context, links, inbox, bootCounter } = this.#options
     switch (inbound.type) {
       case 'new-boot':
@@ -63,7 +63,7 @@ export class Boots {
       case 'earlier-boot': {
         context.mark('frame-of-earlier-boot')
         const message = Boot.encode({ latest: inbox.bootOf(peer) })
-        if (links.isOpen(peer)) context.send(peer, { room: 'boot', message }, undefined, 0)
+        if (links.isOpen(peer)) context.send(peer, { kind: 'boot', message })
         return
       }
       case 'known-boot':
@@ -75,7 +75,6 @@ export class Boots {
           reason: overtakenRefusal(bootCounter, inbound.latest),
         })
       default:
-        return unreachable(inbound)
     }
   }
 }

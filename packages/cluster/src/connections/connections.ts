@@ -2,7 +2,6 @@
  * The connection manager: tracks which peers this peer reaches, by a direct link or through a
  * relay. The state machines see both as an open link.
  */
-import type { Election } from '@quorate/election'
 import {
   earliest,
   type Instant,
@@ -10,8 +9,13 @@ import {
   type PeerId,
   type Timing,
 } from '@quorate/kernel'
-import type { Membership } from '@quorate/membership'
-import type { InboundBoot, Inbox } from '../routing/inbox.ts'
+import type { Member } from '@quorate/membership'
+import { AdminMessage } from '../admin/generated/admin.js'
+import type { ClusterInput } from '../contract.ts'
+import type { LocalStatus } from '../lifecycle/local-status.ts'
+import type { Machines } from '../machines.ts'
+import type { Component } from '../routing/component.ts'
+import type { Inbound, Inbox } from '../routing/inbox.ts'
 import { routeLinks } from '../routing/route-links.ts'
 import type { StepContext } from '../routing/step-context.ts'
 import { encodeFrame } from '../wire/frame.ts'
@@ -20,18 +24,16 @@ import { Boots } from './boots.ts'
 import { type LinkEffect, Links } from './links.ts'
 import { Relay, type RelayedFrame } from './relay.ts'
 
-export interface ConnectionsOptions {
+export interface ConnectionsOptions extends Pick<Machines, 'membership' | 'election'> {
   readonly id: PeerId
   readonly timing: Timing
-  readonly bootCounter: number
   readonly context: StepContext
+  readonly localStatus: LocalStatus
+  readonly bootCounter: number
   readonly inbox: Inbox
-  readonly membership: Pick<Membership, 'get' | 'members'>
-  readonly election: Pick<Election, 'reign'>
-  readonly clusterId: () => string | undefined
 }
 
-export class Connections {
+export class Connections implements Component {
   readonly #options: ConnectionsOptions
   readonly #links: Links
   readonly #boots: Boots
@@ -71,7 +73,60 @@ export class Connections {
     return this.#boots.crashed.has(peer)
   }
 
-  on(input: Extract<NetworkInput, { peer: PeerId }>, now: Instant): void {
+  onInput(input: ClusterInput, now: Instant): void {
+    switch (input.type) {
+      case 'flush':
+        return this.#flush(now)
+      case 'tick':
+        this.#route(this.#links.tick(now))
+        return this.#relay.tick(now)
+      case 'link-opened':
+      case 'link-failed':
+      case 'link-closed':
+      case 'verified':
+        return this.#onLink(input, now)
+      default:
+    }
+  }
+
+  onMessage(from: PeerId, inbound: Inbound): void {
+    this.#boots.on(from, inbound)
+  }
+
+  onMember({ id, status }: Member, now: Instant): void {
+    if (status === 'dead') this.#links.recheck(id)
+    if (status !== 'alive') return
+    this.#boots.seenAlive(id)
+    this.#route(this.#links.retryNow(id, now))
+  }
+
+  onStatus(members: readonly Member[], now: Instant): void {
+    this.#route(this.#links.want(this.#options.localStatus.wantedLinks(members), now))
+  }
+
+  /** Handles a relay message. Returns the relayed frame, if it carries one for this peer. */
+  onRelayed(from: PeerId, message: Detour, now: Instant): RelayedFrame | undefined {
+    return this.#relay.on(from, message, now)
+  }
+
+  deadline(): Instant | undefined {
+    const isLeading = this.#options.election.reign !== undefined
+    return earliest(this.#links.deadline(), this.#relay.deadline(isLeading))
+  }
+
+  /** Sends an administrative message if a link is open, and otherwise asks for a link. */
+  sendAdmin(to: PeerId, message: Partial<AdminMessage>, now: Instant): void {
+    this.demand(to, now)
+    if (!this.isOpen(to)) return
+    this.#options.context.send(to, { kind: 'admin', message: AdminMessage.encode(message) })
+  }
+
+  /** Requests a temporary link. */
+  demand(peer: PeerId, now: Instant): void {
+    this.#route(this.#links.demand(peer, now))
+  }
+
+  #onLink(input: Extract<NetworkInput, { peer: PeerId }>, now: Instant): void {
     for (const effect of this.#links.on(input, now)) {
       const { type, peer } = effect
       if (type === 'opened' || type === 'crashed') this.#relay.end(peer)
@@ -80,56 +135,18 @@ export class Connections {
     }
   }
 
-  onBoot(peer: PeerId, inbound: InboundBoot): void {
-    this.#boots.on(peer, inbound)
-  }
-
-  /** Handles a relay message. Returns the relayed frame, if it carries one for this peer. */
-  onRelayed(from: PeerId, message: Detour, now: Instant): RelayedFrame | undefined {
-    return this.#relay.on(from, message, now)
-  }
-
-  tick(now: Instant): void {
-    this.#route(this.#links.tick(now))
-    this.#relay.tick(now)
-  }
-
-  deadline(): Instant | undefined {
-    const isLeading = this.#options.election.reign !== undefined
-    return earliest(this.#links.deadline(), this.#relay.deadline(isLeading))
-  }
-
   /**
-   * Sends a frame, or publishes it over pubsub if `to` is undefined. Without a route the frame is
-   * dropped and a link is requested for later frames.
+   * Sends the queued messages. A frame without a recipient is published over pubsub. A frame
+   * without a route is dropped, and a link is requested for later frames.
    */
-  send(to: PeerId | undefined, bytes: Uint8Array, now: Instant): void {
-    const { context } = this.#options
-    if (to === undefined) context.push({ type: 'publish', bytes })
-    else if (this.#relay.carry(to, bytes)) return
-    else if (this.#links.isOpen(to)) context.push({ type: 'frame', to, bytes })
-    else this.demand(to, now)
-  }
-
-  /** Sets the peers to keep links to. */
-  want(peers: ReadonlySet<PeerId>, now: Instant): void {
-    this.#route(this.#links.want(peers, now))
-  }
-
-  /** Requests a temporary link. */
-  demand(peer: PeerId, now: Instant): void {
-    this.#route(this.#links.demand(peer, now))
-  }
-
-  /** Called when the peer is seen alive. */
-  retryNow(peer: PeerId, now: Instant): void {
-    this.#boots.seenAlive(peer)
-    this.#route(this.#links.retryNow(peer, now))
-  }
-
-  /** Called when the peer is declared dead. */
-  recheck(peer: PeerId): void {
-    this.#links.recheck(peer)
+  #flush(now: Instant): void {
+    const { context, localStatus, bootCounter } = this.#options
+    for (const { to, bytes } of context.flush(localStatus.clusterId, bootCounter)) {
+      if (to === undefined) context.push({ type: 'publish', bytes })
+      else if (this.#relay.carry(to, bytes)) continue
+      else if (this.#links.isOpen(to)) context.push({ type: 'frame', to, bytes })
+      else this.demand(to, now)
+    }
   }
 
   /**
@@ -144,9 +161,9 @@ export class Connections {
   }
 
   #sendRelayed(to: PeerId, message: Uint8Array): void {
-    const { context, clusterId, bootCounter } = this.#options
-    const parts = [{ room: 'detour', message }] as const
-    const bytes = encodeFrame({ clusterId: clusterId(), bootCounter, parts })
+    const { context, localStatus, bootCounter } = this.#options
+    const parts = [{ kind: 'relay', message }] as const
+    const bytes = encodeFrame({ clusterId: localStatus.clusterId, bootCounter, parts })
     context.push({ type: 'frame', to, bytes })
   }
 

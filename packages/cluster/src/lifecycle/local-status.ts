@@ -2,7 +2,7 @@
  * This peer's status: outside any cluster, waiting to bootstrap, or a voter or learner in a
  * cluster. The status determines the tags that it gossips and the peers it keeps links to.
  */
-import { isClockEpoch, type NetworkInput, type PeerId } from '@quorate/kernel'
+import { forgetOldest, isClockEpoch, type NetworkInput, type PeerId } from '@quorate/kernel'
 import type { Member } from '@quorate/membership'
 import { type Configuration, epochOf } from '@quorate/replicated-state'
 import { equals } from 'uint8arrays/equals'
@@ -149,7 +149,7 @@ export class LocalStatus {
   bootstrapInputs(members: readonly Member[]): MachineInput[] {
     const foundingIds = [...this.#clustersOf(members).keys()]
     return foundingIds.map((foundingId) => ({
-      room: 'founding',
+      machine: 'bootstrap',
       input: { type: 'heard-founded', foundingId },
     }))
   }
@@ -185,8 +185,7 @@ export class LocalStatus {
    */
   #report(id: string): void {
     this.#reported.add(id)
-    const [oldest = ''] = this.#reported
-    if (this.#reported.size > maxReported) this.#reported.delete(oldest)
+    forgetOldest(this.#reported, maxReported)
   }
 
   #conflictWith(clusterId: string, { name, epoch }: Found): string {
@@ -195,13 +194,18 @@ export class LocalStatus {
       return `${text}): clusters never merge`
     }
     const both = `${text}, epoch ${epoch}; this one has epoch ${this.#epoch}): clusters never merge`
-    const [who, whose] = epoch > this.#epoch ? ['this peer', 'that one'] : [name, 'this one']
-    return `${both}; ${who} joins ${whose} only after a restart with an empty directory`
+    const [older, newer] = epoch > this.#epoch ? ['this peer', 'that one'] : [name, 'this one']
+    return `${both}; ${older} joins ${newer} only after a restart with an empty directory`
   }
 
   /** Whether there is a live member that this peer could open a link to. */
-  canMeetAnybody(members: readonly Member[]): boolean {
+  hasReachableMember(members: readonly Member[]): boolean {
     return members.some((one) => one.id !== this.#id && !isGone(one) && !this.#isForeign(one))
+  }
+
+  /** Another name for `hasReachableMember`. */
+  canMeetAnybody(members: readonly Member[]): boolean {
+    return this.hasReachableMember(members)
   }
 
   /**
@@ -211,11 +215,9 @@ export class LocalStatus {
    */
   newForeign(members: readonly Member[]): NotAdmitted[] {
     const foreign = members.filter((member) => !isGone(member) && this.#isForeign(member))
-    const publishedTags = this.#foreign
+    const reported = this.#foreign
     this.#foreign = new Set(foreign.map(({ id }) => id))
-    return foreign
-      .filter(({ id }) => !publishedTags.has(id))
-      .map((member) => this.#refusalOf(member))
+    return foreign.filter(({ id }) => !reported.has(id)).map((member) => this.#refusalOf(member))
   }
 
   #refusalOf({ name, address }: Member): NotAdmitted {
@@ -307,8 +309,8 @@ export class LocalStatus {
     const priorities = new Map<PeerId, number>()
     for (const voter of voters) {
       const member = voter === this.#id ? undefined : memberOf(voter)
-      const publishedTags = member === undefined ? 0 : decodeTags(member.tags).priority
-      priorities.set(voter, voter === this.#id ? this.#own.priority : publishedTags)
+      const gossiped = member === undefined ? 0 : decodeTags(member.tags).priority
+      priorities.set(voter, voter === this.#id ? this.#own.priority : gossiped)
     }
     return priorities
   }
@@ -339,22 +341,21 @@ export class LocalStatus {
     return Math.max(this.slowSyncMs, ...times)
   }
 
-  /**
-   * `savesDials`: whether to keep the link to a former voter until it registers as a learner, and to
-   * stop dialling a learner that has left before its registration expires.
-   */
-  wantedLinks(members: readonly Member[], savesDials = false): ReadonlySet<PeerId> {
+  /** The peers to keep links to. */
+  wantedLinks(members: readonly Member[]): ReadonlySet<PeerId> {
     const voters = this.#voters ?? []
     const wanted = new Set<PeerId>(voters)
     const isVoter = wanted.has(this.#id)
     if (isVoter) for (const learner of this.learners) wanted.add(learner)
-    for (const { id, status } of savesDials ? members : []) {
+    for (const { id, status } of members) {
+      // A learner that has left stays registered for a while, and need not be dialled.
       if (status === 'left' && !voters.includes(id)) wanted.delete(id)
+      // A removed voter would lose its link before it registers as a learner.
       if (status === 'alive' && isVoter && this.#formerVoters.includes(id)) wanted.add(id)
     }
     // The local voter set may be missing or outdated, so also link to members tagged as voters.
     for (const member of members) {
-      if (!isGone(member) && this.#isPromising(member)) wanted.add(member.id)
+      if (!isGone(member) && this.#isWorthLinking(member)) wanted.add(member.id)
     }
     wanted.delete(this.#id)
     return wanted
@@ -364,7 +365,7 @@ export class LocalStatus {
    * Whether to link to a member: a voter of this peer's cluster or, without a cluster, a fellow
    * candidate.
    */
-  #isPromising(member: Member): boolean {
+  #isWorthLinking(member: Member): boolean {
     if (this.#isForeign(member)) return false
     const tags = decodeTags(member.tags)
     if (this.#clusterId !== undefined) return tags.isVoter && tags.clusterId === this.#clusterId

@@ -32,12 +32,12 @@ const leaderlessMs = 3_000
 const retireTimeouts = 2
 
 /** The limit on the total wait, which endless leader changes would otherwise restart forever. */
-const retireTimeoutsInAll = 6
+const maxRetireTimeouts = 6
 
 const leaveMs = 300
 
 /** How often a retiring leader without a transfer target looks for one again. */
-const lookAgainMs = 100
+const retryTransferMs = 100
 
 /** Time for the latest commit to reach the other peers before the links close. */
 const settleMs = 50
@@ -76,10 +76,10 @@ export class Shutdown {
   readonly #retires: boolean
   readonly #transferMs: number
   readonly #retireMs: number
-  readonly #retireMsInAll: number
-  #phase: 'staying' | 'handing-over' | 'closing' | 'lingering' | 'leaving' | 'gone' = 'staying'
+  readonly #maxRetireMs: number
+  #phase: 'staying' | 'transferring' | 'closing' | 'lingering' | 'leaving' | 'gone' = 'staying'
   #phaseEndsAt: Instant
-  #lookAt: Instant | undefined
+  #retryAt: Instant | undefined
   #hasTransferred = false
   #retiresUntil: Instant
   /** The leader and configuration under which a retiring peer is waiting to be removed. */
@@ -92,18 +92,18 @@ export class Shutdown {
     this.#phaseEndsAt = now
     this.#transferMs = transferRounds * timing.roundMs
     this.#retireMs = retireTimeouts * timing.sessionTimeoutMs
-    this.#retireMsInAll = retireTimeoutsInAll * timing.sessionTimeoutMs
+    this.#maxRetireMs = maxRetireTimeouts * timing.sessionTimeoutMs
     this.#retiresUntil = now
   }
 
   deadline(): Instant | undefined {
     if (this.#phase === 'gone') return undefined
-    return this.#settledAt ?? Math.min(this.#phaseEndsAt, this.#lookAt ?? this.#phaseEndsAt)
+    return this.#settledAt ?? Math.min(this.#phaseEndsAt, this.#retryAt ?? this.#phaseEndsAt)
   }
 
   /** Ends the transfer phase when a new leader is known or the transfer fails. */
   onElection(effects: readonly ElectionEffect[], now: Instant): void {
-    if (this.#phase !== 'handing-over') return
+    if (this.#phase !== 'transferring') return
     for (const effect of effects) {
       if (effect.type === 'transfer') {
         if (effect.outcome === 'handed-over') this.#hasTransferred = true
@@ -119,8 +119,8 @@ export class Shutdown {
     if (this.#phase !== 'closing') return
     this.#phase = 'lingering'
     this.#phaseEndsAt = now + lingerMs
-    this.#retiresUntil = now + this.#retireMsInAll
-    if (this.#retires) this.#lookAt = now + lookAgainMs
+    this.#retiresUntil = now + this.#maxRetireMs
+    if (this.#retires) this.#retryAt = now + retryTransferMs
   }
 
   /**
@@ -134,8 +134,8 @@ export class Shutdown {
 
   /** Returns the next step, if one is due. */
   tick(now: Instant, view: ShutdownView): ShutdownStep | undefined {
-    if (this.#phase === 'staying') return this.#handOver(now, view.transferee())
-    if (this.#phase === 'handing-over') {
+    if (this.#phase === 'staying') return this.#transfer(now, view.transferee())
+    if (this.#phase === 'transferring') {
       return now < this.#phaseEndsAt ? undefined : this.#close(now)
     }
     if (this.#phase === 'closing' && now >= this.#phaseEndsAt) this.closed(now)
@@ -145,9 +145,9 @@ export class Shutdown {
     return { type: 'gone' }
   }
 
-  #handOver(now: Instant, transferee: PeerId | undefined): ShutdownStep {
+  #transfer(now: Instant, transferee: PeerId | undefined): ShutdownStep {
     if (transferee === undefined) return this.#close(now)
-    this.#phase = 'handing-over'
+    this.#phase = 'transferring'
     this.#phaseEndsAt = now + this.#transferMs
     return { type: 'hand-over', to: transferee }
   }
@@ -160,17 +160,17 @@ export class Shutdown {
 
   #linger(now: Instant, view: ShutdownView): ShutdownStep | undefined {
     if (this.#retires && this.#settledAt === undefined) this.#restartWait(now, view)
-    const mayGo = this.#retires ? mayRetire(view) : mayStop(view)
-    if (now >= this.#phaseEndsAt || mayGo) this.#settledAt ??= now + settleMs
+    const mayLeave = this.#retires ? mayRetire(view) : mayStop(view)
+    if (now >= this.#phaseEndsAt || mayLeave) this.#settledAt ??= now + settleMs
     // Keep waiting: a peer that just joined would be left without voters, or this peer became a
     // voter.
     else if (this.#retires) this.#settledAt = undefined
-    if (this.#settledAt === undefined) return this.#lookAgain(now, view)
+    if (this.#settledAt === undefined) return this.#retryTransfer(now, view)
     if (now < this.#settledAt) return undefined
     this.#phase = 'leaving'
     this.#phaseEndsAt = now + leaveMs
     this.#settledAt = undefined
-    this.#lookAt = undefined
+    this.#retryAt = undefined
     return { type: 'leave-membership' }
   }
 
@@ -183,9 +183,9 @@ export class Shutdown {
   }
 
   /** Retries the transfer, because only a leader's successor can remove it from the voters. */
-  #lookAgain(now: Instant, { transferee }: ShutdownView): ShutdownStep | undefined {
-    if (this.#lookAt === undefined || now < this.#lookAt) return undefined
-    this.#lookAt = now + lookAgainMs
+  #retryTransfer(now: Instant, { transferee }: ShutdownView): ShutdownStep | undefined {
+    if (this.#retryAt === undefined || now < this.#retryAt) return undefined
+    this.#retryAt = now + retryTransferMs
     const to = transferee()
     return to === undefined ? undefined : { type: 'hand-over', to }
   }

@@ -8,9 +8,10 @@ import {
   type ElectionMessage,
   type FoundingMessage,
 } from '@quorate/election'
-import type { PeerId } from '@quorate/kernel'
+import { forgetOldest, type PeerId, unreachable } from '@quorate/kernel'
 import { decode as decodeStateMessage, type StateMessage } from '@quorate/replicated-state'
-import { decodeFrame, type Frame, type Part } from '../wire/frame.ts'
+import { AdminMessage } from '../admin/generated/admin.js'
+import { decodeFrame, type Part } from '../wire/frame.ts'
 import { Boot, Detour } from '../wire/generated/frame.js'
 
 export interface InboundState {
@@ -21,27 +22,23 @@ export interface InboundState {
 }
 
 export type Inbound =
-  | { readonly type: 'founding'; readonly message: FoundingMessage }
+  | { readonly type: 'bootstrap'; readonly message: FoundingMessage }
   | { readonly type: 'election'; readonly message: ElectionMessage }
   | InboundState
   /** A membership message, which membership decodes itself. */
   | { readonly type: 'membership'; readonly bytes: Uint8Array }
   /** The sender belongs to the cluster with this bootstrap id, and this peer has no cluster yet. */
   | { readonly type: 'heard-founded'; readonly foundingId: string }
-  | InboundBoot
-  /** An administrative message, which `Admin` decodes itself. */
-  | { readonly type: 'admin'; readonly bytes: Uint8Array }
-  /** A relay message, from another peer or to be forwarded to one. */
-  | { readonly type: 'detour'; readonly message: Detour }
-  | { readonly type: 'mark'; readonly mark: string }
-
-export type InboundBoot =
   /** The sender's earlier process run, with boot counter `former`, has ended. */
   | { readonly type: 'new-boot'; readonly former: number }
   /** The frame comes from a process run that has ended. */
   | { readonly type: 'earlier-boot' }
   /** The sender has seen this peer with boot counter `latest`. */
   | { readonly type: 'known-boot'; readonly latest: number }
+  | { readonly type: 'admin'; readonly message: AdminMessage }
+  /** A relay message, from another peer or to be forwarded to one. */
+  | { readonly type: 'relay'; readonly message: Detour }
+  | { readonly type: 'mark'; readonly mark: string }
 
 interface Sent {
   readonly from: PeerId
@@ -65,7 +62,7 @@ export class Inbox {
     const known = this.bootOf(from)
     if (frame.bootCounter < known) {
       // Two peers that each consider the other outdated must not reply to each other forever.
-      const isAnswer = frame.parts.every(({ room }) => room === 'boot')
+      const isAnswer = frame.parts.every(({ kind }) => kind === 'boot')
       return isAnswer ? [] : [{ type: 'earlier-boot' }]
     }
     if (frame.bootCounter > known) this.#note(from, frame.bootCounter)
@@ -74,15 +71,18 @@ export class Inbox {
     if (frame.clusterId !== undefined && clusterId !== undefined && frame.clusterId !== clusterId) {
       messages.push(mark('frame-of-other-cluster'))
       // The reply to a recovery request comes from the cluster that the recovery has started.
-      for (const { room, message } of frame.parts) {
-        if (room === 'admin') messages.push({ type: 'admin', bytes: message })
-      }
+      for (const part of frame.parts) if (part.kind === 'admin') messages.push(readPart(part))
       return messages
     }
     if (frame.clusterId !== undefined && clusterId === undefined) {
       messages.push({ type: 'heard-founded', foundingId: frame.clusterId })
     }
-    for (const part of frame.parts) messages.push(readPart(part, frame, clusterId))
+    // All other kinds are accepted from any peer, even before there is a cluster.
+    const isShared = frame.clusterId !== undefined && frame.clusterId === clusterId
+    for (const part of frame.parts) {
+      const needsCluster = part.kind === 'state' || part.kind === 'election'
+      messages.push(needsCluster && !isShared ? mark('frame-before-joining') : readPart(part))
+    }
     return messages
   }
 
@@ -90,8 +90,8 @@ export class Inbox {
    * Reads a relayed frame. Nested relay messages are dropped: they could loop, and thousands of
    * nested frames would overflow the stack.
    */
-  readPassedOn(frame: Sent, clusterId: string | undefined): readonly Inbound[] {
-    return this.read(frame, clusterId).filter(({ type }) => type !== 'detour')
+  readRelayed(frame: Sent, clusterId: string | undefined): readonly Inbound[] {
+    return this.read(frame, clusterId).filter(({ type }) => type !== 'relay')
   }
 
   /**
@@ -103,8 +103,8 @@ export class Inbox {
     if (frame === undefined) return [mark('frame-unreadable')]
     if (frame.bootCounter < this.bootOf(from)) return [mark('frame-of-earlier-boot')]
     if (clusterId === undefined || frame.clusterId !== clusterId) return [mark('gossip-ignored')]
-    return frame.parts.map(({ room, message: bytes }) => {
-      const message = room === 'state' ? decodeStateMessage(bytes) : undefined
+    return frame.parts.map(({ kind, message: bytes }) => {
+      const message = kind === 'state' ? decodeStateMessage(bytes) : undefined
       return message?.type === 'append'
         ? { type: 'state', message, isGossip: true }
         : mark('gossip-ignored')
@@ -114,50 +114,45 @@ export class Inbox {
   #note(peer: PeerId, bootCounter: number): void {
     this.#boots.delete(peer)
     this.#boots.set(peer, bootCounter)
-    if (this.#boots.size <= maxBoots) return
-    for (const oldest of this.#boots.keys()) {
-      this.#boots.delete(oldest)
-      return
+    forgetOldest(this.#boots, maxBoots)
+  }
+}
+
+function readPart({ kind, message: bytes }: Part): Inbound {
+  try {
+    return decodePart(kind, bytes) ?? mark('message-unreadable')
+  } catch {
+    return mark('message-unreadable')
+  }
+}
+
+/** The generated codecs throw on bad bytes, and the others return undefined. */
+function decodePart(kind: Part['kind'], bytes: Uint8Array): Inbound | undefined {
+  switch (kind) {
+    case 'state': {
+      const message = decodeStateMessage(bytes)
+      return message && { type: kind, message, isGossip: false }
     }
-  }
-}
-
-function readPart(part: Part, frame: Frame, clusterId: string | undefined): Inbound {
-  const { room, message: bytes } = part
-  if (room === 'boot') return readBoot(bytes)
-  if (room === 'founding') {
-    const message = decodeFoundingMessage(bytes)
-    return message === undefined ? mark('message-unreadable') : { type: 'founding', message }
-  }
-  // Membership and relay messages are accepted from any peer, even before there is a cluster.
-  if (room === 'membership') return { type: 'membership', bytes }
-  if (room === 'admin') return { type: 'admin', bytes }
-  if (room === 'detour') return readRelayed(bytes)
-  const isShared = frame.clusterId !== undefined && frame.clusterId === clusterId
-  if (!isShared) return mark('frame-before-joining')
-  if (room === 'state') {
-    const message = decodeStateMessage(bytes)
-    return message === undefined
-      ? mark('message-unreadable')
-      : { type: 'state', message, isGossip: false }
-  }
-  const message = decodeElectionMessage(bytes)
-  return message === undefined ? mark('message-unreadable') : { type: 'election', message }
-}
-
-function readBoot(bytes: Uint8Array): Inbound {
-  try {
-    return { type: 'known-boot', latest: Boot.decode(bytes).latest }
-  } catch {
-    return mark('message-unreadable')
-  }
-}
-
-function readRelayed(bytes: Uint8Array): Inbound {
-  try {
-    return { type: 'detour', message: Detour.decode(bytes) }
-  } catch {
-    return mark('message-unreadable')
+    case 'election': {
+      const message = decodeElectionMessage(bytes)
+      return message && { type: kind, message }
+    }
+    case 'bootstrap': {
+      const message = decodeFoundingMessage(bytes)
+      return message && { type: kind, message }
+    }
+    case 'admin': {
+      const message = AdminMessage.decode(bytes)
+      return Object.keys(message).length > 0 ? { type: kind, message } : undefined
+    }
+    case 'membership':
+      return { type: kind, bytes }
+    case 'relay':
+      return { type: kind, message: Detour.decode(bytes) }
+    case 'boot':
+      return { type: 'known-boot', latest: Boot.decode(bytes).latest }
+    default:
+      return unreachable(kind)
   }
 }
 

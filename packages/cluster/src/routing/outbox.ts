@@ -67,7 +67,7 @@ export class Outbox {
   #queue(to: Recipient, part: Part): void {
     const parts = this.#parts.get(to)
     if (parts === undefined) this.#parts.set(to, [part])
-    else if (part.room === 'election') parts.splice(urgentCount(parts), 0, part)
+    else if (part.kind === 'election') parts.splice(urgentCount(parts), 0, part)
     else parts.push(part)
   }
 }
@@ -75,7 +75,7 @@ export class Outbox {
 /** How many parts at the front belong to the election; new ones go behind them, in order. */
 function urgentCount(parts: readonly Part[]): number {
   let count = 0
-  while (parts[count]?.room === 'election') count++
+  while (parts[count]?.kind === 'election') count++
   return count
 }
 

@@ -2,7 +2,7 @@
  * Buffers membership messages for a peer until a link to it opens. These messages may be lost, so
  * the buffer is small and drops the oldest when it is full.
  */
-import type { PeerId } from '@quorate/kernel'
+import { forgetOldest, type PeerId } from '@quorate/kernel'
 
 const maxPeers = 64
 const maxMessages = 4
@@ -15,9 +15,7 @@ export class PendingSends {
     const messages = [...(this.#messages.get(to) ?? []), message].slice(-maxMessages)
     this.#messages.delete(to)
     this.#messages.set(to, messages)
-    if (this.#messages.size <= maxPeers) return
-    const [oldest] = this.#messages.keys()
-    if (oldest !== undefined) this.#messages.delete(oldest)
+    forgetOldest(this.#messages, maxPeers)
   }
 
   /** Removes and returns the messages for a peer whose link has opened. */

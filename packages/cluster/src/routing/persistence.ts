@@ -6,7 +6,7 @@ import { assert, type StorageRecord } from '@quorate/kernel'
 import type { MachineInput } from '../contract.ts'
 
 export interface Write {
-  readonly room: MachineInput['room']
+  readonly machine: MachineInput['machine']
   /** The state machine's own id for this write. */
   readonly token: number
 }

@@ -14,32 +14,24 @@ export function routeElection(
       case 'send': {
         const message = encodeElectionMessage(effect.message)
         const term = termSpokenIn(effect.message)
-        context.send(effect.to, { room: 'election', message }, term, durableTerm)
+        context.send(effect.to, { kind: 'election', message }, term, durableTerm)
         break
       }
       case 'persist':
         context.persist('election', effect.token, [valueRecord('vote', effect.bytes)])
         break
-      case 'role': {
-        context.to('state', effect)
-        context.push(effect)
-        break
-      }
+      case 'role':
       case 'leader':
         context.to('state', effect)
         context.push(effect)
         break
       case 'quiesce':
       case 'voted':
-        context.to('state', effect)
-        break
-      case 'transfer':
-        context.push(effect)
-        break
       case 'confirmed':
       case 'unconfirmed':
         context.to('state', effect)
         break
+      case 'transfer':
       case 'mark':
         context.push(effect)
         break

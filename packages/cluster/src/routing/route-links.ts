@@ -1,4 +1,4 @@
-import { type PeerId, unreachable } from '@quorate/kernel'
+import { forgetOldest, unreachable } from '@quorate/kernel'
 import type { Boots } from '../connections/boots.ts'
 import type { LinkEffect } from '../connections/links.ts'
 import type { StepContext } from './step-context.ts'
@@ -35,23 +35,18 @@ export function routeLinks(
         context.to('state', { type: 'link', peer, isOpen: false })
         context.to('membership', { type: 'link', peer, isOpen: false })
         break
-      case 'crashed':
+      case 'crashed': {
         crashed.set(peer, false)
-        forgetOldest(context, crashed)
+        const oldest = forgetOldest(crashed, maxCrashed)
+        if (oldest !== undefined) context.to('state', { type: 'not-crashed', peer: oldest })
         context.mark('crash-evidence')
         context.to('election', { type: 'crashed', peer })
         context.to('state', { type: 'crashed', peer, bootCounter: boots.bootOf(peer) })
         context.to('membership', { type: 'crashed', peer })
         break
+      }
       default:
         unreachable(effect)
     }
   }
-}
-
-function forgetOldest(context: StepContext, crashed: Map<PeerId, boolean>): void {
-  const [oldest] = crashed.keys()
-  if (crashed.size <= maxCrashed || oldest === undefined) return
-  crashed.delete(oldest)
-  context.to('state', { type: 'not-crashed', peer: oldest })
 }

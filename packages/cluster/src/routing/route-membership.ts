@@ -1,19 +1,20 @@
 /** Routes the effects of membership. */
 import { type Instant, unreachable } from '@quorate/kernel'
 import type { MembershipEffect } from '@quorate/membership'
-import type { Connections } from '../connections/connections.ts'
+import { isGone } from '../lifecycle/local-status.ts'
 import { identityError } from '../settings.ts'
-import type { StepContext } from './step-context.ts'
+import type { Parts } from './parts.ts'
 
-export function routeMembership(
-  context: StepContext,
-  effect: MembershipEffect,
-  connections: Pick<Connections, 'isOpen' | 'demand'>,
-  now: Instant,
-): void {
+export function routeMembership(parts: Parts, effect: MembershipEffect, now: Instant): void {
+  const { id, context, connections } = parts
   switch (effect.type) {
+    case 'member': {
+      const peer = effect.member.id
+      const type = isGone(effect.member) ? 'not-alive' : 'alive'
+      if (peer !== id) context.to('election', { type, peer })
+      return context.push(effect)
+    }
     case 'datagram':
-    case 'member':
     case 'mark':
       return context.push(effect)
     case 'stream':
@@ -24,7 +25,7 @@ export function routeMembership(
     case 'cloned':
       return context.push({ type: 'fatal', error: identityError(effect.address) })
     case 'left':
-      // `Cluster` reports it only if a shutdown is waiting for it.
+      // `ShutdownRunner` reports it only if a shutdown is waiting for it.
       return
     default:
       return unreachable(effect)

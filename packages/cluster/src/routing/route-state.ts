@@ -1,18 +1,23 @@
 /** Routes the effects of replicated state. */
 import { type Term, unreachable } from '@quorate/kernel'
 import { encode, type StateEffect, speaksForTerm } from '@quorate/replicated-state'
+import type { Verdict } from '../admin/current-settings.ts'
 import type { StepContext } from './step-context.ts'
 
-export function routeState(context: StepContext, effect: StateEffect, durableTerm: Term): void {
+export function routeState(
+  context: StepContext,
+  effect: Exclude<StateEffect, { type: 'configuration' }>,
+  durableTerm: Term,
+): void {
   switch (effect.type) {
     case 'send': {
       const { to, message } = effect
       const term = speaksForTerm(message) ? message.term : undefined
-      return context.send(to, { room: 'state', message: encode(message) }, term, durableTerm)
+      return context.send(to, { kind: 'state', message: encode(message) }, term, durableTerm)
     }
     case 'publish': {
       const { message } = effect
-      const part = { room: 'state', message: encode(message) } as const
+      const part = { kind: 'state', message: encode(message) } as const
       return context.send(undefined, part, message.term, durableTerm)
     }
     case 'persist':
@@ -22,9 +27,6 @@ export function routeState(context: StepContext, effect: StateEffect, durableTer
     case 'quiesced':
     case 'learners':
       return context.to('election', effect)
-    case 'configuration':
-      // `Cluster` reports a configuration only after it has accepted the settings.
-      return
     case 'applied':
     case 'installed':
     case 'abandoned':
@@ -41,4 +43,14 @@ export function routeState(context: StepContext, effect: StateEffect, durableTer
     default:
       return unreachable(effect)
   }
+}
+
+/** Routes the verdict on the settings of a configuration in the log. */
+export function routeVerdict(context: StepContext, verdict: Verdict): void {
+  if (verdict.type === 'refused') context.push({ type: 'fatal', error: verdict.error })
+  if (verdict.type !== 'accepted') return
+  const { agreed, difference } = verdict
+  context.to('election', { type: 'settings', algorithm: agreed.algorithm })
+  if (verdict.isRetimed) context.to('membership', { type: 'timing', timing: agreed.timing })
+  if (difference !== undefined) context.push({ type: 'settings-adopted', difference })
 }

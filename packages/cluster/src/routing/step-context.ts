@@ -4,7 +4,7 @@
  */
 import type { PeerId, StorageRecord, Term } from '@quorate/kernel'
 import type { ClusterEffect, MachineInput } from '../contract.ts'
-import type { Component } from '../wire/frame.ts'
+import type { Part } from '../wire/frame.ts'
 import { Outbox } from './outbox.ts'
 import { PendingSends } from './pending-sends.ts'
 import { Persistence } from './persistence.ts'
@@ -16,6 +16,7 @@ export class StepContext {
   readonly #queue: MachineInput[] = []
   #effects: ClusterEffect[] = []
   #isAwake = false
+  #hasStatusChanged = false
 
   push(effect: ClusterEffect): void {
     this.#effects.push(effect)
@@ -29,15 +30,27 @@ export class StepContext {
    * Queues an input for a state machine. It is delivered after the current machine finishes its
    * step.
    */
-  to<R extends MachineInput['room']>(
-    room: R,
-    input: Extract<MachineInput, { room: R }>['input'],
+  to<R extends MachineInput['machine']>(
+    machine: R,
+    input: Extract<MachineInput, { machine: R }>['input'],
   ): void {
-    this.#queue.push({ room, input } as MachineInput)
+    this.#queue.push({ machine, input } as MachineInput)
   }
 
   toAll(inputs: readonly MachineInput[]): void {
     this.#queue.push(...inputs)
+  }
+
+  /** Records that the members or this peer's status changed, so that `onStatus` is called. */
+  statusChanged(): void {
+    this.#hasStatusChanged = true
+  }
+
+  /** Returns whether `statusChanged` was called since the last call. */
+  takeStatusChange(): boolean {
+    const hasChanged = this.#hasStatusChanged
+    this.#hasStatusChanged = false
+    return hasChanged
   }
 
   /** Removes and returns the next queued input. */
@@ -49,18 +62,13 @@ export class StepContext {
    * Sends to a peer, or to all subscribed learners if `to` is undefined. `term` is the term that
    * the message commits this peer to. The message is held until that term is durable.
    */
-  send(
-    to: PeerId | undefined,
-    part: { readonly room: Component; readonly message: Uint8Array },
-    term: Term | undefined,
-    durableTerm: Term,
-  ): void {
+  send(to: PeerId | undefined, part: Part, term?: Term, durableTerm: Term = 0): void {
     this.#outbox.add(to, part, term, durableTerm)
   }
 
   /** Sends a membership message, which has no term. Buffers it if the link is not open yet. */
   sendMembership(to: PeerId, message: Uint8Array, isOpen: boolean): void {
-    if (isOpen) this.send(to, { room: 'membership', message }, undefined, 0)
+    if (isOpen) this.send(to, { kind: 'membership', message })
     else this.#pendingSends.hold(to, message)
   }
 
@@ -72,14 +80,18 @@ export class StepContext {
     this.#outbox.release(durableTerm)
   }
 
-  persist(room: MachineInput['room'], token: number, records: readonly StorageRecord[]): void {
-    this.push({ type: 'persist', number: this.#persistence.begin({ room, token }), records })
+  persist(
+    machine: MachineInput['machine'],
+    token: number,
+    records: readonly StorageRecord[],
+  ): void {
+    this.push({ type: 'persist', number: this.#persistence.begin({ machine, token }), records })
   }
 
   /** Notifies the state machine that requested this write that it is complete. */
   persisted(number: number): void {
-    const { room, token } = this.#persistence.done(number)
-    this.to(room, { type: 'persisted', token })
+    const { machine, token } = this.#persistence.done(number)
+    this.to(machine, { type: 'persisted', token })
   }
 
   /** Returns the frames to send at the end of the event-loop iteration. */

@@ -1,6 +1,6 @@
 /**
  * The envelope for everything sent on a link: the sender's cluster and boot counter, and the
- * messages of the components, each encoded by its own component. Unknown components and fields are
+ * messages, each encoded by the machine or component that it is for. Unknown kinds and fields are
  * skipped. An unreadable frame decodes to `undefined`.
  */
 import { equals } from 'uint8arrays/equals'
@@ -24,24 +24,24 @@ const maxMembershipParts = 128
 
 const noBytes = new Uint8Array(0)
 
-/** The components that exchange messages over links, with their numbers on the wire. */
-export const componentNumbers = {
-  founding: 1,
+/** The kinds of messages on a link, with their numbers on the wire. */
+export const kindNumbers = {
+  bootstrap: 1,
   election: 2,
   state: 3,
   membership: 4,
   boot: 5,
-  detour: 6,
+  relay: 6,
   admin: 7,
 } as const
-export type Component = keyof typeof componentNumbers
+export type MessageKind = keyof typeof kindNumbers
 
-const componentsByNumber = new Map(
-  Object.entries(componentNumbers).map(([room, number]) => [number as number, room as Component]),
+const kindsByNumber = new Map(
+  Object.entries(kindNumbers).map(([kind, number]) => [number as number, kind as MessageKind]),
 )
 
 export interface Part {
-  readonly room: Component
+  readonly kind: MessageKind
   readonly message: Uint8Array
 }
 
@@ -57,8 +57,8 @@ export function encodeFrame(frame: Frame): Uint8Array {
     version,
     cluster: encodeClusterId(frame.clusterId),
     boot: frame.bootCounter,
-    parts: frame.parts.map(({ room, message }) => ({
-      room: componentNumbers[room],
+    parts: frame.parts.map(({ kind, message }) => ({
+      room: kindNumbers[kind],
       message: message as Uint8Array<ArrayBuffer>,
     })),
   })
@@ -76,13 +76,13 @@ export function decodeFrame(bytes: Uint8Array): Frame | undefined {
   if (!Number.isSafeInteger(wire.boot) || wire.boot < 0) return undefined
   const parts: Part[] = []
   let membershipParts = 0
-  let detours = 0
+  let relayParts = 0
   for (const { room: number, message } of wire.parts) {
-    const room = componentsByNumber.get(number)
-    if (room === 'membership' && ++membershipParts > maxMembershipParts) continue
+    const kind = kindsByNumber.get(number)
+    if (kind === 'membership' && ++membershipParts > maxMembershipParts) continue
     // Relay messages are sent one per frame, and each may contain a whole frame.
-    if (room === 'detour' && ++detours > 1) continue
-    if (room !== undefined) parts.push({ room, message })
+    if (kind === 'relay' && ++relayParts > 1) continue
+    if (kind !== undefined) parts.push({ kind, message })
   }
   return { clusterId: decodeClusterId(wire.cluster), bootCounter: wire.boot, parts }
 }

@@ -1,7 +1,10 @@
 import assert from 'node:assert/strict'
 import { lanTiming } from '@quorate/kernel'
 import type { Member, MemberStatus } from '@quorate/membership'
-import { Autopilot, type AutopilotOptions } from '../../src/autopilot/autopilot.ts'
+import type { Configuration } from '@quorate/replicated-state'
+import { Autopilot } from '../../src/autopilot/autopilot.ts'
+import type { Parts } from '../../src/routing/parts.ts'
+import { StepContext } from '../../src/routing/step-context.ts'
 
 const reviewMs = 4 * lanTiming.beatMs
 
@@ -18,26 +21,31 @@ describe('autopilot', () => {
       leading: { mayReconfigure: true, isStoring: () => true, sessionOf: () => undefined },
       sessions: { of: () => undefined },
     }
+    const context = new StepContext()
     const autopilot = new Autopilot({
       id: 'a',
       timing: lanTiming,
       membership: { members: () => [], get: member },
       election: { role: 'leader', term: 1, reign: { acknowledgedAt: () => 10 * reviewMs } },
       state,
-      standing: { learners: [], isFull: false },
-      links: { isOpen: (peer: string) => peer !== 'dead' && peer !== 'silent' },
-      hasCrashed: () => false,
-    } as unknown as AutopilotOptions)
+      context,
+      localStatus: { learners: [], isFull: false, priorities: () => new Map() },
+      connections: {
+        isOpen: (peer: string) => peer !== 'dead' && peer !== 'silent',
+        hasCrashed: () => false,
+      },
+    } as unknown as Parts)
     statuses.set('dead', 'dead')
     autopilot.onMember(member('dead'), 0)
     const all = ['a', 'b', 'dead', 'silent', 'c']
     state.configuration = { voters: all, seats: 3, settings: {} }
-    autopilot.onVoters(all, 0)
+    autopilot.onConfiguration(state.configuration as Configuration, 0)
     autopilot.onElection([], 0)
-    autopilot.work(reviewMs, false)
+    autopilot.work(reviewMs)
+    while (context.next());
+    autopilot.work(2 * reviewMs)
     const voters = ['a', 'b', 'silent', 'c']
-    assert.deepEqual(autopilot.work(2 * reviewMs, false), [
-      { room: 'state', input: { type: 'reconfigure', voters } },
-    ])
+    assert.deepEqual(context.next(), { machine: 'state', input: { type: 'reconfigure', voters } })
+    assert.equal(context.next(), undefined)
   })
 })

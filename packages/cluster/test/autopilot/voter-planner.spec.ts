@@ -29,7 +29,7 @@ interface Shown {
   /** The voters whose disks are full, and those whose disks hang. */
   readonly full?: string
   readonly hanging?: string
-  readonly seats?: number
+  readonly targetVoters?: number
   readonly learners?: string
   /** How far the learners' logs reach; the commit index is 10. */
   readonly stored?: number
@@ -49,7 +49,7 @@ function view(shown: Shown): VoterPlannerView {
     disks = '',
     full = '',
     hanging = '',
-    seats = 5,
+    targetVoters = 5,
     learners = '',
   } = shown
   const asVoter = (id: string): Voter => ({
@@ -69,7 +69,7 @@ function view(shown: Shown): VoterPlannerView {
   return {
     self: 'a',
     voters: [...voters].map(asVoter),
-    seats,
+    targetVoters,
     learners: [...learners].map((id) => ({ id, stored, heardAt: asVoter(id).heardAt })),
     commitIndex: 10,
     isFree: shown.isFree ?? true,
@@ -78,21 +78,21 @@ function view(shown: Shown): VoterPlannerView {
 
 /** A planner that has led since time 0 and has reviewed once. */
 function leading(shown: Shown): VoterPlanner {
-  const seats = new VoterPlanner({ timing: lanTiming })
-  seats.onLeadership(1, 0)
-  seats.review(view(shown), reviewMs)
-  return seats
+  const targetVoters = new VoterPlanner({ timing: lanTiming })
+  targetVoters.onLeadership(1, 0)
+  targetVoters.review(view(shown), reviewMs)
+  return targetVoters
 }
 
-function next(shown: Shown, at = 2 * reviewMs, seats = leading(shown)): string | undefined {
-  return seats.review(view(shown), at)?.join('')
+function next(shown: Shown, at = 2 * reviewMs, targetVoters = leading(shown)): string | undefined {
+  return targetVoters.review(view(shown), at)?.join('')
 }
 
 describe('voter planner', () => {
   it('grows in pairs, and completes a pair that was started', () => {
     assert.equal(next({ voters: 'a', learners: 'x' }), undefined)
     assert.equal(next({ voters: 'a', learners: 'xyz' }), 'axy', 'one of them may be gone already')
-    assert.equal(next({ voters: 'a', learners: 'xy', seats: 2 }), undefined)
+    assert.equal(next({ voters: 'a', learners: 'xy', targetVoters: 2 }), undefined)
     assert.equal(next({ voters: 'ax', learners: 'y' }), 'axy')
     assert.equal(next({ voters: 'axy', learners: 'z' }), undefined)
     assert.equal(next({ voters: 'axy', learners: 'zw' }), 'axyz')
@@ -135,7 +135,7 @@ describe('voter planner', () => {
     const planner = new VoterPlanner({ timing: lanTiming })
     planner.onLeadership(1, 0)
     planner.hurry(1)
-    const shown = { voters: 'abcd', missing: 'd', seats: 3 }
+    const shown = { voters: 'abcd', missing: 'd', targetVoters: 3 }
     assert.equal(next(shown, 2, planner), undefined)
     assert.equal(next({ ...shown, gone: { d: 0 } }, 10, planner), 'abc')
   })
@@ -169,27 +169,31 @@ describe('voter planner', () => {
   it('promotes only a learner that keeps up', () => {
     assert.equal(next({ voters: 'ab', learners: 'x', stored: 9 }), undefined)
     assert.equal(next({ voters: 'ab', learners: 'x', stored: 10 }), 'abx')
-    const seats = new VoterPlanner({ timing: lanTiming })
-    seats.onLeadership(1, 0)
-    assert.equal(next({ voters: 'ab', learners: 'x' }, reviewMs, seats), undefined, 'seen once')
+    const targetVoters = new VoterPlanner({ timing: lanTiming })
+    targetVoters.onLeadership(1, 0)
+    assert.equal(
+      next({ voters: 'ab', learners: 'x' }, reviewMs, targetVoters),
+      undefined,
+      'seen once',
+    )
   })
 
   it('replaces a missing voter after a while, and only if a replacement is available', () => {
-    const lost: Shown = { voters: 'abc', missing: 'c', seats: 3, learners: 'x' }
+    const lost: Shown = { voters: 'abc', missing: 'c', targetVoters: 3, learners: 'x' }
     const since = reviewMs
     assert.equal(next(lost, since + sessionTimeoutMs - 1), undefined)
     assert.equal(next(lost, since + sessionTimeoutMs), 'ab')
     assert.equal(next({ ...lost, learners: '' }, since + 100 * sessionTimeoutMs), undefined)
-    const seats = leading(lost)
-    seats.review(view({ ...lost, missing: '' }), since + 1_000)
-    seats.review(view(lost), since + 2_000)
+    const targetVoters = leading(lost)
+    targetVoters.review(view({ ...lost, missing: '' }), since + 1_000)
+    targetVoters.review(view(lost), since + 2_000)
     const again = since + 2_000 + sessionTimeoutMs
-    assert.equal(next(lost, again - 1, seats), undefined, 'it was back meanwhile')
-    assert.equal(next(lost, again, seats), 'ab')
+    assert.equal(next(lost, again - 1, targetVoters), undefined, 'it was back meanwhile')
+    assert.equal(next(lost, again, targetVoters), 'ab')
   })
 
   it('waits longer for a voter with a disk, and longest for one that stopped gracefully', () => {
-    const lost: Shown = { voters: 'abc', disks: 'c', missing: 'c', seats: 3, learners: 'x' }
+    const lost: Shown = { voters: 'abc', disks: 'c', missing: 'c', targetVoters: 3, learners: 'x' }
     const later = reviewMs + 6 * sessionTimeoutMs
     assert.equal(next(lost, later - 1), undefined)
     assert.equal(next(lost, later), 'ab')
@@ -201,7 +205,7 @@ describe('voter planner', () => {
   })
 
   it('counts the time a voter was gone under other leaders, but also waits in its own term', () => {
-    const lost: Shown = { voters: 'abc', disks: 'c', missing: 'c', seats: 3, learners: 'x' }
+    const lost: Shown = { voters: 'abc', disks: 'c', missing: 'c', targetVoters: 3, learners: 'x' }
     const lately: Shown = { ...lost, gone: { c: -2 * sessionTimeoutMs } }
     assert.equal(next(lately, 4 * sessionTimeoutMs - 1), undefined)
     assert.equal(next(lately, 4 * sessionTimeoutMs), 'ab')
@@ -215,9 +219,9 @@ describe('voter planner', () => {
     const goes: Shown = { voters: 'a', retiring: 'ab', learners: 'x', heardAt: at - 1 }
     const hurried = leading({ voters: 'ab' })
     assert.equal(next({ ...goes, voters: 'ab' }, at, hurried), 'a')
-    for (const seats of [leading(goes), hurried]) {
-      assert.equal(next(goes, at, seats), undefined)
-      assert.equal(next({ ...goes, heardAt: at }, at + 1, seats), 'ax')
+    for (const targetVoters of [leading(goes), hurried]) {
+      assert.equal(next(goes, at, targetVoters), undefined)
+      assert.equal(next({ ...goes, heardAt: at }, at + 1, targetVoters), 'ax')
     }
   })
 
@@ -225,19 +229,19 @@ describe('voter planner', () => {
     const at = 2 * reviewMs
     const goes: Shown = { voters: 'a', retiring: 'a', learners: 'x', heardAt: at - 1 }
     const alone: Shown = { ...goes, learners: '' }
-    const [seats, inconclusive] = [leading(goes), leading(goes)]
-    for (const each of [seats, inconclusive]) {
+    const [targetVoters, inconclusive] = [leading(goes), leading(goes)]
+    for (const each of [targetVoters, inconclusive]) {
       assert.equal(next(goes, at, each), undefined)
       assert.equal(next(alone, at + 1, each), undefined)
       assert.equal(next(alone, at + 450, each), undefined)
     }
-    assert.equal(next({ ...goes, heardAt: at + 140 }, at + 460, seats), 'ax')
+    assert.equal(next({ ...goes, heardAt: at + 140 }, at + 460, targetVoters), 'ax')
     assert.equal(next(alone, at + 1_000, inconclusive), undefined)
     assert.equal(inconclusive.isDue(at + 1_001, true), false)
   })
 
   it('replaces a voter with crash evidence immediately, unless it has a disk', () => {
-    const lost: Shown = { voters: 'abc', crashed: 'c', seats: 3, learners: 'x' }
+    const lost: Shown = { voters: 'abc', crashed: 'c', targetVoters: 3, learners: 'x' }
     assert.equal(next(lost), 'ab')
     assert.equal(next({ ...lost, learners: '' }), undefined, 'there is no replacement')
     assert.equal(next({ ...lost, disks: 'ab' }), 'ab', 'others have disks')
@@ -254,28 +258,28 @@ describe('voter planner', () => {
   })
 
   it('adds the replacement of a retiring voter first, to keep the failure tolerance', () => {
-    const goes: Shown = { voters: 'abc', retiring: 'b', seats: 3 }
+    const goes: Shown = { voters: 'abc', retiring: 'b', targetVoters: 3 }
     assert.equal(next({ ...goes, learners: 'xy' }), 'abcx')
     assert.equal(next({ ...goes, voters: 'abcx', learners: 'y' }), 'acx')
     assert.equal(next({ ...goes, learners: 'x', stored: 9 }), 'ac', 'it does not keep up')
     assert.equal(next({ ...goes, voters: 'ab', learners: 'x' }), 'a')
     assert.equal(next({ ...goes, voters: 'abcde', learners: 'x' }), 'acde', 'fewer are wanted')
     assert.equal(next({ ...goes, left: 'b', learners: 'x' }), 'ac', 'it has gone')
-    const seats = new VoterPlanner({ timing: lanTiming })
-    seats.onLeadership(1, 0)
+    const targetVoters = new VoterPlanner({ timing: lanTiming })
+    targetVoters.onLeadership(1, 0)
     const late: Shown = { ...goes, learners: 'x', stored: 9 }
-    assert.equal(next(late, reviewMs, seats), undefined, 'it may keep up')
-    assert.equal(next({ ...late, stored: 10 }, 2 * reviewMs, seats), 'abcx')
+    assert.equal(next(late, reviewMs, targetVoters), undefined, 'it may keep up')
+    assert.equal(next({ ...late, stored: 10 }, 2 * reviewMs, targetVoters), 'abcx')
   })
 
   it('replaces all retiring voters, even before the learners receive the earlier changes', () => {
-    const all: Shown = { voters: 'abc', retiring: 'abc', seats: 3, learners: 'xy' }
-    const seats = leading(all)
+    const all: Shown = { voters: 'abc', retiring: 'abc', targetVoters: 3, learners: 'xy' }
+    const targetVoters = leading(all)
     const after = (voters: string, commitIndex: number) => {
       const shown = view({ ...all, voters, learners: 'y' })
-      return seats.review({ ...shown, commitIndex }, 2 * reviewMs)?.join('')
+      return targetVoters.review({ ...shown, commitIndex }, 2 * reviewMs)?.join('')
     }
-    assert.equal(next(all, 2 * reviewMs, seats), 'abcx')
+    assert.equal(next(all, 2 * reviewMs, targetVoters), 'abcx')
     assert.equal(after('abcx', 11), 'acx')
     assert.equal(after('acx', 12), 'acxy')
     assert.equal(after('acxy', 13), 'axy')
@@ -284,28 +288,32 @@ describe('voter planner', () => {
   it('waits for a new acknowledgement from the voters that a change depends on', () => {
     const shown: Shown = { voters: 'abcde', missing: 'de', learners: 'x' }
     const at = reviewMs + sessionTimeoutMs
-    const seats = leading(shown)
-    assert.equal(next({ ...shown, heardAt: at - 1 }, at, seats), undefined)
-    assert.equal(seats.isDue(at + 1, false), false)
-    assert.equal(seats.isDue(at + 1, true), true, 'due as soon as an answer may have arrived')
-    assert.equal(next({ ...shown, heardAt: at - 1 }, at + 1, seats), undefined)
-    assert.equal(next({ ...shown, heardAt: at }, at + 2, seats), 'abcd')
-    assert.equal(seats.isDue(at + 3, true), false)
-    assert.equal(next({ ...shown, heardAt: at - 1 }, at + reviewMs, seats), undefined)
+    const targetVoters = leading(shown)
+    assert.equal(next({ ...shown, heardAt: at - 1 }, at, targetVoters), undefined)
+    assert.equal(targetVoters.isDue(at + 1, false), false)
+    assert.equal(
+      targetVoters.isDue(at + 1, true),
+      true,
+      'due as soon as an answer may have arrived',
+    )
+    assert.equal(next({ ...shown, heardAt: at - 1 }, at + 1, targetVoters), undefined)
+    assert.equal(next({ ...shown, heardAt: at }, at + 2, targetVoters), 'abcd')
+    assert.equal(targetVoters.isDue(at + 3, true), false)
+    assert.equal(next({ ...shown, heardAt: at - 1 }, at + reviewMs, targetVoters), undefined)
     const later = at + 4 * reviewMs
     const late = { ...shown, heardAt: at + reviewMs }
-    assert.equal(next(late, later, seats), undefined, 'too long ago')
+    assert.equal(next(late, later, targetVoters), undefined, 'too long ago')
   })
 
   it('waits for answers that take longer than one review interval', () => {
     const shown: Shown = { voters: 'abcde', missing: 'de', learners: 'x' }
-    const seats = leading(shown)
+    const targetVoters = leading(shown)
     const begin = reviewMs + sessionTimeoutMs
     const roundTripMs = reviewMs + lanTiming.beatMs
     const changes: string[] = []
     for (let at = begin; at < begin + 4 * reviewMs; at += lanTiming.beatMs) {
-      if (!seats.isDue(at, true)) continue
-      const change = next({ ...shown, heardAt: at - roundTripMs }, at, seats)
+      if (!targetVoters.isDue(at, true)) continue
+      const change = next({ ...shown, heardAt: at - roundTripMs }, at, targetVoters)
       if (change !== undefined) changes.push(change)
     }
     assert.equal(changes[0], 'abcd')
@@ -314,13 +322,13 @@ describe('voter planner', () => {
   it('continues immediately after a change that depends on a retiring voter', () => {
     const shown: Shown = { voters: 'abcd', retiring: 'b', missing: 'cd' }
     const at = reviewMs + sessionTimeoutMs
-    const seats = leading({ voters: 'abcd', missing: 'cd' })
-    assert.equal(next({ ...shown, voters: 'abc', missing: 'c' }, at, seats), 'ab')
-    assert.equal(seats.isDue(at, false), false, 'the change is not committed yet')
-    assert.equal(seats.isDue(at, true), true)
-    assert.equal(next({ voters: 'ab', retiring: 'b' }, at, seats), 'a')
-    assert.equal(seats.isDue(at, true), false, 'the change depends on no retiring voter')
-    assert.equal(seats.isDue(at + reviewMs, false), true)
+    const targetVoters = leading({ voters: 'abcd', missing: 'cd' })
+    assert.equal(next({ ...shown, voters: 'abc', missing: 'c' }, at, targetVoters), 'ab')
+    assert.equal(targetVoters.isDue(at, false), false, 'the change is not committed yet')
+    assert.equal(targetVoters.isDue(at, true), true)
+    assert.equal(next({ voters: 'ab', retiring: 'b' }, at, targetVoters), 'a')
+    assert.equal(targetVoters.isDue(at, true), false, 'the change depends on no retiring voter')
+    assert.equal(targetVoters.isDue(at + reviewMs, false), true)
   })
 
   it('promotes any remaining peer when the sole voter retires', () => {
@@ -328,12 +336,12 @@ describe('voter planner', () => {
     assert.equal(next({ ...goes, learners: 'x' }), 'ax')
     assert.equal(next({ ...goes, learners: 'xyz' }), 'axy')
     assert.equal(next(goes), undefined)
-    assert.equal(next({ ...goes, learners: 'x', seats: 1 }), 'ax')
-    assert.equal(next({ ...goes, voters: 'ax', seats: 1 }), undefined, 'x removes it')
+    assert.equal(next({ ...goes, learners: 'x', targetVoters: 1 }), 'ax')
+    assert.equal(next({ ...goes, voters: 'ax', targetVoters: 1 }), undefined, 'x removes it')
   })
 
   it('removes no voter if the change would depend on one that leaves soon or stores nothing', () => {
-    const lost: Shown = { voters: 'abc', missing: 'c', retiring: 'b', seats: 3 }
+    const lost: Shown = { voters: 'abc', missing: 'c', retiring: 'b', targetVoters: 3 }
     const since = reviewMs
     assert.equal(
       next(lost, since + sessionTimeoutMs),
@@ -349,11 +357,14 @@ describe('voter planner', () => {
   })
 
   it('tracks missing and retiring voters even while no change is allowed', () => {
-    const lost: Shown = { voters: 'abc', missing: 'c', retiring: 'b', seats: 3 }
-    const seats = leading({ ...lost, isFree: false })
-    assert.equal(next({ ...lost, isFree: false }, 2 * sessionTimeoutMs, seats), undefined)
-    assert.equal(next(lost, 2 * sessionTimeoutMs, seats), undefined, 'b has waited too long')
-    assert.equal(next({ ...lost, retiring: '', learners: 'x' }, 2 * sessionTimeoutMs, seats), 'ab')
+    const lost: Shown = { voters: 'abc', missing: 'c', retiring: 'b', targetVoters: 3 }
+    const targetVoters = leading({ ...lost, isFree: false })
+    assert.equal(next({ ...lost, isFree: false }, 2 * sessionTimeoutMs, targetVoters), undefined)
+    assert.equal(next(lost, 2 * sessionTimeoutMs, targetVoters), undefined, 'b has waited too long')
+    assert.equal(
+      next({ ...lost, retiring: '', learners: 'x' }, 2 * sessionTimeoutMs, targetVoters),
+      'ab',
+    )
   })
 
   it('adds no voter that the majority would depend on', () => {
@@ -369,33 +380,37 @@ describe('voter planner', () => {
   })
 
   it('shrinks to the target number of voters, removing lost ones first', () => {
-    assert.equal(next({ voters: 'abcde', seats: 3 }), 'abcd')
-    assert.equal(next({ voters: 'abcd', seats: 3, left: 'b' }), 'acd')
-    assert.equal(next({ voters: 'abc', seats: 1 }), 'ab')
-    assert.equal(next({ voters: 'abc', seats: 1, silent: 'b' }), 'ac', 'it may be gone')
-    assert.equal(next({ voters: 'abc', seats: 1, silent: 'b', missing: 'c' }), 'ab', 'it is gone')
+    assert.equal(next({ voters: 'abcde', targetVoters: 3 }), 'abcd')
+    assert.equal(next({ voters: 'abcd', targetVoters: 3, left: 'b' }), 'acd')
+    assert.equal(next({ voters: 'abc', targetVoters: 1 }), 'ab')
+    assert.equal(next({ voters: 'abc', targetVoters: 1, silent: 'b' }), 'ac', 'it may be gone')
+    assert.equal(
+      next({ voters: 'abc', targetVoters: 1, silent: 'b', missing: 'c' }),
+      'ab',
+      'it is gone',
+    )
     // Without e, a further death among a, c and d would leave no majority of abcd.
-    const missing = next({ voters: 'abcde', seats: 3, missing: 'b' })
+    const missing = next({ voters: 'abcde', targetVoters: 3, missing: 'b' })
     assert.equal(missing, 'acde', 'a missing voter is removed before a present one, lost or not')
-    const hanging: Shown = { voters: 'abcde', seats: 1, hanging: 'cd' }
+    const hanging: Shown = { voters: 'abcde', targetVoters: 1, hanging: 'cd' }
     assert.equal(next(hanging), 'abce', 'a, b and e are needed')
     assert.equal(next({ ...hanging, silent: 'b' }), 'abce')
-    const shown: Shown = { voters: 'abcde', seats: 3, missing: 'bc' }
+    const shown: Shown = { voters: 'abcde', targetVoters: 3, missing: 'bc' }
     assert.equal(next({ ...shown, gone: { b: 1 } }), 'acde', 'c may come back')
     assert.equal(next({ ...shown, gone: { b: 1, c: 2 } }), 'acde')
     assert.equal(next({ ...shown, gone: { b: 2, c: 1 } }), 'abde')
   })
 
   it('reviews only at the leader, and starts over in each term', () => {
-    const seats = new VoterPlanner({ timing: lanTiming })
-    assert.equal(seats.deadline, undefined)
-    seats.onLeadership(3, 100)
-    assert.equal(seats.deadline, 100 + reviewMs)
-    seats.onLeadership(3, 200)
-    assert.equal(seats.deadline, 100 + reviewMs)
-    seats.onLeadership(4, 300)
-    assert.equal(seats.deadline, 300 + reviewMs)
-    seats.onLeadership(undefined, 400)
-    assert.equal(seats.deadline, undefined)
+    const targetVoters = new VoterPlanner({ timing: lanTiming })
+    assert.equal(targetVoters.deadline, undefined)
+    targetVoters.onLeadership(3, 100)
+    assert.equal(targetVoters.deadline, 100 + reviewMs)
+    targetVoters.onLeadership(3, 200)
+    assert.equal(targetVoters.deadline, 100 + reviewMs)
+    targetVoters.onLeadership(4, 300)
+    assert.equal(targetVoters.deadline, 300 + reviewMs)
+    targetVoters.onLeadership(undefined, 400)
+    assert.equal(targetVoters.deadline, undefined)
   })
 })

@@ -129,7 +129,7 @@ describe('local status', () => {
     localStatus.configure({ foundingId: first, voters: ['me', 'a'] })
     localStatus.learners = ['b', 'c']
     const members = [member('a', first, 'left'), member('b', first, 'left')]
-    assert.deepEqual([...localStatus.wantedLinks(members, true)], ['a', 'c'])
+    assert.deepEqual([...localStatus.wantedLinks(members)], ['a', 'c'])
   })
 
   it('keeps the link to a removed voter, which is about to register as a learner', () => {
@@ -137,7 +137,7 @@ describe('local status', () => {
     localStatus.configure({ foundingId: first, voters: ['me', 'a', 'b'] })
     localStatus.configure({ foundingId: first, voters: ['me', 'a'] })
     const linksIf = (status: 'alive' | 'dead') => [
-      ...localStatus.wantedLinks([member('b', first, status, { isVoter: false })], true),
+      ...localStatus.wantedLinks([member('b', first, status, { isVoter: false })]),
     ]
     assert.deepEqual([linksIf('alive'), linksIf('dead')], [['a', 'b'], ['a']])
   })

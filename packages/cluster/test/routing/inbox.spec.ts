@@ -9,9 +9,9 @@ const theirs = '1'.repeat(32)
 
 const accept = { type: 'accept', id: ours } as const
 const parts: readonly Part[] = [
-  { room: 'founding', message: encodeFoundingMessage(accept) },
+  { kind: 'bootstrap', message: encodeFoundingMessage(accept) },
   {
-    room: 'election',
+    kind: 'election',
     message: encodeElectionMessage({ type: 'pre-vote', term: 1, granted: true }),
   },
 ]
@@ -32,7 +32,7 @@ const append: StateMessage = {
   term: 1,
   cluster: ours,
 }
-const stateParts: readonly Part[] = [{ room: 'state', message: encode(append) }]
+const stateParts: readonly Part[] = [{ kind: 'state', message: encode(append) }]
 
 describe('inbox', () => {
   const early = { type: 'mark', mark: 'frame-before-joining' }
@@ -40,7 +40,7 @@ describe('inbox', () => {
   it('any frame with a cluster id tells a peer without a cluster that the proposal was installed', () => {
     assert.deepEqual(read(undefined, ours), [
       { type: 'heard-founded', foundingId: ours },
-      { type: 'founding', message: accept },
+      { type: 'bootstrap', message: accept },
       early,
     ])
   })
@@ -50,13 +50,13 @@ describe('inbox', () => {
       [undefined, undefined],
       [ours, undefined],
     ]) {
-      assert.deepEqual(read(clusterId, sentFrom), [{ type: 'founding', message: accept }, early])
+      assert.deepEqual(read(clusterId, sentFrom), [{ type: 'bootstrap', message: accept }, early])
     }
   })
 
   it('accepts membership messages from any peer that is not in another cluster', () => {
     const message = new Uint8Array([1, 2])
-    const part: Part = { room: 'membership', message }
+    const part: Part = { kind: 'membership', message }
     const inbox = new Inbox()
     for (const clusterId of [undefined, ours, theirs]) {
       const bytes = encodeFrame({ clusterId, bootCounter: 1, parts: [part] })
@@ -70,7 +70,7 @@ describe('inbox', () => {
 
   it('accepts everything from its own cluster and nothing from another', () => {
     assert.deepEqual(read(ours, ours), [
-      { type: 'founding', message: accept },
+      { type: 'bootstrap', message: accept },
       { type: 'election', message: { type: 'pre-vote', term: 1, granted: true } },
     ])
     assert.deepEqual(read(ours, theirs), [{ type: 'mark', mark: 'frame-of-other-cluster' }])
@@ -83,8 +83,8 @@ describe('inbox', () => {
       parts: [
         ...parts,
         ...stateParts,
-        { room: 'state', message: encode({ ...append, type: 'keep-alive', session: 1, id: 1 }) },
-        { room: 'state', message: new Uint8Array([255]) },
+        { kind: 'state', message: encode({ ...append, type: 'keep-alive', session: 1, id: 1 }) },
+        { kind: 'state', message: new Uint8Array([255]) },
       ],
     })
     const ignored = { type: 'mark', mark: 'gossip-ignored' }

@@ -5,7 +5,7 @@ import { Outbox } from '../../src/routing/outbox.ts'
 import { decodeFrame, maxFrameBytes, type Part } from '../../src/wire/frame.ts'
 
 const clusterId = '00112233445566778899aabbccddeeff'
-const part = (text: string): Part => ({ room: 'election', message: fromString(text) })
+const part = (text: string): Part => ({ kind: 'election', message: fromString(text) })
 
 function taken(outbox: Outbox): string[] {
   return outbox.take(clusterId, 3).flatMap(({ to, bytes }) => {
@@ -49,14 +49,14 @@ describe('Outbox', () => {
     assert.deepEqual(taken(outbox), ['b:to b', 'undefined:now'])
     outbox.release(5)
     assert.deepEqual(taken(outbox), ['undefined:early'])
-    const piece = { room: 'state', message: new Uint8Array(100_000) } as const
+    const piece = { kind: 'state', message: new Uint8Array(100_000) } as const
     for (let i = 0; i < 5; i++) outbox.add(undefined, piece, undefined, 0)
     assert.equal(outbox.take(clusterId, 1).length, 3)
   })
 
   it('splits an oversized batch into several frames', () => {
     const outbox = new Outbox()
-    const half = { room: 'state', message: new Uint8Array(maxFrameBytes / 2 + 1) } as const
+    const half = { kind: 'state', message: new Uint8Array(maxFrameBytes / 2 + 1) } as const
     for (let i = 0; i < 3; i++) outbox.add('b', half, undefined, 0)
     assert.equal(outbox.take(clusterId, 1).length, 3)
   })

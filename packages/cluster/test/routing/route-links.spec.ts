@@ -12,7 +12,7 @@ describe('routeLinks', () => {
     assert.equal(boots.crashed.size, 1_024)
     const takenBack: string[] = []
     for (let next = context.next(); next !== undefined; next = context.next()) {
-      if (next.room === 'state' && next.input.type === 'not-crashed')
+      if (next.machine === 'state' && next.input.type === 'not-crashed')
         takenBack.push(next.input.peer)
     }
     assert.deepEqual(

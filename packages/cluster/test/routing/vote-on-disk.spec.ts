@@ -75,7 +75,7 @@ class Run {
   /** Whether it grants this candidate its vote in this term. */
   async votes(candidate: PeerId, term: number): Promise<boolean> {
     const message = encodeElectionMessage({ type: 'vote-request', term, last })
-    const parts = [{ room: 'election', message }] as const
+    const parts = [{ kind: 'election', message }] as const
     const bytes = encodeFrame({ clusterId, bootCounter: 1, parts })
     const before = this.#sent.length
     await this.input({ type: 'frame', from: candidate, bytes })
@@ -104,8 +104,8 @@ class Run {
   }
 
   #note(to: PeerId, bytes: Uint8Array): void {
-    for (const { room, message } of decodeFrame(bytes)?.parts ?? []) {
-      const decoded = room === 'election' ? decodeElectionMessage(message) : undefined
+    for (const { kind, message } of decodeFrame(bytes)?.parts ?? []) {
+      const decoded = kind === 'election' ? decodeElectionMessage(message) : undefined
       if (decoded !== undefined) this.#sent.push({ to, message: decoded })
     }
   }

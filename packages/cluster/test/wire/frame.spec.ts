@@ -8,8 +8,8 @@ const frame: Frame = {
   clusterId,
   bootCounter: 2,
   parts: [
-    { room: 'founding', message: new Uint8Array([1]) },
-    { room: 'state', message: new Uint8Array(300) },
+    { kind: 'bootstrap', message: new Uint8Array([1]) },
+    { kind: 'state', message: new Uint8Array(300) },
   ],
 }
 
@@ -29,13 +29,13 @@ describe('frame', () => {
   it('limits the number of membership messages, and keeps all others', () => {
     const messages = Array.from({ length: 1_000 }, (_, i) => new Uint8Array([i & 0xff]))
     const parts = messages.flatMap((message) => [
-      { room: 'membership', message } as const,
-      { room: 'state', message } as const,
+      { kind: 'membership', message } as const,
+      { kind: 'state', message } as const,
     ])
     const read = decodeFrame(encodeFrame({ ...frame, parts }))?.parts ?? []
-    assert.equal(read.filter(({ room }) => room === 'state').length, 1_000)
+    assert.equal(read.filter(({ kind }) => kind === 'state').length, 1_000)
     assert.deepEqual(
-      read.filter(({ room }) => room === 'membership').map(({ message }) => message),
+      read.filter(({ kind }) => kind === 'membership').map(({ message }) => message),
       messages.slice(0, 128),
     )
   })

@@ -140,17 +140,17 @@ class Bench {
     } as Ports
   }
 
-  #answer({ room, message: bytes }: Part): void {
-    if (room === 'election') {
+  #answer({ kind, message: bytes }: Part): void {
+    if (kind === 'election') {
       const answer = yesTo(decodeElectionMessage(bytes) as ElectionMessage)
-      if (answer !== undefined) this.#waiting.push({ room, message: encodeElectionMessage(answer) })
-    } else if (room === 'state') {
+      if (answer !== undefined) this.#waiting.push({ kind, message: encodeElectionMessage(answer) })
+    } else if (kind === 'state') {
       const message = decode(bytes)
       if (message?.type !== 'append') return
       const { term, cluster, previousIndex, entries } = message
       const index = previousIndex + entries.length
       const ack = { type: 'append-ack', index, persisted: index, commit: 0 } as const
-      this.#waiting.push({ room, message: encode({ ...ack, term, cluster }) })
+      this.#waiting.push({ kind, message: encode({ ...ack, term, cluster }) })
     }
   }
 }

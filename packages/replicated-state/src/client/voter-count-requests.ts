@@ -4,7 +4,7 @@
  * configuration known here, and the leader accepts it only on top of that one. So a late duplicate
  * changes nothing.
  */
-import type { Instant, Timing } from '@quorate/kernel'
+import { type Instant, RepeatedRequests, type Timing } from '@quorate/kernel'
 import type { Replica } from '../kv/replica.ts'
 import type { Outbox } from '../outbox.ts'
 import type { LeaderRoute } from './leader-route.ts'
@@ -26,8 +26,7 @@ export interface VoterCountRequestsOptions {
 
 export class VoterCountRequests {
   readonly #options: VoterCountRequestsOptions
-  readonly #voterCountRequests = new Map<number, VoterCountRequest>()
-  #askAt: Instant = Number.NEGATIVE_INFINITY
+  readonly #requests = new RepeatedRequests<number, VoterCountRequest>()
   #generation = -1
   #known = 0
 
@@ -37,29 +36,28 @@ export class VoterCountRequests {
 
   ask(id: number, seats: number, applied: Applied | undefined): void {
     this.#known = applied?.index ?? 0
-    this.#voterCountRequests.set(id, { seats, above: this.#known })
-    this.#askAt = Number.NEGATIVE_INFINITY
+    this.#requests.add(id, { seats, above: this.#known })
   }
 
   withdraw(id: number): void {
-    this.#voterCountRequests.delete(id)
+    this.#requests.delete(id)
   }
 
   /** Keeps the requests for the next cluster, whose log indexes start again. */
   abandon(): void {
     this.#known = 0
-    for (const [id, { seats }] of this.#voterCountRequests) {
-      this.#voterCountRequests.set(id, { seats, above: 0 })
+    for (const [id, { seats }] of this.#requests) {
+      this.#requests.set(id, { seats, above: 0 })
     }
   }
 
   onApplied(applied: Applied | undefined): void {
     if (applied === undefined || applied.index === this.#known) return
     this.#known = applied.index
-    this.#askAt = Number.NEGATIVE_INFINITY
-    for (const [id, { seats, above }] of this.#voterCountRequests) {
+    this.#requests.hurry()
+    for (const [id, { seats, above }] of this.#requests) {
       if (applied.index <= above || applied.configuration.seats !== seats) continue
-      this.#voterCountRequests.delete(id)
+      this.#requests.delete(id)
       this.#options.outbox.emit({ type: 'seats-set', id })
     }
   }
@@ -67,16 +65,14 @@ export class VoterCountRequests {
   /** Sends the oldest pending request to the leader. */
   flush(now: Instant): void {
     const { timing, route } = this.#options
-    const request = this.#voterCountRequests.values().next().value
-    const isDue = now >= this.#askAt || route.generation !== this.#generation
-    if (request === undefined || !isDue || !route.isReachable) return
+    if (!route.isReachable) return
+    if (route.generation !== this.#generation) this.#requests.hurry()
     this.#generation = route.generation
-    this.#askAt = now + 4 * timing.beatMs
-    route.send({ type: 'set-seats', seats: request.seats, above: this.#known })
+    const request = this.#requests.takeDue(now, 4 * timing.beatMs)[0]?.[1]
+    if (request) route.send({ type: 'set-seats', seats: request.seats, above: this.#known })
   }
 
   deadline(): Instant | undefined {
-    const isWaiting = this.#voterCountRequests.size > 0 && this.#options.route.isReachable
-    return isWaiting ? this.#askAt : undefined
+    return this.#options.route.isReachable ? this.#requests.deadline() : undefined
   }
 }

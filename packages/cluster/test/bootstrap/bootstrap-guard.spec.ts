@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { type Address, lanTiming, type ProbeResult } from '@quorate/kernel'
 import type { Member, MemberStatus } from '@quorate/membership'
-import { BootstrapGuard } from '../../src/lifecycle/bootstrap-guard.ts'
+import { BootstrapGuard } from '../../src/bootstrap/bootstrap-guard.ts'
 
 const own = '10.0.0.1:7400'
 const address = '10.0.0.2:7400'

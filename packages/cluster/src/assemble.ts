@@ -1,0 +1,101 @@
+/** Builds the machines of one peer, and the components that its options need. */
+import { assert, type PeerId, type Ports } from '@quorate/kernel'
+import { defaultLimits, features } from '@quorate/replicated-state'
+import { CurrentSettings } from './admin/current-settings.ts'
+import { featureBits } from './admin/feature-support.ts'
+import { RemoteRecoveries } from './admin/remote-recoveries.ts'
+import { RemoteTransfers } from './admin/remote-transfers.ts'
+import { SettingsChanges } from './admin/settings-changes.ts'
+import { AutoMember } from './auto/auto-member.ts'
+import { Starter } from './auto/starter.ts'
+import { Autopilot } from './autopilot/autopilot.ts'
+import { NewcomerStatus } from './autopilot/newcomers.ts'
+import { ExpectBootstrap } from './bootstrap/expect-bootstrap.ts'
+import { forcedRecovery } from './bootstrap/forced-recovery.ts'
+import { lossDetector } from './bootstrap/loss-detector.ts'
+import { Connections } from './connections/connections.ts'
+import type { ClusterOptions } from './contract.ts'
+import { LocalStatus } from './lifecycle/local-status.ts'
+import { ShutdownRunner } from './lifecycle/shutdown-runner.ts'
+import { clusterChooser, statusPublisher } from './lifecycle/status-updates.ts'
+import { createMachines } from './machines.ts'
+import type { Component } from './routing/component.ts'
+import { Inbox } from './routing/inbox.ts'
+import type { Parts } from './routing/parts.ts'
+import { StepContext } from './routing/step-context.ts'
+import { WatchFeed } from './routing/watch-feed.ts'
+import { encodeSettings } from './settings.ts'
+
+export interface Assembly extends Parts {
+  readonly inbox: Inbox
+  readonly settings: CurrentSettings
+  readonly watchFeed: WatchFeed
+  readonly auto: AutoMember
+  /** Only with `bootstrap.expect`. */
+  readonly expectBootstrap: ExpectBootstrap | undefined
+  readonly components: readonly Component[]
+}
+
+export function assemble(ports: Ports, options: ClusterOptions): Assembly {
+  const { id, boot, isForwarded = false } = ports
+  const { isDurable } = ports.storage
+  const { algorithm = 'bully', voters = 5, limits = defaultLimits, transport = 'tcp' } = options
+  const { priority = 0, allow, features: supported = features } = options
+  const isAuto = options.bootstrap === 'auto'
+  const expect = typeof options.bootstrap === 'object' ? options.bootstrap.expect : undefined
+  const isObserver = options.voter === false
+  assert(!isAuto || ports.list !== undefined, "bootstrap 'auto' needs a list of replicas")
+  assert(!isObserver || options.bootstrap === undefined, 'an observer does not bootstrap')
+
+  const given = { timing: options.timing, limits }
+  const own = encodeSettings({ ...given, algorithm, voters, isDurable })
+  const rules = { supported, alwaysAdopts: options.adoptsSettings ?? isAuto, isObserver }
+  const settings = new CurrentSettings({ id, own, ...given, ...rules })
+  const { timing } = settings
+  const machines = createMachines(ports, { ...options, timing }, own, {
+    maxGrantMs: (holder) => auto.maxGrantMs(holder),
+    isLimited: () => auto.hasLimitedGrants,
+  })
+  const { state, bootstrap } = machines
+  settings.isRestored = state.configuration !== undefined
+
+  const tags = { transport, isDurable, priority, isForwarded, isObserver, isAuto }
+  const localStatus = new LocalStatus(
+    id,
+    expect,
+    { ...tags, boot: boot.counter, featureBits: featureBits(supported) },
+    (peer: PeerId) => allow === undefined || allow.includes(peer),
+  )
+  const inbox = new Inbox()
+  const base = { id, timing, ...machines, localStatus, context: new StepContext() }
+  const connections = new Connections({ ...base, inbox, bootCounter: boot.counter })
+  const parts: Parts = { ...base, connections }
+
+  const auto: AutoMember = new AutoMember(parts, ports, {
+    name: options.cluster,
+    mode: isAuto ? 'auto' : expect === undefined ? 'join' : 'expect',
+    ownTimeoutMs: options.timing.sessionTimeoutMs,
+    maxTimeoutMs: () => settings.maxSessionTimeoutMs,
+  })
+  const expectBootstrap = bootstrap && new ExpectBootstrap(parts, bootstrap, ports, options, own)
+  const autopilot = isObserver ? undefined : new Autopilot(parts)
+  // The order matters: a peer chooses its cluster before it bootstraps, publishes tags or dials.
+  const components = [
+    clusterChooser(parts),
+    expectBootstrap,
+    isAuto ? new Starter(parts, auto, ports, own) : undefined,
+    auto,
+    forcedRecovery(parts, auto, own),
+    autopilot,
+    isObserver ? undefined : new NewcomerStatus(parts),
+    lossDetector(parts),
+    statusPublisher(parts),
+    connections,
+    new SettingsChanges(parts),
+    new RemoteRecoveries(parts, boot.nonce),
+    new RemoteTransfers(parts),
+    new ShutdownRunner(parts, autopilot),
+  ].filter((component) => component !== undefined)
+  const watchFeed = new WatchFeed(state)
+  return { ...parts, inbox, settings, watchFeed, auto, expectBootstrap, components }
+}

@@ -1,0 +1,153 @@
+/**
+ * `bootstrap: { expect }`: runs the bootstrap agreement, and withholds the candidates from it while
+ * one of the two guards finds that an earlier cluster may still be running.
+ */
+import { encodeFoundingMessage, type Founding, type FoundingInput } from '@quorate/election'
+import {
+  type Address,
+  earliest,
+  type Instant,
+  isDue,
+  type PeerId,
+  type Ports,
+  unreachable,
+} from '@quorate/kernel'
+import type { Member } from '@quorate/membership'
+import type { ClusterInput, ClusterOptions } from '../contract.ts'
+import type { Component } from '../routing/component.ts'
+import type { Inbound } from '../routing/inbox.ts'
+import type { Parts } from '../routing/parts.ts'
+import { valueRecord } from '../routing/persistence.ts'
+import { bootstrapRefusal, initialVoterCount } from '../settings.ts'
+import { isCensus } from '../wire/census.ts'
+import { BootstrapGuard } from './bootstrap-guard.ts'
+import { RebootstrapGuard } from './rebootstrap-guard.ts'
+
+export class ExpectBootstrap implements Component {
+  readonly #parts: Parts
+  readonly #machine: Founding
+  /** This peer's options, encoded. */
+  readonly #settings: Uint8Array
+  /** Both guards exist only until this peer has a log. */
+  #rebootstrapGuard: RebootstrapGuard | undefined
+  /** Only at a peer that bootstraps with others. */
+  #guard: BootstrapGuard | undefined
+
+  constructor(
+    parts: Parts,
+    machine: Founding,
+    { address, prober }: Ports,
+    { cluster, bootstrap, looksAround: searchesFirst = true }: ClusterOptions,
+    settings: Uint8Array,
+  ) {
+    this.#parts = parts
+    this.#machine = machine
+    this.#settings = settings
+    this.#rebootstrapGuard = new RebootstrapGuard({ ...parts, searchesFirst })
+    if (prober !== undefined && typeof bootstrap === 'object' && bootstrap.expect > 1) {
+      this.#guard = new BootstrapGuard({ address, cluster, timing: parts.timing })
+    }
+  }
+
+  get unanswered(): readonly Address[] {
+    return this.#guard?.unanswered ?? []
+  }
+
+  deadline(): Instant | undefined {
+    return earliest(this.#rebootstrapGuard?.deadline, this.#guard?.deadline)
+  }
+
+  onInput(input: ClusterInput, now: Instant): void {
+    if (this.#rebootstrapGuard !== undefined && this.#informGuards(input, now)) {
+      this.#parts.context.statusChanged()
+    }
+  }
+
+  onMessage(from: PeerId, inbound: Inbound, now: Instant): void {
+    if (inbound.type !== 'membership') return
+    const message = { type: 'stream', from, bytes: inbound.bytes } as const
+    if (this.#guard?.addReported(message, now) === true) this.#parts.context.statusChanged()
+  }
+
+  onStatus(members: readonly Member[], now: Instant): void {
+    const { state, localStatus, context } = this.#parts
+    const guard = this.#guard
+    const probes = localStatus.mayBootstrap ? guard?.update(members, now) : guard?.suspend()
+    for (const effect of probes ?? []) context.push(effect)
+    if (state.configuration !== undefined) this.#guard = this.#rebootstrapGuard = undefined
+    if (this.#rebootstrapGuard === undefined) return
+    const mustWait = this.#rebootstrapGuard.mayHold(members, now) || guard?.isBlocking === true
+    if (localStatus.clusterId !== undefined) return
+    const { peers, unlike } = localStatus.candidates(members)
+    context.to('bootstrap', {
+      type: 'candidates',
+      peers: mustWait ? [] : peers,
+      unlike,
+      ended: this.#rebootstrapGuard.ended(members),
+      slowSyncMs: localStatus.slowestSyncMs(members),
+    })
+  }
+
+  /** Steps the bootstrap agreement, and routes its effects. */
+  step(input: FoundingInput, now: Instant): void {
+    const { context, membership } = this.#parts
+    for (const effect of this.#machine.step(input, now)) {
+      context.statusChanged()
+      switch (effect.type) {
+        case 'send':
+          context.send(effect.to, {
+            kind: 'bootstrap',
+            message: encodeFoundingMessage(effect.message),
+          })
+          break
+        case 'persist':
+          context.persist('bootstrap', effect.token, [valueRecord('founding', effect.bytes)])
+          break
+        case 'founded': {
+          const { id, voters, settings } = effect
+          const configuration = {
+            foundingId: id,
+            voters,
+            seats: initialVoterCount(settings),
+            settings,
+          }
+          context.to('state', { type: 'found', configuration })
+          break
+        }
+        case 'refused': {
+          const nameOf = (peer: PeerId): string => membership.get(peer)?.name ?? peer
+          context.push({
+            type: 'refused',
+            reason: bootstrapRefusal(effect, this.#settings, nameOf),
+          })
+          break
+        }
+        case 'mark':
+          context.push(effect)
+          break
+        default:
+          unreachable(effect)
+      }
+    }
+  }
+
+  /** Passes an input to the guards. Returns true if their verdict may have changed. */
+  #informGuards(input: ClusterInput, now: Instant): boolean {
+    switch (input.type) {
+      case 'tick':
+        return isDue(this.deadline(), now)
+      case 'looking-up':
+        this.#rebootstrapGuard?.lookUp(input.isOver, now)
+        return true
+      case 'probed':
+        this.#guard?.onProbed(input, now)
+        return true
+      case 'discovered':
+        return this.#guard?.add(input.address, now) === true
+      case 'datagram':
+        return !isCensus(input.bytes) && this.#guard?.addReported(input, now) === true
+      default:
+        return false
+    }
+  }
+}

@@ -1,0 +1,20 @@
+import type { AutoMember } from '../auto/auto-member.ts'
+import type { Component } from '../routing/component.ts'
+import type { Parts } from '../routing/parts.ts'
+import { recoveredSettings } from '../settings.ts'
+
+/** Starts a new cluster from this peer's log when an operator asks for it. `own`: its options. */
+export function forcedRecovery(parts: Parts, auto: AutoMember, own: Uint8Array): Component {
+  const { election, state, context } = parts
+  return {
+    onInput(input) {
+      if (input.type !== 'recover') return
+      // A leader that was heard since the request has a majority, and would be a second leader.
+      if (election.leader !== undefined || state.configuration === undefined) return
+      context.mark('cluster-recovered')
+      const settings = recoveredSettings(own, state.configuration.settings)
+      context.to('state', { type: 'recover', foundingId: input.clusterId, settings })
+      auto.onForcedRecovery()
+    },
+  }
+}

@@ -1,0 +1,141 @@
+/**
+ * Keeps the replacements of an in-memory cluster's voters from bootstrapping too early. Their new
+ * cluster could grant what the remaining members of the old one still hold. Those members announce
+ * when they hold nothing (`lossDetector`).
+ *
+ * - A peer that has seen members of a cluster, but sees none of its voters, does not bootstrap
+ *   while one of those members may hold something. This lasts at most a session timeout, because no
+ *   voter is left to extend a session. A member that has gone silent may only be cut off, and may
+ *   consider its grants valid until then.
+ * - Candidates that see each other first search for remaining members. They may find each other
+ *   before those members find them, and crash evidence may be late or never come. They also may not
+ *   have contacted an existing cluster yet: only a few addresses of a list are tried at a time, and
+ *   a name must be resolved first.
+ */
+import type { Instant, PeerId } from '@quorate/kernel'
+import type { Member } from '@quorate/membership'
+import { isGone } from '../lifecycle/local-status.ts'
+import type { Parts } from '../routing/parts.ts'
+import { decodeTags } from '../wire/tags.ts'
+
+/**
+ * How many probe intervals the search lasts. Each peer probes another once per interval, so the
+ * remaining members probe the old voters' addresses, where the new peers now listen, and become
+ * known to them a round trip later. The second interval allows for distant or busy members.
+ */
+const searchIntervals = 2
+
+/**
+ * How many session timeouts to wait for name resolution. A system whose first name server is silent
+ * tries the next after 5 s. If names never resolve, candidates that see each other still bootstrap.
+ */
+const lookUpTimeouts = 2
+
+export interface RebootstrapGuardOptions
+  extends Pick<Parts, 'id' | 'timing' | 'localStatus' | 'membership' | 'connections'> {
+  /** Whether candidates search for remaining members before they bootstrap. */
+  readonly searchesFirst: boolean
+}
+
+export class RebootstrapGuard {
+  readonly #options: RebootstrapGuardOptions
+  /** For each cluster without a live voter, until when its members may hold something. */
+  readonly #until = new Map<string, Instant>()
+  #deadline: Instant | undefined
+  /** The current search. Addresses contacted after `latest` are not waited for. */
+  #search: { until: Instant; latest: Instant } | undefined
+  /** Until when to wait for a discovery name to resolve. */
+  #lookUpUntil: Instant = Number.NEGATIVE_INFINITY
+
+  constructor(options: RebootstrapGuardOptions) {
+    this.#options = options
+  }
+
+  /** When to check the members again. */
+  get deadline(): Instant | undefined {
+    return this.#deadline
+  }
+
+  /**
+   * Records the start or end of a name lookup. The name may lead to a cluster, which can be
+   * contacted only afterwards.
+   */
+  lookUp(isOver: boolean, now: Instant): void {
+    const waitsForMs = lookUpTimeouts * this.#options.timing.sessionTimeoutMs
+    this.#lookUpUntil = isOver ? now : now + waitsForMs
+  }
+
+  /**
+   * Whether, as far as can be known, a member of a cluster without live voters may still hold
+   * something.
+   */
+  mayHold(members: readonly Member[], now: Instant): boolean {
+    const held = this.#heldClusters(members)
+    for (const known of this.#until.keys()) if (!held.has(known)) this.#until.delete(known)
+    for (const clusterId of held) {
+      if (this.#until.has(clusterId)) continue
+      this.#until.set(clusterId, now + this.#sessionTimeoutMs(clusterId, members))
+    }
+    const until = Math.max(this.#searchesUntil(members, now), ...this.#until.values())
+    this.#deadline = now < until ? until : undefined
+    return this.#deadline !== undefined
+  }
+
+  /** A reconfigured cluster may have a longer session timeout than this peer's options. */
+  #sessionTimeoutMs(clusterId: string, members: readonly Member[]): number {
+    const timeouts = members
+      .map(({ tags }) => decodeTags(tags))
+      .map((tags) => (tags.clusterId === clusterId ? (tags.reconfiguredTimeoutMs ?? 0) : 0))
+    return Math.max(this.#options.timing.sessionTimeoutMs, ...timeouts)
+  }
+
+  #searchesUntil(members: readonly Member[], now: Instant): Instant {
+    const { timing, searchesFirst, localStatus, membership } = this.#options
+    const { beatMs, probeIntervalMs, sessionTimeoutMs } = timing
+    if (!searchesFirst || !localStatus.hasBootstrapPeers(members)) {
+      this.#search = undefined
+      return now
+    }
+    if (now < this.#lookUpUntil) return this.#lookUpUntil
+    this.#search ??= {
+      until: now + searchIntervals * probeIntervalMs,
+      latest: now + sessionTimeoutMs,
+    }
+    const { until, latest } = this.#search
+    if (now < until) return until
+    const isStillAsking = now < latest && membership.isAsking(now)
+    this.#search = isStillAsking
+      ? { until: Math.min(now + beatMs, latest), latest }
+      : { until, latest: until }
+    return this.#search.until
+  }
+
+  /**
+   * The clusters without a live voter that have a member which has neither announced that it holds
+   * nothing nor certainly crashed.
+   */
+  #heldClusters(members: readonly Member[]): ReadonlySet<string> {
+    const { id: self, connections } = this.#options
+    const withVoter = new Set<string | undefined>([undefined])
+    const held = new Set<string>()
+    for (const member of members) {
+      const { clusterId, isVoter, isRetiring, isLost } = decodeTags(member.tags)
+      if (isVoter && !isGone(member)) withVoter.add(clusterId)
+      // A leaving member releases everything before it announces that it leaves.
+      const isFree =
+        member.status === 'left' || isRetiring || isLost || connections.hasCrashed(member.id)
+      if (clusterId !== undefined && !isFree && member.id !== self) held.add(clusterId)
+    }
+    return new Set([...held].filter((clusterId) => !withVoter.has(clusterId)))
+  }
+
+  /**
+   * The peers without disk storage that have certainly crashed, and so have lost their promises.
+   */
+  ended(members: readonly Member[]): PeerId[] {
+    const { connections } = this.#options
+    const isOver = ({ id, tags }: Member) =>
+      connections.hasCrashed(id) && !decodeTags(tags).isDurable
+    return members.filter(isOver).map(({ id }) => id)
+  }
+}

@@ -1,0 +1,34 @@
+/** The calling convention between `Cluster` and its components. */
+import type { ElectionEffect } from '@quorate/election'
+import type { Instant, PeerId } from '@quorate/kernel'
+import type { Member, MembershipEffect } from '@quorate/membership'
+import type { Configuration, StateEffect } from '@quorate/replicated-state'
+import type { ClusterInput } from '../contract.ts'
+import type { Inbound } from './inbox.ts'
+
+/**
+ * A part of a peer that coordinates the state machines. It implements the methods that it needs,
+ * and `Cluster` calls them on all components in order. A component reads the machines directly, but
+ * changes them only by queueing inputs in the `StepContext`.
+ */
+export interface Component {
+  /** Called before every input. The inputs that it queues are handled before that input. */
+  begin?(now: Instant): void
+  onInput?(input: ClusterInput, now: Instant): void
+  /** Called for each message of a frame that passed the `Inbox`. */
+  onMessage?(from: PeerId, inbound: Inbound, now: Instant): void
+  /** Called when the record of another member changes. */
+  onMember?(member: Member, now: Instant): void
+  onMembership?(effect: MembershipEffect, now: Instant): void
+  /** Called after each step of the election, with all of its effects. */
+  onElection?(effects: readonly ElectionEffect[], now: Instant): void
+  onState?(effect: StateEffect, now: Instant): void
+  /** Called for the latest configuration in the log, once this peer has accepted its settings. */
+  onConfiguration?(configuration: Configuration, now: Instant): void
+  /** Called after `StepContext.statusChanged`, once the machines have handled their inputs. */
+  onStatus?(members: readonly Member[], now: Instant): void
+  /** Called at the end of every step except a `flush`. */
+  work?(now: Instant): void
+  /** When the component needs a step; undefined while nothing is pending. */
+  deadline?(): Instant | undefined
+}

@@ -1,0 +1,15 @@
+import type { PeerId, Timing } from '@quorate/kernel'
+import type { Connections } from '../connections/connections.ts'
+import type { LocalStatus } from '../lifecycle/local-status.ts'
+import type { Machines } from '../machines.ts'
+import type { StepContext } from './step-context.ts'
+
+/** What all components of one peer share. */
+export interface Parts extends Machines {
+  readonly id: PeerId
+  /** The cluster's timing. It changes in place, so components must not copy its values. */
+  readonly timing: Timing
+  readonly context: StepContext
+  readonly localStatus: LocalStatus
+  readonly connections: Connections
+}

@@ -1,0 +1,51 @@
+import assert from 'node:assert/strict'
+import { lanTiming, type Ports, seededRandom } from '@quorate/kernel'
+import { assemble } from '../src/assemble.ts'
+import { Starter } from '../src/auto/starter.ts'
+import { Autopilot } from '../src/autopilot/autopilot.ts'
+import { NewcomerStatus } from '../src/autopilot/newcomers.ts'
+import { ExpectBootstrap } from '../src/bootstrap/expect-bootstrap.ts'
+import type { ClusterOptions } from '../src/contract.ts'
+
+/** The optional parts that a peer with these options gets. */
+function optionalParts(options: Partial<ClusterOptions>) {
+  const ports = {
+    id: 'a',
+    address: '127.0.0.1:7001',
+    boot: { counter: 1, nonce: 'n' },
+    random: seededRandom(1),
+    clock: { now: () => 0 },
+    storage: { isDurable: false },
+    list: { kind: 'host', lagMs: 0 },
+  } as unknown as Ports
+  const { components, auto } = assemble(ports, {
+    cluster: 'c',
+    name: 'a',
+    timing: lanTiming,
+    ...options,
+  })
+  const names = [ExpectBootstrap, Starter, Autopilot, NewcomerStatus]
+    .filter((type) => components.some((component) => component instanceof type))
+    .map(({ name }) => name)
+  return auto.census === undefined ? names : [...names, 'Census']
+}
+
+describe('the components of a peer', () => {
+  it('include neither a census nor a starter with `expect`', () => {
+    const parts = optionalParts({ bootstrap: { expect: 3 } })
+    assert.deepEqual(parts, ['ExpectBootstrap', 'Autopilot', 'NewcomerStatus'])
+  })
+
+  it("include no bootstrap agreement with 'auto'", () => {
+    const parts = optionalParts({ bootstrap: 'auto' })
+    assert.deepEqual(parts, ['Starter', 'Autopilot', 'NewcomerStatus', 'Census'])
+  })
+
+  it('start no cluster at a peer that only joins', () => {
+    assert.deepEqual(optionalParts({}), ['Autopilot', 'NewcomerStatus', 'Census'])
+  })
+
+  it('manage no voters at an observer', () => {
+    assert.deepEqual(optionalParts({ voter: false }), ['Census'])
+  })
+})

@@ -1,0 +1,57 @@
+import { lanTiming, type PeerId } from '@quorate/kernel'
+import type { Member, MemberStatus } from '@quorate/membership'
+import { lossDetector } from '../../src/bootstrap/loss-detector.ts'
+import { RebootstrapGuard } from '../../src/bootstrap/rebootstrap-guard.ts'
+import type { Parts } from '../../src/routing/parts.ts'
+import { StepContext } from '../../src/routing/step-context.ts'
+import { encodeSettings } from '../../src/settings.ts'
+import { decodeTags, encodeTags, type Tags } from '../../src/wire/tags.ts'
+
+export const clusterId = '00112233445566778899aabbccddeeff'
+
+export function member(
+  id: string,
+  changes: Partial<Tags> = {},
+  status: MemberStatus = 'alive',
+): Member {
+  const tags = encodeTags({ ...decodeTags(new Uint8Array(0)), clusterId, ...changes })
+  const metadata = new Uint8Array(0)
+  return { id, name: id, address: '127.0.0.1:1', incarnation: 1, status, tags, metadata }
+}
+
+/** A member of a cluster with three other voters, and its view of them. */
+export class Bench {
+  readonly crashed = new Set<PeerId>()
+  readonly election: { leader: PeerId | undefined } = { leader: undefined }
+  readonly state: { configuration: { voters: PeerId[]; settings: Uint8Array }; session: unknown }
+  readonly members: Member[] = []
+  readonly localStatus = {
+    clusterId,
+    isLost: false,
+    hasBootstrapPeers: (members: readonly Member[]) => members.length === 2,
+  }
+  readonly guard: RebootstrapGuard
+  readonly #parts: Parts
+  isAsking = false
+
+  constructor({ isDurable = false, searchesFirst = false } = {}) {
+    const settings = encodeSettings({ timing: lanTiming, algorithm: 'bully', voters: 3, isDurable })
+    this.state = { configuration: { voters: ['a', 'b', 'c'], settings }, session: {} }
+    const { election, state, localStatus } = this
+    const hasCrashed = (peer: PeerId) => this.crashed.has(peer)
+    const membership = { members: () => this.members, isAsking: () => this.isAsking }
+    const shared = { id: 'me', timing: lanTiming, membership, election, state, localStatus }
+    const context = new StepContext()
+    this.#parts = { ...shared, context, connections: { hasCrashed } } as unknown as Parts
+    this.guard = new RebootstrapGuard({ ...this.#parts, searchesFirst })
+  }
+
+  /** Runs the loss detector. Returns the inputs that it queued, and `status` if that changed. */
+  asked(): string[] {
+    const { context } = this.#parts
+    lossDetector(this.#parts).work?.(0)
+    const asked: string[] = []
+    for (let next = context.next(); next; next = context.next()) asked.push(next.input.type)
+    return context.takeStatusChange() ? [...asked, 'status'] : asked
+  }
+}
