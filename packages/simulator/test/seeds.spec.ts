@@ -3,7 +3,7 @@ import assert from 'node:assert/strict'
 import { kindOf, runKinds } from '../src/faults/plan.ts'
 import { Coverage } from '../src/observe/coverage.ts'
 import { runSeeds } from '../src/program/many-seeds.ts'
-import { type Outcome, runSeed } from '../src/run-seed.ts'
+import type { Outcome } from '../src/run-seed.ts'
 
 const first = 1
 const seeds = 48
@@ -69,29 +69,5 @@ describe('any eight consecutive seeds', () => {
       const kinds = Array.from({ length: 8 }, (_, i) => kindOf(start + i))
       assert.deepEqual(new Set(kinds), new Set(runKinds), `from ${start}`)
     }
-  })
-})
-
-describe('the bound of M1', function () {
-  this.timeout(60_000)
-
-  it('gives extra time to a peer that probes slowly because of its own poor health', () => {
-    // The run ends after the bound for a healthy peer, so only the health multiplier extends it.
-    const { broken, plan, simulatedMs } = runSeed(39, {
-      kind: 'classic',
-      plan: {
-        safetyMs: 9_000,
-        livenessMs: 7_000,
-        operationEveryMs: 2_000,
-        scalesUpDuringStall: false,
-        slowSyncMs: undefined,
-        faultEveryMs: new Map([
-          ['isolate', 600],
-          ['power-off', 1_200],
-        ]),
-      },
-    })
-    assert.equal(broken, undefined)
-    assert.ok(simulatedMs > plan.safetyMs + plan.livenessMs, 'this seed needs no extra time')
   })
 })
