@@ -15,11 +15,13 @@
  * `docs/results`, and the tables of the README and the performance page, so it needs all three
  * systems.
  */
+
 import { execFileSync } from 'node:child_process'
 import { mkdtempSync, rmSync } from 'node:fs'
-import { availableParallelism, cpus, release, tmpdir, totalmem } from 'node:os'
+import { release, tmpdir, totalmem } from 'node:os'
 import { join } from 'node:path'
 import process from 'node:process'
+import { hardware } from '../harness/machine.ts'
 import { type Arguments, readArguments, type SystemName, usage } from './arguments.ts'
 import { growth } from './growth.ts'
 import { lockRows } from './lock-rows.ts'
@@ -30,7 +32,6 @@ import { type Measured, markdown, tableOf } from './report/table.ts'
 import { type Effort, type Row, rows, type Trial, warmUp } from './rows.ts'
 import { etcd } from './systems/etcd.ts'
 import { gateway } from './systems/gateway.ts'
-import { killAll } from './systems/program.ts'
 import { quorate } from './systems/quorate.ts'
 import { Cluster, type System, type Timing } from './systems/system.ts'
 import { zookeeper } from './systems/zookeeper.ts'
@@ -46,19 +47,15 @@ const given = argumentsOrExit()
 const effort = given.isQuick ? quick : given.isHeadline ? brief : thorough
 const directory = mkdtempSync(join(tmpdir(), 'quorate-bench-'))
 process.once('exit', () => {
-  killAll()
   rmSync(directory, { recursive: true, force: true, maxRetries: 20, retryDelay: 50 })
 })
-for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP'] as const) {
-  process.once(signal, () => process.exit(130))
-}
 
 const notes: string[] = []
 /** The clusters that are reused across rows once they have started. */
 const kept = new Map<SystemName, Cluster>()
 let clusters = 0
 
-console.log(`${cpus()[0]?.model}, ${availableParallelism()} cores, Linux ${release()}`)
+console.log(`${hardware.cpu}, ${hardware.cores} cores, Linux ${release()}`)
 const benchContext = { nextDirectory, effort }
 if (given.mode === 'growth') await growth(benchContext)
 else if (given.mode === 'profile') await profile(benchContext)
@@ -179,8 +176,7 @@ function save(
   repetitions: number,
 ): void {
   const machine = {
-    cpu: cpus()[0]?.model,
-    cores: availableParallelism(),
+    ...hardware,
     memoryBytes: totalmem(),
     kernel: release(),
     disk: execFileSync('df', ['--output=fstype', directory], { encoding: 'utf8' }).split('\n')[1],

@@ -195,7 +195,7 @@ function failover(group: 'kill' | 'stop', signal: 'SIGKILL' | 'SIGSTOP', timing:
     cluster: timing,
     measure: async ({ cluster, loadMs, note }) => {
       const leader = await cluster.leader()
-      const writer = await cluster.survivorOf(leader)
+      const writer = await cluster.clientOfFollower(leader)
       await load({ cluster, loadMs: loadMs / 2, note }, 'follower', 'set', 32)
       await delay(settleMs)
       writer.report('beat')

@@ -11,7 +11,7 @@
  * Each process starts at a random moment within 300 ms, and a kill happens within a second of the
  * last start. The seed determines both. Exits with 1 unless every try formed one cluster.
  */
-import { availableParallelism, cpus } from 'node:os'
+
 import process from 'node:process'
 import { parseArgs } from 'node:util'
 import { majority, seededRandom } from '@quorate/kernel'
@@ -22,11 +22,12 @@ import {
   drawPlan,
   tryBootstrap,
 } from '@quorate/test-support/trials/bootstrap'
+import { machine } from '../harness/machine.ts'
 
 const { tries, kinds, seed } = readArguments()
 const random = seededRandom(seed)
 console.log(`Bootstrap, seed ${seed}, ${tries} tries of each`)
-console.log(`${cpus()[0]?.model}, ${availableParallelism()} cores, Node ${process.version}\n`)
+console.log(`${machine}\n`)
 console.log('milliseconds from the last start until all are ready')
 line('processes', ['tries', 'one cluster', 'p50', 'p90', 'p99', 'max'])
 let isOneAlways = true

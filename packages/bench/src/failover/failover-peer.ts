@@ -2,10 +2,13 @@
  * A peer of the failover benchmark. It timestamps events on the clock that all processes share, and
  * reports them only when asked, so that nothing but the peer runs during a measurement.
  */
+
 import { lanTiming, type NetworkInput } from '@quorate/kernel'
 import { openPorts } from '@quorate/runtime'
 import { monotonicMs } from '@quorate/test-support/monotonic'
 import { onPorts, Peer } from 'quorate'
+import { report } from '../harness/parent.ts'
+import type { LeaderMessage } from './cluster-peer.ts'
 
 /** An event recorded at one peer. `peer` is the peer that the event is about. */
 export interface RecordedEvent {
@@ -22,8 +25,7 @@ export type PeerRequest =
   | { readonly type: 'noted'; readonly since: number; readonly laterThanTerm: number }
 
 export type PeerMessage =
-  | { readonly type: 'ready'; readonly id: string }
-  | { readonly type: 'leader'; readonly id: string | undefined; readonly term: number }
+  | LeaderMessage
   /** The number of writes acknowledged since `write`. */
   | { readonly type: 'wrote'; readonly count: number }
   | { readonly type: 'noted'; readonly noted: readonly RecordedEvent[] }
@@ -54,7 +56,6 @@ const bootstrap = { expect: Number(expect) }
 const settings = { cluster, name, transport, timing: lanTiming, bootstrap } as const
 const peer = new Peer(onPorts(observed, settings), settings)
 
-process.once('disconnect', () => process.exit())
 process.on('message', (asked: PeerRequest) => {
   if (asked.type === 'write') write()
   else if (asked.type === 'rest') isWriting = false
@@ -65,10 +66,10 @@ process.on('message', (asked: PeerRequest) => {
 })
 peer.on('leader:change', ({ leader, term }) => {
   note('leader', leader?.id ?? '')
-  report({ type: 'leader', id: leader?.id, term })
+  report<PeerMessage>({ type: 'leader', id: leader?.id, term })
 })
 await peer.ready()
-report({ type: 'ready', id: peer.id })
+report<PeerMessage>({ type: 'ready', id: peer.id })
 
 function note(what: RecordedEvent['what'], about: string): void {
   noted.push({ at: monotonicMs(), what, peer: about, term: peer.term })
@@ -87,7 +88,7 @@ function write(): void {
   const timer = setInterval(() => {
     if (!isWriting) return clearInterval(timer)
     void submit(() => {
-      if (++acknowledged === warmWrites) report({ type: 'wrote', count: acknowledged })
+      if (++acknowledged === warmWrites) report<PeerMessage>({ type: 'wrote', count: acknowledged })
     })
   }, writeEveryMs)
 }
@@ -112,9 +113,5 @@ function answer(): void {
     it.what === 'acknowledged' && it.term > laterThanTerm && Number(it.peer) > since
   if (isWriting && !noted.some(isAfter)) return
   waiting = undefined
-  report({ type: 'noted', noted: noted.filter(({ at }) => at >= since) })
-}
-
-function report(reported: PeerMessage): void {
-  if (process.connected) process.send?.(reported, undefined, undefined, () => {})
+  report<PeerMessage>({ type: 'noted', noted: noted.filter(({ at }) => at >= since) })
 }

@@ -11,19 +11,18 @@
  * after the fault, and all times come from one monotonic clock. Only a minority of the voters may
  * die, so a cluster of five serves two trials, and a cluster of three serves one.
  */
-import { type ChildProcess, fork } from 'node:child_process'
+
 import { randomBytes } from 'node:crypto'
-import { once } from 'node:events'
-import { availableParallelism, cpus, tmpdir } from 'node:os'
+import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { setTimeout as delay } from 'node:timers/promises'
 import { parseArgs } from 'node:util'
-import { monotonicMs } from '@quorate/test-support/monotonic'
 import { percentileRow } from '@quorate/test-support/percentiles'
 import { builtProgram } from '@quorate/tools/built-program'
+import { machine } from '../harness/machine.ts'
+import { agreedLeader, ClusterPeer } from './cluster-peer.ts'
 import type { PeerMessage, PeerRequest, RecordedEvent } from './failover-peer.ts'
 
-const limitMs = 20_000
 /** Peers exchange many messages just after they start, so each trial waits this long. */
 const restMs = 3_000
 const program = await builtProgram(new URL('failover-peer.ts', import.meta.url))
@@ -31,12 +30,12 @@ const env = { NODE_COMPILE_CACHE: join(tmpdir(), 'node-compile-cache'), ...proce
 
 /** Milliseconds from the fault to each of these, in this order. */
 const stages = {
-  closed: 'first survivor sees its stream to the leader closed',
-  closedMost: 'majority of the survivors sees it',
-  proven: 'first survivor has crash evidence: its dial is refused',
-  provenMost: 'majority of the survivors has it',
+  closed: 'first follower sees its stream to the leader closed',
+  closedMost: 'majority of the followers sees it',
+  proven: 'first follower has crash evidence: its dial is refused',
+  provenMost: 'majority of the followers has it',
   elected: 'a new leader is elected',
-  named: 'every survivor names it',
+  named: 'every follower names it',
   acknowledged: 'next write, submitted after the fault, is acknowledged',
 } as const
 
@@ -44,97 +43,29 @@ const faults = { kill: 'SIGKILL', stop: 'SIGSTOP' } as const
 type Fault = keyof typeof faults
 type Stage = keyof typeof stages
 type Trial = Readonly<Record<Stage, number>>
-
-class BenchPeer {
-  id = ''
-  leader: { id: string | undefined; term: number } | undefined
-  readonly #child: ChildProcess
-  readonly #waits = new Set<() => void>()
-  #reported: PeerMessage[] = []
-
-  constructor(cluster: string, name: string) {
-    this.#child = fork(program, [cluster, name, String(size), transport], {
-      env,
-      execArgv: [],
-      stdio: ['ignore', 'inherit', 'inherit', 'ipc'],
-    })
-    this.#child.on('message', (reported: PeerMessage) => {
-      this.#reported.push(reported)
-      if (reported.type === 'ready') this.id = reported.id
-      if (reported.type === 'leader') this.leader = { id: reported.id, term: reported.term }
-      for (const look of this.#waits) look()
-    })
-  }
-
-  ask(asked: PeerRequest): void {
-    this.#reported = this.#reported.filter(({ type }) => type === 'ready' || type === 'leader')
-    this.#child.send(asked)
-  }
-
-  /** Returns the time just before the signal was sent. */
-  signal(signal: 'SIGKILL' | 'SIGSTOP'): number {
-    const at = monotonicMs()
-    this.#child.kill(signal)
-    return at
-  }
-
-  async gone(): Promise<void> {
-    if (this.#child.exitCode === null && this.#child.signalCode === null) {
-      await once(this.#child, 'exit')
-    }
-  }
-
-  /** Resolves with the first answer of this type since the last request. */
-  async reported<T extends PeerMessage['type']>(
-    type: T,
-  ): Promise<Extract<PeerMessage, { type: T }>> {
-    const seen = Promise.withResolvers<Extract<PeerMessage, { type: T }>>()
-    const look = () => {
-      const found = this.#reported.find((reported) => reported.type === type)
-      if (found !== undefined) seen.resolve(found as Extract<PeerMessage, { type: T }>)
-    }
-    const timer = setTimeout(
-      () => seen.reject(new Error(`timed out waiting for "${type}"`)),
-      limitMs,
-    )
-    this.#waits.add(look)
-    look()
-    try {
-      return await seen.promise
-    } finally {
-      clearTimeout(timer)
-      this.#waits.delete(look)
-    }
-  }
-}
+type BenchPeer = ClusterPeer<PeerMessage, PeerRequest>
 
 const { wanted, size, transport, fault } = readArguments()
 const trialsPerCluster = Math.floor((size - 1) / 2)
-const running = new Set<BenchPeer>()
-process.once('exit', () => {
-  for (const peer of running) peer.signal('SIGKILL')
-})
-for (const signal of ['SIGINT', 'SIGTERM'] as const) process.once(signal, () => process.exit(130))
 
 console.log(
   `${fault === 'kill' ? 'kill -9' : 'SIGSTOP'} of the leader, ${size} peers as ${size} processes over ${transport.toUpperCase()}, ${wanted} trials`,
 )
-console.log(`${cpus()[0]?.model}, ${availableParallelism()} cores, Node ${process.version}\n`)
+console.log(`${machine}\n`)
 const trials: Trial[] = []
 while (trials.length < wanted) {
   const cluster = `bench-${process.pid}-${randomBytes(3).toString('hex')}`
-  const peers = Array.from({ length: size }, (_, i) => new BenchPeer(cluster, `p${i + 1}`))
-  for (const peer of peers) running.add(peer)
-  const well = new Set(peers)
-  await Promise.all(peers.map((peer) => peer.reported('ready')))
+  const start = (name: string): BenchPeer =>
+    new ClusterPeer(program, [cluster, name, String(size), transport], env)
+  const peers = Array.from({ length: size }, (_, i) => start(`p${i + 1}`))
+  const healthy = new Set(peers)
+  await Promise.all(peers.map((peer) => peer.next('ready')))
   for (let n = 0; n < trialsPerCluster && trials.length < wanted; n++) {
     await delay(restMs)
-    trials.push(await trial(well))
+    trials.push(await trial(healthy))
     if (process.stderr.isTTY) process.stderr.write(`\r${trials.length} of ${wanted} `)
   }
-  for (const peer of peers) peer.signal('SIGKILL')
-  await Promise.all(peers.map((peer) => peer.gone()))
-  running.clear()
+  await Promise.all(peers.map((peer) => peer.kill()))
 }
 if (process.stderr.isTTY) process.stderr.write('\r')
 print(trials)
@@ -163,54 +94,37 @@ function isFault(name: unknown): name is Fault {
   return typeof name === 'string' && Object.hasOwn(faults, name)
 }
 
-/** Runs one trial, and removes the failed leader from `well`. */
-async function trial(well: Set<BenchPeer>): Promise<Trial> {
-  const leader = await leaderOf([...well])
-  const term = leader.leader?.term ?? 0
-  well.delete(leader)
-  const survivors = [...well]
-  const [writer] = survivors
+/** Runs one trial, and removes the failed leader from `healthy`. */
+async function trial(healthy: Set<BenchPeer>): Promise<Trial> {
+  const leader = await agreedLeader([...healthy])
+  const term = leader.term
+  healthy.delete(leader)
+  const followers = [...healthy]
+  const [writer] = followers
   if (writer === undefined) throw new Error('the cluster needs more than one peer')
-  writer.ask({ type: 'write' })
-  await writer.reported('wrote')
+  await writer.ask({ type: 'write' }, 'wrote')
 
   const since = leader.signal(faults[fault])
-  writer.ask({ type: 'noted', since, laterThanTerm: term })
-  const byWriter = await writer.reported('noted')
-  writer.ask({ type: 'rest' })
-  await leaderOf(survivors)
-  const others = survivors.filter((peer) => peer !== writer)
-  for (const peer of others) peer.ask({ type: 'noted', since, laterThanTerm: term })
-  const byOthers = await Promise.all(others.map((peer) => peer.reported('noted')))
+  const request = { type: 'noted', since, laterThanTerm: term } as const
+  const byWriter = await writer.ask(request, 'noted')
+  writer.send({ type: 'rest' })
+  await agreedLeader(followers)
+  const others = followers.filter((peer) => peer !== writer)
+  const byOthers = await Promise.all(others.map((peer) => peer.ask(request, 'noted')))
   const noted = [byWriter, ...byOthers].map((reported) => reported.noted)
   return measured(noted, { leader: leader.id, since, term })
 }
 
-/** Returns the leader once all of these peers agree on it. */
-async function leaderOf(peers: readonly BenchPeer[]): Promise<BenchPeer> {
-  const end = monotonicMs() + limitMs
-  while (monotonicMs() < end) {
-    const first = peers[0]?.leader
-    const isAgreed = peers.every(
-      ({ leader }) => leader?.id === first?.id && leader?.term === first?.term,
-    )
-    const leader = peers.find(({ id }) => id === first?.id)
-    if (isAgreed && leader !== undefined) return leader
-    await delay(5)
-  }
-  throw new Error('the peers do not agree on a leader')
-}
-
-interface Fall {
+interface LeaderFailure {
   readonly leader: string
   readonly since: number
   readonly term: number
 }
 
-/** Combines the events that each survivor recorded. */
+/** Combines the events that each follower recorded. */
 function measured(
   noted: readonly (readonly RecordedEvent[])[],
-  { leader, since, term }: Fall,
+  { leader, since, term }: LeaderFailure,
 ): Trial {
   const first = (matches: (it: RecordedEvent) => boolean) =>
     noted

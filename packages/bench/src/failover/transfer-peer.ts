@@ -5,6 +5,8 @@
 
 import { monotonicMs } from '@quorate/test-support/monotonic'
 import { createPeer } from 'quorate'
+import { report } from '../harness/parent.ts'
+import type { LeaderMessage } from './cluster-peer.ts'
 
 export type PeerRequest =
   | { readonly type: 'write'; readonly writers: number }
@@ -13,8 +15,7 @@ export type PeerRequest =
   | { readonly type: 'noted'; readonly since: number }
 
 export type PeerMessage =
-  | { readonly type: 'ready'; readonly id: string }
-  | { readonly type: 'leader'; readonly id: string | undefined }
+  | LeaderMessage
   /** The call has returned. `reason` is undefined if the transfer succeeded. */
   | { readonly type: 'transferred'; readonly at: number; readonly reason: string | undefined }
   | { readonly type: 'noted'; readonly acknowledged: readonly number[]; readonly failed: number }
@@ -31,17 +32,22 @@ const peer = await createPeer({
 let acknowledged: number[] = []
 let failed = 0
 
-process.once('disconnect', () => process.exit())
 process.on('message', (asked: PeerRequest) => {
   if (asked.type === 'write')
     for (let i = 0; i < asked.writers; i++) void write(`/bench/${name}/${i}`)
   else if (asked.type === 'transfer') void transfer(asked.to)
   else
-    report({ type: 'noted', acknowledged: acknowledged.filter((at) => at >= asked.since), failed })
+    report<PeerMessage>({
+      type: 'noted',
+      acknowledged: acknowledged.filter((at) => at >= asked.since),
+      failed,
+    })
 })
-peer.on('leader:change', ({ leader }) => report({ type: 'leader', id: leader?.id }))
+peer.on('leader:change', ({ leader, term }) =>
+  report<PeerMessage>({ type: 'leader', id: leader?.id, term }),
+)
 await peer.ready()
-report({ type: 'ready', id: peer.id })
+report<PeerMessage>({ type: 'ready', id: peer.id })
 
 async function write(path: string): Promise<void> {
   const value = new Uint8Array(100)
@@ -63,9 +69,5 @@ async function transfer(to: string): Promise<void> {
   } catch (error) {
     reason = error instanceof Error ? error.message : String(error)
   }
-  report({ type: 'transferred', at: monotonicMs(), reason })
-}
-
-function report(reported: PeerMessage): void {
-  if (process.connected) process.send?.(reported, undefined, undefined, () => {})
+  report<PeerMessage>({ type: 'transferred', at: monotonicMs(), reason })
 }

@@ -3,11 +3,12 @@
  * process with its own loopback address. Measurements use the lines that members print, timestamped
  * when they are read here.
  */
-import { type ChildProcess, spawn } from 'node:child_process'
-import { once } from 'node:events'
-import { readFileSync } from 'node:fs'
+
+import { spawn } from 'node:child_process'
 import { createInterface } from 'node:readline'
 import { monotonicMs } from '@quorate/test-support/monotonic'
+import { Child } from '../harness/child.ts'
+import { cpuSeconds } from '../harness/machine.ts'
 
 /** How to run a system and parse its output. */
 export interface System {
@@ -33,15 +34,12 @@ export interface PeerMessage extends MemberReport {
 export const nameOf = (number: number) => `m${number}`
 export const addressOf = (number: number) => `127.0.1.${number}`
 
-/** Clock ticks per second, the unit in which /proc reports CPU time. */
-const ticksPerSecond = 100
-
 export class Group {
   readonly reported: PeerMessage[] = []
   readonly #system: System
   readonly #enter: readonly string[]
   readonly #size: number
-  readonly #members = new Map<number, ChildProcess>()
+  readonly #members = new Map<number, Child>()
 
   /** `enter` is the prefix that runs a command in the network namespace. */
   constructor(system: System, size: number, enter: readonly string[]) {
@@ -65,21 +63,16 @@ export class Group {
 
   /** Kills every member of this group by its process id. */
   async end(): Promise<void> {
-    const members = [...this.#members.values()]
-    for (const member of members) member.kill('SIGKILL')
-    await Promise.all(members.map(gone))
+    await Promise.all([...this.#members.values()].map((member) => member.kill()))
     this.#members.clear()
   }
 
   signal(number: number, signal: 'SIGKILL' | 'SIGSTOP' | 'SIGCONT'): number {
-    const at = monotonicMs()
-    this.#members.get(number)?.kill(signal)
-    return at
+    return this.#members.get(number)?.signal(signal) ?? monotonicMs()
   }
 
   async gone(number: number): Promise<void> {
-    const member = this.#members.get(number)
-    if (member !== undefined) await gone(member)
+    await this.#members.get(number)?.gone()
     this.#members.delete(number)
   }
 
@@ -111,12 +104,7 @@ export class Group {
 
   /** The CPU seconds that all members have used so far. */
   cpuSeconds(): number {
-    let ticks = 0
-    for (const { pid } of this.#members.values()) {
-      const fields = readFileSync(`/proc/${pid}/stat`, 'utf8').split(') ')[1]?.split(' ') ?? []
-      ticks += Number(fields[11]) + Number(fields[12])
-    }
-    return ticks / ticksPerSecond
+    return cpuSeconds([...this.#members.values()].map((member) => member.process))
   }
 
   #start(number: number): void {
@@ -125,7 +113,7 @@ export class Group {
     member.on('error', (error) => {
       throw error
     })
-    this.#members.set(number, member)
+    this.#members.set(number, new Child(member))
     createInterface({ input: member.stdout }).on('line', (line) => {
       const said = this.#system.read(line)
       if (said !== undefined) this.reported.push({ ...said, by: nameOf(number), at: monotonicMs() })
@@ -169,8 +157,4 @@ export class Group {
       await new Promise((resolve) => setTimeout(resolve, 20))
     }
   }
-}
-
-async function gone(member: ChildProcess): Promise<void> {
-  if (member.exitCode === null && member.signalCode === null) await once(member, 'exit')
 }

@@ -8,13 +8,14 @@
  * a member that repeatedly stalls for 1.5 s, and an idle period. `--write` saves the raw samples as
  * `docs/results/membership.json`.
  */
+
 import { execFileSync, spawnSync } from 'node:child_process'
 import { mkdirSync, writeFileSync } from 'node:fs'
-import { availableParallelism, cpus } from 'node:os'
 import process from 'node:process'
 import { setTimeout as delay } from 'node:timers/promises'
 import { monotonicMs } from '@quorate/test-support/monotonic'
 import { percentile } from '@quorate/test-support/percentiles'
+import { hardware, machine } from '../harness/machine.ts'
 import { Group, type System } from './group.ts'
 import { Network, type Sent } from './network.ts'
 import { systems } from './systems.ts'
@@ -64,32 +65,22 @@ if (missing !== undefined) {
   process.exit(2)
 }
 
-let network: Network | undefined
-let group: Group | undefined
-for (const signal of ['SIGINT', 'SIGTERM'] as const) {
-  process.once(signal, () => {
-    void cleanUp().then(() => process.exit(130))
-  })
-}
-console.log(
-  `${size} members as ${size} processes; ${cpus()[0]?.model}, ${availableParallelism()} cores`,
-)
-console.log(`Node ${process.version}; serf ${serfVersion()}\n`)
+console.log(`${size} members as ${size} processes; ${machine}; serf ${serfVersion()}\n`)
 const measured = new Map<System, Samples>()
-try {
-  for (const system of systems) {
-    console.error(system.label)
-    measured.set(system, await measure(system))
-  }
-} finally {
-  await cleanUp()
+for (const system of systems) {
+  console.error(system.label)
+  const network = new Network(`quorate-bench-${process.pid}`, size)
+  const deleteNetwork = () => network.delete()
+  process.once('exit', deleteNetwork)
+  measured.set(system, await measure(system, network))
+  process.off('exit', deleteNetwork)
+  deleteNetwork()
 }
 print(measured)
 if (shouldWrite) save(measured)
 
-async function measure(system: System): Promise<Samples> {
-  network = new Network(`quorate-bench-${process.pid}`, size)
-  group = new Group(system, size, network.enter)
+async function measure(system: System, network: Network): Promise<Samples> {
+  let group = new Group(system, size, network.enter)
   await group.start(limitMs)
   const quiet = await quietly(group, network)
   const falseDeaths = system.isIdle ? undefined : await stallOne(group)
@@ -97,7 +88,11 @@ async function measure(system: System): Promise<Samples> {
   const stopped: number[][] = []
   for (let i = 0; i < (system.isIdle ? 0 : trials); i++) {
     // Killed voters do not return as voters, so start a new group to get all of them back.
-    if (i > 0 && i % victims.length === 0) group = await restartGroup(system, group, network)
+    if (i > 0 && i % victims.length === 0) {
+      await group.end()
+      group = new Group(system, size, network.enter)
+      await group.start(limitMs)
+    }
     const victim = victims[i % victims.length] as number
     // Let the previous trial settle, above all the restarted process.
     await delay(settleMs)
@@ -105,16 +100,8 @@ async function measure(system: System): Promise<Samples> {
     await delay(settleMs)
     stopped.push(await stop(group, victim))
   }
-  await cleanUp()
+  await group.end()
   return { killed, stopped, falseDeaths, ...quiet }
-}
-
-async function restartGroup(system: System, old: Group, { enter }: Network): Promise<Group> {
-  await old.end()
-  const fresh = new Group(system, size, enter)
-  group = fresh
-  await fresh.start(limitMs)
-  return fresh
 }
 
 async function kill(members: Group, victim: number): Promise<number[]> {
@@ -209,12 +196,7 @@ function save(all: ReadonlyMap<System, Samples>): void {
     command: system.command(1, size).map((word) => word.split('/').slice(-1)[0]),
     ...measured,
   }))
-  const machine = {
-    cpu: cpus()[0]?.model,
-    cores: availableParallelism(),
-    node: process.version,
-    serf: serfVersion(),
-  }
+  const machine = { ...hardware, node: process.version, serf: serfVersion() }
   writeFileSync(file, `${JSON.stringify({ machine, size, trials, samples }, undefined, 1)}\n`)
 }
 
@@ -237,11 +219,4 @@ function serfVersion(): string {
   const query = ['--show', `--showformat=\${Version}`, 'serf']
   const { status, stdout } = spawnSync('dpkg-query', query, { encoding: 'utf8' })
   return status === 0 ? `${said} (Debian ${stdout})` : said
-}
-
-async function cleanUp(): Promise<void> {
-  await group?.end()
-  group = undefined
-  network?.delete()
-  network = undefined
 }

@@ -1,15 +1,11 @@
-/**
- * Measures the cost of this machine and Node without any Quorate code, using three processes that
- * do only what replication needs (`floor-peer.js`). Run it with `npm run bench -- floor`.
- */
-import { type ChildProcess, fork } from 'node:child_process'
-import { once } from 'node:events'
 import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { percentile } from '@quorate/test-support/percentiles'
+import { Forked } from '../harness/child.ts'
 
 const trials = 7
+const program = join(import.meta.dirname, 'floor-peer.js')
 const labels = [
   'three cold processes → first acknowledged write, ms',
   'memory of a process, idle, MB',
@@ -17,30 +13,25 @@ const labels = [
   'kill -9 of the leader → both others see its sockets closed, ms',
 ]
 
-async function heard<Reported>(child: ChildProcess): Promise<Reported> {
-  const [reported] = await once(child, 'message', { signal: AbortSignal.timeout(120_000) })
-  return reported
-}
-
 async function trial(): Promise<number[]> {
   const directory = mkdtempSync(join(tmpdir(), 'quorate-floor-'))
   const start = (name: string) =>
-    fork(join(import.meta.dirname, 'floor-peer.js'), [join(directory, name)])
+    new Forked<number, number[]>(program, [join(directory, name)], { limitMs: 120_000 })
   const begun = performance.now()
   const leader = start('a')
   const others = [start('b'), start('c')]
   try {
-    const [, ...addresses] = await Promise.all([leader, ...others].map(heard))
+    const [, ...addresses] = await Promise.all([leader, ...others].map((child) => child.next()))
     leader.send(addresses)
-    const residentBytes = await heard<number>(leader)
+    const residentBytes = await leader.next()
     const coldMs = performance.now() - begun
-    const writeMs = await heard<number>(leader)
+    const writeMs = await leader.next()
     const killed = performance.now()
-    leader.kill('SIGKILL')
-    await Promise.all(others.map(heard))
+    leader.signal('SIGKILL')
+    await Promise.all(others.map((child) => child.next()))
     return [coldMs, residentBytes / 1e6, writeMs, performance.now() - killed]
   } finally {
-    for (const child of [leader, ...others]) child.kill('SIGKILL')
+    for (const child of [leader, ...others]) child.signal('SIGKILL')
     rmSync(directory, { recursive: true, force: true })
   }
 }

@@ -2,8 +2,10 @@
  * A peer of the key count benchmark. Usage: `keys-peer.ts OPTIONS KEYS`, with the options as JSON.
  * It writes the keys if its cluster has none, and reports once it holds them all.
  */
+
 import process from 'node:process'
 import { createPeer, type PeerOptions } from 'quorate'
+import { report } from '../harness/parent.ts'
 
 export interface Report {
   readonly address: string
@@ -17,7 +19,6 @@ export interface Report {
 
 const stepsPerTransaction = 128
 
-process.once('disconnect', () => process.exit())
 const [options = '{}', count] = process.argv.slice(2)
 const keys = Number(count)
 const begun = { atMs: performance.now(), cpu: process.cpuUsage() }
@@ -28,13 +29,13 @@ const tookMs = performance.now() - begun.atMs
 const { user, system } = process.cpuUsage(begun.cpu)
 const held = peer.inspect().store.keys
 if (held < keys) throw new Error(`the peer holds ${held} of ${keys} keys`)
-process.send?.({
+report<Report>({
   address: peer.address,
   tookMs,
   cpuMs: (user + system) / 1_000,
   peakBytes: process.resourceUsage().maxRSS * 1_024,
   liveBytes: liveBytes(),
-} satisfies Report)
+})
 
 function pathOf(key: number): string {
   return `/bench/k${key}`

@@ -1,17 +1,9 @@
-/**
- * Measures how memory, restart and catch-up grow with the number of keys of 100 bytes. For each
- * count, a sole voter on disk writes the keys, is killed and restarts, and then a new peer joins.
- *
- * Usage: `npm run bench -- keys [--keys 100000,1000000 --timing lan]`. On a busy machine, use
- * `--timing wan` and compare the CPU times.
- */
-import { type ChildProcess, fork } from 'node:child_process'
-import { once } from 'node:events'
 import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { parseArgs } from 'node:util'
 import { builtProgram } from '@quorate/tools/built-program'
+import { Forked } from '../harness/child.ts'
 import type { Report } from './keys-peer.ts'
 
 const { values } = parseArgs({
@@ -33,7 +25,7 @@ for (const keys of counts) await measure(keys)
 
 async function measure(keys: number): Promise<void> {
   const root = mkdtempSync(join(tmpdir(), 'quorate-keys-'))
-  const children: ChildProcess[] = []
+  const children: Forked<Report>[] = []
   const run = async (step: string, name: string, seeds: readonly string[]) => {
     const options = {
       cluster: 'keys',
@@ -46,39 +38,27 @@ async function measure(keys: number): Promise<void> {
       bootstrap: seeds.length === 0 ? { expect: 1 } : undefined,
       storage: { directory: join(root, name) },
     }
-    const child = fork(program, [JSON.stringify(options), `${keys}`], { execArgv: ['--expose-gc'] })
+    const child = new Forked<Report>(program, [JSON.stringify(options), `${keys}`], {
+      execArgv: ['--expose-gc'],
+    })
     children.push(child)
-    const report = await reportOf(child)
+    const report = await child.next()
     show(keys, step, report)
     return report
   }
   try {
     await run('fill', 'first', [])
-    await Promise.all(children.map(kill))
+    await Promise.all(children.map((child) => child.kill()))
     const { address } = await run('restart', 'first', [])
     await run('catch up', 'second', [address])
   } finally {
-    await Promise.all(children.map(kill))
+    await Promise.all(children.map((child) => child.kill()))
     rmSync(root, { recursive: true, force: true })
   }
-}
-
-function reportOf(child: ChildProcess): Promise<Report> {
-  return new Promise((resolve, reject) => {
-    child.once('message', (report: Report) => resolve(report))
-    child.once('exit', () => reject(new Error('a peer exited before it held all keys')))
-  })
 }
 
 function show(keys: number, step: string, { tookMs, cpuMs, peakBytes, liveBytes }: Report): void {
   const written = (figure: number) => Math.round(figure).toLocaleString('en-US')
   const figures = [tookMs, cpuMs, peakBytes / megabyte, liveBytes / megabyte].map(written)
   console.log(`| ${[written(keys), step, ...figures].join(' | ')} |`)
-}
-
-async function kill(child: ChildProcess): Promise<void> {
-  if (child.exitCode !== null || child.signalCode !== null) return
-  const exit = once(child, 'exit')
-  child.kill('SIGKILL')
-  await exit
 }

@@ -5,11 +5,11 @@
  *
  *     npm run bench -- learners [COUNT…]   default: 10 and 100 learners
  */
-import { type ChildProcess, fork } from 'node:child_process'
+
 import { randomUUID } from 'node:crypto'
-import { once } from 'node:events'
 import { setTimeout as delay } from 'node:timers/promises'
 import { createPeer, type Peer, type PeerOptions } from 'quorate'
+import { Forked } from '../harness/child.ts'
 
 const batches = 15
 const writesPerBatch = 10
@@ -44,11 +44,12 @@ async function measure(learners: number, gossip: boolean): Promise<void> {
   const own = { ...options, bootstrap, priority: 1, discovery: { lan: false } }
   await using leader = await createPeer(own)
   const joining = { ...options, discovery: { lan: false, seeds: [leader.address] } }
-  const children: ChildProcess[] = []
+  const children: Forked<'ready'>[] = []
   const start = async (given: PeerOptions, count: number) => {
-    const child = fork(import.meta.filename, [JSON.stringify(given), String(count)])
+    const args = [JSON.stringify(given), String(count)]
+    const child = new Forked<'ready'>(import.meta.filename, args, { limitMs: 300_000 })
     children.push(child)
-    await once(child, 'message', { signal: AbortSignal.timeout(300_000) })
+    await child.next()
   }
   try {
     await start({ ...joining, bootstrap }, 2)
@@ -60,7 +61,7 @@ async function measure(learners: number, gossip: boolean): Promise<void> {
     const cost = `${Math.round(bytes(learners))} bytes and ${ms.toFixed(2)} ms per write`
     console.log(`${learners} learners, gossip ${gossip ? 'on' : 'off'}: ${cost}`)
   } finally {
-    for (const child of children) child.kill('SIGKILL')
+    for (const child of children) child.signal('SIGKILL')
   }
 }
 

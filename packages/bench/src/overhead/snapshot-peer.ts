@@ -2,8 +2,10 @@
  * A peer of the snapshot benchmark. It writes on request, and measures the stalls of its event
  * loop.
  */
+
 import { monitorEventLoopDelay, PerformanceObserver } from 'node:perf_hooks'
 import { createPeer, type PeerOptions } from 'quorate'
+import { report } from '../harness/parent.ts'
 
 export type PeerRequest =
   /** Writes this many keys of 100 bytes in transactions, `rounds` times. */
@@ -52,14 +54,13 @@ new PerformanceObserver((list) => {
 }).observe({ entryTypes: ['gc'] })
 const begun = performance.now()
 const peer = await createPeer(JSON.parse(process.argv[2] ?? '{}') as PeerOptions)
-report({
+report<PeerMessage>({
   type: 'open',
   createMs: performance.now() - begun,
   keys: peer.inspect().store.keys,
   loadMs: begun,
 })
 
-process.once('disconnect', () => process.exit())
 process.on('message', (asked: PeerRequest) => {
   if (asked.type === 'write') void write(asked.keys, asked.rounds)
   else measured()
@@ -71,7 +72,7 @@ peer.once('leader:change', () => {
   ownMs = 0
 })
 await peer.ready()
-report({
+report<PeerMessage>({
   type: 'ready',
   leads: peer.isLeader,
   term: peer.leader?.term ?? 0,
@@ -89,14 +90,14 @@ async function write(keys: number, rounds: number): Promise<void> {
       await transaction.commit()
     }
   }
-  report({ type: 'written' })
+  report<PeerMessage>({ type: 'written' })
 }
 
 function measured(): void {
   const { marks } = peer.inspect() as { marks: Record<string, number> }
   const maxMs = delay.max / 1e6
   const p99Ms = delay.percentile(99) / 1e6
-  report({ type: 'measured', maxMs, p99Ms, ownMs, gcMs, marks })
+  report<PeerMessage>({ type: 'measured', maxMs, p99Ms, ownMs, gcMs, marks })
   gcMs = 0
   ownMs = 0
   delay.reset()
@@ -105,8 +106,4 @@ function measured(): void {
 function threadMs(): number {
   const { user, system } = process.threadCpuUsage()
   return (user + system) / 1_000
-}
-
-function report(reported: PeerMessage): void {
-  process.send?.(reported)
 }

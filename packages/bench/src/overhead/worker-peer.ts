@@ -1,7 +1,9 @@
 /**
  * A peer of the worker benchmark. It runs one kind of operation for a set time, with a set window.
  */
+
 import { createPeer } from 'quorate'
+import { report } from '../harness/parent.ts'
 
 export type Operation = 'write' | 'read' | 'local'
 
@@ -28,11 +30,10 @@ const value = new Uint8Array(100)
 const keys = 64
 const localReadsPerTurn = 1_000
 
-process.once('disconnect', () => process.exit())
-process.on('message', async (asked: PeerRequest) => report(await measured(asked)))
+process.on('message', async (asked: PeerRequest) => report<PeerMessage>(await measured(asked)))
 await peer.ready()
 for (let i = 0; i < keys; i++) await peer.state.set(`/bench/${name}/${i}`, value)
-report({ type: 'ready' })
+report<PeerMessage>({ type: 'ready' })
 
 async function measured({ operation, window, forMs }: PeerRequest): Promise<PeerMessage> {
   const begin = performance.now()
@@ -64,8 +65,4 @@ async function perform(operation: Operation, path: string): Promise<number> {
     () => 1,
     () => 0,
   )
-}
-
-function report(reported: PeerMessage): void {
-  process.send?.(reported, undefined, undefined, () => {})
 }

@@ -7,18 +7,18 @@
  * The leader is a third process on this machine. The state is in memory, and values have 100 bytes.
  * The table shows the medians of the rounds.
  */
-import { type ChildProcess, fork } from 'node:child_process'
+
 import { randomBytes } from 'node:crypto'
-import { once } from 'node:events'
-import { availableParallelism, cpus } from 'node:os'
-import { percentile } from '@quorate/test-support/percentiles'
 import { builtProgram } from '@quorate/tools/built-program'
+import { median } from '../compare/report/table.ts'
+import { Forked } from '../harness/child.ts'
+import { machine } from '../harness/machine.ts'
 import type { PeerMessage, PeerRequest } from './worker-peer.ts'
 
 const forMs = 1_500
 const program = await builtProgram(new URL('worker-peer.ts', import.meta.url))
 
-type Measured = Extract<PeerMessage, { type: 'measured' }>
+type BenchPeer = Forked<PeerMessage, PeerRequest>
 
 interface Row {
   readonly label: string
@@ -45,25 +45,19 @@ if (!Number.isInteger(rounds) || rounds < 1) {
   process.exit(2)
 }
 const cluster = `bench-${process.pid}-${randomBytes(3).toString('hex')}`
-const start = (name: string, worker: boolean, priority: number): ChildProcess =>
-  fork(program, [cluster, name, String(worker), String(priority)], {
-    stdio: ['ignore', 'inherit', 'inherit', 'ipc'],
-  })
+const start = (name: string, worker: boolean, priority: number): BenchPeer =>
+  new Forked(program, [cluster, name, String(worker), String(priority)])
 const leader = start('leader', false, 1)
 const plain = start('plain', false, 0)
 const worker = start('worker', true, 0)
 const children = [leader, plain, worker]
-process.once('exit', () => {
-  for (const child of children) child.kill('SIGKILL')
-})
-for (const signal of ['SIGINT', 'SIGTERM'] as const) process.once(signal, () => process.exit(130))
 for (const child of children) {
-  child.once('exit', () => {
+  child.process.once('exit', () => {
     console.error('a peer exited, so nothing was measured')
     process.exit(1)
   })
 }
-await Promise.all(children.map((child) => once(child, 'message')))
+await Promise.all(children.map((child) => child.next('ready')))
 
 const seen = rows.map(() => ({ plain: [] as number[], worker: [] as number[] }))
 for (let round = 0; round < rounds; round++) {
@@ -75,15 +69,14 @@ for (let round = 0; round < rounds; round++) {
 print()
 process.exit(0)
 
-async function measure(child: ChildProcess, { asked, unit }: Row): Promise<number> {
-  child.send({ ...asked, forMs } satisfies PeerRequest)
-  const [{ rate, medianMs }] = (await once(child, 'message')) as [Measured]
+async function measure(child: BenchPeer, { asked, unit }: Row): Promise<number> {
+  const { rate, medianMs } = await child.ask({ ...asked, forMs }, 'measured')
   return unit === 'ms' ? medianMs : rate
 }
 
 function print(): void {
   console.log(`a peer in a worker thread, at a follower of three, ${rounds} rounds`)
-  console.log(`${cpus()[0]?.model}, ${availableParallelism()} cores, Node ${process.version}\n`)
+  console.log(`${machine}\n`)
   const line = (cells: readonly string[]) =>
     console.log(
       `${(cells[0] ?? '').padEnd(36)}${cells
@@ -93,12 +86,7 @@ function print(): void {
     )
   line(['', 'without', 'with', 'with / without'])
   for (const [i, { label, unit }] of rows.entries()) {
-    const medians = [seen[i]?.plain ?? [], seen[i]?.worker ?? []].map((values) =>
-      percentile(
-        values.toSorted((a, b) => a - b),
-        0.5,
-      ),
-    ) as [number, number]
+    const medians = [median(seen[i]?.plain ?? []), median(seen[i]?.worker ?? [])] as const
     const shown = medians.map((value) =>
       unit === 'ms' ? `${value.toFixed(2)} ms` : `${Math.round(value).toLocaleString('en')} /s`,
     )

@@ -7,12 +7,14 @@
  * Options and their defaults: `--seeds 5000 --start 100000 --tours 20 --trials 50 --kills 200` and
  * `--overload-minutes 10 --lock-seconds 3600 --recipe-seconds 600`.
  */
+
 import { execFileSync, spawn } from 'node:child_process'
 import { writeFileSync } from 'node:fs'
-import { availableParallelism, cpus } from 'node:os'
+import { availableParallelism } from 'node:os'
 import { dirname, join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { parseArgs } from 'node:util'
+import { machine } from '../harness/machine.ts'
 
 const root = join(dirname(fileURLToPath(import.meta.url)), '../../../..')
 const reportFile = join(root, 'docs', 'results', 'soak.txt')
@@ -130,7 +132,6 @@ async function tours(count: number): Promise<Run> {
 
 function reportOf(all: readonly Run[]): string {
   const commit = execFileSync('git', ['rev-parse', '--short', 'HEAD'], { cwd: root })
-  const machine = `${cpus()[0]?.model.trim()}, ${availableParallelism()} cores, Node ${process.version}`
   const sections = all.map(({ title, command, seconds, hasFailed, output }) =>
     [
       `== ${title}: ${hasFailed ? 'FAILED' : 'passed'}`,

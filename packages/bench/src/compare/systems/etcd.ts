@@ -44,7 +44,7 @@ export const etcd: System = {
     return {
       peers,
       client: clientOf,
-      survivorsClient: (leader) => clientOf(another(leader)),
+      followerClient: (leader) => clientOf(another(leader)),
       leads: (index) => leads((clients[index] ?? []).join(':')),
     }
   },

@@ -36,7 +36,7 @@ export const gateway: System = {
     return {
       peers,
       client: (index) => [client, addresses[index] as string, sessionTimeoutMs],
-      survivorsClient: (leader) => [
+      followerClient: (leader) => [
         client,
         addresses.filter((_, i) => i !== leader).join(),
         sessionTimeoutMs,

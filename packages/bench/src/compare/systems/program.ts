@@ -1,11 +1,13 @@
 /** A child process that reads commands as lines and answers with lines of JSON. */
-import { type ChildProcess, spawn } from 'node:child_process'
-import { once } from 'node:events'
+
+import { spawn } from 'node:child_process'
 import { closeSync, openSync, readFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { createInterface } from 'node:readline'
-import { monotonicMs } from '@quorate/test-support/monotonic'
+import { Child } from '../../harness/child.ts'
+import { Inbox } from '../../harness/inbox.ts'
+import { residentBytes } from '../../harness/machine.ts'
 
 export type Command = readonly [file: string, ...args: string[]]
 export type Answer = Readonly<Record<string, unknown>>
@@ -13,19 +15,11 @@ export type Answer = Readonly<Record<string, unknown>>
 /** Longer than any load, and than the other systems need to detect a stopped leader. */
 const limitMs = 60_000
 const env = { NODE_COMPILE_CACHE: join(tmpdir(), 'node-compile-cache'), ...process.env }
-const running = new Set<Program>()
 
-/** Kills every remaining process at once. Runs when the benchmark exits for any reason. */
-export function killAll(): void {
-  for (const program of running) program.signal('SIGKILL')
-}
-
-export class Program {
-  readonly #child: ChildProcess
+export class Program extends Child {
   readonly #log: string
   readonly #label: string
-  readonly #answers = new MessageQueue()
-  readonly #reported = new MessageQueue()
+  readonly #inbox = new Inbox<Answer>()
 
   /** Standard error goes to the file `log`. For a server, standard output goes there too. */
   constructor(
@@ -33,125 +27,60 @@ export class Program {
     [file, ...args]: Command,
     { log, isServer }: { readonly log: string; readonly isServer: boolean },
   ) {
+    const output = openSync(log, 'a')
+    super(spawn(file, args, { env, stdio: ['pipe', isServer ? output : 'pipe', output] }))
+    closeSync(output)
     this.#label = label
     this.#log = log
-    const output = openSync(log, 'a')
-    this.#child = spawn(file, args, { env, stdio: ['pipe', isServer ? output : 'pipe', output] })
-    closeSync(output)
-    running.add(this)
-    this.#child.on('error', (error) => this.#fail(error.message))
-    this.#child.on('exit', (code, signal) => {
-      running.delete(this)
-      this.#fail(`the process exited (${signal ?? code})`)
-    })
-    this.#child.stdin?.on('error', () => {})
-    const { stdout } = this.#child
+    const fail = (why: string) => this.#inbox.fail(this.#error(why))
+    this.process.on('error', (error) => fail(error.message))
+    this.process.on('exit', (code, signal) => fail(`the process exited (${signal ?? code})`))
+    this.process.stdin?.on('error', () => {})
+    const { stdout } = this.process
     if (stdout !== null) createInterface({ input: stdout }).on('line', (line) => this.#read(line))
   }
 
   get pid(): number | undefined {
-    return this.#child.pid
+    return this.process.pid
   }
 
   /** @throws Error that says what happened instead of an answer. */
   async ask(line: string): Promise<Answer> {
     this.report(line)
-    return await this.#answers.next(() => this.#inconclusive(line))
+    return await this.#take((answer) => !('reported' in answer), line)
   }
 
   /** Resolves when all of its watchers have seen the next change. */
   async allNotified(): Promise<number> {
-    return Number((await this.#reported.next(() => this.#inconclusive('reported'))).reported)
+    return Number((await this.#take((answer) => 'reported' in answer, 'reported')).reported)
   }
 
   /** Sends a command that has no answer. */
   report(line: string): void {
-    this.#child.stdin?.write(`${line}\n`)
-  }
-
-  /** Returns the time just before the signal was sent. */
-  signal(signal: 'SIGKILL' | 'SIGSTOP'): number {
-    const at = monotonicMs()
-    this.#child.kill(signal)
-    return at
-  }
-
-  async end(): Promise<void> {
-    this.signal('SIGKILL')
-    await this.gone()
+    this.process.stdin?.write(`${line}\n`)
   }
 
   /** Closes the process's input and waits for it to exit. */
   async finish(): Promise<void> {
-    this.#child.stdin?.end()
+    this.process.stdin?.end()
     await this.gone()
   }
 
-  async gone(): Promise<void> {
-    const { pid, exitCode, signalCode } = this.#child
-    if (pid !== undefined && exitCode === null && signalCode === null) {
-      await once(this.#child, 'exit')
-    }
-  }
-
-  /** The resident memory in bytes, private and shared, as the kernel counts it. */
   residentBytes(): number {
-    const status = readFileSync(`/proc/${this.#child.pid}/status`, 'utf8')
-    return Number(/VmRSS:\s+(\d+) kB/.exec(status)?.[1] ?? Number.NaN) * 1024
+    return residentBytes(this.pid)
   }
 
   #read(line: string): void {
-    if (!line.startsWith('{')) return
-    const answer = JSON.parse(line) as Answer
-    const mailbox = 'reported' in answer ? this.#reported : this.#answers
-    mailbox.put(answer)
+    if (line.startsWith('{')) this.#inbox.put(JSON.parse(line) as Answer)
   }
 
-  #inconclusive(line: string): Error {
-    return new Error(`${this.#label}: no answer to "${line}"${this.#lastOutput()}`)
+  #take(matches: (answer: Answer) => boolean, line: string): Promise<Answer> {
+    return this.#inbox.take(matches, limitMs, () => this.#error(`no answer to "${line}"`))
   }
 
-  #fail(why: string): void {
-    const error = new Error(`${this.#label}: ${why}${this.#lastOutput()}`)
-    this.#answers.fail(error)
-    this.#reported.fail(error)
-  }
-
-  #lastOutput(): string {
+  #error(why: string): Error {
     const words = readFileSync(this.#log, 'utf8').trimEnd().split('\n').slice(-3)
-    return words.join('') === '' ? '' : `; it last wrote: ${words.join(' / ')}`
-  }
-}
-
-/** Queues messages in order until they are read, or readers until a message arrives. */
-class MessageQueue {
-  readonly #kept: Answer[] = []
-  #waiting: PromiseWithResolvers<Answer> | undefined
-  #failed: Error | undefined
-
-  put(answer: Answer): void {
-    if (this.#waiting === undefined) this.#kept.push(answer)
-    else this.#waiting.resolve(answer)
-    this.#waiting = undefined
-  }
-
-  fail(error: Error): void {
-    this.#failed = error
-    this.#waiting?.reject(error)
-    this.#waiting = undefined
-  }
-
-  async next(inconclusive: () => Error): Promise<Answer> {
-    const kept = this.#kept.shift()
-    if (kept !== undefined) return kept
-    if (this.#failed !== undefined) throw this.#failed
-    const waiting = Promise.withResolvers<Answer>()
-    this.#waiting = waiting
-    const timer = setTimeout(() => waiting.reject(inconclusive()), limitMs)
-    try {
-      return await waiting.promise
-    } finally {
-      clearTimeout(timer)
-    }
+    const lastOutput = words.join('') === '' ? '' : `; it last wrote: ${words.join(' / ')}`
+    return new Error(`${this.#label}: ${why}${lastOutput}`)
   }
 }

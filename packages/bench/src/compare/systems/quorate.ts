@@ -28,7 +28,7 @@ export const quorate: System = {
   layOut: async (place: Place) => ({
     peers: await commands(place, 0),
     client: undefined,
-    survivorsClient: undefined,
+    followerClient: undefined,
     leads: async (_, peer) => (await peer.ask('leader')).leader === true,
   }),
 }

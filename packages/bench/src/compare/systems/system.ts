@@ -40,7 +40,7 @@ export interface Layout {
   /** The command of the client for peer `index`. Undefined if the application is in the peer. */
   readonly client: ((index: number) => Command) | undefined
   /** The command of a client that connects to all peers but the leader, for a failover. */
-  readonly survivorsClient: ((leader: number) => Command) | undefined
+  readonly followerClient: ((leader: number) => Command) | undefined
   leads(index: number, peer: Program): Promise<boolean>
 }
 
@@ -109,10 +109,10 @@ export class Cluster {
   }
 
   /** Returns a client that does not depend on the leader, which is about to fail. */
-  async survivorOf(leader: number): Promise<Program> {
-    const { survivorsClient } = this.#layout
-    if (survivorsClient === undefined) return this.clients[leader === 0 ? 1 : 0] as Program
-    const client = this.#run('writer', survivorsClient(leader))
+  async clientOfFollower(leader: number): Promise<Program> {
+    const { followerClient } = this.#layout
+    if (followerClient === undefined) return this.clients[leader === 0 ? 1 : 0] as Program
+    const client = this.#run('writer', followerClient(leader))
     this.clients.push(client)
     await client.ask('first')
     return client
@@ -131,7 +131,7 @@ export class Cluster {
 
   /** Kills the processes and deletes their data. */
   async end(): Promise<void> {
-    await Promise.all([...new Set([...this.clients, ...this.#peers])].map((it) => it.end()))
+    await Promise.all([...new Set([...this.clients, ...this.#peers])].map((it) => it.kill()))
     rmSync(this.#place.directory, { recursive: true, force: true })
   }
 

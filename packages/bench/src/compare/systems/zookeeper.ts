@@ -54,7 +54,7 @@ export const zookeeper: System = {
     return {
       peers,
       client: (index) => [client, addresses[index] as string, shortestMs],
-      survivorsClient: (leader) => [
+      followerClient: (leader) => [
         client,
         addresses.filter((_, i) => i !== leader).join(),
         shortestMs,

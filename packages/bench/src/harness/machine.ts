@@ -1,0 +1,27 @@
+/** Describes this machine, and reads what its processes use from Linux's /proc. */
+import { readFileSync } from 'node:fs'
+import { availableParallelism, cpus } from 'node:os'
+
+export const hardware = { cpu: cpus()[0]?.model.trim(), cores: availableParallelism() }
+
+/** The line under the title of a report. */
+export const machine = `${hardware.cpu}, ${hardware.cores} cores, Node ${process.version}`
+
+/** Clock ticks per second, the unit in which /proc reports CPU time. */
+const ticksPerSecond = 100
+
+/** The CPU time that these processes have used so far. */
+export function cpuSeconds(processes: Iterable<{ readonly pid?: number | undefined }>): number {
+  let ticks = 0
+  for (const { pid } of processes) {
+    const fields = readFileSync(`/proc/${pid}/stat`, 'utf8').split(') ')[1]?.split(' ') ?? []
+    ticks += Number(fields[11]) + Number(fields[12])
+  }
+  return ticks / ticksPerSecond
+}
+
+/** The resident memory in bytes, private and shared, as the kernel counts it. */
+export function residentBytes(pid: number | undefined): number {
+  const status = readFileSync(`/proc/${pid}/status`, 'utf8')
+  return Number(/VmRSS:\s+(\d+) kB/.exec(status)?.[1]) * 1_024
+}

@@ -1,0 +1,7 @@
+/** The side of a program that `Forked` starts. Importing this ends it together with the benchmark. */
+process.once('disconnect', () => process.exit())
+
+/** Sends a message to the benchmark, unless that has ended. */
+export function report<Message>(message: Message): void {
+  if (process.connected) process.send?.(message, undefined, undefined, () => {})
+}
