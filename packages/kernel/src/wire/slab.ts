@@ -13,13 +13,13 @@ const tinyBytes = 64
 /** A value larger than this fraction of a slab gets its own buffer. */
 const smallPart = 1 / 4
 
-export class Pieces {
-  readonly #pieceBytes: number
-  #piece = new Uint8Array(0)
+export class SlabAllocator {
+  readonly #slabBytes: number
+  #slab = new Uint8Array(0)
   #used = 0
 
-  constructor(pieceBytes: number) {
-    this.#pieceBytes = pieceBytes
+  constructor(slabBytes: number) {
+    this.#slabBytes = slabBytes
   }
 
   /** Returns a copy of the bytes that nothing else modifies. */
@@ -30,14 +30,14 @@ export class Pieces {
       copy.set(bytes)
       return copy
     }
-    if (length <= tinyBytes || length > this.#pieceBytes * smallPart) return new Uint8Array(bytes)
-    if (length > this.#piece.length - this.#used) {
-      this.#piece = new Uint8Array(this.#pieceBytes)
+    if (length <= tinyBytes || length > this.#slabBytes * smallPart) return new Uint8Array(bytes)
+    if (length > this.#slab.length - this.#used) {
+      this.#slab = new Uint8Array(this.#slabBytes)
       this.#used = 0
     }
     const start = this.#used
     this.#used += length
-    this.#piece.set(bytes, start)
-    return this.#piece.subarray(start, this.#used)
+    this.#slab.set(bytes, start)
+    return this.#slab.subarray(start, this.#used)
   }
 }

@@ -9,10 +9,10 @@
  * modified.
  */
 import { minLongBytes, withMargins, wrap } from './margins.ts'
-import { Pieces } from './slab.ts'
+import { SlabAllocator } from './slab.ts'
 import { putText } from './utf8.ts'
 
-const pieceBytes = 16_384
+const slabBytes = 16_384
 /**
  * A larger scratch buffer is not kept for the next message. It is up to twice the message's size.
  */
@@ -30,8 +30,8 @@ interface LongField {
 
 /** The writer that generated codecs use. It has only the methods that our messages need. */
 export class WireWriter {
-  readonly #pieces = new Pieces(pieceBytes)
-  #bytes = new Uint8Array(pieceBytes)
+  readonly #slabs = new SlabAllocator(slabBytes)
+  #bytes = new Uint8Array(slabBytes)
   #at = 0
   /** The offsets of the length prefixes of the nested messages that are being written. */
   #open: number[] = []
@@ -49,9 +49,9 @@ export class WireWriter {
     const written = this.#bytes.subarray(0, this.#at)
     const message =
       this.#long.length === 0
-        ? this.#pieces.copy(written)
+        ? this.#slabs.copy(written)
         : this.#join(written, this.#long.splice(0))
-    if (this.#bytes.length > keptBytes) this.#bytes = new Uint8Array(pieceBytes)
+    if (this.#bytes.length > keptBytes) this.#bytes = new Uint8Array(slabBytes)
     return message
   }
 

@@ -4,7 +4,7 @@ import { Suspension, suspensionMs, unseenSince } from '../../src/index.ts'
 /** Two clocks that the test advances manually. It can script events between two readings. */
 class HandClocks {
   monotonic = 1_000
-  walls = 5_000_000
+  wallMs = 5_000_000
   /** Runs after the next reading of each. */
   afterNow: (() => void)[] = []
   afterWall: (() => void)[] = []
@@ -16,19 +16,19 @@ class HandClocks {
   }
 
   wall(): number {
-    const { walls } = this
+    const { wallMs } = this
     this.afterWall.shift()?.()
-    return walls
+    return wallMs
   }
 
   /** Advances both clocks. */
   pass(ms: number): void {
     this.monotonic += ms
-    this.walls += ms
+    this.wallMs += ms
   }
 
   suspend(ms: number): void {
-    this.walls += ms
+    this.wallMs += ms
   }
 
   /** Pauses the process after the wall clock's reading, in every attempt of the next comparison. */
@@ -119,7 +119,7 @@ describe('suspension', () => {
     const { clocks, suspension } = setUp()
     for (let i = 0; i < 10_000; i++) {
       clocks.monotonic += 98
-      clocks.walls += 100
+      clocks.wallMs += 100
       assert.equal(suspension.observe(), 0)
       assert.ok(suspension.unseenMs < 1e-6)
     }
@@ -127,7 +127,7 @@ describe('suspension', () => {
 
   it('is not reported when the wall clock is set back, and is still detected afterwards', () => {
     const { clocks, suspension } = setUp()
-    clocks.walls -= 60_000
+    clocks.wallMs -= 60_000
     assert.equal(suspension.unseenMs, 0)
     assert.equal(suspension.observe(), 0)
     clocks.suspend(500)
@@ -157,7 +157,7 @@ describe('suspension', () => {
       clocks.afterWall.push(() => clocks.pass(ms))
       assert.equal(suspension.observe(), 0)
       // The wall clock's rounding can add almost a millisecond.
-      clocks.walls += 0.9
+      clocks.wallMs += 0.9
       assert.equal(suspension.unseenMs, 0, `after ${ms} ms`)
     }
   })
@@ -219,11 +219,11 @@ describe('suspension', () => {
     const { clocks, suspension } = setUp()
     for (let i = 0; i < 1_000; i++) {
       clocks.pass(0.1)
-      const exact = clocks.walls
-      clocks.walls = Math.floor(exact)
+      const exact = clocks.wallMs
+      clocks.wallMs = Math.floor(exact)
       suspension.observe()
       assert.equal(suspension.unseenMs, 0)
-      clocks.walls = exact
+      clocks.wallMs = exact
     }
   })
 
@@ -231,16 +231,16 @@ describe('suspension', () => {
     for (let seed = 1; seed <= 200; seed++) {
       const random = fractions(seed)
       const { clocks, suspension } = setUp()
-      const start = { wall: clocks.walls, monotonic: clocks.monotonic }
+      const start = { wall: clocks.wallMs, monotonic: clocks.monotonic }
       let reported = 0
       for (let i = 0; i < 200; i++) {
         const ms = 40 * random()
         clocks.monotonic += ms * (0.98 + 0.04 * random())
-        clocks.walls += ms
+        clocks.wallMs += ms
         if (random() < 0.2) clocks.suspend(60 * random())
         if (random() < 0.7) reported += suspension.observe()
         const shown = clocks.monotonic - start.monotonic + reported + suspension.unseenMs
-        const passed = clocks.walls - start.wall
+        const passed = clocks.wallMs - start.wall
         // Minus what the wall clock's resolution may hide.
         assert.ok(shown >= 0.98 * passed - 1.001, `seed ${seed}: ${shown} of ${passed}`)
       }

@@ -1,11 +1,11 @@
 import assert from 'node:assert/strict'
-import { Pieces, WireWriter } from '../../src/index.ts'
+import { SlabAllocator, WireWriter } from '../../src/index.ts'
 
 describe('copies of values', () => {
   it('keep their bytes when the source or other copies change', () => {
-    const pieces = new Pieces(1_024)
+    const slabs = new SlabAllocator(1_024)
     const originals = Array.from({ length: 500 }, (_, i) => new Uint8Array(i).fill(i))
-    const copies = originals.map((bytes) => pieces.copy(bytes))
+    const copies = originals.map((bytes) => slabs.copy(bytes))
     for (const bytes of originals) bytes.fill(0)
     for (const [i, copy] of copies.entries()) {
       assert.deepEqual(copy, new Uint8Array(i).fill(i))
@@ -13,14 +13,14 @@ describe('copies of values', () => {
   })
 
   it('share memory when they are small, and only then', () => {
-    const pieces = new Pieces(1_024)
-    const [first, second, large] = [100, 100, 1_000].map((n) => pieces.copy(new Uint8Array(n)))
+    const slabs = new SlabAllocator(1_024)
+    const [first, second, large] = [100, 100, 1_000].map((n) => slabs.copy(new Uint8Array(n)))
     assert.equal(first?.buffer, second?.buffer)
     assert.equal(large?.buffer.byteLength, 1_000)
   })
 
   it('are not copied again into a message when they are long', () => {
-    const copy = new Pieces(1_024).copy(new Uint8Array(100_000).fill(7))
+    const copy = new SlabAllocator(1_024).copy(new Uint8Array(100_000).fill(7))
     const message = new WireWriter().uint32(1).bytes(copy).uint32(2).finish()
     assert.equal(message.buffer, copy.buffer)
     assert.deepEqual(
@@ -31,9 +31,9 @@ describe('copies of values', () => {
   })
 
   it('retain little memory when all other copies are gone', () => {
-    const pieces = new Pieces(1_024)
+    const slabs = new SlabAllocator(1_024)
     for (const length of [1, 20, 64, 65, 256, 257]) {
-      const copies = Array.from({ length: 200 }, () => pieces.copy(new Uint8Array(length)))
+      const copies = Array.from({ length: 200 }, () => slabs.copy(new Uint8Array(length)))
       const most = Math.max(...copies.map(({ buffer }) => buffer.byteLength))
       assert.ok(most <= 1_024, `${length}: ${most}`)
     }
