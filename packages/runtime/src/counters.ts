@@ -1,125 +1,82 @@
 /** Counts what the runtime has done and refused since it started, for `inspect()` and metrics. */
-export interface Counters {
-  datagramsIn: number
-  datagramsOut: number
-  datagramBytesIn: number
-  datagramBytesOut: number
+const zeros = {
+  datagramsIn: 0,
+  datagramsOut: 0,
+  datagramBytesIn: 0,
+  datagramBytesOut: 0,
   /** Too long, or too short to be a message (such as the probes of `verify`). */
-  datagramsDropped: number
+  datagramsDropped: 0,
   /** Unencrypted although this peer has a secret, or encrypted although it has none. */
-  datagramsMismatched: number
+  datagramsMismatched: 0,
   /** Encrypted with another secret, changed in transit, or garbage. */
-  datagramsUnopened: number
+  datagramsUnopened: 0,
   /** Accepted before, or older than the replay window. */
-  datagramsReplayed: number
+  datagramsReplayed: 0,
   /** Dropped by the rate limit for new senders and new addresses. */
-  datagramsUntried: number
-  datagramSendErrors: number
-  framesIn: number
-  framesOut: number
-  frameBytesIn: number
-  frameBytesOut: number
+  datagramsUntried: 0,
+  datagramSendErrors: 0,
+  framesIn: 0,
+  framesOut: 0,
+  frameBytesIn: 0,
+  frameBytesOut: 0,
   /** Sent without an open link. */
-  framesDropped: number
+  framesDropped: 0,
   /** Published messages that were delivered to this peer. */
-  gossipIn: number
-  gossipOut: number
-  gossipBytesIn: number
-  gossipBytesOut: number
+  gossipIn: 0,
+  gossipOut: 0,
+  gossipBytesIn: 0,
+  gossipBytesOut: 0,
   /** Not published because the message was too long or the queue was full. */
-  gossipDropped: number
+  gossipDropped: 0,
   /** Received messages that were unreadable, too long, unsigned or wrongly signed. */
-  gossipRefused: number
+  gossipRefused: 0,
   /** Signed, but encrypted with an unknown secret, unencrypted, or replayed. */
-  gossipUnopened: number
-  linksOpened: number
+  gossipUnopened: 0,
+  linksOpened: 0,
   /** Ended by the other side. */
-  linksClosedByRemote: number
-  linksClosedByLocal: number
+  linksClosedByRemote: 0,
+  linksClosedByLocal: 0,
   /** Links closed because their write buffer exceeded its limit. */
-  linksOverflowed: number
+  linksOverflowed: 0,
   /** Links closed because writes no longer reached the other side. */
-  linksSilent: number
-  dialFailures: number
+  linksSilent: 0,
+  dialFailures: 0,
   /** Dials and authentication probes that failed because the secrets differ. */
-  admissionsFailed: number
+  admissionsFailed: 0,
   /** Authentication probes sent to silent addresses. */
-  knocks: number
-  inboundStreams: number
+  knocks: 0,
+  inboundStreams: 0,
   /** Inbound streams aborted here: malformed, superseded, too many, or using a removed secret. */
-  inboundAborted: number
+  inboundAborted: 0,
   /** Inbound streams that failed authentication: no secret, or a different one. */
-  inboundRefused: number
+  inboundRefused: 0,
   /** Inbound connections that did not authenticate in time. */
-  inboundIdle: number
+  inboundIdle: 0,
   /** Inbound connections refused by the limits on unauthenticated connections. */
-  inboundTurnedAway: number
-  verifications: number
-  refusals: number
-  discovered: number
-  lanPacketsIn: number
-  lanPacketsOut: number
+  inboundTurnedAway: 0,
+  verifications: 0,
+  refusals: 0,
+  discovered: 0,
+  lanPacketsIn: 0,
+  lanPacketsOut: 0,
   /** From another cluster, unreadable, from outside the subnet, or over the rate limit. */
-  lanPacketsDropped: number
+  lanPacketsDropped: 0,
   /** Dropped packets that were unreadable. */
-  lanPacketsMalformed: number
+  lanPacketsMalformed: 0,
   /** Dropped packets that belonged to clusters with other names. */
-  lanPacketsOtherClusters: number
-  dnsLookups: number
-  dnsFailures: number
+  lanPacketsOtherClusters: 0,
+  dnsLookups: 0,
+  dnsFailures: 0,
   /** Discovered addresses dropped by the rate limit. */
-  discoveredDropped: number
-  warnings: number
+  discoveredDropped: 0,
+  warnings: 0,
 }
 
+type Zeros = typeof zeros
+
+/** The runtime's counters by name. */
+export interface Counters extends Zeros {}
+
 export function zeroCounters(): Counters {
-  return {
-    datagramsIn: 0,
-    datagramsOut: 0,
-    datagramBytesIn: 0,
-    datagramBytesOut: 0,
-    datagramsDropped: 0,
-    datagramsMismatched: 0,
-    datagramsUnopened: 0,
-    datagramsReplayed: 0,
-    datagramsUntried: 0,
-    datagramSendErrors: 0,
-    framesIn: 0,
-    framesOut: 0,
-    frameBytesIn: 0,
-    frameBytesOut: 0,
-    framesDropped: 0,
-    gossipIn: 0,
-    gossipOut: 0,
-    gossipBytesIn: 0,
-    gossipBytesOut: 0,
-    gossipDropped: 0,
-    gossipRefused: 0,
-    gossipUnopened: 0,
-    linksOpened: 0,
-    linksClosedByRemote: 0,
-    linksClosedByLocal: 0,
-    linksOverflowed: 0,
-    linksSilent: 0,
-    dialFailures: 0,
-    admissionsFailed: 0,
-    knocks: 0,
-    inboundStreams: 0,
-    inboundAborted: 0,
-    inboundRefused: 0,
-    inboundIdle: 0,
-    inboundTurnedAway: 0,
-    verifications: 0,
-    refusals: 0,
-    discovered: 0,
-    lanPacketsIn: 0,
-    lanPacketsOut: 0,
-    lanPacketsDropped: 0,
-    lanPacketsMalformed: 0,
-    lanPacketsOtherClusters: 0,
-    dnsLookups: 0,
-    dnsFailures: 0,
-    discoveredDropped: 0,
-    warnings: 0,
-  }
+  return { ...zeros }
 }

@@ -115,7 +115,7 @@ async function openChecked(checked: PortsOptions): Promise<RuntimePorts> {
   const common: Common = {
     options: resolved,
     transport: { ...transport, showsCrash },
-    ways: resolveSources(resolved, interfaces),
+    sources: resolveSources(resolved, interfaces),
     advertisedName,
     addressAt: addressAt(resolved, interfaces),
     isForwarded: isForwarded(resolved, interfaces),
@@ -127,7 +127,7 @@ async function openChecked(checked: PortsOptions): Promise<RuntimePorts> {
   }
   const list = resolved.list && {
     ...resolved.list,
-    kind: listKind(resolved.listen.host, common.ways),
+    kind: listKind(resolved.listen.host, common.sources),
   }
   const { storage } = resolved
   const waitMs = takeoverMs(process.env)
@@ -140,7 +140,7 @@ async function openChecked(checked: PortsOptions): Promise<RuntimePorts> {
     const listed = {
       cluster,
       address: ports.address,
-      sources: common.ways,
+      sources: common.sources,
       warn: warn('discovery'),
     }
     ports.list = list && (await ListPort.open({ ...list, ...listed }))
@@ -155,7 +155,7 @@ async function openChecked(checked: PortsOptions): Promise<RuntimePorts> {
 interface Common {
   readonly options: PortsOptions
   readonly transport: Transport
-  readonly ways: DiscoverySources
+  readonly sources: DiscoverySources
   readonly advertisedName: AdvertisedName | undefined
   /** Where other peers reach this one, given the port that it has bound. */
   readonly addressAt: (port: number) => string
@@ -207,7 +207,7 @@ class SocketPorts implements RuntimePorts {
     const {
       options,
       transport,
-      ways,
+      sources,
       counters,
       warn,
       datagrams,
@@ -249,7 +249,7 @@ class SocketPorts implements RuntimePorts {
     })
     const onFrame = (from: PeerId, bytes: Uint8Array) => handle({ type: 'frame', from, bytes })
     this.#inbound = new InboundStreams({
-      admissions: authenticator,
+      authenticator,
       pendingConnections,
       counters,
       onFrame,
@@ -260,7 +260,7 @@ class SocketPorts implements RuntimePorts {
       transport,
       trustedSubnets: options.trustedSubnets,
       node,
-      admissions: authenticator,
+      authenticator,
       protocol,
       clock,
       counters,
@@ -275,13 +275,13 @@ class SocketPorts implements RuntimePorts {
       clock,
       isHeard: (address) => address === this.address || datagrams.isHeard(address),
       hasHeard: () => datagrams.hasHeard,
-      knock: async (address) => {
+      probe: async (address) => {
         // Every authentication probe of a stalled process would stay in its accept backlog.
-        if (this.prober?.isWaitingFor(address) !== true) await authenticator.knock(address)
+        if (this.prober?.isWaitingFor(address) !== true) await authenticator.probe(address)
       },
     })
     this.#discovery = makeDiscovery({
-      ways,
+      sources,
       cluster,
       instance: this.id.slice(-24).toLowerCase(),
       listened: listen.host,
@@ -373,7 +373,7 @@ class SocketPorts implements RuntimePorts {
     return new GossipPort({
       node,
       cluster: options.cluster,
-      sealed: cipherFor('gossip', options, keyring),
+      cipher: cipherFor('gossip', options, keyring),
       isAdmitted: (connection) => this.#inbound.isAdmitted(connection),
       counters,
       handle: (from, bytes) => this.#handle({ type: 'gossip', from, bytes }),
@@ -470,7 +470,7 @@ function bindDatagramsOf(common: Common): Promise<BoundDatagrams> {
     host,
     port,
     counters,
-    sealed: cipherFor('datagrams', options, keyring),
+    cipher: cipherFor('datagrams', options, keyring),
     warn: warn('datagrams'),
     mismatched: (mismatch, from) => {
       const sender = parseAddress(from)?.host ?? from

@@ -29,7 +29,7 @@ export interface AuthProberOptions {
   /** Whether such a datagram has arrived from any address. */
   readonly hasHeard: () => boolean
   /** Never rejects. */
-  readonly knock: (address: Address) => Promise<void>
+  readonly probe: (address: Address) => Promise<void>
 }
 
 export class AuthProber {
@@ -74,7 +74,7 @@ export class AuthProber {
   }
 
   #probeNext(): void {
-    const { clock, isHeard, hasHeard, knock } = this.#options
+    const { clock, isHeard, hasHeard, probe } = this.#options
     for (const address of this.#queue) {
       if (this.#probing >= (hasHeard() ? 1 : maxConcurrentProbes)) return
       this.#queue.delete(address)
@@ -83,7 +83,7 @@ export class AuthProber {
       // Restart the repeat interval, so that an address that was queued is not probed twice in a
       // row.
       this.#probedAt.set(address, clock.now() - silenceMs)
-      void knock(address).finally(() => {
+      void probe(address).finally(() => {
         this.#probing--
         this.#probeNext()
       })

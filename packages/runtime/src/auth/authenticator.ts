@@ -105,7 +105,7 @@ export class Authenticator {
    * encrypts with a secret that this peer does not accept, the result is `wrong-secret`, even if it
    * accepts this peer's secret.
    */
-  async knock(address: Address): Promise<void> {
+  async probe(address: Address): Promise<void> {
     const target = this.#targetOf(address)
     if (target === undefined) return
     this.#options.counters.knocks++

@@ -47,12 +47,12 @@ const cipherOptions = { authTagLength: tagBytes }
 
 /**
  * Why a message was not decrypted:
- * - `unsealed`: it is not encrypted.
+ * - `unencrypted`: it is not encrypted.
  * - `replayed`: it was accepted before.
  * - `untried`: its sender or address is new, and the rate limit for those was reached.
  * - `unopened`: it was encrypted with another secret.
  */
-export type DecryptFailure = 'unsealed' | 'replayed' | 'untried' | 'unopened'
+export type DecryptFailure = 'unencrypted' | 'replayed' | 'untried' | 'unopened'
 
 interface Sender {
   /** The sender's key under each secret, derived on first use. */
@@ -122,7 +122,7 @@ export class MessageCipher {
    * peer.
    */
   open(packet: Uint8Array, from = ''): Uint8Array | DecryptFailure {
-    if (!isEncrypted(packet)) return 'unsealed'
+    if (!isEncrypted(packet)) return 'unencrypted'
     const salt = saltOf(packet)
     const number = readNumber(packet, headerBytes - 4)
     const known = this.#senders.get(salt)

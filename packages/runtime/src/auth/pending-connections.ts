@@ -15,6 +15,7 @@
 import type { Connection, Libp2p, MultiaddrConnection } from '@libp2p/interface'
 import type { Counters } from '../counters.ts'
 import { filterReads } from '../libp2p/patches/filter-reads.ts'
+import { socketOf } from '../libp2p/patches/tcp-socket.ts'
 import { limitAnswers } from '../libp2p/patches/yamux-bounds.ts'
 import { clearTimeout, setTimeout } from '../time/real-time.ts'
 
@@ -48,11 +49,6 @@ interface Slot {
  */
 type Key = Connection['timeline']
 
-/** The members that we use of a connection of libp2p's TCP transport. */
-interface WithSocket {
-  readonly socket?: { readonly bytesRead?: number }
-}
-
 export class PendingConnections {
   readonly #counters: Counters
   readonly #slots = new Map<Key, Slot>()
@@ -73,6 +69,7 @@ export class PendingConnections {
    */
   enter(connection: MultiaddrConnection): boolean {
     const key = connection.timeline
+    const socket = socketOf(connection)
     const host = hostOf(connection)
     const isShared = !this.#known.has(host)
     const from = isShared ? networkOf(host) : host
@@ -92,7 +89,7 @@ export class PendingConnections {
     limitAnswers(connection, () => slot.connection === undefined && !this.#admitted.has(key))
     connection.addEventListener('close', () => {
       // A port check that sends nothing costs nothing, so free its slot at once.
-      if ((connection as WithSocket).socket?.bytesRead === 0) this.#leave(key)
+      if (socket?.bytesRead === 0) this.#leave(key)
     })
     return true
   }

@@ -30,13 +30,13 @@ const maxParsedAddresses = 4_096
 const maxHeard = 4_096
 
 /** How a sender's secret configuration differs from this peer's. */
-export type Mismatch = 'unsealed' | 'sealed' | 'unopened'
+export type Mismatch = 'unencrypted' | 'encrypted' | 'unopened'
 
 export function mismatchText(mismatch: Mismatch, from: Address): string {
   switch (mismatch) {
-    case 'unsealed':
+    case 'unencrypted':
       return `a datagram from ${from} is not encrypted: a peer there was given no secret, and this one was`
-    case 'sealed':
+    case 'encrypted':
       return `a datagram from ${from} is encrypted: a peer there was given a secret, and this one was not`
     case 'unopened':
       return `a datagram from ${from} cannot be decrypted: it was encrypted with another secret`
@@ -60,7 +60,7 @@ export async function bindDatagrams(options: {
   readonly port: number
   readonly counters: Counters
   /** Undefined if the cluster has no secret. */
-  readonly sealed: MessageCipher | undefined
+  readonly cipher: MessageCipher | undefined
   readonly warn: (error: Error) => void
   readonly mismatched: (mismatch: Mismatch, from: Address) => void
 }): Promise<BoundDatagrams> {
@@ -111,14 +111,14 @@ class UdpDatagrams implements BoundDatagrams {
     family: 4 | 6,
     options: {
       readonly counters: Counters
-      readonly sealed: MessageCipher | undefined
+      readonly cipher: MessageCipher | undefined
       readonly mismatched: (mismatch: Mismatch, from: Address) => void
     },
   ) {
     this.#socket = socket
     this.#family = family
     this.#counters = options.counters
-    this.#cipher = options.sealed
+    this.#cipher = options.cipher
     this.#mismatched = options.mismatched
     this.port = socket.address().port
     this.#onSent = (error) => {
@@ -161,19 +161,19 @@ class UdpDatagrams implements BoundDatagrams {
     if (this.#cipher === undefined) {
       if (!isEncrypted(packet)) return packet
       this.#counters.datagramsMismatched++
-      this.#mismatched('sealed', from)
+      this.#mismatched('encrypted', from)
       return undefined
     }
     const opened = this.#cipher.open(packet, from)
     if (typeof opened !== 'string') return opened
     this.#count(opened)
-    if (opened === 'unsealed' || opened === 'unopened') this.#mismatched(opened, from)
+    if (opened === 'unencrypted' || opened === 'unopened') this.#mismatched(opened, from)
     return undefined
   }
 
   #count(unopened: DecryptFailure): void {
     switch (unopened) {
-      case 'unsealed':
+      case 'unencrypted':
         this.#counters.datagramsMismatched++
         return
       case 'unopened':

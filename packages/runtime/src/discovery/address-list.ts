@@ -2,7 +2,7 @@
  * A list of addresses that may contain host names: the seeds, or the lines of the address file. IP
  * addresses are reported as they are. Each name is resolved for as long as the list contains it.
  */
-import type { Address } from '@quorate/kernel'
+import type { Address, Clock } from '@quorate/kernel'
 import type { DiscoverySource } from './discovery.ts'
 import { DnsDiscovery, type DnsDiscoveryOptions } from './dns-discovery.ts'
 import { type DnsName, parseHostName } from './dns-name.ts'
@@ -72,23 +72,32 @@ export class AddressList {
   }
 }
 
-/** Returns the discovery source for a list that never changes. */
-export function fixedList(
+/** Returns the discovery source for a list. `makeFeed` creates what supplies the list's entries. */
+export function listSource(
   options: AddressListOptions,
-  entries: readonly Address[],
+  makeFeed: (found: (entries: readonly Address[]) => void) => DiscoverySource,
 ): DiscoverySource {
-  const { clock } = options
   const list = new AddressList(options)
+  const feed = makeFeed((entries) => list.set(entries))
+  return {
+    open: () => feed.open(),
+    close: () => {
+      void feed.close()
+      list.close()
+    },
+    describe: () => [feed.describe(), ...list.describe()].filter(Boolean).join('; '),
+  }
+}
+
+/** Supplies a list that never changes, by calling `supply` once. */
+export function fixedFeed(clock: Clock, supply: () => void): DiscoverySource {
   let disarm: (() => void) | undefined
   return {
     open: () => {
       // Discovery must not call back during `open`.
-      disarm = clock.setTimer(clock.now(), () => list.set(entries))
+      disarm = clock.setTimer(clock.now(), supply)
     },
-    close: () => {
-      disarm?.()
-      list.close()
-    },
-    describe: () => list.describe().join('; '),
+    close: () => disarm?.(),
+    describe: () => '',
   }
 }

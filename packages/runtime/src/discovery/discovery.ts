@@ -11,7 +11,7 @@ import { type Address, type Clock, type Random, shuffled } from '@quorate/kernel
 import type { Counters } from '../counters.ts'
 import { RateLimit } from '../net/rate-limit.ts'
 import { reachableAddress } from '../net/routable.ts'
-import { repeat } from './repeat.ts'
+import { repeat } from '../time/repeat.ts'
 
 /** Pauses between proposals of the listed addresses. The last pause repeats. */
 const listedPausesMs = [0, 1_000, 3_000]
@@ -46,7 +46,7 @@ export interface DiscoveryOptions {
   readonly discovered: (address: Address) => void
   readonly isAlone: () => boolean
   /** Emits the warning while this peer is alone, given a description of each source. */
-  readonly warnAlone: (ways: readonly string[]) => void
+  readonly warnAlone: (tried: readonly string[]) => void
 }
 
 export class Discovery {
@@ -66,14 +66,14 @@ export class Discovery {
   }
 
   /** Adds a source. Call it before `open`. */
-  add(way: DiscoverySource): void {
-    this.#sources.push(way)
+  add(source: DiscoverySource): void {
+    this.#sources.push(source)
   }
 
   open(): void {
     const { clock } = this.#options
     this.#isOpen = true
-    for (const way of this.#sources) way.open()
+    for (const source of this.#sources) source.open()
     // Propose nothing during `open`, because the caller may not be ready for callbacks.
     this.#ends = [
       repeat(clock, listedPausesMs, () => this.#proposeListed()),
@@ -84,20 +84,20 @@ export class Discovery {
   async close(): Promise<void> {
     this.#isOpen = false
     for (const end of this.#ends) end()
-    await Promise.all(this.#sources.map((way) => way.close()))
+    await Promise.all(this.#sources.map((source) => source.close()))
   }
 
   /** Replaces the addresses that this source listed before. */
-  listed(way: string, addresses: readonly Address[]): void {
-    if (addresses.length === 0) this.#listed.delete(way)
-    else this.#listed.set(way, addresses)
+  listed(source: string, addresses: readonly Address[]): void {
+    if (addresses.length === 0) this.#listed.delete(source)
+    else this.#listed.set(source, addresses)
     this.#proposeAll(addresses)
   }
 
   /** Like `listed`, for a list that is read so often that only its new addresses are proposed at once. */
-  updated(way: string, addresses: readonly Address[]): void {
-    const known = new Set(this.#listed.get(way))
-    this.#listed.set(way, addresses)
+  updated(source: string, addresses: readonly Address[]): void {
+    const known = new Set(this.#listed.get(source))
+    this.#listed.set(source, addresses)
     this.#proposeAll(addresses.filter((address) => !known.has(address)))
   }
 
@@ -145,7 +145,7 @@ export class Discovery {
   #warnIfAlone(): void {
     const { isAlone, warnAlone, seeds } = this.#options
     if (!isAlone()) return
-    const tried = this.#sources.map((way) => way.describe())
+    const tried = this.#sources.map((source) => source.describe())
     if (seeds.length > 0) tried.push(`the seeds ${seeds.join(', ')}`)
     warnAlone(tried)
   }

@@ -9,12 +9,7 @@ import { reachableAddress } from '../net/routable.ts'
 import { OngoingWarning } from '../warnings.ts'
 import type { DnsName } from './dns-name.ts'
 import type { NameResolver } from './name-resolver.ts'
-import { repeat } from './repeat.ts'
-
-/**
- * Early lookups are frequent because other peers may be starting too. Later ones are 10 s apart.
- */
-const pausesMs = [0, 1_000, 3_000, 10_000]
+import { lookupPausesMs, Poller } from './poller.ts'
 
 /** Maximum addresses and SRV records used from one name. */
 const maxAddresses = 256
@@ -38,32 +33,28 @@ export interface DnsDiscoveryOptions {
 export class DnsDiscovery {
   readonly #options: DnsDiscoveryOptions
   readonly #problem: OngoingWarning
+  readonly #poller: Poller
   #last: readonly Address[] = []
-  #end: (() => void) | undefined
-  #hasLookedUp = false
-  /** Whether the start of the first lookup was reported and its end was not. */
-  #isAwaited = false
 
   constructor(options: DnsDiscoveryOptions) {
     this.#options = options
     this.#problem = new OngoingWarning(options.warn)
+    this.#poller = new Poller(options)
   }
 
   open(): void {
-    this.#end = repeat(this.#options.clock, pausesMs, () => this.#look())
+    this.#poller.open(lookupPausesMs, () => this.#lookUp())
   }
 
   /** Like `open`, but reports the start of the first lookup before it returns. */
   openNow(): void {
     this.open()
-    this.#startWaiting()
+    this.#poller.reportStart()
   }
 
   close(): void {
-    this.#end?.()
-    this.#end = undefined
     this.#options.resolver.close()
-    this.#stopWaiting()
+    this.#poller.close()
   }
 
   describe(): string {
@@ -71,36 +62,17 @@ export class DnsDiscovery {
     return `the DNS name ${this.#options.name.text} (${this.#last.length} addresses${problem})`
   }
 
-  async #look(): Promise<void> {
-    this.#startWaiting()
-    await this.#lookUp()
-    this.#stopWaiting()
-  }
-
-  #startWaiting(): void {
-    if (this.#hasLookedUp) return
-    this.#hasLookedUp = true
-    this.#isAwaited = true
-    this.#options.lookingUp(false)
-  }
-
-  #stopWaiting(): void {
-    if (!this.#isAwaited) return
-    this.#isAwaited = false
-    this.#options.lookingUp(true)
-  }
-
   async #lookUp(): Promise<void> {
     const { counters, found } = this.#options
     counters.dnsLookups++
     try {
       const addresses = await this.#addresses()
-      if (this.#end === undefined) return
+      if (!this.#poller.isOpen) return
       this.#last = addresses
       this.#problem.isOver()
       found(addresses)
     } catch (error) {
-      if (this.#end === undefined) return
+      if (!this.#poller.isOpen) return
       counters.dnsFailures++
       this.#problem.is(this.#explained(error))
     }

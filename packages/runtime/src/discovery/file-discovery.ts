@@ -5,10 +5,10 @@
  */
 import { open, stat } from 'node:fs/promises'
 import { resolve } from 'node:path'
-import type { Address, Clock } from '@quorate/kernel'
+import type { Address } from '@quorate/kernel'
 import { OngoingWarning } from '../warnings.ts'
 import { decodeAddressFile, parseAddressFile, type WrongLine } from './address-file.ts'
-import { repeat } from './repeat.ts'
+import { Poller, type PollerOptions } from './poller.ts'
 
 const pausesMs = [0, 2_000]
 
@@ -20,16 +20,13 @@ const settledMs = 2_000
 /** Maximum invalid lines listed in a warning. */
 const maxNamedLines = 5
 
-export interface FileDiscoveryOptions {
+export interface FileDiscoveryOptions extends PollerOptions {
   /** Resolved against the working directory at construction. */
   readonly path: string
   /** This peer's IP address. An address that is unreachable from it is an invalid entry. */
   readonly from: string
-  readonly clock: Clock
   /** Gets the file's entries, which may include host names. */
   readonly found: (addresses: readonly Address[]) => void
-  /** Called with false before the first read, and with true after it. */
-  readonly lookingUp?: (isOver: boolean) => void
   readonly warn: (error: Error) => void
 }
 
@@ -37,24 +34,23 @@ export class FileDiscovery {
   readonly #options: FileDiscoveryOptions
   readonly #path: string
   readonly #problem: OngoingWarning
+  readonly #poller: Poller
   #stamp: string | undefined
   #last: readonly Address[] = []
-  #end: (() => void) | undefined
-  #hasLooked = false
 
   constructor(options: FileDiscoveryOptions) {
     this.#options = options
     this.#path = resolve(options.path)
     this.#problem = new OngoingWarning(options.warn)
+    this.#poller = new Poller(options)
   }
 
   open(): void {
-    this.#end = repeat(this.#options.clock, pausesMs, () => this.#look())
+    this.#poller.open(pausesMs, () => this.#read())
   }
 
   close(): void {
-    this.#end?.()
-    this.#end = undefined
+    this.#poller.close()
   }
 
   describe(): string {
@@ -62,19 +58,11 @@ export class FileDiscovery {
     return `the file ${this.#path} (${this.#last.length} addresses${problem})`
   }
 
-  async #look(): Promise<void> {
-    if (this.#hasLooked) return await this.#read()
-    this.#hasLooked = true
-    this.#options.lookingUp?.(false)
-    await this.#read()
-    this.#options.lookingUp?.(true)
-  }
-
   async #read(): Promise<void> {
     const { from, found } = this.#options
     try {
       const text = await this.#readIfChanged()
-      if (text === undefined || this.#end === undefined) return
+      if (text === undefined || !this.#poller.isOpen) return
       const { addresses, wrong } = parseAddressFile(text, from)
       this.#last = addresses
       if (wrong.length === 0) this.#problem.isOver()
@@ -83,7 +71,7 @@ export class FileDiscovery {
     } catch (error) {
       // Treat the file as changed when it becomes readable again.
       this.#stamp = undefined
-      if (this.#end !== undefined) this.#problem.is(this.#explained(error))
+      if (this.#poller.isOpen) this.#problem.is(this.#explained(error))
     }
   }
 

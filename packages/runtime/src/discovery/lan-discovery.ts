@@ -11,9 +11,9 @@ import {
   type InterfaceTable,
   type Wanted,
 } from '../net/interfaces.ts'
+import { repeat } from '../time/repeat.ts'
 import { OngoingWarning } from '../warnings.ts'
 import { LanInterface } from './lan-interface.ts'
-import { repeat } from './repeat.ts'
 
 /** How often the system's interfaces are listed and broken ones are retried. */
 const pausesMs = [30_000]
@@ -52,8 +52,8 @@ export class LanDiscovery {
   }
 
   open(): void {
-    this.#end = repeat(this.#options.clock, pausesMs, () => this.#look())
-    this.#look()
+    this.#end = repeat(this.#options.clock, pausesMs, () => this.#updateInterfaces())
+    this.#updateInterfaces()
   }
 
   async close(): Promise<void> {
@@ -68,7 +68,7 @@ export class LanDiscovery {
     return `multicast DNS (${parts.join('; ')})`
   }
 
-  #look(): void {
+  #updateInterfaces(): void {
     const table = this.#table()
     if (table === undefined) return
     const { interfaces, unusable } = chooseInterfaces(table, this.#options)

@@ -10,15 +10,15 @@ export interface NoPeersReport {
   /** The IP address that this peer listens on, if the machine no longer has it. */
   readonly lostHost: string | undefined
   /** A description of each enabled discovery source and its state. */
-  readonly ways: readonly string[]
+  readonly sources: readonly string[]
   readonly usesLan: boolean
   readonly counters: Counters
 }
 
 export function noPeersWarning(alone: NoPeersReport): Error {
-  const { cluster, address, lostHost, ways, usesLan, counters } = alone
+  const { cluster, address, lostHost, sources, usesLan, counters } = alone
   const tried =
-    ways.length === 0 ? 'nothing, because every discovery source is off' : ways.join('; ')
+    sources.length === 0 ? 'nothing, because every discovery source is off' : sources.join('; ')
   const { lanPacketsOtherClusters, lanPacketsMalformed, lanPacketsIn } = counters
   const heard =
     `${lanPacketsIn} multicast DNS packets, including ${lanPacketsOtherClusters} from clusters with ` +

@@ -1,8 +1,12 @@
 /** Calls the application's `discovery.resolve` and checks what it returns. */
+
 import { type Address, formatAddress, parseAddress } from '@quorate/kernel'
 import { isPlainIp } from '../net/addresses.ts'
 import { listedAddress, listedRule } from '../net/routable.ts'
 import { clearTimeout, setTimeout } from '../time/real-time.ts'
+import { OngoingWarning } from '../warnings.ts'
+import type { DiscoverySource } from './discovery.ts'
+import { lookupPausesMs, Poller, type PollerOptions } from './poller.ts'
 
 /** Returns the `host:port` of every replica. An IP address alone gets this peer's port. */
 export type ResolveFunction = (options: {
@@ -11,6 +15,34 @@ export type ResolveFunction = (options: {
 
 const timeoutMs = 10_000
 const maxEntries = 1_024
+
+/** Polls the function, and passes each valid result to `found`. */
+export function resolveFeed(
+  options: PollerOptions & { readonly address: Address; readonly warn: (error: Error) => void },
+  resolve: ResolveFunction,
+  found: (entries: readonly Address[]) => void,
+): DiscoverySource {
+  const poller = new Poller(options)
+  const problem = new OngoingWarning(options.warn)
+  const closed = new AbortController()
+  const lookUp = async () => {
+    const result = await callResolve(resolve, options.address, closed.signal).catch(
+      (error: Error) => error,
+    )
+    if (!poller.isOpen) return
+    if (result instanceof Error) return problem.is(result)
+    problem.isOver()
+    found(result)
+  }
+  return {
+    open: () => poller.open(lookupPausesMs, lookUp),
+    close: () => {
+      poller.close()
+      closed.abort()
+    },
+    describe: () => problem.now ?? 'discovery.resolve',
+  }
+}
 
 /**
  * Returns the entries, which may include host names. `own` is this peer's address. Rejects if any

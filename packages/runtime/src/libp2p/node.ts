@@ -19,6 +19,7 @@ import { createLibp2p } from 'libp2p'
 import { handshakeTimeoutMs } from '../auth/pending-connections.ts'
 import { setTimeout } from '../time/real-time.ts'
 import { withChangedUpgrader } from './patches/changed-upgrader.ts'
+import { type AddressManager, stopAddressTimer } from './patches/cleanup.ts'
 import type { Transport } from './transport.ts'
 
 /** Dials one address, bypassing libp2p's queue, which would join dials of one peer into one. */
@@ -42,7 +43,7 @@ interface Components {
   readonly transportManager: {
     dial: (address: Multiaddr, options: { signal: AbortSignal }) => Promise<Connection>
   }
-  readonly addressManager: { _updatePeerStoreAddresses?: { stop?: () => void } }
+  readonly addressManager: AddressManager
 }
 
 export interface NodeOptions {
@@ -108,8 +109,7 @@ export async function startNode(options: NodeOptions): Promise<Node> {
     dial: (address, signal) => unlessAborted(transportManager.dial(address, { signal }), signal),
     stop: async () => {
       await libp2p.stop()
-      // libp2p leaves this timer running, which would keep the process alive for a second.
-      addressManager._updatePeerStoreAddresses?.stop?.()
+      stopAddressTimer(addressManager)
     },
   }
 }

@@ -16,7 +16,7 @@ const maxStreamsPerPeer = 2
 const maxStreams = 2_048
 
 export interface InboundOptions {
-  readonly admissions: Authenticator
+  readonly authenticator: Authenticator
   readonly pendingConnections: PendingConnections
   readonly counters: Counters
   readonly onFrame: (from: PeerId, frame: Uint8Array) => void
@@ -55,9 +55,9 @@ export class InboundStreams {
 
   /** Aborts the streams that were authenticated with a secret that is no longer accepted. */
   expel(): void {
-    const { admissions } = this.#options
+    const { authenticator } = this.#options
     for (const { stream, admitted } of [...this.#streams.values()].flat()) {
-      if (!admissions.holds(admitted)) this.#cutOff(stream, 'the secret has changed')
+      if (!authenticator.holds(admitted)) this.#cutOff(stream, 'the secret has changed')
     }
   }
 
@@ -85,12 +85,12 @@ export class InboundStreams {
   }
 
   async #admit(stream: Stream, connection: Connection): Promise<void> {
-    const { admissions, pendingConnections } = this.#options
-    const admitted = await admissions.decide(stream, connection)
+    const { authenticator, pendingConnections } = this.#options
+    const admitted = await authenticator.decide(stream, connection)
     // The secret may have been rotated, or the handshake may have timed out, in the meantime.
     if (
       this.#isClosed ||
-      !admissions.holds(admitted) ||
+      !authenticator.holds(admitted) ||
       !pendingConnections.isWaiting(connection)
     ) {
       throw new Error('authentication finished too late')

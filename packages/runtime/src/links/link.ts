@@ -12,11 +12,12 @@ import type { Address, Clock, PeerId } from '@quorate/kernel'
 import type { Admitted, Authenticator } from '../auth/authenticator.ts'
 import type { Counters } from '../counters.ts'
 import { type Dial, parseMultiaddr } from '../libp2p/node.ts'
+import { watchedOf } from '../libp2p/patches/tcp-socket.ts'
 import { withoutUnheardEvents } from '../libp2p/patches/unheard-events.ts'
 import type { Transport } from '../libp2p/transport.ts'
 import { clearTimeout, setTimeout } from '../time/real-time.ts'
 import { chunksOf, framedBytes } from './frames.ts'
-import { StallDetector, watchedOf } from './stall-detector.ts'
+import { StallDetector } from './stall-detector.ts'
 
 /**
  * A peer on a LAN answers a dial in milliseconds, or in hundreds if it is busy. After packet loss,
@@ -47,7 +48,7 @@ export interface LinkOptions {
   readonly transport: Pick<Transport, 'showsCrash' | 'closeDiscards'>
   readonly protocol: string
   readonly dial: Dial
-  readonly admissions: Pick<Authenticator, 'ask' | 'holds'>
+  readonly authenticator: Pick<Authenticator, 'ask' | 'holds'>
   readonly soon: (callback: () => void) => void
   readonly clock: Pick<Clock, 'now'>
   readonly counters: Counters
@@ -89,7 +90,7 @@ export class Link {
 
   /** Dials; ends in the event `opened` or `failed`, unless `end` is called meanwhile. */
   async dial(): Promise<void> {
-    const { target, protocol, dial, admissions, counters, events, peer } = this.#options
+    const { target, protocol, dial, authenticator, counters, events, peer } = this.#options
     const { signal } = this.#dialing
     const timer = setTimeout(() => this.#dialing.abort(), dialTimeoutMs)
     let connection: Connection | undefined
@@ -102,9 +103,9 @@ export class Link {
       // Defence in depth: libp2p's handshake has already verified the identity in the target.
       if (connection.remotePeer.toString() !== peer) throw new Error('another peer answered')
       const stream = await connection.newStream([protocol], { signal })
-      this.#admitted = await admissions.ask(stream, connection)
+      this.#admitted = await authenticator.ask(stream, connection)
       if (this.#state !== 'dialing') throw new Error('the dial was cancelled')
-      if (!admissions.holds(this.#admitted))
+      if (!authenticator.holds(this.#admitted))
         throw new Error('the secret changed during the handshake')
       this.#open(connection, stream)
     } catch (error) {
@@ -149,7 +150,8 @@ export class Link {
   /** Aborts an open link whose secret is no longer accepted, and drops its queued frames. */
   expel(): void {
     const admitted = this.#admitted
-    if (!this.isOpen || admitted === undefined || this.#options.admissions.holds(admitted)) return
+    if (!this.isOpen || admitted === undefined || this.#options.authenticator.holds(admitted))
+      return
     this.#cutOff('the secret has changed')
   }
 
@@ -159,10 +161,10 @@ export class Link {
   }
 
   #open(connection: Connection, stream: Stream): void {
+    const watched = watchedOf(connection)
     this.#state = 'open'
     this.#connection = connection
     this.#stream = withoutUnheardEvents(stream)
-    const watched = watchedOf(connection)
     this.#stallDetector = watched && new StallDetector(watched, this.#options.clock.now())
     connection.addEventListener('close', (event) => {
       if (this.#state !== 'open') return

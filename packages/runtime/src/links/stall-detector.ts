@@ -4,8 +4,9 @@
  * there is data to write and nothing comes back, the detector pings the other side. A link that
  * still stays silent is reported as stalled.
  */
-import type { Connection } from '@libp2p/interface'
+
 import type { Instant } from '@quorate/kernel'
+import type { Watched } from '../libp2p/patches/tcp-socket.ts'
 
 const askAfterMs = 2_000
 
@@ -20,13 +21,6 @@ const maxSilentMs = 9_000
  * Caps the time counted per write, so that idle periods and local stalls do not count as silence.
  */
 const maxStepMs = 500
-
-/** The members that we use of a TCP connection. */
-export interface Watched {
-  readonly socket: { readonly bytesRead: number }
-  /** Asks the other side to answer. Only the arrival of the answer matters. */
-  readonly ping: () => Promise<unknown>
-}
 
 export class StallDetector {
   readonly #watched: Watched
@@ -55,15 +49,4 @@ export class StallDetector {
     if (isTime) ping().catch(() => {})
     return this.#silentMs < maxSilentMs
   }
-}
-
-/** Returns undefined over QUIC, which closes silent connections itself. */
-export function watchedOf(connection: Connection): Watched | undefined {
-  const { maConn, muxer } = connection as {
-    maConn?: Partial<Watched>
-    muxer?: Partial<Watched>
-  }
-  const ping = muxer?.ping?.bind(muxer)
-  const socket = maConn?.socket
-  return socket === undefined || ping === undefined ? undefined : { socket, ping }
 }

@@ -36,7 +36,7 @@ export interface OutboundOptions {
   /** Subnets whose refusals count as evidence, besides those of this machine's interfaces. */
   readonly trustedSubnets?: readonly string[] | undefined
   readonly node: Node
-  readonly admissions: Authenticator
+  readonly authenticator: Authenticator
   readonly protocol: string
   readonly clock: Clock
   readonly counters: Counters
@@ -59,7 +59,7 @@ export class OutboundStreams implements Streams {
 
   constructor(options: OutboundOptions) {
     this.#options = options
-    const { admissions, handle, gossip } = options
+    const { authenticator, handle, gossip } = options
     this.#events = {
       opened: ({ peer, address, connection }) => {
         if (connection !== undefined) gossip?.onLink(peer, connection)
@@ -69,7 +69,7 @@ export class OutboundStreams implements Streams {
       failed: (link, error) => {
         const { peer, address } = link
         this.#forget(link)
-        admissions.failed(address, error)
+        authenticator.failed(address, error)
         handle({ type: 'link-failed', peer, address })
       },
       closed: (link, by) => {
@@ -90,7 +90,7 @@ export class OutboundStreams implements Streams {
       clock.soon(() => handle({ type: 'link-failed', peer, address }))
       return
     }
-    const { node, admissions, protocol, counters } = this.#options
+    const { node, authenticator, protocol, counters } = this.#options
     const link = new Link({
       peer,
       address,
@@ -98,7 +98,7 @@ export class OutboundStreams implements Streams {
       transport,
       protocol,
       dial: node.dial,
-      admissions,
+      authenticator,
       soon: (write) => this.#afterStep(write),
       clock,
       counters,

@@ -11,8 +11,8 @@ import type { Gossip, PeerId } from '@quorate/kernel'
 import type { MessageCipher } from '../auth/encryption.ts'
 import type { Counters } from '../counters.ts'
 import type { Node } from '../libp2p/node.ts'
+import { addGossipsubCleanup } from '../libp2p/patches/cleanup.ts'
 import { gossipTopic } from '../net/cluster-tag.ts'
-import { clearTimeout } from '../time/real-time.ts'
 import { GossipPeers } from './peers.ts'
 
 /** Maximum length of a published or received message. */
@@ -34,7 +34,7 @@ export interface GossipPortOptions {
   readonly node: Node
   readonly cluster: string
   /** Undefined if the cluster has no secret. */
-  readonly sealed: MessageCipher | undefined
+  readonly cipher: MessageCipher | undefined
   /** Whether the connection carries the link of an authenticated peer. */
   readonly isAdmitted: (connection: Connection) => boolean
   readonly counters: Counters
@@ -44,9 +44,6 @@ export interface GossipPortOptions {
 type GossipSub = ReturnType<ReturnType<typeof gossipsub>> & {
   readonly start: () => Promise<void>
   readonly stop: () => Promise<void>
-  /** Private members that gossipsub does not clean up. */
-  readonly status?: { readonly heartbeatTimeout?: NodeJS.Timeout }
-  readonly score?: { readonly deliveryRecords?: { readonly clear?: () => void } }
 }
 
 export class GossipPort implements Gossip {
@@ -62,17 +59,10 @@ export class GossipPort implements Gossip {
   #isListening = false
   #state: 'new' | 'open' | 'closed' = 'new'
 
-  constructor({
-    node,
-    cluster,
-    sealed: encrypted,
-    isAdmitted,
-    counters,
-    handle,
-  }: GossipPortOptions) {
+  constructor({ node, cluster, cipher, isAdmitted, counters, handle }: GossipPortOptions) {
     this.#counters = counters
     this.#topic = gossipTopic(cluster)
-    this.#cipher = encrypted
+    this.#cipher = cipher
     this.#handle = handle
     this.#peers = new GossipPeers(node.libp2p, isAdmitted)
     const make = gossipsub(gossipsubOptions(this.#topic, counters))
@@ -80,10 +70,6 @@ export class GossipPort implements Gossip {
     this.#gossipsub.addEventListener('message', ({ detail: message }) => {
       if (message.type !== 'signed' || message.topic !== this.#topic) return
       this.#take(message.from.toString(), message.data)
-    })
-    // For scoring, gossipsub would keep a record of each delivery for two minutes.
-    this.#gossipsub.addEventListener('gossipsub:heartbeat', () => {
-      this.#gossipsub.score?.deliveryRecords?.clear?.()
     })
   }
 
@@ -93,8 +79,9 @@ export class GossipPort implements Gossip {
   }
 
   async open(): Promise<void> {
+    addGossipsubCleanup(this.#gossipsub)
     await this.#gossipsub.start()
-    if (this.#state === 'closed') return this.#stop()
+    if (this.#state === 'closed') return this.#gossipsub.stop()
     this.#state = 'open'
     if (this.#isListening) this.#subscribe()
     void this.#publishAll()
@@ -102,8 +89,8 @@ export class GossipPort implements Gossip {
 
   publish(bytes: Uint8Array): void {
     const { byteLength } = bytes
-    const isTooMuch = this.#waitingBytes + byteLength > maxWaitingBytes
-    if (this.#state === 'closed' || byteLength > maxGossipBytes || isTooMuch) {
+    const isQueueFull = this.#waitingBytes + byteLength > maxWaitingBytes
+    if (this.#state === 'closed' || byteLength > maxGossipBytes || isQueueFull) {
       this.#counters.gossipDropped++
       return
     }
@@ -132,7 +119,7 @@ export class GossipPort implements Gossip {
     this.#state = 'closed'
     this.#waiting = []
     this.#peers.close()
-    if (wasOpen) await this.#stop()
+    if (wasOpen) await this.#gossipsub.stop()
   }
 
   #take(from: PeerId, data: Uint8Array): void {
@@ -151,11 +138,6 @@ export class GossipPort implements Gossip {
     this.#counters.gossipIn++
     this.#counters.gossipBytesIn += data.byteLength
     this.#handle(from, bytes)
-  }
-
-  async #stop(): Promise<void> {
-    clearTimeout(this.#gossipsub.status?.heartbeatTimeout)
-    await this.#gossipsub.stop()
   }
 
   #subscribe(): void {

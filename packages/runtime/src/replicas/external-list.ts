@@ -2,13 +2,12 @@
  * Reads the list of replicas from `seeds`, `dns`, `file` and `resolve`. Unlike discovery, which uses
  * whatever it gets and remembers it, a reading is complete and fresh or it fails.
  */
+
 import { type Address, formatAddress, parseAddress } from '@quorate/kernel'
-import { parseAddressFile } from '../discovery/address-file.ts'
 import { type DnsName, parseHostName } from '../discovery/dns-name.ts'
-import { readAddressFile } from '../discovery/file-discovery.ts'
+import { listedSources } from '../discovery/listed-sources.ts'
 import type { NameResolver } from '../discovery/name-resolver.ts'
 import type { DiscoverySources } from '../discovery/options.ts'
-import { callResolve } from '../discovery/resolve-function.ts'
 import { reachableAddress } from '../net/routable.ts'
 
 export interface ExternalListOptions {
@@ -24,16 +23,16 @@ const absent: ReadonlySet<unknown> = new Set(['ENOTFOUND', 'ENODATA'])
 
 export async function readExternalList(options: ExternalListOptions): Promise<Address[]> {
   const { sources, address, resolver, closed } = options
-  const { seeds, dns, file, resolve } = sources
   const host = parseAddress(address)?.host ?? ''
-  const entries = [...seeds]
-  if (file !== undefined)
-    entries.push(...parseAddressFile(await readAddressFile(file), host).addresses)
-  if (resolve !== undefined) entries.push(...(await callResolve(resolve, address, closed)))
-  const names = [...dns, ...entries.flatMap((entry) => parseHostName(entry) ?? [])]
+  const entries: (Address | DnsName)[] = []
+  for (const { read } of listedSources(sources)) entries.push(...(await read(address, closed)))
+  const literals = entries.filter((entry) => typeof entry === 'string')
+  const names = entries.flatMap((entry) =>
+    typeof entry === 'string' ? (parseHostName(entry) ?? []) : entry,
+  )
   const resolved = await Promise.all(names.map((name) => addressesOf(name, resolver)))
   // A name may also have addresses of the other IP version.
-  const reachable = [...entries, ...resolved.flat()].map((one) => reachableAddress(host, one))
+  const reachable = [...literals, ...resolved.flat()].map((one) => reachableAddress(host, one))
   return [...new Set(reachable.filter((one) => one !== undefined))]
 }
 

@@ -1,4 +1,5 @@
 /** The port through which `bootstrap: 'auto'` reads the list of replicas. */
+
 import {
   type Address,
   type Instant,
@@ -7,6 +8,7 @@ import {
   type ReplicaList,
 } from '@quorate/kernel'
 import { parseHostName } from '../discovery/dns-name.ts'
+import { listedSources } from '../discovery/listed-sources.ts'
 import { queuedResolvers } from '../discovery/name-resolver.ts'
 import type { DiscoverySources } from '../discovery/options.ts'
 import { isLoopback } from '../net/addresses.ts'
@@ -33,8 +35,8 @@ export interface ListPortOptions {
  * @throws QuorateError ERR_QUORATE_OPTION if there is none.
  */
 export function listKind(host: string, sources: DiscoverySources): ReplicaList['kind'] {
-  const { seeds, dns, file, resolve } = sources
-  if (dns.length > 0 || file !== undefined || resolve !== undefined) return 'external'
+  const { seeds } = sources
+  if (listedSources(sources).some(({ option }) => option !== 'seeds')) return 'external'
   if (isLoopback(host)) return 'host'
   if (seeds.length > 0) return seeds.some((seed) => parseHostName(seed)) ? 'external' : 'fixed'
   const rule = `{ expect } when peers find each other by multicast alone, which cannot tell a silent replica from none; to use 'auto' on several hosts, list all replicas in discovery.dns, file, seeds or resolve`

@@ -101,10 +101,10 @@ export class DiskStorage implements Storage {
   async #batch(operations: readonly Operation[]): Promise<void> {
     const { directory, batch, hungMs = defaultHungMs } = this.#options
     let isOver = false
-    let isTold = false
+    let isReported = false
     const report = (isPoolFull: boolean) => {
       if (isOver || this.#report === undefined) return
-      isTold = true
+      isReported = true
       this.#report(stalledWriteError(directory, hungMs, isPoolFull))
     }
     // The probe starts halfway, so that its answer is known at the limit.
@@ -115,7 +115,7 @@ export class DiskStorage implements Storage {
     }, hungMs / 2)
     try {
       await batch(operations)
-      if (isTold) this.#report?.(undefined)
+      if (isReported) this.#report?.(undefined)
     } finally {
       isOver = true
       clearTimeout(timer)

@@ -15,14 +15,14 @@ function setUp(heard: readonly string[] = [], hasHeardOthers = false) {
     },
     soon: (callback) => callback(),
   }
-  const knocked: string[] = []
+  const probed: string[] = []
   const done: (() => void)[] = []
   const authProber = new AuthProber({
     clock,
     isHeard: (address) => heard.includes(address),
     hasHeard: () => hasHeardOthers,
-    knock: (address) => {
-      knocked.push(address)
+    probe: (address) => {
+      probed.push(address)
       return new Promise<void>((resolve) => done.push(resolve))
     },
   })
@@ -33,29 +33,29 @@ function setUp(heard: readonly string[] = [], hasHeardOthers = false) {
       timer.callback()
     }
   }
-  return { authProber, knocked, pass, timers, done }
+  return { authProber, probed, pass, timers, done }
 }
 
 describe('the authentication prober', () => {
   it('probes an address that stays silent, at most once a second', () => {
-    const { authProber, knocked, pass } = setUp()
+    const { authProber, probed, pass } = setUp()
     authProber.discovered('a:1')
-    assert.deepEqual(knocked, [])
+    assert.deepEqual(probed, [])
     authProber.discovered('a:1')
     pass(200)
-    assert.deepEqual(knocked, ['a:1'])
+    assert.deepEqual(probed, ['a:1'])
     authProber.discovered('a:1')
     pass(300)
-    assert.deepEqual(knocked, ['a:1'])
+    assert.deepEqual(probed, ['a:1'])
     pass(600)
     authProber.discovered('a:1')
     pass(200)
-    assert.deepEqual(knocked, ['a:1', 'a:1'])
+    assert.deepEqual(probed, ['a:1', 'a:1'])
   })
 
   it('does not probe an address that was heard before or meanwhile, nor after close', () => {
     const heard = ['a:1']
-    const { authProber, knocked, pass, timers } = setUp(heard)
+    const { authProber, probed, pass, timers } = setUp(heard)
     authProber.discovered('a:1')
     authProber.discovered('b:1')
     heard.push('b:1')
@@ -65,12 +65,12 @@ describe('the authentication prober', () => {
     assert.deepEqual(timers, [])
     authProber.discovered('d:1')
     pass(500)
-    assert.deepEqual(knocked, [])
+    assert.deepEqual(probed, [])
   })
 
   it('does not probe an address that was heard while queued, nor after close', async () => {
     const heard: string[] = []
-    const { authProber, knocked, pass, timers, done } = setUp(heard)
+    const { authProber, probed, pass, timers, done } = setUp(heard)
     for (let i = 0; i < 40; i++) authProber.discovered(`a:${i}`)
     pass(200)
     pass(1_000)
@@ -78,34 +78,34 @@ describe('the authentication prober', () => {
     authProber.discovered('a:33')
     done.shift()?.()
     await new Promise(setImmediate)
-    assert.deepEqual(knocked.slice(32), ['a:33'])
+    assert.deepEqual(probed.slice(32), ['a:33'])
     authProber.discovered('a:33')
     assert.deepEqual(timers, [], 'it is probed once, however often it is discovered meanwhile')
     authProber.close()
     for (const end of done) end()
     await new Promise(setImmediate)
-    assert.equal(knocked.length, 33)
+    assert.equal(probed.length, 33)
   })
 
   it('waits longer and probes one address at a time once other peers were heard', async () => {
-    const { authProber, knocked, pass, done } = setUp([], true)
+    const { authProber, probed, pass, done } = setUp([], true)
     authProber.discovered('a:1')
     authProber.discovered('a:2')
     pass(4_999)
-    assert.deepEqual(knocked, [])
+    assert.deepEqual(probed, [])
     pass(1)
-    assert.deepEqual(knocked, ['a:1'])
+    assert.deepEqual(probed, ['a:1'])
     done.shift()?.()
     await new Promise(setImmediate)
-    assert.deepEqual(knocked, ['a:1', 'a:2'])
+    assert.deepEqual(probed, ['a:1', 'a:2'])
   })
 
   it('limits concurrent probes and tracked addresses', async () => {
-    const { authProber, knocked, pass, timers, done } = setUp()
+    const { authProber, probed, pass, timers, done } = setUp()
     for (let i = 0; i < 1_000; i++) authProber.discovered(`a:${i}`)
     assert.equal(timers.length, 256)
     pass(200)
-    assert.equal(knocked.length, 32)
+    assert.equal(probed.length, 32)
     // Queued addresses go first, however often the earlier ones are discovered again.
     pass(1_000)
     for (let i = 0; i < 32; i++) authProber.discovered(`a:${i}`)
@@ -113,21 +113,21 @@ describe('the authentication prober', () => {
     // Queued addresses still count towards the limit, so a new one is ignored.
     authProber.discovered('c:1')
     pass(200)
-    while (knocked.length < 256) {
-      const before: number = knocked.length
+    while (probed.length < 256) {
+      const before: number = probed.length
       for (const end of done.splice(0)) end()
       await new Promise(setImmediate)
-      assert.equal(knocked.length, Math.min(before + 32, 288))
+      assert.equal(probed.length, Math.min(before + 32, 288))
     }
-    assert.equal(new Set(knocked).size, 256)
+    assert.equal(new Set(probed).size, 256)
     while (done.length > 0) {
       for (const end of done.splice(0)) end()
       await new Promise(setImmediate)
     }
-    assert.equal(knocked.length, 288)
+    assert.equal(probed.length, 288)
     pass(1_000)
     authProber.discovered('b:1')
     pass(200)
-    assert.equal(knocked.at(-1), 'b:1')
+    assert.equal(probed.at(-1), 'b:1')
   })
 })

@@ -185,7 +185,7 @@ onEachTransport('authentication', function (world) {
 
   for (const [what, mine, theirs, reported] of [
     [
-      'sealed',
+      'encrypted',
       undefined,
       secret,
       /is encrypted: a peer there was given a secret, and this one was not/,

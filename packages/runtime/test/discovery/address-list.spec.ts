@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { zeroCounters } from '../../src/counters.ts'
 import { AddressList } from '../../src/discovery/address-list.ts'
-import { FirstLookups } from '../../src/discovery/first-lookups.ts'
+import { FirstLookups } from '../../src/discovery/poller.ts'
 import { manualClock } from '../support/manual-clock.ts'
 
 function world(answers: Record<string, string[] | Promise<string[]>>) {

@@ -22,7 +22,7 @@ function world(options: Partial<DiscoveryOptions> = {}) {
     counters,
     discovered: (address) => found.push(address),
     isAlone: () => false,
-    warnAlone: (ways) => alone.push(ways),
+    warnAlone: (sources) => alone.push(sources),
     ...options,
   })
   const since = () => found.splice(0)
@@ -173,8 +173,8 @@ describe('a peer that finds no other peer', () => {
     const counters = { ...zeroCounters(), lanPacketsIn: 9, lanPacketsOtherClusters: 4 }
     const address = '127.0.0.1:7400'
     const alone = { cluster: 'orders', address, lostHost: undefined, counters }
-    const ways = ['multicast DNS (eth0 192.168.1.7)', 'the seeds 10.0.0.1:1']
-    const { message } = noPeersWarning({ ...alone, ways, usesLan: true })
+    const sources = ['multicast DNS (eth0 192.168.1.7)', 'the seeds 10.0.0.1:1']
+    const { message } = noPeersWarning({ ...alone, sources, usesLan: true })
     for (const words of [
       'Tried: multicast DNS (eth0 192.168.1.7); the seeds 10.0.0.1:1.',
       '9 multicast DNS packets, including 4 from clusters with other names and 0 malformed',
@@ -184,11 +184,14 @@ describe('a peer that finds no other peer', () => {
     ]) {
       assert.ok(message.includes(words), message)
     }
-    assert.doesNotMatch(noPeersWarning({ ...alone, ways, usesLan: false }).message, /multicast is/)
-    const none = noPeersWarning({ ...alone, ways: [], usesLan: false }).message
+    assert.doesNotMatch(
+      noPeersWarning({ ...alone, sources, usesLan: false }).message,
+      /multicast is/,
+    )
+    const none = noPeersWarning({ ...alone, sources: [], usesLan: false }).message
     assert.match(none, /every discovery source is off/)
     assert.doesNotMatch(none, /No interface/)
-    const lost = noPeersWarning({ ...alone, lostHost: '10.0.0.7', ways, usesLan: true }).message
+    const lost = noPeersWarning({ ...alone, lostHost: '10.0.0.7', sources, usesLan: true }).message
     assert.match(lost, /No interface of this machine has the address 10\.0\.0\.7 at present/)
   })
 })

@@ -30,7 +30,7 @@ describe('discovery by file', () => {
       warn: ({ message }) => warnings.push(message),
     })
     /** Runs one more poll, and resolves when the next one is scheduled. */
-    const look = async () => {
+    const poll = async () => {
       await clock.advance(2_000)
       await until('the poll is done', () => clock.armed() === 1)
     }
@@ -39,22 +39,22 @@ describe('discovery by file', () => {
       await clock.advance(0)
       await until('the poll is done', () => clock.armed() === 1)
     }
-    return { file, clock, found, warnings, look, open }
+    return { file, clock, found, warnings, poll, open }
   }
 
   it('reads at start, and again only when the file has changed', async () => {
     writeFileSync(path, '127.0.0.1:1 # one\n')
-    const { found, warnings, open, look, file, clock } = world()
+    const { found, warnings, open, poll, file, clock } = world()
     await open()
-    await look()
+    await poll()
     assert.deepEqual(found, [['127.0.0.1:1']])
     writeFileSync(path, '127.0.0.1:1\n127.0.0.1:22\n')
-    await look()
+    await poll()
     assert.deepEqual(found.at(-1), ['127.0.0.1:1', '127.0.0.1:22'])
     // Replace the file by renaming, as editors and Kubernetes do.
     writeFileSync(`${path}.new`, '127.0.0.1:3\n')
     renameSync(`${path}.new`, path)
-    await look()
+    await poll()
     assert.deepEqual(found.at(-1), ['127.0.0.1:3'])
     assert.equal(found.length, 3)
     assert.deepEqual(warnings, [])
@@ -64,7 +64,7 @@ describe('discovery by file', () => {
   })
 
   it('detects a rewrite with the same modification time and length', async () => {
-    const { found, clock, open, look } = world()
+    const { found, clock, open, poll } = world()
     const writtenAt = clock.wall() / 1_000
     const write = (text: string) => {
       writeFileSync(path, text)
@@ -73,43 +73,43 @@ describe('discovery by file', () => {
     write('127.0.0.1:1')
     await open()
     write('127.0.0.1:2')
-    await look()
+    await poll()
     assert.deepEqual(found.at(-1), ['127.0.0.1:2'])
   })
 
   it('rereads an unchanged file after it was unreadable', async () => {
     writeFileSync(path, '127.0.0.1:1')
-    const { found, warnings, open, look } = world()
+    const { found, warnings, open, poll } = world()
     await open()
     renameSync(path, `${path}.away`)
-    await look()
+    await poll()
     assert.equal(warnings.length, 1)
     renameSync(`${path}.away`, path)
-    await look()
+    await poll()
     assert.equal(found.length, 2)
     assert.match(`${warnings.at(-1)}`, /ENOENT/)
   })
 
   it('warns once of a missing file, and keeps its last contents', async () => {
-    const { found, warnings, open, look } = world()
+    const { found, warnings, open, poll } = world()
     await open()
-    await look()
+    await poll()
     assert.deepEqual(warnings, [`discovery.file ${path}: must be a file that can be read (ENOENT)`])
     writeFileSync(path, '127.0.0.1:1')
-    await look()
+    await poll()
     assert.deepEqual(found, [['127.0.0.1:1']])
     rmSync(path)
-    await look()
-    await look()
+    await poll()
+    await poll()
     assert.equal(warnings.length, 2)
     assert.equal(found.length, 1)
   })
 
   it('reports invalid lines with file, line and rule, and uses the valid ones', async () => {
     writeFileSync(path, 'nowhere\n127.0.0.1:1\n10.0.0.1:1\n')
-    const { found, warnings, open, look } = world()
+    const { found, warnings, open, poll } = world()
     await open()
-    await look()
+    await poll()
     assert.deepEqual(found, [['127.0.0.1:1']])
     assert.equal(warnings.length, 1)
     const rule =
@@ -120,7 +120,7 @@ describe('discovery by file', () => {
         `line 3 must be ${rule}, got "10.0.0.1:1"`,
     )
     writeFileSync(path, `${'x\n'.repeat(1_000)}127.0.0.1:2\n`)
-    await look()
+    await poll()
     assert.deepEqual(found.at(-1), ['127.0.0.1:2'])
     assert.match(warnings[1] ?? '', /line 5 .*; and 995 more lines$/)
     assert.ok((warnings[1] ?? '').length < 1_000)
@@ -128,15 +128,15 @@ describe('discovery by file', () => {
 
   it('warns of a pipe or an oversized file without blocking', async () => {
     execFileSync('mkfifo', [path])
-    const { found, warnings, open, look } = world()
+    const { found, warnings, open, poll } = world()
     await open()
     assert.match(warnings[0] ?? '', /must be a regular file/)
     rmSync(path)
     writeFileSync(path, '#'.repeat(65_537))
-    await look()
+    await poll()
     assert.match(warnings[1] ?? '', /must be at most 65536 bytes long/)
     writeFileSync(path, '127.0.0.1:1\n#'.padEnd(65_536, '#'))
-    await look()
+    await poll()
     assert.deepEqual(found, [['127.0.0.1:1']])
   })
 

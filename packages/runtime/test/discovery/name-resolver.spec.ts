@@ -8,7 +8,7 @@ function fakeSystem() {
   const askServers = () => {
     const { server } = system
     return {
-      resolveSrv: async () => [{ name: `told-by-${server}`, port: 1, priority: 0, weight: 0 }],
+      resolveSrv: async () => [{ name: `answer-of-${server}`, port: 1, priority: 0, weight: 0 }],
       cancel: () => void cancelled.push(server),
     }
   }
@@ -20,9 +20,9 @@ describe('the resolver of the system', () => {
     const { system, askServers, cancelled } = fakeSystem()
     const resolver = systemResolver(askServers)
     const reported = async () => (await resolver.services('_quorate._tcp.orders.local'))[0]?.name
-    assert.equal(await reported(), 'told-by-first')
+    assert.equal(await reported(), 'answer-of-first')
     system.server = 'second'
-    assert.equal(await reported(), 'told-by-second')
+    assert.equal(await reported(), 'answer-of-second')
     resolver.close()
     assert.deepEqual(cancelled, ['second'])
   })

@@ -32,6 +32,8 @@ class FakeStream extends EventTarget {
 class FakeConnection extends EventTarget {
   status = 'open'
   remotePeer = peer
+  maConn = { remoteAddr: '/ip4/127.0.0.1/tcp/7000', socket: { bytesRead: 0 } }
+  muxer = { ping: async () => {} }
   isAborted = false
   readonly stream = new FakeStream()
 
@@ -65,7 +67,7 @@ async function openLink(over: Partial<Pick<Transport, 'showsCrash' | 'closeDisca
     transport: { showsCrash: true, closeDiscards: false, ...over },
     protocol: '/quorate/1/x',
     dial: async () => connection as unknown as Connection & { stream: Stream },
-    admissions: { ask: async () => ({ by: undefined, isMutual: true }), holds: () => true },
+    authenticator: { ask: async () => ({ by: undefined, isMutual: true }), holds: () => true },
     soon: (callback) => soon.push(callback),
     clock: { now: () => 0 },
     counters: zeroCounters(),
@@ -81,12 +83,12 @@ async function openLink(over: Partial<Pick<Transport, 'showsCrash' | 'closeDisca
   const turn = () => {
     for (const callback of soon.splice(0)) callback()
   }
-  return { link, connection, stream: connection.stream, told: reported, turn }
+  return { link, connection, stream: connection.stream, reported, turn }
 }
 
 describe('link', () => {
   it('was ended by the other side: a FIN closed the connection', async () => {
-    const { connection, stream, told: reported } = await openLink()
+    const { connection, stream, reported } = await openLink()
     connection.status = 'closed'
     stream.end('closed')
     connection.end('closed')
@@ -95,7 +97,7 @@ describe('link', () => {
 
   for (const code of ['ECONNRESET', 'EPIPE']) {
     it(`was ended by the other side: the socket failed with ${code}`, async () => {
-      const { connection, stream, told: reported } = await openLink()
+      const { connection, stream, reported } = await openLink()
       connection.status = 'aborted'
       stream.end('closed')
       assert.deepEqual(reported, [], 'the error of the connection decides')
@@ -107,16 +109,16 @@ describe('link', () => {
   it('was ended by the other side: it reset the stream, or closed its half of it', async () => {
     const reset = await openLink()
     reset.stream.end('reset')
-    assert.deepEqual(reset.told, ['remote'])
+    assert.deepEqual(reset.reported, ['remote'])
     const half = await openLink()
     half.stream.dispatchEvent(new Event('remoteCloseWrite'))
-    assert.deepEqual(half.told, ['remote'])
+    assert.deepEqual(half.reported, ['remote'])
     assert.equal(half.connection.isAborted, true, 'the connection is released')
   })
 
   for (const code of ['ETIMEDOUT', 'EHOSTUNREACH', 'ENETDOWN', 'ABORT_ERR']) {
     it(`was not ended by the other side: the socket failed with ${code}`, async () => {
-      const { connection, stream, told: reported } = await openLink()
+      const { connection, stream, reported } = await openLink()
       connection.status = 'aborted'
       stream.end('closed')
       connection.end('aborted', code)
@@ -127,14 +129,14 @@ describe('link', () => {
   it('was not ended by the other side: the stream or connection was aborted locally', async () => {
     const aborted = await openLink()
     aborted.stream.end('aborted')
-    assert.deepEqual(aborted.told, ['local'])
+    assert.deepEqual(aborted.reported, ['local'])
     const lost = await openLink()
     lost.connection.end('aborted')
-    assert.deepEqual(lost.told, ['local'])
+    assert.deepEqual(lost.reported, ['local'])
   })
 
   it('was not ended by the other side: the stream was closed locally first', async () => {
-    const { stream, told: reported } = await openLink()
+    const { stream, reported } = await openLink()
     stream.writeStatus = 'closing'
     stream.dispatchEvent(new Event('remoteCloseWrite'))
     assert.deepEqual(reported, ['local'])
@@ -151,12 +153,11 @@ describe('link', () => {
     half.stream.dispatchEvent(new Event('remoteCloseWrite'))
     const failed = await openLink(over)
     failed.connection.end('aborted', 'ECONNRESET')
-    for (const { told: reported } of [closed, reset, half, failed])
-      assert.deepEqual(reported, ['local'])
+    for (const { reported } of [closed, reset, half, failed]) assert.deepEqual(reported, ['local'])
   })
 
   it('reports its close once, with the first cause', async () => {
-    const { link, connection, stream, told: reported } = await openLink()
+    const { link, connection, stream, reported } = await openLink()
     link.end()
     connection.end('closed')
     stream.end('reset')
@@ -179,7 +180,7 @@ describe('link', () => {
   })
 
   it('does not throw when the stream is already closing, although libp2p does', async () => {
-    const { link, stream, told: reported, turn } = await openLink()
+    const { link, stream, reported, turn } = await openLink()
     stream.writeStatus = 'closing'
     link.send(Uint8Array.of(1))
     turn()
@@ -189,7 +190,7 @@ describe('link', () => {
   })
 
   it("counts libp2p's write buffer towards its limit", async () => {
-    const { link, stream, told: reported } = await openLink()
+    const { link, stream, reported } = await openLink()
     stream.writeBufferLength = 16 * 2 ** 20 - 10
     link.send(new Uint8Array(9))
     assert.deepEqual(reported, [])

@@ -15,7 +15,7 @@ function bindUdp(at: { host: string; port: number }): Promise<{ close: () => Pro
   return bindDatagrams({
     ...at,
     counters: zeroCounters(),
-    sealed: undefined,
+    cipher: undefined,
     warn: () => {},
     mismatched: () => {},
   })

@@ -17,7 +17,7 @@ class FakeStream extends EventTarget {
 
 /** Records what gossipsub is offered and denied, with the rest of libp2p faked. */
 class Bench {
-  readonly told: string[] = []
+  readonly calls: string[] = []
   readonly opened: FakeStream[] = []
   readonly peers: GossipPeers
   readonly admitted = new Set<Connection>()
@@ -46,22 +46,22 @@ class Bench {
     const { registrar } = this.peers
     const topology: Topology = {
       onConnect: (id, connection) => {
-        this.told.push(`connect ${id}`)
+        this.calls.push(`connect ${id}`)
         this.offered = connection
       },
       onDisconnect: (id) => {
-        this.told.push(`disconnect ${id}`)
+        this.calls.push(`disconnect ${id}`)
       },
     }
     void registrar.register('/meshsub/1.2.0', topology)
     void registrar.handle('/meshsub/1.2.0', (_, connection) => {
-      this.told.push('incoming')
+      this.calls.push('incoming')
       this.offered = connection
     })
   }
 
   /** The peer opens a stream to this one, on a connection of its own. */
-  knock(isAdmitted = true): FakeStream {
+  openInbound(isAdmitted = true): FakeStream {
     const stream = new FakeStream()
     const connection = { ...this.connection }
     if (isAdmitted) this.admitted.add(connection)
@@ -78,49 +78,49 @@ describe('what gossipsub sees of the network', () => {
   it('is nothing while no peer subscribes', () => {
     const bench = new Bench()
     bench.peers.onLink('b', bench.connection)
-    assert.ok(!bench.told.includes('connect b'))
+    assert.ok(!bench.calls.includes('connect b'))
   })
 
   it('is every link while this peer subscribes, and none after it unsubscribes', () => {
     const bench = new Bench()
     bench.peers.listen(true)
     bench.peers.onLink('b', bench.connection)
-    assert.deepEqual(bench.told, ['connect b'])
+    assert.deepEqual(bench.calls, ['connect b'])
     bench.peers.listen(false)
-    assert.deepEqual(bench.told, ['connect b', 'disconnect b'])
+    assert.deepEqual(bench.calls, ['connect b', 'disconnect b'])
   })
 
   it('includes a peer that opened a stream to us, while that stream is open', async () => {
     const bench = new Bench()
-    const stream = bench.knock()
-    assert.deepEqual(bench.told, ['incoming'])
+    const stream = bench.openInbound()
+    assert.deepEqual(bench.calls, ['incoming'])
     await assert.rejects(bench.open(), /no link/)
     bench.peers.onLink('b', bench.connection)
-    assert.deepEqual(bench.told, ['incoming', 'connect b'])
+    assert.deepEqual(bench.calls, ['incoming', 'connect b'])
     await bench.open()
     assert.equal(bench.opened.length, 1)
     stream.end()
-    assert.deepEqual(bench.told.at(-1), 'disconnect b')
+    assert.deepEqual(bench.calls.at(-1), 'disconnect b')
   })
 
   it('excludes a stream from a peer without a link to us', () => {
     const bench = new Bench()
     bench.peers.listen(true)
     bench.peers.onLink('b', bench.connection)
-    bench.told.length = 0
-    assert.ok(bench.knock(false).isAborted)
-    assert.deepEqual(bench.told, [])
+    bench.calls.length = 0
+    assert.ok(bench.openInbound(false).isAborted)
+    assert.deepEqual(bench.calls, [])
   })
 
   it('includes a peer that still has a stream to us after our link has closed', () => {
     const bench = new Bench()
     bench.peers.listen(true)
     bench.peers.onLink('b', bench.connection)
-    const stream = bench.knock()
+    const stream = bench.openInbound()
     bench.peers.onLinkClosed('b')
-    assert.ok(!bench.told.includes('disconnect b'))
+    assert.ok(!bench.calls.includes('disconnect b'))
     stream.end()
-    assert.equal(bench.told.at(-1), 'disconnect b')
+    assert.equal(bench.calls.at(-1), 'disconnect b')
   })
 
   it('is one stream per peer: a newer one ends the older one', async () => {

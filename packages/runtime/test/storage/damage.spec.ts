@@ -82,7 +82,7 @@ async function damageAll(
 /** Returns the error from opening the directory, or undefined if it opens. */
 async function errorOf(
   directory: string,
-  look: (disk: Awaited<ReturnType<typeof open>>) => void,
+  inspect: (disk: Awaited<ReturnType<typeof open>>) => void,
 ): Promise<QuorateError | undefined> {
   let disk: Awaited<ReturnType<typeof open>>
   try {
@@ -91,7 +91,7 @@ async function errorOf(
   } catch (error) {
     return error as QuorateError
   }
-  look(disk)
+  inspect(disk)
   await closeDisk(disk)
   return undefined
 }

@@ -32,7 +32,7 @@ describe('disk storage', function () {
       for (let startCount = 0; startCount < 4; startCount++) {
         const disk = await open(directory)
         if (startCount > 0) {
-          assert.deepEqual(found(disk), model.content, `life ${startCount}`)
+          assert.deepEqual(found(disk), model.content, `run ${startCount}`)
         }
         for (let n = 0; n < 30; n++) {
           await write(disk, ...randomWrite(random, model))
@@ -127,21 +127,21 @@ describe('disk storage', function () {
   it('waits for disk space, reopens the store and continues in order', async () => {
     const full = new Error('IO error: No space left on device')
     const happened: string[] = []
-    let room = 0
+    let reopens = 0
     const storage = new DiskStorage({
       directory: '/data',
       builder: BatchBuilder.empty('an-id'),
       batch: () => {
         happened.push('batch')
-        return room >= 2 ? Promise.resolve() : Promise.reject(full)
+        return reopens >= 2 ? Promise.resolve() : Promise.reject(full)
       },
       reopen: () => {
         happened.push('reopen')
-        return ++room >= 2 ? Promise.resolve() : Promise.reject(full)
+        return ++reopens >= 2 ? Promise.resolve() : Promise.reject(full)
       },
       durable: (sequence) => happened.push(`durable ${sequence}`),
     })
-    storage.watch((lack) => happened.push(lack === undefined ? 'room' : 'full'))
+    storage.watch((lack) => happened.push(lack === undefined ? 'freed' : 'full'))
     const reported: (Error | undefined)[] = []
     await new Promise<void>((resolve) => {
       storage.write([entry(1)], (error) => reported.push(error))
@@ -151,7 +151,7 @@ describe('disk storage', function () {
       })
     })
     assert.deepEqual(reported, [undefined, undefined])
-    const steps = 'batch full reopen reopen batch room durable 1 batch durable 2'
+    const steps = 'batch full reopen reopen batch freed durable 1 batch durable 2'
     assert.equal(happened.join(' '), steps)
   })
 

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict'
-import { FirstLookups } from '../../src/discovery/first-lookups.ts'
+import { FirstLookups } from '../../src/discovery/poller.ts'
 
 describe('first lookups', () => {
   it('renew the wait whenever one ends, until the last has ended', () => {

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
-import { repeat } from '../../src/discovery/repeat.ts'
 import { RateLimit } from '../../src/net/rate-limit.ts'
+import { repeat } from '../../src/time/repeat.ts'
 import { OngoingWarning } from '../../src/warnings.ts'
 import { manualClock } from '../support/manual-clock.ts'
 
