@@ -4,7 +4,7 @@ import { asClockEpoch, clockEpoch, maxCountedEpoch, nextEpoch, tokenOf } from '.
 describe('epochs and tokens', () => {
   const wallMs = Date.UTC(2030, 0)
 
-  it('counted epochs keep the tokens of the first release', () => {
+  it('counted epochs keep the tokens of 0.1.0', () => {
     assert.deepEqual([tokenOf(1, 7), tokenOf(nextEpoch(1), 7)], [7n, 2n ** 48n + 7n])
   })
 

@@ -30,7 +30,7 @@ import {
 /** The format that this version writes until a feature is enabled. */
 export const storeFormat = 3
 
-/** The same records, once the log may hold entries that the first release cannot read. */
+/** The same records, once the log may hold entries that 0.1.0 cannot read. */
 export const featuresFormat = 4
 
 /** A run ends at this size, so that loading can yield to the event loop between runs. */
