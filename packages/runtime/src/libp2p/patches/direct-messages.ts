@@ -2,6 +2,9 @@
  * Every libp2p layer passes each message through a read or write queue, which is almost always
  * empty. That builds several byte lists per layer. These patches skip a queue while it is empty,
  * and leave every other case to libp2p.
+ *
+ * They save about 6% of a cluster's CPU time per pipelined write, and 4% per sequential write. Both
+ * figures are within the noise of the measurement (docs/explanation/performance.md).
  */
 import { type MessageStream, StreamMessageEvent } from '@libp2p/interface'
 import { required } from './required.ts'
