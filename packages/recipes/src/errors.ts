@@ -54,6 +54,11 @@ export function requireRule(option: string, value: unknown, holds: boolean, rule
   throw new QuorateError('ERR_QUORATE_OPTION', text, { option, value, rule })
 }
 
+export function requireWhole(option: string, value: number, min: number, max: number): void {
+  const holds = Number.isInteger(value) && value >= min && value <= max
+  requireRule(option, value, holds, `a whole number from ${min} to ${max}`)
+}
+
 function shown(value: unknown): string {
   if (typeof value === 'string') return JSON.stringify(value.slice(0, 200))
   if (typeof value === 'function') return 'a function'

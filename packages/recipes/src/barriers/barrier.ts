@@ -10,7 +10,7 @@
 import type { AbortOptions } from 'quorate'
 import { checkNoMore, checkOptions, checkPeer, type RecipePeer } from '../arguments.ts'
 import { recipePath } from '../names/recipe-keys.ts'
-import { isRefusal } from '../values/outcomes.ts'
+import { unlessRefused } from '../values/outcomes.ts'
 import { untilTrue } from '../waiting/until-true.ts'
 
 export interface Barrier {
@@ -57,19 +57,5 @@ export function barrier(peer: RecipePeer, name: string, ...extra: unknown[]): Ba
       await state.sync(options)
       return isOpen()
     },
-  }
-}
-
-async function unlessRefused(
-  operation: () => Promise<unknown>,
-  { signal }: AbortOptions,
-  code: `ERR_QUORATE_${string}`,
-): Promise<void> {
-  // Check first, so that an abort reason is not mistaken for a refusal of the operation.
-  signal?.throwIfAborted()
-  try {
-    await operation()
-  } catch (error) {
-    if (!isRefusal(error, code)) throw error
   }
 }

@@ -17,14 +17,13 @@ import { type AbortOptions, OperationAbandonedError } from 'quorate'
 import { checkName, checkOptions, checkPeer, requireFields } from '../arguments.ts'
 import { encodeEntry, entriesIn, findEntry, pathOfAttempt } from '../ephemeral/entry.ts'
 import { Held } from '../ephemeral/held.ts'
-import { removeIfMade } from '../ephemeral/own-key.ts'
-import { abandonOwnKey } from '../ephemeral/removal.ts'
-import { countError, requireRule, sessionLapsedError } from '../errors.ts'
-import { OwnKey } from '../locks/ticket.ts'
+import { removeIfMade } from '../ephemeral/take-ticket.ts'
+import { Ticket } from '../ephemeral/ticket.ts'
+import { countError, requireWhole, sessionLapsedError } from '../errors.ts'
 import { recipePath } from '../names/recipe-keys.ts'
 import { childNames } from '../values/child-names.ts'
 import { setIfSame } from '../values/compare-and-set.ts'
-import { decodeJson, encodeJson, recordOf } from '../values/json.ts'
+import { encodeJson, recordIn } from '../values/json.ts'
 import type { KeyPeer } from '../values/key-peer.ts'
 import { isRefusal } from '../values/outcomes.ts'
 import { runSerialized } from '../values/serialize.ts'
@@ -90,8 +89,7 @@ export function doubleBarrier(
   checkPeer(peer)
   requireFields(undefined, options, ['count'])
   const { count } = options
-  const isCount = Number.isInteger(count) && count >= 1 && count <= maxCount
-  requireRule('count', count, isCount, `a whole number from 1 to ${maxCount}`)
+  requireWhole('count', count, 1, maxCount)
   const rounds = new BarrierRounds(peer, checkName(name), count)
   return {
     async enter(options = {}) {
@@ -117,22 +115,22 @@ class BarrierRounds {
   async enter(signal: AbortSignal | undefined): Promise<Participation> {
     // The calls of one process join one at a time, because all but one would lose the race.
     const line = { path: `${this.#path}//${this.#count}`, signal }
-    const { ownKey, id } = await runSerialized(this.#peer.state, line, () => this.#joinNext(signal))
+    const { ticket, id } = await runSerialized(this.#peer.state, line, () => this.#joinNext(signal))
     try {
-      const either = AbortSignal.any([ownKey.sessionSignal, ...(signal ? [signal] : [])])
-      await this.#until(() => ownKey.status !== 'stands' || this.#isOpen(id), either)
-      const { status } = ownKey
-      if (status !== 'stands') throw ownKey.reason(status)
+      const either = AbortSignal.any([ticket.sessionSignal, ...(signal ? [signal] : [])])
+      await this.#until(() => ticket.status !== 'valid' || this.#isOpen(id), either)
+      const { status } = ticket
+      if (status !== 'valid') throw ticket.reason(status)
     } catch (error) {
-      abandonOwnKey(this.#peer.state, ownKey.path)
+      ticket.abandon()
       await untilLeft(this.#peer, signal)
       throw error
     }
-    return this.#participation(new Held(this.#peer, ownKey), id)
+    return this.#participation(new Held(this.#peer, ticket), id)
   }
 
   /** Joins the first round that has not opened yet. */
-  async #joinNext(signal: AbortSignal | undefined): Promise<{ ownKey: OwnKey; id: string }> {
+  async #joinNext(signal: AbortSignal | undefined): Promise<{ ticket: Ticket; id: string }> {
     for (;;) {
       await this.#until(() => this.#round?.isOpen !== true, signal)
       const round = this.#round
@@ -144,8 +142,8 @@ class BarrierRounds {
         throw countError(this.#name, this.#count, round.count)
       }
       const id = round?.id ?? randomUUID()
-      const ownKey = await this.#join(id, signal)
-      if (ownKey !== undefined) return { ownKey, id }
+      const ticket = await this.#join(id, signal)
+      if (ticket !== undefined) return { ticket, id }
     }
   }
 
@@ -169,7 +167,7 @@ class BarrierRounds {
   }
 
   /** Adds this participant. Returns undefined if it lost a race and must read again. */
-  async #join(id: string, signal: AbortSignal | undefined): Promise<OwnKey | undefined> {
+  async #join(id: string, signal: AbortSignal | undefined): Promise<Ticket | undefined> {
     // Check first, so that an abort reason is not mistaken for a refusal of the operation.
     signal?.throwIfAborted()
     const { state } = this.#peer
@@ -190,11 +188,10 @@ class BarrierRounds {
     transaction.create(`${path}/member-`, entry, { ephemeral: true, sequential: true })
     try {
       const { keys, revision } = await transaction.commit({ signal })
-      const made = { path: keys.at(-1)?.path ?? path, revision }
-      const ownKey = new OwnKey(this.#peer, 'member', made)
-      if (ownKey.status === 'stands') return ownKey
+      const ticket = new Ticket(this.#peer, [keys.at(-1)?.path ?? path], revision)
+      if (ticket.status === 'valid') return ticket
       // The session ended in the same event-loop iteration, so the participant entered and left.
-      abandonOwnKey(state, ownKey.path)
+      ticket.abandon()
       throw sessionLapsedError(session ?? '')
     } catch (error) {
       const codes = ['ERR_QUORATE_VERSION_MISMATCH', 'ERR_QUORATE_KEY_EXISTS'] as const
@@ -210,8 +207,7 @@ class BarrierRounds {
   /** The current round. Undefined if it has no participants; the next caller starts a new one. */
   get #round(): Round | undefined {
     const { local } = this.#peer.state
-    const value = local.get(this.#path)?.value
-    const record = recordOf(value === undefined ? undefined : decodeJson(value))
+    const record = recordIn(local.get(this.#path)?.value)
     if (record === undefined || findEntry(local, this.#path) === undefined) return undefined
     const count = typeof record.count === 'number' ? record.count : undefined
     return { id: String(record.id), isOpen: record.isOpen === true, count }

@@ -11,7 +11,7 @@
  */
 import type { AbortOptions, Json, KeyValue } from 'quorate'
 import { checkOptions, checkPeer } from '../arguments.ts'
-import { requireRule } from '../errors.ts'
+import { requireRule, requireWhole } from '../errors.ts'
 import { compareAndSet, setIfSame } from '../values/compare-and-set.ts'
 import { asJson, decodeJson, encodeJson, isSameJson } from '../values/json.ts'
 import { configInvalidError } from '../values/key-errors.ts'
@@ -200,16 +200,16 @@ export class Config<Input, Output> extends ConfigEmitter<Output> implements Asyn
   /**
    * Does not wait for earlier validations, because a schema may hang. They can finish out of order.
    */
-  async #take(key: KeyValue | undefined, look: number): Promise<void> {
+  async #take(key: KeyValue | undefined, readNumber: number): Promise<void> {
     const checked = await this.#check(key)
     const revision = key?.revision ?? 0
-    if (look > this.#checked) {
-      this.#checked = look
+    if (readNumber > this.#checked) {
+      this.#checked = readNumber
       this.#refused = checked.issues && { revision, issues: checked.issues }
       if (this.#refused !== undefined) this.emit('config:refused', this.#refused)
     }
-    if (checked.issues !== undefined || look < this.#accepted) return
-    this.#accepted = look
+    if (checked.issues !== undefined || readNumber < this.#accepted) return
+    this.#accepted = readNumber
     const previous = this.#good
     if (isSameJson(checked.json, previous.json)) return
     this.#good = checked
@@ -250,8 +250,7 @@ export async function config(
   checkOptions(options, 'schema', 'defaults', 'history')
   const { schema = anyJson, defaults, history = 10, signal } = options
   requireRule('schema', schema, isSchema(schema), 'a schema of the Standard Schema interface')
-  const isCount = Number.isInteger(history) && history >= 0 && history <= maxHistory
-  requireRule('history', history, isCount, `a whole number from 0 to ${maxHistory}`)
+  requireWhole('history', history, 0, maxHistory)
   // Copy the defaults, because the application may mutate its object later.
   const own = asJson('defaults', defaults)
   const checked = await unlessAborted(check(schema, own), signal)

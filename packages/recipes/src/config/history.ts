@@ -1,8 +1,7 @@
 /** Keeps the recent values of a configuration as sequential keys below its own key. */
 
-import type { Json, KeyValue } from 'quorate'
-import { realTime } from 'quorate'
-import { decodeJson, encodeJson, recordOf } from '../values/json.ts'
+import { type Json, type KeyValue, realTime } from 'quorate'
+import { encodeJson, peerLabelOf, recordIn } from '../values/json.ts'
 import type { KeyPeer, KeyState } from '../values/key-peer.ts'
 
 /** A value that was stored by an update. */
@@ -50,10 +49,9 @@ function pathsIn(local: KeyState['local'], path: string): string[] {
 
 /** Returns undefined if other code has overwritten the key. */
 function versionOf(key: KeyValue | undefined): ConfigVersion | undefined {
-  const record = recordOf(key === undefined ? undefined : decodeJson(key.value))
-  const { id, name } = recordOf(record?.by) ?? {}
-  const { at, value } = record ?? {}
-  if (typeof at !== 'number' || typeof id !== 'string' || typeof name !== 'string') return undefined
+  const { at, value, by: label } = recordIn(key?.value) ?? {}
+  const by = peerLabelOf(label)
+  if (typeof at !== 'number' || by === undefined) return undefined
   if (key === undefined || value === undefined) return undefined
-  return { revision: key.revision, value, at: new Date(at), by: { id, name } }
+  return { revision: key.revision, value, at: new Date(at), by }
 }

@@ -2,15 +2,15 @@
 import type { Json } from 'quorate'
 import type { RecipePeer, RecipeState } from '../arguments.ts'
 import { eachName } from '../values/child-names.ts'
-import { decodeJson, encodeJson, recordOf } from '../values/json.ts'
+import { encodeJson, type PeerLabel, peerLabelOf, recordIn } from '../values/json.ts'
 import { Held } from './held.ts'
-import { makeOwnKey } from './own-key.ts'
+import { takeTicket } from './take-ticket.ts'
 
 /** The decoded value of an entry. */
 export interface Entry {
   readonly path: string
   readonly attempt: string
-  readonly peer: { readonly id: string; readonly name: string }
+  readonly peer: PeerLabel
   readonly data: Json
 }
 
@@ -32,10 +32,10 @@ export async function makeEntry(
   signal: AbortSignal | undefined,
 ): Promise<Held> {
   const value = (attempt: string) => encodeEntry(peer, attempt, data)
-  const find = (attempt: string) => pathOfAttempt(peer.state.local, folder, attempt)
+  const find = (_: string, attempt: string) => pathOfAttempt(peer.state.local, folder, attempt)
   for (;;) {
-    const ownKey = await makeOwnKey(peer, { folder, mode: kind, value, find }, signal)
-    if (ownKey !== undefined) return new Held(peer, ownKey)
+    const ticket = await takeTicket(peer, { folders: [folder], mode: kind, value, find }, signal)
+    if (ticket !== undefined) return new Held(peer, ticket)
   }
 }
 
@@ -63,13 +63,10 @@ export function findEntry(
 
 /** Returns undefined if the key is missing, or other code has overwritten it. */
 export function entryAt(local: RecipeState['local'], path: string): Entry | undefined {
-  const value = local.get(path)?.value
-  const record = recordOf(value === undefined ? undefined : decodeJson(value))
-  const { id, name } = recordOf(record?.peer) ?? {}
-  const { attempt, data } = record ?? {}
-  const isEntry = typeof attempt === 'string' && typeof id === 'string' && typeof name === 'string'
-  if (!isEntry || data === undefined) return undefined
-  return { path, attempt, peer: { id, name }, data }
+  const { attempt, data, peer: label } = recordIn(local.get(path)?.value) ?? {}
+  const peer = peerLabelOf(label)
+  if (typeof attempt !== 'string' || peer === undefined || data === undefined) return undefined
+  return { path, attempt, peer, data }
 }
 
 /** Returns the path of this attempt's entry, or undefined if this replica has none. */

@@ -1,8 +1,8 @@
 /** A handle to a held resource, with a fencing token, an abort signal and `isHeld`. */
 import type { AbortOptions } from 'quorate'
 import type { RecipePeer } from '../arguments.ts'
-import type { OwnKey } from '../locks/ticket.ts'
 import { Hold } from './hold.ts'
+import type { Ticket } from './ticket.ts'
 
 export class Held implements AsyncDisposable {
   /** Higher than the token of every earlier holder, even across a cluster recovery. */
@@ -11,10 +11,10 @@ export class Held implements AsyncDisposable {
   readonly #hold: Hold
 
   /** The ticket must have been granted in the current event-loop iteration. */
-  constructor(peer: RecipePeer, ownKey: OwnKey) {
-    this.fencingToken = ownKey.fencingToken
-    this.#path = ownKey.path
-    this.#hold = new Hold(peer, ownKey)
+  constructor(peer: RecipePeer, ticket: Ticket) {
+    this.fencingToken = ticket.fencingToken
+    this.#path = ticket.path
+    this.#hold = new Hold(peer, ticket)
   }
 
   /**

@@ -1,40 +1,37 @@
 /**
  * Tracks this peer's hold on a key until the key is deleted, its session ends, or the holder
  * releases it. The hold ends once and always deletes the key: a session that seemed over may
- * survive (if the wall clock jumped forward and back) and would otherwise keep it.
+ * survive (if the wall clock jumped forward and back) and would otherwise keep it. A
+ * ticket of several keys is held as a whole, so the loss of one releases the others.
  */
-import type { AbortOptions } from 'quorate'
-import { onAbort } from 'quorate'
+import { type AbortOptions, onAbort } from 'quorate'
 import { checkOptions, type RecipePeer } from '../arguments.ts'
 import { releasedError } from '../errors.ts'
-import type { OwnKey } from '../locks/ticket.ts'
 import { unlessAborted } from '../waiting/abort.ts'
-import { removeOwnKey } from './removal.ts'
+import type { Ticket } from './ticket.ts'
 
 export class Hold {
-  readonly #peer: RecipePeer
-  readonly #ownKey: OwnKey
+  readonly #ticket: Ticket
   /** Whether the holder is deleting the key itself and does not know the outcome yet. */
   readonly #isFinishing: () => boolean
   /** Most holders never read the signal, so it and the error of a release are made on demand. */
   #controller: AbortController | undefined
   /** Set when the hold ends. */
   #reason: (() => unknown) | undefined
-  readonly #watch: AsyncIterableIterator<unknown>
+  readonly #watches: readonly AsyncIterableIterator<unknown>[]
   /** Stops listening for the end of the session. */
   readonly #leaveSession: () => void
   readonly #gone = Promise.withResolvers<void>()
 
   /** The ticket must have been granted in the current event-loop iteration. */
-  constructor(peer: RecipePeer, ownKey: OwnKey, isFinishing: () => boolean = () => false) {
-    this.#peer = peer
-    this.#ownKey = ownKey
+  constructor(peer: RecipePeer, ticket: Ticket, isFinishing: () => boolean = () => false) {
+    this.#ticket = ticket
     this.#isFinishing = isFinishing
-    this.#watch = peer.state.watch(ownKey.path)
-    const { sessionSignal } = ownKey
+    this.#watches = ticket.paths.map((path) => peer.state.watch(path))
+    const { sessionSignal } = ticket
     this.#leaveSession = onAbort(sessionSignal, () => this.end(sessionSignal.reason))
     // Reading `isHeld` detects a loss between the grant and this line.
-    if (this.isHeld) void this.#follow()
+    if (this.isHeld) for (const watch of this.#watches) void this.#follow(watch)
   }
 
   /** Aborts with the first reason when the hold ends. */
@@ -48,10 +45,10 @@ export class Hold {
   /** Checks the clocks on each read. Once false, it stays false and the signal has aborted. */
   get isHeld(): boolean {
     if (this.#reason !== undefined) return false
-    const { status } = this.#ownKey
-    if (status === 'stands') return true
+    const { status } = this.#ticket
+    if (status === 'valid') return true
     if (status === 'removed' && this.#isFinishing()) return true
-    this.end(this.#ownKey.reason(status))
+    this.end(this.#ticket.reason(status))
     return false
   }
 
@@ -64,9 +61,9 @@ export class Hold {
     if (this.#reason !== undefined) return
     this.#reason = reason
     this.#leaveSession()
-    void this.#watch.return?.()
+    for (const watch of this.#watches) void watch.return?.()
     this.#gone.promise.catch(() => {})
-    this.#gone.resolve(removeOwnKey(this.#peer.state, this.#ownKey.path))
+    this.#gone.resolve(this.#ticket.remove())
     this.#controller?.abort(reason())
   }
 
@@ -81,7 +78,7 @@ export class Hold {
   }
 
   async #settled(): Promise<void> {
-    const { sessionSignal } = this.#ownKey
+    const { sessionSignal } = this.#ticket
     try {
       await unlessAborted(this.#gone.promise, sessionSignal)
     } catch (error) {
@@ -90,7 +87,7 @@ export class Hold {
   }
 
   /** Checks the hold on each change of the key, so that the signal aborts without polling. */
-  async #follow(): Promise<void> {
-    for await (const _ of this.#watch) if (!this.isHeld) return
+  async #follow(watch: AsyncIterable<unknown>): Promise<void> {
+    for await (const _ of watch) if (!this.isHeld) return
   }
 }

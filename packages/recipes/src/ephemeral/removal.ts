@@ -11,7 +11,7 @@ const retryMs = 100
  * Resolves when the key is deleted or its session has ended. Takes no signal, because a key that is
  * not removed would stay held for as long as the process runs.
  */
-export async function removeOwnKey(state: RecipeState, path: string): Promise<void> {
+export async function removeKey(state: RecipeState, path: string): Promise<void> {
   for (;;) {
     try {
       await state.delete(path)
@@ -32,9 +32,9 @@ export async function removeOwnKey(state: RecipeState, path: string): Promise<vo
 }
 
 /** Removes the key in the background, for a caller that no longer waits. */
-export function abandonOwnKey(state: RecipeState, path: string): void {
+export function abandonKey(state: RecipeState, path: string): void {
   // Any other refusal comes from another version's rule. The key then ends with the session.
-  removeOwnKey(state, path).catch(() => {})
+  removeKey(state, path).catch(() => {})
 }
 
 /** An operation without a signal is abandoned only when its session ends or the peer stops. */

@@ -4,13 +4,14 @@
  */
 import type { State } from 'quorate'
 import { eachName } from '../values/child-names.ts'
+import { type PeerLabel, peerLabelOf, recordIn } from '../values/json.ts'
 import type { Contender } from './rules.ts'
 
 /** The decoded value of a contender's key. */
 export interface Tag {
   /** The unique id of the attempt that created the key. */
   readonly attempt: string
-  readonly peer: { readonly id: string; readonly name: string }
+  readonly peer: PeerLabel
   /** When the contender joined, by its own wall clock, in milliseconds since 1970. */
   readonly since: number
   /** For a semaphore, the number of permits that the contender expects. */
@@ -81,18 +82,13 @@ export function listContenders(
   const at = `${cursor.epoch}/${cursor.revision}${folder}`
   const last = lastListings.get(local)
   if (last?.at === at) return last.places
-  const found: { readonly number: string; readonly place: Contender }[] = []
-  for (const name of local.children(folder).names) {
-    const [, mode = '', number = ''] = numbered.exec(name) ?? []
-    if (modes.has(mode)) found.push({ number, place: { path: `${folder}/${name}`, mode } })
-  }
-  found.sort((a, b) => (a.number < b.number ? -1 : 1))
-  const places = found.map(({ place }) => place)
+  const all = local.children(folder).names.flatMap((name) => contenderOf(folder, name) ?? [])
+  const places = all.filter(({ mode }) => modes.has(mode)).sort(inLogOrder)
   lastListings.set(local, { at, places })
   return places
 }
 
-/** Caches tags for as long as their listing, because each new contender reads all earlier tags. */
+/** Caches tags for as long as their listing, because each aborted call searches them for its key. */
 const tags = new WeakMap<Contender, Tag | undefined>()
 
 /**
@@ -113,19 +109,10 @@ export function encodeTag(tag: Tag): Uint8Array {
 
 /** Never throws, because any peer may have written the value. */
 export function decodeTag(value: Uint8Array): Tag | undefined {
-  let parsed: Partial<Tag> | null
-  try {
-    parsed = JSON.parse(new TextDecoder().decode(value))
-  } catch {
+  const { attempt, peer: label, since, permits } = recordIn(value) ?? {}
+  const peer = peerLabelOf(label)
+  if (typeof attempt !== 'string' || peer === undefined || typeof since !== 'number')
     return undefined
-  }
-  if (typeof parsed !== 'object' || parsed === null) return undefined
-  const { attempt, peer, since, permits } = parsed
-  const isTag =
-    typeof attempt === 'string' &&
-    typeof peer?.id === 'string' &&
-    typeof peer.name === 'string' &&
-    typeof since === 'number' &&
-    (permits === undefined || typeof permits === 'number')
-  return isTag ? { attempt, peer: { id: peer.id, name: peer.name }, since, permits } : undefined
+  if (permits !== undefined && typeof permits !== 'number') return undefined
+  return { attempt, peer, since, permits }
 }

@@ -12,6 +12,7 @@ import { checkNoMore, checkOptions, checkPeer, type RecipePeer } from '../argume
 import { recipePath } from '../names/recipe-keys.ts'
 import { endingIterator } from '../waiting/ending-iterator.ts'
 import { type Leadership, leadershipOf } from './leadership.ts'
+import { queueRule } from './queue-rule.ts'
 import { exclusive } from './rules.ts'
 import { runLeading } from './run-leading.ts'
 import { type ForceReleaseOptions, type QueueEntry, WaitQueue } from './wait-queue.ts'
@@ -53,7 +54,8 @@ export function leaderElection(
   checkPeer(peer)
   checkNoMore('leaderElection(peer, name)', extra)
   const folder = recipePath('elections', name)
-  const waitQueue = new WaitQueue(peer, { folder, rules: { candidate: exclusive } })
+  const rule = queueRule(peer.state, { candidate: exclusive })
+  const waitQueue = new WaitQueue(peer, () => [folder], rule)
   const campaign = async (options: AbortOptions = {}, ...more: unknown[]) => {
     checkNoMore('campaign(options)', more)
     return leadershipOf(await waitQueue.acquire('candidate', options))
@@ -79,7 +81,7 @@ async function* observe(
   let reported: string | undefined
   let isFirst = true
   for await (const _ of state.watch(folder, { from: 'snapshot', signal })) {
-    const leader = waitQueue.localHolder()
+    const leader = waitQueue.localHolder(folder)
     if (!isFirst && leader?.path === reported) continue
     isFirst = false
     reported = leader?.path

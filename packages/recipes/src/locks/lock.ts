@@ -16,9 +16,9 @@ import type { AbortOptions } from 'quorate'
 import { checkNoMore, checkPeer, type RecipePeer } from '../arguments.ts'
 import type { Held } from '../ephemeral/held.ts'
 import { requireRule } from '../errors.ts'
-import { recipePath, shortPath } from '../names/recipe-keys.ts'
 import type { KeyPeer } from '../values/key-peer.ts'
-import { JointLock } from './joint-lock.ts'
+import { lockFolders } from './lock-folders.ts'
+import { queueRule } from './queue-rule.ts'
 import { exclusive } from './rules.ts'
 import { runHolding } from './run.ts'
 import { type ForceReleaseOptions, type QueueEntry, WaitQueue } from './wait-queue.ts'
@@ -74,27 +74,13 @@ export function lock(
   checkNoMore('lock(peer, name)', extra)
   const names: readonly string[] = Array.isArray(name) ? name : [name]
   requireRule('names.length', names.length, names.length > 0, 'at least 1')
-  if (typeof name !== 'string' || shortPath('locks', name) !== undefined) {
-    const joint = new JointLock(peer as KeyPeer, names)
-    const acquire = (options: AbortOptions) => joint.acquire(options)
-    return { ...acquirableOf(acquire, (options) => joint.tryAcquire(options)), ...queued(joint) }
-  }
-  const folder = recipePath('locks', name)
-  const waitQueue = new WaitQueue(peer, { folder, rules: { lock: exclusive } })
+  const rule = queueRule(peer.state, { lock: exclusive })
+  const waitQueue = new WaitQueue(peer, lockFolders(peer.state, names), rule)
   return { ...acquirable(waitQueue, 'lock'), ...queued(waitQueue) }
 }
 
 export function acquirable(waitQueue: WaitQueue, mode: string): Acquirable {
-  return acquirableOf(
-    (options) => waitQueue.acquire(mode, options),
-    (options) => waitQueue.tryAcquire(mode, options),
-  )
-}
-
-function acquirableOf(
-  acquire: (options: AbortOptions) => Promise<Held>,
-  tryAcquire: (options: AbortOptions) => Promise<Held | undefined>,
-): Acquirable {
+  const acquire = (options: AbortOptions) => waitQueue.acquire(mode, options)
   return {
     async acquire(options = {}, ...extra: unknown[]) {
       checkNoMore('acquire(options)', extra)
@@ -102,13 +88,13 @@ function acquirableOf(
     },
     async tryAcquire(options = {}, ...extra: unknown[]) {
       checkNoMore('tryAcquire(options)', extra)
-      return await tryAcquire(options)
+      return await waitQueue.tryAcquire(mode, options)
     },
     run: (fn, options = {}) => runHolding(acquire, fn, options),
   }
 }
 
-export function queued(waitQueue: Pick<WaitQueue, 'queue' | 'forceRelease'>): Queued {
+export function queued(waitQueue: WaitQueue): Queued {
   return {
     queue: (options = {}) => waitQueue.queue(options),
     forceRelease: (options = {}) => waitQueue.forceRelease(options),

@@ -10,6 +10,7 @@
 import { checkNoMore, checkPeer, type RecipePeer } from '../arguments.ts'
 import { recipePath } from '../names/recipe-keys.ts'
 import { type Acquirable, acquirable, type Queued, queued } from './lock.ts'
+import { queueRule } from './queue-rule.ts'
 import { exclusive, sharedWith } from './rules.ts'
 import { WaitQueue } from './wait-queue.ts'
 
@@ -30,7 +31,7 @@ export function readWriteLock(peer: RecipePeer, name: string, ...extra: unknown[
   checkNoMore('readWriteLock(peer, name)', extra)
   const folder = recipePath('read-write-locks', name)
   const rules = { read: sharedWith('read'), write: exclusive }
-  const waitQueue = new WaitQueue(peer, { folder, rules })
+  const waitQueue = new WaitQueue(peer, () => [folder], queueRule(peer.state, rules))
   const [read, write] = [acquirable(waitQueue, 'read'), acquirable(waitQueue, 'write')]
   return { read, write, ...queued(waitQueue) }
 }

@@ -9,10 +9,10 @@
  * reject the other valid holders, so use a `lock` for a resource that needs fencing.
  */
 import { checkNoMore, checkPeer, type RecipePeer, requireFields } from '../arguments.ts'
-import { requireRule } from '../errors.ts'
+import { requireWhole } from '../errors.ts'
 import { recipePath } from '../names/recipe-keys.ts'
 import { type Acquirable, acquirable, type Queued, queued } from './lock.ts'
-import { upTo } from './rules.ts'
+import { permitRule } from './permit-rule.ts'
 import { WaitQueue } from './wait-queue.ts'
 
 export interface SemaphoreOptions {
@@ -36,13 +36,9 @@ export function semaphore(
   checkNoMore('semaphore(peer, name, options)', extra)
   requireFields(undefined, options, ['permits'])
   const { permits } = options
-  const isCount = Number.isInteger(permits) && permits >= 1 && permits <= maxPermits
-  requireRule('permits', permits, isCount, `a whole number from 1 to ${maxPermits}`)
+  requireWhole('permits', permits, 1, maxPermits)
   const folder = recipePath('semaphores', name)
-  const waitQueue = new WaitQueue(peer, {
-    folder,
-    rules: { permit: upTo(permits) },
-    permits: { name, count: permits },
-  })
+  const rule = permitRule(peer.state, { name, folder, permits })
+  const waitQueue = new WaitQueue(peer, () => [folder], rule)
   return { ...acquirable(waitQueue, 'permit'), ...queued(waitQueue) }
 }

@@ -10,24 +10,25 @@
  * Fairness: the log assigns the numbers, and no contender is granted before those that block it.
  * A release causes no thundering herd: a waiter watches only the key that blocks it, and of the
  * waiters for a semaphore only the first of each process watches the folder (`permit-line.ts`).
+ *
+ * A lock of several names joins all their queues in one transaction. Two callers are then in the
+ * same order in every queue that they share, so they cannot deadlock. All keys also have one
+ * revision, and so one fencing token that is valid for each lock. Taking the locks one by one would
+ * give no such token.
  */
 import { tracingChannel } from 'node:diagnostics_channel'
-import { type AbortOptions, QuorateError, realTime } from 'quorate'
+import { type AbortOptions, realTime } from 'quorate'
 import { checkOptions, type RecipePeer } from '../arguments.ts'
 import { Held } from '../ephemeral/held.ts'
-import { makeOwnKey } from '../ephemeral/own-key.ts'
-import { abandonOwnKey, removeOwnKey } from '../ephemeral/removal.ts'
-import { permitsError } from '../errors.ts'
-import { childNames } from '../values/child-names.ts'
-import { retryWhileDiskFull } from '../values/outcomes.ts'
+import { takeTicket } from '../ephemeral/take-ticket.ts'
+import type { Ticket } from '../ephemeral/ticket.ts'
+import { retryWhileDiskFull, unlessRefused } from '../values/outcomes.ts'
 import { unlessAborted } from '../waiting/abort.ts'
 import { paceAbort } from '../waiting/pace.ts'
 import { Wakeup } from '../waiting/wakeup.ts'
-import { encodeTag, listContenders, type Nearest, nearestContenders, tagOf } from './contenders.ts'
-import { hasOnlyContenders, permitCheck } from './permit-check.ts'
-import { PlaceInLine } from './permit-line.ts'
-import type { Contender, Rule } from './rules.ts'
-import type { OwnKey } from './ticket.ts'
+import { encodeTag, listContenders, nearestContenders, tagOf } from './contenders.ts'
+import type { QueueRule } from './queue-rule.ts'
+import type { Contender } from './rules.ts'
 
 /** A holder or waiter, as recorded in the log. */
 export interface QueueEntry {
@@ -47,32 +48,28 @@ export interface ForceReleaseOptions extends AbortOptions {
   readonly entry?: QueueEntry | undefined
 }
 
-export interface WaitQueueOptions {
-  readonly folder: string
-  readonly rules: Readonly<Record<string, Rule>>
-  /** For a semaphore, the permit count on which all users must agree. */
-  readonly permits?: { readonly name: string; readonly count: number }
+/** Returns the folders in which a caller queues: distinct, and at least one. */
+export type Folders = (signal: AbortSignal | undefined) => string[] | Promise<string[]>
+
+/** One call to `acquire` or `tryAcquire`. */
+interface Call {
+  readonly folders: readonly string[]
+  readonly mode: string
+  readonly signal: AbortSignal | undefined
 }
 
-/** A semaphore with more permits counts the earlier names instead of reading their keys. */
-const maxPermitsRead = 8
-
 /** `quorate/metrics` subscribes to this channel. Without a subscriber it only calls through. */
-export const waitChannels = tracingChannel('quorate:lock-wait')
+const waitChannels = tracingChannel('quorate:lock-wait')
 
 export class WaitQueue {
   readonly #peer: RecipePeer
-  readonly #folder: string
-  readonly #rules: ReadonlyMap<string, Rule>
-  readonly #modes: ReadonlySet<string>
-  readonly #permits: WaitQueueOptions['permits']
+  readonly #folders: Folders
+  readonly #rule: QueueRule
 
-  constructor(peer: RecipePeer, { folder, rules, permits }: WaitQueueOptions) {
+  constructor(peer: RecipePeer, folders: Folders, rule: QueueRule) {
     this.#peer = peer
-    this.#folder = folder
-    this.#rules = new Map(Object.entries(rules))
-    this.#modes = new Set(this.#rules.keys())
-    this.#permits = permits
+    this.#folders = folders
+    this.#rule = rule
   }
 
   /** Waits in the queue until granted. An aborted call leaves no key. */
@@ -84,17 +81,18 @@ export class WaitQueue {
   async #acquire(mode: string, options: AbortOptions): Promise<Held> {
     checkOptions(options)
     const { signal } = options
+    const call = { folders: await this.#folders(signal), mode, signal }
     for (;;) {
-      const ownKey = await retryWhileDiskFull(() => this.#enqueue(mode, signal), signal)
-      if (ownKey === undefined) continue
+      const ticket = await retryWhileDiskFull(() => this.#enqueue(call), signal)
+      if (ticket === undefined) continue
       try {
-        if (await this.#isGranted(ownKey, signal)) return new Held(this.#peer, ownKey)
+        if (await this.#isGranted(call, ticket)) return new Held(this.#peer, ticket)
       } catch (error) {
-        abandonOwnKey(this.#peer.state, ownKey.path)
+        ticket.abandon()
         throw error
       }
       // The session has ended. Rejoin at the end of the queue in the next one.
-      abandonOwnKey(this.#peer.state, ownKey.path)
+      ticket.abandon()
     }
   }
 
@@ -102,43 +100,31 @@ export class WaitQueue {
   async tryAcquire(mode: string, options: AbortOptions): Promise<Held | undefined> {
     checkOptions(options)
     const { signal } = options
-    const { state } = this.#peer
-    await state.sync({ signal })
+    const call = { folders: await this.#folders(signal), mode, signal }
+    await this.#peer.state.sync({ signal })
     // This check usually settles it without a write.
-    if (this.#isFull(mode)) return undefined
+    if (this.#awaited(call).length > 0) return undefined
     for (;;) {
-      const ownKey = await this.#enqueue(mode, signal)
-      if (ownKey === undefined) continue
-      if (this.#awaited(ownKey) === undefined) return new Held(this.#peer, ownKey)
-      await unlessAborted(removeOwnKey(state, ownKey.path), signal)
+      const ticket = await this.#enqueue(call)
+      if (ticket === undefined) continue
+      if (this.#awaited(call, ticket).length === 0) return new Held(this.#peer, ticket)
+      await unlessAborted(ticket.remove(), signal)
       return undefined
     }
   }
 
-  /** Lists all holders and waiters in arrival order. */
+  /** Lists all holders and waiters of each folder in arrival order. */
   async queue(options: AbortOptions): Promise<QueueEntry[]> {
     checkOptions(options)
+    const folders = await this.#folders(options.signal)
     await this.#peer.state.sync(options)
-    return this.localQueue()
-  }
-
-  /** Reads the queue from this replica. */
-  localQueue(): QueueEntry[] {
-    const places = this.#contenders().filter((place) => this.#exists(place))
-    // The holders are the front of the queue, so a binary search finds the first waiter.
-    let holders = 0
-    for (let high = places.length; holders < high; ) {
-      const middle = (holders + high) >> 1
-      const rule = this.#rules.get((places[middle] as Contender).mode)
-      if (rule?.(places.slice(0, middle)).length === 0) holders = middle + 1
-      else high = middle
-    }
-    return places.map((place, i) => this.#entryOf(place, i < holders))
+    return folders.flatMap((folder) => this.#localQueue(folder))
   }
 
   /** Reads the first contender, which is the holder, from this replica. */
-  localHolder(): QueueEntry | undefined {
-    const first = this.#first()
+  localHolder(folder: string): QueueEntry | undefined {
+    const front = { modes: this.#rule.modes, limit: 1, isFromFront: true }
+    const [first] = nearestContenders(this.#peer.state.local, folder, front)
     return first && this.#entryOf(first, true)
   }
 
@@ -150,83 +136,50 @@ export class WaitQueue {
     const chosen = queue.filter(({ path, isHolder }) =>
       entry === undefined ? isHolder : path === entry.path,
     )
-    await Promise.all(chosen.map(({ path }) => this.#remove(path, signal)))
+    const { state } = this.#peer
+    const remove = ({ path }: QueueEntry) =>
+      unlessRefused(() => state.delete(path, { signal }), options, 'ERR_QUORATE_KEY_MISSING')
+    await Promise.all(chosen.map(remove))
     return chosen
   }
 
-  /** Adds this peer's key to the queue. Returns undefined if the session ended meanwhile. */
-  async #enqueue(mode: string, signal: AbortSignal | undefined): Promise<OwnKey | undefined> {
-    if (this.#permits !== undefined) await this.#comparePermits(signal)
-    const { id, name } = this.#peer
-    const permits = this.#permits?.count
+  /** Adds this peer's key to each queue. Returns undefined if the session ended meanwhile. */
+  async #enqueue({ folders, mode, signal }: Call): Promise<Ticket | undefined> {
+    const { id, name, state } = this.#peer
+    const { modes, permits, checkBefore, checkAfter } = this.#rule
+    await checkBefore?.(signal)
     const value = (attempt: string) =>
       encodeTag({ attempt, peer: { id, name }, since: realTime.dateNow(), permits })
-    const { local } = this.#peer.state
-    const find = (attempt: string) =>
-      this.#contenders().findLast((place) => tagOf(local, place)?.attempt === attempt)?.path
-    const ownKey = await makeOwnKey(this.#peer, { folder: this.#folder, mode, value, find }, signal)
-    if (ownKey !== undefined) this.#checkPermits(ownKey)
-    return ownKey
-  }
-
-  /**
-   * Fails before creating a key if the first contender has a different permit count. Even a
-   * short-lived key with the wrong count could make a correct contender fail.
-   */
-  async #comparePermits(signal: AbortSignal | undefined): Promise<void> {
-    const { state } = this.#peer
-    const errorOf = (first: Contender | undefined) =>
-      this.#disagreement(first && tagOf(state.local, first)?.permits)
-    const first = this.#first()
-    if (first !== undefined && errorOf(first) === undefined) return
-    // This replica may lag: the conflicting contender may have left, or a new one arrived.
-    await state.sync({ signal })
-    const refusal = errorOf(this.#first())
-    if (refusal !== undefined) throw refusal
-  }
-
-  /**
-   * Of two contenders that disagree, the later one in the log leaves. All earlier contenders are
-   * checked, because the nearest one may agree and be about to leave for the same reason.
-   */
-  #checkPermits({ path }: OwnKey): void {
-    if (this.#permits === undefined) return
-    const check = permitCheck(this.#peer.state, this.#folder, this.#permits.count)
-    const error = this.#disagreement(check.otherBefore(this.#nameOf(path)))
-    if (error === undefined) return
-    abandonOwnKey(this.#peer.state, path)
-    throw error
-  }
-
-  /** `actual` is the number of permits that another contender expects. */
-  #disagreement(actual: number | undefined): QuorateError | undefined {
-    const permits = this.#permits
-    if (permits === undefined || actual === undefined || actual === permits.count) return undefined
-    return permitsError(permits.name, permits.count, actual)
+    const find = (folder: string, attempt: string) =>
+      listContenders(state, folder, modes).findLast(
+        (place) => tagOf(state.local, place)?.attempt === attempt,
+      )?.path
+    const ticket = await takeTicket(this.#peer, { folders, mode, value, find }, signal)
+    try {
+      if (ticket !== undefined) checkAfter?.(ticket.path)
+      return ticket
+    } catch (error) {
+      ticket?.abandon()
+      throw error
+    }
   }
 
   /** Waits for the grant. Returns false if the session ends; rejects on abort or removal. */
-  async #isGranted(ownKey: OwnKey, signal: AbortSignal | undefined): Promise<boolean> {
-    const { state } = this.#peer
-    const { path } = ownKey
-    const wakeup = new Wakeup(state, signal)
-    let wake = () => {}
-    const place =
-      this.#permits && new PlaceInLine(state, { folder: this.#folder, path }, () => wake())
+  async #isGranted(call: Call, ticket: Ticket): Promise<boolean> {
+    const { signal } = call
+    const wakeup = new Wakeup(this.#peer.state, signal)
+    const place = this.#rule.lineUp?.(ticket.path, wakeup.wake)
     try {
       for (;;) {
         if (signal?.aborted) await paceAbort(signal)
         signal?.throwIfAborted()
-        const { status } = ownKey
+        const { status, paths } = ticket
         if (status === 'session-over') return false
-        if (status === 'removed') throw ownKey.reason(status)
-        const awaited = this.#awaited(ownKey)
-        if (awaited === undefined) return true
-        await new Promise<void>((resolve, reject) => {
-          wake = resolve
-          // Watch this contender's key too, because it is deleted with the session.
-          wakeup.change(place?.isFirst === false ? [path] : [path, awaited]).then(resolve, reject)
-        })
+        if (status === 'removed') throw ticket.reason(status)
+        const awaited = this.#awaited(call, ticket)
+        if (awaited.length === 0) return true
+        // Watch this contender's keys too, because they are deleted with the session.
+        await wakeup.change(place?.isFirst === false ? paths : [...paths, ...awaited])
       }
     } finally {
       wakeup.close()
@@ -234,79 +187,29 @@ export class WaitQueue {
     }
   }
 
-  /** The path that must change before this contender is granted; undefined if it is granted. */
-  #awaited({ path, mode }: OwnKey): string | undefined {
-    if (this.#permits === undefined) return this.#blockers(mode, path)[0]?.path
-    const { count: permits } = this.#permits
+  /** The paths that must change before this ticket, or a new one, is granted. None if it is. */
+  #awaited({ folders, mode }: Call, ticket?: Ticket): string[] {
+    return folders.flatMap((folder, i) => this.#rule.awaited(folder, mode, ticket?.paths[i]) ?? [])
+  }
+
+  #localQueue(folder: string): QueueEntry[] {
     const { state } = this.#peer
-    const before = this.#nameOf(path)
-    // Every contender has a name, so too few names prove a grant. A name need not be a contender.
-    const { count } = childNames(state.local, this.#folder, { after: `${mode}-`, before, limit: 0 })
-    if (count < permits) return undefined
-    const isCertain =
-      permits > maxPermitsRead && permitCheck(state, this.#folder, permits).isPlainUpTo(before)
-    return isCertain || this.#blockers(mode, path).length > 0 ? this.#folder : undefined
-  }
-
-  /** Whether a new contender would have to wait. */
-  #isFull(mode: string): boolean {
-    const permits = this.#permits?.count ?? 0
-    if (permits > maxPermitsRead) {
-      const [last] = this.#nearest({ limit: 1 })
-      if (last === undefined) return false
-      const { state } = this.#peer
-      const before = this.#nameOf(last.path)
-      const range = { after: `${mode}-`, before, limit: 0 }
-      if (childNames(state.local, this.#folder, range).count + 1 < permits) return false
-      if (hasOnlyContenders(state, this.#folder, { permits, before })) return true
+    const listed = listContenders(state, folder, this.#rule.modes)
+    const places = listed.filter(({ path }) => state.local.get(path) !== undefined)
+    // The holders are the front of the queue, so a binary search finds the first waiter.
+    let holders = 0
+    for (let high = places.length; holders < high; ) {
+      const middle = (holders + high) >> 1
+      const rule = this.#rule.rules[(places[middle] as Contender).mode]
+      if (rule?.(places.slice(0, middle)).length === 0) holders = middle + 1
+      else high = middle
     }
-    return this.#blockers(mode, undefined).length > 0
-  }
-
-  /** The blockers of the contender at `path`, or of a new contender. */
-  #blockers(mode: string, path: string | undefined): readonly Contender[] {
-    const before = this.#nearest({ limit: this.#permits?.count ?? 1, before: path })
-    return this.#rules.get(mode)?.(before) ?? []
-  }
-
-  #first(): Contender | undefined {
-    return this.#nearest({ limit: 1, isFromFront: true })[0]
-  }
-
-  #nearest(which: Omit<Nearest, 'modes'>): readonly Contender[] {
-    return nearestContenders(this.#peer.state.local, this.#folder, { ...which, modes: this.#modes })
-  }
-
-  #nameOf(path: string): string {
-    return path.slice(this.#folder.length + 1)
-  }
-
-  #contenders(): readonly Contender[] {
-    return listContenders(this.#peer.state, this.#folder, this.#modes)
-  }
-
-  #exists({ path }: Contender): boolean {
-    return this.#peer.state.local.get(path) !== undefined
+    return places.map((place, i) => this.#entryOf(place, i < holders))
   }
 
   #entryOf(place: Contender, isHolder: boolean): QueueEntry {
-    const { path, mode } = place
     const tag = tagOf(this.#peer.state.local, place)
-    return {
-      path,
-      isHolder,
-      mode,
-      peer: tag?.peer,
-      since: tag === undefined ? undefined : new Date(tag.since),
-    }
-  }
-
-  async #remove(path: string, signal: AbortSignal | undefined): Promise<void> {
-    try {
-      await this.#peer.state.delete(path, { signal })
-    } catch (error) {
-      const isMissing = error instanceof QuorateError && error.code === 'ERR_QUORATE_KEY_MISSING'
-      if (!isMissing) throw error
-    }
+    const { path, mode } = place
+    return { path, isHolder, mode, peer: tag?.peer, since: tag && new Date(tag.since) }
   }
 }

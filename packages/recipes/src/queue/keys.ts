@@ -52,10 +52,12 @@ export class QueueKeys {
     return `${this.items}/item-${String(number).padStart(numberLength, '0')}`
   }
 
-  /** Returns the first free item. With `hasRoom`, considers only items with reserved space. */
-  first(hasRoom = false): KeyValue | undefined {
+  /** Returns the first free item. With `hasPlaceholder`, considers only items with reserved space. */
+  first(hasPlaceholder = false): KeyValue | undefined {
     for (const name of eachName(this.#local, this.items)) {
-      const isFree = hasRoom ? this.#lastTaker(name) === placeholderName : !this.#isTaken(name)
+      const isFree = hasPlaceholder
+        ? this.#lastTaker(name) === placeholderName
+        : !this.#isTaken(name)
       const key = isFree ? this.#local.get(`${this.items}/${name}`) : undefined
       // A name that only has children is not a key, and so not an item.
       if (key !== undefined) return key

@@ -24,18 +24,19 @@
  * each item that is held, so the queue suits up to hundreds of consumers. It is not a message broker.
  */
 import { randomUUID } from 'node:crypto'
-import { type AbortOptions, type KeyValue, OperationAbandonedError, onAbort } from 'quorate'
+import type { AbortOptions, KeyValue } from 'quorate'
 import { checkName, checkOptions, checkPeer, requireFields } from '../arguments.ts'
 import { encodeEntry, pathOfAttempt } from '../ephemeral/entry.ts'
-import { removeIfMade } from '../ephemeral/own-key.ts'
-import { requireRule } from '../errors.ts'
-import { OwnKey } from '../locks/ticket.ts'
+import { removeIfMade } from '../ephemeral/take-ticket.ts'
+import { Ticket } from '../ephemeral/ticket.ts'
+import { requireWhole } from '../errors.ts'
 import { setIfSame } from '../values/compare-and-set.ts'
 import type { KeyPeer } from '../values/key-peer.ts'
-import { isRefusal, isSessionsEnd, retryWhileDiskFull } from '../values/outcomes.ts'
+import { isRefusal, retryWhileDiskFull } from '../values/outcomes.ts'
 import { runSerialized } from '../values/serialize.ts'
 import { type Turn, withTurn } from '../values/turn.ts'
-import { refuseIfStopped } from '../waiting/end-of-peer.ts'
+import { unlessAborted } from '../waiting/abort.ts'
+import { refuseIfStopped, throwUnlessExpired } from '../waiting/end-of-peer.ts'
 import { untilTrue } from '../waiting/until-true.ts'
 import { bytesEncoding, type Encoding, jsonEncoding, textEncoding } from './encodings.ts'
 import { placeholderName, QueueKeys, taker } from './keys.ts'
@@ -96,9 +97,7 @@ export function queue<T = unknown>(
   checkPeer(peer)
   requireFields(undefined, options, ['capacity'])
   const { capacity = Number.POSITIVE_INFINITY } = options
-  const isCount = Number.isInteger(capacity) && capacity >= 1 && capacity <= maxCapacity
-  const isValid = isCount || options.capacity === undefined
-  requireRule('capacity', capacity, isValid, `a whole number from 1 to ${maxCapacity}`)
+  if (options.capacity !== undefined) requireWhole('capacity', capacity, 1, maxCapacity)
   const keys = new QueueKeys(peer.state.local, checkName(name))
   const viewOf = <Item>({ encode, decode }: Encoding<Item>): Queue<Item> => ({
     ...producer(peer, keys, { capacity, encode }),
@@ -264,9 +263,7 @@ async function takeFirst<T>(
         isStoreFull = true
         continue
       }
-      if (!(error instanceof OperationAbandonedError)) throw error
-      await refuseIfStopped(peer, signal, error)
-      if (!isSessionsEnd(error)) throw error
+      await throwUnlessExpired(peer, error, signal)
     }
   }
 }
@@ -284,51 +281,37 @@ async function take<T>(
   keys: QueueKeys,
   { item, isStoreFull, decode, signal }: Taking<T>,
 ): Promise<TakenItem<T>> {
-  const { local } = peer.state
+  const { state } = peer
+  const { local } = state
   const takings = keys.takingsOf(item.path)
   const count = local.get(takings)
   const placeholderPath = `${takings}/${placeholderName}`
-  const hasRoom = local.get(placeholderPath) !== undefined
-  const transaction = peer.state.transaction()
+  const hasPlaceholder = local.get(placeholderPath) !== undefined
+  const transaction = state.transaction()
   transaction.check(item.path, { revision: item.revision })
   setIfSame(transaction, { path: takings, value: empty, read: count })
-  if (isStoreFull && hasRoom) transaction.delete(placeholderPath)
-  if (!isStoreFull && !hasRoom) transaction.create(placeholderPath, empty)
+  if (isStoreFull && hasPlaceholder) transaction.delete(placeholderPath)
+  if (!isStoreFull && !hasPlaceholder) transaction.create(placeholderPath, empty)
   const attempt = randomUUID()
   // The value identifies the consumer to operators and for cleanup. A full store omits it.
   const value = isStoreFull ? empty : encodeEntry(peer, attempt, null)
   transaction.create(`${takings}/${taker}`, value, { ephemeral: true, sequential: true })
   const committed = transaction.commit()
   // The session may only have seemed to end. Its key would then block the item, so remove it.
-  committed.catch((error: unknown) => {
-    if (!(error instanceof OperationAbandonedError)) return
-    void removeIfMade(peer.state, error, () => pathOfAttempt(local, takings, attempt))
-  })
+  committed.catch((error) =>
+    removeIfMade(state, error, () => pathOfAttempt(local, takings, attempt)),
+  )
   // Only the commit result has the key's number, so await it even after an abort.
   const taken = committed.then(({ keys: made, revision }) => {
-    const ownKey = new OwnKey(peer, 'taken', { path: made.at(-1)?.path ?? '', revision })
+    const ticket = new Ticket(peer, [made.at(-1)?.path ?? ''], revision)
     // If an operator removed the counter, it restarts at 1.
-    return new TakenItem(peer, ownKey, { item, takings, attempt: count?.version ?? 1, decode })
+    return new TakenItem(peer, ticket, { item, takings, attempt: count?.version ?? 1, decode })
   })
-  return await giveBackOnAbort(taken, signal)
-}
-
-/** Gives back an item that is taken after the caller has aborted. */
-async function giveBackOnAbort<T>(
-  taken: Promise<TakenItem<T>>,
-  signal: AbortSignal | undefined,
-): Promise<TakenItem<T>> {
-  if (signal === undefined) return await taken
-  const { promise, reject } = Promise.withResolvers<never>()
-  const giveUp = () => reject(signal.reason)
-  const unsubscribe = onAbort(signal, giveUp)
-  if (signal.aborted) giveUp()
   try {
-    return await Promise.race([taken, promise])
+    return await unlessAborted(taken, signal)
   } catch (error) {
-    taken.then((item) => item.giveBack()).catch(() => {})
+    // Give back an item that is taken after the caller has aborted.
+    taken.then((late) => late.giveBack()).catch(() => {})
     throw error
-  } finally {
-    unsubscribe()
   }
 }

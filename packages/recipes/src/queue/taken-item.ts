@@ -2,8 +2,8 @@
 import { type AbortOptions, type KeyValue, OperationAbandonedError, type Outcome } from 'quorate'
 import { checkOptions } from '../arguments.ts'
 import { Hold } from '../ephemeral/hold.ts'
+import type { Ticket } from '../ephemeral/ticket.ts'
 import { releasedError } from '../errors.ts'
-import type { OwnKey } from '../locks/ticket.ts'
 import { itemLostError } from '../values/key-errors.ts'
 import type { KeyPeer } from '../values/key-peer.ts'
 import { isRefusal } from '../values/outcomes.ts'
@@ -33,7 +33,7 @@ export class TakenItem<T = Uint8Array> implements AsyncDisposable {
   /** Higher than the token of every earlier consumer of this item. */
   readonly fencingToken: bigint
   readonly #peer: KeyPeer
-  readonly #ownKey: OwnKey
+  readonly #ticket: Ticket
   readonly #path: string
   readonly #revision: number
   readonly #takings: string
@@ -44,7 +44,7 @@ export class TakenItem<T = Uint8Array> implements AsyncDisposable {
   #unsettled: OperationAbandonedError | undefined
   #isDone = false
 
-  constructor(peer: KeyPeer, ownKey: OwnKey, { item, takings, attempt, decode }: Taken<T>) {
+  constructor(peer: KeyPeer, ticket: Ticket, { item, takings, attempt, decode }: Taken<T>) {
     this.bytes = item.value
     try {
       this.value = decode(item.value, item.path)
@@ -55,14 +55,14 @@ export class TakenItem<T = Uint8Array> implements AsyncDisposable {
       Object.defineProperty(this, 'value', { get, enumerable: false })
     }
     this.attempt = attempt
-    this.fencingToken = ownKey.fencingToken
+    this.fencingToken = ticket.fencingToken
     this.#peer = peer
-    this.#ownKey = ownKey
+    this.#ticket = ticket
     this.#path = item.path
     this.#revision = item.revision
     this.#takings = takings
     // When `done` deletes the consumer's key with the item, it supplies the abort reason.
-    this.#hold = new Hold(peer, ownKey, () => this.#finishing > 0)
+    this.#hold = new Hold(peer, ticket, () => this.#finishing > 0)
   }
 
   /** Aborts when the item is done, given back, or lost with the session. */
@@ -96,7 +96,7 @@ export class TakenItem<T = Uint8Array> implements AsyncDisposable {
     }
     const transaction = this.#peer.state.transaction()
     // While this peer's key exists, no other consumer has taken the item.
-    transaction.check(this.#ownKey.path, { version: 1 })
+    transaction.check(this.#ticket.path, { version: 1 })
     // If an operator removed the item, another one may have its number.
     transaction.check(this.#path, { revision: this.#revision })
     transaction.delete(this.#path).delete(this.#takings, { recursive: true })

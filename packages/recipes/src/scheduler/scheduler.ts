@@ -24,7 +24,7 @@ import { leaderElection } from '../locks/leader-election.ts'
 import type { Leadership } from '../locks/leadership.ts'
 import { longestKey, recipePath } from '../names/recipe-keys.ts'
 import { setIfSame } from '../values/compare-and-set.ts'
-import { decodeJson, encodeJson, isSameJson, recordOf } from '../values/json.ts'
+import { encodeJson, isSameJson, recordIn } from '../values/json.ts'
 import type { KeyPeer } from '../values/key-peer.ts'
 import {
   capacityRetryMs,
@@ -296,14 +296,14 @@ class RunningScheduler implements Scheduler {
 
   #read(): Recorded {
     const key = this.#peer.state.local.get(this.#path)
-    const { last, schedule } = recordOf(key === undefined ? undefined : decodeJson(key.value)) ?? {}
+    const { last, schedule } = recordIn(key?.value) ?? {}
     const revision = key?.revision ?? 0
     const isInstant = typeof last === 'number' && Math.abs(last) <= latest
     if (!isInstant) return { last: undefined, inForce: undefined, hasRule: false, revision }
     return { last, inForce: this.#ruleOf(schedule), hasRule: schedule !== undefined, revision }
   }
 
-  /** An earlier release stores no rule. It is assumed to have had this one, if it could have. */
+  /** Version 0.1.0 stores no rule. It is assumed to have had this one, if it could have. */
   #ruleOf(stored: Json | undefined): Rule | undefined {
     const { rule } = this.#options
     if (stored === undefined) return 'cron' in rule || 'once' in rule ? undefined : rule

@@ -2,6 +2,7 @@
  * Keeps one instance of a service listed while it is healthy. It lists the instance again in each
  * new session, and removes it while it is unhealthy.
  */
+import { once } from 'node:events'
 import type { AbortOptions, Json } from 'quorate'
 import { checkOptions } from '../arguments.ts'
 import { releasedError, stoppedError } from '../errors.ts'
@@ -90,7 +91,7 @@ export class Announcement implements AsyncDisposable {
       this.#listing = listing
       this.#first.resolve()
       const ended = AbortSignal.any([listing.signal, phase])
-      await aborted(ended)
+      if (!ended.aborted) await once(ended, 'abort')
       await listing.release()
       const { reason } = listing.signal
       if (isRefusal(reason, 'ERR_QUORATE_FORCE_RELEASED')) throw reason
@@ -117,11 +118,4 @@ export class Announcement implements AsyncDisposable {
     }
     return undefined
   }
-}
-
-async function aborted(signal: AbortSignal): Promise<void> {
-  if (signal.aborted) return
-  const { promise, resolve } = Promise.withResolvers<void>()
-  signal.addEventListener('abort', () => resolve(), { once: true })
-  await promise
 }

@@ -59,6 +59,19 @@ export function recordOf(json: Json | undefined): { readonly [key: string]: Json
   return json as { readonly [key: string]: Json }
 }
 
+/** Decodes a key's value. Returns undefined if there is none, or if it is not a JSON record. */
+export function recordIn(value: Uint8Array | undefined): ReturnType<typeof recordOf> {
+  return recordOf(value && decodeJson(value))
+}
+
+/** How a stored value names the peer that wrote it. */
+export type PeerLabel = { readonly id: string; readonly name: string }
+
+export function peerLabelOf(json: Json | undefined): PeerLabel | undefined {
+  const { id, name } = recordOf(json) ?? {}
+  return typeof id === 'string' && typeof name === 'string' ? { id, name } : undefined
+}
+
 function frozen(value: Json, levels = maxLevels): Json {
   if (typeof value === 'object' && value !== null) {
     if (levels === 0) throw new RangeError('too deep')

@@ -1,5 +1,5 @@
 /** Classifies the outcomes of recipe operations. */
-import { type OperationAbandonedError, QuorateError } from 'quorate'
+import { type AbortOptions, type OperationAbandonedError, QuorateError } from 'quorate'
 import { pause } from '../waiting/pause.ts'
 
 /** Whether the operation, or a transaction step, was rejected with one of these codes. */
@@ -7,6 +7,21 @@ export function isRefusal(error: unknown, ...codes: readonly QuorateError['code'
   if (!(error instanceof QuorateError)) return false
   if (error.code === 'ERR_QUORATE_TRANSACTION_FAILED') return isRefusal(error.cause, ...codes)
   return codes.includes(error.code)
+}
+
+/** Runs an operation for which the refusal `code` means that there was nothing to do. */
+export async function unlessRefused(
+  operation: () => Promise<unknown>,
+  { signal }: AbortOptions,
+  code: `ERR_QUORATE_${string}`,
+): Promise<void> {
+  // Check first, so that an abort reason is not mistaken for a refusal of the operation.
+  signal?.throwIfAborted()
+  try {
+    await operation()
+  } catch (error) {
+    if (!isRefusal(error, code)) throw error
+  }
 }
 
 /** Whether the operation was rejected for lack of capacity, so that a later retry may succeed. */

@@ -12,7 +12,7 @@
 import { createHash } from 'node:crypto'
 import { realTime } from 'quorate'
 import type { RecipeState } from '../arguments.ts'
-import { abandonOwnKey } from '../ephemeral/removal.ts'
+import { abandonKey } from '../ephemeral/removal.ts'
 import { unlessAborted } from '../waiting/abort.ts'
 import { Wakeup } from '../waiting/wakeup.ts'
 import { eachName } from './child-names.ts'
@@ -83,13 +83,13 @@ export class Turn {
     if (this.#line.wary > 0 || this.#first() !== undefined) this.#join()
     if (this.#ticket === undefined) return
     const own = await unlessAborted(this.#ticket, signal)
-    while (own !== undefined && this.#stands(own)) {
+    while (own !== undefined && this.#isValid(own)) {
       const first = this.#first()
       if (first === undefined || first === own || !isUseful()) return
       this.#line.wary = waryCalls
       const isOverdue = !(await this.#isGoneInTime(first))
       signal?.throwIfAborted()
-      if (isOverdue && isUseful()) abandonOwnKey(this.#state, first)
+      if (isOverdue && isUseful()) abandonKey(this.#state, first)
     }
     this.#ticket = undefined
   }
@@ -105,7 +105,7 @@ export class Turn {
     void this.#ticket?.then((path) => {
       if (path === undefined) return
       this.#line.returned = path
-      abandonOwnKey(this.#state, path)
+      abandonKey(this.#state, path)
     })
   }
 
@@ -118,7 +118,7 @@ export class Turn {
     )
   }
 
-  #stands(path: string): boolean {
+  #isValid(path: string): boolean {
     const { session, local } = this.#state
     return session.status !== 'closed' && local.get(path) !== undefined
   }
@@ -127,7 +127,7 @@ export class Turn {
     const { folder, returned } = this.#line
     for (const name of eachName(this.#state.local, folder)) {
       const path = `${folder}/${name}`
-      if (path !== returned && this.#stands(path)) return path
+      if (path !== returned && this.#isValid(path)) return path
     }
     return undefined
   }

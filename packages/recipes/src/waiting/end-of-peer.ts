@@ -1,6 +1,8 @@
 /** Detects that a peer has stopped, from the end of its watches. */
+import { OperationAbandonedError } from 'quorate'
 import type { RecipePeer } from '../arguments.ts'
 import { stoppedError } from '../errors.ts'
+import { isSessionsEnd } from '../values/outcomes.ts'
 
 /**
  * Resolves when the peer has stopped, and rejects with the reason of `signal`. Writes to the
@@ -36,4 +38,16 @@ export async function refuseIfStopped(
   if (peer.state.session.status !== 'closed') return
   await untilLeft(peer, signal)
   throw stoppedError(cause)
+}
+
+/** Resolves if a write failed only because its session expired, so that the next one can retry it. */
+export async function throwUnlessExpired(
+  peer: RecipePeer,
+  error: unknown,
+  signal: AbortSignal | undefined,
+): Promise<void> {
+  if (!(error instanceof OperationAbandonedError)) throw error
+  signal?.throwIfAborted()
+  await refuseIfStopped(peer, signal, error)
+  if (!isSessionsEnd(error)) throw error
 }

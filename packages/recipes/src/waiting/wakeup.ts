@@ -10,13 +10,14 @@ export class Wakeup {
   readonly #state: Pick<RecipeState, 'watch'>
   readonly #unsubscribe: (() => void) | undefined
   readonly #watches = new Map<string, AsyncIterableIterator<unknown>>()
-  readonly #wake = () => this.#woken.resolve()
+  /** Ends the current wait, as a change would. */
+  readonly wake = (): void => this.#woken.resolve()
   #woken = Promise.withResolvers<void>()
 
   /** An abort of `signal` also wakes the waiter. */
   constructor(state: Pick<RecipeState, 'watch'>, signal: AbortSignal | undefined) {
     this.#state = state
-    this.#unsubscribe = signal && onAbort(signal, this.#wake)
+    this.#unsubscribe = signal && onAbort(signal, this.wake)
   }
 
   /**
@@ -43,9 +44,9 @@ export class Wakeup {
   }
 
   async #follow(path: string, watch: AsyncIterableIterator<unknown>): Promise<void> {
-    for await (const _ of watch) this.#wake()
+    for await (const _ of watch) this.wake()
     // This class did not end the watch, so the peer has stopped.
-    if (this.#watches.get(path) === watch) this.#wake()
+    if (this.#watches.get(path) === watch) this.wake()
   }
 
   #end(path: string): void {

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { OperationAbandonedError, QuorateError } from 'quorate'
 import type { RecipeState } from '../../src/arguments.ts'
-import { abandonOwnKey, removeOwnKey } from '../../src/ephemeral/removal.ts'
+import { abandonKey, removeKey } from '../../src/ephemeral/removal.ts'
 
 const overloaded = new QuorateError('ERR_QUORATE_OVERLOADED', 'too much')
 const never = new Promise<never>(() => {})
@@ -28,13 +28,13 @@ function stateOf(answers: (Error | undefined)[], syncs: (Error | undefined)[] = 
 describe('removing the key of a contender', () => {
   it('retries when overloaded, because the lock would otherwise stay held for ever', async () => {
     const { state, calls } = stateOf([overloaded, overloaded, undefined])
-    await removeOwnKey(state, '/a')
+    await removeKey(state, '/a')
     assert.deepEqual(calls, ['delete', 'sync', 'delete', 'sync', 'delete'])
   })
 
   it('retries when reads are overloaded too', async () => {
     const { state, calls } = stateOf([overloaded, undefined], [overloaded])
-    await removeOwnKey(state, '/a')
+    await removeKey(state, '/a')
     assert.deepEqual(calls, ['delete', 'sync', 'delete'])
   })
 
@@ -44,13 +44,13 @@ describe('removing the key of a contender', () => {
     ['goes with its peer', new QuorateError('ERR_QUORATE_STOPPED', 'stopped')],
   ] as const) {
     it(`succeeds if the key ${what}`, async () => {
-      await removeOwnKey(stateOf([error]).state, '/a')
+      await removeKey(stateOf([error]).state, '/a')
     })
   }
 
   it('rejects on other errors, except in the background', async () => {
     const refused = new QuorateError('ERR_QUORATE_REFUSED', 'another version')
-    await assert.rejects(removeOwnKey(stateOf([refused]).state, '/a'), refused)
-    abandonOwnKey(stateOf([refused]).state, '/a')
+    await assert.rejects(removeKey(stateOf([refused]).state, '/a'), refused)
+    abandonKey(stateOf([refused]).state, '/a')
   })
 })

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import type { KeyValue } from 'quorate'
 import type { RecipePeer } from '../../src/arguments.ts'
-import { OwnKey } from '../../src/locks/ticket.ts'
+import { Ticket } from '../../src/ephemeral/ticket.ts'
 
 const path = '/q/lock-1'
 
@@ -23,39 +23,39 @@ function aPeer() {
 describe('a ticket', () => {
   it('is valid while its key exists and its session is held', () => {
     const { peer, session, keys } = aPeer()
-    const ownKey = new OwnKey(peer, 'lock', { path, revision: 7 })
-    assert.equal(ownKey.status, 'stands')
+    const ticket = new Ticket(peer, [path], 7)
+    assert.equal(ticket.status, 'valid')
     session.isHeld = false
-    assert.equal(ownKey.status, 'session-over')
+    assert.equal(ticket.status, 'session-over')
     session.isHeld = true
     keys.clear()
-    assert.equal(ownKey.status, 'removed')
+    assert.equal(ticket.status, 'removed')
   })
 
   it('reports the end of its session, not a removal, once a new session has begun', () => {
     const { peer, session, keys } = aPeer()
-    const ownKey = new OwnKey(peer, 'lock', { path, revision: 7 })
+    const ticket = new Ticket(peer, [path], 7)
     session.id = 's2'
     keys.clear()
-    assert.equal(ownKey.status, 'session-over')
+    assert.equal(ticket.status, 'session-over')
     assert.equal(
-      (ownKey.reason('session-over') as { code: string }).code,
+      (ticket.reason('session-over') as { code: string }).code,
       'ERR_QUORATE_SESSION_OVER',
     )
   })
 
   it('has a token of the epoch in which its replica has applied the creation', () => {
     const { peer } = aPeer()
-    assert.equal(new OwnKey(peer, 'lock', { path, revision: 7 }).fencingToken, 2n ** 48n + 7n)
+    assert.equal(new Ticket(peer, [path], 7).fencingToken, 2n ** 48n + 7n)
   })
 
   it('does not become valid again after its session signal has aborted', () => {
     const { peer, session } = aPeer()
     const lost = new AbortController()
     session.signal = lost.signal
-    const ownKey = new OwnKey(peer, 'lock', { path, revision: 7 })
+    const ticket = new Ticket(peer, [path], 7)
     lost.abort()
     session.signal = new AbortController().signal
-    assert.equal(ownKey.status, 'session-over')
+    assert.equal(ticket.status, 'session-over')
   })
 })

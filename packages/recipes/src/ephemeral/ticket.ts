@@ -1,5 +1,6 @@
 /**
- * This peer's own key in a wait queue, from the moment the local replica has it.
+ * This peer's own ephemeral key, from the moment the local replica has it. A lock of several names
+ * has one key for each. One transaction created them, so they share a session and a revision.
  *
  * Safety: the peer owns its position exactly while the key exists in the log, and the key is
  * deleted with the session. The session's local deadline passes before the cluster may end it.
@@ -9,18 +10,13 @@
 import type { RecipePeer } from '../arguments.ts'
 import { forceReleasedError, sessionLapsedError } from '../errors.ts'
 import { fencingToken } from '../fencing/token.ts'
+import { abandonKey, removeKey } from './removal.ts'
 
-/** The result of creating the key. */
-interface Created {
-  readonly path: string
-  readonly revision: number
-}
+export type TicketStatus = 'valid' | 'session-over' | 'removed'
 
-export type OwnKeyStatus = 'stands' | 'session-over' | 'removed'
-
-export class OwnKey {
-  readonly path: string
-  readonly mode: string
+export class Ticket {
+  /** At least one. */
+  readonly paths: readonly string[]
   /** Aborts when the session that owns the key ends. */
   readonly sessionSignal: AbortSignal
   readonly #peer: RecipePeer
@@ -28,14 +24,18 @@ export class OwnKey {
   readonly #revision: number
 
   /** Must be called in the event-loop iteration in which the replica applied the creation. */
-  constructor(peer: RecipePeer, mode: string, { path, revision }: Created) {
+  constructor(peer: RecipePeer, paths: readonly string[], revision: number) {
     const { state } = peer
-    this.path = path
-    this.mode = mode
+    this.paths = paths
     this.#revision = revision
     this.sessionSignal = state.session.signal
     this.#peer = peer
     this.#session = state.session.id
+  }
+
+  /** The first key, and for most tickets the only one. */
+  get path(): string {
+    return this.paths[0] as string
   }
 
   /** Read it at the grant: `peer.advance` may raise the epoch while a contender waits. */
@@ -44,18 +44,32 @@ export class OwnKey {
   }
 
   /** The ticket's status, checked against the clocks and this replica on each read. */
-  get status(): OwnKeyStatus {
-    const { session, local } = this.#peer.state
+  get status(): TicketStatus {
+    const { session } = this.#peer.state
     // A later session owns nothing of this one, and an end reported too early is still final.
     const isOver = session.id !== this.#session || this.sessionSignal.aborted
     if (isOver || !session.isHeld) return 'session-over'
-    return local.get(this.path) === undefined ? 'removed' : 'stands'
+    return this.#missing() === undefined ? 'valid' : 'removed'
   }
 
   /** Returns the error that explains why the ticket is no longer valid. */
-  reason(status: Exclude<OwnKeyStatus, 'stands'>): unknown {
-    if (status === 'removed') return forceReleasedError(this.path)
+  reason(status: Exclude<TicketStatus, 'valid'>): unknown {
+    if (status === 'removed') return forceReleasedError(this.#missing() ?? this.path)
     const { aborted, reason } = this.sessionSignal
     return aborted ? reason : sessionLapsedError(this.#session)
+  }
+
+  /** Resolves when every key is deleted or the session has ended. */
+  async remove(): Promise<void> {
+    await Promise.all(this.paths.map((path) => removeKey(this.#peer.state, path)))
+  }
+
+  /** Removes the keys in the background. */
+  abandon(): void {
+    for (const path of this.paths) abandonKey(this.#peer.state, path)
+  }
+
+  #missing(): string | undefined {
+    return this.paths.find((path) => this.#peer.state.local.get(path) === undefined)
   }
 }

@@ -1,0 +1,34 @@
+/** The folders in which the caller of a lock queues: one for each name, or two for a long name. */
+import type { RecipeState } from '../arguments.ts'
+import { longestKey, recipePath, shortPath } from '../names/recipe-keys.ts'
+import { isRefusal } from '../values/outcomes.ts'
+import type { Folders } from './wait-queue.ts'
+
+/**
+ * All callers of a long name meet at its short path, whatever the limit is or becomes. If the
+ * name's own path fits the limit they take that too, because version 0.1.0 takes only that.
+ */
+export function lockFolders(state: RecipeState, names: readonly string[]): Folders {
+  const paths = [...new Set(names)].map((name) => ({
+    own: recipePath('locks', name),
+    short: shortPath('locks', name),
+  }))
+  return async (signal) => {
+    // A peer knows the cluster's limit only once it has joined.
+    if (paths.some(({ short }) => short !== undefined)) await state.sync({ signal })
+    return paths.flatMap(({ own, short }) => {
+      if (short === undefined) return [own]
+      return fits(state, own) ? [short, own] : [short]
+    })
+  }
+}
+
+function fits({ local }: RecipeState, folder: string): boolean {
+  try {
+    local.get(longestKey('locks', folder))
+    return true
+  } catch (error) {
+    if (isRefusal(error, 'ERR_QUORATE_PATH')) return false
+    throw error
+  }
+}
