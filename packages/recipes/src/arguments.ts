@@ -55,7 +55,7 @@ export function checkOptions(options: AbortOptions, ...fields: readonly string[]
 
 /**
  * Checks the arguments after the last one that `call` takes. A callback is refused, because it
- * would never run. Options only cause a warning, because earlier releases ignored them.
+ * would never run. Options only cause a warning, because 0.1.0 ignored them.
  */
 export function checkNoMore(call: string, extra: readonly unknown[]): void {
   for (const argument of extra) {

@@ -39,8 +39,8 @@ describe('locks', function () {
     const before = (await lockOf(peers[0]).queue()).length
     const held = lockOf(peer).acquire({ signal })
     held.catch(() => {})
-    const stands = async () => (await lockOf(peers[0]).queue()).length === before + 1
-    await until('it is in the queue', stands)
+    const isQueued = async () => (await lockOf(peers[0]).queue()).length === before + 1
+    await until('it is in the queue', isQueued)
     return { held }
   }
 

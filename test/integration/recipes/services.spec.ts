@@ -321,13 +321,13 @@ describe('services', function () {
     const announcement = await own.announce(1)
     assert.equal(peers[0].members.get(peers[0].id)?.metadata.role, 'tester')
     const seen: number[] = []
-    const look = () => seen.push(services(peers[1], name, { view: 'available' }).pick() ? 1 : 0)
-    await until('it is seen', () => look() > 0 && seen.at(-1) === 1)
-    peers[1].on('member:update', look)
+    const observe = () => seen.push(services(peers[1], name, { view: 'available' }).pick() ? 1 : 0)
+    await until('it is seen', () => observe() > 0 && seen.at(-1) === 1)
+    peers[1].on('member:update', observe)
     await peers[0].members.setMetadata({ role: 'other' })
     const roleAt = (peer: Peer) => peer.members.get(peers[0].id)?.metadata.role
     await until('the others know', () => roleAt(peers[1]) === 'other')
-    peers[1].off('member:update', look)
+    peers[1].off('member:update', observe)
     assert.deepEqual(seen.slice(seen.indexOf(1)).includes(0), false, 'it was there all the time')
     await announcement.withdraw()
     assert.deepEqual(peers[0].members.get(peers[0].id)?.metadata, { role: 'other' })
@@ -349,18 +349,18 @@ describe('services', function () {
     it(`the announcement of an unhealthy instance ends with its peer (${view})`, async () => {
       const leaving = await createPeer({ cluster, name: 'leaving' })
       await within('it is ready', leaving.ready())
-      let isWell = true
+      let isHealthy = true
       let checks = 0
       const check = () => {
         checks++
-        return isWell
+        return isHealthy
       }
       const health = { check, intervalMs: 5 }
       const announcement = await services(leaving, name, { view }).announce(1, { health })
       const never = services(leaving, name, { view }).announce(2, {
         health: { check: () => false, intervalMs: 5 },
       })
-      isWell = false
+      isHealthy = false
       await until('it is out of the list', () => !announcement.isListed)
       await Promise.all([leaving.stop(), assert.rejects(never, { code: 'ERR_QUORATE_STOPPED' })])
       await until('its signal aborts', () => announcement.signal.aborted)
@@ -376,21 +376,21 @@ describe('services', function () {
   it('a recovered instance in the available view is listed once the metadata has space for it', async () => {
     const [peer] = peers
     const reported = peer.members.get(peer.id)?.metadata ?? {}
-    let isWell = true
-    let wasWell = 0
+    let isHealthy = true
+    let healthyChecks = 0
     const check = () => {
-      if (isWell) wasWell++
-      return isWell
+      if (isHealthy) healthyChecks++
+      return isHealthy
     }
     const own = services(peer, name, { view: 'available' })
     const health = { check, intervalMs: 5 }
     await using announcement = await own.announce('x'.repeat(200), { health })
-    isWell = false
+    isHealthy = false
     await until('it is not listed', () => own.pick() === undefined)
     await peer.members.setMetadata({ note: 'y'.repeat(400) })
-    wasWell = 0
-    isWell = true
-    await until('it is healthy again', () => wasWell > 0)
+    healthyChecks = 0
+    isHealthy = true
+    await until('it is healthy again', () => healthyChecks > 0)
     assert.deepEqual([announcement.isListed, announcement.signal.reason], [false, undefined])
     await peer.members.setMetadata(reported)
     await until('it is listed again', () => own.pick() !== undefined)

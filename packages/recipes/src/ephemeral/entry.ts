@@ -14,21 +14,14 @@ export interface Entry {
   readonly data: Json
 }
 
-/** Describes an entry to create. Its key is `folder/kind-number`. */
-export interface EntryRequest {
-  readonly folder: string
-  readonly kind: string
-  readonly data: Json
-}
-
 /**
- * Creates an entry in this session or the next. A call aborted by `signal` leaves no entry.
+ * Creates `folder/kind-number` in this session or the next. A call aborted by `signal` leaves no entry.
  *
  * @throws QuorateError ERR_QUORATE_STOPPED when the peer stops, and what `state.create` throws
  */
 export async function makeEntry(
   peer: RecipePeer,
-  { folder, kind, data }: EntryRequest,
+  { folder, kind, data }: { folder: string; kind: string; data: Json },
   signal: AbortSignal | undefined,
 ): Promise<Held> {
   const value = (attempt: string) => encodeEntry(peer, attempt, data)

@@ -7,9 +7,9 @@
  * `status` therefore changes before another contender can be granted, even if no more messages
  * arrive: it checks the clocks, and uses the replica only to detect other removals.
  */
+import { tokenOf } from 'quorate'
 import type { RecipePeer } from '../arguments.ts'
 import { forceReleasedError, sessionLapsedError } from '../errors.ts'
-import { fencingToken } from '../fencing/token.ts'
 import { abandonKey, removeKey } from './removal.ts'
 
 export type TicketStatus = 'valid' | 'session-over' | 'removed'
@@ -38,9 +38,17 @@ export class Ticket {
     return this.paths[0] as string
   }
 
-  /** Read it at the grant: `peer.advance` may raise the epoch while a contender waits. */
+  /**
+   * The low bits are the revision that created the key. The high bits are the epoch, because
+   * revisions may be reused after a recovery or a new bootstrap. A later contender has a later key
+   * and therefore a higher token.
+   *
+   * Read it at the grant: `peer.advance` may raise the epoch while a contender waits. The previous
+   * holder read the epoch while its replica still had its key, and this replica has applied that
+   * key's deletion, so it knows at least the same epoch.
+   */
   get fencingToken(): bigint {
-    return fencingToken(this.#peer.state.cursor, this.#revision)
+    return tokenOf(this.#peer.state.cursor.epoch, this.#revision)
   }
 
   /** The ticket's status, checked against the clocks and this replica on each read. */

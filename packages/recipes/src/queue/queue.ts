@@ -86,7 +86,7 @@ const maxCapacity = 10_000
 const empty = new Uint8Array()
 
 /** A put or take is one transaction, so a process that needs longer for its turn has stalled. */
-const patienceMs = 1_000
+const maxWaitMs = 1_000
 
 /** Returns the cluster-wide queue with this name. `T` is the type of its JSON items. */
 export function queue<T = unknown>(
@@ -134,7 +134,8 @@ function producer<T>(
       const value = checkedCopy(peer, keys, encode(item, keys.folder))
       const { signal } = options
       // Each capacity has its own line, because there may be space for one and not another.
-      await inLine(peer, { path: keys.items, line: `${capacity}`, signal }, async (turn) => {
+      const turns = { path: keys.items, line: `/${capacity}`, maxWaitMs, signal }
+      await withTurn(state, turns, async (turn) => {
         do await untilTrue(peer, keys.items, { holds: hasSpace, recursive: true, signal })
         while (!(await attempt(turn, value, options)))
       })
@@ -143,14 +144,11 @@ function producer<T>(
       checkOptions(options)
       const value = checkedCopy(peer, keys, encode(item, keys.folder))
       await state.sync(options)
-      return await inLine(
-        peer,
-        { path: keys.items, line: 'try', signal: options.signal },
-        async (turn) => {
-          while (hasSpace()) if (await attempt(turn, value, options)) return true
-          return false
-        },
-      )
+      const turns = { path: keys.items, line: '/try', maxWaitMs, signal: options.signal }
+      return await withTurn(state, turns, async (turn) => {
+        while (hasSpace()) if (await attempt(turn, value, options)) return true
+        return false
+      })
     },
   }
 }
@@ -169,7 +167,7 @@ function consumer<T>(
       const { signal } = options
       // Sync first, so that items given back before this call regain their position.
       await state.sync(options)
-      return await inLine(peer, { path, line: 'wait', signal }, async (turn) => {
+      return await withTurn(state, { path, line: '/wait', maxWaitMs, signal }, async (turn) => {
         for (;;) {
           await untilTrue(peer, keys.folder, { holds: hasFree, recursive: true, signal })
           const taken = await takeFirst(peer, keys, { turn, decode, signal })
@@ -181,25 +179,11 @@ function consumer<T>(
       checkOptions(options)
       const { signal } = options
       await state.sync(options)
-      return await inLine(peer, { path, line: 'try', signal }, (turn) =>
+      return await withTurn(state, { path, line: '/try', maxWaitMs, signal }, (turn) =>
         takeFirst(peer, keys, { turn, decode, signal }),
       )
     },
   }
-}
-
-/**
- * Runs a call after this process's earlier calls in the same line. Only the first of them watches
- * the queue, and takes turns with other processes.
- */
-function inLine<T>(
-  { state }: KeyPeer,
-  { path, line, signal }: { path: string; line: string; signal: AbortSignal | undefined },
-  run: (turn: Turn) => Promise<T>,
-): Promise<T> {
-  return runSerialized(state, { path: `${path}/${line}`, signal }, () =>
-    withTurn(state, { path, patienceMs, signal }, run),
-  )
 }
 
 /** Validates the value early, and copies it so that the caller can reuse its buffer. */

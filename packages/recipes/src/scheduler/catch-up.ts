@@ -1,6 +1,6 @@
 /** Decides which past occurrences a leader still runs. */
-import { type CronRule, previousOfCron } from './cron.ts'
-import { type CatchUp, maxCatchUp, missed } from './occurrences.ts'
+import { previousOfCron } from './cron.ts'
+import { type CatchUp, previousOccurrence } from './occurrences.ts'
 import { nextOfRule, type Rule } from './rule.ts'
 
 export interface Gap {
@@ -13,6 +13,9 @@ export interface Gap {
   /** When this scheduler was started. */
   readonly startedAt: number
 }
+
+/** The most missed occurrences to catch up at once. Earlier ones are skipped. */
+export const maxCatchUp = 1_000
 
 /** A date this long before the start of its scheduler still runs, so that `new Date()` means now. */
 const graceMs = 1_000
@@ -36,21 +39,14 @@ export async function overdue(
     return isOwed && rule.once > last && rule.once <= now ? [rule.once] : []
   }
   if (catchUp === 'none' || inForce === undefined) return []
-  const candidates =
-    'cron' in rule
-      ? backwards(rule, gap)
-      : missed(rule, { last, now, catchUp: inForce === rule ? catchUp : 'all' }).reverse()
+  const previous = (at: number) =>
+    'cron' in rule ? previousOfCron(rule, at) : previousOccurrence(rule, at)
   const due: number[] = []
   let seen = 0
-  for (const at of candidates) {
+  for (let at = previous(Math.floor(now) + 1); at !== undefined && at > last; at = previous(at)) {
     if (inForce === rule || nextOfRule(inForce, at - 1) === at) due.push(at)
     if (++seen === maxCatchUp || (catchUp === 'last' && due.length > 0)) break
     if (seen % occurrencesPerSlice === 0) await yieldTurn()
   }
   return due.reverse()
-}
-
-function* backwards(rule: CronRule, { last, now }: Gap): Generator<number> {
-  let at = previousOfCron(rule, Math.floor(now) + 1)
-  for (; at !== undefined && at > last; at = previousOfCron(rule, at)) yield at
 }

@@ -35,8 +35,6 @@ const minuteMs = 60_000
 const dayMs = 24 * 60 * minuteMs
 /** 29 February falls on any given weekday within 40 years, even across 2100. */
 const maxDays = 40 * 366
-/** The most missed occurrences to catch up at once. Earlier ones are skipped. */
-export const maxCatchUp = 1_000
 
 const bounds = {
   minutes: [0, 59],
@@ -79,13 +77,13 @@ export function checkSchedule(schedule: Schedule): void {
 /** Returns the first occurrence after the instant, or undefined if there is none. */
 export function nextOccurrence(schedule: Schedule, after: number): number | undefined {
   if ('every' in schedule) return (Math.floor(after / schedule.every) + 1) * schedule.every
-  const complete = withStart(schedule)
-  const first = Math.floor(after / dayMs) * dayMs
-  for (let day = 0; day < maxDays; day++) {
-    const found = nextOfDay(complete, first + day * dayMs, after)
-    if (found !== undefined) return found
-  }
-  return undefined
+  return firstMatch(schedule, (Math.floor(after / minuteMs) + 1) * minuteMs, 1)
+}
+
+/** Returns the last occurrence before the instant, or undefined if there is none. */
+export function previousOccurrence(schedule: Schedule, before: number): number | undefined {
+  if ('every' in schedule) return (Math.ceil(before / schedule.every) - 1) * schedule.every
+  return firstMatch(schedule, (Math.ceil(before / minuteMs) - 1) * minuteMs, -1)
 }
 
 /** Fills in the finer fields: an hour means its first minute, not all sixty. */
@@ -98,48 +96,22 @@ export function withStart(schedule: Calendar): Calendar {
   return months === undefined ? schedule : { ...midnight, days: [1] }
 }
 
-function nextOfDay(schedule: Calendar, midnight: number, after: number): number | undefined {
-  const { minutes, hours, days, months, weekdays } = schedule
-  const date = new Date(midnight)
-  const isDay =
-    (days?.includes(date.getUTCDate()) ?? true) &&
-    (months?.includes(date.getUTCMonth() + 1) ?? true) &&
-    (weekdays?.includes(date.getUTCDay()) ?? true)
-  if (!isDay) return undefined
-  const first = Math.max(Math.floor((after - midnight) / minuteMs) + 1, 0)
-  for (let minute = first; minute < 24 * 60; minute++) {
-    const isHour = hours?.includes(Math.floor(minute / 60)) ?? true
-    if (isHour && (minutes?.includes(minute % 60) ?? true)) return midnight + minute * minuteMs
+/** Searches from the full minute `from`, forwards or with a `step` of -1 backwards. */
+function firstMatch(calendar: Calendar, from: number, step: 1 | -1): number | undefined {
+  const { minutes, hours, days, months, weekdays } = withStart(calendar)
+  for (let day = 0; day < maxDays; day++) {
+    const midnight = (Math.floor(from / dayMs) + step * day) * dayMs
+    const date = new Date(midnight)
+    const isDay =
+      (days?.includes(date.getUTCDate()) ?? true) &&
+      (months?.includes(date.getUTCMonth() + 1) ?? true) &&
+      (weekdays?.includes(date.getUTCDay()) ?? true)
+    if (!isDay) continue
+    const first = Math.min(Math.max((from - midnight) / minuteMs, 0), 24 * 60 - 1)
+    for (let minute = first; minute >= 0 && minute < 24 * 60; minute += step) {
+      const isHour = hours?.includes(Math.floor(minute / 60)) ?? true
+      if (isHour && (minutes?.includes(minute % 60) ?? true)) return midnight + minute * minuteMs
+    }
   }
   return undefined
-}
-
-/** Returns the occurrences to run after `last` and up to `now`, in order. */
-export function missed(
-  schedule: Schedule,
-  {
-    last,
-    now,
-    catchUp,
-  }: { readonly last: number; readonly now: number; readonly catchUp: CatchUp },
-): number[] {
-  if (catchUp === 'none') return []
-  const keep = catchUp === 'last' ? 1 : maxCatchUp
-  // Search backwards in growing spans, so that only the end of a long gap is scanned.
-  const shortest = 'every' in schedule ? schedule.every : minuteMs
-  for (let span = shortest * (keep + 1); ; span *= 4) {
-    const from = Math.max(last, now - span)
-    const due = between(schedule, from, now)
-    if (due.length >= keep || from === last) return due.slice(-keep)
-  }
-}
-
-function between(schedule: Schedule, from: number, to: number): number[] {
-  const due: number[] = []
-  let next = nextOccurrence(schedule, from)
-  while (next !== undefined && next <= to) {
-    due.push(next)
-    next = nextOccurrence(schedule, next)
-  }
-  return due
 }

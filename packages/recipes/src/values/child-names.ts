@@ -10,7 +10,7 @@ export function childNames(
   folder: string,
   range: ChildrenRange,
 ): { readonly names: readonly string[]; readonly count: number } {
-  // A custom peer that was written for the first release takes no range, or returns no count.
+  // A custom peer that was written for 0.1.0 takes no range, or returns no count.
   if (local.children.length !== 1) {
     const { names, count } = local.children(folder, range)
     if (count !== undefined) return { names, count }

@@ -13,7 +13,6 @@ import { unlessAborted } from '../waiting/abort.ts'
 import { contendedError } from './key-errors.ts'
 import type { KeyState } from './key-peer.ts'
 import { isRefusal } from './outcomes.ts'
-import { runSerialized } from './serialize.ts'
 import { type Turn, withTurn } from './turn.ts'
 
 /** Each failed attempt means that another writer has succeeded. */
@@ -36,11 +35,8 @@ export async function compareAndSet<T>(
   prepare: Prepare<T>,
 ): Promise<T> {
   await state.sync({ signal: place.signal })
-  return await runSerialized(state, { ...place, turnMs }, () =>
-    withTurn(state, { ...place, patienceMs: turnMs }, (turn) =>
-      attempt(state, { ...place, turn }, prepare),
-    ),
-  )
+  const options = { ...place, turnMs, maxWaitMs: turnMs }
+  return await withTurn(state, options, (turn) => attempt(state, { ...place, turn }, prepare))
 }
 
 async function attempt<T>(

@@ -1,7 +1,7 @@
 /**
  * A counter shared by all peers.
  *
- * The log applies each addition, so additions never conflict. While a process of the first release
+ * The log applies each addition, so additions never conflict. While a process of 0.1.0
  * is in the cluster, each is a compare-and-set on the same key instead.
  *
  * No addition is lost or repeated, because an operation is applied at most once. An addition with an

@@ -7,7 +7,7 @@
  *
  * Turns decide only the order of attempts. Safety rests on the check in each write, so a call may
  * always go without a turn: when the store has no space for a ticket, or the first process has
- * stalled. A process of the first release takes no turns.
+ * stalled. A process of 0.1.0 takes no turns.
  */
 import { createHash } from 'node:crypto'
 import { realTime } from 'quorate'
@@ -17,12 +17,13 @@ import { unlessAborted } from '../waiting/abort.ts'
 import { Wakeup } from '../waiting/wakeup.ts'
 import { eachName } from './child-names.ts'
 import { PeerCache } from './peer-cache.ts'
+import { runSerialized, type SerializeOptions } from './serialize.ts'
 
 /** What a process remembers of one line between its calls. */
 interface Line {
   readonly folder: string
   /** How many more calls take a ticket without losing a race first. */
-  wary: number
+  callsToQueue: number
   /** This process's last ticket, whose deletion may still be in flight. */
   returned: string | undefined
 }
@@ -31,30 +32,33 @@ interface Line {
  * Losing a race takes longer than several wins of the leader's process. So after any competition,
  * this many calls queue at once.
  */
-const waryCalls = 8
+const callsQueuedAtOnce = 8
 
 const lines = new PeerCache<Line>('turns')
 
-export interface TurnOptions {
+export interface TurnOptions extends Omit<SerializeOptions, 'path'> {
   /** The key that the calls compete for. */
   readonly path: string
   /** How long the first ticket may block the others before they remove it. */
-  readonly patienceMs: number
-  readonly signal: AbortSignal | undefined
+  readonly maxWaitMs: number
+  /** Separates calls on one path that must not wait for each other in this process. */
+  readonly line?: string
 }
 
-/** Runs one call, and removes its ticket afterwards. */
-export async function withTurn<T>(
+/**
+ * Runs a call after this process's earlier calls in the same line, so that only the first of them
+ * takes turns with other processes. Removes the call's ticket afterwards.
+ */
+export function withTurn<T>(
   state: RecipeState,
   options: TurnOptions,
   run: (turn: Turn) => Promise<T>,
 ): Promise<T> {
-  const turn = new Turn(state, options)
-  try {
+  const { path, line = '' } = options
+  return runSerialized(state, { ...options, path: path + line }, async () => {
+    using turn = new Turn(state, options)
     return await run(turn)
-  } finally {
-    turn.end()
-  }
+  })
 }
 
 /** One call's position in the line. The call keeps it across attempts. */
@@ -71,7 +75,7 @@ export class Turn {
     const { path } = options
     this.#line = lines.get(state, path, () => ({
       folder: folderOf(path),
-      wary: 0,
+      callsToQueue: 0,
       returned: undefined,
     }))
   }
@@ -80,13 +84,13 @@ export class Turn {
   async wait(isUseful: () => boolean = () => true): Promise<void> {
     const { signal } = this.#options
     signal?.throwIfAborted()
-    if (this.#line.wary > 0 || this.#first() !== undefined) this.#join()
+    if (this.#line.callsToQueue > 0 || this.#first() !== undefined) this.#join()
     if (this.#ticket === undefined) return
     const own = await unlessAborted(this.#ticket, signal)
     while (own !== undefined && this.#isValid(own)) {
       const first = this.#first()
       if (first === undefined || first === own || !isUseful()) return
-      this.#line.wary = waryCalls
+      this.#line.callsToQueue = callsQueuedAtOnce
       const isOverdue = !(await this.#isGoneInTime(first))
       signal?.throwIfAborted()
       if (isOverdue && isUseful()) abandonKey(this.#state, first)
@@ -96,12 +100,12 @@ export class Turn {
 
   /** Reports a lost race. The call queues now, even if it must first wait for something to try. */
   lost(): void {
-    this.#line.wary = waryCalls
+    this.#line.callsToQueue = callsQueuedAtOnce
     this.#join()
   }
 
-  end(): void {
-    if (this.#line.wary > 0) this.#line.wary--
+  [Symbol.dispose](): void {
+    if (this.#line.callsToQueue > 0) this.#line.callsToQueue--
     void this.#ticket?.then((path) => {
       if (path === undefined) return
       this.#line.returned = path
@@ -134,10 +138,10 @@ export class Turn {
 
   /** Also resolves with true on an abort, or when the peer stops. */
   async #isGoneInTime(path: string): Promise<boolean> {
-    const { signal, patienceMs } = this.#options
+    const { signal, maxWaitMs } = this.#options
     const wakeup = new Wakeup(this.#state, signal)
     const { promise, resolve } = Promise.withResolvers<boolean>()
-    const timer = realTime.setTimeout(() => resolve(false), patienceMs).unref()
+    const timer = realTime.setTimeout(() => resolve(false), maxWaitMs).unref()
     try {
       return await Promise.race([promise, wakeup.change([path]).then(() => true)])
     } finally {

@@ -10,7 +10,7 @@ const value = new Uint8Array([1])
 const path = '/leader'
 const ephemeral = { ephemeral: true }
 
-const ways: Readonly<Record<string, (peer: Peer) => Promise<unknown>>> = {
+const creators: Readonly<Record<string, (peer: Peer) => Promise<unknown>>> = {
   create: ({ state }) => state.create(path, value, ephemeral),
   'create, sequential,': ({ state }) =>
     state.create(path, value, { ...ephemeral, sequential: true }),
@@ -54,7 +54,7 @@ describe('an ephemeral key of a session that ends', function () {
     return { ...reported, state: peer.state }
   }
 
-  for (const [what, make] of Object.entries(ways)) {
+  for (const [what, make] of Object.entries(creators)) {
     it(`${what} rejects, and the error gives the outcome`, async () => {
       const held: boolean[] = []
       for (const seed of [1, 2, 3]) {

@@ -35,16 +35,16 @@ class Chaos {
   }
 
   async run(): Promise<readonly string[]> {
-    const look = () => this.#look()
-    await this.troubles.run(chaosMs, look)
-    await this.troubles.cluster.run(settleMs, look)
+    const observe = () => this.#observe()
+    await this.troubles.run(chaosMs, observe)
+    await this.troubles.cluster.run(settleMs, observe)
     this.#isOver = true
-    await this.troubles.cluster.run(settleMs, look)
+    await this.troubles.cluster.run(settleMs, observe)
     this.book.conclude()
     return [...this.troubles.problems, ...this.book.problems]
   }
 
-  #look(): void {
+  #observe(): void {
     const held = [...this.#holders].filter(({ isHeld }) => isHeld())
     for (const [path, by] of Map.groupBy(held, (holder) => holder.path)) {
       const names = by.map(({ name }) => name).join(' and ')
@@ -59,9 +59,9 @@ class Chaos {
       const { revision } = batch.cursor
       this.#cursors.set(name, batch.cursor)
       if (batch.type === 'resync') continue
-      this.book.told(batch)
+      this.book.onBatch(batch)
       if (revision === before + 1) continue
-      this.book.problems.add(`${name} is told of revision ${revision} after ${before}`)
+      this.book.problems.add(`${name} receives revision ${revision} after ${before}`)
     }
   }
 
@@ -74,7 +74,7 @@ class Chaos {
       const key = await state.get(path)
       const revision = key?.revision ?? 0
       this.book.read({ path, revision, floor })
-      const { signal } = this.#patience(run)
+      const { signal } = this.#deadline(run)
       if (world.chance(0.5)) {
         await this.#attempt({ value }, () => state.set(path, bytesOf(value), { signal }))
       } else {
@@ -117,12 +117,13 @@ class Chaos {
     const write = this.book.write(asked)
     try {
       const { revision } = await ask()
-      write.told = 'applied'
+      write.reported = 'applied'
       this.book.floor = Math.max(this.book.floor, revision)
       return revision
     } catch (error) {
       if (!(error instanceof OperationAbandonedError)) ignoreRefusal(error)
-      write.told = error instanceof OperationAbandonedError ? await error.settled : 'not-applied'
+      write.reported =
+        error instanceof OperationAbandonedError ? await error.settled : 'not-applied'
       return undefined
     }
   }
@@ -132,12 +133,12 @@ class Chaos {
   }
 
   /** Returns a controller that sometimes aborts early. */
-  #patience({ process: { clock } }: ApplicationRun['run']): AbortController {
+  #deadline({ process: { clock } }: ApplicationRun['run']): AbortController {
     const { world } = this.troubles.cluster
-    const patience = new AbortController()
+    const deadline = new AbortController()
     if (world.chance(0.3))
-      clock.setTimer(clock.now() + world.between(0, 200), () => patience.abort())
-    return patience
+      clock.setTimer(clock.now() + world.between(0, 200), () => deadline.abort())
+    return deadline
   }
 }
 
@@ -178,7 +179,7 @@ describe('keys in the simulated world', function () {
     ],
     [
       'a watch that begins too late',
-      /is told of revision/,
+      /receives revision/,
       (state) => ({
         watch: (path: string) => state.watch(path, { recursive: true }),
       }),

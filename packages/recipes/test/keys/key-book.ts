@@ -8,7 +8,7 @@ export interface Write {
   readonly value: string
   /** A second value that must be applied atomically with the first. */
   readonly together?: string
-  told?: Outcome
+  reported?: Outcome
 }
 
 interface Read {
@@ -36,14 +36,11 @@ export class KeyHistory {
 
   /** The number of completed operations. */
   get size(): number {
-    return (
-      this.#writes.filter(({ told: reported }) => reported !== undefined).length +
-      this.#reads.length
-    )
+    return this.#writes.filter(({ reported }) => reported !== undefined).length + this.#reads.length
   }
 
   /** Records a batch from a watch on all keys. */
-  told({ cursor: { revision }, changes }: Extract<WatchBatch, { type: 'changes' }>): void {
+  onBatch({ cursor: { revision }, changes }: Extract<WatchBatch, { type: 'changes' }>): void {
     const words = JSON.stringify(changes.map((one) => [one.type, one.path, textOf(one.value)]))
     const known = this.#batches.get(revision)
     this.#batches.set(revision, words)
@@ -70,7 +67,7 @@ export class KeyHistory {
 
   /** Runs the final checks, once all results and watch batches have arrived. */
   conclude(): void {
-    for (const { value, together = value, told: reported } of this.#writes) {
+    for (const { value, together = value, reported } of this.#writes) {
       const at = this.#appliedAt.get(value)
       if (this.#appliedAt.get(together) !== at) this.problems.add(`${value} is applied in part`)
       const became = at === undefined ? 'not-applied' : 'applied'

@@ -8,7 +8,7 @@ describe('a lock, when the cluster is recovered', function () {
 
   it('is not granted again until the old hold has expired', async () => {
     const cluster = new SimulatedCluster(7, 5)
-    const [holder, survivor, ...lost] = cluster.members as [Member, Member, ...Member[]]
+    const [holder, remaining, ...lost] = cluster.members as [Member, Member, ...Member[]]
     for (const member of cluster.members) member.start()
     const isThere = ({ run }: Member) => run?.peer.state.session.isHeld === true
     await cluster.until('the cluster is ready', () => cluster.members.every(isThere))
@@ -32,13 +32,13 @@ describe('a lock, when the cluster is recovered', function () {
         return await lock(member.run.peer, 'job').acquire()
       })
 
-    cluster.isolate(survivor)
+    cluster.isolate(remaining)
     await cluster.run(1_000)
     const held = await acquire(holder)
     for (const member of lost) member.crash()
-    cluster.rejoin(survivor)
-    await ask(survivor, async () => await survivor.run?.peer.recover({ acceptDataLoss: true }))
-    const next = await acquire(survivor)
+    cluster.rejoin(remaining)
+    await ask(remaining, async () => await remaining.run?.peer.recover({ acceptDataLoss: true }))
+    const next = await acquire(remaining)
     assert.ok(next.isHeld)
     assert.equal(held.isHeld, false)
     assert.ok(next.fencingToken > held.fencingToken)

@@ -34,7 +34,7 @@ class Work {
 
   async run(): Promise<readonly string[]> {
     const { troubles: injector } = this
-    await injector.run(20_000, () => this.#look())
+    await injector.run(20_000, () => this.#observe())
     this.#isOver = true
     const isDone = () =>
       [...this.#put].every((one) => this.#done.has(one) || this.#maybeDone.has(one))
@@ -112,7 +112,7 @@ class Work {
   }
 
   /** Checks the invariants after every event. */
-  #look(): void {
+  #observe(): void {
     const holders = new Map<string, string>()
     for (const [{ name, run }, item] of this.#held) {
       if (!run.process.isRunning || !item.isHeld) continue

@@ -81,7 +81,7 @@ describe('a scheduler', function () {
     })
   }
 
-  it('catches up from the record of an earlier release', async () => {
+  it('catches up from the record of 0.1.0', async () => {
     const record = new TextEncoder().encode('{"last":0}')
     await settled(cluster, run.peer.state.set('/recipes/schedules/job', record))
     await runBriefly({ every: hourMs }, 'all')

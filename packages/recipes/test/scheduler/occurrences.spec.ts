@@ -1,10 +1,9 @@
 /** Due times, and which missed occurrences are caught up. */
 import assert from 'node:assert/strict'
+import { maxCatchUp, overdue } from '../../src/scheduler/catch-up.ts'
 import {
   type Calendar,
   checkSchedule,
-  maxCatchUp,
-  missed,
   nextOccurrence,
   type Schedule,
 } from '../../src/scheduler/occurrences.ts'
@@ -57,23 +56,23 @@ describe('occurrences', () => {
     }
   })
 
-  it('that were missed: none, the last one, or all, however many', () => {
+  it('that were missed: none, the last one, or all, however many', async () => {
     const of = (schedule: Schedule, last: number, now: number, catchUp: 'none' | 'last' | 'all') =>
-      missed(schedule, { last, now, catchUp })
+      overdue(schedule, { last, now, catchUp, inForce: schedule, startedAt: now }, async () => {})
     const every = { every: 100 }
-    assert.deepEqual(of(every, 100, 450, 'none'), [])
-    assert.deepEqual(of(every, 100, 450, 'last'), [400])
-    assert.deepEqual(of(every, 100, 450, 'all'), [200, 300, 400])
-    assert.deepEqual(of(every, 100, 200, 'all'), [200])
-    assert.deepEqual(of(every, 400, 450, 'all'), [])
-    assert.deepEqual(of(every, 900, 450, 'all'), [], 'a clock that was set back')
-    const long = of(every, 0, 1e12, 'all')
+    assert.deepEqual(await of(every, 100, 450, 'none'), [])
+    assert.deepEqual(await of(every, 100, 450, 'last'), [400])
+    assert.deepEqual(await of(every, 100, 450, 'all'), [200, 300, 400])
+    assert.deepEqual(await of(every, 100, 200, 'all'), [200])
+    assert.deepEqual(await of(every, 400, 450, 'all'), [])
+    assert.deepEqual(await of(every, 900, 450, 'all'), [], 'a clock that was set back')
+    const long = await of(every, 0, 1e12, 'all')
     assert.deepEqual([long.length, long.at(-1)], [maxCatchUp, 1e12])
     const yearly = { months: [1], days: [1], hours: [0], minutes: [0] }
     const [from, to] = [at('2000-06-01T00:00'), at('2026-06-01T00:00')]
-    assert.equal(of(yearly, from, to, 'all').length, 26)
-    assert.deepEqual(of(yearly, from, to, 'last'), [at('2026-01-01T00:00')])
-    assert.equal(of({}, from, to, 'all').length, maxCatchUp)
+    assert.equal((await of(yearly, from, to, 'all')).length, 26)
+    assert.deepEqual(await of(yearly, from, to, 'last'), [at('2026-01-01T00:00')])
+    assert.equal((await of({}, from, to, 'all')).length, maxCatchUp)
   })
 
   it('of an invalid schedule are rejected', () => {

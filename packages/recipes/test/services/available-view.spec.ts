@@ -5,7 +5,7 @@ import { availableView, type GossipPeer } from '../../src/services/available-vie
 
 /** A fake watch that yields one unrelated change, then waits and counts promise reactions. */
 function watchOf(counted: { reactions: number }) {
-  let isTold = false
+  let hasReported = false
   const over = Promise.withResolvers<IteratorResult<unknown>>()
   const then = over.promise.then.bind(over.promise)
   Reflect.set(over.promise, 'then', (...words: Parameters<typeof then>) => {
@@ -14,8 +14,8 @@ function watchOf(counted: { reactions: number }) {
   })
   return {
     next: () => {
-      if (isTold) return over.promise
-      isTold = true
+      if (hasReported) return over.promise
+      hasReported = true
       return Promise.resolve({ done: false, value: {} })
     },
     return: () => {

@@ -29,7 +29,7 @@ async function run(seed: number, view: View, through?: (peer: Peer) => Peer) {
         const one = watched.pick()
         if (one === undefined || all.has(one.id)) break
         all.add(one.id)
-        reported.get(one.peer.name) === one.data ? count++ : all.add('of an earlier life')
+        reported.get(one.peer.name) === one.data ? count++ : all.add('of an earlier run')
       }
       return count === 5 && all.size === 5
     })

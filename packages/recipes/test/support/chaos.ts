@@ -58,13 +58,13 @@ class Chaos {
   async run(): Promise<Report> {
     const cluster = this.#cluster
     for (const member of cluster.members) this.#start(member)
-    const look = () => this.#look()
+    const observe = () => this.#observe()
     const isRunning = ({ run }: Member) => run?.peer.state.session.isHeld === true
     await cluster.until('the cluster is ready', () => cluster.members.every(isRunning))
     this.#planFault()
-    await cluster.run(this.#options.chaosMs, look)
+    await cluster.run(this.#options.chaosMs, observe)
     this.#heal()
-    await this.#recovers(look)
+    await this.#recovers(observe)
     this.#problemsOf(cluster.fatal)
     return { problems: [...this.#problems], grants: this.#grants, faults: this.#faults }
   }
@@ -93,7 +93,7 @@ class Chaos {
     }
     const isReader = recipe === 'read-write' && world.chance(0.7)
     const rw = readWriteLock(peer, 'contended')
-    const way =
+    const resource =
       recipe === 'lock'
         ? lock(peer, 'contended')
         : recipe === 'semaphore'
@@ -102,7 +102,7 @@ class Chaos {
     const tries = world.chance(0.2)
     return {
       mode: isReader ? 'shared' : recipe === 'semaphore' ? 'permit' : 'alone',
-      acquire: (signal) => (tries ? way.tryAcquire({ signal }) : way.acquire({ signal })),
+      acquire: (signal) => (tries ? resource.tryAcquire({ signal }) : resource.acquire({ signal })),
       release: (holding: Holding & { release?: () => Promise<void> }) =>
         holding.release?.() ?? Promise.resolve(),
     }
@@ -121,7 +121,7 @@ class Chaos {
   // Invariants
 
   /** `waking` is a member about to run its first instruction after a pause. */
-  #look(waking?: Member): void {
+  #observe(waking?: Member): void {
     const held = [...this.#contenders].flatMap(([member, contender]) => {
       const { grant } = contender
       if (grant === undefined) return []
@@ -149,15 +149,16 @@ class Chaos {
     return now - stalledAt > signalGraceMs && !holding.signal.aborted
   }
 
-  async #recovers(look: () => void): Promise<void> {
+  async #recovers(observe: () => void): Promise<void> {
     const before = new Map([...this.#contenders].map(([member, { grants }]) => [member, grants]))
     const end = this.#cluster.world.now + recoveryMs
     const waits = () =>
       [...this.#contenders].filter(([member, { grants }]) => grants <= (before.get(member) ?? 0))
-    while (waits().length > 0 && this.#cluster.world.now < end) await this.#cluster.run(100, look)
+    while (waits().length > 0 && this.#cluster.world.now < end)
+      await this.#cluster.run(100, observe)
     for (const [{ name }] of waits()) this.#problems.add(`${name} did not get it again`)
     for (const contender of this.#contenders.values()) contender.isOver = true
-    await this.#cluster.run(recoveryMs, look)
+    await this.#cluster.run(recoveryMs, observe)
     for (const { name, run } of this.#cluster.members) {
       const left = run?.peer.state.local.children('/recipes').names ?? []
       if (left.length > 0) this.#problems.add(`${name} has keys left below ${left.join()}`)
@@ -218,7 +219,7 @@ class Chaos {
     if (!this.#faulty.delete(member)) return
     if (member.run === undefined) this.#start(member)
     else {
-      this.#look(member)
+      this.#observe(member)
       member.run.process.resume()
       this.#cluster.rejoin(member)
     }

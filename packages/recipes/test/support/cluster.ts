@@ -44,14 +44,14 @@ export class SimulatedCluster {
     this.members = Array.from({ length: size }, (_, i) => new Member(this, i + 1, size))
   }
 
-  /** Advances time and calls `look` after every event. */
-  async run(forMs: number, look: () => void = () => {}): Promise<void> {
+  /** Advances time and calls `observe` after every event. */
+  async run(forMs: number, observe: () => void = () => {}): Promise<void> {
     const until = this.world.now + forMs
     // First drain the promises that the caller has just created.
     await setImmediate()
     while (this.world.step(until)) {
       await setImmediate()
-      look()
+      observe()
     }
   }
 

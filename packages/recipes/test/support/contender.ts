@@ -63,15 +63,15 @@ export class Contender {
   async #once(): Promise<void> {
     const { world } = this.#cluster
     const contest = this.#draw()
-    const patience = new AbortController()
+    const deadline = new AbortController()
     // Some attempts abort early, while creating the key or while waiting.
     const limit = world.chance(0.25) ? world.between(0, 80) : 60_000
-    const cancel = this.#later(limit, () => patience.abort(new Error('impatient')))
+    const cancel = this.#later(limit, () => deadline.abort(new Error('impatient')))
     let holding: Holding | undefined
     try {
-      holding = await contest.acquire(patience.signal)
+      holding = await contest.acquire(deadline.signal)
     } catch (error) {
-      if (error !== patience.signal.reason) throw error
+      if (error !== deadline.signal.reason) throw error
     } finally {
       cancel()
     }

@@ -7,7 +7,7 @@ export type Application = (processRun: ApplicationRun) => Promise<void>
 
 export interface ApplicationRun {
   readonly name: string
-  /** The peer that recipes receive. `life.peer` is the unwrapped one. */
+  /** The peer that recipes receive. `run.peer` is the unwrapped one. */
   readonly peer: Peer
   readonly run: PeerRun
   readonly pause: (fromMs: number, toMs: number) => Promise<void>
@@ -38,12 +38,12 @@ export class FaultInjector {
   }
 
   /** Starts all peers, injects faults for `chaosMs`, then ends all faults. */
-  async run(chaosMs: number, look?: () => void): Promise<void> {
+  async run(chaosMs: number, observe?: () => void): Promise<void> {
     const { cluster } = this
     for (const member of cluster.members) this.#start(member)
     await cluster.until('the cluster is ready', () => this.runs().every(isConnected))
     this.#plan(cluster.world.now + chaosMs)
-    await cluster.run(chaosMs, look)
+    await cluster.run(chaosMs, observe)
     for (const member of [...this.#faulty]) this.#end(member)
     for (const text of cluster.fatal) this.problems.add(text)
   }

@@ -7,7 +7,7 @@ import { withState } from '../support/overridden-peer.ts'
 
 const item = new Uint8Array(1)
 
-/** A peer with only the members of the first release: no additions, and no ranges. */
+/** A peer with only the members of 0.1.0: no additions, and no ranges. */
 const asReleased = (peer: Peer): Peer =>
   withState(peer, ({ local }) => ({
     tryAdd: undefined,
@@ -142,7 +142,7 @@ describe('competing processes', function () {
     const first = `/recipes/turns/${line}/turn-${'0'.repeat(16)}`
     await done(stalled.state.create(first, item, { ephemeral: true }))
     for (let i = 0; i < 2; i++) await done(queue(other, 'q').put(item))
-    // The patience runs on the real clock.
+    // The limit on the wait runs on the real clock.
     while (other.state.local.get(first) !== undefined) await cluster.run(1)
     assert.equal((await done(Promise.all(waiting))).filter((taken) => taken?.isHeld).length, 3)
   })
