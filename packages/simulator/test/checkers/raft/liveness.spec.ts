@@ -4,14 +4,13 @@ import type { ProcessRun } from '../../../src/process-run.ts'
 import type { Simulation } from '../../../src/simulation.ts'
 import type { Workload } from '../../../src/workload/workload.ts'
 
-/** A manually driven world with two processes whose operations stay pending. */
+/** A manually driven world with two processes whose operations complete at once. */
 function makeWorld() {
   const world = { now: 0, after: () => {} }
   const runs = [0, 1].map(() => ({ process: { isAlive: true }, host: { isLeader: false } }))
   const simulation = { world, runs: () => runs } as unknown as Simulation
-  const workload = {
-    application: () => ({ write: () => ({}), read: () => ({}) }),
-  } as unknown as Workload
+  const done = () => ({ result: { ok: true }, returnedAt: world.now })
+  const workload = { application: () => ({ write: done, read: done }) } as unknown as Workload
   const liveness = new Liveness(simulation, workload)
   const step = (now: number, leader: number | undefined) => {
     world.now = now
