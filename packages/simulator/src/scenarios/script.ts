@@ -88,6 +88,19 @@ export class Script {
     return added
   }
 
+  /**
+   * Starts two peers that stay learners. In memory, two that join within six session timeouts would
+   * take over a majority of three votes (cluster/src/autopilot/newcomers.ts).
+   */
+  startTwoLearners(): [SimulatedPeer, SimulatedPeer] {
+    const first = this.start({ hasBootstrap: false })
+    this.run(7 * this.simulation.plan.timing.sessionTimeoutMs)
+    const second = this.start({ hasBootstrap: false })
+    const { voters = [] } = this.settle()
+    this.check(!voters.includes(first.id) && !voters.includes(second.id), 'both are learners')
+    return [first, second]
+  }
+
   /** Bootstraps the cluster. Returns the leader and the other peers, lowest rank first. */
   bootstrap(): {
     leader: SimulatedPeer

@@ -39,8 +39,7 @@ export const promotionInterrupted: Scenario = {
   run: (begin) => {
     const script = begin({ expect: 3, voters: 3, store: 'memory', hasGossip: false })
     const { leader, others } = script.bootstrap()
-    for (let i = 0; i < 2; i++) script.start({ hasBootstrap: false })
-    script.settle()
+    script.startTwoLearners()
     const promotion = script.hold({ from: leader, when: carriesVoters(4) })
     script.setVoterCount(leader, 5)
     script.until('the leader promotes a learner', () => countAt(script, leader) === 4, 5_000)
