@@ -1,6 +1,6 @@
 /**
  * Each libp2p layer under a stream dispatches an event for every completed write, even without
- * listeners. On a lightly loaded link, that is a tenth of the cost of a message.
+ * listeners.
  *
  * This patch saves about 6% of a cluster's CPU time per pipelined write, and 3% per sequential
  * write. Both figures are within the noise of the measurement (docs/explanation/performance.md).
