@@ -61,10 +61,10 @@ function settled(members: number): Network {
   return network
 }
 
-function dialMs({ random, loss }: Network): number {
+function dialMs({ random, faults }: Network): number {
   let ms = packetsPerDial
   for (let packet = 0; packet < packetsPerDial; packet++) {
-    if (random.next() < loss) ms += resentAfterMs
+    if (random.next() < faults.loss) ms += resentAfterMs
   }
   return ms
 }

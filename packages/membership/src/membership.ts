@@ -23,9 +23,9 @@ import { maxMetadataBytes, maxTagsBytes } from './limits.ts'
 import { type MembershipOptions, type Pace, resolvePace } from './options.ts'
 import { Detector, type DetectorMark } from './probe/detector.ts'
 import { HostPacer } from './probe/host-pacer.ts'
+import { RateLimit } from './rate-limit.ts'
 import { IdConflictResolver } from './view/id-conflict.ts'
 import { isLive, isUpdated, type Member, type Update } from './view/member.ts'
-import { PushPullLimit } from './view/push-pull-limit.ts'
 import { type MemberChange, View, type ViewEvent, type ViewMark } from './view/view.ts'
 import {
   decode,
@@ -88,7 +88,12 @@ type Sender = Recipient & { readonly id: PeerId }
 
 const leaveRounds = 3
 
-/** Full views sent per probe interval. A hundred joining peers get theirs within two seconds. */
+/**
+ * Full views sent per probe interval, across all requesters. A view is expensive to send and cheap
+ * to request, so one frame full of requests could otherwise block the event loop for as long as a
+ * lease. A requester that gets no reply asks again. A hundred joining peers get theirs within two
+ * seconds.
+ */
 const maxViewsPerInterval = 16
 
 export class Membership implements Machine<MembershipInput, MembershipEffect> {
@@ -97,7 +102,7 @@ export class Membership implements Machine<MembershipInput, MembershipEffect> {
   readonly #view: View
   readonly #packetSender: PacketSender
   readonly #pacer: HostPacer
-  readonly #pushPullLimit: PushPullLimit
+  readonly #pushPullLimit: RateLimit
   readonly #detector: Detector
   readonly #joinManager: JoinManager
   readonly #idConflict: IdConflictResolver
@@ -128,7 +133,7 @@ export class Membership implements Machine<MembershipInput, MembershipEffect> {
       now,
       emit: (event) => this.#onViewEvent(event),
     })
-    this.#pushPullLimit = new PushPullLimit(pace.probeIntervalMs, maxViewsPerInterval)
+    this.#pushPullLimit = new RateLimit(maxViewsPerInterval, () => pace.probeIntervalMs)
     this.#packetSender = new PacketSender({
       cluster: options.cluster,
       view: this.#view,
@@ -166,7 +171,7 @@ export class Membership implements Machine<MembershipInput, MembershipEffect> {
       send: (to, claim) => this.#packetSender.send({ id: undefined, address: to }, claim),
     })
     this.#nextSyncAt = now + (0.5 + random.next()) * pace.syncIntervalMs
-    this.#gossipRounds = new GossipRounds(pace.gossipIntervalMs, now)
+    this.#gossipRounds = new GossipRounds(pace, now)
   }
 
   /** The factor by which poor local health lengthens this peer's timeouts. 1 when healthy. */
@@ -248,9 +253,6 @@ export class Membership implements Machine<MembershipInput, MembershipEffect> {
   #retime(timing: MembershipOptions['timing'], now: Instant): void {
     const pace = Object.assign(this.#pace, resolvePace({ ...this.#options, timing }))
     this.#detector.retime(now)
-    this.#gossipRounds.retime(pace.gossipIntervalMs)
-    this.#pushPullLimit.retime(pace.probeIntervalMs)
-    this.#joinManager.retime()
     this.#nextSyncAt = Math.min(this.#nextSyncAt, now + pace.syncIntervalMs)
   }
 

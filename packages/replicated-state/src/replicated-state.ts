@@ -35,9 +35,9 @@ import { Store } from './log/store.ts'
 import type { StateBody, StateMessage } from './message.ts'
 import { defaultCompaction, type ReplicatedStateOptions } from './options.ts'
 import { Outbox } from './outbox.ts'
-import { CandidateBuffer } from './replication/candidate-buffer.ts'
 import { Follower } from './replication/follower.ts'
 import { Leader, type LeaderView } from './replication/leader.ts'
+import { isForLeader, MessageBuffer } from './replication/message-buffer.ts'
 import { CrashEvidence } from './sessions/crash-reports.ts'
 import type { Session, Sessions } from './sessions/sessions.ts'
 import { SnapshotReceiver } from './snapshot/receiver.ts'
@@ -61,7 +61,12 @@ export class ReplicatedState implements Machine<StateInput, StateEffect> {
   readonly #client: Client
   readonly #reads: Reads
   readonly #voterCountRequests: VoterCountRequests
-  readonly #candidateBuffer = new CandidateBuffer()
+  /**
+   * Exists while this peer is a candidate, and holds what its voters send to it. If this peer is
+   * elected, it handles the messages as if they had just arrived. The first entries of its term are
+   * then stored together with the waiting operations, and clients need not learn of the leader first.
+   */
+  #candidateBuffer: MessageBuffer<StateBody> | undefined
   readonly #evidence: CrashEvidence
   readonly #registration: LearnerRegistration
   readonly #snapshotReceiver: SnapshotReceiver
@@ -342,8 +347,9 @@ export class ReplicatedState implements Machine<StateInput, StateEffect> {
   }
 
   #onMessage(from: PeerId, message: StateMessage): void {
-    if (!this.#outbox.isOurs(message) || this.#candidateBuffer.hold(from, message)) return
-    this.#onBody(from, message)
+    if (!this.#outbox.isOurs(message)) return
+    if (this.#candidateBuffer && isForLeader(message)) this.#candidateBuffer.add(from, message)
+    else this.#onBody(from, message)
   }
 
   #onBody(from: PeerId, body: StateBody): void {
@@ -352,14 +358,14 @@ export class ReplicatedState implements Machine<StateInput, StateEffect> {
       case 'append':
         return this.#onAppend(from, body)
       case 'append-ack':
-        return this.#leader?.onAck(from, body, now)
+        return this.#leader?.replication.onAck(from, body, now)
       case 'append-reject':
-        return this.#leader?.onReject(from, body, now)
+        return this.#leader?.replication.onReject(from, body, now)
       case 'snapshot-chunk':
         assert(this.#leader === undefined, 'a term has one leader')
         return this.#snapshotReceiver.onChunk(from, body)
       case 'snapshot-ack':
-        return this.#leader?.onSnapshotAck(from, body, now)
+        return this.#leader?.replication.onSnapshotAck(from, body, now)
       case 'follow':
         return this.#onFollow(from, body)
       case 'operations':
@@ -477,7 +483,7 @@ export class ReplicatedState implements Machine<StateInput, StateEffect> {
     this.#outbox.term = term
     if (isLeading) this.#becomeLeader(term)
     else this.#becomeFollower(isNewTerm)
-    this.#candidateBuffer.begin(role === 'candidate')
+    this.#candidateBuffer = role === 'candidate' ? new MessageBuffer() : undefined
   }
 
   #becomeLeader(term: Term): void {
@@ -501,7 +507,7 @@ export class ReplicatedState implements Machine<StateInput, StateEffect> {
       },
     })
     this.#leaderRoute.onRole(true)
-    for (const { from, message } of this.#candidateBuffer.take()) this.#onBody(from, message)
+    for (const { from, message } of this.#candidateBuffer?.take() ?? []) this.#onBody(from, message)
   }
 
   #becomeFollower(isNewTerm: boolean): void {
@@ -522,7 +528,7 @@ export class ReplicatedState implements Machine<StateInput, StateEffect> {
     if (isOpen) this.#links.add(peer)
     else this.#links.delete(peer)
     this.#leaderRoute.onLink(peer, isOpen)
-    this.#leader?.onLink(peer, isOpen)
+    this.#leader?.replication.onLink(peer, isOpen)
     if (isOpen) this.#follower.onLink(peer)
     if (isOpen) this.#registration.onLink(peer, this.#isLearner)
   }

@@ -98,33 +98,28 @@ function frameOf(message: ElectionMessage): Partial<ElectionFrame> {
 }
 
 function messageOf(frame: ElectionFrame): ElectionMessage | undefined {
-  if (frame.beat !== undefined) return heartbeatOf(frame.beat)
-  if (frame.beatAck !== undefined) return withRound('beat-ack', frame.beatAck)
-  if (frame.ask !== undefined) return claiming({ type: 'ask', term: frame.ask.term }, frame.ask)
-  if (frame.preVoteRequest !== undefined) return preVoteRequestOf(frame.preVoteRequest)
-  if (frame.voteRequest !== undefined) return voteRequestOf(frame.voteRequest)
-  if (frame.preVote !== undefined) {
-    const { transferOf } = frame.preVote
-    const preVote = withBallot('pre-vote', frame.preVote)
-    if (preVote === undefined || transferOf === undefined) return preVote
-    return isNumber(transferOf) ? { ...preVote, transferOf } : undefined
+  const { beat, beatAck, ask, preVoteRequest, voteRequest, preVote, vote, answer, token } = frame
+  const { prepared, stale, prepare, handOver } = frame
+  if (beat !== undefined) return heartbeatOf(beat)
+  if (beatAck !== undefined) {
+    return checked({ type: 'beat-ack', term: beatAck.term, round: beatAck.round })
   }
-  if (frame.vote !== undefined) return withBallot('vote', frame.vote)
-  if (frame.answer !== undefined) {
-    const { term, outranks } = frame.answer
-    return isNumber(term) ? { type: 'answer', term, outranks } : undefined
+  if (ask !== undefined) return claiming({ type: 'ask', term: ask.term }, ask)
+  if (preVoteRequest !== undefined) return preVoteRequestOf(preVoteRequest)
+  if (voteRequest !== undefined) return voteRequestOf(voteRequest)
+  if (preVote !== undefined) return checked({ type: 'pre-vote', ...preVote })
+  if (vote !== undefined) return checked({ type: 'vote', term: vote.term, granted: vote.granted })
+  if (answer !== undefined) return checked({ type: 'answer', ...answer })
+  if (token !== undefined) {
+    const { term, origin } = token
+    return isId(origin) ? claiming({ type: 'token', term, origin }, token) : undefined
   }
-  if (frame.token !== undefined) {
-    const { term, origin } = frame.token
-    return isId(origin) ? claiming({ type: 'token', term, origin }, frame.token) : undefined
+  if (prepared !== undefined) {
+    return checked({ type: 'prepared', term: prepared.term, isReady: prepared.granted })
   }
-  if (frame.prepared !== undefined) {
-    const { term, granted } = frame.prepared
-    return isNumber(term) ? { type: 'prepared', term, isReady: granted } : undefined
-  }
-  if (frame.stale !== undefined) return withTerm('stale', frame.stale)
-  if (frame.prepare !== undefined) return withTerm('prepare', frame.prepare)
-  return frame.handOver === undefined ? undefined : withTerm('hand-over', frame.handOver)
+  if (stale !== undefined) return checked({ type: 'stale', term: stale.term })
+  if (prepare !== undefined) return checked({ type: 'prepare', term: prepare.term })
+  return handOver && checked({ type: 'hand-over', term: handOver.term })
 }
 
 function preVoteRequestOf(wire: WireRequest): ElectionMessage | undefined {
@@ -141,26 +136,17 @@ function voteRequestOf({ term, last, handedOver }: WireRequest): ElectionMessage
   return isNumber(handedOver) ? { ...request, handedOver } : undefined
 }
 
-function withTerm(
-  type: 'stale' | 'prepare' | 'hand-over',
-  { term }: { term: number },
-): ElectionMessage | undefined {
-  return isNumber(term) ? { type, term } : undefined
-}
-
-function withRound(
-  type: 'beat' | 'beat-ack',
-  content: { term: number; round: number },
-): ElectionMessage | undefined {
-  const { term, round } = content
-  return isNumber(term) && isNumber(round) ? { type, term, round } : undefined
-}
-
 function heartbeatOf(wire: NonNullable<ElectionFrame['beat']>): ElectionMessage | undefined {
-  const { stickinessMs } = wire
-  const heartbeat = withRound('beat', wire)
+  const { term, round, stickinessMs } = wire
+  const heartbeat = checked({ type: 'beat', term, round })
   if (heartbeat?.type !== 'beat' || stickinessMs === undefined) return heartbeat
   return isPeriod(stickinessMs) ? { ...heartbeat, stickinessMs } : undefined
+}
+
+/** Returns a flat message if all its numbers are in range. */
+function checked(message: ElectionMessage): ElectionMessage | undefined {
+  const fields = Object.values(message)
+  return fields.every((field) => typeof field !== 'number' || isNumber(field)) ? message : undefined
 }
 
 function isPeriod(ms: number): boolean {
@@ -189,13 +175,6 @@ function isPosition(last: Position | undefined): last is Position {
 
 function positionOf({ term, index }: Position): Position {
   return { term, index }
-}
-
-function withBallot<Type extends 'pre-vote' | 'vote'>(
-  type: Type,
-  { term, granted }: { term: number; granted: boolean },
-): { type: Type; term: number; granted: boolean } | undefined {
-  return isNumber(term) ? { type, term, granted } : undefined
 }
 
 function isNumber(value: number): boolean {

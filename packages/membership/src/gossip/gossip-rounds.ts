@@ -4,6 +4,7 @@
  * start together, is sent in fewer and fuller packets.
  */
 import type { Instant } from '@quorate/kernel'
+import type { Pace } from '../options.ts'
 
 /** This many rounds at full speed spread one update to every member. */
 const quickRounds = 10
@@ -12,17 +13,13 @@ const quickRounds = 10
 const slowest = 5
 
 export class GossipRounds {
-  #intervalMs: number
+  readonly #pace: Pick<Pace, 'gossipIntervalMs'>
   #rounds = 0
   #nextAt: Instant
 
-  constructor(intervalMs: number, now: Instant) {
-    this.#intervalMs = intervalMs
+  constructor(pace: Pick<Pace, 'gossipIntervalMs'>, now: Instant) {
+    this.#pace = pace
     this.#nextAt = now
-  }
-
-  retime(intervalMs: number): void {
-    this.#intervalMs = intervalMs
   }
 
   /** When the next round is due. Relevant only while updates are queued. */
@@ -38,12 +35,12 @@ export class GossipRounds {
       return false
     }
     const factor = Math.min(slowest, 1 + Math.floor(this.#rounds++ / quickRounds))
-    this.#nextAt = now + factor * this.#intervalMs
+    this.#nextAt = now + factor * this.#pace.gossipIntervalMs
     return true
   }
 
   /** Delays the next round, because the updates were just sent to many members. */
   onUpdate(now: Instant): void {
-    this.#nextAt = Math.max(this.#nextAt, now + this.#intervalMs)
+    this.#nextAt = Math.max(this.#nextAt, now + this.#pace.gossipIntervalMs)
   }
 }

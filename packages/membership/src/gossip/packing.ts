@@ -42,24 +42,21 @@ export function pack(
   return encoded({ ...header, news }, maxPacketBytes)
 }
 
-/** Limits for splitting a view: bytes and updates per packet, and the number of packets. */
+/** Limits for splitting a view: bytes and updates per packet. */
 interface Cut {
   readonly bytes: number
   readonly news: number
-  readonly packets: number
 }
 
 export const cutForDatagrams: Cut = {
   bytes: maxPacketBytes,
   news: maxUpdatesPerPacket,
-  packets: maxSyncPackets,
 }
 
 /** The limits on a link, which are enough for a view of any usual size. */
 export const cutForStream: Cut = {
   bytes: maxStreamPacketBytes,
   news: maxUpdatesPerStreamPacket,
-  packets: maxSyncPackets,
 }
 
 /** Whether the full view fits one datagram. */
@@ -86,7 +83,7 @@ export function packView(
     const length = updateBytes(item)
     if (length > left || news.length === cut.news) {
       packets.push(encoded({ ...header(packets.length), news }, cut.bytes))
-      if (packets.length === cut.packets) return packets
+      if (packets.length === maxSyncPackets) return packets
       news = []
       left = budget
     }

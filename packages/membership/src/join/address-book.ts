@@ -4,7 +4,7 @@
  *
  * Members that left are not included, because they do not return on their own.
  */
-import type { Address, Instant, Random } from '@quorate/kernel'
+import { type Address, earliest, type Instant, type Random } from '@quorate/kernel'
 import type { Attempt } from './seeds.ts'
 
 interface AddressEntry {
@@ -85,9 +85,7 @@ export class AddressBook {
 
   deadline(): Instant | undefined {
     let first: Instant | undefined
-    for (const { nextAt } of this.#entries.values()) {
-      if (first === undefined || nextAt < first) first = nextAt
-    }
+    for (const { nextAt } of this.#entries.values()) first = earliest(first, nextAt)
     return first
   }
 

@@ -67,12 +67,7 @@ export class JoinManager {
       slowestMs: pace.bookSlowestMs,
       keepMs: pace.bookKeepMs,
     })
-    this.#unverified = new UnverifiedPeers(pace.probeTimeoutMs)
-  }
-
-  /** Follows a change of the pace. */
-  retime(): void {
-    this.#unverified.retime(this.#options.pace.probeTimeoutMs)
+    this.#unverified = new UnverifiedPeers(pace)
   }
 
   /** Adds an address proposed by discovery. */

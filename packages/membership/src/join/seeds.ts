@@ -4,7 +4,8 @@
  * An address from discovery is kept until it answers or times out. Only a few are contacted at a
  * time, because one answer contains the full view and makes the other joins unnecessary.
  */
-import type { Address, Instant } from '@quorate/kernel'
+import { type Address, earliest, type Instant } from '@quorate/kernel'
+import { RateLimit } from '../rate-limit.ts'
 
 export interface Attempt {
   readonly address: Address
@@ -35,9 +36,7 @@ export class SeedList {
   readonly #options: SeedListOptions
   /** Ordered with the least recently contacted first. */
   readonly #candidates = new Map<Address, Candidate>()
-  #asked = 0
-  #maxAsked = 1
-  #periodEndsAt: Instant = Number.NEGATIVE_INFINITY
+  readonly #limit = new RateLimit(1, () => this.#options.retryMs)
 
   constructor(options: SeedListOptions) {
     this.#options = options
@@ -97,17 +96,16 @@ export class SeedList {
    * sent per `retryMs`, because every answer is a full view.
    */
   due(now: Instant, maxAsked: number): Attempt[] {
-    this.#maxAsked = maxAsked
-    if (now >= this.#periodEndsAt) this.#asked = 0
+    this.#limit.perPeriod = maxAsked
     const attempts: Attempt[] = []
     for (const [address, candidate] of [...this.#candidates]) {
       if (candidate.nextAt > now) continue
-      if (this.#asked >= maxAsked) break
+      if (this.#limit.isReached(now)) break
       if (now - candidate.since > this.#options.patienceMs) {
         this.#candidates.delete(address)
         continue
       }
-      if (this.#asked++ === 0) this.#periodEndsAt = now + this.#options.retryMs
+      this.#limit.take(now)
       candidate.attempts++
       candidate.nextAt = now + this.#pauseMs(candidate)
       attempts.push({ address, sequence: candidate.sequence })
@@ -120,11 +118,8 @@ export class SeedList {
 
   deadline(): Instant | undefined {
     let first: Instant | undefined
-    for (const { nextAt } of this.#candidates.values()) {
-      if (first === undefined || nextAt < first) first = nextAt
-    }
-    if (first === undefined || this.#asked < this.#maxAsked) return first
-    return Math.max(first, this.#periodEndsAt)
+    for (const { nextAt } of this.#candidates.values()) first = earliest(first, nextAt)
+    return this.#limit.postpone(first)
   }
 
   #pauseMs({ attempts }: Candidate): number {

@@ -3,7 +3,9 @@
  * it answers. A stale update or a delayed datagram therefore cannot revive a reaped member, and a
  * new peer is alive everywhere one round trip after its update arrives.
  */
-import type { Address, Instant, PeerId } from '@quorate/kernel'
+import { type Address, earliest, type Instant, type PeerId } from '@quorate/kernel'
+import type { Pace } from '../options.ts'
+import { RateLimit } from '../rate-limit.ts'
 import { type Member, outranks } from '../view/member.ts'
 
 export interface VerificationPing {
@@ -35,27 +37,22 @@ const maxUnverifiedPeers = 256
 /** After this many attempts, a silent peer is dropped until it is reported again. */
 const maxAttempts = 5
 
-/** The most pings per `retryMs`. When a hundred peers start together, all are unknown. */
+/** The most pings per probe timeout. When a hundred peers start together, all are unknown. */
 const maxAsked = 10
 
-/** How long to wait for an answer after the last ping, in multiples of `retryMs`. */
+/** How long to wait for an answer after the last ping, in probe timeouts. */
 const lateRetries = 64
 
 /** The first attempt that also uses relays, which costs seven datagrams instead of one. */
 const indirectFrom = 5
 
 export class UnverifiedPeers {
-  #retryMs: number
+  readonly #pace: Pick<Pace, 'probeTimeoutMs'>
   readonly #peers = new Map<PeerId, Asked>()
-  #asked = 0
-  #periodEndsAt: Instant = Number.NEGATIVE_INFINITY
+  readonly #limit = new RateLimit(maxAsked, () => this.#pace.probeTimeoutMs)
 
-  constructor(retryMs: number) {
-    this.#retryMs = retryMs
-  }
-
-  retime(retryMs: number): void {
-    this.#retryMs = retryMs
+  constructor(pace: Pick<Pace, 'probeTimeoutMs'>) {
+    this.#pace = pace
   }
 
   get size(): number {
@@ -86,24 +83,23 @@ export class UnverifiedPeers {
   due(now: Instant): { ask: VerificationPing[]; silent: PeerId[] } {
     const ask: VerificationPing[] = []
     const silent: PeerId[] = []
-    if (now >= this.#periodEndsAt) this.#asked = 0
     for (const [id, unknownPeer] of this.#dueFirst(now)) {
       if (unknownPeer.attempts === maxAttempts) {
         // Keep waiting: under load an answer may be late but still valid.
         unknownPeer.attempts++
-        unknownPeer.nextAt = now + lateRetries * this.#retryMs
+        unknownPeer.nextAt = now + lateRetries * this.#pace.probeTimeoutMs
         continue
       }
-      if (this.#asked === maxAsked) continue
+      if (this.#limit.isReached(now)) continue
       if (unknownPeer.attempts > maxAttempts) {
         this.#peers.delete(id)
         silent.push(id)
         continue
       }
-      if (this.#asked++ === 0) this.#periodEndsAt = now + this.#retryMs
+      this.#limit.take(now)
       // Back off, because more pings do not speed up an overloaded peer.
       const doublings = Math.max(0, unknownPeer.attempts++ - 1)
-      unknownPeer.nextAt = now + this.#retryMs * 2 ** doublings
+      unknownPeer.nextAt = now + this.#pace.probeTimeoutMs * 2 ** doublings
       const { address, sequence, member } = unknownPeer
       ask.push({ id, address, sequence, member, isIndirect: unknownPeer.attempts >= indirectFrom })
     }
@@ -112,11 +108,8 @@ export class UnverifiedPeers {
 
   deadline(): Instant | undefined {
     let first: Instant | undefined
-    for (const { nextAt } of this.#peers.values()) {
-      if (first === undefined || nextAt < first) first = nextAt
-    }
-    if (first === undefined || this.#asked < maxAsked) return first
-    return Math.max(first, this.#periodEndsAt)
+    for (const { nextAt } of this.#peers.values()) first = earliest(first, nextAt)
+    return this.#limit.postpone(first)
   }
 
   /** Orders by fewest attempts, then by most recently reported, as most likely to be alive. */

@@ -51,8 +51,8 @@ export class Detector {
     const { pace, view, random, now } = options
     this.#options = options
     this.#self = view.self.member.id
-    this.#prober = new Prober(pace.probeTimeoutMs, pace.probeIntervalMs)
-    this.#relays = new Relays(pace.probeIntervalMs, pace.nackMs)
+    this.#prober = new Prober(pace)
+    this.#relays = new Relays(pace)
     this.#roundTrips = new RoundTrips((id) => view.table.get(id) !== undefined)
     this.#nextProbeAt = now + random.next() * pace.probeIntervalMs
     this.#nextDeadProbeAt = now + random.next() * pace.deadProbeIntervalMs
@@ -60,10 +60,7 @@ export class Detector {
 
   /** Follows a change of the pace. */
   retime(now: Instant): void {
-    const { pace } = this.#options
-    this.#prober.retime(pace.probeTimeoutMs, pace.probeIntervalMs)
-    this.#relays.retime(pace.probeIntervalMs, pace.nackMs)
-    this.#nextProbeAt = Math.min(this.#nextProbeAt, now + pace.probeIntervalMs)
+    this.#nextProbeAt = Math.min(this.#nextProbeAt, now + this.#options.pace.probeIntervalMs)
   }
 
   /** The factor for this peer's probe interval and timeout. 1 when healthy. */

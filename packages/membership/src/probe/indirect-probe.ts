@@ -3,6 +3,7 @@
  * (Lifeguard §IV-A). A relay keeps a request for one probe period and raises no suspicion from it.
  */
 import type { Address, Instant, PeerId } from '@quorate/kernel'
+import type { Pace } from '../options.ts'
 
 export interface Request {
   readonly asker: { readonly id: PeerId | undefined; readonly address: Address }
@@ -21,20 +22,13 @@ interface Pending {
 const maxRequests = 256
 
 export class Relays {
-  #keepMs: number
-  #nackMs: number
+  readonly #pace: Pick<Pace, 'probeIntervalMs' | 'nackMs'>
   /** Keyed by the sequence of the relayed ping, oldest first. */
   readonly #requests = new Map<number, Pending>()
 
-  /** Keeps requests for `keepMs`, and reports a nack after `nackMs` without an ack. */
-  constructor(keepMs: number, nackMs: number) {
-    this.#keepMs = keepMs
-    this.#nackMs = nackMs
-  }
-
-  retime(keepMs: number, nackMs: number): void {
-    this.#keepMs = keepMs
-    this.#nackMs = nackMs
+  /** Keeps requests for one probe interval, and reports a nack after `nackMs` without an ack. */
+  constructor(pace: Pick<Pace, 'probeIntervalMs' | 'nackMs'>) {
+    this.#pace = pace
   }
 
   add(sequence: number, request: Request, now: Instant): void {
@@ -42,8 +36,8 @@ export class Relays {
       if (until > now && this.#requests.size < maxRequests) break
       this.#requests.delete(old)
     }
-    const pending = { request, until: now + this.#keepMs, nackAt: now + this.#nackMs }
-    this.#requests.set(sequence, pending)
+    const { probeIntervalMs, nackMs } = this.#pace
+    this.#requests.set(sequence, { request, until: now + probeIntervalMs, nackAt: now + nackMs })
   }
 
   /** Removes and returns the request that waits for this ack. */

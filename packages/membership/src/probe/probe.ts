@@ -7,6 +7,7 @@
  * target sends a nack (Lifeguard §IV-A), which shows that at least the relay is reachable.
  */
 import { earliest, type Instant, type PeerId } from '@quorate/kernel'
+import type { Pace } from '../options.ts'
 
 export interface Probe {
   readonly target: PeerId
@@ -30,28 +31,24 @@ const maxTimeouts = 4
 const maxProbes = 32
 
 export class Prober {
-  #timeoutMs = 0
-  #periodMs = 0
+  readonly #pace: Pick<Pace, 'probeTimeoutMs' | 'probeIntervalMs'>
   readonly #probes = new Map<number, Probe>()
 
-  constructor(timeoutMs: number, periodMs: number) {
-    this.retime(timeoutMs, periodMs)
-  }
-
-  retime(timeoutMs: number, periodMs: number): void {
-    this.#timeoutMs = timeoutMs
-    this.#periodMs = Math.max(2 * timeoutMs, Math.min(periodMs, maxTimeouts * timeoutMs))
+  constructor(pace: Pick<Pace, 'probeTimeoutMs' | 'probeIntervalMs'>) {
+    this.#pace = pace
   }
 
   /** Starts a probe with timeouts scaled by `multiplier`. Returns false if too many are pending. */
   start(target: PeerId, sequence: number, now: Instant, multiplier = 1): boolean {
     if (this.#probes.size >= maxProbes) return false
+    const { probeTimeoutMs: timeoutMs, probeIntervalMs } = this.#pace
+    const periodMs = Math.max(2 * timeoutMs, Math.min(probeIntervalMs, maxTimeouts * timeoutMs))
     this.#probes.set(sequence, {
       target,
       sequence,
       sentAt: now,
-      indirectAt: now + multiplier * this.#timeoutMs,
-      failAt: now + multiplier * this.#periodMs,
+      indirectAt: now + multiplier * timeoutMs,
+      failAt: now + multiplier * periodMs,
       unheardRelays: new Set(),
       relays: 0,
     })

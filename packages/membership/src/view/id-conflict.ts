@@ -7,6 +7,7 @@
  * claim therefore has no effect.
  */
 import { type Address, type Instant, integerBelow, type Random } from '@quorate/kernel'
+import { RateLimit } from '../rate-limit.ts'
 import type { Message } from '../wire/wire.ts'
 
 export type Claim = Extract<Message, { type: 'claim' }>
@@ -28,13 +29,11 @@ export class IdConflictResolver {
   readonly #options: IdConflictOptions
   /** The run id. Never 0, which means unknown. */
   readonly #runId: number
-  #claims = 0
-  #windowStart: Instant
+  readonly #limit = new RateLimit(maxClaims, () => this.#options.toleranceMs)
 
   constructor(options: IdConflictOptions) {
     this.#options = options
     this.#runId = 1 + integerBelow(options.random, 2 ** 48)
-    this.#windowStart = options.now
   }
 
   /** Handles a report of this peer's id at another address. */
@@ -58,12 +57,7 @@ export class IdConflictResolver {
   }
 
   #claim(to: Address, echo: number, now: Instant): void {
-    if (now - this.#windowStart > this.#options.toleranceMs) {
-      this.#windowStart = now
-      this.#claims = 0
-    }
-    if (this.#claims === maxClaims) return
-    this.#claims++
+    if (!this.#limit.take(now)) return
     const ageMs = Math.floor(now - this.#options.now)
     this.#options.send(to, { type: 'claim', life: this.#runId, ageMs, echo })
   }

@@ -13,7 +13,7 @@ describe('GossipRounds', () => {
   }
 
   it('sends one update at full speed, and slows down under continuous updates', () => {
-    const rounds = new GossipRounds(20, 0)
+    const rounds = new GossipRounds({ gossipIntervalMs: 20 }, 0)
     const found = pauses(rounds, 100, 0)
     assert.deepEqual(new Set(found.slice(0, 10)), new Set([20]))
     assert.deepEqual(
@@ -23,7 +23,7 @@ describe('GossipRounds', () => {
   })
 
   it('returns to full speed after a quiet period', () => {
-    const rounds = new GossipRounds(20, 0)
+    const rounds = new GossipRounds({ gossipIntervalMs: 20 }, 0)
     pauses(rounds, 50, 0)
     assert.equal(rounds.start(1, rounds.deadline - 1), false, 'not due yet')
     assert.equal(rounds.start(0, rounds.deadline), false, 'nothing to send')

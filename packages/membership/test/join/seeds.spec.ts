@@ -72,7 +72,7 @@ describe('SeedList', () => {
 
 describe('UnverifiedPeers', () => {
   it('asks relays again when the record of a peer arrives after their acks', () => {
-    const introductions = new UnverifiedPeers(100)
+    const introductions = new UnverifiedPeers({ probeTimeoutMs: 100 })
     const unknownPeer = { id: 'm1', address: 'h:1', sequence: 1, isOwnWord: false }
     introductions.add({ ...unknownPeer, member: undefined }, 0)
     const asked: boolean[] = []
@@ -92,7 +92,7 @@ describe('UnverifiedPeers', () => {
   const who = { id: 'm1', address: 'h:1', sequence: 4, member: member(1), isOwnWord: false }
 
   it('pings directly, then also through relays, then stops', () => {
-    const introductions = new UnverifiedPeers(100)
+    const introductions = new UnverifiedPeers({ probeTimeoutMs: 100 })
     introductions.add(who, 0)
     const indirect: boolean[] = []
     let silent: string[] = []
@@ -107,7 +107,7 @@ describe('UnverifiedPeers', () => {
   })
 
   it('pings a few at a time, newest first, and waits long for a late answer', () => {
-    const introductions = new UnverifiedPeers(100)
+    const introductions = new UnverifiedPeers({ probeTimeoutMs: 100 })
     for (let n = 0; n < 25; n++) introductions.add({ ...who, id: `m${n}`, sequence: n + 1 }, 0)
     const asked = (at: number) => introductions.due(at).ask.map(({ id }) => id)
     const names = (from: number, to: number) =>
@@ -122,7 +122,7 @@ describe('UnverifiedPeers', () => {
   })
 
   it('accepts the reported record once the peer answers the matching ping', () => {
-    const introductions = new UnverifiedPeers(100)
+    const introductions = new UnverifiedPeers({ probeTimeoutMs: 100 })
     introductions.add({ ...who, member: undefined }, 0)
     assert.equal(introductions.answer(4, 'm1'), undefined, 'no record was reported yet')
     introductions.add({ ...who, sequence: 9 }, 0)
@@ -131,7 +131,7 @@ describe('UnverifiedPeers', () => {
   })
 
   it('is bounded', () => {
-    const introductions = new UnverifiedPeers(100)
+    const introductions = new UnverifiedPeers({ probeTimeoutMs: 100 })
     for (let n = 0; n < 300; n++) introductions.add({ ...who, id: `x${n}` }, 0)
     assert.equal(introductions.size, 256)
     for (let n = 300; n < 600; n++) {
@@ -143,7 +143,7 @@ describe('UnverifiedPeers', () => {
   })
 
   it('restarts verification at the address of a newer record', () => {
-    const introductions = new UnverifiedPeers(100)
+    const introductions = new UnverifiedPeers({ probeTimeoutMs: 100 })
     introductions.add(who, 0)
     for (let at = 0; at < 400; at += 100) introductions.due(at)
     introductions.add({ ...who, address: 'h:0', member: member(1, { address: 'h:0' }) }, 310)

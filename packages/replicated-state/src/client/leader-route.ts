@@ -50,7 +50,7 @@ export class LeaderRoute {
     this.#isLeading = isLeading
   }
 
-  /** The candidate keeps what it is sent until it wins, so no resend is needed; see `CandidateBuffer`. */
+  /** The candidate keeps what it is sent until it wins, so no resend is needed. */
   onVoted(candidate: PeerId, term: Term): void {
     this.onLeader(candidate, term)
     this.#isCandidate = true

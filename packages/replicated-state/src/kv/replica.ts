@@ -38,13 +38,13 @@ export class Replica {
   readonly leases = new Leases()
   readonly records = new NodeRecords(this.tree)
   readonly #leaseActions = new LeaseActions(this, (event) => this.#leaseEvents.push(event))
-  #leaseEvents: LeaseEvent[] = []
+  readonly #leaseEvents: LeaseEvent[] = []
   #last: Position = nowhere
   #configuration: { readonly index: number; readonly configuration: Configuration } | undefined
   readonly #limitsOf: LimitsOf
   #limits = defaultLimits
   #time: LogTime = 0
-  #events: SessionEvent[] = []
+  readonly #events: SessionEvent[] = []
 
   constructor(last: Position = nowhere, limitsOf: LimitsOf = () => defaultLimits) {
     this.#last = last
@@ -160,10 +160,7 @@ export class Replica {
 
   /** Returns the session events since the last call. */
   takeNews(): readonly SessionEvent[] {
-    if (this.#events.length === 0) return noEvents
-    const events = this.#events
-    this.#events = []
-    return events
+    return this.#events.length === 0 ? noEvents : this.#events.splice(0)
   }
 
   /** Returns the lease events since the last call. */

@@ -36,11 +36,6 @@ export class Learners {
     return [...this.#until.keys()]
   }
 
-  /** Whether any learner receives committed entries by pubsub. */
-  get isAnyListening(): boolean {
-    return this.#listening.size > 0
-  }
-
   /** How many learners receive committed entries by pubsub. */
   get listeners(): number {
     return this.#listening.size

@@ -33,7 +33,7 @@ export class Publication {
     const { store, learners } = this.#options
     const after = Math.max(this.#upTo, store.log.base.index)
     this.#upTo = Math.max(after, delegatedIndex ?? store.commitIndex)
-    if (delegatedIndex === undefined && learners.isAnyListening) {
+    if (delegatedIndex === undefined && learners.listeners > 0) {
       publishCommitted(this.#options, after)
     }
   }

@@ -5,6 +5,7 @@
  * Invariant: terms never decrease along the log, and indexes are consecutive.
  */
 import { assert, type PeerId, type Term } from '@quorate/kernel'
+import { equals } from 'uint8arrays/equals'
 import type { Encoded } from '../message.ts'
 import { encodeEntry } from '../wire/entry-codec.ts'
 import { type Configuration, type Entry, nowhere, type Position } from './entry.ts'
@@ -71,7 +72,7 @@ export class Log {
     let before: Uint8Array | undefined
     for (const at of this.#configurations) {
       const { settings } = at.configuration
-      if (at.index > index && before !== undefined && !areEqual(before, settings)) return at.index
+      if (at.index > index && before !== undefined && !equals(before, settings)) return at.index
       before = settings
     }
     return Number.POSITIVE_INFINITY
@@ -162,8 +163,4 @@ export class Log {
   #end(index: number): number {
     return this.#entries.bytesBefore(index - this.#base.index)
   }
-}
-
-function areEqual(a: Uint8Array, b: Uint8Array): boolean {
-  return a.length === b.length && a.every((byte, i) => byte === b[i])
 }

@@ -26,9 +26,9 @@ import { CrashReports } from '../sessions/crash-reports.ts'
 import { ExpiryTable } from '../sessions/expiry-table.ts'
 import type { Session } from '../sessions/sessions.ts'
 import { committedIndex } from './commit.ts'
+import { MessageBuffer } from './message-buffer.ts'
 import { isConfirmedByRequest, ReadIndex, type Request, type Round } from './read-index.ts'
 import { lastToSend, Replication } from './replication.ts'
-import { TransferBuffer } from './transfer-buffer.ts'
 
 export interface LeaderOptions {
   readonly id: PeerId
@@ -55,13 +55,20 @@ type Body<Type extends StateBody['type']> = StateBody & { type: Type }
 
 export class Leader {
   readonly #options: LeaderOptions
-  readonly #replication: Replication
+  readonly replication: Replication
   readonly #rounds: ReadIndex
   readonly #expiry: ExpiryTable
   readonly #keyExpiry: KeyExpiry
   readonly #leaseExpiry = new ExpiryTable()
   readonly #reports: CrashReports
-  readonly #transferBuffer = new TransferBuffer()
+  /** The target of a leadership transfer. The log stops growing until it has all of it. */
+  #transferee: PeerId | undefined
+  #hasReportedQuiesced = false
+  /**
+   * The operations that arrive during a transfer. If it fails, this leader appends them. If it
+   * succeeds, clients send them again to the new leader.
+   */
+  readonly #transferBuffer = new MessageBuffer<Body<'operations'>>()
   /** The index of this term's first entry. Once it is applied, so are all earlier entries. */
   readonly #firstIndex: number
   /** For each session, the last sequence number in the log that may not be applied yet. */
@@ -76,7 +83,7 @@ export class Leader {
   constructor(options: LeaderOptions) {
     this.#options = options
     const { store, outbox, timing, nextConfirmId, term, now } = options
-    this.#replication = new Replication(options)
+    this.replication = new Replication(options)
     this.#rounds = new ReadIndex(outbox, nextConfirmId)
     this.#expiry = new ExpiryTable(() => options.timeouts.expiryMs)
     this.#reports = new CrashReports(timing)
@@ -97,25 +104,9 @@ export class Leader {
     return this.#options.store.appliedIndex >= this.#firstIndex
   }
 
-  onAck(from: PeerId, message: Body<'append-ack'>, now: Instant): void {
-    this.#replication.onAck(from, message, now)
-  }
-
-  onReject(from: PeerId, message: Body<'append-reject'>, now: Instant): void {
-    this.#replication.onReject(from, message, now)
-  }
-
-  onSnapshotAck(from: PeerId, message: Body<'snapshot-ack'>, now: Instant): void {
-    this.#replication.onSnapshotAck(from, message, now)
-  }
-
-  onLink(peer: PeerId, isOpen: boolean): void {
-    this.#replication.onLink(peer, isOpen)
-  }
-
   /** Appends the operations that continue the session, and skips those already in the log. */
   onOperations(from: PeerId, message: Body<'operations'>, now: Instant): void {
-    if (this.#transferBuffer.hold(from, message)) return
+    if (this.#transferee !== undefined) return this.#transferBuffer.add(from, message)
     const { session, first, acknowledged, operations } = message
     const { store, term, outbox } = this.#options
     if (this.#holder(session) !== from || this.#expiry.isEnding(session)) return
@@ -126,7 +117,7 @@ export class Leader {
       return
     }
     if (first <= held) outbox.mark('operation-doubled')
-    this.#replication.prefer(from)
+    this.replication.prefer(from)
     const time = this.#keyExpiry.note(now)
     for (let i = held + 1 - first; i < operations.length; i++) {
       if (this.#isFull) {
@@ -151,17 +142,18 @@ export class Leader {
 
   /** With a target, starts buffering operations. Without one, appends the buffered operations. */
   quiesce(target: PeerId | undefined, now: Instant): void {
-    if (target !== undefined) this.#transferBuffer.begin(target)
-    else
-      for (const { from, message } of this.#transferBuffer.end())
-        this.onOperations(from, message, now)
+    this.#transferee = target
+    this.#hasReportedQuiesced = false
+    if (target !== undefined) return
+    for (const { from, message } of this.#transferBuffer.take())
+      this.onOperations(from, message, now)
   }
 
   /** Emits `quiesced` once, when the transferee has the whole log. */
   reportQuiesced(): void {
-    const { target, isAnnounced } = this.#transferBuffer
-    if (target === undefined || isAnnounced || this.lagOf(target) !== 0) return
-    this.#transferBuffer.isAnnounced = true
+    const target = this.#transferee
+    if (target === undefined || this.#hasReportedQuiesced || this.lagOf(target) !== 0) return
+    this.#hasReportedQuiesced = true
     this.#options.outbox.emit({ type: 'quiesced', target })
   }
 
@@ -172,7 +164,7 @@ export class Leader {
    */
   lagOf(peer: PeerId): number | undefined {
     const { store } = this.#options
-    const accepted = this.#replication.accepted(peer)
+    const accepted = this.replication.accepted(peer)
     if (accepted === undefined) return undefined
     const isFormer = store.log.formerVoters?.includes(peer) === true
     return (isFormer ? lastToSend(store) : store.log.last.index) - accepted
@@ -248,7 +240,7 @@ export class Leader {
   get mayReconfigure(): boolean {
     const { store } = this.#options
     const isCommitted = store.log.configurationIndex <= store.commitIndex
-    return this.isReady && isCommitted && this.#transferBuffer.target === undefined
+    return this.isReady && isCommitted && this.#transferee === undefined
   }
 
   /**
@@ -275,7 +267,7 @@ export class Leader {
     const peer = this.#removedVoter
     if (peer === undefined) return
     const { store, learners } = this.#options
-    const index = this.#replication.match(peer)
+    const index = this.replication.match(peer)
     learners.onFollow(peer, { term: store.log.term(index) ?? 0, index }, false, now)
     if (store.log.configurationIndex <= store.commitIndex) this.#removedVoter = undefined
   }
@@ -303,7 +295,7 @@ export class Leader {
 
   /** The index up to which a peer has stored the log, as far as this leader knows. */
   stored(peer: PeerId): number {
-    return this.#replication.match(peer)
+    return this.replication.match(peer)
   }
 
   /** The index that opens the peer's latest session, applied or not; undefined if it has none. */
@@ -343,7 +335,7 @@ export class Leader {
   /** The index up to which the log may be committed now. */
   committedIndex(): number {
     const { id, term, store } = this.#options
-    return committedIndex({ id, term, store, match: (voter) => this.#replication.match(voter) })
+    return committedIndex({ id, term, store, match: (voter) => this.replication.match(voter) })
   }
 
   /** Expires sessions and keys, and requests the heartbeat rounds that are needed. */
@@ -365,15 +357,15 @@ export class Leader {
     if (voters !== this.#servedVoters || learners.changes !== this.#servedLearners) {
       this.#servedVoters = voters
       this.#servedLearners = learners.changes
-      this.#replication.serve([...voters, ...learners.peers()], learners.positions)
+      this.replication.serve([...voters, ...learners.peers()], learners.positions)
     }
-    this.#replication.flush(now)
+    this.replication.flush(now)
   }
 
   deadline(): Instant | undefined {
     const { replica } = this.#options.store
     return earliest(
-      this.#replication.deadline(),
+      this.replication.deadline(),
       this.#expiry.deadline(),
       this.#mayExpireKeys ? this.#keyExpiry.deadline(replica) : undefined,
       this.#mayExpireKeys ? this.#leaseExpiry.deadline() : undefined,
@@ -382,7 +374,7 @@ export class Leader {
 
   /** Keys expire only when the local state is up to date and no transfer has frozen the log. */
   get #mayExpireKeys(): boolean {
-    return this.isReady && this.#transferBuffer.target === undefined
+    return this.isReady && this.#transferee === undefined
   }
 
   #expireKeys(now: Instant): void {

@@ -9,7 +9,7 @@ import type { StateBody } from '../message.ts'
 
 const maxMessages = 1_024
 
-export interface BufferedMessage<Body extends StateBody> {
+interface BufferedMessage<Body extends StateBody> {
   readonly from: PeerId
   readonly message: Body
 }
@@ -28,14 +28,17 @@ export class MessageBuffer<Body extends StateBody> {
   /** Empties the buffer and returns its messages in the order of their arrival. */
   take(): readonly BufferedMessage<Body>[] {
     const messages = this.#messages
-    this.clear()
-    return messages
-  }
-
-  clear(): void {
     this.#messages = []
     this.#operationBytes = 0
+    return messages
   }
+}
+
+/** Whether a voter may send the message to the candidate that it voted for. */
+export function isForLeader({ type }: StateBody): boolean {
+  const isOfSession = type === 'open-session' || type === 'close-session' || type === 'keep-alive'
+  const isRequest = type === 'operations' || type === 'read-request' || type === 'set-seats'
+  return isOfSession || isRequest || type === 'crash'
 }
 
 function operationBytesOf(message: StateBody): number {

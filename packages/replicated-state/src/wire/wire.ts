@@ -111,23 +111,10 @@ function readLogBody(frame: Frame): StateBody | undefined {
     if (!isNumber(index) || !isNumber(persisted) || !isNumber(commit)) return undefined
     return { type: 'append-ack', index, persisted, commit, ...(listeners > 0 && { listeners }) }
   }
-  if (appendReject !== undefined) {
-    const { index, hintTerm, hintIndex } = appendReject
-    if (!isNumber(index) || !isNumber(hintTerm) || !isNumber(hintIndex)) return undefined
-    return { type: 'append-reject', index, hintTerm, hintIndex }
-  }
+  if (appendReject !== undefined) return readNumbers({ type: 'append-reject', ...appendReject })
   if (snapshotChunk !== undefined) return readChunk(snapshotChunk)
-  if (snapshotAck !== undefined) {
-    const { lastTerm, lastIndex, offset } = snapshotAck
-    if (!isNumber(lastTerm) || !isNumber(lastIndex) || !isNumber(offset)) return undefined
-    return { type: 'snapshot-ack', lastTerm, lastIndex, offset }
-  }
-  if (follow !== undefined) {
-    const { lastTerm, lastIndex, listens } = follow
-    if (!isNumber(lastTerm) || !isNumber(lastIndex)) return undefined
-    return { type: 'follow', lastTerm, lastIndex, listens }
-  }
-  return undefined
+  if (snapshotAck !== undefined) return readNumbers({ type: 'snapshot-ack', ...snapshotAck })
+  return follow && readNumbers({ type: 'follow', ...follow })
 }
 
 /** Bodies about sessions, operations and reads. */
@@ -140,10 +127,7 @@ function readRequestBody(frame: Frame): StateBody | undefined {
     if (!isNumber(bootCounter) || !isId(bootNonce) || !isNumber(number)) return undefined
     return { type: 'open-session', bootCounter, bootNonce, number }
   }
-  if (closeSession !== undefined) {
-    const { session } = closeSession
-    return isNumber(session) ? { type: 'close-session', session } : undefined
-  }
+  if (closeSession !== undefined) return readNumbers({ type: 'close-session', ...closeSession })
   if (keepAlive !== undefined || keepAliveAck !== undefined) {
     const { session, id } = keepAlive ?? (keepAliveAck as NonNullable<typeof keepAliveAck>)
     if (!isNumber(session) || !isNumber(id)) return undefined
@@ -156,13 +140,8 @@ function readRequestBody(frame: Frame): StateBody | undefined {
     }
     return { type: keepAlive === undefined ? 'keep-alive-ack' : 'keep-alive', session, id }
   }
-  if (readRequest !== undefined) {
-    return isNumber(readRequest.id) ? { type: 'read-request', id: readRequest.id } : undefined
-  }
-  if (readReply !== undefined) {
-    const { id, index } = readReply
-    return isNumber(id) && isNumber(index) ? { type: 'read-reply', id, index } : undefined
-  }
+  if (readRequest !== undefined) return readNumbers({ type: 'read-request', ...readRequest })
+  if (readReply !== undefined) return readNumbers({ type: 'read-reply', ...readReply })
   if (crash !== undefined) {
     const { peer, bootCounter } = crash
     return isId(peer) && isNumber(bootCounter) ? { type: 'crash', peer, bootCounter } : undefined
@@ -172,6 +151,12 @@ function readRequestBody(frame: Frame): StateBody | undefined {
     return isSeats(seats) && isNumber(above) ? { type: 'set-seats', seats, above } : undefined
   }
   return undefined
+}
+
+/** Returns a flat body if all its numbers are in range. */
+function readNumbers(body: StateBody): StateBody | undefined {
+  const isValid = Object.values(body).every((field) => typeof field !== 'number' || isNumber(field))
+  return isValid ? body : undefined
 }
 
 function readRenewal({ renewLeases, leasesRenewed }: Frame): StateBody | undefined {
