@@ -23,8 +23,8 @@ import {
 import { Campaign, record } from './campaign/campaign.ts'
 import { CampaignPhase } from './campaign/campaign-phase.ts'
 import type { ElectionEffect, ElectionInput, ElectionMark, Role } from './contract.ts'
-import { Leadership } from './leader/leader-lease.ts'
-import { Transfer } from './leader/transfer.ts'
+import { LeaderLease } from './leader/leader-lease.ts'
+import { LeadershipTransfer } from './leader/transfer.ts'
 import { type ElectionMessage, type StrategyMessage, termIn } from './message.ts'
 import { checkTiming, type ElectionOptions } from './options.ts'
 import { Outbox } from './outbox.ts'
@@ -45,10 +45,10 @@ export class Election implements Machine<ElectionInput, ElectionEffect> {
   readonly #campaignPhase: CampaignPhase
   readonly #campaign: Campaign
   readonly #voter: Voter
-  readonly #transfer: Transfer
+  readonly #transfer: LeadershipTransfer
   readonly #outbox = new Outbox()
   #role: Role = 'follower'
-  #leadership: Leadership | undefined
+  #lease: LeaderLease | undefined
   /** The leader, as far as known. Undefined once an election timeout passes without a heartbeat. */
   #leader: PeerId | undefined
   #now: Instant
@@ -75,7 +75,7 @@ export class Election implements Machine<ElectionInput, ElectionEffect> {
       beginCampaign: () => this.#becomeCandidate(),
       lastLeader: () => this.#terms.leader,
     })
-    this.#transfer = new Transfer({
+    this.#transfer = new LeadershipTransfer({
       ...machines,
       get roundMs() {
         return timing.roundMs
@@ -117,12 +117,12 @@ export class Election implements Machine<ElectionInput, ElectionEffect> {
 
   /** Whether this peer holds the lease at `now`. Compares against the clock and trusts no timer. */
   isLeader(now: Instant): boolean {
-    return this.#leadership !== undefined && now < this.#leadership.leaseUntil
+    return this.#lease !== undefined && now < this.#lease.leaseUntil
   }
 
   /** When the lease ends: −Infinity without a lease, +Infinity for a sole voter. */
   get leaseUntil(): Instant {
-    return this.#leadership?.leaseUntil ?? Number.NEGATIVE_INFINITY
+    return this.#lease?.leaseUntil ?? Number.NEGATIVE_INFINITY
   }
 
   /**
@@ -135,12 +135,12 @@ export class Election implements Machine<ElectionInput, ElectionEffect> {
   /**
    * The leader's record of heartbeat acknowledgements; undefined unless this peer is the leader.
    */
-  get reign(): Pick<Leadership, 'acknowledgedAt' | 'silentMs'> | undefined {
-    return this.#leadership
+  get reign(): Pick<LeaderLease, 'acknowledgedAt' | 'silentMs'> | undefined {
+    return this.#lease
   }
 
   deadline(): Instant | undefined {
-    return earliest(this.#transfer.deadline(), this.#leadership?.deadline ?? this.#campaignsAt())
+    return earliest(this.#transfer.deadline(), this.#lease?.deadline ?? this.#campaignsAt())
   }
 
   #campaignsAt(): Instant | undefined {
@@ -177,7 +177,7 @@ export class Election implements Machine<ElectionInput, ElectionEffect> {
         break
       case 'learners':
         this.#voterSet.learners = input.learners
-        this.#leadership?.forgetRemovedPeers()
+        this.#lease?.forgetRemovedPeers()
         break
       case 'position':
       case 'priority':
@@ -198,17 +198,17 @@ export class Election implements Machine<ElectionInput, ElectionEffect> {
         this.#campaign.stopAwaiting(input.peer, now)
         break
       case 'confirm':
-        if (this.#leadership !== undefined) this.#leadership.confirm(input, now)
+        if (this.#lease !== undefined) this.#lease.confirm(input, now)
         else this.#outbox.push({ type: 'unconfirmed', id: input.id })
         break
       case 'heartbeat':
-        this.#leadership?.advanceHeartbeat(now)
+        this.#lease?.advanceHeartbeat(now)
         break
       case 'resumed':
-        if (this.#leadership !== undefined) this.#stepDown('step-down-lease', now)
+        if (this.#lease !== undefined) this.#stepDown('step-down-lease', now)
         break
       case 'transfer':
-        this.#transfer.start(input.to, this.#leadership && this.term, now)
+        this.#transfer.start(input.to, this.#lease && this.term, now)
         break
       case 'quiesced':
         this.#onQuiesced(input.target, now)
@@ -230,7 +230,7 @@ export class Election implements Machine<ElectionInput, ElectionEffect> {
       default:
         return unreachable(input)
     }
-    this.#leadership?.pace(now)
+    this.#lease?.pace(now)
     if (this.isLeader(now)) this.#outbox.leader(this.#id, this.term)
     return this.#outbox.take()
   }
@@ -273,8 +273,8 @@ export class Election implements Machine<ElectionInput, ElectionEffect> {
    */
   #onTick(now: Instant): void {
     this.#transfer.onTick(now)
-    if (this.#leadership !== undefined) {
-      if (now >= this.#leadership.endsAt) this.#stepDown('step-down-lease', now)
+    if (this.#lease !== undefined) {
+      if (now >= this.#lease.endsAt) this.#stepDown('step-down-lease', now)
       return
     }
     if (this.#stickiness.protects(now)) return
@@ -319,7 +319,7 @@ export class Election implements Machine<ElectionInput, ElectionEffect> {
   #follow(leader: PeerId, term: Term, now: Instant): boolean {
     if (this.#voterSet.hasCrashed(leader)) return false
     if (term > this.term) {
-      if (this.#leadership !== undefined) this.#outbox.mark('step-down-term')
+      if (this.#lease !== undefined) this.#outbox.mark('step-down-term')
       this.#becomeFollower(term)
     }
     if (this.isRival(leader)) return false
@@ -342,7 +342,7 @@ export class Election implements Machine<ElectionInput, ElectionEffect> {
     if (term <= this.term) return
     if (this.#voterSet.votes && !this.#voterSet.follows(from)) return
     this.#campaignPhase.spendEvidence()
-    if (this.#leadership !== undefined) return this.#stepDown('step-down-term', now, term)
+    if (this.#lease !== undefined) return this.#stepDown('step-down-term', now, term)
     if (this.#leader !== undefined && this.#stickiness.protects(now)) return
     const { phase } = this.#campaignPhase
     this.#becomeFollower(term)
@@ -353,7 +353,7 @@ export class Election implements Machine<ElectionInput, ElectionEffect> {
   // Campaigning, voting, leading
 
   #campaignIfLeaderless(now: Instant): void {
-    if (this.#leadership !== undefined || this.#campaignPhase.phase.name !== 'idle') return
+    if (this.#lease !== undefined || this.#campaignPhase.phase.name !== 'idle') return
     if (this.#stickiness.protects(now) || !this.#campaign.canCampaign()) return
     this.#campaign.begin(now)
   }
@@ -363,7 +363,7 @@ export class Election implements Machine<ElectionInput, ElectionEffect> {
     if (message.type === 'ask') this.#voterSet.heard(from, message)
     if (message.type !== 'answer') this.#terms.answerStale(from, message.term)
     // The ring consists of possible next leaders, so the current leader drops the token.
-    if (message.type === 'token' && this.#leadership !== undefined) return
+    if (message.type === 'token' && this.#lease !== undefined) return
     this.#campaign.onPhaseChange(from, message, !this.#protects(now), now)
   }
 
@@ -371,7 +371,7 @@ export class Election implements Machine<ElectionInput, ElectionEffect> {
    * Whether a lease may be running: this peer's own, or one that depends on its acknowledgement.
    */
   #protects(now: Instant): boolean {
-    return this.#leadership !== undefined || this.#stickiness.protects(now)
+    return this.#lease !== undefined || this.#stickiness.protects(now)
   }
 
   #forget(leader: PeerId): boolean {
@@ -415,7 +415,7 @@ export class Election implements Machine<ElectionInput, ElectionEffect> {
 
   #onHeartbeatAck(from: PeerId, { term, round }: MessageOf<'beat-ack'>, now: Instant): void {
     if (term > this.term) this.#onHigherTerm(from, term, now)
-    else if (term === this.term) this.#leadership?.onAck(from, round, now)
+    else if (term === this.term) this.#lease?.onAck(from, round, now)
   }
 
   /** Completes a transfer. Leadership and the lease end before the target is told to campaign. */
@@ -448,7 +448,7 @@ export class Election implements Machine<ElectionInput, ElectionEffect> {
   #onVoters(voters: readonly PeerId[], now: Instant): void {
     const areOthers = voters.join() !== this.#voterSet.voters.join()
     this.#voterSet.voters = voters
-    if (this.#leadership !== undefined) return this.#leadership.resetCount(now, areOthers)
+    if (this.#lease !== undefined) return this.#lease.resetCount(now, areOthers)
     if (this.#voterSet.votes) return this.#campaignIfLeaderless(now)
     if (this.#role === 'candidate') this.#becomeFollower(this.term)
     this.#campaignPhase.pause()
@@ -474,7 +474,7 @@ export class Election implements Machine<ElectionInput, ElectionEffect> {
 
   #onConnected(peer: PeerId, now: Instant): void {
     this.#voterSet.connected(peer)
-    if (this.#leadership !== undefined) return this.#leadership.sendFirstHeartbeat(peer)
+    if (this.#lease !== undefined) return this.#lease.sendFirstHeartbeat(peer)
     if (!this.#voterSet.isVoter(peer)) return
     this.#campaign.requestFrom(peer)
     this.#campaignIfLeaderless(now)
@@ -483,7 +483,7 @@ export class Election implements Machine<ElectionInput, ElectionEffect> {
   #onDisconnected(peer: PeerId, now: Instant): void {
     this.#voterSet.disconnected(peer)
     this.#campaign.stopAwaiting(peer, now)
-    if (this.#leadership === undefined || !this.#voterSet.isVoter(peer)) return
+    if (this.#lease === undefined || !this.#voterSet.isVoter(peer)) return
     if (!this.#voterSet.reachesMajority()) this.#stepDown('step-down-links', now)
   }
 
@@ -500,7 +500,7 @@ export class Election implements Machine<ElectionInput, ElectionEffect> {
   }
 
   #withdraw(now: Instant): void {
-    if (this.#leadership !== undefined) this.#stepDown('step-down-resign', now)
+    if (this.#lease !== undefined) this.#stepDown('step-down-resign', now)
     else if (this.#role === 'candidate') this.#becomeFollower(this.term)
   }
 
@@ -515,12 +515,12 @@ export class Election implements Machine<ElectionInput, ElectionEffect> {
 
   #becomeFollower(term: Term, vote?: PeerId): void {
     const changes = this.#role !== 'follower' || term !== this.term
-    const leadership = this.#leadership
+    const lease = this.#lease
     if (this.#role === 'candidate') this.#campaignPhase.pause()
     this.#role = 'follower'
-    this.#leadership = undefined
-    leadership?.end()
-    if (leadership !== undefined) this.#transfer.onLeadershipEnded()
+    this.#lease = undefined
+    lease?.end()
+    if (lease !== undefined) this.#transfer.onLeadershipEnded()
     if (term !== this.term) this.#transfer.stopProving()
     if (term !== this.term || vote !== undefined) this.#terms.accept(term, vote)
     if (changes) this.#outbox.push({ type: 'role', role: 'follower', term })
@@ -544,7 +544,7 @@ export class Election implements Machine<ElectionInput, ElectionEffect> {
     this.#role = 'leader'
     this.#campaign.reset()
     this.#terms.leader = this.#id
-    this.#leadership = new Leadership({
+    this.#lease = new LeaderLease({
       id: this.#id,
       term: this.term,
       timing: this.#timing,
@@ -555,7 +555,7 @@ export class Election implements Machine<ElectionInput, ElectionEffect> {
     this.#outbox.mark('won')
     this.#outbox.push({ type: 'role', role: 'leader', term: this.term })
     this.#setLeader(this.#id)
-    this.#leadership.resetCount(now)
+    this.#lease.resetCount(now)
   }
 
   #setLeader(leader: PeerId | undefined): void {

@@ -19,22 +19,22 @@
  * @packageDocumentation
  */
 
-export { Founding } from './bootstrap/bootstrap.ts'
+export { Bootstrap as Founding } from './bootstrap/bootstrap.ts'
 export type {
-  FoundingEffect,
-  FoundingInput,
+  BootstrapEffect as FoundingEffect,
+  BootstrapInput as FoundingInput,
+  BootstrapMessage as FoundingMessage,
+  BootstrapOptions as FoundingOptions,
+  BootstrapRecord as FoundingRecord,
+  BootstrapState as FoundingState,
   FoundingMark,
-  FoundingMessage,
-  FoundingOptions,
-  FoundingRecord,
-  FoundingState,
   Proposal,
 } from './bootstrap/contract.ts'
 export {
-  decodeFoundingMessage,
-  decodeFoundingRecord,
-  encodeFoundingMessage,
-  encodeFoundingRecord,
+  decodeBootstrapMessage as decodeFoundingMessage,
+  decodeBootstrapRecord as decodeFoundingRecord,
+  encodeBootstrapMessage as encodeFoundingMessage,
+  encodeBootstrapRecord as encodeFoundingRecord,
 } from './bootstrap/wire.ts'
 export {
   comparePositions,

@@ -73,9 +73,9 @@ function introduceAll(peers: readonly Peer[]): void {
   for (const from of peers) {
     const self = from.machine.get(from.id)
     if (self === undefined) throw new Error('a member must be in its own view')
-    const news = [{ member: self, accuser: undefined, isCrash: false }]
+    const updates = [{ member: self, accuser: undefined, isCrash: false }]
     const message = { type: 'gossip' } as const
-    const bytes = encode({ cluster, from: from.id, message, news })
+    const bytes = encode({ cluster, from: from.id, message, updates })
     for (const to of peers) {
       if (to !== from) to.input({ type: 'stream', from: from.id, bytes })
     }

@@ -289,13 +289,13 @@ export class Membership implements Machine<MembershipInput, MembershipEffect> {
   }
 
   /** Handles a packet from this peer itself, or from another process with the same id. */
-  #onOwnPacket({ message, news }: Packet, from: Address, now: Instant): void {
+  #onOwnPacket({ message, updates }: Packet, from: Address, now: Instant): void {
     const { id, address } = this.#view.self.member
     // Discovery found this peer's own address in another spelling.
     if (message.type === 'join') this.#joinManager.askedItself(message.sequence)
     const isOther = ({ member }: Update) => member.id === id && member.address !== address
     if (message.type !== 'claim') {
-      if (news.some(isOther)) this.#idConflict.clash(from, now)
+      if (updates.some(isOther)) this.#idConflict.clash(from, now)
     } else if (this.#idConflict.answer(message, from, now)) {
       this.#isGone = true
       this.#effects.push({ type: 'cloned', address: from })
@@ -318,13 +318,13 @@ export class Membership implements Machine<MembershipInput, MembershipEffect> {
     { id: from, address }: { id: PeerId; address: Address | undefined },
     now: Instant,
   ): void {
-    const { message, news } = packet
+    const { message, updates } = packet
     // A datagram may be stale, unless it answers one of this peer's joins.
     const isByStream = address === undefined
     const source = { id: from, isPresent: isByStream || this.#joinManager.hasAsked(message) }
     let needsCorrection = false
     let isRaised = false
-    for (const item of news) {
+    for (const item of updates) {
       if (item.member.id === this.#options.id) {
         const refutation = this.#view.refute(item.member, now)
         if (refutation !== 'right') needsCorrection = true

@@ -4,7 +4,7 @@ import { seededRandom } from '@quorate/kernel'
 import { type Claim, IdConflictResolver } from '../src/view/id-conflict.ts'
 import { decode, encode } from '../src/wire/wire.ts'
 import { Network, type Peer } from './support/network.ts'
-import { addressOf, member, news, SingleMachine } from './support/single-machine.ts'
+import { addressOf, member, SingleMachine, update } from './support/single-machine.ts'
 
 const hourMs = 3_600_000
 
@@ -53,13 +53,15 @@ describe('healing', function () {
   it('an incarnation too high to refute is ignored', () => {
     const solo = new SingleMachine(4)
     const incarnation = 2 ** 52 - 1
-    const lie = (n: number) => news(member(n, { status: 'suspect', incarnation }), 'm2')
+    const lie = (n: number) => update(member(n, { status: 'suspect', incarnation }), 'm2')
     const me = { id: 'me', name: 'me', address: '127.0.0.1:8000' }
-    const lies = [lie(1), news(member(0, { ...me, status: 'suspect', incarnation }), 'm2')]
+    const lies = [lie(1), update(member(0, { ...me, status: 'suspect', incarnation }), 'm2')]
     solo.hear(2, { type: 'gossip' }, lies)
     assert.equal(solo.status(1), 'alive')
     assert.equal(solo.machine.get('me')?.incarnation, 1)
-    solo.hear(2, { type: 'gossip' }, [news(member(1, { status: 'suspect', incarnation: 9 }), 'm2')])
+    solo.hear(2, { type: 'gossip' }, [
+      update(member(1, { status: 'suspect', incarnation: 9 }), 'm2'),
+    ])
     assert.equal(solo.status(1), 'suspect')
   })
 
@@ -68,17 +70,17 @@ describe('healing', function () {
       const solo = new SingleMachine(4)
       solo.input({ type: 'crashed', peer: 'm1' })
       for (const by of ['m2', 'm3']) {
-        solo.hear(2, { type: 'gossip' }, [news(member(1, { status: 'suspect' }), by, true)])
+        solo.hear(2, { type: 'gossip' }, [update(member(1, { status: 'suspect' }), by, true)])
       }
       assert.equal(solo.status(1), 'dead')
       solo.runAnswering(afterMs, [1])
       solo.clear()
-      solo.hear(2, { type: 'gossip' }, [news(member(2, { incarnation: 2 }))])
+      solo.hear(2, { type: 'gossip' }, [update(member(2, { incarnation: 2 }))])
       solo.runAnswering(100, [1])
       return solo.sentOf('gossip').filter(({ to }) => to === addressOf(1))
     }
     const [first] = toDead(1_000)
-    assert.equal(first?.packet.news[0]?.member.status, 'dead')
+    assert.equal(first?.packet.updates[0]?.member.status, 'dead')
     assert.deepEqual(toDead(31_000), [])
   })
 
@@ -166,8 +168,8 @@ describe('identities and addresses', function () {
   it('a claim that does not echo the run id is ignored, whatever its age', () => {
     const solo = new SingleMachine(2)
     for (const echo of [0, 1, 12_345]) {
-      const message = { type: 'claim', life: 77, ageMs: 1e12, echo } as const
-      const bytes = encode({ cluster: 'test', from: 'me', message, news: [] })
+      const message = { type: 'claim', runId: 77, ageMs: 1e12, echo } as const
+      const bytes = encode({ cluster: 'test', from: 'me', message, updates: [] })
       solo.input({ type: 'datagram', from: addressOf(9), bytes })
     }
     assert.ok(solo.effects.every(({ type }) => type !== 'cloned'))
@@ -177,13 +179,13 @@ describe('identities and addresses', function () {
       [77, 77, 77],
     )
     // A claim that echoes the run id stops the peer only if the claimant is older.
-    const echo = answers[0]?.life ?? 0
+    const echo = answers[0]?.runId ?? 0
     for (const [ageMs, isCloned] of [
       [1, false],
       [1e12, true],
     ] as const) {
-      const message = { type: 'claim', life: 77, ageMs, echo } as const
-      const bytes = encode({ cluster: 'test', from: 'me', message, news: [] })
+      const message = { type: 'claim', runId: 77, ageMs, echo } as const
+      const bytes = encode({ cluster: 'test', from: 'me', message, updates: [] })
       solo.input({ type: 'datagram', from: addressOf(9), bytes })
       assert.equal(
         solo.effects.some(({ type }) => type === 'cloned'),
@@ -205,16 +207,16 @@ describe('identities and addresses', function () {
       for (const identity of [first, second]) identity.clash('h:1', 10)
       const [a, b] = sent
       assert.ok(a !== undefined && b !== undefined)
-      const firstGoes = first.answer({ ...b, ageMs: ageOfSecond, echo: a.life }, 'h:1', 10)
-      const secondGoes = second.answer({ ...a, ageMs: ageOfFirst, echo: b.life }, 'h:1', 10)
-      assert.deepEqual([firstGoes, secondGoes], [b.life < a.life, a.life < b.life])
+      const firstStops = first.answer({ ...b, ageMs: ageOfSecond, echo: a.runId }, 'h:1', 10)
+      const secondStops = second.answer({ ...a, ageMs: ageOfFirst, echo: b.runId }, 'h:1', 10)
+      assert.deepEqual([firstStops, secondStops], [b.runId < a.runId, a.runId < b.runId])
     }
   })
 
   it('replies to claims are rate-limited', () => {
     const solo = new SingleMachine(2)
-    const message = { type: 'claim', life: 77, ageMs: 5, echo: 0 } as const
-    const bytes = encode({ cluster: 'test', from: 'me', message, news: [] })
+    const message = { type: 'claim', runId: 77, ageMs: 5, echo: 0 } as const
+    const bytes = encode({ cluster: 'test', from: 'me', message, updates: [] })
     for (let n = 0; n < 1_000; n++) {
       solo.input({ type: 'datagram', from: addressOf(9), bytes })
     }

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict'
 import { InvariantError } from '@quorate/kernel'
 import { decode, encode, type Packet } from '../src/wire/wire.ts'
 import { Network } from './support/network.ts'
-import { addressOf, member, news, SingleMachine } from './support/single-machine.ts'
+import { addressOf, member, SingleMachine, update } from './support/single-machine.ts'
 
 describe('joining', () => {
   it('ten members that know one address see each other within one retry, at 5 % loss', () => {
@@ -100,11 +100,11 @@ describe('joining', () => {
 
   it('a second-hand report alone admits no member', () => {
     const solo = new SingleMachine(1)
-    solo.hear(1, { type: 'gossip' }, [news(member(2))])
+    solo.hear(1, { type: 'gossip' }, [update(member(2))])
     assert.equal(solo.machine.get('m2'), undefined)
     const ask = solo.sentOf('ping').find(({ to }) => to === addressOf(2))
     assert.equal(ask?.message.introduce, true)
-    assert.ok(ask?.packet.news.some((item) => item.member.id === 'me'))
+    assert.ok(ask?.packet.updates.some((item) => item.member.id === 'me'))
     solo.hear(2, { type: 'ack', sequence: ask?.message.sequence ?? 0, target: 'm2' })
     assert.deepEqual(solo.changes(), ['join m2'])
   })
@@ -115,13 +115,13 @@ describe('joining', () => {
     solo.hear(1, { type: 'ping', sequence: 2, target: 'me', introduce: true })
     const included = solo
       .sentOf('ack')
-      .map(({ packet }) => packet.news.map((item) => item.member.id))
+      .map(({ packet }) => packet.updates.map((item) => item.member.id))
     assert.deepEqual(included, [[], ['me']])
   })
 
   it('an unknown peer that stays silent is dropped', () => {
     const solo = new SingleMachine(1)
-    solo.hear(1, { type: 'gossip' }, [news(member(2))])
+    solo.hear(1, { type: 'gossip' }, [update(member(2))])
     solo.runAnswering(12_000, [2])
     assert.deepEqual(solo.changes(), [])
     assert.ok(solo.marks().includes('stranger-silent'))
@@ -133,12 +133,12 @@ describe('joining', () => {
 describe('comparing views', () => {
   it('a dead member that returns is asked for its view at once', () => {
     const solo = new SingleMachine(2)
-    solo.hear(1, { type: 'gossip' }, [news(member(1, { status: 'suspect' }), 'm2')])
+    solo.hear(1, { type: 'gossip' }, [update(member(1, { status: 'suspect' }), 'm2')])
     solo.now += 700
-    solo.hear(2, { type: 'gossip' }, [news(member(1, { status: 'dead' }))])
+    solo.hear(2, { type: 'gossip' }, [update(member(1, { status: 'dead' }))])
     assert.equal(solo.status(1), 'dead')
     solo.clear()
-    solo.hear(1, { type: 'gossip' }, [news(member(1, { incarnation: 2 }))])
+    solo.hear(1, { type: 'gossip' }, [update(member(1, { incarnation: 2 }))])
     assert.deepEqual(solo.changes(), ['alive m1'])
     assert.deepEqual(
       solo.sentOf('compare').map(({ to }) => to),
@@ -162,7 +162,7 @@ describe('comparing views', () => {
     const [first, ...more] = solo.sentOf('sync')
     assert.deepEqual(more, [])
     assert.equal(first?.message.wantsYours, true)
-    assert.deepEqual(first?.packet.news.map((item) => item.member.id).sort(), ['m1', 'm2', 'me'])
+    assert.deepEqual(first?.packet.updates.map((item) => item.member.id).sort(), ['m1', 'm2', 'me'])
     solo.clear()
     solo.hear(1, { type: 'sync', sequence: 0, wantsYours: true })
     assert.deepEqual(
@@ -180,7 +180,7 @@ describe('comparing views', () => {
     const syncs = solo.sentOf('sync')
     assert.ok(syncs.length > 1)
     assert.equal(syncs.filter(({ message }) => message.wantsYours).length, 1)
-    const ids = syncs.flatMap(({ packet }) => packet.news.map((item) => item.member.id))
+    const ids = syncs.flatMap(({ packet }) => packet.updates.map((item) => item.member.id))
     assert.equal(new Set(ids).size, 61)
     assert.equal(ids.length, 61)
   })
@@ -234,16 +234,16 @@ describe('leaving', () => {
     const self = solo.machine.get('me')
     assert.ok(self)
     solo.input({ type: 'leave' })
-    solo.hear(1, { type: 'gossip' }, [news({ ...self, status: 'dead' })])
+    solo.hear(1, { type: 'gossip' }, [update({ ...self, status: 'dead' })])
     assert.deepEqual(solo.told('me').at(-1), { ...self, status: 'left' })
   })
 
   it('left is final for its incarnation, and outranks dead', () => {
     const solo = new SingleMachine(2)
-    solo.hear(1, { type: 'gossip' }, [news(member(1, { status: 'left' }))])
-    solo.hear(2, { type: 'gossip' }, [news(member(1)), news(member(1, { status: 'dead' }))])
+    solo.hear(1, { type: 'gossip' }, [update(member(1, { status: 'left' }))])
+    solo.hear(2, { type: 'gossip' }, [update(member(1)), update(member(1, { status: 'dead' }))])
     assert.deepEqual(solo.changes(), ['leave m1'])
-    solo.hear(1, { type: 'gossip' }, [news(member(1, { incarnation: 2 }))])
+    solo.hear(1, { type: 'gossip' }, [update(member(1, { incarnation: 2 }))])
     assert.deepEqual(solo.changes(), ['leave m1', 'join m1'])
   })
 })
@@ -265,10 +265,10 @@ describe('identity', () => {
 
   it('of two addresses for one id the higher incarnation wins; both are marked', () => {
     const solo = new SingleMachine(2)
-    solo.hear(2, { type: 'gossip' }, [news(member(1, { address: 'h:1' }))])
+    solo.hear(2, { type: 'gossip' }, [update(member(1, { address: 'h:1' }))])
     assert.equal(solo.machine.get('m1')?.address, addressOf(1))
     assert.deepEqual(solo.marks(), ['identity-clash'])
-    solo.hear(2, { type: 'gossip' }, [news(member(1, { address: 'h:1', incarnation: 2 }))])
+    solo.hear(2, { type: 'gossip' }, [update(member(1, { address: 'h:1', incarnation: 2 }))])
     assert.equal(solo.machine.get('m1')?.address, 'h:1')
     assert.ok(solo.marks().includes('address-changed'))
     assert.deepEqual(solo.changes(), ['update m1'])
@@ -285,13 +285,13 @@ describe('identity', () => {
     const solo = new SingleMachine(2)
     const self = solo.machine.get('me')
     assert.ok(self)
-    const suspicion = news({ ...self, status: 'suspect' }, 'm1')
+    const suspicion = update({ ...self, status: 'suspect' }, 'm1')
     solo.hear(1, { type: 'gossip' }, [suspicion])
     const raised = solo.machine.get('me')?.incarnation
     solo.clear()
     solo.hear(1, { type: 'ping', sequence: 1, target: 'me', introduce: false }, [suspicion])
     const answer = solo.sent.find(({ to }) => to === addressOf(1))
-    const own = answer?.packet.news.find((item) => item.member.id === 'me')
+    const own = answer?.packet.updates.find((item) => item.member.id === 'me')
     assert.equal(own?.member.incarnation, raised)
     assert.equal(solo.machine.get('me')?.incarnation, raised)
   })
@@ -300,8 +300,8 @@ describe('identity', () => {
     const solo = new SingleMachine(2)
     const self = solo.machine.get('me')
     assert.ok(self)
-    const suspicion = news({ ...self, status: 'suspect' }, 'm1')
-    solo.hear(1, { type: 'gossip' }, [news(member(1, { status: 'suspect' }), 'm2')])
+    const suspicion = update({ ...self, status: 'suspect' }, 'm1')
+    solo.hear(1, { type: 'gossip' }, [update(member(1, { status: 'suspect' }), 'm2')])
     solo.clear()
     for (let i = 0; i < 1_000; i++) solo.hear(1, { type: 'gossip' }, [suspicion])
     assert.equal(solo.sent.filter(({ to }) => to === addressOf(1)).length, 1)
@@ -390,8 +390,8 @@ describe('metadata', () => {
   it('keeps the newer value, whatever the arrival order', () => {
     const solo = new SingleMachine(2)
     const [first, second] = [new Uint8Array([1]), new Uint8Array([2])]
-    solo.hear(1, { type: 'gossip' }, [news(member(1, { incarnation: 3, metadata: second }))])
-    solo.hear(2, { type: 'gossip' }, [news(member(1, { incarnation: 2, metadata: first }))])
+    solo.hear(1, { type: 'gossip' }, [update(member(1, { incarnation: 3, metadata: second }))])
+    solo.hear(2, { type: 'gossip' }, [update(member(1, { incarnation: 2, metadata: first }))])
     assert.deepEqual(solo.machine.get('m1')?.metadata, second)
   })
 
@@ -422,7 +422,7 @@ describe('metadata', () => {
       const packet = decode(bytes)
       const isPing = packet?.message.type === 'ping'
       const isToSuspect = from === first.address && to === second.address
-      if (isToSuspect && isPing && packet.news[0]?.member.id === second.id) included++
+      if (isToSuspect && isPing && packet.updates[0]?.member.id === second.id) included++
       return to === second.address
     }
     network.run(3_000)
@@ -441,7 +441,12 @@ describe('datagrams', function () {
 
   it('of other clusters or versions, and garbage, are dropped with a reason', () => {
     const solo = new SingleMachine(1)
-    const packet: Packet = { cluster: 'other', from: 'm1', message: { type: 'gossip' }, news: [] }
+    const packet: Packet = {
+      cluster: 'other',
+      from: 'm1',
+      message: { type: 'gossip' },
+      updates: [],
+    }
     const from = addressOf(1)
     solo.input({ type: 'datagram', from, bytes: encode(packet) })
     const newer = encode({ ...packet, cluster: 'test' })

@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict'
 import { LocalHealth } from '../src/probe/awareness.ts'
 import { timing } from './support/network.ts'
-import { addressOf, member, news, type Sent, SingleMachine } from './support/single-machine.ts'
+import { addressOf, member, type Sent, SingleMachine, update } from './support/single-machine.ts'
 
 const { probeIntervalMs, probeTimeoutMs } = timing
 
@@ -56,9 +56,9 @@ describe('Lifeguard', () => {
     const solo = new SingleMachine(3)
     const self = solo.machine.get('me')
     assert.ok(self)
-    solo.hear(1, { type: 'gossip' }, [news({ ...self, status: 'suspect' }, 'm1')])
+    solo.hear(1, { type: 'gossip' }, [update({ ...self, status: 'suspect' }, 'm1')])
     assert.equal(solo.machine.healthMultiplier, 2)
-    solo.hear(1, { type: 'gossip' }, [news({ ...self, status: 'suspect' }, 'm1')])
+    solo.hear(1, { type: 'gossip' }, [update({ ...self, status: 'suspect' }, 'm1')])
     assert.equal(solo.machine.healthMultiplier, 2, 'a repeated suspicion has no effect')
   })
 
@@ -119,21 +119,21 @@ describe('Lifeguard', () => {
   it('§IV-B: only the first suspicion and k confirmations are gossiped', () => {
     const solo = new SingleMachine(9)
     for (const by of ['m2', 'm3', 'm4', 'm5', 'm6']) {
-      solo.hear(2, { type: 'gossip' }, [news(member(1, { status: 'suspect' }), by)])
+      solo.hear(2, { type: 'gossip' }, [update(member(1, { status: 'suspect' }), by)])
     }
     solo.run(1_000)
     const accusers = solo.sent.flatMap(({ packet }) =>
-      packet.news.filter((item) => item.member.id === 'm1').map((item) => item.accuser),
+      packet.updates.filter((item) => item.member.id === 'm1').map((item) => item.accuser),
     )
     assert.deepEqual([...new Set(accusers)].sort(), ['m2', 'm3', 'm4'])
   })
 
   it('§IV-C: the notice to a suspect comes first, however many updates are queued', () => {
     const solo = new SingleMachine(60)
-    solo.hear(2, { type: 'gossip' }, [news(member(1, { status: 'suspect' }), 'm2')])
+    solo.hear(2, { type: 'gossip' }, [update(member(1, { status: 'suspect' }), 'm2')])
     const name = 'n'.repeat(128)
     for (let n = 3; n <= 60; n++) {
-      solo.hear(n, { type: 'gossip' }, [news(member(n, { incarnation: 2, name }))])
+      solo.hear(n, { type: 'gossip' }, [update(member(n, { incarnation: 2, name }))])
     }
     solo.clear()
     for (let sequence = 1; sequence <= 3; sequence++) {
@@ -141,15 +141,15 @@ describe('Lifeguard', () => {
     }
     const acks = solo.sentOf('ack')
     assert.equal(acks.length, 3)
-    for (const { packet } of acks) assert.equal(packet.news[0]?.member.id, 'm1')
+    for (const { packet } of acks) assert.equal(packet.updates[0]?.member.id, 'm1')
   })
 
   it('§IV-B: confirmations by others shorten a suspicion', () => {
     const lonely = new SingleMachine(5)
-    lonely.hear(2, { type: 'gossip' }, [news(member(1, { status: 'suspect' }), 'm2')])
+    lonely.hear(2, { type: 'gossip' }, [update(member(1, { status: 'suspect' }), 'm2')])
     const shared = new SingleMachine(5)
     for (const by of ['m2', 'm3', 'm4']) {
-      shared.hear(2, { type: 'gossip' }, [news(member(1, { status: 'suspect' }), by)])
+      shared.hear(2, { type: 'gossip' }, [update(member(1, { status: 'suspect' }), by)])
     }
     // m1 acks this peer's probes without refuting, so that they add no confirmation.
     const diedAfter = (solo: SingleMachine) => {
@@ -164,7 +164,7 @@ describe('Lifeguard', () => {
   it('§IV-B: repeated reports from one member are no confirmation', () => {
     const solo = new SingleMachine(5)
     for (let n = 0; n < 5; n++) {
-      solo.hear(2, { type: 'gossip' }, [news(member(1, { status: 'suspect' }), 'm2')])
+      solo.hear(2, { type: 'gossip' }, [update(member(1, { status: 'suspect' }), 'm2')])
     }
     solo.runAnswering(3_900)
     assert.equal(solo.status(1), 'suspect')
@@ -172,12 +172,12 @@ describe('Lifeguard', () => {
 
   it('§IV-C: the suspect is told so with every ping', () => {
     const solo = new SingleMachine(5)
-    solo.hear(2, { type: 'gossip' }, [news(member(1, { status: 'suspect' }), 'm2')])
+    solo.hear(2, { type: 'gossip' }, [update(member(1, { status: 'suspect' }), 'm2')])
     solo.runAnswering(2_500)
     const toSuspect = solo.sent.filter(({ to }) => to === addressOf(1))
     assert.ok(toSuspect.length >= 2)
     for (const { packet } of toSuspect) {
-      const item = packet.news.find(({ member: { id } }) => id === 'm1')
+      const item = packet.updates.find(({ member: { id } }) => id === 'm1')
       assert.equal(item?.member.status, 'suspect')
     }
   })
@@ -210,7 +210,7 @@ describe('Lifeguard', () => {
 
   it('§IV-A: a suspicion is extended by the time the suspecting peer was stalled', () => {
     const solo = new SingleMachine(1)
-    solo.hear(1, { type: 'gossip' }, [news(member(1, { status: 'suspect' }), 'm9')])
+    solo.hear(1, { type: 'gossip' }, [update(member(1, { status: 'suspect' }), 'm9')])
     solo.runAnswering(1_000)
     solo.now += 5_000
     solo.input({ type: 'tick' })
@@ -229,7 +229,7 @@ describe('Lifeguard', () => {
       assert.ok(solo.changes().includes('suspect m1'))
       const [first] = solo.sentOf('gossip')
       assert.equal(first?.to, addressOf(1))
-      assert.equal(first?.packet.news[0]?.member.status, 'suspect')
+      assert.equal(first?.packet.updates[0]?.member.status, 'suspect')
     }
   })
 })

@@ -3,7 +3,7 @@ import assert from 'node:assert/strict'
 import { BroadcastQueue } from '../src/gossip/broadcast-queue.ts'
 import { decode } from '../src/wire/wire.ts'
 import { Network, timing } from './support/network.ts'
-import { addressOf, member, news, SingleMachine } from './support/single-machine.ts'
+import { addressOf, member, SingleMachine, update } from './support/single-machine.ts'
 
 const { probeIntervalMs, probeTimeoutMs } = timing
 
@@ -100,20 +100,20 @@ describe('SWIM', () => {
 
   it('§4.1: updates are piggybacked on pings and acks', () => {
     const solo = new SingleMachine(4)
-    solo.hear(1, { type: 'gossip' }, [news(member(2, { incarnation: 5 }))])
+    solo.hear(1, { type: 'gossip' }, [update(member(2, { incarnation: 5 }))])
     solo.clear()
     solo.hear(3, { type: 'ping', sequence: 1, target: 'me', introduce: false })
     const [ack] = solo.sentOf('ack')
     assert.deepEqual(
-      ack?.packet.news.map((item) => [item.member.id, item.member.incarnation]),
+      ack?.packet.updates.map((item) => [item.member.id, item.member.incarnation]),
       [['m2', 5]],
     )
   })
 
   it('§4.1: each item goes out λ·log n times, those sent least first', () => {
     const queue = new BroadcastQueue(3)
-    const old = news(member(1))
-    const fresh = news(member(2))
+    const old = update(member(1))
+    const fresh = update(member(2))
     queue.add(old)
     assert.deepEqual(queue.take(1_000, 3), [old])
     queue.add(fresh)
@@ -130,7 +130,7 @@ describe('SWIM', () => {
       const packet = decode(bytes)
       // A view comparison is not gossip, and always carries the sender's own record.
       const isGossip = packet?.message.type !== 'compare' && packet?.message.type !== 'sync'
-      if (isGossip && packet?.news.some(({ member: { tags } }) => tags.length === 30)) included++
+      if (isGossip && packet?.updates.some(({ member: { tags } }) => tags.length === 30)) included++
       return false
     }
     network.peer('p0').input({ type: 'tags', tags: new Uint8Array(30).fill(42) })
@@ -146,13 +146,13 @@ describe('SWIM', () => {
 
   it('§4.2: alive with a higher incarnation ends a suspicion, with an equal one it does not', () => {
     const solo = new SingleMachine(3)
-    solo.hear(2, { type: 'gossip' }, [news(member(1, { status: 'suspect' }), 'm2')])
+    solo.hear(2, { type: 'gossip' }, [update(member(1, { status: 'suspect' }), 'm2')])
     assert.equal(solo.status(1), 'suspect')
-    solo.hear(2, { type: 'gossip' }, [news(member(1))])
+    solo.hear(2, { type: 'gossip' }, [update(member(1))])
     assert.equal(solo.status(1), 'suspect')
-    solo.hear(1, { type: 'gossip' }, [news(member(1, { incarnation: 2 }))])
+    solo.hear(1, { type: 'gossip' }, [update(member(1, { incarnation: 2 }))])
     assert.equal(solo.status(1), 'alive')
-    solo.hear(2, { type: 'gossip' }, [news(member(1, { status: 'suspect' }), 'm2')])
+    solo.hear(2, { type: 'gossip' }, [update(member(1, { status: 'suspect' }), 'm2')])
     assert.equal(solo.status(1), 'alive', 'an old suspicion is void')
   })
 
@@ -161,14 +161,14 @@ describe('SWIM', () => {
     const self = solo.machine.get('me')
     assert.ok(self)
     solo.hear(1, { type: 'ping', sequence: 9, target: 'me', introduce: false }, [
-      news({ ...self, status: 'suspect' }, 'm1'),
+      update({ ...self, status: 'suspect' }, 'm1'),
     ])
     const [ack] = solo.sentOf('ack')
-    const own = ack?.packet.news.find((item) => item.member.id === 'me')?.member
+    const own = ack?.packet.updates.find((item) => item.member.id === 'me')?.member
     assert.equal(own?.status, 'alive')
     assert.equal(own?.incarnation, self.incarnation + 1)
-    solo.hear(1, { type: 'gossip' }, [news(member(2, { status: 'suspect' }), 'm1')])
-    solo.hear(1, { type: 'gossip' }, [news(member(3, { status: 'dead' }))])
+    solo.hear(1, { type: 'gossip' }, [update(member(2, { status: 'suspect' }), 'm1')])
+    solo.hear(1, { type: 'gossip' }, [update(member(3, { status: 'dead' }))])
     solo.runAnswering(1_000)
     assert.equal(solo.machine.get('m2')?.incarnation, 1)
     assert.equal(solo.machine.get('m3')?.incarnation, 1)

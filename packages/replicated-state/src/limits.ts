@@ -34,7 +34,7 @@ export const defaultLimits: Limits = {
 /**
  * The highest configurable limits: an operation must fit a 4 MiB frame, and a snapshot its bound.
  *
- * The first release caps `storeBytes` at 512 MiB. Its options cannot name a higher limit, so it
+ * 0.1.0 caps `storeBytes` at 512 MiB. Its options cannot name a higher limit, so it
  * stops at the difference instead of joining a cluster that has one.
  */
 export const maxLimits: Limits = {

@@ -92,7 +92,7 @@ export class ReplicatedState implements Machine<StateInput, StateEffect> {
     const outbox = this.#outbox
     this.#store = new Store({
       outbox,
-      onNews: ({ type, session }) =>
+      onSessionEvent: ({ type, session }) =>
         type === 'opened' ? this.#onSessionOpened(session) : this.#onSessionEnded(session),
       onLease: (event) => {
         this.#leader?.onLeaseChanged(event.lease, this.#now)

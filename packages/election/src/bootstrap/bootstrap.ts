@@ -46,18 +46,18 @@ import {
 import { equals } from 'uint8arrays/equals'
 import { Candidates } from './candidates.ts'
 import type {
-  FoundingEffect,
-  FoundingInput,
+  BootstrapEffect,
+  BootstrapInput,
+  BootstrapMessage,
+  BootstrapOptions,
+  BootstrapState,
   FoundingMark,
-  FoundingMessage,
-  FoundingOptions,
-  FoundingState,
   Proposal,
 } from './contract.ts'
 import { BootstrapTally } from './tally.ts'
 import {
-  decodeFoundingRecord,
-  encodeFoundingRecord,
+  decodeBootstrapRecord,
+  encodeBootstrapRecord,
   maxAbandoned,
   maxSettingsBytes,
   maxVoters,
@@ -80,13 +80,13 @@ const maxSyncMs = 5_000
  */
 const waitingRounds = 100
 
-export class Founding implements Machine<FoundingInput, FoundingEffect> {
+export class Bootstrap implements Machine<BootstrapInput, BootstrapEffect> {
   readonly #id: PeerId
   readonly #expect: number
   readonly #settings: Uint8Array
   readonly #random: Random
   readonly #roundMs: number
-  #state: FoundingState = 'free'
+  #state: BootstrapState = 'free'
   #proposal: Proposal | undefined
   #abandonedIds: readonly string[] = []
   readonly #tally = new BootstrapTally()
@@ -106,9 +106,9 @@ export class Founding implements Machine<FoundingInput, FoundingEffect> {
   #idleSince: Instant | undefined
   /** Since when this peer has been repeating its ratify or abandon decision while still bound. */
   #waitingSince: Instant | undefined
-  #effects: FoundingEffect[] = []
+  #effects: BootstrapEffect[] = []
 
-  constructor(options: FoundingOptions) {
+  constructor(options: BootstrapOptions) {
     const { id, expect, settings, random, roundMs, restored } = options
     assert(Number.isInteger(expect) && expect >= 1, 'expect must be an integer of at least 1')
     assert(expect <= maxVoters, `expect must be at most ${maxVoters}`)
@@ -120,7 +120,7 @@ export class Founding implements Machine<FoundingInput, FoundingEffect> {
     this.#roundMs = roundMs
     this.#candidates = new Candidates(id, expect)
     if (restored === undefined) return
-    const record = decodeFoundingRecord(restored)
+    const record = decodeBootstrapRecord(restored)
     assert(record !== undefined, 'the stored bootstrap record can be read')
     this.#state = record.state
     this.#proposal = record.proposal
@@ -130,7 +130,7 @@ export class Founding implements Machine<FoundingInput, FoundingEffect> {
     if (record.state !== 'free') this.#repeatAt = 0
   }
 
-  get state(): FoundingState {
+  get state(): BootstrapState {
     return this.#state
   }
 
@@ -143,7 +143,7 @@ export class Founding implements Machine<FoundingInput, FoundingEffect> {
     return earliest(this.#repeatAt, this.#abandonAt, this.#proposeAt)
   }
 
-  step(input: FoundingInput, now: Instant): readonly FoundingEffect[] {
+  step(input: BootstrapInput, now: Instant): readonly BootstrapEffect[] {
     switch (input.type) {
       case 'tick':
         this.#onTick(now)
@@ -191,7 +191,7 @@ export class Founding implements Machine<FoundingInput, FoundingEffect> {
     else if (this.#repeatAt !== undefined && now >= this.#repeatAt) this.#repeatAt = undefined
   }
 
-  #onMessage(from: PeerId, message: FoundingMessage, now: Instant): void {
+  #onMessage(from: PeerId, message: BootstrapMessage, now: Instant): void {
     switch (message.type) {
       case 'propose':
         return this.#onPropose(from, message.proposal, now)
@@ -377,7 +377,7 @@ export class Founding implements Machine<FoundingInput, FoundingEffect> {
 
   #persist(): void {
     const token = ++this.#lastToken
-    const bytes = encodeFoundingRecord({
+    const bytes = encodeBootstrapRecord({
       state: this.#state,
       proposal: this.#proposal,
       abandoned: this.#abandonedIds,
@@ -430,7 +430,7 @@ export class Founding implements Machine<FoundingInput, FoundingEffect> {
     this.#effects.push({ type: 'refused', reason: 'waiting', peers })
   }
 
-  #decisionFor(proposal: Proposal, voter: PeerId): FoundingMessage {
+  #decisionFor(proposal: Proposal, voter: PeerId): BootstrapMessage {
     const { id } = proposal
     if (this.#state === 'abandoned') return { type: 'abandon', id, isAnswer: false }
     if (this.#state === 'ratified') return { type: 'ratify', id }
@@ -528,7 +528,7 @@ export class Founding implements Machine<FoundingInput, FoundingEffect> {
     this.#effects.push({ type: 'refused', reason: 'settings', peer, settings })
   }
 
-  #send(to: PeerId, message: FoundingMessage): void {
+  #send(to: PeerId, message: BootstrapMessage): void {
     this.#effects.push({ type: 'send', to, message })
   }
 

@@ -1,7 +1,7 @@
 /** The options, inputs, messages, stored record and effects of the bootstrap machine. */
 import type { PeerId, Random } from '@quorate/kernel'
 
-export interface FoundingOptions {
+export interface BootstrapOptions {
   readonly id: PeerId
   /** How many peers bootstrap the cluster. */
   readonly expect: number
@@ -22,7 +22,7 @@ export interface Proposal {
   readonly settings: Uint8Array
 }
 
-export type FoundingMessage =
+export type BootstrapMessage =
   | { readonly type: 'propose'; readonly proposal: Proposal }
   /** The sender has durably accepted. Sent to every member of the proposal. */
   | { readonly type: 'accept'; readonly id: string }
@@ -35,9 +35,9 @@ export type FoundingMessage =
   /** The sender has installed the proposal: a majority of the members has ratified. */
   | { readonly type: 'founded'; readonly proposal: Proposal }
 
-export type FoundingInput =
+export type BootstrapInput =
   | { readonly type: 'tick' }
-  | { readonly type: 'message'; readonly from: PeerId; readonly message: FoundingMessage }
+  | { readonly type: 'message'; readonly from: PeerId; readonly message: BootstrapMessage }
   /**
    * The current bootstrap candidates, according to membership.
    *
@@ -66,8 +66,8 @@ export type FoundingInput =
    */
   | { readonly type: 'withdraw'; readonly foundingId: string | undefined }
 
-export type FoundingEffect =
-  | { readonly type: 'send'; readonly to: PeerId; readonly message: FoundingMessage }
+export type BootstrapEffect =
+  | { readonly type: 'send'; readonly to: PeerId; readonly message: BootstrapMessage }
   /** Store this as the value `founding`, and pass it as `restored` at the next start. */
   | { readonly type: 'persist'; readonly token: number; readonly bytes: Uint8Array }
   /** Emitted once per process run, after the installation is durable. Repeated after a restart. */
@@ -97,11 +97,11 @@ export type FoundingMark =
   | 'founding-installed-late'
 
 /** A peer's state with respect to the last proposal it accepted. */
-export type FoundingState = 'free' | 'accepted' | 'ratified' | 'abandoned' | 'installed'
+export type BootstrapState = 'free' | 'accepted' | 'ratified' | 'abandoned' | 'installed'
 
 /** The bootstrap state that must survive a crash. */
-export interface FoundingRecord {
-  readonly state: FoundingState
+export interface BootstrapRecord {
+  readonly state: BootstrapState
   readonly proposal?: Proposal | undefined
   /** The ids of proposals that this peer will never accept again. */
   readonly abandoned: readonly string[]

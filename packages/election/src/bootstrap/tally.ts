@@ -3,7 +3,7 @@
  * to.
  */
 import type { PeerId } from '@quorate/kernel'
-import type { FoundingState } from './contract.ts'
+import type { BootstrapState } from './contract.ts'
 
 export class BootstrapTally {
   readonly accepted = new Set<PeerId>()
@@ -11,7 +11,7 @@ export class BootstrapTally {
   readonly abandoned = new Set<PeerId>()
 
   /** Counts this peer's own decision. Call it only once the decision is durable. */
-  count(peer: PeerId, state: FoundingState): void {
+  count(peer: PeerId, state: BootstrapState): void {
     if (state === 'accepted') this.accepted.add(peer)
     else if (state === 'ratified') this.ratified.add(peer)
     else if (state === 'abandoned') this.abandoned.add(peer)

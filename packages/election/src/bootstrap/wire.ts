@@ -2,11 +2,11 @@
  * Encodes and decodes bootstrap messages and the stored record. Decoders never throw: they return
  * undefined for input that is malformed, out of range or too large. They skip unknown fields.
  */
-import type { FoundingMessage, FoundingRecord, FoundingState, Proposal } from './contract.ts'
+import type { BootstrapMessage, BootstrapRecord, BootstrapState, Proposal } from './contract.ts'
 import {
-  FoundingFrame,
+  BootstrapFrame,
   type Proposal as ProposalFrame,
-  FoundingRecord as StoredRecord,
+  BootstrapRecord as StoredRecord,
 } from './generated/wire.js'
 
 /** Limits of one proposal: the largest voter set, and the settings it carries. */
@@ -18,17 +18,17 @@ export const maxAbandoned = 128
 const maxIdLength = 128
 const maxBytes = maxSettingsBytes + (maxVoters + maxAbandoned) * (4 * maxIdLength)
 
-const states: readonly FoundingState[] = ['free', 'accepted', 'abandoned', 'installed', 'ratified']
+const states: readonly BootstrapState[] = ['free', 'accepted', 'abandoned', 'installed', 'ratified']
 
-export function encodeFoundingMessage(message: FoundingMessage): Uint8Array {
-  return FoundingFrame.encode(frameOf(message))
+export function encodeBootstrapMessage(message: BootstrapMessage): Uint8Array {
+  return BootstrapFrame.encode(frameOf(message))
 }
 
-export function decodeFoundingMessage(bytes: Uint8Array): FoundingMessage | undefined {
+export function decodeBootstrapMessage(bytes: Uint8Array): BootstrapMessage | undefined {
   if (bytes.length > maxBytes) return undefined
   try {
     return messageOf(
-      FoundingFrame.decode(bytes, {
+      BootstrapFrame.decode(bytes, {
         limits: {
           propose: { proposal: { voters: maxVoters } },
           founded: { proposal: { voters: maxVoters } },
@@ -40,19 +40,19 @@ export function decodeFoundingMessage(bytes: Uint8Array): FoundingMessage | unde
   }
 }
 
-export function encodeFoundingRecord(record: FoundingRecord): Uint8Array {
+export function encodeBootstrapRecord(record: BootstrapRecord): Uint8Array {
   const state = states.indexOf(record.state)
   const abandoned = [...record.abandoned]
   if (record.proposal === undefined) return StoredRecord.encode({ state, abandoned })
   return StoredRecord.encode({ state, abandoned, proposal: frameOfProposal(record.proposal) })
 }
 
-export function decodeFoundingRecord(bytes: Uint8Array): FoundingRecord | undefined {
+export function decodeBootstrapRecord(bytes: Uint8Array): BootstrapRecord | undefined {
   if (bytes.length > maxBytes) return undefined
   try {
     const stored = StoredRecord.decode(bytes, { limits: { abandoned: maxAbandoned } })
     const state = states[stored.state]
-    if (state === undefined || !stored.abandoned.every(isFoundingId)) return undefined
+    if (state === undefined || !stored.abandoned.every(isProposalId)) return undefined
     if (state === 'free') return { state, abandoned: stored.abandoned }
     const proposal = proposalOf(stored.proposal)
     return proposal === undefined ? undefined : { state, proposal, abandoned: stored.abandoned }
@@ -61,7 +61,7 @@ export function decodeFoundingRecord(bytes: Uint8Array): FoundingRecord | undefi
   }
 }
 
-function frameOf(message: FoundingMessage): Partial<FoundingFrame> {
+function frameOf(message: BootstrapMessage): Partial<BootstrapFrame> {
   switch (message.type) {
     case 'propose':
       return { propose: { proposal: frameOfProposal(message.proposal) } }
@@ -83,7 +83,7 @@ function frameOfProposal(proposal: Proposal): ProposalFrame {
   return { id, voters: [...voters], settings: owned(settings) }
 }
 
-function messageOf(frame: FoundingFrame): FoundingMessage | undefined {
+function messageOf(frame: BootstrapFrame): BootstrapMessage | undefined {
   if (frame.propose !== undefined) {
     const proposal = proposalOf(frame.propose.proposal)
     return proposal === undefined ? undefined : { type: 'propose', proposal }
@@ -94,19 +94,19 @@ function messageOf(frame: FoundingFrame): FoundingMessage | undefined {
   }
   if (frame.accept !== undefined) {
     const { id } = frame.accept
-    return isFoundingId(id) ? { type: 'accept', id } : undefined
+    return isProposalId(id) ? { type: 'accept', id } : undefined
   }
   if (frame.ratify !== undefined) {
     const { id } = frame.ratify
-    return isFoundingId(id) ? { type: 'ratify', id } : undefined
+    return isProposalId(id) ? { type: 'ratify', id } : undefined
   }
   if (frame.abandon !== undefined) {
     const { id, isAnswer } = frame.abandon
-    return isFoundingId(id) ? { type: 'abandon', id, isAnswer } : undefined
+    return isProposalId(id) ? { type: 'abandon', id, isAnswer } : undefined
   }
   if (frame.refuse !== undefined) {
     const { id, settings } = frame.refuse
-    if (!isFoundingId(id) || settings.length > maxSettingsBytes) return undefined
+    if (!isProposalId(id) || settings.length > maxSettingsBytes) return undefined
     return { type: 'refuse', id, settings }
   }
   return undefined
@@ -115,7 +115,7 @@ function messageOf(frame: FoundingFrame): FoundingMessage | undefined {
 function proposalOf(frame: ProposalFrame | undefined): Proposal | undefined {
   if (frame === undefined) return undefined
   const { id, voters, settings } = frame
-  if (!isFoundingId(id) || settings.length > maxSettingsBytes) return undefined
+  if (!isProposalId(id) || settings.length > maxSettingsBytes) return undefined
   if (voters.length === 0 || voters.length > maxVoters) return undefined
   const isOrdered = voters.every((voter, i) => {
     const before = voters[i - 1]
@@ -130,6 +130,6 @@ function owned(bytes: Uint8Array): Uint8Array<ArrayBuffer> {
   return bytes as Uint8Array<ArrayBuffer>
 }
 
-function isFoundingId(id: string): boolean {
+function isProposalId(id: string): boolean {
   return /^[0-9a-f]{32}$/.test(id)
 }

@@ -22,7 +22,7 @@ interface Acknowledged {
   leaseUntil: Instant
 }
 
-export interface LeadershipOptions {
+export interface LeaderLeaseOptions {
   readonly id: PeerId
   readonly term: Term
   readonly timing: { readonly beatMs: number; readonly leaseMs: number }
@@ -32,11 +32,11 @@ export interface LeadershipOptions {
   readonly outbox: Outbox
 }
 
-export class Leadership {
+export class LeaderLease {
   readonly #id: PeerId
   readonly #term: Term
-  readonly #timing: LeadershipOptions['timing']
-  readonly #stickinessMs: LeadershipOptions['stickinessMs']
+  readonly #timing: LeaderLeaseOptions['timing']
+  readonly #stickinessMs: LeaderLeaseOptions['stickinessMs']
   readonly #voterSet: VoterSet
   readonly #outbox: Outbox
   /** How many other voters this peer needs for a majority. */
@@ -61,7 +61,7 @@ export class Leadership {
   #isUrgent = false
   #inFlight: { readonly round: number; readonly ids: readonly number[] }[] = []
 
-  constructor(options: LeadershipOptions) {
+  constructor(options: LeaderLeaseOptions) {
     this.#id = options.id
     this.#term = options.term
     this.#timing = options.timing

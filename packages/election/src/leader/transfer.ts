@@ -61,7 +61,7 @@ export interface TransferOptions {
 
 type PreVote = Extract<ElectionMessage, { type: 'pre-vote' }>
 
-export class Transfer {
+export class LeadershipTransfer {
   readonly #options: TransferOptions
   #phase: Phase = idle
 

@@ -1,14 +1,14 @@
 import assert from 'node:assert/strict'
-import { Leadership } from '../../src/leader/leader-lease.ts'
+import { LeaderLease } from '../../src/leader/leader-lease.ts'
 import { Outbox } from '../../src/outbox.ts'
 import { VoterSet } from '../../src/voting/voter-set.ts'
 
-function leadership(voters: readonly string[]): { lease: Leadership; outbox: Outbox } {
+function leadership(voters: readonly string[]): { lease: LeaderLease; outbox: Outbox } {
   const voterSet = new VoterSet('a')
   voterSet.voters = voters
   const outbox = new Outbox()
   const timing = { beatMs: 50, leaseMs: 350 }
-  const made = new Leadership({ id: 'a', term: 1, timing, voterSet, outbox })
+  const made = new LeaderLease({ id: 'a', term: 1, timing, voterSet, outbox })
   made.resetCount(0)
   outbox.take()
   return { lease: made, outbox }
@@ -65,7 +65,7 @@ describe('leader lease', () => {
     voterSet.voters = ['a']
     voterSet.learners = ['b']
     const timing = { beatMs: 50, leaseMs: 350 }
-    const made = new Leadership({ id: 'a', term: 1, timing, voterSet, outbox: new Outbox() })
+    const made = new LeaderLease({ id: 'a', term: 1, timing, voterSet, outbox: new Outbox() })
     made.resetCount(0)
     made.onAck('b', 1, 1)
     voterSet.voters = ['a', 'b']

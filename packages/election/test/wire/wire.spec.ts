@@ -45,7 +45,7 @@ const proposal: Proposal = {
   settings: new Uint8Array([1, 2, 3]),
 }
 const { id } = proposal
-const foundingMessages: FoundingMessage[] = [
+const bootstrapMessages: FoundingMessage[] = [
   { type: 'propose', proposal },
   { type: 'propose', proposal: { id, voters: ['a'], settings: new Uint8Array() } },
   { type: 'accept', id },
@@ -69,7 +69,7 @@ describe('wire', () => {
     for (const message of messages) {
       assert.deepEqual(decodeElectionMessage(encodeElectionMessage(message)), message)
     }
-    for (const message of foundingMessages) {
+    for (const message of bootstrapMessages) {
       assert.deepEqual(decodeFoundingMessage(encodeFoundingMessage(message)), message)
     }
     for (const record of records) {
@@ -145,7 +145,7 @@ describe('wire', () => {
     const random = seededRandom(7)
     const written = [
       ...messages.map(encodeElectionMessage),
-      ...foundingMessages.map(encodeFoundingMessage),
+      ...bootstrapMessages.map(encodeFoundingMessage),
       ...records.map(encodeFoundingRecord),
       encodeVote({ term: 7, vote: 'a' }),
     ]
@@ -158,9 +158,9 @@ describe('wire', () => {
         understood++
         assert.deepEqual(decodeElectionMessage(encodeElectionMessage(message)), message)
       }
-      const founding = decodeFoundingMessage(bytes)
-      if (founding !== undefined) {
-        assert.deepEqual(decodeFoundingMessage(encodeFoundingMessage(founding)), founding)
+      const bootstrap = decodeFoundingMessage(bytes)
+      if (bootstrap !== undefined) {
+        assert.deepEqual(decodeFoundingMessage(encodeFoundingMessage(bootstrap)), bootstrap)
       }
       decodeFoundingRecord(bytes)
       decodeVote(bytes)

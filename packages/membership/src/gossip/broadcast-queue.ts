@@ -32,17 +32,17 @@ export class BroadcastQueue {
   }
 
   /** Queues an update and drops those that it supersedes. */
-  add(news: Update): void {
-    const { id, incarnation, status } = news.member
+  add(update: Update): void {
+    const { id, incarnation, status } = update.member
     let witnesses = 0
     const isNeeded = ({ member, accuser, isCrash }: Update) => {
       if (member.id !== id) return true
       if (member.status !== 'suspect' || member.incarnation !== incarnation) return false
       if (status === 'dead') return isCrash && witnesses++ < this.#witnesses
-      return status === 'suspect' && accuser !== news.accuser
+      return status === 'suspect' && accuser !== update.accuser
     }
     const [unsent = [], ...sent] = this.#rounds.map((round) => round.filter(isNeeded))
-    unsent.push(news)
+    unsent.push(update)
     this.#setRounds([unsent, ...sent])
     if (this.#size <= maxItems) return
     this.#rounds.at(-1)?.shift()
@@ -62,14 +62,14 @@ export class BroadcastQueue {
       const next: Update[] = []
       const stay: Update[] = []
       while (round.length > 0 && misfits < maxMisfits) {
-        const news = round.pop() as Update
-        const isIncluded = included.has(news.member.id)
-        const length = isIncluded ? 0 : updateBytes(news)
+        const update = round.pop() as Update
+        const isIncluded = included.has(update.member.id)
+        const length = isIncluded ? 0 : updateBytes(update)
         const fits = length <= left
         if (fits) left -= length
         else misfits++
-        if (fits && !isIncluded) next.push(news)
-        else stay.push(news)
+        if (fits && !isIncluded) next.push(update)
+        else stay.push(update)
       }
       round.push(...stay.reverse())
       return next

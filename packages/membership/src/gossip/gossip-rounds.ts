@@ -27,10 +27,10 @@ export class GossipRounds {
     return this.#nextAt
   }
 
-  /** Starts a round if one is due, and returns whether it did. `news` counts the queued updates. */
-  start(news: number, now: Instant): boolean {
+  /** Starts a round if one is due, and returns whether it did. `queued` counts the queued updates. */
+  start(queued: number, now: Instant): boolean {
     if (now < this.#nextAt) return false
-    if (news === 0) {
+    if (queued === 0) {
       this.#rounds = 0
       return false
     }

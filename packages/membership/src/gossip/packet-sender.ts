@@ -41,8 +41,8 @@ export class PacketSender {
     const entry = id === undefined ? undefined : view.table.get(id)
     const isSuspectOrDead = entry !== undefined && entry.member.status !== 'alive'
     // The recipient's own status goes first, so that it fits even in a nearly full packet.
-    const news = isSuspectOrDead ? [entry.news, ...first] : first
-    emit(to, pack(this.#header(message), news, view.gossip, this.#transmitLimit()))
+    const updates = isSuspectOrDead ? [entry.update, ...first] : first
+    emit(to, pack(this.#header(message), updates, view.gossip, this.#transmitLimit()))
   }
 
   /** With `introduce`, the ping carries this peer's record and asks for the target's. */
@@ -64,16 +64,16 @@ export class PacketSender {
     const { view, random, hasLink, emit } = this.#options
     const { self, table } = view
     const others: Update[] = []
-    for (const { news } of table.entries()) if (news !== self) others.push(news)
+    for (const { update } of table.entries()) if (update !== self) others.push(update)
     const header = (n: number) =>
       this.#header({ type: 'sync', sequence, wantsYours: wantsYours && n === 0 })
     // Shuffle, so that a view that does not fit omits a different part each time.
-    const news = [self, ...shuffled(random, others)]
+    const updates = [self, ...shuffled(random, others)]
     const isByStream =
       to.isByStream === true ||
-      (to.id !== undefined && hasLink(to.id) && !fitsDatagram(header(0), news))
+      (to.id !== undefined && hasLink(to.id) && !fitsDatagram(header(0), updates))
     const cut = isByStream ? cutForStream : cutForDatagrams
-    for (const bytes of packView(header, news, cut)) emit({ ...to, isByStream }, bytes)
+    for (const bytes of packView(header, updates, cut)) emit({ ...to, isByStream }, bytes)
   }
 
   #header(message: Message) {

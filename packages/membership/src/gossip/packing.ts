@@ -13,7 +13,7 @@ import type { Update } from '../view/member.ts'
 import { encode, headerBytes, type Packet, updateBytes } from '../wire/wire.ts'
 import type { BroadcastQueue } from './broadcast-queue.ts'
 
-type Header = Omit<Packet, 'news'>
+type Header = Omit<Packet, 'updates'>
 
 /** The most packets in one sync. A later sync sends what was omitted. */
 const maxSyncPackets = 64
@@ -27,36 +27,36 @@ export function pack(
 ): Uint8Array {
   // The common case: a probe or an ack with no updates.
   if (first.length === 0 && queue.size === 0) {
-    return encoded({ ...header, news: [] }, maxPacketBytes)
+    return encoded({ ...header, updates: [] }, maxPacketBytes)
   }
   let left = maxPacketBytes - headerBytes(header)
-  const news: Update[] = []
+  const updates: Update[] = []
   for (const item of first) {
     const length = updateBytes(item)
     if (length > left) continue
     left -= length
-    news.push(item)
+    updates.push(item)
   }
-  const included = new Set(news.map(({ member }) => member.id))
-  for (const item of queue.take(left, transmitLimit, included)) news.push(item)
-  return encoded({ ...header, news }, maxPacketBytes)
+  const included = new Set(updates.map(({ member }) => member.id))
+  for (const item of queue.take(left, transmitLimit, included)) updates.push(item)
+  return encoded({ ...header, updates }, maxPacketBytes)
 }
 
 /** Limits for splitting a view: bytes and updates per packet. */
 interface Cut {
   readonly bytes: number
-  readonly news: number
+  readonly updates: number
 }
 
 export const cutForDatagrams: Cut = {
   bytes: maxPacketBytes,
-  news: maxUpdatesPerPacket,
+  updates: maxUpdatesPerPacket,
 }
 
 /** The limits on a link, which are enough for a view of any usual size. */
 export const cutForStream: Cut = {
   bytes: maxStreamPacketBytes,
-  news: maxUpdatesPerStreamPacket,
+  updates: maxUpdatesPerStreamPacket,
 }
 
 /** Whether the full view fits one datagram. */
@@ -77,20 +77,20 @@ export function packView(
 ): Uint8Array[] {
   const packets: Uint8Array[] = []
   const budget = cut.bytes - headerBytes(header(0))
-  let news: Update[] = []
+  let updates: Update[] = []
   let left = budget
   for (const item of view) {
     const length = updateBytes(item)
-    if (length > left || news.length === cut.news) {
-      packets.push(encoded({ ...header(packets.length), news }, cut.bytes))
+    if (length > left || updates.length === cut.updates) {
+      packets.push(encoded({ ...header(packets.length), updates }, cut.bytes))
       if (packets.length === maxSyncPackets) return packets
-      news = []
+      updates = []
       left = budget
     }
     left -= length
-    news.push(item)
+    updates.push(item)
   }
-  packets.push(encoded({ ...header(packets.length), news }, cut.bytes))
+  packets.push(encoded({ ...header(packets.length), updates }, cut.bytes))
   return packets
 }
 

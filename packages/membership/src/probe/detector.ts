@@ -14,7 +14,7 @@ import type { Message } from '../wire/wire.ts'
 import { LocalHealth } from './awareness.ts'
 import type { HostPacer } from './host-pacer.ts'
 import { Relays } from './indirect-probe.ts'
-import { type Probe, Prober } from './probe.ts'
+import { type SwimProbe, SwimProber } from './probe.ts'
 import { RoundTrips } from './rtt.ts'
 
 export type DetectorMark =
@@ -41,7 +41,7 @@ export class Detector {
   readonly #options: DetectorOptions
   readonly #self: PeerId
   readonly #health = new LocalHealth()
-  readonly #prober: Prober
+  readonly #prober: SwimProber
   readonly #relays: Relays
   readonly #roundTrips: RoundTrips
   #nextProbeAt: Instant
@@ -51,7 +51,7 @@ export class Detector {
     const { pace, view, random, now } = options
     this.#options = options
     this.#self = view.self.member.id
-    this.#prober = new Prober(pace)
+    this.#prober = new SwimProber(pace)
     this.#relays = new Relays(pace)
     this.#roundTrips = new RoundTrips((id) => view.table.get(id) !== undefined)
     this.#nextProbeAt = now + random.next() * pace.probeIntervalMs
@@ -262,7 +262,7 @@ export class Detector {
     sender.ping({ id, address, isByStream: true }, sequence, false)
   }
 
-  #onFailed({ target, relays, unheardRelays }: Probe, now: Instant): void {
+  #onFailed({ target, relays, unheardRelays }: SwimProbe, now: Instant): void {
     // If every relay sent a nack, this peer's own connectivity is not at fault.
     if (relays === 0 || unheardRelays.size > 0) this.#health.worsen()
     const member = this.#member(target)

@@ -9,7 +9,7 @@
 import { earliest, type Instant, type PeerId } from '@quorate/kernel'
 import type { Pace } from '../options.ts'
 
-export interface Probe {
+export interface SwimProbe {
   readonly target: PeerId
   readonly sequence: number
   /** When the ping was sent. Undefined if the ack would not give a valid round-trip time. */
@@ -30,9 +30,9 @@ const maxTimeouts = 4
 /** Bounds concurrent probes, since suspicions from other members start extra ones. */
 const maxProbes = 32
 
-export class Prober {
+export class SwimProber {
   readonly #pace: Pick<Pace, 'probeTimeoutMs' | 'probeIntervalMs'>
-  readonly #probes = new Map<number, Probe>()
+  readonly #probes = new Map<number, SwimProbe>()
 
   constructor(pace: Pick<Pace, 'probeTimeoutMs' | 'probeIntervalMs'>) {
     this.#pace = pace
@@ -89,8 +89,8 @@ export class Prober {
   }
 
   /** Returns the probes that now need relays. */
-  takeIndirect(now: Instant): Probe[] {
-    const due: Probe[] = []
+  takeIndirect(now: Instant): SwimProbe[] {
+    const due: SwimProbe[] = []
     for (const probe of this.#probes.values()) {
       if (probe.indirectAt === undefined || probe.indirectAt > now) continue
       probe.indirectAt = undefined
@@ -101,8 +101,8 @@ export class Prober {
   }
 
   /** Removes and returns the probes that have timed out. */
-  takeFailed(now: Instant): Probe[] {
-    const failed: Probe[] = []
+  takeFailed(now: Instant): SwimProbe[] {
+    const failed: SwimProbe[] = []
     for (const probe of this.#probes.values()) if (probe.failAt <= now) failed.push(probe)
     for (const { sequence } of failed) this.#probes.delete(sequence)
     return failed

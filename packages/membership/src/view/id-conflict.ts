@@ -42,7 +42,7 @@ export class IdConflictResolver {
   }
 
   /** Handles another process's claim. Returns true if it is older and this peer must stop. */
-  answer({ life: run, ageMs, echo }: Claim, from: Address, now: Instant): boolean {
+  answer({ runId: run, ageMs, echo }: Claim, from: Address, now: Instant): boolean {
     if (run === this.#runId) return false
     if (echo === this.#runId && !this.#isOlder(run, ageMs, now)) return true
     this.#claim(from, run, now)
@@ -59,6 +59,6 @@ export class IdConflictResolver {
   #claim(to: Address, echo: number, now: Instant): void {
     if (!this.#limit.take(now)) return
     const ageMs = Math.floor(now - this.#options.now)
-    this.#options.send(to, { type: 'claim', life: this.#runId, ageMs, echo })
+    this.#options.send(to, { type: 'claim', runId: this.#runId, ageMs, echo })
   }
 }

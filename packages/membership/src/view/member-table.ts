@@ -12,7 +12,7 @@ import type { Suspicion } from './suspicion.ts'
 export interface Entry {
   readonly member: Member
   /** The update to gossip. Created once, so that it is encoded once. */
-  readonly news: Update
+  readonly update: Update
   readonly suspicion: Suspicion | undefined
 }
 

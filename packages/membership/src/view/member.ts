@@ -43,15 +43,15 @@ const finality: Readonly<Record<MemberStatus, number>> = { alive: 0, suspect: 1,
 const maxIncarnationJump = 2 ** 32
 
 /** Rejects an implausibly high incarnation, which the member might be unable to refute. */
-export function isBelievable(news: Member, known: Member): boolean {
-  return news.incarnation <= known.incarnation + maxIncarnationJump
+export function isBelievable(reported: Member, known: Member): boolean {
+  return reported.incarnation <= known.incarnation + maxIncarnationJump
 }
 
-/** Whether `news` replaces `known`. Records of equal rank do not replace each other. */
-export function outranks(news: Member, known: Member): boolean {
-  if (!isBelievable(news, known)) return false
-  if (news.incarnation !== known.incarnation) return news.incarnation > known.incarnation
-  return finality[news.status] > finality[known.status]
+/** Whether `reported` replaces `known`. Records of equal rank do not replace each other. */
+export function outranks(reported: Member, known: Member): boolean {
+  if (!isBelievable(reported, known)) return false
+  if (reported.incarnation !== known.incarnation) return reported.incarnation > known.incarnation
+  return finality[reported.status] > finality[known.status]
 }
 
 /** Alive or suspect: still probed and still gossiped to. */

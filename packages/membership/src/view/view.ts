@@ -121,8 +121,8 @@ export class View {
   }
 
   /** Applies an update about another member if it outranks the known record. */
-  learn(news: Update, source: Source, now: Instant): void {
-    const { member, accuser, isCrash } = news
+  learn(update: Update, source: Source, now: Instant): void {
+    const { member, accuser, isCrash } = update
     const { id: from } = source
     const known = this.table.get(member.id)
     if (known === undefined) {
@@ -170,12 +170,12 @@ export class View {
     const suspicion = running ?? this.#newSuspicion(now)
     if (!suspicion.suspectMember(accuser, isCrash)) return
     const suspect: Member = { ...member, status: 'suspect' }
-    const news: Update = { member: suspect, accuser, isCrash }
+    const update: Update = { member: suspect, accuser, isCrash }
     if (running === undefined) {
-      this.#becomeSuspect(news, suspicion, now)
+      this.#becomeSuspect(update, suspicion, now)
     } else {
       this.#mark('suspicion-confirmed')
-      this.gossip.add(news)
+      this.gossip.add(update)
     }
     this.#judge(suspect, suspicion, now)
     if (this.table.get(member.id)?.member.status !== 'suspect') return
@@ -271,9 +271,9 @@ export class View {
     this.#emit({ type: 'returned', member })
   }
 
-  #becomeSuspect(news: Update, suspicion: Suspicion, now: Instant): void {
-    this.#enter(news, suspicion, now)
-    this.#emit({ type: 'accused', member: news.member })
+  #becomeSuspect(update: Update, suspicion: Suspicion, now: Instant): void {
+    this.#enter(update, suspicion, now)
+    this.#emit({ type: 'accused', member: update.member })
   }
 
   #becomeDead(member: Member, now: Instant): void {
@@ -285,11 +285,11 @@ export class View {
   }
 
   /** Replaces a member's record, notifies the host and gossips the update. */
-  #enter(news: Update, suspicion: Suspicion | undefined, now: Instant): void {
-    const { member } = news
+  #enter(update: Update, suspicion: Suspicion | undefined, now: Instant): void {
+    const { member } = update
     const before = this.table.get(member.id)?.member
-    this.table.put({ member, news, suspicion }, now)
-    this.gossip.add(news)
+    this.table.put({ member, update, suspicion }, now)
+    this.gossip.add(update)
     const change = changeOf(before, member)
     if (change !== undefined) this.#emit({ type: 'member', change, member })
     if (before !== undefined && isUpdated(before, member)) {
@@ -299,7 +299,7 @@ export class View {
 
   #setSelf(member: Member, now: Instant): void {
     this.#self = plainUpdate(member)
-    this.table.put({ member, news: this.#self, suspicion: undefined }, now)
+    this.table.put({ member, update: this.#self, suspicion: undefined }, now)
     this.gossip.add(this.#self)
   }
 

@@ -11,5 +11,5 @@ export function reportedMembers(
   { type, bytes }: { readonly type: 'datagram' | 'stream'; readonly bytes: Uint8Array },
 ): Member[] {
   const packet = type === 'datagram' ? decode(bytes) : decodeFromStream(bytes)
-  return packet?.cluster === cluster ? packet.news.map(({ member }) => member) : []
+  return packet?.cluster === cluster ? packet.updates.map(({ member }) => member) : []
 }

@@ -15,7 +15,11 @@ import {
   maxUpdatesPerStreamPacket,
 } from '../limits.ts'
 import type { MemberStatus, Update } from '../view/member.ts'
-import { Packet as WirePacket, Status as WireStatus, News as WireUpdate } from './generated/wire.js'
+import {
+  Packet as WirePacket,
+  Status as WireStatus,
+  Update as WireUpdate,
+} from './generated/wire.js'
 
 /**
  * The wire format version. Packets of another version are dropped. A peer that cannot read a
@@ -55,7 +59,7 @@ export type Message =
   /** Sent to another process with the sender's id. */
   | {
       readonly type: 'claim'
-      readonly life: number
+      readonly runId: number
       readonly ageMs: number
       readonly echo: number
     }
@@ -65,7 +69,7 @@ export interface Packet {
   readonly cluster: string
   readonly from: PeerId
   readonly message: Message
-  readonly news: readonly Update[]
+  readonly updates: readonly Update[]
 }
 
 const wireStatus: Readonly<Record<MemberStatus, WireStatus>> = {
@@ -85,13 +89,13 @@ const statusOfWire: Readonly<Record<string, MemberStatus>> = {
 const encodedUpdates = new WeakMap<Update, Uint8Array<ArrayBuffer>>()
 
 export function encode(packet: Packet): Uint8Array {
-  const { cluster, from, message, news } = packet
+  const { cluster, from, message, updates } = packet
   return WirePacket.encode({
     version: wireVersion,
     cluster,
     from,
     ...wireMessage(message, from),
-    news: news.map(encodeUpdate),
+    updates: updates.map(encodeUpdate),
   })
 }
 
@@ -108,17 +112,17 @@ export function decodeFromStream(bytes: Uint8Array): Packet | undefined {
 function read(bytes: Uint8Array, maxUpdates: number): Packet | undefined {
   if (versionOf(bytes) !== wireVersion) return undefined
   try {
-    const wire = WirePacket.decode(bytes, { limits: { news: maxUpdates } })
-    const { cluster, from, news } = wire
+    const wire = WirePacket.decode(bytes, { limits: { updates: maxUpdates } })
+    const { cluster, from, updates } = wire
     const message = decodeMessage(wire, from)
     if (message === undefined || !isText(cluster) || !isId(from)) return undefined
     const items: Update[] = []
-    for (const item of news) {
+    for (const item of updates) {
       const decoded = decodeUpdate(item)
       if (decoded === undefined) return undefined
       items.push(decoded)
     }
-    return { cluster, from, message, news: items }
+    return { cluster, from, message, updates: items }
   } catch {
     return undefined
   }
@@ -131,13 +135,13 @@ export function versionOf(bytes: Uint8Array): number | undefined {
 }
 
 /** How many bytes of a packet the item takes up. */
-export function updateBytes(news: Update): number {
-  const { length } = encodeUpdate(news)
+export function updateBytes(update: Update): number {
+  const { length } = encodeUpdate(update)
   return length + (length < 0x80 ? 2 : 3)
 }
 
 /** Returns an upper bound on the size of a packet without updates. */
-export function headerBytes(packet: Omit<Packet, 'news'>): number {
+export function headerBytes(packet: Omit<Packet, 'updates'>): number {
   const { cluster, from, message } = packet
   let length = 32 + byteLength(cluster) + byteLength(from)
   if ('target' in message) length += byteLength(message.target)
@@ -145,10 +149,10 @@ export function headerBytes(packet: Omit<Packet, 'news'>): number {
   return length
 }
 
-function encodeUpdate(news: Update): Uint8Array<ArrayBuffer> {
-  const known = encodedUpdates.get(news)
+function encodeUpdate(update: Update): Uint8Array<ArrayBuffer> {
+  const known = encodedUpdates.get(update)
   if (known !== undefined) return known
-  const { member, accuser, isCrash } = news
+  const { member, accuser, isCrash } = update
   const { id, name, address, incarnation, status } = member
   const bytes = WireUpdate.encode({
     id,
@@ -162,7 +166,7 @@ function encodeUpdate(news: Update): Uint8Array<ArrayBuffer> {
     accuser: accuser ?? '',
     isCrash,
   })
-  encodedUpdates.set(news, bytes)
+  encodedUpdates.set(update, bytes)
   return bytes
 }
 
@@ -194,7 +198,7 @@ function decodeUpdate(bytes: Uint8Array): Update | undefined {
   }
 }
 
-type WireMessage = Omit<WirePacket, 'version' | 'cluster' | 'from' | 'news'>
+type WireMessage = Omit<WirePacket, 'version' | 'cluster' | 'from' | 'updates'>
 
 function wireMessage(message: Message, from: PeerId): WireMessage {
   switch (message.type) {
@@ -255,9 +259,9 @@ function decodeMessage(wire: WireMessage, from: PeerId): Message | undefined {
     return isCount(sequence) ? { type: 'sync', sequence, wantsYours } : undefined
   }
   if (claim !== undefined) {
-    const { life: run, ageMs, echo } = claim
-    if (![run, ageMs, echo].every(isCount)) return undefined
-    return { type: 'claim', life: run, ageMs, echo }
+    const { runId, ageMs, echo } = claim
+    if (![runId, ageMs, echo].every(isCount)) return undefined
+    return { type: 'claim', runId, ageMs, echo }
   }
   return wire.gossip === undefined ? undefined : { type: 'gossip' }
 }

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict'
 import type { Membership } from '@quorate/membership'
 import { decode, type Message } from '../../src/wire/wire.ts'
 import { Network, type Peer } from '../support/network.ts'
-import { addressOf, member, news, SingleMachine } from '../support/single-machine.ts'
+import { addressOf, member, SingleMachine, update } from '../support/single-machine.ts'
 
 /** Records every datagram that a peer sends from now on. */
 function record(network: Network, peer: Peer): Uint8Array[] {
@@ -57,7 +57,7 @@ describe('a replayed datagram', () => {
 
   it('causes a few pings and nothing else', () => {
     const solo = new SingleMachine(1)
-    for (let n = 0; n < 20; n++) solo.hear(8, { type: 'gossip' }, [news(member(8))])
+    for (let n = 0; n < 20; n++) solo.hear(8, { type: 'gossip' }, [update(member(8))])
     solo.runAnswering(10_000, [8])
     const asked = solo.sent.filter(({ to }) => to === addressOf(8))
     assert.deepEqual([...new Set(asked.map(({ packet }) => packet.message.type))], ['ping'])
@@ -69,18 +69,18 @@ describe('a replayed datagram', () => {
 describe('an unknown peer that reports itself', () => {
   it('is admitted one round trip later, when it answers the verification ping', () => {
     const solo = new SingleMachine(1)
-    solo.hear(8, { type: 'join', sequence: 5 }, [news(member(8))])
+    solo.hear(8, { type: 'join', sequence: 5 }, [update(member(8))])
     assert.equal(solo.sentOf('sync')[0]?.message.sequence, 5, 'its join is answered')
     const ask = solo.sentOf('ping').find(({ to }) => to === addressOf(8))
     assert.ok(ask?.message.introduce)
     const { sequence } = ask.message
-    const included = [news(member(8, { incarnation: 4 }))]
+    const included = [update(member(8, { incarnation: 4 }))]
     for (const other of [sequence - 1, sequence + 1, 0]) {
       solo.hear(8, { type: 'ack', sequence: other, target: 'm8' }, included)
       solo.hear(8, { type: 'sync', sequence: other, wantsYours: false }, included)
     }
     // The right sequence, but from another peer or in a message that is not the ack.
-    solo.hear(9, { type: 'ack', sequence, target: 'm9' }, [news(member(9))])
+    solo.hear(9, { type: 'ack', sequence, target: 'm9' }, [update(member(9))])
     solo.hear(8, { type: 'sync', sequence, wantsYours: false }, included)
     solo.hear(8, { type: 'ping', sequence, target: 'me', introduce: true }, included)
     assert.deepEqual(solo.changes(), [])
@@ -95,9 +95,9 @@ describe('an unknown peer that reports itself', () => {
     solo.input({ type: 'discovered', address: addressOf(8) })
     solo.runAnswering(300)
     const sequence = solo.sentOf('join')[0]?.message.sequence ?? 0
-    solo.hear(7, { type: 'sync', sequence: sequence + 1, wantsYours: false }, [news(member(7))])
+    solo.hear(7, { type: 'sync', sequence: sequence + 1, wantsYours: false }, [update(member(7))])
     assert.deepEqual(solo.changes(), [])
-    solo.hear(8, { type: 'sync', sequence, wantsYours: false }, [news(member(8))])
+    solo.hear(8, { type: 'sync', sequence, wantsYours: false }, [update(member(8))])
     assert.deepEqual(solo.changes(), ['join m8'])
   })
 
@@ -105,8 +105,8 @@ describe('an unknown peer that reports itself', () => {
     const numbers = new Set<number>()
     for (let seed = 1; seed <= 50; seed++) {
       const solo = new SingleMachine(1, seed)
-      solo.hear(7, { type: 'gossip' }, [news(member(7))])
-      solo.hear(8, { type: 'gossip' }, [news(member(8))])
+      solo.hear(7, { type: 'gossip' }, [update(member(7))])
+      solo.hear(8, { type: 'gossip' }, [update(member(8))])
       const asked = solo.sentOf('ping').filter(({ message }) => message.introduce)
       for (const { message } of asked) numbers.add(message.sequence)
     }
@@ -121,8 +121,10 @@ describe('an unknown peer that reports itself', () => {
     const solo = new SingleMachine(1)
     solo.hear(8, { type: 'gossip' })
     const moved = addressOf(18)
-    solo.hear(8, { type: 'gossip' }, [news(member(8, { address: moved }))])
-    solo.hear(8, { type: 'gossip' }, [news(member(8, { address: addressOf(28), incarnation: 0 }))])
+    solo.hear(8, { type: 'gossip' }, [update(member(8, { address: moved }))])
+    solo.hear(8, { type: 'gossip' }, [
+      update(member(8, { address: addressOf(28), incarnation: 0 })),
+    ])
     const ask = solo.sentOf('ping').filter(({ to }) => to === moved)
     assert.equal(ask.length, 1)
     assert.equal(solo.sentOf('ping').filter(({ to }) => to === addressOf(28)).length, 0)
@@ -134,9 +136,9 @@ describe('an unknown peer that reports itself', () => {
   it('is not crowded out by unverified peers that stay silent', () => {
     const solo = new SingleMachine(1)
     const start = solo.sent.length
-    for (let n = 100; n < 600; n++) solo.hear(n, { type: 'gossip' }, [news(member(n))])
-    solo.hear(1, { type: 'gossip' }, [news(member(700))])
-    solo.hear(8, { type: 'join', sequence: 5 }, [news(member(8))])
+    for (let n = 100; n < 600; n++) solo.hear(n, { type: 'gossip' }, [update(member(n))])
+    solo.hear(1, { type: 'gossip' }, [update(member(700))])
+    solo.hear(8, { type: 'join', sequence: 5 }, [update(member(8))])
     solo.runAnswering(
       150,
       Array.from({ length: 800 }, (_, n) => n),

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { Network, timing } from '../support/network.ts'
-import { addressOf, member, news, SingleMachine } from '../support/single-machine.ts'
+import { addressOf, member, SingleMachine, update } from '../support/single-machine.ts'
 
 const { probeIntervalMs } = timing
 
@@ -83,20 +83,20 @@ describe('a ping piggybacked on an ack', () => {
     const solo = new SingleMachine(2)
     const self = solo.machine.get('me')
     assert.ok(self)
-    solo.hear(1, { type: 'gossip' }, [news({ ...self, status: 'suspect' }, 'm1')])
+    solo.hear(1, { type: 'gossip' }, [update({ ...self, status: 'suspect' }, 'm1')])
     assert.ok(solo.machine.healthMultiplier > 1)
     assert.deepEqual([asked(solo, 1), asked(solo, 2)], [undefined, undefined])
   })
 
   it('does not go to former or unknown members, over a link, or to an unadvertised address', () => {
     const solo = new SingleMachine(3)
-    solo.hear(3, { type: 'gossip' }, [news(member(2, { status: 'left' }))])
+    solo.hear(3, { type: 'gossip' }, [update(member(2, { status: 'left' }))])
     for (const n of [2, 8]) {
       assert.equal(asked(solo, n), undefined, `m${n}`)
     }
     solo.hearStream(1, ping)
     assert.ok(solo.streamed.every(({ packet: { message } }) => !('asks' in message)))
-    solo.hear(1, { type: 'gossip' }, [news(member(1, { address: addressOf(7), incarnation: 2 }))])
+    solo.hear(1, { type: 'gossip' }, [update(member(1, { address: addressOf(7), incarnation: 2 }))])
     assert.equal(asked(solo, 1), undefined)
   })
 

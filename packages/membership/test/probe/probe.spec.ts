@@ -1,10 +1,10 @@
 import assert from 'node:assert/strict'
 import { Relays } from '../../src/probe/indirect-probe.ts'
-import { Prober } from '../../src/probe/probe.ts'
+import { SwimProber } from '../../src/probe/probe.ts'
 
-describe('Prober', () => {
+describe('SwimProber', () => {
   it('asks others after the timeout, once, and fails at the end of the period', () => {
-    const prober = new Prober({ probeTimeoutMs: 100, probeIntervalMs: 200 })
+    const prober = new SwimProber({ probeTimeoutMs: 100, probeIntervalMs: 200 })
     prober.start('a', 1, 0)
     assert.equal(prober.deadline(), 100)
     assert.deepEqual(prober.takeIndirect(99), [])
@@ -23,21 +23,21 @@ describe('Prober', () => {
   })
 
   it('gives others as long as it gave the target, however short the period', () => {
-    const prober = new Prober({ probeTimeoutMs: 150, probeIntervalMs: 200 })
+    const prober = new SwimProber({ probeTimeoutMs: 150, probeIntervalMs: 200 })
     prober.start('a', 1, 0)
     assert.deepEqual(prober.takeFailed(299), [])
     assert.equal(prober.takeFailed(300).length, 1)
   })
 
   it('waits for four timeouts at most, however long the period', () => {
-    const prober = new Prober({ probeTimeoutMs: 100, probeIntervalMs: 1_000 })
+    const prober = new SwimProber({ probeTimeoutMs: 100, probeIntervalMs: 1_000 })
     prober.start('a', 1, 0)
     assert.deepEqual(prober.takeFailed(399), [])
     assert.equal(prober.takeFailed(400).length, 1)
   })
 
   it('an answer ends its own probe only', () => {
-    const prober = new Prober({ probeTimeoutMs: 100, probeIntervalMs: 200 })
+    const prober = new SwimProber({ probeTimeoutMs: 100, probeIntervalMs: 200 })
     prober.start('a', 1, 0)
     prober.start('b', 2, 0)
     assert.equal(prober.answer(1, 'b'), false)
@@ -49,7 +49,7 @@ describe('Prober', () => {
   })
 
   it('measures an answer that came before others were asked, and before a stall', () => {
-    const prober = new Prober({ probeTimeoutMs: 100, probeIntervalMs: 200 })
+    const prober = new SwimProber({ probeTimeoutMs: 100, probeIntervalMs: 200 })
     prober.start('a', 1, 1_000)
     assert.equal(prober.roundTripMs(1, 'b', 1_003), undefined)
     assert.equal(prober.roundTripMs(2, 'a', 1_003), undefined)
@@ -66,7 +66,7 @@ describe('Prober', () => {
   })
 
   it('scales its timeouts by the multiplier', () => {
-    const prober = new Prober({ probeTimeoutMs: 100, probeIntervalMs: 200 })
+    const prober = new SwimProber({ probeTimeoutMs: 100, probeIntervalMs: 200 })
     prober.start('a', 1, 0, 3)
     assert.deepEqual(prober.takeIndirect(299), [])
     assert.equal(prober.takeIndirect(300).length, 1)
@@ -75,7 +75,7 @@ describe('Prober', () => {
   })
 
   it('knows which relays have not been heard', () => {
-    const prober = new Prober({ probeTimeoutMs: 100, probeIntervalMs: 200 })
+    const prober = new SwimProber({ probeTimeoutMs: 100, probeIntervalMs: 200 })
     prober.start('a', 1, 0)
     prober.asked(1, ['x', 'y'])
     prober.nack(1, 'b', 'y')
@@ -86,7 +86,7 @@ describe('Prober', () => {
   })
 
   it('is bounded, and extends deadlines after a stall', () => {
-    const prober = new Prober({ probeTimeoutMs: 100, probeIntervalMs: 200 })
+    const prober = new SwimProber({ probeTimeoutMs: 100, probeIntervalMs: 200 })
     for (let n = 0; n < 32; n++) assert.equal(prober.start('a', n, 0), true)
     assert.equal(prober.start('a', 99, 0), false)
     prober.forgive(50)

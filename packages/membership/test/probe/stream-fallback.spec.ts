@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { encode } from '../../src/wire/wire.ts'
 import { Network } from '../support/network.ts'
-import { addressOf, member, news, SingleMachine } from '../support/single-machine.ts'
+import { addressOf, member, SingleMachine, update } from '../support/single-machine.ts'
 
 describe('streams', () => {
   /** Blocks all datagrams to and from p1. */
@@ -63,9 +63,9 @@ describe('streams', () => {
   it('a packet on a link is dropped unless it is valid and from the linked peer', () => {
     const solo = new SingleMachine(2)
     const dropped = { type: 'dropped', reason: 'stream' }
-    const included = [news(member(1, { incarnation: 7 }))]
+    const included = [update(member(1, { incarnation: 7 }))]
     const gossip = { type: 'gossip' } as const
-    const bytes = encode({ cluster: 'test', from: 'm2', message: gossip, news: included })
+    const bytes = encode({ cluster: 'test', from: 'm2', message: gossip, updates: included })
     solo.input({ type: 'stream', from: 'm1', bytes })
     solo.hearStream(1, gossip, included, 'other')
     solo.input({ type: 'stream', from: 'm1', bytes: new Uint8Array([8, 1, 255]) })
@@ -78,7 +78,7 @@ describe('streams', () => {
     const solo = new SingleMachine(1)
     solo.hearStream(8, { type: 'gossip' })
     assert.deepEqual(solo.effects, [])
-    solo.hearStream(8, { type: 'gossip' }, [news(member(8))])
+    solo.hearStream(8, { type: 'gossip' }, [update(member(8))])
     assert.deepEqual(solo.changes(), ['join m8'])
   })
 })
@@ -94,7 +94,7 @@ describe('comparing views over a link', () => {
     assert.deepEqual(solo.sentOf('sync'), [])
     const [sync, ...more] = solo.streamed
     assert.deepEqual(more, [])
-    assert.equal(sync?.packet.news.length, 61)
+    assert.equal(sync?.packet.updates.length, 61)
     assert.deepEqual(sync?.packet.message, { type: 'sync', sequence: 0, wantsYours: true })
     solo.clear()
     solo.hearStream(1, { type: 'sync', sequence: 0, wantsYours: true })

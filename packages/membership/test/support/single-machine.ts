@@ -37,7 +37,7 @@ export function member(n: number, changes: Partial<Member> = {}): Member {
   }
 }
 
-export function news(about: Member, by?: string, isCrash = false): Update {
+export function update(about: Member, by?: string, isCrash = false): Update {
   const accuser = about.status === 'suspect' ? (by ?? 'm9') : undefined
   return { member: about, accuser, isCrash }
 }
@@ -60,7 +60,7 @@ export class SingleMachine {
       random: seededRandom(seed),
       now: 0,
     })
-    for (let n = 1; n <= others; n++) this.hearStream(n, { type: 'gossip' }, [news(member(n))])
+    for (let n = 1; n <= others; n++) this.hearStream(n, { type: 'gossip' }, [update(member(n))])
     // Run until the gossip about them has drained.
     this.runAnswering(1_000)
     this.clear()
@@ -89,7 +89,7 @@ export class SingleMachine {
 
   /** Delivers a datagram from member n. */
   hear(n: number, message: Message, included: readonly Update[] = [], cluster = 'test'): void {
-    const bytes = encode({ cluster, from: `m${n}`, message, news: included })
+    const bytes = encode({ cluster, from: `m${n}`, message, updates: included })
     this.input({ type: 'datagram', from: addressOf(n), bytes })
   }
 
@@ -100,7 +100,7 @@ export class SingleMachine {
     included: readonly Update[] = [],
     cluster = 'test',
   ): void {
-    const bytes = encode({ cluster, from: `m${n}`, message, news: included })
+    const bytes = encode({ cluster, from: `m${n}`, message, updates: included })
     this.input({ type: 'stream', from: `m${n}`, bytes })
   }
 
@@ -142,7 +142,7 @@ export class SingleMachine {
   /** Returns all records sent about a member, newest last. */
   told(id: string): Member[] {
     return this.sent.flatMap(({ packet }) =>
-      packet.news.filter((item) => item.member.id === id).map((item) => item.member),
+      packet.updates.filter((item) => item.member.id === id).map((item) => item.member),
     )
   }
 

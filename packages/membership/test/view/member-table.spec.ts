@@ -2,7 +2,7 @@ import assert from 'node:assert/strict'
 import { seededRandom } from '@quorate/kernel'
 import { outranks } from '../../src/view/member.ts'
 import { MemberTable } from '../../src/view/member-table.ts'
-import { member, news } from '../support/single-machine.ts'
+import { member, update } from '../support/single-machine.ts'
 
 function table(): MemberTable {
   return new MemberTable('me', seededRandom(1))
@@ -10,7 +10,7 @@ function table(): MemberTable {
 
 function put(to: MemberTable, n: number, status: 'alive' | 'dead' | 'left', now = 0): void {
   const about = member(n, { status })
-  to.put({ member: about, news: news(about), suspicion: undefined }, now)
+  to.put({ member: about, update: update(about), suspicion: undefined }, now)
 }
 
 describe('outranks', () => {
@@ -29,7 +29,7 @@ describe('MemberTable', () => {
   it('probes and samples only live members, never itself', () => {
     const view = table()
     const self = member(0, { id: 'me' })
-    view.put({ member: self, news: news(self), suspicion: undefined }, 0)
+    view.put({ member: self, update: update(self), suspicion: undefined }, 0)
     for (let n = 1; n <= 6; n++) put(view, n, 'alive')
     put(view, 3, 'dead')
     put(view, 4, 'left')
@@ -134,7 +134,7 @@ describe('MemberTable', () => {
     put(other, 4, 'dead')
     assert.equal(one.digest(), other.digest(), 'tombstones do not count')
     const raised = member(2, { incarnation: 2 })
-    other.put({ member: raised, news: news(raised), suspicion: undefined }, 0)
+    other.put({ member: raised, update: update(raised), suspicion: undefined }, 0)
     assert.notEqual(one.digest(), other.digest())
   })
 })

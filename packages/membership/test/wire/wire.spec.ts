@@ -2,7 +2,7 @@ import assert from 'node:assert/strict'
 import { integerBelow, type Random, seededRandom } from '@quorate/kernel'
 import { maxPacketBytes } from '../../src/limits.ts'
 import type { Member, Update } from '../../src/view/member.ts'
-import { Packet as WirePacket, News as WireUpdate } from '../../src/wire/generated/wire.js'
+import { Packet as WirePacket, Update as WireUpdate } from '../../src/wire/generated/wire.js'
 import {
   decode,
   encode,
@@ -35,7 +35,7 @@ function message(random: Random): Message {
     { type: 'compare', digest: integerBelow(random, 2 ** 32) },
     { type: 'sync', sequence, wantsYours: flag },
     { type: 'gossip' },
-    { type: 'claim', life: sequence, ageMs: 17, echo: 0 },
+    { type: 'claim', runId: sequence, ageMs: 17, echo: 0 },
   ]
   return all[integerBelow(random, all.length)] as Message
 }
@@ -68,15 +68,22 @@ function item(random: Random): Update {
 }
 
 function packet(random: Random): Packet {
-  const news = Array.from({ length: integerBelow(random, 5) }, () => item(random))
-  return { cluster: 'orders', from: id(random), message: message(random), news }
+  const updates = Array.from({ length: integerBelow(random, 5) }, () => item(random))
+  return { cluster: 'orders', from: id(random), message: message(random), updates }
 }
 
 /** Bytes of a packet with one field of its wire form changed. */
 function altered(change: Partial<WirePacket>): Uint8Array {
   const isOther = 'ping' in change || 'pingRequest' in change
   const message = isOther ? {} : { gossip: {} }
-  return WirePacket.encode({ version: 1, cluster: 'c', from: 'a', ...message, news: [], ...change })
+  return WirePacket.encode({
+    version: 1,
+    cluster: 'c',
+    from: 'a',
+    ...message,
+    updates: [],
+    ...change,
+  })
 }
 
 /** The largest number of 64 bits. */
@@ -84,7 +91,7 @@ const hugeVarint = [0xff, 0xff, 0xff, 0xff, 0xff, 0xff, 0xff, 0xff, 0xff, 0x01]
 const base = { id: 'a', name: 'n', address: 'h:1', incarnation: 1 }
 
 function alteredUpdate(change: Partial<WireUpdate>): Uint8Array {
-  return altered({ news: [WireUpdate.encode({ ...base, ...change })] })
+  return altered({ updates: [WireUpdate.encode({ ...base, ...change })] })
 }
 
 describe('wire', () => {
@@ -100,9 +107,9 @@ describe('wire', () => {
     const random = seededRandom(12)
     for (let n = 0; n < 500; n++) {
       const sent = packet(random)
-      const header = encode({ ...sent, news: [] }).length
+      const header = encode({ ...sent, updates: [] }).length
       assert.ok(header <= headerBytes(sent))
-      const total = sent.news.reduce((sum, one) => sum + updateBytes(one), header)
+      const total = sent.updates.reduce((sum, one) => sum + updateBytes(one), header)
       assert.equal(encode(sent).length, total)
     }
   })
@@ -121,7 +128,7 @@ describe('wire', () => {
       const result = decode(cut)
       if (result === undefined) continue
       understood++
-      for (const { member, accuser } of result.news) {
+      for (const { member, accuser } of result.updates) {
         assert.ok(member.id.length > 0 && member.id.length <= 128)
         assert.ok(member.tags.length <= 256)
         assert.ok(Number.isSafeInteger(member.incarnation + 1) && member.incarnation >= 0)
@@ -152,7 +159,7 @@ describe('wire', () => {
 
   it('what was decoded does not change with the buffer that it came in', () => {
     const bytes = alteredUpdate({ tags: new Uint8Array([1, 2, 3]) })
-    const tags = decode(bytes)?.news[0]?.member.tags
+    const tags = decode(bytes)?.updates[0]?.member.tags
     bytes.fill(0)
     assert.deepEqual(tags, new Uint8Array([1, 2, 3]))
   })
@@ -162,7 +169,7 @@ describe('wire', () => {
       cluster: 'c',
       from: 'a',
       message: { type: 'join', sequence: 3 },
-      news: [],
+      updates: [],
     }
     // Field 31, a varint.
     const bytes = new Uint8Array([...encode(sent), 0xf8, 0x01, 0x07])
@@ -178,16 +185,16 @@ describe('wire', () => {
     'a request without a port': altered({
       pingRequest: { sequence: 1, target: 'b', address: 'h' },
     }),
-    'no message': WirePacket.encode({ version: 1, cluster: 'c', from: 'a', news: [] }),
-    'a malformed update': altered({ news: [new Uint8Array([255, 255])] }),
-    'too many updates': altered({ news: Array.from({ length: 129 }, () => new Uint8Array(0)) }),
+    'no message': WirePacket.encode({ version: 1, cluster: 'c', from: 'a', updates: [] }),
+    'a malformed update': altered({ updates: [new Uint8Array([255, 255])] }),
+    'too many updates': altered({ updates: Array.from({ length: 129 }, () => new Uint8Array(0)) }),
     'too many bytes': new Uint8Array([...altered({}), ...new Uint8Array(maxPacketBytes)]),
     'an update without an id': alteredUpdate({ id: '' }),
     'an update without a name': alteredUpdate({ name: '' }),
     'an update with an invalid address': alteredUpdate({ address: 'h:70000' }),
     'an incarnation too high to raise': alteredUpdate({ incarnation: 2 ** 52 }),
     'an incarnation that is no safe integer': altered({
-      news: [new Uint8Array([...WireUpdate.encode(base), 0x20, ...hugeVarint])],
+      updates: [new Uint8Array([...WireUpdate.encode(base), 0x20, ...hugeVarint])],
     }),
     'tags of 257 bytes': alteredUpdate({ tags: new Uint8Array(257) }),
     'a reporter on an alive update': alteredUpdate({ accuser: 'b' }),

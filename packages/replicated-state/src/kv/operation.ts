@@ -49,7 +49,7 @@ export type KeyOperation =
       readonly recursive?: true
     }
   /**
-   * Adds to the number in a key, or to 0 if the key is missing. The first release cannot read this
+   * Adds to the number in a key, or to 0 if the key is missing. 0.1.0 cannot read this
    * operation, so it may be submitted only once the feature `recipes-2` is enabled.
    */
   | {

@@ -73,7 +73,7 @@ export class LearnerFeed {
   ask(progress: Progress): void {
     const { store } = this.#options
     const older = Math.max(progress.askFor, store.log.base.index)
-    progress.probe(older + 1)
+    progress.probeLogFrom(older + 1)
     progress.isLate = true
     progress.isFedByGossip = true
     this.#options.outbox.mark('learner-asked')

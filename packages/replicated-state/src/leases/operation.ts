@@ -1,6 +1,6 @@
 /**
  * Operations on leases, and writes under a lease. They run in the session of the peer that submits
- * them. The first release cannot read them, so they need the feature `zookeeper`.
+ * them. 0.1.0 cannot read them, so they need the feature `zookeeper`.
  */
 import {
   type Limits,

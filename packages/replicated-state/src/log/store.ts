@@ -57,16 +57,16 @@ export interface EncodedSnapshot {
 interface PendingSnapshot {
   readonly writer: SnapshotWriter
   /**
-   * `snapshot` is sent to a follower. The others are stored, to compact or to recover from a full
+   * One for a `follower` is sent. The others are stored, to compact or to recover from a full
    * disk.
    */
-  readonly purpose: 'image' | 'compaction' | 'resume'
+  readonly purpose: 'follower' | 'compaction' | 'resume'
 }
 
 export interface StoreOptions {
   readonly outbox: Outbox
   /** Receives each session event, after the key changes that came with it were emitted. */
-  readonly onNews: (events: SessionEvent) => void
+  readonly onSessionEvent: (event: SessionEvent) => void
   readonly onLease?: (event: LeaseEvent) => void
   readonly restored: Stored | undefined
   readonly compaction: Compaction
@@ -79,7 +79,7 @@ export class Store {
   readonly log = new Log()
   readonly persistence: Persistence
   readonly #outbox: Outbox
-  readonly #onSessionEvent: (events: SessionEvent) => void
+  readonly #onSessionEvent: (event: SessionEvent) => void
   readonly #onLease: StoreOptions['onLease']
   readonly #compaction: Compaction
   readonly #isDurable: boolean
@@ -97,9 +97,9 @@ export class Store {
   #isBehind = false
 
   constructor(options: StoreOptions) {
-    const { outbox, onNews, restored, compaction, isDurable, limitsOf } = options
+    const { outbox, onSessionEvent, restored, compaction, isDurable, limitsOf } = options
     this.#outbox = outbox
-    this.#onSessionEvent = onNews
+    this.#onSessionEvent = onSessionEvent
     this.#onLease = options.onLease
     this.#compaction = compaction
     this.#isDurable = isDurable
@@ -170,7 +170,7 @@ export class Store {
   #onApplied(batch: ChangeBatch | undefined): void {
     this.log.applied(this.appliedIndex)
     if (batch !== undefined) this.#outbox.emit({ type: 'applied', batch })
-    for (const events of this.#replica.takeNews()) this.#onSessionEvent(events)
+    for (const event of this.#replica.takeNews()) this.#onSessionEvent(event)
     for (const event of this.#replica.takeLeaseEvents()) this.#onLease?.(event)
   }
 
@@ -179,11 +179,11 @@ export class Store {
    * made. All followers that need one share it. A new one is made only when the log no longer
    * continues it.
    */
-  image(): EncodedSnapshot | undefined {
+  snapshotForFollower(): EncodedSnapshot | undefined {
     const isContinued = (this.#followerSnapshot?.last.index ?? -1) >= this.log.base.index
     if (!isContinued) {
       this.#followerSnapshot = undefined
-      if (this.#pendingSnapshot === undefined) this.#make('image')
+      if (this.#pendingSnapshot === undefined) this.#make('follower')
     }
     return this.#followerSnapshot
   }
@@ -222,19 +222,19 @@ export class Store {
     writer.work()
     const { parts, isDone, last } = writer
     if (!isDone) {
-      if (purpose !== 'image') this.#snapshotStorage.put(parts)
+      if (purpose !== 'follower') this.#snapshotStorage.put(parts)
       // A compaction never stores a part twice: whatever restarts the set of parts abandons it.
       if (purpose === 'compaction') writer.release()
       return
     }
     this.#pendingSnapshot = undefined
-    if (purpose === 'image') this.#followerSnapshot = { last, bytes: new Rope(parts) }
+    if (purpose === 'follower') this.#followerSnapshot = { last, bytes: new Rope(parts) }
     else if (purpose === 'compaction') this.#compactBehind(writer)
     else this.#catchUp(writer)
   }
 
   #make(purpose: PendingSnapshot['purpose']): void {
-    if (purpose !== 'image') this.#snapshotStorage.begin()
+    if (purpose !== 'follower') this.#snapshotStorage.begin()
     this.#pendingSnapshot = { purpose, writer: new SnapshotWriter(this.#replica, this) }
     this.#writeSnapshot()
   }
@@ -242,7 +242,7 @@ export class Store {
   /** Handles a full disk: stops writing, and abandons any snapshot that was meant for storage. */
   hold(): void {
     this.persistence.hold()
-    if (this.#pendingSnapshot?.purpose !== 'image') this.#pendingSnapshot = undefined
+    if (this.#pendingSnapshot?.purpose !== 'follower') this.#pendingSnapshot = undefined
   }
 
   /**
@@ -275,7 +275,7 @@ export class Store {
   /** Drops the snapshot that was made for followers, because none needs it any more. */
   dropSnapshot(): void {
     this.#followerSnapshot = undefined
-    if (this.#pendingSnapshot?.purpose === 'image') this.#pendingSnapshot = undefined
+    if (this.#pendingSnapshot?.purpose === 'follower') this.#pendingSnapshot = undefined
   }
 
   /** Stores the parts read so far of a snapshot that is about to be installed. */
@@ -459,10 +459,10 @@ export class Store {
 
   /** How many stored entries precede those whose changes are emitted again. */
   #countSilentlyReplayed(entries: readonly Uint8Array[]): number {
-    const { retoldEntries = maxHistoryBatches } = this.#compaction
+    const reemittedEntries = this.#compaction.retoldEntries ?? maxHistoryBatches
     let count = entries.length
     let bytes = 0
-    for (; count > 0 && entries.length - count < retoldEntries; count--) {
+    for (; count > 0 && entries.length - count < reemittedEntries; count--) {
       bytes += (entries[count - 1] as Uint8Array).length
       if (bytes > maxReemittedBytes) break
     }

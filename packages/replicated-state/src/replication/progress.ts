@@ -6,8 +6,8 @@ import type { EncodedSnapshot } from '../log/store.ts'
 import { Queue } from '../queue.ts'
 
 /** A snapshot that is being sent to a follower. */
-export interface Transfer {
-  readonly image: EncodedSnapshot
+export interface SnapshotTransfer {
+  readonly snapshot: EncodedSnapshot
   /** `offset` bytes have arrived, and `sent` bytes have been sent. */
   offset: number
   sent: number
@@ -48,7 +48,7 @@ export class Progress {
   readonly inFlight = new Queue<number>()
   /** The follower needs a snapshot that is still being made. */
   awaitsSnapshot = false
-  transfer: Transfer | undefined
+  transfer: SnapshotTransfer | undefined
   /** The follower needed a snapshot, and still lacks more entries than the log normally keeps. */
   isCatchingUp = false
 
@@ -57,7 +57,7 @@ export class Progress {
   }
 
   /** Assumes that messages in flight are lost, and probes again from `from`. */
-  probe(from: number): void {
+  probeLogFrom(from: number): void {
     this.isProbing = true
     this.isProbeSent = false
     this.isLate = false

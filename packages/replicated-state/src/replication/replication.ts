@@ -22,7 +22,7 @@ import type { EncodedSnapshot, Store } from '../log/store.ts'
 import type { StateBody } from '../message.ts'
 import type { Outbox } from '../outbox.ts'
 import { isChangeUnstored } from './commit.ts'
-import { Progress, type Transfer } from './progress.ts'
+import { Progress, type SnapshotTransfer } from './progress.ts'
 
 export interface ReplicationOptions {
   readonly id: PeerId
@@ -101,7 +101,7 @@ export class Replication {
   onLink(peer: PeerId, isOpen: boolean): void {
     const progress = this.#progress.get(peer)
     if (progress === undefined) return
-    progress.probe(isOpen && progress.match > 0 ? progress.match + 1 : progress.next)
+    progress.probeLogFrom(isOpen && progress.match > 0 ? progress.match + 1 : progress.next)
     if (isOpen) this.#touched.add(peer)
   }
 
@@ -113,7 +113,7 @@ export class Replication {
     progress.knownCommit = Math.max(progress.knownCommit, ack.commit)
     progress.sentCommit = Math.max(progress.sentCommit, ack.commit)
     progress.listeners = ack.listeners ?? 0
-    if (progress.transfer !== undefined && ack.index >= progress.transfer.image.last.index) {
+    if (progress.transfer !== undefined && ack.index >= progress.transfer.snapshot.last.index) {
       progress.transfer = undefined
     }
     // Keep the entries after the snapshot until now, or the snapshot would be outdated on arrival.
@@ -136,7 +136,7 @@ export class Replication {
     const from = Math.max(progress.match, Math.min(hint.index, index - 1)) + 1
     progress.accepted = Math.min(progress.accepted, from - 1)
     this.#feed.failed(progress, now)
-    progress.probe(from)
+    progress.probeLogFrom(from)
     this.#touched.add(peer)
   }
 
@@ -144,7 +144,7 @@ export class Replication {
     const progress = this.#progress.get(peer)
     const transfer = progress?.transfer
     if (progress === undefined || transfer === undefined) return
-    const { last, bytes } = transfer.image
+    const { last, bytes } = transfer.snapshot
     if (ack.lastIndex !== last.index || ack.lastTerm !== last.term) return
     const isFurther = ack.offset > transfer.offset
     // A duplicate of an earlier acknowledgement must not start a second series of chunks.
@@ -191,7 +191,7 @@ export class Replication {
     const { store, links } = this.#options
     const { transfer } = progress
     // If the peer returned, it would receive the rest of this snapshot and then need another.
-    const isOutdated = transfer !== undefined && transfer.image.last.index < store.log.base.index
+    const isOutdated = transfer !== undefined && transfer.snapshot.last.index < store.log.base.index
     if (isOutdated && !links.has(peer)) progress.transfer = undefined
     const isDue = now >= (this.#dueAt(progress) ?? Number.POSITIVE_INFINITY)
     const isAwaited = hasLogChanged || isDue || progress.awaitsSnapshot || this.#touched.has(peer)
@@ -218,7 +218,7 @@ export class Replication {
     const isOfFormer = progress.next <= log.begunAt
     if (isOfFormer && store.appliedIndex < log.begunAt) return
     if (isOfFormer || log.term(progress.next - 1) === undefined) {
-      this.#startTransfer(peer, progress, now)
+      this.#startSnapshotTransfer(peer, progress, now)
       return
     }
     if (progress.isProbing) {
@@ -290,35 +290,35 @@ export class Replication {
   #retry(peer: PeerId, progress: Progress, now: Instant): void {
     const { transfer } = progress
     if (transfer === undefined) {
-      progress.probe(progress.accepted > 0 ? progress.accepted + 1 : progress.next)
+      progress.probeLogFrom(progress.accepted > 0 ? progress.accepted + 1 : progress.next)
       progress.isLate = true
       this.#options.outbox.mark('append-resent')
       return
     }
     // Late chunks may still be in flight, or being read and stored, so send only an empty probe.
     transfer.isAsked = true
-    this.#sendChunk(peer, transfer.image, transfer.offset, 0)
+    this.#sendChunk(peer, transfer.snapshot, transfer.offset, 0)
     progress.waitingSince = now
   }
 
-  #startTransfer(peer: PeerId, progress: Progress, now: Instant): void {
+  #startSnapshotTransfer(peer: PeerId, progress: Progress, now: Instant): void {
     progress.isCatchingUp = true
-    const snapshot = this.#options.store.image()
+    const snapshot = this.#options.store.snapshotForFollower()
     if (snapshot === undefined) {
       progress.awaitsSnapshot = true
       progress.waitingSince = undefined
       return
     }
-    progress.probe(snapshot.last.index + 1)
-    progress.transfer = { image: snapshot, offset: 0, sent: 0, isAsked: false }
+    progress.probeLogFrom(snapshot.last.index + 1)
+    progress.transfer = { snapshot, offset: 0, sent: 0, isAsked: false }
     progress.waitingSince = now
     this.#options.outbox.mark('snapshot-sent')
     this.#sendChunks(peer, progress.transfer)
   }
 
   /** Sends chunks up to one window ahead of the acknowledged offset. */
-  #sendChunks(peer: PeerId, transfer: Transfer): void {
-    const { image: snapshot, offset } = transfer
+  #sendChunks(peer: PeerId, transfer: SnapshotTransfer): void {
+    const { snapshot, offset } = transfer
     const end = Math.min(snapshot.bytes.length, offset + snapshotWindowBytes)
     while (transfer.sent < end) {
       transfer.sent += this.#sendChunk(peer, snapshot, transfer.sent, snapshotChunkBytes)

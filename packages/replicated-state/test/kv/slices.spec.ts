@@ -112,7 +112,12 @@ describe('a store whose committed entries delete many keys', () => {
     outbox = new Outbox(),
   ): Store {
     const compaction = { ...defaultCompaction, deletedKeysPerTurn }
-    const options = { onNews: () => {}, restored: undefined, isDurable: false, limitsOf: undefined }
+    const options = {
+      onSessionEvent: () => {},
+      restored: undefined,
+      isDurable: false,
+      limitsOf: undefined,
+    }
     const store = new Store({ ...options, outbox, compaction })
     store.append(opening(1))
     for (let i = 1; i <= keys; i++) {

@@ -19,7 +19,7 @@ const set = (sequence: number): Entry => ({
 })
 
 /** A voter that has one operation committed and another one only stored. */
-function survivor(): Bench {
+function lastVoter(): Bench {
   const bench = new Bench('a')
   bench.follow('b', 2)
   const opening: Entry = { type: 'open-session', term: 2, session }
@@ -39,7 +39,7 @@ describe('bootstrap and forced recovery', () => {
   })
 
   it('a recovery is one entry, in one write, after all entries of the log', () => {
-    const bench = survivor()
+    const bench = lastVoter()
     bench.step(recovery)
     const writes = bench.effects.flatMap((effect) => (effect.type === 'persist' ? [effect] : []))
     const recovered = { foundingId: other, epoch: 2, voters: ['a'], seats: 5, settings }
@@ -53,7 +53,7 @@ describe('bootstrap and forced recovery', () => {
   })
 
   it('the next term commits it and all earlier entries, with one voter', () => {
-    const bench = survivor()
+    const bench = lastVoter()
     bench.step(recovery)
     const { revision } = bench.state.tree
     bench.lead(3)
@@ -67,7 +67,7 @@ describe('bootstrap and forced recovery', () => {
   })
 
   it('a read that waits for an index of the old cluster is requested again', () => {
-    const bench = survivor()
+    const bench = lastVoter()
     bench.follow('b', 2)
     const [request] = sent(bench.step({ type: 'read', id: 7 }), 'read-request')
     const reply = { type: 'read-reply', id: request?.message.id ?? 0, index: 1_000 } as const
@@ -93,7 +93,7 @@ describe('bootstrap and forced recovery', () => {
   })
 
   it('messages from the old cluster are ignored', () => {
-    const bench = survivor()
+    const bench = lastVoter()
     bench.step(recovery)
     bench.follow('b', 3)
     bench.append('b', 5, 2, [noop(3)], 6)
@@ -103,7 +103,7 @@ describe('bootstrap and forced recovery', () => {
   })
 
   it('each recovery starts another epoch, and snapshots record it', () => {
-    const bench = survivor()
+    const bench = lastVoter()
     bench.step(recovery)
     bench.lead(3)
     bench.persist()

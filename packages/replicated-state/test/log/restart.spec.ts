@@ -35,8 +35,8 @@ function following(commitAt: (index: number) => number, rest = operations()): Be
   return bench
 }
 
-function restarted(bench: Bench, retoldEntries: number): Bench {
-  const compaction = { keptEntries: 1e6, keptBytes: 1e9, retoldEntries }
+function restarted(bench: Bench, reemitted: number): Bench {
+  const compaction = { keptEntries: 1e6, keptBytes: 1e9, retoldEntries: reemitted }
   return new Bench('a', storedAfter(recordsOf(bench)), { compaction })
 }
 

@@ -8,12 +8,12 @@ import { decodeSnapshot } from '../../src/snapshot/reader.ts'
 import { encodeSnapshot } from '../../src/snapshot/snapshot.ts'
 import { Bench, configuration } from '../support/harness.ts'
 
-const founding: Entry = { type: 'configuration', term: 0, configuration }
+const firstEntry: Entry = { type: 'configuration', term: 0, configuration }
 const manySteps = Array.from({ length: 128 }, (_, i) => ({ version: i + 1 }))
 
 function aReplica(): Replica {
   const replica = new Replica()
-  replica.apply(founding)
+  replica.apply(firstEntry)
   return replica
 }
 
@@ -73,7 +73,7 @@ describe('sessions that have ended', () => {
     const holder = new Bench('x', { values: new Map(), entries: [], firstIndex: 1 })
     holder.follow('a', 1)
     holder.step({ type: 'open-session' })
-    holder.append('a', 0, 0, [founding, opening], 2)
+    holder.append('a', 0, 0, [firstEntry, opening], 2)
     holder.step({ type: 'link', peer: 'a', isOpen: true })
     holder.step({ type: 'operate', operations: [1, 2].map((id) => ({ id, operation })) })
     // The first of the two was applied. Then the session ended, followed by others with many

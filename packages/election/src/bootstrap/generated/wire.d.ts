@@ -60,7 +60,7 @@ export declare namespace Founded {
     function encode(obj: Partial<Founded>): Uint8Array<ArrayBuffer>;
     function decode(buf: Uint8Array, opts?: DecodeOptions<Founded>): Founded;
 }
-export interface FoundingFrame {
+export interface BootstrapFrame {
     propose?: Propose;
     accept?: Accept;
     abandon?: Abandon;
@@ -68,18 +68,18 @@ export interface FoundingFrame {
     founded?: Founded;
     ratify?: Ratify;
 }
-export declare namespace FoundingFrame {
-    const codec: () => Codec<FoundingFrame, Partial<FoundingFrame>>;
-    function encode(obj: Partial<FoundingFrame>): Uint8Array<ArrayBuffer>;
-    function decode(buf: Uint8Array, opts?: DecodeOptions<FoundingFrame>): FoundingFrame;
+export declare namespace BootstrapFrame {
+    const codec: () => Codec<BootstrapFrame, Partial<BootstrapFrame>>;
+    function encode(obj: Partial<BootstrapFrame>): Uint8Array<ArrayBuffer>;
+    function decode(buf: Uint8Array, opts?: DecodeOptions<BootstrapFrame>): BootstrapFrame;
 }
-export interface FoundingRecord {
+export interface BootstrapRecord {
     proposal?: Proposal;
     state: number;
     abandoned: string[];
 }
-export declare namespace FoundingRecord {
-    const codec: () => Codec<FoundingRecord, Partial<FoundingRecord>>;
-    function encode(obj: Partial<FoundingRecord>): Uint8Array<ArrayBuffer>;
-    function decode(buf: Uint8Array, opts?: DecodeOptions<FoundingRecord>): FoundingRecord;
+export declare namespace BootstrapRecord {
+    const codec: () => Codec<BootstrapRecord, Partial<BootstrapRecord>>;
+    function encode(obj: Partial<BootstrapRecord>): Uint8Array<ArrayBuffer>;
+    function decode(buf: Uint8Array, opts?: DecodeOptions<BootstrapRecord>): BootstrapRecord;
 }

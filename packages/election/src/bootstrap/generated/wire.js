@@ -379,10 +379,10 @@ export var Founded;
     }
     Founded.decode = decode;
 })(Founded || (Founded = {}));
-export var FoundingFrame;
-(function (FoundingFrame) {
+export var BootstrapFrame;
+(function (BootstrapFrame) {
     let _codec;
-    FoundingFrame.codec = () => {
+    BootstrapFrame.codec = () => {
         if (_codec == null) {
             _codec = message((obj, w, opts = {}) => {
                 if (opts.lengthDelimited !== false) {
@@ -469,18 +469,18 @@ export var FoundingFrame;
         return _codec;
     };
     function encode(obj) {
-        return encodeMessage(obj, FoundingFrame.codec());
+        return encodeMessage(obj, BootstrapFrame.codec());
     }
-    FoundingFrame.encode = encode;
+    BootstrapFrame.encode = encode;
     function decode(buf, opts) {
-        return decodeMessage(buf, FoundingFrame.codec(), opts);
+        return decodeMessage(buf, BootstrapFrame.codec(), opts);
     }
-    FoundingFrame.decode = decode;
-})(FoundingFrame || (FoundingFrame = {}));
-export var FoundingRecord;
-(function (FoundingRecord) {
+    BootstrapFrame.decode = decode;
+})(BootstrapFrame || (BootstrapFrame = {}));
+export var BootstrapRecord;
+(function (BootstrapRecord) {
     let _codec;
-    FoundingRecord.codec = () => {
+    BootstrapRecord.codec = () => {
         if (_codec == null) {
             _codec = message((obj, w, opts = {}) => {
                 if (opts.lengthDelimited !== false) {
@@ -541,11 +541,11 @@ export var FoundingRecord;
         return _codec;
     };
     function encode(obj) {
-        return encodeMessage(obj, FoundingRecord.codec());
+        return encodeMessage(obj, BootstrapRecord.codec());
     }
-    FoundingRecord.encode = encode;
+    BootstrapRecord.encode = encode;
     function decode(buf, opts) {
-        return decodeMessage(buf, FoundingRecord.codec(), opts);
+        return decodeMessage(buf, BootstrapRecord.codec(), opts);
     }
-    FoundingRecord.decode = decode;
-})(FoundingRecord || (FoundingRecord = {}));
+    BootstrapRecord.decode = decode;
+})(BootstrapRecord || (BootstrapRecord = {}));

@@ -13,7 +13,7 @@ export interface Packet {
     gossip?: Gossip;
     nack?: Nack;
     claim?: Claim;
-    news: Uint8Array<ArrayBuffer>[];
+    updates: Uint8Array<ArrayBuffer>[];
 }
 export declare namespace Packet {
     const codec: () => Codec<Packet, Partial<Packet>>;
@@ -92,7 +92,7 @@ export declare namespace Gossip {
     function decode(buf: Uint8Array, opts?: DecodeOptions<Gossip>): Gossip;
 }
 export interface Claim {
-    life: number;
+    runId: number;
     ageMs: number;
     echo: number;
 }
@@ -110,7 +110,7 @@ export declare enum Status {
 export declare namespace Status {
     const codec: () => Codec<Status, Partial<Status>>;
 }
-export interface News {
+export interface Update {
     id: string;
     name: string;
     address: string;
@@ -121,8 +121,8 @@ export interface News {
     isCrash: boolean;
     metadata: Uint8Array<ArrayBuffer>;
 }
-export declare namespace News {
-    const codec: () => Codec<News, Partial<News>>;
-    function encode(obj: Partial<News>): Uint8Array<ArrayBuffer>;
-    function decode(buf: Uint8Array, opts?: DecodeOptions<News>): News;
+export declare namespace Update {
+    const codec: () => Codec<Update, Partial<Update>>;
+    function encode(obj: Partial<Update>): Uint8Array<ArrayBuffer>;
+    function decode(buf: Uint8Array, opts?: DecodeOptions<Update>): Update;
 }

@@ -59,8 +59,8 @@ export var Packet;
                     w.uint32(98);
                     Claim.codec().encode(obj.claim, w);
                 }
-                if (obj.news != null && obj.news.length > 0) {
-                    for (const value of obj.news) {
+                if (obj.updates != null && obj.updates.length > 0) {
+                    for (const value of obj.updates) {
                         w.uint32(122);
                         w.bytes(value);
                     }
@@ -73,7 +73,7 @@ export var Packet;
                     version: 0,
                     cluster: '',
                     from: '',
-                    news: []
+                    updates: []
                 };
                 const end = length == null ? reader.len : reader.pos + length;
                 while (reader.pos < end) {
@@ -146,10 +146,10 @@ export var Packet;
                             break;
                         }
                         case 15: {
-                            if (opts.limits?.news != null && obj.news.length === opts.limits.news) {
-                                throw new MaxLengthError('Decode error - repeated field "news" had too many elements');
+                            if (opts.limits?.updates != null && obj.updates.length === opts.limits.updates) {
+                                throw new MaxLengthError('Decode error - repeated field "updates" had too many elements');
                             }
-                            obj.news.push(reader.bytes());
+                            obj.updates.push(reader.bytes());
                             break;
                         }
                         default: {
@@ -627,9 +627,9 @@ export var Claim;
                 if (opts.lengthDelimited !== false) {
                     w.fork();
                 }
-                if ((obj.life != null && obj.life !== 0)) {
+                if ((obj.runId != null && obj.runId !== 0)) {
                     w.uint32(8);
-                    w.uint64Number(obj.life);
+                    w.uint64Number(obj.runId);
                 }
                 if ((obj.ageMs != null && obj.ageMs !== 0)) {
                     w.uint32(16);
@@ -644,7 +644,7 @@ export var Claim;
                 }
             }, (reader, length, opts = {}) => {
                 const obj = {
-                    life: 0,
+                    runId: 0,
                     ageMs: 0,
                     echo: 0
                 };
@@ -653,7 +653,7 @@ export var Claim;
                     const tag = reader.uint32();
                     switch (tag >>> 3) {
                         case 1: {
-                            obj.life = reader.uint64Number();
+                            obj.runId = reader.uint64Number();
                             break;
                         }
                         case 2: {
@@ -703,10 +703,10 @@ var __StatusValues;
         return enumeration(__StatusValues);
     };
 })(Status || (Status = {}));
-export var News;
-(function (News) {
+export var Update;
+(function (Update) {
     let _codec;
-    News.codec = () => {
+    Update.codec = () => {
         if (_codec == null) {
             _codec = message((obj, w, opts = {}) => {
                 if (opts.lengthDelimited !== false) {
@@ -815,11 +815,11 @@ export var News;
         return _codec;
     };
     function encode(obj) {
-        return encodeMessage(obj, News.codec());
+        return encodeMessage(obj, Update.codec());
     }
-    News.encode = encode;
+    Update.encode = encode;
     function decode(buf, opts) {
-        return decodeMessage(buf, News.codec(), opts);
+        return decodeMessage(buf, Update.codec(), opts);
     }
-    News.decode = decode;
-})(News || (News = {}));
+    Update.decode = decode;
+})(Update || (Update = {}));
