@@ -17,7 +17,7 @@ const node = chosenNode ? resolve(chosenNode) : pinnedNode
 // Both variables also reach the processes that the program starts.
 process.env.PATH = `${dirname(node)}${delimiter}${path}`
 if (chosenNode) {
-  process.env.NODE_OPTIONS = `${nodeOptions} --import=${new URL('node-22.js', import.meta.url)}`
+  process.env.NODE_OPTIONS = `${nodeOptions} --import=${new URL('preload/node-22.js', import.meta.url)}`
 }
 
 if (args.length > 0) {
