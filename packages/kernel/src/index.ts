@@ -64,6 +64,7 @@ export {
   type Timing,
   wanTiming,
 } from './timing.ts'
+export { isAnyValue, MessageTable, optionalField } from './wire/message-table.ts'
 export { SlabAllocator, SlabAllocator as Pieces } from './wire/slab.ts'
 export { putText, textOf } from './wire/utf8.ts'
 export { decodeMessage, WireReader } from './wire/wire-reader.ts'

@@ -2,14 +2,10 @@
  * Encodes and decodes election messages and the stored vote. Decoders never throw: they return
  * undefined for input that is malformed, out of range or too large. They skip unknown fields.
  */
-import type { PeerId, Term } from '@quorate/kernel'
-import { type Claim, maxPriority, type Position } from '../campaign/rank.ts'
+import { isAnyValue, MessageTable, optionalField, type PeerId, type Term } from '@quorate/kernel'
+import { maxPriority, type Position } from '../campaign/rank.ts'
 import type { ElectionMessage } from '../message.ts'
-import {
-  ElectionFrame,
-  VoteRecord as StoredVote,
-  type Request as WireRequest,
-} from './generated/wire.js'
+import { ElectionFrame, VoteRecord as StoredVote } from './generated/wire.js'
 
 /** The voter state that must survive a crash. */
 export interface VoteRecord {
@@ -30,14 +26,34 @@ const maxNumber = 2 ** 52
 
 const maxIdLength = 128
 
+const term = isNumber
+const rank = { last: isPosition, priority: optionalField(isPriority, 0) }
+const transferOf = optionalField(isNumber)
+
+const messages = new MessageTable<ElectionMessage>({
+  beat: { term, round: isNumber, stickinessMs: optionalField(isPeriod) },
+  'beat-ack': { term, round: isNumber },
+  ask: { term, ...rank },
+  'pre-vote-request': { term, transferOf, ...rank },
+  'vote-request': { term, last: isPosition, handedOver: optionalField(isNumber) },
+  'pre-vote': { term, granted: isAnyValue, transferOf },
+  vote: { term, granted: isAnyValue },
+  answer: { term, outranks: isAnyValue },
+  token: { term, origin: isId, ...rank },
+  prepared: { term, isReady: isAnyValue },
+  stale: { term },
+  prepare: { term },
+  'hand-over': { term },
+})
+
 export function encodeElectionMessage(message: ElectionMessage): Uint8Array {
-  return ElectionFrame.encode(frameOf(message))
+  return ElectionFrame.encode(messages.toFrame(message))
 }
 
 export function decodeElectionMessage(bytes: Uint8Array): ElectionMessage | undefined {
   if (bytes.length > maxBytes) return undefined
   try {
-    return messageOf(ElectionFrame.decode(bytes))
+    return messages.fromFrame(ElectionFrame.decode(bytes))
   } catch {
     return undefined
   }
@@ -66,115 +82,16 @@ export function decodeVote(bytes: Uint8Array): VoteRecord | undefined {
   }
 }
 
-function frameOf(message: ElectionMessage): Partial<ElectionFrame> {
-  switch (message.type) {
-    case 'ask':
-      return { ask: withPriority(message) }
-    case 'answer':
-      return { answer: message }
-    case 'pre-vote-request':
-      return { preVoteRequest: withPriority(message) }
-    case 'pre-vote':
-      return { preVote: message }
-    case 'vote-request':
-      return { voteRequest: { ...message, priority: 0 } }
-    case 'vote':
-      return { vote: message }
-    case 'beat':
-      return { beat: message }
-    case 'beat-ack':
-      return { beatAck: message }
-    case 'stale':
-      return { stale: message }
-    case 'token':
-      return { token: withPriority(message) }
-    case 'prepare':
-      return { prepare: message }
-    case 'prepared':
-      return { prepared: { term: message.term, granted: message.isReady } }
-    case 'hand-over':
-      return { handOver: message }
-  }
-}
-
-function messageOf(frame: ElectionFrame): ElectionMessage | undefined {
-  const { beat, beatAck, ask, preVoteRequest, voteRequest, preVote, vote, answer, token } = frame
-  const { prepared, stale, prepare, handOver } = frame
-  if (beat !== undefined) return heartbeatOf(beat)
-  if (beatAck !== undefined) {
-    return checked({ type: 'beat-ack', term: beatAck.term, round: beatAck.round })
-  }
-  if (ask !== undefined) return claiming({ type: 'ask', term: ask.term }, ask)
-  if (preVoteRequest !== undefined) return preVoteRequestOf(preVoteRequest)
-  if (voteRequest !== undefined) return voteRequestOf(voteRequest)
-  if (preVote !== undefined) return checked({ type: 'pre-vote', ...preVote })
-  if (vote !== undefined) return checked({ type: 'vote', term: vote.term, granted: vote.granted })
-  if (answer !== undefined) return checked({ type: 'answer', ...answer })
-  if (token !== undefined) {
-    const { term, origin } = token
-    return isId(origin) ? claiming({ type: 'token', term, origin }, token) : undefined
-  }
-  if (prepared !== undefined) {
-    return checked({ type: 'prepared', term: prepared.term, isReady: prepared.granted })
-  }
-  if (stale !== undefined) return checked({ type: 'stale', term: stale.term })
-  if (prepare !== undefined) return checked({ type: 'prepare', term: prepare.term })
-  return handOver && checked({ type: 'hand-over', term: handOver.term })
-}
-
-function preVoteRequestOf(wire: WireRequest): ElectionMessage | undefined {
-  const { term, transferOf } = wire
-  if (transferOf === undefined) return claiming({ type: 'pre-vote-request', term }, wire)
-  const request = { type: 'pre-vote-request', term, transferOf } as const
-  return isNumber(transferOf) ? claiming(request, wire) : undefined
-}
-
-function voteRequestOf({ term, last, handedOver }: WireRequest): ElectionMessage | undefined {
-  if (!isNumber(term) || !isPosition(last)) return undefined
-  const request = { type: 'vote-request', term, last: positionOf(last) } as const
-  if (handedOver === undefined) return request
-  return isNumber(handedOver) ? { ...request, handedOver } : undefined
-}
-
-function heartbeatOf(wire: NonNullable<ElectionFrame['beat']>): ElectionMessage | undefined {
-  const { term, round, stickinessMs } = wire
-  const heartbeat = checked({ type: 'beat', term, round })
-  if (heartbeat?.type !== 'beat' || stickinessMs === undefined) return heartbeat
-  return isPeriod(stickinessMs) ? { ...heartbeat, stickinessMs } : undefined
-}
-
-/** Returns a flat message if all its numbers are in range. */
-function checked(message: ElectionMessage): ElectionMessage | undefined {
-  const fields = Object.values(message)
-  return fields.every((field) => typeof field !== 'number' || isNumber(field)) ? message : undefined
-}
-
 function isPeriod(ms: number): boolean {
   return ms >= 0 && ms <= maxPeriodMs
-}
-
-/** The wire format always includes a priority. */
-function withPriority<Message extends Claim>(message: Message): Message & { priority: number } {
-  return { ...message, priority: message.priority ?? 0 }
-}
-
-/** Adds the frame's rank to the message. Returns undefined if the rank or term is invalid. */
-function claiming<Message extends { readonly term: number }>(
-  message: Message,
-  { last, priority }: { last?: Position; priority: number },
-): (Message & Claim) | undefined {
-  if (!isNumber(message.term) || !isPosition(last)) return undefined
-  if (!Number.isInteger(priority) || Math.abs(priority) > maxPriority) return undefined
-  const claim = { ...message, last: positionOf(last) }
-  return priority === 0 ? claim : { ...claim, priority }
 }
 
 function isPosition(last: Position | undefined): last is Position {
   return last !== undefined && isNumber(last.term) && isNumber(last.index)
 }
 
-function positionOf({ term, index }: Position): Position {
-  return { term, index }
+function isPriority(priority: number): boolean {
+  return Number.isInteger(priority) && Math.abs(priority) <= maxPriority
 }
 
 function isNumber(value: number): boolean {

@@ -2,7 +2,14 @@
  * Encodes and decodes packets. `decode` never throws, bounds its allocations and validates every
  * field, so the machine need not check again.
  */
-import { type Address, type PeerId, parseAddress } from '@quorate/kernel'
+import {
+  type Address,
+  isAnyValue,
+  MessageTable,
+  optionalField,
+  type PeerId,
+  parseAddress,
+} from '@quorate/kernel'
 import {
   byteLength,
   maxIdBytes,
@@ -85,16 +92,30 @@ const statusOfWire: Readonly<Record<string, MemberStatus>> = {
   [WireStatus.LEFT]: 'left',
 }
 
+const messages = new MessageTable<Message>({
+  ping: { sequence: isCount, target: isId, introduce: isAnyValue },
+  ack: { sequence: isCount, target: isId, asks: optionalField(isCount, 0) },
+  nack: { sequence: isCount, target: isId },
+  'ping-request': { sequence: isCount, target: isId, address: isAddress },
+  join: { sequence: isCount },
+  compare: { digest: isCount },
+  sync: { sequence: isCount, wantsYours: isAnyValue },
+  claim: { runId: isCount, ageMs: isCount, echo: isCount },
+  gossip: {},
+})
+
 /** Caches each update's encoding for its lifetime, because gossip sends it many times. */
 const encodedUpdates = new WeakMap<Update, Uint8Array<ArrayBuffer>>()
 
 export function encode(packet: Packet): Uint8Array {
   const { cluster, from, message, updates } = packet
+  // Half of all datagrams are acks: those that a member sends for itself leave its id out.
+  const isOwnAck = message.type === 'ack' && message.target === from
   return WirePacket.encode({
     version: wireVersion,
     cluster,
     from,
-    ...wireMessage(message, from),
+    ...messages.toFrame(isOwnAck ? { ...message, target: '' } : message),
     updates: updates.map(encodeUpdate),
   })
 }
@@ -114,7 +135,8 @@ function read(bytes: Uint8Array, maxUpdates: number): Packet | undefined {
   try {
     const wire = WirePacket.decode(bytes, { limits: { updates: maxUpdates } })
     const { cluster, from, updates } = wire
-    const message = decodeMessage(wire, from)
+    if (wire.ack?.target === '') wire.ack.target = from
+    const message = messages.fromFrame(wire)
     if (message === undefined || !isText(cluster) || !isId(from)) return undefined
     const items: Update[] = []
     for (const item of updates) {
@@ -196,74 +218,6 @@ function decodeUpdate(bytes: Uint8Array): Update | undefined {
     accuser: accuser === '' ? undefined : accuser,
     isCrash,
   }
-}
-
-type WireMessage = Omit<WirePacket, 'version' | 'cluster' | 'from' | 'updates'>
-
-function wireMessage(message: Message, from: PeerId): WireMessage {
-  switch (message.type) {
-    case 'ping':
-      return { ping: message }
-    case 'ack': {
-      // Half of all datagrams are acks: those that a member sends for itself leave its id out.
-      const target = message.target === from ? '' : message.target
-      return { ack: { sequence: message.sequence, target, asks: message.asks ?? 0 } }
-    }
-    case 'nack':
-      return { nack: message }
-    case 'ping-request':
-      return { pingRequest: message }
-    case 'join':
-      return { join: message }
-    case 'compare':
-      return { compare: message }
-    case 'sync':
-      return { sync: message }
-    case 'gossip':
-      return { gossip: {} }
-    case 'claim':
-      return { claim: message }
-  }
-}
-
-function decodeMessage(wire: WireMessage, from: PeerId): Message | undefined {
-  const { ping, ack, nack, pingRequest, join, compare, sync, claim } = wire
-  if (ping !== undefined) {
-    const { sequence, target, introduce } = ping
-    if (!isCount(sequence) || !isId(target)) return undefined
-    return { type: 'ping', sequence, target, introduce }
-  }
-  if (ack !== undefined) {
-    const { sequence, asks } = ack
-    const target = ack.target === '' ? from : ack.target
-    if (!isCount(sequence) || !isCount(asks) || !isId(target)) return undefined
-    return { type: 'ack', sequence, target, ...(asks === 0 ? undefined : { asks }) }
-  }
-  if (nack !== undefined) {
-    const { sequence, target } = nack
-    return isCount(sequence) && isId(target) ? { type: 'nack', sequence, target } : undefined
-  }
-  if (pingRequest !== undefined) {
-    const { sequence, target, address } = pingRequest
-    if (!isCount(sequence) || !isId(target) || !isAddress(address)) return undefined
-    return { type: 'ping-request', sequence, target, address }
-  }
-  if (join !== undefined) {
-    return isCount(join.sequence) ? { type: 'join', sequence: join.sequence } : undefined
-  }
-  if (compare !== undefined) {
-    return isCount(compare.digest) ? { type: 'compare', digest: compare.digest } : undefined
-  }
-  if (sync !== undefined) {
-    const { sequence, wantsYours } = sync
-    return isCount(sequence) ? { type: 'sync', sequence, wantsYours } : undefined
-  }
-  if (claim !== undefined) {
-    const { runId, ageMs, echo } = claim
-    if (![runId, ageMs, echo].every(isCount)) return undefined
-    return { type: 'claim', runId, ageMs, echo }
-  }
-  return wire.gossip === undefined ? undefined : { type: 'gossip' }
 }
 
 function isText(text: string): boolean {

@@ -2,8 +2,9 @@
  * Encodes and decodes messages. Decoding never throws, allocates no more than its input's size, and
  * returns undefined for input that is malformed or out of range. Unknown fields are skipped.
  */
-import type { Term } from '@quorate/kernel'
+import { isAnyValue, MessageTable, optionalField, type Term, type Timing } from '@quorate/kernel'
 import { type Operation, sizeOf } from '../kv/operation.ts'
+import type { Attachment } from '../leases/leases.ts'
 import {
   maxEntriesPerMessage,
   maxLeases,
@@ -37,57 +38,57 @@ const decodeOptions = {
 /** The cluster id is empty if the sender belongs to no cluster. */
 const isCluster = (text: string): boolean => text === '' || isId(text)
 
+type FlatBody = Exclude<StateBody, { type: 'append' | 'operations' }>
+
+const last = { lastTerm: isNumber, lastIndex: isNumber }
+const renewal = {
+  id: Number.isSafeInteger,
+  attachments: (all: readonly Attachment[]) => all.every(isAttachment),
+}
+
+/** The bodies that need no conversion. `append` and `operations` contain entries and operations. */
+const flatBodies = new MessageTable<FlatBody>({
+  'append-ack': {
+    index: isNumber,
+    persisted: isNumber,
+    commit: isNumber,
+    listeners: optionalField(isNumber, 0),
+  },
+  'read-request': { id: isNumber },
+  'read-reply': { id: isNumber, index: isNumber },
+  'keep-alive': { session: isNumber, id: isNumber },
+  'keep-alive-ack': { session: isNumber, id: isNumber, grant: optionalField(isGrant) },
+  'append-reject': { index: isNumber, hintTerm: isNumber, hintIndex: isNumber },
+  'snapshot-chunk': { ...last, offset: isNumber, total: isNumber, chunk: isAnyValue },
+  'snapshot-ack': { ...last, offset: isNumber },
+  follow: { ...last, listens: isAnyValue },
+  'open-session': { bootCounter: isNumber, bootNonce: isId, number: isNumber },
+  'close-session': { session: isNumber },
+  crash: { peer: isId, bootCounter: isNumber },
+  'set-seats': { seats: isSeats, above: isNumber },
+  'renew-leases': renewal,
+  'leases-renewed': renewal,
+})
+
 export function encode(message: StateMessage): Uint8Array {
   const { term, cluster } = message
-  switch (message.type) {
-    case 'append': {
-      const { previousTerm, previousIndex, commit, probe, publish } = message
-      const entries = message.entries.map(({ bytes }) => bytes)
-      const append = { previousTerm, previousIndex, commit, probe, entries, publish }
-      return Frame.encode({ term, cluster, append } as Partial<Frame>)
-    }
-    case 'append-ack': {
-      const { index, persisted, commit, listeners = 0 } = message
-      return Frame.encode({ term, cluster, appendAck: { index, persisted, commit, listeners } })
-    }
-    case 'append-reject':
-      return Frame.encode({ term, cluster, appendReject: message })
-    case 'snapshot-chunk':
-      return Frame.encode({ term, cluster, snapshotChunk: message } as Partial<Frame>)
-    case 'snapshot-ack':
-      return Frame.encode({ term, cluster, snapshotAck: message })
-    case 'follow':
-      return Frame.encode({ term, cluster, follow: message })
-    case 'operations': {
-      const { session, first, acknowledged } = message
-      const operations = message.operations.map(wireOperation)
-      return Frame.encode({
-        term,
-        cluster,
-        operations: { session, first, acknowledged, operations },
-      })
-    }
-    case 'open-session':
-      return Frame.encode({ term, cluster, openSession: message })
-    case 'close-session':
-      return Frame.encode({ term, cluster, closeSession: message })
-    case 'keep-alive':
-      return Frame.encode({ term, cluster, keepAlive: message })
-    case 'keep-alive-ack':
-      return Frame.encode({ term, cluster, keepAliveAck: message })
-    case 'read-request':
-      return Frame.encode({ term, cluster, readRequest: message })
-    case 'read-reply':
-      return Frame.encode({ term, cluster, readReply: message })
-    case 'crash':
-      return Frame.encode({ term, cluster, crash: message })
-    case 'renew-leases':
-      return Frame.encode({ term, cluster, renewLeases: message } as unknown as Frame)
-    case 'leases-renewed':
-      return Frame.encode({ term, cluster, leasesRenewed: message } as unknown as Frame)
-    case 'set-seats':
-      return Frame.encode({ term, cluster, setSeats: message })
+  if (message.type === 'append') {
+    const { previousTerm, previousIndex, commit, probe, publish } = message
+    const entries = message.entries.map(({ bytes }) => bytes)
+    const append = { previousTerm, previousIndex, commit, probe, entries, publish }
+    return Frame.encode({ term, cluster, append } as Partial<Frame>)
   }
+  if (message.type === 'operations') {
+    const { session, first, acknowledged } = message
+    const operations = {
+      session,
+      first,
+      acknowledged,
+      operations: message.operations.map(wireOperation),
+    }
+    return Frame.encode({ term, cluster, operations })
+  }
+  return Frame.encode({ term, cluster, ...flatBodies.toFrame(message) })
 }
 
 export function decode(bytes: Uint8Array): StateMessage | undefined {
@@ -95,75 +96,29 @@ export function decode(bytes: Uint8Array): StateMessage | undefined {
     const frame = Frame.decode(bytes, decodeOptions)
     const { term, cluster } = frame
     if (!isNumber(term) || !isCluster(cluster)) return undefined
-    const body = readLogBody(frame) ?? readRequestBody(frame) ?? readRenewal(frame)
+    const body = readBody(frame)
     return body === undefined ? undefined : { ...body, term, cluster }
   } catch {
     return undefined
   }
 }
 
-/** Bodies about the log. */
-function readLogBody(frame: Frame): StateBody | undefined {
-  const { append, appendAck, appendReject, snapshotChunk, snapshotAck, follow } = frame
-  if (append !== undefined) return readAppend(append, frame.term)
-  if (appendAck !== undefined) {
-    const { index, persisted, commit, listeners } = appendAck
-    if (!isNumber(index) || !isNumber(persisted) || !isNumber(commit)) return undefined
-    return { type: 'append-ack', index, persisted, commit, ...(listeners > 0 && { listeners }) }
-  }
-  if (appendReject !== undefined) return readNumbers({ type: 'append-reject', ...appendReject })
-  if (snapshotChunk !== undefined) return readChunk(snapshotChunk)
-  if (snapshotAck !== undefined) return readNumbers({ type: 'snapshot-ack', ...snapshotAck })
-  return follow && readNumbers({ type: 'follow', ...follow })
+function readBody(frame: Frame): StateBody | undefined {
+  if (frame.append !== undefined) return readAppend(frame.append, frame.term)
+  if (frame.operations !== undefined) return readOperations(frame.operations)
+  const body = flatBodies.fromFrame(frame)
+  if (body?.type !== 'snapshot-chunk') return body
+  const { lastIndex, offset, total, chunk } = body
+  const fits = total > 0 && total <= maxSnapshotBytes && offset + chunk.length <= total
+  return fits && lastIndex > 0 ? body : undefined
 }
 
-/** Bodies about sessions, operations and reads. */
-function readRequestBody(frame: Frame): StateBody | undefined {
-  const { operations, openSession, closeSession, keepAlive, keepAliveAck } = frame
-  const { readRequest, readReply, crash, setSeats } = frame
-  if (operations !== undefined) return readOperations(operations)
-  if (openSession !== undefined) {
-    const { bootCounter, bootNonce, number } = openSession
-    if (!isNumber(bootCounter) || !isId(bootNonce) || !isNumber(number)) return undefined
-    return { type: 'open-session', bootCounter, bootNonce, number }
-  }
-  if (closeSession !== undefined) return readNumbers({ type: 'close-session', ...closeSession })
-  if (keepAlive !== undefined || keepAliveAck !== undefined) {
-    const { session, id } = keepAlive ?? (keepAliveAck as NonNullable<typeof keepAliveAck>)
-    if (!isNumber(session) || !isNumber(id)) return undefined
-    const grant = keepAliveAck?.grant
-    if (grant !== undefined) {
-      const { sessionTimeoutMs, driftBound } = grant
-      const isTimeout = sessionTimeoutMs > 0 && Number.isFinite(sessionTimeoutMs)
-      const isValid = isTimeout && driftBound >= 0 && driftBound < 1
-      return isValid ? { type: 'keep-alive-ack', session, id, grant } : undefined
-    }
-    return { type: keepAlive === undefined ? 'keep-alive-ack' : 'keep-alive', session, id }
-  }
-  if (readRequest !== undefined) return readNumbers({ type: 'read-request', ...readRequest })
-  if (readReply !== undefined) return readNumbers({ type: 'read-reply', ...readReply })
-  if (crash !== undefined) {
-    const { peer, bootCounter } = crash
-    return isId(peer) && isNumber(bootCounter) ? { type: 'crash', peer, bootCounter } : undefined
-  }
-  if (setSeats !== undefined) {
-    const { seats, above } = setSeats
-    return isSeats(seats) && isNumber(above) ? { type: 'set-seats', seats, above } : undefined
-  }
-  return undefined
-}
-
-/** Returns a flat body if all its numbers are in range. */
-function readNumbers(body: StateBody): StateBody | undefined {
-  const isValid = Object.values(body).every((field) => typeof field !== 'number' || isNumber(field))
-  return isValid ? body : undefined
-}
-
-function readRenewal({ renewLeases, leasesRenewed }: Frame): StateBody | undefined {
-  const renewal = renewLeases ?? leasesRenewed
-  if (renewal === undefined || !Number.isSafeInteger(renewal.id)) return undefined
-  if (!renewal.attachments.every(isAttachment)) return undefined
-  return { type: renewLeases === undefined ? 'leases-renewed' : 'renew-leases', ...renewal }
+function isGrant({
+  sessionTimeoutMs,
+  driftBound,
+}: Pick<Timing, 'sessionTimeoutMs' | 'driftBound'>): boolean {
+  const isTimeout = sessionTimeoutMs > 0 && Number.isFinite(sessionTimeoutMs)
+  return isTimeout && driftBound >= 0 && driftBound < 1
 }
 
 function readAppend(append: NonNullable<Frame['append']>, term: Term): StateBody | undefined {
@@ -182,14 +137,6 @@ function readAppend(append: NonNullable<Frame['append']>, term: Term): StateBody
   if (lastTerm > term) return undefined
   const body = { type: 'append', previousTerm, previousIndex, commit, probe, entries } as const
   return publish ? { ...body, publish } : body
-}
-
-function readChunk(wire: NonNullable<Frame['snapshotChunk']>): StateBody | undefined {
-  const { lastTerm, lastIndex, offset, total, chunk } = wire
-  if (!isNumber(lastTerm) || !isNumber(lastIndex) || !isNumber(offset)) return undefined
-  if (!isNumber(total) || total === 0 || total > maxSnapshotBytes) return undefined
-  if (lastIndex === 0 || offset + chunk.length > total) return undefined
-  return { type: 'snapshot-chunk', lastTerm, lastIndex, offset, total, chunk }
 }
 
 function readOperations(wire: NonNullable<Frame['operations']>): StateBody | undefined {

@@ -61,6 +61,15 @@ export declare namespace Ballot {
     function encode(obj: Partial<Ballot>): Uint8Array<ArrayBuffer>;
     function decode(buf: Uint8Array, opts?: DecodeOptions<Ballot>): Ballot;
 }
+export interface Prepared {
+    term: number;
+    isReady: boolean;
+}
+export declare namespace Prepared {
+    const codec: () => Codec<Prepared, Partial<Prepared>>;
+    function encode(obj: Partial<Prepared>): Uint8Array<ArrayBuffer>;
+    function decode(buf: Uint8Array, opts?: DecodeOptions<Prepared>): Prepared;
+}
 export interface Beat {
     term: number;
     round: number;
@@ -99,7 +108,7 @@ export interface ElectionFrame {
     stale?: Stale;
     token?: Token;
     prepare?: OfTerm;
-    prepared?: Ballot;
+    prepared?: Prepared;
     handOver?: OfTerm;
 }
 export declare namespace ElectionFrame {

@@ -406,6 +406,63 @@ export var Ballot;
     }
     Ballot.decode = decode;
 })(Ballot || (Ballot = {}));
+export var Prepared;
+(function (Prepared) {
+    let _codec;
+    Prepared.codec = () => {
+        if (_codec == null) {
+            _codec = message((obj, w, opts = {}) => {
+                if (opts.lengthDelimited !== false) {
+                    w.fork();
+                }
+                if ((obj.term != null && obj.term !== 0)) {
+                    w.uint32(8);
+                    w.uint64Number(obj.term);
+                }
+                if ((obj.isReady != null && obj.isReady !== false)) {
+                    w.uint32(16);
+                    w.bool(obj.isReady);
+                }
+                if (opts.lengthDelimited !== false) {
+                    w.ldelim();
+                }
+            }, (reader, length, opts = {}) => {
+                const obj = {
+                    term: 0,
+                    isReady: false
+                };
+                const end = length == null ? reader.len : reader.pos + length;
+                while (reader.pos < end) {
+                    const tag = reader.uint32();
+                    switch (tag >>> 3) {
+                        case 1: {
+                            obj.term = reader.uint64Number();
+                            break;
+                        }
+                        case 2: {
+                            obj.isReady = reader.bool();
+                            break;
+                        }
+                        default: {
+                            reader.skipType(tag & 7);
+                            break;
+                        }
+                    }
+                }
+                return obj;
+            });
+        }
+        return _codec;
+    };
+    function encode(obj) {
+        return encodeMessage(obj, Prepared.codec());
+    }
+    Prepared.encode = encode;
+    function decode(buf, opts) {
+        return decodeMessage(buf, Prepared.codec(), opts);
+    }
+    Prepared.decode = decode;
+})(Prepared || (Prepared = {}));
 export var Beat;
 (function (Beat) {
     let _codec;
@@ -622,7 +679,7 @@ export var ElectionFrame;
                 }
                 if (obj.prepared != null) {
                     w.uint32(98);
-                    Ballot.codec().encode(obj.prepared, w);
+                    Prepared.codec().encode(obj.prepared, w);
                 }
                 if (obj.handOver != null) {
                     w.uint32(106);
@@ -704,7 +761,7 @@ export var ElectionFrame;
                             break;
                         }
                         case 12: {
-                            obj.prepared = Ballot.codec().decode(reader, reader.uint32(), {
+                            obj.prepared = Prepared.codec().decode(reader, reader.uint32(), {
                                 limits: opts.limits?.prepared
                             });
                             break;
