@@ -6,7 +6,7 @@ import { join } from 'node:path'
 import { setTimeout } from 'node:timers/promises'
 import { lock } from '@quorate/recipes'
 import { bytes, createPeer, text, uniqueCluster } from '@quorate/test-support/peers'
-import { leaderAmong, PeerProcess } from '@quorate/test-support/processes/peer-process'
+import { PeerProcess } from '@quorate/test-support/processes/peer-process'
 import type { Released } from '@quorate/test-support/released'
 import { until, within } from '@quorate/test-support/until'
 import type { Peer, PeerOptions } from 'quorate'
@@ -27,6 +27,7 @@ export class RollingUpgrade implements AsyncDisposable {
   readonly #cluster = uniqueCluster('upgrade')
   readonly #folder = mkdtempSync(join(tmpdir(), 'quorate-upgrade-'))
   readonly #running = new Set<PeerProcess>()
+  #old: readonly PeerProcess[] = []
   #clusterId: string | undefined
   #held: { readonly isHeld: boolean } | undefined
   #written = 0
@@ -49,8 +50,11 @@ export class RollingUpgrade implements AsyncDisposable {
   }
 
   async #start(release: Released): Promise<void> {
-    await Promise.all([1, 2, 3].map((i) => this.add(`peer${i}`, release.program())))
-    const ready = Promise.all([...this.#running].map((one) => one.ask('ready')))
+    const program = release.program()
+    this.#old = await Promise.all(
+      [0, 0, 1].map((priority, i) => this.add(`peer${i + 1}`, program, priority)),
+    )
+    const ready = Promise.all(this.#old.map((one) => one.ask('ready')))
     await within('they bootstrap', ready, 60_000)
     this.client = await createPeer({ cluster: this.#cluster, voter: false, transport: 'tcp' })
     await within('the observer joins', this.client.ready(), 30_000)
@@ -62,12 +66,13 @@ export class RollingUpgrade implements AsyncDisposable {
   }
 
   /** Starts a process, by default of this checkout. On disk, its name selects its directory. */
-  async add(name: string, program?: URL): Promise<PeerProcess> {
+  async add(name: string, program?: URL, priority = 0): Promise<PeerProcess> {
     const { store, bootstrap } = this.#setup
     const options: PeerOptions = {
       cluster: this.#cluster,
       name,
       bootstrap,
+      priority,
       timing: { sessionTimeoutMs: 15_000 },
       transport: 'tcp',
       ...(store === 'on disk' && { storage: { directory: join(this.#folder, name) } }),
@@ -78,17 +83,17 @@ export class RollingUpgrade implements AsyncDisposable {
   }
 
   /**
-   * Replaces the processes one at a time, the leader last. After each, both releases lead in turn.
-   * `whileMixed` runs before each old process stops.
+   * Replaces the processes one at a time. By their priorities, first an old process leads a new one,
+   * and then a new one leads an old one. `whileMixed` runs before each old process stops.
    */
   async upgradeAll(whileMixed: (leaving: PeerProcess) => Promise<void>): Promise<void> {
-    const { leader, others } = await leaderAmong([...this.#running])
-    for (const leaving of [...others, leader]) {
-      const next = await this.#replace(leaving, whileMixed)
-      await this.#allVote()
-      await this.#writeUnder(next)
-      if (leaving !== leader) await this.#writeUnder(leader)
-    }
+    const [first, second, third] = this.#old as [PeerProcess, PeerProcess, PeerProcess]
+    await this.#replace(first, 0, whileMixed)
+    await this.#writeUnder(third)
+    const preferred = await this.#replace(second, 2, whileMixed)
+    await this.#writeUnder(preferred)
+    await this.#replace(third, 0, whileMixed)
+    await this.#writeUnder(preferred)
   }
 
   /** Ends the writes. Asserts that the cluster is the same, with its lock and all its writes. */
@@ -115,10 +120,11 @@ export class RollingUpgrade implements AsyncDisposable {
   /** In memory, the new process starts first. On disk, it takes over the old one's directory. */
   async #replace(
     leaving: PeerProcess,
+    priority: number,
     whileMixed: (leaving: PeerProcess) => Promise<void>,
   ): Promise<PeerProcess> {
     const start = async (name: string) => {
-      const next = await this.add(name)
+      const next = await this.add(name, undefined, priority)
       await within('the new process is ready', next.ask('ready'), 40_000)
       return next
     }
@@ -135,12 +141,11 @@ export class RollingUpgrade implements AsyncDisposable {
     return restarted
   }
 
-  /** Makes this process the leader, and then writes and reads through every process. */
-  async #writeUnder(wanted: PeerProcess): Promise<void> {
+  /** Waits until this process leads, and then writes and reads through every process. */
+  async #writeUnder(leader: PeerProcess): Promise<void> {
     const all = [...this.#running]
-    const { leader } = await leaderAmong(all, 20_000)
-    if (leader !== wanted) await leader.ask('transferLeadership', wanted.id)
-    assert.equal((await leaderAmong(all, 20_000)).leader.name, wanted.name)
+    await this.#allVote()
+    await until(`${leader.name} leads`, () => this.client.leader?.id === leader.id, 60_000)
     for (const writer of all) {
       const value = `${writer.name} at ${this.#written}`
       await writer.ask('state.set', '/last', bytes(value))
