@@ -1,6 +1,17 @@
-/** The scripted scenarios of every kind of run. */
-import { manyKeys } from './bootstrap/many-keys.ts'
-import { scenarios as classic } from './index.ts'
+/** Every scenario, or list of them, that `regressions.ts` or a file in a subfolder exports. */
+import { globSync } from 'node:fs'
+import { join } from 'node:path'
+import { pathToFileURL } from 'node:url'
 import type { Scenario } from './scenario.ts'
 
-export const scenarios: readonly Scenario[] = [...classic, ...manyKeys]
+const folder = import.meta.dirname
+const files = ['regressions.ts', ...globSync('*/*.ts', { cwd: folder }).sort()]
+const modules = await Promise.all(
+  files.map((file) => import(pathToFileURL(join(folder, file)).href)),
+)
+
+export const scenarios: readonly Scenario[] = modules
+  .flatMap((exports) => Object.values(exports).flat())
+  .filter(
+    (value): value is Scenario => typeof value === 'object' && value !== null && 'run' in value,
+  )
