@@ -43,7 +43,7 @@ import {
 } from './logger.ts'
 import { onAbort } from './on-abort.ts'
 import type { ResolvedOptions } from './options/peer-options.ts'
-import { requireVoterCount } from './options/rules.ts'
+import { requireBoolean, requireVoterCount } from './options/rules.ts'
 import { copyOfMember } from './state/copies.ts'
 import { type AbortOptions, checkOptions } from './state/operation-arguments.ts'
 import { Requests } from './state/requests.ts'
@@ -280,9 +280,9 @@ export class Peer extends PeerEmitter {
     options: AbortOptions & { readonly forward?: boolean | undefined } = {},
   ): Promise<void> {
     if (typeof to !== 'string') throw optionError('id', to, 'the id of a voter')
-    const { forward = false, ...waiting } = options ?? {}
-    if (typeof forward !== 'boolean') throw optionError('forward', forward, 'true or false')
-    checkOptions(Object.hasOwn(options ?? {}, 'forward') ? waiting : options)
+    const { forward = false, ...others } = options ?? {}
+    requireBoolean('forward', forward)
+    checkOptions(Object.hasOwn(options ?? {}, 'forward') ? others : options)
     if (this.#hasEnded) throw stoppedError()
     const { leader } = this
     const mayAsk = this.#isObserver || forward

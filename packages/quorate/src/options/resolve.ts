@@ -21,7 +21,14 @@ import { fromString } from 'uint8arrays/from-string'
 import type { Logger } from '../logger.ts'
 import { encodeMetadata } from '../status/metadata.ts'
 import type { PeerOptions, ResolvedOptions, TimingOptions } from './peer-options.ts'
-import { given, isWhole, requireFields, requireRule, requireVoterCount } from './rules.ts'
+import {
+  given,
+  isWhole,
+  requireBoolean,
+  requireFields,
+  requireRule,
+  requireVoterCount,
+} from './rules.ts'
 
 /** Five voters tolerate the loss of two. */
 const defaultVoters = 5
@@ -64,6 +71,7 @@ function resolveAll(options: PeerOptions): ResolvedOptions {
   requireFields(undefined, options, known)
   requireText('cluster', options.cluster)
   if (options.name !== undefined) requireText('name', options.name)
+  const { gossip = true, stopOnSignal = false } = options
   return {
     cluster: options.cluster,
     name: options.name,
@@ -74,7 +82,7 @@ function resolveAll(options: PeerOptions): ResolvedOptions {
     ...resolveCrashEvidence(options.crashEvidence),
     advertise: resolveAdvertise(options.advertise),
     discovery: resolveDiscovery(options.discovery),
-    gossip: resolveGossip(options.gossip),
+    gossip: requireBoolean('gossip', gossip),
     bootstrap: resolveBootstrap(options.bootstrap),
     ...resolveList(options),
     voters: resolveVoters(options),
@@ -86,7 +94,7 @@ function resolveAll(options: PeerOptions): ResolvedOptions {
     limits: resolveLimits(options.limits),
     timing: resolveTiming(options.timing ?? 'lan'),
     worker: resolveWorker(options),
-    stopOnSignal: resolveStopOnSignal(options.stopOnSignal),
+    stopOnSignal: requireBoolean('stopOnSignal', stopOnSignal),
     logger: resolveLogger(options.logger),
   }
 }
@@ -189,22 +197,12 @@ function resolveList({ bootstrap, discovery, timing }: PeerOptions): Pick<Resolv
   return { list: { lagMs: discovery?.lagMs ?? lagShare * sessionTimeoutMs } }
 }
 
-function resolveGossip(gossip = true): boolean {
-  requireRule('gossip', gossip, typeof gossip === 'boolean', 'true or false')
-  return gossip
-}
-
 function resolveWorker({ worker = false, transport }: PeerOptions): boolean {
-  requireRule('worker', worker, typeof worker === 'boolean', 'true or false')
+  requireBoolean('worker', worker)
   // The native QUIC package corrupts process memory when a thread that uses it exits.
   const isSafe = !worker || transport !== 'quic'
   requireRule('worker', worker, isSafe, "false with transport 'quic'")
   return worker
-}
-
-function resolveStopOnSignal(stops = false): boolean {
-  requireRule('stopOnSignal', stops, typeof stops === 'boolean', 'true or false')
-  return stops
 }
 
 /** Matches the id of an Ed25519 identity in libp2p's format. */
@@ -235,11 +233,10 @@ function resolveVoters({ voters, bootstrap }: PeerOptions): number {
 }
 
 function resolveVoter({ voter = true, bootstrap }: PeerOptions): Pick<ResolvedOptions, 'voter'> {
-  requireRule('voter', voter, typeof voter === 'boolean', 'true or false')
-  if (voter) return {}
+  if (requireBoolean('voter', voter)) return {}
   const rule = 'left out with voter: false, because an observer only joins a cluster'
   requireRule('bootstrap', bootstrap, bootstrap === undefined, rule)
-  return { voter }
+  return { voter: false }
 }
 
 function resolveStorage(storage: PeerOptions['storage']): ResolvedOptions['storage'] {
@@ -248,8 +245,7 @@ function resolveStorage(storage: PeerOptions['storage']): ResolvedOptions['stora
   const { directory, adopt = false } = storage
   const isPath = typeof directory === 'string' && directory !== '' && !directory.includes('\0')
   requireRule('storage.directory', directory, isPath, 'the path of a directory')
-  requireRule('storage.adopt', adopt, typeof adopt === 'boolean', 'true or false')
-  return { directory, adopt }
+  return { directory, adopt: requireBoolean('storage.adopt', adopt) }
 }
 
 function resolveElection(election: PeerOptions['election'] = {}): Algorithm {

@@ -45,6 +45,11 @@ export function isWhole(value: unknown, least: number, most: number): boolean {
   return Number.isSafeInteger(value) && (value as number) >= least && (value as number) <= most
 }
 
+export function requireBoolean(name: string, value: unknown): boolean {
+  requireRule(name, value, typeof value === 'boolean', 'true or false')
+  return value
+}
+
 /** Requires a valid target number of voters. */
 export function requireVoterCount(name: string, value: unknown): number {
   const isOdd = typeof value === 'number' && isSeats(value)

@@ -5,10 +5,13 @@
  */
 import { inspect } from 'node:util'
 import type { Member as MemberRecord } from '@quorate/membership'
-import { type KeyValue, keysOfResync, type WatchBatch } from '@quorate/replicated-state'
+import {
+  type Change,
+  type KeyValue,
+  keysOfResync,
+  type WatchBatch,
+} from '@quorate/replicated-state'
 import { decodeMetadata, type Metadata } from '../status/metadata.ts'
-
-type Of<T extends WatchBatch['type']> = Extract<WatchBatch, { readonly type: T }>
 
 /** A peer as this one sees it. */
 export type Member = Omit<MemberRecord, 'metadata'> & {
@@ -40,7 +43,7 @@ export function copyOfBatch(batch: WatchBatch): WatchBatch {
     const isLittle = changes.every(({ value }) => value.length <= copiedAtOnceBytes)
     if (isLittle) return { type, cursor, changes: changes.map(copyOfKey) }
   }
-  const own = batch.type === 'resync' ? copyOfResync(batch) : copyOfChanges(batch)
+  const own = copiedWhenRead(batch)
   // Makes `console.log` show the contents instead of `[Getter]`.
   return Object.defineProperty(own, inspect.custom, { value: () => ({ ...own }) })
 }
@@ -88,44 +91,32 @@ function copierOf<K extends { readonly value: Uint8Array }>(
   }
 }
 
-function copyOfResync(batch: Of<'resync'>): WatchBatch {
+/** Returns a batch that copies the keys when they are first read, and then releases the original. */
+function copiedWhenRead(batch: WatchBatch): WatchBatch {
   const { type, cursor } = batch
-  const own = copiedWhenRead(batch, ({ entries }) => entries)
-  return {
-    type,
-    cursor,
-    get entries() {
-      return own()
-    },
+  let unread: WatchBatch | undefined = batch
+  let own: readonly (KeyValue | Change)[] = []
+  const keys = () => {
+    if (unread?.type === 'resync') own = unread.entries.map(copyOfKey)
+    else if (unread !== undefined) own = unread.changes.map(copyOfKey)
+    unread = undefined
+    return own
   }
-}
-
-function copyOfChanges(batch: Of<'changes'>): WatchBatch {
-  const { type, cursor } = batch
-  const own = copiedWhenRead(batch, ({ changes }) => changes)
+  if (type === 'resync') {
+    return {
+      type,
+      cursor,
+      get entries() {
+        return keys() as readonly KeyValue[]
+      },
+    }
+  }
   return {
     type,
     cursor,
     get changes() {
-      return own()
+      return keys() as readonly Change[]
     },
-  }
-}
-
-/**
- * Returns a function that copies the keys on its first call, releases the batch, and reuses the
- * copy.
- */
-function copiedWhenRead<Batch, K extends { readonly value: Uint8Array }>(
-  batch: Batch,
-  keysOf: (batch: Batch) => readonly K[],
-): () => readonly K[] {
-  let unread: Batch | undefined = batch
-  let own: readonly K[] = []
-  return () => {
-    if (unread !== undefined) own = keysOf(unread).map(copyOfKey)
-    unread = undefined
-    return own
   }
 }
 

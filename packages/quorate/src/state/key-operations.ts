@@ -43,14 +43,13 @@ export interface DeleteOptions {
   readonly recursive?: boolean | undefined
 }
 
-interface Creation {
-  readonly path: string
-  readonly value: Uint8Array
-  /** May also contain `signal`, but no other fields. */
-  readonly options: CreateOptions
-}
-
-export function createOf({ path, value, options }: Creation, limits: Limits): KeyOperation {
+/** `options` may also contain `signal`, but no other fields. */
+export function createOf(
+  path: string,
+  value: Uint8Array,
+  options: CreateOptions,
+  limits: Limits,
+): KeyOperation {
   checkOptions(options, 'ephemeral', 'sequential', 'container', 'ttlMs')
   const { ephemeral = false, sequential, container, ttlMs } = options
   const complete = sequential ? (prefix: string) => sequentialPath(prefix, 0) : undefined
@@ -66,13 +65,12 @@ export function createOf({ path, value, options }: Creation, limits: Limits): Ke
   }
 }
 
-interface Setting {
-  readonly path: string
-  readonly value: Uint8Array
-  readonly options: SetOptions
-}
-
-export function setOf({ path, value, options }: Setting, limits: Limits): KeyOperation {
+export function setOf(
+  path: string,
+  value: Uint8Array,
+  options: SetOptions,
+  limits: Limits,
+): KeyOperation {
   checkOptions(options, 'ifVersion')
   const { ifVersion } = options
   const bytes = checkedValue(checkedPath(path, limits), value, limits)
@@ -98,13 +96,12 @@ export interface AddOptions {
   readonly ttlMs?: number | undefined
 }
 
-interface Addition {
-  readonly path: string
-  readonly delta: bigint
-  readonly options: AddOptions
-}
-
-export function addOf({ path, delta, options }: Addition, limits: Limits): KeyOperation {
+export function addOf(
+  path: string,
+  delta: bigint,
+  options: AddOptions,
+  limits: Limits,
+): KeyOperation {
   checkOptions(options, 'ttlMs')
   checkedPath(path, limits)
   const isAddend = typeof delta === 'bigint' && BigInt.asIntN(65, delta) === delta

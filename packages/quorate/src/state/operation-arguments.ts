@@ -7,7 +7,7 @@ import {
   pathProblem,
   ttlMsAtMost,
 } from '@quorate/replicated-state'
-import { isWhole, requireFields, requireRule } from '../options/rules.ts'
+import { isWhole, requireBoolean, requireFields, requireRule } from '../options/rules.ts'
 
 export interface AbortOptions {
   /** Cancels the call when it aborts. For a deadline, pass `AbortSignal.timeout(ms)`. */
@@ -29,6 +29,8 @@ export interface OperationOptions extends AbortOptions {
   readonly reverse?: boolean | undefined
 }
 
+const flags = ['ephemeral', 'sequential', 'container', 'recursive', 'reverse'] as const
+
 /** The default for omitted options. It skips validation. */
 export const noOptions = Object.freeze({})
 
@@ -41,12 +43,7 @@ export function checkOptions(options: OperationOptions, ...fields: readonly stri
   const { signal, ifVersion, from } = options
   const isSignal = signal === undefined || signal instanceof AbortSignal
   requireRule('signal', signal, isSignal, 'an AbortSignal')
-  const flags = ['ephemeral', 'sequential', 'container', 'recursive', 'reverse'] as const
-  for (const flag of flags) {
-    const value = options[flag]
-    const isFlag = value === undefined || typeof value === 'boolean'
-    requireRule(flag, value, isFlag, 'true or false')
-  }
+  for (const flag of flags) if (options[flag] !== undefined) requireBoolean(flag, options[flag])
   const { ephemeral, container, ttlMs } = options
   requireRule('container', container, !(container && ephemeral), 'false for an ephemeral key')
   requireRule('ttlMs', ttlMs, ttlMs === undefined || isTtl(ttlMs), ttlRule)

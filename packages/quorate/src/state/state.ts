@@ -74,7 +74,7 @@ export class State {
   readonly #requests: Requests
   readonly #leases: Leases
   readonly #watches = new Set<Watch>()
-  readonly #line: WatchScheduler
+  readonly #scheduler: WatchScheduler
   #isStopped = false
 
   constructor(
@@ -87,7 +87,7 @@ export class State {
     this.features = features
     this.#leases = leases
     this.#cluster = cluster
-    this.#line = new WatchScheduler(clock)
+    this.#scheduler = new WatchScheduler(clock)
     this.#requests = requests
     this.session = session
     this.local = {
@@ -124,10 +124,10 @@ export class State {
     // An undefined lease is refused, because the key would silently be persistent.
     if (options !== noOptions && Object.hasOwn(options ?? {}, 'lease')) {
       const { lease, ...others } = options
-      const operation = createOf({ path, value, options: others }, this.#cluster.limits)
+      const operation = createOf(path, value, others, this.#cluster.limits)
       committed = this.#leases.create(lease as Lease, operation, options.signal)
     } else {
-      const operation = createOf({ path, value, options }, this.#cluster.limits)
+      const operation = createOf(path, value, options, this.#cluster.limits)
       committed = this.#requests.operate(operation, options.signal)
     }
     const { revision, keys } = await committed
@@ -164,7 +164,7 @@ export class State {
     value: Uint8Array,
     options: AbortOptions & SetOptions = noOptions,
   ): Promise<{ revision: number; version: number }> {
-    const operation = setOf({ path, value, options }, this.#cluster.limits)
+    const operation = setOf(path, value, options, this.#cluster.limits)
     const { revision, keys } = await this.#requests.operate(operation, options.signal)
     return { revision, version: keys[0]?.version ?? 0 }
   }
@@ -194,7 +194,7 @@ export class State {
     delta: bigint,
     options: AbortOptions & AddOptions = noOptions,
   ): Promise<{ sum: bigint; revision: number } | undefined> {
-    const operation = addOf({ path, delta, options }, this.#cluster.limits)
+    const operation = addOf(path, delta, options, this.#cluster.limits)
     const { signal } = options
     const { features } = this
     if (!features.has('recipes-2') && !(await features.enable('recipes-2', { signal })))
@@ -273,7 +273,7 @@ export class State {
       open: () =>
         watches.watch({ path, recursive, from }, () => readForResync(state.tree, path, recursive)),
       signal,
-      line: this.#line,
+      scheduler: this.#scheduler,
       ended: (ended) => this.#watches.delete(ended),
     })
     this.#watches.add(watch)

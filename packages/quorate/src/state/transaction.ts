@@ -48,12 +48,12 @@ export class Transaction {
 
   /** Like `state.create`. */
   create(path: string, value: Uint8Array, options: CreateOptions = {}): this {
-    return this.#add(createOf({ path, value, options: ofStep(options) }, this.#limits))
+    return this.#add(createOf(path, value, ofStep(options), this.#limits))
   }
 
   /** Like `state.set`. */
   set(path: string, value: Uint8Array, options: SetOptions = {}): this {
-    return this.#add(setOf({ path, value, options: ofStep(options) }, this.#limits))
+    return this.#add(setOf(path, value, ofStep(options), this.#limits))
   }
 
   /** Like `state.delete`. */

@@ -15,7 +15,7 @@ export class WatchScheduler {
   /** Copies large batches, one at a time, so that only one copy is unfinished. */
   readonly copying: SlicedTasks
   readonly #timeSlice: TimeSlice
-  readonly #line = new Queue<() => void>()
+  readonly #queue = new Queue<() => void>()
   /** Whether a watch is being served, or is waiting for the next iteration. */
   #isBusy = false
 
@@ -26,14 +26,14 @@ export class WatchScheduler {
 
   /** Queues `serve`. It runs at once if the queue is empty and the time slice is not used up. */
   join(serve: () => void): void {
-    this.#line.push(serve)
+    this.#queue.push(serve)
     if (!this.#isBusy) this.#next()
   }
 
   readonly #next = (): void => {
-    this.#isBusy = this.#line.length > 0
+    this.#isBusy = this.#queue.length > 0
     if (!this.#isBusy || this.#timeSlice.isOver()) return
-    this.#line.shift()?.()
+    this.#queue.shift()?.()
     // Let the application's handler run before the next watch, so that it counts toward the time
     // slice.
     void settled.then(this.#next)

@@ -11,7 +11,7 @@ export interface WatchRequest {
   readonly open: () => WatchQueue
   readonly signal: AbortSignal | undefined
   /** The scheduler that all watches of this peer share. */
-  readonly line: WatchScheduler
+  readonly scheduler: WatchScheduler
   /** Called once, when the watch ends for any reason. */
   readonly ended: (watch: Watch) => void
 }
@@ -31,7 +31,7 @@ export class Watch implements AsyncIterableIterator<WatchBatch> {
     signal?.throwIfAborted()
     this.#request = request
     this.#queue = request.open()
-    this.#queue.onReady = () => request.line.join(this.#serve)
+    this.#queue.onReady = () => request.scheduler.join(this.#serve)
     this.#ignoreSignal = signal && onAbort(signal, () => this.#finish({ error: signal.reason }))
   }
 
@@ -44,7 +44,7 @@ export class Watch implements AsyncIterableIterator<WatchBatch> {
     }
     const waiter = Promise.withResolvers<IteratorResult<WatchBatch>>()
     this.#waiting.push(waiter)
-    this.#request.line.join(this.#serve)
+    this.#request.scheduler.join(this.#serve)
     return waiter.promise
   }
 
@@ -95,15 +95,15 @@ export class Watch implements AsyncIterableIterator<WatchBatch> {
   }
 
   #deliverWhenCopied(copier: () => WatchBatch | undefined): void {
-    const { line } = this.#request
+    const { scheduler } = this.#request
     this.#isCopying = true
-    line.copying.add(() => {
+    scheduler.copying.add(() => {
       if (this.#ended !== undefined) return false
       const copy = copier()
       if (copy === undefined) return true
       this.#isCopying = false
       this.#deliver(copy)
-      line.join(this.#serve)
+      scheduler.join(this.#serve)
       return false
     })
   }

@@ -19,7 +19,7 @@ class World {
   readonly #sessionOrder: (() => void)[] = []
   #now = 0
   /** Each clock reading takes a millisecond. */
-  readonly #line = new WatchScheduler({
+  readonly #scheduler = new WatchScheduler({
     now: () => this.#now++,
     soon: (callback) => this.#sessionOrder.push(callback),
   })
@@ -30,7 +30,7 @@ class World {
     return new Watch({
       open: () => this.#hub.watch({ path, recursive: false, from: 'now' }, read),
       signal,
-      line: this.#line,
+      scheduler: this.#scheduler,
       ended: () => {},
     })
   }

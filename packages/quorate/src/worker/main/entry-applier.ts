@@ -51,7 +51,7 @@ export class EntryApplier {
   receive(message: SnapshotPart | Update): void {
     if (this.#isStopped) return
     this.#waiting.push(message)
-    if (!this.#isReading) this.#run()
+    this.#run()
   }
 
   stop(): void {
@@ -60,8 +60,10 @@ export class EntryApplier {
     this.#parts = []
   }
 
-  #run(): void {
+  /** Processes the waiting messages, after `first` if there is one. */
+  #run(first?: () => void): void {
     try {
+      first?.()
       while (!this.#isReading && !this.#isStopped) {
         const message = this.#waiting.shift()
         if (message === undefined) return
@@ -100,15 +102,11 @@ export class EntryApplier {
     this.#readAt = clock.now()
     if (!reader.isDone) return this.#readOn(reader)
     this.#isReading = false
-    try {
+    this.#run(() => {
       const replica = reader.result
       assert(replica !== undefined, 'the snapshot from the worker thread is readable')
       this.#options.install(replica)
-    } catch (error) {
-      this.stop()
-      return this.#options.fatal(error)
-    }
-    this.#run()
+    })
   }
 
   #taken(size: number): void {

@@ -50,7 +50,7 @@ import { withOwnBytes } from '../own-bytes.ts'
 import { SharedLeases } from '../shared-leases.ts'
 import { ThreadCalls } from '../thread-calls.ts'
 import { LeaseTimer } from './lease-timer.ts'
-import { PendingRequests } from './pending.ts'
+import { OperationLimit } from './operation-limit.ts'
 import { Receiver } from './receiver.ts'
 
 /**
@@ -91,7 +91,7 @@ class WorkerHost implements PeerHost {
   readonly #holding = new SharedLeases()
   readonly #checkRotation: (secret: Secrets) => void
   readonly #receiver: Receiver
-  readonly #pending = new PendingRequests()
+  readonly #operationLimit = new OperationLimit()
   /** The timers for the lease and the session. */
   readonly #leaseTimers: readonly LeaseTimer[]
   readonly #exited = Promise.withResolvers<void>()
@@ -181,7 +181,7 @@ class WorkerHost implements PeerHost {
   }
 
   isFull(of: 'operations' | 'reads'): boolean {
-    return this.#pending.isFull(of)
+    return of === 'operations' && this.#operationLimit.isReached
   }
 
   /**
@@ -189,7 +189,7 @@ class WorkerHost implements PeerHost {
    * command.
    */
   dispatch(command: ClusterCommand): void {
-    this.#pending.onCommand(command)
+    this.#operationLimit.onCommand(command)
     if (command.type === 'leave') this.#limitLeaving()
     if (this.#commands.push(withOwnBytes(command)) === 1) queueMicrotask(() => this.#flush())
   }
@@ -331,7 +331,7 @@ class WorkerHost implements PeerHost {
   }
 
   #deliver(notice: HostNotice): void {
-    this.#pending.onNotice(notice)
+    this.#operationLimit.onNotice(notice)
     // If the peer was never returned, report the error to the caller of `createPeer`.
     if (notice.type === 'fatal' && this.#notify === undefined) this.#onFailed(notice.error)
     else this.#notify?.(notice)
