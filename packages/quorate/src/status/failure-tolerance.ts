@@ -65,7 +65,7 @@ export function toleratesFailure(id: PeerId, cluster: Seen, hasJustJoined = fals
   // A voter has added a vote of its own. Learners would all count on the same spare voters.
   const isComplete = staying.length >= size && staying.length > majority(voters.length)
   if (!voters.includes(id) && !isComplete) return false
-  // A leader of the first release does not move votes.
+  // A leader of 0.1.0 does not move votes.
   const areCurrent = here.every((one) => !voters.includes(one.id) || one.featureBits !== undefined)
   if (!areCurrent) return true
   // Later newcomers do the same check, and votes only move on to them.

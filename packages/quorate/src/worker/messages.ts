@@ -54,13 +54,11 @@ export type ToMain =
       readonly type: 'opened'
       readonly identity: Pick<PeerHost, 'id' | 'name' | 'address' | 'isDurable'>
     }
-  /** The sockets could not be opened. Nothing is left open. */
-  | { readonly type: 'failed'; readonly error: SerializedError }
   | SnapshotPart
   | Update
   | CallMessage
   | { readonly type: 'gateway-warning'; readonly id: number; readonly error: SerializedError }
-  /** A bug, or a mismatch with the cluster's settings. */
+  /** A bug, a mismatch with the cluster's settings, or sockets that could not be opened. */
   | { readonly type: 'fatal'; readonly error: SerializedError }
 
 /** One part of a snapshot, for a replica that cannot receive every entry. */

@@ -145,5 +145,5 @@ async function open(settings: WorkerSettings): Promise<void> {
 }
 
 open(workerData as WorkerSettings).catch((error: unknown) => {
-  post({ type: 'failed', error: serializeError(error) })
+  post({ type: 'fatal', error: serializeError(error) })
 })

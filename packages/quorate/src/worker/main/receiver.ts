@@ -21,6 +21,8 @@ export interface ReceiverOptions {
   readonly echoed: (number: number) => void
   /** Called with the duration of each of the worker's writes to disk. */
   readonly synced?: (durationMs: number) => void
+  /** Called after each update with a view. The state is known from the first call on. */
+  readonly viewed?: () => void
   /** Acknowledges the bytes processed since the last call. */
   readonly taken: (size: number) => void
   /** See `EntryApplier`. */
@@ -41,7 +43,6 @@ export class Receiver {
     leaderTerm: undefined,
     session: undefined,
   }
-  readonly #begun = Promise.withResolvers<void>()
   #isStopped = false
 
   constructor(options: ReceiverOptions) {
@@ -63,11 +64,6 @@ export class Receiver {
       },
       fatal: (error) => this.deliver({ type: 'fatal', error }),
     })
-  }
-
-  /** Resolves when the state is known. */
-  get begun(): Promise<void> {
-    return this.#begun.promise
   }
 
   /** The state that notices have reported to the application. */
@@ -138,7 +134,7 @@ export class Receiver {
     for (const notice of notices) this.#onNotice(notice)
     // The entries replayed after a restart may take many messages. The view comes with the last
     // one.
-    if (update.view !== undefined) this.#begun.resolve()
+    if (update.view !== undefined) this.#options.viewed?.()
   }
 
   #onNotice(notice: SerializedNotice): void {

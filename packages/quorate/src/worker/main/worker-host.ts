@@ -73,7 +73,7 @@ const leavingMs = 10_000
  */
 export async function inWorker(options: ResolvedOptions): Promise<HostFactory> {
   const host = new WorkerHost(options)
-  await host.opened
+  await host.opening.promise
   return (notify) => host.attach(notify)
 }
 
@@ -85,8 +85,7 @@ class WorkerHost implements PeerHost {
   isDurable = false
   readonly clock: Clock
   /** Rejects if the ports could not be opened. Nothing is left open in that case. */
-  readonly opened: Promise<void>
-  readonly #opening = Promise.withResolvers<void>()
+  readonly opening = Promise.withResolvers<void>()
   readonly #worker: Worker
   readonly #holding = new SharedLeases()
   readonly #checkRotation: (secret: Secrets) => void
@@ -118,7 +117,6 @@ class WorkerHost implements PeerHost {
     this.#checkRotation = rotationRule(cluster, secret)
     const origin = performanceOrigin()
     this.clock = clockFrom(origin)
-    this.opened = this.#opening.promise
     const log = guardedLogger(logger ?? processWarningLogger(cluster))
     this.#receiver = new Receiver({
       notify: (notice) => this.#deliver(notice),
@@ -127,9 +125,9 @@ class WorkerHost implements PeerHost {
       echoed: (number) => this.#echoes.resolve(number),
       synced: (durationMs) => publishSync(this.id, durationMs),
       taken: (size) => this.#post({ type: 'taken', size }),
+      viewed: this.opening.resolve,
       clock: this.clock,
     })
-    this.#receiver.begun.then(() => this.#opening.resolve())
     this.#leaseTimers = this.#createLeaseTimers()
     const { memory } = this.#holding
     const { resolve, ...discovery } = options.discovery
@@ -305,8 +303,6 @@ class WorkerHost implements PeerHost {
         return
       case 'gateway-warning':
         return this.#gatewayWarnings.get(message.id)?.(deserializeError(message.error))
-      case 'failed':
-        return this.#onFailed(deserializeError(message.error))
       case 'snapshot':
       case 'update':
         this.#receiver.receive(message)
@@ -320,21 +316,17 @@ class WorkerHost implements PeerHost {
     }
   }
 
-  /** Terminates the thread. The caller of `createPeer` gets the error once it has exited. */
-  #onFailed(error: unknown): void {
-    this.#refusal = error
-    void this.#worker.terminate()
-  }
-
   #onFatal(error: unknown): void {
     this.#receiver.deliver({ type: 'fatal', error })
   }
 
   #deliver(notice: HostNotice): void {
     this.#operationLimit.onNotice(notice)
-    // If the peer was never returned, report the error to the caller of `createPeer`.
-    if (notice.type === 'fatal' && this.#notify === undefined) this.#onFailed(notice.error)
-    else this.#notify?.(notice)
+    if (this.#notify !== undefined) return this.#notify(notice)
+    if (notice.type !== 'fatal') return
+    // The peer was never returned. The caller of `createPeer` gets the error once the thread exits.
+    this.#refusal ??= notice.error
+    void this.#worker.terminate()
   }
 
   #onExit(): void {
@@ -342,7 +334,7 @@ class WorkerHost implements PeerHost {
     this.#exited.resolve()
     this.#calls.stop(stoppedError)
     const error = workerEndedError(this.#failure)
-    this.#opening.reject(this.#refusal ?? error)
+    this.opening.reject(this.#refusal ?? error)
     this.#onFatal(error)
   }
 }
