@@ -1,19 +1,16 @@
 /**
  * Proves that the checkers work. For each invariant, a mutation of the production code violates it
- * in a pinned seed. With that invariant's checker disabled, the same mutation goes unnoticed for
- * the whole run. Without the mutation, the seed satisfies every invariant.
+ * in some run. With that invariant's checker disabled, the same mutation goes unnoticed for the
+ * whole run. Without the mutation, the run satisfies every invariant.
  */
 import assert from 'node:assert/strict'
+import { once } from 'node:events'
 import { readFileSync } from 'node:fs'
-import { fileURLToPath } from 'node:url'
+import { Worker } from 'node:worker_threads'
 import { invariants } from '../src/checkers/invariants.ts'
 import { mutate } from './mutations/mutate.ts'
-import type { Mutation } from './mutations/mutation.ts'
-import { type RowWorld, runClean, trySeeds } from './mutations/start.ts'
+import { run, type Search } from './mutations/search.ts'
 import { mutations } from './mutations/tables/all.ts'
-import type { Verdict } from './mutations/verdict.ts'
-
-const atOnce = 2
 
 describe('mutations: each invariant has a checker that alone detects its violation', () => {
   it('every invariant has a mutation and a row in the architecture table', () => {
@@ -42,53 +39,29 @@ describe('mutations: each invariant has a checker that alone detects its violati
   })
 
   it('every edit matches the current code', () => {
-    for (const { edits } of mutations) {
-      for (const { file } of edits) {
-        const path = fileURLToPath(new URL(`../../${file}`, import.meta.url))
-        mutate(file, readFileSync(path, 'utf8'), edits)
-      }
-    }
-  })
-
-  describe('in a separate process', function () {
-    this.timeout(600_000)
-    const results = new Map<Mutation, Promise<Verdict[]>>()
-    const lanes: Promise<unknown>[] = Array.from({ length: atOnce }, () => Promise.resolve())
-
-    before(() => {
-      for (const [i, mutation] of mutations.entries()) {
-        const lane = lanes[i % atOnce] as Promise<unknown>
-        const result = lane.then(() => trySeeds(mutation, mutation.seeds, 1))
-        results.set(mutation, result)
-        // Report a failure in this row's test, not in a later one.
-        lanes[i % atOnce] = result.catch(() => undefined)
+    const outdated = mutations.flatMap(({ name, edits }) => {
+      try {
+        for (const { file } of edits) {
+          mutate(file, readFileSync(new URL(`../../${file}`, import.meta.url), 'utf8'), edits)
+        }
+        return []
+      } catch (error) {
+        return `${name}: ${error}`
       }
     })
-
-    for (const mutation of mutations) {
-      const { invariant, name, alsoSeenBy = [] } = mutation
-      it(`${invariant}: ${name}`, async () => {
-        const last = (await results.get(mutation))?.at(-1)
-        assert.equal(last?.seen?.invariant, invariant, `seen: ${JSON.stringify(last?.seen)}`)
-        const others = new Set(last.otherwise.map((seen) => seen.invariant))
-        const text = `without ${invariant}: ${JSON.stringify(last.otherwise)}`
-        assert.deepEqual([...others].sort(), alsoSeenBy.toSorted(), text)
-      })
-    }
-
-    it('the same seeds satisfy every invariant without the mutations', async () => {
-      const worlds: RowWorld[] = []
-      for (const [row, verdicts] of results) {
-        const last = (await verdicts.catch(() => [])).at(-1)
-        if (last !== undefined) worlds.push({ row, seed: last.seed })
-      }
-      const shares = lanes.map((_, lane) => worlds.filter((_, i) => i % atOnce === lane))
-      const verdicts = (await Promise.all(shares.map(runClean))).flat()
-      assert.deepEqual(
-        verdicts.filter(({ seen }) => seen !== null),
-        [],
-      )
-      assert.equal(verdicts.length, mutations.length)
-    })
+    assert.deepEqual(outdated, [])
   })
+
+  for (const row of mutations) {
+    const { invariant, name, edits } = row
+    it(`${invariant}: ${name}`, async () => {
+      const program = new URL('./mutations/search-thread.ts', import.meta.url)
+      const thread = new Worker(program, { workerData: { name, edits } })
+      const [{ seed, misses }] = (await once(thread, 'message')) as [Search]
+      await thread.terminate()
+      assert.ok(seed !== undefined, `no run shows the bug; the reports were: ${misses.join(' ')}`)
+      const failure = run(row, seed, [])
+      assert.equal(failure, undefined, `seed ${seed} fails without the bug: ${failure?.text}`)
+    }).timeout(600_000)
+  }
 })

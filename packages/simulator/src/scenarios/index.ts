@@ -29,6 +29,7 @@ import {
   recoveredByLearner,
   recoveredForWaiting,
 } from './bootstrap/recoveries.ts'
+import { observerOfDelistedLeader, unequalReplicasRecover } from './bootstrap/replaced-clusters.ts'
 import {
   bootstrapBesideOtherAddresses,
   scaleUpWhileStalled,
@@ -44,12 +45,26 @@ import {
   gatewayRefuses,
 } from './election/failovers.ts'
 import {
+  followerCrashesDuringLease,
+  lateAcknowledgements,
+  leaderKeepsALearner,
+} from './election/lease-overlaps.ts'
+import {
   bestVoterReachesNobody,
   oneWayLeader,
   restartedVoter,
   stuckInHigherTerm,
 } from './election/leases-and-elections.ts'
+import {
+  allBallotsLost,
+  fourSplitInHalves,
+  outdatedVoteRequest,
+  ringTokensLost,
+  termBeforeVote,
+  voterMissesHeartbeats,
+} from './election/lost-ballots.ts'
 import { selfVoteNotDurable } from './election/self-vote.ts'
+import { shorterElectionTimeout, shorterSessionTimeout } from './election/shorter-timing.ts'
 import { slowDisks } from './election/slow-disks.ts'
 import { suspendedBriefly, suspendedHolder, suspendedLeader } from './election/suspensions.ts'
 import {
@@ -86,11 +101,13 @@ import {
   returnsUnheard,
   returnsUnknown,
 } from './network/broken-paths.ts'
+import { declaredDead } from './network/declared-dead.ts'
 import { lateFramesOfClosedLink, lateFramesOfEarlierRun } from './network/late-frames.ts'
 import { cutEvenly, cutForAnHour } from './network/long-partition.ts'
 import { staleGossip, withoutGossip } from './network/pubsub.ts'
 import { evidenceTakenBack, restoredTerm } from './regressions.ts'
 import type { Scenario } from './scenario.ts'
+import { cancelledInFlight } from './state/cancelled-write.ts'
 import { figureEight } from './state/figure-eight.ts'
 import { heavyTransactions } from './state/heavy-operations.ts'
 import { holdersKilledAfterRestarts } from './state/killed-holders.ts'
@@ -102,6 +119,19 @@ import {
   snapshotToLearner,
 } from './state/operations-and-watches.ts'
 import { allLeave, holderRestarted } from './state/orphaned-keys.ts'
+import {
+  crashSeenByRestartedVoter,
+  eventForSilentClient,
+  holderLosesPowerAndDisk,
+} from './state/silent-holders.ts'
+import { lockInSnapshot, sequenceInSnapshot } from './state/snapshot-contents.ts'
+import {
+  followerKnowsMore,
+  lastWriteOfLeader,
+  leaderReturnsWithLostEntries,
+  preferredVoterLags,
+  readsAtNewLeader,
+} from './state/unequal-logs.ts'
 import {
   promotionInterrupted,
   removalInterrupted,
@@ -127,6 +157,7 @@ import {
   staysAfterBootstrap,
   successorSuspected,
 } from './voters/retiring-voters.ts'
+import { targetNotCommitted } from './voters/uncommitted-target.ts'
 import {
   growth,
   growthForgotten,
@@ -265,4 +296,30 @@ export const scenarios: readonly Scenario[] = [
   successorsFar,
   successorsUnheard,
   lastVoterUnheard,
+  targetNotCommitted,
+  fourSplitInHalves,
+  preferredVoterLags,
+  leaderReturnsWithLostEntries,
+  followerKnowsMore,
+  lockInSnapshot,
+  declaredDead,
+  lateAcknowledgements,
+  followerCrashesDuringLease,
+  leaderKeepsALearner,
+  ringTokensLost,
+  allBallotsLost,
+  shorterElectionTimeout,
+  shorterSessionTimeout,
+  readsAtNewLeader,
+  observerOfDelistedLeader,
+  unequalReplicasRecover,
+  voterMissesHeartbeats,
+  termBeforeVote,
+  outdatedVoteRequest,
+  cancelledInFlight,
+  holderLosesPowerAndDisk,
+  crashSeenByRestartedVoter,
+  lastWriteOfLeader,
+  sequenceInSnapshot,
+  eventForSilentClient,
 ]

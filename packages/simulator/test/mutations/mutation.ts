@@ -1,6 +1,7 @@
-/** A row of the mutation tables: a bug, the invariant that it violates, and seeds that show it. */
+/** A row of the mutation tables: a bug, the invariant that it violates, and a run that shows it. */
 import type { Invariant } from '../../src/checkers/invariants.ts'
 import type { FaultKind, Plan } from '../../src/faults/plan.ts'
+import type { Scenario } from '../../src/scenarios/scenario.ts'
 
 export interface Edit {
   /** Relative to `packages/`. */
@@ -15,31 +16,22 @@ export interface Mutation {
   /** Describes the bug. */
   readonly name: string
   readonly edits: readonly Edit[]
-  /** Tried in order until one shows the violation. `pin.ts` finds them. */
-  readonly seeds: readonly number[]
-  /** Overrides the drawn plan, so that the seeds reliably reach the bug. */
+  /** Overrides the drawn plan of three voters, so that one run in five or more shows the bug. */
   readonly plan?: Partial<Plan>
+  /** Runs instead of a plan, for a bug that random faults rarely reach. */
+  readonly scenario?: Scenario
   /** Other invariants that the bug unavoidably violates. A comment on the row says why. */
   readonly alsoSeenBy?: readonly Invariant[]
 }
 
-/** The files that hold the rows. */
-export const tableFiles = [
-  './tables/all.ts',
-  './tables/auto.ts',
-  './tables/bootstrap.ts',
-  './tables/election.ts',
-  './tables/keys.ts',
-  './tables/state.ts',
-  './tables/disks.ts',
-  './tables/reconfiguration.ts',
-  './tables/crash-evidence.ts',
-  './tables/zookeeper.ts',
-] as const
-
 /** Enables only these faults, each with its mean interval in milliseconds. */
 export function faults(...kinds: readonly (readonly [FaultKind, number])[]): Partial<Plan> {
   return { faultEveryMs: new Map(kinds) }
+}
+
+/** A cluster of this many peers, which all vote. */
+export function voters(count: number): Partial<Plan> {
+  return { peers: count, expect: count, candidates: count, voters: count }
 }
 
 /** A shorter run, for violations that show only at the end. */

@@ -1,11 +1,25 @@
 /**
- * Injected bugs for every invariant, with seeds that find them. With a row's edits applied, its
- * invariant must be the first to break. With that invariant's checker off, nothing may break until
- * the run ends, which shows that no other checker does its work. Every invariant has such a row;
- * further rows may list other checkers in `alsoSeenBy`.
+ * Injected bugs for every invariant. With a row's edits applied, its invariant must be the first to
+ * break. With that invariant's checker off, nothing may break until the run ends, which shows that
+ * no other checker does its work. Every invariant has such a row; further rows may list other
+ * checkers in `alsoSeenBy`.
  */
 
-import { faults, type Mutation, short } from '../mutation.ts'
+import { lateAcknowledgements } from '../../../src/scenarios/election/lease-overlaps.ts'
+import { fourSplitInHalves } from '../../../src/scenarios/election/lost-ballots.ts'
+import { shorterSessionTimeout } from '../../../src/scenarios/election/shorter-timing.ts'
+import { suspendedHolder } from '../../../src/scenarios/election/suspensions.ts'
+import { declaredDead } from '../../../src/scenarios/network/declared-dead.ts'
+import { cancelledInFlight } from '../../../src/scenarios/state/cancelled-write.ts'
+import { lockInSnapshot } from '../../../src/scenarios/state/snapshot-contents.ts'
+import {
+  followerKnowsMore,
+  lastWriteOfLeader,
+  leaderReturnsWithLostEntries,
+  preferredVoterLags,
+} from '../../../src/scenarios/state/unequal-logs.ts'
+import { targetNotCommitted } from '../../../src/scenarios/voters/uncommitted-target.ts'
+import { faults, type Mutation, short, voters } from '../mutation.ts'
 import { autoMutations } from './auto.ts'
 import { bootstrapMutations } from './bootstrap.ts'
 import { evidenceMutations } from './crash-evidence.ts'
@@ -38,15 +52,7 @@ const invariantMutations: readonly Mutation[] = [
         replace: 'const isCommitted = store.log.configurationIndex <= store.log.last.index',
       },
     ],
-    seeds: [15, 16],
-    // An isolated leader keeps leading for one lease, and checks its voter set twice in that time.
-    plan: {
-      ...faults(['isolate', 1_500], ['set-voters', 1_500]),
-      peers: 7,
-      expect: 3,
-      candidates: 3,
-      safetyMs: 20_000,
-    },
+    scenario: targetNotCommitted,
   },
   {
     invariant: 'E1',
@@ -58,18 +64,7 @@ const invariantMutations: readonly Mutation[] = [
         replace: "if (2 * granted >= voters.length) return 'won'",
       },
     ],
-    seeds: [2, 3],
-    // Four voters are split two and two. Half of them can neither commit nor hold a lease, so both
-    // leaders step down before the partition heals.
-    plan: {
-      ...faults(['partition', 2_000]),
-      peers: 4,
-      expect: 4,
-      voters: 5,
-      candidates: 4,
-      operationEveryMs: 400,
-      safetyMs: 9_000,
-    },
+    scenario: fourSplitInHalves,
   },
   {
     invariant: 'E2',
@@ -81,7 +76,6 @@ const invariantMutations: readonly Mutation[] = [
         replace: 'bytes: encodeVote({ term: record.term })',
       },
     ],
-    seeds: [2, 4],
     plan: { safetyMs: 3_000 },
   },
   {
@@ -99,8 +93,7 @@ const invariantMutations: readonly Mutation[] = [
         replace: "if (result !== 'lost') this.#becomeCandidate()",
       },
     ],
-    seeds: [1, 6],
-    plan: { expect: 5, candidates: 5, safetyMs: 21_000 },
+    plan: { ...voters(5), safetyMs: 21_000 },
   },
   {
     invariant: 'E3',
@@ -112,11 +105,7 @@ const invariantMutations: readonly Mutation[] = [
         replace: 'this.#roundLeaseMs[this.#round % windowRounds] = 3 * this.#leaseMs',
       },
     ],
-    seeds: [8, 1],
-    plan: {
-      ...faults(['isolate', 3_000], ['partition', 4_000], ['pause', 4_000]),
-      safetyMs: 9_000,
-    },
+    scenario: lateAcknowledgements,
   },
   {
     invariant: 'E4',
@@ -133,22 +122,7 @@ const invariantMutations: readonly Mutation[] = [
         replace: '',
       },
     ],
-    seeds: [1335],
-    // Such a leader overwrites the missing entries at once, which its followers (`fatal`) and L2
-    // also notice. This plan causes elections at bad moments, so that some leader steps down before
-    // it reaches any follower.
-    plan: {
-      ...faults(['slow-link', 100], ['isolate', 600]),
-      peers: 3,
-      expect: 3,
-      candidates: 3,
-      algorithm: 'bully',
-      priorities: [0, 1, 2],
-      store: 'durable',
-      operationEveryMs: 40,
-      linkBreakMs: 200,
-      safetyMs: 6_000,
-    },
+    scenario: preferredVoterLags,
   },
   {
     invariant: 'E5',
@@ -165,8 +139,7 @@ const invariantMutations: readonly Mutation[] = [
         replace: 'else this.#outbox.send(to, message)',
       },
     ],
-    seeds: [2, 4],
-    plan: { store: 'durable', safetyMs: 3_000 },
+    plan: { ...faults(['crash', 500]), store: 'durable', safetyMs: 6_000 },
   },
   {
     invariant: 'L1',
@@ -178,15 +151,7 @@ const invariantMutations: readonly Mutation[] = [
         replace: "this.#append({ type: 'noop', term: store.log.last.term as Term })",
       },
     ],
-    seeds: [18, 42],
-    // The old leader never returns, so the entry that only it had at that index and term is lost.
-    plan: {
-      ...faults(['isolate', 1_500], ['crash', 1_500]),
-      store: 'memory',
-      expect: 5,
-      candidates: 5,
-      safetyMs: 9_000,
-    },
+    scenario: leaderReturnsWithLostEntries,
   },
   {
     invariant: 'L2',
@@ -204,13 +169,7 @@ const invariantMutations: readonly Mutation[] = [
         replace: 'this.#commitIndex = index',
       },
     ],
-    seeds: [3, 1],
-    plan: {
-      ...faults(['isolate', 1_500], ['slow-link', 300], ['crash', 1_500]),
-      store: 'durable',
-      operationEveryMs: 40,
-      safetyMs: 9_000,
-    },
+    scenario: followerKnowsMore,
   },
   {
     invariant: 'L3',
@@ -222,7 +181,6 @@ const invariantMutations: readonly Mutation[] = [
         replace: '[...session.keys]',
       },
     ],
-    seeds: [3, 5],
     plan: { ...faults(['isolate', 1_500], ['leave', 1_500]), safetyMs: 21_000 },
   },
   {
@@ -231,7 +189,6 @@ const invariantMutations: readonly Mutation[] = [
     edits: [{ file: apply, find: '        yield* edit.undo()\n', replace: '' }],
     // The leftover changes show in later results, watches and reads of these keys.
     alsoSeenBy: ['S3', 'W1', 'S4'],
-    seeds: [4, 1],
     plan: { safetyMs: 12_000 },
   },
   {
@@ -249,9 +206,7 @@ const invariantMutations: readonly Mutation[] = [
         replace: 'progress.match < log.last.index || commitIndex < 0',
       },
     ],
-    seeds: [19, 18],
-    // Without faults, nothing hides that the last write never reaches all peers.
-    plan: { ...faults(), safetyMs: 3_000 },
+    scenario: lastWriteOfLeader,
   },
   {
     invariant: 'S1',
@@ -263,8 +218,7 @@ const invariantMutations: readonly Mutation[] = [
         replace: '',
       },
     ],
-    seeds: [5, 1],
-    plan: { ...faults(['crash', 2_000], ['isolate', 2_000]), keepEntries: 10, safetyMs: 8_000 },
+    scenario: lockInSnapshot,
   },
   {
     invariant: 'S1',
@@ -276,7 +230,6 @@ const invariantMutations: readonly Mutation[] = [
         replace: 'return this.#put(key.path, value, { ...key, owner: undefined }, key)',
       },
     ],
-    seeds: [11, 12],
     plan: { safetyMs: 8_000 },
   },
   {
@@ -289,8 +242,7 @@ const invariantMutations: readonly Mutation[] = [
         replace: 'return 1.5 * safeShareMs(sessionTimeoutMs, driftBound)',
       },
     ],
-    seeds: [8, 11],
-    plan: { ...faults(['isolate', 2_500], ['pause', 2_500]), safetyMs: 13_000 },
+    scenario: shorterSessionTimeout,
   },
   {
     invariant: 'S3',
@@ -302,8 +254,7 @@ const invariantMutations: readonly Mutation[] = [
         replace: "    if (submitted === undefined) return this.#refuse(id, 'withdrawn')\n",
       },
     ],
-    seeds: [5, 7],
-    plan: { safetyMs: 17_000 },
+    scenario: cancelledInFlight,
   },
   {
     invariant: 'S3',
@@ -318,7 +269,6 @@ const invariantMutations: readonly Mutation[] = [
     // The second attempt sees the effect of the first: the version is too high, or the key exists.
     // No order in which each operation happens once explains that result.
     alsoSeenBy: ['S4'],
-    seeds: [2, 5],
     plan: {
       ...faults(['isolate', 1_500], ['pause', 1_500]),
       operationEveryMs: 40,
@@ -335,7 +285,6 @@ const invariantMutations: readonly Mutation[] = [
         replace: '    this.#answered.push({ ids, index: 0 * id })\n',
       },
     ],
-    seeds: [6, 8],
     plan: { ...faults(['slow-link', 500]), ...short },
   },
   {
@@ -353,6 +302,11 @@ const invariantMutations: readonly Mutation[] = [
         replace: 'if (last.index <= 0) {',
       },
       {
+        file: 'replicated-state/src/snapshot/receiver.ts',
+        find: 'if (isNew) onInstalled()',
+        replace: 'onInstalled()',
+      },
+      {
         file: store,
         find: "    if (last.index <= this.#commitIndex) return\n    const wasResuming = this.#pendingSnapshot?.purpose === 'resume'",
         replace: "    const wasResuming = this.#pendingSnapshot?.purpose === 'resume'",
@@ -364,13 +318,8 @@ const invariantMutations: readonly Mutation[] = [
           '    this.#commitIndex = Math.max(this.#commitIndex, last.index)\n    this.#followerSnapshot = undefined',
       },
     ],
-    seeds: [7, 9],
-    // The first edit makes such snapshots common: a new leader sends one to every follower.
-    plan: {
-      ...faults(['isolate', 1_500], ['slow-link', 500]),
-      keepEntries: 8_192,
-      safetyMs: 9_000,
-    },
+    // The first edit makes a new leader send its snapshot to every follower.
+    scenario: followerKnowsMore,
   },
   {
     invariant: 'W1',
@@ -382,8 +331,7 @@ const invariantMutations: readonly Mutation[] = [
         replace: '',
       },
     ],
-    seeds: [4, 1],
-    plan: { operationEveryMs: 40, safetyMs: 17_000 },
+    plan: { ...faults(), ...voters(5), operationEveryMs: 40, safetyMs: 5_000 },
   },
   {
     invariant: 'M1',
@@ -395,7 +343,6 @@ const invariantMutations: readonly Mutation[] = [
         replace: '',
       },
     ],
-    seeds: [5, 1],
     plan: { ...faults(['crash', 2_000]), store: 'memory', safetyMs: 8_000 },
   },
   {
@@ -413,7 +360,6 @@ const invariantMutations: readonly Mutation[] = [
         replace: 'this.#becomeDead(member, now)',
       },
     ],
-    seeds: [2, 1],
     plan: { ...faults(), safetyMs: 16_000 },
   },
   {
@@ -427,7 +373,6 @@ const invariantMutations: readonly Mutation[] = [
           "const suspect: Member = { ...member, status: 'suspect', incarnation: member.incarnation + 1 }",
       },
     ],
-    seeds: [15, 9],
     plan: { safetyMs: 4_000 },
   },
   {
@@ -441,8 +386,7 @@ const invariantMutations: readonly Mutation[] = [
           "    if (said.status === 'dead') return 'wrong'\n    this.#mark('refuted-others')\n",
       },
     ],
-    seeds: [35, 28],
-    plan: { ...faults(['isolate', 2_500], ['partition', 3_000]), safetyMs: 30_000 },
+    scenario: declaredDead,
   },
   {
     invariant: 'V1',
@@ -454,7 +398,6 @@ const invariantMutations: readonly Mutation[] = [
         replace: '',
       },
     ],
-    seeds: [1, 4],
     plan: { ...faults(['isolate', 1_200], ['pause', 1_200]), ...short },
   },
   {
@@ -472,7 +415,6 @@ const invariantMutations: readonly Mutation[] = [
         replace: 'this.cluster.election.isLeader(this.#ports.clock.now())',
       },
     ],
-    seeds: [4, 1],
     plan: { ...faults(['suspend', 2_000]), safetyMs: 12_000 },
   },
   {
@@ -485,8 +427,7 @@ const invariantMutations: readonly Mutation[] = [
         replace: '',
       },
     ],
-    seeds: [2, 1],
-    plan: { ...faults(['suspend', 3_000]), safetyMs: 24_000 },
+    scenario: suspendedHolder,
   },
 ]
 

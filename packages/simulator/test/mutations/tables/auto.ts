@@ -1,6 +1,11 @@
 /** Injected bugs in `bootstrap: 'auto'`. */
+
 import type { AutoFaultKind, AutoPlan } from '../../../src/auto/plan.ts'
 import type { Plan } from '../../../src/faults/plan.ts'
+import {
+  observerOfDelistedLeader,
+  unequalReplicasRecover,
+} from '../../../src/scenarios/bootstrap/replaced-clusters.ts'
 import type { Mutation } from '../mutation.ts'
 
 function replicas(count: number, faultEveryMs: number, ...faults: AutoFaultKind[]): Partial<Plan> {
@@ -26,7 +31,6 @@ export const autoMutations: readonly Mutation[] = [
         replace: 'return Number.POSITIVE_INFINITY',
       },
     ],
-    seeds: [3, 7],
     plan: replicas(4, 12_000, 'lose-hosts'),
   },
   {
@@ -34,12 +38,11 @@ export const autoMutations: readonly Mutation[] = [
     name: 'a replica that has seen no cluster bootstraps without waiting',
     edits: [
       {
-        file: 'cluster/src/auto/auto-bootstrap.ts',
+        file: 'cluster/src/auto/starter.ts',
         find: 'if (joiners === undefined || ',
-        replace: 'if (joiners === undefined) return this.#sightings.hasSeenCluster\nif (',
+        replace: 'if (joiners === undefined) return this.#member.sightings.hasSeenCluster\nif (',
       },
     ],
-    seeds: [1, 4],
     plan: observed('fixed', 'restart'),
   },
   {
@@ -52,7 +55,6 @@ export const autoMutations: readonly Mutation[] = [
         replace: 'this.#joiners = []',
       },
     ],
-    seeds: [1, 4],
     plan: observed('host', 'restart'),
   },
   {
@@ -65,14 +67,12 @@ export const autoMutations: readonly Mutation[] = [
         replace: 'ownTimeoutMs',
       },
     ],
-    seeds: [19, 60],
-    plan: observed('external', 'lose-hosts'),
+    scenario: observerOfDelistedLeader,
   },
   {
     invariant: 'A2',
     name: 'an automatic epoch ignores the clock',
     edits: [{ file: 'kernel/src/epoch.ts', find: 'Math.floor(wallMs), ', replace: '' }],
-    seeds: [1, 2],
     plan: replicas(4, 12_000, 'replace-all'),
   },
   {
@@ -85,8 +85,7 @@ export const autoMutations: readonly Mutation[] = [
         replace: 'a.last.index < b.last.index',
       },
     ],
-    seeds: [20, 30],
-    plan: replicas(7, 6_000, 'restart', 'pause'),
+    scenario: unequalReplicasRecover,
   },
   {
     invariant: 'A4',
@@ -98,7 +97,6 @@ export const autoMutations: readonly Mutation[] = [
         replace: "listing.kind !== 'host'",
       },
     ],
-    seeds: [9, 1],
     plan: replicas(4, 8_000, 'restart'),
   },
 ]

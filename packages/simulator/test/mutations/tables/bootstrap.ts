@@ -7,12 +7,11 @@ export const bootstrapMutations: readonly Mutation[] = [
     name: 'an address that accepts a connection but stays silent does not block the bootstrap',
     edits: [
       {
-        file: 'cluster/src/lifecycle/bootstrap-guard.ts',
+        file: 'cluster/src/bootstrap/bootstrap-guard.ts',
         find: "return result === 'absent' || result === 'foreign'",
         replace: "return result === 'absent' || result === 'foreign' || result === 'silent'",
       },
     ],
-    seeds: [5, 6],
     plan: { ...faults(), scalesUpDuringStall: true, safetyMs: 4_000 },
   },
 ]

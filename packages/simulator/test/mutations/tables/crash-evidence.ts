@@ -1,5 +1,6 @@
 /** Injected bugs in crash evidence. `all.ts` explains the rows. */
-import { faults, type Mutation } from '../mutation.ts'
+import { crashSeenByRestartedVoter } from '../../../src/scenarios/state/silent-holders.ts'
+import type { Mutation } from '../mutation.ts'
 
 export const evidenceMutations: readonly Mutation[] = [
   {
@@ -12,7 +13,6 @@ export const evidenceMutations: readonly Mutation[] = [
         replace: 'return this.#options.inbox.bootOf(peer)',
       },
     ],
-    seeds: [4, 6],
-    plan: { ...faults(['crash', 2_000]), store: 'durable', safetyMs: 16_000 },
+    scenario: crashSeenByRestartedVoter,
   },
 ]

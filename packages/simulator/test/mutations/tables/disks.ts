@@ -1,4 +1,5 @@
 /** Injected bugs that show only when a disk is lost for good. `all.ts` explains the rows. */
+import { holderLosesPowerAndDisk } from '../../../src/scenarios/state/silent-holders.ts'
 import { faults, type Mutation } from '../mutation.ts'
 
 const seats = 'cluster/src/autopilot/voter-planner.ts'
@@ -24,12 +25,9 @@ export const diskMutations: readonly Mutation[] = [
     ],
     // No leader remains, so no operation completes and no session ends.
     alsoSeenBy: ['V1', 'S1'],
-    seeds: [3, 7],
     plan: {
       ...faults(['disk-loss', 1_500], ['leave', 1_500]),
-      expect: 3,
-      voters: 3,
-      candidates: 3,
+      peers: 5,
       store: 'durable',
       safetyMs: 12_000,
     },
@@ -44,20 +42,18 @@ export const diskMutations: readonly Mutation[] = [
         replace: 'return hasLeft ? absenceTimeouts : 1e9 * returnTimeouts',
       },
     ],
-    seeds: [2, 4],
-    plan: { ...faults(['disk-loss', 3_000]), store: 'durable', safetyMs: 9_000 },
+    plan: { ...faults(['disk-loss', 3_000]), peers: 4, store: 'durable', safetyMs: 9_000 },
   },
   {
     invariant: 'S1',
     name: 'the session of a silent holder never expires',
     edits: [
       {
-        file: 'replicated-state/src/sessions/session-expiry.ts',
-        find: 'oldest + this.#timing.sessionTimeoutMs',
-        replace: 'oldest + 1e9 * this.#timing.sessionTimeoutMs',
+        file: 'replicated-state/src/sessions/expiry-table.ts',
+        find: 'first.at + this.#sharedTimeoutMs()',
+        replace: 'first.at + 1e9 * this.#sharedTimeoutMs()',
       },
     ],
-    seeds: [2, 6],
-    plan: { ...faults(['disk-loss', 3_000]), store: 'durable', safetyMs: 9_000 },
+    scenario: holderLosesPowerAndDisk,
   },
 ]

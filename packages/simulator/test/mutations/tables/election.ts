@@ -2,7 +2,22 @@
  * Further injected bugs in the election: safety (E1 to E5), liveness (V1) and leadership transfer.
  * `all.ts` explains the rows.
  */
-import { faults, type Mutation, short } from '../mutation.ts'
+
+import {
+  followerCrashesDuringLease,
+  lateAcknowledgements,
+  leaderKeepsALearner,
+} from '../../../src/scenarios/election/lease-overlaps.ts'
+import { restartedVoter } from '../../../src/scenarios/election/leases-and-elections.ts'
+import {
+  allBallotsLost,
+  outdatedVoteRequest,
+  ringTokensLost,
+  termBeforeVote,
+  voterMissesHeartbeats,
+} from '../../../src/scenarios/election/lost-ballots.ts'
+import { preferredVoterLags } from '../../../src/scenarios/state/unequal-logs.ts'
+import { faults, type Mutation, short, voters } from '../mutation.ts'
 
 const election = 'election/src/election.ts'
 const voterSet = 'election/src/voting/voter-set.ts'
@@ -19,14 +34,7 @@ export const electionMutations: readonly Mutation[] = [
     edits: [
       { file: campaignPhase, find: 'const writesPerVote = 3', replace: 'const writesPerVote = 0' },
     ],
-    seeds: [1, 2],
-    plan: {
-      ...faults(),
-      ...short,
-      store: 'durable',
-      slowSyncMs: 1_500,
-      scalesUpDuringStall: false,
-    },
+    plan: { ...faults(), ...voters(5), store: 'durable', slowSyncMs: 1_500, safetyMs: 3_000 },
   },
   {
     invariant: 'E2',
@@ -38,12 +46,7 @@ export const electionMutations: readonly Mutation[] = [
         replace: 'if (this.term > 0) this.#outbox.send(to, message)',
       },
     ],
-    seeds: [6, 7],
-    plan: {
-      ...faults(['partition', 2_000], ['slow-disk', 500]),
-      store: 'durable',
-      safetyMs: 9_000,
-    },
+    scenario: termBeforeVote,
   },
   {
     invariant: 'E3',
@@ -56,8 +59,7 @@ export const electionMutations: readonly Mutation[] = [
           '    this.#sentAt[round % windowRounds] = now\n    if (!this.#voterSet.follows(from) || !this.#acknowledge(from, round)) return\n    this.#emitConfirmed()',
       },
     ],
-    seeds: [18, 197],
-    plan: { ...faults(['slow-link', 100], ['isolate', 1_000], ['partition', 2_000]), ...short },
+    scenario: lateAcknowledgements,
   },
   {
     invariant: 'E3',
@@ -74,16 +76,7 @@ export const electionMutations: readonly Mutation[] = [
         replace: 'const granted = term > terms.term && campaign',
       },
     ],
-    seeds: [11, 5],
-    plan: {
-      ...faults(['cut-one-way', 150]),
-      peers: 3,
-      expect: 3,
-      candidates: 3,
-      operationEveryMs: 3_000,
-      linkBreakMs: 15_000,
-      safetyMs: 16_000,
-    },
+    scenario: restartedVoter,
   },
   {
     invariant: 'E3',
@@ -94,9 +87,14 @@ export const electionMutations: readonly Mutation[] = [
         find: 'this.promise(now + this.#periodMs)',
         replace: 'this.promise(now + this.#periodMs / 4)',
       },
+      // A heartbeat also names the timeout.
+      {
+        file: election,
+        find: 'this.#stickiness.promise(now + stickinessMs)',
+        replace: 'this.#stickiness.promise(now + stickinessMs / 4)',
+      },
     ],
-    seeds: [6, 7],
-    plan: { ...faults(['isolate', 2_000], ['partition', 2_000]), safetyMs: 9_000 },
+    scenario: lateAcknowledgements,
   },
   {
     invariant: 'E3',
@@ -108,8 +106,7 @@ export const electionMutations: readonly Mutation[] = [
         replace: '',
       },
     ],
-    seeds: [30, 32],
-    plan: { ...faults(['isolate', 1_000], ['crash', 500]), store: 'durable', ...short },
+    scenario: followerCrashesDuringLease,
   },
   {
     invariant: 'E3',
@@ -122,14 +119,7 @@ export const electionMutations: readonly Mutation[] = [
           'for (const voter of this.#acknowledged.keys()) {\n      if (voter === this.#id) continue',
       },
     ],
-    seeds: [12, 29],
-    plan: {
-      ...faults(['partition', 1_000]),
-      peers: 7,
-      expect: 5,
-      candidates: 5,
-      safetyMs: 16_000,
-    },
+    scenario: leaderKeepsALearner,
   },
   {
     invariant: 'E3',
@@ -141,7 +131,6 @@ export const electionMutations: readonly Mutation[] = [
         replace: '',
       },
     ],
-    seeds: [7, 1],
     plan: { ...faults(['transfer', 400], ['slow-link', 300]), safetyMs: 9_000 },
   },
   {
@@ -160,20 +149,7 @@ export const electionMutations: readonly Mutation[] = [
         replace: '',
       },
     ],
-    seeds: [1335],
-    // See the E4 row in `all.ts` for the reason behind this plan.
-    plan: {
-      ...faults(['slow-link', 100], ['isolate', 600]),
-      peers: 3,
-      expect: 3,
-      candidates: 3,
-      priorities: [0, 1, 2],
-      algorithm: 'bully',
-      store: 'durable',
-      operationEveryMs: 40,
-      linkBreakMs: 200,
-      safetyMs: 6_000,
-    },
+    scenario: preferredVoterLags,
   },
   {
     invariant: 'V1',
@@ -185,8 +161,7 @@ export const electionMutations: readonly Mutation[] = [
         replace: "this.#phase = { name: 'deferred', to, until: now + 1e9 }",
       },
     ],
-    seeds: [8, 31],
-    plan: { ...faults(['isolate', 1_200], ['pause', 1_200]), algorithm: 'ring', ...short },
+    scenario: ringTokensLost,
   },
   {
     invariant: 'V1',
@@ -198,8 +173,7 @@ export const electionMutations: readonly Mutation[] = [
         replace: "this.#phase = { name: 'resting', until: now + 1e9 * this.#jitter() }",
       },
     ],
-    seeds: [14, 48],
-    plan: { ...faults(['isolate', 1_200], ['partition', 1_200]), ...short },
+    scenario: allBallotsLost,
   },
   {
     invariant: 'L4',
@@ -218,8 +192,7 @@ export const electionMutations: readonly Mutation[] = [
     ],
     // A peer that is left alone in a higher term follows no leader, and completes no operation.
     alsoSeenBy: ['V1'],
-    seeds: [4, 6],
-    plan: { ...faults(['cut-one-way', 300], ['pause', 1_000]), ...short },
+    scenario: voterMissesHeartbeats,
   },
   {
     invariant: 'V1',
@@ -236,7 +209,6 @@ export const electionMutations: readonly Mutation[] = [
         replace: '',
       },
     ],
-    seeds: [1, 2],
     plan: { ...faults(['transfer', 1_000]), ...short },
   },
   {
@@ -269,8 +241,7 @@ export const electionMutations: readonly Mutation[] = [
         replace: '',
       },
     ],
-    seeds: [2, 7],
-    plan: { ...faults(['slow-link', 100], ['isolate', 800]), safetyMs: 6_000 },
+    scenario: outdatedVoteRequest,
   },
   {
     invariant: 'E2',
@@ -282,7 +253,6 @@ export const electionMutations: readonly Mutation[] = [
         replace: 'this.#terms.accept(this.term + 1, undefined)',
       },
     ],
-    seeds: [1, 2],
     plan: { safetyMs: 3_000 },
   },
 ]

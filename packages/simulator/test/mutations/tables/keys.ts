@@ -14,7 +14,6 @@ export const keyMutations: readonly Mutation[] = [
         replace: '    this.#begunTime = time + Math.floor(now)\n',
       },
     ],
-    seeds: [1, 2],
     // The leader changes often, and TTL keys exist when it does.
     plan: { ...faults(['crash', 1_500]), operationEveryMs: 40, safetyMs: 20_000 },
   },
@@ -30,7 +29,6 @@ export const keyMutations: readonly Mutation[] = [
     ],
     // Reads, writes and watches then find the key deleted, although the log says that it exists.
     alsoSeenBy: ['S3', 'W1', 'S4'],
-    seeds: [10, 11],
     plan: { ...faults(), operationEveryMs: 40, safetyMs: 20_000 },
   },
   {
@@ -45,8 +43,6 @@ export const keyMutations: readonly Mutation[] = [
     ],
     // Later sums, watches and reads then show the old number.
     alsoSeenBy: ['S3', 'W1', 'S4'],
-    // Earlier seeds draw no additions.
-    seeds: [1000002],
     plan: { ...faults(), operationEveryMs: 40, safetyMs: 16_000 },
   },
 ]

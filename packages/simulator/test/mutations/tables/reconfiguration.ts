@@ -1,5 +1,9 @@
 /** Bugs in changing the timing while leases and sessions are running. */
-import { faults, type Mutation } from '../mutation.ts'
+import {
+  shorterElectionTimeout,
+  shorterSessionTimeout,
+} from '../../../src/scenarios/election/shorter-timing.ts'
+import type { Mutation } from '../mutation.ts'
 
 export const reconfigurationMutations: readonly Mutation[] = [
   {
@@ -12,11 +16,7 @@ export const reconfigurationMutations: readonly Mutation[] = [
         replace: 'this.#until = until',
       },
     ],
-    seeds: [11, 14],
-    plan: {
-      ...faults(['reconfigure', 400], ['isolate', 600], ['partition', 1_000]),
-      safetyMs: 20_000,
-    },
+    scenario: shorterElectionTimeout,
   },
   {
     invariant: 'S2',
@@ -28,10 +28,6 @@ export const reconfigurationMutations: readonly Mutation[] = [
         replace: 'latest?.timing.sessionTimeoutMs',
       },
     ],
-    seeds: [2],
-    plan: {
-      ...faults(['reconfigure', 1_000], ['isolate', 1_500], ['pause', 1_500]),
-      safetyMs: 16_000,
-    },
+    scenario: shorterSessionTimeout,
   },
 ]

@@ -1,5 +1,10 @@
 /** Further injected bugs in the replicated state. `all.ts` explains the rows. */
-import { faults, type Mutation } from '../mutation.ts'
+import { sequenceInSnapshot } from '../../../src/scenarios/state/snapshot-contents.ts'
+import {
+  leaderReturnsWithLostEntries,
+  readsAtNewLeader,
+} from '../../../src/scenarios/state/unequal-logs.ts'
+import { faults, type Mutation, voters } from '../mutation.ts'
 
 export const stateMutations: readonly Mutation[] = [
   {
@@ -14,8 +19,8 @@ export const stateMutations: readonly Mutation[] = [
     ],
     // The leftover key shows in later results, watches and reads.
     alsoSeenBy: ['S1', 'L3', 'W1', 'S4'],
-    seeds: [3, 10],
-    plan: { ...faults(), storeBytes: 5_000, safetyMs: 12_000 },
+    // A sole voter reports a result before another replica can differ.
+    plan: { ...faults(), ...voters(1), storeBytes: 5_000, operationEveryMs: 40, safetyMs: 12_000 },
   },
   {
     invariant: 'L2',
@@ -33,17 +38,7 @@ export const stateMutations: readonly Mutation[] = [
         replace: '',
       },
     ],
-    seeds: [41, 61],
-    plan: {
-      ...faults(['crash', 500], ['isolate', 700]),
-      peers: 3,
-      expect: 3,
-      candidates: 3,
-      store: 'durable',
-      retoldEntries: 0,
-      operationEveryMs: 30,
-      safetyMs: 8_000,
-    },
+    scenario: leaderReturnsWithLostEntries,
   },
   {
     invariant: 'L3',
@@ -57,8 +52,7 @@ export const stateMutations: readonly Mutation[] = [
     ],
     // One peer gives the key another name, which shows in its results, watches and reads.
     alsoSeenBy: ['S3', 'W1', 'S4'],
-    seeds: [1],
-    plan: { ...faults(['crash', 1_500]), keepEntries: 16, safetyMs: 20_000 },
+    scenario: sequenceInSnapshot,
   },
   {
     invariant: 'S3',
@@ -71,8 +65,7 @@ export const stateMutations: readonly Mutation[] = [
       },
     ],
     alsoSeenBy: ['L3', 'W1', 'S4'],
-    seeds: [3, 4],
-    plan: { ...faults(), safetyMs: 12_000 },
+    plan: { ...faults(), operationEveryMs: 30, safetyMs: 12_000 },
   },
   {
     invariant: 'S4',
@@ -84,8 +77,7 @@ export const stateMutations: readonly Mutation[] = [
         replace: 'this.#rounds.flush',
       },
     ],
-    seeds: [8, 3],
-    plan: { ...faults(['crash', 1_500], ['isolate', 1_500]), operationEveryMs: 40 },
+    scenario: readsAtNewLeader,
   },
   {
     invariant: 'S4',
@@ -93,20 +85,10 @@ export const stateMutations: readonly Mutation[] = [
     edits: [
       {
         file: 'replicated-state/src/replication/leader.ts',
-        find: 'shortcuts && this.isReady && isConfirmedByRequest',
-        replace: 'shortcuts && isConfirmedByRequest',
+        find: 'this.isReady && isConfirmedByRequest',
+        replace: 'isConfirmedByRequest',
       },
     ],
-    seeds: [3, 14],
-    plan: {
-      ...faults(['crash', 1_500], ['isolate', 1_500]),
-      shortcutShare: 1,
-      peers: 3,
-      expect: 3,
-      candidates: 3,
-      voters: 3,
-      operationEveryMs: 20,
-      safetyMs: 16_000,
-    },
+    scenario: readsAtNewLeader,
   },
 ]

@@ -1,4 +1,5 @@
 /** Injected bugs in leases and in the ZooKeeper gateway. `all.ts` explains the rows. */
+import { eventForSilentClient } from '../../../src/scenarios/state/silent-holders.ts'
 import type { Mutation } from '../mutation.ts'
 
 const plan = { zookeeper: { clients: 4, faultEveryMs: 1_500 }, safetyMs: 16_000 }
@@ -14,7 +15,6 @@ export const zookeeperMutations: readonly Mutation[] = [
         replace: "else if (request.type === 'auth') return",
       },
     ],
-    seeds: [1, 2],
     plan,
   },
   {
@@ -28,7 +28,6 @@ export const zookeeperMutations: readonly Mutation[] = [
           '    for (const each of this.#awake) each.flush()\n    for (const batch of this.#batches.splice(0))',
       },
     ],
-    seeds: [1, 2],
     plan,
   },
   {
@@ -36,12 +35,11 @@ export const zookeeperMutations: readonly Mutation[] = [
     name: 'the leader ends a lease a tenth of its timeout early',
     edits: [
       {
-        file: 'replicated-state/src/leases/lease-expiry.ts',
-        find: 'now + timeoutMs)',
-        replace: 'now + 0.9 * timeoutMs)',
+        file: 'replicated-state/src/sessions/expiry-table.ts',
+        find: 'now + ownTimeoutMs)',
+        replace: 'now + 0.9 * ownTimeoutMs)',
       },
     ],
-    seeds: [1, 2],
     plan,
   },
   {
@@ -54,7 +52,6 @@ export const zookeeperMutations: readonly Mutation[] = [
         replace: '0',
       },
     ],
-    seeds: [4],
-    plan,
+    scenario: eventForSilentClient,
   },
 ]

@@ -1,0 +1,56 @@
+/** Automatic replicas replace a cluster of which some peers are still running (A1, A3). */
+import { addressAt } from '../../auto/orchestrator.ts'
+import type { AutoPlan } from '../../auto/plan.ts'
+import { AutoRun } from '../../auto/run.ts'
+import type { SimulatedPeer } from '../../peer.ts'
+import type { Scenario } from '../scenario.ts'
+
+const calm = { lagMs: 0, faultEveryMs: 0, faults: [], endsWithWrongList: false } as const
+
+/** Guards `maxGrantMs` in cluster/src/auto/listing.ts. */
+export const observerOfDelistedLeader: Scenario = {
+  name: 'the session of an observer ends before its delisted leader is replaced',
+  run: (begin) => {
+    const auto: AutoPlan = { ...calm, kind: 'external', replicas: 1, hasObserver: true }
+    const script = begin({ auto, store: 'memory' })
+    const run = new AutoRun(script.simulation, auto)
+    script.run(10_000)
+    const leader = script.settle()
+    run.orchestrator.replicas.delete(leader)
+    script.simulation.list?.outages.add(leader.machine)
+    script.simulation.list?.remove(addressAt(leader))
+    const successor = run.orchestrator.add()
+    script.isolate(successor)
+    script.run(2_000)
+    run.expectHealing()
+    script.run(1_000)
+    script.check(script.leader() === successor, 'the new replica leads')
+  },
+}
+
+/** Guards `outranks` in cluster/src/auto/status.ts. */
+export const unequalReplicasRecover: Scenario = {
+  name: 'two automatic replicas with unequal logs recover from the longer one',
+  run: (begin) => {
+    const auto: AutoPlan = { ...calm, kind: 'host', replicas: 5, hasObserver: false }
+    const script = begin({ auto, store: 'memory', voters: 5 })
+    const run = new AutoRun(script.simulation, auto)
+    script.run(10_000)
+    const leader = script.settle()
+    const { state, clusterId } = script.of(leader)
+    script.check(state.committedVoters.length === 5, 'five replicas vote')
+    const others = script.peers.filter((peer) => peer !== leader)
+    const [lagging, complete] = others as [SimulatedPeer, SimulatedPeer]
+    const missed = script.hold({ to: lagging, when: 'append' })
+    const lastAt = (peer: SimulatedPeer) => script.of(peer).state.log.last.index
+    script.until('the logs differ', () => lastAt(lagging) < lastAt(complete), 1_000)
+    const lost = [leader, ...others.slice(2)]
+    for (const peer of lost) script.crash(peer)
+    script.run(10)
+    missed.drop()
+    for (const peer of lost) peer.start()
+    run.expectHealing()
+    script.run(1_000)
+    script.check(script.of(complete).clusterId !== clusterId, 'the replicas are in a new cluster')
+  },
+}
