@@ -11,7 +11,7 @@ export interface ActorOptions<Reported> {
   readonly made: Omit<ProcessSettings, 'run'>
   /** The command prefix that runs the process on another host. */
   readonly enter: readonly string[]
-  readonly tell: (actor: Actor<Reported>, reported: Reported) => void
+  readonly report: (actor: Actor<Reported>, reported: Reported) => void
 }
 
 export class Actor<Reported> {
@@ -44,7 +44,7 @@ export class Actor<Reported> {
   }
 
   start(): void {
-    const { program, made, enter, tell: report } = this.#options
+    const { program, made, enter, report } = this.#options
     const [execPath = '', ...execArgv] = [...enter, process.execPath]
     const child = fork(program, [JSON.stringify({ ...made, run: ++this.#runCount })], {
       execPath,

@@ -13,7 +13,7 @@ import { Network } from './network.ts'
 const size = 5
 const port = 7_400
 
-export interface FleetOptions<Reported> extends Pick<ActorOptions<Reported>, 'program' | 'tell'> {
+export interface FleetOptions<Reported> extends Pick<ActorOptions<Reported>, 'program' | 'report'> {
   readonly name: string
   readonly sabotage: string | undefined
   readonly stays?: boolean | undefined
@@ -28,7 +28,7 @@ export class Fleet<Reported> implements AsyncDisposable {
   readonly #atOnce = () => this.#removeAtOnce()
 
   private constructor(options: FleetOptions<Reported>, network: Network | string) {
-    const { program, tell: report, name: what, sabotage, stays = false } = options
+    const { program, report, name: what, sabotage, stays = false } = options
     if (typeof network === 'string') this.hindrance = network
     else this.network = network
     process.once('exit', this.#atOnce)
@@ -42,7 +42,7 @@ export class Fleet<Reported> implements AsyncDisposable {
       const host = this.#hostOf(number)
       const made = { cluster, name, directory, expect: size, sabotage, stays, worker, host }
       const enter = this.network?.enter(number) ?? []
-      return new Actor({ program, number, made, enter, tell: report })
+      return new Actor({ program, number, made, enter, report })
     })
   }
 

@@ -11,7 +11,7 @@ import type { Command, Phase, ProcessSettings, StatusMessage } from './commands.
 export interface ProcessContext<Reported> {
   readonly peer: Peer
   readonly made: ProcessSettings
-  readonly tell: (reported: Reported) => void
+  readonly report: (reported: Reported) => void
   /** Each signal aborts when its phase begins. After `stop`, other peers may no longer answer. */
   readonly phases: Readonly<Record<Phase, AbortSignal>>
   readonly isToStay: () => boolean
@@ -57,11 +57,9 @@ export async function runProcess<Reported>(
   report({ type: 'ready' })
   const { rest, sum, stop } = ends
   const signals = { rest: rest.signal, sum: sum.signal, stop: stop.signal }
-  await play({ peer, made, tell: report, phases: signals, isToStay: () => isToStay }).catch(
-    (error) => {
-      if (error !== stop.signal.reason) throw error
-    },
-  )
+  await play({ peer, made, report, phases: signals, isToStay: () => isToStay }).catch((error) => {
+    if (error !== stop.signal.reason) throw error
+  })
   await peer.stop()
   report({ type: 'stopped' })
   process.channel?.unref()

@@ -1,5 +1,5 @@
 /** The options, inputs and effects of the composed state machine. */
-import type { Algorithm, ElectionEffect, ElectionInput, FoundingInput } from '@quorate/election'
+import type { Algorithm, BootstrapInput, ElectionEffect, ElectionInput } from '@quorate/election'
 import type {
   Address,
   Instant,
@@ -139,6 +139,6 @@ export type ClusterEffect =
  */
 export type MachineInput =
   | { readonly machine: 'membership'; readonly input: MembershipInput }
-  | { readonly machine: 'bootstrap'; readonly input: FoundingInput }
+  | { readonly machine: 'bootstrap'; readonly input: BootstrapInput }
   | { readonly machine: 'election'; readonly input: ElectionInput }
   | { readonly machine: 'state'; readonly input: StateInput }

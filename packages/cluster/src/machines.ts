@@ -1,5 +1,5 @@
 /** Creates the state machines of one peer, each with its stored state. */
-import { decodeVote, Election, Founding } from '@quorate/election'
+import { Bootstrap, decodeVote, Election } from '@quorate/election'
 import { assert, type Ports } from '@quorate/kernel'
 import { Membership } from '@quorate/membership'
 import { type GrantLimits, ReplicatedState } from '@quorate/replicated-state'
@@ -13,7 +13,7 @@ export interface Machines {
   readonly election: Election
   readonly state: ReplicatedState
   /** Only with `bootstrap.expect`. */
-  readonly bootstrap: Founding | undefined
+  readonly bootstrap: Bootstrap | undefined
 }
 
 export function createMachines(
@@ -55,7 +55,7 @@ export function createMachines(
     bootstrap:
       typeof bootstrap !== 'object'
         ? undefined
-        : new Founding({ id, expect: bootstrap.expect, settings, random, roundMs, restored }),
+        : new Bootstrap({ id, expect: bootstrap.expect, settings, random, roundMs, restored }),
   }
 }
 

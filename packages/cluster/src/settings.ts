@@ -6,7 +6,7 @@
  * voters must agree on the kind of storage: the voters determine what a cluster survives, and other
  * peers may use another kind.
  */
-import type { Algorithm, FoundingEffect } from '@quorate/election'
+import type { Algorithm, BootstrapEffect } from '@quorate/election'
 import {
   type Address,
   assert,
@@ -20,7 +20,7 @@ import {
   defaultLimits,
   type Feature,
   type Limits,
-  limitsAtMost,
+  maxLimits,
 } from '@quorate/replicated-state'
 import { Settings as WireSettings } from './wire/generated/frame.js'
 
@@ -58,7 +58,7 @@ export function encodeSettings(settings: BootstrapSettings): Uint8Array {
 export function limitsOf(settings: Uint8Array): Limits {
   const agreed = read(settings)
   if (agreed === undefined) return defaultLimits
-  const least = (name: keyof Limits) => Math.min(agreed[name], limitsAtMost[name])
+  const least = (name: keyof Limits) => Math.min(agreed[name], maxLimits[name])
   return {
     pathBytes: least('pathBytes'),
     valueBytes: least('valueBytes'),
@@ -192,7 +192,7 @@ export function overtakenRefusal(boot: number, latestBoot: number): string {
   )
 }
 
-export type BootstrapRefusal = Extract<FoundingEffect, { type: 'refused' }>
+export type BootstrapRefusal = Extract<BootstrapEffect, { type: 'refused' }>
 
 /** Explains why peers that see each other do not bootstrap a cluster. */
 export function bootstrapRefusal(

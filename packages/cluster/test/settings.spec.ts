@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { lanTiming, wanTiming } from '@quorate/kernel'
-import { defaultLimits, limitsAtMost } from '@quorate/replicated-state'
+import { defaultLimits, maxLimits } from '@quorate/replicated-state'
 import {
   areOfDisks,
   bootstrapRefusal,
@@ -75,7 +75,7 @@ describe('settings', () => {
   it('uses the configured limits, capped at what every peer can handle', () => {
     assert.deepEqual(limitsOf(disk), defaultLimits)
     const { valueBytes, storeBytes } = limitsOf(other)
-    assert.deepEqual([valueBytes, storeBytes], [77, limitsAtMost.storeBytes])
+    assert.deepEqual([valueBytes, storeBytes], [77, maxLimits.storeBytes])
     assert.deepEqual(limitsOf(new Uint8Array([255])), defaultLimits)
   })
 })

@@ -2,8 +2,8 @@ import assert from 'node:assert/strict'
 import {
   decodeElectionMessage,
   type ElectionMessage,
+  encodeBootstrapRecord,
   encodeElectionMessage,
-  encodeFoundingRecord,
 } from '@quorate/election'
 import { lanTiming, type PeerId, type Ports, seededRandom, type Term } from '@quorate/kernel'
 import { decode, encode, type StateMessage } from '@quorate/replicated-state'
@@ -32,7 +32,7 @@ class Bench {
     const bootstrapOnly = { algorithm: 'bully', voters: 5, isDurable: true } as const
     const settings = encodeSettings({ timing: lanTiming, ...bootstrapOnly })
     const proposal = { id: clusterId, voters, settings }
-    const founding = encodeFoundingRecord({ state: 'installed', proposal, abandoned: [] })
+    const founding = encodeBootstrapRecord({ state: 'installed', proposal, abandoned: [] })
     const ports = {
       id: 'a',
       boot: { counter: 2, nonce: 'n' },

@@ -135,7 +135,12 @@ export class Election implements Machine<ElectionInput, ElectionEffect> {
   /**
    * The leader's record of heartbeat acknowledgements; undefined unless this peer is the leader.
    */
-  get reign(): Pick<LeaderLease, 'acknowledgedAt' | 'silentMs'> | undefined {
+  get leaderLease(): Pick<LeaderLease, 'acknowledgedAt' | 'silentMs'> | undefined {
+    return this.#lease
+  }
+
+  /** Another name for `leaderLease`. */
+  get reign(): Election['leaderLease'] {
     return this.#lease
   }
 

@@ -19,10 +19,13 @@
  * @packageDocumentation
  */
 
-export { Bootstrap as Founding } from './bootstrap/bootstrap.ts'
+export { Bootstrap, Bootstrap as Founding } from './bootstrap/bootstrap.ts'
 export type {
+  BootstrapEffect,
   BootstrapEffect as FoundingEffect,
+  BootstrapInput,
   BootstrapInput as FoundingInput,
+  BootstrapMessage,
   BootstrapMessage as FoundingMessage,
   BootstrapOptions as FoundingOptions,
   BootstrapRecord as FoundingRecord,
@@ -31,13 +34,18 @@ export type {
   Proposal,
 } from './bootstrap/contract.ts'
 export {
+  decodeBootstrapMessage,
   decodeBootstrapMessage as decodeFoundingMessage,
+  decodeBootstrapRecord,
   decodeBootstrapRecord as decodeFoundingRecord,
+  encodeBootstrapMessage,
   encodeBootstrapMessage as encodeFoundingMessage,
+  encodeBootstrapRecord,
   encodeBootstrapRecord as encodeFoundingRecord,
 } from './bootstrap/wire.ts'
 export {
   comparePositions,
+  maxPriority,
   maxPriority as priorityAtMost,
   noPosition,
   type Position,

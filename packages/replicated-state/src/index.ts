@@ -62,6 +62,7 @@ export {
   maxLearners as learnersAtMost,
   maxLeases,
   maxLeaseTimeoutMs,
+  maxLimits,
   maxLimits as limitsAtMost,
   maxOperationBytesQueued as operationBytesQueuedAtMost,
   maxOperationsQueued as operationsQueuedAtMost,
@@ -115,5 +116,5 @@ export {
 } from './watch/queue.ts'
 export { readForResync } from './watch/resync.ts'
 export { decodeEntry, encodeEntry } from './wire/entry-codec.ts'
-export { isSeats } from './wire/ranges.ts'
+export { isVoterCount, isVoterCount as isSeats } from './wire/ranges.ts'
 export { decode, encode } from './wire/wire.ts'

@@ -213,7 +213,9 @@ export class ReplicatedState implements Machine<StateInput, StateEffect> {
   /**
    * Starts an incremental snapshot of the state at `appliedIndex`, with the same bytes as `digest`.
    */
-  image = (): SnapshotWriter => new SnapshotWriter(this.#store.replica, this.#store)
+  startSnapshot = (): SnapshotWriter => new SnapshotWriter(this.#store.replica, this.#store)
+  /** Another name for `startSnapshot`. */
+  image: () => SnapshotWriter = this.startSnapshot
 
   step(input: StateInput, now: Instant): readonly StateEffect[] {
     this.#now = now

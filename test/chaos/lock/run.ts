@@ -34,7 +34,7 @@ export async function runLockChaos(options: RunOptions): Promise<Log> {
     program,
     sabotage: options.sabotage,
     stays: options.stays,
-    tell: (worker: Actor<Report>, reported: Report) => run.onReported(worker, reported),
+    report: (worker: Actor<Report>, reported: Report) => run.onReported(worker, reported),
   })
   return await run.toEnd(fleet)
 }

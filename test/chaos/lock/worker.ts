@@ -52,7 +52,7 @@ async function section(
   processContext: ProcessContext<Report>,
   count: number,
 ): Promise<void> {
-  const { made, tell: report } = processContext
+  const { made, report } = processContext
   // Ignoring the deadline is detectable only in a long section that polls `isHeld`.
   const ignoresDeadline = made.sabotage === 'deadline'
   const by = ignoresDeadline || randomInt(2) === 0 ? 'isHeld' : 'signal'

@@ -40,9 +40,9 @@ export async function meet(processContext: ProcessContext<Report>): Promise<void
   const job = new Job(processContext, 'double-barrier')
   // The sabotage makes the barrier open too early.
   const count = processContext.made.sabotage === undefined ? participants : participants - 1
-  const room = doubleBarrier(job.peer, 'round', { count })
+  const gate = doubleBarrier(job.peer, 'round', { count })
   await job.repeat(async () => {
-    const enter = () => room.enter({ signal: job.rest })
+    const enter = () => gate.enter({ signal: job.rest })
     const one = await job.call('enter', enter, ({ round }) => round)
     if (one === undefined) return
     await job.hold(one, one.round)

@@ -42,8 +42,8 @@ export class Job {
     return `${name}.${run}.${this.#recipe}.${++this.#count}`
   }
 
-  tell(reported: Report): void {
-    this.#processContext.tell(reported)
+  report(reported: Report): void {
+    this.#processContext.report(reported)
   }
 
   /** Repeats `turn` until the `rest` phase. `turn` may reject with that signal's reason. */
@@ -65,7 +65,15 @@ export class Job {
       if (!holding.isHeld) return
       firstAt ??= monotonicMs()
       const at = { firstAt, lastAt: Math.max(firstAt, lastAt) }
-      this.tell({ type: 'hold', recipe: this.#recipe, id, worker: this.worker, what, token, ...at })
+      this.report({
+        type: 'hold',
+        recipe: this.#recipe,
+        id,
+        worker: this.worker,
+        what,
+        token,
+        ...at,
+      })
       await pause(5, 25)
     }
   }
@@ -81,14 +89,14 @@ export class Job {
     const { worker } = this
     const begun = { type: 'call', recipe: this.#recipe, id, worker, what, value } as const
     const from = monotonicMs()
-    this.tell({ ...begun, from, to: Number.POSITIVE_INFINITY, outcome: 'unknown' })
+    this.report({ ...begun, from, to: Number.POSITIVE_INFINITY, outcome: 'unknown' })
     try {
       const done = await make()
-      this.tell({ ...begun, from, to: monotonicMs(), outcome: 'done', value: resultOf(done) })
+      this.report({ ...begun, from, to: monotonicMs(), outcome: 'done', value: resultOf(done) })
       return done
     } catch (error) {
       if (!(error instanceof OperationAbandonedError && error.outcome !== 'not-applied')) {
-        this.tell({ ...begun, from, to: monotonicMs(), outcome: 'none' })
+        this.report({ ...begun, from, to: monotonicMs(), outcome: 'none' })
       }
       if (error !== this.rest.reason && !isOfSessions(error)) throw error
       return undefined

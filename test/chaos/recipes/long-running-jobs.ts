@@ -12,7 +12,7 @@ export async function announce(processContext: ProcessContext<Report>): Promise<
   const view = { type: 'view', recipe: 'services', worker: made.name } as const
   while (!phases.stop.aborted) {
     const instances = await api.list({ signal: phases.stop })
-    job.tell({ ...view, id: job.nextId(), instances: instances.map(({ data }) => String(data)) })
+    job.report({ ...view, id: job.nextId(), instances: instances.map(({ data }) => String(data)) })
     await pause(100, 400)
   }
   await announcement.withdraw({ signal: phases.stop })
@@ -26,7 +26,7 @@ export async function keepTime(processContext: ProcessContext<Report>): Promise<
     catchUp: 'all',
     run: ({ at }) => {
       const due = at.getTime()
-      job.tell({ type: 'ran', recipe: 'scheduler', id: job.nextId(), worker, due })
+      job.report({ type: 'ran', recipe: 'scheduler', id: job.nextId(), worker, due })
     },
   })
   const { promise, resolve } = Promise.withResolvers<void>()

@@ -31,7 +31,7 @@ export async function runRecipeChaos(options: RunOptions): Promise<Log> {
     name: 'recipe-chaos',
     program,
     sabotage: options.isSabotaged ? 'all' : undefined,
-    tell: (worker: Actor<Report>, reported: Report) => run.onReported(worker, reported),
+    report: (worker: Actor<Report>, reported: Report) => run.onReported(worker, reported),
   })
   return await run.toEnd(fleet)
 }

@@ -36,7 +36,7 @@ export async function configure(processContext: ProcessContext<Report>): Promise
   settings.on('config:change', ({ value, previous }) => {
     if (value.n > previous.n) return
     const text = `${job.worker} saw ${value.n} after ${previous.n}`
-    job.tell({ type: 'wrong', recipe: 'config', id: job.nextId(), text })
+    job.report({ type: 'wrong', recipe: 'config', id: job.nextId(), text })
   })
   await job.repeat(async () => {
     const update = () => settings.update(({ n }) => ({ n: n + 1 }))

@@ -12,9 +12,9 @@ await runProcess<Report>(async (processContext) => {
   const { sum, stop } = processContext.phases
   const status = announce(processContext)
   await Promise.race([status, Promise.all(jobs.map((job) => job(processContext)))])
-  processContext.tell({ type: 'rested' })
+  processContext.report({ type: 'rested' })
   if (!sum.aborted) await once(sum, 'abort')
-  processContext.tell(await sumOf(processContext))
+  processContext.report(await sumOf(processContext))
   if (!stop.aborted) await once(stop, 'abort')
   await status
 })

@@ -88,16 +88,16 @@ const forbiddenInSimulator = forbiddenInPure
   .map(({ name, code, lint = /./ }): ForbiddenCode => ({ name, code, lint }))
 
 const attempts = [
-  ...pureScopes.flatMap((room) => forbiddenInPure.map((wall) => ({ room, wall }))),
-  ...simulator.flatMap((room) => forbiddenInSimulator.map((wall) => ({ room, wall }))),
+  ...pureScopes.flatMap((scope) => forbiddenInPure.map((forbidden) => ({ scope, forbidden }))),
+  ...simulator.flatMap((scope) => forbiddenInSimulator.map((forbidden) => ({ scope, forbidden }))),
 ].map((attempt, index) => ({
   ...attempt,
-  file: `${attempt.room.folder}/scratch-${index}.ts`,
+  file: `${attempt.scope.folder}/scratch-${index}.ts`,
 }))
 
 describe('tidy: purity', function () {
   this.timeout(120_000)
-  const copy = mkdtempSync(join(tmpdir(), 'quorate-walls-'))
+  const copy = mkdtempSync(join(tmpdir(), 'quorate-purity-'))
   let linted: Diagnostics
   let compiled: Diagnostics
 
@@ -106,18 +106,19 @@ describe('tidy: purity', function () {
     for (const { folder } of pureScopes) {
       writeFileSync(join(copy, folder, harmlessName), harmless(folder))
     }
-    for (const { file, wall } of attempts) writeFileSync(join(copy, file), `${wall.code}\n`)
+    for (const { file, forbidden } of attempts)
+      writeFileSync(join(copy, file), `${forbidden.code}\n`)
     linted = lint(copy)
     compiled = compile(copy)
   })
 
   after(() => rmSync(copy, { recursive: true }))
 
-  for (const { room, wall, file } of attempts) {
-    it(`${room.name} refuses ${wall.name}`, () => {
-      assert.ok(wall.lint || wall.types)
-      if (wall.lint) assert.match(linted.get(file) ?? '', wall.lint, 'the linter')
-      if (wall.types) assert.match(compiled.get(file) ?? '', wall.types, 'the compiler')
+  for (const { scope, forbidden, file } of attempts) {
+    it(`${scope.name} refuses ${forbidden.name}`, () => {
+      assert.ok(forbidden.lint || forbidden.types)
+      if (forbidden.lint) assert.match(linted.get(file) ?? '', forbidden.lint, 'the linter')
+      if (forbidden.types) assert.match(compiled.get(file) ?? '', forbidden.types, 'the compiler')
     })
   }
 
@@ -176,9 +177,9 @@ function lint(folder: string): Diagnostics {
 }
 
 function compile(folder: string): Diagnostics {
-  const lines = pureScopes.flatMap((room) => {
-    const parts = room.folder.split('/')
-    const own = [room.folder, parts.slice(0, 2).join('/')].map((path) => `${path}/tsconfig.json`)
+  const lines = pureScopes.flatMap((scope) => {
+    const parts = scope.folder.split('/')
+    const own = [scope.folder, parts.slice(0, 2).join('/')].map((path) => `${path}/tsconfig.json`)
     const project = own.find((path) => existsSync(join(folder, path))) ?? 'no tsconfig.json'
     const args = ['--project', project, '--pretty', 'false']
     const { stdout } = spawnSync(...command('tsc', args), { cwd: folder, encoding: 'utf8' })

@@ -219,14 +219,14 @@ export class Autopilot implements Component {
    */
   #isPresent(peer: PeerId, now: Instant): boolean {
     const { election, connections, timing } = this.#parts
-    const { reign: leadership } = election
-    const heardAt = leadership === undefined ? now : leadership.acknowledgedAt(peer)
+    const { leaderLease } = election
+    const heardAt = leaderLease === undefined ? now : leaderLease.acknowledgedAt(peer)
     const isHeard = now - heardAt <= timing.leaseMs
     return isHeard && this.#isAlive(peer) && connections.isOpen(peer)
   }
 
   #heardAt(peer: PeerId): Instant {
-    return this.#parts.election.reign?.acknowledgedAt(peer) ?? Number.NEGATIVE_INFINITY
+    return this.#parts.election.leaderLease?.acknowledgedAt(peer) ?? Number.NEGATIVE_INFINITY
   }
 
   #isAlive(peer: PeerId): boolean {

@@ -2,7 +2,7 @@
  * `bootstrap: { expect }`: runs the bootstrap agreement, and withholds the candidates from it while
  * one of the two guards finds that an earlier cluster may still be running.
  */
-import { encodeFoundingMessage, type Founding, type FoundingInput } from '@quorate/election'
+import { type Bootstrap, type BootstrapInput, encodeBootstrapMessage } from '@quorate/election'
 import {
   type Address,
   earliest,
@@ -25,7 +25,7 @@ import { RebootstrapGuard } from './rebootstrap-guard.ts'
 
 export class ExpectBootstrap implements Component {
   readonly #parts: Parts
-  readonly #machine: Founding
+  readonly #machine: Bootstrap
   /** This peer's options, encoded. */
   readonly #settings: Uint8Array
   /** Both guards exist only until this peer has a log. */
@@ -35,7 +35,7 @@ export class ExpectBootstrap implements Component {
 
   constructor(
     parts: Parts,
-    machine: Founding,
+    machine: Bootstrap,
     { address, prober }: Ports,
     { cluster, bootstrap, looksAround: searchesFirst = true }: ClusterOptions,
     settings: Uint8Array,
@@ -89,7 +89,7 @@ export class ExpectBootstrap implements Component {
   }
 
   /** Steps the bootstrap agreement, and routes its effects. */
-  step(input: FoundingInput, now: Instant): void {
+  step(input: BootstrapInput, now: Instant): void {
     const { context, membership } = this.#parts
     for (const effect of this.#machine.step(input, now)) {
       context.statusChanged()
@@ -97,7 +97,7 @@ export class ExpectBootstrap implements Component {
         case 'send':
           context.send(effect.to, {
             kind: 'bootstrap',
-            message: encodeFoundingMessage(effect.message),
+            message: encodeBootstrapMessage(effect.message),
           })
           break
         case 'persist':

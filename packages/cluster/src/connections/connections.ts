@@ -54,7 +54,8 @@ export class Connections implements Component {
       bootCounter,
       links,
       isAlive: (peer, boot) => this.#isAlive(peer, boot),
-      isSilent: (peer, now) => (election.reign?.silentMs(peer, now) ?? 0) >= 3 * timing.beatMs,
+      isSilent: (peer, now) =>
+        (election.leaderLease?.silentMs(peer, now) ?? 0) >= 3 * timing.beatMs,
       others: () => membership.members().map(({ id }) => id),
       demand: (peer, now) => this.demand(peer, now),
       send: (to, message) => this.#sendRelayed(to, message),
@@ -110,7 +111,7 @@ export class Connections implements Component {
   }
 
   deadline(): Instant | undefined {
-    const isLeading = this.#options.election.reign !== undefined
+    const isLeading = this.#options.election.leaderLease !== undefined
     return earliest(this.#links.deadline(), this.#relay.deadline(isLeading))
   }
 

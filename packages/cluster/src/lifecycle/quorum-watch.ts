@@ -33,7 +33,7 @@ export interface QuorumWatchOptions {
 
 export class QuorumWatch {
   readonly #options: QuorumWatchOptions
-  #status: 'awaited' | 'there' | 'lost' = 'awaited'
+  #status: 'awaited' | 'available' | 'lost' = 'awaited'
   #disarm: (() => void) | undefined
   #isLeaderless = true
   #hasDiskSpace = true
@@ -44,7 +44,7 @@ export class QuorumWatch {
   }
 
   get isThere(): boolean {
-    return this.#status === 'there'
+    return this.#status === 'available'
   }
 
   /** Whether no leader is currently known. */
@@ -110,10 +110,15 @@ export class QuorumWatch {
    * Records whether a majority of the voters has free disk space. Matters only while there is a
    * leader.
    */
-  onRoom(hasRoom: boolean): void {
-    if (hasRoom === this.#hasDiskSpace) return
-    this.#hasDiskSpace = hasRoom
+  onDiskSpace(hasDiskSpace: boolean): void {
+    if (hasDiskSpace === this.#hasDiskSpace) return
+    this.#hasDiskSpace = hasDiskSpace
     this.#review()
+  }
+
+  /** Another name for `onDiskSpace`. */
+  onRoom(hasDiskSpace: boolean): void {
+    this.onDiskSpace(hasDiskSpace)
   }
 
   #review(): void {
@@ -125,7 +130,7 @@ export class QuorumWatch {
     this.#disarm?.()
     this.#disarm = undefined
     const isRegained = this.#status === 'lost'
-    this.#status = 'there'
+    this.#status = 'available'
     if (isRegained) this.#options.tell(true)
   }
 

@@ -3,10 +3,10 @@
  * another cluster, or from a run that has ended, are ignored.
  */
 import {
+  type BootstrapMessage,
+  decodeBootstrapMessage,
   decodeElectionMessage,
-  decodeFoundingMessage,
   type ElectionMessage,
-  type FoundingMessage,
 } from '@quorate/election'
 import { forgetOldest, type PeerId, unreachable } from '@quorate/kernel'
 import { decode as decodeStateMessage, type StateMessage } from '@quorate/replicated-state'
@@ -22,7 +22,7 @@ export interface InboundState {
 }
 
 export type Inbound =
-  | { readonly type: 'bootstrap'; readonly message: FoundingMessage }
+  | { readonly type: 'bootstrap'; readonly message: BootstrapMessage }
   | { readonly type: 'election'; readonly message: ElectionMessage }
   | InboundState
   /** A membership message, which membership decodes itself. */
@@ -138,7 +138,7 @@ function decodePart(kind: Part['kind'], bytes: Uint8Array): Inbound | undefined 
       return message && { type: kind, message }
     }
     case 'bootstrap': {
-      const message = decodeFoundingMessage(bytes)
+      const message = decodeBootstrapMessage(bytes)
       return message && { type: kind, message }
     }
     case 'admin': {

@@ -3,7 +3,7 @@
  * only each other's addresses learn which peers are waiting to bootstrap, which belong to a
  * cluster, and which are voters with what priority.
  */
-import { priorityAtMost } from '@quorate/election'
+import { maxPriority } from '@quorate/election'
 import type { TransportName } from '@quorate/kernel'
 import { decodeClusterId, encodeClusterId } from './frame.ts'
 import { Tags as WireTags } from './generated/frame.js'
@@ -112,7 +112,7 @@ function read(bytes: Uint8Array): Tags {
       isRetiring: wire.retires,
       isDurable: wire.disk,
       transport: wire.quic ? 'quic' : 'tcp',
-      priority: Math.abs(wire.priority) > priorityAtMost ? 0 : wire.priority,
+      priority: Math.abs(wire.priority) > maxPriority ? 0 : wire.priority,
       epoch: 1 + wire.recoveries,
       isFull: wire.full && !wire.observer,
       isForwarded: wire.forwarded,

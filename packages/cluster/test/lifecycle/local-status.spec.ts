@@ -224,7 +224,7 @@ describe('local status', () => {
   it('treats a member with another transport as unreachable, and opens no link to it', () => {
     const localStatus = new LocalStatus('me', 3, own)
     const quic = [member('a', undefined, 'alive', { transport: 'quic' })]
-    assert.equal(localStatus.canMeetAnybody(quic), false)
+    assert.equal(localStatus.hasReachableMember(quic), false)
     assert.deepEqual([...localStatus.wantedLinks(quic)], [])
     const both = [...quic, member('b', undefined)]
     assert.equal(localStatus.canMeetAnybody(both), true)

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict'
-import { encodeElectionMessage, encodeFoundingMessage } from '@quorate/election'
+import { encodeBootstrapMessage, encodeElectionMessage } from '@quorate/election'
 import { encode, type StateMessage } from '@quorate/replicated-state'
 import { Inbox } from '../../src/routing/inbox.ts'
 import { encodeFrame, type Part } from '../../src/wire/frame.ts'
@@ -9,7 +9,7 @@ const theirs = '1'.repeat(32)
 
 const accept = { type: 'accept', id: ours } as const
 const parts: readonly Part[] = [
-  { kind: 'bootstrap', message: encodeFoundingMessage(accept) },
+  { kind: 'bootstrap', message: encodeBootstrapMessage(accept) },
   {
     kind: 'election',
     message: encodeElectionMessage({ type: 'pre-vote', term: 1, granted: true }),

@@ -6,8 +6,8 @@ import { join } from 'node:path'
 import {
   decodeElectionMessage,
   type ElectionMessage,
+  encodeBootstrapRecord,
   encodeElectionMessage,
-  encodeFoundingRecord,
 } from '@quorate/election'
 import {
   lanTiming,
@@ -131,7 +131,7 @@ describe('a voter on disk', function () {
       isDurable: true,
     })
     const proposal = { id: clusterId, voters: [before.id, 'b', 'c'], settings }
-    const record = encodeFoundingRecord({ state: 'installed', proposal, abandoned: [] })
+    const record = encodeBootstrapRecord({ state: 'installed', proposal, abandoned: [] })
     await written(before, [valueRecord('founding', record)])
     await before.close()
 

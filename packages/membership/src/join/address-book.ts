@@ -4,7 +4,7 @@
  *
  * Members that left are not included, because they do not return on their own.
  */
-import { type Address, earliest, type Instant, type Random } from '@quorate/kernel'
+import { type Address, earliest, forgetOldest, type Instant, type Random } from '@quorate/kernel'
 import type { Attempt } from './seeds.ts'
 
 interface AddressEntry {
@@ -49,9 +49,7 @@ export class AddressBook {
       pauseMs,
       nextAt: now + this.#spread(pauseMs),
     })
-    if (this.#entries.size <= maxAddresses) return
-    const [oldest] = this.#entries.keys()
-    if (oldest !== undefined) this.#entries.delete(oldest)
+    forgetOldest(this.#entries, maxAddresses)
   }
 
   /** Removes the address that answered the join with this sequence. */

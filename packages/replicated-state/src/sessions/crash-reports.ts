@@ -3,7 +3,7 @@
  * when a majority of the voters has first-hand evidence that the process run is over, and no
  * keep-alive has arrived since. One voter is not enough, because its own network may mislead it.
  */
-import { type Instant, majority, type PeerId, type Timing } from '@quorate/kernel'
+import { forgetOldest, type Instant, majority, type PeerId, type Timing } from '@quorate/kernel'
 import type { LeaderRoute } from '../client/leader-route.ts'
 import type { Outbox } from '../outbox.ts'
 import type { Session, Sessions } from './sessions.ts'
@@ -30,10 +30,7 @@ export class CrashEvidence {
 
   onCrashed(peer: PeerId, bootCounter: number): void {
     this.#boots.set(peer, Math.max(bootCounter, this.#boots.get(peer) ?? 0))
-    for (const oldest of this.#boots.keys()) {
-      if (this.#boots.size <= maxEvidence) break
-      this.#boots.delete(oldest)
-    }
+    forgetOldest(this.#boots, maxEvidence)
     this.#checkedAt = undefined
   }
 

@@ -27,7 +27,7 @@ import {
   type Step as WireStep,
 } from './generated/wire.js'
 import { readLeaseAction, wireLeaseAction } from './lease-codec.ts'
-import { isId, isNumber, isSeats } from './ranges.ts'
+import { isId, isNumber, isVoterCount } from './ranges.ts'
 
 const decodeOptions = {
   limits: { configuration: { voters: maxVoters } },
@@ -200,7 +200,7 @@ export function readConfiguration(wire: WireConfiguration): Configuration | unde
     voters.length <= maxVoters &&
     voters.every(isId) &&
     new Set(voters).size === voters.length &&
-    isSeats(seats) &&
+    isVoterCount(seats) &&
     Number.isSafeInteger(1 + recoveries) &&
     settings.length <= maxSettingsBytes
   const floor = { revision: wire.floorRevision, sequence: wire.floorSequence }

@@ -12,6 +12,6 @@ export function isId(text: string): boolean {
 }
 
 /** Whether this is a valid target number of voters. An even number is no safer than one fewer. */
-export function isSeats(seats: number): boolean {
-  return Number.isInteger(seats) && seats >= 1 && seats <= maxVoters && seats % 2 === 1
+export function isVoterCount(count: number): boolean {
+  return Number.isInteger(count) && count >= 1 && count <= maxVoters && count % 2 === 1
 }

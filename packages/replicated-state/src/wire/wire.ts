@@ -18,7 +18,7 @@ import type { Encoded, StateBody, StateMessage } from '../message.ts'
 import { decodeEntry, readOperation, wireOperation } from './entry-codec.ts'
 import { Frame } from './generated/wire.js'
 import { isAttachment } from './lease-codec.ts'
-import { isId, isNumber, isSeats } from './ranges.ts'
+import { isId, isNumber, isVoterCount } from './ranges.ts'
 
 const decodeOptions = {
   limits: {
@@ -65,7 +65,7 @@ const flatBodies = new MessageTable<FlatBody>({
   'open-session': { bootCounter: isNumber, bootNonce: isId, number: isNumber },
   'close-session': { session: isNumber },
   crash: { peer: isId, bootCounter: isNumber },
-  'set-seats': { seats: isSeats, above: isNumber },
+  'set-seats': { seats: isVoterCount, above: isNumber },
   'renew-leases': renewal,
   'leases-renewed': renewal,
 })

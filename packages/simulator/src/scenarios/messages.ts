@@ -3,17 +3,17 @@
  * rule is held until the script releases or drops it, and all others pass.
  */
 import {
+  type BootstrapMessage,
+  decodeBootstrapMessage,
   decodeElectionMessage,
-  decodeFoundingMessage,
   type ElectionMessage,
-  type FoundingMessage,
 } from '@quorate/election'
 import { decode as decodeStateMessage, type StateMessage } from '@quorate/replicated-state'
 import type { SimulatedPeer } from '../peer.ts'
 import type { Arrivals, Interfere } from '../world/links.ts'
 import { bootstrapComponent, cutFrame, electionComponent, stateComponent } from './frame-reader.ts'
 
-export type Message = ElectionMessage | StateMessage | FoundingMessage
+export type Message = ElectionMessage | StateMessage | BootstrapMessage
 
 /** Selects messages. An omitted field matches anything. */
 export interface Selection {
@@ -97,5 +97,5 @@ export class MessageRules {
 function decode(component: number, bytes: Uint8Array): Message | undefined {
   if (component === electionComponent) return decodeElectionMessage(bytes)
   if (component === stateComponent) return decodeStateMessage(bytes)
-  return component === bootstrapComponent ? decodeFoundingMessage(bytes) : undefined
+  return component === bootstrapComponent ? decodeBootstrapMessage(bytes) : undefined
 }

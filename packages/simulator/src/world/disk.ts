@@ -24,7 +24,7 @@ const hungMs = 5_000
 interface Write {
   readonly records: readonly StorageRecord[]
   readonly done: () => void
-  readonly tell: (lack: Error | undefined) => void
+  readonly reportSpace: (lack: Error | undefined) => void
   readonly process: SimulatedProcess
 }
 
@@ -50,7 +50,7 @@ export class SimulatedDisk {
     return {
       isDurable,
       write: (records, done) =>
-        this.#write({ records, done, process, tell: (lack) => report(lack) }),
+        this.#write({ records, done, process, reportSpace: (lack) => report(lack) }),
       watch: (given) => {
         report = given
       },
@@ -118,7 +118,7 @@ export class SimulatedDisk {
       this.#writes.shift()
       if (this.#isBlockReported) {
         this.#isBlockReported = false
-        write.process.arrive('disk', () => write.tell(undefined))
+        write.process.arrive('disk', () => write.reportSpace(undefined))
       }
       this.#keep(write.records)
       const next = this.#writes[0]
@@ -131,7 +131,9 @@ export class SimulatedDisk {
   #reportBlocked(write: Write): void {
     if (this.#isBlockReported) return
     this.#isBlockReported = true
-    write.process.arrive('disk', () => write.tell(new Error('the disk is full or not responding')))
+    write.process.arrive('disk', () =>
+      write.reportSpace(new Error('the disk is full or not responding')),
+    )
   }
 
   #keep(records: readonly StorageRecord[]): void {

@@ -61,7 +61,7 @@ export class Epochs implements Observer {
     if (plan.store === 'durable') return report('a cluster with disks')
     const listed = this.#simulation.runs().filter(({ process, host, startedAt, hasBootstrap }) => {
       const since = Math.max(startedAt, world.now - listedMs)
-      const isStaying = !host.cluster.standing.isRetiring
+      const isStaying = !host.cluster.localStatus.isRetiring
       return hasBootstrap && isStaying && this.#list.hasListed(process.address, since)
     })
     const left = listed.filter(({ id }) => voters.includes(id))

@@ -206,7 +206,7 @@ export const othersReplacedSince: Scenario = {
 /**
  * Three new peers start together beside a running cluster, with an address list that has many dead
  * entries. They find each other long before they reach the cluster. Guards that peers try every
- * address before they bootstrap (cluster/src/lifecycle/rebootstrap-guard.ts).
+ * address before they bootstrap (cluster/src/bootstrap/rebootstrap-guard.ts).
  */
 export const startedBesideACluster: Scenario = {
   name: 'three new peers start beside a cluster, with a long address list',
@@ -229,7 +229,7 @@ export const startedBesideACluster: Scenario = {
 /**
  * Three new peers find each other directly, while the running cluster is behind a DNS name that
  * resolves slowly because the first name server is down. Guards that they wait for the lookup
- * (`lookUp` in cluster/src/lifecycle/rebootstrap-guard.ts).
+ * (`lookUp` in cluster/src/bootstrap/rebootstrap-guard.ts).
  */
 export const startedBesideAName: Scenario = {
   name: 'three new peers start beside a cluster whose DNS name resolves slowly',

@@ -76,7 +76,7 @@ function replaceVoters(script: Script, replacement: Replacement): number {
  * The voters of a memory cluster are killed and restarted at once, and bootstrap an empty cluster,
  * while a learner holds a lock of the old one. Guards that the learner releases the lock on
  * evidence of their crash, and that the new voters then do not wait for it
- * (cluster/src/lifecycle/rebootstrap-guard.ts).
+ * (cluster/src/bootstrap/rebootstrap-guard.ts).
  */
 export const successors: Scenario = {
   name: 'all memory voters are replaced at once, and the remaining learner releases its lock',
@@ -109,7 +109,7 @@ export const successorsUnproven: Scenario = {
 /**
  * All voters are gone without proof: they lost power, or they are behind gateways, or they lost
  * their disks and are expected back. Their replacements find each other long before they find the
- * remaining learner. Guards that they look for existing peers first (cluster/src/lifecycle/rebootstrap-guard.ts).
+ * remaining learner. Guards that they look for existing peers first (cluster/src/bootstrap/rebootstrap-guard.ts).
  */
 export const successorsFar: Scenario = {
   name: 'all voters are replaced at once, far from a lock holder',

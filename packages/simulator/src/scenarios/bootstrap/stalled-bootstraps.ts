@@ -1,4 +1,4 @@
-/** New peers start while an existing cluster is stalled. These guard cluster/src/lifecycle/bootstrap-guard.ts. */
+/** New peers start while an existing cluster is stalled. These guard cluster/src/bootstrap/bootstrap-guard.ts. */
 import type { Address } from '@quorate/kernel'
 import { invariants } from '../../checkers/invariants.ts'
 import type { SimulatedPeer } from '../../peer.ts'
