@@ -83,7 +83,7 @@ export const gatewayRefuses: Scenario = {
  * The leader dies while the top-ranked voter lacks its last entry. That voter has crash evidence
  * and campaigns at once, without a pre-vote. The other voter refuses and is elected in the next
  * term (E4, L4). Operations submitted meanwhile travel with the votes and are applied once (S3).
- * Guards `#challenge` and `#holdBack` in voter.ts, and candidate-buffer.ts.
+ * Guards `#challenge` and `#holdBack` in voter.ts, and `#candidateBuffer` in replicated-state.ts.
  */
 export const bestLacksAnEntry: Scenario = {
   name: 'the voter that campaigns at once on crash evidence lacks the last entry',

@@ -29,7 +29,7 @@ function load(script: Script, peers: readonly SimulatedPeer[], forMs: number): C
 
 /**
  * Guards the order of steps in `#onQuiesced` (election.ts), and that operations wait
- * (`TransferBuffer`).
+ * (`#transferBuffer` in leader.ts).
  */
 export const transferUnderLoad: Scenario = {
   name: 'a transfer under load fails no write',
