@@ -223,7 +223,7 @@ function readStored(bytes: Uint8Array): WireSettings {
 }
 
 /**
- * The first release knows no features, but it stops if the algorithm differs from its own. Its
+ * Version 0.1.0 knows no features, but it stops if the algorithm differs from its own. Its
  * error then reads "algorithm is bully here and", this text, and "in the cluster".
  */
 function write(settings: WireSettings): Uint8Array {

@@ -506,7 +506,7 @@ export class Peer extends PeerEmitter {
       case 'fatal':
         return this.#onFatal(notice.error)
       case 'configuration':
-        return this.#quorum.onRoom(hasDiskQuorum(this.#host.cluster))
+        return this.#quorum.onDiskSpace(hasDiskQuorum(this.#host.cluster))
       case 'lease':
         return this.#leases.renewer.onLease(notice)
       case 'leases-renewed':
@@ -567,7 +567,7 @@ export class Peer extends PeerEmitter {
   #onMember({ change, member }: Extract<ClusterNotice, { type: 'member' }>): void {
     this.#logger.debug({ peer: this.name, member: member.name, change }, 'member changed')
     this.emit(`member:${change}`, { member: copyOfMember(member) })
-    this.#quorum.onRoom(hasDiskQuorum(this.#host.cluster))
+    this.#quorum.onDiskSpace(hasDiskQuorum(this.#host.cluster))
   }
 
   #onLeader(id: PeerId | undefined, term: Term): void {

@@ -144,7 +144,7 @@ onEachThread('keys', function (worker) {
     for (let n = 0; n < 129; n++) long.check('/a', { version: 0 })
     refusals.push([long.commit(), 'ERR_QUORATE_TRANSACTION_SIZE'])
     for (const [attempt, code] of refusals) {
-      const promise = typeof attempt === 'function' ? Promise.try(attempt) : attempt
+      const promise = typeof attempt === 'function' ? (async () => attempt())() : attempt
       assert.equal((await rejectionOf(promise)).code, code)
     }
   })

@@ -51,7 +51,11 @@ export function attainableVoters(targetVoters: number, peers: number): number {
   return Math.min(targetVoters, peers % 2 === 0 ? peers - 1 : peers)
 }
 
-/** Tracks whether this peer is a newcomer, in the `joinedAt` of its status. */
+/**
+ * Tracks whether this peer is a newcomer, in the `joinedAt` of its status.
+ *
+ * @internal
+ */
 export class NewcomerStatus implements Component {
   readonly #parts: Parts
   #hasLog = false

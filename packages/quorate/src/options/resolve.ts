@@ -2,7 +2,7 @@
  * Validates the options of `createPeer` and fills in the defaults, before anything starts. An error
  * names the option, its value and the rule that the value breaks.
  */
-import { type Algorithm, priorityAtMost } from '@quorate/election'
+import { type Algorithm, maxPriority } from '@quorate/election'
 import {
   type Address,
   lanTiming,
@@ -15,7 +15,7 @@ import {
   withoutSecrets,
 } from '@quorate/kernel'
 import { longestTextBytes } from '@quorate/membership'
-import { defaultLimits, type Limits, limitsAtMost } from '@quorate/replicated-state'
+import { defaultLimits, type Limits, maxLimits } from '@quorate/replicated-state'
 import { rotationRule } from '@quorate/runtime'
 import { fromString } from 'uint8arrays/from-string'
 import type { Logger } from '../logger.ts'
@@ -257,8 +257,8 @@ function resolveElection(election: PeerOptions['election'] = {}): Algorithm {
 }
 
 function resolvePriority(priority = 0): number {
-  const rule = `a whole number from −${priorityAtMost} to ${priorityAtMost}`
-  requireRule('priority', priority, isWhole(priority, -priorityAtMost, priorityAtMost), rule)
+  const rule = `a whole number from −${maxPriority} to ${maxPriority}`
+  requireRule('priority', priority, isWhole(priority, -maxPriority, maxPriority), rule)
   return priority
 }
 
@@ -278,7 +278,7 @@ export function resolveLimits(limits: PeerOptions['limits'] = {}, base = default
   const least = { pathBytes: minPathBytes, transactionBytes: valueBytes }
   for (const field of Object.keys(defaultLimits) as (keyof Limits)[]) {
     const from = field in least ? least[field as keyof typeof least] : 1
-    const most = limitsAtMost[field]
+    const most = maxLimits[field]
     const ofValue = field === 'transactionBytes' ? ', which is limits.valueBytes,' : ''
     const rule = `a whole number from ${from}${ofValue} to ${most}`
     requireRule(`limits.${field}`, resolved[field], isWhole(resolved[field], from, most), rule)

@@ -1,6 +1,6 @@
 /** Validation helpers shared by all options. */
 import { optionError, shownOfUnknown } from '@quorate/kernel'
-import { isSeats } from '@quorate/replicated-state'
+import { isVoterCount } from '@quorate/replicated-state'
 
 export function requireRule(
   option: string,
@@ -52,7 +52,7 @@ export function requireBoolean(name: string, value: unknown): boolean {
 
 /** Requires a valid target number of voters. */
 export function requireVoterCount(name: string, value: unknown): number {
-  const isOdd = typeof value === 'number' && isSeats(value)
+  const isOdd = typeof value === 'number' && isVoterCount(value)
   requireRule(name, value, isOdd, 'an odd number from 1 to 63')
   return value as number
 }

@@ -1,5 +1,5 @@
 /** Validates the arguments of operations, reads and watches before anything is sent. */
-import { Pieces, QuorateError } from '@quorate/kernel'
+import { QuorateError, SlabAllocator } from '@quorate/kernel'
 import {
   type Cursor,
   isTtl,
@@ -77,7 +77,7 @@ export function checkedPath(
 }
 
 /** Values share buffers, because values written at the same time are also released together. */
-const values = new Pieces(16_384)
+const values = new SlabAllocator(16_384)
 
 export function checkedValue(path: string, value: Uint8Array, limits: Limits): Uint8Array {
   if (!(value instanceof Uint8Array)) {

@@ -210,7 +210,7 @@ export class Reporter {
   }
 
   #beginSnapshot(): void {
-    const writer = this.#options.host.cluster.state.image()
+    const writer = this.#options.host.cluster.state.startSnapshot()
     this.#entries.continueFrom(writer.last.index + 1)
     this.#snapshot = new SnapshotSender(writer)
     this.#isLost = false

@@ -3,7 +3,7 @@
  * there are, and only while some watch is behind. A change does no work for watches that are
  * already behind, so a burst of changes does not stall a peer with thousands of watches.
  */
-import { Pieces } from '@quorate/kernel'
+import { SlabAllocator } from '@quorate/kernel'
 import type { Change, ChangeBatch } from '../kv/edit.ts'
 import { maxPagedValueBytes } from '../kv/page.ts'
 import { maxLimits, maxWatchQueueBatches, maxWatchQueueBytes } from '../limits.ts'
@@ -25,7 +25,7 @@ export interface WeighedBatch extends ChangeBatch {
 }
 
 /** A queued value retains its whole slab, so slabs are only a few times a buffer's overhead. */
-const values = new Pieces(1_024)
+const values = new SlabAllocator(1_024)
 
 /**
  * Weighs a batch and copies its paged values, because a slow watch would otherwise retain a whole

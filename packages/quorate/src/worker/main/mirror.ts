@@ -13,7 +13,7 @@ import {
   decodeEntry,
   epochInForce,
   type LeaseEvent,
-  limitsAtMost,
+  maxLimits,
   Replica,
   WatchHub,
 } from '@quorate/replicated-state'
@@ -118,7 +118,7 @@ export class Mirror {
       appliedIndex: replica.last.index,
       sessions: replica.sessions,
       tree: replica.tree,
-      limits: replica.configuration === undefined ? limitsAtMost : replica.limits,
+      limits: replica.configuration === undefined ? maxLimits : replica.limits,
     }
   }
 }
