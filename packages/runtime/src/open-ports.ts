@@ -188,35 +188,18 @@ class SocketPorts implements RuntimePorts {
   readonly storage: Storage
   readonly counters: Counters
   list: ListPort | undefined
-  readonly #cluster: string
-  readonly #disk: Disk | undefined
-  readonly #node: Node
-  readonly #warn: (source: RuntimeWarning['source']) => (error: Error) => void
+  readonly #given: Given
   readonly #protocol: string
-  readonly #keyring: Keyring | undefined
-  readonly #pendingConnections: PendingConnections
   readonly #inbound: InboundStreams
   readonly #authProber: AuthProber
   readonly #discovery: Discovery
-  readonly #advertisedName: AdvertisedName | undefined
   #handler: ((input: NetworkInput) => void) | undefined
   #joinerEntry: Promise<HostRegistry | undefined> | undefined
   #closing: Promise<void> | undefined
 
   constructor(given: Given) {
-    const {
-      options,
-      transport,
-      sources,
-      counters,
-      warn,
-      datagrams,
-      node,
-      keyring,
-      pendingConnections,
-      disk,
-    } = given
-    const { cluster, listen, isAlone } = options
+    const { options, transport, counters, datagrams, node, disk } = given
+    const { cluster, listen, trustedSubnets, isAlone } = options
     this.id = node.libp2p.peerId.toString()
     this.address = given.addressAt(datagrams.port)
     this.isForwarded = given.isForwarded
@@ -225,48 +208,19 @@ class SocketPorts implements RuntimePorts {
     this.datagrams = datagrams
     this.counters = counters
     this.storage = disk?.storage ?? memoryStorage
-    this.#advertisedName = given.advertisedName
-    this.#cluster = cluster
-    this.#disk = disk
-    this.#node = node
-    this.#warn = warn
+    this.#given = given
     this.#protocol = frameProtocol(cluster)
-    this.#keyring = keyring
-    this.#pendingConnections = pendingConnections
     const handle = (input: NetworkInput) => this.#handle(input)
-    const protocol = this.#protocol
     const { id: self, clock } = this
-    const { dial } = node
+    // Each component takes what it needs from this object.
+    const shared = { ...given, cluster, protocol: this.#protocol, dial: node.dial, clock, handle }
     const allow = options.allow && new Set([self, ...options.allow])
-    const authenticator = new Authenticator({
-      ...given,
-      cluster,
-      self,
-      allow,
-      protocol,
-      dial,
-      handle,
-    })
+    const authenticator = new Authenticator({ ...shared, self, allow })
     const onFrame = (from: PeerId, bytes: Uint8Array) => handle({ type: 'frame', from, bytes })
-    this.#inbound = new InboundStreams({
-      authenticator,
-      pendingConnections,
-      counters,
-      onFrame,
-    })
+    this.#inbound = new InboundStreams({ ...shared, authenticator, onFrame })
     this.gossip = options.gossip === false ? undefined : this.#makeGossip(given)
     const { gossip } = this
-    this.streams = new OutboundStreams({
-      transport,
-      trustedSubnets: options.trustedSubnets,
-      node,
-      authenticator,
-      protocol,
-      clock,
-      counters,
-      handle,
-      gossip,
-    })
+    this.streams = new OutboundStreams({ ...shared, authenticator, trustedSubnets, gossip })
     const identify = (address: string) => authenticator.identify(address)
     const trustsRefusals = options.list !== undefined && transport.showsCrash
     const probing = { clock, identify, handle, trustsRefusals }
@@ -281,13 +235,11 @@ class SocketPorts implements RuntimePorts {
       },
     })
     this.#discovery = makeDiscovery({
-      sources,
-      cluster,
+      ...shared,
       instance: this.id.slice(-24).toLowerCase(),
       listened: listen.host,
       address: this.address,
       random: this.random,
-      counters,
       discovered: (address) => {
         handle({ type: 'discovered', address })
         this.#authProber.discovered(address)
@@ -295,41 +247,42 @@ class SocketPorts implements RuntimePorts {
       lookingUp: (isOver) => handle({ type: 'looking-up', isOver }),
       hasList: options.list !== undefined,
       isAlone,
-      warn,
     })
   }
 
   /** Available until `open`. The caller has read it by then, and it may be large. */
   get stored(): Stored | undefined {
-    return this.#disk?.stored
+    return this.#given.disk?.stored
   }
 
   open(handle: (input: NetworkInput) => void): void {
     if (this.#closing !== undefined || this.#handler !== undefined) return
     this.#handler = handle
-    if (this.#disk !== undefined) this.#disk.stored = undefined
+    const { disk, node, warn } = this.#given
+    if (disk !== undefined) disk.stored = undefined
     this.datagrams.open((input) => this.#handle(input))
-    this.#inbound.open(this.#node.libp2p, this.#protocol).catch(this.#warn('streams'))
-    this.gossip?.open().catch(this.#warn('gossip'))
+    this.#inbound.open(node.libp2p, this.#protocol).catch(warn('streams'))
+    this.gossip?.open().catch(warn('gossip'))
     this.#discovery.open()
     this.list?.start((reading) => {
       this.#discovery.updated('replicas', reading.addresses)
       this.#handle(reading)
     })
-    this.#advertisedName?.open()
+    this.#given.advertisedName?.open()
   }
 
   registerJoiner(): void {
     if (this.#closing !== undefined) return
-    this.#joinerEntry ??= registerJoiner(this.#cluster, this.address).catch((cause: Error) => {
+    const { options, warn } = this.#given
+    this.#joinerEntry ??= registerJoiner(options.cluster, this.address).catch((cause: Error) => {
       const text = `replicas that listen on loopback cannot see this peer, so a new cluster may not wait for its locks: ${cause.message}`
-      this.#warn('discovery')(new Error(text, { cause }))
+      warn('discovery')(new Error(text, { cause }))
       return undefined
     })
   }
 
   rotateSecret(secrets: Secrets): void {
-    const keyring = this.#keyring
+    const { keyring } = this.#given
     if (keyring === undefined) throw noSecretError()
     const { encryption } = keyring
     keyring.rotate(secrets)
@@ -345,7 +298,7 @@ class SocketPorts implements RuntimePorts {
 
   async #close(): Promise<void> {
     this.#handler = undefined
-    const closed = this.#closeAll().catch(this.#warn('streams'))
+    const closed = this.#closeAll().catch(this.#given.warn('streams'))
     let timer: NodeJS.Timeout | undefined
     const timeout = new Promise<void>((resolve) => {
       timer = setTimeout(resolve, closeTimeoutMs)
@@ -354,19 +307,19 @@ class SocketPorts implements RuntimePorts {
     clearTimeout(timer)
     await this.list?.close()
     await (await this.#joinerEntry)?.close()
-    await this.#disk?.close()
+    await this.#given.disk?.close()
   }
 
   async #closeAll(): Promise<void> {
-    this.#advertisedName?.close()
+    this.#given.advertisedName?.close()
     this.#authProber.close()
     this.prober?.close()
-    const gossip = this.gossip?.close().catch(this.#warn('gossip'))
+    const gossip = this.gossip?.close().catch(this.#given.warn('gossip'))
     await Promise.all([this.#discovery.close(), this.datagrams.close(), this.streams.close()])
     await gossip
     this.#inbound.close()
-    this.#pendingConnections.close()
-    await this.#node.stop()
+    this.#given.pendingConnections.close()
+    await this.#given.node.stop()
   }
 
   #makeGossip({ options, counters, keyring, node }: Common & Bound): GossipPort {
@@ -384,7 +337,7 @@ class SocketPorts implements RuntimePorts {
     try {
       this.#handler?.(input)
     } catch (error) {
-      this.#warn('streams')(error instanceof Error ? error : new Error(String(error)))
+      this.#given.warn('streams')(error instanceof Error ? error : new Error(String(error)))
     }
   }
 }

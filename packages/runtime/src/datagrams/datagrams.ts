@@ -43,19 +43,14 @@ export function mismatchText(mismatch: Mismatch, from: Address): string {
   }
 }
 
-export interface BoundDatagrams extends Datagrams {
-  readonly port: number
-  /** Whether a peer of this cluster has recently sent a datagram from this address. */
-  isHeard: (address: Address) => boolean
-  /** Whether such a datagram has arrived from any address. */
-  readonly hasHeard: boolean
-  /** Starts delivering datagrams. Earlier ones are dropped. */
-  open: (handle: (input: NetworkInput) => void) => void
-  close: () => Promise<void>
-}
+const failureCounters = {
+  unencrypted: 'datagramsMismatched',
+  unopened: 'datagramsUnopened',
+  replayed: 'datagramsReplayed',
+  untried: 'datagramsUntried',
+} as const satisfies Record<DecryptFailure, keyof Counters>
 
-/** Binds a UDP socket for this process alone; rejects with the error of the socket. */
-export async function bindDatagrams(options: {
+interface DatagramOptions {
   readonly host: string
   readonly port: number
   readonly counters: Counters
@@ -63,7 +58,10 @@ export async function bindDatagrams(options: {
   readonly cipher: MessageCipher | undefined
   readonly warn: (error: Error) => void
   readonly mismatched: (mismatch: Mismatch, from: Address) => void
-}): Promise<BoundDatagrams> {
+}
+
+/** Binds a UDP socket for this process alone; rejects with the error of the socket. */
+export async function bindDatagrams(options: DatagramOptions): Promise<BoundDatagrams> {
   const { host, port, warn } = options
   const family = isIP(host) === 6 ? 6 : 4
   const socket = createSocket({
@@ -91,30 +89,22 @@ export async function bindDatagrams(options: {
   } catch {
     // Keep the system's default size. The only cost is more datagram loss after a stall.
   }
-  return new UdpDatagrams(socket, family, options)
+  return new BoundDatagrams(socket, family, options)
 }
 
-class UdpDatagrams implements BoundDatagrams {
+export class BoundDatagrams implements Datagrams {
   readonly port: number
   readonly #socket: Socket
   readonly #family: 4 | 6
   readonly #counters: Counters
   readonly #cipher: MessageCipher | undefined
-  readonly #mismatched: (mismatch: Mismatch, from: Address) => void
+  readonly #mismatched: DatagramOptions['mismatched']
   readonly #heard = new Set<Address>()
   readonly #parsed = new Map<Address, { host: string; port: number } | undefined>()
   readonly #onSent: (error: Error | null) => void
   #isClosed = false
 
-  constructor(
-    socket: Socket,
-    family: 4 | 6,
-    options: {
-      readonly counters: Counters
-      readonly cipher: MessageCipher | undefined
-      readonly mismatched: (mismatch: Mismatch, from: Address) => void
-    },
-  ) {
+  constructor(socket: Socket, family: 4 | 6, options: DatagramOptions) {
     this.#socket = socket
     this.#family = family
     this.#counters = options.counters
@@ -126,6 +116,7 @@ class UdpDatagrams implements BoundDatagrams {
     }
   }
 
+  /** Starts delivering datagrams. Earlier ones are dropped. */
   open(handle: (input: NetworkInput) => void): void {
     this.#socket.on('message', (message, { address, port }) => {
       if (this.#isClosed) return
@@ -147,6 +138,7 @@ class UdpDatagrams implements BoundDatagrams {
     })
   }
 
+  /** Whether a peer of this cluster has recently sent a datagram from this address. */
   isHeard(address: Address): boolean {
     return this.#heard.has(address)
   }
@@ -166,26 +158,9 @@ class UdpDatagrams implements BoundDatagrams {
     }
     const opened = this.#cipher.open(packet, from)
     if (typeof opened !== 'string') return opened
-    this.#count(opened)
+    this.#counters[failureCounters[opened]]++
     if (opened === 'unencrypted' || opened === 'unopened') this.#mismatched(opened, from)
     return undefined
-  }
-
-  #count(unopened: DecryptFailure): void {
-    switch (unopened) {
-      case 'unencrypted':
-        this.#counters.datagramsMismatched++
-        return
-      case 'unopened':
-        this.#counters.datagramsUnopened++
-        return
-      case 'replayed':
-        this.#counters.datagramsReplayed++
-        return
-      case 'untried':
-        this.#counters.datagramsUntried++
-        return
-    }
   }
 
   #hear(from: Address): void {

@@ -3,7 +3,7 @@
  * Unauthenticated senders that exhaust their rate limit therefore cannot block replies to this
  * peer.
  */
-import type { Address } from '@quorate/kernel'
+import { type Address, forgetOldest } from '@quorate/kernel'
 
 const maxAddresses = 4_096
 
@@ -19,9 +19,7 @@ export class ExpectedReplies {
     const messages = this.#messages.get(address) ?? 0
     this.#messages.delete(address)
     this.#messages.set(address, Math.min(messages + 1, maxMessages))
-    if (this.#messages.size <= maxAddresses) return
-    const [oldest = ''] = this.#messages.keys()
-    this.#messages.delete(oldest)
+    forgetOldest(this.#messages, maxAddresses)
   }
 
   /** Uses up one expected reply from this address. Returns false if none is expected. */

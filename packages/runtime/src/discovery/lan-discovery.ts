@@ -3,8 +3,7 @@
  * this machine. It only proposes addresses; the peers there authenticate later. An interface
  * without multicast causes one warning and is retried. Interfaces that come up later are used too.
  */
-import type { Address, Clock, Random } from '@quorate/kernel'
-import type { Counters } from '../counters.ts'
+import { isDeepStrictEqual } from 'node:util'
 import {
   type ChosenInterface,
   chooseInterfaces,
@@ -13,36 +12,22 @@ import {
 } from '../net/interfaces.ts'
 import { repeat } from '../time/repeat.ts'
 import { OngoingWarning } from '../warnings.ts'
-import { LanInterface } from './lan-interface.ts'
+import { LanInterface, type LanInterfaceOptions } from './lan-interface.ts'
 
 /** How often the system's interfaces are listed and broken ones are retried. */
 const pausesMs = [30_000]
 
-export interface LanDiscoveryOptions extends Wanted {
-  readonly service: string
-  /** A DNS label, unique to this peer. */
-  readonly instance: string
-  /** The address to announce. */
-  readonly address: Address
+type EachInterface = Omit<LanInterfaceOptions, 'interface' | 'broken' | 'heard' | 'bindsWildcard'>
+
+export interface LanDiscoveryOptions extends Wanted, EachInterface {
   /** Returns the system's current interfaces. */
   readonly table: () => InterfaceTable
-  readonly clock: Clock
-  readonly random: Random
-  readonly counters: Counters
-  readonly found: (address: Address) => void
   readonly warn: (error: Error) => void
-  /** @default the multicast DNS group */
-  readonly group?: string
-}
-
-interface Opened {
-  readonly chosen: ChosenInterface
-  readonly lan: LanInterface
 }
 
 export class LanDiscovery {
   readonly #options: LanDiscoveryOptions
-  readonly #opened = new Map<string, Opened>()
+  readonly #opened = new Map<string, LanInterface>()
   /** Per interface. A failure is reported once, and again only after the interface has worked. */
   readonly #problems = new Map<string, OngoingWarning>()
   #end: (() => void) | undefined
@@ -59,7 +44,7 @@ export class LanDiscovery {
   async close(): Promise<void> {
     this.#end?.()
     this.#end = undefined
-    await Promise.all([...this.#opened.values()].map(({ lan }) => lan.close()))
+    await Promise.all([...this.#opened.values()].map((lan) => lan.close()))
   }
 
   describe(): string {
@@ -72,8 +57,8 @@ export class LanDiscovery {
     const table = this.#table()
     if (table === undefined) return
     const { interfaces, unusable } = chooseInterfaces(table, this.#options)
-    for (const [name, { chosen, lan }] of this.#opened) {
-      const isAsBefore = interfaces.some((now) => JSON.stringify(now) === JSON.stringify(chosen))
+    for (const [name, lan] of this.#opened) {
+      const isAsBefore = interfaces.some((now) => isDeepStrictEqual(now, lan.chosen))
       if (isAsBefore && !lan.isBroken) continue
       this.#opened.delete(name)
       void lan.close()
@@ -119,7 +104,7 @@ export class LanDiscovery {
       },
       heard: () => problem.isOver(),
     })
-    this.#opened.set(name, { chosen, lan })
+    this.#opened.set(name, lan)
   }
 
   #problem(name: string): OngoingWarning {

@@ -44,6 +44,7 @@ export interface LanInterfaceOptions {
   readonly service: string
   /** A DNS label, unique to this peer. */
   readonly instance: string
+  /** The address to announce. */
   readonly address: Address
   readonly clock: Clock
   readonly random: Random
@@ -62,6 +63,7 @@ export interface LanInterfaceOptions {
 }
 
 export class LanInterface {
+  readonly chosen: ChosenInterface
   readonly #options: LanInterfaceOptions
   readonly #dns: multicastDns.MulticastDNS
   readonly #packets: RateLimit
@@ -75,6 +77,7 @@ export class LanInterface {
   #isBroken = false
 
   constructor(options: LanInterfaceOptions) {
+    this.chosen = options.interface
     this.#options = options
     this.#packets = new RateLimit(options.clock, maxPacketsPerSecond)
     const { group = multicastGroup, interface: chosen } = options
@@ -105,7 +108,7 @@ export class LanInterface {
     this.#isClosed = true
     this.#disarmQuery?.()
     this.#disarmAnswer?.()
-    if (this.#isReady && !this.#isBroken && this.#options.interface.announces) {
+    if (this.#isReady && !this.#isBroken && this.chosen.announces) {
       await new Promise<void>((resolve) => {
         const timer = setTimeout(resolve, goodbyeTimeoutMs)
         this.#announce(true, () => {
@@ -205,7 +208,7 @@ export class LanInterface {
    * A socket bound to the group also receives packets from interfaces that other processes joined.
    */
   #isFromNeighbour(from: string): boolean {
-    if (!this.#isClosed && isOnLink(this.#options.interface, from)) return true
+    if (!this.#isClosed && isOnLink(this.chosen, from)) return true
     this.#options.counters.lanPacketsDropped++
     return false
   }
@@ -235,7 +238,7 @@ export class LanInterface {
 
   #announce(goodbye: boolean, sent: () => void = () => {}): void {
     const { service, instance, address, counters } = this.#options
-    if (!this.#options.interface.announces) return
+    if (!this.chosen.announces) return
     counters.lanPacketsOut++
     this.#dns.respond(announcement({ service, instance, address, goodbye }), (error) => {
       this.#onSent(error)

@@ -1,13 +1,12 @@
 /** Creates the enabled discovery sources and connects them to the real network, clock and files. */
 
-import { type Address, assert, parseAddress, type Random } from '@quorate/kernel'
+import { type Address, assert, parseAddress } from '@quorate/kernel'
 import { realClock } from '../clock.ts'
-import type { Counters } from '../counters.ts'
 import { lanService } from '../net/cluster-tag.ts'
 import { hasHost } from '../net/interfaces.ts'
 import { multicastInterfaces, readInterfaces } from '../net/system-interfaces.ts'
 import type { RuntimeWarning } from '../options.ts'
-import { Discovery } from './discovery.ts'
+import { Discovery, type DiscoveryOptions } from './discovery.ts'
 import { parseHostName } from './dns-name.ts'
 import { LanDiscovery } from './lan-discovery.ts'
 import { listedSources } from './listed-sources.ts'
@@ -16,18 +15,14 @@ import { noPeersWarning } from './no-peers-warning.ts'
 import type { DiscoverySources } from './options.ts'
 import { FirstLookups } from './poller.ts'
 
-export interface MakeDiscoveryOptions {
+export interface MakeDiscoveryOptions
+  extends Pick<DiscoveryOptions, 'address' | 'random' | 'counters' | 'discovered'> {
   readonly sources: DiscoverySources
   readonly cluster: string
   /** A DNS label, unique to this peer. */
   readonly instance: string
   /** The IP address that this peer listens on. May be a wildcard. */
   readonly listened: string
-  /** The address at which other peers reach this one. */
-  readonly address: Address
-  readonly random: Random
-  readonly counters: Counters
-  readonly discovered: (address: Address) => void
   readonly lookingUp: (isOver: boolean) => void
   /** Whether the list of replicas is read elsewhere, and so already calls `resolve`. */
   readonly hasList?: boolean
@@ -40,13 +35,10 @@ export function makeDiscovery(options: MakeDiscoveryOptions): Discovery {
   const host = parseAddress(address)?.host
   assert(host !== undefined, 'a peer knows its own address')
   const discovery = new Discovery({
+    ...options,
     seeds: sources.seeds.filter((seed) => parseHostName(seed) === undefined),
-    address,
     host,
     clock: realClock,
-    random: options.random,
-    counters,
-    discovered: options.discovered,
     isAlone: options.isAlone ?? (() => false),
     warnAlone: (tried) => {
       const usesLan = sources.lan !== undefined

@@ -14,8 +14,6 @@ import {
   type Streams,
 } from '@quorate/kernel'
 import type { Authenticator } from '../auth/authenticator.ts'
-import type { Counters } from '../counters.ts'
-import type { Node } from '../libp2p/node.ts'
 import { streamsAt, type Transport } from '../libp2p/transport.ts'
 import { isNeighbour } from '../net/interfaces.ts'
 import { isInSubnets } from '../net/subnets.ts'
@@ -23,7 +21,7 @@ import type { GossipPort } from '../pubsub/pubsub.ts'
 import { queueMicrotask } from '../time/real-time.ts'
 import { isRefused } from './crash-probe.ts'
 import { maxFrameBytes } from './frames.ts'
-import { Link, type LinkEvents } from './link.ts'
+import { Link, type LinkEvents, type LinkOptions } from './link.ts'
 
 /** Maximum concurrent crash probes. Further requests are answered with "not refused". */
 const maxVerifications = 256
@@ -31,15 +29,12 @@ const maxVerifications = 256
 /** A link closed for renewal reopens within this time, unless its peer is gone. */
 const renewalMs = 1_000
 
-export interface OutboundOptions {
+export interface OutboundOptions extends Pick<LinkOptions, 'protocol' | 'dial' | 'counters'> {
   readonly transport: Transport
   /** Subnets whose refusals count as evidence, besides those of this machine's interfaces. */
   readonly trustedSubnets?: readonly string[] | undefined
-  readonly node: Node
   readonly authenticator: Authenticator
-  readonly protocol: string
   readonly clock: Clock
-  readonly counters: Counters
   readonly handle: (input: NetworkInput) => void
   /** Is notified of links that pubsub may use, before they are delivered as inputs. */
   readonly gossip?: Pick<GossipPort, 'onLink' | 'onLinkClosed' | 'isPublishing'> | undefined
@@ -90,20 +85,8 @@ export class OutboundStreams implements Streams {
       clock.soon(() => handle({ type: 'link-failed', peer, address }))
       return
     }
-    const { node, authenticator, protocol, counters } = this.#options
-    const link = new Link({
-      peer,
-      address,
-      target,
-      transport,
-      protocol,
-      dial: node.dial,
-      authenticator,
-      soon: (write) => this.#afterStep(write),
-      clock,
-      counters,
-      events: this.#events,
-    })
+    const soon = (write: () => void) => this.#afterStep(write)
+    const link = new Link({ ...this.#options, peer, address, target, soon, events: this.#events })
     this.#links.set(peer, link)
     void link.dial()
   }
