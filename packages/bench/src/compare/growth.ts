@@ -1,6 +1,7 @@
 /** Measures how Quorate scales with value size, keys, peers and watchers, one at a time. */
 
-import { markdown, written } from './report/table.ts'
+import { markdown } from '../harness/markdown.ts'
+import { written } from './report/table.ts'
 import { type Effort, fanOut, load, warmUp } from './rows.ts'
 import { quorate } from './systems/quorate.ts'
 import { Cluster } from './systems/system.ts'

@@ -1,7 +1,15 @@
 /** The lock rows: the cost of a lock, and the hand-over time after its holder is killed. */
 import { setTimeout as delay } from 'node:timers/promises'
-import { load, type Row, settleMs, type Trial } from './rows.ts'
-import type { Answer } from './systems/program.ts'
+import {
+  combined,
+  load,
+  milliseconds,
+  perSecond,
+  type Row,
+  settleMs,
+  shareOf,
+  type Trial,
+} from './rows.ts'
 import type { Timing } from './systems/system.ts'
 
 const contenders = 100
@@ -10,13 +18,9 @@ export const lockRows: readonly Row[] = [
   {
     group: 'locks',
     figures: [
-      {
-        label: 'a lock acquired and released, one client at a follower',
-        unit: '/s',
-        better: 'more',
-      },
-      { label: 'a lock acquired and released, p50', unit: 'ms', better: 'less' },
-      { label: 'a lock acquired and released, p99', unit: 'ms', better: 'less' },
+      perSecond('a lock acquired and released, one client at a follower'),
+      milliseconds('a lock acquired and released, p50'),
+      milliseconds('a lock acquired and released, p99'),
     ],
     cluster: 'kept',
     measure: async (trial) => {
@@ -26,7 +30,7 @@ export const lockRows: readonly Row[] = [
   },
   {
     group: 'locks',
-    figures: [{ label: `one lock, ${contenders} contenders, holders`, unit: '/s', better: 'more' }],
+    figures: [perSecond(`one lock, ${contenders} contenders, holders`)],
     cluster: 'kept',
     measure: async (trial) => [await contended(trial)],
   },
@@ -37,16 +41,10 @@ export const lockRows: readonly Row[] = [
 /** The contenders are spread evenly over the clients. */
 async function contended({ cluster, loadMs, note }: Trial): Promise<number> {
   const { clients } = cluster
-  const shareOf = (i: number) =>
-    Math.floor(((i + 1) * contenders) / clients.length) -
-    Math.floor((i * contenders) / clients.length)
-  const answers = await Promise.all(
-    clients.map((client, i) => client.ask(`load contend ${shareOf(i)} ${loadMs}`)),
+  const answers = clients.map((client, i) =>
+    client.ask(`load contend ${shareOf(contenders, i, clients)} ${loadMs}`),
   )
-  const failed = answers.reduce((sum, { failed }: Answer) => sum + Number(failed), 0)
-  if (failed > 0) note(`${failed} operations failed`)
-  const rates = answers.map(({ count, ms }) => (1_000 * Number(count)) / Number(ms))
-  return rates.reduce((sum, it) => sum + it, 0)
+  return combined(await Promise.all(answers), note).perSecond
 }
 
 /** The holder and the waiter are clients of two different followers. Only the holder is killed. */
@@ -55,7 +53,7 @@ function handOver(timing: Timing): Row {
   const label = `kill -9 of the holder of a lock → the next one has it, ${timings}`
   return {
     group: 'handover',
-    figures: [{ label, unit: 'ms', better: 'less', showsSlowest: true }],
+    figures: [{ ...milliseconds(label), showsSlowest: true }],
     cluster: timing,
     measure: async ({ cluster, loadMs, note }) => {
       await load({ cluster, loadMs: loadMs / 2, note }, 'each', 'lock', 1)

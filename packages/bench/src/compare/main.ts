@@ -17,18 +17,19 @@
  */
 
 import { execFileSync } from 'node:child_process'
-import { mkdtempSync, rmSync } from 'node:fs'
-import { release, tmpdir, totalmem } from 'node:os'
+import { release, totalmem } from 'node:os'
 import { join } from 'node:path'
 import process from 'node:process'
+import { scratchDirectory } from '../harness/child.ts'
 import { hardware } from '../harness/machine.ts'
+import { markdown } from '../harness/markdown.ts'
 import { type Arguments, readArguments, type SystemName, usage } from './arguments.ts'
 import { growth } from './growth.ts'
 import { lockRows } from './lock-rows.ts'
 import { isHeadline, ratioCells, ratioHead, resultsOf } from './report/headline.ts'
 import { pagesOf, saveFile } from './report/pages.ts'
 import { profile } from './report/profile.ts'
-import { type Measured, markdown, tableOf } from './report/table.ts'
+import { type Measured, tableOf } from './report/table.ts'
 import { type Effort, type Row, rows, type Trial, warmUp } from './rows.ts'
 import { etcd } from './systems/etcd.ts'
 import { gateway } from './systems/gateway.ts'
@@ -45,10 +46,7 @@ const quick: Effort = { loadMs: 500, rounds: 10 }
 
 const given = argumentsOrExit()
 const effort = given.isQuick ? quick : given.isHeadline ? brief : thorough
-const directory = mkdtempSync(join(tmpdir(), 'quorate-bench-'))
-process.once('exit', () => {
-  rmSync(directory, { recursive: true, force: true, maxRetries: 20, retryDelay: 50 })
-})
+const directory = scratchDirectory()
 
 const notes: string[] = []
 /** The clusters that are reused across rows once they have started. */

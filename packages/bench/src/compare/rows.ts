@@ -40,8 +40,8 @@ const places = {
   each: 'a client per peer',
 } as const
 
-const perSecond = (label: string): Figure => ({ label, unit: '/s', better: 'more' })
-const milliseconds = (label: string): Figure => ({ label, unit: 'ms', better: 'less' })
+export const perSecond = (label: string): Figure => ({ label, unit: '/s', better: 'more' })
+export const milliseconds = (label: string): Figure => ({ label, unit: 'ms', better: 'less' })
 const megabytes = (label: string): Figure => ({ label, unit: 'MB', better: 'less' })
 
 export const rows: readonly Row[] = [
@@ -124,7 +124,6 @@ function writes(where: Where, window: 1 | 32 | 256): Row {
   }
 }
 
-/** Latencies are those of the slowest client. */
 export async function load(
   { cluster, loadMs, note }: Pick<Trial, 'cluster' | 'loadMs' | 'note'>,
   where: Where,
@@ -133,6 +132,11 @@ export async function load(
 ) {
   const asked = await clientsAt(cluster, where)
   const answers = await Promise.all(asked.map((it) => it.ask(`load ${kind} ${window} ${loadMs}`)))
+  return combined(answers, note)
+}
+
+/** Combines the clients' answers to a load. Latencies are those of the slowest client. */
+export function combined(answers: readonly Answer[], note: Trial['note']) {
   const numbers = (field: string) => answers.map((answer: Answer) => Number(answer[field]))
   const failed = numbers('failed').reduce((sum, it) => sum + it, 0)
   if (failed > 0) note(`${failed} operations failed`)
@@ -164,25 +168,28 @@ function watches(count: number): Row {
   }
 }
 
+/** The share of client `i` if `count` things are spread evenly over the clients. */
+export function shareOf(count: number, i: number, { length }: readonly Program[]): number {
+  return Math.floor(((i + 1) * count) / length) - Math.floor((i * count) / length)
+}
+
 /** The watchers are spread evenly over the clients; the client at the leader writes. */
 export async function fanOut(
   { cluster, rounds }: Pick<Trial, 'cluster' | 'rounds'>,
   count: number,
 ) {
   const { clients } = cluster
-  const shareOf = (i: number) =>
-    Math.floor(((i + 1) * count) / clients.length) - Math.floor((i * count) / clients.length)
-  await Promise.all(clients.map((client, i) => client.ask(`watch ${shareOf(i)}`)))
+  await Promise.all(clients.map((client, i) => client.ask(`watch ${shareOf(count, i, clients)}`)))
   const [writer] = await clientsAt(cluster, 'leader')
+  const watching = clients.filter((_, i) => shareOf(count, i, clients) > 0)
   const spans: number[] = []
   for (let i = 0; i < rounds; i++) {
-    const reported = clients.filter((_, i) => shareOf(i) > 0).map((client) => client.allNotified())
+    const reported = watching.map((client) => client.allNotified())
     const [touched, ...instants] = await Promise.all([writer?.ask('touch'), ...reported])
     if (touched?.ok !== 1) throw new Error('the watched write failed')
     spans.push(Math.max(...instants) - Number(touched.submitted))
   }
   await Promise.all(clients.map((client) => client.ask('watch 0')))
-  spans.sort((a, b) => a - b)
   return { p50: percentile(spans, 0.5), p99: percentile(spans, 0.99) }
 }
 

@@ -15,7 +15,7 @@
 import process from 'node:process'
 import { parseArgs } from 'node:util'
 import { majority, seededRandom } from '@quorate/kernel'
-import { percentileRow } from '@quorate/test-support/percentiles'
+import { percentileHead, percentileRow } from '@quorate/test-support/percentiles'
 import {
   type BootstrapKind,
   type BootstrapOutcome,
@@ -23,14 +23,14 @@ import {
   tryBootstrap,
 } from '@quorate/test-support/trials/bootstrap'
 import { machine } from '../harness/machine.ts'
+import { markdown } from '../harness/markdown.ts'
+import { isWhole, requireUsage } from '../harness/usage.ts'
 
 const { tries, kinds, seed } = readArguments()
 const random = seededRandom(seed)
 console.log(`Bootstrap, seed ${seed}, ${tries} tries of each`)
 console.log(`${machine}\n`)
-console.log('milliseconds from the last start until all are ready')
-line('processes', ['tries', 'one cluster', 'p50', 'p90', 'p99', 'max'])
-let isOneAlways = true
+const rows: string[][] = []
 for (const kind of kinds) {
   const outcomes: BootstrapOutcome[] = []
   for (let n = 1; n <= tries; n++) {
@@ -38,9 +38,11 @@ for (const kind of kinds) {
     outcomes.push(await tryBootstrap(drawPlan(random, kind)))
   }
   if (process.stderr.isTTY) process.stderr.write('\r')
-  print(kind, outcomes)
+  rows.push(rowOf(kind, outcomes))
+  for (const outcome of outcomes) if (!outcome.isOne) reportFailure(kind, outcome)
 }
-process.exitCode = isOneAlways ? 0 : 1
+console.log('milliseconds from the last start until all are ready')
+console.log(markdown(['processes', 'tries', 'one cluster', ...percentileHead], rows))
 
 function readArguments() {
   const { values, positionals } = parseArgs({
@@ -55,14 +57,11 @@ function readArguments() {
   })
   const tries = Number(positionals[0] ?? 50)
   const sizes = values.sizes.split(',').map(Number)
-  const isWhole = (value: number, most: number) =>
-    Number.isInteger(value) && value >= 1 && value <= most
-  const areWhole = isWhole(tries, 10_000) && sizes.every((size) => isWhole(size, 9))
-  if (!areWhole || !Number.isInteger(Number(values.seed))) {
-    console.error('npm run bench -- bootstrap [tries] [--sizes 3,5,9] [--restart] [--storage]')
-    console.error('  [--majority] [--seed n]: from 1 try, from 1 to 9 processes')
-    process.exit(2)
-  }
+  const areWhole = isWhole(tries, 1, 10_000) && sizes.every((size) => isWhole(size, 1, 9))
+  requireUsage(
+    areWhole && Number.isInteger(Number(values.seed)),
+    'bootstrap [tries] [--sizes 3,5,9] [--restart] [--storage] [--majority] [--seed n]: from 1 try, from 1 to 9 processes',
+  )
   const kinds = sizes.map(
     (size): BootstrapKind => ({
       size,
@@ -74,21 +73,17 @@ function readArguments() {
   return { tries, kinds, seed: Number(values.seed) }
 }
 
-function print({ size, expect, restarts }: BootstrapKind, outcomes: readonly BootstrapOutcome[]) {
+function rowOf({ size, expect, restarts }: BootstrapKind, outcomes: readonly BootstrapOutcome[]) {
   const ready = outcomes.flatMap(({ readyMs }) => readyMs ?? [])
   const one = outcomes.filter(({ isOne }) => isOne).length
   const name = `${size}, expect ${expect}${restarts ? ', one restarted' : ''}`
   const cells = ready.length === 0 ? [] : percentileRow(ready)
-  line(name, [String(outcomes.length), String(one), ...cells])
-  for (const outcome of outcomes) {
-    if (outcome.isOne) continue
-    isOneAlways = false
-    const ready = outcome.readyMs === undefined ? 'not all ready' : 'all ready'
-    console.log(`  ${ready}, clusters: ${outcome.clusters.join(', ') || 'none'}`)
-    for (const status of outcome.statuses) console.log(`    ${JSON.stringify(status)}`)
-  }
+  return [name, String(outcomes.length), String(one), ...cells]
 }
 
-function line(label: string, cells: readonly string[]): void {
-  console.log(label.padEnd(26) + cells.map((cell) => cell.padStart(12)).join(''))
+function reportFailure({ size }: BootstrapKind, outcome: BootstrapOutcome): void {
+  process.exitCode = 1
+  const ready = outcome.readyMs === undefined ? 'not all ready' : 'all ready'
+  console.log(`${size} processes: ${ready}, clusters: ${outcome.clusters.join(', ') || 'none'}`)
+  for (const status of outcome.statuses) console.log(`  ${JSON.stringify(status)}`)
 }

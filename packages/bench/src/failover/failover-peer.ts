@@ -6,8 +6,8 @@
 import { lanTiming, type NetworkInput } from '@quorate/kernel'
 import { openPorts } from '@quorate/runtime'
 import { monotonicMs } from '@quorate/test-support/monotonic'
+import { report } from '@quorate/test-support/processes/parent'
 import { onPorts, Peer } from 'quorate'
-import { report } from '../harness/parent.ts'
 import type { LeaderMessage } from './cluster-peer.ts'
 
 /** An event recorded at one peer. `peer` is the peer that the event is about. */

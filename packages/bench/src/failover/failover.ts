@@ -17,9 +17,11 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { setTimeout as delay } from 'node:timers/promises'
 import { parseArgs } from 'node:util'
-import { percentileRow } from '@quorate/test-support/percentiles'
+import { percentileHead, percentileRow } from '@quorate/test-support/percentiles'
 import { builtProgram } from '@quorate/tools/built-program'
 import { machine } from '../harness/machine.ts'
+import { markdown } from '../harness/markdown.ts'
+import { isWhole, requireUsage } from '../harness/usage.ts'
 import { agreedLeader, ClusterPeer } from './cluster-peer.ts'
 import type { PeerMessage, PeerRequest, RecordedEvent } from './failover-peer.ts'
 
@@ -68,7 +70,19 @@ while (trials.length < wanted) {
   await Promise.all(peers.map((peer) => peer.kill()))
 }
 if (process.stderr.isTTY) process.stderr.write('\r')
-print(trials)
+print(
+  'milliseconds since the fault',
+  Object.entries(stages).map(([stage, label]) => [label, undefined, stage as Stage]),
+)
+print('where the time goes', [
+  ['the kernel closes the dead process', undefined, 'closed'],
+  ['closed stream → crash evidence', 'closed', 'proven'],
+  ['crash evidence → elected', 'proven', 'elected'],
+  ...(transport === 'quic' || fault === 'stop'
+    ? [['election timeout and election', undefined, 'elected'] as const]
+    : []),
+  ['elected → write acknowledged', 'elected', 'acknowledged'],
+])
 
 function readArguments() {
   const options = {
@@ -79,14 +93,10 @@ function readArguments() {
   const [trials = 50, peers = 5] = positionals.map(Number)
   const { transport, fault } = values
   const isKnown = (transport === 'tcp' || transport === 'quic') && isFault(fault)
-  const areTrials = Number.isInteger(trials) && trials >= 1
-  if (!isKnown || !areTrials || !Number.isInteger(peers) || peers < 3 || peers > 9) {
-    console.error(
-      'npm run bench -- failover [--transport tcp|quic] [--fault kill|stop] [trials] [peers]',
-    )
-    console.error('trials from 1, peers from 3 to 9')
-    process.exit(2)
-  }
+  requireUsage(
+    isKnown && isWhole(trials, 1) && isWhole(peers, 3, 9),
+    'failover [--transport tcp|quic] [--fault kill|stop] [trials] [peers]: trials from 1, peers from 3 to 9',
+  )
   return { wanted: trials, size: peers, transport, fault }
 }
 
@@ -151,29 +161,14 @@ function measured(
   }
 }
 
-function print(all: readonly Trial[]): void {
-  const columns = Math.max(...Object.values(stages).map(({ length }) => length))
-  const line = (label: string, cells: readonly string[]) =>
-    console.log(label.padEnd(columns) + cells.map((cell) => cell.padStart(9)).join(''))
-  line('milliseconds since the fault', ['p50', 'p90', 'p99', 'max'])
-  for (const [stage, label] of Object.entries(stages) as [Stage, string][]) {
-    const spans = all.map((one) => one[stage]).filter(Number.isFinite)
-    if (spans.length > 0) line(label, percentileRow(spans))
-  }
-  const gaps: readonly (readonly [string, Stage | undefined, Stage])[] = [
-    ['the kernel closes the dead process', undefined, 'closed'],
-    ['closed stream → crash evidence', 'closed', 'proven'],
-    ['crash evidence → elected', 'proven', 'elected'],
-    ...(transport === 'quic' || fault === 'stop'
-      ? [['election timeout and election', undefined, 'elected'] as const]
-      : []),
-    ['elected → write acknowledged', 'elected', 'acknowledged'],
-  ]
-  console.log()
-  line('where the time goes', ['p50', 'p90', 'p99', 'max'])
-  for (const [label, from, to] of gaps) {
-    const spans = all.map((one) => one[to] - (from === undefined ? 0 : one[from]))
-    const seen = spans.filter(Number.isFinite)
-    if (seen.length > 0) line(label, percentileRow(seen))
-  }
+/** A row's label, and the stages at which its time starts and ends. No start means the fault. */
+type Span = readonly [label: string, from: Stage | undefined, to: Stage]
+
+function print(title: string, spans: readonly Span[]): void {
+  const rows = spans.flatMap(([label, from, to]) => {
+    const all = trials.map((one) => one[to] - (from === undefined ? 0 : one[from]))
+    const seen = all.filter(Number.isFinite)
+    return seen.length === 0 ? [] : [[label, ...percentileRow(seen)]]
+  })
+  console.log(`${markdown([title, ...percentileHead], rows)}\n`)
 }

@@ -4,8 +4,8 @@
  */
 
 import { monotonicMs } from '@quorate/test-support/monotonic'
+import { report } from '@quorate/test-support/processes/parent'
 import { createPeer } from 'quorate'
-import { report } from '../harness/parent.ts'
 import type { LeaderMessage } from './cluster-peer.ts'
 
 export type PeerRequest =

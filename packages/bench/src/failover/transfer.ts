@@ -11,9 +11,11 @@
 import { randomBytes } from 'node:crypto'
 import { setTimeout as delay } from 'node:timers/promises'
 import { monotonicMs } from '@quorate/test-support/monotonic'
-import { percentileRow } from '@quorate/test-support/percentiles'
+import { percentileHead, percentileRow } from '@quorate/test-support/percentiles'
 import { builtProgram } from '@quorate/tools/built-program'
 import { machine } from '../harness/machine.ts'
+import { markdown } from '../harness/markdown.ts'
+import { isWhole, requireUsage } from '../harness/usage.ts'
 import { agreedLeader, ClusterPeer } from './cluster-peer.ts'
 import type { PeerMessage, PeerRequest } from './transfer-peer.ts'
 
@@ -38,10 +40,8 @@ interface Trial {
 
 const [count = '50', algorithm = 'bully'] = process.argv.slice(2)
 const wanted = Number(count)
-if (!Number.isInteger(wanted) || wanted < 1 || !['bully', 'ring'].includes(algorithm)) {
-  console.error('npm run bench -- transfer [trials] [algorithm]: trials from 1, bully or ring.')
-  process.exit(2)
-}
+const isValid = isWhole(wanted, 1) && ['bully', 'ring'].includes(algorithm)
+requireUsage(isValid, 'transfer [trials] [algorithm]: trials from 1, bully or ring.')
 const cluster = `bench-${process.pid}-${randomBytes(3).toString('hex')}`
 const start = (name: string): BenchPeer =>
   new ClusterPeer(program, [cluster, name, String(size), algorithm])
@@ -103,21 +103,19 @@ function print(): void {
   const written = totals.reduce((sum, { acknowledged }) => sum + acknowledged.length, 0)
   console.log(`transfer of leadership, ${size} peers as ${size} processes, ${algorithm}`)
   console.log(`${machine}\n`)
-  const line = (label: string, cells: readonly string[]) =>
-    console.log(label.padEnd(52) + cells.map((cell) => cell.padStart(9)).join(''))
-  line('milliseconds', ['p50', 'p90', 'p99', 'max'])
-  line('the call', percentileRow(trials.map(({ callMs }) => callMs)))
-  line(
-    'longest pause between writes at the old leader',
-    percentileRow(trials.map((it) => it.atOldLeader)),
-  )
-  line('… at the new leader', percentileRow(trials.map((it) => it.atNewLeader)))
-  line('… at the other peers', percentileRow(trials.flatMap(({ elsewhere }) => elsewhere)))
+  const row = (label: string, key: keyof Trial) => [
+    label,
+    ...percentileRow(trials.flatMap((it) => it[key])),
+  ]
+  const rows = [
+    row('the call', 'callMs'),
+    row('longest pause between writes at the old leader', 'atOldLeader'),
+    row('… at the new leader', 'atNewLeader'),
+    row('… at the other peers', 'elsewhere'),
+    row('… at any peer, before the transfer', 'without'),
+  ]
+  console.log(markdown(['milliseconds', ...percentileHead], rows))
   const rate = `${written} writes in the whole run, ${failed} failed`
-  line(
-    '… at any peer, before the transfer',
-    percentileRow(trials.flatMap(({ without }) => without)),
-  )
   console.log(`\n${trials.length} of ${wanted} transfers succeeded; ${rate}`)
   for (const reason of reasons) console.log(`  not: ${reason}`)
 }

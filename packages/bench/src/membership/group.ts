@@ -7,6 +7,7 @@
 import { spawn } from 'node:child_process'
 import { createInterface } from 'node:readline'
 import { monotonicMs } from '@quorate/test-support/monotonic'
+import { until } from '@quorate/test-support/until'
 import { Child } from '../harness/child.ts'
 import { cpuSeconds } from '../harness/machine.ts'
 
@@ -86,11 +87,8 @@ export class Group {
       )?.at
     const others = this.#numbers().filter((other) => other !== number)
     const known = () => others.map((other) => firstOf(nameOf(other)))
-    await this.#until(
-      () => known().every((at) => at !== undefined),
-      limitMs,
-      'the death to be reported',
-    )
+    const isKnown = () => known().every((at) => at !== undefined)
+    await until(`${this.#system.label}: the death is reported`, isKnown, limitMs)
     return known()
       .map((at) => (at ?? 0) - since)
       .sort((a, b) => a - b)
@@ -146,15 +144,6 @@ export class Group {
       this.reported.findLast(
         (it) => it.by === nameOf(by) && it.about === nameOf(about) && it.at >= since,
       )?.word === 'alive'
-    await this.#until(() => pairs.every(saw), limitMs, 'members to see each other')
-  }
-
-  async #until(holds: () => boolean, limitMs: number, what: string): Promise<void> {
-    const end = monotonicMs() + limitMs
-    while (!holds()) {
-      if (monotonicMs() > end)
-        throw new Error(`${this.#system.label}: timed out waiting for ${what}`)
-      await new Promise((resolve) => setTimeout(resolve, 20))
-    }
+    await until(`${this.#system.label}: members see each other`, () => pairs.every(saw), limitMs)
   }
 }

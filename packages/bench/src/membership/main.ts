@@ -14,8 +14,11 @@ import { mkdirSync, writeFileSync } from 'node:fs'
 import process from 'node:process'
 import { setTimeout as delay } from 'node:timers/promises'
 import { monotonicMs } from '@quorate/test-support/monotonic'
+import { unsupportedReason } from '@quorate/test-support/net/namespaces'
 import { percentile } from '@quorate/test-support/percentiles'
 import { hardware, machine } from '../harness/machine.ts'
+import { markdown } from '../harness/markdown.ts'
+import { isWhole, requireUsage } from '../harness/usage.ts'
 import { Group, type System } from './group.ts'
 import { Network, type Sent } from './network.ts'
 import { systems } from './systems.ts'
@@ -47,23 +50,13 @@ interface Samples {
 const args = process.argv.slice(2)
 const shouldWrite = args.includes('--write')
 const [trials = 10, size = 10] = args.filter((arg) => arg !== '--write').map(Number)
-if (
-  !Number.isInteger(trials) ||
-  trials < 1 ||
-  size !== Math.trunc(size) ||
-  size < 10 ||
-  size > 50
-) {
-  console.error(
-    'npm run bench -- membership [--write] [trials] [members]: trials from 1, members from 10 to 50.',
-  )
-  process.exit(2)
-}
-const missing = missingTools()
-if (missing !== undefined) {
-  console.error(`npm run bench -- membership cannot run here: ${missing}`)
-  process.exit(2)
-}
+requireUsage(
+  isWhole(trials, 1) && isWhole(size, 10, 50),
+  'membership [--write] [trials] [members]: trials from 1, members from 10 to 50.',
+)
+const hasSerf = spawnSync('serf', ['version']).error === undefined
+const missing = hasSerf ? unsupportedReason() : '"serf" is not installed'
+requireUsage(missing === undefined, `membership cannot run here: ${missing}`)
 
 console.log(`${size} members as ${size} processes; ${machine}; serf ${serfVersion()}\n`)
 const measured = new Map<System, Samples>()
@@ -155,27 +148,14 @@ async function stallOne(members: Group): Promise<number> {
 }
 
 function print(all: ReadonlyMap<System, Samples>): void {
-  const columns = [...all]
-  const line = (label: string, cells: readonly string[]) =>
-    console.log(`| ${label.padEnd(46)} | ${cells.map((cell) => cell.padStart(22)).join(' | ')} |`)
+  const rows: string[][] = []
   const row = (label: string, cell: (samples: Samples) => string) =>
-    line(
-      label,
-      columns.map(([, samples]) => cell(samples)),
-    )
+    rows.push([label, ...all.values().map(cell)])
   const last = (deaths: readonly (readonly number[])[], share: number) => {
     if (deaths.length === 0) return '–'
-    const byAll = deaths.map((known) => known.at(-1) ?? Number.NaN).sort((a, b) => a - b)
+    const byAll = deaths.map((known) => known.at(-1) ?? Number.NaN)
     return `${percentile(byAll, share).toFixed(0)} ms`
   }
-  line(
-    '',
-    columns.map(([{ label }]) => label),
-  )
-  line(
-    '---',
-    columns.map(() => '---'),
-  )
   row('kill -9 → known dead by all, p50', ({ killed }) => last(killed, 0.5))
   row('kill -9 → known dead by all, slowest', ({ killed }) => last(killed, 1))
   row('SIGSTOP → known dead by all, p50', ({ stopped }) => last(stopped, 0.5))
@@ -185,6 +165,7 @@ function print(all: ReadonlyMap<System, Samples>): void {
   row('idle: datagrams per member and second', (it) => it.datagramsPerSecond.toFixed(1))
   row('idle: stream bytes per member and second', (it) => it.streamBytesPerSecond.toFixed(0))
   row('idle: CPU, share of a core', ({ cpuPercent }) => `${cpuPercent.toFixed(2)} %`)
+  console.log(markdown(['', ...all.keys().map(({ label }) => label)], rows))
 }
 
 function save(all: ReadonlyMap<System, Samples>): void {
@@ -198,19 +179,6 @@ function save(all: ReadonlyMap<System, Samples>): void {
   }))
   const machine = { ...hardware, node: process.version, serf: serfVersion() }
   writeFileSync(file, `${JSON.stringify({ machine, size, trials, samples }, undefined, 1)}\n`)
-}
-
-function missingTools(): string | undefined {
-  if (process.platform !== 'linux') return 'it needs Linux network namespaces'
-  if (process.getuid?.() !== 0) return 'it needs root to create a network namespace'
-  for (const tool of ['ip', 'nft', 'serf']) {
-    try {
-      execFileSync('which', [tool])
-    } catch {
-      return `"${tool}" is not installed`
-    }
-  }
-  return undefined
 }
 
 /** Debian's serf reports an older version than its package has. */

@@ -2,8 +2,8 @@
 
 import process from 'node:process'
 import { monotonicMs } from '@quorate/test-support/monotonic'
+import { report } from '@quorate/test-support/processes/parent'
 import { createPeer, type Peer } from 'quorate'
-import { report } from '../harness/parent.ts'
 
 export type PeerMessage =
   | { readonly type: 'listening'; readonly at: number }

@@ -14,6 +14,8 @@ import { monotonicMs } from '@quorate/test-support/monotonic'
 import { builtProgram } from '@quorate/tools/built-program'
 import { Forked } from '../harness/child.ts'
 import { cpuSeconds, machine, residentBytes } from '../harness/machine.ts'
+import { markdown } from '../harness/markdown.ts'
+import { isWhole, requireUsage } from '../harness/usage.ts'
 import type { PeerMessage } from './many-peers.ts'
 
 const limitMs = 120_000
@@ -22,12 +24,8 @@ const idleMs = 20_000
 const program = await builtProgram(new URL('many-peers.ts', import.meta.url))
 
 const [members = 100, processes = 4] = process.argv.slice(2).map(Number)
-const isWhole = (value: number, least: number, most: number) =>
-  Number.isInteger(value) && value >= least && value <= most
-if (!isWhole(members, 5, 500) || !isWhole(processes, 1, members)) {
-  console.error('npm run bench -- many [members] [processes]: members from 5 to 500.')
-  process.exit(2)
-}
+const isValid = isWhole(members, 5, 500) && isWhole(processes, 1, members)
+requireUsage(isValid, 'many [members] [processes]: members from 5 to 500.')
 
 const children: Forked<PeerMessage>[] = []
 const startedAt = monotonicMs()
@@ -52,17 +50,13 @@ const cpuMs = (cpuSeconds(started) - before.cpu) * 1_000
 const memoryBytes = started.reduce((sum, { pid }) => sum + residentBytes(pid), 0)
 
 console.log(`${members} members in ${processes} processes; ${machine}`)
-console.log(
-  `last process up after                       ${((lastUp - startedAt) / 1_000).toFixed(1)} s`,
-)
-console.log(
-  `every member sees every member alive after  ${((lastSeen - startedAt) / 1_000).toFixed(1)} s`,
-)
-console.log(`CPU time until then                         ${joinCpuSeconds.toFixed(1)} s`)
-console.log(
-  `idle, per member                            ${((100 * cpuMs) / spanMs / members).toFixed(2)} % of a core`,
-)
-console.log(
-  `memory, per process                         ${(memoryBytes / processes / 2 ** 20).toFixed(0)} MiB`,
-)
+const secondsUntil = (at: number) => `${((at - startedAt) / 1_000).toFixed(1)} s`
+const rows = [
+  ['last process up after', secondsUntil(lastUp)],
+  ['every member sees every member alive after', secondsUntil(lastSeen)],
+  ['CPU time until then', `${joinCpuSeconds.toFixed(1)} s`],
+  ['idle, per member', `${((100 * cpuMs) / spanMs / members).toFixed(2)} % of a core`],
+  ['memory, per process', `${(memoryBytes / processes / 2 ** 20).toFixed(0)} MiB`],
+]
+console.log(markdown(['', 'measured'], rows))
 await Promise.all(children.map((child) => child.kill()))

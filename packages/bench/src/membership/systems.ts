@@ -8,6 +8,7 @@ import type { PeerOptions } from 'quorate'
 import { addressOf, type MemberReport, nameOf, type System } from './group.ts'
 
 const port = 7_946
+const seeds = [1, 2].map((number) => `${addressOf(number)}:${port}`)
 const peerProgram = await builtProgram(new URL('member.ts', import.meta.url))
 const aloneProgram = await builtProgram(new URL('member-alone.ts', import.meta.url))
 
@@ -22,9 +23,9 @@ const serf: System = {
     `-rpc-addr=${addressOf(number)}:7373`,
     '-profile=lan',
     '-log-level=info',
-    ...(number === 1 ? [] : [`-retry-join=${addressOf(1)}:${port}`, '-retry-interval=1s']),
     // After a restart, the first member finds the others through the second.
-    ...(number === 1 ? [`-retry-join=${addressOf(2)}:${port}`, '-retry-interval=1s'] : []),
+    `-retry-join=${addressOf(number === 1 ? 2 : 1)}:${port}`,
+    '-retry-interval=1s',
   ],
   read: (line) => {
     const [, event, about] = /serf: EventMember(Join|Failed): (\S+)/.exec(line) ?? []
@@ -41,7 +42,7 @@ function quorate(label: string, timing: NonNullable<PeerOptions['timing']>): Sys
         cluster: 'bench',
         name: nameOf(number),
         listen: { host: addressOf(number), port },
-        discovery: { lan: false, seeds: [`${addressOf(1)}:${port}`, `${addressOf(2)}:${port}`] },
+        discovery: { lan: false, seeds },
         timing,
         // The first five members are voters. Later and restarted members only join.
         ...(number <= voters ? { bootstrap: { expect: voters } } : {}),
@@ -56,17 +57,7 @@ function quorate(label: string, timing: NonNullable<PeerOptions['timing']>): Sys
 const alone: System = {
   label: 'quorate, membership alone',
   isIdle: true,
-  command: (number) => {
-    const seeds = [1, 2].map((seed) => `${addressOf(seed)}:${port}`)
-    return [
-      process.execPath,
-      aloneProgram,
-      nameOf(number),
-      addressOf(number),
-      String(port),
-      ...seeds,
-    ]
-  },
+  command: (n) => [process.execPath, aloneProgram, nameOf(n), addressOf(n), String(port), ...seeds],
   read: readLine,
 }
 

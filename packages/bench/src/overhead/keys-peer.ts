@@ -4,8 +4,8 @@
  */
 
 import process from 'node:process'
+import { report } from '@quorate/test-support/processes/parent'
 import { createPeer, type PeerOptions } from 'quorate'
-import { report } from '../harness/parent.ts'
 
 export interface Report {
   readonly address: string

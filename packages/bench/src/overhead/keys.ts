@@ -1,9 +1,7 @@
-import { mkdtempSync, rmSync } from 'node:fs'
-import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { parseArgs } from 'node:util'
 import { builtProgram } from '@quorate/tools/built-program'
-import { Forked } from '../harness/child.ts'
+import { Forked, scratchDirectory } from '../harness/child.ts'
 import type { Report } from './keys-peer.ts'
 
 const { values } = parseArgs({
@@ -24,7 +22,7 @@ console.log('| ---: | --- | ---: | ---: | ---: | ---: |')
 for (const keys of counts) await measure(keys)
 
 async function measure(keys: number): Promise<void> {
-  const root = mkdtempSync(join(tmpdir(), 'quorate-keys-'))
+  const root = scratchDirectory()
   const children: Forked<Report>[] = []
   const run = async (step: string, name: string, seeds: readonly string[]) => {
     const options = {
@@ -46,15 +44,11 @@ async function measure(keys: number): Promise<void> {
     show(keys, step, report)
     return report
   }
-  try {
-    await run('fill', 'first', [])
-    await Promise.all(children.map((child) => child.kill()))
-    const { address } = await run('restart', 'first', [])
-    await run('catch up', 'second', [address])
-  } finally {
-    await Promise.all(children.map((child) => child.kill()))
-    rmSync(root, { recursive: true, force: true })
-  }
+  await run('fill', 'first', [])
+  await Promise.all(children.map((child) => child.kill()))
+  const { address } = await run('restart', 'first', [])
+  await run('catch up', 'second', [address])
+  await Promise.all(children.map((child) => child.kill()))
 }
 
 function show(keys: number, step: string, { tookMs, cpuMs, peakBytes, liveBytes }: Report): void {

@@ -4,8 +4,8 @@
  */
 
 import { monitorEventLoopDelay, PerformanceObserver } from 'node:perf_hooks'
+import { report } from '@quorate/test-support/processes/parent'
 import { createPeer, type PeerOptions } from 'quorate'
-import { report } from '../harness/parent.ts'
 
 export type PeerRequest =
   /** Writes this many keys of 100 bytes in transactions, `rounds` times. */

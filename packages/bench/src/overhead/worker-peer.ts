@@ -2,8 +2,8 @@
  * A peer of the worker benchmark. It runs one kind of operation for a set time, with a set window.
  */
 
+import { report } from '@quorate/test-support/processes/parent'
 import { createPeer } from 'quorate'
-import { report } from '../harness/parent.ts'
 
 export type Operation = 'write' | 'read' | 'local'
 

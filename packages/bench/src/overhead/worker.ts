@@ -10,9 +10,11 @@
 
 import { randomBytes } from 'node:crypto'
 import { builtProgram } from '@quorate/tools/built-program'
-import { median } from '../compare/report/table.ts'
+import { median, written } from '../compare/report/table.ts'
 import { Forked } from '../harness/child.ts'
 import { machine } from '../harness/machine.ts'
+import { markdown } from '../harness/markdown.ts'
+import { isWhole, requireUsage } from '../harness/usage.ts'
 import type { PeerMessage, PeerRequest } from './worker-peer.ts'
 
 const forMs = 1_500
@@ -40,10 +42,7 @@ const rows: readonly Row[] = [
 ]
 
 const rounds = Number(process.argv[2] ?? 5)
-if (!Number.isInteger(rounds) || rounds < 1) {
-  console.error('npm run bench -- worker [rounds]: rounds from 1.')
-  process.exit(2)
-}
+requireUsage(isWhole(rounds, 1), 'worker [rounds]: rounds from 1.')
 const cluster = `bench-${process.pid}-${randomBytes(3).toString('hex')}`
 const start = (name: string, worker: boolean, priority: number): BenchPeer =>
   new Forked(program, [cluster, name, String(worker), String(priority)])
@@ -59,37 +58,23 @@ for (const child of children) {
 }
 await Promise.all(children.map((child) => child.next('ready')))
 
-const seen = rows.map(() => ({ plain: [] as number[], worker: [] as number[] }))
+const seen = rows.map((row) => ({ row, without: [] as number[], inWorker: [] as number[] }))
 for (let round = 0; round < rounds; round++) {
-  for (const [i, row] of rows.entries()) {
-    seen[i]?.plain.push(await measure(plain, row))
-    seen[i]?.worker.push(await measure(worker, row))
+  for (const { row, without, inWorker } of seen) {
+    without.push(await measure(plain, row))
+    inWorker.push(await measure(worker, row))
   }
 }
-print()
+const body = seen.map(({ row: { label, unit }, without, inWorker }) => {
+  const cells = [without, inWorker].map((samples) => written(median(samples), unit))
+  return [label, ...cells, `${(median(inWorker) / median(without)).toFixed(2)} ×`]
+})
+console.log(`a peer in a worker thread, at a follower of three, ${rounds} rounds`)
+console.log(`${machine}\n`)
+console.log(markdown(['', 'without', 'with', 'with / without'], body))
 process.exit(0)
 
 async function measure(child: BenchPeer, { asked, unit }: Row): Promise<number> {
   const { rate, medianMs } = await child.ask({ ...asked, forMs }, 'measured')
   return unit === 'ms' ? medianMs : rate
-}
-
-function print(): void {
-  console.log(`a peer in a worker thread, at a follower of three, ${rounds} rounds`)
-  console.log(`${machine}\n`)
-  const line = (cells: readonly string[]) =>
-    console.log(
-      `${(cells[0] ?? '').padEnd(36)}${cells
-        .slice(1)
-        .map((c) => c.padStart(16))
-        .join('')}`,
-    )
-  line(['', 'without', 'with', 'with / without'])
-  for (const [i, { label, unit }] of rows.entries()) {
-    const medians = [median(seen[i]?.plain ?? []), median(seen[i]?.worker ?? [])] as const
-    const shown = medians.map((value) =>
-      unit === 'ms' ? `${value.toFixed(2)} ms` : `${Math.round(value).toLocaleString('en')} /s`,
-    )
-    line([label, ...shown, `${(medians[1] / medians[0]).toFixed(2)} ×`])
-  }
 }

@@ -9,14 +9,15 @@
  */
 
 import { execFileSync, spawn } from 'node:child_process'
+import { once } from 'node:events'
 import { writeFileSync } from 'node:fs'
 import { availableParallelism } from 'node:os'
-import { dirname, join } from 'node:path'
-import { fileURLToPath } from 'node:url'
+import { join } from 'node:path'
+import { text } from 'node:stream/consumers'
 import { parseArgs } from 'node:util'
 import { machine } from '../harness/machine.ts'
 
-const root = join(dirname(fileURLToPath(import.meta.url)), '../../../..')
+const root = join(import.meta.dirname, '../../../..')
 const reportFile = join(root, 'docs', 'results', 'soak.txt')
 
 const { values } = parseArgs({
@@ -42,39 +43,17 @@ interface Run {
 }
 
 const jobs = String(Math.max(1, availableParallelism()))
-const runs: Run[] = []
-runs.push(
-  await run('Simulated seeds', [
-    'packages/simulator/src/main.ts',
-    ...['--seeds', values.seeds, '--start', values.start, '--jobs', jobs],
-  ]),
-)
-runs.push(await run('Failover', ['packages/bench/src/failover/failover.ts', values.trials]))
-runs.push(await tours(Number(values.tours)))
-runs.push(
-  await run('Killed at random moments, on disk', [
-    'packages/bench/src/soak/kill.ts',
-    ...['--trials', values.kills],
-  ]),
-)
-runs.push(
-  await run('Overload', [
-    'packages/bench/src/soak/overload.ts',
-    ...['--minutes', values['overload-minutes']],
-  ]),
-)
-runs.push(
-  await run('One lock, five processes', [
-    'test/chaos/lock/main.ts',
-    ...['--seconds', values['lock-seconds']],
-  ]),
-)
-runs.push(
-  await run('All other recipes, five processes', [
-    'test/chaos/recipes/main.ts',
-    ...['--seconds', values['recipe-seconds']],
-  ]),
-)
+const seeds = ['--seeds', values.seeds, '--start', values.start]
+const soak = 'packages/bench/src/soak'
+const runs: Run[] = [
+  await run('Simulated seeds', 'packages/simulator/src/main.ts', ...seeds, '--jobs', jobs),
+  await run('Failover', 'packages/bench/src/failover/failover.ts', values.trials),
+  await tours(Number(values.tours)),
+  await run('Killed at random moments, on disk', `${soak}/kill.ts`, '--trials', values.kills),
+  await run('Overload', `${soak}/overload.ts`, '--minutes', values['overload-minutes']),
+  await chaos('One lock', 'lock', values['lock-seconds']),
+  await chaos('All other recipes', 'recipes', values['recipe-seconds']),
+]
 const report = reportOf(runs)
 console.log(`\n${report}`)
 if (values.write) {
@@ -84,7 +63,7 @@ if (values.write) {
 process.exitCode = runs.some(({ hasFailed }) => hasFailed) ? 1 : 0
 
 /** Runs a program of this repository and keeps what it prints on standard output. */
-async function run(title: string, words: readonly string[]): Promise<Run> {
+async function run(title: string, ...words: readonly string[]): Promise<Run> {
   const command = `node ${words.join(' ')}`
   console.log(`${title}: ${command}`)
   const startedAt = performance.now()
@@ -92,16 +71,16 @@ async function run(title: string, words: readonly string[]): Promise<Run> {
     cwd: root,
     stdio: ['ignore', 'pipe', 'inherit'],
   })
-  let output = ''
-  child.stdout.setEncoding('utf8').on('data', (text: string) => {
-    output += text
-  })
-  const code = await new Promise<number | null>((resolve) => child.once('close', resolve))
+  const [output, [code]] = await Promise.all([text(child.stdout), once(child, 'close')])
   const seconds = (performance.now() - startedAt) / 1_000
   // Keep only the last of consecutive progress lines.
   const lines = output.trim().split('\n')
   const kept = lines.filter((line, i) => !isProgress(line) || !isProgress(lines[i + 1] ?? ''))
   return { title, command, seconds, hasFailed: code !== 0, output: kept.join('\n') }
+}
+
+function chaos(title: string, folder: string, seconds: string): Promise<Run> {
+  return run(`${title}, five processes`, `test/chaos/${folder}/main.ts`, '--seconds', seconds)
 }
 
 function isProgress(line: string): boolean {
@@ -113,7 +92,7 @@ async function tours(count: number): Promise<Run> {
   const lines: string[] = []
   const all: Run[] = []
   for (let i = 1; i <= count; i++) {
-    const tour = await run(`Tour ${i}`, ['examples/local-cluster/src/main.ts'])
+    const tour = await run(`Tour ${i}`, 'examples/local-cluster/src/main.ts')
     all.push(tour)
     if (tour.hasFailed) lines.push(`tour ${i} failed:`, tour.output)
   }

@@ -3,7 +3,6 @@
  * reported closed before the next link to that peer is dialled.
  */
 
-import { networkInterfaces } from 'node:os'
 import {
   type Address,
   assert,
@@ -17,6 +16,7 @@ import type { Authenticator } from '../auth/authenticator.ts'
 import { streamsAt, type Transport } from '../libp2p/transport.ts'
 import { isNeighbour } from '../net/interfaces.ts'
 import { isInSubnets } from '../net/subnets.ts'
+import { readInterfaces } from '../net/system-interfaces.ts'
 import type { GossipPort } from '../pubsub/pubsub.ts'
 import { queueMicrotask } from '../time/real-time.ts'
 import { isRefused } from './crash-probe.ts'
@@ -193,10 +193,5 @@ export class OutboundStreams implements Streams {
  */
 function isNear(address: Address, trustedSubnets: readonly string[] = []): boolean {
   const host = parseAddress(address)?.host ?? ''
-  if (isInSubnets(trustedSubnets, host)) return true
-  try {
-    return isNeighbour(host, networkInterfaces)
-  } catch {
-    return false
-  }
+  return isInSubnets(trustedSubnets, host) || isNeighbour(host, () => readInterfaces() ?? {})
 }

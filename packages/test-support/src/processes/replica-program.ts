@@ -4,15 +4,15 @@ import type { PeerOptions } from 'quorate'
 import { lock } from 'quorate/recipes'
 import { monotonicMs } from '../monotonic.ts'
 import { createPeer } from '../peers.ts'
+import { report } from './parent.ts'
 import type { ReplicaReport } from './replicas.ts'
-
-const report = (message: ReplicaReport) => process.send?.(message, undefined, undefined, () => {})
-process.once('disconnect', () => process.exit())
 
 const ignore = () => {}
 const logger = { debug: ignore, info: ignore, warn: ignore, error: console.error }
 const peer = await createPeer({ ...(JSON.parse(process.argv[2] ?? '') as PeerOptions), logger })
-peer.on('cluster:recover', ({ keptRevision }) => report({ type: 'recovered', keptRevision }))
+peer.on('cluster:recover', ({ keptRevision }) =>
+  report<ReplicaReport>({ type: 'recovered', keptRevision }),
+)
 await peer.ready()
 await Promise.all([write(), hold()])
 
@@ -22,7 +22,14 @@ async function write(): Promise<never> {
     const done = await peer.state.set(`/written/${peer.name}`, Uint8Array.of(1)).catch(ignore)
     const { names } = peer.state.local.children('/written')
     const { cluster } = peer.state.cursor
-    if (done) report({ type: 'wrote', at, cluster, voters: peer.quorum.voters.length, names })
+    if (done)
+      report<ReplicaReport>({
+        type: 'wrote',
+        at,
+        cluster,
+        voters: peer.quorum.voters.length,
+        names,
+      })
   }
 }
 
@@ -31,7 +38,7 @@ async function hold(): Promise<never> {
     const held = await lock(peer, 'job').acquire().catch(ignore)
     const from = monotonicMs()
     for (let to = from; held?.isHeld === true; to = monotonicMs()) {
-      report({ type: 'held', from, to, token: held.fencingToken })
+      report<ReplicaReport>({ type: 'held', from, to, token: held.fencingToken })
       await delay(20)
     }
   }

@@ -5,6 +5,7 @@
 import process from 'node:process'
 import { createPeer, type Peer, type PeerOptions } from 'quorate'
 import { monotonicMs } from '../monotonic.ts'
+import { report } from '../processes/parent.ts'
 
 export type Order =
   | { readonly type: 'start'; readonly options: PeerOptions }
@@ -24,17 +25,16 @@ export type ChildMessage =
   | { readonly type: 'status'; readonly status: PeerStatus }
 
 let peer: Peer | undefined
-process.once('disconnect', () => process.exit())
 process.on('message', (order: Order) => {
   if (order.type === 'start') void start(order.options)
-  else report({ type: 'status', status: status() })
+  else report<ChildMessage>({ type: 'status', status: status() })
 })
-report({ type: 'loaded' })
+report<ChildMessage>({ type: 'loaded' })
 
 async function start(options: PeerOptions): Promise<void> {
   peer = await createPeer(options)
   await peer.ready()
-  report({ type: 'ready', at: monotonicMs() })
+  report<ChildMessage>({ type: 'ready', at: monotonicMs() })
 }
 
 function status(): PeerStatus {
@@ -48,8 +48,4 @@ function status(): PeerStatus {
     term: peer?.term ?? 0,
     founding: Object.fromEntries(marks.filter(([mark]) => mark.startsWith('founding-'))),
   }
-}
-
-function report(reported: ChildMessage): void {
-  if (process.connected) process.send?.(reported, undefined, undefined, () => {})
 }

@@ -1,7 +1,5 @@
 /** One bootstrap trial with local processes: when each starts, which is killed, and the outcome. */
-import { type ChildProcess, fork } from 'node:child_process'
 import { randomUUID } from 'node:crypto'
-import { once } from 'node:events'
 import { mkdtemp, rm } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
@@ -10,7 +8,8 @@ import { integerBelow, type Random } from '@quorate/kernel'
 import { builtProgram } from '@quorate/tools/built-program'
 import { transport } from '../each-transport.ts'
 import { monotonicMs } from '../monotonic.ts'
-import { until } from '../until.ts'
+import { Forked } from '../processes/child.ts'
+import { timeScale, until } from '../until.ts'
 import type { ChildMessage, Order, PeerStatus } from './bootstrap-peer.ts'
 
 const program = await builtProgram(new URL('bootstrap-peer.ts', import.meta.url))
@@ -78,7 +77,7 @@ export async function tryBootstrap(plan: BootstrapPlan): Promise<BootstrapOutcom
     () => new BootstrapProcess(),
   )
   try {
-    await until('all are loaded', () => processes.every(({ isLoaded }) => isLoaded), loadLimitMs)
+    await Promise.all(processes.map((initialVoter) => initialVoter.next('loaded')))
     const options = optionsOf(plan, directory)
     return await found(plan, processes, options)
   } finally {
@@ -111,7 +110,7 @@ async function found(
   const spare = processes[startAtMs.length]
   let lastStart = 0
   const start = (initialVoter: number) => {
-    living[initialVoter]?.order({ type: 'start', options: optionsOf(initialVoter) })
+    living[initialVoter]?.send({ type: 'start', options: optionsOf(initialVoter) })
     lastStart = Math.max(lastStart, monotonicMs())
   }
   await Promise.all(
@@ -130,7 +129,7 @@ async function found(
     readyMs: readyAt === undefined ? undefined : readyAt - lastStart,
     clusters: [...clusters],
     isOne: readyAt !== undefined && isOne(statuses),
-    statuses: statuses,
+    statuses,
   }
 }
 
@@ -160,39 +159,17 @@ function isOne(statuses: readonly PeerStatus[]): boolean {
   )
 }
 
-class BootstrapProcess {
-  isLoaded = false
+class BootstrapProcess extends Forked<ChildMessage, Order> {
   readyAt = 0
-  readonly #child: ChildProcess
-  #looking: ((status: PeerStatus) => void)[] = []
 
   constructor() {
-    this.#child = fork(program, [], {
-      env,
-      execArgv: [],
-      stdio: ['ignore', 'inherit', 'inherit', 'ipc'],
-    })
-    this.#child.on('message', (reported: ChildMessage) => {
-      if (reported.type === 'loaded') this.isLoaded = true
-      else if (reported.type === 'ready') this.readyAt = reported.at
-      else for (const look of this.#looking.splice(0)) look(reported.status)
+    super(program, [], { env, execArgv: [], limitMs: loadLimitMs * timeScale })
+    this.process.on('message', (reported: ChildMessage) => {
+      if (reported.type === 'ready') this.readyAt = reported.at
     })
   }
 
-  order(order: Order): void {
-    this.#child.send(order)
-  }
-
-  look(): Promise<PeerStatus> {
-    return new Promise((resolve) => {
-      this.#looking.push(resolve)
-      this.order({ type: 'look' })
-    })
-  }
-
-  async kill(): Promise<void> {
-    if (this.#child.exitCode !== null || this.#child.signalCode !== null) return
-    this.#child.kill('SIGKILL')
-    await once(this.#child, 'exit')
+  async look(): Promise<PeerStatus> {
+    return (await this.ask({ type: 'look' }, 'status')).status
   }
 }

@@ -1,6 +1,6 @@
 /** The figures that the documentation shows, their targets, and their tables. */
 import { headlineSystems } from '../arguments.ts'
-import { type Measured, median, ratio, written } from './table.ts'
+import { type Measured, mediansOf, ratio } from './table.ts'
 
 export interface Headline {
   /** The label of the measured figure. */
@@ -96,17 +96,11 @@ export const ratioHead = ['', 'Quorate', 'ZooKeeper', 'etcd', 'Ratio', 'Target']
 /** The cells below `ratioHead`. */
 export function ratioCells(result: HeadlineResult): string[] {
   const { title, measured, target } = result
-  return [title, ...mediansOf(measured), writtenRatio(result.ratio), String(target ?? '–')]
+  const medians = mediansOf(measured, headlineSystems)
+  return [title, ...medians, writtenRatio(result.ratio), String(target ?? '–')]
 }
 
 /** The cells of a README row, whose title already says that a rate is per second. */
 export function readmeCells({ title, measured }: HeadlineResult): string[] {
-  return [title, ...mediansOf(measured).map((cell) => cell.replace(' /s', ''))]
-}
-
-function mediansOf({ figure, samples }: Measured): string[] {
-  return headlineSystems.map((system) => {
-    const own = samples[system] ?? []
-    return own.length === 0 ? '–' : written(median(own), figure.unit)
-  })
+  return [title, ...mediansOf(measured, headlineSystems).map((cell) => cell.replace(' /s', ''))]
 }

@@ -2,13 +2,13 @@
 import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { monotonicMs } from '@quorate/test-support/monotonic'
+import { markdown } from '../../harness/markdown.ts'
 import type { BenchContext } from '../growth.ts'
 import { load } from '../rows.ts'
 import { quorate } from '../systems/quorate.ts'
 import { Cluster } from '../systems/system.ts'
 import { withSources } from './bundled-sources.ts'
 import { functionsOf, layers, type Profile, sharesOf } from './layers.ts'
-import { markdown } from './table.ts'
 
 const window = 256
 const mostFunctions = 12
@@ -40,13 +40,8 @@ export async function profile({ nextDirectory, effort }: BenchContext): Promise<
   )
   const percent = (share = 0) => `${(100 * share).toFixed(1)} %`
   const body = layers
-    .map((layer): [string, number, number] => [
-      layer,
-      ofLeader.get(layer) ?? 0,
-      ofOthers.get(layer) ?? 0,
-    ])
-    .sort(([, a], [, b]) => b - a)
-    .map(([layer, leader, others]) => [layer, percent(leader), percent(others)])
+    .toSorted((a, b) => (ofLeader.get(b) ?? 0) - (ofLeader.get(a) ?? 0))
+    .map((layer) => [layer, percent(ofLeader.get(layer)), percent(ofOthers.get(layer))])
   console.log(`\n${Math.round(many.perSecond)} writes/s, a client per peer, window ${window}\n`)
   console.log(markdown(['share of busy time', 'leader', 'followers'], body))
   const longest = [...functionsOf(own, span)].sort(([, a], [, b]) => b - a).slice(0, mostFunctions)

@@ -1,5 +1,6 @@
 /** Computes medians and ratios, and formats them as a Markdown table. */
 import { percentile } from '@quorate/test-support/percentiles'
+import { markdown } from '../../harness/markdown.ts'
 import type { SystemName } from '../arguments.ts'
 
 export interface Figure {
@@ -18,10 +19,7 @@ export interface Measured {
 
 /** For an even count, returns the lower middle value, so that the result is a real sample. */
 export function median(values: readonly number[]): number {
-  return percentile(
-    values.toSorted((a, b) => a - b),
-    0.5,
-  )
+  return percentile(values, 0.5)
 }
 
 /**
@@ -44,19 +42,19 @@ export function written(value: number, unit: Figure['unit']): string {
   return `${value.toLocaleString('en-US', options)} ${unit}`
 }
 
+/** One cell for each system. */
+export function mediansOf({ figure, samples }: Measured, systems: readonly SystemName[]): string[] {
+  return systems.map((system) => {
+    const own = samples[system] ?? []
+    return own.length === 0 ? '–' : written(median(own), figure.unit)
+  })
+}
+
 export function tableOf(measured: readonly Measured[], systems: readonly SystemName[]): string {
   const cellsOf = (row: Measured) => {
-    const { figure, samples } = row
-    const cells = systems.map((system) => {
-      const own = samples[system] ?? []
-      return own.length === 0 ? '–' : written(median(own), figure.unit)
-    })
     const times = ratio(row)
-    return [
-      figure.label,
-      ...cells,
-      times === undefined ? '–' : `${written(times, 'ms').slice(0, -3)} ×`,
-    ]
+    const writtenTimes = times === undefined ? '–' : `${written(times, 'ms').slice(0, -3)} ×`
+    return [row.figure.label, ...mediansOf(row, systems), writtenTimes]
   }
   const rows = measured.flatMap((row) => (row.figure.showsSlowest ? [row, slowestOf(row)] : [row]))
   return markdown(['', ...systems, 'ratio to the better'], rows.map(cellsOf))
@@ -72,19 +70,4 @@ function slowestOf({ figure, samples }: Measured): Measured {
     figure: { ...figure, label: `${figure.label}, slowest` },
     samples: Object.fromEntries(slowest),
   }
-}
-
-/** Formats a table in which every column but the first is numeric. */
-export function markdown(head: readonly string[], body: readonly (readonly string[])[]): string {
-  const widths = head.map((cell, i) =>
-    Math.max(3, cell.length, ...body.map((cells) => cells[i]?.length ?? 0)),
-  )
-  const line = (cells: readonly string[]) => {
-    const padded = cells.map((cell, i) =>
-      i === 0 ? cell.padEnd(widths[i] ?? 0) : cell.padStart(widths[i] ?? 0),
-    )
-    return `| ${padded.join(' | ')} |`
-  }
-  const rule = widths.map((width, i) => (i === 0 ? '-'.repeat(width) : `${'-'.repeat(width - 1)}:`))
-  return [line(head), line(rule), ...body.map(line)].join('\n')
 }

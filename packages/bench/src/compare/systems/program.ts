@@ -5,8 +5,8 @@ import { closeSync, openSync, readFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { createInterface } from 'node:readline'
+import { Inbox } from '@quorate/test-support/processes/inbox'
 import { Child } from '../../harness/child.ts'
-import { Inbox } from '../../harness/inbox.ts'
 import { residentBytes } from '../../harness/machine.ts'
 
 export type Command = readonly [file: string, ...args: string[]]

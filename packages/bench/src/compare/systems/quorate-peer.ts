@@ -104,7 +104,6 @@ async function load(kind: string, window: string, ms: string): Promise<void> {
   await Promise.all(chains)
   // As in the other systems' clients, sorting the samples is not timed.
   const tookMs = monotonicMs() - from
-  spans.sort((a, b) => a - b)
   const [p50, p99] = [percentile(spans, 0.5), percentile(spans, 0.99)]
   answer({ count, failed, ms: tookMs, p50, p99 })
 }

@@ -3,6 +3,8 @@
  * with its own loopback address and its data on disk. `quorate.ts`, `zookeeper.ts` and `etcd.ts`
  * start the individual systems.
  */
+
+import { once } from 'node:events'
 import { mkdirSync, rmSync } from 'node:fs'
 import { createServer } from 'node:net'
 import { join } from 'node:path'
@@ -149,16 +151,8 @@ export class Cluster {
 
 /** Returns ports that are currently free at this address. */
 export async function freePorts(host: string, count: number): Promise<number[]> {
-  const servers = await Promise.all(
-    Array.from({ length: count }, async () => {
-      const server = createServer()
-      await new Promise<void>((resolve, reject) => {
-        server.once('error', reject)
-        server.listen(0, host, resolve)
-      })
-      return server
-    }),
-  )
+  const servers = Array.from({ length: count }, () => createServer().listen(0, host))
+  await Promise.all(servers.map((server) => once(server, 'listening')))
   const ports = servers.map((server) => (server.address() as { port: number }).port)
   await Promise.all(servers.map((it) => new Promise((resolve) => it.close(resolve))))
   return ports

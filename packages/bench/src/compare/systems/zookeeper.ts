@@ -6,7 +6,14 @@ import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { compile } from './compile.ts'
 import type { Command } from './program.ts'
-import { addressOf, freePorts, type Place, type System, type Timing } from './system.ts'
+import {
+  addressOf,
+  freePorts,
+  type Layout,
+  type Place,
+  type System,
+  type Timing,
+} from './system.ts'
 
 const network = 1
 const jar = '/usr/share/java/zookeeper.jar'
@@ -35,8 +42,7 @@ export const zookeeper: System = {
     } catch {
       return 'java does not run (Debian: default-jre-headless)'
     }
-    client = join(directory, 'zookeeper-client')
-    return compile(source, client, 'zookeeper_st', 'gcc, libzookeeper-st-dev')
+    return prepareClient(directory)
   },
   version: () => {
     const found = readdirSync('/usr/share/java').find((it) => /^zookeeper-\d[\d.]*\.jar$/.test(it))
@@ -50,18 +56,25 @@ export const zookeeper: System = {
   layOut: async (place) => {
     const { peers, addresses } = await commands(place)
     // The server's default minimum session timeout is two ticks.
-    const shortestMs = String(2 * tickTimes[place.timing])
-    return {
-      peers,
-      client: (index) => [client, addresses[index] as string, shortestMs],
-      followerClient: (leader) => [
-        client,
-        addresses.filter((_, i) => i !== leader).join(),
-        shortestMs,
-      ],
-      leads: async (index) => (await srvr(addresses[index] as string)).includes('Mode: leader'),
-    }
+    return layoutOf(peers, addresses, 2 * tickTimes[place.timing])
   },
+}
+
+/** Compiles ZooKeeper's C client. Returns undefined, or a sentence that says what is missing. */
+export function prepareClient(directory: string): string | undefined {
+  client = join(directory, 'zookeeper-client')
+  return compile(source, client, 'zookeeper_st', 'gcc, libzookeeper-st-dev')
+}
+
+/** The layout of servers that speak ZooKeeper's protocol at these addresses. */
+export function layoutOf(peers: Command[], addresses: string[], sessionTimeoutMs: number): Layout {
+  const clientOf = (servers: string): Command => [client, servers, String(sessionTimeoutMs)]
+  return {
+    peers,
+    client: (index) => clientOf(addresses[index] as string),
+    followerClient: (leader) => clientOf(addresses.toSpliced(leader, 1).join()),
+    leads: async (index) => (await srvr(addresses[index] as string)).includes('Mode: leader'),
+  }
 }
 
 async function commands({ size, directory, timing }: Place) {
@@ -87,7 +100,7 @@ async function commands({ size, directory, timing }: Place) {
 }
 
 /** Returns the server's status report, or nothing if it does not answer. */
-export async function srvr(address: string): Promise<string> {
+async function srvr(address: string): Promise<string> {
   const [host, port] = address.split(':')
   const socket = connect({ host: host as string, port: Number(port) })
   let said = ''

@@ -1,12 +1,5 @@
 import assert from 'node:assert/strict'
-import {
-  type Figure,
-  markdown,
-  median,
-  ratio,
-  tableOf,
-  written,
-} from '../../../src/compare/report/table.ts'
+import { type Figure, median, ratio, tableOf, written } from '../../../src/compare/report/table.ts'
 
 const rate: Figure = { label: 'writes', unit: '/s', better: 'more' }
 const span: Figure = { label: 'one write', unit: 'ms', better: 'less' }
@@ -41,15 +34,6 @@ describe('comparison benchmark: table', () => {
     assert.equal(written(55.24, 'ms'), '55.2 ms')
     assert.equal(written(10_247.3, 'ms'), '10,247 ms')
     assert.equal(written(88.06, 'MB'), '88.1 MB')
-  })
-
-  it('pads a Markdown table and aligns numbers to the right', () => {
-    const lines = ['| a   |   n |', '| --- | --: |', '| bcd |   1 |', '| e   | 234 |']
-    const body = [
-      ['bcd', '1'],
-      ['e', '234'],
-    ]
-    assert.equal(markdown(['a', 'n'], body), lines.join('\n'))
   })
 
   it('adds a row with the slowest sample for a figure that asks for it', () => {

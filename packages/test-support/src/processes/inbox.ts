@@ -1,4 +1,4 @@
-/** Keeps the messages of a child process, in order, until the benchmark takes them. */
+/** Keeps the messages of a child process, in order, until its parent takes them. */
 import { EventEmitter, once } from 'node:events'
 
 export class Inbox<Message> {
