@@ -1,7 +1,8 @@
 /**
  * Proves that the checkers work. For each invariant, a mutation of the production code violates it
- * in some run. With that invariant's checker disabled, the same mutation goes unnoticed for the
- * whole run. Without the mutation, the run satisfies every invariant.
+ * in some run. With that invariant's checker disabled, no other checker notices it until the run
+ * ends, or until a scenario's own assertion fails. Without the mutation,
+ * the run satisfies every invariant.
  */
 import assert from 'node:assert/strict'
 import { once } from 'node:events'
