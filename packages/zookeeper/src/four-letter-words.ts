@@ -1,73 +1,69 @@
 /** ZooKeeper's monitoring commands. A client sends one in place of the first frame's length. */
-import { putText } from '@quorate/kernel'
+import { putText, tokenOf } from '@quorate/kernel'
+import type { Context } from './connections/context.ts'
 
-export interface Figures {
-  readonly isServing: boolean
-  readonly isLeader: boolean
-  readonly connections: number
-  readonly received: number
-  readonly sent: number
-  readonly outstanding: number
-  readonly closed: ReadonlyMap<string, number>
-  readonly zxid: bigint
-  readonly nodes: number
-  readonly bytes: number
-  readonly watches: number
-  readonly sessions: number
+/** The gateway, as these commands see it. */
+export interface Monitored {
+  readonly context: Context
+  readonly connectionCount: number
+  readonly watches: { readonly size: number }
 }
 
 /** Clients choose their features by this version. */
 const version = '3.8.0-quorate'
 const notServing = 'This ZooKeeper instance is not currently serving requests\n'
 
-const words: Record<string, (figures: Figures) => string> = {
+const words: Record<string, (gateway: Monitored) => string> = {
   ruok: () => 'imok',
-  isro: ({ isServing }) => (isServing ? 'rw' : 'null'),
+  isro: ({ context }) => (context.options.peer.isSessionHeld ? 'rw' : 'null'),
   envi: () => `Environment:\nzookeeper.version=${version}\n`,
-  srvr: (figures) => summary(figures, ''),
+  srvr: (gateway) => summary(gateway, ''),
   // The list of clients stays empty, because these commands need no credential.
-  stat: (figures) => summary(figures, 'Clients:\n\n'),
-  mntr: (figures) => (figures.isServing ? metrics(figures) : notServing),
+  stat: (gateway) => summary(gateway, 'Clients:\n\n'),
+  mntr: metrics,
 }
 
 /** Returns the reply if these four bytes, read as a number, are a known word. */
-export function answerWord(first: number, figures: () => Figures): Uint8Array | undefined {
+export function answerWord(first: number, gateway: Monitored): Uint8Array | undefined {
   const word = String.fromCharCode(...[24, 16, 8, 0].map((shift) => (first >>> shift) & 0xff))
-  const text = Object.hasOwn(words, word) ? words[word]?.(figures()) : undefined
+  const text = Object.hasOwn(words, word) ? words[word]?.(gateway) : undefined
   if (text === undefined) return undefined
   const bytes = new Uint8Array(text.length)
   putText(text, bytes)
   return bytes
 }
 
-function summary(figures: Figures, clients: string): string {
-  if (!figures.isServing) return notServing
+function summary({ context, connectionCount }: Monitored, clients: string): string {
+  if (!context.options.peer.isSessionHeld) return notServing
+  const { epoch, tree } = context.replica
   const lines = [
-    `Received: ${figures.received}`,
-    `Sent: ${figures.sent}`,
-    `Connections: ${figures.connections}`,
-    `Outstanding: ${figures.outstanding}`,
-    `Zxid: 0x${figures.zxid.toString(16)}`,
-    `Mode: ${modeOf(figures)}`,
-    `Node count: ${figures.nodes}`,
+    `Received: ${context.received}`,
+    `Sent: ${context.sent}`,
+    `Connections: ${connectionCount}`,
+    `Outstanding: ${context.outstanding}`,
+    `Zxid: 0x${tokenOf(epoch, tree.revision).toString(16)}`,
+    `Mode: ${modeOf(context)}`,
+    `Node count: ${tree.size}`,
   ]
   return `Zookeeper version: ${version}\n${clients}${lines.join('\n')}\n`
 }
 
-function metrics(figures: Figures): string {
+function metrics({ context, connectionCount, watches }: Monitored): string {
+  if (!context.options.peer.isSessionHeld) return notServing
+  const { tree, records, leases } = context.replica
   const values = {
     version,
-    server_state: modeOf(figures),
-    packets_received: figures.received,
-    packets_sent: figures.sent,
-    num_alive_connections: figures.connections,
-    outstanding_requests: figures.outstanding,
-    znode_count: figures.nodes,
-    watch_count: figures.watches,
-    global_sessions: figures.sessions,
-    approximate_data_size: figures.bytes,
+    server_state: modeOf(context),
+    packets_received: context.received,
+    packets_sent: context.sent,
+    num_alive_connections: connectionCount,
+    outstanding_requests: context.outstanding,
+    znode_count: tree.size,
+    watch_count: watches.size,
+    global_sessions: leases.size,
+    approximate_data_size: tree.bytes + records.bytes,
   }
-  const closed = [...figures.closed].map(([why, count]) => [
+  const closed = [...context.closed].map(([why, count]) => [
     `closed_${why.replaceAll('-', '_')}`,
     count,
   ])
@@ -76,6 +72,6 @@ function metrics(figures: Figures): string {
     .join('')
 }
 
-function modeOf({ isLeader }: Figures): string {
-  return isLeader ? 'leader' : 'follower'
+function modeOf({ options }: Context): string {
+  return options.peer.cluster.election.role === 'leader' ? 'leader' : 'follower'
 }

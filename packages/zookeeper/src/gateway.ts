@@ -4,24 +4,22 @@
  * entries go out, and only then are reads answered. So no reply shows a change before its event
  * does (invariant Z2).
  */
-import { type Instant, type Machine, tokenOf, unreachable } from '@quorate/kernel'
+import { type Instant, type Machine, unreachable } from '@quorate/kernel'
 import { type ChangeBatch, type LeaseEvent, permits, rights } from '@quorate/replicated-state'
 import { Connection, type Connections } from './connections/connection.ts'
 import { Context } from './connections/context.ts'
 import { Renewals } from './connections/renewals.ts'
 import type { ConnectionId, GatewayEffect, GatewayInput, GatewayOptions } from './contract.ts'
-import { answerWord, type Figures } from './four-letter-words.ts'
 import { sweepEveryMs } from './limits.ts'
 import { isReserved } from './nodes/node-view.ts'
 import { Watches } from './nodes/watches.ts'
 
-export class Gateway implements Machine<GatewayInput, GatewayEffect> {
-  readonly #context: Context
+export class Gateway implements Machine<GatewayInput, GatewayEffect>, Connections {
+  readonly context: Context
+  readonly watches = new Watches<Connection>()
   readonly #renewals: Renewals
-  readonly #watches = new Watches<Connection>()
   readonly #connections = new Map<ConnectionId, Connection>()
   readonly #byLease = new Map<number, Connection>()
-  readonly #shared: Connections
   /** The connections that the next flush serves. */
   #awake = new Set<Connection>()
   /** The connections that may have writes waiting for those of others to end. */
@@ -34,38 +32,35 @@ export class Gateway implements Machine<GatewayInput, GatewayEffect> {
   #enabling: number | undefined
 
   constructor(options: GatewayOptions) {
-    this.#context = new Context(options)
-    this.#renewals = new Renewals(this.#context)
-    this.#shared = {
-      context: this.#context,
-      watches: this.#watches,
-      answerWord: (first) => answerWord(first, () => this.#figures()),
-      wake: (connection) => {
-        this.#awake.add(connection)
-        this.#askForFlush()
-      },
-      enableFeature: () => this.#enableFeature(),
-      onAttached: (connection) => this.#onAttached(connection),
-      onClosed: (connection) => this.#onClosed(connection),
-    }
+    this.context = new Context(options)
+    this.#renewals = new Renewals(this.context)
   }
 
   /** Whether an applied entry would concern no client. */
   get isUnwatched(): boolean {
-    return this.#watches.size === 0
+    return this.watches.size === 0
   }
 
   step(input: GatewayInput, now: Instant): readonly GatewayEffect[] {
     if (input.type === 'resumed') this.#lostMs += input.lostMs
-    this.#context.now = now + this.#lostMs
+    this.context.now = now + this.#lostMs
     this.#handle(input)
     if (input.type === 'tick') this.#sweepAt = undefined
     if (this.#connections.size > 0) this.#sweepAt ??= now + sweepEveryMs
-    return this.#context.takeEffects()
+    return this.context.takeEffects()
   }
 
   deadline(): Instant | undefined {
     return this.#sweepAt
+  }
+
+  get connectionCount(): number {
+    return this.#connections.size
+  }
+
+  wake(connection: Connection): void {
+    this.#awake.add(connection)
+    this.#askForFlush()
   }
 
   #handle(input: GatewayInput): void {
@@ -80,10 +75,10 @@ export class Gateway implements Machine<GatewayInput, GatewayEffect> {
         return this.#onDisconnected(input.connection)
       case 'result':
         if (this.#crowdedOut.length > 0) this.#askForFlush()
-        return this.#context.onResult(input.id, input.result)
+        return this.context.onResult(input.id, input.result)
       case 'readable':
       case 'read-refused':
-        return this.#context.onRead(input.id, input.type === 'readable')
+        return this.context.onRead(input.id, input.type === 'readable')
       case 'leases-renewed':
         return this.#renewals.onRenewed(input, this.#byLease)
       case 'lease':
@@ -108,9 +103,9 @@ export class Gateway implements Machine<GatewayInput, GatewayEffect> {
   }
 
   #onConnected(connection: ConnectionId, ip: string): void {
-    if (this.#connections.size >= this.#context.options.maxConnections) {
-      this.#context.emit({ type: 'close', connection, reason: 'too-many-connections' })
-    } else this.#connections.set(connection, new Connection(this.#shared, connection, ip))
+    if (this.#connections.size >= this.context.options.maxConnections) {
+      this.context.emit({ type: 'close', connection, reason: 'too-many-connections' })
+    } else this.#connections.set(connection, new Connection(this, connection, ip))
   }
 
   /** The last bytes may hold a request to close the session, so they are served first. */
@@ -120,15 +115,15 @@ export class Gateway implements Machine<GatewayInput, GatewayEffect> {
     this.#connections.get(id)?.close('finished')
   }
 
-  #onAttached(connection: Connection): void {
+  onAttached(connection: Connection): void {
     this.#byLease.get(connection.lease)?.close('session-moved')
     this.#byLease.set(connection.lease, connection)
   }
 
-  #onClosed(connection: Connection): void {
+  onClosed(connection: Connection): void {
     this.#connections.delete(connection.id)
     if (this.#byLease.get(connection.lease) === connection) this.#byLease.delete(connection.lease)
-    this.#watches.removeAll(connection)
+    this.watches.removeAll(connection)
     this.#awake.delete(connection)
   }
 
@@ -146,23 +141,23 @@ export class Gateway implements Machine<GatewayInput, GatewayEffect> {
     for (const connection of this.#byLease.values()) connection.close('state-replaced')
   }
 
-  #enableFeature(): void {
+  enableFeature(): void {
     if (this.#enabling !== undefined) return
-    const id = this.#context.options.nextId()
+    const id = this.context.options.nextId()
     this.#enabling = id
-    this.#context.command({ type: 'change-settings', id, change: { feature: 'zookeeper' } })
+    this.context.command({ type: 'change-settings', id, change: { feature: 'zookeeper' } })
   }
 
   #onSettingsAnswer(id: number, lacking: readonly string[]): void {
     if (id !== this.#enabling) return
     this.#enabling = undefined
-    if (lacking.length > 0) this.#context.emit({ type: 'unsupported', peers: lacking })
+    if (lacking.length > 0) this.context.emit({ type: 'unsupported', peers: lacking })
     else for (const connection of this.#connections.values()) connection.wake()
   }
 
   #sweep(): void {
-    const { epoch } = this.#context.replica
-    this.#context.lacksDiskSpace = this.#context.options.lacksDiskSpace?.() ?? false
+    const { epoch } = this.context.replica
+    this.context.lacksDiskSpace = this.context.options.lacksDiskSpace?.() ?? false
     for (const connection of this.#connections.values()) {
       if ((connection.session?.by.epoch ?? epoch) === epoch) connection.check()
       else connection.close('state-replaced')
@@ -171,7 +166,7 @@ export class Gateway implements Machine<GatewayInput, GatewayEffect> {
   }
 
   #askForFlush(): void {
-    if (!this.#isFlushDue) this.#context.emit({ type: 'wake' })
+    if (!this.#isFlushDue) this.context.emit({ type: 'wake' })
     this.#isFlushDue = true
   }
 
@@ -182,7 +177,7 @@ export class Gateway implements Machine<GatewayInput, GatewayEffect> {
   }
 
   #serve(): void {
-    const context = this.#context
+    const context = this.context
     for (const batch of this.#batches.splice(0)) this.#sendEvents(batch)
     const awake = new Set([...this.#crowdedOut, ...this.#awake])
     this.#awake = new Set()
@@ -200,30 +195,11 @@ export class Gateway implements Machine<GatewayInput, GatewayEffect> {
   #sendEvents({ revision, nodes = [] }: ChangeBatch): void {
     for (const event of nodes) {
       if (isReserved(event.path)) continue
-      for (const connection of this.#watches.fire(event)) {
+      for (const connection of this.watches.fire(event)) {
         if (!permits(event.acl, rights.read, connection.identities)) continue
         connection.session?.pipeline.answerBefore(revision)
         connection.notify(event.type, event.path)
       }
-    }
-  }
-
-  #figures(): Figures {
-    const { replica, options, received, sent, outstanding, closed } = this.#context
-    const { tree, records, leases, epoch } = replica
-    return {
-      isServing: options.peer.isSessionHeld,
-      isLeader: options.peer.cluster.election.role === 'leader',
-      connections: this.#connections.size,
-      received,
-      sent,
-      outstanding,
-      closed,
-      zxid: tokenOf(epoch, tree.revision),
-      nodes: tree.size,
-      bytes: tree.bytes + records.bytes,
-      watches: this.#watches.size,
-      sessions: leases.size,
     }
   }
 }

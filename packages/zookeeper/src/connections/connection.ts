@@ -2,6 +2,7 @@
 import { type Instant, tokenOf } from '@quorate/kernel'
 import type { Attachment, Identity, NodeEvent, OperationResult } from '@quorate/replicated-state'
 import type { CloseReason, ConnectionId } from '../contract.ts'
+import { answerWord, type Monitored } from '../four-letter-words.ts'
 import {
   handshakeTimeoutMs,
   maxFrameBytes,
@@ -22,11 +23,8 @@ import { Liveness } from './liveness.ts'
 import { type Client, Pipeline } from './pipeline.ts'
 
 /** The gateway, as its connections see it. */
-export interface Connections {
-  readonly context: Context
+export interface Connections extends Monitored {
   readonly watches: Watches<Connection>
-  /** Returns the reply if the first four bytes are a four-letter word. */
-  answerWord: (first: number) => Uint8Array | undefined
   /** Asks for a call of `flush`. */
   wake: (connection: Connection) => void
   enableFeature: () => void
@@ -233,7 +231,7 @@ export class Connection implements Client {
 
   #readHandshake(): Handshake | undefined {
     const first = this.#input.nextLength ?? 0
-    const text = first > maxHandshakeBytes ? this.#gateway.answerWord(first) : undefined
+    const text = first > maxHandshakeBytes ? answerWord(first, this.#gateway) : undefined
     if (text !== undefined) return void this.#sendLast(text)
     const frame = this.#input.next(maxHandshakeBytes)
     return frame && decodeHandshake(frame)

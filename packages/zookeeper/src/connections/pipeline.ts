@@ -6,7 +6,7 @@
 import {
   type Attachment,
   type LeaseAction,
-  type OperationResult,
+  type LeaseOutcome,
   operationProblem,
   Queue,
 } from '@quorate/replicated-state'
@@ -177,7 +177,7 @@ export class Pipeline {
     this.#submit(slot, { type: 'close', by: this.#by }, () => errors.ok)
   }
 
-  #submit(slot: Slot, action: LeaseAction, answer: (outcome: Decided) => Answer): void {
+  #submit(slot: Slot, action: LeaseAction, answer: (outcome: LeaseOutcome) => Answer): void {
     slot.command = this.#context.operate({ type: 'lease', action }, (result) => {
       // The protocol has no error for an unknown outcome. A client learns of one by losing its connection.
       if (!result.ok || result.lease === undefined) return this.#client.close('write-lost')
@@ -189,5 +189,3 @@ export class Pipeline {
     })
   }
 }
-
-type Decided = NonNullable<Extract<OperationResult, { ok: true }>['lease']>

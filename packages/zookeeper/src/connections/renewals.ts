@@ -1,5 +1,5 @@
 /** Renews the leases of many connections with one request to the leader. */
-import type { Instant } from '@quorate/kernel'
+import { forgetOldest, type Instant } from '@quorate/kernel'
 import type { Renewal } from '@quorate/replicated-state'
 import { maxRenewalsInFlight } from '../limits.ts'
 import type { Connection } from './connection.ts'
@@ -25,8 +25,7 @@ export class Renewals {
     if (attachments.length === 0) return
     const id = options.nextId()
     this.#sentAt.set(id, now)
-    const [oldest] = this.#sentAt.keys()
-    if (this.#sentAt.size > maxRenewalsInFlight) this.#sentAt.delete(oldest as number)
+    forgetOldest(this.#sentAt, maxRenewalsInFlight)
     this.#context.command({ type: 'renew-leases', id, attachments })
   }
 

@@ -98,40 +98,43 @@ export function decodeHandshake(frame: Uint8Array): Handshake {
   }
 }
 
+type OpcodeName = keyof typeof opcodes
+
+const names = new Map<number, OpcodeName>(
+  Object.entries(opcodes).map(([name, opcode]) => [opcode, name as OpcodeName]),
+)
+
 export function decodeRequest(frame: Uint8Array): { xid: number; request: Request } {
   const reader = new JuteReader(frame)
   const xid = reader.int()
-  const opcode = reader.int()
-  const change = readChange(opcode, reader)
-  if (change !== undefined) {
-    return { xid, request: { type: 'write', isMulti: false, changes: [change] } }
-  }
-  return { xid, request: readNodeRead(opcode, reader) ?? readOther(opcode, reader) }
+  const type = names.get(reader.int())
+  const change = readChange(type, reader)
+  if (change === undefined) return { xid, request: readOther(type, reader) }
+  return { xid, request: { type: 'write', isMulti: false, changes: [change] } }
 }
 
-function readChange(opcode: number, reader: JuteReader): Change | undefined {
-  switch (opcode) {
-    case opcodes.create:
-    case opcodes.create2:
-    case opcodes.createContainer:
-    case opcodes.createTtl:
+function readChange(type: OpcodeName | undefined, reader: JuteReader): Change | undefined {
+  switch (type) {
+    case 'create':
+    case 'create2':
+    case 'createContainer':
+    case 'createTtl':
       return {
         type: 'create',
-        opcode,
+        opcode: opcodes[type],
         path: reader.text(),
         data: reader.buffer(),
         acl: readAcl(reader),
         mode: reader.int(),
-        ttlMs: opcode === opcodes.createTtl ? Number(reader.long()) : -1,
+        ttlMs: type === 'createTtl' ? Number(reader.long()) : -1,
       }
-    case opcodes.delete:
-      return { type: 'delete', path: reader.text(), version: reader.int() }
-    case opcodes.check:
-      return { type: 'check', path: reader.text(), version: reader.int() }
-    case opcodes.setData:
-      return { type: 'setData', path: reader.text(), data: reader.buffer(), version: reader.int() }
-    case opcodes.setAcl:
-      return { type: 'setAcl', path: reader.text(), acl: readAcl(reader), version: reader.int() }
+    case 'delete':
+    case 'check':
+      return { type, path: reader.text(), version: reader.int() }
+    case 'setData':
+      return { type, path: reader.text(), data: reader.buffer(), version: reader.int() }
+    case 'setAcl':
+      return { type, path: reader.text(), acl: readAcl(reader), version: reader.int() }
     default:
       return undefined
   }
@@ -145,59 +148,51 @@ function readAcl(reader: JuteReader): AclEntry[] {
   }))
 }
 
-const nodeReads = new Map<number, NodeRead['type']>([
-  [opcodes.exists, 'exists'],
-  [opcodes.getData, 'getData'],
-  [opcodes.getChildren, 'getChildren'],
-  [opcodes.getChildren2, 'getChildren2'],
-])
-
-function readNodeRead(opcode: number, reader: JuteReader): NodeRead | undefined {
-  const type = nodeReads.get(opcode)
-  return type && { type, path: reader.text(), watch: reader.bool() }
+function readNodeRead(type: NodeRead['type'], reader: JuteReader): NodeRead {
+  return { type, path: reader.text(), watch: reader.bool() }
 }
 
-function readOther(opcode: number, reader: JuteReader): Request {
-  switch (opcode) {
-    case opcodes.ping:
-      return { type: 'ping' }
-    case opcodes.close:
-      return { type: 'close' }
-    case opcodes.whoAmI:
-      return { type: 'whoAmI' }
-    case opcodes.sync:
-      return { type: 'sync', path: reader.text() }
-    case opcodes.getAcl:
-      return { type: 'getAcl', path: reader.text() }
-    case opcodes.getEphemerals:
-      return { type: 'getEphemerals', path: reader.text() }
-    case opcodes.getAllChildrenNumber:
-      return { type: 'getAllChildrenNumber', path: reader.text() }
-    case opcodes.addWatch:
-      return { type: 'addWatch', path: reader.text(), mode: reader.int() }
-    case opcodes.checkWatches:
-      return { type: 'checkWatches', path: reader.text(), mode: reader.int() }
-    case opcodes.removeWatches:
-      return { type: 'removeWatches', path: reader.text(), mode: reader.int() }
-    case opcodes.multi: {
-      const read = (type: number) =>
-        type === opcodes.setAcl ? undefined : readChange(type, reader)
-      return { type: 'write', isMulti: true, changes: readSteps(reader, read) }
+function readOther(type: OpcodeName | undefined, reader: JuteReader): Request {
+  switch (type) {
+    case 'exists':
+    case 'getData':
+    case 'getChildren':
+    case 'getChildren2':
+      return readNodeRead(type, reader)
+    case 'ping':
+    case 'close':
+    case 'whoAmI':
+      return { type }
+    case 'sync':
+    case 'getAcl':
+    case 'getEphemerals':
+    case 'getAllChildrenNumber':
+      return { type, path: reader.text() }
+    case 'addWatch':
+    case 'checkWatches':
+    case 'removeWatches':
+      return { type, path: reader.text(), mode: reader.int() }
+    case 'multi': {
+      const changes = readSteps(reader, (step) =>
+        step === 'setAcl' ? undefined : readChange(step, reader),
+      )
+      return { type: 'write', isMulti: true, changes }
     }
-    case opcodes.multiRead: {
-      const isRead = (type: number) => type === opcodes.getData || type === opcodes.getChildren
-      const read = (type: number) => (isRead(type) ? readNodeRead(type, reader) : undefined)
-      return { type: 'multiRead', reads: readSteps(reader, read) }
+    case 'multiRead': {
+      const reads = readSteps(reader, (step) =>
+        step === 'getData' || step === 'getChildren' ? readNodeRead(step, reader) : undefined,
+      )
+      return { type, reads }
     }
-    case opcodes.setWatches:
-    case opcodes.setWatches2:
-      return readSetWatches(reader, opcode === opcodes.setWatches2)
-    case opcodes.auth:
+    case 'setWatches':
+    case 'setWatches2':
+      return readSetWatches(reader, type === 'setWatches2')
+    case 'auth':
       reader.int()
-      return { type: 'auth', scheme: reader.text(), credential: reader.buffer() ?? noBytes }
-    case opcodes.sasl:
+      return { type, scheme: reader.text(), credential: reader.buffer() ?? noBytes }
+    case 'sasl':
       return { type: 'unsupported', error: errors.authFailed, isFinal: true }
-    case opcodes.reconfig:
+    case 'reconfig':
       return { type: 'unsupported', error: errors.reconfigDisabled, isFinal: false }
     default:
       return { type: 'unsupported', error: errors.unimplemented, isFinal: true }
@@ -205,12 +200,12 @@ function readOther(opcode: number, reader: JuteReader): Request {
 }
 
 /** Each step stands behind its type, a flag that ends the list, and an unused error. */
-function readSteps<T>(reader: JuteReader, read: (type: number) => T | undefined): T[] {
+function readSteps<T>(reader: JuteReader, read: (type?: OpcodeName) => T | undefined): T[] {
   const steps: T[] = []
   for (;;) {
     const [type, isDone] = [reader.int(), reader.bool(), reader.int()]
     if (isDone) return steps
-    const step = read(type)
+    const step = read(names.get(type))
     if (step === undefined) throw new MalformedError('a multi has a step of another kind')
     steps.push(step)
   }
