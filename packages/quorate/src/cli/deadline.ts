@@ -19,14 +19,6 @@ export function pause(ms: number): Promise<void> {
   return new Promise((resolve) => realTime.setTimeout(resolve, ms))
 }
 
-/** Resolves when the signal has aborted. */
-export function whenAborted(signal: AbortSignal): Promise<void> {
-  return new Promise((resolve) => {
-    if (signal.aborted) resolve()
-    else signal.addEventListener('abort', () => resolve(), { once: true })
-  })
-}
-
 /** Rejects with the signal's reason if it aborts first. The work itself continues. */
 export function unlessAborted<T>(work: Promise<T>, signal: AbortSignal): Promise<T> {
   return new Promise((resolve, reject) => {

@@ -5,7 +5,7 @@ import type { PeerOptions } from '../options/peer-options.ts'
 import { isWhole, requireFields, requireRule } from '../options/rules.ts'
 
 const clusterFields = ['cluster', 'voters', 'election', 'limits', 'timing', 'logger'] as const
-const peerFields = ['name', 'metadata', 'priority', 'voter', 'logger'] as const
+export const peerFields = ['name', 'metadata', 'priority', 'voter', 'logger'] as const
 
 /** All peers share one event loop, and gossip grows faster than their number. */
 const maxSize = 64
@@ -29,9 +29,4 @@ export function checkClusterOptions(options: TestClusterOptions): void {
   requireFields(undefined, options, ['size', ...clusterFields])
   const { size = 1 } = options
   requireRule('size', size, isWhole(size, 1, maxSize), `a whole number from 1 to ${maxSize}`)
-}
-
-/** @throws QuorateError ERR_QUORATE_OPTION */
-export function checkPeerOptions(options: TestPeerOptions): void {
-  requireFields(undefined, options, peerFields)
 }

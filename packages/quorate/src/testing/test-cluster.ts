@@ -4,14 +4,14 @@ import { detached } from '../async-context.ts'
 import { stoppedError } from '../errors.ts'
 import type { PeerOptions } from '../options/peer-options.ts'
 import { resolveOptions } from '../options/resolve.ts'
-import { given, requireRule } from '../options/rules.ts'
+import { given, requireFields, requireRule } from '../options/rules.ts'
 import type { Peer } from '../peer.ts'
 import { ClusterClock } from './cluster-clock.ts'
 import { MemoryNetwork } from './memory-network.ts'
 import {
   checkClusterOptions,
-  checkPeerOptions,
   errorLogger,
+  peerFields,
   type TestClusterOptions,
   type TestPeerOptions,
 } from './options.ts'
@@ -79,7 +79,7 @@ export class TestCluster {
 
   /** Starts one more peer, and resolves when it is ready. That needs a quorum. */
   async addPeer(options: TestPeerOptions = {}): Promise<Peer> {
-    checkPeerOptions(options)
+    requireFields(undefined, options, peerFields)
     const peer = this.#startPeer(given(options))
     await this.#untilReady([peer]).catch(async (error: unknown) => {
       await this.#find(peer).crash()

@@ -1,6 +1,7 @@
 /** `get`, `set`, `delete` and `ls`. */
 import { type Command, Option } from 'commander'
 import type { KeyValue, Peer } from '../../index.ts'
+import { given } from '../../options/rules.ts'
 import { parseDuration, parseInteger, parsePath } from '../arguments.ts'
 import type { Context } from '../context.ts'
 import { unlessAborted } from '../deadline.ts'
@@ -99,7 +100,7 @@ async function set(
   const peer = await context.connect()
   const { revision, version } = await context.ask(peer, async (options) =>
     ttl === undefined
-      ? await peer.state.set(path, value, { ...options, ...conditionOf(ifVersion) })
+      ? await peer.state.set(path, value, { ...options, ...given({ ifVersion }) })
       : { ...(await peer.state.create(path, value, { ...options, ttlMs: ttl })), version: 1 },
   )
   await context.output.result({ path, version, revision }, () => [
@@ -123,13 +124,9 @@ async function readStdin(): Promise<Uint8Array> {
   return Buffer.concat(chunks)
 }
 
-function conditionOf(ifVersion: number | undefined): { ifVersion?: number } {
-  return ifVersion === undefined ? {} : { ifVersion }
-}
-
 async function remove(context: Context, path: string, flags: Flags): Promise<void> {
   const peer = await context.connect()
-  const how = { recursive: flags.recursive === true, ...conditionOf(flags.ifVersion) }
+  const how = given({ recursive: flags.recursive, ifVersion: flags.ifVersion })
   const { revision } = await context.ask(peer, (options) =>
     peer.state.delete(path, { ...options, ...how }),
   )

@@ -87,16 +87,9 @@ async function readQueues(
 const unknownEntry = { mode: 'unknown', peer: undefined, since: undefined }
 
 function queueOf(peer: Peer, kind: Kind, name: string, first: KeyValue) {
-  switch (kind) {
-    case 'lock':
-      return lock(peer, name)
-    case 'read-write-lock':
-      return readWriteLock(peer, name)
-    case 'election':
-      return leaderElection(peer, name)
-    case 'semaphore':
-      return semaphore(peer, name, { permits: permitsOf(first) })
-  }
+  if (kind === 'semaphore') return semaphore(peer, name, { permits: permitsOf(first) })
+  const recipes = { lock, 'read-write-lock': readWriteLock, election: leaderElection }
+  return recipes[kind](peer, name)
 }
 
 /** Every contender of a semaphore records the number of permits in its key. */

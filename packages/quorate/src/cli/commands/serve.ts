@@ -1,4 +1,5 @@
 /** `serve`: runs a peer that has no application. */
+import { aborted } from 'node:util'
 import type { Command } from 'commander'
 import type { PeerOptions } from '../../index.ts'
 import { resolveZooKeeperOptions } from '../../zookeeper/options.ts'
@@ -6,7 +7,6 @@ import { serveZooKeeper } from '../../zookeeper/serve.ts'
 import { parseBootstrap, parseInteger, parseList, parseNumbers, parseTiming } from '../arguments.ts'
 import { flag, peerOptionsOf } from '../connection/flags.ts'
 import type { Context } from '../context.ts'
-import { whenAborted } from '../deadline.ts'
 import { exitCodes, Failure } from '../failure.ts'
 import { examples } from '../help.ts'
 import { Interrupted } from '../interrupts.ts'
@@ -86,7 +86,7 @@ async function serve(context: Context, flags: Flags): Promise<void> {
     const text = `${name} serves ZooKeeper's clients on ${gateway.address}`
     announce('zookeeper', text, { zookeeper: gateway.address })
   }
-  await whenAborted(signal)
+  await aborted(signal, process)
   await peer.stop()
   if (!(signal.reason instanceof Interrupted)) throw signal.reason
 }

@@ -1,8 +1,8 @@
 /** `ui`: serves the dashboard from an observer. */
+import { aborted } from 'node:util'
 import { type Command, Option } from 'commander'
 import { parseList, parsePort } from '../arguments.ts'
 import type { Context } from '../context.ts'
-import { whenAborted } from '../deadline.ts'
 import { examples } from '../help.ts'
 import { Interrupted } from '../interrupts.ts'
 
@@ -47,7 +47,7 @@ async function ui(context: Context, flags: Flags): Promise<void> {
   const dashboard = await serveDashboard(await context.find(), flags)
   const { url } = dashboard
   output.result({ url }, () => [`The dashboard is at ${url}`]).catch(() => {})
-  await whenAborted(signal)
+  await aborted(signal, process)
   await dashboard.close()
   if (!(signal.reason instanceof Interrupted)) throw signal.reason
 }

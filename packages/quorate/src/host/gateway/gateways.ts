@@ -8,8 +8,8 @@ import type { GatewayServer } from './server.ts'
 export class Gateways {
   readonly #host: Host
   readonly #clock: Clock
+  /** A server stays here until its port has closed. It ignores notices once it is closing. */
   readonly #servers = new Set<GatewayServer>()
-  readonly #closing = new Set<Promise<void>>()
   /** Gateways count down, and the application's requests count up. */
   #lastId = 0
   #isClosed = false
@@ -55,15 +55,11 @@ export class Gateways {
   /** Drops all clients at once, so that they move to other peers while this one leaves. */
   async close(): Promise<void> {
     this.#isClosed = true
-    for (const server of this.#servers) void this.#close(server)
-    await Promise.all(this.#closing)
+    await Promise.all([...this.#servers].map((server) => this.#close(server)))
   }
 
   async #close(server: GatewayServer): Promise<void> {
+    await server.close()
     this.#servers.delete(server)
-    const closed = server.close()
-    this.#closing.add(closed)
-    await closed
-    this.#closing.delete(closed)
   }
 }
