@@ -1,5 +1,6 @@
 /** Computes due times as a pure function of a schedule. Times are UTC, in ms since 1970. */
 import { requireRule } from '../errors.ts'
+import { type CronRule, nextOfCron, previousOfCron } from './cron.ts'
 
 /** A fixed interval in milliseconds, counted from 1970, so all peers get the same instants. */
 export interface Interval {
@@ -30,11 +31,6 @@ export type Schedule = Interval | Calendar
 
 /** Which missed occurrences to run: none, the last one, or all in order. */
 export type CatchUp = 'none' | 'last' | 'all'
-
-const minuteMs = 60_000
-const dayMs = 24 * 60 * minuteMs
-/** 29 February falls on any given weekday within 40 years, even across 2100. */
-const maxDays = 40 * 366
 
 const bounds = {
   minutes: [0, 59],
@@ -70,24 +66,34 @@ export function checkSchedule(schedule: Schedule): void {
     const isList = Array.isArray(values) && values.length > 0 && values.every(isIn)
     requireRule(`schedule.${field}`, values, isList, `numbers from ${from} to ${to}, at least one`)
   }
-  const isPossible = nextOccurrence(schedule, 0) !== undefined
+  // `inUtc` gets a copy, because the caller may change its object and pass it again.
+  const isPossible = nextOccurrence({ ...schedule }, 0) !== undefined
   requireRule('schedule', schedule, isPossible, 'a schedule that matches at least one date')
 }
 
 /** Returns the first occurrence after the instant, or undefined if there is none. */
 export function nextOccurrence(schedule: Schedule, after: number): number | undefined {
   if ('every' in schedule) return (Math.floor(after / schedule.every) + 1) * schedule.every
-  return firstMatch(schedule, (Math.floor(after / minuteMs) + 1) * minuteMs, 1)
+  return nextOfCron(inUtc(schedule), after)
 }
 
 /** Returns the last occurrence before the instant, or undefined if there is none. */
 export function previousOccurrence(schedule: Schedule, before: number): number | undefined {
   if ('every' in schedule) return (Math.ceil(before / schedule.every) - 1) * schedule.every
-  return firstMatch(schedule, (Math.ceil(before / minuteMs) - 1) * minuteMs, -1)
+  return previousOfCron(inUtc(schedule), before)
+}
+
+/** Keeps one rule for each calendar, so that its text is parsed once. */
+const utcRules = new WeakMap<Calendar, CronRule>()
+
+function inUtc(calendar: Calendar): CronRule {
+  const rule = utcRules.get(calendar) ?? { cron: cronOfCalendar(calendar), timeZone: 'UTC' }
+  utcRules.set(calendar, rule)
+  return rule
 }
 
 /** Fills in the finer fields: an hour means its first minute, not all sixty. */
-export function withStart(schedule: Calendar): Calendar {
+function withStart(schedule: Calendar): Calendar {
   const { minutes, hours, days, months, weekdays } = schedule
   if (minutes !== undefined) return schedule
   if (hours !== undefined) return { ...schedule, minutes: [0] }
@@ -96,22 +102,10 @@ export function withStart(schedule: Calendar): Calendar {
   return months === undefined ? schedule : { ...midnight, days: [1] }
 }
 
-/** Searches from the full minute `from`, forwards or with a `step` of -1 backwards. */
-function firstMatch(calendar: Calendar, from: number, step: 1 | -1): number | undefined {
+/** Returns the cron text that is due at the same times. */
+export function cronOfCalendar(calendar: Calendar): string {
   const { minutes, hours, days, months, weekdays } = withStart(calendar)
-  for (let day = 0; day < maxDays; day++) {
-    const midnight = (Math.floor(from / dayMs) + step * day) * dayMs
-    const date = new Date(midnight)
-    const isDay =
-      (days?.includes(date.getUTCDate()) ?? true) &&
-      (months?.includes(date.getUTCMonth() + 1) ?? true) &&
-      (weekdays?.includes(date.getUTCDay()) ?? true)
-    if (!isDay) continue
-    const first = Math.min(Math.max((from - midnight) / minuteMs, 0), 24 * 60 - 1)
-    for (let minute = first; minute >= 0 && minute < 24 * 60; minute += step) {
-      const isHour = hours?.includes(Math.floor(minute / 60)) ?? true
-      if (isHour && (minutes?.includes(minute % 60) ?? true)) return midnight + minute * minuteMs
-    }
-  }
-  return undefined
+  // With `+`, the day of the month and the weekday must both match, as in a calendar.
+  const fields = [minutes, hours, days, months].map((values) => values?.join(',') ?? '*')
+  return [...fields, weekdays === undefined ? '*' : `+${weekdays.join(',')}`].join(' ')
 }

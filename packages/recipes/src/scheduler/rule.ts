@@ -6,9 +6,9 @@ import { type CronRule, checkCron, checkTimeZone, nextOfCron } from './cron.ts'
 import {
   type Calendar,
   checkSchedule,
+  cronOfCalendar,
   nextOccurrence,
   type Schedule,
-  withStart,
 } from './occurrences.ts'
 
 export type Rule = Schedule | CronRule | { readonly once: number }
@@ -63,11 +63,4 @@ function cronRule(text: string, timeZone: string): CronRule {
   const rule = { cron: text.trim().replace(/\s+/g, ' '), timeZone }
   checkCron(rule)
   return rule
-}
-
-function cronOfCalendar(calendar: Calendar): string {
-  const { minutes, hours, days, months, weekdays } = withStart(calendar)
-  // With `+`, the day of the month and the weekday must both match, as in a calendar.
-  const fields = [minutes, hours, days, months].map((values) => values?.join(',') ?? '*')
-  return [...fields, weekdays === undefined ? '*' : `+${weekdays.join(',')}`].join(' ')
 }
