@@ -399,7 +399,7 @@ export class Peer extends PeerEmitter {
    * first.
    */
   stop(): Promise<void> {
-    return this.#shutDown(!this.#host.isDurable)
+    return this.#stopOnce(() => this.#stop(!this.#host.isDurable))
   }
 
   /**
@@ -408,11 +408,7 @@ export class Peer extends PeerEmitter {
    * any case after six.
    */
   leave(): Promise<void> {
-    return this.#shutDown(true)
-  }
-
-  #shutDown(retires: boolean): Promise<void> {
-    return this.#stopOnce(() => this.#stop(retires))
+    return this.#stopOnce(() => this.#stop(true))
   }
 
   /**

@@ -81,21 +81,10 @@ export class Session {
     this.#id = sessionName(notice.id)
     this.#number = notice.id.number
     this.#deadline = notice.deadline
-    switch (notice.status) {
-      case 'opened':
-        if (this.#lost.signal.aborted) this.#lost = new AbortController()
-        this.#status = 'connected'
-        break
-      case 'connected':
-      case 'suspended':
-        this.#status = notice.status
-        break
-      case 'expired':
-      case 'closed':
-        this.#status = notice.status
-        this.#lost.abort(sessionOver(this.#id, notice.status))
-        break
-    }
+    const { status } = notice
+    if (status === 'opened' && this.#lost.signal.aborted) this.#lost = new AbortController()
+    this.#status = status === 'opened' ? 'connected' : status
+    if (status === 'expired' || status === 'closed') this.#lost.abort(sessionOver(this.#id, status))
   }
 }
 

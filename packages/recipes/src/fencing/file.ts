@@ -95,7 +95,7 @@ async function publish(
 ): Promise<void> {
   const draft = draftOf(path)
   try {
-    await writeSynced(draft, data)
+    await writeFile(draft, data, { flag: 'wx', flush: true })
     await place(draft, fileOf(path, 'fence', token))
   } finally {
     await rm(draft, { force: true })
@@ -120,16 +120,6 @@ async function finish(path: string, token: bigint): Promise<void> {
   const superseded = tokens.filter((other) => latest !== undefined && other < latest.token)
   await removeVersions(path, superseded)
   requireHighest(path, token, tokens)
-}
-
-async function writeSynced(path: string, data: Uint8Array | string): Promise<void> {
-  const file = await open(path, 'wx')
-  try {
-    await file.writeFile(data)
-    await file.sync()
-  } finally {
-    await file.close()
-  }
 }
 
 /** So that the name survives a loss of power, too; where a folder cannot be synced, it may not. */
