@@ -6,7 +6,7 @@ import { Script, ScriptError } from '../../src/scenarios/script.ts'
 import { type Mutation, voters } from './mutation.ts'
 
 /** A bug that shows in one run of five escapes this many runs about once in 650,000 searches. */
-export const budget = 60
+const budget = 60
 
 export interface Failure {
   /** An invariant, `fatal` for a peer's assertion, `script` for a scenario's, or `thrown`. */
@@ -36,7 +36,7 @@ export function search(row: Mutation): Search {
  * the row's checker reports first, and then exactly those of `alsoSeenBy`. Otherwise it returns the
  * checkers that reported.
  */
-export function tryRun(row: Mutation, seed: number): string | undefined {
+function tryRun(row: Mutation, seed: number): string | undefined {
   const { invariant, alsoSeenBy = [] } = row
   const reported: Invariant[] = []
   for (;;) {

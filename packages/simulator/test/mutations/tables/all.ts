@@ -11,12 +11,14 @@ import { shorterSessionTimeout } from '../../../src/scenarios/election/shorter-t
 import { suspendedHolder } from '../../../src/scenarios/election/suspensions.ts'
 import { declaredDead } from '../../../src/scenarios/network/declared-dead.ts'
 import { cancelledInFlight } from '../../../src/scenarios/state/cancelled-write.ts'
+import { overwrittenLock } from '../../../src/scenarios/state/overwritten-keys.ts'
 import { lockInSnapshot } from '../../../src/scenarios/state/snapshot-contents.ts'
 import {
   followerKnowsMore,
   lastWriteOfLeader,
   leaderReturnsWithLostEntries,
   preferredVoterLags,
+  readsAtNewLeader,
 } from '../../../src/scenarios/state/unequal-logs.ts'
 import { targetNotCommitted } from '../../../src/scenarios/voters/uncommitted-target.ts'
 import { faults, type Mutation, short, voters } from '../mutation.ts'
@@ -230,7 +232,7 @@ const invariantMutations: readonly Mutation[] = [
         replace: 'return this.#put(key.path, value, { ...key, owner: undefined }, key)',
       },
     ],
-    plan: { safetyMs: 8_000 },
+    scenario: overwrittenLock,
   },
   {
     invariant: 'S2',
@@ -285,7 +287,7 @@ const invariantMutations: readonly Mutation[] = [
         replace: '    this.#answered.push({ ids, index: 0 * id })\n',
       },
     ],
-    plan: { ...faults(['slow-link', 500]), ...short },
+    scenario: readsAtNewLeader,
   },
   {
     invariant: 'S5',

@@ -31,7 +31,7 @@ export const autoMutations: readonly Mutation[] = [
         replace: 'return Number.POSITIVE_INFINITY',
       },
     ],
-    plan: replicas(4, 12_000, 'lose-hosts'),
+    scenario: observerOfDelistedLeader,
   },
   {
     invariant: 'A1',

@@ -1,4 +1,5 @@
 /** Further injected bugs in TTL keys and additions. `all.ts` explains the rows. */
+import { renewedKey } from '../../../src/scenarios/state/overwritten-keys.ts'
 import { faults, type Mutation } from '../mutation.ts'
 
 const keyExpiry = 'replicated-state/src/kv/key-expiry.ts'
@@ -29,7 +30,7 @@ export const keyMutations: readonly Mutation[] = [
     ],
     // Reads, writes and watches then find the key deleted, although the log says that it exists.
     alsoSeenBy: ['S3', 'W1', 'S4'],
-    plan: { ...faults(), operationEveryMs: 40, safetyMs: 20_000 },
+    scenario: renewedKey,
   },
   {
     invariant: 'L3',
