@@ -90,7 +90,9 @@ describe('quorate backup and restore', function () {
     assert.equal(local.get('/ttl')?.ttlMs, 600_000)
     const [item] = local.children('/box').names
     assert.equal(text(local.get(`/box/${item}`)?.value), 'item')
-    assert.ok((await peer.state.create('/box/n-', bytes(''), { sequential: true })).path > `/box/${item}`)
+    assert.ok(
+      (await peer.state.create('/box/n-', bytes(''), { sequential: true })).path > `/box/${item}`,
+    )
   })
 
   it("keeps tokens rising between clusters with 'auto' and with expect", async () => {
