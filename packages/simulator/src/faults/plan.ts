@@ -158,10 +158,20 @@ const defaultPlan: Plan = {
   linkBreakMs: 1_000,
 }
 
-/** The plan of a scenario, which draws nothing. The target number of voters defaults to `expect`. */
+/**
+ * The plan of a scenario, which draws nothing and has no phase of random faults. The target number of
+ * voters defaults to `expect`.
+ */
 export function scriptedPlan(changes: Partial<Plan>): Plan {
   const { expect = 3 } = changes
-  return { ...defaultPlan, peers: expect, voters: expect, candidates: expect, ...changes }
+  return {
+    ...defaultPlan,
+    safetyMs: 0,
+    peers: expect,
+    voters: expect,
+    candidates: expect,
+    ...changes,
+  }
 }
 
 /** The share of seeds in which a fault occurs, and the range of its mean interval. */

@@ -10,7 +10,7 @@ import { has } from './orphaned-keys.ts'
 export const holderLosesPowerAndDisk: Scenario = {
   name: 'a holder loses power and its disk, and its session expires',
   run: (begin) => {
-    const script = begin({ safetyMs: 0 })
+    const script = begin()
     const { leader, others } = script.bootstrap()
     const [holder] = others
     script.done(script.lock(holder, '/e/lock'))
