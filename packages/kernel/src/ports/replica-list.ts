@@ -11,6 +11,11 @@ export interface ReplicaList {
   readonly kind: 'host' | 'fixed' | 'external'
   /** How old a reading of an external list may be when it begins. */
   readonly lagMs: number
+  /**
+   * How long a replica that has dropped out of an external list may still read its own address
+   * there. It is longer than `lagMs` where caches of unknown age are likely. @default `lagMs`
+   */
+  readonly cacheMs?: number | undefined
   /** Starts a reading. It ends in a `listed` input if it is complete, and otherwise in nothing. */
   read: (startedAt: Instant) => void
 }
@@ -22,6 +27,13 @@ export interface ListReading {
   readonly addresses: readonly Address[]
   /** The live peers that are not replicas, such as observers. Only the list of a host knows them. */
   readonly joiners?: readonly Address[]
+  /** How many more replicas exist but do not run yet, such as Pending pods. @default 0 */
+  readonly pending?: number
+  /**
+   * True if the list knows the history of its replicas, and shows no trace of an earlier process.
+   * A first cluster then starts without waiting for earlier sessions.
+   */
+  readonly isFirstStart?: boolean
   /** The wall clock at the end of the reading, in milliseconds since 1970. */
   readonly wallMs: number
 }
