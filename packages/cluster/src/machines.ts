@@ -1,6 +1,6 @@
 /** Creates the state machines of one peer, each with its stored state. */
 import { Bootstrap, decodeVote, Election } from '@quorate/election'
-import { assert, type Ports } from '@quorate/kernel'
+import { assert, type Ports, voteValue } from '@quorate/kernel'
 import { Membership } from '@quorate/membership'
 import { type GrantLimits, ReplicatedState } from '@quorate/replicated-state'
 import type { ClusterOptions } from './contract.ts'
@@ -36,7 +36,7 @@ export function createMachines(
       isReconfigurable: options.features?.includes('reconfigure') ?? true,
       random,
       now,
-      restored: restoredVote(stored?.values.get('vote')),
+      restored: restoredVote(stored?.values.get(voteValue)),
       hasRestarted: stored !== undefined,
     }),
     state: new ReplicatedState({

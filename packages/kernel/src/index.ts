@@ -50,7 +50,14 @@ export type {
 } from './ports/network.ts'
 export type { Ports, Secret, Secrets } from './ports/ports.ts'
 export type { ListReading, ReplicaList } from './ports/replica-list.ts'
-export { featuresValue, type Storage, type StorageRecord, type Stored } from './ports/storage.ts'
+export {
+  featuresValue,
+  outlivesCluster,
+  type Storage,
+  type StorageRecord,
+  type Stored,
+  voteValue,
+} from './ports/storage.ts'
 export type { Position } from './position.ts'
 export { majority, majorityValue, type Tally, tally } from './quorum.ts'
 export { integerBelow, type Random, seededRandom, shuffled } from './random.ts'

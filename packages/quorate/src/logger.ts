@@ -36,20 +36,20 @@ export const listenersLogger: Logger = {
 }
 
 /**
- * Receives the runtime's warnings when the application has no logger. It emits two of them as
- * process warnings, once each:
+ * Receives the runtime's warnings when the application has no logger. It emits two kinds as
+ * process warnings:
  *
- * - No other peer was found. Otherwise the user would wait without explanation.
- * - A torn write was discarded from disk. Nothing else would ever report it.
+ * - No other peer was found, once. Otherwise the user would wait without explanation.
+ * - A torn write was discarded from disk, or data was set aside. Nothing else would ever report it.
  *
  * The first lists every discovery method and its problem. The remaining warnings are either covered
  * by that list or do not keep the peer from joining.
  */
 export function processWarningLogger(cluster: string): Logger {
-  const unreported = new Set(['discovery', 'storage'])
+  const unreported = new Set(['discovery'])
   const warn = (fields: object) => {
     const { source = '', err } = fields as { source?: string; err?: Error }
-    if (!unreported.delete(source)) return
+    if (source !== 'storage' && !unreported.delete(source)) return
     process.emitWarning(`a peer of cluster ${cluster}: ${err?.message}`)
   }
   return { ...silentLogger, warn }

@@ -35,4 +35,20 @@ describe('runtime warnings without a logger', () => {
       'a peer of cluster bills: of discovery',
     ])
   })
+
+  it('say where data was set aside, also after an earlier warning about storage', async () => {
+    const reported: string[] = []
+    const note = ({ message }: Error) => reported.push(message)
+    process.on('warning', note)
+    const logger = processWarningLogger('orders')
+    for (const text of ['cut off', 'set aside']) {
+      logger.warn({ source: 'storage', err: new Error(text) }, 'problem')
+    }
+    await new Promise(setImmediate)
+    process.off('warning', note)
+    assert.deepEqual(reported, [
+      'a peer of cluster orders: cut off',
+      'a peer of cluster orders: set aside',
+    ])
+  })
 })

@@ -90,5 +90,8 @@ export type StateInput =
   | { readonly type: 'close-session' }
   /** Ends the session locally, and opens none until `open-session`. Unsent operations keep waiting. */
   | { readonly type: 'give-up-session' }
-  /** Discards the log of an in-memory peer that holds nothing, so that it can join another cluster. */
+  /**
+   * Discards the log of a peer that holds nothing, so that it can join another cluster. Durable
+   * storage keeps a copy first.
+   */
   | { readonly type: 'abandon-cluster' }

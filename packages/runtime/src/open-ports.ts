@@ -131,7 +131,8 @@ async function openChecked(checked: PortsOptions): Promise<RuntimePorts> {
   }
   const { storage } = resolved
   const waitMs = takeoverMs(process.env)
-  const disk = storage && (await takeOver(() => openDisk({ ...storage, cluster }), waitMs))
+  const diskOptions = storage && { ...storage, cluster, warn: warn('storage') }
+  const disk = diskOptions && (await takeOver(() => openDisk(diskOptions), waitMs))
   if (disk?.cut !== undefined) warn('storage')(new Error(disk.cut))
   let ports: SocketPorts | undefined
   try {

@@ -1,6 +1,6 @@
 /** Routes the effects of the election. */
 import { type ElectionEffect, encodeElectionMessage, termSpokenIn } from '@quorate/election'
-import { type Term, unreachable } from '@quorate/kernel'
+import { type Term, unreachable, voteValue } from '@quorate/kernel'
 import { valueRecord } from './persistence.ts'
 import type { StepContext } from './step-context.ts'
 
@@ -18,7 +18,7 @@ export function routeElection(
         break
       }
       case 'persist':
-        context.persist('election', effect.token, [valueRecord('vote', effect.bytes)])
+        context.persist('election', effect.token, [valueRecord(voteValue, effect.bytes)])
         break
       case 'role':
       case 'leader':

@@ -6,6 +6,12 @@ export type StorageRecord =
   | { readonly type: 'entry'; readonly index: number; readonly bytes: Uint8Array }
   /** Removes the entries up to this index. A named value holds a snapshot that covers them. */
   | { readonly type: 'compact'; readonly upTo: number }
+  /**
+   * Keeps a complete copy of what is stored, which belongs to the cluster with this id. Then removes
+   * all entries, and all values for which `outlivesCluster` is false. The next entry has index 1.
+   * A crash may keep the copy without the removal, but never the removal without the copy.
+   */
+  | { readonly type: 'set-aside'; readonly cluster: string }
 
 /** What was found in storage at start. */
 export interface Stored {
@@ -37,3 +43,11 @@ export interface Storage {
 
 /** The name of the value that is stored once the log may hold entries that need a feature. */
 export const featuresValue = 'features'
+
+/** The name of the value that holds the peer's term and vote. */
+export const voteValue = 'vote'
+
+/** Whether a value stays when the peer sets its data aside. A peer that lost its vote could vote twice. */
+export function outlivesCluster(name: string): boolean {
+  return name === voteValue || name === featuresValue
+}

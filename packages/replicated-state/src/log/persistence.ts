@@ -96,6 +96,16 @@ export class Persistence {
     this.#hasParts = true
   }
 
+  /**
+   * Asks storage to keep a copy of its contents and to start empty. This is requested even while
+   * other writes are held, because all that follows belongs to another log.
+   */
+  setAside(cluster: string): void {
+    this.#records.push({ type: 'set-aside', cluster })
+    this.#end = 0
+    if (this.#missed !== undefined) this.#missed = nothing
+  }
+
   /** Whether parts are being written. Later parts wait, or they would all be written at once. */
   get isStoringParts(): boolean {
     for (const { hasParts } of this.#writes) if (hasParts) return true

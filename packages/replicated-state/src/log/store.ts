@@ -87,7 +87,7 @@ export class Store {
   readonly limitsOf: LimitsOf | undefined
   #replica: Replica
   #commitIndex = 0
-  readonly #snapshotStorage: SnapshotStorage
+  #snapshotStorage: SnapshotStorage
   #followerSnapshot: EncodedSnapshot | undefined
   #pendingSnapshot: PendingSnapshot | undefined
   #storedSnapshotBytes = 0
@@ -321,9 +321,15 @@ export class Store {
     if (wasResuming) this.#make('resume')
   }
 
-  /** Discards the log and the state. Only an in-memory store may do this. */
+  /** Discards the log and the state. Durable storage keeps a copy of what it holds. */
   clear(): void {
-    assert(!this.#isDurable, 'stored data is never discarded')
+    const wasResuming = this.#pendingSnapshot?.purpose === 'resume'
+    const cluster = this.log.configuration?.foundingId
+    if (this.#isDurable && cluster !== undefined) {
+      this.persistence.setAside(cluster)
+      this.#snapshotStorage = new SnapshotStorage(this.persistence, undefined)
+      this.#storedSnapshotBytes = 0
+    }
     this.log.reset(nowhere, undefined)
     this.persistence.truncated(1)
     this.#replica = new Replica(nowhere, this.limitsOf)
@@ -332,6 +338,8 @@ export class Store {
     this.#commitIndex = 0
     this.#followerSnapshot = undefined
     this.#pendingSnapshot = undefined
+    // The disk has space again, and only the dropped snapshot kept the writes on hold.
+    if (wasResuming) this.#catchUp()
   }
 
   /** Drops applied entries beyond the kept tail, once there are twice as many. */

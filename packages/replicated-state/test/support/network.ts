@@ -40,6 +40,8 @@ class Disk {
         const gone = Math.max(0, record.upTo + 1 - this.firstIndex)
         this.entries = this.entries.slice(gone)
         this.firstIndex = Math.max(this.firstIndex, record.upTo + 1)
+      } else if (record.type === 'set-aside') {
+        throw new Error('no node of this network abandons its cluster')
       } else {
         if (record.index > this.firstIndex + this.entries.length) throw new Error('a gap on disk')
         if (record.index < this.firstIndex) throw new Error('below the compacted log')

@@ -1,6 +1,6 @@
 /** The records that a machine on the bench has written, and the storage contents they produce. */
 import assert from 'node:assert/strict'
-import type { StorageRecord, Stored } from '@quorate/kernel'
+import { outlivesCluster, type StorageRecord, type Stored } from '@quorate/kernel'
 import type { Bench } from './harness.ts'
 
 export function recordsOf(bench: Bench): readonly StorageRecord[] {
@@ -18,6 +18,10 @@ export function storedAfter(records: readonly StorageRecord[]): Stored {
       const place = record.index - firstIndex
       assert.ok(place >= 0 && place <= entries.length, `entry ${record.index} leaves a gap`)
       entries = [...entries.slice(0, place), record.bytes]
+    } else if (record.type === 'set-aside') {
+      for (const name of values.keys()) if (!outlivesCluster(name)) values.delete(name)
+      entries = []
+      firstIndex = 1
     } else if (record.upTo >= firstIndex) {
       entries = entries.slice(record.upTo + 1 - firstIndex)
       firstIndex = record.upTo + 1

@@ -14,7 +14,8 @@
  * run holds at least one entry of the log, and no index is missing from the log's first to its
  * last.
  */
-import { assert, featuresValue, type StorageRecord } from '@quorate/kernel'
+import { assert, featuresValue, outlivesCluster, type StorageRecord } from '@quorate/kernel'
+import { identityName } from './identity.ts'
 import { RecordBuffers } from './record-buffers.ts'
 import {
   checksumOf,
@@ -117,7 +118,8 @@ export class BatchBuilder {
     for (const record of records) {
       if (record.type === 'entry') this.#entry(record.index, record.bytes, draft)
       else if (record.type === 'value') this.#value(record.name, record.bytes, draft)
-      else this.#compact(record.upTo, draft)
+      else if (record.type === 'compact') this.#compact(record.upTo, draft)
+      else this.#clear(draft)
     }
     const { operations, entries, isAppending } = draft
     if (entries.length > 0) this.#addRuns(entries, operations)
@@ -184,6 +186,23 @@ export class BatchBuilder {
     this.#last = Math.max(this.#last, upTo)
     const left = Math.min(draft.entries.length, this.#last - upTo)
     draft.entries.splice(0, draft.entries.length - left)
+    draft.isAppending = false
+  }
+
+  /** Deletes all that belongs to the cluster. Nothing can wait: the next log uses the same keys. */
+  #clear(draft: Draft): void {
+    const { operations } = draft
+    for (const name of this.#values.keys()) {
+      if (name === identityName || outlivesCluster(name)) continue
+      this.#values.delete(name)
+      operations.push({ type: 'del', key: valueKey(name) })
+    }
+    for (const start of this.#starts.splice(0)) operations.push({ type: 'del', key: runKey(start) })
+    this.#checksums.length = 0
+    this.#gone = 0
+    this.#first = 1
+    this.#last = 0
+    draft.entries.length = 0
     draft.isAppending = false
   }
 

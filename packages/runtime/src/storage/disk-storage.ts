@@ -3,6 +3,8 @@
  * Nothing is written after a failed write, because only reopening the store shows how much of it
  * reached the disk. If the cause was a lack of disk space, the store is reopened once there is
  * space. After any other failure the peer must stop.
+ *
+ * A `set-aside` record starts a batch of its own, which is written only once the copy is durable.
  */
 
 import { assert, type Storage, type StorageRecord } from '@quorate/kernel'
@@ -29,6 +31,11 @@ export interface DiskStorageOptions {
    * batches, and all or none of the failed one. Rejects while there is no space.
    */
   readonly reopen: (failed: readonly Operation[]) => Promise<void>
+  /**
+   * Resolves when a copy of all earlier batches is durable. Without it, no data can be set aside.
+   * It is called again if it fails for lack of space.
+   */
+  readonly copy?: (cluster: string, signal: AbortSignal) => Promise<void>
   /** Called when the write with this sequence number is durable. */
   readonly durable: (sequence: number) => void
   /** A batch that takes longer is reported as stalled. @default 5000 */
@@ -61,12 +68,26 @@ export class DiskStorage implements Storage {
 
   /** Like `write`, but may also write the identity. Rejects with ERR_QUORATE_STORAGE. */
   writeAll(records: readonly StorageRecord[]): Promise<void> {
+    const at = records.findLastIndex(({ type }) => type === 'set-aside')
+    const record = records[at]
+    if (record?.type !== 'set-aside') return this.#plan(records)
+    // If one of these steps fails, the last one rejects with the same error.
+    if (at > 0) void this.writeAll(records.slice(0, at))
+    void this.#inOrder(() => this.#copy(record.cluster))
+    return this.#plan(records.slice(at))
+  }
+
+  #plan(records: readonly StorageRecord[]): Promise<void> {
     const { builder } = this.#options
     const operations = builder.plan(records)
     const { sequence } = builder
-    const written = this.#last.then(() => this.#commit(operations, sequence))
-    this.#last = written.catch(() => {})
-    return written
+    return this.#inOrder(() => this.#commit(operations, sequence))
+  }
+
+  #inOrder(step: () => Promise<void>): Promise<void> {
+    const done = this.#last.then(step)
+    this.#last = done.catch(() => {})
+    return done
   }
 
   /**
@@ -87,19 +108,32 @@ export class DiskStorage implements Storage {
 
   async #commit(operations: readonly Operation[], sequence: number): Promise<void> {
     if (this.#failure !== undefined) throw this.#failure
+    const { batch, reopen } = this.#options
     try {
-      await this.#batch(operations)
+      await this.#watched(() => batch(operations))
     } catch (error) {
-      if (this.#report === undefined || !isOutOfResources(error)) throw this.#failed(error)
-      await this.#waitForSpace(operations, error)
+      await this.#waitForSpace(error, async () => {
+        await reopen(operations)
+        await batch(operations)
+      })
     }
     this.#options.builder.release(operations)
     this.#options.durable(sequence)
   }
 
-  /** Writes a batch, and reports when it stalls and when it recovers. */
-  async #batch(operations: readonly Operation[]): Promise<void> {
-    const { directory, batch, hungMs = defaultHungMs } = this.#options
+  async #copy(cluster: string): Promise<void> {
+    if (this.#failure !== undefined) throw this.#failure
+    const attempt = async () => {
+      const { copy } = this.#options
+      assert(copy !== undefined, 'data is never removed without a copy')
+      await copy(cluster, this.#closing.signal)
+    }
+    await this.#watched(attempt).catch((error: unknown) => this.#waitForSpace(error, attempt))
+  }
+
+  /** Runs a write, and reports when it stalls and when it recovers. */
+  async #watched(write: () => Promise<void>): Promise<void> {
+    const { directory, hungMs = defaultHungMs } = this.#options
     let isOver = false
     let isReported = false
     const report = (isPoolFull: boolean) => {
@@ -114,7 +148,7 @@ export class DiskStorage implements Storage {
       timer = setTimeout(() => setImmediate(() => report(!hasProbeRun())), hungMs / 2)
     }, hungMs / 2)
     try {
-      await batch(operations)
+      await write()
       if (isReported) this.#report?.(undefined)
     } finally {
       isOver = true
@@ -122,16 +156,16 @@ export class DiskStorage implements Storage {
     }
   }
 
-  /** Retries until there is enough disk space and the batch is written. */
-  async #waitForSpace(operations: readonly Operation[], first: unknown): Promise<void> {
-    const { directory, reopen, batch } = this.#options
+  /** Retries a write until there is enough disk space. Rejects if it failed for another reason. */
+  async #waitForSpace(first: unknown, retry: () => Promise<void>): Promise<void> {
+    if (this.#report === undefined || !isOutOfResources(first)) throw this.#failed(first)
+    const { directory } = this.#options
     const what = `is out of space (${reasonOf(first)})`
     this.#report?.(storageError('no-space', directory, what, first))
     for (let waitMs = minWaitMs; ; waitMs = Math.min(2 * waitMs, maxWaitMs)) {
       try {
         await delay(waitMs, undefined, { signal: this.#closing.signal })
-        await reopen(operations)
-        await batch(operations)
+        await retry()
         break
       } catch (error) {
         if (!isOutOfResources(error)) throw this.#failed(error)

@@ -7,7 +7,7 @@ import { randomBytes } from 'node:crypto'
 import { rm } from 'node:fs/promises'
 import { resolve } from 'node:path'
 import type { PrivateKey } from '@libp2p/interface'
-import type { Storage, Stored } from '@quorate/kernel'
+import { assert, type Storage, type Stored } from '@quorate/kernel'
 import { BatchBuilder } from './batch-builder.ts'
 import { makeDirectory, placeOf } from './directory.ts'
 import { holdDirectory, type Release } from './directory-lock.ts'
@@ -33,6 +33,7 @@ import {
 import { loadDatabase } from './leveldb/database.ts'
 import type { Loaded } from './load.ts'
 import { createStamp, readLocation, removeOldStamps } from './location.ts'
+import { removeUnfinishedCopy, setAside, setAsideWarning } from './set-aside.ts'
 import { openError, storageError } from './storage-error.ts'
 import { Store } from './store.ts'
 
@@ -41,6 +42,8 @@ export interface DiskOptions {
   readonly cluster: string
   /** Accept a directory that was copied or restored. @default false */
   readonly adopt?: boolean | undefined
+  /** Receives the warning that says where data was set aside. */
+  readonly warn?: ((error: Error) => void) | undefined
 }
 
 export interface Disk {
@@ -133,6 +136,7 @@ async function start(
     builder: loaded?.builder ?? BatchBuilder.empty(storeId),
     batch: (operations) => store.batch(operations),
     reopen: (failed) => store.reopen(failed),
+    copy: (clusterId, signal) => copyStore(store, { ...options, directory }, clusterId, signal),
     durable: (sequence) => follower.follow(sequence),
   })
   try {
@@ -146,6 +150,8 @@ async function start(
     await follower.close()
     throw error
   }
+  // It only takes up disk space, and the next copy would remove it too.
+  await removeUnfinishedCopy(directory).catch(() => {})
   const close = async () => {
     // An unresponsive disk cannot be closed either, so leave the files to the system.
     if (!(await storage.settled())) return
@@ -164,6 +170,19 @@ async function start(
     cut: cutOf(store, directory),
     close,
   }
+}
+
+async function copyStore(
+  store: Store,
+  { directory, cluster, warn }: DiskOptions,
+  clusterId: string,
+  signal: AbortSignal,
+): Promise<void> {
+  const stored = storedOf(await store.loadWhole())
+  assert(stored !== undefined, 'only a store with data is set aside')
+  const open = (draft: string) => openDisk({ directory: draft, cluster })
+  const copy = await setAside({ directory, clusterId, stored, open, signal })
+  warn?.(new Error(setAsideWarning(clusterId, copy)))
 }
 
 function cutOf({ torn }: Store, directory: string): string | undefined {

@@ -104,8 +104,9 @@ const lacksInWords =
  * passes on only the message text, which comes from the C library or Windows.
  */
 export function isOutOfResources(error: unknown): boolean {
-  const { code } = error as { code?: unknown }
-  return lacks.includes(code) || lacksInWords.test(reasonOf(error))
+  const { code, cause } = error as { code?: unknown; cause?: unknown }
+  if (lacks.includes(code) || lacksInWords.test(reasonOf(error))) return true
+  return error instanceof QuorateError && cause instanceof Error && isOutOfResources(cause)
 }
 
 /**

@@ -7,8 +7,8 @@ import { open, rm } from 'node:fs/promises'
 import { join } from 'node:path'
 import type { Operation } from './batch-builder.ts'
 import { databaseLocation } from './directory.ts'
-import { type DriveCache, openDriveCache } from './drive-cache.ts'
 import { loadDatabase } from './leveldb/database.ts'
+import { type DriveCache, openDriveCache } from './leveldb/drive-cache.ts'
 import { keepLogs, putBackLogs, releaseLogs } from './leveldb/kept-logs.ts'
 import { type Torn, tornLog } from './leveldb/log-file.ts'
 import { currentManifest, cutTornEdit } from './leveldb/manifest.ts'
@@ -74,6 +74,18 @@ export class Store {
     return load(this.#database, this.#directory)
   }
 
+  /** Like `load`, but throws ERR_QUORATE_STORAGE unless the store ends with the last batch. */
+  async loadWhole(): Promise<Loaded> {
+    return await this.#loadEndingWith([this.#checksum])
+  }
+
+  async #loadEndingWith(checksums: readonly (number | undefined)[]): Promise<Loaded> {
+    const loaded = await this.load()
+    if (loaded !== undefined && checksums.includes(loaded.checksum)) return loaded
+    const what = 'is damaged: it does not hold what this peer wrote last'
+    throw storageError('damaged', this.#directory, what)
+  }
+
   async batch(operations: readonly Operation[]): Promise<void> {
     const [first] = operations
     if (operations.length === 1 && first?.type === 'put') {
@@ -96,12 +108,8 @@ export class Store {
     const { location } = this.#database
     await putBackLogs(location)
     await openWhole(this.#directory, this.#database, this.#cache, await keepLogs(location), false)
-    const loaded = await this.load()
     // The database's lock was released while it was closed, so check that nothing else wrote to it.
-    const expected = [this.#checksum, lastChecksumOf(failed)]
-    if (loaded !== undefined && expected.includes(loaded.checksum)) return
-    const what = 'is damaged: it does not hold what this peer wrote last'
-    throw storageError('damaged', this.#directory, what)
+    await this.#loadEndingWith([this.#checksum, lastChecksumOf(failed)])
   }
 
   async close(): Promise<void> {

@@ -3,7 +3,7 @@
  * every completed write and any prefix of the pending records, even half a write. On a memory disk,
  * writes complete at once and are lost with the process.
  */
-import type { Storage, StorageRecord, Stored } from '@quorate/kernel'
+import { outlivesCluster, type Storage, type StorageRecord, type Stored } from '@quorate/kernel'
 import type { SimulatedProcess } from './process.ts'
 import type { World } from './world.ts'
 
@@ -28,7 +28,14 @@ interface Write {
   readonly process: SimulatedProcess
 }
 
+/** What a disk held when its peer left this cluster. */
+export interface Copy extends Stored {
+  readonly cluster: string
+}
+
 export class SimulatedDisk {
+  /** The data that was set aside, oldest first. */
+  readonly copies: Copy[] = []
   readonly #options: DiskOptions
   readonly #values = new Map<string, Uint8Array>()
   #entries: Uint8Array[] = []
@@ -68,6 +75,10 @@ export class SimulatedDisk {
   /** Returns what the next process run restores. */
   stored(): Stored | undefined {
     if (this.#isEmpty || this.#options.kind === 'memory') return undefined
+    return this.#contents()
+  }
+
+  #contents(): Stored {
     return {
       values: new Map(this.#values),
       entries: [...this.#entries],
@@ -158,6 +169,13 @@ export class SimulatedDisk {
         this.#firstIndex = record.upTo + 1
         return
       }
+      case 'set-aside':
+        this.copies.push({ cluster: record.cluster, ...this.#contents() })
+        for (const name of this.#values.keys())
+          if (!outlivesCluster(name)) this.#values.delete(name)
+        this.#entries = []
+        this.#firstIndex = 1
+        return
     }
   }
 

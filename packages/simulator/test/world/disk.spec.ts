@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict'
-import type { StorageRecord } from '@quorate/kernel'
+import type { StorageRecord, Stored } from '@quorate/kernel'
 import { type DiskKind, SimulatedDisk } from '../../src/world/disk.ts'
 import { World } from '../../src/world/world.ts'
 import { aProcess } from './test-process.ts'
@@ -47,6 +47,29 @@ describe('simulated disk', () => {
       lengths.add(kept.length)
     }
     assert.deepEqual([...lengths].sort(), [2, 3, 4, 5])
+  })
+
+  it('has the old log or a complete copy of it after a crash while data is set aside', () => {
+    const outcomes = new Set<string>()
+    const value = (name: string): StorageRecord => ({
+      type: 'value',
+      name,
+      bytes: Uint8Array.of(1),
+    })
+    const describe = ({ values, entries, firstIndex }: Stored) =>
+      `${[...values.keys()]} from ${firstIndex}: ${entries.map((bytes) => bytes[0])}`
+    for (let seed = 0; seed < 50; seed++) {
+      const { world, process, disk, storage } = setUp(seed)
+      const values = ['vote', 'founding', 'snapshot'].map(value)
+      storage.write([...values, entry(1), entry(2), { type: 'compact', upTo: 1 }], () => {})
+      world.runUntil(10)
+      storage.write([{ type: 'set-aside', cluster: 'old' }, entry(1, 11)], () => {})
+      process.kill()
+      disk.crash()
+      outcomes.add([disk.stored() as Stored, ...disk.copies].map(describe).join(' | '))
+    }
+    const old = 'vote,founding,snapshot from 2: 2'
+    assert.deepEqual(outcomes, new Set([old, `vote from 1:  | ${old}`, `vote from 1: 11 | ${old}`]))
   })
 
   it('truncates at an entry that is written again, compacts, and replaces values', () => {

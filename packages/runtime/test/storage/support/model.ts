@@ -23,6 +23,11 @@ export class Model {
     else if (record.type === 'entry') {
       this.entries.length = record.index - this.firstIndex
       this.entries.push([...record.bytes])
+    } else if (record.type === 'set-aside') {
+      const { vote } = this.values
+      this.values = vote === undefined ? {} : { vote }
+      this.entries = []
+      this.firstIndex = 1
     } else if (record.upTo >= this.firstIndex) {
       this.entries = this.entries.slice(record.upTo + 1 - this.firstIndex)
       this.firstIndex = record.upTo + 1
