@@ -31,7 +31,7 @@ import { type BoundDatagrams, bindDatagrams, mismatchText } from './datagrams/da
 import type { Discovery } from './discovery/discovery.ts'
 import { parseHostName } from './discovery/dns-name.ts'
 import { makeDiscovery } from './discovery/make-discovery.ts'
-import { systemResolver } from './discovery/name-resolver.ts'
+import { nameResolvers } from './discovery/name-resolver.ts'
 import { type DiscoverySources, resolveSources } from './discovery/options.ts'
 import { type Dialled, type Enter, type Node, startNode } from './libp2p/node.ts'
 import { quicTransport } from './libp2p/quic-transport.ts'
@@ -363,7 +363,7 @@ function advertisedNameOf(
     name,
     listened: listen.host,
     table: readInterfaces,
-    resolver: systemResolver(),
+    resolver: nameResolvers({ from: listen.host })(),
     clock: realClock,
     warn,
   })

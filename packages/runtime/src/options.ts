@@ -61,8 +61,11 @@ export interface PortsOptions {
     /** Returns the addresses of the peers, for example from a cloud API. */
     readonly resolve?: ResolveFunction | undefined
   }
-  /** Provides the port `list`, for `bootstrap: 'auto'`. `lagMs` is how far the list may lag. */
-  readonly list?: { readonly lagMs: number } | undefined
+  /**
+   * Provides the port `list`, for `bootstrap: 'auto'`. `lagMs` is how far the list may lag. If that
+   * is only a default (`isLagAssumed`), a list with DNS names also allows for their caches.
+   */
+  readonly list?: { readonly lagMs: number; readonly isLagAssumed?: boolean } | undefined
   /**
    * Where this peer keeps its identity and durable state: a directory of its own, created if
    * missing. `adopt` accepts a copied or restored directory, and is safe only if no peer has since

@@ -194,7 +194,8 @@ const lagShare = 0.4
 function resolveList({ bootstrap, discovery, timing }: PeerOptions): Pick<ResolvedOptions, 'list'> {
   if (bootstrap !== 'auto') return {}
   const { sessionTimeoutMs } = resolveTiming(timing ?? 'lan')
-  return { list: { lagMs: discovery?.lagMs ?? lagShare * sessionTimeoutMs } }
+  if (discovery?.lagMs !== undefined) return { list: { lagMs: discovery.lagMs } }
+  return { list: { lagMs: lagShare * sessionTimeoutMs, isLagAssumed: true } }
 }
 
 function resolveWorker({ worker = false, transport }: PeerOptions): boolean {

@@ -10,7 +10,7 @@ import { Discovery, type DiscoveryOptions } from './discovery.ts'
 import { parseHostName } from './dns-name.ts'
 import { LanDiscovery } from './lan-discovery.ts'
 import { listedSources } from './listed-sources.ts'
-import { queuedResolvers } from './name-resolver.ts'
+import { nameResolvers } from './name-resolver.ts'
 import { noPeersWarning } from './no-peers-warning.ts'
 import type { DiscoverySources } from './options.ts'
 import { FirstLookups } from './poller.ts'
@@ -66,7 +66,7 @@ export function makeDiscovery(options: MakeDiscoveryOptions): Discovery {
     counters,
     address,
     from: host,
-    makeResolver: queuedResolvers(),
+    makeResolver: nameResolvers({ from: host }),
     lookingUp: new FirstLookups(options.lookingUp).track,
     warn: warn('dns-discovery'),
     warnAboutFile: warn('file-discovery'),

@@ -1,71 +1,144 @@
 /**
- * Resolves names. Addresses come from the system (getaddrinfo), so the hosts file and search
- * domains apply as for any other program. It cannot look up SRV records, so those come from the
- * system's name servers.
+ * Resolves names: from the hosts file, then from the name servers with the search domains, and last
+ * through the system (getaddrinfo). Only the last step uses threads that the application shares.
  */
-import { lookup, Resolver } from 'node:dns/promises'
+import { lookup } from 'node:dns/promises'
+import { isIP } from 'node:net'
+import { type Answer, lookupError, recordsOf } from '../names/answer.ts'
+import { HostLookup } from '../names/host-lookup.ts'
+import { type Channel, NameServers, openChannel, type Query } from '../names/name-servers.ts'
+import { candidatesOf } from '../names/search-list.ts'
+import { SystemConfig } from '../names/system-config.ts'
+import { Turns } from '../names/turns.ts'
 
 export interface NameResolver {
-  /** The IP addresses of a host; rejects with an error whose `code` is that of node:dns. */
+  /**
+   * The IP addresses of a host; rejects with an error whose `code` is that of node:dns. The code is
+   * ENOTFOUND or ENODATA only if the name servers deny every full name that the host may stand for.
+   */
   readonly addresses: (host: string) => Promise<readonly string[]>
   /** The SRV records of a service; rejects like `addresses`. */
   readonly services: (name: string) => Promise<readonly { name: string; port: number }[]>
-  /** Cancels pending SRV queries. A getaddrinfo call cannot be cancelled. */
+  /** Cancels pending queries. A getaddrinfo call cannot be cancelled. */
   readonly close: () => void
 }
 
-/** Timeout of each of the two tries per name server. */
-const serverTimeoutMs = 2_000
-
-/** `askServers` creates a resolver that uses the system's current name servers. */
-export function systemResolver(
-  askServers = (): Pick<Resolver, 'resolveSrv' | 'cancel'> =>
-    new Resolver({ timeout: serverTimeoutMs, tries: 2 }),
-): NameResolver {
-  let asking: ReturnType<typeof askServers> | undefined
-  return {
-    addresses: async (host) => (await lookup(host, { all: true })).map(({ address }) => address),
-    services: (name) => {
-      // Use a new resolver for each query (there is one at a time). An old resolver would keep its
-      // name servers after the machine moves to another network.
-      asking = askServers()
-      return asking.resolveSrv(name)
-    },
-    close: () => asking?.cancel(),
-  }
+export interface ResolverOptions {
+  /** This peer's IP address. A peer reaches only its own IP version, so only that is asked for. */
+  readonly from: string
+  /** How long a name that DNS does not know waits for the system. @default 30 s */
+  readonly systemWaitMs?: number
+  readonly config?: SystemConfig
+  /** Creates a channel to the system's current name servers. */
+  readonly openChannel?: () => Channel
+  readonly askSystem?: (host: string) => Promise<readonly string[]>
 }
 
 /**
- * libuv runs lookups on at most half of its threads, two by default, and queues the rest. If a long
- * list of names went into that queue at once, the application's own lookups would wait behind it.
+ * libuv runs getaddrinfo on at most half of its threads, two by default, and queues the rest. If a
+ * long list of names went into that queue at once, the application's lookups would wait behind it.
  */
-const maxConcurrentLookups = 2
+const maxSystemCalls = 2
 
-/** Returns a factory of resolvers that take turns for their address lookups. */
-export function queuedResolvers(make: () => NameResolver = systemResolver): () => NameResolver {
-  const waiting: (() => void)[] = []
-  let running = 0
-  return () => {
-    const resolver = make()
-    let isClosed = false
-    return {
-      services: resolver.services,
-      addresses: async (host) => {
-        if (running < maxConcurrentLookups) running++
-        else await new Promise<void>((resolve) => waiting.push(resolve))
-        try {
-          if (isClosed) throw Object.assign(new Error('lookup cancelled'), { code: 'ECANCELLED' })
-          return await resolver.addresses(host)
-        } finally {
-          const next = waiting.shift()
-          if (next === undefined) running--
-          else next()
-        }
-      },
-      close: () => {
-        isClosed = true
-        resolver.close()
-      },
+/** Each query has a socket. */
+const maxSearches = 64
+
+/** A list has at most 1,024 entries, but `discovery.resolve` may return new names for ever. */
+const maxRememberedNames = 2_048
+
+/** Returns a factory of resolvers that share their limits and the system's files. */
+export function nameResolvers(options: ResolverOptions): () => NameResolver {
+  const shared: Shared = {
+    systemWaitMs: 30_000,
+    config: new SystemConfig(),
+    openChannel,
+    askSystem: async (host) => (await lookup(host, { all: true })).map(({ address }) => address),
+    ...options,
+    systemCalls: new Turns(maxSystemCalls),
+    searches: new Turns(maxSearches),
+  }
+  return () => new LayeredResolver(shared)
+}
+
+interface Shared extends Required<ResolverOptions> {
+  readonly systemCalls: Turns
+  readonly searches: Turns
+}
+
+class LayeredResolver implements NameResolver {
+  readonly #shared: Shared
+  readonly #servers: NameServers
+  /** The least recently used name comes first. */
+  readonly #lookups = new Map<string, HostLookup>()
+  /** The full name that had the records of each service the last time. */
+  readonly #serviceNames = new Map<string, string>()
+  #isClosed = false
+
+  constructor(shared: Shared) {
+    this.#shared = shared
+    this.#servers = new NameServers(shared.openChannel)
+  }
+
+  async addresses(host: string): Promise<readonly string[]> {
+    if (isIP(host) !== 0) return [host]
+    return (await this.#shared.config.hostsEntry(host)) ?? recordsOf(await this.#lookup(host).run())
+  }
+
+  async services(name: string): Promise<readonly { name: string; port: number }[]> {
+    const query = (channel: Channel, full: string) => channel.resolveSrv(full)
+    // The labels `_quorate._tcp` make `ndots` meaningless, so the name as written comes first.
+    const answer = await this.#search(name, query, this.#serviceNames.get(name), { ndots: 0 })
+    if (answer.type === 'found') this.#serviceNames.set(name, answer.name)
+    // The target "." means that the service is not offered (RFC 2782).
+    return recordsOf(answer).filter((record) => record.name !== '' && record.name !== '.')
+  }
+
+  close(): void {
+    this.#isClosed = true
+    this.#servers.close()
+  }
+
+  #lookup(host: string): HostLookup {
+    const { from, config, systemWaitMs } = this.#shared
+    const query: Query<string> = (channel, name) =>
+      isIP(from) === 6 ? channel.resolve6(name) : channel.resolve4(name)
+    const found =
+      this.#lookups.get(host) ??
+      new HostLookup({
+        host,
+        systemWaitMs,
+        search: (known) => this.#search(host, query, known),
+        askSystem: () => this.#askSystem(host),
+        isMulticastName: () => config.isMulticastName(host),
+      })
+    this.#lookups.delete(host)
+    this.#lookups.set(host, found)
+    const [oldest = host] = this.#lookups.keys()
+    if (this.#lookups.size > maxRememberedNames) this.#lookups.delete(oldest)
+    return found
+  }
+
+  /** Never rejects. */
+  async #search<T>(
+    name: string,
+    query: Query<T>,
+    known: string | undefined,
+    override: { readonly ndots?: number } = {},
+  ): Promise<Answer<T> & { name: string }> {
+    const { config, searches } = this.#shared
+    try {
+      const candidates = candidatesOf(name, { ...(await config.searchList()), ...override })
+      return await searches.take(() => this.#servers.search(candidates, query, known))
+    } catch (error) {
+      return { type: 'failed', error: error as Error, name }
     }
+  }
+
+  #askSystem(host: string): Promise<readonly string[]> {
+    const { from, askSystem, systemCalls } = this.#shared
+    return systemCalls.take(async () => {
+      if (this.#isClosed) throw lookupError('ECANCELLED', host)
+      return (await askSystem(host)).filter((address) => isIP(address) === isIP(from))
+    })
   }
 }

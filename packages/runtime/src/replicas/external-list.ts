@@ -8,6 +8,7 @@ import { type DnsName, parseHostName } from '../discovery/dns-name.ts'
 import { listedSources } from '../discovery/listed-sources.ts'
 import type { NameResolver } from '../discovery/name-resolver.ts'
 import type { DiscoverySources } from '../discovery/options.ts'
+import { isAbsence } from '../names/answer.ts'
 import { reachableAddress } from '../net/routable.ts'
 
 export interface ExternalListOptions {
@@ -16,10 +17,9 @@ export interface ExternalListOptions {
   readonly address: Address
   readonly resolver: NameResolver
   readonly closed: AbortSignal
+  /** Called if the list has a DNS name, before that is looked up. */
+  readonly onName?: () => void
 }
-
-/** The codes of node:dns for a name that has no such records, as opposed to a failed lookup. */
-const absent: ReadonlySet<unknown> = new Set(['ENOTFOUND', 'ENODATA'])
 
 export async function readExternalList(options: ExternalListOptions): Promise<Address[]> {
   const { sources, address, resolver, closed } = options
@@ -30,6 +30,7 @@ export async function readExternalList(options: ExternalListOptions): Promise<Ad
   const names = entries.flatMap((entry) =>
     typeof entry === 'string' ? (parseHostName(entry) ?? []) : entry,
   )
+  if (names.length > 0) options.onName?.()
   const resolved = await Promise.all(names.map((name) => addressesOf(name, resolver)))
   // A name may also have addresses of the other IP version.
   const reachable = [...literals, ...resolved.flat()].map((one) => reachableAddress(host, one))
@@ -38,7 +39,7 @@ export async function readExternalList(options: ExternalListOptions): Promise<Ad
 
 async function addressesOf({ host, port }: DnsName, resolver: NameResolver): Promise<Address[]> {
   const none = (error: NodeJS.ErrnoException) => {
-    if (absent.has(error.code)) return []
+    if (isAbsence(error)) return []
     throw new Error(`the lookup of ${host} failed with ${error.code ?? error.message}`)
   }
   const targets =

@@ -5,11 +5,12 @@ import {
   type Instant,
   type ListReading,
   optionError,
+  parseAddress,
   type ReplicaList,
 } from '@quorate/kernel'
 import { parseHostName } from '../discovery/dns-name.ts'
 import { listedSources } from '../discovery/listed-sources.ts'
-import { queuedResolvers } from '../discovery/name-resolver.ts'
+import { type NameResolver, nameResolvers } from '../discovery/name-resolver.ts'
 import type { DiscoverySources } from '../discovery/options.ts'
 import { isLoopback } from '../net/addresses.ts'
 import { dateNow } from '../time/real-time.ts'
@@ -17,14 +18,21 @@ import { OngoingWarning } from '../warnings.ts'
 import { readExternalList } from './external-list.ts'
 import { byRole, type HostRegistry, registerOnHost } from './host-registry.ts'
 
-/** Readings overlap, so that one slow lookup does not end a replica's lease. */
+/** Readings overlap, so that one slow lookup does not hold up the later ones. */
 const maxReadings = 4
+
+/** DNS caches commonly keep an answer for 30 s. The rest is a margin. */
+const dnsCacheMs = 32_000
+
+/** The application may keep the system's resolver busy, and a reading must not wait for that. */
+const systemWaitMs = 1_000
 
 export interface ListPortOptions {
   readonly cluster: string
   readonly address: Address
   readonly kind: ReplicaList['kind']
   readonly lagMs: number
+  readonly isLagAssumed?: boolean | undefined
   readonly sources: DiscoverySources
   readonly warn: (error: Error) => void
 }
@@ -48,11 +56,13 @@ export class ListPort implements ReplicaList {
   readonly lagMs: number
   readonly #options: ListPortOptions
   readonly #registry: HostRegistry | undefined
-  readonly #resolver = queuedResolvers()()
+  readonly #resolver: NameResolver
   readonly #closed = new AbortController()
   readonly #problem: OngoingWarning
   #handle: ((reading: ListReading) => void) | undefined
   #readings = 0
+  /** Stays true, because a replica may still read a name that this one no longer does. */
+  #hasNames: boolean
 
   /** Call this once the sockets are bound: other replicas wait for every registered address. */
   static async open(options: ListPortOptions): Promise<ListPort> {
@@ -69,6 +79,16 @@ export class ListPort implements ReplicaList {
     this.#options = options
     this.#registry = registry
     this.#problem = new OngoingWarning(options.warn)
+    const from = parseAddress(options.address)?.host ?? ''
+    this.#resolver = nameResolvers({ from, systemWaitMs })()
+    const { dns, seeds } = options.sources
+    const hasNames = dns.length > 0 || seeds.some((seed) => parseHostName(seed) !== undefined)
+    this.#hasNames = options.kind === 'external' && hasNames
+  }
+
+  get cacheMs(): number {
+    const mayBeCached = this.#hasNames && this.#options.isLagAssumed === true
+    return mayBeCached ? Math.max(this.lagMs, dnsCacheMs) : this.lagMs
   }
 
   start(handle: (reading: ListReading) => void): void {
@@ -89,17 +109,20 @@ export class ListPort implements ReplicaList {
   async #read(startedAt: Instant): Promise<void> {
     const { sources, address } = this.#options
     const external = { sources, address, resolver: this.#resolver, closed: this.#closed.signal }
+    const onName = () => {
+      this.#hasNames = true
+    }
     this.#readings++
     try {
       const listed =
         this.#registry === undefined
-          ? { addresses: await readExternalList(external) }
+          ? { addresses: await readExternalList({ ...external, onName }) }
           : byRole(await this.#registry.addresses())
       this.#problem.isOver()
       this.#handle?.({ type: 'listed', startedAt, ...listed, wallMs: dateNow() })
     } catch (cause) {
       if (this.#handle === undefined) return
-      const text = `the list of replicas cannot be read (${(cause as Error).message}); if that lasts, this replica gives up its locks and leadership`
+      const text = `the list of replicas cannot be read (${(cause as Error).message}); a running cluster goes on while its replicas reach each other, but no new cluster can start, and a cluster in memory stops if a replica becomes silent too`
       this.#problem.is(new Error(text, { cause }))
     } finally {
       this.#readings--

@@ -1,29 +1,29 @@
 import assert from 'node:assert/strict'
-import dns from 'node:dns/promises'
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
-import { syncBuiltinESMExports } from 'node:module'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { parseAddress } from '@quorate/kernel'
+import { mockDns } from '../support/mock-dns.ts'
+import { NameServer } from '../support/name-server.ts'
 import { until } from '../support/until.ts'
 import { closeAll, record } from '../support/world.ts'
 
 describe('host names in the options of the ports', () => {
-  const { lookup } = dns
+  let server: NameServer
+  let undo: () => void
   let folder: string
 
-  beforeEach(() => {
+  beforeEach(async () => {
     folder = mkdtempSync(join(tmpdir(), 'quorate-'))
-    // The name `host-N.test` has the address 127.0.0.N.
-    const mock = async (host: string) => [{ address: `127.0.0.${/\d+/.exec(host)}`, family: 4 }]
-    Object.assign(dns, { lookup: mock })
-    syncBuiltinESMExports()
+    server = await NameServer.start()
+    // Only the system knows the names: `host-N.test` has the address 127.0.0.N.
+    undo = mockDns(server, (host) => [`127.0.0.${/\d+/.exec(host)}`])
   })
 
   afterEach(async () => {
     await closeAll()
-    Object.assign(dns, { lookup })
-    syncBuiltinESMExports()
+    undo()
+    server.close()
     rmSync(folder, { recursive: true })
   })
 
