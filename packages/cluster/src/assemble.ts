@@ -87,7 +87,7 @@ export function assemble(ports: Ports, options: ClusterOptions): Assembly {
     auto,
     forcedRecovery(parts, auto, own),
     autopilot,
-    isObserver ? undefined : new NewcomerStatus(parts),
+    options.bootstrap === undefined ? undefined : new NewcomerStatus(parts),
     lossDetector(parts),
     statusPublisher(parts),
     connections,

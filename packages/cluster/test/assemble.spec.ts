@@ -41,8 +41,8 @@ describe('the components of a peer', () => {
     assert.deepEqual(parts, ['Starter', 'Autopilot', 'NewcomerStatus', 'Census'])
   })
 
-  it('start no cluster at a peer that only joins', () => {
-    assert.deepEqual(optionalParts({}), ['Autopilot', 'NewcomerStatus', 'Census'])
+  it('start no cluster and claim no vote at a peer that only joins', () => {
+    assert.deepEqual(optionalParts({}), ['Autopilot', 'Census'])
   })
 
   it('manage no voters at an observer', () => {

@@ -4,7 +4,7 @@
  * proposals: the log and the election decide when a proposal is safe to apply.
  */
 import type { ElectionEffect } from '@quorate/election'
-import { earliest, type Instant, isClockEpoch, type PeerId } from '@quorate/kernel'
+import { earliest, type Instant, type PeerId } from '@quorate/kernel'
 import type { Member } from '@quorate/membership'
 import type { Configuration } from '@quorate/replicated-state'
 import type { ClusterInput } from '../contract.ts'
@@ -16,6 +16,7 @@ import { decodeTags, type Tags } from '../wire/tags.ts'
 import { newcomersOf, notJoinedYet } from './newcomers.ts'
 import { type Fitness, TransferPolicy } from './transfer-policy.ts'
 import { type Voter, VoterPlanner } from './voter-planner.ts'
+import { mayVote } from './wanted-voters.ts'
 
 export class Autopilot implements Component {
   readonly #parts: Parts
@@ -168,12 +169,8 @@ export class Autopilot implements Component {
   }
 
   #mayVote(peer: PeerId): boolean {
-    const { isDurable, isRetiring, isFull, isObserver, isAuto } = this.#tagsOf(peer)
-    if (isObserver === true) return false
-    // An automatic cluster relies on every leader giving up when it is delisted.
     const { configuration } = this.#parts.state
-    if (isAuto !== true && isClockEpoch(configuration?.epoch ?? 1)) return false
-    return (isDurable || !this.#votersHaveDisks) && !isRetiring && !isFull
+    return configuration !== undefined && mayVote(this.#tagsOf(peer), configuration)
   }
 
   /** Whether all voters use disk storage. */

@@ -1,10 +1,13 @@
 /**
- * A newcomer is a peer that recently joined an in-memory cluster. For each newcomer that is ready,
- * an orchestrator may kill one older peer, and it may pick voters. While there are fewer newcomers
- * than a majority, the voters survive that. Once there are as many, a majority of the votes must
- * move to the latest newcomers, because any earlier peer may be one of those being replaced.
+ * A newcomer is a peer with a `bootstrap` option that recently joined an in-memory cluster. For each
+ * newcomer that is ready, an orchestrator may kill one older peer, and it may pick voters. While
+ * there are fewer newcomers than a majority, the voters survive that. Once there are as many, a
+ * majority of the votes must move to the latest newcomers, because any earlier peer may be one of
+ * those being replaced.
+ *
+ * A peer without the option is not a replacement. It may be a script that exits in a moment.
  */
-import { type Instant, isDue, majority, type PeerId } from '@quorate/kernel'
+import { type Instant, isDue, type PeerId } from '@quorate/kernel'
 import type { Member } from '@quorate/membership'
 import type { Configuration, StateEffect } from '@quorate/replicated-state'
 import type { Component } from '../routing/component.ts'
@@ -31,24 +34,15 @@ export interface Newcomer {
 export function newcomersOf(members: readonly Member[], cluster: string | undefined): Newcomer[] {
   const newcomers: Newcomer[] = []
   for (const { id, status, tags } of members) {
-    const { joinedAt, clusterId, isRetiring } = decodeTags(tags)
-    const isCounted = status === 'alive' && clusterId === cluster && !isRetiring
+    const { joinedAt, clusterId, isRetiring, hasBootstrap, isAuto } = decodeTags(tags)
+    // Every peer of 0.2.0 sets `joinedAt`, and its tags do not tell `expect` from no option.
+    const isReplica = hasBootstrap === true || isAuto === true
+    const isCounted = isReplica && status === 'alive' && clusterId === cluster && !isRetiring
     if (isCounted && joinedAt !== undefined && joinedAt !== notJoinedYet) {
       newcomers.push({ id, joinedAt })
     }
   }
   return newcomers.sort((a, b) => b.joinedAt - a.joinedAt)
-}
-
-/** The newcomers that must vote in a set of this size. None in a set that tolerates no failure. */
-export function neededVoters(newcomers: readonly Newcomer[], size: number): readonly Newcomer[] {
-  const needed = majority(size)
-  return size >= 3 && newcomers.length >= needed ? newcomers.slice(0, needed) : []
-}
-
-/** The number of voters that the autopilot aims for: the target, or an odd number of peers. */
-export function attainableVoters(targetVoters: number, peers: number): number {
-  return Math.min(targetVoters, peers % 2 === 0 ? peers - 1 : peers)
 }
 
 /**

@@ -1,8 +1,8 @@
 /**
- * Plans the voter set. The leader reviews it periodically and proposes the next change: adding or
- * removing one voter. It never proposes a change after which the remaining reliable voters would
- * not be a majority. Those voters may have just died, so the leader waits for a new acknowledgement
- * from them before it proposes.
+ * Moves the voter set toward `wantedVoters`. The leader reviews it periodically and proposes the next
+ * change: adding or removing one voter. It never proposes a change after which the remaining
+ * reliable voters would not be a majority. Those voters may have just died, so the leader waits for
+ * a new acknowledgement from them before it proposes.
  *
  * - The set grows in pairs, because an even set tolerates no more failures than the odd set below
  *   it. A sole voter adds both at once, because a set of two needs both voters.
@@ -14,7 +14,8 @@
  * - When many peers have just joined, a majority of the votes moves to them; see `Newcomer`.
  */
 import { type Instant, majority, type PeerId, type Term, type Timing } from '@quorate/kernel'
-import { attainableVoters, type Newcomer, neededVoters } from './newcomers.ts'
+import type { Newcomer } from './newcomers.ts'
+import { isRequired, wantedVoters } from './wanted-voters.ts'
 
 export interface Voter {
   readonly id: PeerId
@@ -291,7 +292,7 @@ export class VoterPlanner {
     electable: readonly Electable[],
     now: Instant,
   ): readonly PeerId[] | undefined {
-    const { self, voters, targetVoters } = view
+    const { self, voters, targetVoters, newcomers = [] } = view
     const ids = voters.map(({ id }) => id)
     const without = (gone: PeerId) => ids.filter((id) => id !== gone)
     const others = voters.filter(({ id }) => id !== self)
@@ -314,14 +315,16 @@ export class VoterPlanner {
     // A retiring leader needs a voter to transfer leadership to, even if the target is one voter.
     if (ids.length > targetVoters && surplus !== undefined && !isSelfRetiring)
       return without(surplus.id)
-    const pair = electable.slice(0, 2).map(({ id }) => id)
-    if (ids.length === 1) {
-      const taken =
-        targetVoters > 2 && pair.length === 2 ? pair : pair.slice(0, isSelfRetiring ? 1 : 0)
-      return taken.length > 0 ? [...ids, ...taken] : undefined
-    }
-    const completesPair = pair.length === 2 || (ids.length % 2 === 0 && pair.length === 1)
-    return completesPair && ids.length < targetVoters ? [...ids, ...pair.slice(0, 1)] : undefined
+    // Only learners that keep up count, or the set could stay even after the first of a pair.
+    const wanted = wantedVoters({
+      targetVoters,
+      peerCount: ids.length + electable.length,
+      newcomers,
+    })
+    const added = electable.map(({ id }) => id)
+    if (ids.length > 1) return ids.length < wanted.size ? [...ids, ...added.slice(0, 1)] : undefined
+    const taken = added.slice(0, wanted.size >= 3 ? 2 : isSelfRetiring ? 1 : 0)
+    return taken.length > 0 ? [...ids, ...taken] : undefined
   }
 
   /**
@@ -389,20 +392,18 @@ function towardNewcomers(
   electable: readonly Electable[],
 ): readonly PeerId[] | undefined {
   const ids = voters.map(({ id }) => id)
-  const size = attainableVoters(targetVoters, ids.length + learners.length)
-  const needed = neededVoters(newcomers, size)
+  const wanted = wantedVoters({ targetVoters, peerCount: ids.length + learners.length, newcomers })
   const areHealthy = voters.every(({ isPresent, isFull }) => isPresent && !isFull)
-  if (needed.length === 0 || ids.length < size || !areHealthy) return undefined
-  const isNeeded = (peer: PeerId) => needed.some(({ id }) => id === peer)
-  if (ids.length === size) {
-    const added = electable.find(({ id }) => isNeeded(id))
+  if (wanted.required.length === 0 || ids.length < wanted.size || !areHealthy) return undefined
+  if (ids.length === wanted.size) {
+    const added = electable.find(({ id }) => isRequired(wanted, id))
     return added && [...ids, added.id]
   }
   // `leastNeeded` would remove such a voter, which may be about to fail.
   if (voters.some(({ id, isStoring }) => id !== self && !isStoring)) return undefined
   const joinedAt = (voter: Voter) => newcomers.find(({ id }) => id === voter.id)?.joinedAt ?? 0
   const removed = lowest(
-    voters.filter(({ id }) => id !== self && !isNeeded(id)),
+    voters.filter(({ id }) => id !== self && !isRequired(wanted, id)),
     joinedAt,
   )
   return removed && ids.filter((id) => id !== removed.id)

@@ -327,6 +327,8 @@ export class LocalStatus {
       slowSyncMs: this.slowSyncMs,
       reconfiguredTimeoutMs: this.reconfiguredTimeoutMs,
       joinedAt: this.joinedAt,
+      // Only a peer with a `bootstrap` option becomes a newcomer.
+      hasBootstrap: this.joinedAt > 0,
       epoch: this.#epoch,
       ...this.#own,
     })

@@ -48,6 +48,8 @@ export interface Tags {
   readonly reconfiguredTimeoutMs?: number
   /** The log index at which it recently joined an in-memory cluster, or `notJoinedYet`. */
   readonly joinedAt?: number
+  /** Whether it has a `bootstrap` option. Set only with `joinedAt`, and never by 0.2.0. */
+  readonly hasBootstrap?: boolean
 }
 
 const none: Tags = {
@@ -83,6 +85,7 @@ export function encodeTags(tags: Tags): Uint8Array {
     features: tags.featureBits ?? 0,
     auto: tags.isAuto === true,
     joinedAt: tags.joinedAt ?? 0,
+    bootstraps: tags.hasBootstrap === true,
     observer: tags.isObserver === true,
     reconfiguredTimeoutMs: Math.ceil(tags.reconfiguredTimeoutMs ?? 0),
   })
@@ -122,6 +125,7 @@ function read(bytes: Uint8Array): Tags {
       ...(wire.features > 0 && { featureBits: wire.features }),
       ...(wire.auto && { isAuto: true }),
       ...(wire.joinedAt > 0 && { joinedAt: wire.joinedAt }),
+      ...(wire.bootstraps && { hasBootstrap: true }),
       ...(wire.observer && { isObserver: true }),
       ...(wire.reconfiguredTimeoutMs > 0 && { reconfiguredTimeoutMs: wire.reconfiguredTimeoutMs }),
     }

@@ -1,16 +1,17 @@
 /**
  * Decides whether the cluster can tolerate the loss of one more older peer. A rolling update kills
  * an old process for each new one that is ready. So when k new peers are ready, the voters of an
- * in-memory cluster must survive the loss of any k older ones.
+ * in-memory cluster must survive the loss of any k older ones. They do once they are the
+ * `wantedVoters`, toward which the leader moves them.
  */
 
 import {
   areOfDisks,
-  attainableVoters,
   decodeTags,
-  neededVoters,
+  mayVote,
   newcomersOf,
   notJoinedYet,
+  wantedVoters,
 } from '@quorate/cluster'
 import { isClockEpoch, majority, type PeerId } from '@quorate/kernel'
 import { epochOf } from '@quorate/replicated-state'
@@ -36,7 +37,7 @@ const fewest = 3
  * `hasJustJoined`: whether this peer may not have met all live members yet.
  */
 export function toleratesFailure(id: PeerId, cluster: Seen, hasJustJoined = false): boolean {
-  const { membership, clusterId, missingVoters, state } = cluster
+  const { membership, clusterId, state } = cluster
   const { configuration } = state
   if (configuration === undefined) return true
   const hasDisks = areOfDisks(configuration.settings)
@@ -44,37 +45,41 @@ export function toleratesFailure(id: PeerId, cluster: Seen, hasJustJoined = fals
   const { voters, seats: targetVoters } = configuration
   const members = membership.members()
   const tagged = members.map((member) => ({ ...member, ...decodeTags(member.tags) }))
-  const going = new Set(tagged.flatMap((one) => (one.isRetiring ? [one.id] : [])))
-  // A voter without a session may have only just come back, and the leader may be replacing it.
-  const staying = voters.filter(
-    (voter) =>
-      !missingVoters.includes(voter) && !going.has(voter) && state.sessions.of(voter) !== undefined,
-  )
   // A suspected member may only be paused, so it counts.
   const here = tagged.filter((one) => {
     const isSeen = one.status === 'alive' || one.status === 'suspect'
-    const mayVote = !one.isRetiring && !one.isFull && one.isObserver !== true
-    return isSeen && one.clusterId === clusterId && mayVote
+    return isSeen && one.clusterId === clusterId && mayVote(one, configuration)
   })
   const own = here.find((one) => one.id === id)
   if (own === undefined) return true
   if (own.joinedAt !== undefined && mayOverlookNewcomer(cluster, hasJustJoined)) return false
-  const size = attainableVoters(targetVoters, here.length)
-  if (size < fewest) return true
-  if (hasDisks) return voters.length >= size
+  const newcomers = newcomersOf(members, clusterId)
+  // Later newcomers do the same check, so this peer does not wait for their votes.
+  const upToOwn = newcomers.filter(({ joinedAt }) => joinedAt <= (own.joinedAt ?? 0))
+  const wanted = wantedVoters({ targetVoters, peerCount: here.length, newcomers: upToOwn })
+  if (wanted.size < fewest) return true
+  if (hasDisks) return voters.length >= wanted.size
+  const staying = stayingVoters(voters, cluster)
   // A voter has added a vote of its own. Learners would all count on the same spare voters.
-  const isComplete = staying.length >= size && staying.length > majority(voters.length)
+  const isComplete = staying.length >= wanted.size && staying.length > majority(voters.length)
   if (!voters.includes(id) && !isComplete) return false
+  const since = wanted.required.at(-1)?.joinedAt
   // A leader of 0.1.0 does not move votes.
   const areCurrent = here.every((one) => !voters.includes(one.id) || one.featureBits !== undefined)
-  if (!areCurrent) return true
-  // Later newcomers do the same check, and votes only move on to them.
-  const newcomers = newcomersOf(members, clusterId)
-  const upToOwn = newcomers.filter(({ joinedAt }) => joinedAt <= (own.joinedAt ?? 0))
-  const since = neededVoters(upToOwn, size).at(-1)?.joinedAt
-  if (since === undefined) return true
+  if (since === undefined || !areCurrent) return true
+  // Votes may have moved on to later newcomers, which serve as well.
   const voting = newcomers.filter((one) => one.joinedAt >= since && staying.includes(one.id))
   return voting.length >= majority(voters.length)
+}
+
+/** A voter without a session may have only just come back, and the leader may be replacing it. */
+function stayingVoters(voters: readonly PeerId[], cluster: Seen): readonly PeerId[] {
+  const { membership, missingVoters, state } = cluster
+  return voters.filter((voter) => {
+    const member = membership.get(voter)
+    const isRetiring = member !== undefined && decodeTags(member.tags).isRetiring
+    return !missingVoters.includes(voter) && !isRetiring && state.sessions.of(voter) !== undefined
+  })
 }
 
 /**

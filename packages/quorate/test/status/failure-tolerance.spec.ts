@@ -2,7 +2,7 @@ import assert from 'node:assert/strict'
 import { notJoinedYet } from '@quorate/cluster'
 import { encodeSettings } from '@quorate/cluster/internal/settings.ts'
 import { encodeTags } from '@quorate/cluster/internal/wire/tags.ts'
-import { clockEpoch, lanTiming } from '@quorate/kernel'
+import { clockEpoch, isClockEpoch, lanTiming } from '@quorate/kernel'
 import type { Member } from '@quorate/membership'
 import { defaultLimits } from '@quorate/replicated-state'
 import { toleratesFailure } from '../../src/status/failure-tolerance.ts'
@@ -24,6 +24,8 @@ interface Shown {
   readonly hasJustJoined?: boolean
   /** The peers that are present but do not vote. */
   readonly learners?: string
+  /** The peers without a `bootstrap` option. */
+  readonly joiners?: string
   /** Whether the initial voters had disks. */
   readonly isDurable?: boolean
   readonly targetVoters?: number
@@ -55,6 +57,9 @@ function find({
       isForwarded: false,
       boot: 1,
       joinedAt: shown.joined?.[id] ?? 0,
+      featureBits: 1,
+      hasBootstrap: !shown.joiners?.includes(id),
+      isAuto: isClockEpoch(epoch) && !shown.joiners?.includes(id),
     })
     const status = missing.includes(id) ? 'dead' : silent.includes(id) ? 'suspect' : 'alive'
     const address = '127.0.0.1:1'
@@ -120,6 +125,20 @@ describe('failure tolerance', () => {
     assert.equal(find({ ...shown, joined: { x: 9, e: notJoinedYet } }), false)
     assert.equal(find({ ...shown, unknown: 'y', hasJustJoined: true }), false)
     assert.equal(find({ ...shown, unknown: 'y' }), true, 'y is dead or stalled')
+  })
+
+  it('waits until newcomers that are enough for a majority have one', () => {
+    const shown = { targetVoters: 3, joined: { y: 8, x: 9 } }
+    assert.equal(find({ ...shown, voters: 'abc', learners: 'xy' }), false)
+    assert.equal(find({ ...shown, voters: 'abx', learners: 'cy' }), false)
+    assert.equal(find({ ...shown, voters: 'axy', learners: 'bc' }), true)
+    assert.equal(find({ ...shown, voters: 'abc', learners: 'xy', joiners: 'y' }), true)
+  })
+
+  it('does not wait for peers that the leader never promotes', () => {
+    const epoch = clockEpoch(Date.UTC(2026, 0), 0)
+    assert.equal(find({ epoch, voters: 'a', learners: 'xy', joiners: 'y' }), true)
+    assert.equal(find({ epoch, voters: 'a', learners: 'bx', joiners: 'x' }), true)
   })
 
   it('is not awaited if the cluster cannot reach it', () => {

@@ -88,13 +88,9 @@ export class Script {
     return added
   }
 
-  /**
-   * Starts two peers that stay learners. In memory, two that join within six session timeouts would
-   * take over a majority of three votes (cluster/src/autopilot/newcomers.ts).
-   */
+  /** Starts two peers without `bootstrap`, and checks that they stay learners. */
   startTwoLearners(): [SimulatedPeer, SimulatedPeer] {
     const first = this.start({ hasBootstrap: false })
-    this.run(7 * this.simulation.plan.timing.sessionTimeoutMs)
     const second = this.start({ hasBootstrap: false })
     const { voters = [] } = this.settle()
     this.check(!voters.includes(first.id) && !voters.includes(second.id), 'both are learners')

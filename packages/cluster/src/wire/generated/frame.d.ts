@@ -59,6 +59,7 @@ export interface Tags {
     reconfiguredTimeoutMs: number;
     auto: boolean;
     joinedAt: number;
+    bootstraps: boolean;
 }
 export declare namespace Tags {
     const codec: () => Codec<Tags, Partial<Tags>>;

@@ -354,6 +354,10 @@ export var Tags;
                     w.uint32(136);
                     w.uint64Number(obj.joinedAt);
                 }
+                if ((obj.bootstraps != null && obj.bootstraps !== false)) {
+                    w.uint32(144);
+                    w.bool(obj.bootstraps);
+                }
                 if (opts.lengthDelimited !== false) {
                     w.ldelim();
                 }
@@ -376,7 +380,8 @@ export var Tags;
                     observer: false,
                     reconfiguredTimeoutMs: 0,
                     auto: false,
-                    joinedAt: 0
+                    joinedAt: 0,
+                    bootstraps: false
                 };
                 const end = length == null ? reader.len : reader.pos + length;
                 while (reader.pos < end) {
@@ -452,6 +457,10 @@ export var Tags;
                         }
                         case 17: {
                             obj.joinedAt = reader.uint64Number();
+                            break;
+                        }
+                        case 18: {
+                            obj.bootstraps = reader.bool();
                             break;
                         }
                         default: {
