@@ -4,9 +4,9 @@ import { readFileSync } from 'node:fs'
 import { createRequire } from 'node:module'
 
 // pm2 depends on this parser.
-const yaml: { loadAll: <T>(text: string) => T[] } = createRequire(import.meta.resolve('pm2'))(
-  'js-yaml',
-)
+export const yaml: { loadAll: <T>(text: string) => T[] } = createRequire(
+  import.meta.resolve('pm2'),
+)('js-yaml')
 
 const secret = 'a secret of sixteen bytes or more'
 const namespace = 'shop'
@@ -53,7 +53,7 @@ interface ComposeService {
   healthcheck: { test: string[] }
 }
 
-function read(file: string): string {
+export function read(file: string): string {
   return readFileSync(`examples/service/${file}`, 'utf8')
 }
 
@@ -81,6 +81,7 @@ export function composeContainer(): Container {
   }
 }
 
+/** A pod that reads the headless service in place of the API server. */
 export function podContainer(file: string): Container {
   const { spec } = yaml.loadAll<Workload>(read(`kubernetes/${file}`))[0] ?? assert.fail(file)
   const [container] = spec.template.spec.containers
@@ -90,15 +91,17 @@ export function podContainer(file: string): Container {
   assert.deepEqual(list.spec.selector, spec.template.metadata.labels)
   const env: Record<string, string> = {}
   for (const { name, value, valueFrom } of container.env) {
-    // A value can refer only to the variables before it.
-    const expanded = value?.replaceAll(/\$\((\w+)\)/g, (text, other) => env[other] ?? text)
-    env[name] = expanded ?? (valueFrom?.secretKeyRef ? secret : namespace)
+    assert.ok(value ?? valueFrom?.secretKeyRef, name)
+    env[name] = value ?? secret
   }
+  const listName = `${list.metadata.name}.${namespace}.svc.cluster.local`
+  delete env.PEERS_SELECTOR
+  env.PEERS_DNS = `${listName}:7400`
   const { readinessProbe, livenessProbe, ports, volumeMounts } = container
   return {
     replicas: spec.replicas,
     env,
-    listName: `${list.metadata.name}.${namespace}.svc.cluster.local`,
+    listName,
     httpPort: Number(ports.find(({ name }) => name === readinessProbe.httpGet.port)?.containerPort),
     readyPath: readinessProbe.httpGet.path,
     livePath: livenessProbe.httpGet.path,

@@ -1,6 +1,7 @@
 /**
  * Runs examples/service as its manifests say, without Docker or Kubernetes. Each replica is process 1
- * of its own namespaces, and a hosts file stands in for the DNS server.
+ * of its own namespaces, and a hosts file stands in for the DNS server. `test/kubernetes` runs the
+ * manifests with the API server as their list.
  */
 import assert from 'node:assert/strict'
 import { execFile } from 'node:child_process'

@@ -1,6 +1,27 @@
 # Apply this file, and either deployment.yaml or statefulset.yaml.
 
-# The list of replicas. A headless service's name resolves to the addresses of its pods.
+# The replicas ask the API server for the list of their pods.
+apiVersion: v1
+kind: ServiceAccount
+metadata:
+  name: orders
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: Role
+metadata:
+  name: orders-list-pods
+rules:
+  - { apiGroups: [""], resources: [pods], verbs: [list, watch] }
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: RoleBinding
+metadata:
+  name: orders-list-pods
+roleRef: { apiGroup: rbac.authorization.k8s.io, kind: Role, name: orders-list-pods }
+subjects:
+  - { kind: ServiceAccount, name: orders }
+---
+# The StatefulSet's `serviceName`. Where pods may not use the API, `discovery.dns` can read this list.
 apiVersion: v1
 kind: Service
 metadata:

@@ -15,11 +15,17 @@ spec:
     metadata:
       labels:
         app: orders
+      annotations:
+        prometheus.io/scrape: "true"
+        prometheus.io/port: "8080"
+        prometheus.io/path: /metrics
     spec:
+      serviceAccountName: orders
       # The preStop hook's 5 s, and up to 30 s for stop() while voters are missing.
       terminationGracePeriodSeconds: 40
       securityContext:
         runAsNonRoot: true
+        seccompProfile: { type: RuntimeDefault }
         fsGroup: 1000
         fsGroupChangePolicy: OnRootMismatch
       topologySpreadConstraints:
@@ -34,18 +40,22 @@ spec:
           image: orders:1
           ports:
             - { name: http, containerPort: 8080 }
+            # The peer runs in the container that declares its port.
+            - { name: quorate, containerPort: 7400, protocol: TCP }
+            - { name: quorate-udp, containerPort: 7400, protocol: UDP }
+          resources:
+            # No CPU limit: a throttled process misses heartbeats.
+            requests: { cpu: 100m, memory: 192Mi }
+            limits: { memory: 512Mi }
+          securityContext:
+            allowPrivilegeEscalation: false
+            readOnlyRootFilesystem: true
+            capabilities: { drop: [ALL] }
           env:
             - name: QUORATE_SECRET
               valueFrom:
                 secretKeyRef: { name: orders, key: secret }
-            - name: NAMESPACE
-              valueFrom:
-                fieldRef: { fieldPath: metadata.namespace }
-            - name: PEERS_DNS
-              value: orders-peers.$(NAMESPACE).svc.cluster.local:7400
-            # CoreDNS is commonly set up to cache an answer for 30 s.
-            - name: PEERS_LAG_MS
-              value: "35000"
+            - { name: PEERS_SELECTOR, value: app=orders }
             # A subdirectory, because a volume's root may hold lost+found.
             - name: DATA_DIRECTORY
               value: /data/quorate

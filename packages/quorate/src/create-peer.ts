@@ -17,7 +17,8 @@ import { inWorker } from './worker/main/worker-host.ts'
  *
  * @throws QuorateError ERR_QUORATE_OPTION (with the option's name, value and rule),
  * ERR_QUORATE_STORAGE (the directory is unusable; the error says why), ERR_QUORATE_ADDRESS_IN_USE,
- * ERR_QUORATE_ADDRESS_UNAVAILABLE, ERR_QUORATE_TRANSPORT_UNAVAILABLE. Nothing is left open.
+ * ERR_QUORATE_ADDRESS_UNAVAILABLE, ERR_QUORATE_TRANSPORT_UNAVAILABLE, ERR_QUORATE_KUBERNETES.
+ * Nothing is left open.
  */
 export async function createPeer(options: PeerOptions): Promise<Peer> {
   const resolved = resolveOptions(options)

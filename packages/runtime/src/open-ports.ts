@@ -33,6 +33,7 @@ import { parseHostName } from './discovery/dns-name.ts'
 import { makeDiscovery } from './discovery/make-discovery.ts'
 import { nameResolvers } from './discovery/name-resolver.ts'
 import { type DiscoverySources, resolveSources } from './discovery/options.ts'
+import { PodList } from './kubernetes/pod-list.ts'
 import { type Dialled, type Enter, type Node, startNode } from './libp2p/node.ts'
 import { quicTransport } from './libp2p/quic-transport.ts'
 import { tcpTransport } from './libp2p/tcp-transport.ts'
@@ -87,6 +88,7 @@ const closeTimeoutMs = 800
  * - ERR_QUORATE_ADDRESS_UNAVAILABLE: the address cannot be bound, or the name in `advertise` does
  *   not resolve.
  * - ERR_QUORATE_TRANSPORT_UNAVAILABLE: the QUIC package is not installed.
+ * - ERR_QUORATE_KUBERNETES: this process is not in a pod, or may not list pods.
  */
 export async function openPorts(options: PortsOptions): Promise<RuntimePorts> {
   try {
@@ -138,7 +140,9 @@ async function openChecked(checked: PortsOptions): Promise<RuntimePorts> {
   try {
     const bound = await takeOver(() => bind(common, disk?.privateKey), waitMs)
     ports = new SocketPorts({ ...common, disk, ...bound })
+    await ports.pods?.check()
     const listed = {
+      pods: ports.pods,
       cluster,
       address: ports.address,
       sources: common.sources,
@@ -188,6 +192,7 @@ class SocketPorts implements RuntimePorts {
   readonly gossip: GossipPort | undefined
   readonly storage: Storage
   readonly counters: Counters
+  readonly pods: PodList | undefined
   list: ListPort | undefined
   readonly #given: Given
   readonly #protocol: string
@@ -235,8 +240,11 @@ class SocketPorts implements RuntimePorts {
         if (this.prober?.isWaitingFor(address) !== true) await authenticator.probe(address)
       },
     })
+    const { kubernetes } = given.sources
+    this.pods = kubernetes && new PodList(kubernetes, this.address)
     this.#discovery = makeDiscovery({
       ...shared,
+      pods: this.pods,
       instance: this.id.slice(-24).toLowerCase(),
       listened: listen.host,
       address: this.address,
@@ -307,6 +315,7 @@ class SocketPorts implements RuntimePorts {
     await Promise.race([closed, timeout])
     clearTimeout(timer)
     await this.list?.close()
+    this.pods?.close()
     await (await this.#joinerEntry)?.close()
     await this.#given.disk?.close()
   }

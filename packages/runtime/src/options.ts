@@ -9,6 +9,7 @@ import {
   type TransportName,
 } from '@quorate/kernel'
 import type { ResolveFunction } from './discovery/resolve-function.ts'
+import type { KubernetesOptions } from './kubernetes/options.ts'
 import { canonicalIp, isLoopback, isPlainIp, loopbackHost } from './net/addresses.ts'
 import { listedAddress, listedRule } from './net/routable.ts'
 import { parseSubnet, subnetRule } from './net/subnets.ts'
@@ -60,12 +61,17 @@ export interface PortsOptions {
     readonly file?: string | undefined
     /** Returns the addresses of the peers, for example from a cloud API. */
     readonly resolve?: ResolveFunction | undefined
+    /** The pods that match a label selector, from the API server of this pod's cluster. */
+    readonly kubernetes?: KubernetesOptions | undefined
   }
   /**
    * Provides the port `list`, for `bootstrap: 'auto'`. `lagMs` is how far the list may lag. If that
    * is only a default (`isLagAssumed`), a list with DNS names also allows for their caches.
+   * `trustsPods` lets the history of the pods show that a start is the first.
    */
-  readonly list?: { readonly lagMs: number; readonly isLagAssumed?: boolean } | undefined
+  readonly list?:
+    | { readonly lagMs: number; readonly isLagAssumed?: boolean; readonly trustsPods?: boolean }
+    | undefined
   /**
    * Where this peer keeps its identity and durable state: a directory of its own, created if
    * missing. `adopt` accepts a copied or restored directory, and is safe only if no peer has since
@@ -95,7 +101,7 @@ export interface RuntimeWarning {
     | 'admission'
     | 'storage'
     | 'discovery'
-    | `${'lan' | 'dns' | 'file'}-discovery`
+    | `${'lan' | 'dns' | 'file' | 'kubernetes'}-discovery`
   readonly error: Error
 }
 

@@ -1,14 +1,14 @@
 /**
- * Says which spec files `npm test` and `npm run test:long` run. Every spec file outside `test/net`
- * and `test/browser` belongs to exactly one of the two.
+ * Says which spec files `npm test` and `npm run test:long` run. Every spec file outside `test/net`,
+ * `test/kubernetes` and `test/browser` belongs to exactly one of the two.
  */
 import { globSync } from 'node:fs'
 import { root } from './root.js'
 
 const all = ['packages/*/test/**/*.spec.ts', 'test/**/*.spec.ts']
 
-/** Has its own command, `npm run test:net` or `npm run test:browser`. */
-const net = ['test/{browser,net}/**/*.spec.ts']
+/** Has its own command, such as `npm run test:net`. */
+const net = ['test/{browser,kubernetes,net}/**/*.spec.ts']
 
 /** Takes long, needs root, or needs the package registry. */
 const long = [

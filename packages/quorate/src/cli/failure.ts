@@ -36,6 +36,7 @@ export function exitCodeOfSignal(signal: NodeJS.Signals): number {
 
 const codes: Readonly<Record<string, number>> = {
   ERR_QUORATE_OPTION: exitCodes.usage,
+  ERR_QUORATE_KUBERNETES: exitCodes.usage,
   ERR_QUORATE_PATH: exitCodes.usage,
   ERR_QUORATE_NOT_ADMITTED: exitCodes.unavailable,
   ERR_QUORATE_DISK_FULL: exitCodes.unavailable,

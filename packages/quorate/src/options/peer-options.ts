@@ -118,6 +118,30 @@ export interface PeerOptions {
          */
         readonly resolve?: ResolveFunction | undefined
         /**
+         * Asks the Kubernetes API server for the pods that match a label selector. It works only
+         * inside a pod whose service account may `list` and `watch` pods. @default none
+         */
+        readonly kubernetes?:
+          | {
+              /** A label selector, as for `kubectl get pods -l`: `'app=orders'`. */
+              readonly selector: string
+              /** The namespace of the pods. @default this pod's */
+              readonly namespace?: string | undefined
+              /**
+               * The port on which the pods' peers listen.
+               * @default `listen.port`, or if that is 0, each pod's container port named `quorate`
+               */
+              readonly port?: number | undefined
+              /** The container that runs the peer. @default the one that declares the port, or any */
+              readonly container?: string | undefined
+              /**
+               * The directory with the files `token`, `ca.crt` and `namespace`.
+               * @default '/var/run/secrets/kubernetes.io/serviceaccount'
+               */
+              readonly serviceAccountDirectory?: string | undefined
+            }
+          | undefined
+        /**
          * For `bootstrap: 'auto'`: how long the list may take to show a change, caches included. A
          * bootstrap or recovery waits longer than this. @default 2,000, or 0.4 session timeouts
          */

@@ -20,6 +20,7 @@ import { rotationRule } from '@quorate/runtime'
 import { fromString } from 'uint8arrays/from-string'
 import type { Logger } from '../logger.ts'
 import { encodeMetadata } from '../status/metadata.ts'
+import { exactList, isExactList, resolveKubernetes } from './kubernetes.ts'
 import type { PeerOptions, ResolvedOptions, TimingOptions } from './peer-options.ts'
 import {
   given,
@@ -160,7 +161,8 @@ function isAddress(entry: unknown): boolean {
 }
 
 function resolveDiscovery(discovery: PeerOptions['discovery'] = {}): ResolvedOptions['discovery'] {
-  requireFields('discovery', discovery, ['lan', 'seeds', 'dns', 'file', 'resolve', 'lagMs'])
+  const fields = ['lan', 'seeds', 'dns', 'file', 'resolve', 'kubernetes', 'lagMs']
+  requireFields('discovery', discovery, fields)
   const { lan = true, seeds = [], dns, file, resolve, lagMs = 0 } = discovery
   const isCallable = resolve === undefined || typeof resolve === 'function'
   requireRule(
@@ -185,7 +187,8 @@ function resolveDiscovery(discovery: PeerOptions['discovery'] = {}): ResolvedOpt
   }
   // The runtime validates what only it can know, such as which interfaces exist.
   // It also drops the blank seeds, so that its errors name the index that the caller used.
-  return { lan, seeds: [...seeds], dns, file, ...(resolve !== undefined && { resolve }) }
+  const others = { ...(resolve !== undefined && { resolve }), ...resolveKubernetes(discovery) }
+  return { lan, seeds: [...seeds], dns, file, ...others }
 }
 
 /** The default lag of the list of replicas, as a share of the session timeout. */
@@ -193,6 +196,7 @@ const lagShare = 0.4
 
 function resolveList({ bootstrap, discovery, timing }: PeerOptions): Pick<ResolvedOptions, 'list'> {
   if (bootstrap !== 'auto') return {}
+  if (isExactList(discovery)) return { list: exactList(discovery) }
   const { sessionTimeoutMs } = resolveTiming(timing ?? 'lan')
   if (discovery?.lagMs !== undefined) return { list: { lagMs: discovery.lagMs } }
   return { list: { lagMs: lagShare * sessionTimeoutMs, isLagAssumed: true } }

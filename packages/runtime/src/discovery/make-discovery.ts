@@ -2,6 +2,8 @@
 
 import { type Address, assert, parseAddress } from '@quorate/kernel'
 import { realClock } from '../clock.ts'
+import { PodDiscovery } from '../kubernetes/pod-discovery.ts'
+import type { PodList } from '../kubernetes/pod-list.ts'
 import { lanService } from '../net/cluster-tag.ts'
 import { hasHost } from '../net/interfaces.ts'
 import { multicastInterfaces, readInterfaces } from '../net/system-interfaces.ts'
@@ -18,6 +20,7 @@ import { FirstLookups } from './poller.ts'
 export interface MakeDiscoveryOptions
   extends Pick<DiscoveryOptions, 'address' | 'random' | 'counters' | 'discovered'> {
   readonly sources: DiscoverySources
+  readonly pods?: PodList | undefined
   readonly cluster: string
   /** A DNS label, unique to this peer. */
   readonly instance: string
@@ -78,6 +81,11 @@ export function makeDiscovery(options: MakeDiscoveryOptions): Discovery {
       discovery.listed(`${option} ${name}`, addresses)
     const source = watch({ ...common, option, listed })
     if (source !== undefined) discovery.add(source)
+  }
+  const { pods } = options
+  if (pods !== undefined) {
+    const found = (addresses: readonly Address[]) => discovery.updated('kubernetes', addresses)
+    discovery.add(new PodDiscovery({ ...common, pods, found, warn: warn('kubernetes-discovery') }))
   }
   return discovery
 }

@@ -1,6 +1,7 @@
 /** Validates the `discovery` option: which sources are enabled, and the settings of each. */
 import { resolve } from 'node:path'
 import { type Address, optionError, parseAddress } from '@quorate/kernel'
+import { type KubernetesSource, resolveKubernetes } from '../kubernetes/options.ts'
 import { type InterfaceTable, requireInterfaces } from '../net/interfaces.ts'
 import type { PortsOptions } from '../options.ts'
 import { mapEntries } from '../typed-list.ts'
@@ -15,6 +16,7 @@ export interface DiscoverySources {
   /** An absolute path. */
   readonly file: string | undefined
   readonly resolve?: ResolveFunction | undefined
+  readonly kubernetes?: KubernetesSource | undefined
 }
 
 const lanRule = 'true, false, or an object with an array `interfaces` of names or addresses'
@@ -22,7 +24,7 @@ const lanRule = 'true, false, or an object with an array `interfaces` of names o
 /**
  * `table` is undefined if the system does not list its interfaces. Their names are not checked then.
  *
- * @throws QuorateError ERR_QUORATE_OPTION
+ * @throws QuorateError ERR_QUORATE_OPTION, ERR_QUORATE_KUBERNETES
  */
 export function resolveSources(
   options: PortsOptions,
@@ -35,8 +37,15 @@ export function resolveSources(
   }
   // Resolve against the working directory now, so that a removed directory is reported here.
   const file = path === undefined ? undefined : resolve(path)
-  const { resolve: call } = options.discovery
-  const lists = { seeds, dns, file, ...(call !== undefined && { resolve: call }) }
+  const { resolve: call, kubernetes } = options.discovery
+  const peer = { port: options.listen.port, isReplica: options.list !== undefined }
+  const lists = {
+    seeds,
+    dns,
+    file,
+    ...(call !== undefined && { resolve: call }),
+    ...(kubernetes !== undefined && { kubernetes: resolveKubernetes(kubernetes, peer) }),
+  }
   if (typeof lan === 'boolean') return { lan: lan || undefined, ...lists }
   const wanted = lan?.interfaces
   if (!Array.isArray(wanted) || !wanted.every((one) => typeof one === 'string')) {

@@ -12,6 +12,7 @@ import { parseHostName } from '../discovery/dns-name.ts'
 import { listedSources } from '../discovery/listed-sources.ts'
 import { type NameResolver, nameResolvers } from '../discovery/name-resolver.ts'
 import type { DiscoverySources } from '../discovery/options.ts'
+import { type PodListOptions, withPods } from '../kubernetes/with-pods.ts'
 import { isLoopback } from '../net/addresses.ts'
 import { dateNow } from '../time/real-time.ts'
 import { OngoingWarning } from '../warnings.ts'
@@ -27,7 +28,7 @@ const dnsCacheMs = 32_000
 /** The application may keep the system's resolver busy, and a reading must not wait for that. */
 const systemWaitMs = 1_000
 
-export interface ListPortOptions {
+export interface ListPortOptions extends PodListOptions {
   readonly cluster: string
   readonly address: Address
   readonly kind: ReplicaList['kind']
@@ -44,10 +45,11 @@ export interface ListPortOptions {
  */
 export function listKind(host: string, sources: DiscoverySources): ReplicaList['kind'] {
   const { seeds } = sources
+  if (sources.kubernetes !== undefined) return 'external'
   if (listedSources(sources).some(({ option }) => option !== 'seeds')) return 'external'
   if (isLoopback(host)) return 'host'
   if (seeds.length > 0) return seeds.some((seed) => parseHostName(seed)) ? 'external' : 'fixed'
-  const rule = `{ expect } when peers find each other by multicast alone, which cannot tell a silent replica from none; to use 'auto' on several hosts, list all replicas in discovery.dns, file, seeds or resolve`
+  const rule = `{ expect } when peers find each other by multicast alone, which cannot tell a silent replica from none; to use 'auto' on several hosts, list all replicas in discovery.dns, file, seeds, resolve or kubernetes`
   throw optionError('bootstrap', 'auto', rule)
 }
 
@@ -116,7 +118,7 @@ export class ListPort implements ReplicaList {
     try {
       const listed =
         this.#registry === undefined
-          ? { addresses: await readExternalList({ ...external, onName }) }
+          ? await withPods(this.#options, readExternalList({ ...external, onName }))
           : byRole(await this.#registry.addresses())
       this.#problem.isOver()
       this.#handle?.({ type: 'listed', startedAt, ...listed, wallMs: dateNow() })

@@ -2,13 +2,14 @@
 import { readFile } from 'node:fs/promises'
 import { type Command, Option } from 'commander'
 import type { PeerOptions } from '../../options/peer-options.ts'
-import { type Listen, parseList, parseListen, parseTimeout } from '../arguments.ts'
+import { type Listen, parseInteger, parseList, parseListen, parseTimeout } from '../arguments.ts'
 import { pause } from '../deadline.ts'
 import { exitCodes, Failure } from '../failure.ts'
+import { apiServerTargets, type KubernetesFlags, kubernetesOf } from './kubernetes.ts'
 import { localHostFor } from './local-host.ts'
 import { readSecret } from './secret.ts'
 
-export interface SharedFlags {
+export interface SharedFlags extends KubernetesFlags {
   readonly cluster?: string
   readonly seeds?: readonly string[]
   readonly dns?: readonly string[]
@@ -35,6 +36,10 @@ export function addSharedFlags(program: Command): void {
     flag('--seeds <host:port,…>', 'addresses of some peers').argParser(parseList),
     flag('--dns <name[:port],…>', 'DNS names that list the peers').argParser(parseList),
     flag('--peers-file <file>', 'a file that lists the peers'),
+    flag('--kubernetes <selector>', 'labels of the pods that are peers; only in a pod'),
+    flag('--kubernetes-namespace <name>', "by default, this pod's"),
+    flag('--kubernetes-port <port>', "the peers' port in those pods").argParser(parseInteger),
+    flag('--kubernetes-container <name>', 'the container that runs the peer'),
     new Option('--no-lan', 'do not use multicast DNS (env: QUORATE_LAN=false)'),
     flag('--secret-file <file>', 'a file with the secret; or set QUORATE_SECRET'),
     flag('--listen <host[:port]>', 'by default, the route to the peers').argParser(parseListen),
@@ -60,7 +65,8 @@ export function observerFlags(program: Command): SharedFlags {
   const { advertise, listen: _, ...rest } = flags
   const isWildcard = host === '0.0.0.0' || host === '::'
   const own = isWildcard ? advertise : `${host.includes(':') ? `[${host}]` : host}:${port}`
-  return { ...rest, seeds: [...(own === undefined ? [] : [own]), ...(flags.seeds ?? [])] }
+  const seeds = [...(own === undefined ? [] : [own]), ...(flags.seeds ?? [])]
+  return { ...(flags.kubernetes !== undefined && { kubernetesPort: port }), ...rest, seeds }
 }
 
 export function usesLan({ lan }: SharedFlags): boolean {
@@ -73,7 +79,9 @@ export async function peerOptionsOf(flags: SharedFlags): Promise<PeerOptions> {
     throw new Failure(exitCodes.usage, 'name the cluster with --cluster or QUORATE_CLUSTER')
   }
   const secret = await readSecret(flags.secretFile)
-  const targets = [...seeds, ...dns, ...(await addressesIn(peersFile))]
+  const kubernetes = kubernetesOf(flags)
+  const listed = [...seeds, ...dns, ...(await addressesIn(peersFile))]
+  const targets = kubernetes === undefined ? listed : [...apiServerTargets(), ...listed]
   const host =
     listen?.host ??
     (await Promise.race([localHostFor(targets), pause(flags.timeout).then(() => undefined)]))
@@ -92,6 +100,7 @@ export async function peerOptionsOf(flags: SharedFlags): Promise<PeerOptions> {
       seeds,
       dns: dns.length > 0 ? dns : undefined,
       file: peersFile,
+      kubernetes,
     },
   }
 }

@@ -38,11 +38,12 @@ export function noClusterFailure(
   flags: SharedFlags,
   problems: Iterable<string>,
 ): Failure {
-  const { cluster, seeds = [], dns = [], peersFile, timeout } = flags
+  const { cluster, seeds = [], dns = [], peersFile, kubernetes, timeout } = flags
   const places = [
     ...(seeds.length > 0 ? [`the seeds ${seeds.join(', ')}`] : []),
     ...(dns.length > 0 ? [`the DNS names ${dns.join(', ')}`] : []),
     ...(peersFile === undefined ? [] : [`the file ${peersFile}`]),
+    ...(kubernetes === undefined ? [] : [`the pods with ${kubernetes}`]),
     ...(usesLan(flags) ? ['multicast DNS'] : []),
   ]
   const lines = [

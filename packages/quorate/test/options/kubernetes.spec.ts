@@ -1,0 +1,36 @@
+import assert from 'node:assert/strict'
+import type { PeerOptions } from '../../src/options/peer-options.ts'
+import { resolveOptions } from '../../src/options/resolve.ts'
+
+describe('the list of replicas with discovery.kubernetes', () => {
+  function listWith(more: PeerOptions['discovery']) {
+    const discovery = { kubernetes: { selector: 'app=orders' }, ...more }
+    return resolveOptions({ cluster: 'orders', bootstrap: 'auto', discovery }).list
+  }
+
+  it('has no lag, and may show that a start is the first', () => {
+    for (const more of [{}, { dns: [], seeds: [' '] }]) {
+      assert.deepEqual(listWith(more), { lagMs: 0, trustsPods: true })
+    }
+  })
+
+  it('honours lagMs, and then never shows a first start', () => {
+    for (const lagMs of [0, 700])
+      assert.deepEqual(listWith({ lagMs }), { lagMs, trustsPods: false })
+  })
+
+  it('never shows a first start if it includes fixed addresses', () => {
+    assert.deepEqual(listWith({ seeds: ['10.0.0.1:7400'] }), { lagMs: 0, trustsPods: false })
+  })
+
+  it('lags as much as any other source that it includes', () => {
+    for (const more of [
+      { dns: 'a.test:1' },
+      { file: 'peers' },
+      { resolve: () => [] },
+      { seeds: ['a.test:1'] },
+    ]) {
+      assert.deepEqual(listWith(more), listWith({ ...more, kubernetes: undefined }))
+    }
+  })
+})

@@ -1,0 +1,146 @@
+/**
+ * The pods that match `discovery.kubernetes`, for discovery and as the list of replicas.
+ *
+ * A watch reports changes at once, but one whose connection is dead looks like one without changes.
+ * So each reading asks the API server for the current version of each pod. It fetches whole pods
+ * only if the watch has not delivered those versions.
+ */
+import {
+  type Address,
+  formatAddress,
+  type ListReading,
+  parseAddress,
+  QuorateError,
+} from '@quorate/kernel'
+import { reachableAddress } from '../net/routable.ts'
+import type { KubernetesSource } from './options.ts'
+import type { Pod } from './pod.ts'
+import { PodApi } from './pod-api.ts'
+
+const readingTimeoutMs = 2_000
+
+/** A watch is replaced this often, which limits how long a dead connection goes unnoticed. */
+const watchSeconds = 60
+const watchGraceMs = 5_000
+
+export type PodReading = Required<Pick<ListReading, 'addresses' | 'pending' | 'isFirstStart'>>
+
+export class PodList {
+  readonly source: KubernetesSource
+  readonly #host: string
+  readonly #api: PodApi
+  /** The version of each pod that arrived last, by uid. It may be older than another that arrived. */
+  readonly #known = new Map<string, Pod>()
+  #hasSeenEarlierProcess = false
+
+  /** `address` is this peer's. */
+  constructor(source: KubernetesSource, address: Address) {
+    this.source = source
+    this.#host = parseAddress(address)?.host ?? ''
+    this.#api = new PodApi(source)
+  }
+
+  /**
+   * Sends a first request. An API server that is down or overloaded is no error here.
+   *
+   * @throws QuorateError ERR_QUORATE_KUBERNETES if a permission is missing, or ERR_QUORATE_OPTION
+   * if the selector is invalid.
+   */
+  async check(): Promise<void> {
+    await this.#api
+      .within(readingTimeoutMs, (signal) => this.#list(signal))
+      .catch((error: unknown) => {
+        if (error instanceof QuorateError) throw error
+      })
+  }
+
+  /** Returns the state of some moment after this call, or rejects within 2 s. */
+  async read(): Promise<PodReading> {
+    const pods = await this.#api.within(
+      readingTimeoutMs,
+      async (signal) => (await this.#confirmed(signal)) ?? (await this.#list(signal)).pods,
+    )
+    const isPending = (pod: Pod) => !pod.isEnding && this.#addressOf(pod) === undefined
+    return {
+      addresses: this.addressesOf(pods),
+      pending: pods.filter(isPending).length,
+      isFirstStart: !this.#hasSeenEarlierProcess,
+    }
+  }
+
+  /**
+   * Calls `changed` with all pods, first from a list and then after each change. It settles when
+   * the watch ends, after a minute or two at the latest.
+   */
+  async follow(changed: (pods: readonly Pod[]) => void): Promise<void> {
+    const listed = await this.#api.within(readingTimeoutMs, (signal) => this.#list(signal))
+    const pods = new Map(listed.pods.map((pod) => [pod.uid, pod]))
+    changed(listed.pods)
+    // The peers of one deployment start together, and should not list together for ever.
+    const seconds = Math.round(watchSeconds * (1 + Math.random()))
+    await this.#api.within(seconds * 1_000 + watchGraceMs, async (signal) => {
+      for await (const { pod, isDeleted } of this.#api.watch(listed.version, seconds, signal)) {
+        if (isDeleted) {
+          pods.delete(pod.uid)
+          this.#forget(pod.uid)
+        } else {
+          pods.set(pod.uid, pod)
+          this.#remember(pod)
+        }
+        changed([...pods.values()])
+      }
+    })
+  }
+
+  /** The addresses of the pods whose peer may be running. */
+  addressesOf(pods: readonly Pod[]): Address[] {
+    return [...new Set(pods.flatMap((pod) => this.#addressOf(pod) ?? []))]
+  }
+
+  close(): void {
+    this.#api.close()
+  }
+
+  /** Returns the current pods, if the current version of each one is known already. */
+  async #confirmed(signal: AbortSignal): Promise<Pod[] | undefined> {
+    const before = [...this.#known.keys()]
+    const current = await this.#api.listMetadata(signal)
+    this.#forgetMissing(before, current)
+    const pods = current.flatMap(({ uid, resourceVersion }) => {
+      const pod = this.#known.get(uid)
+      return pod?.version === resourceVersion ? pod : []
+    })
+    return pods.length === current.length ? pods : undefined
+  }
+
+  async #list(signal: AbortSignal): Promise<{ pods: Pod[]; version: string }> {
+    const before = [...this.#known.keys()]
+    const listed = await this.#api.list(signal)
+    this.#forgetMissing(before, listed.pods)
+    for (const pod of listed.pods) this.#remember(pod)
+    return listed
+  }
+
+  /** Only a pod that was known before the request is gone. A later one may be newer than the list. */
+  #forgetMissing(before: readonly string[], listed: readonly { readonly uid: string }[]): void {
+    const uids = new Set(listed.map(({ uid }) => uid))
+    for (const uid of before) if (!uids.has(uid)) this.#forget(uid)
+  }
+
+  #remember(pod: Pod): void {
+    this.#known.set(pod.uid, pod)
+    this.#hasSeenEarlierProcess ||= pod.showsEarlierProcess
+  }
+
+  #forget(uid: string): void {
+    this.#known.delete(uid)
+    this.#hasSeenEarlierProcess = true
+  }
+
+  #addressOf({ isRunning, ips, port }: Pod): Address | undefined {
+    if (!isRunning || port === undefined) return undefined
+    return ips
+      .map((ip) => reachableAddress(this.#host, formatAddress(ip, port)))
+      .find((address) => address !== undefined)
+  }
+}

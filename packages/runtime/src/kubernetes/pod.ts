@@ -1,0 +1,117 @@
+/** Reduces a pod of the Kubernetes API to what discovery and `bootstrap: 'auto'` need to know. */
+import { type KubernetesSource, portName } from './options.ts'
+
+export interface Metadata {
+  readonly uid: string
+  readonly name: string
+  readonly resourceVersion: string
+  readonly deletionTimestamp?: string
+}
+
+interface Container {
+  readonly name: string
+  readonly restartPolicy?: string
+  readonly ports?: readonly { readonly name?: string; readonly containerPort: number }[]
+}
+
+interface ContainerStatus {
+  readonly name: string
+  readonly restartCount?: number
+  readonly state?: { readonly running?: object; readonly terminated?: object }
+  readonly lastState?: { readonly terminated?: object }
+}
+
+/** The fields of a `v1.Pod` that are read. */
+export interface ApiPod {
+  readonly metadata: Metadata
+  readonly spec: {
+    readonly nodeName?: string
+    readonly readinessGates?: readonly object[]
+    readonly containers: readonly Container[]
+    readonly initContainers?: readonly Container[]
+  }
+  readonly status?: {
+    readonly phase?: string
+    readonly conditions?: readonly { readonly type: string; readonly status: string }[]
+    readonly podIP?: string
+    readonly podIPs?: readonly { readonly ip: string }[]
+    readonly containerStatuses?: readonly ContainerStatus[]
+    readonly initContainerStatuses?: readonly ContainerStatus[]
+  }
+}
+
+export interface Pod {
+  readonly uid: string
+  readonly name: string
+  /** Changes with every change of the pod. Versions can only be compared for equality. */
+  readonly version: string
+  readonly node: string | undefined
+  readonly ips: readonly string[]
+  /** The peer's port, if it is known. */
+  readonly port: number | undefined
+  /** Whether the container with the peer runs. It also does in a pod that is terminating. */
+  readonly isRunning: boolean
+  /** Whether the pod has finished or is being deleted, so that no container will start in it. */
+  readonly isEnding: boolean
+  /** Whether a process of this pod has ended, or is about to. */
+  readonly showsEarlierProcess: boolean
+  /** The wall time at which the grace period of its deletion ends, or Infinity. */
+  readonly deadlineMs: number
+  /** Whether the control plane has overruled the kubelet, as it does when a node stops reporting. */
+  readonly isMarkedNotReady: boolean
+}
+
+/** Throws if the object lacks a field that every pod has. */
+export function podOf(
+  { metadata, spec, status = {} }: ApiPod,
+  source: Pick<KubernetesSource, 'port' | 'container'>,
+): Pod {
+  const { uid, name, resourceVersion: version } = metadata
+  if (typeof uid !== 'string' || typeof version !== 'string') {
+    throw new Error('a pod has no uid or no resourceVersion')
+  }
+  // An init container that always restarts is a sidecar. The others end before any peer starts.
+  const sidecars = spec.initContainers?.filter(({ restartPolicy }) => restartPolicy === 'Always')
+  const containers = [...spec.containers, ...(sidecars ?? [])]
+  const statuses = [...(status.containerStatuses ?? []), ...(status.initContainerStatuses ?? [])]
+  const statusesOf = (some: readonly Container[]) =>
+    statuses.filter(({ name }) => some.some((container) => container.name === name))
+  const port =
+    source.port ??
+    containers.flatMap(({ ports = [] }) => ports).find(({ name }) => name === portName)
+      ?.containerPort
+  const candidates = peerContainers(containers, source.container, port) ?? spec.containers
+  const isFinished = status.phase === 'Succeeded' || status.phase === 'Failed'
+  const isEnding = isFinished || Boolean(metadata.deletionTimestamp)
+  const condition = (name: string) => status.conditions?.find(({ type }) => type === name)?.status
+  const shouldBeReady = condition('ContainersReady') === 'True' && !spec.readinessGates?.length
+  return {
+    uid,
+    name,
+    version,
+    node: spec.nodeName,
+    ips: status.podIPs?.map(({ ip }) => ip) ?? (status.podIP ? [status.podIP] : []),
+    port,
+    isRunning: !isFinished && statusesOf(candidates).some(({ state }) => Boolean(state?.running)),
+    isEnding,
+    showsEarlierProcess: isEnding || statusesOf(containers).some(hasEnded),
+    deadlineMs: Date.parse(metadata.deletionTimestamp ?? '') || Number.POSITIVE_INFINITY,
+    isMarkedNotReady: shouldBeReady && condition('Ready') === 'False',
+  }
+}
+
+/** The container with this name, or else those that declare the port. */
+function peerContainers(
+  containers: readonly Container[],
+  name: string | undefined,
+  port: number | undefined,
+): readonly Container[] | undefined {
+  return [
+    containers.filter((container) => container.name === name),
+    containers.filter(({ ports }) => ports?.some(({ containerPort }) => containerPort === port)),
+  ].find((found) => found.length > 0)
+}
+
+function hasEnded({ restartCount = 0, state, lastState }: ContainerStatus): boolean {
+  return restartCount > 0 || Boolean(state?.terminated ?? lastState?.terminated)
+}

@@ -1,0 +1,19 @@
+/** What every pod runs: the example's service, and a job that needs a lock. */
+import { setTimeout as delay } from 'node:timers/promises'
+import { monotonicMs } from '@quorate/test-support/monotonic'
+import type { Peer } from 'quorate'
+import { lock } from 'quorate/recipes'
+import type { Hold } from './pod.ts'
+
+const { peer } = (await import(process.argv[2] ?? '')) as { peer: Peer }
+
+for (; ; await delay(50)) {
+  const held = await lock(peer, 'job')
+    .acquire()
+    .catch(() => undefined)
+  const from = monotonicMs()
+  for (let to = from; held?.isHeld === true; to = monotonicMs()) {
+    process.send?.({ from, to, token: held.fencingToken } satisfies Hold)
+    await delay(50)
+  }
+}

@@ -1,0 +1,135 @@
+/** What an operator does to a healthy service. */
+import assert from 'node:assert/strict'
+import { setTimeout as delay } from 'node:timers/promises'
+import { until } from '@quorate/test-support/until'
+import { yaml } from '../examples/service-manifests.ts'
+import type { Case } from './cases.ts'
+import type { ApiError } from './control-plane.ts'
+import type { Pod } from './pod.ts'
+import { type Manifest, manifestsIn, type Service, type Workload } from './service.ts'
+
+function printedAt(pod: Pod, words: string): number {
+  return pod.log.find(({ text }) => text.includes(words))?.at ?? assert.fail(`no "${words}"`)
+}
+
+export function firstDeployment(workload: Workload): Case {
+  return async (service) => {
+    const pods = await service.deploy(workload)
+    const last = (at: (pod: Pod) => number) => Math.round(Math.max(...pods.map(at)))
+    const readyAt = last((pod) => printedAt(pod, 'is ready at'))
+    const afterStartMs = readyAt - last((pod) => pod.startedAt ?? 0)
+    const afterCreateMs = readyAt - last((pod) => printedAt(pod, 'listening on port'))
+    service.notes.push(
+      `ready ${afterCreateMs} ms after the last createPeer, ${afterStartMs} ms after the last process started`,
+    )
+    // Loading the sources is left out, because it depends on the machine. A session lasts 5 s.
+    assert.ok(afterCreateMs < 3_000, service.notes.join())
+  }
+}
+
+function rollingUpdate(workload: Workload): Case {
+  return async (service) => {
+    const old = await service.deploy(workload)
+    await service.change({ template: { metadata: { annotations: { release: '2' } } } })
+    while (!old.every((pod) => pod.isRemoved)) {
+      const left = old.filter((pod) => !pod.isRemoved).length
+      const isOneMoreGone = () => old.filter((pod) => !pod.isRemoved).length < left
+      await until('another old pod is gone', isOneMoreGone, 60_000)
+      await service.order(service.pods.filter((pod) => pod.isReady && !old.includes(pod)))
+    }
+    await service.order(await service.ready(3))
+    await service.holder()
+    assert.deepEqual(
+      old.map(({ exitCode }) => exitCode),
+      [143, 143, 143],
+    )
+  }
+}
+
+async function isRejected(service: Service, token: string): Promise<boolean> {
+  const path = service.pathOf({ apiVersion: 'v1', kind: 'Pod' })
+  const call = service.plane.call('GET', path, undefined, token)
+  return await call.then(
+    () => delay(250, false),
+    (error: ApiError) => error.status === 401,
+  )
+}
+
+export const operations: Record<string, Case> = {
+  'a rolling update of the Deployment keeps the state': rollingUpdate('deployment'),
+  'a rolling update of the StatefulSet keeps the state': rollingUpdate('statefulset'),
+
+  'scaling from three to five, one and two keeps the state': async (service) => {
+    await service.deploy('deployment')
+    for (const replicas of [5, 1, 2]) {
+      await service.change({ replicas })
+      await service.order(await service.ready(replicas))
+      await service.holder()
+    }
+  },
+
+  'a pod reads the list with its new token after the old one has become invalid': async (
+    service,
+  ) => {
+    const [survivor, ...others] = await service.deploy('deployment')
+    const { token } = survivor
+    // A token cannot expire within ten minutes, but it ends with its account.
+    const account = manifestsIn('services').find(({ kind }) => kind === 'ServiceAccount')
+    assert.ok(account)
+    await service.plane.call('DELETE', `${service.pathOf(account)}/${account.metadata.name}`)
+    await service.apply(account)
+    for (const pod of service.pods) await pod.projectToken()
+    await until('the old token is rejected', () => isRejected(service, token), 30_000)
+    // Only the list can tell the survivor that the majority has ended.
+    service.kubelet.maySchedule = () => false
+    await service.lose(others)
+    await service.order([survivor])
+  },
+
+  'without the permission a pod fails with the Role, and starts once that is applied': async (
+    service,
+  ) => {
+    const withoutRole = manifestsIn('services').filter(({ kind }) => !kind.startsWith('Role'))
+    await service.install('deployment', 1, withoutRole)
+    const pod = await until(
+      'the container fails',
+      () => service.pods.find(({ exitCode }) => exitCode === 1),
+      60_000,
+    )
+    assert.match(pod.output, /the service account orders may not list the pods/)
+    const [printed = ''] = /^apiVersion:.*?\n\n/ms.exec(pod.output) ?? []
+    await service.apply(...yaml.loadAll<Manifest>(printed))
+    await service.order(await service.ready(1))
+  },
+
+  'the pods serve metrics, and the command finds them with --kubernetes': async (service) => {
+    const [pod] = await service.deploy('deployment', 2)
+    assert.match((await pod.request('GET', '/metrics')) ?? '', /^quorate_\w+\{.*cluster="orders"/m)
+    const command = [
+      'packages/quorate/src/cli/main.ts',
+      'members',
+      '-c',
+      'orders',
+      '--no-lan',
+      '--timeout',
+      '30s',
+    ]
+    const members = await pod.exec(...command, '--kubernetes', 'app=orders')
+    for (const { ip } of service.pods) assert.ok(members.includes(`${ip}:7400`), members)
+    const failure = {
+      code: 2,
+      stderr: /discovery.kubernetes.selector must be .*the API server says/,
+    }
+    await assert.rejects(pod.exec(...command, '--kubernetes', 'app in orders'), failure)
+  },
+
+  'the namespace refuses a pod that is not restricted': async (service) => {
+    await service.install('deployment', 0)
+    const spec = {
+      serviceAccountName: 'orders',
+      containers: [{ name: 'plain', image: 'orders:1' }],
+    }
+    const pod = { apiVersion: 'v1', kind: 'Pod', metadata: { name: 'plain' }, spec }
+    await assert.rejects(service.apply(pod), /violates PodSecurity \\"restricted/)
+  },
+}

@@ -1,0 +1,50 @@
+import assert from 'node:assert/strict'
+import { cases, controlPlaneForSuite, run } from './cases.ts'
+import { faults, lostMajority } from './faults.ts'
+import { firstDeployment, operations } from './operations.ts'
+import { Service } from './service.ts'
+
+describe('examples/service on Kubernetes', function () {
+  this.timeout(360_000)
+  const plane = controlPlaneForSuite()
+
+  describe('within a time limit', () => {
+    cases(plane, 1, {
+      'a new Deployment forms a cluster without waiting for a session':
+        firstDeployment('deployment'),
+      'a new StatefulSet does too': firstDeployment('statefulset'),
+      'a lost majority writes within 15 s of the start of its replacements': lostMajority,
+    })
+  })
+
+  describe('in operation and under faults', () => {
+    cases(plane, 5, { ...faults, ...operations })
+  })
+
+  describe('without its API server', () => {
+    it('no lock and no write is lost in two minutes, in memory or on volumes', async () => {
+      await run(new Service(plane), async (inMemory) => {
+        await run(new Service(plane), (onVolumes) => outage(inMemory, onVolumes))
+      })
+    })
+  })
+
+  async function outage(inMemory: Service, onVolumes: Service): Promise<void> {
+    const services = [inMemory, onVolumes]
+    await Promise.all([inMemory.deploy('deployment'), onVolumes.deploy('statefulset')])
+    const tokens = () => services.map(({ holds }) => holds.map(({ token }) => token))
+    const before = tokens()
+    await plane.kill('kube-apiserver')
+    await inMemory.throughout(120_000, async () => {
+      for (const pod of services.flatMap(({ pods }) => pods)) {
+        assert.ok(await pod.request('POST', '/orders'), `${pod.name} refused an order`)
+      }
+    })
+    await plane.startApiServer()
+    for (const service of services) {
+      await service.order()
+      await service.holder()
+    }
+    assert.deepEqual(tokens(), before)
+  }
+})
