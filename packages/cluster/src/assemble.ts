@@ -9,6 +9,7 @@ import { SettingsChanges } from './admin/settings-changes.ts'
 import { AutoMember } from './auto/auto-member.ts'
 import { Starter } from './auto/starter.ts'
 import { Autopilot } from './autopilot/autopilot.ts'
+import { DeadMajority } from './autopilot/dead-majority.ts'
 import { NewcomerStatus } from './autopilot/newcomers.ts'
 import { ExpectBootstrap } from './bootstrap/expect-bootstrap.ts'
 import { forcedRecovery } from './bootstrap/forced-recovery.ts'
@@ -86,6 +87,7 @@ export function assemble(ports: Ports, options: ClusterOptions): Assembly {
     isAuto ? new Starter(parts, auto, ports, own) : undefined,
     auto,
     forcedRecovery(parts, auto, own),
+    isAuto && ports.list?.kind === 'host' && !isDurable ? new DeadMajority(parts) : undefined,
     autopilot,
     options.bootstrap === undefined ? undefined : new NewcomerStatus(parts),
     lossDetector(parts),

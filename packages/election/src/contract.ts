@@ -69,6 +69,11 @@ export type ElectionInput =
   | { readonly type: 'storage'; readonly hasRoom: boolean }
   /** While this peer is not eligible, it votes but neither campaigns nor leads. */
   | { readonly type: 'eligible'; readonly isEligible: boolean }
+  /**
+   * While enabled, a leader that has lost its links to a majority leads until its lease ends, instead
+   * of stepping down at once. Its voter set may be replaced in that time.
+   */
+  | { readonly type: 'outlast-links'; readonly isEnabled: boolean }
   /** The cluster's settings apply from now on, and the `timing` option has their values. */
   | { readonly type: 'settings'; readonly algorithm: 'bully' | 'ring' }
   /** A graceful stop: ends the lease, steps down, and never campaigns again. */
@@ -100,7 +105,7 @@ export type ElectionEffect =
  *
  * - `handed-over`: this peer stepped down and told the target to campaign.
  * - `not-leader`: this peer is not the leader.
- * - `not-a-voter`: the target is not a voter, or is this peer.
+ * - `not-a-voter`: the target is not a voter, or no longer is one, or is this peer.
  * - `busy`: another transfer is in progress.
  * - `unreachable`: the target did not answer in time, or cannot reach a majority.
  * - `behind`: the target did not receive the whole log in time.

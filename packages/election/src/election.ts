@@ -52,6 +52,7 @@ export class Election implements Machine<ElectionInput, ElectionEffect> {
   /** The leader, as far as known. Undefined once an election timeout passes without a heartbeat. */
   #leader: PeerId | undefined
   #now: Instant
+  #outlastsLinks = false
 
   constructor(options: ElectionOptions) {
     checkTiming(options.timing)
@@ -135,7 +136,9 @@ export class Election implements Machine<ElectionInput, ElectionEffect> {
   /**
    * The leader's record of heartbeat acknowledgements; undefined unless this peer is the leader.
    */
-  get leaderLease(): Pick<LeaderLease, 'acknowledgedAt' | 'silentMs'> | undefined {
+  get leaderLease():
+    | Pick<LeaderLease, 'acknowledgedAt' | 'silentMs' | 'promisedUntil'>
+    | undefined {
     return this.#lease
   }
 
@@ -225,6 +228,9 @@ export class Election implements Machine<ElectionInput, ElectionEffect> {
         break
       case 'eligible':
         this.#onEligible(input.isEligible, now)
+        break
+      case 'outlast-links':
+        this.#outlastsLinks = input.isEnabled
         break
       case 'settings':
         this.#onSettings(input, now)
@@ -453,6 +459,7 @@ export class Election implements Machine<ElectionInput, ElectionEffect> {
   #onVoters(voters: readonly PeerId[], now: Instant): void {
     const areOthers = voters.join() !== this.#voterSet.voters.join()
     this.#voterSet.voters = voters
+    this.#transfer.onVoters()
     if (this.#lease !== undefined) return this.#lease.resetCount(now, areOthers)
     if (this.#voterSet.votes) return this.#campaignIfLeaderless(now)
     if (this.#role === 'candidate') this.#becomeFollower(this.term)
@@ -488,7 +495,7 @@ export class Election implements Machine<ElectionInput, ElectionEffect> {
   #onDisconnected(peer: PeerId, now: Instant): void {
     this.#voterSet.disconnected(peer)
     this.#campaign.stopAwaiting(peer, now)
-    if (this.#lease === undefined || !this.#voterSet.isVoter(peer)) return
+    if (this.#lease === undefined || this.#outlastsLinks || !this.#voterSet.isVoter(peer)) return
     if (!this.#voterSet.reachesMajority()) this.#stepDown('step-down-links', now)
   }
 

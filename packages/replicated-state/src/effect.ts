@@ -47,6 +47,7 @@ export type StateMark =
   | 'snapshot-sent'
   | 'voter-added'
   | 'voter-removed'
+  | 'voters-shrunk'
 
 export type StateEffect =
   | { readonly type: 'send'; readonly to: PeerId; readonly message: StateMessage }

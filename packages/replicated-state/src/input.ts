@@ -71,6 +71,11 @@ export type StateInput =
   | ({ readonly type: 'renew-leases' } & Renewal)
   /** Adds or removes one voter. Accepted only by a leader that may change the voters now. */
   | { readonly type: 'reconfigure'; readonly voters: readonly PeerId[] }
+  /**
+   * Makes the leader the only voter. The caller must know that it holds the lease, and that none of
+   * its `voterSets` can elect another leader.
+   */
+  | { readonly type: 'continue-alone' }
   /** Sets the target number of voters. Ends in a `seats-set` effect. */
   | { readonly type: 'set-seats'; readonly id: number; readonly seats: number }
   | { readonly type: 'withdraw-seats'; readonly id: number }

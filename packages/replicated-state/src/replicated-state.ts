@@ -296,6 +296,8 @@ export class ReplicatedState implements Machine<StateInput, StateEffect> {
         return this.#leaderRoute.isReachable ? this.#leaderRoute.send(input) : undefined
       case 'reconfigure':
         return this.#leader?.reconfigure(input.voters, this.#now)
+      case 'continue-alone':
+        return this.#leader?.continueAlone(this.#now)
       case 'set-seats':
         return this.#voterCountRequests.ask(
           input.id,

@@ -8,6 +8,7 @@ import { watchAll } from './checkers/all.ts'
 import type { Invariant } from './checkers/invariants.ts'
 import { Liveness, type Recovery } from './checkers/raft/liveness.ts'
 import { checkSlowDisks } from './checkers/raft/slow-disks.ts'
+import { VoterSets } from './checkers/raft/voter-sets.ts'
 import { Faults } from './faults/faults.ts'
 import { drawPlan, kindOf, type Plan, type RunKind } from './faults/plan.ts'
 import { scaleUpDuringStall } from './faults/scale-up.ts'
@@ -78,7 +79,10 @@ export function trySeed(seed: number, options: RunOptions): Outcome | Thrown {
 function runPlan(simulation: Simulation): Pick<Outcome, 'operations' | 'recovery'> {
   const { auto, zookeeper } = simulation.plan
   const recovery = { leaderlessMs: 0, operationMs: 0 }
-  if (auto !== undefined) return { operations: new AutoRun(simulation, auto).complete(), recovery }
+  if (auto !== undefined) {
+    simulation.watch(new VoterSets(simulation))
+    return { operations: new AutoRun(simulation, auto).complete(), recovery }
+  }
   if (zookeeper !== undefined) return { operations: runZooKeeper(simulation, zookeeper), recovery }
   return runWithFaults(simulation)
 }

@@ -2,10 +2,20 @@ import assert from 'node:assert/strict'
 import { setTimeout as delay } from 'node:timers/promises'
 import { mayBeWorker } from '@quorate/test-support/each-thread'
 import { monotonicMs } from '@quorate/test-support/monotonic'
-import { Replicas } from '@quorate/test-support/processes/replicas'
+import { type Replica, Replicas } from '@quorate/test-support/processes/replicas'
+import { useRelease } from '@quorate/test-support/released'
 import { timeScale, until } from '@quorate/test-support/until'
+import type { PeerOptions } from 'quorate'
 
 const sessionTimeoutMs = 3_000
+
+async function leaderFirst(all: readonly Replica[]): Promise<Replica[]> {
+  const leader = await until('exactly one replica leads', () => {
+    const leaders = all.filter(({ lastWrite }) => lastWrite?.isLeader)
+    return leaders.length === 1 ? leaders[0] : undefined
+  })
+  return [leader, ...all.filter((one) => one !== leader)]
+}
 
 describe("bootstrap 'auto' on one host", function () {
   this.timeout(120_000)
@@ -16,12 +26,12 @@ describe("bootstrap 'auto' on one host", function () {
   })
   afterEach(() => replicas.kill())
 
-  it('simultaneous starts give one cluster, which keeps its data when most of them are killed', async () => {
+  it('simultaneous starts give one cluster, which keeps its data when the leader and two more are killed', async () => {
     const all = [1, 2, 3, 4, 5].map((i) => replicas.start({ worker: mayBeWorker && i === 1 }))
     await replicas.writing()
     await until('all five vote', () => all.every(({ lastWrite }) => lastWrite?.voters === 5))
     await replicas.held()
-    await replicas.kill(all.slice(2))
+    await replicas.kill((await leaderFirst(all)).slice(0, 3))
     assert.ok((await replicas.writing()) < 2 * sessionTimeoutMs * timeScale)
     await replicas.held()
     for (const { lastWrite, recoveries } of replicas.running) {
@@ -31,6 +41,52 @@ describe("bootstrap 'auto' on one host", function () {
     }
     replicas.assertOneHolder()
   })
+
+  for (const transport of ['tcp', 'quic'] as const) {
+    it(`a leader that outlives three of five voters goes on without a recovery, over ${transport}`, async () => {
+      await outliveThree(
+        [1, 2, 3, 4, 5].map(() => replicas.start({ transport })),
+        { transport },
+      )
+    })
+  }
+
+  describe('with replicas of 0.2.0', () => {
+    const release = useRelease('0.2.0')
+
+    it('a surviving one follows a leader that has made itself the only voter', async () => {
+      const current = replicas.start({ priority: 1 })
+      await replicas.held()
+      const program = new URL('replica-program.ts', release.program())
+      const old = [1, 2, 3, 4].map(() => replicas.start({}, [], program))
+      await until('the current release leads', () => current.lastWrite?.isLeader, 60_000)
+      await outliveThree([current, ...old])
+    })
+  })
+
+  /** Kills three followers of five voters, and then lets the voters grow again. */
+  async function outliveThree(
+    all: readonly Replica[],
+    options: Partial<PeerOptions> = {},
+  ): Promise<void> {
+    await replicas.writing()
+    await until('all five vote', () => all.every(({ lastWrite }) => lastWrite?.voters === 5))
+    const ordered = await leaderFirst(all)
+    const survivors = ordered.slice(0, 2)
+    const identities = () =>
+      survivors.map(({ lastWrite: one }) => `${one?.cluster} ${one?.session}`)
+    const before = identities()
+    await replicas.kill(ordered.slice(2))
+    await replicas.writing()
+    await replicas.held()
+    assert.deepEqual(identities(), before)
+    for (const { lastWrite, recoveries } of survivors) {
+      assert.deepEqual([lastWrite?.voters, lastWrite?.names.length, recoveries], [1, 5, []])
+    }
+    const added = replicas.start(options)
+    await until('three replicas vote', () => added.lastWrite?.voters === 3, 60_000)
+    replicas.assertOneHolder()
+  }
 
   it('a later process waits for a stopped one, and joins it', async () => {
     const first = replicas.start()

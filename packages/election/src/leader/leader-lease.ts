@@ -120,6 +120,11 @@ export class LeaderLease {
     return this.#acknowledged.get(peer)?.sentAt ?? Number.NEGATIVE_INFINITY
   }
 
+  /** Until when `peer` has promised to support no candidate, not even itself; −Infinity if never. */
+  promisedUntil(peer: PeerId): Instant {
+    return this.#acknowledged.get(peer)?.leaseUntil ?? Number.NEGATIVE_INFINITY
+  }
+
   /**
    * The time since the last heartbeat that `peer` acknowledged was sent; 0 if none was sent since.
    */

@@ -134,6 +134,15 @@ export class LeadershipTransfer {
     this.#fail('interrupted')
   }
 
+  /** Fails a transfer whose target has lost its vote, and so could not take over. */
+  onVoters(): void {
+    const phase = this.#phase
+    if (!('target' in phase) || this.#options.voterSet.isVoter(phase.target)) return
+    const isQuiescing = phase.name === 'catching-up'
+    if (isQuiescing) this.#options.outbox.push({ type: 'quiesce', target: undefined })
+    this.#fail('not-a-voter')
+  }
+
   onTick(now: Instant): void {
     const phase = this.#phase
     if (phase.name === 'idle' || now < phase.until) return

@@ -48,7 +48,7 @@ export interface LeaderOptions {
 /** The part of the leader that other machines may query. */
 export type LeaderView = Pick<
   Leader,
-  'isReady' | 'isStoring' | 'lagOf' | 'mayReconfigure' | 'sessionOf' | 'stored'
+  'isReady' | 'isStoring' | 'lagOf' | 'mayReconfigure' | 'sessionOf' | 'stored' | 'voterSets'
 >
 
 type Body<Type extends StateBody['type']> = StateBody & { type: Type }
@@ -77,8 +77,8 @@ export class Leader {
   readonly #openings = new Map<PeerId, { readonly id: SessionId; readonly index: number }>()
   #servedVoters: readonly PeerId[] | undefined
   #servedLearners = -1
-  /** The voter that this leader is removing, until the change is committed. */
-  #removedVoter: PeerId | undefined
+  /** The voters that this leader is removing, until the change is committed. */
+  #removedVoters: readonly PeerId[] = []
 
   constructor(options: LeaderOptions) {
     this.#options = options
@@ -258,18 +258,40 @@ export class Leader {
     assert(isOfOne || isOfSoleVoter, 'a change adds or removes exactly one voter')
     outbox.mark(added.length > 0 ? 'voter-added' : 'voter-removed')
     this.#configure({ ...configuration, voters })
-    this.#removedVoter = removed[0]
-    this.#registerRemovedVoter(now)
+    this.#removedVoters = removed
+    this.#registerRemovedVoters(now)
+  }
+
+  /**
+   * The voter sets by which another peer could be elected, once `isReady`: the latest one, and the
+   * one before it until the change is committed.
+   */
+  get voterSets(): readonly (readonly PeerId[])[] {
+    const { log, commitIndex } = this.#options.store
+    const latest = log.configuration?.voters ?? []
+    return log.configurationIndex <= commitIndex ? [latest] : [latest, log.formerVoters ?? []]
+  }
+
+  /** Removes all other voters at once. An uncommitted change then commits together with this one. */
+  continueAlone(now: Instant): void {
+    const { id, store, outbox } = this.#options
+    const { configuration } = store.log
+    assert(configuration !== undefined && this.isReady, 'only a ready leader continues alone')
+    outbox.mark('voters-shrunk')
+    this.#removedVoters = [...new Set(this.voterSets.flat())].filter((voter) => voter !== id)
+    this.#configure({ ...configuration, voters: [id] })
+    this.#registerRemovedVoters(now)
   }
 
   /** A removed voter cannot register as a learner, because it gets the change only once committed. */
-  #registerRemovedVoter(now: Instant): void {
-    const peer = this.#removedVoter
-    if (peer === undefined) return
+  #registerRemovedVoters(now: Instant): void {
+    if (this.#removedVoters.length === 0) return
     const { store, learners } = this.#options
-    const index = this.replication.match(peer)
-    learners.onFollow(peer, { term: store.log.term(index) ?? 0, index }, false, now)
-    if (store.log.configurationIndex <= store.commitIndex) this.#removedVoter = undefined
+    for (const peer of this.#removedVoters) {
+      const index = this.replication.match(peer)
+      learners.onFollow(peer, { term: store.log.term(index) ?? 0, index }, false, now)
+    }
+    if (store.log.configurationIndex <= store.commitIndex) this.#removedVoters = []
   }
 
   /**
@@ -352,7 +374,7 @@ export class Leader {
   /** Sends the log to every peer that needs it, and publishes committed entries. */
   replicate(now: Instant): void {
     const { store, learners } = this.#options
-    this.#registerRemovedVoter(now)
+    this.#registerRemovedVoters(now)
     const voters = store.log.configuration?.voters ?? []
     if (voters !== this.#servedVoters || learners.changes !== this.#servedLearners) {
       this.#servedVoters = voters

@@ -6,6 +6,7 @@ import type { Operation } from '@quorate/replicated-state'
 import { watchAll } from '../checkers/all.ts'
 import type { Invariant } from '../checkers/invariants.ts'
 import { Liveness } from '../checkers/raft/liveness.ts'
+import { VoterSets } from '../checkers/raft/voter-sets.ts'
 import { bounds, type Plan, scriptedPlan } from '../faults/plan.ts'
 import type { SimulatedPeer } from '../peer.ts'
 import { dispatch, type ProcessRun } from '../process-run.ts'
@@ -58,6 +59,7 @@ export class Script {
     const watched = { history, workload: this.#workload, liveness: this.#liveness }
     // Automatic replicas have checkers of their own, in `AutoRun`.
     if (setting.auto === undefined) watchAll(this.simulation, { ...watched, gentleForMs: () => 0 })
+    else this.simulation.watch(new VoterSets(this.simulation))
     this.simulation.watch({
       onNotice: (run, { type }) => {
         if (type === 'left') this.world.after(0.01, () => this.#peerOf(run)?.crash())

@@ -28,6 +28,8 @@ async function write(): Promise<never> {
         at,
         cluster,
         voters: peer.quorum.voters.length,
+        isLeader: peer.leader?.id === peer.id,
+        session: `${peer.state.session.id}`,
         names,
       })
   }

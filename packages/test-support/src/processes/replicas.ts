@@ -14,6 +14,9 @@ interface Write {
   readonly at: number
   readonly cluster: string
   readonly voters: number
+  readonly isLeader: boolean
+  /** The id of the writer's session. */
+  readonly session: string
   /** The replicas whose keys the writer sees. */
   readonly names: readonly string[]
 }
@@ -38,7 +41,7 @@ export interface Replica {
   readonly recoveries: number[]
 }
 
-const program = new URL('replica-program.ts', import.meta.url)
+const currentProgram = new URL('replica-program.ts', import.meta.url)
 
 export class Replicas {
   readonly running = new Set<Replica>()
@@ -51,8 +54,12 @@ export class Replicas {
     this.#options = options
   }
 
-  /** `enter` is a command prefix that runs the process on another host. */
-  start(more: Partial<PeerOptions> = {}, enter: readonly string[] = []): Replica {
+  /** `enter` is a command prefix that runs the process on another host. `program` selects another release. */
+  start(
+    more: Partial<PeerOptions> = {},
+    enter: readonly string[] = [],
+    program: URL = currentProgram,
+  ): Replica {
     const name = `r${++this.#count}`
     const options = { cluster: this.#cluster, name, bootstrap: 'auto', ...this.#options, ...more }
     const [execPath = '', ...execArgv] = [...enter, process.execPath]

@@ -2,14 +2,17 @@
  * C1: consecutive voter sets in a log, committed or not, differ by one voter, so their majorities
  * intersect. A leader changes the voters only after it has committed the previous change and an
  * entry of its own term. Otherwise two concurrent changes, by one leader or by two, could produce
- * disjoint majorities. There are two exceptions:
+ * disjoint majorities. There are three exceptions:
  * - A sole voter may add several voters at once. It is the whole old majority, and it stores the
  *   new set before any other peer hears of it, so it never decides alone again.
- * - A forced recovery starts the next epoch with one voter, under a new cluster id.
+ * - A forced recovery starts the next epoch with one voter, under a new cluster id. An automatic one
+ *   takes its epoch from the clock.
+ * - An automatic leader in memory on one host makes itself the only voter, if it holds its lease
+ *   and neither the latest nor the last committed set has a live majority.
  */
 
 import type { ClusterNotice } from '@quorate/cluster'
-import type { PeerId } from '@quorate/kernel'
+import { isClockEpoch, majority, type PeerId } from '@quorate/kernel'
 import { type Configuration, epochOf } from '@quorate/replicated-state'
 import type { Observer } from '../../observe/observer.ts'
 import type { ProcessRun } from '../../process-run.ts'
@@ -23,12 +26,24 @@ interface Placed {
 
 export class VoterSets implements Observer {
   readonly #simulation: Simulation
+  /** When each identity's latest process ended, in true time. */
+  readonly #endedAt = new Map<PeerId, number>()
+  /** The latest term that had a leader, by cluster id. */
+  readonly #ledTerms = new Map<string | undefined, number>()
 
   constructor(simulation: Simulation) {
     this.#simulation = simulation
   }
 
+  readonly onEnd = (run: ProcessRun): void => {
+    this.#endedAt.set(run.id, this.#simulation.world.now)
+  }
+
   readonly onNotice = (run: ProcessRun, notice: ClusterNotice): void => {
+    if (notice.type === 'role' && notice.role === 'leader') {
+      const { clusterId } = run.host.cluster
+      this.#ledTerms.set(clusterId, Math.max(notice.term, this.#ledTerms.get(clusterId) ?? 0))
+    }
     if (notice.type !== 'configuration') return
     const placed = configurationsOf(run)
     for (const [i, next] of placed.entries()) {
@@ -36,7 +51,7 @@ export class VoterSets implements Observer {
       if (before !== undefined) this.#compare(run, before, next)
     }
     const made = placed.at(-1)
-    if (made !== undefined) this.#judge(run, made, placed.at(-2))
+    if (made !== undefined) this.#judge(run, made, placed.slice(0, -1))
   }
 
   #compare(run: ProcessRun, before: Placed, next: Placed): void {
@@ -45,6 +60,8 @@ export class VoterSets implements Observer {
     const [removed, added] = [missing(old, now).length, missing(now, old).length]
     const isOfSoleVoter = old.length === 1 && removed === 0
     if (removed + added <= 1 || isOfSoleVoter) return
+    // `#judgeShrink` has checked such a change at its leader.
+    if (this.#mayShrink && now.length === 1 && added === 0) return
     this.#simulation.report(
       'C1',
       `${run.name}: the voters at ${before.index} are ${old.join(' ')}, at ${next.index} ${now.join(' ')}`,
@@ -52,12 +69,19 @@ export class VoterSets implements Observer {
   }
 
   /** Checks a configuration that the leader of its term has just appended. */
-  #judge(run: ProcessRun, made: Placed, before: Placed | undefined): void {
+  #judge(run: ProcessRun, made: Placed, earlier: readonly Placed[]): void {
     const { election, state } = run.host.cluster
     const isMaker = election.role === 'leader' && election.term === made.term
     if (!isMaker || made.index !== state.log.last.index) return
     const { commitIndex } = state
-    if (before !== undefined && before.index > commitIndex) {
+    const before = earlier.at(-1)
+    const isEarly = before !== undefined && before.index > commitIndex
+    // A compacted configuration is the applied one.
+    const sets = [state.committedVoters, ...earlier.map((one) => one.configuration.voters)]
+    const isAlone = made.configuration.voters.join() === run.id
+    const isShrink = this.#mayShrink && isAlone && (isEarly || (sets.at(-1)?.length ?? 0) > 2)
+    if (isShrink) this.#judgeShrink(run, sets.slice(isEarly ? -2 : -1))
+    else if (isEarly) {
       const text = `changes the voters at ${made.index} before the change at ${before.index} is committed`
       this.#simulation.report('C1', `${run.name} ${text}`)
     }
@@ -66,10 +90,30 @@ export class VoterSets implements Observer {
       this.#simulation.report('C1', `${run.name} ${text}`)
     }
   }
+
+  get #mayShrink(): boolean {
+    const { auto, store } = this.#simulation.plan
+    return auto?.kind === 'host' && store === 'memory'
+  }
+
+  /** `sets`: the last committed voter set, and the latest one if that is another. */
+  #judgeShrink(run: ProcessRun, sets: readonly (readonly PeerId[])[]): void {
+    const { world, plan } = this.#simulation
+    const { election, clusterId } = run.host.cluster
+    const report = (text: string) =>
+      this.#simulation.report('C1', `${run.name} goes on alone ${text}`)
+    const hasMajority = (voters: readonly PeerId[], at: number) =>
+      voters.filter((id) => (this.#endedAt.get(id) ?? Number.POSITIVE_INFINITY) > at).length >=
+      majority(voters.length)
+    if (sets.some((voters) => hasMajority(voters, world.now))) report('beside a live majority')
+    // A lease needs recent acknowledgements by a majority, and rules out a later leader.
+    const isRecent = hasMajority(sets.at(-1) ?? [], world.now - plan.timing.stickinessMs)
+    if (!isRecent || this.#ledTerms.get(clusterId) !== election.term) report('without its lease')
+  }
 }
 
 function isRecovery(before: Configuration, next: Configuration): boolean {
-  const isNext = epochOf(next) === epochOf(before) + 1
+  const isNext = epochOf(next) === epochOf(before) + 1 || isClockEpoch(epochOf(next))
   return isNext && next.foundingId !== before.foundingId && next.voters.length === 1
 }
 

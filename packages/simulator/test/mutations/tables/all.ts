@@ -25,6 +25,7 @@ import { faults, type Mutation, short, voters } from '../mutation.ts'
 import { autoMutations } from './auto.ts'
 import { bootstrapMutations } from './bootstrap.ts'
 import { evidenceMutations } from './crash-evidence.ts'
+import { deadMajorityMutations } from './dead-majority.ts'
 import { diskMutations } from './disks.ts'
 import { electionMutations } from './election.ts'
 import { keyMutations } from './keys.ts'
@@ -440,6 +441,7 @@ export const mutations: readonly Mutation[] = [
   ...keyMutations,
   ...stateMutations,
   ...reconfigurationMutations,
+  ...deadMajorityMutations,
   ...diskMutations,
   ...evidenceMutations,
   ...autoMutations,

@@ -1,0 +1,206 @@
+/** Most voters of an automatic cluster on one host end (cluster/src/autopilot/dead-majority.ts). */
+import { addressAt } from '../../auto/orchestrator.ts'
+import { drawAutoPlan } from '../../auto/plan.ts'
+import { Leases } from '../../checkers/raft/leases.ts'
+import type { SimulatedPeer } from '../../peer.ts'
+import { SimulatedList } from '../../world/replica-list.ts'
+import { World } from '../../world/world.ts'
+import type { Scenario } from '../scenario.ts'
+import type { Script, Setting } from '../script.ts'
+
+type Others = [SimulatedPeer, SimulatedPeer, ...SimulatedPeer[]]
+
+/** Replicas that all vote. The first one leads. */
+class Replicas {
+  readonly script: Script
+  readonly list: SimulatedList
+  readonly leader: SimulatedPeer
+  readonly others: Others
+  readonly #term: number
+  readonly #clusterId: string | undefined
+  readonly #sessions = new Map<SimulatedPeer, number | undefined>()
+
+  constructor(
+    begin: (setting?: Setting) => Script,
+    count: number,
+    { kind = 'host', ...setting }: Setting & { readonly kind?: 'host' | 'external' } = {},
+  ) {
+    const auto = { ...drawAutoPlan(new World(1)), kind, lagMs: 0, faults: [] }
+    const script = begin({ auto, store: 'memory', voters: count, ...setting })
+    this.script = script
+    this.list = new SimulatedList(script.world, auto)
+    script.simulation.list = this.list
+    script.simulation.watch(new Leases(script.simulation))
+    this.leader = this.start()
+    script.settle(60_000)
+    this.#term = script.of(this.leader).election.term
+    this.#clusterId = script.of(this.leader).clusterId
+    this.others = Array.from({ length: count - 1 }, () => this.start()) as Others
+    script.until('all replicas vote', () => this.voterCount === count, 10_000)
+    script.settle()
+    for (const peer of script.peers) this.#sessions.set(peer, script.of(peer).state.session?.handle)
+  }
+
+  get voterCount(): number {
+    return this.script.of(this.leader).state.committedVoters.length
+  }
+
+  start(): SimulatedPeer {
+    const peer = this.script.add({ hasBootstrap: true })
+    this.list.add(addressAt(peer))
+    peer.start()
+    return peer
+  }
+
+  /** With `losesPower` the sockets stay silent, so only the list shows the end. */
+  kill(peers: readonly SimulatedPeer[], losesPower = false): void {
+    for (const peer of peers) {
+      peer.crash({ losesPower })
+      this.list.remove(addressAt(peer))
+    }
+  }
+
+  /** Checks that the leader has gone on, and that these peers have their first sessions. */
+  checkUninterrupted(...survivors: readonly SimulatedPeer[]): void {
+    const { script, leader } = this
+    script.until('the leader is the only voter', () => this.voterCount === 1, 3_000)
+    script.run(2 * script.simulation.plan.timing.sessionTimeoutMs)
+    script.check(script.leader() === leader, 'the first replica leads')
+    script.check(script.of(leader).election.term === this.#term, 'there was no election')
+    for (const peer of [leader, ...survivors]) {
+      const { state, clusterId, election } = script.of(peer)
+      const isSame = clusterId === this.#clusterId && election.leader === leader.id
+      script.check(isSame, `${peer.name} is in the same cluster`)
+      const isKept = state.session?.handle === this.#sessions.get(peer)
+      script.check(isKept && script.runOf(peer).host.isSessionHeld, `${peer.name} has its session`)
+    }
+  }
+
+  checkNoShrink(): void {
+    this.script.run(3_000)
+    this.script.check(this.script.marks('voters-shrunk') === 0, 'no leader has gone on alone')
+  }
+}
+
+export const leaderOutlivesVoters: Scenario = {
+  name: 'a leader on one host goes on when both other voters crash, and the voters grow again',
+  run: (begin) => {
+    const replicas = new Replicas(begin, 3)
+    replicas.kill(replicas.others)
+    replicas.checkUninterrupted()
+    replicas.start()
+    replicas.start()
+    replicas.script.until('three replicas vote', () => replicas.voterCount === 3, 3_000)
+  },
+}
+
+export const minoritySurvives: Scenario = {
+  name: 'a surviving voter keeps its session when its leader goes on alone',
+  run: (begin) => {
+    const replicas = new Replicas(begin, 5)
+    const [survivor, early, ...late] = replicas.others
+    replicas.kill([early])
+    // Membership has forgotten the first voter by the time that the others end.
+    replicas.script.run(120_000)
+    replicas.kill(late)
+    replicas.checkUninterrupted(survivor)
+  },
+}
+
+export const survivorIsPaused: Scenario = {
+  name: 'a voter that was paused while its leader went on alone follows it afterwards',
+  run: (begin) => {
+    const replicas = new Replicas(begin, 5)
+    const [survivor, ...lost] = replicas.others
+    replicas.script.pause(survivor)
+    replicas.script.run(1_000)
+    replicas.kill(lost)
+    replicas.script.run(1_000)
+    replicas.script.resume(survivor)
+    replicas.checkUninterrupted(survivor)
+  },
+}
+
+export const registryProves: Scenario = {
+  name: 'a leader goes on when only the registry of its host shows that the voters have ended',
+  run: (begin) => {
+    const replicas = new Replicas(begin, 3)
+    replicas.kill(replicas.others, true)
+    replicas.checkUninterrupted()
+  },
+}
+
+export const votersStop: Scenario = {
+  name: 'a leader on one host goes on when both other voters stop without giving up their votes',
+  run: (begin) => {
+    const replicas = new Replicas(begin, 3)
+    for (const peer of replicas.others) replicas.script.leave(peer)
+    replicas.checkUninterrupted()
+  },
+}
+
+export const changeUncommitted: Scenario = {
+  name: 'a leader goes on alone while the addition of a voter is uncommitted',
+  run: (begin) => {
+    const replicas = new Replicas(begin, 3, { voters: 5 })
+    const { script, leader, others } = replicas
+    const learners = [replicas.start()]
+    script.settle()
+    learners.push(replicas.start())
+    script.until('a learner is promoted', () => leader.voters?.length === 4, 3_000)
+    script.check(replicas.voterCount === 3, 'the change is uncommitted')
+    replicas.kill([...others, ...learners])
+    replicas.checkUninterrupted()
+  },
+}
+
+export const transferUnderWay: Scenario = {
+  name: 'a leader that goes on alone ends its transfer to a surviving voter',
+  run: (begin) => {
+    const replicas = new Replicas(begin, 5)
+    const { script, leader } = replicas
+    const [target, ...lost] = replicas.others
+    const answer = script.hold({ from: target, when: 'prepared' })
+    script.transfer(leader, target)
+    script.until('the target is ready', () => script.marks('transfer-ready') > 0, 100)
+    replicas.kill(lost)
+    script.until('the leader is the only voter', () => replicas.voterCount === 1, 100)
+    answer.release()
+    replicas.checkUninterrupted(target)
+  },
+}
+
+export const votersOnlyStall: Scenario = {
+  name: 'a leader does not go on alone while the other voters are only paused',
+  run: (begin) => {
+    const replicas = new Replicas(begin, 3)
+    for (const peer of replicas.others) replicas.script.pause(peer)
+    replicas.checkNoShrink()
+  },
+}
+
+export const leaseHasEnded: Scenario = {
+  name: 'a deposed leader does not go on alone when its successors end',
+  run: (begin) => {
+    const replicas = new Replicas(begin, 3)
+    const { script, leader, others } = replicas
+    script.isolate(leader)
+    script.failover(leader, 3_000)
+    replicas.kill(others)
+    replicas.checkNoShrink()
+  },
+}
+
+export const otherClustersWait: readonly Scenario[] = (
+  [
+    ['with disks', { store: 'durable' }],
+    ['on several hosts', { kind: 'external' }],
+  ] as const
+).map(([which, setting]) => ({
+  name: `an automatic leader ${which} does not go on alone`,
+  run: (begin) => {
+    const replicas = new Replicas(begin, 3, setting)
+    replicas.kill(replicas.others)
+    replicas.checkNoShrink()
+  },
+}))
