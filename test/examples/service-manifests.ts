@@ -44,7 +44,7 @@ interface Workload {
 
 interface Service {
   metadata: { name: string }
-  spec: { clusterIP?: string; publishNotReadyAddresses?: boolean; selector: object }
+  spec?: { clusterIP?: string; publishNotReadyAddresses?: boolean; selector: object }
 }
 
 interface ComposeService {
@@ -86,8 +86,8 @@ export function podContainer(file: string): Container {
   const { spec } = yaml.loadAll<Workload>(read(`kubernetes/${file}`))[0] ?? assert.fail(file)
   const [container] = spec.template.spec.containers
   const services = yaml.loadAll<Service>(read('kubernetes/services.yaml'))
-  const list = services.find((service) => service.spec.clusterIP === 'None')
-  assert.ok(container && list?.spec.publishNotReadyAddresses)
+  const list = services.find((service) => service.spec?.clusterIP === 'None')
+  assert.ok(container && list?.spec?.publishNotReadyAddresses)
   assert.deepEqual(list.spec.selector, spec.template.metadata.labels)
   const env: Record<string, string> = {}
   for (const { name, value, valueFrom } of container.env) {
