@@ -60,7 +60,15 @@ export function assemble(ports: Ports, options: ClusterOptions): Assembly {
   const { state, bootstrap } = machines
   settings.isRestored = state.configuration !== undefined
 
-  const tags = { transport, isDurable, priority, isForwarded, isObserver, isAuto }
+  const tags = {
+    transport,
+    isDurable,
+    priority,
+    isForwarded,
+    isObserver,
+    isAuto,
+    hasPermits: isAuto,
+  }
   const localStatus = new LocalStatus(
     id,
     expect,
@@ -84,7 +92,7 @@ export function assemble(ports: Ports, options: ClusterOptions): Assembly {
   const components = [
     clusterChooser(parts),
     expectBootstrap,
-    isAuto ? new Starter(parts, auto, ports, own) : undefined,
+    isAuto ? new Starter(auto, ports, own) : undefined,
     auto,
     forcedRecovery(parts, auto, own),
     isAuto && ports.list?.kind === 'host' && !isDurable ? new DeadMajority(parts) : undefined,

@@ -102,7 +102,7 @@ export class Cluster implements Machine<ClusterInput, ClusterEffect> {
     return this.#parts.expectBootstrap?.unanswered ?? []
   }
 
-  /** When this peer's lease and session end at the latest, because it may have been delisted. */
+  /** When this peer's lease ends at the latest, because another cluster may replace its own. */
   get holdsUntil(): Instant {
     return this.#parts.auto.holdsUntil
   }
@@ -112,7 +112,7 @@ export class Cluster implements Machine<ClusterInput, ClusterEffect> {
     return this.#parts.auto.waitReason
   }
 
-  /** Whether this peer has heard of a newer automatic cluster than its own. */
+  /** Whether this peer has stopped for another automatic cluster of its name. */
   get isSuperseded(): boolean {
     return this.#parts.auto.isSuperseded
   }
@@ -242,7 +242,8 @@ export class Cluster implements Machine<ClusterInput, ClusterEffect> {
       case 'election': {
         const effects = this.election.step(next.input, now)
         for (const component of this.#components) component.onElection?.(effects, now)
-        return routeElection(this.#context, effects, this.election.durableTerm)
+        const { withholds } = this.#parts.auto
+        return routeElection(this.#context, effects, this.election.durableTerm, withholds)
       }
       case 'state':
         return this.#onState(this.state.step(next.input, now), now)

@@ -75,6 +75,11 @@ export type ClusterCommand =
    * left. Does nothing if this peer knows a leader or has no cluster.
    */
   | { readonly type: 'recover'; readonly clusterId: string }
+  /**
+   * Tells all live members for two session timeouts that the automatic cluster with this id is to be
+   * kept. The peers of other clusters of this name then give up their data and join it.
+   */
+  | { readonly type: 'keep-cluster'; readonly cluster: string }
   /** Transfers leadership to the given voter. Ends in a `transfer` notice. */
   | Extract<ElectionInput, { type: 'transfer' }>
   /**

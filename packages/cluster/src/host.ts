@@ -109,7 +109,7 @@ export class Host {
   get isSessionHeld(): boolean {
     const { unseenMs } = this
     const now = this.#ports.clock.now() + unseenMs
-    return now < this.cluster.holdsUntil && (this.cluster.state.session?.isAlive(now) ?? false)
+    return this.cluster.state.session?.isAlive(now) ?? false
   }
 
   /**
@@ -117,7 +117,7 @@ export class Host {
    */
   get sessionDeadline(): Instant | undefined {
     const deadline = this.cluster.state.session?.deadline
-    return deadline === undefined ? undefined : this.#capped(deadline) - this.unseenMs
+    return deadline === undefined ? undefined : deadline - this.unseenMs
   }
 
   /** The lease state as of the last step. */
@@ -128,7 +128,7 @@ export class Host {
       term: election.role === 'leader' ? election.term : 0,
       leaseUntil: this.#capped(election.leaseUntil),
       session: session?.id.number ?? 0,
-      sessionUntil: this.#capped(session?.deadline ?? Number.NEGATIVE_INFINITY),
+      sessionUntil: session?.deadline ?? Number.NEGATIVE_INFINITY,
       baseline: this.#driver.baseline,
     }
   }
@@ -150,7 +150,7 @@ export class Host {
     this.#driver.stop()
   }
 
-  /** A replica holds nothing beyond the time for which it knows that it is listed. */
+  /** A replica leads only for as long as it knows that no other cluster has replaced its own. */
   #capped(until: Instant): Instant {
     return Math.min(until, this.cluster.holdsUntil)
   }

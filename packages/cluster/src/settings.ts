@@ -30,7 +30,11 @@ import { Settings as WireSettings } from './wire/generated/frame.js'
 const bootstrapOnly: ReadonlySet<keyof WireSettings> = new Set(['store', 'voters'])
 
 /** The settings that no option sets. */
-const logOnly: ReadonlySet<keyof WireSettings> = new Set(['features', 'formerSessionTimeoutMs'])
+const logOnly: ReadonlySet<keyof WireSettings> = new Set([
+  'features',
+  'formerSessionTimeoutMs',
+  'firstEpoch',
+])
 
 export interface BootstrapSettings {
   readonly timing: Timing
@@ -76,6 +80,15 @@ export function initialVoterCount(settings: Uint8Array): number {
 /** Whether the peers that bootstrapped or recovered the cluster used disk storage. */
 export function areOfDisks(settings: Uint8Array): boolean {
   return read(settings)?.store === 'disk'
+}
+
+/** The epoch of the automatic bootstrap that the cluster's data descends from; 0 if unknown. */
+export function firstEpochOf(settings: Uint8Array): number {
+  return read(settings)?.firstEpoch ?? 0
+}
+
+export function withFirstEpoch(settings: Uint8Array, firstEpoch: number): Uint8Array {
+  return write({ ...readStored(settings), firstEpoch })
 }
 
 /** The settings that apply to every peer. */

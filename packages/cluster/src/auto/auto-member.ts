@@ -1,9 +1,10 @@
 /**
  * What every peer does for `bootstrap: 'auto'`, with or without the option: it answers polls, holds
- * nothing while its cluster may be replaced, and leaves a cluster that a newer one has replaced.
- * Only a replica has a list and a `Starter`. The safety argument, with the numbered rules, is in
- * docs/explanation/automatic-bootstrap.md.
+ * nothing while another replica starts a cluster, and stops or leaves for a cluster that wins against
+ * its own. Only a replica has a list, a `Permit`, an `EpochFence` and a `Starter`. The numbered rules
+ * and the safety argument are in docs/explanation/automatic-bootstrap.md.
  */
+import type { ElectionEffect } from '@quorate/election'
 import {
   type Address,
   assert,
@@ -18,62 +19,70 @@ import type { ClusterInput } from '../contract.ts'
 import { isGone } from '../lifecycle/local-status.ts'
 import type { Component } from '../routing/component.ts'
 import type { Parts } from '../routing/parts.ts'
-import { areOfDisks } from '../settings.ts'
+import { areOfDisks, firstEpochOf } from '../settings.ts'
 import { type CensusMessage, decodeCensus, encodeCensus, isCensus } from '../wire/census.ts'
 import { decodeTags } from '../wire/tags.ts'
 import { Census, promiseMsOf } from './census.ts'
 import type { Claim } from './claim.ts'
-import { Listing, type ListingOptions } from './listing.ts'
-import { Permit } from './permit.ts'
+import { Leadership } from './leadership.ts'
+import { Listing } from './listing.ts'
+import { OperatorChoice } from './operator-choice.ts'
+import { type Circumstances, outranks } from './precedence.ts'
 import { Promises } from './promises.ts'
+import { liveMembers, type Replica } from './replica.ts'
+import { type OwnSide, Rivals, type Verdict } from './rivals.ts'
 import { Sightings } from './sightings.ts'
-import {
-  type ClusterName,
-  isNewer,
-  outranks,
-  type ReplacedNotice,
-  type ReplicaStatus,
-} from './status.ts'
-import { waitReason } from './wait-reason.ts'
+import { type ClusterName, isNewer, type ReplacedNotice, type ReplicaStatus } from './status.ts'
+import { conflictReason, waitReason } from './wait-reason.ts'
 import { nextAfter } from './wake-up.ts'
 
-export interface AutoMemberOptions extends Pick<ListingOptions, 'ownTimeoutMs' | 'maxTimeoutMs'> {
+export interface AutoMemberOptions {
   /** The name of the cluster. */
   readonly name: string
   /** `auto`, `expect`, or neither for a peer that only joins. */
   readonly mode: 'auto' | 'expect' | 'join'
+  /** The session timeout in this peer's options. */
+  readonly ownTimeoutMs: number
+  /** The longest session timeout under which this cluster's grants may still be running. */
+  readonly maxTimeoutMs: () => number
 }
 
 /** The state of a replica that is taking a census, because it has no working cluster. */
 export interface Search {
   claim: Claim | undefined
-  /** The addresses that have neither answered nor refused a connection. */
+  /** The addresses that must answer or refuse a connection, and have done neither. */
   silent: readonly Address[]
 }
 
-/** How many members of a newer cluster are polled. */
+/** How many members of other clusters are polled, besides the known rivals. */
 const maxPolled = 3
 
 const never = Number.NEGATIVE_INFINITY
-const noAddresses: ReadonlySet<Address> = new Set()
 
 export class AutoMember implements Component {
-  /** Only at a replica. */
-  readonly listing: Listing | undefined
   /** Undefined with `expect`: such a peer never leaves its cluster, so it polls no other. */
   readonly census: Census | undefined
-  readonly permit: Permit
+  /** Only with `bootstrap: 'auto'`. */
+  readonly replica: Replica | undefined
   readonly promises = new Promises()
-  readonly sightings = new Sightings()
   /** Set by the `Starter` while it uses the census. */
   search: Search | undefined
   readonly #parts: Parts
   readonly #ports: Ports
   readonly #options: AutoMemberOptions
+  readonly #sightings: Sightings
+  readonly #rivals = new Rivals()
+  readonly #choice: OperatorChoice
+  readonly #leadership: Leadership | undefined
   #cluster: ClusterName | undefined
   #origin: ReplicaStatus['origin']
   #replaced: ReplacedNotice | undefined
+  /** The rival for which this peer has stopped. */
+  #verdict: Verdict | undefined
+  /** A few live members of other clusters, voters first. */
+  #foreign: readonly Address[] = []
   #deferredUntil: Instant = never
+  #mayHold = true
   #isStopping = false
   #isRegistered = false
   #now: Instant = never
@@ -85,22 +94,24 @@ export class AutoMember implements Component {
     this.#options = options
     const { timing, context } = parts
     const { list, address } = ports
-    if (options.mode === 'auto' && list !== undefined) {
-      this.listing = new Listing({
-        kind: list.kind,
-        lagMs: list.lagMs,
-        address,
-        timing,
-        ...options,
-      })
-    }
-    this.permit = new Permit(context)
+    const sightings = new Sightings(() => Math.max(options.maxTimeoutMs(), options.ownTimeoutMs))
+    this.#sightings = sightings
+    this.#choice = new OperatorChoice(timing)
     if (options.mode === 'expect') return
-    this.census = new Census({
+    const census = new Census({
       timing,
-      poll: (to, now) => this.#poll(to, now),
+      poll: (to) => this.#poll(to),
       probe: (effect) => context.push(effect),
     })
+    this.census = census
+    if (options.mode !== 'auto' || list === undefined) return
+    const maxTimeoutMs = () => sightings.maxTimeoutMs
+    const listing = new Listing({ ...options, list, address, timing, maxTimeoutMs })
+    const isOutrankedBy = (other: ReplicaStatus) =>
+      outranks(other, this.status(), this.#circumstances)
+    const rivals = this.#rivals
+    this.replica = { parts, address, listing, census, sightings, rivals, isOutrankedBy }
+    this.#leadership = new Leadership(this.replica, options.ownTimeoutMs)
   }
 
   /** The cluster that this peer's log belongs to. */
@@ -113,168 +124,39 @@ export class AutoMember implements Component {
     return this.#deferredUntil
   }
 
-  get isStopping(): boolean {
-    return this.#isStopping
+  /** Whether this replica may start a cluster. */
+  get isCandidate(): boolean {
+    const isListed = this.replica?.listing.isListed(this.#now) ?? false
+    return isListed && !this.#isStopping && this.#verdict === undefined
   }
 
   get wantsSession(): boolean {
-    return this.permit.mayHold && !this.#isStopping
+    return this.#mayHold && !this.#isStopping
   }
 
-  /** When this peer's lease and session end at the latest. */
+  /** When this peer's leadership ends at the latest. */
   get holdsUntil(): Instant {
-    return this.listing?.confirmedUntil ?? Number.POSITIVE_INFINITY
+    return this.#leadership?.until ?? Number.POSITIVE_INFINITY
   }
 
-  /** Whether this peer is not a replica, and its leader may be one. */
+  /** Whether this peer's leader may grant it less than the session timeout. */
   get hasLimitedGrants(): boolean {
-    const { latest, hasSeenReplica } = this.sightings
-    return this.listing === undefined && (latest !== undefined || hasSeenReplica)
+    const { latest, hasSeenReplica } = this.#sightings
+    if (this.replica !== undefined) return !this.replica.listing.isExact
+    return latest !== undefined || hasSeenReplica
   }
 
-  /** A census finds every replica, but may miss other peers. So only their sessions are limited. */
   maxGrantMs(holder: PeerId): number | undefined {
-    if (this.listing === undefined) return undefined
-    const { id, membership } = this.#parts
-    const tags = membership.get(holder)?.tags
-    const isReplica = holder === id || (tags !== undefined && decodeTags(tags).isAuto)
-    return isReplica ? Number.POSITIVE_INFINITY : this.listing.maxGrantMs(this.#now)
+    return this.#leadership?.maxGrantMs(holder, this.#now)
   }
 
-  /** Why this peer takes no part in a cluster, as far as the list and the census explain it. */
-  get waitReason(): string | undefined {
-    const isWorking = this.permit.mayHold && this.#parts.election.leader !== undefined
-    if (isWorking || (this.listing === undefined && !this.isSuperseded)) return undefined
-    return waitReason({
-      address: this.#ports.address,
-      listing: this.listing,
-      now: this.#now,
-      newer: this.isSuperseded ? this.sightings.latest : undefined,
-      isPinned: this.isPinned,
-      hasLog: this.#cluster !== undefined,
-      isSettled: this.#now >= (this.listing?.settlesAt(this.sessionTimeoutMs) ?? never),
-      isRecovering: this.search?.claim !== undefined || this.#now < this.promises.until,
-      silent: this.search?.silent ?? [],
-    })
-  }
+  /** Whether the application must not hear of this leader yet. */
+  readonly withholds = (notice: Extract<ElectionEffect, { type: 'leader' }>): boolean =>
+    this.#leadership?.withholds(notice, this.#now) ?? false
 
-  deadline(): Instant | undefined {
-    return this.#deadline
-  }
-
-  /** Checks the permit before every input, so that no late reading of the list can hide a lapse. */
-  begin(now: Instant): void {
-    this.#now = now
-    this.updatePermit()
-  }
-
-  onInput(input: ClusterInput, now: Instant): void {
-    switch (input.type) {
-      case 'leave':
-        this.#isStopping = true
-        return
-      case 'resumed':
-        // Findings and promises from before a suspension are older than the clock shows.
-        this.listing?.resumed(input.lostMs, now)
-        this.#dropClaim()
-        this.census?.restart(now)
-        return this.updatePermit()
-      case 'listed':
-        return this.listing?.onReading(input, now)
-      case 'probed':
-        if (input.result === 'silent') return
-        return this.census?.onProbed(
-          input.address,
-          input.result === 'absent' && input.isRefused === true,
-        )
-      case 'datagram':
-        return isCensus(input.bytes) ? this.#onDatagram(input.from, input.bytes) : undefined
-      default:
-    }
-  }
-
-  onMember(member: Member): void {
-    this.sightings.onMember(member, this.#parts.state.configuration?.voters ?? [])
-  }
-
-  onConfiguration(configuration: Configuration): void {
-    this.#cluster = { id: configuration.foundingId, epoch: epochOf(configuration) }
-    this.sightings.onCluster(this.#cluster)
-    this.promises.release(this.#cluster, configuration.voters)
-    this.sightings.onVoters(configuration.voters, (peer) => this.#parts.membership.get(peer))
-    this.updatePermit()
-  }
-
-  /** Called when an operator has forced a recovery at this peer. */
-  onForcedRecovery(): void {
-    const { id } = this.#cluster ?? {}
-    if (id !== undefined) this.#origin = { id, revision: this.#parts.state.tree.revision }
-    this.permit.prove()
-  }
-
-  onState(effect: StateEffect): void {
-    if (effect.type !== 'session' || effect.status !== 'opened') return
-    // Only a permitted leader opens a session, so this cluster has not been replaced (rule 7).
-    this.permit.prove()
-    if (this.#replaced !== undefined) this.#parts.context.push(this.#replaced)
-    this.#replaced = undefined
-  }
-
-  #onDatagram(from: Address, bytes: Uint8Array): void {
-    const { name } = this.#options
-    const message = decodeCensus(name, bytes)
-    if (message === undefined) return this.#parts.context.mark('message-unreadable')
-    const wasIdle = !this.permit.mayHold
-    this.sightings.onStatus(message.status)
-    if (!message.isAnswer) return this.#onPoll(from, message)
-    const { address, nonce, askedAt, promiseMs, status } = message
-    // An answer to an earlier process run carries an instant from another clock.
-    if (nonce !== this.#ports.boot.nonce || askedAt > this.#now) return
-    const hasPromised = promiseMs >= promiseMsOf(this.#parts.timing)
-    this.census?.onAnswer({ address, askedAt, status, hasPromised })
-    // The old log stays until the new cluster is seen to work, because it may be needed again.
-    const isCurrent = status.hasLeader && status.cluster?.id === this.sightings.latest?.id
-    if (wasIdle && isCurrent && this.isSuperseded && !this.isPinned) this.#abandon(status)
-  }
-
-  work(now: Instant): void {
-    this.updatePermit()
-    this.#registerIfNeeded()
-    if (this.search === undefined) this.#pollNewerCluster()
-    this.#deadline = nextAfter(now, this.census?.deadline, this.promises.until, this.holdsUntil)
-  }
-
-  /** Called when the `Starter` has replaced this peer's log by one of a new cluster. */
-  onStarted(cluster: ClusterName): void {
-    const { state, context } = this.#parts
-    assert(this.search?.claim !== undefined, 'only a claim starts a cluster')
-    if (this.#cluster !== undefined) {
-      this.#origin = { id: this.#cluster.id, revision: state.tree.revision }
-      this.#noteReplaced(this.#cluster)
-    }
-    context.to('election', { type: 'given-up' })
-    this.#cluster = cluster
-    this.sightings.onCluster(cluster)
-    this.search = undefined
-    this.permit.grant(this.#now, true)
-    // The old voter set must not let this peer campaign before the new one arrives.
-    context.to('election', { type: 'voters', voters: [] })
-    this.permit.prove()
-  }
-
-  liveMembers(): Member[] {
-    const { id, membership } = this.#parts
-    return membership.members().filter((member) => member.id !== id && !isGone(member))
-  }
-
-  /** Whether this peer has heard of a newer cluster than its own, and so may hold nothing. */
+  /** Whether this peer has stopped for another cluster of its name, and so may hold nothing. */
   get isSuperseded(): boolean {
-    const cluster = this.#cluster
-    if (cluster === undefined || !isNewer(this.sightings.latest, cluster)) return false
-    // `advance` raises the epoch of a cluster that stays the same.
-    if (this.sightings.latest?.id === cluster.id) return false
-    const { mode } = this.#options
-    return mode === 'auto' || (mode === 'join' && isClockEpoch(cluster.epoch))
+    return this.#verdict !== undefined
   }
 
   /** Whether this peer rules out an automatic replacement of its cluster. */
@@ -288,52 +170,282 @@ export class AutoMember implements Component {
     return mode === 'join' && !isClockEpoch(epochOf(configuration))
   }
 
-  /** The longest session to wait for. It includes the options', because the log may lack an increase. */
-  get sessionTimeoutMs(): number {
-    const { ownTimeoutMs, maxTimeoutMs } = this.#options
-    return Math.max(maxTimeoutMs(), this.sightings.sessionTimeoutMs, ownTimeoutMs)
+  /** Why this peer takes no part in a cluster, as far as the list and the census explain it. */
+  get waitReason(): string | undefined {
+    const own = this.#cluster?.id
+    if (this.#mayHold && this.#parts.election.leader !== undefined) return undefined
+    const rival = this.#rivals.any
+    const verdict = this.#verdict ?? (rival?.hasLeader ? { rival, joins: false } : undefined)
+    if (own !== undefined && verdict !== undefined) return conflictReason(own, verdict)
+    if (this.replica === undefined) return undefined
+    const silent = own === undefined ? undefined : this.#leadership?.blockers(this.#now)
+    return waitReason({
+      ...this.replica,
+      now: this.#now,
+      hasLog: own !== undefined,
+      lacksPermit: silent !== undefined,
+      isRecovering: this.#isIdle,
+      silent: this.search?.silent ?? silent ?? [],
+    })
+  }
+
+  deadline(): Instant | undefined {
+    return this.#deadline
+  }
+
+  /** Runs before every input, so that no late evidence can hide a lapse. */
+  begin(now: Instant): void {
+    this.#now = now
+    this.#leadership?.begin(now)
+    this.update()
+  }
+
+  onInput(input: ClusterInput, now: Instant): void {
+    switch (input.type) {
+      case 'leave':
+        this.#isStopping = true
+        return
+      case 'resumed':
+        // Findings and promises from before a suspension are older than the clock shows.
+        this.replica?.listing.resumed(input.lostMs, now)
+        this.#leadership?.onStalled(input.lostMs, now)
+        this.#dropClaim()
+        this.census?.restart(now)
+        return this.update()
+      case 'listed':
+        return this.replica?.listing.onReading(input, now)
+      case 'probed': {
+        if (input.result === 'silent') return
+        const isRefused = input.result === 'absent' && input.isRefused === true
+        if (isRefused) this.#onRival(input.address, undefined)
+        return this.census?.onProbed(input.address, isRefused)
+      }
+      case 'keep-cluster':
+        return this.#choice.choose(input.cluster, now)
+      case 'datagram':
+        return isCensus(input.bytes) ? this.#onDatagram(input.from, input.bytes) : undefined
+      default:
+    }
+  }
+
+  onMember(member: Member, now: Instant): void {
+    const { state, connections } = this.#parts
+    const { id, address, status, tags } = member
+    this.#sightings.onMember(member, state.configuration?.voters ?? [])
+    if (status === 'left') this.#onRival(address, undefined)
+    const listing = decodeTags(tags).isAuto === true ? this.replica?.listing : undefined
+    if (!isGone(member)) listing?.onAlive(address)
+    else if (status === 'left' || connections.hasCrashed(id)) listing?.onEnded(address, now)
+    else listing?.onMissing(address, now)
+  }
+
+  /** Only a cluster with replicas can meet another, so other peers skip the search for one. */
+  onStatus(members: readonly Member[]): void {
+    const own = this.#cluster
+    const mayMeet = this.replica !== undefined || isClockEpoch(own?.epoch ?? 1)
+    const tagged = own !== undefined && mayMeet ? members.filter((member) => !isGone(member)) : []
+    this.#foreign = tagged
+      .map(({ address, tags }) => ({ address, tags: decodeTags(tags) }))
+      .filter(({ address }) => address !== this.#ports.address)
+      .filter(({ tags }) => tags.clusterId !== undefined && tags.clusterId !== own?.id)
+      .sort((a, b) => Number(b.tags.isVoter) - Number(a.tags.isVoter))
+      .slice(0, maxPolled)
+      .map(({ address }) => address)
+  }
+
+  onConfiguration(configuration: Configuration): void {
+    this.#cluster = { id: configuration.foundingId, epoch: epochOf(configuration) }
+    this.#sightings.onCluster(this.#cluster)
+    this.promises.release(this.#cluster, configuration.voters)
+    this.#sightings.onVoters(configuration.voters, (peer) => this.#parts.membership.get(peer))
+    this.update()
+  }
+
+  /** Called when an operator has forced a recovery at this peer. */
+  onForcedRecovery(): void {
+    const { id } = this.#cluster ?? {}
+    if (id !== undefined) this.#origin = { id, revision: this.#parts.state.tree.revision }
+    this.#leadership?.permit.grant(this.#now)
+  }
+
+  onState(effect: StateEffect): void {
+    if (effect.type !== 'session') return
+    this.#leadership?.onSession(this.#now)
+    if (effect.status !== 'opened') return
+    if (this.#replaced !== undefined) this.#parts.context.push(this.#replaced)
+    this.#replaced = undefined
+  }
+
+  work(now: Instant): void {
+    this.#watchRivals(now)
+    this.update()
+    if (this.#cluster !== undefined && this.#mayHold) this.#leadership?.work(now)
+    this.update()
+    this.#registerIfNeeded()
+    const kept = this.#choice.takeAnnouncement(now)
+    if (kept !== undefined)
+      for (const { address } of liveMembers(this.#parts)) this.#poll(address, kept)
+    this.#deadline = nextAfter(
+      now,
+      this.census?.endStep(),
+      this.promises.until,
+      this.#choice.deadline(now),
+      this.#leadership?.deadline(now),
+    )
+  }
+
+  /** Called when the `Starter` has replaced this peer's log by one of a new cluster. */
+  onStarted(cluster: ClusterName): void {
+    const { state, context } = this.#parts
+    assert(this.search?.claim !== undefined, 'only a claim starts a cluster')
+    if (this.#cluster !== undefined) {
+      this.#origin = { id: this.#cluster.id, revision: state.tree.revision }
+      this.#noteReplaced(this.#cluster)
+    }
+    context.to('election', { type: 'given-up' })
+    // The old voter set must not let this peer campaign before the new one arrives.
+    context.to('election', { type: 'voters', voters: [] })
+    this.#cluster = cluster
+    this.#sightings.onCluster(cluster)
+    this.search = undefined
+    this.#leadership?.onStarted(this.#now)
+    this.update()
   }
 
   status(): ReplicaStatus {
     const { id, state, election } = this.#parts
-    const isListed = this.listing !== undefined && this.#now < this.holdsUntil
+    const { configuration } = state
     return {
       id,
       cluster: this.#cluster,
       last: state.log.last,
-      latest: this.sightings.latest,
+      latest: this.#sightings.latest,
       origin: this.#origin,
       hasLeader: election.leader !== undefined,
-      isCandidate: isListed && !this.#isStopping,
+      isCandidate: this.isCandidate,
       isClaiming: this.search?.claim !== undefined,
       isPinned: this.isPinned,
       sessionTimeoutMs: this.#options.maxTimeoutMs(),
+      firstEpoch: configuration === undefined ? 0 : firstEpochOf(configuration.settings),
+      isEmpty: this.#isEmpty,
+      ...(this.#leadership?.status(this.#now) ?? { permitMs: 0, isAnchor: false, epochValidMs: 0 }),
     }
+  }
+
+  /** Tells the state machines whether this peer may hold a session and whether it may lead. */
+  update(): void {
+    const { context } = this.#parts
+    const now = this.#now
+    const isStopped = this.#isIdle || this.#verdict !== undefined
+    if (isStopped) this.#leadership?.revoke()
+    const mayHold = !isStopped && this.#leadership?.awaitsListing(now) !== true
+    this.#leadership?.updateEligibility(mayHold, now)
+    if (mayHold === this.#mayHold) return
+    this.#mayHold = mayHold
+    if (!mayHold) {
+      if (this.#cluster !== undefined && isStopped) context.mark('auto-gave-up')
+      return context.to('state', { type: 'give-up-session' })
+    }
+    this.census?.restart(now)
+    if (this.#cluster !== undefined && !this.#isStopping)
+      context.to('state', { type: 'open-session' })
+  }
+
+  /** Whether this peer is starting a cluster, or has promised another replica to hold nothing. */
+  get #isIdle(): boolean {
+    return this.search?.claim !== undefined || this.#now < this.promises.until
+  }
+
+  /** A follower may only be behind, so it leaves this question to its leader. */
+  get #isEmpty(): boolean {
+    const { id, state, election } = this.#parts
+    // Entries that a stopped cluster never commits do not count, or it would start again.
+    const isCurrent = this.#verdict?.joins ?? state.appliedIndex === state.log.last.index
+    if ((election.leader ?? id) !== id || !isCurrent) return false
+    let ephemeralKeys = 0
+    for (const { keys } of state.sessions.alive()) ephemeralKeys += keys.size
+    return state.tree.size <= ephemeralKeys
+  }
+
+  get #circumstances(): Circumstances {
+    const wallMs = this.replica?.listing.wallMs(this.#now) ?? 0
+    return { wallMs, kept: this.#choice.kept(this.#now) }
+  }
+
+  #ownSide(): OwnSide {
+    const { state, election } = this.#parts
+    const circumstances = this.#circumstances
+    const idleMs = this.#now - (this.#leadership?.servedAt ?? never)
+    return {
+      ...circumstances,
+      status: this.status(),
+      isReplica: this.replica !== undefined,
+      isDurable: this.#ports.storage.isDurable,
+      isServed: election.leader !== undefined || state.session !== undefined,
+      workedAtWallMs: circumstances.wallMs - idleMs - this.#sightings.maxTimeoutMs,
+    }
+  }
+
+  #watchRivals(now: Instant): void {
+    const rivals = this.#rivals
+    if (rivals.isEmpty && this.#foreign.length === 0) {
+      this.#verdict = undefined
+      return
+    }
+    const { sessionTimeoutMs } = this.#parts.timing
+    const isMember = (at: Address) => liveMembers(this.#parts).some(({ address }) => address === at)
+    const mayRun = (at: Address) => this.replica?.listing.addresses.has(at) === true || isMember(at)
+    rivals.prune(now - sessionTimeoutMs, mayRun)
+    this.census?.examine(new Set([...this.#foreign, ...rivals.addresses]), now)
+    this.#verdict = rivals.judge(this.#ownSide(), promiseMsOf(this.#parts.timing))
+  }
+
+  #onRival(address: Address, status: ReplicaStatus | undefined): void {
+    if (this.#cluster === undefined || this.census === undefined) return
+    this.#rivals.onStatus(address, status, this.#cluster.id, this.#now)
+  }
+
+  #onDatagram(from: Address, bytes: Uint8Array): void {
+    const { context, membership, timing } = this.#parts
+    const message = decodeCensus(this.#options.name, bytes)
+    if (message === undefined) return context.mark('message-unreadable')
+    const { address, nonce, askedAt, promiseMs, status } = message
+    this.#sightings.onStatus(status)
+    if (!message.isAnswer) {
+      this.#onRival(membership.get(status.id)?.address ?? from, status)
+      return this.#onPoll(from, message)
+    }
+    // An answer to an earlier process run carries an instant from another clock.
+    if (nonce !== this.#ports.boot.nonce || askedAt > this.#now) return
+    this.#onRival(address, status)
+    const hasPromised = promiseMs >= promiseMsOf(timing)
+    this.census?.onAnswer({ address, askedAt, status, hasPromised })
+    if (this.#mayLeaveFor(status)) this.#abandon(status)
+  }
+
+  /**
+   * The old log stays until the other cluster is seen to work, because it may be needed again. That
+   * cluster must also have the higher epoch by then, or it might never learn of this one's tokens.
+   */
+  #mayLeaveFor({ cluster, hasLeader }: ReplicaStatus): boolean {
+    const verdict = this.#verdict
+    if (verdict?.joins !== true || cluster === undefined || !hasLeader) return false
+    if (verdict.rival.cluster?.id !== cluster.id || this.#parts.state.leading) return false
+    return isNewer(cluster, this.#cluster) || !isClockEpoch(cluster.epoch)
   }
 
   /** A limited session opens a round trip after this, so the host lists its holder by then. */
   #registerIfNeeded(): void {
-    if (this.#isRegistered || !this.hasLimitedGrants) return
+    if (this.#isRegistered || this.replica !== undefined || !this.hasLimitedGrants) return
     this.#isRegistered = true
     this.#parts.context.push({ type: 'register-joiner' })
   }
 
-  updatePermit(): void {
-    const now = this.#now
-    const isIdle = this.search?.claim !== undefined || now < this.promises.until
-    const mayHold = now < this.holdsUntil && !isIdle && !this.isSuperseded
-    if (mayHold === this.permit.mayHold) return
-    if (!mayHold) {
-      if (this.#cluster !== undefined) this.#parts.context.mark('auto-gave-up')
-      return this.permit.revoke()
-    }
-    this.permit.grant(now, this.#cluster !== undefined && !this.#isStopping)
-    this.census?.restart(now)
-  }
-
   #onPoll(from: Address, poll: CensusMessage): void {
+    if (poll.kept !== undefined) this.#choice.obey(poll.kept, this.#now)
     const own = this.status()
-    const yields = poll.status.isCandidate && (!own.isCandidate || outranks(poll.status, own))
+    const isBetter = () => outranks(poll.status, own, this.#circumstances)
+    const yields = poll.status.isCandidate && (!own.isCandidate || isBetter())
     // Of two claimants, only the worse one promises, so they cannot both start a cluster. A peer with
     // a leader or with disks never promises, or one stray claimant could stop a working cluster.
     const promises = yields && poll.status.isClaiming && !own.hasLeader && !own.isPinned
@@ -342,48 +454,36 @@ export class AutoMember implements Component {
       this.#dropClaim()
       this.promises.give(poll.status, this.#now, poll.promiseMs)
     }
-    this.updatePermit()
+    this.update()
     const promiseMs = promises ? poll.promiseMs : 0
-    this.#send(from, { ...poll, isAnswer: true, promiseMs, status: this.status() })
+    this.#send(from, { ...poll, isAnswer: true, promiseMs, kept: undefined, status: this.status() })
   }
 
-  #poll(address: Address, askedAt: Instant): void {
+  #poll(address: Address, kept?: string): void {
     const { nonce } = this.#ports.boot
     const promiseMs = promiseMsOf(this.#parts.timing)
-    const status = this.status()
-    this.#send(address, { isAnswer: false, address, nonce, askedAt, promiseMs, status })
+    const [askedAt, status] = [this.#now, this.status()]
+    this.#send(address, { isAnswer: false, address, nonce, askedAt, promiseMs, kept, status })
   }
 
   #send(to: Address, message: CensusMessage): void {
-    this.#parts.context.push({
-      type: 'datagram',
-      to,
-      bytes: encodeCensus(this.#options.name, message),
-    })
+    const bytes = encodeCensus(this.#options.name, message)
+    this.#parts.context.push({ type: 'datagram', to, bytes })
   }
 
   #dropClaim(): void {
     if (this.search !== undefined) this.search.claim = undefined
   }
 
-  /** Polls only the members of a newer cluster, to learn when it can be joined. */
-  #pollNewerCluster(): void {
-    const { latest } = this.sightings
-    const isOfLatest = ({ tags }: Member) => decodeTags(tags).clusterId === latest?.id
-    const mayJoin = this.isSuperseded && !this.isPinned
-    const members = mayJoin ? this.liveMembers().filter(isOfLatest).slice(0, maxPolled) : undefined
-    this.census?.examine(
-      members ? new Set(members.map((one) => one.address)) : noAddresses,
-      this.#now,
-    )
-  }
-
-  /** Discards the log, so that this peer joins the newer cluster as a new peer would. */
+  /** Gives up the log, so that this peer joins the other cluster as a new peer would. */
   #abandon({ origin }: ReplicaStatus): void {
     const { context, localStatus } = this.#parts
     this.#origin = origin
     if (this.#cluster !== undefined) this.#noteReplaced(this.#cluster)
     this.#cluster = undefined
+    this.#verdict = undefined
+    this.#foreign = []
+    this.#rivals.clear()
     context.mark('auto-rejoined')
     localStatus.forgetCluster()
     context.to('election', { type: 'voters', voters: [] })

@@ -1,9 +1,10 @@
 /**
  * Finds out what runs at a set of addresses. It polls them with datagrams, and has the silent ones
  * probed for a refused connection. Each finding dates from when it was asked for, so a late answer
- * never looks newer than it is.
+ * never looks newer than it is. Several rules share one census: each names its addresses in every
+ * step, for as long as it needs them.
  */
-import { type Address, earliest, type Instant, type Timing } from '@quorate/kernel'
+import { type Address, earliest, type Instant, safeShareMs, type Timing } from '@quorate/kernel'
 import type { ProbeEffect } from '../bootstrap/bootstrap-guard.ts'
 import type { ReplicaStatus } from './status.ts'
 
@@ -16,7 +17,15 @@ export interface Finding {
   readonly hasPromised: boolean
 }
 
+export interface CensusResult {
+  readonly findings: readonly Finding[]
+  /** The addresses that have neither answered nor refused a connection lately. */
+  readonly silent: readonly Address[]
+}
+
 interface Target {
+  /** Whether it was examined in this step. */
+  isWanted: boolean
   finding: Finding | undefined
   pollAt: Instant
   /** How many polls were sent since the last answer. */
@@ -27,8 +36,8 @@ interface Target {
 }
 
 export interface CensusOptions {
-  readonly timing: Pick<Timing, 'probeTimeoutMs' | 'sessionTimeoutMs'>
-  readonly poll: (address: Address, now: Instant) => void
+  readonly timing: Pick<Timing, 'probeTimeoutMs' | 'sessionTimeoutMs' | 'driftBound'>
+  readonly poll: (address: Address) => void
   readonly probe: (effect: ProbeEffect) => void
 }
 
@@ -47,14 +56,15 @@ export class Census {
   readonly #options: CensusOptions
   readonly #targets = new Map<Address, Target>()
   #since: Instant = Number.NEGATIVE_INFINITY
-  #deadline: Instant | undefined
 
   constructor(options: CensusOptions) {
     this.#options = options
   }
 
-  get deadline(): Instant | undefined {
-    return this.#deadline
+  /** How long a finding counts. A promise in it lasts at least as long. */
+  get validMs(): number {
+    const { timing } = this.#options
+    return safeShareMs(promiseMsOf(timing), timing.driftBound)
   }
 
   /** Discards all findings, and whatever is still under way. */
@@ -67,32 +77,48 @@ export class Census {
     }
   }
 
-  /** Sets the addresses to examine, and sends the polls that are due. */
-  examine(addresses: ReadonlySet<Address>, now: Instant): void {
-    const { timing, poll, probe } = this.#options
-    const promiseMs = promiseMsOf(timing)
-    for (const [address, { probedAt }] of this.#targets) {
-      if (addresses.has(address)) continue
-      this.#targets.delete(address)
-      if (probedAt !== undefined) probe({ type: 'end-probe', address })
-    }
-    this.#deadline = undefined
+  /** Sends the polls that are due to these addresses, and returns what is known about them. */
+  examine(addresses: ReadonlySet<Address>, now: Instant): CensusResult {
+    const oldest = now - this.validMs
+    const findings: Finding[] = []
+    const silent: Address[] = []
     for (const address of addresses) {
       const target = this.#targets.get(address) ?? unexamined(now)
       this.#targets.set(address, target)
-      if (now >= target.pollAt) {
-        poll(address, now)
-        const pauseMs = (1 + target.unanswered) * timing.probeTimeoutMs
-        target.pollAt = now + Math.min(pauseMs, promiseMs / renewals)
-        // A running replica answers the first poll, so it needs no probe.
-        if (target.unanswered++ > 0 && target.probedAt === undefined && now >= target.probeAt) {
-          target.probedAt = now
-          target.probeAt = now + promiseMs
-          probe({ type: 'probe', address, connectTimeoutMs: promiseMs })
-        }
-      }
-      this.#deadline = earliest(this.#deadline, target.pollAt)
+      target.isWanted = true
+      if (now >= target.pollAt) this.#ask(address, target, now)
+      const { finding } = target
+      if (finding !== undefined && finding.askedAt > oldest) findings.push(finding)
+      else silent.push(address)
     }
+    return { findings, silent }
+  }
+
+  /** Drops the addresses that no rule has examined in this step. Returns when the next poll is due. */
+  endStep(): Instant | undefined {
+    let deadline: Instant | undefined
+    for (const [address, target] of this.#targets) {
+      if (target.isWanted) deadline = earliest(deadline, target.pollAt)
+      else {
+        this.#targets.delete(address)
+        if (target.probedAt !== undefined) this.#options.probe({ type: 'end-probe', address })
+      }
+      target.isWanted = false
+    }
+    return deadline
+  }
+
+  #ask(address: Address, target: Target, now: Instant): void {
+    const { timing, poll, probe } = this.#options
+    const promiseMs = promiseMsOf(timing)
+    poll(address)
+    const pauseMs = (1 + target.unanswered) * timing.probeTimeoutMs
+    target.pollAt = now + Math.min(pauseMs, promiseMs / renewals)
+    // A running replica answers the first poll, so it needs no probe.
+    if (target.unanswered++ === 0 || target.probedAt !== undefined || now < target.probeAt) return
+    target.probedAt = now
+    target.probeAt = now + promiseMs
+    probe({ type: 'probe', address, connectTimeoutMs: promiseMs })
   }
 
   onAnswer(finding: Finding): void {
@@ -115,17 +141,6 @@ export class Census {
     this.#record(target, { address, askedAt, status: undefined, hasPromised: false })
   }
 
-  /** The findings that were asked for after `oldest`, and the addresses that have none. */
-  results(oldest: Instant): { readonly findings: Finding[]; readonly silent: Address[] } {
-    const findings: Finding[] = []
-    const silent: Address[] = []
-    for (const [address, { finding }] of this.#targets) {
-      if (finding !== undefined && finding.askedAt > oldest) findings.push(finding)
-      else silent.push(address)
-    }
-    return { findings, silent }
-  }
-
   #record(target: Target, finding: Finding): boolean {
     if (finding.askedAt < Math.max(this.#since, target.finding?.askedAt ?? this.#since))
       return false
@@ -136,5 +151,6 @@ export class Census {
 }
 
 function unexamined(now: Instant): Target {
-  return { finding: undefined, pollAt: now, unanswered: 0, probedAt: undefined, probeAt: now }
+  const idle = { finding: undefined, unanswered: 0, probedAt: undefined }
+  return { ...idle, isWanted: true, pollAt: now, probeAt: now }
 }

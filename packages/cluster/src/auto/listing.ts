@@ -1,16 +1,13 @@
 /**
- * What this replica knows from the list of replicas: which addresses are listed, since when, and
- * until when it may rely on being listed itself.
+ * What this replica knows from the list of replicas: which addresses are listed, since when, and which
+ * replicas have dropped out of it so recently that they may still be running.
  *
- * A reading of an external list is a lease. A replica that was delisted at time d sees its address
- * until d + lag at the latest, and so holds nothing after d + lag + the lease. The others therefore
- * act on a list only after it has been unchanged for that long.
- *
- * The others may never have seen a reconfiguration, and share only the options with this replica. So
- * the lease is never longer than the options say, and the wait never shorter.
+ * Absence is not death. A replica that was delisted at time d may read its own address until d plus
+ * the cache time, and its cluster may hold something for one more session timeout.
  */
 import {
   type Address,
+  forgetOldest,
   type Instant,
   type ListReading,
   type ReplicaList,
@@ -18,48 +15,83 @@ import {
   type Timing,
 } from '@quorate/kernel'
 
-/** The length of the lease, as a share of the session timeout. */
-const leaseShare = 0.8
-const readingsPerLease = 4
+const readingsPerPermit = 5
+const maxRemembered = 1_024
 
 const never = Number.NEGATIVE_INFINITY
 
-export interface ListingOptions extends Pick<ReplicaList, 'kind' | 'lagMs'> {
+export interface ListingOptions {
+  readonly list: Omit<ReplicaList, 'read'>
   readonly address: Address
   /** The cluster's timing. It changes in place. */
   readonly timing: Timing
   /** The session timeout in this replica's options. */
   readonly ownTimeoutMs: number
-  /** The longest session timeout under which the cluster's grants may still be running. */
+  /** The longest session timeout under which a cluster's grants may still be running. */
   readonly maxTimeoutMs: () => number
 }
 
 export class Listing {
   readonly #options: ListingOptions
   #addresses: ReadonlySet<Address> = new Set()
+  #reading: Pick<ListReading, 'joiners' | 'pending' | 'isFirstStart' | 'names'> = {}
   #readAt: Instant = never
   #askedAt: Instant = never
-  #unchangedSince: Instant = never
-  /** When the latest reading that showed this replica began. */
-  #confirmedAt: Instant = never
+  #changedAt: Instant = never
   #resumedAt: Instant = never
   #wallOffsetMs = 0
-  #joiners: readonly Address[] = []
+  #wasListed = false
+  /** Since when each replica has been missing from the list or the members, without proof that it ended. */
+  readonly #absent = new Map<Address, Instant>()
+  /** Since when each replica has been known to have ended. */
+  readonly #ended = new Map<Address, Instant>()
 
   constructor(options: ListingOptions) {
     this.#options = options
   }
 
   get kind(): ReplicaList['kind'] {
-    return this.#options.kind
+    return this.#options.list.kind
+  }
+
+  /** Whether the list never drops a live replica. */
+  get isExact(): boolean {
+    return this.kind !== 'external'
   }
 
   get lagMs(): number {
-    return this.#isExact ? 0 : this.#options.lagMs
+    return this.isExact ? 0 : this.#options.list.lagMs
   }
 
+  get cacheMs(): number {
+    return this.isExact ? 0 : Math.max(this.lagMs, this.#options.list.cacheMs ?? 0)
+  }
+
+  /**
+   * How long evidence lets a cluster go on. A replica that starts another may never have seen a
+   * reconfiguration, so this is never longer than the options say.
+   */
+  get permitMs(): number {
+    const { timing, ownTimeoutMs } = this.#options
+    return safeShareMs(Math.min(timing.sessionTimeoutMs, ownTimeoutMs), timing.driftBound)
+  }
+
+  get intervalMs(): number {
+    return this.permitMs / readingsPerPermit
+  }
+
+  /** The addresses of the latest reading. */
   get addresses(): ReadonlySet<Address> {
     return this.#addresses
+  }
+
+  /** The addresses that are not listed, but where a replica may still be running. */
+  get absent(): Iterable<Address> {
+    return this.#absent.keys()
+  }
+
+  get reading(): Pick<ListReading, 'joiners' | 'pending' | 'isFirstStart' | 'names'> {
+    return this.#reading
   }
 
   /** When the latest reading began. */
@@ -67,89 +99,114 @@ export class Listing {
     return this.#readAt
   }
 
-  /** Until when this replica counts as listed. An exact list never drops a live replica. */
-  get confirmedUntil(): Instant {
-    if (this.#confirmedAt === never) return never
-    if (this.#isExact) return Number.POSITIVE_INFINITY
-    const { maxTimeoutMs, timing } = this.#options
-    return this.#confirmedAt + safeShareMs(this.#leaseMs(maxTimeoutMs()), timing.driftBound)
-  }
-
-  /** The live peers that are not replicas; undefined if the list cannot know them. */
-  get joiners(): readonly Address[] | undefined {
-    return this.kind === 'host' ? this.#joiners : undefined
-  }
-
   /** When an external list last changed. */
   get changedAt(): Instant {
-    return this.#isExact ? never : this.#unchangedSince
+    return this.isExact ? never : this.#changedAt
   }
 
-  /**
-   * The longest session that a leader may grant to a peer that is not a replica. It ends with the
-   * leader's lease, and within the timeout that a new replica knows from its options. The last part
-   * of a lease is not granted, because shorter grants make a holder send keep-alives faster.
-   */
-  maxGrantMs(now: Instant): number {
-    const { ownTimeoutMs, maxTimeoutMs } = this.#options
-    const leftMs = Math.min(this.confirmedUntil - now, ownTimeoutMs)
-    return leftMs < this.#leaseMs(maxTimeoutMs()) / readingsPerLease ? 0 : leftMs
+  /** Whether any reading has shown this replica. */
+  get wasListed(): boolean {
+    return this.#wasListed
   }
 
-  get #isExact(): boolean {
-    return this.#options.kind !== 'external'
+  /** Whether the latest reading shows this replica, however old it is. */
+  get hasSelf(): boolean {
+    return this.#addresses.has(this.#options.address)
   }
 
-  #leaseMs(timeoutMs: number): number {
-    return leaseShare * Math.min(timeoutMs, this.#options.ownTimeoutMs)
+  /** Whether a reading that still counts shows this replica. */
+  isListed(now: Instant): boolean {
+    return this.hasSelf && (this.isExact || now < this.#readAt + this.permitMs)
+  }
+
+  /** Whether two readings in a row have failed or are overdue. */
+  isFailing(now: Instant): boolean {
+    return now >= this.#readAt + this.permitMs / 2
+  }
+
+  hasEnded(address: Address): boolean {
+    return this.#ended.has(address)
   }
 
   wallMs(now: Instant): number {
-    return now + this.#wallOffsetMs
+    return this.#options.list.wallMs?.() ?? now + this.#wallOffsetMs
   }
 
-  /** When every replica that is not listed will have given up. `timeoutMs` is their longest timeout. */
-  settlesAt(timeoutMs: number): Instant {
-    if (this.#isExact) return never
-    if (this.#readAt < this.#unchangedSince + this.lagMs) return Number.POSITIVE_INFINITY
-    const { driftBound } = this.#options.timing
-    return this.#unchangedSince + this.lagMs * (1 + driftBound) + leaseShare * timeoutMs
+  /**
+   * When a cluster that runs on delisted replicas will have stopped (rule 4). `silent`: the addresses
+   * where no census has found out what runs.
+   */
+  settlesAt(silent: readonly Address[]): Instant {
+    if (this.isExact) return never
+    const { timing, maxTimeoutMs } = this.#options
+    const after = (at: Instant, ms: number) => at + ms * (1 + timing.driftBound)
+    const cached = silent.map((address) => after(this.#absent.get(address) ?? never, this.cacheMs))
+    const staleUntil = Math.max(after(this.#changedAt, this.lagMs), ...cached)
+    return this.#readAt < staleUntil ? Number.POSITIVE_INFINITY : staleUntil + maxTimeoutMs()
   }
 
-  /** When the next reading is due. An exact list is read again only while a cluster is being sought. */
-  dueAt(isSeeking: boolean): Instant | undefined {
-    const { timing } = this.#options
-    if (!this.#isExact)
-      return this.#askedAt + this.#leaseMs(timing.sessionTimeoutMs) / readingsPerLease
-    const isNeeded = isSeeking || this.#confirmedAt === never
-    return isNeeded ? this.#askedAt + timing.probeIntervalMs : undefined
+  /** When the next reading is due. An exact list is read again only while a census needs it. */
+  dueAt(isNeeded: boolean): Instant | undefined {
+    if (!this.isExact) return this.#askedAt + this.intervalMs
+    return isNeeded || !this.#wasListed
+      ? this.#askedAt + this.#options.timing.probeIntervalMs
+      : undefined
   }
 
   onAsked(now: Instant): void {
     this.#askedAt = now
   }
 
-  onReading({ startedAt, addresses, joiners = [], wallMs }: ListReading, now: Instant): void {
+  onReading({ startedAt, addresses, wallMs, ...reading }: ListReading, now: Instant): void {
     // Readings may overlap, and one that began before a suspension is older than it looks.
     if (startedAt < this.#readAt || startedAt < this.#resumedAt) return
-    const { address, maxTimeoutMs } = this.#options
     const listed = new Set(addresses)
-    const hasLost = [...this.#addresses].some((known) => !listed.has(known))
+    const dropped = [...this.#addresses].filter((known) => !listed.has(known))
     // The list may have changed and changed back during a long gap.
-    const hasGap = startedAt - this.#readAt > this.#leaseMs(maxTimeoutMs())
-    if (hasLost || hasGap || listed.size !== this.#addresses.size) this.#unchangedSince = now
-    this.#joiners = joiners
+    const hasGap = startedAt - this.#readAt > this.permitMs
+    if (dropped.length > 0 || hasGap || listed.size !== this.#addresses.size) this.#changedAt = now
+    this.#reading = reading
     this.#addresses = listed
     this.#readAt = startedAt
     this.#wallOffsetMs = wallMs - now
-    if (listed.has(address)) this.#confirmedAt = startedAt
+    this.#wasListed ||= this.hasSelf
+    for (const address of dropped) this.onMissing(address, now)
+    this.#forget(startedAt)
+  }
+
+  /** Records that a replica has left the list or has been declared dead. */
+  onMissing(address: Address, now: Instant): void {
+    if (this.isExact || this.#ended.has(address) || this.#addresses.has(address)) return
+    this.#absent.set(address, now)
+    forgetOldest(this.#absent, maxRemembered)
+  }
+
+  /** Records proof that the replica at this address has ended. */
+  onEnded(address: Address, now: Instant): void {
+    if (this.isExact) return
+    this.#absent.delete(address)
+    this.#ended.set(address, now)
+    forgetOldest(this.#ended, maxRemembered)
+  }
+
+  onAlive(address: Address): void {
+    this.#ended.delete(address)
   }
 
   /** Handles a system suspension in which the clock missed `lostMs`. */
   resumed(lostMs: number, now: Instant): void {
-    this.#confirmedAt -= lostMs
     this.#readAt -= lostMs
     this.#askedAt = never
     this.#resumedAt = now
+  }
+
+  /** A reading that began after every cache has expired is the whole truth about an address. */
+  #forget(readAt: Instant): void {
+    const { timing, maxTimeoutMs } = this.#options
+    const oldest = readAt - this.cacheMs * (1 + timing.driftBound) - 2 * maxTimeoutMs()
+    for (const [address, since] of this.#absent) {
+      if (since < oldest || this.#addresses.has(address)) this.#absent.delete(address)
+    }
+    for (const [address, since] of this.#ended) if (since < oldest) this.#ended.delete(address)
   }
 }

@@ -1,53 +1,201 @@
 /**
- * Decides whether this peer may hold a session and whether it may lead, and tells the state machines.
+ * Decides until when this replica may lead an in-memory cluster (rules 1 to 3). A permit is the
+ * certainty that no other replica can start a replacement before it ends. Every grant of a leader ends
+ * with its permit, so nothing else depends on the list.
  *
- * A peer that has given up may have been replaced meanwhile. So it leads again only after fresh proof
- * that its cluster is still the current one: a new session, which only a permitted leader can open, or
- * a census that finds no newer cluster and no replica about to start one.
+ * A replica is an *anchor* while its own entry in the list gives it that certainty: any replica that
+ * starts a cluster must first hear from every listed address.
  */
-import type { Instant } from '@quorate/kernel'
-import type { StepContext } from '../routing/step-context.ts'
+import { type Address, type Instant, safeShareMs } from '@quorate/kernel'
+import { decodeTags } from '../wire/tags.ts'
+import type { CensusResult, Finding } from './census.ts'
+import { knownAddresses, liveMembers, type Replica } from './replica.ts'
+import { nextAfter } from './wake-up.ts'
+
+/** An anchor looks for other evidence once its reading is this many intervals old. */
+const staleIntervals = 1.5
+
+/** How many probe timeouts an address gets to answer before it counts as silent. */
+const answerTimeouts = 2
+
+const never = Number.NEGATIVE_INFINITY
 
 export class Permit {
-  readonly #context: StepContext
-  #mayHold = true
-  #mayLead = true
-  #grantedAt: Instant = Number.NEGATIVE_INFINITY
+  /** The addresses that keep this replica from renewing its permit. */
+  silent: readonly Address[] = []
+  readonly #replica: Replica
+  #until: Instant = never
+  /** When the latest reading began that made this replica an anchor. */
+  #anchoredAt: Instant = never
+  /** The addresses of that reading, while nothing suggests that one of them started a cluster. */
+  #excused: ReadonlySet<Address> = new Set()
+  /** Whether this process has been suspended since its last permit, and so has missed events. */
+  #hasStalled = false
+  /** Since when the census has found nothing against going on. */
+  #unopposedSince: Instant | undefined
+  #deadline: Instant | undefined
 
-  constructor(context: StepContext) {
-    this.#context = context
+  constructor(replica: Replica) {
+    this.#replica = replica
   }
 
-  get mayHold(): boolean {
-    return this.#mayHold
+  get until(): Instant {
+    return this.#until
   }
 
-  /** Whether this peer may hold a session but lacks the proof to lead. */
-  get needsProof(): boolean {
-    return this.#mayHold && !this.#mayLead
+  get deadline(): Instant | undefined {
+    return this.#deadline
   }
 
-  /** Since when this peer may hold a session. */
-  get grantedAt(): Instant {
-    return this.#grantedAt
+  isAnchor(now: Instant): boolean {
+    return now < Math.min(this.#until, this.#anchoredAt + this.#replica.listing.permitMs)
   }
 
+  /** Called when it is certain that this replica's cluster is the only one. */
+  grant(now: Instant): void {
+    const { listing } = this.#replica
+    if (listing.isExact || listing.isListed(now)) this.#anchor()
+    else this.#extend(now)
+  }
+
+  /** Called when another cluster may start or has started with this replica's knowledge. */
   revoke(): void {
-    this.#mayHold = false
-    this.#mayLead = false
-    this.#context.to('election', { type: 'eligible', isEligible: false })
-    this.#context.to('state', { type: 'give-up-session' })
+    this.#until = never
+    this.#anchoredAt = never
+    this.#excused = new Set()
+    this.#unopposedSince = undefined
+    this.#deadline = undefined
   }
 
-  grant(now: Instant, wantsSession: boolean): void {
-    this.#mayHold = true
-    this.#grantedAt = now
-    if (wantsSession) this.#context.to('state', { type: 'open-session' })
+  /** Called when this process has not run for a while. Its clock missed `lostMs` of that. */
+  onStalled(lostMs: number, now: Instant): void {
+    this.#until -= lostMs
+    this.#anchoredAt -= lostMs
+    this.#hasStalled ||= now >= this.#until
+    this.#unopposedSince = undefined
   }
 
-  prove(): void {
-    if (!this.needsProof) return
-    this.#mayLead = true
-    this.#context.to('election', { type: 'eligible', isEligible: true })
+  work(now: Instant): void {
+    const { listing } = this.#replica
+    this.#deadline = undefined
+    if (this.#until === Number.POSITIVE_INFINITY) return
+    this.#renewByListing(now)
+    const staleAt = this.#anchoredAt + staleIntervals * listing.intervalMs
+    if (now >= staleAt) this.#renewByCensus(now)
+    else this.#unopposedSince = undefined
+    this.#deadline = nextAfter(now, this.#deadline, staleAt, this.#until)
+  }
+
+  #renewByListing(now: Instant): void {
+    const { listing, rivals } = this.#replica
+    const sinceMs = listing.readAt - this.#anchoredAt
+    if (listing.hasSelf && sinceMs > 0 && sinceMs < listing.permitMs) this.#anchor()
+    else if (listing.isListed(now) && this.#isVouchedForByLeader()) this.#anchor()
+    // The others have then seen a list without this replica for long enough to replace its cluster.
+    const wasDropped =
+      !listing.hasSelf && listing.addresses.size > 0 && sinceMs >= listing.lagMs + listing.permitMs
+    if (this.#excused.size > 0 && (wasDropped || !rivals.isEmpty)) this.#excused = new Set()
+  }
+
+  /**
+   * Whether this replica has a session from a leader that needs no anchor: one that an exact list
+   * always shows, or one that has no permits, because it has `expect` or runs an earlier release.
+   */
+  #isVouchedForByLeader(): boolean {
+    const { listing, parts } = this.#replica
+    const { leader } = parts.election
+    if (this.#anchoredAt === listing.readAt || leader === undefined) return false
+    const tags = parts.membership.get(leader)?.tags
+    const hasPermits = tags === undefined || decodeTags(tags).hasPermits === true
+    return (listing.isExact || !hasPermits) && parts.state.session !== undefined
+  }
+
+  #renewByCensus(now: Instant): void {
+    const { parts, listing, census } = this.#replica
+    const { id, state, election, membership } = parts
+    const voters = state.configuration?.voters ?? []
+    const isLeaderless = election.leader === undefined
+    const isVoter = voters.includes(id)
+    if (listing.isExact ? !isLeaderless : !isVoter && !listing.isListed(now)) return
+    // Learners are many, so they leave the full census to the voters if those are listed.
+    const ofVoters = voters.flatMap((voter) => membership.get(voter)?.address ?? [])
+    const isFull = isVoter || listing.isExact || !ofVoters.some((one) => listing.addresses.has(one))
+    const result = census.examine(isFull ? this.#replicaAddresses() : new Set(ofVoters), now)
+    this.silent = result.silent
+    for (const finding of result.findings) this.#share(finding, now)
+    if (isFull) this.#resume(result, now)
+  }
+
+  #replicaAddresses(): Set<Address> {
+    const { parts, listing } = this.#replica
+    const replicas = liveMembers(parts).filter(({ tags }) => decodeTags(tags).isAuto === true)
+    const addresses = knownAddresses(this.#replica, replicas)
+    for (const address of addresses) if (listing.hasEnded(address)) addresses.delete(address)
+    return addresses
+  }
+
+  /** Takes over what another replica of this cluster is certain of. */
+  #share({ address, askedAt, status }: Finding, now: Instant): void {
+    const { parts, listing } = this.#replica
+    if (status === undefined || status.cluster?.id !== parts.localStatus.clusterId) return
+    if (status.permitMs > 0) {
+      const sharedMs = safeShareMs(status.permitMs, parts.timing.driftBound)
+      this.#until = Math.max(this.#until, askedAt + Math.min(sharedMs, listing.permitMs))
+    }
+    // Every version of the list then has an anchor. Otherwise a version from between the old anchor's
+    // removal and this replica's entry could let a replacement start beside it.
+    if (status.isAnchor && listing.addresses.has(address) && listing.isListed(now)) this.#anchor()
+  }
+
+  /** Goes on without an anchor: at once if no replacement had time to start, and otherwise after a wait. */
+  #resume({ findings, silent }: CensusResult, now: Instant): void {
+    const { parts, listing } = this.#replica
+    const isUnbroken = now < this.#until + listing.lagMs
+    const isListed = listing.isListed(now)
+    const areAllHere = silent.length === 0 && listing.readAt !== never
+    const isClear = isListed
+      ? silent.every((address) => this.#excused.has(address) || !listing.addresses.has(address))
+      : areAllHere && (isUnbroken || !this.#hasStalled)
+    if (!isClear || findings.some((finding) => this.#opposes(finding, isUnbroken))) {
+      this.#unopposedSince = undefined
+      return
+    }
+    this.#unopposedSince ??= now
+    const answerMs = areAllHere ? 0 : answerTimeouts * parts.timing.probeTimeoutMs
+    const resumesAt = this.#unopposedSince + (isUnbroken ? answerMs : this.#settleMs)
+    this.#deadline = resumesAt
+    if (now < resumesAt) return
+    if (!isUnbroken && !listing.isExact) parts.context.mark('auto-resumed')
+    if (isListed) this.#anchor()
+    if (!areAllHere) return
+    // A reading that is still to come may show a new replica that already counts this one as gone.
+    const informedAt = listing.isFailing(now) ? now : listing.readAt
+    this.#extend(Math.min(informedAt, ...findings.map(({ askedAt }) => askedAt)))
+  }
+
+  /** How long until a replacement has either seen this replica in the list, or has ended with its sessions. */
+  get #settleMs(): number {
+    const { listing, sightings } = this.#replica
+    return listing.isExact ? 0 : listing.lagMs + sightings.maxTimeoutMs
+  }
+
+  #opposes({ status }: Finding, isUnbroken: boolean): boolean {
+    if (status === undefined) return false
+    const isOther = status.cluster?.id !== this.#replica.parts.localStatus.clusterId
+    const mayReplace = status.hasLeader || status.isCandidate
+    const hasBetterData = isOther && mayReplace && this.#replica.isOutrankedBy(status)
+    return status.isClaiming || (hasBetterData && !isUnbroken)
+  }
+
+  #anchor(): void {
+    const { listing } = this.#replica
+    this.#anchoredAt = listing.readAt
+    this.#excused = listing.addresses
+    this.#extend(listing.isExact ? Number.POSITIVE_INFINITY : listing.readAt)
+  }
+
+  #extend(evidenceAt: Instant): void {
+    this.#until = Math.max(this.#until, evidenceAt + this.#replica.listing.permitMs)
+    this.#hasStalled = false
   }
 }

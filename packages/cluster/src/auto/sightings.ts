@@ -8,6 +8,12 @@ import type { Finding } from './census.ts'
 import type { Listing } from './listing.ts'
 import { type ClusterName, isNewer, type ReplicaStatus } from './status.ts'
 
+interface KnownVoter {
+  readonly address: Address
+  readonly isAuto: boolean
+  readonly hasPermits: boolean
+}
+
 export class Sightings {
   /** The newest automatically started cluster. */
   latest: ClusterName | undefined
@@ -16,9 +22,24 @@ export class Sightings {
   hasSeenReplica = false
   /** Whether a cluster's voters had disks, and so can come back. */
   hasSeenDisks = false
-  /** The longest session timeout that a replica has reported. */
-  sessionTimeoutMs = 0
-  readonly #voters = new Map<PeerId, { readonly address: Address; readonly isAuto: boolean }>()
+  readonly #ownTimeoutMs: () => number
+  #reportedTimeoutMs = 0
+  readonly #voters = new Map<PeerId, KnownVoter>()
+
+  /** `ownTimeoutMs`: the longer of the session timeouts in this peer's options and in its log. */
+  constructor(ownTimeoutMs: () => number) {
+    this.#ownTimeoutMs = ownTimeoutMs
+  }
+
+  /** The longest session to wait for. This peer's log may lack an increase that others have. */
+  get maxTimeoutMs(): number {
+    return Math.max(this.#ownTimeoutMs(), this.#reportedTimeoutMs)
+  }
+
+  /** Whether a voter may run release 0.2.0, whose grants to replicas do not end with its listing. */
+  get hasVoterWithoutPermits(): boolean {
+    return [...this.#voters.values()].some(({ hasPermits }) => !hasPermits)
+  }
 
   onCluster(cluster: ClusterName | undefined): void {
     if (cluster === undefined) return
@@ -29,12 +50,14 @@ export class Sightings {
   onStatus({ cluster, latest, sessionTimeoutMs }: ReplicaStatus): void {
     this.onCluster(cluster)
     this.onCluster(latest)
-    this.sessionTimeoutMs = Math.max(this.sessionTimeoutMs, sessionTimeoutMs)
+    this.#reportedTimeoutMs = Math.max(this.#reportedTimeoutMs, sessionTimeoutMs)
   }
 
   onMember(member: Member, voters: readonly PeerId[]): void {
-    const { clusterId, epoch, isVoter, isDurable, isAuto = false } = decodeTags(member.tags)
-    if (voters.includes(member.id)) this.#voters.set(member.id, { address: member.address, isAuto })
+    const { id, address, tags } = member
+    const { clusterId, epoch, isVoter, isDurable, isAuto = false, hasPermits } = decodeTags(tags)
+    if (voters.includes(id))
+      this.#voters.set(id, { address, isAuto, hasPermits: hasPermits === true })
     this.hasSeenReplica ||= isAuto
     if (clusterId === undefined) return
     this.hasSeenCluster = true
@@ -53,7 +76,7 @@ export class Sightings {
 
   /**
    * Whether too few voters are left for a majority, given a finding for every listed address. A voter
-   * is gone if its address is delisted or another identity answers there. A refusal is not enough,
+   * is gone if it is delisted and silent, or another identity answers at its address. A refusal is not enough,
    * because a firewall may refuse on behalf of a live voter.
    */
   isMajorityGone(
@@ -63,11 +86,11 @@ export class Sightings {
     listing: Listing,
   ): boolean {
     const listed = findings.filter(({ address }) => listing.addresses.has(address))
-    const present = new Set([self, ...listed.map(({ status }) => status?.id)])
+    const present = new Set([self, ...findings.map(({ status }) => status?.id)])
     const refusing = listed.filter(({ status }) => status === undefined && listing.kind !== 'host')
     const mayBeLeft = (voter: PeerId) => {
       const known = this.#voters.get(voter)
-      // A voter without the option does not give up when it is delisted.
+      // A voter without the option leads without a permit.
       if (!(known?.isAuto ?? isClockEpoch(epochOf(configuration)))) return true
       return refusing.some(({ address }) => known === undefined || known.address === address)
     }

@@ -4,6 +4,7 @@
  * are in docs/explanation/automatic-bootstrap.md.
  */
 import {
+  type Address,
   asClockEpoch,
   assert,
   clockEpoch,
@@ -11,16 +12,15 @@ import {
   integerBelow,
   majority,
   type Ports,
-  safeShareMs,
 } from '@quorate/kernel'
 import type { Component } from '../routing/component.ts'
-import type { Parts } from '../routing/parts.ts'
-import { changeSettings, initialVoterCount } from '../settings.ts'
+import { changeSettings, initialVoterCount, withFirstEpoch } from '../settings.ts'
+import { decodeTags } from '../wire/tags.ts'
 import type { AutoMember, Search } from './auto-member.ts'
-import { type Census, type Finding, promiseMsOf } from './census.ts'
+import type { CensusResult, Finding } from './census.ts'
 import { Claim } from './claim.ts'
-import type { Listing } from './listing.ts'
-import { outranks, type ReplicaStatus } from './status.ts'
+import { knownAddresses, liveMembers, type Replica } from './replica.ts'
+import type { ReplicaStatus } from './status.ts'
 import { nextAfter } from './wake-up.ts'
 
 /** A failover takes less than this many election timeouts, and needs no census. */
@@ -30,12 +30,11 @@ const leaderlessTimeouts = 2
 const searchIntervals = 2
 
 const never = Number.NEGATIVE_INFINITY
+const noTags = new Uint8Array(0)
 
 export class Starter implements Component {
-  readonly #parts: Parts
+  readonly #replica: Replica
   readonly #member: AutoMember
-  readonly #listing: Listing
-  readonly #census: Census
   readonly #ports: Ports
   /** The settings of a cluster that this peer bootstraps. */
   readonly #settings: Uint8Array
@@ -44,12 +43,10 @@ export class Starter implements Component {
   #now: Instant = never
   #deadline: Instant | undefined
 
-  constructor(parts: Parts, member: AutoMember, ports: Ports, settings: Uint8Array) {
-    assert(member.listing !== undefined && member.census !== undefined, 'a replica has a list')
-    this.#parts = parts
+  constructor(member: AutoMember, ports: Ports, settings: Uint8Array) {
+    assert(member.replica !== undefined, 'a replica has a list')
+    this.#replica = member.replica
     this.#member = member
-    this.#listing = member.listing
-    this.#census = member.census
     this.#ports = ports
     this.#settings = settings
   }
@@ -59,158 +56,147 @@ export class Starter implements Component {
   }
 
   work(now: Instant): void {
+    const { parts, listing } = this.#replica
+    const member = this.#member
     this.#now = now
     this.#startedAt ??= now
     this.#deadline = undefined
-    if (this.#parts.election.leader !== undefined) this.#leaderlessSince = undefined
+    if (parts.election.leader !== undefined) this.#leaderlessSince = undefined
     else this.#leaderlessSince ??= now
-    const member = this.#member
-    member.updatePermit()
     const isSeeking = this.#isSeeking()
     if (isSeeking && !this.#defers()) {
       member.search ??= { claim: undefined, silent: [] }
       this.#search(member.search)
     } else member.search = undefined
-    if (now >= (this.#listing.dueAt(isSeeking) ?? Number.POSITIVE_INFINITY)) this.#readList()
-    this.#wakeAt(this.#listing.dueAt(isSeeking))
+    const needsPermit = this.#leaderlessSince !== undefined && now >= member.holdsUntil
+    const isNeeded = isSeeking || needsPermit
+    if (now >= (listing.dueAt(isNeeded) ?? Number.POSITIVE_INFINITY)) this.#readList()
+    this.#wakeAt(listing.dueAt(isNeeded))
   }
 
-  /** Whether this replica has no working cluster, and is free to look for a way to one. */
+  /** Whether this replica has no working cluster, and is free to start one. */
   #isSeeking(): boolean {
-    const { isStopping, holdsUntil, promises, cluster, permit } = this.#member
+    const { isCandidate, promises, cluster, isPinned, search } = this.#member
     const since = this.#leaderlessSince
-    if (since === undefined || isStopping) return false
     // A delisted replica is invisible to the others, and one that has promised is counted as idle.
     // A claim by either could succeed beside another replica's.
-    if (this.#now >= holdsUntil || this.#now < promises.until) return false
-    if (cluster === undefined || permit.needsProof || !permit.mayHold) return true
-    if (this.#member.isPinned) return false
-    const at = since + leaderlessTimeouts * this.#parts.timing.stickinessMs
+    if (since === undefined || !isCandidate || this.#now < promises.until || isPinned) return false
+    if (cluster === undefined || search !== undefined) return true
+    const at = since + leaderlessTimeouts * this.#replica.parts.timing.stickinessMs
     this.#wakeAt(at)
     return this.#now >= at
   }
 
-  /**
-   * Whether to leave the census to a better replica, so that n replicas do not send n² polls. A
-   * replica that needs proof must take its own, or it could never vote for a leader of its cluster.
-   */
+  /** Whether to leave the census to a better replica, so that n replicas do not send n² polls. */
   #defers(): boolean {
     const { deferredUntil, search } = this.#member
-    if (this.#now >= deferredUntil || this.#needsProof || search?.claim !== undefined) return false
+    if (this.#now >= deferredUntil || search?.claim !== undefined) return false
     this.#wakeAt(deferredUntil)
     return true
   }
 
-  get #needsProof(): boolean {
-    return this.#member.permit.needsProof && this.#member.cluster !== undefined
-  }
-
   #search(search: Search): void {
-    const { id, timing } = this.#parts
-    const members = this.#member.liveMembers()
-    const addresses = new Set([...this.#listing.addresses, ...members.map((one) => one.address)])
-    addresses.delete(this.#ports.address)
-    this.#census.examine(addresses, this.#now)
-    const validMs = safeShareMs(promiseMsOf(timing), timing.driftBound)
-    const { findings, silent } = this.#census.results(this.#now - validMs)
-    search.silent = silent
-    const others = findings.filter(({ status }) => status?.id !== id)
-    if (this.#needsProof) this.#tryToProve(search, others)
-    // A replica that was listed during the claim has not been idle for all of it (rule 2).
-    if (search.claim && search.claim.startedAt < this.#listing.changedAt) search.claim = undefined
+    const { parts, listing, census } = this.#replica
+    const members = liveMembers(parts)
+    const { findings, silent } = census.examine(knownAddresses(this.#replica, members), this.#now)
+    const others = findings.filter(({ status }) => status?.id !== parts.id)
+    // A silent address that is neither listed nor a live member only adds to the wait (rule 4).
+    const isMember = (at: Address) => members.some(({ address }) => address === at)
+    search.silent = silent.filter((at) => listing.addresses.has(at) || isMember(at))
+    // A replica that was listed during the claim has not been idle for all of it.
+    if (search.claim && search.claim.startedAt < listing.changedAt) search.claim = undefined
     if (!this.#mayClaim(search, others)) search.claim = undefined
-    // A stalled or partitioned cluster is silent too, and would go on beside the new one (rule 3).
-    else if (silent.length > 0) return
+    // A stalled or partitioned cluster is silent too, and would go on beside the new one (rule 5).
+    else if (search.silent.length > 0) return
     else if (search.claim === undefined) this.#startClaim(search)
-    else this.#advanceClaim(search.claim, others, validMs)
-  }
-
-  /** Lets this replica lead again, unless another may be about to replace its cluster (rule 7). */
-  #tryToProve({ silent }: Search, findings: readonly Finding[]): void {
-    const { permit, isPinned } = this.#member
-    if (findings.some(({ status }) => status?.isClaiming === true)) return
-    // No replica recovers a cluster with disks, so its majority need not wait for a silent minority.
-    const givesUpAt = permit.grantedAt + promiseMsOf(this.#parts.timing)
-    const waitsForAll = !isPinned || this.#now < givesUpAt
-    if (waitsForAll && silent.some((address) => this.#listing.addresses.has(address))) return
-    permit.prove()
+    else this.#advanceClaim(search.claim, { findings: others, silent })
   }
 
   /** Whether nothing that is known so far speaks against starting a cluster here. */
   #mayClaim({ silent }: Search, findings: readonly Finding[]): boolean {
-    const { id, state, timing } = this.#parts
-    const { sightings, sessionTimeoutMs, isPinned, isSuperseded } = this.#member
-    const listing = this.#listing
-    const searchEndsAt = (this.#startedAt ?? never) + searchIntervals * timing.probeIntervalMs
-    // A claim ends sessions. If no cluster is known, it is harmless before the list has settled.
-    const settlesAt = sightings.hasSeenCluster ? listing.settlesAt(sessionTimeoutMs) : never
-    const startsAt = Math.max(searchEndsAt, settlesAt)
-    this.#wakeAt(startsAt)
-    if (this.#now < startsAt || isPinned || !listing.addresses.has(this.#ports.address))
-      return false
-    const own = this.#member.status()
-    // A leader or a pinned peer would not give up, and a better log has writes that this one lacks.
-    const objects = (other: ReplicaStatus) =>
-      other.hasLeader || other.isPinned || (other.isCandidate && outranks(other, own))
-    if (findings.some(({ status }) => status !== undefined && objects(status))) return false
+    const { parts, listing, sightings } = this.#replica
+    const { id, state, timing } = parts
     const { configuration } = state
+    const searchEndsAt = (this.#startedAt ?? never) + searchIntervals * timing.probeIntervalMs
+    // A claim ends sessions, which a short partition and a wrong list together must not do.
+    const sessionsEndAt = (this.#leaderlessSince ?? never) + timing.sessionTimeoutMs
+    const spares = configuration !== undefined && !listing.isExact
+    const startsAt = Math.max(searchEndsAt, spares ? sessionsEndAt : never)
+    this.#wakeAt(startsAt)
+    if (this.#now < startsAt) return false
+    if (findings.some(({ status }) => status !== undefined && this.#objects(status))) return false
     if (configuration === undefined) return !this.#mayHideDisks(findings)
-    // A newer cluster has come and gone, and only another epoch can exceed its tokens.
-    if (isSuperseded) return true
     // Silence only pauses a claim. Otherwise one lost answer would make it start over.
     return silent.length > 0 || sightings.isMajorityGone(id, configuration, findings, listing)
   }
 
+  #objects(other: ReplicaStatus): boolean {
+    const { parts, isOutrankedBy } = this.#replica
+    // A leader or a pinned peer would not give up, and a better log has writes that this one lacks.
+    if (other.hasLeader || other.isPinned || (other.isCandidate && isOutrankedBy(other)))
+      return true
+    // A replica with data that does not see itself in the list may only have a stale reading.
+    const { isAuto, isRetiring } = decodeTags(parts.membership.get(other.id)?.tags ?? noTags)
+    const hasData = other.cluster !== undefined && !other.isEmpty
+    return this.#member.cluster === undefined && hasData && isAuto === true && !isRetiring
+  }
+
   /** Whether a cluster may be waiting on the disks of replicas that are down. */
   #mayHideDisks(findings: readonly Finding[]): boolean {
-    const { addresses, kind } = this.#listing
-    if (this.#member.sightings.hasSeenDisks) return true
+    const { listing, sightings } = this.#replica
+    const { addresses, kind, reading } = listing
+    if (sightings.hasSeenDisks) return true
     if (!this.#ports.storage.isDurable || kind === 'host') return false
     const down = findings.filter(
       ({ address, status }) => status === undefined && addresses.has(address),
     )
-    return addresses.size - down.length < majority(addresses.size)
+    return addresses.size - down.length < majority(addresses.size + (reading.pending ?? 0))
   }
 
   #startClaim(search: Search): void {
     search.claim = new Claim(this.#now)
-    this.#parts.context.mark('auto-claimed')
-    this.#member.updatePermit()
-    this.#census.restart(this.#now)
+    this.#replica.parts.context.mark('auto-claimed')
+    this.#member.update()
+    this.#replica.census.restart(this.#now)
     this.#readList()
     this.#search(search)
   }
 
-  #advanceClaim(claim: Claim, findings: readonly Finding[], validMs: number): void {
-    const listing = this.#listing
+  #advanceClaim(claim: Claim, { findings, silent }: CensusResult): void {
+    const { listing, census, sightings } = this.#replica
     if (findings.some(({ status, hasPromised }) => status !== undefined && !hasPromised)) return
-    claim.onAllIdle(this.#now, Math.min(...findings.map(({ askedAt }) => askedAt)) + validMs)
-    const timeoutMs = this.#member.sessionTimeoutMs
-    const waitMs = this.#maySessionsRemain(findings) ? timeoutMs : 0
-    const winsAt = Math.max(claim.winsAt(waitMs), listing.settlesAt(timeoutMs))
+    const askedAt = Math.min(...findings.map((finding) => finding.askedAt))
+    claim.onAllIdle(this.#now, askedAt + census.validMs)
+    const waitMs = this.#maySessionsRemain(findings) ? sightings.maxTimeoutMs : 0
+    const legacyMs = sightings.hasVoterWithoutPermits ? sightings.maxTimeoutMs : 0
+    const settlesAt = waitMs === 0 ? never : listing.settlesAt(silent) + legacyMs
+    const winsAt = Math.max(claim.winsAt(waitMs), settlesAt)
     this.#wakeAt(winsAt)
-    // An older reading could miss a replica that was listed again and resumed the old cluster.
+    // An older reading could miss a replica that has inherited the votes of those that are idle now.
     if (this.#now < winsAt || listing.readAt < claim.readingFrom(waitMs, listing.lagMs)) return
     this.#startCluster()
   }
 
-  /** Whether a peer that is not a replica, such as an observer, may still have an earlier session. */
+  /** Whether a peer that the census has not reached may still have a session of an earlier cluster. */
   #maySessionsRemain(findings: readonly Finding[]): boolean {
-    const { joiners } = this.#listing
-    if (joiners === undefined || this.#member.sightings.hasSeenCluster) return true
+    const { listing, sightings } = this.#replica
+    const { joiners = [], isFirstStart = false } = listing.reading
+    if (sightings.hasSeenCluster) return true
+    if (listing.kind !== 'host') return !isFirstStart
     return joiners.some((joiner) => !findings.some(({ address }) => address === joiner))
   }
 
   #startCluster(): void {
-    const { id, state, context } = this.#parts
-    const { cluster, sightings, permit } = this.#member
-    assert(!permit.mayHold, 'a replica holds nothing while it claims')
+    const { parts, listing, sightings } = this.#replica
+    const { id, state, context } = parts
+    const { cluster, wantsSession } = this.#member
+    assert(!wantsSession, 'a replica holds nothing while it claims')
     const latest = Math.max(sightings.latest?.epoch ?? 0, asClockEpoch(cluster?.epoch ?? 1))
-    const epoch = clockEpoch(this.#listing.wallMs(this.#now), latest)
+    const epoch = clockEpoch(listing.wallMs(this.#now), latest)
     const digits = () => integerBelow(this.#ports.random, 65_536).toString(16).padStart(4, '0')
     const foundingId = Array.from({ length: 8 }, digits).join('')
     // The feature keeps out 0.1.0, which would compute other tokens from this epoch.
-    const before = state.configuration?.settings ?? this.#settings
+    const before = state.configuration?.settings ?? withFirstEpoch(this.#settings, epoch)
     const settings = changeSettings(before, { feature: 'auto' })
     if (cluster === undefined) {
       const seats = initialVoterCount(settings)
@@ -225,8 +211,8 @@ export class Starter implements Component {
   }
 
   #readList(): void {
-    this.#listing.onAsked(this.#now)
-    this.#parts.context.push({ type: 'read-list', startedAt: this.#now })
+    this.#replica.listing.onAsked(this.#now)
+    this.#replica.parts.context.push({ type: 'read-list', startedAt: this.#now })
   }
 
   #wakeAt(at: Instant | undefined): void {

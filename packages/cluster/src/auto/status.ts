@@ -1,4 +1,4 @@
-/** What replicas report to each other in a census, and the order that decides which of them acts. */
+/** What peers report to each other in a census. */
 import type { PeerId, Position } from '@quorate/kernel'
 
 /** A cluster. Each bootstrap and each recovery makes a new one. */
@@ -7,6 +7,7 @@ export interface ClusterName {
   readonly epoch: number
 }
 
+/** Release 0.2.0 sends none of the fields after `sessionTimeoutMs`, so they are 0 or false there. */
 export interface ReplicaStatus {
   readonly id: PeerId
   /** The cluster that its log belongs to; undefined without a log. */
@@ -25,19 +26,22 @@ export interface ReplicaStatus {
   readonly isPinned: boolean
   /** The longest session timeout under which it or its cluster may hold something. */
   readonly sessionTimeoutMs: number
+  /** The rest of its `Permit`, which the receiver may share. */
+  readonly permitMs: number
+  /** Whether its permit rests on its own entry in the list. */
+  readonly isAnchor: boolean
+  /** For how much longer its cluster may grant without raising the epoch; see `EpochFence`. */
+  readonly epochValidMs: number
+  /** The epoch of the empty bootstrap that its data descends from; 0 if that was before 0.3.0. */
+  readonly firstEpoch: number
+  /** Whether it is certain that its cluster has no keys except ephemeral ones. */
+  readonly isEmpty: boolean
 }
 
-/** The fixed rule between two clusters: the later epoch wins, because it has the higher tokens. */
+/** Whether `a` has the later epoch, and so the higher tokens. */
 export function isNewer(a: ClusterName | undefined, b: ClusterName | undefined): boolean {
   if (a === undefined || b === undefined) return a !== undefined
   return a.epoch === b.epoch ? a.id > b.id : a.epoch > b.epoch
-}
-
-/** Whether `a` has the better log: the newer cluster, then Raft's comparison, then the lower id. */
-export function outranks(a: ReplicaStatus, b: ReplicaStatus): boolean {
-  if (a.cluster?.id !== b.cluster?.id) return isNewer(a.cluster, b.cluster)
-  if (a.last.term !== b.last.term) return a.last.term > b.last.term
-  return a.last.index === b.last.index ? a.id < b.id : a.last.index > b.last.index
 }
 
 /** Reported when this peer has a session in a cluster that replaced its previous one. */

@@ -1,47 +1,59 @@
-/** Explains to an operator what keeps a replica with `bootstrap: 'auto'` from taking part. */
+/** Explains to an operator what keeps a peer from taking part in an automatic cluster. */
 import type { Address, Instant } from '@quorate/kernel'
 import type { Listing } from './listing.ts'
-import type { ClusterName } from './status.ts'
+import type { Verdict } from './rivals.ts'
 
 const maxNamed = 5
 
 export interface WaitView {
   readonly address: Address
-  readonly listing: Listing | undefined
+  readonly listing: Listing
   readonly now: Instant
-  /** The cluster that has replaced this peer's. */
-  readonly newer: ClusterName | undefined
-  readonly isPinned: boolean
   readonly hasLog: boolean
-  /** Whether the list has been unchanged for long enough. */
-  readonly isSettled: boolean
+  /** Whether this replica has a log but may not lead. */
+  readonly lacksPermit: boolean
   readonly isRecovering: boolean
   readonly silent: readonly Address[]
 }
 
-/** Undefined if neither the list nor the census is the cause. */
-export function waitReason(view: WaitView): string | undefined {
-  const { address, listing, now, newer, silent } = view
-  if (newer !== undefined && view.isPinned) {
-    return `a newer cluster of this name has started (${newer.id}), so this peer holds nothing; to keep this peer's data, stop the replicas of the newer cluster and restart this peer, or else restart it with an empty directory`
-  }
-  if (listing !== undefined && now >= listing.confirmedUntil) {
-    if (listing.addresses.has(address) || listing.readAt === Number.NEGATIVE_INFINITY) {
-      return 'the list of replicas cannot be read, so this replica holds nothing; check the source in `discovery`'
-    }
-    return `this replica's address ${address} is not in the list of replicas (${named([...listing.addresses])}), so it holds nothing; the list must name every running replica, ready or not (in Kubernetes, set publishNotReadyAddresses)`
-  }
-  if (silent.length > 0) {
-    return `these addresses neither answer nor refuse a connection, so a cluster may be running there: ${named(silent)}; resume those replicas, check that UDP and TCP reach them, or remove them from the list`
-  }
-  if (view.isRecovering && (view.isSettled || view.hasLog))
-    return 'a new cluster will start when all earlier sessions have ended'
-  if (view.hasLog) return undefined
-  return 'this replica has not joined a cluster yet; it starts one only when the list of replicas has stopped changing and no other replica has one; with storage, a majority of the listed replicas must be running, and a cluster that it has seen on disks must come back'
+export function conflictReason(own: string, { rival, joins }: Verdict): string {
+  const other = rival.cluster?.id
+  if (joins) return `this peer is leaving its cluster (${own}) for another of this name (${other})`
+  return `two clusters of this name have data, this peer's (${own}) and another (${other}), so this peer holds nothing and changes nothing; choose one with \`quorate keep CLUSTER_ID\`, or stop the replicas of the other`
 }
 
-function named(addresses: readonly Address[]): string {
+/** Undefined if neither the list nor the census is the cause. */
+export function waitReason(view: WaitView): string | undefined {
+  const { address, listing, now, silent } = view
+  const named = (addresses: Iterable<Address>) => nameAll([...addresses], listing)
+  if (!listing.isListed(now) && (view.lacksPermit || !view.hasLog || !listing.wasListed)) {
+    const effect = view.hasLog
+      ? `may lead only while all replicas answer (silent: ${named(silent)})`
+      : 'cannot start a cluster'
+    if (listing.hasSelf || listing.readAt === Number.NEGATIVE_INFINITY) {
+      return `the list of replicas cannot be read, so this replica ${effect}; check the source in \`discovery\``
+    }
+    return `this replica's address ${address} is not in the list of replicas (${named(listing.addresses)}), so it ${effect}; the list must name every running replica, ready or not (in Kubernetes, use discovery.kubernetes or set publishNotReadyAddresses)`
+  }
+  if (silent.length > 0) {
+    return `these addresses neither answer nor refuse a connection, so a cluster may be running there: ${named(silent)}; resume those replicas or check that UDP and TCP reach them, and if their machine is dead, remove them from the list (in Kubernetes: kubectl delete pod --force)`
+  }
+  if (view.hasLog && view.isRecovering)
+    return 'a new cluster will start when all earlier sessions have ended'
+  if (view.lacksPermit) return 'the cluster will resume once no replacement can be running'
+  if (view.hasLog) return undefined
+  return 'this replica has not joined a cluster yet; it starts one only when the list of replicas has stopped changing, all earlier sessions have ended and no other replica has data; with storage, a majority of all replicas must be running, and a cluster that it has seen on disks must come back'
+}
+
+function nameAll(addresses: readonly Address[], { reading }: Listing): string {
   const more = addresses.length - maxNamed
-  const first = addresses.toSorted().slice(0, maxNamed).join(', ') || 'empty'
+  const names = addresses
+    .toSorted()
+    .slice(0, maxNamed)
+    .map((address) => {
+      const name = reading.names?.get(address)
+      return name === undefined ? address : `${name} at ${address}`
+    })
+  const first = names.join(', ') || 'empty'
   return more > 0 ? `${first}, and ${more} more` : first
 }

@@ -22,6 +22,7 @@ type OwnTags = Pick<
   | 'featureBits'
   | 'isObserver'
   | 'isAuto'
+  | 'hasPermits'
 >
 
 type Admits = (peer: PeerId) => boolean
@@ -166,10 +167,10 @@ export class LocalStatus {
     }
     const found = this.#clustersOf(members)
     const own = this.#clusterId
-    // In memory, the peers of an older automatic cluster join the newer one by themselves.
+    // The peers of automatic clusters settle this themselves, or say how an operator can.
     const epochs = [this.#epoch, ...Array.from(found.values(), ({ epoch }) => epoch)]
     const isAutomatic = this.#bootstrap === undefined && epochs.some(isClockEpoch)
-    if (isAutomatic && !this.#own.isDurable) return undefined
+    if (isAutomatic && (this.#own.isAuto === true || !this.#own.isDurable)) return undefined
     if (own === undefined && found.size < 2) return undefined
     for (const [clusterId, other] of found) {
       if (clusterId === own || this.#reported.has(clusterId)) continue

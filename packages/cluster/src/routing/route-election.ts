@@ -4,10 +4,12 @@ import { type Term, unreachable, voteValue } from '@quorate/kernel'
 import { valueRecord } from './persistence.ts'
 import type { StepContext } from './step-context.ts'
 
+/** `withholds`: whether a change of leader is not to be reported to the application yet. */
 export function routeElection(
   context: StepContext,
   effects: readonly ElectionEffect[],
   durableTerm: Term,
+  withholds: (notice: Extract<ElectionEffect, { type: 'leader' }>) => boolean,
 ): void {
   for (const effect of effects) {
     switch (effect.type) {
@@ -21,9 +23,12 @@ export function routeElection(
         context.persist('election', effect.token, [valueRecord(voteValue, effect.bytes)])
         break
       case 'role':
-      case 'leader':
         context.to('state', effect)
         context.push(effect)
+        break
+      case 'leader':
+        context.to('state', effect)
+        if (!withholds(effect)) context.push(effect)
         break
       case 'quiesce':
       case 'voted':

@@ -16,6 +16,8 @@ export interface CensusMessage {
   readonly nonce: string
   readonly askedAt: Instant
   readonly promiseMs: number
+  /** The id of the cluster that an operator has chosen to keep. */
+  readonly kept?: string | undefined
   readonly status: ReplicaStatus
 }
 
@@ -23,7 +25,10 @@ export function isCensus(bytes: Uint8Array): boolean {
   return bytes[0] === 0
 }
 
-export function encodeCensus(name: string, { status, ...message }: CensusMessage): Uint8Array {
+export function encodeCensus(
+  name: string,
+  { status, kept, ...message }: CensusMessage,
+): Uint8Array {
   const { cluster, last, latest, origin, ...rest } = status
   const body = Census.encode({
     name,
@@ -37,6 +42,7 @@ export function encodeCensus(name: string, { status, ...message }: CensusMessage
     latestEpoch: latest?.epoch ?? 0,
     origin: encodeClusterId(origin?.id),
     originRevision: origin?.revision ?? 0,
+    kept: encodeClusterId(kept),
   })
   const bytes = new Uint8Array(1 + body.length)
   bytes.set(body, 1)
@@ -53,6 +59,7 @@ export function decodeCensus(name: string, bytes: Uint8Array): CensusMessage | u
   if (wire.name !== name || !isPlausible(wire)) return undefined
   const { isAnswer, address, nonce, askedAt, promiseMs } = wire
   const { id, hasLeader, isCandidate, isClaiming, isPinned, sessionTimeoutMs } = wire
+  const { permitMs, isAnchor, epochValidMs, firstEpoch, isEmpty } = wire
   const originId = decodeClusterId(wire.origin)
   const status: ReplicaStatus = {
     id,
@@ -65,8 +72,13 @@ export function decodeCensus(name: string, bytes: Uint8Array): CensusMessage | u
     isClaiming,
     isPinned,
     sessionTimeoutMs,
+    permitMs,
+    isAnchor,
+    epochValidMs,
+    firstEpoch,
+    isEmpty,
   }
-  return { isAnswer, address, nonce, askedAt, promiseMs, status }
+  return { isAnswer, address, nonce, askedAt, promiseMs, kept: decodeClusterId(wire.kept), status }
 }
 
 function clusterOf(bytes: Uint8Array, epoch: number): ClusterName | undefined {
@@ -82,8 +94,7 @@ function isPlausible(wire: Census): boolean {
     wire.address.length <= 64 &&
     wire.nonce.length <= 64 &&
     Number.isFinite(wire.askedAt) &&
-    Math.max(wire.epoch, wire.latestEpoch) < maxEpoch &&
-    isDuration(wire.promiseMs) &&
-    isDuration(wire.sessionTimeoutMs)
+    Math.max(wire.epoch, wire.latestEpoch, wire.firstEpoch) < maxEpoch &&
+    [wire.promiseMs, wire.sessionTimeoutMs, wire.permitMs, wire.epochValidMs].every(isDuration)
   )
 }

@@ -42,6 +42,8 @@ export interface Tags {
   readonly featureBits?: number
   /** Whether it runs with `bootstrap: 'auto'`. */
   readonly isAuto?: boolean
+  /** Whether it is such a replica and leads only with a `Permit`. Those of 0.2.0 have none. */
+  readonly hasPermits?: boolean
   /** Whether it never votes. */
   readonly isObserver?: boolean
   /** The longest session timeout that may be in use; absent unless its cluster was reconfigured. */
@@ -84,6 +86,7 @@ export function encodeTags(tags: Tags): Uint8Array {
     slowSyncMs: tags.slowSyncMs ?? 0,
     features: tags.featureBits ?? 0,
     auto: tags.isAuto === true,
+    permits: tags.hasPermits === true,
     joinedAt: tags.joinedAt ?? 0,
     bootstraps: tags.hasBootstrap === true,
     observer: tags.isObserver === true,
@@ -124,6 +127,7 @@ function read(bytes: Uint8Array): Tags {
       ...(wire.slowSyncMs > 0 && { slowSyncMs: wire.slowSyncMs }),
       ...(wire.features > 0 && { featureBits: wire.features }),
       ...(wire.auto && { isAuto: true }),
+      ...(wire.permits && { hasPermits: true }),
       ...(wire.joinedAt > 0 && { joinedAt: wire.joinedAt }),
       ...(wire.bootstraps && { hasBootstrap: true }),
       ...(wire.observer && { isObserver: true }),

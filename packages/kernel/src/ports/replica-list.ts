@@ -16,6 +16,8 @@ export interface ReplicaList {
    * there. It is longer than `lagMs` where caches of unknown age are likely. @default `lagMs`
    */
   readonly cacheMs?: number | undefined
+  /** The wall clock, in milliseconds since 1970. @default that of the latest reading */
+  readonly wallMs?: (() => number) | undefined
   /** Starts a reading. It ends in a `listed` input if it is complete, and otherwise in nothing. */
   read: (startedAt: Instant) => void
 }
@@ -27,6 +29,8 @@ export interface ListReading {
   readonly addresses: readonly Address[]
   /** The live peers that are not replicas, such as observers. Only the list of a host knows them. */
   readonly joiners?: readonly Address[]
+  /** What an operator calls the replicas at these addresses, such as the names of pods. */
+  readonly names?: ReadonlyMap<Address, string>
   /** How many more replicas exist but do not run yet, such as Pending pods. @default 0 */
   readonly pending?: number
   /**

@@ -56,6 +56,7 @@ export function listKind(host: string, sources: DiscoverySources): ReplicaList['
 export class ListPort implements ReplicaList {
   readonly kind: ReplicaList['kind']
   readonly lagMs: number
+  readonly wallMs: () => number = dateNow
   readonly #options: ListPortOptions
   readonly #registry: HostRegistry | undefined
   readonly #resolver: NameResolver

@@ -62,7 +62,7 @@ export class SimulatedList {
       }
       world.after(tookMs, () => process.arrive('stream', deliver))
     }
-    return { kind, lagMs, read }
+    return { kind, lagMs, read, wallMs: () => world.now + wallOffsetMs }
   }
 
   #publish(addresses: readonly Address[]): void {

@@ -58,6 +58,7 @@ export interface Tags {
     observer: boolean;
     reconfiguredTimeoutMs: number;
     auto: boolean;
+    permits: boolean;
     joinedAt: number;
     bootstraps: boolean;
 }
@@ -85,6 +86,7 @@ export interface Settings {
     storeBytes: number;
     features: string[];
     formerSessionTimeoutMs: number;
+    firstEpoch: number;
 }
 export declare namespace Settings {
     const codec: () => Codec<Settings, Partial<Settings>>;
@@ -112,6 +114,12 @@ export interface Census {
     isClaiming: boolean;
     isPinned: boolean;
     sessionTimeoutMs: number;
+    permitMs: number;
+    isAnchor: boolean;
+    epochValidMs: number;
+    firstEpoch: number;
+    isEmpty: boolean;
+    kept: Uint8Array<ArrayBuffer>;
 }
 export declare namespace Census {
     const codec: () => Codec<Census, Partial<Census>>;

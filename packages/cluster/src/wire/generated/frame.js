@@ -350,6 +350,10 @@ export var Tags;
                     w.uint32(160);
                     w.bool(obj.auto);
                 }
+                if ((obj.permits != null && obj.permits !== false)) {
+                    w.uint32(168);
+                    w.bool(obj.permits);
+                }
                 if ((obj.joinedAt != null && obj.joinedAt !== 0)) {
                     w.uint32(136);
                     w.uint64Number(obj.joinedAt);
@@ -380,6 +384,7 @@ export var Tags;
                     observer: false,
                     reconfiguredTimeoutMs: 0,
                     auto: false,
+                    permits: false,
                     joinedAt: 0,
                     bootstraps: false
                 };
@@ -453,6 +458,10 @@ export var Tags;
                         }
                         case 20: {
                             obj.auto = reader.bool();
+                            break;
+                        }
+                        case 21: {
+                            obj.permits = reader.bool();
                             break;
                         }
                         case 17: {
@@ -566,6 +575,10 @@ export var Settings;
                     w.uint32(145);
                     w.double(obj.formerSessionTimeoutMs);
                 }
+                if ((obj.firstEpoch != null && obj.firstEpoch !== 0)) {
+                    w.uint32(152);
+                    w.uint64Number(obj.firstEpoch);
+                }
                 if (opts.lengthDelimited !== false) {
                     w.ldelim();
                 }
@@ -588,7 +601,8 @@ export var Settings;
                     transactionBytes: 0,
                     storeBytes: 0,
                     features: [],
-                    formerSessionTimeoutMs: 0
+                    formerSessionTimeoutMs: 0,
+                    firstEpoch: 0
                 };
                 const end = length == null ? reader.len : reader.pos + length;
                 while (reader.pos < end) {
@@ -667,6 +681,10 @@ export var Settings;
                         }
                         case 18: {
                             obj.formerSessionTimeoutMs = reader.double();
+                            break;
+                        }
+                        case 19: {
+                            obj.firstEpoch = reader.uint64Number();
                             break;
                         }
                         default: {
@@ -778,6 +796,30 @@ export var Census;
                     w.uint32(161);
                     w.double(obj.sessionTimeoutMs);
                 }
+                if ((obj.permitMs != null && obj.permitMs !== 0)) {
+                    w.uint32(169);
+                    w.double(obj.permitMs);
+                }
+                if ((obj.isAnchor != null && obj.isAnchor !== false)) {
+                    w.uint32(176);
+                    w.bool(obj.isAnchor);
+                }
+                if ((obj.epochValidMs != null && obj.epochValidMs !== 0)) {
+                    w.uint32(185);
+                    w.double(obj.epochValidMs);
+                }
+                if ((obj.firstEpoch != null && obj.firstEpoch !== 0)) {
+                    w.uint32(192);
+                    w.uint64Number(obj.firstEpoch);
+                }
+                if ((obj.isEmpty != null && obj.isEmpty !== false)) {
+                    w.uint32(200);
+                    w.bool(obj.isEmpty);
+                }
+                if ((obj.kept != null && obj.kept.byteLength > 0)) {
+                    w.uint32(210);
+                    w.bytes(obj.kept);
+                }
                 if (opts.lengthDelimited !== false) {
                     w.ldelim();
                 }
@@ -802,7 +844,13 @@ export var Census;
                     isCandidate: false,
                     isClaiming: false,
                     isPinned: false,
-                    sessionTimeoutMs: 0
+                    sessionTimeoutMs: 0,
+                    permitMs: 0,
+                    isAnchor: false,
+                    epochValidMs: 0,
+                    firstEpoch: 0,
+                    isEmpty: false,
+                    kept: nothing
                 };
                 const end = length == null ? reader.len : reader.pos + length;
                 while (reader.pos < end) {
@@ -886,6 +934,30 @@ export var Census;
                         }
                         case 20: {
                             obj.sessionTimeoutMs = reader.double();
+                            break;
+                        }
+                        case 21: {
+                            obj.permitMs = reader.double();
+                            break;
+                        }
+                        case 22: {
+                            obj.isAnchor = reader.bool();
+                            break;
+                        }
+                        case 23: {
+                            obj.epochValidMs = reader.double();
+                            break;
+                        }
+                        case 24: {
+                            obj.firstEpoch = reader.uint64Number();
+                            break;
+                        }
+                        case 25: {
+                            obj.isEmpty = reader.bool();
+                            break;
+                        }
+                        case 26: {
+                            obj.kept = reader.bytes();
                             break;
                         }
                         default: {

@@ -1,0 +1,153 @@
+/**
+ * Keeps this cluster's fencing tokens above those of every other cluster of its name (rule 7). After
+ * a gap in which another may have run, the leader raises the epoch to the clock before it grants
+ * anything. It also raises it above any cluster that it has heard of and that has not stopped it.
+ */
+import { asClockEpoch, clockEpoch, type Instant, isClockEpoch, safeShareMs } from '@quorate/kernel'
+import { type Configuration, epochOf } from '@quorate/replicated-state'
+import { peersLacking } from '../admin/feature-support.ts'
+import { areOfDisks, changeSettings } from '../settings.ts'
+import { decodeTags } from '../wire/tags.ts'
+import { promiseMsOf } from './census.ts'
+import { knownAddresses, liveMembers, type Replica } from './replica.ts'
+import { nextAfter } from './wake-up.ts'
+
+/** How many probe timeouts a leader waits for the census if its permit has already needed one. */
+const answerTimeouts = 2
+
+const never = Number.NEGATIVE_INFINITY
+
+/** One leader's attempt to raise the epoch. */
+interface Raise {
+  readonly term: number
+  readonly startedAt: Instant
+  /** The epoch that it has asked for. */
+  epoch?: number
+}
+
+export class EpochFence {
+  readonly #replica: Replica
+  #validUntil: Instant
+  #raise: Raise | undefined
+  #deadline: Instant | undefined
+
+  constructor(replica: Replica) {
+    this.#replica = replica
+    // An exact list shows every replica, so no other cluster starts unnoticed.
+    this.#validUntil = replica.listing.isExact ? Number.POSITIVE_INFINITY : never
+  }
+
+  /** Until when no other cluster can have run since this one last granted something. */
+  get validUntil(): Instant {
+    return this.#validUntil
+  }
+
+  get deadline(): Instant | undefined {
+    return this.#deadline
+  }
+
+  /** Records that this cluster is the only one until `until`. A replacement also waits out the lag. */
+  confirm(until: Instant): void {
+    const { isExact, lagMs } = this.#replica.listing
+    const validUntil = isExact ? Number.POSITIVE_INFINITY : until + lagMs
+    this.#validUntil = Math.max(this.#validUntil, validUntil)
+  }
+
+  /** Called when this replica has allowed another to start a cluster. */
+  revoke(): void {
+    this.#validUntil = never
+  }
+
+  /** Called when this process has not run for a while. Its clock missed `lostMs` of that. */
+  onStalled(lostMs: number): void {
+    this.#validUntil -= lostMs
+    this.#raise = undefined
+  }
+
+  work(now: Instant): void {
+    const { parts, listing } = this.#replica
+    const { election, state } = parts
+    this.#deadline = undefined
+    if (election.role !== 'leader') return
+    if (now < this.#validUntil) this.confirm(now + listing.permitMs)
+    const applied = state.appliedConfiguration?.configuration
+    if (state.leading?.isReady !== true || applied === undefined) return
+    if (now < this.#validUntil && !this.#isOvertaken(applied)) {
+      this.#raise = undefined
+      return
+    }
+    if (this.#raise?.term !== election.term) this.#raise = { term: election.term, startedAt: now }
+    if (!this.#hasLookedAround(this.#raise, applied, now)) return
+    const isNeeded = now >= this.#validUntil || this.#isOvertaken(applied)
+    if (isNeeded && this.#mayRaise(applied) && !this.#hasRaised(this.#raise, applied, now)) return
+    // The other cluster stops when it hears of this leader, but its sessions last a while longer.
+    const opensAt = this.#replica.rivals.ledAt + this.#replica.sightings.maxTimeoutMs
+    if (now >= opensAt) this.confirm(now + listing.permitMs)
+    else this.#deadline = opensAt
+  }
+
+  /** Whether another cluster is known to have had higher tokens. */
+  #isOvertaken(applied: Configuration): boolean {
+    const { latest } = this.#replica.sightings
+    if (latest === undefined || latest.id === applied.foundingId) return false
+    return latest.epoch >= asClockEpoch(epochOf(applied)) && this.#mayRaise(applied)
+  }
+
+  /**
+   * Gives another cluster the chance to stop this one before its epoch changes, and this cluster's
+   * other replicas the chance to show that there was no gap. Silence only delays this, because a
+   * majority with disks needs neither the list nor any other replica.
+   */
+  #hasLookedAround({ startedAt, epoch }: Raise, applied: Configuration, now: Instant): boolean {
+    const { parts, listing, census } = this.#replica
+    const { timing } = parts
+    if (epoch !== undefined) return true
+    const addresses = knownAddresses(this.#replica, liveMembers(parts))
+    const { findings, silent } = census.examine(addresses, now)
+    for (const { askedAt, status } of findings) {
+      if (status?.cluster?.id !== applied.foundingId) continue
+      const validUntil = askedAt + safeShareMs(status.epochValidMs, timing.driftBound)
+      if (status.epochValidMs > 0) this.#validUntil = Math.max(this.#validUntil, validUntil)
+    }
+    const waitMs = areOfDisks(applied.settings)
+      ? promiseMsOf(timing)
+      : answerTimeouts * timing.probeTimeoutMs
+    this.#deadline = nextAfter(now, startedAt + waitMs)
+    return this.#deadline === undefined || (silent.length === 0 && listing.readAt !== never)
+  }
+
+  /**
+   * A cluster that was bootstrapped with `expect` counts its epochs. It changes to the clock only when
+   * all of its voters are replicas, and with disks only if it has met an automatic cluster.
+   */
+  #mayRaise(applied: Configuration): boolean {
+    if (isClockEpoch(epochOf(applied))) return true
+    const { parts, sightings } = this.#replica
+    const { membership, state } = parts
+    if (areOfDisks(applied.settings) && sightings.latest === undefined) return false
+    const isReplica = (voter: string) =>
+      decodeTags(membership.get(voter)?.tags ?? new Uint8Array(0)).isAuto === true
+    return (
+      applied.voters.every(isReplica) && peersLacking('advance', membership, state).length === 0
+    )
+  }
+
+  /** Asks for the new epoch, and returns whether it is in force. */
+  #hasRaised(raise: Raise, applied: Configuration, now: Instant): boolean {
+    const { parts, listing, sightings } = this.#replica
+    const { state, context } = parts
+    const epoch = epochOf(applied)
+    const isInForce = raise.epoch !== undefined && epoch >= raise.epoch
+    if (isInForce && !this.#isOvertaken(applied)) return true
+    const above = state.appliedConfiguration?.index ?? 0
+    if (state.leading?.mayReconfigure !== true || state.configuration !== applied) return false
+    const latest = Math.max(sightings.latest?.epoch ?? 0, asClockEpoch(epoch))
+    raise.epoch = clockEpoch(listing.wallMs(now), latest)
+    const automatic = changeSettings(applied.settings, { feature: 'auto' })
+    const settings = changeSettings(automatic, { feature: 'advance' })
+    const counters = { epoch: raise.epoch, revision: 0, sequence: 0 }
+    context.mark('auto-epoch-raised')
+    context.to('state', { type: 'set-settings', settings, above, counters })
+    return false
+  }
+}

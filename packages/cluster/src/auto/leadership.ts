@@ -1,0 +1,171 @@
+/**
+ * Applies a replica's `Permit` and `EpochFence` to its leadership: whether it may campaign, until when
+ * it counts as the leader, and how long the sessions that it grants may last. Voters with disks need
+ * no permit, because nothing replaces their cluster without them.
+ */
+import type { ElectionEffect } from '@quorate/election'
+import type { Address, Instant, PeerId } from '@quorate/kernel'
+import { areOfDisks } from '../settings.ts'
+import { decodeTags } from '../wire/tags.ts'
+import { EpochFence } from './epoch-fence.ts'
+import { Permit } from './permit.ts'
+import type { Replica } from './replica.ts'
+import type { ReplicaStatus } from './status.ts'
+import { nextAfter } from './wake-up.ts'
+
+type LeaderNotice = Extract<ElectionEffect, { type: 'leader' }>
+
+const never = Number.NEGATIVE_INFINITY
+
+export class Leadership {
+  readonly permit: Permit
+  /** When this replica last had a session. */
+  servedAt: Instant = never
+  readonly #replica: Replica
+  readonly #fence: EpochFence
+  readonly #ownTimeoutMs: number
+  #startedAt: Instant | undefined
+  #steppedAt: Instant | undefined
+  #settings: Uint8Array | undefined
+  #hasDisks = false
+  #isEligible = true
+  /** Whether this replica was the leader, and was allowed to be, in the last step. */
+  #isLeading = false
+  /** The notice of this replica's leadership, while it may not act on it yet. */
+  #withheld: LeaderNotice | undefined
+
+  /** `ownTimeoutMs`: the session timeout in this replica's options. */
+  constructor(replica: Replica, ownTimeoutMs: number) {
+    this.#replica = replica
+    this.#ownTimeoutMs = ownTimeoutMs
+    this.permit = new Permit(replica)
+    this.#fence = new EpochFence(replica)
+  }
+
+  /** Until when this replica may act as the leader, if it is elected. */
+  get until(): Instant {
+    return Math.min(this.#permittedUntil, this.#fence.validUntil)
+  }
+
+  get #permittedUntil(): Instant {
+    return this.#isOfDisks ? Number.POSITIVE_INFINITY : this.permit.until
+  }
+
+  get #isOfDisks(): boolean {
+    const settings = this.#replica.parts.state.configuration?.settings
+    if (settings !== this.#settings) this.#hasDisks = settings !== undefined && areOfDisks(settings)
+    this.#settings = settings
+    return this.#hasDisks
+  }
+
+  /** The silent addresses if this replica has no permit; undefined if it has one. */
+  blockers(now: Instant): readonly Address[] | undefined {
+    return now < this.#permittedUntil ? undefined : this.permit.silent
+  }
+
+  /**
+   * Whether a new replica holds back its first session, because a cached list may still lack it. If it
+   * were ready, a rolling update could remove every anchor before this replica can become one.
+   */
+  awaitsListing(now: Instant): boolean {
+    return now < this.#awaitedUntil
+  }
+
+  get #awaitedUntil(): Instant {
+    const { isExact, wasListed, cacheMs, readAt, permitMs } = this.#replica.listing
+    if (isExact || wasListed || this.#isOfDisks || this.servedAt !== never) return never
+    const startedAt = this.#startedAt ?? never
+    return Math.min(startedAt + cacheMs, Math.max(startedAt, readAt) + permitMs)
+  }
+
+  /**
+   * The longest session that this leader may grant. A replacement waits only for the timeout in its
+   * options, and can end the sessions of only those replicas that it reaches.
+   */
+  maxGrantMs(holder: PeerId, now: Instant): number {
+    const { parts, listing } = this.#replica
+    if (now >= this.until) return 0
+    const leftMs = this.#permittedUntil - now
+    // Shorter grants would make a holder send keep-alives ever faster.
+    if (Number.isFinite(leftMs)) return leftMs < listing.intervalMs ? 0 : leftMs
+    const tags = parts.membership.get(holder)?.tags
+    const isReplica = holder === parts.id || (tags !== undefined && decodeTags(tags).isAuto)
+    return isReplica ? Number.POSITIVE_INFINITY : this.#ownTimeoutMs
+  }
+
+  status(now: Instant): Pick<ReplicaStatus, 'permitMs' | 'isAnchor' | 'epochValidMs'> {
+    const restOf = (until: Instant) => (Number.isFinite(until) ? Math.max(0, until - now) : 0)
+    return {
+      permitMs: restOf(this.permit.until),
+      isAnchor: !this.#replica.listing.isExact && this.permit.isAnchor(now),
+      epochValidMs: Math.min(restOf(this.#fence.validUntil), this.#ownTimeoutMs),
+    }
+  }
+
+  /** Whether to keep this notice from the application. `work` reports it when the epoch is raised. */
+  withholds(notice: LeaderNotice, now: Instant): boolean {
+    const isEarly = notice.leader === this.#replica.parts.id && now >= this.until
+    this.#withheld = isEarly ? notice : undefined
+    return isEarly
+  }
+
+  deadline(now: Instant): Instant | undefined {
+    return nextAfter(now, this.permit.deadline, this.#fence.deadline, this.#awaitedUntil)
+  }
+
+  begin(now: Instant): void {
+    const { listing } = this.#replica
+    this.#startedAt ??= now
+    // An external list is read several times in this period, so only a stall explains it.
+    const hasStalled = !listing.isExact && now - (this.#steppedAt ?? now) > listing.permitMs / 2
+    if (hasStalled) this.onStalled(0, now)
+    this.#steppedAt = now
+  }
+
+  /** Called when this process has not run for a while. Its clock missed `lostMs` of that. */
+  onStalled(lostMs: number, now: Instant): void {
+    this.permit.onStalled(lostMs, now)
+    this.#fence.onStalled(lostMs)
+  }
+
+  /** Called when this replica has started a cluster. */
+  onStarted(now: Instant): void {
+    this.permit.grant(now)
+    this.#fence.confirm(now + this.#replica.listing.permitMs)
+  }
+
+  /** A session shows that its leader was allowed to grant it. */
+  onSession(now: Instant): void {
+    const { session } = this.#replica.parts.state
+    if (session === undefined) return
+    this.servedAt = now
+    this.#fence.confirm(Math.min(session.deadline, now + this.#replica.listing.permitMs))
+  }
+
+  /** Called while another cluster may start or run with this replica's knowledge. */
+  revoke(): void {
+    this.permit.revoke()
+    this.#fence.revoke()
+  }
+
+  work(now: Instant): void {
+    const { timing, election, context } = this.#replica.parts
+    if (now >= this.servedAt + timing.beatMs) this.onSession(now)
+    if (!this.#isOfDisks) this.permit.work(now)
+    this.#fence.work(now)
+    this.#isLeading = election.role === 'leader' && now < this.until
+    if (!this.#isLeading || this.#withheld?.term !== election.term) return
+    context.push(this.#withheld)
+    this.#withheld = undefined
+  }
+
+  updateEligibility(mayHold: boolean, now: Instant): void {
+    // A leadership that has lapsed must end, although this replica may win the next election.
+    const hasLapsed = this.#isLeading && now >= this.until
+    const isEligible = mayHold && now < this.#permittedUntil && !hasLapsed
+    if (!isEligible) this.#isLeading = false
+    if (isEligible === this.#isEligible) return
+    this.#isEligible = isEligible
+    this.#replica.parts.context.to('election', { type: 'eligible', isEligible })
+  }
+}

@@ -1,0 +1,56 @@
+/** Decides which of two clusters of one name goes on, and which of two replicas has the better log. */
+import { isNewer, type ReplicaStatus } from './status.ts'
+
+/** For this long after an empty bootstrap, a cluster counts as an accident if it meets older data. */
+export const probationMs = 600_000
+
+export type Contender = Pick<ReplicaStatus, 'cluster' | 'firstEpoch' | 'isEmpty'>
+
+export interface Circumstances {
+  readonly wallMs: number
+  /** The id of the cluster that an operator has chosen. */
+  readonly kept: string | undefined
+}
+
+export interface Ruling {
+  readonly isWon: boolean
+  /**
+   * - `operator`: an operator has chosen one of the two.
+   * - `empty`: the loser has no lasting keys.
+   * - `probation`: the loser was bootstrapped empty minutes ago, when the winner's data already existed.
+   * - `epoch`: they have a common past, and the winner has the later epoch.
+   * - `arbitrary`: both have a long history of their own.
+   */
+  readonly reason: 'operator' | 'empty' | 'probation' | 'epoch' | 'arbitrary'
+}
+
+/** Whether the cluster of `a` wins against that of `b`, and why. Both sides get the same result. */
+export function ruling(a: Contender, b: Contender, { wallMs, kept }: Circumstances): Ruling {
+  if (kept !== undefined && (a.cluster?.id === kept || b.cluster?.id === kept)) {
+    return { isWon: a.cluster?.id === kept, reason: 'operator' }
+  }
+  if (a.cluster === undefined || b.cluster === undefined) {
+    return { isWon: a.cluster !== undefined, reason: 'empty' }
+  }
+  if (a.firstEpoch === b.firstEpoch)
+    return { isWon: isNewer(a.cluster, b.cluster), reason: 'epoch' }
+  const isOlder = a.firstEpoch < b.firstEpoch
+  if (a.isEmpty || b.isEmpty)
+    return { isWon: b.isEmpty && (isOlder || !a.isEmpty), reason: 'empty' }
+  const isRecent = wallMs - Math.max(a.firstEpoch, b.firstEpoch) < probationMs
+  // After the probation, the younger one is what applications have most likely been using.
+  return isRecent
+    ? { isWon: isOlder, reason: 'probation' }
+    : { isWon: !isOlder, reason: 'arbitrary' }
+}
+
+/** Whether `a` has the better log: the winning cluster, then Raft's comparison, then the lower id. */
+export function outranks(
+  a: ReplicaStatus,
+  b: ReplicaStatus,
+  circumstances: Circumstances,
+): boolean {
+  if (a.cluster?.id !== b.cluster?.id) return ruling(a, b, circumstances).isWon
+  if (a.last.term !== b.last.term) return a.last.term > b.last.term
+  return a.last.index === b.last.index ? a.id < b.id : a.last.index > b.last.index
+}

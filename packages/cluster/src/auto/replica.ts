@@ -1,0 +1,33 @@
+/** What the parts of a replica with `bootstrap: 'auto'` share. */
+import type { Address } from '@quorate/kernel'
+import type { Member } from '@quorate/membership'
+import { isGone } from '../lifecycle/local-status.ts'
+import type { Parts } from '../routing/parts.ts'
+import type { Census } from './census.ts'
+import type { Listing } from './listing.ts'
+import type { Rivals } from './rivals.ts'
+import type { Sightings } from './sightings.ts'
+import type { ReplicaStatus } from './status.ts'
+
+export interface Replica {
+  readonly parts: Parts
+  readonly address: Address
+  readonly listing: Listing
+  readonly census: Census
+  readonly sightings: Sightings
+  readonly rivals: Rivals
+  /** Whether the log behind this status should go on rather than this replica's. */
+  readonly isOutrankedBy: (other: ReplicaStatus) => boolean
+}
+
+export function liveMembers({ id, membership }: Parts): Member[] {
+  return membership.members().filter((member) => member.id !== id && !isGone(member))
+}
+
+/** The other addresses where a replica may be running: listed, recently dropped, or among `members`. */
+export function knownAddresses(replica: Replica, members: readonly Member[]): Set<Address> {
+  const { addresses, absent } = replica.listing
+  const known = new Set([...addresses, ...absent, ...members.map(({ address }) => address)])
+  known.delete(replica.address)
+  return known
+}

@@ -1,0 +1,119 @@
+/**
+ * Tracks the other clusters of this name that this peer has met, and decides what it does about them
+ * (rule 8). What an address last reported stands until it reports something else or is gone, so that
+ * a cluster that has stopped for another does not start again when a partition hides the other.
+ */
+import { type Address, forgetOldest, type Instant, isClockEpoch } from '@quorate/kernel'
+import { type Circumstances, ruling } from './precedence.ts'
+import { isNewer, type ReplicaStatus } from './status.ts'
+
+const maxRivals = 64
+
+const never = Number.NEGATIVE_INFINITY
+
+export interface Verdict {
+  readonly rival: ReplicaStatus
+  /** Whether this peer leaves its cluster for the rival's. Otherwise it stops and changes nothing. */
+  readonly joins: boolean
+}
+
+export interface OwnSide extends Circumstances {
+  readonly status: ReplicaStatus
+  readonly isReplica: boolean
+  readonly isDurable: boolean
+  /** Whether this peer has a leader or a session. */
+  readonly isServed: boolean
+  /** The wall clock when this peer last had a session, less the allowed skew. */
+  readonly workedAtWallMs: number
+}
+
+interface Sighting {
+  readonly status: ReplicaStatus
+  readonly heardAt: Instant
+  /** When it last reported a leader. */
+  readonly ledAt: Instant
+}
+
+export class Rivals {
+  /** When a peer of another automatic cluster last reported a leader. */
+  ledAt: Instant = never
+  readonly #sightings = new Map<Address, Sighting>()
+
+  get addresses(): Iterable<Address> {
+    return this.#sightings.keys()
+  }
+
+  get isEmpty(): boolean {
+    return this.#sightings.size === 0
+  }
+
+  /** Any one of them, with a leader if there is such a one. */
+  get any(): ReplicaStatus | undefined {
+    const all = Array.from(this.#sightings.values(), ({ status }) => status)
+    return all.find(({ hasLeader }) => hasLeader) ?? all[0]
+  }
+
+  /** `status` is undefined if nothing runs at the address. `own` is this peer's cluster. */
+  onStatus(address: Address, status: ReplicaStatus | undefined, own: string, now: Instant): void {
+    if (status?.cluster === undefined || status.cluster.id === own) {
+      this.#sightings.delete(address)
+      return
+    }
+    const known = this.#sightings.get(address)
+    const ledBefore = known?.status.cluster?.id === status.cluster.id ? known.ledAt : never
+    this.#sightings.set(address, {
+      status,
+      heardAt: now,
+      ledAt: status.hasLeader ? now : ledBefore,
+    })
+    forgetOldest(this.#sightings, maxRivals)
+    if (status.hasLeader && isClockEpoch(status.cluster.epoch)) this.ledAt = now
+  }
+
+  /** Forgets the addresses that were last heard before `oldest`, unless something may run there. */
+  prune(oldest: Instant, mayRun: (address: Address) => boolean): void {
+    for (const [address, { heardAt }] of this.#sightings) {
+      if (heardAt < oldest && !mayRun(address)) this.#sightings.delete(address)
+    }
+  }
+
+  /** Called when this peer has left its cluster. */
+  clear(): void {
+    this.#sightings.clear()
+  }
+
+  /**
+   * The rival for which this peer stops, if any. `electionMs`: how long a cluster that has lost its
+   * leader still counts as working.
+   */
+  judge(own: OwnSide, electionMs: number): Verdict | undefined {
+    let found: Verdict | undefined
+    for (const { status, heardAt, ledAt } of this.#sightings.values()) {
+      const verdict = verdictOn(status, heardAt - ledAt < electionMs, own)
+      if (verdict !== undefined && (found === undefined || verdict.joins)) found = verdict
+    }
+    return found
+  }
+}
+
+function verdictOn(rival: ReplicaStatus, isWorking: boolean, own: OwnSide): Verdict | undefined {
+  const { status, kept } = own
+  const isAutomatic = ({ cluster }: ReplicaStatus) => isClockEpoch(cluster?.epoch ?? 1)
+  if (kept === rival.cluster?.id) return { rival, joins: true }
+  if (kept === status.cluster?.id) return undefined
+  // A peer that is not a replica cannot keep a cluster going, so it follows the one that works.
+  if (!own.isReplica) {
+    const follows = isWorking && isAutomatic(status) && isNewer(rival.cluster, status.cluster)
+    return follows && !own.isServed ? { rival, joins: !own.isDurable } : undefined
+  }
+  const { isWon, reason } = ruling(status, rival, own)
+  if (isWon || !(isAutomatic(status) || isAutomatic(rival))) return undefined
+  if (!isWorking) {
+    // A rival without a leader may never get one. But an empty cluster keeps it from recovering.
+    const mayRecover = rival.isCandidate && !rival.isPinned && !status.isPinned
+    return mayRecover && reason === 'empty' && !rival.isEmpty ? { rival, joins: true } : undefined
+  }
+  // A cluster that went on after the other began has acknowledged writes that the other lacks.
+  const hasDiverged = status.isPinned || own.workedAtWallMs > (rival.cluster?.epoch ?? 0)
+  return { rival, joins: reason === 'epoch' ? !hasDiverged : reason !== 'arbitrary' }
+}
