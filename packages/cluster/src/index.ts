@@ -22,5 +22,5 @@ export type {
 } from './contract.ts'
 export { type Holding, Host } from './host.ts'
 export { QuorumWatch, type QuorumWatchOptions } from './lifecycle/quorum-watch.ts'
-export { areOfDisks, limitsOf, type SettingsChange } from './settings.ts'
+export { areOfDisks, firstEpochOf, limitsOf, type SettingsChange } from './settings.ts'
 export { decodeTags } from './wire/tags.ts'

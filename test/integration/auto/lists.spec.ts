@@ -1,5 +1,7 @@
 import assert from 'node:assert/strict'
+import { once } from 'node:events'
 import { mkdtempSync, rmSync } from 'node:fs'
+import { type AddressInfo, createServer } from 'node:net'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { onEachThread } from '@quorate/test-support/each-thread'
@@ -41,89 +43,145 @@ onEachThread("bootstrap 'auto' with discovery.resolve", function (worker) {
 
   const everyone = () => peers.map(({ address }) => address)
 
-  it('a replica gives up its lock while the list fails, and goes on with its data afterwards', async () => {
-    let fails = false
+  /** An address that accepts connections and says nothing, like a stalled replica. */
+  async function silentAddress() {
+    const server = createServer((socket) => socket.unref().on('error', () => {})).unref()
+    await once(server.listen(0, '127.0.0.1'), 'listening')
+    const address = `127.0.0.1:${(server.address() as AddressInfo).port}`
+    return { address, [Symbol.dispose]: () => void server.close() }
+  }
+
+  /** Two clusters that each have a key and a lock, and meet when `meet` is called. */
+  async function twoClusters({ isOlderEmpty = false } = {}) {
+    let isRight = false
+    const older = await start(() => (isRight ? everyone() : everyone().slice(0, 1)))
+    await within('ready', older.ready())
+    if (!isOlderEmpty) await older.state.set('/owner', bytes('older'))
+    const newer = await start(() => (isRight ? everyone() : everyone().slice(1)))
+    await within('ready', newer.ready())
+    await newer.state.set('/owner', bytes('newer'))
+    const events: PeerEvents['cluster:recover'][0][] = []
+    for (const peer of peers) peer.on('cluster:recover', (event) => events.push(event))
+    const meet = () => {
+      isRight = true
+      return until('one peer joins the other', () => events[0])
+    }
+    return { older, newer, meet }
+  }
+
+  it('replicas that reach each other keep their locks while the list fails', async () => {
+    let failures: number | undefined
+    const list = () => {
+      if (failures === undefined) return everyone()
+      failures++
+      throw new Error('throttled')
+    }
+    for (let i = 0; i < 3; i++) await start(list)
+    await within('ready', Promise.all(peers.map((peer) => peer.ready())))
+    const held = await Promise.all(peers.map((peer) => lock(peer, peer.id).acquire()))
+    failures = 0
+    // Each replica reads five times in a session timeout.
+    await until('three session timeouts of failures', () => (failures ?? 0) >= 45)
+    for (const peer of peers) await peer.state.set('/written', bytes(peer.id))
+    assert.deepEqual(
+      held.map(({ isHeld }) => isHeld),
+      [true, true, true],
+    )
+    assert.match(warnings.join('\n'), /list of replicas cannot be read.*throttled/)
+  })
+
+  it('a replica gives up its lock while the list fails and another is silent, and goes on afterwards', async () => {
+    using silent = await silentAddress()
+    let extra: string[] = []
+    let [fails, readings] = [false, 0]
     const peer = await start(() => {
       if (fails) throw new Error('throttled')
-      return everyone()
+      readings++
+      return [...everyone(), ...extra]
     })
     await within('ready', peer.ready())
     const held = await lock(peer, 'job').acquire()
     const { cluster: id } = peer.state.cursor
+    extra = [silent.address]
+    readings = 0
+    await until('the silent address is known', () => readings >= 2)
     fails = true
     await until('the lock is given up', () => held.signal.aborted)
-    assert.equal(peer.isLeader, false)
-    assert.match(warnings.join('\n'), /list of replicas cannot be read.*throttled/)
+    await until('the leader steps down', () => !peer.isLeader)
     fails = false
     const again = await within('the lock', lock(peer, 'job').acquire())
     assert.ok(again.fencingToken > held.fencingToken)
     assert.equal(peer.state.cursor.cluster, id)
   })
 
-  it('when two clusters meet, the older gives up and its peers join the newer', async () => {
-    let isRight = false
-    const older = await start(() => (isRight ? everyone() : everyone().slice(0, 1)))
-    await within('ready', older.ready())
-    await older.state.set('/owner', bytes('older'))
-    const lost = await lock(older, 'job').acquire()
-    const events: PeerEvents['cluster:recover'][0][] = []
-    older.on('cluster:recover', (event) => events.push(event))
-    const watch = older.state.watch('/owner')
-    const newer = await start(() => (isRight ? everyone() : everyone().slice(1)))
-    await within('ready', newer.ready())
-    await newer.state.set('/owner', bytes('newer'))
-    const kept = await lock(newer, 'job').acquire()
-    isRight = true
-    const event = await until('the older peer rejoins', () => events[0])
+  it('a cluster that was just bootstrapped joins an older one with data, whose tokens rise', async () => {
+    const { older, newer, meet } = await twoClusters()
+    const kept = await lock(older, 'job').acquire()
+    const lost = await lock(newer, 'job').acquire()
+    const watch = newer.state.watch('/owner')
+    const event = await meet()
     assert.equal(event.keptRevision, 0)
-    assert.equal(event.current.cluster, newer.state.cursor.cluster)
+    assert.equal(event.current.cluster, older.state.cursor.cluster)
     assert.deepEqual([lost.isHeld, kept.isHeld], [false, true])
-    assert.ok(kept.fencingToken > lost.fencingToken)
-    assert.equal(text((await older.state.get('/owner'))?.value), 'newer')
+    assert.ok((await lock(newer, 'next').acquire()).fencingToken > lost.fencingToken)
+    assert.equal(text((await newer.state.get('/owner'))?.value), 'older')
     for await (const batch of watch) {
       assert.equal(batch.type, 'resync')
       break
     }
   })
 
-  it('a peer with storage that has met a newer cluster refuses a forced recovery', async () => {
-    let isRight = false
-    const storage = { directory }
-    const older = await start(() => (isRight ? everyone() : everyone().slice(0, 1)), { storage })
-    await within('ready', older.ready())
-    await older.state.set('/owner', bytes('older'))
-    const { cluster: id } = older.state.cursor
-    const newer = await start(() => (isRight ? everyone() : everyone().slice(1)))
-    await within('ready', newer.ready())
-    isRight = true
-    await until('the older peer gives up', () => older.leader === undefined)
-    await assert.rejects(within('the refusal', older.recover({ acceptDataLoss: true })), {
+  it('an older cluster without lasting keys joins a newer one with data', async () => {
+    const { older, newer, meet } = await twoClusters({ isOlderEmpty: true })
+    const lost = await lock(older, 'job').acquire()
+    const kept = await lock(newer, 'job').acquire()
+    assert.equal((await meet()).current.cluster, newer.state.cursor.cluster)
+    assert.deepEqual([lost.isHeld, kept.isHeld], [false, true])
+    assert.ok(kept.fencingToken > lost.fencingToken)
+    assert.equal(text((await older.state.get('/owner'))?.value), 'newer')
+  })
+
+  it('a peer with storage that has stopped for another cluster refuses a forced recovery', async () => {
+    const on = (name: string) => start(everyone, { storage: { directory: join(directory, name) } })
+    const first = await on('a')
+    await within('ready', first.ready())
+    for (const name of ['b', 'c']) await on(name)
+    await until('all vote', () => peers.every((peer) => peer.inspect().voters.length === 3))
+    await stopAll(peers.splice(1))
+    await until('the quorum is lost', () => !first.quorum.isAvailable)
+    const { cluster: id } = await first.recover({ acceptDataLoss: true })
+    await first.state.set('/owner', bytes('recovered'))
+    await stopAll(peers.splice(0))
+    for (const name of ['b', 'c']) await on(name)
+    await within('ready', Promise.all(peers.map((peer) => peer.ready())))
+    const stopped = await on('a')
+    await until('it says how to choose', () => /quorate keep/.test(warnings.join()))
+    await assert.rejects(within('the refusal', stopped.recover({ acceptDataLoss: true })), {
       code: 'ERR_QUORATE_RECOVERY_REFUSED',
       data: { reason: 'superseded' },
-      message: /stop the replicas of the newer cluster and restart this peer/,
+      message: /quorate keep/,
     })
-    await stopAll(peers.splice(0))
-    const restarted = await start(everyone, { storage })
-    await within('ready', restarted.ready())
-    assert.equal(restarted.state.cursor.cluster, id)
-    assert.equal(text((await restarted.state.get('/owner'))?.value), 'older')
+    await stopAll(peers.splice(0, 2))
+    await within('ready', stopped.ready())
+    assert.equal(stopped.state.cursor.cluster, id)
+    assert.equal(text((await stopped.state.get('/owner'))?.value), 'recovered')
   })
 
   it('a longer session timeout does not let a delisted replica outlast a new bootstrap', async () => {
-    // Each reading names only the latest replica, so the two never meet.
-    let fails = false
+    // The two never meet: the old replica finds only a silent address in its list.
+    using silent = await silentAddress()
+    let isReplaced = false
     let readings = 0
     const old = await start(() => {
-      if (fails) throw new Error('unreachable')
       readings++
-      return everyone().slice(0, 1)
+      return isReplaced ? [silent.address] : everyone()
     })
     await within('ready', old.ready())
     await old.reconfigure({ timing: { sessionTimeoutMs: 12_000 } })
     readings = 0
     await until('readings under the new timeout', () => readings >= 2)
     const lost = await lock(old, 'job').acquire()
-    fails = true
+    isReplaced = true
     const fresh = await start(() => everyone().slice(1))
     const held = await within('the lock', lock(fresh, 'job').acquire())
     assert.deepEqual([lost.isHeld, held.isHeld], [false, true])

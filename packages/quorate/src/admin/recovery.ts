@@ -69,12 +69,12 @@ function refuseUnlessLost({ cluster, quorum }: RecoveryPorts): void {
   if (!quorum.isVacant) throw leadsError()
 }
 
-/** The recovered cluster would still be the older of the two, so it could never have a leader. */
+/** The recovered cluster would still lose against the other, so it could never have a leader. */
 function refuseIfSuperseded({ cluster }: RecoveryPorts): void {
   if (!cluster.isSuperseded) return
   const text =
-    'a newer cluster of this name has started, so this peer cannot lead; to keep its data on disk, ' +
-    'stop the replicas of the newer cluster and restart this peer'
+    'this peer has stopped for another cluster of this name, so it cannot lead; to keep its data, ' +
+    'choose its cluster with `quorate keep CLUSTER_ID`, or stop the replicas of the other'
   throw recoveryRefusedError('superseded', text)
 }
 

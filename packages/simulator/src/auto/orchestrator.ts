@@ -1,21 +1,23 @@
 /**
- * Starts, scales, replaces and disturbs replicas, and keeps their list. It stays within what the list
- * promises: a replica is listed before it starts, and every reading is right within the lag.
+ * Starts, scales, replaces and disturbs replicas, and keeps their list. A replica is listed before it
+ * starts, and every reading is right within the lag or fails.
  */
 import type { Address } from '@quorate/kernel'
+import type { Plan } from '../faults/plan.ts'
 import type { SimulatedPeer } from '../peer.ts'
 import { dispatch, type ProcessRun } from '../process-run.ts'
 import type { Simulation } from '../simulation.ts'
 import { addressOf } from '../world/links.ts'
 import type { SimulatedList } from '../world/replica-list.ts'
-import type { AutoFaultKind, AutoPlan } from './plan.ts'
+import { type AutoFaultKind, type AutoPlan, autoFaultKinds } from './plan.ts'
 import { Requests, requestKinds } from './requests.ts'
 
 const maxReplicas = 7
 
 /** The faults that make sense for each kind of list. Voters with disks must keep a majority. */
-const possible: Record<AutoPlan['kind'] | 'durable', readonly AutoFaultKind[] | undefined> = {
+const possible: Record<AutoPlan['kind'] | Plan['store'], readonly AutoFaultKind[] | undefined> = {
   external: undefined,
+  memory: autoFaultKinds.filter((kind) => kind !== 'late-disks'),
   host: [
     'scale-up',
     'scale-down',
@@ -26,7 +28,17 @@ const possible: Record<AutoPlan['kind'] | 'durable', readonly AutoFaultKind[] | 
     ...requestKinds,
   ],
   fixed: ['restart', 'pause', 'suspend', 'partition', ...requestKinds],
-  durable: ['scale-up', 'restart', 'pause', 'suspend', 'partition', 'list-outage', ...requestKinds],
+  durable: [
+    'scale-up',
+    'restart',
+    'pause',
+    'suspend',
+    'partition',
+    'delist',
+    'list-outage',
+    'late-disks',
+    ...requestKinds,
+  ],
 }
 
 export class Orchestrator {
@@ -49,8 +61,7 @@ export class Orchestrator {
 
   start(): void {
     for (let i = 0; i < this.#plan.replicas; i++) this.add()
-    const isDurable = this.#simulation.plan.store === 'durable'
-    const allowed = [possible[this.#plan.kind], isDurable ? possible.durable : undefined]
+    const allowed = [possible[this.#plan.kind], possible[this.#simulation.plan.store]]
     const kinds = this.#plan.faults.filter((kind) =>
       allowed.every((one) => one?.includes(kind) ?? true),
     )
@@ -115,21 +126,62 @@ export class Orchestrator {
           this.#simulation.peers.map(({ machine }) => machine),
         )
       case 'delist':
-        // Some stay listed: a list that loses every replica and gets them back was wrong.
-        for (const peer of some.slice(1)) {
+        for (const peer of some) {
           this.#list.remove(addressAt(peer))
-          this.#for(25_000, () => this.replicas.has(peer) && this.#list.add(addressAt(peer)))
+          this.#for(25_000, () => this.#relist(peer))
         }
         return
+      case 'hibernate':
+        return this.#hibernate(world.chance(0.5) ? running : some)
+      case 'late-disks':
+        return this.#returnDisksLate(running)
       case 'list-outage':
         for (const { machine } of some) {
           this.#list.outages.add(machine)
-          this.#for(12_000, () => this.#list.outages.delete(machine))
+          this.#for(world.pick([12_000, 40_000]), () => this.#list.outages.delete(machine))
         }
         return
       default:
         for (const { run } of some.slice(0, 1)) if (run !== undefined) this.requests.send(kind, run)
     }
+  }
+
+  #relist(peer: SimulatedPeer): void {
+    if (this.replicas.has(peer)) this.#list.add(addressAt(peer))
+  }
+
+  /** Suspends and delists replicas, as a platform does with idle machines. Another serves meanwhile. */
+  #hibernate(peers: readonly SimulatedPeer[]): void {
+    if (this.replicas.size >= maxReplicas) return
+    const { world } = this.#simulation
+    const runs = peers.flatMap(({ run }) => run ?? [])
+    for (const { process } of runs) process.suspend()
+    for (const peer of peers) this.#list.remove(addressAt(peer))
+    const substitute = this.add()
+    if (world.chance(0.5)) this.#for(30_000, () => this.#remove(substitute))
+    this.#for(45_000, () => {
+      for (const peer of peers) this.#relist(peer)
+      for (const { process } of runs) process.resume()
+    })
+  }
+
+  /** All machines are lost, and a replica with an empty disk starts before the others' disks return. */
+  #returnDisksLate(peers: readonly SimulatedPeer[]): void {
+    if (this.replicas.size >= maxReplicas || peers.length < this.replicas.size) return
+    const pending = this.#simulation.world.pick([0, peers.length])
+    for (const peer of peers) {
+      this.#kill(peer, true)
+      this.#list.remove(addressAt(peer))
+    }
+    this.#list.pending += pending
+    this.add()
+    this.#for(40_000, () => {
+      this.#list.pending -= pending
+      for (const peer of peers) {
+        this.#relist(peer)
+        this.#run(peer)
+      }
+    })
   }
 
   /** A stalled observer keeps its session, and cannot tell new replicas of its cluster. */

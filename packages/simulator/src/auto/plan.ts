@@ -13,11 +13,21 @@ export const autoFaultKinds = [
   'partition',
   'delist',
   'list-outage',
+  'hibernate',
+  'late-disks',
   'reconfigure',
   'advance',
   'many-keys',
 ] as const
 export type AutoFaultKind = (typeof autoFaultKinds)[number]
+
+/**
+ * - `wrong-list`: a wrong list starts a second cluster, and then the two meet.
+ * - `useless-list`: the list fails, freezes or samples while all replicas reach each other.
+ * - `dead-node`: a replica dies but stays listed, and the others are suspended or lose the list.
+ */
+export const endings = ['wrong-list', 'useless-list', 'dead-node'] as const
+export type Ending = (typeof endings)[number]
 
 export interface AutoPlan {
   readonly kind: ReplicaList['kind']
@@ -28,8 +38,8 @@ export interface AutoPlan {
   /** The mean time between two faults, and the kinds that occur. */
   readonly faultEveryMs: number
   readonly faults: readonly AutoFaultKind[]
-  /** Whether the run ends with a wrong list, which splits the replicas into two clusters. */
-  readonly endsWithWrongList: boolean
+  /** The trial that follows once the replicas have healed, if the list is an external one. */
+  readonly ending?: Ending | undefined
 }
 
 export function drawAutoPlan(world: World): AutoPlan {
@@ -41,6 +51,6 @@ export function drawAutoPlan(world: World): AutoPlan {
     hasObserver: world.chance(0.4),
     faultEveryMs: world.between(2_000, 14_000),
     faults: autoFaultKinds.filter(() => world.chance(0.6)),
-    endsWithWrongList: world.chance(0.3),
+    ending: world.pick(endings),
   }
 }

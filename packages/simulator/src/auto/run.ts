@@ -1,83 +1,98 @@
 /** Runs replicas with `bootstrap: 'auto'` under an orchestrator, and then checks that they heal. */
+import { DataWins } from '../checkers/auto/data.ts'
 import { Epochs } from '../checkers/auto/epochs.ts'
 import { Healing } from '../checkers/auto/healing.ts'
-import { Holders, holds } from '../checkers/auto/holders.ts'
+import { Holders } from '../checkers/auto/holders.ts'
+import { Limits } from '../checkers/auto/limits.ts'
+import { Steadiness } from '../checkers/auto/steadiness.ts'
 import { Leases } from '../checkers/raft/leases.ts'
+import { dispatch, type ProcessRun } from '../process-run.ts'
 import type { Simulation } from '../simulation.ts'
 import { SimulatedList } from '../world/replica-list.ts'
-import { addressAt, Orchestrator } from './orchestrator.ts'
+import { runEnding } from './endings.ts'
+import { Orchestrator } from './orchestrator.ts'
 import type { AutoPlan } from './plan.ts'
 
-/** Two clusters that can reach each other find out within this time. */
-const meetingMs = 4_000
-
 export class AutoRun {
+  readonly simulation: Simulation
   readonly orchestrator: Orchestrator
-  readonly #simulation: Simulation
+  readonly list: SimulatedList
+  readonly limits: Limits
+  readonly steadiness: Steadiness
   readonly #plan: AutoPlan
-  readonly #list: SimulatedList
-  readonly #holders: Holders
-  readonly #epochs: Epochs
+  readonly #data: DataWins
   readonly #healing: Healing
 
   /** Starts the checkers, the replicas and the plan's faults. */
   constructor(simulation: Simulation, plan: AutoPlan) {
-    this.#simulation = simulation
+    this.simulation = simulation
     this.#plan = plan
-    this.#list = new SimulatedList(simulation.world, plan)
-    this.#holders = new Holders(simulation)
-    this.#epochs = new Epochs(simulation, this.#list)
+    this.list = new SimulatedList(simulation.world, plan)
+    this.orchestrator = new Orchestrator(simulation, this.list, plan)
+    const timeoutMs = () => this.orchestrator.requests.maxTimeoutMs
+    this.limits = new Limits(simulation, this.list, plan.lagMs, timeoutMs)
+    this.steadiness = new Steadiness(simulation)
+    this.#data = new DataWins(simulation)
     this.#healing = new Healing(simulation)
-    this.orchestrator = new Orchestrator(simulation, this.#list, plan)
-    simulation.list = this.#list
+    simulation.list = this.list
     simulation.discovery.isSilent = !plan.hasObserver
-    simulation.watch(new Leases(simulation), this.#holders, this.#epochs, this.#healing)
+    simulation.watch(
+      this.limits,
+      new Leases(simulation),
+      new Holders(simulation, this.limits),
+      new Epochs(simulation, this.list, this.limits),
+      this.steadiness,
+      this.#data,
+      this.#healing,
+    )
     if (plan.hasObserver) simulation.addPeer('observer', false).start()
     this.orchestrator.start()
   }
 
   /** Runs the faults, ends them and checks A4. Returns the number of operations. */
   complete(): number {
-    const { world, plan } = this.#simulation
-    const { endsWithWrongList, kind } = this.#plan
+    const { world, plan } = this.simulation
+    const { ending, kind } = this.#plan
     world.runUntil(2 * plan.safetyMs)
     this.orchestrator.stop()
     this.expectHealing()
-    if (endsWithWrongList && kind === 'external' && plan.store === 'memory' && !world.isStopped) {
-      this.#splitAndMeet()
+    if (ending !== undefined && kind === 'external' && !world.isStopped) {
+      this.simulation.count(`auto-${ending}`)
+      runEnding(ending, this)
       this.expectHealing()
     }
     return this.#healing.operations
   }
 
-  /** Checks A4 from now on, and returns how long the replicas took. */
-  expectHealing(): number {
-    const { kind, lagMs } = this.#plan
-    const { requests, replicas } = this.orchestrator
-    const timeoutsMs = (kind === 'host' ? 2 : 4) * requests.maxTimeoutMs
-    // The list is right once every reading shows its last change.
-    return this.#healing.expectWithin((kind === 'external' ? lagMs : 0) + timeoutsMs, replicas)
+  /** The processes of the replicas that should be running. */
+  get runs(): ProcessRun[] {
+    return [...this.orchestrator.replicas].flatMap(({ run }) => run ?? [])
   }
 
-  /** Starts a second cluster from a wrong list behind a partition, and then lets the two meet. */
-  #splitAndMeet(): void {
-    const simulation = this.#simulation
-    const { world, topology, plan } = simulation
-    this.#holders.isAssumed = false
-    this.#epochs.isAssumed = false
-    const others = simulation.peers.map(({ machine }) => machine)
-    const added = [this.orchestrator.add(), this.orchestrator.add()]
-    topology.partition([others, added.map(({ machine }) => machine)])
-    for (const { machine } of added) this.#list.wrongLists.set(machine, added.map(addressAt))
-    this.#healing.expectWithin(6 * plan.timing.sessionTimeoutMs, added)
-    simulation.count('auto-wrong-list')
-    this.#list.wrongLists.clear()
-    topology.healAll()
-    world.runUntil(world.now + meetingMs)
-    const replicas = [...this.orchestrator.replicas]
-    const holding = replicas.flatMap(({ run }) => (run && holds(run) ? run : []))
-    if (new Set(holding.map(({ host }) => host.cluster.clusterId)).size > 1) {
-      simulation.report('A4', 'two clusters have met, and both still hold something')
-    }
+  /**
+   * Checks A4 from now on, and returns how long the replicas took. If they ask for an operator, one
+   * chooses a cluster, and the time begins again.
+   */
+  expectHealing(replicas = this.orchestrator.replicas): number {
+    const { kind, lagMs } = this.#plan
+    const { maxTimeoutMs } = this.orchestrator.requests
+    // The list is right once every reading shows its last change.
+    const boundMs = (kind === 'external' ? lagMs : 0) + (kind === 'host' ? 2 : 4) * maxTimeoutMs
+    return this.#healing.expectWithin(boundMs, replicas, () => this.#choose())
+  }
+
+  /** Does what the replicas' warning asks for, if there is one. */
+  #choose(): boolean {
+    const { runs } = this
+    const asking = runs.find(({ host }) => host.cluster.waitReason?.includes('quorate keep'))
+    // A cluster with disks that has no leader would need a forced recovery as well.
+    const isDurable = this.simulation.plan.store === 'durable'
+    const choices = runs.filter(({ host }) => (isDurable ? host.isLeader : host.cluster.clusterId))
+    if (asking === undefined || choices.length === 0) return false
+    const cluster = this.simulation.world.pick(choices).host.cluster.clusterId ?? ''
+    this.simulation.count('auto-operator-chose')
+    this.#data.kept.add(cluster)
+    dispatch(asking, { type: 'keep-cluster', cluster })
+    return true
   }
 }

@@ -30,6 +30,8 @@ export const invariants = [
   'A2',
   'A3',
   'A4',
+  'A5',
+  'A6',
   'Z1',
   'Z2',
   'Z3',

@@ -16,6 +16,8 @@ export class SimulatedList {
   readonly outages = new Set<number>()
   /** The machines that read a list of their own, against the assumption. */
   readonly wrongLists = new Map<number, readonly Address[]>()
+  /** How many replicas exist but do not run. Only Kubernetes reports them. */
+  pending = 0
   /** The other peers that have registered. Only the list of a host shows them. */
   readonly joiners = new Set<Address>()
   readonly #world: World
@@ -58,7 +60,8 @@ export class SimulatedList {
       const deliver = () => {
         for (const address of addresses) handle({ type: 'discovered', address })
         const joiners = kind === 'host' ? [...this.joiners] : []
-        handle({ type: 'listed', startedAt, addresses, joiners, wallMs: world.now + wallOffsetMs })
+        const [pending, wallMs] = [this.pending, world.now + wallOffsetMs]
+        handle({ type: 'listed', startedAt, addresses, joiners, pending, wallMs })
       }
       world.after(tookMs, () => process.arrive('stream', deliver))
     }

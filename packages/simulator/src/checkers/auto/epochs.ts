@@ -1,5 +1,6 @@
 /**
- * A2: a cluster's fencing tokens exceed all tokens of the clusters that began before it.
+ * A2: a cluster's fencing tokens exceed all tokens that other clusters have had before, when it begins
+ * and whenever it has a leader.
  *
  * A3: a cluster is replaced only if it is in memory and a majority of its voters is dead or was
  * delisted, and then from the best log among the listed replicas.
@@ -12,47 +13,56 @@ import type { Observer } from '../../observe/observer.ts'
 import type { ProcessRun } from '../../process-run.ts'
 import type { Simulation } from '../../simulation.ts'
 import type { SimulatedList } from '../../world/replica-list.ts'
+import type { Limits } from './limits.ts'
 
 /** A replica counts as listed if it has been for longer than any wait for the list. */
 const listedMs = 30_000
 
 export class Epochs implements Observer {
-  /** False while the list is wrong. */
-  isAssumed = true
   readonly #simulation: Simulation
   readonly #list: SimulatedList
-  readonly #clusters = new Set<string>()
+  readonly #limits: Limits
+  /** The highest token of each cluster, in the order in which they began. */
+  readonly #tokens = new Map<string, bigint>()
   /** The last configuration that each process had. */
   readonly #configurations = new Map<ProcessRun, Configuration>()
-  #maxToken = -1n
 
-  constructor(simulation: Simulation, list: SimulatedList) {
+  constructor(simulation: Simulation, list: SimulatedList, limits: Limits) {
     this.#simulation = simulation
     this.#list = list
+    this.#limits = limits
+  }
+
+  readonly onStep = (run: ProcessRun): void => {
+    const { state, clusterId, watches } = run.host.cluster
+    if (state.leading?.isReady !== true || clusterId === undefined || !run.host.isLeader) return
+    const token = tokenOf(watches.cursor.epoch, state.tree.revision)
+    if (token === this.#tokens.get(clusterId)) return
+    this.#tokens.set(clusterId, token)
+    this.#checkToken(run, clusterId, token + 1n)
   }
 
   readonly onNotice = (run: ProcessRun, notice: ClusterNotice): void => {
     if (notice.type === 'abandoned') this.#configurations.delete(run)
-    if (notice.type === 'applied') {
-      const token = tokenOf(run.host.cluster.watches.cursor.epoch, notice.batch.revision)
-      if (token > this.#maxToken) this.#maxToken = token
-    }
     if (notice.type !== 'configuration') return
     const { configuration } = notice
+    const { foundingId } = configuration
     const before = this.#configurations.get(run)
     this.#configurations.set(run, configuration)
-    if (this.#clusters.has(configuration.foundingId)) return
-    const isOfLatest = before?.foundingId === [...this.#clusters].at(-1)
-    this.#clusters.add(configuration.foundingId)
-    if (!this.isAssumed) return
-    this.#checkTokens(run, configuration)
-    if (before !== undefined && isOfLatest) this.#checkRecovery(run, before)
+    if (this.#tokens.has(foundingId)) return
+    const isOfLatest = before?.foundingId === [...this.#tokens.keys()].at(-1)
+    this.#tokens.set(foundingId, -1n)
+    const first = tokenOf(epochOf(configuration), run.host.cluster.state.tree.revision + 1)
+    this.#checkToken(run, foundingId, first)
+    if (before !== undefined && isOfLatest && !this.#limits.isListWrong)
+      this.#checkRecovery(run, before)
   }
 
-  #checkTokens(run: ProcessRun, configuration: Configuration): void {
-    const first = tokenOf(epochOf(configuration), run.host.cluster.state.tree.revision + 1)
-    if (first > this.#maxToken) return
-    this.#simulation.report('A2', `${run.name} starts with token ${first}, after ${this.#maxToken}`)
+  #checkToken(run: ProcessRun, cluster: string, next: bigint): void {
+    for (const [other, token] of this.#tokens) {
+      if (other === cluster || next > token || this.#limits.excuses(cluster, other)) continue
+      return this.#simulation.report('A2', `${run.name} would give token ${next}, after ${token}`)
+    }
   }
 
   #checkRecovery(run: ProcessRun, { foundingId, voters }: Configuration): void {

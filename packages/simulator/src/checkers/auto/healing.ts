@@ -45,9 +45,13 @@ export class Healing implements Observer {
 
   /**
    * Reports unless these replicas work as one cluster within `timeoutsMs` plus the time for their
-   * keys. Returns how long they took.
+   * keys. Returns how long they took. If they fail, `choose` may act as an operator, once.
    */
-  expectWithin(timeoutsMs: number, replicas: Iterable<SimulatedPeer>): number {
+  expectWithin(
+    timeoutsMs: number,
+    replicas: Iterable<SimulatedPeer>,
+    choose?: () => boolean,
+  ): number {
     const { world } = this.#simulation
     const since = world.now
     const runs = [...replicas].flatMap(({ run }) => run ?? [])
@@ -67,6 +71,8 @@ export class Healing implements Observer {
     }
     const isOver = () => world.now >= since + boundMs() || problem() === undefined
     this.#simulation.until(isOver, Number.POSITIVE_INFINITY)
+    if (problem() !== undefined && choose?.() === true)
+      return this.expectWithin(timeoutsMs, replicas)
     const text = problem() ?? this.#difference(runs)
     if (text !== undefined)
       this.#simulation.report('A4', `after ${boundMs().toFixed(0)} ms, ${text}`)

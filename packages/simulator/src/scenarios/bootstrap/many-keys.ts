@@ -21,7 +21,6 @@ function recovery(name: string, pace: Pace, exceedsTimeouts: boolean): Scenario 
         hasObserver: false,
         faultEveryMs: 0,
         faults: [],
-        endsWithWrongList: false,
       } as const
       const script = begin({ ...pace, auto, store: 'memory', voters: 5 })
       const run = new AutoRun(script.simulation, auto)

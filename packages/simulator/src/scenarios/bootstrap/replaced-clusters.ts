@@ -5,9 +5,9 @@ import { AutoRun } from '../../auto/run.ts'
 import type { SimulatedPeer } from '../../peer.ts'
 import type { Scenario } from '../scenario.ts'
 
-const calm = { lagMs: 0, faultEveryMs: 0, faults: [], endsWithWrongList: false } as const
+const calm = { lagMs: 0, faultEveryMs: 0, faults: [] } as const
 
-/** Guards `maxGrantMs` in cluster/src/auto/listing.ts. */
+/** Guards `maxGrantMs` in cluster/src/auto/leadership.ts. */
 export const observerOfDelistedLeader: Scenario = {
   name: 'the session of an observer ends before its delisted leader is replaced',
   run: (begin) => {
@@ -17,7 +17,6 @@ export const observerOfDelistedLeader: Scenario = {
     script.run(10_000)
     const leader = script.settle()
     run.orchestrator.replicas.delete(leader)
-    script.simulation.list?.outages.add(leader.machine)
     script.simulation.list?.remove(addressAt(leader))
     const successor = run.orchestrator.add()
     script.isolate(successor)
@@ -28,7 +27,7 @@ export const observerOfDelistedLeader: Scenario = {
   },
 }
 
-/** Guards `outranks` in cluster/src/auto/status.ts. */
+/** Guards `outranks` in cluster/src/auto/precedence.ts. */
 export const unequalReplicasRecover: Scenario = {
   name: 'two automatic replicas with unequal logs recover from the longer one',
   run: (begin) => {
