@@ -6,6 +6,8 @@ import type { Instant } from '@quorate/kernel'
 
 export class Claim {
   readonly startedAt: Instant
+  /** Until when a delisted replica may have gone on granting. */
+  grantsUntil: Instant = Number.NEGATIVE_INFINITY
   #idleSince: Instant | undefined
   #idleUntil: Instant = Number.NEGATIVE_INFINITY
 
@@ -17,6 +19,11 @@ export class Claim {
   onAllIdle(now: Instant, until: Instant): void {
     if (now > this.#idleUntil) this.#idleSince = now
     this.#idleUntil = until
+  }
+
+  /** Proof that a delisted replica has ended cuts its time short, but what it granted until now runs on. */
+  onStaleUntil(now: Instant, until: Instant): void {
+    this.grantsUntil = Math.max(until, Math.min(this.grantsUntil, now))
   }
 
   /** When the replicas will have been idle for `waitMs`. */

@@ -133,16 +133,14 @@ export class Listing {
   }
 
   /**
-   * When a cluster that runs on delisted replicas will have stopped (rule 4). `silent`: the addresses
-   * where no census has found out what runs.
+   * Until when a delisted replica may read its own address (rule 4). `silent`: the addresses where no
+   * census has found out what runs.
    */
-  settlesAt(silent: readonly Address[]): Instant {
+  staleUntil(silent: readonly Address[]): Instant {
     if (this.isExact) return never
-    const { timing, maxTimeoutMs } = this.#options
-    const after = (at: Instant, ms: number) => at + ms * (1 + timing.driftBound)
+    const after = (at: Instant, ms: number) => at + ms * (1 + this.#options.timing.driftBound)
     const cached = silent.map((address) => after(this.#absent.get(address) ?? never, this.cacheMs))
-    const staleUntil = Math.max(after(this.#changedAt, this.lagMs), ...cached)
-    return this.#readAt < staleUntil ? Number.POSITIVE_INFINITY : staleUntil + maxTimeoutMs()
+    return Math.max(after(this.#changedAt, this.lagMs), ...cached)
   }
 
   /** When the next reading is due. An exact list is read again only while a census needs it. */

@@ -27,7 +27,7 @@ export class Permit {
   #until: Instant = never
   /** When the latest reading began that made this replica an anchor. */
   #anchoredAt: Instant = never
-  /** The addresses of that reading, while nothing suggests that one of them started a cluster. */
+  /** The addresses known then, while nothing suggests that one of them started a cluster. */
   #excused: ReadonlySet<Address> = new Set()
   /** Whether this process has been suspended since its last permit, and so has missed events. */
   #hasStalled = false
@@ -120,16 +120,18 @@ export class Permit {
     // Learners are many, so they leave the full census to the voters if those are listed.
     const ofVoters = voters.flatMap((voter) => membership.get(voter)?.address ?? [])
     const isFull = isVoter || listing.isExact || !ofVoters.some((one) => listing.addresses.has(one))
-    const result = census.examine(isFull ? this.#replicaAddresses() : new Set(ofVoters), now)
+    const result = census.examine(isFull ? this.#replicaAddresses(now) : new Set(ofVoters), now)
     this.silent = result.silent
     for (const finding of result.findings) this.#share(finding, now)
     if (isFull) this.#resume(result, now)
   }
 
-  #replicaAddresses(): Set<Address> {
+  #replicaAddresses(now: Instant): Set<Address> {
     const { parts, listing } = this.#replica
     const replicas = liveMembers(parts).filter(({ tags }) => decodeTags(tags).isAuto === true)
     const addresses = knownAddresses(this.#replica, replicas)
+    // While the list works and still shows the address, a new process may have started there.
+    if (!listing.isFailing(now)) return addresses
     for (const address of addresses) if (listing.hasEnded(address)) addresses.delete(address)
     return addresses
   }
@@ -141,6 +143,7 @@ export class Permit {
     if (status.permitMs > 0) {
       const sharedMs = safeShareMs(status.permitMs, parts.timing.driftBound)
       this.#until = Math.max(this.#until, askedAt + Math.min(sharedMs, listing.permitMs))
+      this.#hasStalled = false
     }
     // Every version of the list then has an anchor. Otherwise a version from between the old anchor's
     // removal and this replica's entry could let a replacement start beside it.
@@ -154,8 +157,8 @@ export class Permit {
     const isListed = listing.isListed(now)
     const areAllHere = silent.length === 0 && listing.readAt !== never
     const isClear = isListed
-      ? silent.every((address) => this.#excused.has(address) || !listing.addresses.has(address))
-      : areAllHere && (isUnbroken || !this.#hasStalled)
+      ? silent.every((address) => this.#excused.has(address))
+      : areAllHere && !this.#hasStalled && (isUnbroken || listing.isFailing(now))
     if (!isClear || findings.some((finding) => this.#opposes(finding, isUnbroken))) {
       this.#unopposedSince = undefined
       return
@@ -189,8 +192,9 @@ export class Permit {
 
   #anchor(): void {
     const { listing } = this.#replica
+    if (this.#anchoredAt === listing.readAt) return
     this.#anchoredAt = listing.readAt
-    this.#excused = listing.addresses
+    this.#excused = new Set([...listing.addresses, ...listing.absent])
     this.#extend(listing.isExact ? Number.POSITIVE_INFINITY : listing.readAt)
   }
 

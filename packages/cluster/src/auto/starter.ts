@@ -168,12 +168,14 @@ export class Starter implements Component {
     const askedAt = Math.min(...findings.map((finding) => finding.askedAt))
     claim.onAllIdle(this.#now, askedAt + census.validMs)
     const waitMs = this.#maySessionsRemain(findings) ? sightings.maxTimeoutMs : 0
-    const legacyMs = sightings.hasVoterWithoutPermits ? sightings.maxTimeoutMs : 0
-    const settlesAt = waitMs === 0 ? never : listing.settlesAt(silent) + legacyMs
-    const winsAt = Math.max(claim.winsAt(waitMs), settlesAt)
+    const staleUntil = waitMs === 0 ? never : listing.staleUntil(silent)
+    claim.onStaleUntil(this.#now, staleUntil)
+    const timeouts = sightings.hasVoterWithoutPermits ? 2 : 1
+    const winsAt = Math.max(claim.winsAt(waitMs), claim.grantsUntil + timeouts * waitMs)
     this.#wakeAt(winsAt)
     // An older reading could miss a replica that has inherited the votes of those that are idle now.
-    if (this.#now < winsAt || listing.readAt < claim.readingFrom(waitMs, listing.lagMs)) return
+    const readingFrom = Math.max(staleUntil, claim.readingFrom(waitMs, listing.lagMs))
+    if (this.#now < winsAt || listing.readAt < readingFrom) return
     this.#startCluster()
   }
 

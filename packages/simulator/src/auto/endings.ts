@@ -1,9 +1,25 @@
 /** The trials that end an automatic run, once its replicas have healed. `Ending` describes them. */
 import { majority } from '@quorate/kernel'
 import { holds } from '../checkers/auto/holders.ts'
-import { addressAt } from './orchestrator.ts'
+import type { Limits } from '../checkers/auto/limits.ts'
+import type { Steadiness } from '../checkers/auto/steadiness.ts'
+import type { SimulatedPeer } from '../peer.ts'
+import type { ProcessRun } from '../process-run.ts'
+import type { Simulation } from '../simulation.ts'
+import type { SimulatedList } from '../world/replica-list.ts'
+import { addressAt, type Orchestrator } from './orchestrator.ts'
 import type { Ending } from './plan.ts'
-import type { AutoRun } from './run.ts'
+
+/** What a trial uses of an `AutoRun`. */
+interface AutoRun {
+  readonly simulation: Simulation
+  readonly orchestrator: Orchestrator
+  readonly list: SimulatedList
+  readonly limits: Limits
+  readonly steadiness: Steadiness
+  readonly runs: readonly ProcessRun[]
+  expectHealing(replicas: Set<SimulatedPeer>): number
+}
 
 /** Two clusters that can reach each other find out within this time. */
 const meetingMs = 4_000

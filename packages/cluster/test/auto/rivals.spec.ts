@@ -1,0 +1,73 @@
+import assert from 'node:assert/strict'
+import { probationMs } from '../../src/auto/precedence.ts'
+import { type OwnSide, Rivals } from '../../src/auto/rivals.ts'
+import type { ReplicaStatus } from '../../src/auto/status.ts'
+
+const wallMs = 1_800_000_000_000
+const [hourAgo, dayAgo, minuteAgo] = [wallMs - 3_600_000, wallMs - 86_400_000, wallMs - 60_000]
+
+function cluster(id: string, firstEpoch: number, more: Partial<ReplicaStatus> = {}) {
+  const working = { hasLeader: true, isCandidate: true, isPinned: false, isEmpty: false }
+  return { cluster: { id, epoch: firstEpoch }, firstEpoch, ...working, ...more } as ReplicaStatus
+}
+
+/** What a replica of the first cluster does when it meets the second. */
+function reaction(status: ReplicaStatus, rival: ReplicaStatus, more: Partial<OwnSide> = {}) {
+  const rivals = new Rivals()
+  rivals.onStatus('10.0.0.2:7', rival, status.cluster?.id ?? '', 0)
+  const replica = { isReplica: true, isDurable: false, isServed: true, workedAtWallMs: wallMs }
+  const verdict = rivals.judge({ ...replica, status, wallMs, kept: undefined, ...more }, 2_500)
+  if (verdict === undefined) return 'stays'
+  return verdict.joins ? 'joins' : 'stops'
+}
+
+const both = (a: ReplicaStatus, b: ReplicaStatus, more?: Partial<OwnSide>) => [
+  reaction(a, b, more),
+  reaction(b, a, more),
+]
+
+describe('when two clusters meet', () => {
+  const old = cluster('old', dayAgo)
+
+  it('one that was bootstrapped minutes ago joins the older', () => {
+    assert.deepEqual(both(old, cluster('new', minuteAgo)), ['stays', 'joins'])
+    assert.deepEqual(both(old, cluster('new', wallMs - probationMs)), ['stops', 'stays'])
+  })
+
+  it('an empty one joins, whatever its age', () => {
+    assert.deepEqual(both(old, cluster('new', hourAgo, { isEmpty: true })), ['stays', 'joins'])
+    assert.deepEqual(both({ ...old, isEmpty: true }, cluster('new', minuteAgo)), ['joins', 'stays'])
+  })
+
+  it('a cluster of release 0.2.0 counts as the older', () => {
+    assert.deepEqual(both({ ...old, firstEpoch: 0 }, cluster('new', minuteAgo)), ['stays', 'joins'])
+  })
+
+  it('older data without a leader does not stop a cluster with data', () => {
+    const stale = { ...old, hasLeader: false }
+    assert.deepEqual(both(stale, cluster('new', minuteAgo)), ['stays', 'stays'])
+    assert.equal(reaction(cluster('new', minuteAgo, { isEmpty: true }), stale), 'joins')
+  })
+
+  it('a replica joins the recovery of its cluster, unless it has worked since or has a disk', () => {
+    const recovered = { ...old, cluster: { id: 'new', epoch: minuteAgo } }
+    assert.deepEqual(both(old, recovered, { workedAtWallMs: hourAgo }), ['joins', 'stays'])
+    assert.deepEqual(both(old, recovered), ['stops', 'stays'])
+    const onDisk = { ...old, isPinned: true }
+    assert.equal(reaction(onDisk, recovered, { workedAtWallMs: hourAgo }), 'stops')
+  })
+
+  it("an operator's choice overrides every other rule", () => {
+    assert.deepEqual(both(old, cluster('new', minuteAgo), { kept: 'new' }), ['joins', 'stays'])
+    assert.deepEqual(both(old, cluster('new', hourAgo), { kept: 'old' }), ['stays', 'joins'])
+  })
+
+  it('an observer follows the cluster that works, once its own has stopped', () => {
+    const observer = { isReplica: false }
+    assert.equal(reaction(old, cluster('new', minuteAgo), observer), 'stays')
+    assert.equal(
+      reaction(old, cluster('new', minuteAgo), { ...observer, isServed: false }),
+      'joins',
+    )
+  })
+})
