@@ -45,10 +45,12 @@ import { AdvertisedName } from './net/advertised-name.ts'
 import { bindError, isInUse } from './net/bind-error.ts'
 import { frameProtocol } from './net/cluster-tag.ts'
 import type { InterfaceTable } from './net/interfaces.ts'
+import { isNear } from './net/near.ts'
 import { ownHost } from './net/own-host.ts'
 import { isOwnHost, readInterfaces } from './net/system-interfaces.ts'
 import { type PortsOptions, type RuntimeWarning, resolveOptions } from './options.ts'
 import { GossipPort } from './pubsub/pubsub.ts'
+import { ForeignPeers } from './replicas/foreign-peers.ts'
 import { type HostRegistry, registerJoiner } from './replicas/host-registry.ts'
 import { ListPort, listKind } from './replicas/list-port.ts'
 import { memoryStorage } from './storage/memory-storage.ts'
@@ -139,13 +141,14 @@ async function openChecked(checked: PortsOptions): Promise<RuntimePorts> {
   let ports: SocketPorts | undefined
   try {
     const bound = await takeOver(() => bind(common, disk?.privateKey), waitMs)
-    ports = new SocketPorts({ ...common, disk, ...bound })
+    ports = new SocketPorts({ ...common, disk, ...bound, isListedOnHost: list?.kind === 'host' })
     await ports.pods?.check()
     const listed = {
       pods: ports.pods,
       cluster,
       address: ports.address,
       sources: common.sources,
+      foreignPeers: ports.foreignPeers,
       warn: warn('discovery'),
     }
     ports.list = list && (await ListPort.open({ ...list, ...listed }))
@@ -177,7 +180,7 @@ interface Bound {
   readonly node: Node
 }
 
-type Given = Common & Bound & { readonly disk: Disk | undefined }
+type Given = Common & Bound & { readonly disk: Disk | undefined; readonly isListedOnHost: boolean }
 
 class SocketPorts implements RuntimePorts {
   readonly id: PeerId
@@ -193,6 +196,7 @@ class SocketPorts implements RuntimePorts {
   readonly storage: Storage
   readonly counters: Counters
   readonly pods: PodList | undefined
+  readonly foreignPeers: ForeignPeers | undefined
   list: ListPort | undefined
   readonly #given: Given
   readonly #protocol: string
@@ -221,24 +225,24 @@ class SocketPorts implements RuntimePorts {
     // Each component takes what it needs from this object.
     const shared = { ...given, cluster, protocol: this.#protocol, dial: node.dial, clock, handle }
     const allow = options.allow && new Set([self, ...options.allow])
-    const authenticator = new Authenticator({ ...shared, self, allow })
+    const onAdmitted = (peer: PeerId) => this.foreignPeers?.onAdmitted(peer)
+    const authenticator = new Authenticator({ ...shared, self, allow, onAdmitted })
     const onFrame = (from: PeerId, bytes: Uint8Array) => handle({ type: 'frame', from, bytes })
     this.#inbound = new InboundStreams({ ...shared, authenticator, onFrame })
     this.gossip = options.gossip === false ? undefined : this.#makeGossip(given)
     const { gossip } = this
     this.streams = new OutboundStreams({ ...shared, authenticator, trustedSubnets, gossip })
     const identify = (address: string) => authenticator.identify(address)
-    const trustsRefusals = options.list !== undefined && transport.showsCrash
+    const trustsRefusals = (address: string) =>
+      options.list !== undefined && transport.showsCrash && isNear(address, trustedSubnets)
     const probing = { clock, identify, handle, trustsRefusals }
     this.prober = transport.name === 'tcp' ? new AddressProber(probing) : undefined
+    this.foreignPeers = given.isListedOnHost ? this.#makeForeignPeers(authenticator) : undefined
     this.#authProber = new AuthProber({
       clock,
       isHeard: (address) => address === this.address || datagrams.isHeard(address),
       hasHeard: () => datagrams.hasHeard,
-      probe: async (address) => {
-        // Every authentication probe of a stalled process would stay in its accept backlog.
-        if (this.prober?.isWaitingFor(address) !== true) await authenticator.probe(address)
-      },
+      probe: (address) => this.#probeSecret(authenticator, address),
     })
     const { kubernetes } = given.sources
     this.pods = kubernetes && new PodList(kubernetes, this.address)
@@ -283,11 +287,14 @@ class SocketPorts implements RuntimePorts {
   registerJoiner(): void {
     if (this.#closing !== undefined) return
     const { options, warn } = this.#given
-    this.#joinerEntry ??= registerJoiner(options.cluster, this.address).catch((cause: Error) => {
-      const text = `replicas that listen on loopback cannot see this peer, so a new cluster may not wait for its locks: ${cause.message}`
-      warn('discovery')(new Error(text, { cause }))
-      return undefined
-    })
+    const warning = { warn: warn('discovery') }
+    this.#joinerEntry ??= registerJoiner(options.cluster, this.address, warning).catch(
+      (cause: Error) => {
+        const text = `replicas that listen on loopback cannot see this peer, so a new cluster may not wait for its locks: ${cause.message}`
+        warn('discovery')(new Error(text, { cause }))
+        return undefined
+      },
+    )
   }
 
   rotateSecret(secrets: Secrets): void {
@@ -295,6 +302,7 @@ class SocketPorts implements RuntimePorts {
     if (keyring === undefined) throw noSecretError()
     const { encryption } = keyring
     keyring.rotate(secrets)
+    this.foreignPeers?.onRotated()
     if (keyring.encryption !== encryption) this.streams.renew()
     this.streams.expel()
     this.#inbound.expel()
@@ -323,6 +331,7 @@ class SocketPorts implements RuntimePorts {
   async #closeAll(): Promise<void> {
     this.#given.advertisedName?.close()
     this.#authProber.close()
+    this.foreignPeers?.close()
     this.prober?.close()
     const gossip = this.gossip?.close().catch(this.#given.warn('gossip'))
     await Promise.all([this.#discovery.close(), this.datagrams.close(), this.streams.close()])
@@ -330,6 +339,26 @@ class SocketPorts implements RuntimePorts {
     this.#inbound.close()
     this.#given.pendingConnections.close()
     await this.#given.node.stop()
+  }
+
+  async #probeSecret(authenticator: Authenticator, address: string): Promise<void> {
+    // Every authentication probe of a stalled process would stay in its accept backlog.
+    if (this.prober?.isWaitingFor(address) === true) return
+    // The replicas of a host need no peer of another project, so its refusal is only a warning.
+    const mayRefuse =
+      !this.#given.isListedOnHost || (await authenticator.compareSecrets(address)) === 'not-foreign'
+    if (mayRefuse) await authenticator.probe(address)
+  }
+
+  #makeForeignPeers(authenticator: Authenticator): ForeignPeers {
+    return new ForeignPeers({
+      clock: this.clock,
+      address: this.address,
+      isHeard: (address) => this.datagrams.isHeard(address),
+      forgetHeard: (address) => this.datagrams.forgetHeard(address),
+      isStalled: (address) => this.prober?.isWaitingFor(address) === true,
+      compareSecrets: (address) => authenticator.compareSecrets(address),
+    })
   }
 
   #makeGossip({ options, counters, keyring, node }: Common & Bound): GossipPort {

@@ -15,10 +15,11 @@ import {
   HandshakeRefused,
   type HandshakeResult,
   initiateHandshake,
+  type RefusalReason,
   refusalText,
   respondToHandshake,
 } from './handshake.ts'
-import type { Keyring } from './keyring.ts'
+import type { Keyring, SecretKeys } from './keyring.ts'
 import type { PendingConnections } from './pending-connections.ts'
 
 /** A running peer answers within milliseconds, as it does for a link. */
@@ -29,6 +30,15 @@ const foreignErrors: ReadonlySet<string> = new Set([
   'UnsupportedProtocolError',
   'InvalidPeerIdError',
 ])
+
+const secretMismatches: ReadonlySet<RefusalReason> = new Set([
+  'wrong-secret',
+  'other-has-none',
+  'other-needs-one',
+])
+
+/** `foreign` is the identity of a peer that has refused every secret of this one. */
+export type SecretComparison = { readonly foreign: PeerId } | 'not-foreign' | 'unknown'
 
 export interface AuthenticatorOptions {
   readonly cluster: string
@@ -42,6 +52,8 @@ export interface AuthenticatorOptions {
   readonly counters: Counters
   readonly notices: ThrottledWarnings
   readonly handle: (input: NetworkInput) => void
+  /** Called when a peer has authenticated on an inbound stream. */
+  readonly onAdmitted?: (peer: PeerId) => void
 }
 
 export class Authenticator {
@@ -52,7 +64,7 @@ export class Authenticator {
   }
 
   /** Authenticates an outbound stream. Rejects if the handshake fails. */
-  async ask(stream: Stream, connection: Connection): Promise<HandshakeResult> {
+  async ask(stream: Stream, connection: Connection, proves?: SecretKeys): Promise<HandshakeResult> {
     const { cluster, keyring, self: initiator, allow, pendingConnections } = this.#options
     const responder = connection.remotePeer.toString()
     const admission = await initiateHandshake(stream, {
@@ -61,6 +73,7 @@ export class Authenticator {
       initiator,
       responder,
       allow,
+      proves,
     })
     pendingConnections.admittedBy(connection)
     return admission
@@ -72,7 +85,9 @@ export class Authenticator {
     const initiator = remotePeer.toString()
     const ends = { cluster, keyring, initiator, responder, allow }
     try {
-      return { by: await respondToHandshake(stream, ends) }
+      const by = await respondToHandshake(stream, ends)
+      this.#options.onAdmitted?.(initiator)
+      return { by }
     } catch (error) {
       if (error instanceof HandshakeRefused) {
         counters.inboundRefused++
@@ -127,13 +142,65 @@ export class Authenticator {
     }
   }
 
+  /**
+   * Checks whether the peer at an address has no secret in common with this one, and warns if so.
+   * During a rotation either of two secrets may be the common one, so it offers each. Never rejects.
+   */
+  async compareSecrets(address: Address): Promise<SecretComparison> {
+    const { keyring, cluster, notices } = this.#options
+    const target = this.#targetOf(address)
+    if (target === undefined) return 'unknown'
+    const held = keyring?.held
+    let refusal: { readonly peer: PeerId; readonly reason: RefusalReason } | undefined
+    for (const keys of held ?? [undefined]) {
+      const answer = await this.#offer(target, keys).catch(() => undefined)
+      if (answer === undefined) return 'unknown'
+      const { peer, reason } = answer
+      if (reason === undefined || !secretMismatches.has(reason)) return 'not-foreign'
+      if (refusal !== undefined && refusal.peer !== peer) return 'unknown'
+      refusal = { peer, reason }
+    }
+    if (refusal === undefined || keyring?.held !== held) return 'unknown'
+    const text = `${refusalText(refusal.reason, `the peer at ${address}`, cluster)}, so it counts as another project with a cluster of its own; give each project its own cluster name, or all peers of one project the same secret`
+    notices.report('another-project', address, () => text)
+    return { foreign: refusal.peer }
+  }
+
+  /** Proves one secret. Returns the other end, and the reason if it refused. */
+  #offer(
+    target: string,
+    keys: SecretKeys | undefined,
+  ): Promise<{ peer: PeerId; reason?: RefusalReason }> {
+    return this.#onOwnConnection(target, async (stream, connection) => {
+      const peer = connection.remotePeer.toString()
+      try {
+        await this.ask(stream, connection, keys)
+        return { peer }
+      } catch (error) {
+        if (error instanceof HandshakeRefused) return { peer, reason: error.reason }
+        throw error
+      }
+    })
+  }
+
   #targetOf(address: Address): string | undefined {
     const parsed = parseAddress(address)
     return parsed && streamsAt(this.#options.transport, parsed)
   }
 
   /** Runs the handshake on a connection of its own, and returns the identity of the other end. */
-  async #authenticate(target: string): Promise<PeerId> {
+  #authenticate(target: string): Promise<PeerId> {
+    return this.#onOwnConnection(target, async (stream, connection) => {
+      const { isMutual } = await this.ask(stream, connection)
+      if (!isMutual) throw new HandshakeRefused('wrong-secret')
+      return connection.remotePeer.toString()
+    })
+  }
+
+  async #onOwnConnection<T>(
+    target: string,
+    use: (stream: Stream, connection: Connection) => Promise<T>,
+  ): Promise<T> {
     const { dial, protocol } = this.#options
     const signal = timeoutSignal(probeTimeoutMs)
     let connection: Connection | undefined
@@ -141,10 +208,7 @@ export class Authenticator {
     signal.addEventListener('abort', giveUp, { once: true })
     try {
       connection = await dial(parseMultiaddr(target), signal)
-      const stream = await connection.newStream([protocol], { signal })
-      const { isMutual } = await this.ask(stream, connection)
-      if (!isMutual) throw new HandshakeRefused('wrong-secret')
-      return connection.remotePeer.toString()
+      return await use(await connection.newStream([protocol], { signal }), connection)
     } finally {
       signal.removeEventListener('abort', giveUp)
       connection?.abort(new Error('the authentication probe is complete'))

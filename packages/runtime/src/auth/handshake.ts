@@ -97,6 +97,8 @@ export interface Ends {
   readonly responder: PeerId
   /** The allow list. If undefined, every peer that knows the secret is accepted. */
   readonly allow?: ReadonlySet<PeerId> | undefined
+  /** The secret that an initiator proves. @default the one that it encrypts with */
+  readonly proves?: SecretKeys | undefined
 }
 
 export interface HandshakeResult {
@@ -135,7 +137,7 @@ async function onAnswer(
   }
   if (answer !== challenged) throw refusalOf(answer)
   const nonces = [nonce, await exchange.take(nonceBytes)]
-  const keys = keyring.encryption
+  const keys = ends.proves ?? keyring.encryption
   const key = keys.for('admission')
   exchange.send(proof(key, 'initiator', ends, nonces))
   const verdict = await takeCode(exchange)

@@ -100,6 +100,7 @@ export class BoundDatagrams implements Datagrams {
   readonly #cipher: MessageCipher | undefined
   readonly #mismatched: DatagramOptions['mismatched']
   readonly #heard = new Set<Address>()
+  #hasHeard = false
   readonly #parsed = new Map<Address, { host: string; port: number } | undefined>()
   readonly #onSent: (error: Error | null) => void
   #isClosed = false
@@ -145,7 +146,12 @@ export class BoundDatagrams implements Datagrams {
 
   /** Whether a datagram of a peer of this cluster has come from anywhere. */
   get hasHeard(): boolean {
-    return this.#heard.size > 0
+    return this.#hasHeard
+  }
+
+  /** Makes `isHeard` false for an address until its next datagram. */
+  forgetHeard(address: Address): void {
+    this.#heard.delete(address)
   }
 
   /** Returns the message in a packet, or undefined if the packet must be dropped. */
@@ -167,6 +173,7 @@ export class BoundDatagrams implements Datagrams {
     if (this.#heard.has(from)) return
     if (this.#heard.size >= maxHeard) this.#heard.clear()
     this.#heard.add(from)
+    this.#hasHeard = true
   }
 
   send(to: Address, bytes: Uint8Array): void {

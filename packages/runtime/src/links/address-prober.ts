@@ -16,6 +16,7 @@ import {
   type Prober,
   parseAddress,
 } from '@quorate/kernel'
+import { isRefused } from './crash-probe.ts'
 
 /** The multistream-select header, which both ends of a libp2p connection send first. */
 const header = Buffer.from('\x13/multistream/1.0.0\n', 'latin1')
@@ -31,6 +32,12 @@ const maxPromptDrops = 3
 
 /** Handshakes cost CPU time that the peer needs for starting. */
 const maxHandshakes = 4
+
+/**
+ * Linux refuses one datagram a second for each sender (`icmp_ratelimit`), and this peer's polls of
+ * the address use those refusals up. Frequent datagrams for over a second get the next one.
+ */
+const refusalPatience = { timeoutMs: 1_500, maxPauseMs: 10 }
 
 /** Errors of this process or host, which say nothing about the address. */
 const localErrors: ReadonlySet<unknown> = new Set([
@@ -49,8 +56,8 @@ export interface AddressProberOptions {
   /** Runs the authentication handshake at an address. Never rejects. */
   readonly identify: (address: Address) => Promise<Identity>
   readonly handle: (input: NetworkInput) => void
-  /** Whether a refused connection shows that no peer listens there. */
-  readonly trustsRefusals?: boolean
+  /** Whether the refusal of both TCP and UDP at an address shows that no peer listens there. */
+  readonly trustsRefusals?: (address: Address) => boolean
 }
 
 interface Probe {
@@ -60,6 +67,8 @@ interface Probe {
   isSilent: boolean
   /** Cancels the report of silence; set once a connection has been accepted. */
   cancelReport?: () => void
+  /** Ends the check of a refusal. */
+  confirming?: AbortController
   socket: Socket | undefined
   cancelTimer: (() => void) | undefined
 }
@@ -89,6 +98,7 @@ export class AddressProber implements Prober {
     this.#probes.delete(address)
     this.#awaitingHandshake.delete(probe)
     probe.cancelReport?.()
+    probe.confirming?.abort()
     release(probe)
   }
 
@@ -133,13 +143,25 @@ export class AddressProber implements Prober {
       if (connectedAt !== undefined || error?.code === 'ECONNRESET') {
         this.#onDropped(probe, connectedAt)
       } else if (localErrors.has(error?.code)) this.#retry(probe)
-      else {
-        const isRefused = error?.code === 'ECONNREFUSED' && this.#options.trustsRefusals === true
-        this.#finish(probe, { result: 'absent', ...(isRefused && { isRefused }) })
-      }
+      else if (error?.code === 'ECONNREFUSED' && this.#options.trustsRefusals?.(probe.address)) {
+        void this.#confirmRefusal(probe)
+      } else this.#finish(probe, { result: 'absent' })
     }
     socket.on('error', onEnd)
     socket.once('end', onEnd)
+  }
+
+  /** A firewall may reset connections to a running peer, so a refusal must be crash evidence. */
+  async #confirmRefusal(probe: Probe): Promise<void> {
+    release(probe)
+    probe.cancelReport?.()
+    probe.confirming = new AbortController()
+    const { signal } = probe.confirming
+    const refused = await isRefused(probe.address, { ...refusalPatience, signal }).catch(
+      () => false,
+    )
+    if (!signal.aborted)
+      this.#finish(probe, { result: 'absent', ...(refused && { isRefused: true }) })
   }
 
   #onAccepted(probe: Probe): void {

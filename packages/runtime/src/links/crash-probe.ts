@@ -18,6 +18,15 @@ const keptMs = 25
 /** A listener that drops this many connections in a row is alive and rejecting them. */
 const maxTcpTries = 8
 
+export interface Patience {
+  /** @default 250 */
+  readonly timeoutMs?: number
+  /** The longest pause between two datagrams. @default no limit */
+  readonly maxPauseMs?: number
+  /** Ends the probe, with the result false. */
+  readonly signal?: AbortSignal
+}
+
 /** Receives a probe's result once, unless the probe was ended first. */
 type Report = (refused: boolean) => void
 type End = () => void
@@ -26,7 +35,8 @@ type End = () => void
  * Resolves to true only if both TCP and UDP are refused at the address, and to false as soon as one
  * is not. The code is kept short because it runs cold, right after a crash.
  */
-export function isRefused(address: Address): Promise<boolean> {
+export function isRefused(address: Address, patience: Patience = {}): Promise<boolean> {
+  const { timeoutMs = probeTimeoutMs, maxPauseMs = Number.POSITIVE_INFINITY, signal } = patience
   const target = parseAddress(address)
   if (target === undefined || isIP(target.host) === 0) return Promise.resolve(false)
   const { host, port } = target
@@ -39,9 +49,10 @@ export function isRefused(address: Address): Promise<boolean> {
       for (const end of ends) end()
       resolve(refused)
     }
-    const timer = setTimeout(report, probeTimeoutMs, false)
+    const timer = setTimeout(report, timeoutMs, false)
+    signal?.addEventListener('abort', () => report(false), { once: true })
     ends.push(probeTcp(host, port, report))
-    ends.push(probeUdp(host, port, report))
+    ends.push(probeUdp(host, port, maxPauseMs, report))
   })
 }
 
@@ -88,7 +99,7 @@ function probeTcp(host: string, port: number, report: Report): End {
   return end
 }
 
-function probeUdp(host: string, port: number, report: Report): End {
+function probeUdp(host: string, port: number, maxPauseMs: number, report: Report): End {
   const family = isIP(host) === 6 ? 6 : 4
   const socket = createSocket({
     type: family === 6 ? 'udp6' : 'udp4',
@@ -114,7 +125,7 @@ function probeUdp(host: string, port: number, report: Report): End {
     socket.send(new Uint8Array(1), (error) => {
       if (error !== null && error !== undefined) answer(isRefusal(error))
     })
-    sending = setTimeout(send, nextMs, 2 * nextMs)
+    sending = setTimeout(send, nextMs, Math.min(2 * nextMs, maxPauseMs))
   }
   socket.on('error', (error) => answer(isRefusal(error)))
   // Any answer shows that a process is listening.

@@ -14,9 +14,7 @@ import {
 } from '@quorate/kernel'
 import type { Authenticator } from '../auth/authenticator.ts'
 import { streamsAt, type Transport } from '../libp2p/transport.ts'
-import { isNeighbour } from '../net/interfaces.ts'
-import { isInSubnets } from '../net/subnets.ts'
-import { readInterfaces } from '../net/system-interfaces.ts'
+import { isNear } from '../net/near.ts'
 import type { GossipPort } from '../pubsub/pubsub.ts'
 import { queueMicrotask } from '../time/real-time.ts'
 import { isRefused } from './crash-probe.ts'
@@ -184,14 +182,4 @@ export class OutboundStreams implements Streams {
     const ending = link.ended().finally(() => this.#ending.delete(ending))
     this.#ending.add(ending)
   }
-}
-
-/**
- * Whether the address is in a local or trusted subnet. Elsewhere, a middlebox may refuse
- * connections on behalf of a live process. Returns false if the interfaces cannot be listed, for
- * example for lack of file descriptors.
- */
-function isNear(address: Address, trustedSubnets: readonly string[] = []): boolean {
-  const host = parseAddress(address)?.host ?? ''
-  return isInSubnets(trustedSubnets, host) || isNeighbour(host, () => readInterfaces() ?? {})
 }

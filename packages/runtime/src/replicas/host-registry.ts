@@ -8,7 +8,7 @@
  */
 import { once } from 'node:events'
 import { mkdirSync, writeFileSync } from 'node:fs'
-import { readdir, readFile, rm, rmdir } from 'node:fs/promises'
+import { access, constants, readdir, readFile, rm, rmdir, stat } from 'node:fs/promises'
 import { createServer } from 'node:net'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
@@ -16,10 +16,25 @@ import { type Address, type ListReading, QuorateError } from '@quorate/kernel'
 import { registryName } from '../net/cluster-tag.ts'
 import { clearTimeout, setTimeout } from '../time/real-time.ts'
 
+export interface RegistryEntry {
+  /** The peer's address, after a mark if it is not a replica. */
+  readonly text: string
+  /** Tells the entry from earlier and later ones with the same text. */
+  readonly id: string
+}
+
 export interface HostRegistry {
-  readonly addresses: () => Promise<Address[]>
+  readonly entries: () => Promise<RegistryEntry[]>
   /** Removes this peer's entry. Never rejects. */
   readonly close: () => Promise<void>
+}
+
+export interface RegistryOptions {
+  readonly warn?: (error: Error) => void
+  /** The kernel's table of Unix sockets. `ProcSubset=pid` hides /proc/net, but not this path. */
+  readonly table?: string
+  /** Where release 0.2.0 reads that table. */
+  readonly formerTable?: string
 }
 
 /** Starts the entry of a peer that is not a replica. */
@@ -33,52 +48,102 @@ const touchIntervalMs = 3_600_000
  *
  * @throws QuorateError ERR_QUORATE_ADDRESS_UNAVAILABLE if no entry can be made.
  */
-export async function registerOnHost(cluster: string, address: Address): Promise<HostRegistry> {
+export async function registerOnHost(
+  cluster: string,
+  address: Address,
+  options: RegistryOptions = {},
+): Promise<HostRegistry> {
+  const { warn, table = '/proc/self/net/unix', formerTable = '/proc/net/unix' } = options
   const name = registryName(cluster)
-  const registry = process.platform === 'linux' ? await inKernel(name, address) : undefined
   const directory = join(tmpdir(), name)
-  try {
-    return registry ?? (await inDirectory(directory, address))
-  } catch (cause) {
-    const text = `bootstrap 'auto' cannot register this process in ${directory} (${(cause as Error).message}); make the temporary directory writable, or list the replicas in \`discovery\``
-    throw new QuorateError('ERR_QUORATE_ADDRESS_UNAVAILABLE', text, { address })
+  const inFiles = () =>
+    inDirectory(directory, address).catch((cause: Error) => {
+      const text = `bootstrap 'auto' cannot register this process in ${directory} (${cause.message}); make the temporary directory writable, or list the replicas in \`discovery\``
+      throw new QuorateError('ERR_QUORATE_ADDRESS_UNAVAILABLE', text, { address })
+    })
+  if (process.platform !== 'linux') return await inFiles()
+  const { problem, ...kernel } = await inKernel(name, address, table)
+  if (problem === undefined) {
+    if (await isReadable(formerTable)) return kernel
+    // In this sandbox, replicas of 0.2.0 use the directory alone. They cannot start without it.
+    const files = await inFiles().catch(() => undefined)
+    return files === undefined ? kernel : both(kernel, files)
   }
+  const files = await inFiles().catch(async (error: Error) => {
+    await kernel.close()
+    throw error
+  })
+  const text = `bootstrap 'auto' cannot list this machine's peers through the kernel (${problem}), so it uses ${directory}; replicas that do not share that directory may start a second cluster. Allow Unix sockets and ${table}, or list the replicas in \`discovery.file\``
+  warn?.(new Error(text))
+  // The socket stays, so that replicas outside the sandbox see this one.
+  return both({ ...kernel, entries: async () => [] }, files)
 }
 
 /** Registers a peer that is not a replica, so that a new cluster can wait for its session to end. */
-export function registerJoiner(cluster: string, address: Address): Promise<HostRegistry> {
-  return registerOnHost(cluster, joinerMark + address)
+export function registerJoiner(
+  cluster: string,
+  address: Address,
+  options?: RegistryOptions,
+): Promise<HostRegistry> {
+  return registerOnHost(cluster, joinerMark + address, options)
 }
 
 /** Sorts the entries of a registry into replicas and other peers. */
-export function byRole(entries: readonly string[]): Pick<ListReading, 'addresses' | 'joiners'> {
-  const isJoiner = (entry: string) => entry.startsWith(joinerMark)
+export function byRole(
+  entries: readonly RegistryEntry[],
+): Pick<ListReading, 'addresses' | 'joiners'> {
+  const isJoiner = ({ text }: RegistryEntry) => text.startsWith(joinerMark)
   return {
-    addresses: entries.filter((entry) => !isJoiner(entry)),
-    joiners: entries.filter(isJoiner).map((entry) => entry.slice(joinerMark.length)),
+    addresses: [...new Set(entries.filter((entry) => !isJoiner(entry)).map(addressOfEntry))],
+    joiners: [...new Set(entries.filter(isJoiner).map(addressOfEntry))],
   }
 }
 
-/** Returns undefined in a sandbox that forbids or hides abstract sockets. */
-async function inKernel(name: string, address: Address): Promise<HostRegistry | undefined> {
+export function addressOfEntry({ text }: RegistryEntry): Address {
+  return text.startsWith(joinerMark) ? text.slice(joinerMark.length) : text
+}
+
+/** `problem` is set in a sandbox that forbids or hides abstract sockets. */
+async function inKernel(
+  name: string,
+  address: Address,
+  table: string,
+): Promise<HostRegistry & { readonly problem?: string }> {
   const server = createServer((socket) => socket.destroy()).unref()
   const close = () => new Promise<void>((resolve) => server.close(() => resolve()))
-  const entry = new RegExp(` @${name}-([^@\\s]+)`, 'g')
-  const read = async () => [...(await readFile('/proc/net/unix', 'latin1')).matchAll(entry)]
-  // The kernel may skip a line if other sockets close while the file is read, so it is read twice.
-  const addresses = async () => [
-    ...new Set([...(await read()), ...(await read())].map(([, found = '']) => found)),
-  ]
+  // The last two columns are the socket's inode and its name.
+  const line = new RegExp(`(\\d+) @${name}-([^@\\s]+)`, 'g')
+  const read = async () => [...(await readFile(table, 'latin1')).matchAll(line)]
+  const entries = async () => {
+    // The kernel may skip a line if other sockets close while the file is read, so it is read twice.
+    const lines = new Map([...(await read()), ...(await read())].map((found) => [found[0], found]))
+    return [...lines.values()].map(([, id = '', text = '']) => ({ id, text }))
+  }
   try {
     // `exclusive` keeps `node:cluster` from binding the name in the primary process.
     await once(server.listen({ path: `\0${name}-${address}`, exclusive: true }), 'listening')
     server.on('error', () => {})
-    if ((await addresses()).includes(address)) return { addresses, close }
-  } catch {
-    // The directory is used instead.
+    if ((await entries()).some(({ text }) => text === address)) return { entries, close }
+    return { entries, close, problem: `${table} does not show abstract sockets` }
+  } catch (error) {
+    return { entries, close, problem: (error as Error).message.replaceAll('\0', '@') }
   }
-  await close()
-  return undefined
+}
+
+function both(first: HostRegistry, second: HostRegistry): HostRegistry {
+  return {
+    entries: async () => [...(await first.entries()), ...(await second.entries())],
+    close: async () => void (await Promise.all([first.close(), second.close()])),
+  }
+}
+
+async function isReadable(path: string): Promise<boolean> {
+  try {
+    await access(path, constants.R_OK)
+    return true
+  } catch {
+    return false
+  }
 }
 
 export async function inDirectory(directory: string, address: Address): Promise<HostRegistry> {
@@ -104,7 +169,7 @@ export async function inDirectory(directory: string, address: Address): Promise<
   }
   let timer = setTimeout(touch, touchIntervalMs).unref()
   return {
-    addresses: () => liveEntries(directory),
+    entries: () => liveEntries(directory),
     close: async () => {
       clearTimeout(timer)
       await rm(own, { force: true }).catch(() => {})
@@ -117,15 +182,20 @@ export async function inDirectory(directory: string, address: Address): Promise<
  * Removes the entries of processes that have ended. If a process id was reused, its entry stays, but
  * the census finds that its address refuses connections.
  */
-async function liveEntries(directory: string): Promise<Address[]> {
-  const addresses: Address[] = []
+async function liveEntries(directory: string): Promise<RegistryEntry[]> {
+  const entries: RegistryEntry[] = []
   for (const file of await readdir(directory)) {
     const [, pid, address] = /^(\d+)-(.+)$/.exec(file) ?? []
     if (address === undefined) continue
-    if (isAlive(Number(pid))) addresses.push(decodeURIComponent(address))
-    else await rm(join(directory, file), { force: true })
+    const path = join(directory, file)
+    if (isAlive(Number(pid))) {
+      // One process may run several peers at an address, one after the other.
+      const stats = await stat(path).catch(() => undefined)
+      const id = `${pid} ${stats?.ino} ${stats?.birthtimeMs}`
+      entries.push({ text: decodeURIComponent(address), id })
+    } else await rm(path, { force: true })
   }
-  return addresses
+  return entries
 }
 
 function isAlive(pid: number): boolean {

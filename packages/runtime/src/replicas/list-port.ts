@@ -17,6 +17,7 @@ import { isLoopback } from '../net/addresses.ts'
 import { dateNow } from '../time/real-time.ts'
 import { OngoingWarning } from '../warnings.ts'
 import { readExternalList } from './external-list.ts'
+import type { ForeignPeers } from './foreign-peers.ts'
 import { byRole, type HostRegistry, registerOnHost } from './host-registry.ts'
 
 /** Readings overlap, so that one slow lookup does not hold up the later ones. */
@@ -35,6 +36,8 @@ export interface ListPortOptions extends PodListOptions {
   readonly lagMs: number
   readonly isLagAssumed?: boolean | undefined
   readonly sources: DiscoverySources
+  /** Takes other projects out of the list of a host. */
+  readonly foreignPeers?: Pick<ForeignPeers, 'without'> | undefined
   readonly warn: (error: Error) => void
 }
 
@@ -69,10 +72,10 @@ export class ListPort implements ReplicaList {
 
   /** Call this once the sockets are bound: other replicas wait for every registered address. */
   static async open(options: ListPortOptions): Promise<ListPort> {
-    const { kind, cluster, address } = options
+    const { kind, cluster, address, warn } = options
     return new ListPort(
       options,
-      kind === 'host' ? await registerOnHost(cluster, address) : undefined,
+      kind === 'host' ? await registerOnHost(cluster, address, { warn }) : undefined,
     )
   }
 
@@ -120,7 +123,7 @@ export class ListPort implements ReplicaList {
       const listed =
         this.#registry === undefined
           ? await withPods(this.#options, readExternalList({ ...external, onName }))
-          : byRole(await this.#registry.addresses())
+          : await this.#readHost(this.#registry)
       this.#problem.isOver()
       this.#handle?.({ type: 'listed', startedAt, ...listed, wallMs: dateNow() })
     } catch (cause) {
@@ -130,5 +133,10 @@ export class ListPort implements ReplicaList {
     } finally {
       this.#readings--
     }
+  }
+
+  async #readHost(registry: HostRegistry): Promise<ReturnType<typeof byRole>> {
+    const entries = await registry.entries()
+    return byRole(this.#options.foreignPeers?.without(entries) ?? entries)
   }
 }

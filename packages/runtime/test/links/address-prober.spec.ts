@@ -1,4 +1,5 @@
 import assert from 'node:assert/strict'
+import { createSocket } from 'node:dgram'
 import { once } from 'node:events'
 import { createServer as createHttpServer } from 'node:http'
 import { type AddressInfo, connect, createServer, type Server, type Socket } from 'node:net'
@@ -65,6 +66,19 @@ describe('probing an address', function () {
     const [a, b] = [await record(), await record()]
     await b.ports.close()
     assert.deepEqual(await finalResult(a, b.ports.address), { result: 'absent' })
+  })
+
+  it('reports a refusal to a replica only if datagrams are refused too', async () => {
+    const [a, b] = [await record({ list: { lagMs: 0 } }), await record()]
+    const { address } = b.ports
+    await b.ports.close()
+    const socket = createSocket('udp4').unref()
+    await once(socket.bind(Number(address.split(':')[1]), '127.0.0.1'), 'listening')
+    const whileBound = await finalResult(a, address)
+    await once(socket.close(), 'close')
+    assert.deepEqual(whileBound, { result: 'absent' })
+    a.inputs.length = 0
+    assert.deepEqual(await finalResult(a, address), { result: 'absent', isRefused: true })
   })
 
   it('identifies a peer of this cluster', async () => {

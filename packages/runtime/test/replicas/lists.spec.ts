@@ -5,14 +5,18 @@ import { existsSync, readdirSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { parseDnsName } from '../../src/discovery/dns-name.ts'
+import { registryName } from '../../src/net/cluster-tag.ts'
 import { readExternalList } from '../../src/replicas/external-list.ts'
 import {
   byRole,
+  type HostRegistry,
   inDirectory,
   registerJoiner,
   registerOnHost,
 } from '../../src/replicas/host-registry.ts'
 import { listKind } from '../../src/replicas/list-port.ts'
+
+const addressesIn = async (registry: HostRegistry) => byRole(await registry.entries()).addresses
 
 describe('the registry of replicas on one host', () => {
   it('lists the open entries of one cluster', async () => {
@@ -20,9 +24,9 @@ describe('the registry of replicas on one host', () => {
     const a = await registerOnHost(cluster, '127.0.0.1:1')
     const b = await registerOnHost(cluster, '[::1]:2')
     const other = await registerOnHost(`${cluster}x`, '127.0.0.1:3')
-    assert.deepEqual((await a.addresses()).sort(), ['127.0.0.1:1', '[::1]:2'])
+    assert.deepEqual((await addressesIn(a)).toSorted(), ['127.0.0.1:1', '[::1]:2'])
     await Promise.all([b.close(), other.close()])
-    assert.deepEqual(await a.addresses(), ['127.0.0.1:1'])
+    assert.deepEqual(await addressesIn(a), ['127.0.0.1:1'])
     await a.close()
   })
 
@@ -30,9 +34,58 @@ describe('the registry of replicas on one host', () => {
     const cluster = randomUUID()
     const replica = await registerOnHost(cluster, '127.0.0.1:1')
     const joiner = await registerJoiner(cluster, '[::1]:2')
-    const listed = byRole(await replica.addresses())
+    const listed = byRole(await replica.entries())
     await Promise.all([replica.close(), joiner.close()])
     assert.deepEqual(listed, { addresses: ['127.0.0.1:1'], joiners: ['[::1]:2'] })
+  })
+
+  it('tells an entry from an earlier one at its address', async () => {
+    const cluster = randomUUID()
+    const ids: string[] = []
+    for (let i = 0; i < 2; i++) {
+      const registry = await registerOnHost(cluster, '127.0.0.1:1')
+      ids.push(
+        ...[...(await registry.entries()), ...(await registry.entries())].map(({ id }) => id),
+      )
+      await registry.close()
+    }
+    assert.deepEqual([ids.length, new Set(ids).size], [4, 2])
+  })
+
+  it('where /proc/net is hidden, uses the kernel, and the directory of 0.2.0 too', async function () {
+    if (process.platform !== 'linux') this.skip()
+    const cluster = randomUUID()
+    const directory = join(tmpdir(), registryName(cluster))
+    const plain = await registerOnHost(cluster, '127.0.0.1:1')
+    const released = await inDirectory(directory, '127.0.0.1:2')
+    const warnings: Error[] = []
+    const sandbox = {
+      formerTable: join(directory, 'none'),
+      warn: (one: Error) => warnings.push(one),
+    }
+    const hidden = await registerOnHost(cluster, '127.0.0.1:3', sandbox)
+    const seen = await Promise.all([plain, released, hidden].map(addressesIn))
+    for (const registry of [plain, released, hidden]) await registry.close()
+    const ports = seen.map((addresses) =>
+      addresses
+        .map((address) => address.at(-1))
+        .sort()
+        .join(''),
+    )
+    assert.deepEqual([ports, warnings, existsSync(directory)], [['13', '23', '123'], [], false])
+  })
+
+  it("warns if it cannot read the kernel's table, and stays visible there", async function () {
+    if (process.platform !== 'linux') this.skip()
+    const cluster = randomUUID()
+    const warnings: Error[] = []
+    const sandbox = { table: join(tmpdir(), cluster), warn: (one: Error) => warnings.push(one) }
+    const hidden = await registerOnHost(cluster, '127.0.0.1:1', sandbox)
+    const plain = await registerOnHost(cluster, '127.0.0.1:2')
+    const seen = [await addressesIn(hidden), (await addressesIn(plain)).toSorted()]
+    await Promise.all([hidden.close(), plain.close()])
+    assert.deepEqual(seen, [['127.0.0.1:1'], ['127.0.0.1:1', '127.0.0.1:2']])
+    assert.match(warnings.join(), /ENOENT.*may start a second cluster/)
   })
 
   it('in a directory, drops the entry of a process that has ended, and leaves nothing behind', async () => {
@@ -42,7 +95,7 @@ describe('the registry of replicas on one host', () => {
     const registry = await registering
     const { pid } = spawnSync(process.execPath, ['-e', ''])
     writeFileSync(join(directory, `${pid}-127.0.0.1%3A1`), '')
-    assert.deepEqual(await registry.addresses(), ['[::1]:2'])
+    assert.deepEqual(await addressesIn(registry), ['[::1]:2'])
     assert.equal(readdirSync(directory).length, 1)
     await registry.close()
     assert.equal(existsSync(directory), false)

@@ -1,0 +1,116 @@
+/** What `bootstrap: 'auto'` learns from real resolvers, firewalls and sandboxes. */
+import assert from 'node:assert/strict'
+import { execFile } from 'node:child_process'
+import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { setTimeout as delay } from 'node:timers/promises'
+import { fileURLToPath } from 'node:url'
+import { promisify } from 'node:util'
+import { onTcpAlone } from '@quorate/test-support/each-transport'
+import { Lan } from '@quorate/test-support/net/lan'
+import { Replicas } from '@quorate/test-support/processes/replicas'
+
+const sessionTimeoutMs = 3_000
+const probingReplica = fileURLToPath(new URL('fixtures/probing-replica.ts', import.meta.url))
+
+/** A replica that wrongly takes the others for gone starts a cluster within this time. */
+const wrongStartMs = 4 * sessionTimeoutMs
+
+onTcpAlone("the evidence of bootstrap 'auto'", 'over QUIC no refusal counts', function () {
+  this.timeout(180_000)
+  let lan: Lan
+  let replicas: Replicas
+  let directory: string
+
+  beforeEach(() => {
+    directory = mkdtempSync(join(tmpdir(), 'quorate-evidence-'))
+    const timing = { sessionTimeoutMs }
+    replicas = new Replicas({ secret: 'known on every host of this test', timing })
+  })
+
+  afterEach(async () => {
+    await replicas.kill()
+    await lan.remove()
+    rmSync(directory, { recursive: true })
+  })
+
+  /** The prefix that runs a command on a host, after a script in a mount namespace of its own. */
+  function enterAfter(host: number, script: string): string[] {
+    return [...lan.enter(host), 'unshare', '--mount', 'sh', '-ec', `${script}; exec "$@"`, 'sh']
+  }
+
+  /** Probes host 2, where nothing listens, from host 1. Returns the number of refusals. */
+  async function refusals(probes: number, ...trustedSubnets: string[]): Promise<number> {
+    const [command = '', ...args] = [...lan.enter(1), process.execPath, probingReplica]
+    const task = [lan.addressOf(1), `${lan.addressOf(2)}:7400`, `${probes}`, ...trustedSubnets]
+    return Number.parseInt((await promisify(execFile)(command, [...args, ...task])).stdout, 10)
+  }
+
+  it('an unreachable name server does not mean that the other replicas are gone', async () => {
+    lan = new Lan(3)
+    const seeds = ['a.test:7400', 'b.test:7400']
+    const lines = [`${lan.addressOf(1)} a.test\n`, `${lan.addressOf(2)} b.test\n`]
+    const start = (host: number, hosts: string) => {
+      // With `files` last, glibc reports an unreachable name server as a missing name.
+      const files = {
+        hosts,
+        'resolv.conf': `nameserver ${lan.addressOf(3)}\n`,
+        'nsswitch.conf': 'hosts: dns files\n',
+      }
+      const mounts = Object.entries(files).map(([name, text]) => {
+        writeFileSync(join(directory, `${name}${host}`), text)
+        return `mount --bind '${join(directory, `${name}${host}`)}' /etc/${name}`
+      })
+      const listen = { host: lan.addressOf(host), port: 7_400 }
+      const discovery = { lan: false, seeds, lagMs: 500 }
+      return replicas.start({ listen, discovery }, enterAfter(host, mounts.join('; ')))
+    }
+    const first = start(1, `${lan.addressOf(1)} a.test b.test\n`)
+    await replicas.held()
+    lan.cut([1], [2])
+    const late = start(2, lines[1] ?? '')
+    // Nothing may happen here, so there is no condition to wait for. The holds are the proof.
+    await delay(wrongStartMs)
+    assert.equal(late.lastWrite, undefined)
+    for (const host of [1, 2]) writeFileSync(join(directory, `hosts${host}`), lines.join(''))
+    lan.heal()
+    await replicas.writing()
+    await replicas.held()
+    replicas.assertOneHolder()
+    assert.deepEqual(first.recoveries, [])
+  })
+
+  it('a reset connection is no refusal while datagrams are dropped', async () => {
+    lan = new Lan(2)
+    lan.blockDatagrams([1], [2])
+    assert.equal(await refusals(1), 0)
+  })
+
+  it('a refusal from another subnet counts only if that subnet is trusted', async () => {
+    lan = new Lan(2, { isOneNetwork: false })
+    assert.equal(await refusals(3), 0)
+    assert.ok((await refusals(3, '10.77.0.0/24')) > 0)
+  })
+
+  it('most probes see the refusal, although polls use up the rate that Linux allows', async () => {
+    lan = new Lan(2)
+    const count = await refusals(8)
+    assert.ok(count > 4, `${count} of 8 probes were refused`)
+  })
+
+  it('replicas see each other without /proc/net and without a shared directory', async () => {
+    lan = new Lan(1)
+    const start = (name: string) => {
+      mkdirSync(join(directory, name))
+      const script = `mount -t proc -o subset=pid proc /proc; export TMPDIR='${join(directory, name)}'`
+      return replicas.start({ discovery: { lan: false } }, enterAfter(1, script))
+    }
+    start('first')
+    await replicas.held()
+    start('second')
+    await replicas.writing()
+    await replicas.held()
+    replicas.assertOneHolder()
+  })
+})
