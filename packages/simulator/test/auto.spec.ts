@@ -59,7 +59,7 @@ describe('automatic replicas', () => {
     assert.ok(second.host.isLeader)
   })
 
-  it('grant an observer no more than their lease, also when its session opens', () => {
+  it('grant an observer no more than their permit, also when its session opens', () => {
     const { start, wait } = replicasOn('external')
     start('first')
     wait(9_000)
@@ -69,7 +69,7 @@ describe('automatic replicas', () => {
       wait(10)
       longestMs = Math.max(longestMs, (host.sessionDeadline ?? 0) - process.clock.now())
     }
-    assert.ok(longestMs > 2_000 && longestMs <= 4_000, `${longestMs} ms`)
+    assert.ok(longestMs > 2_000 && longestMs <= 4_700, `${longestMs} ms`)
   })
 
   it('wait a whole session timeout after the list has changed', () => {

@@ -75,6 +75,7 @@ export class AutoMember implements Component {
   readonly #choice: OperatorChoice
   readonly #leadership: Leadership | undefined
   #cluster: ClusterName | undefined
+  #hasDisks = false
   #origin: ReplicaStatus['origin']
   #replaced: ReplacedNotice | undefined
   /** The rival for which this peer has stopped. */
@@ -110,7 +111,8 @@ export class AutoMember implements Component {
     const isOutrankedBy = (other: ReplicaStatus) =>
       outranks(other, this.status(), this.#circumstances)
     const rivals = this.#rivals
-    this.replica = { parts, address, listing, census, sightings, rivals, isOutrankedBy }
+    const hasDisks = () => this.#hasDisks
+    this.replica = { parts, address, listing, census, sightings, rivals, hasDisks, isOutrankedBy }
     this.#leadership = new Leadership(this.replica, options.ownTimeoutMs)
   }
 
@@ -255,6 +257,7 @@ export class AutoMember implements Component {
 
   onConfiguration(configuration: Configuration): void {
     this.#cluster = { id: configuration.foundingId, epoch: epochOf(configuration) }
+    this.#hasDisks = areOfDisks(configuration.settings)
     this.#sightings.onCluster(this.#cluster)
     this.promises.release(this.#cluster, configuration.voters)
     this.#sightings.onVoters(configuration.voters, (peer) => this.#parts.membership.get(peer))
@@ -481,6 +484,7 @@ export class AutoMember implements Component {
     this.#origin = origin
     if (this.#cluster !== undefined) this.#noteReplaced(this.#cluster)
     this.#cluster = undefined
+    this.#hasDisks = false
     this.#verdict = undefined
     this.#foreign = []
     this.#rivals.clear()

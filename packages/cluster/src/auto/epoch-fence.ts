@@ -6,7 +6,7 @@
 import { asClockEpoch, clockEpoch, type Instant, isClockEpoch, safeShareMs } from '@quorate/kernel'
 import { type Configuration, epochOf } from '@quorate/replicated-state'
 import { peersLacking } from '../admin/feature-support.ts'
-import { areOfDisks, changeSettings } from '../settings.ts'
+import { changeSettings } from '../settings.ts'
 import { decodeTags } from '../wire/tags.ts'
 import { promiseMsOf } from './census.ts'
 import { knownAddresses, liveMembers, type Replica } from './replica.ts'
@@ -46,10 +46,12 @@ export class EpochFence {
     return this.#deadline
   }
 
-  /** Records that this cluster is the only one until `until`. A replacement also waits out the lag. */
+  /** Records that this cluster is the only one until `until`. */
   confirm(until: Instant): void {
-    const { isExact, lagMs } = this.#replica.listing
-    const validUntil = isExact ? Number.POSITIVE_INFINITY : until + lagMs
+    const { listing, hasDisks } = this.#replica
+    // Voters with disks do not count on readings, so the lag that an empty replica waits is to spare.
+    const spareMs = hasDisks() ? listing.lagMs : 0
+    const validUntil = listing.isExact ? Number.POSITIVE_INFINITY : until + spareMs
     this.#validUntil = Math.max(this.#validUntil, validUntil)
   }
 
@@ -109,7 +111,7 @@ export class EpochFence {
       const validUntil = askedAt + safeShareMs(status.epochValidMs, timing.driftBound)
       if (status.epochValidMs > 0) this.#validUntil = Math.max(this.#validUntil, validUntil)
     }
-    const waitMs = areOfDisks(applied.settings)
+    const waitMs = this.#replica.hasDisks()
       ? promiseMsOf(timing)
       : answerTimeouts * timing.probeTimeoutMs
     this.#deadline = nextAfter(now, startedAt + waitMs)
@@ -124,7 +126,7 @@ export class EpochFence {
     if (isClockEpoch(epochOf(applied))) return true
     const { parts, sightings } = this.#replica
     const { membership, state } = parts
-    if (areOfDisks(applied.settings) && sightings.latest === undefined) return false
+    if (this.#replica.hasDisks() && sightings.latest === undefined) return false
     const isReplica = (voter: string) =>
       decodeTags(membership.get(voter)?.tags ?? new Uint8Array(0)).isAuto === true
     return (

@@ -5,7 +5,6 @@
  */
 import type { ElectionEffect } from '@quorate/election'
 import type { Address, Instant, PeerId } from '@quorate/kernel'
-import { areOfDisks } from '../settings.ts'
 import { decodeTags } from '../wire/tags.ts'
 import { EpochFence } from './epoch-fence.ts'
 import { Permit } from './permit.ts'
@@ -26,8 +25,6 @@ export class Leadership {
   readonly #ownTimeoutMs: number
   #startedAt: Instant | undefined
   #steppedAt: Instant | undefined
-  #settings: Uint8Array | undefined
-  #hasDisks = false
   #isEligible = true
   /** Whether this replica was the leader, and was allowed to be, in the last step. */
   #isLeading = false
@@ -48,14 +45,7 @@ export class Leadership {
   }
 
   get #permittedUntil(): Instant {
-    return this.#isOfDisks ? Number.POSITIVE_INFINITY : this.permit.until
-  }
-
-  get #isOfDisks(): boolean {
-    const settings = this.#replica.parts.state.configuration?.settings
-    if (settings !== this.#settings) this.#hasDisks = settings !== undefined && areOfDisks(settings)
-    this.#settings = settings
-    return this.#hasDisks
+    return this.#replica.hasDisks() ? Number.POSITIVE_INFINITY : this.permit.until
   }
 
   /** The silent addresses if this replica has no permit; undefined if it has one. */
@@ -73,7 +63,7 @@ export class Leadership {
 
   get #awaitedUntil(): Instant {
     const { isExact, wasListed, cacheMs, readAt, permitMs } = this.#replica.listing
-    if (isExact || wasListed || this.#isOfDisks || this.servedAt !== never) return never
+    if (isExact || wasListed || this.#replica.hasDisks() || this.servedAt !== never) return never
     const startedAt = this.#startedAt ?? never
     return Math.min(startedAt + cacheMs, Math.max(startedAt, readAt) + permitMs)
   }
@@ -151,7 +141,7 @@ export class Leadership {
   work(now: Instant): void {
     const { timing, election, context } = this.#replica.parts
     if (now >= this.servedAt + timing.beatMs) this.onSession(now)
-    if (!this.#isOfDisks) this.permit.work(now)
+    if (!this.#replica.hasDisks()) this.permit.work(now)
     this.#fence.work(now)
     this.#isLeading = election.role === 'leader' && now < this.until
     if (!this.#isLeading || this.#withheld?.term !== election.term) return

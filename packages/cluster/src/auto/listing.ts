@@ -187,6 +187,12 @@ export class Listing {
     forgetOldest(this.#ended, maxRemembered)
   }
 
+  /** A silent address that is still listed a lag after its replica ended may have a new process. */
+  onSilent(address: Address): void {
+    const endedAt = this.#ended.get(address) ?? Number.POSITIVE_INFINITY
+    if (this.#addresses.has(address) && this.#readAt >= endedAt + this.lagMs) this.onAlive(address)
+  }
+
   onAlive(address: Address): void {
     this.#ended.delete(address)
   }

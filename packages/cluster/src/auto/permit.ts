@@ -122,6 +122,7 @@ export class Permit {
     const isFull = isVoter || listing.isExact || !ofVoters.some((one) => listing.addresses.has(one))
     const result = census.examine(isFull ? this.#replicaAddresses(now) : new Set(ofVoters), now)
     this.silent = result.silent
+    for (const address of result.silent) listing.onSilent(address)
     for (const finding of result.findings) this.#share(finding, now)
     if (isFull) this.#resume(result, now)
   }
@@ -150,10 +151,10 @@ export class Permit {
     if (status.isAnchor && listing.addresses.has(address) && listing.isListed(now)) this.#anchor()
   }
 
-  /** Goes on without an anchor: at once if no replacement had time to start, and otherwise after a wait. */
+  /** Goes on without an anchor: at once if its permit still runs, and otherwise after a wait. */
   #resume({ findings, silent }: CensusResult, now: Instant): void {
     const { parts, listing } = this.#replica
-    const isUnbroken = now < this.#until + listing.lagMs
+    const isUnbroken = now < this.#until
     const isListed = listing.isListed(now)
     const areAllHere = silent.length === 0 && listing.readAt !== never
     const isClear = isListed
@@ -164,8 +165,9 @@ export class Permit {
       return
     }
     this.#unopposedSince ??= now
+    const since = this.#unopposedSince
     const answerMs = areAllHere ? 0 : answerTimeouts * parts.timing.probeTimeoutMs
-    const resumesAt = this.#unopposedSince + (isUnbroken ? answerMs : this.#settleMs)
+    const resumesAt = since + (isUnbroken ? answerMs : this.#settleMs(since))
     this.#deadline = resumesAt
     if (now < resumesAt) return
     if (!isUnbroken && !listing.isExact) parts.context.mark('auto-resumed')
@@ -176,10 +178,14 @@ export class Permit {
     this.#extend(Math.min(informedAt, ...findings.map(({ askedAt }) => askedAt)))
   }
 
-  /** How long until a replacement has either seen this replica in the list, or has ended with its sessions. */
-  get #settleMs(): number {
+  /**
+   * How long after `since` a replacement has either seen this replica in the list, or has ended with its
+   * sessions. A short gap leaves a replacement little time to come and go unseen.
+   */
+  #settleMs(since: Instant): number {
     const { listing, sightings } = this.#replica
-    return listing.isExact ? 0 : listing.lagMs + sightings.maxTimeoutMs
+    const lagMs = Math.min(listing.lagMs, Math.max(0, since - this.#until))
+    return listing.isExact ? 0 : lagMs + sightings.maxTimeoutMs
   }
 
   #opposes({ status }: Finding, isUnbroken: boolean): boolean {

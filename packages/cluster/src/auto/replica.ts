@@ -16,6 +16,8 @@ export interface Replica {
   readonly census: Census
   readonly sightings: Sightings
   readonly rivals: Rivals
+  /** Whether this replica has a log, of a cluster whose voters have disks. */
+  readonly hasDisks: () => boolean
   /** Whether the log behind this status should go on rather than this replica's. */
   readonly isOutrankedBy: (other: ReplicaStatus) => boolean
 }

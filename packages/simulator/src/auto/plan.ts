@@ -32,6 +32,8 @@ export type Ending = (typeof endings)[number]
 export interface AutoPlan {
   readonly kind: ReplicaList['kind']
   readonly lagMs: number
+  /** @default `lagMs` */
+  readonly cacheMs?: number | undefined
   readonly replicas: number
   /** Whether an observer, which is not listed, holds a session too. */
   readonly hasObserver: boolean

@@ -21,10 +21,10 @@ export class SimulatedList {
   /** The other peers that have registered. Only the list of a host shows them. */
   readonly joiners = new Set<Address>()
   readonly #world: World
-  readonly #options: Pick<ReplicaList, 'kind' | 'lagMs'>
+  readonly #options: Pick<ReplicaList, 'kind' | 'lagMs' | 'cacheMs'>
   readonly #versions: { readonly at: number; readonly addresses: readonly Address[] }[] = []
 
-  constructor(world: World, options: Pick<ReplicaList, 'kind' | 'lagMs'>) {
+  constructor(world: World, options: Pick<ReplicaList, 'kind' | 'lagMs' | 'cacheMs'>) {
     this.#world = world
     this.#options = options
   }
@@ -49,7 +49,7 @@ export class SimulatedList {
 
   port(process: SimulatedProcess, handle: Handle): ReplicaList {
     const world = this.#world
-    const { kind } = this.#options
+    const { kind, cacheMs } = this.#options
     const lagMs = kind === 'external' ? this.#options.lagMs : 0
     const wallOffsetMs = wallBaseMs + world.between(-skewMs, skewMs)
     const read = (startedAt: number) => {
@@ -65,7 +65,7 @@ export class SimulatedList {
       }
       world.after(tookMs, () => process.arrive('stream', deliver))
     }
-    return { kind, lagMs, read, wallMs: () => world.now + wallOffsetMs }
+    return { kind, lagMs, cacheMs, read, wallMs: () => world.now + wallOffsetMs }
   }
 
   #publish(addresses: readonly Address[]): void {

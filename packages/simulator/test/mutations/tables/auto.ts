@@ -5,11 +5,21 @@ import type { Plan } from '../../../src/faults/plan.ts'
 import {
   observerOfDelistedLeader,
   unequalReplicasRecover,
-} from '../../../src/scenarios/bootstrap/replaced-clusters.ts'
-import type { Mutation } from '../mutation.ts'
+} from '../../../src/scenarios/auto/replaced-clusters.ts'
+import {
+  deadNodeAndOutage,
+  olderDataWins,
+  suspendedInMemory,
+} from '../../../src/scenarios/auto/returning-replicas.ts'
+import {
+  evictedBehindCache,
+  evictedLeaderDies,
+  votePassedToUnseenReplica,
+} from '../../../src/scenarios/auto/stale-lists.ts'
+import type { Edit, Mutation } from '../mutation.ts'
 
 function replicas(count: number, faultEveryMs: number, ...faults: AutoFaultKind[]): Partial<Plan> {
-  const list = { kind: 'external', lagMs: 500, endsWithWrongList: false } as const
+  const list = { kind: 'external', lagMs: 500, ending: undefined } as const
   const auto = { ...list, replicas: count, hasObserver: false, faultEveryMs, faults }
   return { auto, store: 'memory', safetyMs: 20_000 }
 }
@@ -20,53 +30,74 @@ function observed(kind: AutoPlan['kind'], fault: AutoFaultKind): Partial<Plan> {
   return { ...plan, auto: plan.auto && { ...plan.auto, kind, hasObserver: true } }
 }
 
+function withUselessList(): Partial<Plan> {
+  const plan = replicas(3, 0)
+  return { ...plan, safetyMs: 5_000, auto: plan.auto && { ...plan.auto, ending: 'useless-list' } }
+}
+
+function edit(file: string, find: string, replace: string): Edit[] {
+  return [{ file: `cluster/src/auto/${file}.ts`, find, replace }]
+}
+
 export const autoMutations: readonly Mutation[] = [
   {
     invariant: 'A1',
-    name: 'a replica that has once been listed counts as listed forever',
-    edits: [
-      {
-        file: 'cluster/src/auto/listing.ts',
-        find: 'if (this.#isExact) return Number.POSITIVE_INFINITY',
-        replace: 'return Number.POSITIVE_INFINITY',
-      },
-    ],
+    name: 'a replica that has once been listed keeps its permit forever',
+    edits: edit(
+      'permit',
+      'listing.isExact ? Number.POSITIVE_INFINITY : listing.readAt',
+      'Infinity',
+    ),
     scenario: observerOfDelistedLeader,
+    // The old leader also goes on with its lower tokens.
+    alsoSeenBy: ['A2'],
+  },
+  {
+    invariant: 'A1',
+    name: 'a leader without a list goes on although a replica is silent',
+    edits: edit('permit', 'silent.length === 0 && listing.readAt', 'listing.readAt'),
+    scenario: evictedBehindCache,
+    // The old leader also goes on with its lower tokens.
+    alsoSeenBy: ['A2'],
+  },
+  {
+    invariant: 'A1',
+    name: 'a new replica becomes an anchor without being listed beside one',
+    edits: edit('permit', 'status.isAnchor && listing.addresses.has(address)', 'status.isAnchor'),
+    scenario: votePassedToUnseenReplica,
+    // The old leader also goes on with its lower tokens.
+    alsoSeenBy: ['A2'],
+  },
+  {
+    invariant: 'A1',
+    name: "a recovery does not wait for a delisted replica's cache",
+    edits: edit('listing', ', ...cached)', ')'),
+    scenario: evictedBehindCache,
+    // The old leader also goes on with its lower tokens.
+    alsoSeenBy: ['A2'],
+  },
+  {
+    invariant: 'A1',
+    name: "proof of a delisted leader's death ends the wait for its sessions",
+    edits: edit('claim', 'Math.max(until, Math.min(this.grantsUntil, now))', 'until'),
+    scenario: evictedLeaderDies,
   },
   {
     invariant: 'A1',
     name: 'a replica that has seen no cluster bootstraps without waiting',
-    edits: [
-      {
-        file: 'cluster/src/auto/starter.ts',
-        find: 'if (joiners === undefined || ',
-        replace: 'if (joiners === undefined) return this.#member.sightings.hasSeenCluster\nif (',
-      },
-    ],
+    edits: edit('starter', 'return !isFirstStart', 'return false'),
     plan: observed('fixed', 'restart'),
   },
   {
     invariant: 'A1',
     name: 'a bootstrap on one host ignores a silent observer',
-    edits: [
-      {
-        file: 'cluster/src/auto/listing.ts',
-        find: 'this.#joiners = joiners',
-        replace: 'this.#joiners = []',
-      },
-    ],
+    edits: edit('starter', 'return joiners.some(', 'return [].some('),
     plan: observed('host', 'restart'),
   },
   {
     invariant: 'A1',
-    name: 'a leader grants an observer more than its own lease',
-    edits: [
-      {
-        file: 'cluster/src/auto/listing.ts',
-        find: 'Math.min(this.confirmedUntil - now, ownTimeoutMs)',
-        replace: 'ownTimeoutMs',
-      },
-    ],
+    name: 'a leader grants more than the rest of its permit',
+    edits: edit('leadership', 'leftMs < listing.intervalMs ? 0 : leftMs', 'this.#ownTimeoutMs'),
     scenario: observerOfDelistedLeader,
   },
   {
@@ -76,27 +107,47 @@ export const autoMutations: readonly Mutation[] = [
     plan: replicas(4, 12_000, 'replace-all'),
   },
   {
+    invariant: 'A2',
+    name: 'a cluster resumes after a gap with its old epoch',
+    edits: edit('epoch-fence', 'const isNeeded = now >= this.#validUntil || ', 'const isNeeded = '),
+    scenario: suspendedInMemory,
+  },
+  {
     invariant: 'A3',
     name: 'the replica with the worst log recovers',
-    edits: [
-      {
-        file: 'cluster/src/auto/status.ts',
-        find: 'a.last.index > b.last.index',
-        replace: 'a.last.index < b.last.index',
-      },
-    ],
+    edits: edit('precedence', 'a.last.index > b.last.index', 'a.last.index < b.last.index'),
     scenario: unequalReplicasRecover,
   },
   {
     invariant: 'A4',
     name: 'a voter counts as present although another identity answers at its address',
-    edits: [
-      {
-        file: 'cluster/src/auto/sightings.ts',
-        find: "status === undefined && listing.kind !== 'host'",
-        replace: "listing.kind !== 'host'",
-      },
-    ],
+    edits: edit(
+      'sightings',
+      "status === undefined && listing.kind !== 'host'",
+      "listing.kind !== 'host'",
+    ),
     plan: replicas(4, 8_000, 'restart'),
+  },
+  {
+    invariant: 'A4',
+    name: 'a stopped majority waits for every listed address',
+    edits: edit('permit', 'this.#excused.has(address)', 'false'),
+    scenario: deadNodeAndOutage,
+  },
+  {
+    invariant: 'A5',
+    name: 'the answers of all replicas do not renew a permit',
+    edits: edit('permit', 'if (!areAllHere) return', 'return'),
+    plan: withUselessList(),
+  },
+  {
+    invariant: 'A6',
+    name: 'the later bootstrap wins against older data',
+    edits: edit(
+      'precedence',
+      "{ isWon: isOlder, reason: 'probation' }",
+      "{ isWon: !isOlder, reason: 'probation' }",
+    ),
+    scenario: olderDataWins,
   },
 ]

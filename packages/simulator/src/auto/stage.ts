@@ -1,0 +1,61 @@
+/** Automatic replicas on an external list, with the steps that scenarios about that list share. */
+import type { Address } from '@quorate/kernel'
+import type { Plan } from '../faults/plan.ts'
+import type { SimulatedPeer } from '../peer.ts'
+import type { Scenario } from '../scenarios/scenario.ts'
+import type { Script } from '../scenarios/script.ts'
+import type { SimulatedList } from '../world/replica-list.ts'
+import { addressAt } from './orchestrator.ts'
+import type { AutoPlan } from './plan.ts'
+import { AutoRun } from './run.ts'
+
+export class Stage {
+  readonly script: Script
+  readonly run: AutoRun
+  readonly list: SimulatedList
+  /** The first replicas, once they have a cluster: the leader first. */
+  readonly replicas: readonly SimulatedPeer[]
+
+  constructor(
+    begin: Parameters<Scenario['run']>[0],
+    changes: Partial<AutoPlan> & Partial<Pick<Plan, 'store'>>,
+  ) {
+    const calm = { lagMs: 2_000, replicas: 3, hasObserver: false, faultEveryMs: 0, faults: [] }
+    const { store = 'memory', ...rest } = changes
+    const auto: AutoPlan = { ...calm, kind: 'external', ...rest }
+    this.script = begin({ auto, store })
+    this.run = new AutoRun(this.script.simulation, auto)
+    this.list = this.run.list
+    this.script.run(12_000 + 2 * auto.lagMs)
+    const leader = this.script.settle()
+    this.replicas = [leader, ...[...this.run.orchestrator.replicas].filter((one) => one !== leader)]
+  }
+
+  /** Takes replicas out of the list, whether they run or not. */
+  delist(...peers: readonly SimulatedPeer[]): void {
+    for (const peer of peers) {
+      this.list.remove(addressAt(peer))
+      this.run.orchestrator.replicas.delete(peer)
+    }
+  }
+
+  relist(...peers: readonly SimulatedPeer[]): void {
+    for (const peer of peers) {
+      this.list.add(addressAt(peer))
+      this.run.orchestrator.replicas.add(peer)
+    }
+  }
+
+  /** Makes these peers read a copy of the list, as a cache would. */
+  freeze(peers: readonly SimulatedPeer[], addresses: readonly Address[]): void {
+    for (const { machine } of peers) this.list.wrongLists.set(machine, addresses)
+  }
+
+  separate(these: readonly SimulatedPeer[], those: readonly SimulatedPeer[]): void {
+    for (const one of these) for (const other of those) this.script.cutBothWays(one, other)
+  }
+
+  leads(peer: SimulatedPeer): boolean {
+    return peer.run?.host.isLeader === true
+  }
+}

@@ -1,0 +1,131 @@
+/** Automatic clusters that stop, and return when another may have run (A2, A4, A6). */
+import { Stage } from '../../auto/stage.ts'
+import type { SimulatedPeer } from '../../peer.ts'
+import type { Scenario } from '../scenario.ts'
+
+type Three = [SimulatedPeer, SimulatedPeer, SimulatedPeer]
+
+/** Guards `EpochFence`. */
+function suspendedReplicaReturns(store: 'memory' | 'durable'): Scenario {
+  return {
+    name: `a suspended replica ${store === 'memory' ? 'in memory' : 'on disk'} returns with tokens above those of a cluster that came and went`,
+    run: (begin) => {
+      const stage = new Stage(begin, { replicas: 1, store })
+      const { script } = stage
+      const [first] = stage.replicas as [SimulatedPeer]
+      script.suspend(first)
+      stage.delist(first)
+      const second = stage.run.orchestrator.add()
+      stage.separate([first], [second])
+      script.until('the second replica leads', () => stage.leads(second), 20_000)
+      script.run(2_000)
+      script.crash(second)
+      stage.delist(second)
+      script.run(20_000)
+      stage.relist(first)
+      script.resume(first)
+      stage.run.expectHealing()
+      script.check(script.marks('auto-limit-reached') === 0, 'no limit was needed as an excuse')
+    },
+  }
+}
+
+export const suspendedInMemory: Scenario = suspendedReplicaReturns('memory')
+export const suspendedOnDisk: Scenario = suspendedReplicaReturns('durable')
+
+/** Guards the excused addresses of `Permit`. */
+export const deadNodeAndOutage: Scenario = {
+  name: 'a majority that lost the list resumes although a dead replica stays listed',
+  run: (begin) => {
+    const stage = new Stage(begin, {})
+    const { script, list } = stage
+    const [leader, other, dead] = stage.replicas as Three
+    const { clusterId } = script.of(leader)
+    stage.run.orchestrator.replicas.delete(dead)
+    dead.crash({ losesPower: true })
+    for (const { machine } of [leader, other]) list.outages.add(machine)
+    script.run(60_000)
+    script.check(script.leader() === undefined, 'a silent replica and no list stop the cluster')
+    list.outages.clear()
+    stage.run.expectHealing()
+    script.check(script.of(leader).clusterId === clusterId, 'it is the same cluster')
+  },
+}
+
+export const silentReplicaReturns: Scenario = {
+  name: 'a cluster resumes without the list when its silent replica answers again',
+  run: (begin) => {
+    const stage = new Stage(begin, {})
+    const { script, list } = stage
+    const [, , paused] = stage.replicas as Three
+    for (const { machine } of stage.replicas) list.outages.add(machine)
+    script.pause(paused)
+    script.run(30_000)
+    script.resume(paused)
+    stage.run.expectHealing()
+  },
+}
+
+export const disksNeedNoList: Scenario = {
+  name: 'a majority with disks restarts while the list fails and the third replica is silent',
+  run: (begin) => {
+    const stage = new Stage(begin, { store: 'durable' })
+    const [first, second, dead] = stage.replicas as Three
+    for (const peer of stage.replicas) {
+      stage.list.outages.add(peer.machine)
+      peer.crash({ losesPower: true })
+    }
+    stage.run.orchestrator.replicas.delete(dead)
+    for (const peer of [first, second]) peer.start()
+    stage.run.expectHealing()
+  },
+}
+
+/** Guards `ruling` in cluster/src/auto/precedence.ts. */
+export const olderDataWins: Scenario = {
+  name: 'a cluster that was bootstrapped during a suspension joins the one with the older data',
+  run: (begin) => {
+    const stage = new Stage(begin, { replicas: 1 })
+    const { script } = stage
+    const [first] = stage.replicas as [SimulatedPeer]
+    const { clusterId } = script.of(first)
+    script.suspend(first)
+    stage.delist(first)
+    const second = stage.run.orchestrator.add()
+    script.until('the second replica leads', () => stage.leads(second), 20_000)
+    script.run(2_000)
+    stage.relist(first)
+    script.resume(first)
+    stage.run.expectHealing()
+    script.check(script.of(second).clusterId === clusterId, 'both are in the older cluster')
+  },
+}
+
+function disksReturnLate(name: string, pending: number): Scenario {
+  return {
+    name,
+    run: (begin) => {
+      const stage = new Stage(begin, { store: 'durable' })
+      const { script, list } = stage
+      const { clusterId } = script.of(stage.replicas[0] as SimulatedPeer)
+      for (const peer of stage.replicas) peer.crash({ losesPower: true })
+      stage.delist(...stage.replicas)
+      list.pending = pending
+      const empty = stage.run.orchestrator.add()
+      script.run(60_000)
+      script.check(stage.leads(empty) === (pending === 0), 'only pending replicas hold it back')
+      list.pending = 0
+      const late = stage.replicas.slice(1)
+      stage.relist(...late)
+      for (const peer of late) peer.start()
+      stage.run.expectHealing()
+      script.check(script.of(empty).clusterId === clusterId, 'all are in the cluster with the data')
+      script.check(script.marks('auto-operator-chose') === 0, 'no operator was needed')
+    },
+  }
+}
+
+export const lateDisks: readonly Scenario[] = [
+  disksReturnLate('an empty replica that has bootstrapped joins the disks that return late', 0),
+  disksReturnLate('an empty replica waits for pending replicas, which may have disks', 2),
+]
