@@ -58,7 +58,7 @@ export const votePassedToUnseenReplica: Scenario = {
     stage.delist(voter)
     script.run(14_000)
     // The heir is listed between two refreshes of the learner's cache, and first reads the voter's.
-    const heir = script.add({ hasBootstrap: true })
+    const heir = script.simulation.addPeer('heir', true)
     stage.freeze([heir], before)
     stage.separate([heir], [learner])
     heir.start()
