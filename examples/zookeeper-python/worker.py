@@ -10,7 +10,8 @@ signal.signal(signal.SIGINT, lambda *_: stopped.set())
 
 client = KazooClient(os.environ.get("ZOOKEEPER", "127.0.0.1:2181"))
 client.start()
-client.create(f"/members/python-{os.getpid()}", ephemeral=True, makepath=True)
+name = f"python-{os.getpid()}"
+client.create(f"/members/{name}", ephemeral=True, makepath=True)
 
 
 @client.DataWatch("/config/greeting")
@@ -21,6 +22,9 @@ def print_greeting(data, _stat):
 @client.ChildrenWatch("/members")
 def print_members(names):
     print("members:", ", ".join(sorted(names)))
+    # A long pause ends the session, and with it the node.
+    if name not in names and not stopped.is_set():
+        client.create_async(f"/members/{name}", ephemeral=True)
 
 
 stopped.wait()

@@ -7,7 +7,7 @@
  *
  *     node examples/local-cluster/src/worker.ts my-cluster 3
  */
-import { createPeer } from 'quorate'
+import { createPeer, QuorateError } from 'quorate'
 import { emitEvent, report } from './orders/events.ts'
 import { obey } from './orders/obey.ts'
 
@@ -23,13 +23,19 @@ report(peer)
 
 await peer.ready()
 
-const announce = async () => {
+async function announce(): Promise<void> {
   const value = new TextEncoder().encode(peer.address)
-  await peer.state.create(`/workers/${peer.name}`, value, { ephemeral: true })
+  try {
+    await peer.state.create(`/workers/${peer.name}`, value, { ephemeral: true })
+  } catch (error) {
+    // If the session ends during the call, this call or the next one creates the key in the new one.
+    const code = error instanceof QuorateError ? error.code : undefined
+    if (code !== 'ERR_QUORATE_SESSION_OVER' && code !== 'ERR_QUORATE_KEY_EXISTS') throw error
+  }
 }
-await announce()
 // A session ends when its peer is cut off for too long; a new one follows, and needs a new key.
-peer.on('session:expire', announce)
+peer.on('session:open', announce)
+await announce()
 
 obey(peer)
 emitEvent({ type: 'ready' })

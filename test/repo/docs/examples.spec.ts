@@ -91,6 +91,13 @@ describe('examples in the documentation', function () {
   this.timeout(60_000)
   const workers: Worker[] = []
 
+  async function addWorker(example: Example): Promise<Worker> {
+    const worker = startWorker(fileOf(example))
+    workers.push(worker)
+    await until('the worker lists itself', () => listedBy(worker) > 0, startLimitMs)
+    return worker
+  }
+
   before(() => {
     for (const example of examples) writeFileSync(fileOf(example), isolated(example.code))
   })
@@ -153,6 +160,26 @@ describe('examples in the documentation', function () {
       const [killed, ...survivors] = workers
       killed?.child.kill('SIGKILL')
       for (const worker of survivors) await until('two workers', () => listedBy(worker) === 2)
+    })
+
+    it(`${example.path}:${example.line} lists the survivor after the first process is killed`, async () => {
+      const first = await addWorker(example)
+      const second = await addWorker(example)
+      // The first process is the only voter, so the second recovers the cluster in a new session.
+      first.child.kill('SIGKILL')
+      await until('one worker', () => listedBy(second) === 1, 30_000)
+      const third = await addWorker(example)
+      await until('two workers', () => listedBy(second) === 2 && listedBy(third) === 2)
+    })
+
+    it(`${example.path}:${example.line} lists a process again after a long pause`, async () => {
+      const first = await addWorker(example)
+      const paused = await addWorker(example)
+      await until('two workers', () => listedBy(first) === 2)
+      paused.child.kill('SIGSTOP')
+      await until('its session ends', () => listedBy(first) === 1, 30_000)
+      paused.child.kill('SIGCONT')
+      await until('two workers', () => listedBy(first) === 2 && listedBy(paused) === 2)
     })
   }
 })
