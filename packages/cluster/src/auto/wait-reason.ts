@@ -10,6 +10,7 @@ export interface WaitView {
   readonly listing: Listing
   readonly now: Instant
   readonly hasLog: boolean
+  readonly hasDisks: () => boolean
   /** Whether this replica has a log but may not lead. */
   readonly lacksPermit: boolean
   readonly isRecovering: boolean
@@ -26,7 +27,8 @@ export function conflictReason(own: string, { rival, joins }: Verdict): string {
 export function waitReason(view: WaitView): string | undefined {
   const { address, listing, now, silent } = view
   const named = (addresses: Iterable<Address>) => nameAll([...addresses], listing)
-  if (!listing.isListed(now) && (view.lacksPermit || !view.hasLog || !listing.wasListed)) {
+  const needsList = view.lacksPermit || !view.hasLog || !(listing.wasListed || view.hasDisks())
+  if (needsList && !listing.isListed(now)) {
     const effect = view.hasLog
       ? `may lead only while all replicas answer (silent: ${named(silent)})`
       : 'cannot start a cluster'

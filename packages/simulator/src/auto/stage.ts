@@ -55,6 +55,12 @@ export class Stage {
     for (const one of these) for (const other of those) this.script.cutBothWays(one, other)
   }
 
+  /** Fails unless the listed replicas soon write to one cluster, and no checker has reported. */
+  expectHealing(): void {
+    this.run.expectHealing()
+    this.script.run(1_000)
+  }
+
   leads(peer: SimulatedPeer): boolean {
     return peer.run?.host.isLeader === true
   }

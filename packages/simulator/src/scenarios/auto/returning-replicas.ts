@@ -24,7 +24,7 @@ function suspendedReplicaReturns(store: 'memory' | 'durable'): Scenario {
       script.run(20_000)
       stage.relist(first)
       script.resume(first)
-      stage.run.expectHealing()
+      stage.expectHealing()
       script.check(script.marks('auto-limit-reached') === 0, 'no limit was needed as an excuse')
     },
   }
@@ -47,7 +47,7 @@ export const deadNodeAndOutage: Scenario = {
     script.run(60_000)
     script.check(script.leader() === undefined, 'a silent replica and no list stop the cluster')
     list.outages.clear()
-    stage.run.expectHealing()
+    stage.expectHealing()
     script.check(script.of(leader).clusterId === clusterId, 'it is the same cluster')
   },
 }
@@ -62,7 +62,7 @@ export const silentReplicaReturns: Scenario = {
     script.pause(paused)
     script.run(30_000)
     script.resume(paused)
-    stage.run.expectHealing()
+    stage.expectHealing()
   },
 }
 
@@ -76,8 +76,10 @@ export const disksNeedNoList: Scenario = {
       peer.crash({ losesPower: true })
     }
     stage.run.orchestrator.replicas.delete(dead)
+    // They still need some way to find each other, such as multicast.
+    stage.script.simulation.discovery.isSilent = false
     for (const peer of [first, second]) peer.start()
-    stage.run.expectHealing()
+    stage.expectHealing()
   },
 }
 
@@ -96,7 +98,7 @@ export const olderDataWins: Scenario = {
     script.run(2_000)
     stage.relist(first)
     script.resume(first)
-    stage.run.expectHealing()
+    stage.expectHealing()
     script.check(script.of(second).clusterId === clusterId, 'both are in the older cluster')
   },
 }
@@ -118,7 +120,7 @@ function disksReturnLate(name: string, pending: number): Scenario {
       const late = stage.replicas.slice(1)
       stage.relist(...late)
       for (const peer of late) peer.start()
-      stage.run.expectHealing()
+      stage.expectHealing()
       script.check(script.of(empty).clusterId === clusterId, 'all are in the cluster with the data')
       script.check(script.marks('auto-operator-chose') === 0, 'no operator was needed')
     },

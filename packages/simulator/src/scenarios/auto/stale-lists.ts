@@ -90,7 +90,7 @@ export const relistedBehindPartition: Scenario = {
       'it says why',
     )
     script.heal()
-    stage.run.expectHealing()
+    stage.expectHealing()
     script.check(script.of(leader).clusterId === clusterId, 'the majority joins its replacement')
   },
 }
@@ -117,7 +117,7 @@ export const divergedBehindFrozenList: Scenario = {
     script.check(script.of(leader).clusterId === clusterId, 'the earlier one keeps its log')
     script.check(/quorate keep/.test(script.of(leader).waitReason ?? ''), 'it says what to do')
     script.runOf(alone).host.dispatch({ type: 'keep-cluster', cluster: clusterId })
-    stage.run.expectHealing()
+    stage.expectHealing()
     script.check(script.of(alone).clusterId === clusterId, 'all are in the chosen cluster')
     script.check(script.of(alone).watches.cursor.epoch > epoch, 'its tokens are the highest')
   },
