@@ -1,6 +1,6 @@
 /** Three processes of an earlier release, and an observer that holds a lock and keeps writing. */
 import assert from 'node:assert/strict'
-import { mkdtempSync, rmSync } from 'node:fs'
+import { mkdtempSync, renameSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { setTimeout } from 'node:timers/promises'
@@ -16,6 +16,8 @@ export const stores = ['in memory', 'on disk'] as const
 interface Setup {
   readonly store: (typeof stores)[number]
   readonly bootstrap: NonNullable<PeerOptions['bootstrap']>
+  /** Whether a file lists the replicas, as DNS would on several hosts. */
+  readonly hasList?: boolean
 }
 
 const writeEveryMs = 10
@@ -27,6 +29,7 @@ export class RollingUpgrade implements AsyncDisposable {
   readonly #cluster = uniqueCluster('upgrade')
   readonly #folder = mkdtempSync(join(tmpdir(), 'quorate-upgrade-'))
   readonly #running = new Set<PeerProcess>()
+  readonly #addresses = new Map<PeerProcess, string>()
   #old: readonly PeerProcess[] = []
   #clusterId: string | undefined
   #held: { readonly isHeld: boolean } | undefined
@@ -51,6 +54,7 @@ export class RollingUpgrade implements AsyncDisposable {
 
   async #start(release: Released): Promise<void> {
     const program = release.program()
+    this.#publish()
     this.#old = await Promise.all(
       [0, 0, 1].map((priority, i) => this.add(`peer${i + 1}`, program, priority)),
     )
@@ -67,7 +71,7 @@ export class RollingUpgrade implements AsyncDisposable {
 
   /** Starts a process, by default of this checkout. On disk, its name selects its directory. */
   async add(name: string, program?: URL, priority = 0): Promise<PeerProcess> {
-    const { store, bootstrap } = this.#setup
+    const { store, bootstrap, hasList = false } = this.#setup
     const options: PeerOptions = {
       cluster: this.#cluster,
       name,
@@ -75,11 +79,20 @@ export class RollingUpgrade implements AsyncDisposable {
       priority,
       timing: { sessionTimeoutMs: 15_000 },
       transport: 'tcp',
+      ...(hasList && { discovery: { file: join(this.#folder, 'list'), lagMs: 0 } }),
       ...(store === 'on disk' && { storage: { directory: join(this.#folder, name) } }),
     }
     const started = await PeerProcess.start(options, [], program)
     this.#running.add(started)
+    if (hasList) this.#addresses.set(started, await started.ask('address'))
+    this.#publish()
     return started
+  }
+
+  #publish(): void {
+    const lines = [...this.#running].flatMap((one) => this.#addresses.get(one) ?? [])
+    writeFileSync(join(this.#folder, 'next'), lines.join('\n'))
+    renameSync(join(this.#folder, 'next'), join(this.#folder, 'list'))
   }
 
   /**
@@ -134,6 +147,7 @@ export class RollingUpgrade implements AsyncDisposable {
     assert.deepEqual(stopped, { escaped: [] })
     await leaving.ends()
     this.#running.delete(leaving)
+    this.#publish()
     await this.#writesContinue()
     if (added !== undefined) return added
     const restarted = await start(leaving.name)

@@ -95,6 +95,15 @@ describe('an upgrade from 0.2.0', function () {
   this.timeout(180_000)
   const release = useRelease('0.2.0')
 
+  it("in memory with 'auto' and a list of replicas keeps every write and a held lock", async () => {
+    const setup = { store: 'in memory', bootstrap: 'auto', hasList: true } as const
+    await using cluster = await RollingUpgrade.start(release, setup)
+    const { epoch } = cluster.client.state.cursor
+    await cluster.upgradeAll(async () => {})
+    assert.equal(cluster.client.state.cursor.epoch, epoch)
+    await cluster.assertNothingLost()
+  })
+
   for (const bootstrap of [{ expect: 3 }, 'auto'] as const) {
     for (const store of stores) {
       const title = `${store} with ${bootstrap === 'auto' ? "'auto'" : 'expect'}`

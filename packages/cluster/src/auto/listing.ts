@@ -34,7 +34,7 @@ export interface ListingOptions {
 export class Listing {
   readonly #options: ListingOptions
   #addresses: ReadonlySet<Address> = new Set()
-  #reading: Pick<ListReading, 'joiners' | 'pending' | 'isFirstStart' | 'names'> = {}
+  #reading: Pick<ListReading, 'joiners' | 'pending' | 'isFirstStart'> = {}
   #readAt: Instant = never
   #askedAt: Instant = never
   #changedAt: Instant = never
@@ -90,7 +90,7 @@ export class Listing {
     return this.#absent.keys()
   }
 
-  get reading(): Pick<ListReading, 'joiners' | 'pending' | 'isFirstStart' | 'names'> {
+  get reading(): Pick<ListReading, 'joiners' | 'pending' | 'isFirstStart'> {
     return this.#reading
   }
 

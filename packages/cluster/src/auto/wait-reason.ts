@@ -26,7 +26,6 @@ export function conflictReason(own: string, { rival, joins }: Verdict): string {
 /** Undefined if neither the list nor the census is the cause. */
 export function waitReason(view: WaitView): string | undefined {
   const { address, listing, now, silent } = view
-  const named = (addresses: Iterable<Address>) => nameAll([...addresses], listing)
   const needsList = view.lacksPermit || !view.hasLog || !(listing.wasListed || view.hasDisks())
   if (needsList && !listing.isListed(now)) {
     const effect = view.hasLog
@@ -35,7 +34,7 @@ export function waitReason(view: WaitView): string | undefined {
     if (listing.hasSelf || listing.readAt === Number.NEGATIVE_INFINITY) {
       return `the list of replicas cannot be read, so this replica ${effect}; check the source in \`discovery\``
     }
-    return `this replica's address ${address} is not in the list of replicas (${named(listing.addresses)}), so it ${effect}; the list must name every running replica, ready or not (in Kubernetes, use discovery.kubernetes or set publishNotReadyAddresses)`
+    return `this replica's address ${address} is not in the list of replicas (${listing.addresses.size === 0 ? 'empty' : named([...listing.addresses])}), so it ${effect}; the list must name every running replica, ready or not (in Kubernetes, use discovery.kubernetes or set publishNotReadyAddresses)`
   }
   if (silent.length > 0) {
     return `these addresses neither answer nor refuse a connection, so a cluster may be running there: ${named(silent)}; resume those replicas or check that UDP and TCP reach them, and if their machine is dead, remove them from the list (in Kubernetes: kubectl delete pod --force)`
@@ -47,15 +46,8 @@ export function waitReason(view: WaitView): string | undefined {
   return 'this replica has not joined a cluster yet; it starts one only when the list of replicas has stopped changing, all earlier sessions have ended and no other replica has data; with storage, a majority of all replicas must be running, and a cluster that it has seen on disks must come back'
 }
 
-function nameAll(addresses: readonly Address[], { reading }: Listing): string {
+function named(addresses: readonly Address[]): string {
   const more = addresses.length - maxNamed
-  const names = addresses
-    .toSorted()
-    .slice(0, maxNamed)
-    .map((address) => {
-      const name = reading.names?.get(address)
-      return name === undefined ? address : `${name} at ${address}`
-    })
-  const first = names.join(', ') || 'empty'
+  const first = addresses.toSorted().slice(0, maxNamed).join(', ') || 'none'
   return more > 0 ? `${first}, and ${more} more` : first
 }

@@ -29,8 +29,6 @@ export interface ListReading {
   readonly addresses: readonly Address[]
   /** The live peers that are not replicas, such as observers. Only the list of a host knows them. */
   readonly joiners?: readonly Address[]
-  /** What an operator calls the replicas at these addresses, such as the names of pods. */
-  readonly names?: ReadonlyMap<Address, string>
   /** How many more replicas exist but do not run yet, such as Pending pods. @default 0 */
   readonly pending?: number
   /**
