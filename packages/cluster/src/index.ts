@@ -23,4 +23,4 @@ export type {
 export { type Holding, Host } from './host.ts'
 export { QuorumWatch, type QuorumWatchOptions } from './lifecycle/quorum-watch.ts'
 export { areOfDisks, firstEpochOf, limitsOf, type SettingsChange } from './settings.ts'
-export { decodeTags } from './wire/tags.ts'
+export { decodeTags, encodeTags, type Tags } from './wire/tags.ts'

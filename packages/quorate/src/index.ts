@@ -29,6 +29,7 @@ export {
 export type { Change, Cursor, Feature, KeyValue, WatchBatch } from '@quorate/replicated-state'
 export type { ResolveFunction } from '@quorate/runtime'
 export type { AdvanceOptions } from './admin/advance.ts'
+export type { KeepClusterOptions } from './admin/cluster-choice.ts'
 export type { Features } from './admin/features.ts'
 export type { ReconfigureOptions } from './admin/reconfiguration.ts'
 export type { Recovered, RecoverOptions } from './admin/recovery.ts'

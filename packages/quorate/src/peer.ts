@@ -17,6 +17,7 @@ import {
 import { epochOf, isAdvancing } from '@quorate/replicated-state'
 import { AdminRequests } from './admin/admin-requests.ts'
 import { type AdvanceOptions, advance } from './admin/advance.ts'
+import { ClusterChoice, type KeepClusterOptions } from './admin/cluster-choice.ts'
 import { Features } from './admin/features.ts'
 import { type ReconfigureOptions, reconfigure } from './admin/reconfiguration.ts'
 import { type Recovered, type RecoverOptions, recover } from './admin/recovery.ts'
@@ -74,6 +75,7 @@ export class Peer extends PeerEmitter {
   readonly state: State
   readonly features: Features
   readonly #admin: AdminRequests
+  readonly #choice: ClusterChoice
   readonly #leases: Leases
   readonly #recoveryServer: RecoveryServer
   readonly #isObserver: boolean
@@ -129,6 +131,12 @@ export class Peer extends PeerEmitter {
       (command) => this.#host.dispatch(command),
     )
     const timing = currentTiming(cluster, settings.timing)
+    this.#choice = new ClusterChoice({
+      membership: cluster.membership,
+      clock,
+      timing,
+      dispatch: (command) => this.#host.dispatch(command),
+    })
     this.features = new Features(this.#host, this.#admin)
     const { features } = this
     const leases = new Leases({
@@ -393,6 +401,23 @@ export class Peer extends PeerEmitter {
   }
 
   /**
+   * Chooses between automatic clusters of one name that both have a history. The peers of the other
+   * clusters join this one once it has a leader. Their data is not merged: a peer on disk sets it
+   * aside, and a peer in memory loses it. Later fencing tokens are above those of all the clusters.
+   *
+   * Any peer can call it, also an observer or one that is not ready. It resolves when no live member
+   * belongs to another cluster. If `signal` aborts, the choice may still take effect.
+   *
+   * @throws QuorateError ERR_QUORATE_OPTION without `acceptDataLoss: true`; ERR_QUORATE_KEEP_FAILED
+   * if no live member belongs to that cluster (nothing has changed), or with the peers that remain
+   * after six session timeouts without progress; ERR_QUORATE_STOPPED.
+   */
+  async keepCluster(options: KeepClusterOptions): Promise<void> {
+    if (this.#stopping !== undefined) throw stoppedError()
+    await this.#choice.keep(options)
+  }
+
+  /**
    * Shuts down gracefully: closes the session, which releases what it held at once, notifies the
    * other peers, and stops. A peer with disk storage stays a voter for its restart; without storage
    * this is the same as `leave`. Without a majority it takes up to 6 s. A second call waits for the
@@ -446,6 +471,7 @@ export class Peer extends PeerEmitter {
     this.#requests.stop()
     this.#transfers.stop()
     this.#admin.stop()
+    this.#choice.stop()
     this.#quorum.stop()
     this.#notReadyWarning.stop()
     this.#session.end()

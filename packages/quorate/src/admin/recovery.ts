@@ -55,7 +55,7 @@ export async function recover(ports: RecoveryPorts, options: RecoverOptions): Pr
   return { cluster: clusterId, epoch: cluster.watches.cursor.epoch }
 }
 
-export function requireConsent({ acceptDataLoss }: RecoverOptions): void {
+export function requireConsent({ acceptDataLoss }: Pick<RecoverOptions, 'acceptDataLoss'>): void {
   if (acceptDataLoss === true) return
   const rule = 'true, to confirm that data which only other peers had will be lost'
   throw optionError('acceptDataLoss', acceptDataLoss, rule)

@@ -50,8 +50,11 @@ export class Context {
     return peer
   }
 
-  /** Like `connect`, but after the timeout it settles for a cluster that has no quorum. */
-  async find(): Promise<Peer> {
+  /**
+   * Like `connect`, but after the timeout it settles for a cluster that has no quorum. With
+   * `isEnough`, it waits for that condition instead of a session.
+   */
+  async find(isEnough?: (peer: Peer) => boolean): Promise<Peer> {
     const flags = observerFlags(this.#program)
     const problems = new Map<string, string>()
     const log = flags.verbose ? stderrLogger(this.output, 'debug') : silentLogger
@@ -63,7 +66,7 @@ export class Context {
     const options = await peerOptionsOf(flags)
     const peer = await this.start({ ...options, voter: false, logger: { ...log, warn } })
     this.#observer = peer
-    if (await join(peer, flags.timeout, this.signal)) return peer
+    if (await join(peer, flags.timeout, this.signal, isEnough)) return peer
     const isFound = membersOf(peer).some((one) => isPresent(one) && one.role !== 'observer')
     if (isFound) return peer
     throw noClusterFailure(peer, flags, problems.values())

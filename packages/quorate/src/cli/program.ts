@@ -2,6 +2,7 @@
 import { Command, CommanderError } from 'commander'
 import { addAdminCommands } from './commands/admin.ts'
 import { addBackupCommands } from './commands/backup.ts'
+import { addKeepCommand } from './commands/keep.ts'
 import { addKeyCommands } from './commands/keys.ts'
 import { addLockCommand } from './commands/lock.ts'
 import { addLockAdminCommands } from './commands/locks.ts'
@@ -16,7 +17,7 @@ import { examples, exitCodeHelp, packageVersion } from './help.ts'
 import { safeJson, safeText } from './terminal/text.ts'
 
 const sections = [
-  ['Cluster:', [addStatusCommands, addAdminCommands]],
+  ['Cluster:', [addStatusCommands, addAdminCommands, addKeepCommand]],
   ['Keys:', [addKeyCommands, addWatchCommand]],
   ['Locks:', [addLockCommand, addLockAdminCommands]],
   ['Backups:', [addBackupCommands]],

@@ -12,20 +12,27 @@ const maxCatchUpTimeouts = 24
 
 /**
  * Resolves with whether the peer has a session within the timeout. It does not wait for `ready()`,
- * which also waits for the cluster to tolerate a failure.
+ * which also waits for the cluster to tolerate a failure. `isEnough` replaces the session as the
+ * condition; the wait is then not extended for a large store.
  *
  * @throws QuorateError ERR_QUORATE_NOT_ADMITTED, and the signal's reason
  */
-export async function join(peer: Peer, timeoutMs: number, signal: AbortSignal): Promise<boolean> {
+export async function join(
+  peer: Peer,
+  timeoutMs: number,
+  signal: AbortSignal,
+  isEnough?: (peer: Peer) => boolean,
+): Promise<boolean> {
   let refusal: unknown
   peer.ready().catch((error) => {
     refusal = error
   })
   const start = performance.now()
-  while (!peer.state.session.isHeld) {
+  while (!(isEnough?.(peer) ?? peer.state.session.isHeld)) {
     signal.throwIfAborted()
     if (refusal !== undefined) throw refusal
-    const limitMs = peer.leader === undefined ? timeoutMs : maxCatchUpTimeouts * timeoutMs
+    const isCatchingUp = isEnough === undefined && peer.leader !== undefined
+    const limitMs = isCatchingUp ? maxCatchUpTimeouts * timeoutMs : timeoutMs
     if (performance.now() - start > limitMs) return false
     await pause(pollMs)
   }

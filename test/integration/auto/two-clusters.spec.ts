@@ -1,0 +1,267 @@
+/** Two automatic clusters of one name meet, and their peers have disks. */
+import assert from 'node:assert/strict'
+import { existsSync, mkdtempSync, readdirSync, rmSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { onEachThread } from '@quorate/test-support/each-thread'
+import {
+  bytes,
+  createPeer,
+  leaderOf,
+  stopAll,
+  text,
+  uniqueCluster,
+} from '@quorate/test-support/peers'
+import { useRelease } from '@quorate/test-support/released'
+import { until, within } from '@quorate/test-support/until'
+import type { Peer, PeerOptions, QuorateError } from 'quorate'
+import { lock } from 'quorate/recipes'
+import { run } from '../command/run.ts'
+
+const timing = { sessionTimeoutMs: 1_500 }
+const waitMs = 40_000
+
+/** One cluster as it was before the two met. */
+interface Side {
+  readonly id: string
+  readonly peers: readonly Peer[]
+  /** The value of its key `/owner`. */
+  readonly owner: string
+  readonly token: bigint
+}
+
+/** The peers of one test. Each has a directory with its name, and all running ones are listed. */
+class Site {
+  readonly cluster = uniqueCluster('two')
+  readonly root = mkdtempSync(join(tmpdir(), 'quorate-two-'))
+  readonly warnings: string[] = []
+  readonly #running = new Set<Peer>()
+  readonly #worker: boolean
+
+  constructor(worker: boolean) {
+    this.#worker = worker
+  }
+
+  async start(name: string, more: Partial<PeerOptions> = {}): Promise<Peer> {
+    const warn = (fields: { err?: Error; reason?: string }, message: string) =>
+      this.warnings.push(`${name}: ${message} ${fields.err?.message ?? fields.reason}`)
+    const peer = await createPeer({
+      cluster: this.cluster,
+      name,
+      timing,
+      worker: this.#worker,
+      bootstrap: 'auto',
+      storage: { directory: join(this.root, name) },
+      discovery: { lan: false, resolve: () => [...this.#running].map(({ address }) => address) },
+      logger: { debug() {}, info() {}, warn, error: warn },
+      ...more,
+    })
+    this.#running.add(peer)
+    return peer
+  }
+
+  startAll(...names: string[]): Promise<Peer[]> {
+    return Promise.all(names.map((name) => this.start(name)))
+  }
+
+  async stop(peers: readonly Peer[] = [...this.#running]): Promise<void> {
+    await stopAll(peers)
+    for (const peer of peers) this.#running.delete(peer)
+  }
+
+  async close(): Promise<void> {
+    await this.stop()
+    rmSync(this.root, { recursive: true, force: true })
+  }
+
+  copiesOf({ name }: Peer): string[] {
+    const folder = join(this.root, name, 'set-aside')
+    return existsSync(folder) ? readdirSync(folder).map((copy) => join(folder, copy)) : []
+  }
+
+  /** Starts a cluster of the voters a, b and c, writes to it, and stops it. */
+  async runOldCluster(): Promise<Side> {
+    const peers = await this.startAll('a', 'b', 'c')
+    const hasVoters = (peer: Peer) => peer.inspect().voters.length === 3
+    await until('three voters', () => peers.every(hasVoters), waitMs)
+    const side = await use(peers, 'old')
+    await this.stop()
+    return side
+  }
+
+  /** Recovers `a` by force, and then lets the old majority return. */
+  async split(): Promise<{ old: Side; recovered: Side }> {
+    const old = await this.runOldCluster()
+    const survivor = await this.start('a')
+    await until('no quorum', () => !survivor.quorum.isAvailable)
+    await within('the recovery', survivor.recover({ acceptDataLoss: true }), waitMs)
+    const recovered = await use([survivor], 'recovered')
+    const peers = await this.startAll('b', 'c')
+    const advice = await until(
+      'a peer asks for the operator',
+      () => this.warnings.find((one) => one.includes('quorate keep')),
+      waitMs,
+    )
+    assert.ok(advice.includes(old.id) && advice.includes(recovered.id), advice)
+    return { old: { ...old, peers }, recovered }
+  }
+
+  /** Checks that all peers serve the winner's data, and that the loser's is in a copy. */
+  async checkOutcome(winner: Side, loser: Side): Promise<void> {
+    for (const peer of [...winner.peers, ...loser.peers]) {
+      await joined(peer, winner)
+      assert.equal(await ownerAt(peer), winner.owner)
+      const token = await tokenAt(peer)
+      assert.ok(token > winner.token && token > loser.token, `the token of ${peer.name}`)
+    }
+    for (const peer of winner.peers) assert.deepEqual(this.copiesOf(peer), [])
+    for (const peer of loser.peers) {
+      const copy = join(this.root, peer.name, 'set-aside', `1-${loser.id}`)
+      await until('the warning', () => this.warnings.some((one) => one.includes(copy)))
+      assert.deepEqual(this.copiesOf(peer), [copy])
+      assert.equal(await this.readCopy(copy), loser.owner)
+    }
+  }
+
+  /** Follows the steps in docs/how-to/recover.md. */
+  async readCopy(directory: string, create = createPeer): Promise<string | undefined> {
+    const options = { cluster: this.cluster, timing, discovery: { lan: false } }
+    await using reader = await create({ ...options, storage: { directory } })
+    await within('the recovery of the copy', reader.recover({ acceptDataLoss: true }), waitMs)
+    return await ownerAt(reader)
+  }
+}
+
+async function use(peers: readonly Peer[], owner: string): Promise<Side> {
+  await within('ready', Promise.all(peers.map((peer) => peer.ready())), waitMs)
+  const leader = await leaderOf(peers)
+  await leader.state.set('/owner', bytes(owner))
+  const token = await tokenAt(leader)
+  await Promise.all(peers.map((peer) => peer.state.sync()))
+  return { id: leader.state.cursor.cluster, peers, owner, token }
+}
+
+async function joined({ name, state }: Peer, { id }: Side): Promise<void> {
+  const hasJoined = () => state.cursor.cluster === id && state.session.isHeld
+  await until(`${name} has a session in the kept cluster`, hasJoined, waitMs)
+}
+
+async function ownerAt(peer: Peer): Promise<string | undefined> {
+  return text((await within('a read', peer.state.get('/owner'), waitMs))?.value)
+}
+
+async function tokenAt(peer: Peer): Promise<bigint> {
+  await using held = await within('the lock', lock(peer, 'job').acquire(), waitMs)
+  return held.fencingToken
+}
+
+onEachThread('two clusters of one name on disks', function (worker) {
+  this.timeout(120_000)
+  let site: Site
+
+  beforeEach(() => {
+    site = new Site(worker)
+  })
+  afterEach(() => site.close())
+
+  for (const choice of ['old', 'recovered'] as const) {
+    it(`one side stops until an operator keeps the ${choice} cluster`, async () => {
+      const sides = await site.split()
+      const { old, recovered } = sides
+      const works = ({ peers }: Side) => peers.some((peer) => peer.state.session.isHeld)
+      assert.deepEqual([works(old), works(recovered)], [false, true])
+      for (const { id, peers } of [old, recovered]) {
+        for (const peer of peers) {
+          assert.deepEqual([peer.inspect().cluster.id, site.copiesOf(peer)], [id, []])
+        }
+      }
+      const [winner, loser] = choice === 'old' ? [old, recovered] : [recovered, old]
+      // A peer without a leader takes the call.
+      const asked = old.peers[0] as Peer
+      await asked.keepCluster({ cluster: winner.id, acceptDataLoss: true })
+      await site.checkOutcome(winner, loser)
+
+      await site.stop()
+      for (const peer of await site.startAll('a', 'b', 'c')) {
+        assert.equal(await ownerAt(peer), winner.owner, `${peer.name} after a restart`)
+      }
+    })
+  }
+
+  it('a young cluster on an empty directory yields to the majority that returns', async () => {
+    const old = await site.runOldCluster()
+    const young = await use(await site.startAll('new'), 'young')
+    const peers = await site.startAll('b', 'c')
+    await site.checkOutcome({ ...old, peers }, young)
+  })
+
+  it('names the peers with `expect`, which never leave their cluster', async () => {
+    const alone = { bootstrap: { expect: 1 }, discovery: { lan: false } }
+    const first = await use([await site.start('first', alone)], 'first')
+    const second = await use([await site.start('second', alone)], 'second')
+    const observer = await site.start('observer', { bootstrap: undefined, voter: false })
+    const seen = () => observer.members.list().filter(({ tags }) => tags.length > 0).length
+    await until('the observer sees both', () => seen() === 3)
+    await assert.rejects(observer.keepCluster({ cluster: 'f'.repeat(32), acceptDataLoss: true }), {
+      data: { reason: 'unknown-cluster', cluster: 'f'.repeat(32), peers: [] },
+    })
+    const [remaining] = second.peers as [Peer]
+    await assert.rejects(
+      observer.keepCluster({ cluster: first.id, acceptDataLoss: true }),
+      ({ data, message }: QuorateError) => {
+        assert.deepEqual(data.peers, [remaining.id])
+        return /second \(in .*bootstrap\.expect never leave/.test(message)
+      },
+    )
+    assert.equal(await ownerAt(remaining), 'second')
+    assert.deepEqual(site.copiesOf(remaining), [])
+  })
+})
+
+describe('two clusters of one name', function () {
+  this.timeout(120_000)
+  let site: Site
+
+  beforeEach(() => {
+    site = new Site(false)
+  })
+  afterEach(() => site.close())
+
+  it('`quorate keep` lists them, and keeps the stopped one only when confirmed', async () => {
+    const { old, recovered } = await site.split()
+    const seed = old.peers[0] as Peer
+    const listed = await run(seed, 'keep')
+    assert.equal(listed.code, 0, listed.stderr)
+    assert.match(listed.stdout, new RegExp(`^${old.id} +\\d{4}-\\S+Z +disk +b, c +b, c$`, 'm'))
+    assert.match(listed.stdout, new RegExp(`^${recovered.id} +\\d{4}-\\S+Z +disk +a +a$`, 'm'))
+
+    const prefix = old.id.slice(0, 10)
+    assert.equal((await run(seed, 'keep', prefix)).code, 2)
+    assert.equal((await run(seed, 'keep', 'orders', '--accept-data-loss')).code, 2)
+    const unknown = ['keep', 'f'.repeat(32), '--accept-data-loss', '--timeout', '2s']
+    assert.equal((await run(seed, ...unknown)).code, 4)
+    assert.equal(await ownerAt(recovered.peers[0] as Peer), 'recovered')
+
+    const kept = await run(seed, 'keep', prefix, '--accept-data-loss', '--json')
+    assert.equal(kept.code, 0, kept.stderr)
+    const { cluster, leader } = JSON.parse(kept.stdout)
+    assert.ok(cluster === old.id && leader !== null, kept.stdout)
+    await site.checkOutcome(old, recovered)
+  })
+
+  describe('and release 0.2.0', () => {
+    const released = useRelease('0.2.0')
+
+    it('it opens both a copy and the directory that holds it', async () => {
+      const old = await site.runOldCluster()
+      const young = await use(await site.startAll('new'), 'young')
+      await site.startAll('b', 'c')
+      const [moved] = young.peers as [Peer]
+      await joined(moved, old)
+      await site.stop()
+      const { createPeer: create } = await import(released.quorate())
+      assert.equal(await site.readCopy(site.copiesOf(moved)[0] as string, create), 'young')
+      assert.equal(await site.readCopy(join(site.root, 'new'), create), 'old')
+    })
+  })
+})
