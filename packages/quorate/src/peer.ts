@@ -558,9 +558,12 @@ export class Peer extends PeerEmitter {
 
   #onReplaced({ previous, keptRevision }: Extract<ClusterNotice, { type: 'replaced' }>): void {
     this.#leases.renewer.endAll(leaseEndedError('expired'))
+    const joined = this.#host.isDurable
+      ? "joined another cluster of the same name; the previous cluster's data is set aside"
+      : "joined a newer cluster of the same name; the previous cluster's data is gone"
     const text =
       keptRevision === 0
-        ? "joined a newer cluster of the same name; the previous cluster's data is gone"
+        ? joined
         : `recovered from a lost majority; changes after revision ${keptRevision} may be lost`
     this.#logger.warn({ peer: this.name, previous, keptRevision }, text)
     const current = this.state.cursor

@@ -17,6 +17,7 @@ import { until, within } from '@quorate/test-support/until'
 import type { Peer, PeerOptions, QuorateError } from 'quorate'
 import { lock } from 'quorate/recipes'
 import { run } from '../command/run.ts'
+import { mayMount, SmallDisk } from '../storage/small-disk.ts'
 
 const timing = { sessionTimeoutMs: 1_500 }
 const waitMs = 40_000
@@ -30,19 +31,20 @@ interface Side {
   readonly token: bigint
 }
 
-/** The peers of one test. Each has a directory with its name, and all running ones are listed. */
+/** The peers of one test. Each has a directory with its name. */
 class Site {
   readonly cluster = uniqueCluster('two')
   readonly root = mkdtempSync(join(tmpdir(), 'quorate-two-'))
   readonly warnings: string[] = []
   readonly #running = new Set<Peer>()
+  readonly #listed = new Set<Peer>()
   readonly #worker: boolean
 
   constructor(worker: boolean) {
     this.#worker = worker
   }
 
-  async start(name: string, more: Partial<PeerOptions> = {}): Promise<Peer> {
+  async start(name: string, more: Partial<PeerOptions> = {}, isListed = true): Promise<Peer> {
     const warn = (fields: { err?: Error; reason?: string }, message: string) =>
       this.warnings.push(`${name}: ${message} ${fields.err?.message ?? fields.reason}`)
     const peer = await createPeer({
@@ -52,12 +54,17 @@ class Site {
       worker: this.#worker,
       bootstrap: 'auto',
       storage: { directory: join(this.root, name) },
-      discovery: { lan: false, resolve: () => [...this.#running].map(({ address }) => address) },
+      discovery: { lan: false, resolve: () => [...this.#listed].map(({ address }) => address) },
       logger: { debug() {}, info() {}, warn, error: warn },
       ...more,
     })
     this.#running.add(peer)
+    if (isListed) this.list(peer)
     return peer
+  }
+
+  list(peer: Peer): void {
+    this.#listed.add(peer)
   }
 
   startAll(...names: string[]): Promise<Peer[]> {
@@ -66,7 +73,10 @@ class Site {
 
   async stop(peers: readonly Peer[] = [...this.#running]): Promise<void> {
     await stopAll(peers)
-    for (const peer of peers) this.#running.delete(peer)
+    for (const peer of peers) {
+      this.#running.delete(peer)
+      this.#listed.delete(peer)
+    }
   }
 
   async close(): Promise<void> {
@@ -79,12 +89,16 @@ class Site {
     return existsSync(folder) ? readdirSync(folder).map((copy) => join(folder, copy)) : []
   }
 
-  /** Starts a cluster of the voters a, b and c, writes to it, and stops it. */
-  async runOldCluster(): Promise<Side> {
+  /** Starts a cluster of the voters a, b and c, and writes to it. */
+  async startOldCluster(): Promise<Side> {
     const peers = await this.startAll('a', 'b', 'c')
     const hasVoters = (peer: Peer) => peer.inspect().voters.length === 3
     await until('three voters', () => peers.every(hasVoters), waitMs)
-    const side = await use(peers, 'old')
+    return await use(peers, 'old')
+  }
+
+  async runOldCluster(): Promise<Side> {
+    const side = await this.startOldCluster()
     await this.stop()
     return side
   }
@@ -93,10 +107,12 @@ class Site {
   async split(): Promise<{ old: Side; recovered: Side }> {
     const old = await this.runOldCluster()
     const survivor = await this.start('a')
-    await until('no quorum', () => !survivor.quorum.isAvailable)
-    await within('the recovery', survivor.recover({ acceptDataLoss: true }), waitMs)
-    const recovered = await use([survivor], 'recovered')
+    const recovered = await recover(survivor)
     const peers = await this.startAll('b', 'c')
+    const hasStopped = (peer: Peer) => peer.inspect().marks['auto-gave-up'] !== undefined
+    await until('the old majority stops', () => peers.every(hasStopped), waitMs)
+    // After the first second, an aborted `ready()` warns at once.
+    await assert.rejects((peers[0] as Peer).ready({ signal: AbortSignal.timeout(1_200) }))
     const advice = await until(
       'a peer asks for the operator',
       () => this.warnings.find((one) => one.includes('quorate keep')),
@@ -114,10 +130,11 @@ class Site {
       const token = await tokenAt(peer)
       assert.ok(token > winner.token && token > loser.token, `the token of ${peer.name}`)
     }
+    assert.doesNotMatch(this.warnings.join('\n'), /data is gone/)
     for (const peer of winner.peers) assert.deepEqual(this.copiesOf(peer), [])
     for (const peer of loser.peers) {
       const copy = join(this.root, peer.name, 'set-aside', `1-${loser.id}`)
-      await until('the warning', () => this.warnings.some((one) => one.includes(copy)))
+      await until('the warning', () => this.warnings.some((one) => one.includes(copy)), waitMs)
       assert.deepEqual(this.copiesOf(peer), [copy])
       assert.equal(await this.readCopy(copy), loser.owner)
     }
@@ -139,6 +156,11 @@ async function use(peers: readonly Peer[], owner: string): Promise<Side> {
   const token = await tokenAt(leader)
   await Promise.all(peers.map((peer) => peer.state.sync()))
   return { id: leader.state.cursor.cluster, peers, owner, token }
+}
+
+async function recover(survivor: Peer): Promise<Side> {
+  await within('the recovery', survivor.recover({ acceptDataLoss: true }), waitMs)
+  return await use([survivor], 'recovered')
 }
 
 async function joined({ name, state }: Peer, { id }: Side): Promise<void> {
@@ -164,7 +186,8 @@ onEachThread('two clusters of one name on disks', function (worker) {
   })
   afterEach(() => site.close())
 
-  for (const choice of ['old', 'recovered'] as const) {
+  // The test of the command keeps the old cluster without worker threads.
+  for (const choice of worker ? ['old'] : ['recovered']) {
     it(`one side stops until an operator keeps the ${choice} cluster`, async () => {
       const sides = await site.split()
       const { old, recovered } = sides
@@ -227,6 +250,51 @@ describe('two clusters of one name', function () {
   })
   afterEach(() => site.close())
 
+  it('a voter that was recovered while the majority went on returns to it with an empty log', async () => {
+    const before = await site.startOldCluster()
+    const leader = await leaderOf(before.peers)
+    const follower = before.peers.find((peer) => peer !== leader) as Peer
+    const majority = before.peers.filter((peer) => peer !== follower)
+    await site.stop([follower])
+    let seen: readonly Peer[] = []
+    const resolve = () => seen.map(({ address }) => address)
+    const cutOff = await site.start(follower.name, { discovery: { lan: false, resolve } }, false)
+    seen = [cutOff]
+    const recovered = await recover(cutOff)
+    const old = await use(majority, 'old, and later')
+    seen = [cutOff, ...majority]
+    site.list(cutOff)
+    await until(
+      'they meet',
+      () => leader.members.get(cutOff.id)?.address === cutOff.address,
+      waitMs,
+    )
+    await leader.keepCluster({ cluster: old.id, acceptDataLoss: true })
+    await site.checkOutcome(old, recovered)
+  })
+
+  it('a peer on a full disk keeps its data, and sets it aside when there is space', async function () {
+    if (!mayMount) this.skip()
+    const old = await site.runOldCluster()
+    const disk = new SmallDisk(join(site.root, 'new'))
+    try {
+      const peer = await site.start('new')
+      const young = await use([peer], 'young')
+      disk.fill()
+      const peers = await site.startAll('b', 'c')
+      const isWaiting = () =>
+        peer.inspect().storage === 'disk-full' && peer.inspect().cluster.id === old.id
+      await until('it waits for disk space', isWaiting, waitMs)
+      assert.ok(site.copiesOf(peer).every((copy) => copy.endsWith('unfinished')))
+      disk.free()
+      await site.checkOutcome({ ...old, peers }, young)
+      await until('it writes again', () => peer.inspect().storage === 'disk', waitMs)
+    } finally {
+      await site.stop()
+      disk.unmount()
+    }
+  })
+
   it('`quorate keep` lists them, and keeps the stopped one only when confirmed', async () => {
     const { old, recovered } = await site.split()
     const seed = old.peers[0] as Peer
@@ -247,6 +315,13 @@ describe('two clusters of one name', function () {
     const { cluster, leader } = JSON.parse(kept.stdout)
     assert.ok(cluster === old.id && leader !== null, kept.stdout)
     await site.checkOutcome(old, recovered)
+
+    const [directory = ''] = site.copiesOf(recovered.peers[0] as Peer)
+    const options = { cluster: site.cluster, timing, discovery: { lan: false } }
+    await using reader = await createPeer({ ...options, storage: { directory } })
+    await within('the reader', reader.ready(), waitMs)
+    const backup = await run(reader, 'backup', join(site.root, 'backup'))
+    assert.equal(backup.code, 0, backup.stderr)
   })
 
   describe('and release 0.2.0', () => {
