@@ -15,6 +15,7 @@ import {
 } from '@quorate/kernel'
 import type { Member } from '@quorate/membership'
 import { type Configuration, epochOf, type StateEffect } from '@quorate/replicated-state'
+import type { ProbeEffect } from '../bootstrap/bootstrap-guard.ts'
 import type { ClusterInput } from '../contract.ts'
 import { isGone } from '../lifecycle/local-status.ts'
 import type { Component } from '../routing/component.ts'
@@ -24,15 +25,14 @@ import { type CensusMessage, decodeCensus, encodeCensus, isCensus } from '../wir
 import { decodeTags } from '../wire/tags.ts'
 import { Census, promiseMsOf } from './census.ts'
 import type { Claim } from './claim.ts'
-import { Leadership } from './leadership.ts'
+import { Leadership } from './leadership/leadership.ts'
 import { Listing } from './listing.ts'
-import { OperatorChoice } from './operator-choice.ts'
-import { type Circumstances, outranks } from './precedence.ts'
+import { Meetings } from './meetings/meetings.ts'
+import { outranks } from './meetings/precedence.ts'
 import { Promises } from './promises.ts'
 import { liveMembers, type Replica } from './replica.ts'
-import { type OwnSide, Rivals, type Verdict } from './rivals.ts'
 import { Sightings } from './sightings.ts'
-import { type ClusterName, isNewer, type ReplacedNotice, type ReplicaStatus } from './status.ts'
+import type { ClusterName, ReplacedNotice, ReplicaStatus } from './status.ts'
 import { conflictReason, waitReason } from './wait-reason.ts'
 import { nextAfter } from './wake-up.ts'
 
@@ -54,9 +54,6 @@ export interface Search {
   silent: readonly Address[]
 }
 
-/** How many members of other clusters are polled, besides the known rivals. */
-const maxPolled = 3
-
 const never = Number.NEGATIVE_INFINITY
 
 export class AutoMember implements Component {
@@ -71,17 +68,12 @@ export class AutoMember implements Component {
   readonly #ports: Ports
   readonly #options: AutoMemberOptions
   readonly #sightings: Sightings
-  readonly #rivals = new Rivals()
-  readonly #choice: OperatorChoice
+  readonly #meetings: Meetings
   readonly #leadership: Leadership | undefined
   #cluster: ClusterName | undefined
   #hasDisks = false
   #origin: ReplicaStatus['origin']
   #replaced: ReplacedNotice | undefined
-  /** The rival for which this peer has stopped. */
-  #verdict: Verdict | undefined
-  /** A few live members of other clusters, voters first. */
-  #foreign: readonly Address[] = []
   #deferredUntil: Instant = never
   #mayHold = true
   #isStopping = false
@@ -97,21 +89,22 @@ export class AutoMember implements Component {
     const { list, address } = ports
     const sightings = new Sightings(() => Math.max(options.maxTimeoutMs(), options.ownTimeoutMs))
     this.#sightings = sightings
-    this.#choice = new OperatorChoice(timing)
-    if (options.mode === 'expect') return
-    const census = new Census({
-      timing,
-      poll: (to) => this.#poll(to),
-      probe: (effect) => context.push(effect),
-    })
+    const probe = (effect: ProbeEffect) => context.push(effect)
+    const poll = (to: Address) => this.#poll(to)
+    const census = options.mode === 'expect' ? undefined : new Census({ timing, poll, probe })
     this.census = census
-    if (options.mode !== 'auto' || list === undefined) return
     const maxTimeoutMs = () => sightings.maxTimeoutMs
-    const listing = new Listing({ ...options, list, address, timing, maxTimeoutMs })
-    const isOutrankedBy = (other: ReplicaStatus) =>
-      outranks(other, this.status(), this.#circumstances)
-    const rivals = this.#rivals
+    const isReplica = options.mode === 'auto' && list !== undefined
+    const listing = isReplica
+      ? new Listing({ ...options, list, address, timing, maxTimeoutMs })
+      : undefined
+    const status = () => this.status()
+    const workedAt = () => (this.#leadership?.servedAt ?? never) - maxTimeoutMs()
+    this.#meetings = new Meetings({ parts, ports, census, listing, status, workedAt })
+    if (listing === undefined || census === undefined) return
+    const { rivals } = this.#meetings
     const hasDisks = () => this.#hasDisks
+    const isOutrankedBy = (other: ReplicaStatus) => this.#isOutrankedBy(other, status())
     this.replica = { parts, address, listing, census, sightings, rivals, hasDisks, isOutrankedBy }
     this.#leadership = new Leadership(this.replica, options.ownTimeoutMs)
   }
@@ -129,7 +122,7 @@ export class AutoMember implements Component {
   /** Whether this replica may start a cluster. */
   get isCandidate(): boolean {
     const isListed = this.replica?.listing.isListed(this.#now) ?? false
-    return isListed && !this.#isStopping && this.#verdict === undefined
+    return isListed && !this.#isStopping && this.#meetings.verdict === undefined
   }
 
   get wantsSession(): boolean {
@@ -158,7 +151,7 @@ export class AutoMember implements Component {
 
   /** Whether this peer has stopped for another cluster of its name, and so may hold nothing. */
   get isSuperseded(): boolean {
-    return this.#verdict !== undefined
+    return this.#meetings.verdict !== undefined
   }
 
   /** Whether this peer rules out an automatic replacement of its cluster. */
@@ -176,8 +169,9 @@ export class AutoMember implements Component {
   get waitReason(): string | undefined {
     const own = this.#cluster?.id
     if (this.#mayHold && this.#parts.election.leader !== undefined) return undefined
-    const rival = this.#rivals.any
-    const verdict = this.#verdict ?? (rival?.hasLeader ? { rival, joins: false } : undefined)
+    const rival = this.#meetings.rivals.any
+    const verdict =
+      this.#meetings.verdict ?? (rival?.hasLeader ? { rival, joins: false } : undefined)
     if (own !== undefined && verdict !== undefined) return conflictReason(own, verdict)
     if (this.replica === undefined) return undefined
     const silent = own === undefined ? undefined : this.#leadership?.blockers(this.#now)
@@ -223,7 +217,7 @@ export class AutoMember implements Component {
         return this.census?.onProbed(input.address, isRefused)
       }
       case 'keep-cluster':
-        return this.#choice.choose(input.cluster, now)
+        return this.#meetings.choice.choose(input.cluster, now)
       case 'datagram':
         return isCensus(input.bytes) ? this.#onDatagram(input.from, input.bytes) : undefined
       default:
@@ -241,18 +235,8 @@ export class AutoMember implements Component {
     else listing?.onMissing(address, now)
   }
 
-  /** Only a cluster with replicas can meet another, so other peers skip the search for one. */
   onStatus(members: readonly Member[]): void {
-    const own = this.#cluster
-    const mayMeet = this.replica !== undefined || isClockEpoch(own?.epoch ?? 1)
-    const tagged = own !== undefined && mayMeet ? members.filter((member) => !isGone(member)) : []
-    this.#foreign = tagged
-      .map(({ address, tags }) => ({ address, tags: decodeTags(tags) }))
-      .filter(({ address }) => address !== this.#ports.address)
-      .filter(({ tags }) => tags.clusterId !== undefined && tags.clusterId !== own?.id)
-      .sort((a, b) => Number(b.tags.isVoter) - Number(a.tags.isVoter))
-      .slice(0, maxPolled)
-      .map(({ address }) => address)
+    this.#meetings.onMembers(members, this.#cluster)
   }
 
   onConfiguration(configuration: Configuration): void {
@@ -280,19 +264,19 @@ export class AutoMember implements Component {
   }
 
   work(now: Instant): void {
-    this.#watchRivals(now)
+    this.#meetings.work(now)
     this.update()
     if (this.#cluster !== undefined && this.#mayHold) this.#leadership?.work(now)
     this.update()
     this.#registerIfNeeded()
-    const kept = this.#choice.takeAnnouncement(now)
+    const kept = this.#meetings.choice.takeAnnouncement(now)
     if (kept !== undefined)
       for (const { address } of liveMembers(this.#parts)) this.#poll(address, kept)
     this.#deadline = nextAfter(
       now,
       this.census?.endStep(),
       this.promises.until,
-      this.#choice.deadline(now),
+      this.#meetings.choice.deadline(now),
       this.#leadership?.deadline(now),
     )
   }
@@ -339,7 +323,7 @@ export class AutoMember implements Component {
   update(): void {
     const { context } = this.#parts
     const now = this.#now
-    const isStopped = this.#isIdle || this.#verdict !== undefined
+    const isStopped = this.#isIdle || this.#meetings.verdict !== undefined
     if (isStopped) this.#leadership?.revoke()
     const mayHold = !isStopped && this.#leadership?.awaitsListing(now) !== true
     this.#leadership?.updateEligibility(mayHold, now)
@@ -363,49 +347,20 @@ export class AutoMember implements Component {
   get #isEmpty(): boolean {
     const { id, state, election } = this.#parts
     // Entries that a stopped cluster never commits do not count, or it would start again.
-    const isCurrent = this.#verdict?.joins ?? state.appliedIndex === state.log.last.index
+    const isCurrent = this.#meetings.verdict?.joins ?? state.appliedIndex === state.log.last.index
     if ((election.leader ?? id) !== id || !isCurrent) return false
     let ephemeralKeys = 0
     for (const { keys } of state.sessions.alive()) ephemeralKeys += keys.size
     return state.tree.size <= ephemeralKeys
   }
 
-  get #circumstances(): Circumstances {
-    const wallMs = this.replica?.listing.wallMs(this.#now) ?? 0
-    return { wallMs, kept: this.#choice.kept(this.#now) }
-  }
-
-  #ownSide(): OwnSide {
-    const { state, election } = this.#parts
-    const circumstances = this.#circumstances
-    const idleMs = this.#now - (this.#leadership?.servedAt ?? never)
-    return {
-      ...circumstances,
-      status: this.status(),
-      isReplica: this.replica !== undefined,
-      isDurable: this.#ports.storage.isDurable,
-      isServed: election.leader !== undefined || state.session !== undefined,
-      workedAtWallMs: circumstances.wallMs - idleMs - this.#sightings.maxTimeoutMs,
-    }
-  }
-
-  #watchRivals(now: Instant): void {
-    const rivals = this.#rivals
-    if (rivals.isEmpty && this.#foreign.length === 0) {
-      this.#verdict = undefined
-      return
-    }
-    const { sessionTimeoutMs } = this.#parts.timing
-    const isMember = (at: Address) => liveMembers(this.#parts).some(({ address }) => address === at)
-    const mayRun = (at: Address) => this.replica?.listing.addresses.has(at) === true || isMember(at)
-    rivals.prune(now - sessionTimeoutMs, mayRun)
-    this.census?.examine(new Set([...this.#foreign, ...rivals.addresses]), now)
-    this.#verdict = rivals.judge(this.#ownSide(), promiseMsOf(this.#parts.timing))
+  #isOutrankedBy(other: ReplicaStatus, own: ReplicaStatus): boolean {
+    return outranks(other, own, this.#meetings.circumstances(this.#now))
   }
 
   #onRival(address: Address, status: ReplicaStatus | undefined): void {
     if (this.#cluster === undefined || this.census === undefined) return
-    this.#rivals.onStatus(address, status, this.#cluster.id, this.#now)
+    this.#meetings.rivals.onStatus(address, status, this.#cluster.id, this.#now)
   }
 
   #onDatagram(from: Address, bytes: Uint8Array): void {
@@ -423,18 +378,7 @@ export class AutoMember implements Component {
     this.#onRival(address, status)
     const hasPromised = promiseMs >= promiseMsOf(timing)
     this.census?.onAnswer({ address, askedAt, status, hasPromised })
-    if (this.#mayLeaveFor(status)) this.#abandon(status)
-  }
-
-  /**
-   * The old log stays until the other cluster is seen to work, because it may be needed again. That
-   * cluster must also have the higher epoch by then, or it might never learn of this one's tokens.
-   */
-  #mayLeaveFor({ cluster, hasLeader }: ReplicaStatus): boolean {
-    const verdict = this.#verdict
-    if (verdict?.joins !== true || cluster === undefined || !hasLeader) return false
-    if (verdict.rival.cluster?.id !== cluster.id || this.#parts.state.leading) return false
-    return isNewer(cluster, this.#cluster) || !isClockEpoch(cluster.epoch)
+    if (this.#meetings.mayLeaveFor(status, this.#cluster)) this.#abandon(status)
   }
 
   /** A limited session opens a round trip after this, so the host lists its holder by then. */
@@ -445,10 +389,10 @@ export class AutoMember implements Component {
   }
 
   #onPoll(from: Address, poll: CensusMessage): void {
-    if (poll.kept !== undefined) this.#choice.obey(poll.kept, this.#now)
+    if (poll.kept !== undefined) this.#meetings.choice.obey(poll.kept, this.#now)
     const own = this.status()
-    const isBetter = () => outranks(poll.status, own, this.#circumstances)
-    const yields = poll.status.isCandidate && (!own.isCandidate || isBetter())
+    const yields =
+      poll.status.isCandidate && (!own.isCandidate || this.#isOutrankedBy(poll.status, own))
     // Of two claimants, only the worse one promises, so they cannot both start a cluster. A peer with
     // a leader or with disks never promises, or one stray claimant could stop a working cluster.
     const promises = yields && poll.status.isClaiming && !own.hasLeader && !own.isPinned
@@ -485,9 +429,7 @@ export class AutoMember implements Component {
     if (this.#cluster !== undefined) this.#noteReplaced(this.#cluster)
     this.#cluster = undefined
     this.#hasDisks = false
-    this.#verdict = undefined
-    this.#foreign = []
-    this.#rivals.clear()
+    this.#meetings.clear()
     context.mark('auto-rejoined')
     localStatus.forgetCluster()
     context.to('election', { type: 'voters', voters: [] })

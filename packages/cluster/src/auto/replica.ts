@@ -5,7 +5,7 @@ import { isGone } from '../lifecycle/local-status.ts'
 import type { Parts } from '../routing/parts.ts'
 import type { Census } from './census.ts'
 import type { Listing } from './listing.ts'
-import type { Rivals } from './rivals.ts'
+import type { Rivals } from './meetings/rivals.ts'
 import type { Sightings } from './sightings.ts'
 import type { ReplicaStatus } from './status.ts'
 

@@ -1,7 +1,7 @@
 /** Explains to an operator what keeps a peer from taking part in an automatic cluster. */
 import type { Address, Instant } from '@quorate/kernel'
 import type { Listing } from './listing.ts'
-import type { Verdict } from './rivals.ts'
+import type { Verdict } from './meetings/rivals.ts'
 
 const maxNamed = 5
 

@@ -7,7 +7,7 @@ import type { Scenario } from '../scenario.ts'
 
 const calm = { lagMs: 0, faultEveryMs: 0, faults: [] } as const
 
-/** Guards `maxGrantMs` in cluster/src/auto/leadership.ts. */
+/** Guards `maxGrantMs` in cluster/src/auto/leadership/leadership.ts. */
 export const observerOfDelistedLeader: Scenario = {
   name: 'the session of an observer ends before its delisted leader is replaced',
   run: (begin) => {
@@ -27,7 +27,7 @@ export const observerOfDelistedLeader: Scenario = {
   },
 }
 
-/** Guards `outranks` in cluster/src/auto/precedence.ts. */
+/** Guards `outranks` in cluster/src/auto/meetings/precedence.ts. */
 export const unequalReplicasRecover: Scenario = {
   name: 'two automatic replicas with unequal logs recover from the longer one',
   run: (begin) => {

@@ -83,7 +83,7 @@ export const disksNeedNoList: Scenario = {
   },
 }
 
-/** Guards `ruling` in cluster/src/auto/precedence.ts. */
+/** Guards `ruling` in cluster/src/auto/meetings/precedence.ts. */
 export const olderDataWins: Scenario = {
   name: 'a cluster that was bootstrapped during a suspension joins the one with the older data',
   run: (begin) => {

@@ -44,7 +44,7 @@ export const evictedLeaderDies: Scenario = {
   },
 }
 
-/** Guards `#share` in cluster/src/auto/permit.ts. */
+/** Guards `#share` in cluster/src/auto/leadership/permit.ts. */
 export const votePassedToUnseenReplica: Scenario = {
   name: 'a replica that was never listed beside an anchor does not keep a delisted cluster going',
   run: (begin) => {

@@ -44,7 +44,7 @@ export const autoMutations: readonly Mutation[] = [
     invariant: 'A1',
     name: 'a replica that has once been listed keeps its permit forever',
     edits: edit(
-      'permit',
+      'leadership/permit',
       'listing.isExact ? Number.POSITIVE_INFINITY : listing.readAt',
       'Infinity',
     ),
@@ -55,7 +55,7 @@ export const autoMutations: readonly Mutation[] = [
   {
     invariant: 'A1',
     name: 'a leader without a list goes on although a replica is silent',
-    edits: edit('permit', 'silent.length === 0 && listing.readAt', 'listing.readAt'),
+    edits: edit('leadership/permit', 'silent.length === 0 && listing.readAt', 'listing.readAt'),
     scenario: evictedBehindCache,
     // The old leader also goes on with its lower tokens.
     alsoSeenBy: ['A2'],
@@ -63,7 +63,11 @@ export const autoMutations: readonly Mutation[] = [
   {
     invariant: 'A1',
     name: 'a new replica becomes an anchor without being listed beside one',
-    edits: edit('permit', 'status.isAnchor && listing.addresses.has(address)', 'status.isAnchor'),
+    edits: edit(
+      'leadership/permit',
+      'status.isAnchor && listing.addresses.has(address)',
+      'status.isAnchor',
+    ),
     scenario: votePassedToUnseenReplica,
     // The old leader also goes on with its lower tokens.
     alsoSeenBy: ['A2'],
@@ -97,7 +101,11 @@ export const autoMutations: readonly Mutation[] = [
   {
     invariant: 'A1',
     name: 'a leader grants more than the rest of its permit',
-    edits: edit('leadership', 'leftMs < listing.intervalMs ? 0 : leftMs', 'this.#ownTimeoutMs'),
+    edits: edit(
+      'leadership/leadership',
+      'leftMs < listing.intervalMs ? 0 : leftMs',
+      'this.#ownTimeoutMs',
+    ),
     scenario: observerOfDelistedLeader,
   },
   {
@@ -109,13 +117,21 @@ export const autoMutations: readonly Mutation[] = [
   {
     invariant: 'A2',
     name: 'a cluster resumes after a gap with its old epoch',
-    edits: edit('epoch-fence', 'const isNeeded = now >= this.#validUntil || ', 'const isNeeded = '),
+    edits: edit(
+      'leadership/epoch-fence',
+      'const isNeeded = now >= this.#validUntil || ',
+      'const isNeeded = ',
+    ),
     scenario: suspendedInMemory,
   },
   {
     invariant: 'A3',
     name: 'the replica with the worst log recovers',
-    edits: edit('precedence', 'a.last.index > b.last.index', 'a.last.index < b.last.index'),
+    edits: edit(
+      'meetings/precedence',
+      'a.last.index > b.last.index',
+      'a.last.index < b.last.index',
+    ),
     scenario: unequalReplicasRecover,
   },
   {
@@ -131,20 +147,20 @@ export const autoMutations: readonly Mutation[] = [
   {
     invariant: 'A4',
     name: 'a stopped majority waits for every listed address',
-    edits: edit('permit', 'this.#excused.has(address)', 'false'),
+    edits: edit('leadership/permit', 'this.#excused.has(address)', 'false'),
     scenario: deadNodeAndOutage,
   },
   {
     invariant: 'A5',
     name: 'the answers of all replicas do not renew a permit',
-    edits: edit('permit', 'if (!areAllHere) return', 'return'),
+    edits: edit('leadership/permit', 'if (!areAllHere) return', 'return'),
     plan: withUselessList(),
   },
   {
     invariant: 'A6',
     name: 'the later bootstrap wins against older data',
     edits: edit(
-      'precedence',
+      'meetings/precedence',
       "{ isWon: isOlder, reason: 'probation' }",
       "{ isWon: !isOlder, reason: 'probation' }",
     ),

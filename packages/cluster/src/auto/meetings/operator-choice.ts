@@ -1,6 +1,6 @@
 /** An operator's choice of the cluster that is to be kept, and its announcement to all members. */
 import type { Instant, Timing } from '@quorate/kernel'
-import { nextAfter } from './wake-up.ts'
+import { nextAfter } from '../wake-up.ts'
 
 /** For how many session timeouts a choice is announced. */
 const announcedTimeouts = 2

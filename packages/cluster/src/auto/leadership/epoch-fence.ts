@@ -5,12 +5,12 @@
  */
 import { asClockEpoch, clockEpoch, type Instant, isClockEpoch, safeShareMs } from '@quorate/kernel'
 import { type Configuration, epochOf } from '@quorate/replicated-state'
-import { peersLacking } from '../admin/feature-support.ts'
-import { changeSettings } from '../settings.ts'
-import { decodeTags } from '../wire/tags.ts'
-import { promiseMsOf } from './census.ts'
-import { knownAddresses, liveMembers, type Replica } from './replica.ts'
-import { nextAfter } from './wake-up.ts'
+import { peersLacking } from '../../admin/feature-support.ts'
+import { changeSettings } from '../../settings.ts'
+import { decodeTags } from '../../wire/tags.ts'
+import { promiseMsOf } from '../census.ts'
+import { knownAddresses, liveMembers, type Replica } from '../replica.ts'
+import { nextAfter } from '../wake-up.ts'
 
 /** How many probe timeouts a leader waits for the census if its permit has already needed one. */
 const answerTimeouts = 2

@@ -7,10 +7,10 @@
  * starts a cluster must first hear from every listed address.
  */
 import { type Address, type Instant, safeShareMs } from '@quorate/kernel'
-import { decodeTags } from '../wire/tags.ts'
-import type { CensusResult, Finding } from './census.ts'
-import { knownAddresses, liveMembers, type Replica } from './replica.ts'
-import { nextAfter } from './wake-up.ts'
+import { decodeTags } from '../../wire/tags.ts'
+import type { CensusResult, Finding } from '../census.ts'
+import { knownAddresses, liveMembers, type Replica } from '../replica.ts'
+import { nextAfter } from '../wake-up.ts'
 
 /** An anchor looks for other evidence once its reading is this many intervals old. */
 const staleIntervals = 1.5

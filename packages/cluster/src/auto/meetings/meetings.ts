@@ -1,0 +1,106 @@
+/**
+ * Notices other clusters of this name, polls them, and keeps the verdict on whether this peer stops
+ * for one of them (rule 8). `Rivals` has the decision itself.
+ */
+import { type Address, type Instant, isClockEpoch, type Ports } from '@quorate/kernel'
+import type { Member } from '@quorate/membership'
+import { isGone } from '../../lifecycle/local-status.ts'
+import type { Parts } from '../../routing/parts.ts'
+import { decodeTags } from '../../wire/tags.ts'
+import { type Census, promiseMsOf } from '../census.ts'
+import type { Listing } from '../listing.ts'
+import { liveMembers } from '../replica.ts'
+import { type ClusterName, isNewer, type ReplicaStatus } from '../status.ts'
+import { OperatorChoice } from './operator-choice.ts'
+import type { Circumstances } from './precedence.ts'
+import { Rivals, type Verdict } from './rivals.ts'
+
+/** How many members of other clusters are polled, besides the known rivals. */
+const maxPolled = 3
+
+export interface MeetingsOptions {
+  readonly parts: Parts
+  readonly ports: Pick<Ports, 'address' | 'storage'>
+  /** Undefined with `expect`. */
+  readonly census: Census | undefined
+  /** Only at a replica. */
+  readonly listing: Listing | undefined
+  readonly status: () => ReplicaStatus
+  /** When this peer last had a session, less the skew that wall clocks may have. */
+  readonly workedAt: () => Instant
+}
+
+export class Meetings {
+  readonly rivals: Rivals = new Rivals()
+  readonly choice: OperatorChoice
+  /** The rival for which this peer has stopped. */
+  verdict: Verdict | undefined
+  readonly #options: MeetingsOptions
+  /** A few live members of other clusters, voters first. */
+  #foreign: readonly Address[] = []
+
+  constructor(options: MeetingsOptions) {
+    this.#options = options
+    this.choice = new OperatorChoice(options.parts.timing)
+  }
+
+  circumstances(now: Instant): Circumstances {
+    return { wallMs: this.#options.listing?.wallMs(now) ?? 0, kept: this.choice.kept(now) }
+  }
+
+  /** Only a cluster with replicas can meet another, so the peers of other clusters skip the search. */
+  onMembers(members: readonly Member[], own: ClusterName | undefined): void {
+    const { listing, ports } = this.#options
+    const mayMeet = own !== undefined && (listing !== undefined || isClockEpoch(own.epoch))
+    this.#foreign = (mayMeet ? members : [])
+      .filter((member) => !isGone(member) && member.address !== ports.address)
+      .map(({ address, tags }) => ({ address, tags: decodeTags(tags) }))
+      .filter(({ tags }) => tags.clusterId !== undefined && tags.clusterId !== own?.id)
+      .sort((a, b) => Number(b.tags.isVoter) - Number(a.tags.isVoter))
+      .slice(0, maxPolled)
+      .map(({ address }) => address)
+  }
+
+  work(now: Instant): void {
+    const { parts, ports, census, listing, status, workedAt } = this.#options
+    const { election, state, timing } = parts
+    const { rivals } = this
+    if (rivals.isEmpty && this.#foreign.length === 0) {
+      this.verdict = undefined
+      return
+    }
+    const isMember = (at: Address) => liveMembers(parts).some(({ address }) => address === at)
+    const mayRun = (at: Address) => listing?.addresses.has(at) === true || isMember(at)
+    rivals.prune(now - timing.sessionTimeoutMs, mayRun)
+    census?.examine(new Set([...this.#foreign, ...rivals.addresses]), now)
+    const circumstances = this.circumstances(now)
+    const own = {
+      ...circumstances,
+      status: status(),
+      isReplica: listing !== undefined,
+      isDurable: ports.storage.isDurable,
+      isServed: election.leader !== undefined || state.session !== undefined,
+      workedAtWallMs: circumstances.wallMs - (now - workedAt()),
+    }
+    this.verdict = rivals.judge(own, promiseMsOf(timing))
+  }
+
+  /**
+   * Whether this answer lets this peer give up its log. The log stays until the other cluster is seen
+   * to work, because it may be needed again. That cluster must also have the higher epoch by then, or
+   * it might never learn of this one's tokens.
+   */
+  mayLeaveFor({ cluster, hasLeader }: ReplicaStatus, own: ClusterName | undefined): boolean {
+    const { verdict } = this
+    if (verdict?.joins !== true || cluster === undefined || !hasLeader) return false
+    if (verdict.rival.cluster?.id !== cluster.id || this.#options.parts.state.leading) return false
+    return isNewer(cluster, own) || !isClockEpoch(cluster.epoch)
+  }
+
+  /** Called when this peer has left its cluster. */
+  clear(): void {
+    this.verdict = undefined
+    this.#foreign = []
+    this.rivals.clear()
+  }
+}
