@@ -155,10 +155,7 @@ onEachThread("bootstrap 'auto' with discovery.resolve", function (worker) {
     for (const name of ['b', 'c']) await on(name)
     await within('ready', Promise.all(peers.map((peer) => peer.ready())))
     const stopped = await on('a')
-    await until('it says how to choose', async () => {
-      await stopped.ready({ signal: AbortSignal.timeout(100) }).catch(() => {})
-      return /quorate keep/.test(warnings.join())
-    })
+    await until('it says how to choose', () => /quorate keep/.test(warnings.join()))
     await assert.rejects(within('the refusal', stopped.recover({ acceptDataLoss: true })), {
       code: 'ERR_QUORATE_RECOVERY_REFUSED',
       data: { reason: 'superseded' },

@@ -11,6 +11,7 @@ import { type Census, promiseMsOf } from '../census.ts'
 import type { Listing } from '../listing.ts'
 import { liveMembers } from '../replica.ts'
 import { type ClusterName, isNewer, type ReplicaStatus } from '../status.ts'
+import { conflictReason } from '../wait-reason.ts'
 import { OperatorChoice } from './operator-choice.ts'
 import type { Circumstances } from './precedence.ts'
 import { Rivals, type Verdict } from './rivals.ts'
@@ -38,6 +39,7 @@ export class Meetings {
   readonly #options: MeetingsOptions
   /** A few live members of other clusters, voters first. */
   #foreign: readonly Address[] = []
+  #reported: string | undefined
 
   constructor(options: MeetingsOptions) {
     this.#options = options
@@ -83,6 +85,14 @@ export class Meetings {
       workedAtWallMs: circumstances.wallMs - (now - workedAt()),
     }
     this.verdict = rivals.judge(own, promiseMsOf(timing))
+    if (this.verdict?.joins === false) this.#report(own.status.cluster?.id ?? '', this.verdict)
+  }
+
+  /** Only an operator can end this, so it is reported at once, and once for each rival. */
+  #report(own: string, verdict: Verdict): void {
+    const reason = conflictReason(own, verdict)
+    if (reason !== this.#reported) this.#options.parts.context.push({ type: 'refused', reason })
+    this.#reported = reason
   }
 
   /**
