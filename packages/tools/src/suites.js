@@ -21,7 +21,7 @@ const long = [
   'test/integration/cluster/{bootstrap,cluster,discovery,pubsub,quorum,short-lived-peers,stalled-bootstrap}.spec.ts',
   'test/integration/state/{long-log,many-keys,stalled-thread,worker}.spec.ts',
   'test/integration/recipes/mass-aborts.spec.ts',
-  'test/monitoring/*.spec.ts',
+  'test/{model,monitoring}/*.spec.ts',
   'test/repo/docs/examples.spec.ts',
   'test/repo/packaging/**/*.spec.ts',
 ]
