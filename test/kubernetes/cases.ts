@@ -1,5 +1,6 @@
 /** Declares tests that each get a namespace of their own. They mostly wait, so several run at once. */
 import { ControlPlane } from './control-plane.ts'
+import { buildImage } from './image.ts'
 import { createBridge } from './network.ts'
 import { Service } from './service.ts'
 
@@ -17,7 +18,7 @@ export function controlPlaneForSuite(): ControlPlane {
   const plane = new ControlPlane()
   before(async () => {
     await createBridge()
-    await plane.start()
+    await Promise.all([plane.start(), buildImage()])
   })
   after(() => plane.stop())
   return plane

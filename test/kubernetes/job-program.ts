@@ -1,9 +1,11 @@
 /** What every pod runs: the example's service, and a job that needs a lock. */
 import { setTimeout as delay } from 'node:timers/promises'
-import { monotonicMs } from '@quorate/test-support/monotonic'
 import type { Peer } from 'quorate'
 import { lock } from 'quorate/recipes'
 import type { Hold } from './pod.ts'
+
+/** The test support's clock, which the image does not contain. */
+const monotonicMs = () => Number(process.hrtime.bigint()) / 1e6
 
 const { peer } = (await import(process.argv[2] ?? '')) as { peer: Peer }
 

@@ -22,7 +22,7 @@ export function firstDeployment(workload: Workload): Case {
     service.notes.push(
       `ready ${afterCreateMs} ms after the last createPeer, ${afterStartMs} ms after the last process started`,
     )
-    // Loading the sources is left out, because it depends on the machine. A session lasts 5 s.
+    // Loading the modules is left out, because it depends on the machine. A session lasts 5 s.
     assert.ok(afterCreateMs < 3_000, service.notes.join())
   }
 }
@@ -106,7 +106,7 @@ export const operations: Record<string, Case> = {
     const [pod] = await service.deploy('deployment', 2)
     assert.match((await pod.request('GET', '/metrics')) ?? '', /^quorate_\w+\{.*cluster="orders"/m)
     const command = [
-      'packages/quorate/src/cli/main.ts',
+      'node_modules/quorate/dist/single/cli/main.js',
       'members',
       '-c',
       'orders',

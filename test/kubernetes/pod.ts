@@ -4,11 +4,10 @@ import { type ChildProcess, execFile, spawn } from 'node:child_process'
 import { once } from 'node:events'
 import { mkdirSync, renameSync, writeFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
-import { fileURLToPath, pathToFileURL } from 'node:url'
 import { promisify } from 'node:util'
 import { monotonicMs } from '@quorate/test-support/monotonic'
-import { imageProgram } from '../examples/service-manifests.ts'
 import type { ControlPlane } from './control-plane.ts'
+import { image } from './image.ts'
 import { apiHost, apiPort, Sandbox } from './network.ts'
 
 interface Container {
@@ -43,14 +42,12 @@ export interface Hold {
   readonly token: bigint
 }
 
-const jobProgram = fileURLToPath(new URL('job-program.ts', import.meta.url))
 const restartPauseMs = 1_000
 
 export class Pod extends Sandbox {
   readonly name: string
   readonly uid: string
   readonly path: string
-  readonly image: string
   /** By the time at which each began. */
   readonly holds = new Map<number, Hold>()
   /** Each chunk that the container has printed, with its time. */
@@ -65,7 +62,7 @@ export class Pod extends Sandbox {
   readonly #plane: ControlPlane
   readonly #api: ApiPod
   readonly #container: Container
-  readonly #env: NodeJS.ProcessEnv = {}
+  readonly #env: NodeJS.ProcessEnv = { ...image.env }
   #child: ChildProcess | undefined
   #restarts = 0
   #endedAt = 0
@@ -81,7 +78,6 @@ export class Pod extends Sandbox {
     this.#plane = plane
     this.#api = api
     ;[this.#container] = api.spec.containers
-    this.image = this.#container.image
   }
 
   get output(): string {
@@ -105,8 +101,6 @@ export class Pod extends Sandbox {
         this.#env[name] = atob(data[key] ?? '')
       }
     }
-    this.#env.PATH = process.env.PATH
-    this.#env.NODE_COMPILE_CACHE = join(this.#plane.folder, 'compiled')
     this.#env.KUBERNETES_SERVICE_HOST = apiHost
     this.#env.KUBERNETES_SERVICE_PORT = String(apiPort)
   }
@@ -176,7 +170,7 @@ export class Pod extends Sandbox {
   /** Runs Node in the container, as `kubectl exec` would. */
   async exec(...args: readonly string[]): Promise<string> {
     const [command = '', ...words] = this.#command(args)
-    return (await promisify(execFile)(command, words, { env: this.#env })).stdout
+    return (await promisify(execFile)(command, words, { cwd: image.folder, env: this.#env })).stdout
   }
 
   get #accountFolder(): string {
@@ -217,8 +211,9 @@ export class Pod extends Sandbox {
   #start(): void {
     if (this.startedAt !== undefined) this.#restarts++
     this.startedAt = monotonicMs()
-    const [command = '', ...words] = this.#command([jobProgram, pathToFileURL(imageProgram()).href])
+    const [command = '', ...words] = this.#command(image.args)
     const child = spawn(command, words, {
+      cwd: image.folder,
       env: this.#env,
       stdio: ['ignore', 'pipe', 'pipe', 'ipc'],
       serialization: 'advanced',
@@ -262,8 +257,8 @@ export class Pod extends Sandbox {
     const waiting = { waiting: { reason: 'CrashLoopBackOff' } }
     const container = {
       name: this.#container.name,
-      image: this.image,
-      imageID: this.image,
+      image: this.#container.image,
+      imageID: this.#container.image,
       ready,
       restartCount: this.#restarts,
       state: this.isRunning ? { running: {} } : isOver ? terminated : waiting,
