@@ -3,7 +3,7 @@ import { setTimeout as delay } from 'node:timers/promises'
 import { ApiError, type ControlPlane } from './control-plane.ts'
 import { type ApiPod, Pod } from './pod.ts'
 
-const roundMs = 200
+const roundMs = 400
 
 export class Kubelet {
   /** Every pod that has started, in that order. */

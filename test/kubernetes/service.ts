@@ -20,6 +20,9 @@ export type Workload = 'deployment' | 'statefulset'
 const limitMs = 60_000
 let namespaces = 0
 
+/** Starting a process takes the most processor time, so one service starts at a time. */
+let starting: Promise<unknown> = Promise.resolve()
+
 export function manifestsIn(file: string): Manifest[] {
   return yaml.loadAll<Manifest>(read(`kubernetes/${file}.yaml`))
 }
@@ -69,7 +72,12 @@ export class Service {
 
   /** Installs the service, and waits until it has taken an order and runs the job. */
   async deploy(workload: Workload, replicas = 3): Promise<[Pod, ...Pod[]]> {
-    await this.install(workload, replicas)
+    const turn = starting.then(async () => {
+      await this.install(workload, replicas)
+      await this.started(replicas)
+    })
+    starting = turn.catch(() => {})
+    await turn
     const pods = await this.ready(replicas)
     await this.order(pods)
     await this.holder()
