@@ -18,7 +18,7 @@ describe('examples/service on Kubernetes', function () {
   })
 
   describe('in operation and under faults', () => {
-    cases(plane, 5, { ...faults, ...operations })
+    cases(plane, 4, { ...faults, ...operations })
   })
 
   describe('without its API server', () => {
