@@ -204,7 +204,7 @@ export class AutoMember implements Component {
       case 'resumed':
         // Findings and promises from before a suspension are older than the clock shows.
         this.replica?.listing.resumed(input.lostMs, now)
-        this.#leadership?.onStalled(input.lostMs, now)
+        this.#leadership?.onStalled(input.lostMs, input.lostMs)
         this.#dropClaim()
         this.census?.restart(now)
         return this.update()

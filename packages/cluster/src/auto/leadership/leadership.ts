@@ -107,14 +107,14 @@ export class Leadership {
     const { listing } = this.#replica
     this.#startedAt ??= now
     // An external list is read several times in this period, so only a stall explains it.
-    const hasStalled = !listing.isExact && now - (this.#steppedAt ?? now) > listing.permitMs / 2
-    if (hasStalled) this.onStalled(0, now)
+    const idleMs = now - (this.#steppedAt ?? now)
+    if (!listing.isExact && idleMs > listing.permitMs / 2) this.onStalled(idleMs, 0)
     this.#steppedAt = now
   }
 
-  /** Called when this process has not run for a while. Its clock missed `lostMs` of that. */
-  onStalled(lostMs: number, now: Instant): void {
-    this.permit.onStalled(lostMs, now)
+  /** Called when this process has not run for `stalledMs`. Its clock missed `lostMs` of that. */
+  onStalled(stalledMs: number, lostMs: number): void {
+    this.permit.onStalled(stalledMs, lostMs)
     this.#fence.onStalled(lostMs)
   }
 

@@ -29,7 +29,7 @@ export class Permit {
   #anchoredAt: Instant = never
   /** The addresses known then, while nothing suggests that one of them started a cluster. */
   #excused: ReadonlySet<Address> = new Set()
-  /** Whether this process has been suspended since its last permit, and so has missed events. */
+  /** Whether this process has, since its last permit, been suspended for long enough to be replaced. */
   #hasStalled = false
   /** Since when the census has found nothing against going on. */
   #unopposedSince: Instant | undefined
@@ -67,11 +67,12 @@ export class Permit {
     this.#deadline = undefined
   }
 
-  /** Called when this process has not run for a while. Its clock missed `lostMs` of that. */
-  onStalled(lostMs: number, now: Instant): void {
+  /** Called when this process has not run for `stalledMs`. Its clock missed `lostMs` of that. */
+  onStalled(stalledMs: number, lostMs: number): void {
+    const { lagMs, permitMs } = this.#replica.listing
     this.#until -= lostMs
     this.#anchoredAt -= lostMs
-    this.#hasStalled ||= now >= this.#until
+    this.#hasStalled ||= stalledMs >= lagMs + permitMs
     this.#unopposedSince = undefined
   }
 

@@ -66,6 +66,20 @@ export const silentReplicaReturns: Scenario = {
   },
 }
 
+export const allStallWithoutList: Scenario = {
+  name: 'a cluster resumes without the list after all of its replicas have stalled briefly',
+  run: (begin) => {
+    const stage = new Stage(begin, {})
+    const { script, list, replicas } = stage
+    for (const { machine } of replicas) list.outages.add(machine)
+    script.run(10_000)
+    for (const peer of replicas) script.pause(peer)
+    script.run(5_500)
+    for (const peer of replicas) script.resume(peer)
+    stage.expectHealing()
+  },
+}
+
 export const disksNeedNoList: Scenario = {
   name: 'a majority with disks restarts while the list fails and the third replica is silent',
   run: (begin) => {
