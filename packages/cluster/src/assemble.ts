@@ -55,6 +55,7 @@ export function assemble(ports: Ports, options: ClusterOptions): Assembly {
   const { timing } = settings
   const machines = createMachines(ports, { ...options, timing }, own, {
     maxGrantMs: (holder) => auto.maxGrantMs(holder),
+    maxHeldMs: () => auto.maxHeldMs(),
     isLimited: () => auto.hasLimitedGrants,
   })
   const { state, bootstrap } = machines

@@ -51,11 +51,13 @@ inline goOnWithoutAnchor(a) {
   when(isFailing(a)) silent = silent & ~replica[a].ended done;
   /* A listed replica goes on if every silent address is excused. Any other needs all to answer. */
   set = silent & ~(with(EXCUSES) -> replica[a].excused : 0);
+  /* All are excused if it has had a permit since it was last an anchor. */
+  when(hasPermit(a) && replica[a].excused != 0 && with(EXCUSES)) set = 0 done;
   when(!with(DOUBT_OF_DROPPED_ADDRESSES)) set = set & replica[a].view done;
   if
   :: isListed(a) -> isClear = set == 0 || !with(DOUBT_OF_NEW_ADDRESSES)
   :: else ->
-    isClear = silent == 0 && replica[a].readAge != NEVER_READ &&
+    isClear = silent == 0 &&
       (hasPermit(a) || isFailing(a) || !with(STAYING_STOPPED)) &&
       (!replica[a].hasStalled || !with(DOUBT_AFTER_SUSPENSION))
   fi;

@@ -27,6 +27,7 @@ import { Census, promiseMsOf } from './census.ts'
 import type { Claim } from './claim.ts'
 import { Leadership } from './leadership/leadership.ts'
 import { Listing } from './listing.ts'
+import { contentsOf } from './meetings/contents.ts'
 import { Meetings } from './meetings/meetings.ts'
 import { outranks } from './meetings/precedence.ts'
 import { Promises } from './promises.ts'
@@ -143,6 +144,11 @@ export class AutoMember implements Component {
 
   maxGrantMs(holder: PeerId): number | undefined {
     return this.#leadership?.maxGrantMs(holder, this.#now)
+  }
+
+  /** The most that this peer, as a holder, may count on from its leader's next grant. */
+  maxHeldMs(): number {
+    return this.#leadership?.maxHeldMs(this.#now) ?? Number.POSITIVE_INFINITY
   }
 
   /** Whether the application must not hear of this leader yet. */
@@ -314,7 +320,7 @@ export class AutoMember implements Component {
       isPinned: this.isPinned,
       sessionTimeoutMs: this.#options.maxTimeoutMs(),
       firstEpoch: configuration === undefined ? 0 : firstEpochOf(configuration.settings),
-      isEmpty: this.#isEmpty,
+      contents: contentsOf(state, (election.leader ?? id) !== id),
       ...(this.#leadership?.status(this.#now) ?? { permitMs: 0, isAnchor: false, epochValidMs: 0 }),
     }
   }
@@ -341,17 +347,6 @@ export class AutoMember implements Component {
   /** Whether this peer is starting a cluster, or has promised another replica to hold nothing. */
   get #isIdle(): boolean {
     return this.search?.claim !== undefined || this.#now < this.promises.until
-  }
-
-  /** A follower may only be behind, so it leaves this question to its leader. */
-  get #isEmpty(): boolean {
-    const { id, state, election } = this.#parts
-    // Entries that a stopped cluster never commits do not count, or it would start again.
-    const isCurrent = this.#meetings.verdict?.joins ?? state.appliedIndex === state.log.last.index
-    if ((election.leader ?? id) !== id || !isCurrent) return false
-    let ephemeralKeys = 0
-    for (const { keys } of state.sessions.alive()) ephemeralKeys += keys.size
-    return state.tree.size <= ephemeralKeys
   }
 
   #isOutrankedBy(other: ReplicaStatus, own: ReplicaStatus): boolean {

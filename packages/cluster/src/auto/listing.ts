@@ -40,7 +40,7 @@ export class Listing {
   #changedAt: Instant = never
   #resumedAt: Instant = never
   #wallOffsetMs = 0
-  #wasListed = false
+  #listedAt: Instant = never
   /** Since when each replica has been missing from the list or the members, without proof that it ended. */
   readonly #absent = new Map<Address, Instant>()
   /** Since when each replica has been known to have ended. */
@@ -106,7 +106,12 @@ export class Listing {
 
   /** Whether any reading has shown this replica. */
   get wasListed(): boolean {
-    return this.#wasListed
+    return this.#listedAt !== never
+  }
+
+  /** When the latest reading began that showed this replica. */
+  get listedAt(): Instant {
+    return this.#listedAt
   }
 
   /** Whether the latest reading shows this replica, however old it is. */
@@ -146,7 +151,7 @@ export class Listing {
   /** When the next reading is due. An exact list is read again only while a census needs it. */
   dueAt(isNeeded: boolean): Instant | undefined {
     if (!this.isExact) return this.#askedAt + this.intervalMs
-    return isNeeded || !this.#wasListed
+    return isNeeded || !this.wasListed
       ? this.#askedAt + this.#options.timing.probeIntervalMs
       : undefined
   }
@@ -167,7 +172,7 @@ export class Listing {
     this.#addresses = listed
     this.#readAt = startedAt
     this.#wallOffsetMs = wallMs - now
-    this.#wasListed ||= this.hasSelf
+    if (this.hasSelf) this.#listedAt = startedAt
     for (const address of dropped) this.onMissing(address, now)
     this.#forget(startedAt)
   }
@@ -200,6 +205,7 @@ export class Listing {
   /** Handles a system suspension in which the clock missed `lostMs`. */
   resumed(lostMs: number, now: Instant): void {
     this.#readAt -= lostMs
+    this.#listedAt -= lostMs
     this.#askedAt = never
     this.#resumedAt = now
   }

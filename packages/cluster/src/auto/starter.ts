@@ -137,7 +137,7 @@ export class Starter implements Component {
       return true
     // A replica with data that does not see itself in the list may only have a stale reading.
     const { isAuto, isRetiring } = decodeTags(parts.membership.get(other.id)?.tags ?? noTags)
-    const hasData = other.cluster !== undefined && !other.isEmpty
+    const hasData = other.cluster !== undefined && other.contents !== 'none'
     return this.#member.cluster === undefined && hasData && isAuto === true && !isRetiring
   }
 

@@ -7,7 +7,10 @@ export interface ClusterName {
   readonly epoch: number
 }
 
-/** Release 0.2.0 sends none of the fields after `sessionTimeoutMs`, so they are 0 or false there. */
+/** Whether a cluster has keys that are not ephemeral. A follower without any may only be behind. */
+export type Contents = 'data' | 'none' | 'unknown'
+
+/** Release 0.2.0 sends none of the fields after `sessionTimeoutMs`. They are then 0, false or `data`. */
 export interface ReplicaStatus {
   readonly id: PeerId
   /** The cluster that its log belongs to; undefined without a log. */
@@ -34,8 +37,7 @@ export interface ReplicaStatus {
   readonly epochValidMs: number
   /** The epoch of the empty bootstrap that its data descends from; 0 if that was before 0.3.0. */
   readonly firstEpoch: number
-  /** Whether it is certain that its cluster has no keys except ephemeral ones. */
-  readonly isEmpty: boolean
+  readonly contents: Contents
 }
 
 /** Whether `a` has the later epoch, and so the higher tokens. */

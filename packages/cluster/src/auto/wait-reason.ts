@@ -28,9 +28,9 @@ export function waitReason(view: WaitView): string | undefined {
   const { address, listing, now, silent } = view
   const needsList = view.lacksPermit || !view.hasLog || !(listing.wasListed || view.hasDisks())
   if (needsList && !listing.isListed(now)) {
-    const effect = view.hasLog
-      ? `may lead only while all replicas answer (silent: ${named(silent)})`
-      : 'cannot start a cluster'
+    const stops =
+      silent.length > 0 ? `cannot lead while ${named(silent)} is silent` : 'cannot lead yet'
+    const effect = view.hasLog ? stops : 'cannot start a cluster'
     if (listing.hasSelf || listing.readAt === Number.NEGATIVE_INFINITY) {
       return `the list of replicas cannot be read, so this replica ${effect}; check the source in \`discovery\``
     }
@@ -48,6 +48,6 @@ export function waitReason(view: WaitView): string | undefined {
 
 function named(addresses: readonly Address[]): string {
   const more = addresses.length - maxNamed
-  const first = addresses.toSorted().slice(0, maxNamed).join(', ') || 'none'
+  const first = addresses.toSorted().slice(0, maxNamed).join(', ')
   return more > 0 ? `${first}, and ${more} more` : first
 }

@@ -1,6 +1,6 @@
 /** Encodes the datagrams of the census. An unreadable or implausible one decodes to `undefined`. */
 import type { Address, Instant } from '@quorate/kernel'
-import type { ClusterName, ReplicaStatus } from '../auto/status.ts'
+import type { ClusterName, Contents, ReplicaStatus } from '../auto/status.ts'
 import { decodeClusterId, encodeClusterId } from './frame.ts'
 import { Census } from './generated/frame.js'
 
@@ -9,6 +9,8 @@ const maxDurationMs = 600_000
 
 /** The year 2248, where tokens reach 2^63. */
 const maxEpoch = 2 ** 43
+
+const contentsByNumber: readonly Contents[] = ['data', 'none', 'unknown']
 
 export interface CensusMessage {
   readonly isAnswer: boolean
@@ -29,7 +31,7 @@ export function encodeCensus(
   name: string,
   { status, kept, ...message }: CensusMessage,
 ): Uint8Array {
-  const { cluster, last, latest, origin, ...rest } = status
+  const { cluster, last, latest, origin, contents, ...rest } = status
   const body = Census.encode({
     name,
     ...message,
@@ -42,6 +44,7 @@ export function encodeCensus(
     latestEpoch: latest?.epoch ?? 0,
     origin: encodeClusterId(origin?.id),
     originRevision: origin?.revision ?? 0,
+    contents: contentsByNumber.indexOf(contents),
     kept: encodeClusterId(kept),
   })
   const bytes = new Uint8Array(1 + body.length)
@@ -59,7 +62,7 @@ export function decodeCensus(name: string, bytes: Uint8Array): CensusMessage | u
   if (wire.name !== name || !isPlausible(wire)) return undefined
   const { isAnswer, address, nonce, askedAt, promiseMs } = wire
   const { id, hasLeader, isCandidate, isClaiming, isPinned, sessionTimeoutMs } = wire
-  const { permitMs, isAnchor, epochValidMs, firstEpoch, isEmpty } = wire
+  const { permitMs, isAnchor, epochValidMs, firstEpoch } = wire
   const originId = decodeClusterId(wire.origin)
   const status: ReplicaStatus = {
     id,
@@ -76,7 +79,7 @@ export function decodeCensus(name: string, bytes: Uint8Array): CensusMessage | u
     isAnchor,
     epochValidMs,
     firstEpoch,
-    isEmpty,
+    contents: contentsByNumber[wire.contents] ?? 'unknown',
   }
   return { isAnswer, address, nonce, askedAt, promiseMs, kept: decodeClusterId(wire.kept), status }
 }

@@ -28,7 +28,7 @@ export interface OwnSessionOptions {
   readonly id: PeerId
   readonly boot: Boot
   readonly timing: Timing
-  readonly timeouts: Pick<SessionTimeouts, 'grant' | 'isLimited'>
+  readonly timeouts: Pick<SessionTimeouts, 'grant' | 'isLimited' | 'accepted'>
   readonly outbox: Outbox
   readonly route: LeaderRoute
   /** Called when a session has opened, so operations may be sent. */
@@ -191,7 +191,9 @@ export class OwnSession {
     const isOwn = this.#phase !== 'none' && this.#phase !== 'opening'
     if (sentAt === undefined || !isOwn || handle !== this.#handle) return
     this.#keepAlives.delete(id)
-    if (grant !== undefined) this.#grant = grant
+    const accepted = grant && this.#options.timeouts.accepted(grant)
+    if (accepted?.sessionTimeoutMs === 0) return
+    this.#grant = accepted ?? this.#grant
     this.#deadline = Math.max(this.#deadline, sentAt + this.#safeTimeoutMs())
     this.#acknowledgedAt = now
     if (this.#phase === 'confirming') {

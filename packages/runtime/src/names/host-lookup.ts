@@ -4,7 +4,7 @@
  * server is unreachable.
  */
 import { performanceNow } from '../time/real-time.ts'
-import { type Answer, lookupError, within } from './answer.ts'
+import { type Answer, isAbsence, lookupError, within } from './answer.ts'
 
 /** The system is not asked for a name that DNS has resolved within this time. */
 const dnsNameMs = 60_000
@@ -21,7 +21,7 @@ export interface HostLookupOptions {
   readonly search: (known: string | undefined) => Promise<Answer<string> & { name: string }>
   readonly askSystem: () => Promise<readonly string[]>
   readonly isMulticastName: () => Promise<boolean>
-  /** How long to wait for the system before the answer of DNS stands. */
+  /** How long to wait for the system. */
   readonly systemWaitMs: number
 }
 
@@ -30,7 +30,7 @@ export class HostLookup {
   #inDns: { readonly name: string; readonly at: number } | undefined
   /** Whether the system has resolved the name since DNS last did. */
   #isSystemName = false
-  #system: { readonly found: Promise<readonly string[]>; readonly since: number } | undefined
+  #system: { readonly found: Promise<Answer<string>>; readonly since: number } | undefined
 
   constructor(options: HostLookupOptions) {
     this.#options = options
@@ -47,9 +47,11 @@ export class HostLookup {
     const system = this.#askSystem(Math.max(systemWaitMs, needsSystem ? systemNameWaitMs : 0))
     const first = await Promise.race([dns, system])
     if (first?.type === 'found') return first
-    const answer = (await system) ?? (await dns)
-    // DNS never knew this name, so its denial says nothing.
-    const isUnproven = answer.type === 'absent' && (needsSystem || this.#isSystemName)
+    const ofSystem = await system
+    const answer = ofSystem.type === 'found' ? ofSystem : await dns
+    // DNS never knew this name, so its denial says nothing if the system might know it.
+    const mayBeKnown = ofSystem.type === 'failed' && this.#inDns === undefined
+    const isUnproven = answer.type === 'absent' && (needsSystem || this.#isSystemName || mayBeKnown)
     return isUnproven ? { type: 'failed', error: lookupError('EAI_AGAIN', host) } : answer
   }
 
@@ -67,17 +69,24 @@ export class HostLookup {
   }
 
   /** A call cannot be cancelled, so lookups share the running one, and its time limit. */
-  async #askSystem(waitMs: number): Promise<Answer<string> | undefined> {
+  async #askSystem(waitMs: number): Promise<Answer<string>> {
     this.#system ??= { found: this.#callSystem(), since: performanceNow() }
     const { found, since } = this.#system
-    const records = (await within(found, since + waitMs - performanceNow())) ?? []
-    return records.length > 0 ? { type: 'found', records } : undefined
+    const answer = await within(found, since + waitMs - performanceNow())
+    return answer ?? { type: 'failed', error: lookupError('ETIMEOUT', this.#options.host) }
   }
 
-  async #callSystem(): Promise<readonly string[]> {
-    const records = await this.#options.askSystem().catch((): string[] => [])
+  async #callSystem(): Promise<Answer<string>> {
+    const { askSystem, host } = this.#options
+    const answer = await askSystem().then(
+      (records): Answer<string> =>
+        records.length > 0
+          ? { type: 'found', records }
+          : { type: 'absent', error: lookupError('ENODATA', host) },
+      (error: Error): Answer<string> => ({ type: isAbsence(error) ? 'absent' : 'failed', error }),
+    )
     this.#system = undefined
-    if (records.length > 0 && !this.#isDnsName) this.#isSystemName = true
-    return records
+    if (answer.type === 'found' && !this.#isDnsName) this.#isSystemName = true
+    return answer
   }
 }

@@ -244,11 +244,16 @@ describe('resolving names', function () {
       await assert.rejects(resolver.addresses('a.local'), { code: 'ENOTFOUND' })
     })
 
+    it('takes no denial for a name that the system fails to look up', async () => {
+      system = () => Promise.reject(Object.assign(new Error('try again'), { code: 'EAI_AGAIN' }))
+      await assert.rejects(open().addresses('a.test'), { code: 'EAI_AGAIN' })
+    })
+
     it('does not wait for a system that hangs, or call it again', async () => {
       system = () => never
       const resolver = open({ systemWaitMs: 50 })
       for (let i = 0; i < 3; i++) {
-        await assert.rejects(resolver.addresses('a.test'), { code: 'ENOTFOUND' })
+        await assert.rejects(resolver.addresses('a.test'), { code: 'EAI_AGAIN' })
       }
       zone({ 'a.test': ['10.0.0.2'] })
       assert.deepEqual(await resolver.addresses('a.test'), ['10.0.0.2'])

@@ -19,9 +19,9 @@ export class AutoRun {
   readonly list: SimulatedList
   readonly limits: Limits
   readonly steadiness: Steadiness
+  readonly healing: Healing
   readonly #plan: AutoPlan
   readonly #data: DataWins
-  readonly #healing: Healing
 
   /** Starts the checkers, the replicas and the plan's faults. */
   constructor(simulation: Simulation, plan: AutoPlan) {
@@ -33,7 +33,7 @@ export class AutoRun {
     this.limits = new Limits(simulation, this.list, plan.lagMs, timeoutMs)
     this.steadiness = new Steadiness(simulation)
     this.#data = new DataWins(simulation)
-    this.#healing = new Healing(simulation)
+    this.healing = new Healing(simulation)
     simulation.list = this.list
     simulation.discovery.isSilent = !plan.hasObserver
     simulation.watch(
@@ -43,7 +43,7 @@ export class AutoRun {
       new Epochs(simulation, this.list, this.limits),
       this.steadiness,
       this.#data,
-      this.#healing,
+      this.healing,
     )
     if (plan.hasObserver) simulation.addPeer('observer', false).start()
     this.orchestrator.start()
@@ -61,7 +61,7 @@ export class AutoRun {
       runEnding(ending, this)
       this.expectHealing()
     }
-    return this.#healing.operations
+    return this.healing.operations
   }
 
   /** The processes of the replicas that should be running. */
@@ -78,7 +78,7 @@ export class AutoRun {
     const { maxTimeoutMs } = this.orchestrator.requests
     // The list is right once every reading shows its last change.
     const boundMs = (kind === 'external' ? lagMs : 0) + (kind === 'host' ? 2 : 4) * maxTimeoutMs
-    return this.#healing.expectWithin(boundMs, replicas, () => this.#choose())
+    return this.healing.expectWithin(boundMs, replicas, () => this.#choose())
   }
 
   /** Does what the replicas' warning asks for, if there is one. */

@@ -18,14 +18,15 @@ export class Stage {
 
   constructor(
     begin: Parameters<Scenario['run']>[0],
-    changes: Partial<AutoPlan> & Partial<Pick<Plan, 'store'>>,
+    changes: Partial<AutoPlan> & Partial<Pick<Plan, 'store'>> & { hasOnlyLocks?: boolean },
   ) {
     const calm = { lagMs: 2_000, replicas: 3, hasObserver: false, faultEveryMs: 0, faults: [] }
-    const { store = 'memory', ...rest } = changes
+    const { store = 'memory', hasOnlyLocks = false, ...rest } = changes
     const auto: AutoPlan = { ...calm, kind: 'external', ...rest }
     this.script = begin({ auto, store })
     this.run = new AutoRun(this.script.simulation, auto)
     this.list = this.run.list
+    this.run.healing.hasOnlyLocks = () => hasOnlyLocks
     this.script.run(12_000 + 2 * auto.lagMs)
     const leader = this.script.settle()
     this.replicas = [leader, ...[...this.run.orchestrator.replicas].filter((one) => one !== leader)]

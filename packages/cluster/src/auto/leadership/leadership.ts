@@ -48,6 +48,12 @@ export class Leadership {
     return this.#replica.hasDisks() ? Number.POSITIVE_INFINITY : this.permit.until
   }
 
+  /** Until when no replacement can start, even without a leader. A listed replica on disk prevents one. */
+  get #unreplacedUntil(): Instant {
+    const { listing, hasDisks } = this.#replica
+    return hasDisks() ? listing.listedAt + listing.permitMs : this.permit.until
+  }
+
   /** The silent addresses if this replica has no permit; undefined if it has one. */
   blockers(now: Instant): readonly Address[] | undefined {
     return now < this.#permittedUntil ? undefined : this.permit.silent
@@ -81,6 +87,16 @@ export class Leadership {
     const tags = parts.membership.get(holder)?.tags
     const isReplica = holder === parts.id || (tags !== undefined && decodeTags(tags).isAuto)
     return isReplica ? Number.POSITIVE_INFINITY : this.#ownTimeoutMs
+  }
+
+  /** A leader of 0.2.0 leaves it to each replica to hold nothing once the list has dropped it. */
+  maxHeldMs(now: Instant): number {
+    const { parts, listing, hasDisks } = this.#replica
+    const tags = parts.membership.get(parts.election.leader ?? parts.id)?.tags
+    const { isAuto = false, hasPermits = false } = tags === undefined ? {} : decodeTags(tags)
+    if (!isAuto || hasPermits || listing.isExact || hasDisks()) return Number.POSITIVE_INFINITY
+    const leftMs = listing.listedAt + listing.permitMs - now
+    return leftMs < listing.intervalMs ? 0 : leftMs
   }
 
   status(now: Instant): Pick<ReplicaStatus, 'permitMs' | 'isAnchor' | 'epochValidMs'> {
@@ -142,6 +158,7 @@ export class Leadership {
     const { timing, election, context } = this.#replica.parts
     if (now >= this.servedAt + timing.beatMs) this.onSession(now)
     if (!this.#replica.hasDisks()) this.permit.work(now)
+    if (now < this.#fence.validUntil) this.#fence.confirm(this.#unreplacedUntil)
     this.#fence.work(now)
     this.#isLeading = election.role === 'leader' && now < this.until
     if (!this.#isLeading || this.#withheld?.term !== election.term) return

@@ -157,9 +157,11 @@ export class Permit {
     const { parts, listing } = this.#replica
     const isUnbroken = now < this.#until
     const isListed = listing.isListed(now)
-    const areAllHere = silent.length === 0 && listing.readAt !== never
+    const areAllHere = silent.length === 0 && (isListed || !listing.isExact)
+    // Since it was last an anchor, this replica has then had a permit and has not seen itself dropped.
+    const wasAnchorAllAlong = isUnbroken && this.#excused.size > 0
     const isClear = isListed
-      ? silent.every((address) => this.#excused.has(address))
+      ? wasAnchorAllAlong || silent.every((address) => this.#excused.has(address))
       : areAllHere && !this.#hasStalled && (isUnbroken || listing.isFailing(now))
     if (!isClear || findings.some((finding) => this.#opposes(finding, isUnbroken))) {
       this.#unopposedSince = undefined

@@ -39,6 +39,7 @@ export class Meetings {
   readonly #options: MeetingsOptions
   /** A few live members of other clusters, voters first. */
   #foreign: readonly Address[] = []
+  #hasMet = false
   #reported: string | undefined
 
   constructor(options: MeetingsOptions) {
@@ -68,9 +69,11 @@ export class Meetings {
     const { election, state, timing } = parts
     const { rivals } = this
     if (rivals.isEmpty && this.#foreign.length === 0) {
+      if (this.#hasMet && state.session !== undefined) this.clear()
       this.verdict = undefined
       return
     }
+    this.#hasMet = true
     const isMember = (at: Address) => liveMembers(parts).some(({ address }) => address === at)
     const mayRun = (at: Address) => listing?.addresses.has(at) === true || isMember(at)
     rivals.prune(now - timing.sessionTimeoutMs, mayRun)
@@ -98,7 +101,7 @@ export class Meetings {
   /**
    * Whether this answer lets this peer give up its log. The log stays until the other cluster is seen
    * to work, because it may be needed again. That cluster must also have the higher epoch by then, or
-   * it might never learn of this one's tokens.
+   * it might never learn of this one's tokens. Only an operator's choice leads to a counted epoch.
    */
   mayLeaveFor({ cluster, hasLeader }: ReplicaStatus, own: ClusterName | undefined): boolean {
     const { verdict } = this
@@ -107,10 +110,12 @@ export class Meetings {
     return isNewer(cluster, own) || !isClockEpoch(cluster.epoch)
   }
 
-  /** Called when this peer has left its cluster. */
+  /** Forgets all meetings, when this peer has left its cluster or works again. */
   clear(): void {
     this.verdict = undefined
     this.#foreign = []
+    this.#hasMet = false
+    this.#reported = undefined
     this.rivals.clear()
   }
 }

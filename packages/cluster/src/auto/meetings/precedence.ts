@@ -4,7 +4,7 @@ import { isNewer, type ReplicaStatus } from '../status.ts'
 /** For this long after an empty bootstrap, a cluster counts as an accident if it meets older data. */
 export const probationMs = 600_000
 
-export type Contender = Pick<ReplicaStatus, 'cluster' | 'firstEpoch' | 'isEmpty'>
+export type Contender = Pick<ReplicaStatus, 'cluster' | 'firstEpoch' | 'contents'>
 
 export interface Circumstances {
   readonly wallMs: number
@@ -20,8 +20,9 @@ export interface Ruling {
    * - `probation`: the loser was bootstrapped empty minutes ago, when the winner's data already existed.
    * - `epoch`: they have a common past, and the winner has the later epoch.
    * - `arbitrary`: both have a long history of their own.
+   * - `undecided`: it depends on whether a cluster is empty, which its follower cannot tell.
    */
-  readonly reason: 'operator' | 'empty' | 'probation' | 'epoch' | 'arbitrary'
+  readonly reason: 'operator' | 'empty' | 'probation' | 'epoch' | 'arbitrary' | 'undecided'
 }
 
 /** Whether the cluster of `a` wins against that of `b`, and why. Both sides get the same result. */
@@ -35,8 +36,10 @@ export function ruling(a: Contender, b: Contender, { wallMs, kept }: Circumstanc
   if (a.firstEpoch === b.firstEpoch)
     return { isWon: isNewer(a.cluster, b.cluster), reason: 'epoch' }
   const isOlder = a.firstEpoch < b.firstEpoch
-  if (a.isEmpty || b.isEmpty)
-    return { isWon: b.isEmpty && (isOlder || !a.isEmpty), reason: 'empty' }
+  const [older, younger] = isOlder ? [a.contents, b.contents] : [b.contents, a.contents]
+  if (younger === 'none') return { isWon: isOlder, reason: 'empty' }
+  if (older === 'unknown' || younger === 'unknown') return { isWon: isOlder, reason: 'undecided' }
+  if (older === 'none') return { isWon: !isOlder, reason: 'empty' }
   const isRecent = wallMs - Math.max(a.firstEpoch, b.firstEpoch) < probationMs
   // After the probation, the younger one is what applications have most likely been using.
   return isRecent

@@ -38,6 +38,7 @@ export class Rivals {
   /** When a peer of another automatic cluster last reported a leader. */
   ledAt: Instant = never
   readonly #sightings = new Map<Address, Sighting>()
+  #hasDiverged = false
 
   get addresses(): Iterable<Address> {
     return this.#sightings.keys()
@@ -77,9 +78,10 @@ export class Rivals {
     }
   }
 
-  /** Called when this peer has left its cluster. */
+  /** Called when this peer has left its cluster, or has a session again with no rival left. */
   clear(): void {
     this.#sightings.clear()
+    this.#hasDiverged = false
   }
 
   /**
@@ -88,10 +90,13 @@ export class Rivals {
    */
   judge(own: OwnSide, electionMs: number): Verdict | undefined {
     let found: Verdict | undefined
+    // The rival may raise its epoch later, which must not make the divergence look like a stop.
+    const side = this.#hasDiverged ? { ...own, workedAtWallMs: Number.POSITIVE_INFINITY } : own
     for (const { status, heardAt, ledAt } of this.#sightings.values()) {
-      const verdict = verdictOn(status, heardAt - ledAt < electionMs, own)
+      const verdict = verdictOn(status, heardAt - ledAt < electionMs, side)
       if (verdict !== undefined && (found === undefined || verdict.joins)) found = verdict
     }
+    this.#hasDiverged ||= found?.joins === false
     return found
   }
 }
@@ -107,13 +112,18 @@ function verdictOn(rival: ReplicaStatus, isWorking: boolean, own: OwnSide): Verd
     return follows && !own.isServed ? { rival, joins: !own.isDurable } : undefined
   }
   const { isWon, reason } = ruling(status, rival, own)
-  if (isWon || !(isAutomatic(status) || isAutomatic(rival))) return undefined
+  if (isWon || reason === 'undecided' || !(isAutomatic(status) || isAutomatic(rival)))
+    return undefined
   if (!isWorking) {
     // A rival without a leader may never get one. But an empty cluster keeps it from recovering.
     const mayRecover = rival.isCandidate && !rival.isPinned && !status.isPinned
-    return mayRecover && reason === 'empty' && !rival.isEmpty ? { rival, joins: true } : undefined
+    return mayRecover && reason === 'empty' && rival.contents === 'data'
+      ? { rival, joins: true }
+      : undefined
   }
   // A cluster that went on after the other began has acknowledged writes that the other lacks.
   const hasDiverged = status.isPinned || own.workedAtWallMs > (rival.cluster?.epoch ?? 0)
-  return { rival, joins: reason === 'epoch' ? !hasDiverged : reason !== 'arbitrary' }
+  const isClear = reason === 'epoch' ? !hasDiverged : reason !== 'arbitrary'
+  // A cluster with `expect` counts its epochs, so its tokens are lower than this one's.
+  return { rival, joins: isClear && isAutomatic(rival) }
 }

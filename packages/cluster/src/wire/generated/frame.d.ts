@@ -118,7 +118,7 @@ export interface Census {
     isAnchor: boolean;
     epochValidMs: number;
     firstEpoch: number;
-    isEmpty: boolean;
+    contents: number;
     kept: Uint8Array<ArrayBuffer>;
 }
 export declare namespace Census {

@@ -812,9 +812,9 @@ export var Census;
                     w.uint32(192);
                     w.uint64Number(obj.firstEpoch);
                 }
-                if ((obj.isEmpty != null && obj.isEmpty !== false)) {
+                if ((obj.contents != null && obj.contents !== 0)) {
                     w.uint32(200);
-                    w.bool(obj.isEmpty);
+                    w.uint32(obj.contents);
                 }
                 if ((obj.kept != null && obj.kept.byteLength > 0)) {
                     w.uint32(210);
@@ -849,7 +849,7 @@ export var Census;
                     isAnchor: false,
                     epochValidMs: 0,
                     firstEpoch: 0,
-                    isEmpty: false,
+                    contents: 0,
                     kept: nothing
                 };
                 const end = length == null ? reader.len : reader.pos + length;
@@ -953,7 +953,7 @@ export var Census;
                             break;
                         }
                         case 25: {
-                            obj.isEmpty = reader.bool();
+                            obj.contents = reader.uint32();
                             break;
                         }
                         case 26: {

@@ -7,7 +7,7 @@ const wallMs = 1_800_000_000_000
 const [hourAgo, dayAgo, minuteAgo] = [wallMs - 3_600_000, wallMs - 86_400_000, wallMs - 60_000]
 
 function cluster(id: string, firstEpoch: number, more: Partial<ReplicaStatus> = {}) {
-  const working = { hasLeader: true, isCandidate: true, isPinned: false, isEmpty: false }
+  const working = { hasLeader: true, isCandidate: true, isPinned: false, contents: 'data' }
   return { cluster: { id, epoch: firstEpoch }, firstEpoch, ...working, ...more } as ReplicaStatus
 }
 
@@ -35,8 +35,22 @@ describe('when two clusters meet', () => {
   })
 
   it('an empty one joins, whatever its age', () => {
-    assert.deepEqual(both(old, cluster('new', hourAgo, { isEmpty: true })), ['stays', 'joins'])
-    assert.deepEqual(both({ ...old, isEmpty: true }, cluster('new', minuteAgo)), ['joins', 'stays'])
+    assert.deepEqual(both(old, cluster('new', hourAgo, { contents: 'none' })), ['stays', 'joins'])
+    assert.deepEqual(both({ ...old, contents: 'none' }, cluster('new', minuteAgo)), [
+      'joins',
+      'stays',
+    ])
+  })
+
+  it('a follower without keys decides nothing, because it may be behind', () => {
+    const unknown = { contents: 'unknown' } as const
+    assert.deepEqual(both({ ...old, ...unknown }, cluster('new', minuteAgo)), ['stays', 'stays'])
+    assert.deepEqual(both(old, cluster('new', hourAgo, unknown)), ['stays', 'stays'])
+  })
+
+  it('none joins a cluster with `expect` by itself, whose tokens are lower', () => {
+    const counted = cluster('expect', 0, { cluster: { id: 'expect', epoch: 1 }, isPinned: true })
+    assert.equal(reaction(cluster('new', minuteAgo), counted), 'stops')
   })
 
   it('a cluster of release 0.2.0 counts as the older', () => {
@@ -46,7 +60,7 @@ describe('when two clusters meet', () => {
   it('older data without a leader does not stop a cluster with data', () => {
     const stale = { ...old, hasLeader: false }
     assert.deepEqual(both(stale, cluster('new', minuteAgo)), ['stays', 'stays'])
-    assert.equal(reaction(cluster('new', minuteAgo, { isEmpty: true }), stale), 'joins')
+    assert.equal(reaction(cluster('new', minuteAgo, { contents: 'none' }), stale), 'joins')
   })
 
   it('a replica joins the recovery of its cluster, unless it has worked since or has a disk', () => {

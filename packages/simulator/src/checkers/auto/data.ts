@@ -1,37 +1,66 @@
 /**
- * A6: a replica gives up a log with lasting keys only for a cluster that descends from the same
- * bootstrap or an earlier one, unless an operator has chosen. No run is long enough for a younger
- * cluster to have a history of its own.
+ * A6: a replica gives up a log with lasting keys only for a working cluster that descends from the same
+ * bootstrap, or from an earlier one and has lasting keys too, unless an operator has chosen. No run is
+ * long enough for a younger cluster to have a history of its own.
  */
 import { type ClusterNotice, firstEpochOf } from '@quorate/cluster'
 import type { Observer } from '../../observe/observer.ts'
 import type { ProcessRun } from '../../process-run.ts'
 import type { Simulation } from '../../simulation.ts'
 
+/** A leader may have ended since the answer that showed it. No datagram takes this long. */
+const answerMs = 5_000
+
+interface Cluster {
+  readonly firstEpoch: number
+  ledAt: number
+}
+
 export class DataWins implements Observer {
   /** The clusters that an operator has chosen to keep. */
   readonly kept = new Set<string>()
   readonly #simulation: Simulation
-  /** The first epoch of each replica's cluster, if it has had a write acknowledged there. */
-  readonly #written = new Map<ProcessRun, number>()
+  readonly #clusters = new Map<string | undefined, Cluster>()
+  /** The cluster in which each process last applied a lasting key. */
+  readonly #dataOf = new Map<ProcessRun, Cluster>()
+  /** The first epochs of the clusters that have had a lasting key. */
+  readonly #withData = new Set<number>()
 
   constructor(simulation: Simulation) {
     this.#simulation = simulation
   }
 
+  readonly onStep = ({ host: { cluster } }: ProcessRun): void => {
+    const known = cluster.election.leader && this.#clusters.get(cluster.clusterId)
+    if (known) known.ledAt = this.#simulation.world.now
+  }
+
   readonly onNotice = (run: ProcessRun, notice: ClusterNotice): void => {
-    const { configuration } = run.host.cluster.state
-    if (!run.hasBootstrap || configuration === undefined) return
-    // The orchestrator's own operations have negative ids, and create only ephemeral keys.
-    if (notice.type === 'result' && notice.id > 0 && notice.result.ok && !this.#written.has(run)) {
-      this.#written.set(run, firstEpochOf(configuration.settings))
-    }
-    const before = notice.type === 'configuration' ? this.#written.get(run) : undefined
-    if (before === undefined || firstEpochOf(configuration.settings) === before) return
-    this.#written.delete(run)
-    const isYounger = firstEpochOf(configuration.settings) > before
-    if (isYounger && this.kept.size === 0) {
-      this.#simulation.report('A6', `${run.name} gives up its data for a younger cluster`)
-    }
+    if (notice.type === 'configuration') {
+      const { foundingId, settings } = notice.configuration
+      if (this.#clusters.has(foundingId)) return
+      this.#clusters.set(foundingId, { firstEpoch: firstEpochOf(settings), ledAt: 0 })
+    } else if (notice.type === 'applied') {
+      // Only the keys at the top level are lasting ones.
+      const cluster = this.#clusters.get(run.host.cluster.clusterId)
+      const isLasting = notice.batch.changes.some(({ path }) => path.lastIndexOf('/') === 0)
+      if (cluster === undefined || !isLasting) return
+      this.#dataOf.set(run, cluster)
+      this.#withData.add(cluster.firstEpoch)
+    } else if (notice.type === 'abandoned') this.#onAbandoned(run)
+  }
+
+  #onAbandoned(run: ProcessRun): void {
+    const own = this.#dataOf.get(run)
+    this.#dataOf.delete(run)
+    if (own === undefined || !run.hasBootstrap || this.kept.size > 0) return
+    const oldest = this.#simulation.world.now - answerMs
+    const mayWin = (other: Cluster) =>
+      other !== own &&
+      other.ledAt > oldest &&
+      other.firstEpoch <= own.firstEpoch &&
+      this.#withData.has(other.firstEpoch)
+    if ([...this.#clusters.values()].some(mayWin)) return
+    this.#simulation.report('A6', `${run.name} gives up its data for a younger or an empty cluster`)
   }
 }

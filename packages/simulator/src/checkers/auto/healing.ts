@@ -17,6 +17,8 @@ const maxTurnMs = 2.2
 
 export class Healing implements Observer {
   operations = 0
+  /** Whether a process creates only ephemeral keys, as an application with nothing but locks does. */
+  hasOnlyLocks: (run: ProcessRun) => boolean = () => false
   readonly #simulation: Simulation
   readonly #wroteAt = new Map<ProcessRun, number>()
   /** A peer whose own key does not fit a small store overwrites the key that was written last. */
@@ -110,7 +112,10 @@ export class Healing implements Observer {
     const write = () => {
       const id = ++this.operations
       const path = this.#pathOf(run)
-      const operation = { type: 'set', path, value: Uint8Array.of(id % 256) } as const
+      const value = Uint8Array.of(id % 256)
+      const operation = this.hasOnlyLocks(run)
+        ? ({ type: 'create', path: `/locks/${id}`, value, ephemeral: true } as const)
+        : ({ type: 'set', path, value } as const)
       host.dispatch({ type: 'operate', operations: [{ id, operation }] })
     }
     world.after(world.between(1, writeEveryMs), () => process.arrive('stream', write))

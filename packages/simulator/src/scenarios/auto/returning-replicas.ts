@@ -117,6 +117,48 @@ export const olderDataWins: Scenario = {
   },
 }
 
+/** Guards `contentsOf`. Only the leader of the older cluster can tell that it is empty. */
+export const youngerDataWins: Scenario = {
+  name: 'three replicas that hold only locks join a younger cluster with data',
+  run: (begin) => {
+    const stage = new Stage(begin, { hasOnlyLocks: true })
+    const { script, list, replicas: old, run } = stage
+    run.limits.isListWrong = true
+    stage.freeze(old, list.addresses)
+    stage.delist(...old)
+    const young = [1, 2, 3].map(() => run.orchestrator.add())
+    run.healing.hasOnlyLocks = ({ machine }) => old.some((peer) => peer.machine === machine)
+    stage.separate(old, young)
+    script.run(20_000)
+    const { clusterId } = script.of(young[0] as SimulatedPeer)
+    list.wrongLists.clear()
+    stage.relist(...old)
+    script.heal()
+    stage.expectHealing()
+    const isKept = old.every((peer) => script.of(peer).clusterId === clusterId)
+    script.check(isKept, 'all are in the cluster with the data')
+    script.check(script.marks('auto-gave-up') === 3, 'only the losers gave up their sessions')
+  },
+}
+
+function lostQuorum(store: 'memory' | 'durable'): Scenario {
+  return {
+    name: `a cluster ${store === 'memory' ? 'in memory' : 'on disks'} keeps its epoch through a lost quorum while a listed replica runs`,
+    run: (begin) => {
+      const stage = new Stage(begin, { store, lagMs: 0 })
+      const { script } = stage
+      const paused = stage.replicas.slice(1)
+      for (const peer of paused) script.pause(peer)
+      script.run(20_000)
+      for (const peer of paused) script.resume(peer)
+      stage.expectHealing()
+      script.check(script.marks('auto-epoch-raised') === 0, 'its leases are still valid')
+    },
+  }
+}
+
+export const lostQuorums: readonly Scenario[] = [lostQuorum('memory'), lostQuorum('durable')]
+
 function disksReturnLate(name: string, pending: number): Scenario {
   return {
     name,

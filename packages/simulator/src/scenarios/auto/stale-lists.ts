@@ -108,14 +108,19 @@ export const divergedBehindFrozenList: Scenario = {
     stage.delist(leader, other)
     script.until('the third replica recovers', () => stage.leads(alone), 20_000)
     script.run(15_000)
-    const { epoch } = script.of(alone).watches.cursor
     list.wrongLists.clear()
     stage.relist(leader, other)
     script.heal()
     script.run(20_000)
+    // The later cluster raises its epoch beyond the time at which the earlier one last worked.
+    script.pause(alone)
+    script.run(6_000)
+    script.resume(alone)
+    script.run(20_000)
     script.check(script.leader() === alone, 'only the later cluster goes on')
     script.check(script.of(leader).clusterId === clusterId, 'the earlier one keeps its log')
     script.check(/quorate keep/.test(script.of(leader).waitReason ?? ''), 'it says what to do')
+    const { epoch } = script.of(alone).watches.cursor
     script.runOf(alone).host.dispatch({ type: 'keep-cluster', cluster: clusterId })
     stage.expectHealing()
     script.check(script.of(alone).clusterId === clusterId, 'all are in the chosen cluster')

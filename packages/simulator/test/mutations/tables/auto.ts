@@ -10,6 +10,7 @@ import {
   deadNodeAndOutage,
   olderDataWins,
   suspendedInMemory,
+  youngerDataWins,
 } from '../../../src/scenarios/auto/returning-replicas.ts'
 import {
   evictedBehindCache,
@@ -55,7 +56,7 @@ export const autoMutations: readonly Mutation[] = [
   {
     invariant: 'A1',
     name: 'a leader without a list goes on although a replica is silent',
-    edits: edit('leadership/permit', 'silent.length === 0 && listing.readAt', 'listing.readAt'),
+    edits: edit('leadership/permit', 'silent.length === 0 && (isListed', '(isListed'),
     scenario: evictedBehindCache,
     // The old leader also goes on with its lower tokens.
     alsoSeenBy: ['A2'],
@@ -165,5 +166,11 @@ export const autoMutations: readonly Mutation[] = [
       "{ isWon: !isOlder, reason: 'probation' }",
     ),
     scenario: olderDataWins,
+  },
+  {
+    invariant: 'A6',
+    name: 'a cluster without lasting keys counts as having data',
+    edits: edit('meetings/contents', "return 'none'", "return 'data'"),
+    scenario: youngerDataWins,
   },
 ]
