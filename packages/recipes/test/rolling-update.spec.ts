@@ -29,7 +29,8 @@ describe('a rolling update of an in-memory cluster', function () {
         return runs
       }
       const old = [...(await startReady(3, 3)), ...(await startReady(replicas - 3))]
-      const fresh = await startReady(surge)
+      // Only a peer with `bootstrap` may take the vote of a live one.
+      const fresh = await startReady(surge, 3)
 
       const [{ peer }] = fresh as [PeerRun]
       const { voters } = peer.inspect()

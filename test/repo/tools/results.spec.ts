@@ -84,11 +84,11 @@ describe('the results of a test run', function () {
     })
     assert.equal(status, 1)
     assert.deepEqual(stdout.trimEnd().split('\n').slice(-5), [
-      'output of test:net',
+      'output of test:kubernetes',
       'failed: a lock is held',
       '  two holders',
       'failed: npm run test:long, which ended with 9 after 0 tests passed',
-      '5 passed, 2 failed',
+      '6 passed, 2 failed',
     ])
   })
 })
