@@ -158,6 +158,37 @@ describe('the list of pods', () => {
     })
   })
 
+  describe('the pod of a controller', () => {
+    const at = (second: number) => `2030-01-01T00:00:0${second}Z`
+    const revision = (number: number) => ({ 'deployment.kubernetes.io/revision': `${number}` })
+    const cases = [
+      ['is first if both were created together', 'ReplicaSet', { annotations: revision(1) }, true],
+      ['is first in a new StatefulSet too', 'StatefulSet', {}, true],
+      [
+        'is not first if the controller is older',
+        'ReplicaSet',
+        { creationTimestamp: at(3) },
+        false,
+      ],
+      ['is not first in a later revision', 'ReplicaSet', { annotations: revision(2) }, false],
+      ['is not first if the controller was created again', 'StatefulSet', { uid: 'next' }, false],
+      ['is not first if the controller cannot be read', 'ReplicaSet', undefined, false],
+      ['is not first under another kind of controller', 'Job', {}, false],
+    ] as const
+    for (const [title, kind, changes, isFirstStart] of cases) {
+      it(title, async () => {
+        const metadata = { uid: 'owner', creationTimestamp: at(4), ...changes }
+        if (changes) api().controllers.set(`${kind.toLowerCase()}s/orders`, metadata)
+        const ownerReferences = [{ kind, name: 'orders', uid: 'owner', controller: true }]
+        const owned = { name: 'a', creationTimestamp: at(5), ownerReferences }
+        api().put({ ...pod('a', '127.0.0.2'), metadata: owned })
+        await open()
+        assert.deepEqual(await read(), { hosts: ['127.0.0.2'], pending: 0, isFirstStart })
+        assert.deepEqual(warnings, [])
+      })
+    }
+  })
+
   describe('a start is no longer the first', () => {
     const b = (container: object = {}) => pod('b', '127.0.0.3', { container })
     const traces: Record<string, () => void> = {

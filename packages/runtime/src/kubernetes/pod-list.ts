@@ -13,6 +13,7 @@ import {
   QuorateError,
 } from '@quorate/kernel'
 import { reachableAddress } from '../net/routable.ts'
+import { Controllers } from './controllers.ts'
 import type { KubernetesSource } from './options.ts'
 import type { Pod } from './pod.ts'
 import { PodApi } from './pod-api.ts'
@@ -29,6 +30,7 @@ export class PodList {
   readonly source: KubernetesSource
   readonly #host: string
   readonly #api: PodApi
+  readonly #controllers: Controllers
   /** The version of each pod that arrived last, by uid. It may be older than another that arrived. */
   readonly #known = new Map<string, Pod>()
   #hasSeenEarlierProcess = false
@@ -38,6 +40,7 @@ export class PodList {
     this.source = source
     this.#host = parseAddress(address)?.host ?? ''
     this.#api = new PodApi(source)
+    this.#controllers = new Controllers(this.#api)
   }
 
   /**
@@ -56,10 +59,13 @@ export class PodList {
 
   /** Returns the state of some moment after this call, or rejects within 2 s. */
   async read(): Promise<PodReading> {
-    const pods = await this.#api.within(
-      readingTimeoutMs,
-      async (signal) => (await this.#confirmed(signal)) ?? (await this.#list(signal)).pods,
-    )
+    const pods = await this.#api.within(readingTimeoutMs, async (signal) => {
+      const current = (await this.#confirmed(signal)) ?? (await this.#list(signal)).pods
+      const isFirst =
+        !this.#hasSeenEarlierProcess && (await this.#controllers.areFirstPods(current, signal))
+      this.#hasSeenEarlierProcess ||= !isFirst
+      return current
+    })
     const isPending = (pod: Pod) => !pod.isEnding && this.#addressOf(pod) === undefined
     return {
       addresses: this.addressesOf(pods),

@@ -5,7 +5,17 @@ export interface Metadata {
   readonly uid: string
   readonly name: string
   readonly resourceVersion: string
+  readonly creationTimestamp?: string
   readonly deletionTimestamp?: string
+  readonly annotations?: Readonly<Record<string, string>>
+  readonly ownerReferences?: readonly (Controller & { readonly controller?: boolean })[]
+}
+
+/** The object that has created a pod and replaces it, such as a ReplicaSet. */
+export interface Controller {
+  readonly kind: string
+  readonly name: string
+  readonly uid: string
 }
 
 interface Container {
@@ -45,6 +55,9 @@ export interface Pod {
   readonly name: string
   /** Changes with every change of the pod. Versions can only be compared for equality. */
   readonly version: string
+  readonly controller: Controller | undefined
+  /** The wall time of its creation, in whole seconds; NaN if unknown. */
+  readonly createdMs: number
   readonly node: string | undefined
   readonly ips: readonly string[]
   /** The peer's port, if it is known. */
@@ -89,6 +102,8 @@ export function podOf(
     uid,
     name,
     version,
+    controller: metadata.ownerReferences?.find(({ controller }) => controller === true),
+    createdMs: Date.parse(metadata.creationTimestamp ?? ''),
     node: spec.nodeName,
     ips: status.podIPs?.map(({ ip }) => ip) ?? (status.podIP ? [status.podIP] : []),
     port,
