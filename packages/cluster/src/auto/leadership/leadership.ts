@@ -79,11 +79,9 @@ export class Leadership {
    * options, and can end the sessions of only those replicas that it reaches.
    */
   maxGrantMs(holder: PeerId, now: Instant): number {
-    const { parts, listing } = this.#replica
+    const { parts } = this.#replica
     if (now >= this.until) return 0
-    const leftMs = this.#permittedUntil - now
-    // Shorter grants would make a holder send keep-alives ever faster.
-    if (Number.isFinite(leftMs)) return leftMs < listing.intervalMs ? 0 : leftMs
+    if (Number.isFinite(this.#permittedUntil)) return this.#grantOf(this.#permittedUntil - now)
     const tags = parts.membership.get(holder)?.tags
     const isReplica = holder === parts.id || (tags !== undefined && decodeTags(tags).isAuto)
     return isReplica ? Number.POSITIVE_INFINITY : this.#ownTimeoutMs
@@ -95,8 +93,12 @@ export class Leadership {
     const tags = parts.membership.get(parts.election.leader ?? parts.id)?.tags
     const { isAuto = false, hasPermits = false } = tags === undefined ? {} : decodeTags(tags)
     if (!isAuto || hasPermits || listing.isExact || hasDisks()) return Number.POSITIVE_INFINITY
-    const leftMs = listing.listedAt + listing.permitMs - now
-    return leftMs < listing.intervalMs ? 0 : leftMs
+    return this.#grantOf(listing.listedAt + listing.permitMs - now)
+  }
+
+  /** A short rest is not granted, because it would make a holder send keep-alives ever faster. */
+  #grantOf(leftMs: number): number {
+    return leftMs < this.#replica.listing.intervalMs ? 0 : leftMs
   }
 
   status(now: Instant): Pick<ReplicaStatus, 'permitMs' | 'isAnchor' | 'epochValidMs'> {

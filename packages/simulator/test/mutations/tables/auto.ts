@@ -104,7 +104,7 @@ export const autoMutations: readonly Mutation[] = [
     name: 'a leader grants more than the rest of its permit',
     edits: edit(
       'leadership/leadership',
-      'leftMs < listing.intervalMs ? 0 : leftMs',
+      'this.#grantOf(this.#permittedUntil - now)',
       'this.#ownTimeoutMs',
     ),
     scenario: observerOfDelistedLeader,
