@@ -77,6 +77,7 @@ inline chooseEvent() {
 
 /* A process loses its memory. With `storage` it keeps its log. */
 inline endProcess(a) {
+  replica[a].asleepFor = 0;
   remove(running, a);
   remove(suspended, a);
   leaveCluster(a);
@@ -147,7 +148,8 @@ inline applyEvent() {
   :: event == resume ->
     remove(suspended, at);
     add(running, at);
-    when(!isPinned(at) && !hasPermit(at)) replica[at].hasStalled = true done
+    when(!isPinned(at) && replica[at].asleepFor == LAG + T) replica[at].hasStalled = true done;
+    replica[at].asleepFor = 0
   :: event == failReadings -> remove(outages, at); add(failing, at)
   :: event == repairReadings -> remove(failing, at)
   :: event == takeAllVotes || event == addVote ->

@@ -63,6 +63,15 @@ inline grant() {
 
 /* An election takes no time. The voter with the longest permit wins, because it can grant the most. */
 inline electLeaders() {
+  /* Rule 7: there is no gap while a permit lasts, or while a replica with a disk sees itself listed. */
+  eachIn(i, running)
+    when(replica[i].fence > 0 && !isStopped(i) && hasPermit(i))
+      replica[i].fence = max(replica[i].fence, replica[i].permit - LAG)
+    done;
+    when(replica[i].fence > 0 && !isStopped(i) && isPinned(i) && isListed(i))
+      replica[i].fence = max(replica[i].fence, TERM + GRACE - replica[i].readAge)
+    done
+  done;
   each(i) replica[i].hasLeader = false done;
   eachCluster(c)
     leader = N;

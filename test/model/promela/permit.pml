@@ -51,8 +51,8 @@ inline goOnWithoutAnchor(a) {
   when(isFailing(a)) silent = silent & ~replica[a].ended done;
   /* A listed replica goes on if every silent address is excused. Any other needs all to answer. */
   set = silent & ~(with(EXCUSES) -> replica[a].excused : 0);
-  /* All are excused if it has had a permit since it was last an anchor. */
-  when(hasPermit(a) && replica[a].excused != 0 && with(EXCUSES)) set = 0 done;
+  /* If it has had a permit since it was last an anchor, its listing is evidence whatever is silent. */
+  when(hasPermit(a) && replica[a].excused != 0 && with(LISTING_EVIDENCE)) set = 0 done;
   when(!with(DOUBT_OF_DROPPED_ADDRESSES)) set = set & replica[a].view done;
   if
   :: isListed(a) -> isClear = set == 0 || !with(DOUBT_OF_NEW_ADDRESSES)

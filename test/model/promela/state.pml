@@ -29,7 +29,8 @@ typedef Replica {
   byte anchorAge;   /* Ticks since the last reading that made it an anchor */
   byte excused;     /* The addresses whose silence does not keep it from resuming */
   byte resumesIn;   /* Ticks until it resumes, while its census finds nothing against that */
-  bool hasStalled;  /* It was suspended until after its permit */
+  byte asleepFor;   /* How long it has been suspended, up to the lag plus T */
+  bool hasStalled;  /* It was suspended for that long since its last permit */
 
   byte claim;       /* 0: none. 1: it is asking. 2 + n: all have been idle for n ticks */
   byte promise;     /* The rest of its promise to stay idle */
@@ -154,6 +155,7 @@ inline countDown() {
     decrease(cacheLeft[i]);
     decrease(newFor[i]);
     when(!has(down, i))
+      when(has(suspended, i) && replica[i].asleepFor < LAG + T) replica[i].asleepFor++ done;
       decrease(replica[i].patience);
       decrease(replica[i].unsettled);
       decrease(replica[i].permit);
