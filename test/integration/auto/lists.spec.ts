@@ -122,8 +122,11 @@ onEachThread("bootstrap 'auto' with discovery.resolve", function (worker) {
     const event = await meet()
     assert.equal(event.keptRevision, 0)
     assert.equal(event.current.cluster, older.state.cursor.cluster)
-    assert.deepEqual([lost.isHeld, kept.isHeld], [false, true])
     assert.ok((await lock(newer, 'next').acquire()).fencingToken > lost.fencingToken)
+    // Both locks had a key of the same name, so cleaning up after the lost one must not delete it.
+    await lost.release()
+    await older.state.sync()
+    assert.deepEqual([lost.isHeld, kept.isHeld], [false, true])
     assert.equal(text((await newer.state.get('/owner'))?.value), 'older')
     for await (const batch of watch) {
       assert.equal(batch.type, 'resync')

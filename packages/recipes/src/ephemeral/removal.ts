@@ -10,13 +10,19 @@ const retryMs = 100
 /**
  * Resolves when the key is deleted or its session has ended. Takes no signal, because a key that is
  * not removed would stay held for as long as the process runs.
+ *
+ * `owner` is the id of the session that owns the key. The deletion is never sent in a later session:
+ * that one may be in another cluster, where another contender has a key of the same name.
  */
-export async function removeKey(state: RecipeState, path: string): Promise<void> {
+export async function removeKey(state: RecipeState, path: string, owner?: string): Promise<void> {
   for (;;) {
+    if (owner !== undefined && !isHeld(state, owner))
+      return void removeIfRenewed(state, path, owner)
+    const signal = owner === undefined ? undefined : state.session.signal
     try {
-      await state.delete(path)
-      return
+      return void (await state.delete(path, { signal }))
     } catch (error) {
+      if (signal?.aborted === true) continue
       if (isGone(error)) return
       if (!isOverloaded(error)) throw error
     }
@@ -32,9 +38,23 @@ export async function removeKey(state: RecipeState, path: string): Promise<void>
 }
 
 /** Removes the key in the background, for a caller that no longer waits. */
-export function abandonKey(state: RecipeState, path: string): void {
+export function abandonKey(state: RecipeState, path: string, owner?: string): void {
   // Any other refusal comes from another version's rule. The key then ends with the session.
-  removeKey(state, path).catch(() => {})
+  removeKey(state, path, owner).catch(() => {})
+}
+
+function isHeld({ session }: RecipeState, owner: string): boolean {
+  return session.id === owner && session.isHeld
+}
+
+/** A session that seems to have expired may have been renewed at the last moment, and keep its key. */
+async function removeIfRenewed(state: RecipeState, path: string, owner: string): Promise<void> {
+  while (state.session.id === owner && state.session.status !== 'closed') {
+    if (state.session.isHeld) return abandonKey(state, path, owner)
+    // A read waits for a leader, so this does not poll during a long outage.
+    await state.sync().catch(() => {})
+    if (state.session.id === owner && !state.session.isHeld) await pause(retryMs)
+  }
 }
 
 /** An operation without a signal is abandoned only when its session ends or the peer stops. */

@@ -69,12 +69,12 @@ export class Ticket {
 
   /** Resolves when every key is deleted or the session has ended. */
   async remove(): Promise<void> {
-    await Promise.all(this.paths.map((path) => removeKey(this.#peer.state, path)))
+    await Promise.all(this.paths.map((path) => removeKey(this.#peer.state, path, this.#session)))
   }
 
   /** Removes the keys in the background. */
   abandon(): void {
-    for (const path of this.paths) abandonKey(this.#peer.state, path)
+    for (const path of this.paths) abandonKey(this.#peer.state, path, this.#session)
   }
 
   #missing(): string | undefined {

@@ -48,6 +48,22 @@ describe('removing the key of a contender', () => {
     })
   }
 
+  for (const [outcome, next, expected] of [
+    ['is followed by another', { id: 'next' }, ['sync']],
+    ['was renewed at the last moment', { id: 'own' }, ['sync', 'delete']],
+  ] as const) {
+    it(`deletes only in the session that owns the key, which seems expired and ${outcome}`, async () => {
+      const { state, calls } = stateOf([])
+      const { signal } = new AbortController()
+      const session = { id: 'own', isHeld: false, status: 'expired', signal }
+      const removed = removeKey(Object.assign(state, { session }), '/a', 'own')
+      Object.assign(session, { isHeld: true, status: 'connected' }, next)
+      await removed
+      await new Promise(setImmediate)
+      assert.deepEqual(calls, expected)
+    })
+  }
+
   it('rejects on other errors, except in the background', async () => {
     const refused = new QuorateError('ERR_QUORATE_REFUSED', 'another version')
     await assert.rejects(removeKey(stateOf([refused]).state, '/a'), refused)

@@ -52,7 +52,7 @@ export function listKind(host: string, sources: DiscoverySources): ReplicaList['
   if (listedSources(sources).some(({ option }) => option !== 'seeds')) return 'external'
   if (isLoopback(host)) return 'host'
   if (seeds.length > 0) return seeds.some((seed) => parseHostName(seed)) ? 'external' : 'fixed'
-  const rule = `{ expect } when peers find each other by multicast alone, which cannot tell a silent replica from none; to use 'auto' on several hosts, list all replicas in discovery.dns, file, seeds, resolve or kubernetes`
+  const rule = `{ expect } when peers find each other by multicast alone, which cannot tell a silent replica from none; to use 'auto' on several hosts, list all replicas in discovery.dns, file, seeds or resolve, or use discovery.kubernetes`
   throw optionError('bootstrap', 'auto', rule)
 }
 
