@@ -1,5 +1,5 @@
 /** Removes a contender's key, either directly or through the end of its session. */
-import { OperationAbandonedError } from 'quorate'
+import { OperationAbandonedError, onAbort } from 'quorate'
 import type { RecipeState } from '../arguments.ts'
 import { isRefusal } from '../values/outcomes.ts'
 import { pause } from '../waiting/pause.ts'
@@ -20,7 +20,7 @@ export async function removeKey(state: RecipeState, path: string, owner?: string
       return void removeIfRenewed(state, path, owner)
     const signal = owner === undefined ? undefined : state.session.signal
     try {
-      return void (await state.delete(path, { signal }))
+      return await deleteUnless(state, path, signal)
     } catch (error) {
       if (signal?.aborted === true) continue
       if (isGone(error)) return
@@ -41,6 +41,17 @@ export async function removeKey(state: RecipeState, path: string, owner?: string
 export function abandonKey(state: RecipeState, path: string, owner?: string): void {
   // Any other refusal comes from another version's rule. The key then ends with the session.
   removeKey(state, path, owner).catch(() => {})
+}
+
+/** Shares the recipes' one listener on the session, also if the peer is from another copy of the package. */
+async function deleteUnless(state: RecipeState, path: string, ended?: AbortSignal): Promise<void> {
+  const controller = new AbortController()
+  const stopListening = ended && onAbort(ended, () => controller.abort(ended.reason))
+  try {
+    await state.delete(path, { signal: controller.signal })
+  } finally {
+    stopListening?.()
+  }
 }
 
 function isHeld({ session }: RecipeState, owner: string): boolean {
