@@ -390,8 +390,11 @@ export class AutoMember implements Component {
       poll.status.isCandidate && (!own.isCandidate || this.#isOutrankedBy(poll.status, own))
     // Of two claimants, only the worse one promises, so they cannot both start a cluster. A peer with
     // a leader or with disks never promises, or one stray claimant could stop a working cluster.
-    const promises = yields && poll.status.isClaiming && !own.hasLeader && !own.isPinned
-    if (yields) this.#deferredUntil = this.#now + promiseMsOf(this.#parts.timing)
+    const mayPromise = !own.hasLeader && !own.isPinned
+    // A replica that is about to become a candidate would have to wait out its promise before it claims.
+    const isStarting = this.#leadership?.awaitsFirstReading(this.#now) === true
+    const promises = yields && poll.status.isClaiming && mayPromise && !isStarting
+    if (yields && !isStarting) this.#deferredUntil = this.#now + promiseMsOf(this.#parts.timing)
     if (promises) {
       this.#dropClaim()
       this.promises.give(poll.status, this.#now, poll.promiseMs)

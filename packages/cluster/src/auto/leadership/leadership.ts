@@ -67,6 +67,12 @@ export class Leadership {
     return now < this.#awaitedUntil
   }
 
+  /** Whether this replica has only just started, and no reading has shown it yet. */
+  awaitsFirstReading(now: Instant): boolean {
+    const { wasListed, permitMs } = this.#replica.listing
+    return !wasListed && now < (this.#startedAt ?? now) + permitMs / 2
+  }
+
   get #awaitedUntil(): Instant {
     const { isExact, wasListed, cacheMs, readAt, permitMs } = this.#replica.listing
     if (isExact || wasListed || this.#replica.hasDisks() || this.servedAt !== never) return never
