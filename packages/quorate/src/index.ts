@@ -38,6 +38,7 @@ export { OperationAbandonedError, type Outcome, TransactionFailedError } from '.
 export type { Leader, PeerEvents } from './events.ts'
 export { GuardedEmitter, type GuardedEmitterOptions } from './guarded-emitter.ts'
 export { onPorts } from './host/ports-host.ts'
+export type { Jobs } from './jobs/jobs.ts'
 export type { Lease } from './leases/lease.ts'
 export type { LeaseOptions } from './leases/leases.ts'
 export type { Logger } from './logger.ts'

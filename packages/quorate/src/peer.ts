@@ -34,6 +34,7 @@ import {
 import { type Leader, PeerEmitter } from './events.ts'
 import { gatewayOpeners } from './host/gateway/registry.ts'
 import type { HostFactory, HostNotice, PeerHost } from './host/peer-host.ts'
+import { type Jobs, RunningJobs } from './jobs/jobs.ts'
 import { Leases } from './leases/leases.ts'
 import {
   guardedLogger,
@@ -45,6 +46,7 @@ import {
 import { onAbort } from './on-abort.ts'
 import type { ResolvedOptions } from './options/peer-options.ts'
 import { requireBoolean, requireVoterCount } from './options/rules.ts'
+import { type RealTime, realTime } from './real-time.ts'
 import { copyOfMember } from './state/copies.ts'
 import { type AbortOptions, checkOptions } from './state/operation-arguments.ts'
 import { Requests } from './state/requests.ts'
@@ -66,6 +68,8 @@ export type PeerSettings = Pick<ResolvedOptions, 'cluster' | 'timing' | 'voter'>
   readonly logger?: Logger | undefined
   readonly bootstrap?: ResolvedOptions['bootstrap']
   readonly voter?: boolean | undefined
+  /** The time of `peer.jobs`. @default realTime */
+  readonly time?: RealTime | undefined
   /** Called when the peer has stopped, for any reason, and has closed its ports. */
   readonly onEnded?: (() => void) | undefined
 }
@@ -74,6 +78,7 @@ export class Peer extends PeerEmitter {
   readonly members: Members
   readonly state: State
   readonly features: Features
+  readonly #jobs: RunningJobs
   readonly #admin: AdminRequests
   readonly #choice: ClusterChoice
   readonly #leases: Leases
@@ -107,6 +112,7 @@ export class Peer extends PeerEmitter {
     this.#logger = logger
     this.#hasNoLogger = settings.logger === undefined
     this.#onEnded = settings.onEnded
+    this.#jobs = new RunningJobs(settings.logger && logger, settings.time ?? realTime)
     this.#host = createHost((notice) => this.#on(notice))
     const { cluster, clock } = this.#host
     this.#session = new Session(this.#host)
@@ -185,6 +191,11 @@ export class Peer extends PeerEmitter {
   /** Where others reach this peer, `host:port`. */
   get address(): Address {
     return this.#host.address
+  }
+
+  /** What recipes use to take part in a drain, to log, and to tell the time. */
+  get jobs(): Jobs {
+    return this.#jobs
   }
 
   get term(): Term {
@@ -415,6 +426,12 @@ export class Peer extends PeerEmitter {
   async keepCluster(options: KeepClusterOptions): Promise<void> {
     if (this.#stopping !== undefined) throw stoppedError()
     await this.#choice.keep(options)
+  }
+
+  /** Starts no new jobs on this peer, and waits for those in progress. */
+  async drain({ timeoutMs = 20_000 }: { readonly timeoutMs?: number } = {}): Promise<void> {
+    const reason = new QuorateError('ERR_QUORATE_DRAINING', 'this peer is draining')
+    await this.#jobs.drain(timeoutMs, reason)
   }
 
   /**

@@ -10,7 +10,8 @@ export type RecipeState = Pick<
 > & { readonly session: Pick<Session, 'id' | 'isHeld' | 'signal' | 'status'> }
 
 /** The part of a peer that a recipe uses. Every `Peer` satisfies it. */
-export type RecipePeer = Pick<Peer, 'id' | 'name'> & { readonly state: RecipeState }
+export type RecipePeer = Pick<Peer, 'id' | 'name'> &
+  Partial<Pick<Peer, 'jobs'>> & { readonly state: RecipeState }
 
 /** Checks that the argument is a peer. The usual mistake is a missing `await` on `createPeer`. */
 export function checkPeer(peer: unknown): void {

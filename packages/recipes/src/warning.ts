@@ -1,4 +1,7 @@
-/** Reports errors thrown by application callbacks as process warnings. */
+/** Reports the recipes' problems to the peer's logger, or as process warnings if it has none. */
+import type { Peer } from 'quorate'
+
+type LoggingPeer = Pick<Peer, 'name'> & Partial<Pick<Peer, 'jobs'>>
 
 /** Converts a thrown value to text. Never throws, even if the value has no string form. */
 export function textOf(thrown: unknown): string {
@@ -17,6 +20,14 @@ export function warnOf(what: string, thrown: unknown): void {
   const hasStack = thrown instanceof Error && typeof thrown.stack === 'string'
   const text = hasStack ? thrown.stack : textOf(thrown)
   process.emitWarning(new Error(`${what}: ${text}`, { cause: thrown }))
+}
+
+/** Reports a problem. `fields.err` is the thrown value that caused it, if there is one. */
+export function warn(peer: LoggingPeer, text: string, fields: Record<string, unknown> = {}): void {
+  const logger = peer.jobs?.logger
+  if (logger !== undefined) logger.warn({ peer: peer.name, ...fields }, text)
+  else if ('err' in fields) warnOf(text, fields.err)
+  else process.emitWarning(text)
 }
 
 const warned = new Set<string>()
