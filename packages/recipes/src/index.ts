@@ -45,6 +45,7 @@ export {
   parseFencingToken,
 } from './fencing/header.ts'
 export { type FencedUpdate, fencedUpdate, type Statement } from './fencing/sql.ts'
+export type { JobEvent } from './jobs/events.ts'
 export { type LeaderElection, leaderElection } from './locks/leader-election.ts'
 export type { Leadership } from './locks/leadership.ts'
 export { type Acquirable, type Lock, lock, type Queued } from './locks/lock.ts'
