@@ -73,5 +73,6 @@ export {
   services,
 } from './services/services.ts'
 export type { Instance } from './services/view.ts'
+export { type ShardMember, type ShardStatus, shardNames, shardStatus } from './shards/status.ts'
 export { type Counter, type CounterOptions, counter } from './values/counter.ts'
 export type { KeyPeer, KeyState } from './values/key-peer.ts'

@@ -25,7 +25,11 @@ const suffixes = {
   schedules: '',
   semaphores: `/permit-${number}`,
   services: `/instance-${number}`,
+  shards: `/member-${number}`,
 } as const
+
+/** The kinds that own everything below their path, so that a name must be one segment. */
+const flatKinds: readonly RecipeKind[] = ['queues', 'shards']
 
 /** The folder of a recipe below `/recipes`. */
 export type RecipeKind = keyof typeof suffixes
@@ -47,8 +51,7 @@ const defaultPathBytes = 1_024
 /** Returns the key or folder of the recipe with this name. */
 export function recipePath(kind: RecipeKind, name: string): string {
   checkName(name)
-  // A queue's name has always been one segment.
-  const plain = kind === 'queues' ? name.replace(/[%/]/g, encodeURIComponent) : name
+  const plain = flatKinds.includes(kind) ? name.replace(/[%/]/g, encodeURIComponent) : name
   const path = `/recipes/${kind}/${plain}`
   return isValid(longestKey(kind, path)) ? path : `/recipes/escaped/${kind}/${segmentOf(name)}`
 }
@@ -75,7 +78,8 @@ function parse(path: string): RecipeKey | undefined {
     /^\/recipes\/(escaped\/)?([^/]+)\/(.+)$/s.exec(path) ?? []
   if (!Object.hasOwn(suffixes, folder)) return undefined
   const kind = folder as RecipeKind
-  if (isEscaped || kind === 'queues') return { kind, ...nameOfSegment(rest.split('/')[0] ?? '') }
+  if (isEscaped || flatKinds.includes(kind))
+    return { kind, ...nameOfSegment(rest.split('/')[0] ?? '') }
   const name = suffixes[kind] === '' ? rest : rest.replace(/\/[a-z]+-\d{16}$/, '')
   return { kind, name, isTruncated: false }
 }
