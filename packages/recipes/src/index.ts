@@ -53,7 +53,16 @@ export { type ReadWriteLock, readWriteLock } from './locks/read-write-lock.ts'
 export { type Semaphore, type SemaphoreOptions, semaphore } from './locks/semaphore.ts'
 export type { ForceReleaseOptions, QueueEntry } from './locks/wait-queue.ts'
 export { type RecipeKey, type RecipeKind, recipeKeys } from './names/recipe-keys.ts'
-export { type Queue, type QueueOptions, type QueueViews, queue } from './queue/queue.ts'
+export type { CountsOptions, FailedItem, FailedOptions, QueueCounts } from './queue/management.ts'
+export type { PutOptions } from './queue/producer.ts'
+export {
+  type Queue,
+  type QueueOptions,
+  type QueueViews,
+  queue,
+  queueNames,
+  type WorkQueue,
+} from './queue/queue.ts'
 export type { TakenItem } from './queue/taken-item.ts'
 export type { Calendar, CatchUp, Interval, Schedule } from './scheduler/occurrences.ts'
 export {

@@ -1,5 +1,5 @@
 /** How a queue turns its items into bytes and back. */
-import { QuorateError } from 'quorate'
+import { type KeyValue, QuorateError } from 'quorate'
 
 export interface Encoding<T> {
   /** @throws QuorateError ERR_QUORATE_VALUE; `path` names the queue */
@@ -52,6 +52,23 @@ export function jsonEncoding<T>(): Encoding<T> {
         throw valueError(path, `the item ${path} is not JSON; read its \`bytes\``, cause)
       }
     },
+  }
+}
+
+/** Gives `target` the key's decoded `value`. If the key does not decode, reading `value` throws. */
+export function withValue<Target extends object, T>(
+  target: Target,
+  key: KeyValue,
+  decode: Encoding<T>['decode'],
+): Target & { readonly value: T } {
+  try {
+    return Object.assign(target, { value: decode(key.value, key.path) })
+  } catch (error) {
+    const get = () => {
+      throw error
+    }
+    Object.defineProperty(target, 'value', { get, enumerable: false })
+    return target as Target & { readonly value: T }
   }
 }
 

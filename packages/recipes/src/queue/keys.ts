@@ -1,32 +1,51 @@
 /**
  * Reads the keys of one queue from this replica. Below the queue's folder:
  *
- * - `items/item-N`: the item;
- * - `taken/item-N`: a counter whose version grows each time the item is taken;
+ * - `items/item-N`: a waiting or active item. Its name may also have a label (`labels.ts`);
+ * - `taken/item-N`: a counter whose version grows each time the item is taken. Workers write the
+ *   number of used attempts in its value;
  * - `taken/item-N/by-M`: the current consumer, while its session lasts;
  * - `taken/item-N/by-0`: a placeholder that reserves space for a consumer's key. No consumer gets
- *   number 0.
+ *   number 0;
+ * - `delayed/TIME-…` and `failed/TIME-…`: items that no consumer may take. Earlier releases do not
+ *   look there. A failed item has its error in the key `error` below it;
+ * - `ids/id-ID`: points to the item with this id. It counts only while that item exists, because a
+ *   consumer of an earlier release leaves it behind;
+ * - `workers/worker-M`: the workers that have a free slot, in the order of their turns.
  *
- * Every put changes the folder's own key, whose version numbers the items.
+ * Every addition to `items` changes the folder's own key, and so does every put.
  */
 
 import type { KeyValue } from 'quorate'
 import { recipePath } from '../names/recipe-keys.ts'
 import { childNames, eachName, lastName } from '../values/child-names.ts'
 import type { KeyState } from '../values/key-peer.ts'
+import { digitsOf, type Folder, labelOf, nameOf, numberOf, type Place, placeOf } from './labels.ts'
 
-/** Digits in the number of an item or sequential key. */
-const numberLength = 16
+/** An item as this replica has it. */
+export interface StoredItem {
+  readonly folder: Folder
+  readonly name: string
+  readonly key: KeyValue
+}
 
 export class QueueKeys {
   readonly folder: string
   readonly items: string
+  readonly delayed: string
+  readonly failed: string
+  readonly ids: string
+  readonly workers: string
   readonly #local: KeyState['local']
 
   /** Escapes the name into one path segment, so that queues never share keys. */
   constructor(local: KeyState['local'], name: string) {
     this.folder = recipePath('queues', name)
     this.items = `${this.folder}/items`
+    this.delayed = `${this.folder}/delayed`
+    this.failed = `${this.folder}/failed`
+    this.ids = `${this.folder}/ids`
+    this.workers = `${this.folder}/workers`
     this.#local = local
   }
 
@@ -35,44 +54,101 @@ export class QueueKeys {
     return this.#local.get(this.folder)
   }
 
-  /** How many items there are, taken ones included. */
+  /** How many items count toward a capacity: all but the failed ones. */
   get size(): number {
-    return childNames(this.#local, this.items, { limit: 0 }).count
+    return this.sizeOf(this.items) + this.sizeOf(this.delayed)
+  }
+
+  sizeOf(folder: string, before?: string): number {
+    return childNames(this.#local, folder, { limit: 0, before }).count
   }
 
   /**
-   * The path of the next item. It follows all existing items, even if the folder's key was removed.
+   * The number of the next item. It follows all existing items, even if the folder's key was removed.
    * It also follows items that were removed while taken, or the new item would appear taken.
    */
-  get next(): string {
+  get next(): number {
     const lasts = [this.items, `${this.folder}/taken`].map((path) =>
       numberOf(lastName(this.#local, path)),
     )
-    const number = Math.max(...lasts, this.own?.version ?? 0) + 1
-    return `${this.items}/item-${String(number).padStart(numberLength, '0')}`
+    return Math.max(...lasts, this.own?.version ?? 0) + 1
   }
 
   /** Returns the first free item. With `hasPlaceholder`, considers only items with reserved space. */
   first(hasPlaceholder = false): KeyValue | undefined {
-    for (const name of eachName(this.#local, this.items)) {
-      const isFree = hasPlaceholder
-        ? this.#lastTaker(name) === placeholderName
-        : !this.#isTaken(name)
-      const key = isFree ? this.#local.get(`${this.items}/${name}`) : undefined
-      // A name that only has children is not a key, and so not an item.
-      if (key !== undefined) return key
-    }
-    return undefined
+    return this.free({ hasPlaceholder }).next().value?.key
   }
 
+  /** Yields the free items in order. It passes over the names in `except` without reading them. */
+  *free(filter: {
+    readonly hasPlaceholder: boolean
+    readonly except?: { has: (name: string) => boolean }
+  }): Generator<StoredItem, undefined, undefined> {
+    for (const name of eachName(this.#local, this.items)) {
+      if (filter.except?.has(name)) continue
+      const isFree = filter.hasPlaceholder
+        ? this.#lastTaker(name) === placeholderName
+        : !this.isTaken(name)
+      const item = isFree ? this.item('items', name) : undefined
+      if (item !== undefined) yield item
+    }
+  }
+
+  /** Yields the delayed or failed items by their time. */
+  *each(folder: Folder, reverse = false): Generator<StoredItem, undefined, undefined> {
+    for (const name of eachName(this.#local, this[folder], { reverse })) {
+      const item = this.item(folder, name)
+      if (item !== undefined) yield item
+    }
+  }
+
+  /** A name that only has children is not a key, and so not an item. */
+  item(folder: Folder, name: string): StoredItem | undefined {
+    const key = this.#local.get(`${this[folder]}/${name}`)
+    return key && { folder, name, key }
+  }
+
+  pathOf(place: Place): string {
+    return `${this[place.folder]}/${nameOf(place)}`
+  }
+
+  idPath(id: string): string {
+    return `${this.ids}/id-${encodeURIComponent(id)}`
+  }
+
+  /** Returns the id's key, and its item if that still exists. */
+  lookUp(id: string): {
+    readonly key: KeyValue | undefined
+    readonly item: StoredItem | undefined
+  } {
+    const key = this.#local.get(this.idPath(id))
+    const place = key && placeOf(id, key.value)
+    return { key, item: place && this.item(place.folder, nameOf(place)) }
+  }
+
+  /** Returns the key of the id that points to the item with this name, if there is one. */
+  idKeyOf(name: string): KeyValue | undefined {
+    const { id } = labelOf(name)
+    if (id === undefined) return undefined
+    const key = this.#local.get(this.idPath(id))
+    const place = key && placeOf(id, key.value)
+    return place && nameOf(place) === name ? key : undefined
+  }
+
+  /** How many delayed items are due at this time. */
+  dueAt(nowMs: number): number {
+    return this.sizeOf(this.delayed, digitsOf(Math.floor(nowMs) + 1))
+  }
+
+  /** Counts the keys in `items`. */
   count(): { readonly waiting: number; readonly taken: number } {
     let taken = 0
     for (const name of eachName(this.#local, this.items)) {
-      if (this.#isTaken(name)) taken++
+      if (this.isTaken(name)) taken++
       // Items are first taken in order, so no item after this one is taken.
       else if (this.#isUntouched(name)) break
     }
-    return { waiting: this.size - taken, taken }
+    return { waiting: this.sizeOf(this.items) - taken, taken }
   }
 
   /** The key that counts how often this item is taken. */
@@ -83,11 +159,12 @@ export class QueueKeys {
   /** Whether the item's counter is still as its put created it. */
   #isUntouched(name: string): boolean {
     const path = `${this.items}/${name}`
-    const counted = this.#local.get(this.takingsOf(path))?.revision
-    return counted !== undefined && counted === this.#local.get(path)?.revision
+    const counter = this.#local.get(this.takingsOf(path))
+    // A restored backup has other revisions, so compare the version.
+    return counter?.version === 1 && counter.value.length === 0
   }
 
-  #isTaken(name: string): boolean {
+  isTaken(name: string): boolean {
     return (this.#lastTaker(name) ?? placeholderName) !== placeholderName
   }
 
@@ -96,12 +173,8 @@ export class QueueKeys {
   }
 }
 
-function numberOf(name: string | undefined): number {
-  return Number(name?.slice(-numberLength)) || 0
-}
-
 /** The prefix of a consumer's key, below the counter key. */
 export const taker = 'by-'
 
 /** The placeholder's name. It is as long as a consumer's, so each fits in the other's space. */
-export const placeholderName = taker + '0'.repeat(numberLength)
+export const placeholderName = taker + digitsOf(0)

@@ -1,5 +1,5 @@
 /** An item that this peer has taken, until it is done, given back or lost. */
-import { type AbortOptions, type KeyValue, OperationAbandonedError, type Outcome } from 'quorate'
+import { type AbortOptions, OperationAbandonedError, type Outcome } from 'quorate'
 import { checkOptions } from '../arguments.ts'
 import { Hold } from '../ephemeral/hold.ts'
 import type { Ticket } from '../ephemeral/ticket.ts'
@@ -9,13 +9,13 @@ import type { KeyPeer } from '../values/key-peer.ts'
 import { isRefusal } from '../values/outcomes.ts'
 import { unlessExpired } from '../waiting/abort.ts'
 import { untilLeft } from '../waiting/end-of-peer.ts'
-import type { Encoding } from './encodings.ts'
+import { type Encoding, withValue } from './encodings.ts'
+import type { QueueKeys, StoredItem } from './keys.ts'
+import { deleteItem } from './steps.ts'
 
 interface Taken<T> {
-  /** The item's key, as it was put. */
-  readonly item: KeyValue
-  /** The key that counts the takes. The consumer's key is below it. */
-  readonly takings: string
+  readonly keys: QueueKeys
+  readonly item: StoredItem
   readonly attempt: number
   readonly decode: Encoding<T>['decode']
 }
@@ -35,8 +35,8 @@ export class TakenItem<T = Uint8Array> implements AsyncDisposable {
   readonly #peer: KeyPeer
   readonly #ticket: Ticket
   readonly #path: string
-  readonly #revision: number
-  readonly #takings: string
+  readonly #keys: QueueKeys
+  readonly #item: StoredItem
   readonly #hold: Hold
   /** How many `done` operations are pending, including abandoned ones. */
   #finishing = 0
@@ -44,23 +44,16 @@ export class TakenItem<T = Uint8Array> implements AsyncDisposable {
   #unsettled: OperationAbandonedError | undefined
   #isDone = false
 
-  constructor(peer: KeyPeer, ticket: Ticket, { item, takings, attempt, decode }: Taken<T>) {
-    this.bytes = item.value
-    try {
-      this.value = decode(item.value, item.path)
-    } catch (error) {
-      const get = () => {
-        throw error
-      }
-      Object.defineProperty(this, 'value', { get, enumerable: false })
-    }
+  constructor(peer: KeyPeer, ticket: Ticket, { keys, item, attempt, decode }: Taken<T>) {
+    this.bytes = item.key.value
+    withValue(this, item.key, decode)
     this.attempt = attempt
     this.fencingToken = ticket.fencingToken
     this.#peer = peer
     this.#ticket = ticket
-    this.#path = item.path
-    this.#revision = item.revision
-    this.#takings = takings
+    this.#path = item.key.path
+    this.#keys = keys
+    this.#item = item
     // When `done` deletes the consumer's key with the item, it supplies the abort reason.
     this.#hold = new Hold(peer, ticket, () => this.#finishing > 0)
   }
@@ -97,9 +90,7 @@ export class TakenItem<T = Uint8Array> implements AsyncDisposable {
     const transaction = this.#peer.state.transaction()
     // While this peer's key exists, no other consumer has taken the item.
     transaction.check(this.#ticket.path, { version: 1 })
-    // If an operator removed the item, another one may have its number.
-    transaction.check(this.#path, { revision: this.#revision })
-    transaction.delete(this.#path).delete(this.#takings, { recursive: true })
+    deleteItem(transaction, this.#keys, this.#item)
     this.#finishing++
     try {
       await unlessExpired(this.#peer.state, options.signal, (signal) =>

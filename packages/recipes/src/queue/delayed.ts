@@ -1,0 +1,146 @@
+/**
+ * Promotion: moves delayed items that are due to the end of `items`. Every worker and every `take`
+ * does it, so it needs no leader. The names in `delayed` sort by due time, so only the first is read.
+ */
+import { type AbortOptions, OperationAbandonedError, type Transaction } from 'quorate'
+import type { KeyPeer, KeyState } from '../values/key-peer.ts'
+import { capacityRetryMs, isRefusal } from '../values/outcomes.ts'
+import { runSerialized } from '../values/serialize.ts'
+import { withTurn } from '../values/turn.ts'
+import { jobsOf } from '../waiting/jobs.ts'
+import { warn } from '../warning.ts'
+import { Alarm } from './alarm.ts'
+import type { QueueKeys, StoredItem } from './keys.ts'
+import { labelOf, newPlace } from './labels.ts'
+import {
+  addAt,
+  append,
+  empty,
+  isConflict,
+  maxBatchBytes,
+  maxSteps,
+  maxWaitMs,
+  removeFromPlace,
+} from './steps.ts'
+
+/** A promotion has up to six steps, and `append` adds two. */
+const maxBatchItems = Math.floor((maxSteps - 2) / 6)
+
+/** More than one promotion adds to the store. */
+const reservedBytes = 12_288
+
+/** A long wait reads the wall clock this often, because it may be set meanwhile. */
+const maxSleepMs = 60_000
+
+/**
+ * An item takes more space in `items` than in `delayed`, so a store that is full of delayed items
+ * could never be emptied. The folder's own key therefore reserves the space for one promotion. It
+ * is a container, and goes with the last delayed item.
+ */
+export async function reserveForPromotion(
+  state: KeyState,
+  keys: QueueKeys,
+  { signal }: AbortOptions,
+): Promise<void> {
+  const key = state.local.get(keys.delayed)
+  if (key !== undefined && key.value.length > 0) return
+  const padding = new Uint8Array(reservedBytes)
+  try {
+    if (key === undefined) await state.create(keys.delayed, padding, { container: true, signal })
+    else await state.set(keys.delayed, padding, { ifVersion: key.version, signal })
+  } catch (error) {
+    // The caller's own write reports an abort or a stop with the right outcome.
+    if (error instanceof OperationAbandonedError || isConflict(error)) return
+    // A cluster with very low limits does without the reserve.
+    if (!isRefusal(error, 'ERR_QUORATE_VALUE_SIZE')) throw error
+  }
+}
+
+/** Promotes one batch, if any item is due. */
+export async function promoteDue(
+  peer: KeyPeer,
+  keys: QueueKeys,
+  signal: AbortSignal | undefined,
+): Promise<void> {
+  const { state } = peer
+  const isDue = () => msUntilDue(peer, keys) <= 0
+  if (!isDue()) return
+  await withTurn(state, { path: keys.items, line: '/due', maxWaitMs, signal }, async (turn) => {
+    let limit = maxBatchItems
+    let usesReserve = false
+    while (isDue()) {
+      await turn.wait(isDue)
+      try {
+        const isDone = await runSerialized(state, { path: keys.folder, signal }, async () => {
+          const items = dueItems(peer, keys, limit)
+          const build = (transaction: Transaction, next: number) => {
+            if (usesReserve && state.local.get(keys.delayed)) transaction.set(keys.delayed, empty)
+            for (const [i, item] of items.entries()) {
+              removeFromPlace(transaction, keys, item)
+              const place = newPlace('items', next + i, labelOf(item.name))
+              addAt(transaction, keys, { place, value: item.key.value })
+            }
+          }
+          return items.length === 0 || (await append(state, keys, build, { signal }))
+        })
+        if (isDone) return
+        turn.lost()
+      } catch (error) {
+        const isFull = isRefusal(error, 'ERR_QUORATE_STORE_FULL')
+        if (limit > 1 && (isFull || isRefusal(error, 'ERR_QUORATE_TRANSACTION_SIZE'))) limit = 1
+        else if (isFull && !usesReserve) usesReserve = true
+        else throw error
+      }
+    }
+  })
+}
+
+/** Promotes items when they are due, until `signal` aborts or the peer stops. Never rejects. */
+export async function keepPromoting(
+  peer: KeyPeer,
+  keys: QueueKeys,
+  signal: AbortSignal,
+): Promise<void> {
+  const alarm = new Alarm(peer, signal)
+  const isOver = () => signal.aborted || peer.state.session.status === 'closed'
+  let hasWarned = false
+  while (!isOver()) {
+    try {
+      const ms = msUntilDue(peer, keys)
+      if (ms > 0) {
+        const afterMs = Number.isFinite(ms) ? Math.min(ms, maxSleepMs) : undefined
+        await alarm.wait({ path: keys.delayed, afterMs })
+      } else await promoteDue(peer, keys, signal)
+    } catch (err) {
+      if (isOver()) return
+      if (!hasWarned && !(err instanceof OperationAbandonedError)) {
+        hasWarned = true
+        warn(peer, `${keys.folder}: due items stay delayed until they can be moved`, { err })
+      }
+      // Each completed item frees space.
+      await alarm.wait({ path: keys.items, afterMs: capacityRetryMs })
+    }
+  }
+}
+
+/** A name that other code wrote has no time, and is due at once. */
+function dueMsOf({ name }: StoredItem): number {
+  return Number(name.slice(0, 16)) || 0
+}
+
+function msUntilDue(peer: KeyPeer, keys: QueueKeys): number {
+  const first = keys.each('delayed').next().value
+  return first ? dueMsOf(first) - jobsOf(peer).time.dateNow() : Number.POSITIVE_INFINITY
+}
+
+function dueItems(peer: KeyPeer, keys: QueueKeys, limit: number): StoredItem[] {
+  const nowMs = jobsOf(peer).time.dateNow()
+  const items: StoredItem[] = []
+  let bytes = 0
+  for (const item of keys.each('delayed')) {
+    bytes += item.key.value.length
+    if (dueMsOf(item) > nowMs || (items.length > 0 && bytes > maxBatchBytes)) break
+    if (items.push(item) === limit) break
+  }
+  return items
+}

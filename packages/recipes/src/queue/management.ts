@@ -1,0 +1,180 @@
+/** `counts`, `failed`, `retry` and `remove`. They work on any peer, with or without a worker. */
+import { type AbortOptions, realTime, type Transaction } from 'quorate'
+import { checkOptions } from '../arguments.ts'
+import { requireRule, requireWhole } from '../errors.ts'
+import type { KeyPeer, KeyState } from '../values/key-peer.ts'
+import { runSerialized } from '../values/serialize.ts'
+import { withTurn } from '../values/turn.ts'
+import { unlessAborted } from '../waiting/abort.ts'
+import { jobsOf } from '../waiting/jobs.ts'
+import { type Encoding, withValue } from './encodings.ts'
+import type { QueueKeys, StoredItem } from './keys.ts'
+import { checkId, labelOf, newPlace } from './labels.ts'
+import { addAt, append, deleteItem, isConflict, maxWaitMs, removeFromPlace } from './steps.ts'
+
+export interface QueueCounts {
+  /** Items that a consumer can take now, including delayed ones that are due. */
+  readonly waiting: number
+  /** Items that wait for their `delayMs`, or for their next attempt. */
+  readonly delayed: number
+  /** Items that a handler or a caller of `take` holds. */
+  readonly active: number
+  readonly failed: number
+}
+
+export interface FailedItem<T = Uint8Array> {
+  /** The id that `put` was given. An item without one gets a new id each time it fails for good. */
+  readonly id: string
+  /** If the item does not decode, reading this throws ERR_QUORATE_VALUE. */
+  readonly value: T
+  /** The message of the last attempt's error, cut to 1,000 characters. */
+  readonly error: string
+  readonly attempts: number
+}
+
+export interface CountsOptions extends AbortOptions {
+  /** Answers at once from this replica, which may lag, as `state.local` does. @default false */
+  readonly local?: boolean | undefined
+}
+
+export interface FailedOptions extends CountsOptions {
+  /** The most items to return. @default 1000 */
+  readonly limit?: number | undefined
+}
+
+export interface Management<T> {
+  /**
+   * Counts the items. With a quorum, the result is as up to date as `state.get`. Without one, it
+   * comes from this replica within a second.
+   */
+  counts: (options?: CountsOptions) => Promise<QueueCounts>
+  /** Lists the items whose last attempt failed, newest first. It is as up to date as `counts`. */
+  failed: (options?: FailedOptions) => Promise<FailedItem<T>[]>
+  /**
+   * Moves a failed item to the end of the queue, with all its attempts again, whatever the capacity.
+   * Returns false if no failed item has this id.
+   */
+  retry: (id: string, options?: AbortOptions) => Promise<boolean>
+  /** Deletes a waiting, delayed or failed item. Returns false if there is none, or if it is active. */
+  remove: (id: string, options?: AbortOptions) => Promise<boolean>
+}
+
+const maxCatchUpMs = 1_000
+
+export function management<T>(
+  peer: KeyPeer,
+  keys: QueueKeys,
+  decode: Encoding<T>['decode'],
+): Management<T> {
+  const { state } = peer
+  return {
+    async counts(options = {}) {
+      checkOptions(options, 'local')
+      await catchUp(state, options)
+      const { waiting, taken } = keys.count()
+      const due = keys.dueAt(jobsOf(peer).time.dateNow())
+      const [delayed, failed] = [keys.sizeOf(keys.delayed) - due, keys.sizeOf(keys.failed)]
+      return { waiting: waiting + due, delayed, active: taken, failed }
+    },
+    async failed(options = {}) {
+      checkOptions(options, 'limit', 'local')
+      const { limit = 1_000 } = options
+      requireWhole('limit', limit, 0, Number.MAX_SAFE_INTEGER)
+      await catchUp(state, options)
+      const items = keys.each('failed', true).take(limit)
+      return Array.from(items, ({ name, key }) => {
+        const { id = name, attempts } = labelOf(name)
+        const error = new TextDecoder().decode(state.local.get(`${key.path}/error`)?.value)
+        return withValue({ id, error, attempts }, key, decode)
+      })
+    },
+    async retry(id, options = {}) {
+      checkId(id)
+      checkOptions(options)
+      await state.sync(options)
+      return await retry(state, keys, id, options)
+    },
+    async remove(id, options = {}) {
+      checkId(id)
+      checkOptions(options)
+      await state.sync(options)
+      return await remove(state, keys, id, options)
+    },
+  }
+}
+
+/** Waits for a sync, but not for long, because the tools must also answer during an outage. */
+async function catchUp(state: KeyState, { signal, local = false }: CountsOptions): Promise<void> {
+  requireRule('local', local, typeof local === 'boolean', 'true or false')
+  signal?.throwIfAborted()
+  if (local || state.session.status !== 'connected') return
+  const late = new AbortController()
+  const timer = realTime.setTimeout(() => late.abort(), maxCatchUpMs)
+  const synced = state.sync({ signal: late.signal }).catch(() => {})
+  await unlessAborted(
+    synced.finally(() => realTime.clearTimeout(timer)),
+    signal,
+  )
+}
+
+/** The id of a failed item that was put without one is the name of its key. */
+function find(keys: QueueKeys, id: string): StoredItem | undefined {
+  const isName = /^\d{16}-\d{4}-[\da-f]{12}$/.test(id)
+  return (isName ? keys.item('failed', id) : undefined) ?? keys.lookUp(id).item
+}
+
+function retry(
+  state: KeyState,
+  keys: QueueKeys,
+  id: string,
+  { signal }: AbortOptions,
+): Promise<boolean> {
+  const attempt = async () => {
+    const item = find(keys, id)
+    if (item?.folder !== 'failed') return 'missing'
+    const build = (transaction: Transaction, next: number) => {
+      removeFromPlace(transaction, keys, item)
+      const place = newPlace('items', next, { id: labelOf(item.name).id, attempts: 0 })
+      addAt(transaction, keys, { place, value: item.key.value })
+    }
+    return (await append(state, keys, build, { signal })) ? 'moved' : 'conflict'
+  }
+  return withTurn(state, { path: keys.items, line: '/try', maxWaitMs, signal }, async (turn) => {
+    for (;;) {
+      await turn.wait()
+      const outcome = await runSerialized(state, { path: keys.folder, signal }, attempt)
+      if (outcome !== 'conflict') return outcome === 'moved'
+      turn.lost()
+    }
+  })
+}
+
+async function remove(
+  state: KeyState,
+  keys: QueueKeys,
+  id: string,
+  options: AbortOptions,
+): Promise<boolean> {
+  for (;;) {
+    options.signal?.throwIfAborted()
+    const item = find(keys, id)
+    if (item === undefined) return false
+    const transaction = state.transaction()
+    if (item.folder === 'items') {
+      // Deleting an active item would free its id, and a new item could run beside its handler.
+      if (keys.isTaken(item.name)) return false
+      const takings = keys.takingsOf(item.key.path)
+      const counter = state.local.get(takings)
+      transaction.check(takings, { revision: counter?.revision ?? 0 })
+      // An operator may have deleted the counter, and a step cannot delete a missing key.
+      if (counter === undefined) transaction.create(takings, new Uint8Array())
+    }
+    deleteItem(transaction, keys, item)
+    try {
+      await transaction.commit(options)
+      return true
+    } catch (error) {
+      if (!isConflict(error)) throw error
+    }
+  }
+}
