@@ -64,6 +64,7 @@ export {
   type WorkQueue,
 } from './queue/queue.ts'
 export type { TakenItem } from './queue/taken-item.ts'
+export type { RunOutcome, ScheduleRun } from './scheduler/history.ts'
 export type { Calendar, CatchUp, Interval, Schedule } from './scheduler/occurrences.ts'
 export {
   type Occurrence,
@@ -71,6 +72,8 @@ export {
   type SchedulerOptions,
   scheduler,
 } from './scheduler/scheduler.ts'
+export { type ScheduleStatus, scheduleNames, scheduleStatus } from './scheduler/status.ts'
+export { triggerSchedule } from './scheduler/trigger.ts'
 export type { Announcement } from './services/announcement.ts'
 export type { GossipPeer } from './services/available-view.ts'
 export type { HealthOptions } from './services/health.ts'

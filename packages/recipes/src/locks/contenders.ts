@@ -16,6 +16,8 @@ export interface Tag {
   readonly since: number
   /** For a semaphore, the number of permits that the contender expects. */
   readonly permits?: number | undefined
+  /** The version of its recipe's protocol, for a recipe that has more than one. */
+  readonly protocol?: number | undefined
 }
 
 /** A sequential key has 16 digits after its prefix. */
@@ -109,10 +111,10 @@ export function encodeTag(tag: Tag): Uint8Array {
 
 /** Never throws, because any peer may have written the value. */
 export function decodeTag(value: Uint8Array): Tag | undefined {
-  const { attempt, peer: label, since, permits } = recordIn(value) ?? {}
+  const { attempt, peer: label, since, permits, protocol } = recordIn(value) ?? {}
   const peer = peerLabelOf(label)
   if (typeof attempt !== 'string' || peer === undefined || typeof since !== 'number')
     return undefined
   if (permits !== undefined && typeof permits !== 'number') return undefined
-  return { attempt, peer, since, permits }
+  return { attempt, peer, since, permits, ...(typeof protocol === 'number' && { protocol }) }
 }

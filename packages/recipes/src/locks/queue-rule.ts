@@ -4,7 +4,7 @@ import { nearestContenders } from './contenders.ts'
 import type { PlaceInLine } from './permit-line.ts'
 import type { Rule } from './rules.ts'
 
-/** What distinguishes one kind of wait queue from another. Only a semaphore has the optional parts. */
+/** What distinguishes one kind of wait queue from another. Most optional parts are a semaphore's. */
 export interface QueueRule {
   /** The rule of each mode. */
   readonly rules: Readonly<Record<string, Rule>>
@@ -16,6 +16,8 @@ export interface QueueRule {
   readonly awaited: (folder: string, mode: string, path?: string) => string | undefined
   /** The number of permits that a contender's key states. */
   readonly permits?: number
+  /** The protocol version that a contender's key states. */
+  readonly protocol?: number
   /** Rejects if the caller must not create a key. */
   readonly checkBefore?: (signal: AbortSignal | undefined) => Promise<void>
   /** Throws if the caller must remove the key that it has just created. */

@@ -146,10 +146,10 @@ export class WaitQueue {
   /** Adds this peer's key to each queue. Returns undefined if the session ended meanwhile. */
   async #enqueue({ folders, mode, signal }: Call): Promise<Ticket | undefined> {
     const { id, name, state } = this.#peer
-    const { modes, permits, checkBefore, checkAfter } = this.#rule
+    const { modes, permits, protocol, checkBefore, checkAfter } = this.#rule
     await checkBefore?.(signal)
     const value = (attempt: string) =>
-      encodeTag({ attempt, peer: { id, name }, since: realTime.dateNow(), permits })
+      encodeTag({ attempt, peer: { id, name }, since: realTime.dateNow(), permits, protocol })
     const find = (folder: string, attempt: string) =>
       listContenders(state, folder, modes).findLast(
         (place) => tagOf(state.local, place)?.attempt === attempt,

@@ -54,6 +54,16 @@ export function nextOfRule(rule: Rule, after: number): number | undefined {
   return 'cron' in rule ? nextOfCron(rule, after) : nextOccurrence(rule, after)
 }
 
+/** Returns the rule as text for an operator. */
+export function describeRule(rule: Rule): string {
+  if ('once' in rule) return `once at ${new Date(rule.once).toISOString()}`
+  if ('cron' in rule) return `${rule.cron} (${rule.timeZone})`
+  if (!('every' in rule)) return `${cronOfCalendar(rule)} (UTC)`
+  const units = Object.entries({ d: 86_400_000, h: 3_600_000, min: 60_000, s: 1_000 })
+  const [unit, ms] = units.find(([, ms]) => rule.every % ms === 0) ?? ['ms', 1]
+  return `every ${rule.every / ms} ${unit}`
+}
+
 /** Unlike `instanceof`, this recognises a date of another realm or of a fake clock. */
 function isDate(value: unknown): value is Date {
   return Object.prototype.toString.call(value) === '[object Date]'

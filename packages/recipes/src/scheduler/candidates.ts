@@ -1,0 +1,43 @@
+/** The election among the schedulers of one name. Every release uses the same keys for it. */
+import type { RecipePeer } from '../arguments.ts'
+import { contenderOf, decodeTag } from '../locks/contenders.ts'
+import { queueRule } from '../locks/queue-rule.ts'
+import { exclusive } from '../locks/rules.ts'
+import { WaitQueue } from '../locks/wait-queue.ts'
+import type { Local, ScheduleKeys } from './keys.ts'
+
+/** Marks a candidate that keeps a history, serves triggers and takes part in handovers. */
+const protocol = 2
+
+export interface Candidate {
+  readonly path: string
+  /** The id of its peer. */
+  readonly peer: string
+  /** Whether it runs a release before 0.3.0. */
+  readonly isOld: boolean
+}
+
+export function electionOf(peer: RecipePeer, keys: ScheduleKeys): WaitQueue {
+  const rule = { ...queueRule(peer.state, { candidate: exclusive }), protocol }
+  return new WaitQueue(peer, () => [keys.election], rule)
+}
+
+/** Lists the candidates in this replica, with the leader first. `known` saves decoding them again. */
+export function candidatesOf(
+  local: Local,
+  { election }: ScheduleKeys,
+  known?: ReadonlyMap<string, Candidate>,
+): Candidate[] {
+  return local.children(election).names.flatMap((name) => {
+    const { path, mode } = contenderOf(election, name) ?? {}
+    if (path === undefined || mode !== 'candidate') return []
+    return known?.get(path) ?? candidateAt(local, path) ?? []
+  })
+}
+
+function candidateAt(local: Local, path: string): Candidate | undefined {
+  const key = local.get(path)
+  if (key === undefined) return undefined
+  const tag = decodeTag(key.value)
+  return { path, peer: tag?.peer.id ?? path, isOld: (tag?.protocol ?? 1) < protocol }
+}

@@ -1,0 +1,96 @@
+/** The history of a schedule: one key with its latest runs, newest first. */
+import type { Json } from 'quorate'
+import { encodeJson, recordIn, recordOf } from '../values/json.ts'
+import { isInstant, type Local, type ScheduleKeys, type StoredRun } from './keys.ts'
+
+const outcomes = ['succeeded', 'failed', 'interrupted', 'skipped'] as const
+
+export type RunOutcome = (typeof outcomes)[number]
+
+/** One attempt at a run, or consecutive occurrences that were skipped. */
+export interface ScheduleRun {
+  /** When the run was due or requested. For skipped occurrences, when the first was due. */
+  readonly at: Date
+  readonly outcome: RunOutcome
+  /** Why it failed or was interrupted, cut to 500 characters. */
+  readonly error: string | undefined
+  /** 0 if it was skipped, or if its peer could not record the end. */
+  readonly durationMs: number
+  /** The name of the peer that ran or skipped it. */
+  readonly peer: string
+  /** Counts from 1. It is 0 for skipped occurrences. */
+  readonly attempt: number
+  /** 1, or the number of skipped occurrences. */
+  readonly count: number
+  /** Whether `trigger()` asked for it. */
+  readonly isTriggered: boolean
+}
+
+export type Entry = Omit<ScheduleRun, 'at'> & { readonly at: number }
+
+export interface History {
+  readonly entries: readonly Entry[]
+  /** Every skipped occurrence up to this time has been counted. */
+  readonly skippedUntil: number | undefined
+}
+
+/** Each run rewrites the key, so it must stay small. */
+export const maxEntries = 30
+export const maxHistoryBytes = 12 * 1_024
+const maxErrorLength = 500
+
+export function readHistory(local: Local, keys: ScheduleKeys): History {
+  const { entries, skippedUntil } = recordIn(local.get(keys.history)?.value) ?? {}
+  return {
+    entries: Array.isArray(entries) ? entries.slice(0, maxEntries).flatMap(decodeEntry) : [],
+    skippedUntil: isInstant(skippedUntil) ? skippedUntil : undefined,
+  }
+}
+
+/** Adds an entry. Skipped occurrences join the newest entry, if that was skipped too. */
+export function withEntry(entries: readonly Entry[], entry: Entry): Entry[] {
+  const [newest, ...older] = entries
+  if (entry.outcome === 'skipped' && newest?.outcome === 'skipped') {
+    return [{ ...newest, count: newest.count + entry.count }, ...older]
+  }
+  const error = entry.error?.slice(0, maxErrorLength)
+  return [{ ...entry, error }, ...entries].slice(0, maxEntries)
+}
+
+/** Drops the oldest entries that do not fit. */
+export function encodeHistory({ entries, skippedUntil }: History): Uint8Array {
+  const stored = entries.map(({ attempt, count, isTriggered, ...others }) => ({
+    ...others,
+    ...(attempt !== 1 && { attempt }),
+    ...(count !== 1 && { count }),
+    ...(isTriggered && { isTriggered }),
+  }))
+  for (; ; stored.pop()) {
+    const bytes = encodeJson({ entries: stored, skippedUntil } as Json)
+    if (bytes.length <= maxHistoryBytes) return bytes
+  }
+}
+
+/** The entry for an attempt whose peer has not recorded its end. */
+export function cutOffEntry({ at, peer, attempt, isTriggered }: StoredRun): Entry {
+  const error = `${peer} stopped or lost its session during the run`
+  return { at, outcome: 'interrupted', error, durationMs: 0, peer, attempt, count: 1, isTriggered }
+}
+
+function decodeEntry(stored: Json): Entry[] {
+  const { at, outcome, error, durationMs, peer, attempt, count, isTriggered } =
+    recordOf(stored) ?? {}
+  const known = outcomes.find((one) => one === outcome)
+  if (!isInstant(at) || known === undefined || typeof peer !== 'string') return []
+  const entry = {
+    at,
+    outcome: known,
+    error: typeof error === 'string' ? error : undefined,
+    durationMs: typeof durationMs === 'number' ? durationMs : 0,
+    peer,
+    attempt: typeof attempt === 'number' ? attempt : 1,
+    count: typeof count === 'number' ? count : 1,
+    isTriggered: isTriggered === true,
+  }
+  return [entry]
+}

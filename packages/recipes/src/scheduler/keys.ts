@@ -1,0 +1,114 @@
+/**
+ * The keys of a schedule, and how to read them from this replica. Any peer may have written them,
+ * so a damaged value counts as missing.
+ *
+ * Releases before 0.3.0 know only the record and the election, and drop unknown fields when they
+ * write the record. Everything else therefore has keys of its own.
+ */
+import type { Json } from 'quorate'
+import type { RecipeState } from '../arguments.ts'
+import { nameOfSegment, segmentOf } from '../names/escaping.ts'
+import { recipePath } from '../names/recipe-keys.ts'
+import { recordIn } from '../values/json.ts'
+import { latest } from './rule.ts'
+
+export type Local = RecipeState['local']
+
+export interface ScheduleKeys {
+  /** The last occurrence that a leader has claimed, and the rule. */
+  readonly record: string
+  /** The folder of the candidates. */
+  readonly election: string
+  /** Exists while a run is in progress or waits for its next attempt. */
+  readonly run: string
+  readonly history: string
+  /** Exists while a requested run has not started. */
+  readonly trigger: string
+  /** What the last leader that resigned has left for the next one. */
+  readonly handover: string
+}
+
+export function keysOf(name: string): ScheduleKeys {
+  const record = recipePath('schedules', name)
+  const folder = `/recipes/schedule-runs/${segmentOf(name)}`
+  return {
+    record,
+    election: recipePath('elections', `schedules/${name}`),
+    run: `${folder}/run`,
+    history: `${folder}/history`,
+    trigger: `${folder}/trigger`,
+    handover: `${folder}/handover`,
+  }
+}
+
+/** Lists the names that have a record or a candidate. It omits a name that its key has cut short. */
+export function storedNames(local: Local): string[] {
+  const names = new Set<string>()
+  for (const name of keysBelow(local, '/recipes/schedules')) names.add(name)
+  for (const key of keysBelow(local, '/recipes/elections/schedules')) {
+    const name = /^(.+)\/candidate-\d{16}$/s.exec(key)?.[1]
+    if (name !== undefined) names.add(name)
+  }
+  for (const segment of local.children('/recipes/escaped/schedules').names) {
+    const { name, isTruncated } = nameOfSegment(segment)
+    if (!isTruncated) names.add(name)
+  }
+  return [...names].sort()
+}
+
+/** Yields the keys at any depth below the folder, relative to it. */
+function* keysBelow(local: Local, folder: string): Generator<string, void, undefined> {
+  for (const name of local.children(folder).names) {
+    const path = `${folder}/${name}`
+    if (local.get(path) !== undefined) yield name
+    for (const below of keysBelow(local, path)) yield `${name}/${below}`
+  }
+}
+
+export function isInstant(value: Json | undefined): value is number {
+  return typeof value === 'number' && Math.abs(value) <= latest
+}
+
+/** An attempt that is in progress, or has ended and is to be repeated. */
+export type StoredRun = {
+  readonly at: number
+  readonly attempt: number
+  readonly isTriggered: boolean
+  readonly startedAt: number
+  readonly peer: string
+  /** The key of the leader that started it. Once that key is gone, the attempt is cut off. */
+  readonly candidate: string
+  /** The record's `last` at that time. If that differs, an earlier release has led since. */
+  readonly last: number | undefined
+  /** Set once the attempt has ended: when the next one is due. */
+  readonly retryAt?: number | undefined
+}
+
+export function readRun(local: Local, keys: ScheduleKeys): StoredRun | undefined {
+  const { at, attempt, isTriggered, startedAt, peer, candidate, last, retryAt } =
+    recordIn(local.get(keys.run)?.value) ?? {}
+  if (!isInstant(at) || !isInstant(startedAt) || typeof attempt !== 'number') return undefined
+  if (typeof peer !== 'string' || typeof candidate !== 'string') return undefined
+  return {
+    at,
+    attempt,
+    isTriggered: isTriggered === true,
+    startedAt,
+    peer,
+    candidate,
+    last: isInstant(last) ? last : undefined,
+    retryAt: isInstant(retryAt) ? retryAt : undefined,
+  }
+}
+
+export type Handover = {
+  /** The leader that resigned has dealt with every occurrence up to this time. */
+  readonly since: number
+  /** The key of the candidate that is to lead. Those ahead of it pass the schedule on. */
+  readonly to: string | undefined
+}
+
+export function readHandover(local: Local, keys: ScheduleKeys): Handover | undefined {
+  const { since, to } = recordIn(local.get(keys.handover)?.value) ?? {}
+  return isInstant(since) ? { since, to: typeof to === 'string' ? to : undefined } : undefined
+}

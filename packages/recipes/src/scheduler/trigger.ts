@@ -1,0 +1,52 @@
+/** Asks for an extra run, through a key that the schedule's leader watches and deletes. */
+import { type AbortOptions, QuorateError } from 'quorate'
+import { checkOptions, checkPeer, type RecipePeer } from '../arguments.ts'
+import { encodeJson } from '../values/json.ts'
+import { unlessRefused } from '../values/outcomes.ts'
+import { jobsOf } from '../waiting/jobs.ts'
+import { candidatesOf } from './candidates.ts'
+import { keysOf } from './keys.ts'
+
+/**
+ * Asks the peer that leads the schedule for one extra run, after any run in progress. Resolves when
+ * the request is stored. Requests that are made before that run starts share it.
+ *
+ * @throws QuorateError ERR_QUORATE_NO_SCHEDULER: no peer has the schedule, or its leader is too old
+ */
+export async function triggerSchedule(
+  peer: RecipePeer,
+  name: string,
+  options: AbortOptions = {},
+): Promise<void> {
+  checkPeer(peer)
+  await requestRun(peer, name, options, false)
+}
+
+/** `hasScheduler` says that the caller has one, which may not have joined the election yet. */
+export async function requestRun(
+  peer: RecipePeer,
+  name: string,
+  options: AbortOptions,
+  hasScheduler: boolean,
+): Promise<void> {
+  checkOptions(options)
+  const { state } = peer
+  const { signal } = options
+  const keys = keysOf(name)
+  await state.sync({ signal })
+  const [leader] = candidatesOf(state.local, keys)
+  if (leader === undefined && !hasScheduler) {
+    throw noSchedulerError(name, 'no peer has a scheduler of that name; start one first')
+  }
+  if (leader?.isOld) {
+    throw noSchedulerError(name, 'its leader runs a release before 0.3.0; upgrade that peer first')
+  }
+  const value = encodeJson({ at: jobsOf(peer).time.dateNow() })
+  const create = () => state.create(keys.trigger, value, { signal })
+  await unlessRefused(create, options, 'ERR_QUORATE_KEY_EXISTS')
+}
+
+function noSchedulerError(name: string, reason: string): QuorateError {
+  const text = `cannot trigger schedule ${name}: ${reason}`
+  return new QuorateError('ERR_QUORATE_NO_SCHEDULER', text, { name })
+}
