@@ -2,6 +2,7 @@
 import { openPorts } from '@quorate/runtime'
 import { detached } from './async-context.ts'
 import { onPorts } from './host/ports-host.ts'
+import { drainThenStop } from './jobs/drain-then-stop.ts'
 import { guardedLogger, processWarningLogger, warning } from './logger.ts'
 import { defaultName } from './options/default-name.ts'
 import { expectsOthers, type PeerOptions, type ResolvedOptions } from './options/peer-options.ts'
@@ -33,7 +34,8 @@ async function create(options: ResolvedOptions): Promise<Peer> {
     const peer = options.worker
       ? new Peer(await inWorker(options), { ...options, onEnded })
       : await createHere(options, onEnded)
-    signalStop?.started(peer)
+    const { drainMs } = typeof options.stopOnSignal === 'object' ? options.stopOnSignal : {}
+    signalStop?.started({ stop: () => drainThenStop(peer, drainMs) })
     return peer
   } catch (error) {
     signalStop?.ended()

@@ -34,7 +34,9 @@ import {
 import { type Leader, PeerEmitter } from './events.ts'
 import { gatewayOpeners } from './host/gateway/registry.ts'
 import type { HostFactory, HostNotice, PeerHost } from './host/peer-host.ts'
-import { type Jobs, RunningJobs } from './jobs/jobs.ts'
+import { checkDrainOptions, type Drained, type DrainOptions } from './jobs/drain-options.ts'
+import type { Jobs } from './jobs/jobs.ts'
+import { RunningJobs } from './jobs/running-jobs.ts'
 import { Leases } from './leases/leases.ts'
 import {
   guardedLogger,
@@ -112,7 +114,10 @@ export class Peer extends PeerEmitter {
     this.#logger = logger
     this.#hasNoLogger = settings.logger === undefined
     this.#onEnded = settings.onEnded
-    this.#jobs = new RunningJobs(settings.logger && logger, settings.time ?? realTime)
+    this.#jobs = new RunningJobs(settings.logger && logger, settings.time ?? realTime, (text) => {
+      this.#logger.warn({ peer: this.name }, text)
+      this.#warn(text)
+    })
     this.#host = createHost((notice) => this.#on(notice))
     const { cluster, clock } = this.#host
     this.#session = new Session(this.#host)
@@ -428,17 +433,28 @@ export class Peer extends PeerEmitter {
     await this.#choice.keep(options)
   }
 
-  /** Starts no new jobs on this peer, and waits for those in progress. */
-  async drain({ timeoutMs = 20_000 }: { readonly timeoutMs?: number } = {}): Promise<void> {
-    const reason = new QuorateError('ERR_QUORATE_DRAINING', 'this peer is draining')
-    await this.#jobs.drain(timeoutMs, reason)
+  /**
+   * Starts no new jobs on this peer, and waits for those in progress: `run` of a lock, scheduled
+   * runs and queue handlers. They keep their locks meanwhile. The functions of elections and shards
+   * get their signal at once. After `timeoutMs` the remaining signals abort, and the drain waits at
+   * most 5 s more. It also ends when the peer stops. Resolves with the jobs that it cut off.
+   *
+   * A drain cannot be undone, and does not stop the peer: call `stop()` next. A further call waits
+   * for the same drain, and its `timeoutMs` can only bring the deadline forward.
+   *
+   * @throws QuorateError ERR_QUORATE_OPTION; the drain has not begun.
+   */
+  async drain(options: DrainOptions = {}): Promise<Drained> {
+    checkDrainOptions(options)
+    // Draining aborts the signals of jobs that other requests started.
+    return await detached(() => this.#jobs.drain(options.timeoutMs))
   }
 
   /**
    * Shuts down gracefully: closes the session, which releases what it held at once, notifies the
    * other peers, and stops. A peer with disk storage stays a voter for its restart; without storage
    * this is the same as `leave`. Without a majority it takes up to 6 s. A second call waits for the
-   * first.
+   * first. It does not wait for jobs; call `drain` before it.
    */
   stop(): Promise<void> {
     return this.#stopOnce(() => this.#stop(!this.#host.isDurable))
@@ -460,6 +476,7 @@ export class Peer extends PeerEmitter {
     if (this.#stopping !== undefined) return this.#stopping
     const { promise, resolve } = Promise.withResolvers<void>()
     this.#stopping = promise
+    detached(() => this.#jobs.stop())
     // Stopping aborts the signals of locks that other requests hold.
     resolve(detached(stop))
     return promise

@@ -1,5 +1,5 @@
 /**
- * The option `stopOnSignal`: stops this process's peers on SIGTERM and SIGINT.
+ * The option `stopOnSignal`: drains and stops this process's peers on SIGTERM and SIGINT.
  *
  * A signal listener removes Node's default of ending the process. So once the peers have stopped,
  * this module sends the signal again without its listener, and the process ends as it would have.

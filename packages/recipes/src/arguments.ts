@@ -58,7 +58,7 @@ export function checkOptions(options: AbortOptions, ...fields: readonly string[]
  * Checks the arguments after the last one that `call` takes. A callback is refused, because it
  * would never run. Options only cause a warning, because 0.1.0 ignored them.
  */
-export function checkNoMore(call: string, extra: readonly unknown[]): void {
+export function checkNoMore(call: string, extra: readonly unknown[], peer?: RecipePeer): void {
   for (const argument of extra) {
     refuseCallback(argument)
     if (argument === undefined || argument === null) continue
@@ -67,7 +67,7 @@ export function checkNoMore(call: string, extra: readonly unknown[]): void {
     if (isOptions && fields.length === 0) continue
     const what = isOptions ? `the unknown options ${fields.join(', ')}` : 'a further argument'
     const isAboutTime = !isOptions || /ttl|expir|duration|lease|timeout|signal/i.test(what)
-    warnOnce(`${call} ignores ${what}${isAboutTime ? timeAdvice : ''}`)
+    warnOnce(peer, `${call} ignores ${what}${isAboutTime ? timeAdvice : ''}`)
   }
 }
 

@@ -1,7 +1,7 @@
 /** Reports the recipes' problems to the peer's logger, or as process warnings if it has none. */
 import type { Peer } from 'quorate'
 
-type LoggingPeer = Pick<Peer, 'name'> & Partial<Pick<Peer, 'jobs'>>
+export type LoggingPeer = Pick<Peer, 'name'> & Partial<Pick<Peer, 'jobs'>>
 
 /** Converts a thrown value to text. Never throws, even if the value has no string form. */
 export function textOf(thrown: unknown): string {
@@ -23,9 +23,13 @@ export function warnOf(what: string, thrown: unknown): void {
 }
 
 /** Reports a problem. `fields.err` is the thrown value that caused it, if there is one. */
-export function warn(peer: LoggingPeer, text: string, fields: Record<string, unknown> = {}): void {
-  const logger = peer.jobs?.logger
-  if (logger !== undefined) logger.warn({ peer: peer.name, ...fields }, text)
+export function warn(
+  peer: LoggingPeer | undefined,
+  text: string,
+  fields: Record<string, unknown> = {},
+): void {
+  const logger = peer?.jobs?.logger
+  if (logger !== undefined) logger.warn({ peer: peer?.name, ...fields }, text)
   else if ('err' in fields) warnOf(text, fields.err)
   else process.emitWarning(text)
 }
@@ -34,8 +38,8 @@ const warned = new Set<string>()
 const maxWarned = 100
 
 /** Emits each text once per process, for mistakes in calls that are made on every request. */
-export function warnOnce(text: string): void {
+export function warnOnce(peer: LoggingPeer | undefined, text: string): void {
   if (warned.has(text) || warned.size >= maxWarned) return
   warned.add(text)
-  process.emitWarning(text)
+  warn(peer, text)
 }

@@ -24,6 +24,7 @@ const perCopy = {
   'packages/recipes/src/locks/permit-line.ts lastsOf': 'each copy waits as a process would',
   'packages/recipes/src/scheduler/cron.ts parsed': 'a cache',
   'packages/recipes/src/scheduler/occurrences.ts utcRules': 'a cache',
+  'packages/recipes/src/waiting/either-signal.ts combined': 'a cache',
   'packages/recipes/src/waiting/pace.ts paces': 'each copy paces its own calls',
   'packages/recipes/src/warning.ts warned': 'each copy warns once',
 }

@@ -10,48 +10,26 @@ export interface Jobs {
   readonly draining: AbortSignal
   /** Aborts at the deadline of a drain. Abort the signals of the jobs that still run. */
   readonly drainDeadline: AbortSignal
-  /** Registers a job, which a drain awaits. Call the result when the job has ended and cleaned up. */
-  readonly begin: () => () => void
+  /**
+   * Registers a job, which a drain awaits. Call the result when the job has ended and cleaned up. A
+   * drain reports the job by its `description`, such as `lock "report"`.
+   */
+  readonly begin: (description?: string) => () => void
+  /**
+   * Calls a job's function. Until it settles, the code that it starts counts as part of the job, and
+   * may therefore run locks during a drain. `holds` names what the function holds.
+   */
+  readonly call: <Result>(fn: () => Result, holds?: readonly string[]) => Promise<Awaited<Result>>
+  /** Lists the running functions of `call`, on any peer, that the calling code is part of. */
+  readonly enclosing: () => readonly JobCall[]
   /** The `logger` option, guarded against its own errors. Undefined if the peer has none. */
   readonly logger: Logger | undefined
   /** The wall clock and timers for schedules, delays and backoffs. A test cluster can skip them. */
   readonly time: RealTime
 }
 
-/** Counts the jobs of one peer, and ends them in a drain. */
-export class RunningJobs implements Jobs {
-  readonly logger: Logger | undefined
-  readonly time: RealTime
-  readonly #draining = new AbortController()
-  readonly #deadline = new AbortController()
-  readonly #running = new Set<Promise<void>>()
-
-  constructor(logger: Logger | undefined, time: RealTime) {
-    this.logger = logger
-    this.time = time
-  }
-
-  get draining(): AbortSignal {
-    return this.#draining.signal
-  }
-
-  get drainDeadline(): AbortSignal {
-    return this.#deadline.signal
-  }
-
-  readonly begin = (): (() => void) => {
-    const { promise, resolve } = Promise.withResolvers<void>()
-    this.#running.add(promise)
-    return () => {
-      this.#running.delete(promise)
-      resolve()
-    }
-  }
-
-  async drain(timeoutMs: number, reason: unknown): Promise<void> {
-    this.#draining.abort(reason)
-    const timer = this.time.setTimeout(() => this.#deadline.abort(reason), timeoutMs)
-    while (this.#running.size > 0) await Promise.all(this.#running)
-    this.time.clearTimeout(timer)
-  }
+/** One call of a job's function. */
+export interface JobCall {
+  readonly holds: readonly string[]
+  readonly isRunning: boolean
 }

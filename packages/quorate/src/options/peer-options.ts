@@ -254,12 +254,12 @@ export interface PeerOptions {
    */
   readonly worker?: boolean | undefined
   /**
-   * Calls `stop()` on SIGTERM and SIGINT, also while `ready()` waits. When all such peers have
-   * stopped, the signal ends the process, unless the application listens for that signal itself.
-   * See docs/how-to/deploy.md.
+   * Calls `drain()` and then `stop()` on SIGTERM and SIGINT, also while `ready()` waits. `drainMs` is
+   * the drain's deadline, by default 20 s. When all such peers have stopped, the signal ends the
+   * process, unless the application listens for that signal itself. See docs/how-to/shut-down.md.
    * @default false
    */
-  readonly stopOnSignal?: boolean | undefined
+  readonly stopOnSignal?: boolean | { readonly drainMs?: number | undefined } | undefined
   /** @default none; problems that need an operator become process warnings */
   readonly logger?: Logger | undefined
 }
@@ -291,7 +291,7 @@ export interface ResolvedOptions {
   readonly limits: Limits
   readonly timing: Timing
   readonly worker: boolean
-  readonly stopOnSignal?: boolean | undefined
+  readonly stopOnSignal?: PeerOptions['stopOnSignal']
   readonly logger: Logger | undefined
 }
 

@@ -2,6 +2,7 @@
  * Validates the options of `createPeer` and fills in the defaults, before anything starts. An error
  * names the option, its value and the rule that the value breaks.
  */
+
 import { type Algorithm, maxPriority } from '@quorate/election'
 import {
   type Address,
@@ -18,6 +19,7 @@ import { longestTextBytes } from '@quorate/membership'
 import { defaultLimits, type Limits, maxLimits } from '@quorate/replicated-state'
 import { rotationRule } from '@quorate/runtime'
 import { fromString } from 'uint8arrays/from-string'
+import { checkDrainMs } from '../jobs/drain-options.ts'
 import type { Logger } from '../logger.ts'
 import { encodeMetadata } from '../status/metadata.ts'
 import { exactList, isExactList, resolveKubernetes } from './kubernetes.ts'
@@ -72,7 +74,7 @@ function resolveAll(options: PeerOptions): ResolvedOptions {
   requireFields(undefined, options, known)
   requireText('cluster', options.cluster)
   if (options.name !== undefined) requireText('name', options.name)
-  const { gossip = true, stopOnSignal = false } = options
+  const { gossip = true } = options
   return {
     cluster: options.cluster,
     name: options.name,
@@ -95,7 +97,7 @@ function resolveAll(options: PeerOptions): ResolvedOptions {
     limits: resolveLimits(options.limits),
     timing: resolveTiming(options.timing ?? 'lan'),
     worker: resolveWorker(options),
-    stopOnSignal: requireBoolean('stopOnSignal', stopOnSignal),
+    stopOnSignal: resolveStopOnSignal(options.stopOnSignal),
     logger: resolveLogger(options.logger),
   }
 }
@@ -120,6 +122,15 @@ function resolveListen(listen: PeerOptions['listen'] = {}): ResolvedOptions['lis
   )
   requireRule('listen.port', port, isWhole(port, 0, 65_535), 'a whole number from 0 to 65535')
   return { host: host.trim(), port }
+}
+
+function resolveStopOnSignal(
+  option: PeerOptions['stopOnSignal'] = false,
+): ResolvedOptions['stopOnSignal'] {
+  if (typeof option === 'boolean') return option
+  requireFields('stopOnSignal', option, ['drainMs'], 'true or false, or { drainMs }')
+  checkDrainMs('stopOnSignal.drainMs', option.drainMs)
+  return { drainMs: option.drainMs }
 }
 
 function resolveTransport(transport: PeerOptions['transport'] = 'tcp'): TransportName {

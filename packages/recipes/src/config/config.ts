@@ -69,7 +69,7 @@ export class Config<Input, Output> extends ConfigEmitter<Output> implements Asyn
     options: ConfigSettings<Input, Output>,
     initial: Output,
   ) {
-    super(path)
+    super(path, peer)
     this.#peer = peer
     this.#path = path
     this.#options = options

@@ -1,6 +1,6 @@
-/** Typed configuration events. An error thrown by a listener becomes a process warning. */
+/** Typed configuration events. An error thrown by a listener becomes a warning. */
 import { GuardedEmitter } from 'quorate'
-import { warnOf } from '../warning.ts'
+import { type LoggingPeer, warn } from '../warning.ts'
 import type { Issue } from './standard-schema.ts'
 
 /** Describes a stored value that the schema rejects. */
@@ -19,11 +19,11 @@ export interface ConfigEvents<Output> {
 
 export class ConfigEmitter<Output> extends GuardedEmitter<ConfigEvents<Output>> {
   /** `path` identifies the configuration in warnings. */
-  constructor(path: string) {
+  constructor(path: string, peer?: LoggingPeer) {
     super({
       events: { 'config:change': true, 'config:refused': true },
-      onListenerError: (error, event) =>
-        warnOf(`configuration ${path}, a listener of ${event} failed`, error),
+      onListenerError: (err, event) =>
+        warn(peer, `configuration ${path}, a listener of ${event} failed`, { err }),
       bindsListeners: false,
     })
   }

@@ -11,10 +11,11 @@ export class Held implements AsyncDisposable {
   readonly #hold: Hold
 
   /** The ticket must have been granted in the current event-loop iteration. */
-  constructor(peer: RecipePeer, ticket: Ticket) {
+  constructor(peer: RecipePeer, ticket: Ticket, cutOff?: AbortSignal) {
     this.fencingToken = ticket.fencingToken
     this.#path = ticket.path
     this.#hold = new Hold(peer, ticket)
+    if (cutOff !== undefined) this.#hold.interruptOn(cutOff)
   }
 
   /**
@@ -22,6 +23,9 @@ export class Held implements AsyncDisposable {
    * key was removed (ERR_QUORATE_FORCE_RELEASED), or the holder released it (ERR_QUORATE_RELEASED).
    * A blocked event loop fires no signal, so check `isHeld` before a step that must not happen
    * twice.
+   *
+   * In `run`, it also aborts at the deadline of a drain (ERR_QUORATE_DRAINING). The resource then
+   * stays held until the function ends.
    */
   get signal(): AbortSignal {
     return this.#hold.signal

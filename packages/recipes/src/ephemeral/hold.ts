@@ -21,6 +21,7 @@ export class Hold {
   readonly #watches: readonly AsyncIterableIterator<unknown>[]
   /** Stops listening for the end of the session. */
   readonly #leaveSession: () => void
+  #leaveCutOff: (() => void) | undefined
   readonly #gone = Promise.withResolvers<void>()
 
   /** The ticket must have been granted in the current event-loop iteration. */
@@ -52,6 +53,15 @@ export class Hold {
     return false
   }
 
+  /** Lets `cutOff` abort the signal. The hold continues, because its holder may still be working. */
+  interruptOn(cutOff: AbortSignal): void {
+    if (this.#reason !== undefined) return
+    this.#leaveCutOff = onAbort(cutOff, () => {
+      this.#controller ??= new AbortController()
+      this.#controller.abort(cutOff.reason)
+    })
+  }
+
   /** Ends the hold. Only the first reason is kept. */
   end(reason: unknown): void {
     this.#end(() => reason)
@@ -61,6 +71,7 @@ export class Hold {
     if (this.#reason !== undefined) return
     this.#reason = reason
     this.#leaveSession()
+    this.#leaveCutOff?.()
     for (const watch of this.#watches) void watch.return?.()
     this.#gone.promise.catch(() => {})
     this.#gone.resolve(this.#ticket.remove())

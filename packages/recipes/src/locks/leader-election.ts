@@ -28,6 +28,9 @@ export interface LeaderElection {
    * An abort of `signal` or a stop of the peer aborts the signal that `fn` was given. When `fn` has
    * ended, the call rejects with the signal's reason or ERR_QUORATE_STOPPED. These two rejections
    * never count as unhandled.
+   *
+   * A drain aborts that signal too, and resigns when `fn` has ended. The call then stays pending
+   * until the peer stops. Inside another job it rejects with ERR_QUORATE_DRAINING instead.
    */
   run: <Result>(
     fn: (leadership: Leadership) => Result,
@@ -52,17 +55,17 @@ export function leaderElection(
   ...extra: unknown[]
 ): LeaderElection {
   checkPeer(peer)
-  checkNoMore('leaderElection(peer, name)', extra)
+  checkNoMore('leaderElection(peer, name)', extra, peer)
   const folder = recipePath('elections', name)
   const rule = queueRule(peer.state, { candidate: exclusive })
   const waitQueue = new WaitQueue(peer, () => [folder], rule)
   const campaign = async (options: AbortOptions = {}, ...more: unknown[]) => {
-    checkNoMore('campaign(options)', more)
+    checkNoMore('campaign(options)', more, peer)
     return leadershipOf(await waitQueue.acquire('candidate', options))
   }
   return {
     campaign,
-    run: (fn, options = {}) => runLeading({ name, campaign }, fn, options),
+    run: (fn, options = {}) => runLeading({ peer, name, campaign }, fn, options),
     observe(options = {}) {
       checkOptions(options)
       return endingIterator((signal) => observe(peer, waitQueue, folder, signal), options.signal)

@@ -28,8 +28,7 @@ export function leadershipOf(held: Held): Leadership {
 }
 
 /** Returns the same leadership, with a signal that also aborts when `signal` does. */
-export function withSignal(leadership: Leadership, signal: AbortSignal | undefined): Leadership {
-  if (signal === undefined) return leadership
+export function withSignal(leadership: Leadership, signal: AbortSignal): Leadership {
   return {
     ...leadership,
     signal: AbortSignal.any([leadership.signal, signal]),

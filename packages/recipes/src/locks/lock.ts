@@ -11,6 +11,7 @@
  * resource must compare fencing tokens.
  *
  * The lock is not reentrant: a second `acquire` waits for the first. Pass the handle on instead.
+ * Inside `run`, such a wait causes a warning.
  */
 import type { AbortOptions } from 'quorate'
 import { checkNoMore, checkPeer, type RecipePeer } from '../arguments.ts'
@@ -20,7 +21,7 @@ import type { KeyPeer } from '../values/key-peer.ts'
 import { lockFolders } from './lock-folders.ts'
 import { queueRule } from './queue-rule.ts'
 import { exclusive } from './rules.ts'
-import { runHolding } from './run.ts'
+import { type Resource, runHolding, warnIfNested } from './run.ts'
 import { type ForceReleaseOptions, type QueueEntry, WaitQueue } from './wait-queue.ts'
 
 /** A resource that can be acquired in one mode. */
@@ -39,9 +40,17 @@ export interface Acquirable {
   /**
    * Acquires, calls `fn`, releases, and returns or throws what `fn` did. `signal` cancels only the
    * wait for the resource. A loss cannot stop `fn`: it aborts `held.signal`, which `fn` should pass
-   * on to its work.
+   * on to its work. `peer.drain()` waits for `fn`.
+   *
+   * @throws QuorateError ERR_QUORATE_DRAINING if a drain begins before `fn` does, unless the caller
+   * is part of a job in progress. That rejection never counts as unhandled.
    */
   run: <Result>(fn: (held: Held) => Result, options?: AbortOptions) => Promise<Awaited<Result>>
+  /** Like `run`, but returns undefined without calling `fn` where `tryAcquire` would. */
+  tryRun: <Result>(
+    fn: (held: Held) => Result,
+    options?: AbortOptions,
+  ) => Promise<Awaited<Result> | undefined>
 }
 
 /** Lets operators inspect and remove holders and waiters. */
@@ -71,26 +80,33 @@ export function lock(
   ...extra: unknown[]
 ): Lock {
   checkPeer(peer)
-  checkNoMore('lock(peer, name)', extra)
+  checkNoMore('lock(peer, name)', extra, peer)
   const names: readonly string[] = Array.isArray(name) ? name : [name]
   requireRule('names.length', names.length, names.length > 0, 'at least 1')
   const rule = queueRule(peer.state, { lock: exclusive })
   const waitQueue = new WaitQueue(peer, lockFolders(peer.state, names), rule)
-  return { ...acquirable(waitQueue, 'lock'), ...queued(waitQueue) }
+  const labels = names.map((one) => `lock ${JSON.stringify(one)}`)
+  return { ...acquirable({ peer, labels }, waitQueue, 'lock'), ...queued(waitQueue) }
 }
 
-export function acquirable(waitQueue: WaitQueue, mode: string): Acquirable {
-  const acquire = (options: AbortOptions) => waitQueue.acquire(mode, options)
+export function acquirable(resource: Resource, waitQueue: WaitQueue, mode: string): Acquirable {
+  const acquire = (options: AbortOptions, cutOff?: AbortSignal) =>
+    warnIfNested(resource, waitQueue.acquire(mode, options, cutOff))
+  const tryAcquire = (options: AbortOptions, cutOff?: AbortSignal) =>
+    waitQueue.tryAcquire(mode, options, cutOff)
   return {
     async acquire(options = {}, ...extra: unknown[]) {
-      checkNoMore('acquire(options)', extra)
+      checkNoMore('acquire(options)', extra, resource.peer)
       return await acquire(options)
     },
     async tryAcquire(options = {}, ...extra: unknown[]) {
-      checkNoMore('tryAcquire(options)', extra)
-      return await waitQueue.tryAcquire(mode, options)
+      checkNoMore('tryAcquire(options)', extra, resource.peer)
+      return await tryAcquire(options)
     },
-    run: (fn, options = {}) => runHolding(acquire, fn, options),
+    // `acquire` never finds the resource busy, so the result is that of `fn`.
+    run: <Result>(fn: (held: Held) => Result, options: AbortOptions = {}) =>
+      runHolding(resource, acquire, fn, options) as Promise<Awaited<Result>>,
+    tryRun: (fn, options = {}) => runHolding(resource, tryAcquire, fn, options),
   }
 }
 

@@ -28,10 +28,12 @@ export interface ReadWriteLock extends Queued {
 export function readWriteLock(peer: RecipePeer, name: string): ReadWriteLock
 export function readWriteLock(peer: RecipePeer, name: string, ...extra: unknown[]): ReadWriteLock {
   checkPeer(peer)
-  checkNoMore('readWriteLock(peer, name)', extra)
+  checkNoMore('readWriteLock(peer, name)', extra, peer)
   const folder = recipePath('read-write-locks', name)
   const rules = { read: sharedWith('read'), write: exclusive }
   const waitQueue = new WaitQueue(peer, () => [folder], queueRule(peer.state, rules))
-  const [read, write] = [acquirable(waitQueue, 'read'), acquirable(waitQueue, 'write')]
+  const resource = { peer, labels: [`read-write lock ${JSON.stringify(name)}`] }
+  const read = acquirable(resource, waitQueue, 'read')
+  const write = acquirable(resource, waitQueue, 'write')
   return { read, write, ...queued(waitQueue) }
 }

@@ -1,12 +1,18 @@
 /** Runs a function whenever this peer leads an election. */
-import type { AbortOptions } from 'quorate'
+import { type AbortOptions, onAbort } from 'quorate'
+import type { RecipePeer } from '../arguments.ts'
+import { stoppedError } from '../errors.ts'
 import { capacityRetryMs, isCapacityError, isRefusal } from '../values/outcomes.ts'
+import { eitherSignal } from '../waiting/either-signal.ts'
+import { endOfPeer } from '../waiting/end-of-peer.ts'
+import { jobsOf } from '../waiting/jobs.ts'
 import { pause } from '../waiting/pause.ts'
-import { textOf, warnOf } from '../warning.ts'
+import { textOf, warn } from '../warning.ts'
 import { type Leadership, withSignal } from './leadership.ts'
 import { checkRun, settleRelease } from './run.ts'
 
 interface Candidate {
+  readonly peer: RecipePeer
   readonly name: string
   readonly campaign: (options: AbortOptions) => Promise<Leadership>
 }
@@ -16,55 +22,80 @@ export function runLeading<Result>(
   fn: (leadership: Leadership) => Result,
   options: AbortOptions,
 ): Promise<Awaited<Result>> {
-  const running: Promise<Awaited<Result>> = leadUntilDone(candidate, fn, options).catch((error) => {
+  const running: Promise<Awaited<Result>> = leadAsJob(candidate, fn, options).catch((error) => {
     // Applications start this in the background, and an orderly shutdown must not crash them.
     const isAborted = options?.signal?.aborted === true && error === options.signal.reason
-    if (isAborted || isRefusal(error, 'ERR_QUORATE_STOPPED')) running.catch(() => {})
+    if (isAborted || isRefusal(error, 'ERR_QUORATE_STOPPED', 'ERR_QUORATE_DRAINING'))
+      running.catch(() => {})
     throw error
   })
   return running
 }
 
-async function leadUntilDone<Result>(
+async function leadAsJob<Result>(
   candidate: Candidate,
   fn: (leadership: Leadership) => Result,
   options: AbortOptions,
 ): Promise<Awaited<Result>> {
   checkRun(fn, options)
-  const { signal } = options
+  const { peer, name } = candidate
+  const jobs = jobsOf(peer)
+  const { signal, release } = eitherSignal(options.signal, jobs.draining)
+  const end = jobs.begin(`election ${JSON.stringify(name)}`)
+  try {
+    return await leadUntilDone(candidate, fn, signal).finally(end)
+  } catch (error) {
+    const isDrained = jobs.draining.aborted && error === jobs.draining.reason
+    if (!isDrained || jobs.enclosing().length > 0) throw error
+    // Programs await this call at their top level. A rejection would end them under the other jobs.
+    await endOfPeer(peer, options.signal)
+    throw stoppedError(undefined)
+  } finally {
+    release()
+  }
+}
+
+async function leadUntilDone<Result>(
+  candidate: Candidate,
+  fn: (leadership: Leadership) => Result,
+  signal: AbortSignal,
+): Promise<Awaited<Result>> {
+  const { peer, name } = candidate
   for (;;) {
     const leadership = await elected(candidate, signal)
-    const given = withSignal(leadership, signal)
-    const isInterrupted = () => signal?.aborted === true || isLost(leadership)
+    const interrupt = new AbortController()
+    const unsubscribe = onAbort(signal, () => interrupt.abort(signal.reason))
+    const given = withSignal(leadership, interrupt.signal)
+    const isInterrupted = () => signal.aborted || isLost(leadership)
     try {
       if (isInterrupted()) continue
-      const result = await fn(given)
+      const result = await jobsOf(peer).call(() => fn(given))
       if (!isInterrupted()) return result
-    } catch (error) {
-      if (!isInterrupted()) throw error
-      const what = `election ${candidate.name}, the function failed after it was told to stop`
-      if (!isCausedBy(error, given.signal)) warnOf(what, error)
+    } catch (err) {
+      if (!isInterrupted()) throw err
+      const what = `election ${name}, the function failed after it was told to stop`
+      if (!isCausedBy(err, given.signal)) warn(peer, what, { err })
     } finally {
-      await settleRelease(leadership.resign())
+      await settleRelease(peer, leadership.resign()).finally(unsubscribe)
     }
   }
 }
 
 /** Campaigns until elected, also after an operator removed the candidate or the store was full. */
 async function elected(
-  { name, campaign }: Candidate,
-  signal: AbortSignal | undefined,
+  { peer, name, campaign }: Candidate,
+  signal: AbortSignal,
 ): Promise<Leadership> {
   let hasWarned = false
   for (;;) {
-    signal?.throwIfAborted()
+    signal.throwIfAborted()
     try {
       return await campaign({ signal })
     } catch (error) {
       if (isRefusal(error, 'ERR_QUORATE_FORCE_RELEASED')) continue
       if (!isCapacityError(error)) throw error
       const text = `election ${name} cannot campaign, and keeps trying: ${textOf(error)}`
-      if (!hasWarned) process.emitWarning(text)
+      if (!hasWarned) warn(peer, text)
       hasWarned = true
       await pause(capacityRetryMs, signal)
     }

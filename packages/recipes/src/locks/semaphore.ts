@@ -33,12 +33,13 @@ export function semaphore(
   ...extra: unknown[]
 ): Semaphore {
   checkPeer(peer)
-  checkNoMore('semaphore(peer, name, options)', extra)
+  checkNoMore('semaphore(peer, name, options)', extra, peer)
   requireFields(undefined, options, ['permits'])
   const { permits } = options
   requireWhole('permits', permits, 1, maxPermits)
   const folder = recipePath('semaphores', name)
   const rule = permitRule(peer.state, { name, folder, permits })
   const waitQueue = new WaitQueue(peer, () => [folder], rule)
-  return { ...acquirable(waitQueue, 'permit'), ...queued(waitQueue) }
+  const labels = [`semaphore ${JSON.stringify(name)}`]
+  return { ...acquirable({ peer, labels }, waitQueue, 'permit'), ...queued(waitQueue) }
 }

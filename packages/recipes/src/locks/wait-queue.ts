@@ -72,13 +72,16 @@ export class WaitQueue {
     this.#rule = rule
   }
 
-  /** Waits in the queue until granted. An aborted call leaves no key. */
-  acquire(mode: string, options: AbortOptions): Promise<Held> {
+  /**
+   * Waits in the queue until granted. An aborted call leaves no key. `cutOff` aborts the signal of
+   * the result without releasing it.
+   */
+  acquire(mode: string, options: AbortOptions, cutOff?: AbortSignal): Promise<Held> {
     const wait = { peer: this.#peer.id, mode }
-    return waitChannels.tracePromise(() => this.#acquire(mode, options), wait)
+    return waitChannels.tracePromise(() => this.#acquire(mode, options, cutOff), wait)
   }
 
-  async #acquire(mode: string, options: AbortOptions): Promise<Held> {
+  async #acquire(mode: string, options: AbortOptions, cutOff?: AbortSignal): Promise<Held> {
     checkOptions(options)
     const { signal } = options
     const call = { folders: await this.#folders(signal), mode, signal }
@@ -86,7 +89,7 @@ export class WaitQueue {
       const ticket = await retryWhileDiskFull(() => this.#enqueue(call), signal)
       if (ticket === undefined) continue
       try {
-        if (await this.#isGranted(call, ticket)) return new Held(this.#peer, ticket)
+        if (await this.#isGranted(call, ticket)) return new Held(this.#peer, ticket, cutOff)
       } catch (error) {
         ticket.abandon()
         throw error
@@ -97,7 +100,11 @@ export class WaitQueue {
   }
 
   /** Returns undefined, and leaves no key, if another contender blocks this one. */
-  async tryAcquire(mode: string, options: AbortOptions): Promise<Held | undefined> {
+  async tryAcquire(
+    mode: string,
+    options: AbortOptions,
+    cutOff?: AbortSignal,
+  ): Promise<Held | undefined> {
     checkOptions(options)
     const { signal } = options
     const call = { folders: await this.#folders(signal), mode, signal }
@@ -107,7 +114,7 @@ export class WaitQueue {
     for (;;) {
       const ticket = await this.#enqueue(call)
       if (ticket === undefined) continue
-      if (this.#awaited(call, ticket).length === 0) return new Held(this.#peer, ticket)
+      if (this.#awaited(call, ticket).length === 0) return new Held(this.#peer, ticket, cutOff)
       await unlessAborted(ticket.remove(), signal)
       return undefined
     }

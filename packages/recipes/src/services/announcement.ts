@@ -26,7 +26,8 @@ export class Announcement implements AsyncDisposable {
     this.#data = data
     this.#pause = pause
     const { signal } = this.#end
-    const checks = health === undefined ? undefined : new Health(view.name, health, signal)
+    const checks =
+      health === undefined ? undefined : new Health(view.name, health, signal, view.peer)
     this.#first.promise.catch(() => {})
     // Watch for the stop even while unlisted, or an unhealthy instance would be checked for ever.
     const stopped = () => this.#over(stoppedError(undefined))

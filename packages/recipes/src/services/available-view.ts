@@ -27,6 +27,7 @@ const changing = [
 export function availableView(peer: GossipPeer, name: string): View {
   return {
     name,
+    peer,
     list: (data, signal) => list(peer, name, { data, signal }),
     sync: async ({ signal }) => signal?.throwIfAborted(),
     instances: () => peer.members.list().flatMap((member) => instancesOf(member, name)),

@@ -15,6 +15,7 @@ export function consistentView(peer: RecipePeer, name: string): View {
   const folder = recipePath('services', name)
   return {
     name,
+    peer,
     list: (data, signal) => makeEntry(peer, { folder, kind: 'instance', data }, signal),
     sync: (options) => state.sync(options),
     instances: () => entriesIn(state.local, folder).map(instanceOf),

@@ -8,7 +8,7 @@ import { requireFields } from '../arguments.ts'
 import { requireRule } from '../errors.ts'
 import { unlessAborted } from '../waiting/abort.ts'
 import { pause } from '../waiting/pause.ts'
-import { warnOf } from '../warning.ts'
+import { type LoggingPeer, warn } from '../warning.ts'
 
 export interface HealthOptions {
   /**
@@ -28,6 +28,7 @@ const maxTimerMs = 2 ** 31 - 1
 const ignore = () => {}
 
 export class Health {
+  readonly #peer: LoggingPeer | undefined
   readonly #service: string
   readonly #options: Pick<HealthOptions, 'check'> & Record<'intervalMs' | 'timeoutMs', number>
   readonly #end: AbortSignal
@@ -36,7 +37,7 @@ export class Health {
   #hasWarned = false
 
   /** Checks until `end` aborts. */
-  constructor(service: string, options: HealthOptions, end: AbortSignal) {
+  constructor(service: string, options: HealthOptions, end: AbortSignal, peer?: LoggingPeer) {
     requireFields('health', options, ['check', 'intervalMs', 'timeoutMs'])
     const { check, intervalMs = 5_000, timeoutMs = 1_000 } = options
     requireRule('health.check', check, typeof check === 'function', 'a function')
@@ -44,6 +45,7 @@ export class Health {
       const isDuration = Number.isInteger(value) && value >= 1 && value <= maxTimerMs
       requireRule(`health.${name}`, value, isDuration, 'a whole number of milliseconds from 1')
     }
+    this.#peer = peer
     this.#service = service
     this.#options = { check, intervalMs, timeoutMs }
     this.#end = end
@@ -97,7 +99,8 @@ export class Health {
   #warn(cause: unknown): void {
     if (this.#hasWarned) return
     this.#hasWarned = true
-    warnOf(`service ${this.#service} is not listed until its health.check succeeds`, cause)
+    const text = `service ${this.#service} is not listed until its health.check succeeds`
+    warn(this.#peer, text, { err: cause })
   }
 
   async #pause(): Promise<void> {

@@ -1,5 +1,6 @@
 /** The interface to where instances are listed: replicated keys or gossiped metadata. */
 import type { AbortOptions, Json } from 'quorate'
+import type { LoggingPeer } from '../warning.ts'
 
 /** One announced instance of a service. */
 export interface Instance<T = Json> {
@@ -23,6 +24,8 @@ export interface Listing {
 export interface View {
   /** The service's name. */
   readonly name: string
+  /** The peer whose logger gets the service's warnings. */
+  readonly peer?: LoggingPeer
   /** Lists an instance. If `signal` aborts, rejects with its reason and lists nothing. */
   readonly list: (data: Json, signal: AbortSignal) => Promise<Listing>
   /** Resolves when `instances` is as recent as this view can be. */

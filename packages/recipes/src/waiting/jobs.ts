@@ -5,6 +5,13 @@ import type { RecipePeer } from '../arguments.ts'
 export function jobsOf(peer: RecipePeer): Jobs {
   if (peer.jobs !== undefined) return peer.jobs
   const { signal } = new AbortController()
-  const begin = () => () => {}
-  return { draining: signal, drainDeadline: signal, begin, logger: undefined, time: realTime }
+  return {
+    draining: signal,
+    drainDeadline: signal,
+    begin: () => () => {},
+    call: async <Result>(fn: () => Result): Promise<Awaited<Result>> => await fn(),
+    enclosing: () => [],
+    logger: undefined,
+    time: realTime,
+  }
 }

@@ -27,6 +27,14 @@ describe('run', function () {
   })
 
   describe('of a lock', () => {
+    it('tryRun calls the function only if the lock is free', async () => {
+      const inner = () => lock(other, 'a').tryRun(() => assert.fail())
+      const outer = lock(peer, 'a').tryRun(async ({ isHeld }) => [isHeld, await inner()])
+      assert.deepEqual(await done(outer), [true, undefined])
+      await assert.rejects(done(lock(peer, 'a').tryRun(() => assert.fail('of the job'))), /job/)
+      assert.deepEqual(peer.state.local.children('/recipes').names, [])
+    })
+
     it('holds during the function, and has released when it returns or throws', async () => {
       const { read, write } = readWriteLock(peer, 'a')
       const all = [

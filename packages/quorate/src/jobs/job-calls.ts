@@ -1,0 +1,23 @@
+/** Tracks which jobs the running code is part of, across `await` and callbacks. */
+import { AsyncLocalStorage } from 'node:async_hooks'
+import { processWide } from '../process-wide.ts'
+import type { JobCall } from './jobs.ts'
+
+const calls = processWide('jobCalls', () => new AsyncLocalStorage<readonly JobCall[]>())
+
+export function enclosingCalls(): readonly JobCall[] {
+  // A timer that a job left behind keeps the store after the job has ended.
+  return calls.getStore()?.filter(({ isRunning }) => isRunning) ?? []
+}
+
+export async function callJob<Result>(
+  fn: () => Result,
+  holds: readonly string[] = [],
+): Promise<Awaited<Result>> {
+  const call = { holds, isRunning: true }
+  try {
+    return await calls.run([...enclosingCalls(), call], fn)
+  } finally {
+    call.isRunning = false
+  }
+}

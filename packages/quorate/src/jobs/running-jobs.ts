@@ -1,0 +1,118 @@
+/** Counts the jobs of one peer, and ends them in a drain. */
+import { QuorateError } from '@quorate/kernel'
+import type { Logger } from '../logger.ts'
+import type { RealTime, RealTimer } from '../real-time.ts'
+import { type Drained, defaultDrainMs } from './drain-options.ts'
+import { callJob, enclosingCalls } from './job-calls.ts'
+import type { Jobs } from './jobs.ts'
+
+/**
+ * How long a drain waits after its deadline for the jobs to react. With the default deadline, a
+ * shutdown then fits into the 30 s that Kubernetes allows by default.
+ */
+const graceMs = 5_000
+
+const maxJobsNamed = 10
+
+export class RunningJobs implements Jobs {
+  readonly logger: Logger | undefined
+  readonly time: RealTime
+  readonly call = callJob
+  readonly enclosing = enclosingCalls
+  readonly #warn: (text: string) => void
+  readonly #draining = new AbortController()
+  readonly #deadline = new AbortController()
+  readonly #running = new Set<{ readonly description: string }>()
+  readonly #drained = Promise.withResolvers<Drained>()
+  readonly #timers: RealTimer[] = []
+  #interrupted: readonly string[] | undefined
+  #isStopped = false
+  #isDrained = false
+
+  constructor(logger: Logger | undefined, time: RealTime, warn: (text: string) => void) {
+    this.logger = logger
+    this.time = time
+    this.#warn = warn
+  }
+
+  get draining(): AbortSignal {
+    return this.#draining.signal
+  }
+
+  get drainDeadline(): AbortSignal {
+    return this.#deadline.signal
+  }
+
+  readonly begin = (description = 'a job'): (() => void) => {
+    const job = { description }
+    this.#running.add(job)
+    return () => {
+      this.#running.delete(job)
+      if (this.draining.aborted) this.#finishIfIdle()
+    }
+  }
+
+  /** All calls share one drain. The earliest deadline applies; only the first call has a default. */
+  drain(timeoutMs: number | undefined): Promise<Drained> {
+    const ms = this.draining.aborted ? timeoutMs : (timeoutMs ?? defaultDrainMs)
+    if (ms !== undefined && !this.#isDrained) this.#after(ms, () => this.#onDeadline(ms))
+    const text = 'this peer is draining and starts no new jobs; run the job on another peer'
+    this.#draining.abort(new QuorateError('ERR_QUORATE_DRAINING', text))
+    if (this.#isStopped) this.#finish()
+    else this.#finishIfIdle()
+    return this.#drained.promise
+  }
+
+  /** Ends a drain, because the peer's stop takes the locks from the jobs. */
+  stop(): void {
+    this.#isStopped = true
+    if (!this.draining.aborted || this.#isDrained) return
+    if (this.#running.size > 0) {
+      this.#warn(`the peer stopped during its drain, and cut off ${this.#named()}`)
+    }
+    this.#finish()
+  }
+
+  #onDeadline(ms: number): void {
+    if (this.drainDeadline.aborted) return
+    this.#interrupted = this.#descriptions()
+    const text = `the drain reached its deadline of ${ms} ms`
+    this.#warn(`${text}, and aborts ${this.#named()}; allow more time, or shorten the jobs`)
+    this.#after(graceMs, () => {
+      const late = `${graceMs} ms after its deadline, the drain stops waiting for ${this.#named()}`
+      this.#warn(`${late}; make each job end when its signal aborts`)
+      this.#finish()
+    })
+    const cause = this.draining.reason
+    this.#deadline.abort(new QuorateError('ERR_QUORATE_DRAINING', text, {}, { cause }))
+  }
+
+  #finishIfIdle(): void {
+    if (this.#running.size > 0) return
+    // A recipe may end one registration and begin the next in the same step.
+    queueMicrotask(() => {
+      if (this.#running.size === 0) this.#finish()
+    })
+  }
+
+  #finish(): void {
+    this.#isDrained = true
+    for (const timer of this.#timers.splice(0)) this.time.clearTimeout(timer)
+    const unfinished = this.#descriptions()
+    this.#drained.resolve({ interrupted: this.#interrupted ?? unfinished, unfinished })
+  }
+
+  #after(ms: number, callback: () => void): void {
+    this.#timers.push(this.time.setTimeout(callback, ms))
+  }
+
+  #descriptions(): string[] {
+    return Array.from(this.#running, ({ description }) => description)
+  }
+
+  #named(): string {
+    const named = this.#descriptions().slice(0, maxJobsNamed).join(', ')
+    const more = this.#running.size - maxJobsNamed
+    return more > 0 ? `${named} and ${more} more` : named
+  }
+}
