@@ -68,9 +68,13 @@ export class ClusterClock {
     }
   }
 
-  /** Skips to the next timer and fires it, or to `limit` if that is earlier. */
-  skip(limit: Instant): void {
-    this.#fireUpTo(Math.min(limit, this.#timers[0]?.at ?? limit))
+  /** Skips to the next timer and fires it, but by at most `mostMs`. Returns the time skipped. */
+  skip(mostMs: number): number {
+    const now = this.now()
+    const untilNextMs = (this.#timers[0]?.at ?? Number.POSITIVE_INFINITY) - now
+    const ms = Math.max(Math.min(mostMs, untilNextMs), 0)
+    this.#fireUpTo(now + ms)
+    return ms
   }
 
   /** Cancels all timers, including any that are set later. */

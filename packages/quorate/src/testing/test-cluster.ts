@@ -6,7 +6,6 @@ import type { PeerOptions } from '../options/peer-options.ts'
 import { resolveOptions } from '../options/resolve.ts'
 import { given, requireFields, requireRule } from '../options/rules.ts'
 import type { Peer } from '../peer.ts'
-import { ClusterClock } from './cluster-clock.ts'
 import { MemoryNetwork } from './memory-network.ts'
 import {
   checkClusterOptions,
@@ -16,6 +15,7 @@ import {
   type TestPeerOptions,
 } from './options.ts'
 import { startTestPeer, type TestPeer } from './test-peer.ts'
+import { Timeline } from './timeline.ts'
 
 /** How long a wait lasts before it fails. That is a minute of cluster time by default. */
 const waitTimeouts = 12
@@ -40,7 +40,8 @@ export async function createTestCluster(options: TestClusterOptions = {}): Promi
  */
 export class TestCluster {
   readonly #options: PeerOptions
-  readonly #clock = new ClusterClock()
+  readonly #timeline = new Timeline(() => [...this.#peers.values()])
+  readonly #clock = this.#timeline.clock
   readonly #network = new MemoryNetwork(this.#clock)
   readonly #peers = new Map<Peer, TestPeer>()
   #isDisposed = false
@@ -60,6 +61,7 @@ export class TestCluster {
       )
       await cluster.#untilReady(peers)
       await cluster.leader()
+      cluster.#timeline.markSteady()
       return cluster
     } catch (error) {
       await cluster.dispose()
@@ -74,7 +76,12 @@ export class TestCluster {
 
   /** The cluster's clock. Compare `leaseUntil` and a session's `deadline` with this. */
   now(): number {
-    return this.#clock.now()
+    return this.#timeline.now()
+  }
+
+  /** The wall clock of schedules and delays: `Date.now()` plus what `advance` and `until` skipped. */
+  dateNow(): number {
+    return this.#timeline.jobClock.dateNow()
   }
 
   /** Starts one more peer, and resolves when it is ready. That needs a quorum. */
@@ -109,6 +116,7 @@ export class TestCluster {
     const { process } = this.#find(peer)
     process.resume()
     this.#network.announce(process)
+    this.#timeline.markFault()
   }
 
   /**
@@ -123,11 +131,13 @@ export class TestCluster {
       throw optionError('sides', names, 'at least one peer, with each peer on one side only')
     }
     this.#network.partition(groups)
+    this.#timeline.markFault()
   }
 
   /** Ends the partition. Paused peers stay paused. */
   heal(): void {
     this.#network.partition([])
+    this.#timeline.markFault()
   }
 
   /**
@@ -142,13 +152,19 @@ export class TestCluster {
     const { id } = session
     process.suspendFor(2 * this.#sessionTimeoutMs)
     const isRenewed = () => session.id !== id && session.status === 'connected'
-    await this.#skipUntil(isRenewed, 2 * this.#sessionTimeoutMs)
+    await this.#timeline.skipUntil(isRenewed, { limitMs: 2 * this.#sessionTimeoutMs })
   }
 
-  /** Lets this many milliseconds pass for the peers. The application's own timers do not move. */
+  /**
+   * Lets this many milliseconds pass for the peers, and for their schedules, delays and backoffs. The
+   * application's own timers do not move. A skip of over twelve session timeouts leaves out the
+   * heartbeats of a steady cluster, so a day takes about a second.
+   */
   async advance(ms: number): Promise<void> {
     requireRule('ms', ms, Number.isFinite(ms) && ms >= 0, 'milliseconds, 0 or more')
-    await this.#skipUntil(() => false, ms)
+    const longMs = waitTimeouts * this.#sessionTimeoutMs
+    const settleMs = ms > longMs ? longMs : undefined
+    await this.#timeline.skipUntil(() => false, { limitMs: ms, movesJobs: true, settleMs })
   }
 
   /**
@@ -157,12 +173,13 @@ export class TestCluster {
    */
   async until<T>(condition: () => T): Promise<Exclude<NonNullable<T>, false>> {
     requireRule('condition', condition, typeof condition === 'function', 'a function')
-    return await this.#expect(`${condition} to hold`, () => {
+    const checked = () => {
       const value = condition()
       const isPromise = typeof (value as { then?: unknown } | undefined)?.then === 'function'
       requireRule('condition', condition, !isPromise, 'synchronous; read from peer.state.local')
       return value
-    })
+    }
+    return await this.#expect(`${condition} to hold`, checked, true)
   }
 
   /** Advances time until a running peer leads and all running peers on its side follow it. */
@@ -185,6 +202,7 @@ export class TestCluster {
   /** Ends all peers at once, whatever faults are active, and leaves no timer behind. */
   async dispose(): Promise<void> {
     this.#isDisposed = true
+    this.#timeline.stop()
     await Promise.all([...this.#peers.values()].map(({ crash }) => crash()))
     this.#clock.stop()
     await this.#clock.drain()
@@ -203,7 +221,7 @@ export class TestCluster {
     if (this.#isDisposed) throw stoppedError()
     const number = this.#peers.size + 1
     const options = resolveOptions({ ...this.#options, name: `peer-${number}`, ...own })
-    const settings = { number, options, clock: this.#clock, network: this.#network }
+    const settings = { number, options, timeline: this.#timeline, network: this.#network }
     const started = detached(() => startTestPeer(settings))
     this.#peers.set(started.peer, started)
     return started.peer
@@ -226,25 +244,16 @@ export class TestCluster {
     await ready
   }
 
-  async #expect<T>(what: string, condition: () => T): Promise<Exclude<NonNullable<T>, false>> {
+  async #expect<T>(
+    what: string,
+    condition: () => T,
+    movesJobs = false,
+  ): Promise<Exclude<NonNullable<T>, false>> {
     const limitMs = waitTimeouts * this.#sessionTimeoutMs
-    const value = await this.#skipUntil(condition, limitMs)
+    const value = await this.#timeline.skipUntil(condition, { limitMs, movesJobs })
     if (value) return value as Exclude<NonNullable<T>, false>
     const states = [...this.#peers.values()].map(stateOf).join(', ')
     throw new Error(`waited ${limitMs} ms of cluster time for ${what}; ${states}`)
-  }
-
-  /** Returns the condition's last value. */
-  async #skipUntil<T>(condition: () => T, limitMs: number): Promise<T> {
-    const end = this.#clock.now() + limitMs
-    for (let isLast = false; ; ) {
-      await this.#clock.drain()
-      if (this.#isDisposed) throw stoppedError()
-      const value = condition()
-      if (value || isLast) return value
-      this.#clock.skip(end)
-      isLast = this.#clock.now() >= end
-    }
   }
 }
 

@@ -1,17 +1,23 @@
 /** Starts the production `Peer` on in-memory ports, and keeps the means to crash it. */
 import { randomInt, randomUUID } from 'node:crypto'
 import { type Ports, seededRandom } from '@quorate/kernel'
+import type { Replica, ReplicatedState } from '@quorate/replicated-state'
 import type { HostFactory } from '../host/peer-host.ts'
 import { onPorts } from '../host/ports-host.ts'
 import type { ResolvedOptions } from '../options/peer-options.ts'
 import { Peer } from '../peer.ts'
 import type { ClusterClock } from './cluster-clock.ts'
+import type { JobClock } from './job-clock.ts'
+import type { JobTracker } from './job-tracker.ts'
 import type { MemoryNetwork } from './memory-network.ts'
+import { errorLogger } from './options.ts'
+import { shiftDeadlines } from './shifted-deadlines.ts'
 import { VirtualProcess } from './virtual-process.ts'
 
 export interface TestPeer {
   readonly peer: Peer
   readonly process: VirtualProcess
+  readonly replica: () => Replica
   /** Ends the peer without a message to the others. Resolves when its pending calls have failed. */
   readonly crash: () => Promise<void>
 }
@@ -20,14 +26,19 @@ export interface TestPeerSettings {
   /** Counts the cluster's peers from 1. */
   readonly number: number
   readonly options: ResolvedOptions
-  readonly clock: ClusterClock
+  readonly timeline: {
+    readonly clock: ClusterClock
+    readonly jobClock: JobClock
+    readonly jobs: JobTracker
+    readonly jumpedMs: number
+  }
   readonly network: MemoryNetwork
 }
 
-export function startTestPeer({ number, options, clock, network }: TestPeerSettings): TestPeer {
+export function startTestPeer({ number, options, timeline, network }: TestPeerSettings): TestPeer {
   // Ids rank the candidates, so the number comes first to give every run the same ranks.
   const id = `${String(number).padStart(4, '0')}-${randomUUID()}`
-  const process = new VirtualProcess(id, `peer-${number}.invalid:7000`, clock)
+  const process = new VirtualProcess(id, `peer-${number}.invalid:7000`, timeline.clock)
   const ports: Ports = {
     id,
     boot: { counter: 1, nonce: randomUUID().slice(0, 8) },
@@ -40,8 +51,10 @@ export function startTestPeer({ number, options, clock, network }: TestPeerSetti
     ...network.portsOf(process),
   }
   let kill = () => {}
+  let replica!: () => Replica
   const createHost: HostFactory = (notify) => {
     const host = onPorts(ports, options)(notify)
+    replica = () => (host.cluster.state as ReplicatedState).replica
     kill = () => {
       host.stop()
       // `stop` waits for this notice. A `fatal` one would run the application's exit handler.
@@ -49,11 +62,16 @@ export function startTestPeer({ number, options, clock, network }: TestPeerSetti
     }
     return host
   }
-  const peer = new Peer(createHost, options)
+  const time = timeline.jobClock.timeFor((work) => process.run(work))
+  const peer = new Peer(createHost, { ...options, time })
+  // The default logger hides the faults that a test causes, but must not hide a job that fails.
+  if (options.logger === errorLogger) Object.assign(peer.jobs, { logger: undefined })
+  timeline.jobs.track(peer.jobs)
+  shiftDeadlines(peer, () => timeline.jumpedMs)
   const crash = () => {
     network.end(process)
     kill()
     return peer.stop()
   }
-  return { peer, process, crash }
+  return { peer, process, replica, crash }
 }
