@@ -22,6 +22,8 @@ const perCopy = {
   'packages/recipes/src/locks/permit-check.ts checks': 'a cache',
   'packages/recipes/src/locks/permit-check.ts checksOfTries': 'a cache',
   'packages/recipes/src/locks/permit-line.ts lastsOf': 'each copy waits as a process would',
+  'packages/recipes/src/queue/labels.ts lastNonce': 'each copy counts from its own random start',
+  'packages/recipes/src/queue/stale-ids.ts cursors': 'each copy sweeps for its own puts',
   'packages/recipes/src/scheduler/cron.ts parsed': 'a cache',
   'packages/recipes/src/scheduler/occurrences.ts utcRules': 'a cache',
   'packages/recipes/src/waiting/either-signal.ts combined': 'a cache',
