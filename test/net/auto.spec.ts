@@ -100,6 +100,13 @@ describe("bootstrap 'auto' under an orchestrator", function () {
     assertKept()
   })
 
+  it('listed hosts without a process do not hold up a start, although Linux delays their refusals', async () => {
+    await replicas.kill(startAll(2))
+    start()
+    await settled()
+    replicas.assertOneHolder()
+  })
+
   it('seven replicas that start together form one cluster', async () => {
     startAll(7)
     await settled()

@@ -14,6 +14,7 @@ import { NewcomerStatus } from './autopilot/newcomers.ts'
 import { ExpectBootstrap } from './bootstrap/expect-bootstrap.ts'
 import { forcedRecovery } from './bootstrap/forced-recovery.ts'
 import { lossDetector } from './bootstrap/loss-detector.ts'
+import { Census } from './census/census.ts'
 import { Connections } from './connections/connections.ts'
 import type { ClusterOptions } from './contract.ts'
 import { LocalStatus } from './lifecycle/local-status.ts'
@@ -81,20 +82,29 @@ export function assemble(ports: Ports, options: ClusterOptions): Assembly {
   const connections = new Connections({ ...base, inbox, bootCounter: boot.counter })
   const parts: Parts = { ...base, connections }
 
+  const census = new Census({
+    timing,
+    poll: (address) => auto.poll(address),
+    probe: (effect) => parts.context.push(effect),
+  })
   const auto: AutoMember = new AutoMember(parts, ports, {
+    census,
     name: options.cluster,
     mode: isAuto ? 'auto' : expect === undefined ? 'join' : 'expect',
     ownTimeoutMs: options.timing.sessionTimeoutMs,
     maxTimeoutMs: () => settings.maxSessionTimeoutMs,
   })
-  const expectBootstrap = bootstrap && new ExpectBootstrap(parts, bootstrap, ports, options, own)
+  const expectBootstrap =
+    bootstrap && new ExpectBootstrap(parts, census, bootstrap, ports, options, own)
   const autopilot = isObserver ? undefined : new Autopilot(parts)
   // The order matters: a peer chooses its cluster before it bootstraps, publishes tags or dials.
+  // The census follows every rule that names addresses to it.
   const components = [
     clusterChooser(parts),
     expectBootstrap,
     isAuto ? new Starter(auto, ports, own) : undefined,
     auto,
+    census,
     forcedRecovery(parts, auto, own),
     isAuto && ports.list?.kind === 'host' && !isDurable ? new DeadMajority(parts) : undefined,
     autopilot,

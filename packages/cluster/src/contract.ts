@@ -18,8 +18,7 @@ import type {
   StateInput,
 } from '@quorate/replicated-state'
 import type { AdminCommand, AdminNotice } from './admin/contract.ts'
-import type { ReplacedNotice } from './auto/status.ts'
-import type { ProbeEffect } from './bootstrap/bootstrap-guard.ts'
+import type { ReplacedNotice } from './census/status.ts'
 import type { LinkEffect } from './connections/links.ts'
 
 export interface ClusterOptions {
@@ -118,6 +117,10 @@ export type ClusterNotice =
   | Extract<NetworkInput, { type: 'not-admitted' }>
   | { readonly type: 'left' }
   | { readonly type: 'fatal'; readonly error: unknown }
+
+export type ProbeEffect =
+  | { readonly type: 'probe'; readonly address: Address; readonly connectTimeoutMs: number }
+  | { readonly type: 'end-probe'; readonly address: Address }
 
 export type ClusterEffect =
   | ClusterNotice

@@ -9,9 +9,9 @@
  */
 export type { AdminCommand, AdminNotice, RecoveryOutcome } from './admin/contract.ts'
 export type { SettingsView } from './admin/current-settings.ts'
-export type { ReplacedNotice } from './auto/status.ts'
 export { newcomersOf, notJoinedYet } from './autopilot/newcomers.ts'
 export { attainableVoters, mayVote, neededVoters, wantedVoters } from './autopilot/wanted-voters.ts'
+export type { ReplacedNotice } from './census/status.ts'
 export { Cluster } from './cluster.ts'
 export type {
   ClusterCommand,

@@ -31,7 +31,7 @@ function optionalParts(options: Partial<ClusterOptions>) {
 }
 
 describe('the components of a peer', () => {
-  it('include neither a census nor a starter with `expect`', () => {
+  it('poll no other peer and have no starter with `expect`', () => {
     const parts = optionalParts({ bootstrap: { expect: 3 } })
     assert.deepEqual(parts, ['ExpectBootstrap', 'Autopilot', 'NewcomerStatus'])
   })

@@ -188,7 +188,7 @@ export class SimulatedPeer {
   #ports(process: SimulatedProcess): Ports {
     const { plan, world, topology, datagrams, links, gossip, discovery, list } = this.#simulation
     let deliver: Handle = () => {}
-    const prober = new SimulatedProber(world, topology, process)
+    const prober = new SimulatedProber(world, topology, process, plan.auto?.kind !== 'host')
     return {
       id: process.id,
       boot: process.boot,

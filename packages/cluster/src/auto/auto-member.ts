@@ -15,7 +15,8 @@ import {
 } from '@quorate/kernel'
 import type { Member } from '@quorate/membership'
 import { type Configuration, epochOf, type StateEffect } from '@quorate/replicated-state'
-import type { ProbeEffect } from '../bootstrap/bootstrap-guard.ts'
+import { type Census, promiseMsOf } from '../census/census.ts'
+import type { ClusterName, ReplacedNotice, ReplicaStatus } from '../census/status.ts'
 import type { ClusterInput } from '../contract.ts'
 import { isGone } from '../lifecycle/local-status.ts'
 import type { Component } from '../routing/component.ts'
@@ -23,7 +24,6 @@ import type { Parts } from '../routing/parts.ts'
 import { areOfDisks, firstEpochOf } from '../settings.ts'
 import { type CensusMessage, decodeCensus, encodeCensus, isCensus } from '../wire/census.ts'
 import { decodeTags } from '../wire/tags.ts'
-import { Census, promiseMsOf } from './census.ts'
 import type { Claim } from './claim.ts'
 import { Leadership } from './leadership/leadership.ts'
 import { Listing } from './listing.ts'
@@ -33,11 +33,11 @@ import { outranks } from './meetings/precedence.ts'
 import { Promises } from './promises.ts'
 import { liveMembers, type Replica } from './replica.ts'
 import { Sightings } from './sightings.ts'
-import type { ClusterName, ReplacedNotice, ReplicaStatus } from './status.ts'
 import { conflictReason, waitReason } from './wait-reason.ts'
 import { nextAfter } from './wake-up.ts'
 
 export interface AutoMemberOptions {
+  readonly census: Census
   /** The name of the cluster. */
   readonly name: string
   /** `auto`, `expect`, or neither for a peer that only joins. */
@@ -86,13 +86,11 @@ export class AutoMember implements Component {
     this.#parts = parts
     this.#ports = ports
     this.#options = options
-    const { timing, context } = parts
+    const { timing } = parts
     const { list, address } = ports
     const sightings = new Sightings(() => Math.max(options.maxTimeoutMs(), options.ownTimeoutMs))
     this.#sightings = sightings
-    const probe = (effect: ProbeEffect) => context.push(effect)
-    const poll = (to: Address) => this.#poll(to)
-    const census = options.mode === 'expect' ? undefined : new Census({ timing, poll, probe })
+    const census = options.mode === 'expect' ? undefined : options.census
     this.census = census
     const maxTimeoutMs = () => sightings.maxTimeoutMs
     const isReplica = options.mode === 'auto' && list !== undefined
@@ -216,12 +214,9 @@ export class AutoMember implements Component {
         return this.update()
       case 'listed':
         return this.replica?.listing.onReading(input, now)
-      case 'probed': {
-        if (input.result === 'silent') return
-        const isRefused = input.result === 'absent' && input.isRefused === true
-        if (isRefused) this.#onRival(input.address, undefined)
-        return this.census?.onProbed(input.address, isRefused)
-      }
+      case 'probed':
+        if (input.result === 'absent' && input.isRefused) this.#onRival(input.address, undefined)
+        return
       case 'keep-cluster':
         return this.#meetings.choice.choose(input.cluster, now)
       case 'datagram':
@@ -277,10 +272,9 @@ export class AutoMember implements Component {
     this.#registerIfNeeded()
     const kept = this.#meetings.choice.takeAnnouncement(now)
     if (kept !== undefined)
-      for (const { address } of liveMembers(this.#parts)) this.#poll(address, kept)
+      for (const { address } of liveMembers(this.#parts)) this.poll(address, kept)
     this.#deadline = nextAfter(
       now,
-      this.census?.endStep(),
       this.promises.until,
       this.#meetings.choice.deadline(now),
       this.#leadership?.deadline(now),
@@ -404,7 +398,8 @@ export class AutoMember implements Component {
     this.#send(from, { ...poll, isAnswer: true, promiseMs, kept: undefined, status: this.status() })
   }
 
-  #poll(address: Address, kept?: string): void {
+  /** Sends this peer's status to an address, and asks for the status of the replica there. */
+  poll(address: Address, kept?: string): void {
     const { nonce } = this.#ports.boot
     const promiseMs = promiseMsOf(this.#parts.timing)
     const [askedAt, status] = [this.#now, this.status()]

@@ -1,13 +1,13 @@
 /** What the parts of a replica with `bootstrap: 'auto'` share. */
 import type { Address } from '@quorate/kernel'
 import type { Member } from '@quorate/membership'
+import type { Census } from '../census/census.ts'
+import type { ReplicaStatus } from '../census/status.ts'
 import { isGone } from '../lifecycle/local-status.ts'
 import type { Parts } from '../routing/parts.ts'
-import type { Census } from './census.ts'
 import type { Listing } from './listing.ts'
 import type { Rivals } from './meetings/rivals.ts'
 import type { Sightings } from './sightings.ts'
-import type { ReplicaStatus } from './status.ts'
 
 export interface Replica {
   readonly parts: Parts

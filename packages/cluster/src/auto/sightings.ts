@@ -2,11 +2,11 @@
 import { type Address, isClockEpoch, majority, type PeerId } from '@quorate/kernel'
 import type { Member } from '@quorate/membership'
 import { type Configuration, epochOf } from '@quorate/replicated-state'
+import type { Finding } from '../census/census.ts'
+import { type ClusterName, isNewer, type ReplicaStatus } from '../census/status.ts'
 import { isGone } from '../lifecycle/local-status.ts'
 import { decodeTags } from '../wire/tags.ts'
-import type { Finding } from './census.ts'
 import type { Listing } from './listing.ts'
-import { type ClusterName, isNewer, type ReplicaStatus } from './status.ts'
 
 interface KnownVoter {
   readonly address: Address

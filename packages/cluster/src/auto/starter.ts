@@ -13,14 +13,14 @@ import {
   majority,
   type Ports,
 } from '@quorate/kernel'
+import type { CensusResult, Finding } from '../census/census.ts'
+import type { ReplicaStatus } from '../census/status.ts'
 import type { Component } from '../routing/component.ts'
 import { changeSettings, initialVoterCount, withFirstEpoch } from '../settings.ts'
 import { decodeTags } from '../wire/tags.ts'
 import type { AutoMember, Search } from './auto-member.ts'
-import type { CensusResult, Finding } from './census.ts'
 import { Claim } from './claim.ts'
 import { knownAddresses, liveMembers, type Replica } from './replica.ts'
-import type { ReplicaStatus } from './status.ts'
 import { nextAfter } from './wake-up.ts'
 
 /** A failover takes less than this many election timeouts, and needs no census. */
@@ -99,10 +99,14 @@ export class Starter implements Component {
     const { parts, listing, census } = this.#replica
     const members = liveMembers(parts)
     const { findings, silent } = census.examine(knownAddresses(this.#replica, members), this.#now)
-    const others = findings.filter(({ status }) => status?.id !== parts.id)
     // A silent address that is neither listed nor a live member only adds to the wait (rule 4).
-    const isMember = (at: Address) => members.some(({ address }) => address === at)
-    search.silent = silent.filter((at) => listing.addresses.has(at) || isMember(at))
+    const mustAnswer = (at: Address) =>
+      listing.addresses.has(at) || members.some(({ address }) => address === at)
+    search.silent = silent.filter(mustAnswer)
+    // One refusal there is proof of its end. A claim must not start over because the next one is late.
+    const hasEnded = ({ address, status }: Finding) => status === undefined && !mustAnswer(address)
+    for (const { address } of findings.filter(hasEnded)) listing.onEnded(address, this.#now)
+    const others = findings.filter((one) => one.status?.id !== parts.id && !hasEnded(one))
     // A replica that was listed during the claim has not been idle for all of it.
     if (search.claim && search.claim.startedAt < listing.changedAt) search.claim = undefined
     if (!this.#mayClaim(search, others)) search.claim = undefined

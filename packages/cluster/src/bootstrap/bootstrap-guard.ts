@@ -1,83 +1,58 @@
 /**
- * Keeps a peer from bootstrapping a cluster while a member of an existing one may be stalled at an
- * address that it knows. Silence proves nothing: the kernel of a stalled process still accepts
- * connections. So the guard has every address without a live member probed, and an address blocks
- * bootstrapping until the probe shows that no peer of this cluster listens there, or until the
- * membership record of that peer arrives and tells whether it has a cluster.
+ * The rule that `expect` applies to the census: a peer does not bootstrap while a member of an
+ * existing cluster may be stalled at an address that it knows. Silence proves nothing, because the
+ * kernel of a stalled process still accepts connections. So an address without a live member blocks
+ * until a probe shows that no peer of this cluster listens there, or until the membership record of
+ * that peer arrives and tells whether it has a cluster.
  */
-import type { Address, Instant, NetworkInput, PeerId, Timing } from '@quorate/kernel'
+import type { Address, Instant, PeerId, Timing } from '@quorate/kernel'
 import { type Member, type MembershipInput, reportedMembers } from '@quorate/membership'
+import type { Census } from '../census/census.ts'
 import { decodeTags } from '../wire/tags.ts'
-
-/** Each probe holds a socket. */
-const maxProbes = 256
 
 /** Discovery and gossip can name any number of addresses. */
 const maxAddresses = 4_096
 
-/** A process may start at an address at any time, so a finished probe is repeated. */
-const repeatIntervals = 5
-
 /** An address that does not block is forgotten when nothing has named it for this long. */
 const forgetTimeouts = 12
-
-export type ProbeEffect =
-  | { readonly type: 'probe'; readonly address: Address; readonly connectTimeoutMs: number }
-  | { readonly type: 'end-probe'; readonly address: Address }
-
-type Probed = Extract<NetworkInput, { type: 'probed' }>
 
 export interface BootstrapGuardOptions {
   readonly address: Address
   readonly cluster: string
-  readonly timing: Pick<Timing, 'probeIntervalMs' | 'probeTimeoutMs' | 'sessionTimeoutMs'>
-}
-
-interface Entry {
-  /** When discovery or gossip last named the address. */
-  namedAt: Instant
-  /** The latest result. It stays in force while the next probe runs. */
-  result: Probed['result'] | undefined
-  /** The peer that last completed a handshake there. It may advertise another address. */
-  peer: PeerId | undefined
-  probeAt: Instant | undefined
-  isProbing: boolean
+  readonly timing: Pick<Timing, 'sessionTimeoutMs'>
+  readonly census: Census
 }
 
 export class BootstrapGuard {
+  /** The addresses without a live member, as of the last `update`. The census must probe them. */
+  open: readonly Address[] = []
   readonly #options: BootstrapGuardOptions
-  readonly #entries = new Map<Address, Entry>()
-  #isBlocking = false
-  #unanswered: readonly Address[] = []
-  #deadline: Instant | undefined
+  /** When discovery or gossip last named each address. */
+  readonly #namedAt = new Map<Address, Instant>()
+  /** The peer that last completed a handshake at each address. It may advertise another one. */
+  readonly #peers = new Map<Address, PeerId>()
 
   constructor(options: BootstrapGuardOptions) {
     this.#options = options
   }
 
-  /** Whether an address is unanswered or has no probe result yet, as of the last `update`. */
+  /** Whether an address is unanswered or has no probe result yet. */
   get isBlocking(): boolean {
-    return this.#isBlocking
+    return this.open.some((address) => !this.#isClear(address))
   }
 
-  /** The addresses that accept connections but have not answered, as of the last `update`. */
+  /** The addresses that accept connections but have not answered. */
   get unanswered(): readonly Address[] {
-    return this.#unanswered
-  }
-
-  /** When to call `update` again. */
-  get deadline(): Instant | undefined {
-    return this.#deadline
+    const { census } = this.#options
+    return this.open.filter((at) => census.resultAt(at) !== undefined && !this.#isClear(at))
   }
 
   /** Notes an address. Returns true if it is new, in which case `update` is due. */
   add(address: Address, now: Instant): boolean {
-    const known = this.#entries.get(address)
-    if (known !== undefined) known.namedAt = now
-    if (known !== undefined || address === this.#options.address || !this.#makeSpace()) return false
-    const unprobed = { result: undefined, peer: undefined, probeAt: undefined, isProbing: false }
-    this.#entries.set(address, { namedAt: now, ...unprobed })
-    return true
+    const isNew = !this.#namedAt.has(address)
+    if (isNew && (address === this.#options.address || !this.#makeSpace())) return false
+    this.#namedAt.set(address, now)
+    return isNew
   }
 
   /**
@@ -96,97 +71,39 @@ export class BootstrapGuard {
     return hasNew
   }
 
-  /** Takes the result of a probe; `update` is due afterwards. */
-  onProbed(probed: Probed, now: Instant): void {
-    const entry = this.#entries.get(probed.address)
-    if (entry?.isProbing !== true) return
-    entry.result = probed.result
-    if (probed.result === 'silent') return
-    const { probeIntervalMs, sessionTimeoutMs } = this.#options.timing
-    // Another service logs each probe, and rarely gives up its port.
-    const pauseMs =
-      probed.result === 'foreign' ? sessionTimeoutMs : repeatIntervals * probeIntervalMs
-    entry.peer = probed.result === 'peer' ? probed.id : undefined
-    entry.isProbing = false
-    entry.probeAt = now + pauseMs
-  }
-
-  /** Decides which addresses block, and returns the probes to start and to end. */
-  update(members: readonly Member[], now: Instant): ProbeEffect[] {
+  /** Decides which addresses are open. It is due when the members or a probe's result change. */
+  update(members: readonly Member[], now: Instant): void {
+    const { census, timing } = this.#options
     for (const { address, status } of members) if (status !== 'left') this.add(address, now)
     const alive = members.filter(({ status }) => status === 'alive')
     const aliveAt = new Set(alive.map(({ address }) => address))
-    const aliveIds = new Set(alive.map(({ id }) => id))
-    const { probeTimeoutMs, sessionTimeoutMs } = this.#options.timing
-    const effects: ProbeEffect[] = []
-    const open: [Address, Entry][] = []
-    for (const [address, entry] of this.#entries) {
-      const hasAnswered =
-        aliveAt.has(address) || (entry.peer !== undefined && aliveIds.has(entry.peer))
-      const isForgotten = isClear(entry) && now - entry.namedAt > forgetTimeouts * sessionTimeoutMs
-      if (isForgotten) this.#entries.delete(address)
-      if (hasAnswered || isForgotten) {
-        effects.push(...reset(address, entry))
-        continue
-      }
-      // A healthy peer answers membership first, so an ordinary start needs no probe.
-      entry.probeAt ??= now + probeTimeoutMs
-      open.push([address, entry])
+    const aliveIds = new Set<PeerId | undefined>(alive.map(({ id }) => id))
+    for (const [address, namedAt] of this.#namedAt) {
+      const probed = census.resultAt(address)
+      if (probed?.result === 'peer') this.#peers.set(address, probed.id)
+      if (!this.#isClear(address)) continue
+      this.#peers.delete(address)
+      if (now - namedAt > forgetTimeouts * timing.sessionTimeoutMs) this.#namedAt.delete(address)
     }
-    const blocking = open.filter(([, entry]) => !isClear(entry))
-    this.#isBlocking = blocking.length > 0
-    this.#unanswered = blocking.filter(([, { result }]) => result !== undefined).map(([at]) => at)
-    return [...effects, ...this.#startProbes(open, now)]
+    const hasAnswered = (at: Address) => aliveAt.has(at) || aliveIds.has(this.#peers.get(at))
+    this.open = [...this.#namedAt.keys()].filter((address) => !hasAnswered(address))
   }
 
-  /** Ends all probes because this peer joins a cluster. The addresses stay, in case that one is lost. */
-  suspend(): ProbeEffect[] {
-    this.#isBlocking = false
-    this.#unanswered = []
-    this.#deadline = undefined
-    return [...this.#entries].flatMap(([address, entry]) => reset(address, entry))
+  /** Stops probing because this peer joins a cluster. The addresses stay, in case that one is lost. */
+  suspend(): void {
+    this.open = []
   }
 
-  /** Starts the probes that are due, longest due first, so that repeats cannot starve a long list. */
-  #startProbes(open: readonly [Address, Entry][], now: Instant): ProbeEffect[] {
-    const dueAt = ([, { probeAt }]: readonly [Address, Entry]) => probeAt ?? now
-    const waiting = open.filter(([, { isProbing }]) => !isProbing)
-    waiting.sort((a, b) => dueAt(a) - dueAt(b))
-    const free = maxProbes - (open.length - waiting.length)
-    // A full accept backlog drops connection attempts, just as an unreachable host does.
-    const connectTimeoutMs = this.#options.timing.sessionTimeoutMs
-    const effects: ProbeEffect[] = []
-    this.#deadline = undefined
-    for (const next of waiting.slice(0, free)) {
-      if (dueAt(next) > now) {
-        this.#deadline = dueAt(next)
-        break
-      }
-      const [address, entry] = next
-      entry.isProbing = true
-      effects.push({ type: 'probe', address, connectTimeoutMs })
-    }
-    return effects
+  #isClear(address: Address): boolean {
+    const result = this.#options.census.resultAt(address)?.result
+    return result === 'absent' || result === 'foreign'
   }
 
   #makeSpace(): boolean {
-    if (this.#entries.size < maxAddresses) return true
-    for (const [address, entry] of this.#entries) {
-      if (isClear(entry) && !entry.isProbing) return this.#entries.delete(address)
+    if (this.#namedAt.size < maxAddresses) return true
+    for (const address of this.#namedAt.keys()) {
+      if (this.#isClear(address)) return this.#namedAt.delete(address)
     }
     return false
   }
-}
-
-function isClear({ result }: Entry): boolean {
-  return result === 'absent' || result === 'foreign'
-}
-
-/** Discards the result, so that the address blocks again if its member stops answering. */
-function reset(address: Address, entry: Entry): ProbeEffect[] {
-  const { isProbing } = entry
-  entry.result = undefined
-  entry.probeAt = undefined
-  entry.isProbing = false
-  return isProbing ? [{ type: 'end-probe', address }] : []
 }

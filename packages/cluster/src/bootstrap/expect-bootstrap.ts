@@ -5,7 +5,6 @@
 import { type Bootstrap, type BootstrapInput, encodeBootstrapMessage } from '@quorate/election'
 import {
   type Address,
-  earliest,
   type Instant,
   isDue,
   type PeerId,
@@ -13,6 +12,7 @@ import {
   unreachable,
 } from '@quorate/kernel'
 import type { Member } from '@quorate/membership'
+import type { Census } from '../census/census.ts'
 import type { ClusterInput, ClusterOptions } from '../contract.ts'
 import type { Component } from '../routing/component.ts'
 import type { Inbound } from '../routing/inbox.ts'
@@ -25,6 +25,7 @@ import { RebootstrapGuard } from './rebootstrap-guard.ts'
 
 export class ExpectBootstrap implements Component {
   readonly #parts: Parts
+  readonly #census: Census
   readonly #machine: Bootstrap
   /** This peer's options, encoded. */
   readonly #settings: Uint8Array
@@ -35,17 +36,19 @@ export class ExpectBootstrap implements Component {
 
   constructor(
     parts: Parts,
+    census: Census,
     machine: Bootstrap,
     { address, prober }: Ports,
     { cluster, bootstrap, looksAround: searchesFirst = true }: ClusterOptions,
     settings: Uint8Array,
   ) {
     this.#parts = parts
+    this.#census = census
     this.#machine = machine
     this.#settings = settings
     this.#rebootstrapGuard = new RebootstrapGuard({ ...parts, searchesFirst })
     if (prober !== undefined && typeof bootstrap === 'object' && bootstrap.expect > 1) {
-      this.#guard = new BootstrapGuard({ address, cluster, timing: parts.timing })
+      this.#guard = new BootstrapGuard({ address, cluster, timing: parts.timing, census })
     }
   }
 
@@ -54,7 +57,11 @@ export class ExpectBootstrap implements Component {
   }
 
   deadline(): Instant | undefined {
-    return earliest(this.#rebootstrapGuard?.deadline, this.#guard?.deadline)
+    return this.#rebootstrapGuard?.deadline
+  }
+
+  work(now: Instant): void {
+    this.#census.probe(this.#guard?.open ?? [], now)
   }
 
   onInput(input: ClusterInput, now: Instant): void {
@@ -72,8 +79,8 @@ export class ExpectBootstrap implements Component {
   onStatus(members: readonly Member[], now: Instant): void {
     const { state, localStatus, context } = this.#parts
     const guard = this.#guard
-    const probes = localStatus.mayBootstrap ? guard?.update(members, now) : guard?.suspend()
-    for (const effect of probes ?? []) context.push(effect)
+    if (localStatus.mayBootstrap) guard?.update(members, now)
+    else guard?.suspend()
     if (state.configuration !== undefined) this.#guard = this.#rebootstrapGuard = undefined
     if (this.#rebootstrapGuard === undefined) return
     const mustWait = this.#rebootstrapGuard.mayHold(members, now) || guard?.isBlocking === true
@@ -140,7 +147,6 @@ export class ExpectBootstrap implements Component {
         this.#rebootstrapGuard?.lookUp(input.isOver, now)
         return true
       case 'probed':
-        this.#guard?.onProbed(input, now)
         return true
       case 'discovered':
         return this.#guard?.add(input.address, now) === true

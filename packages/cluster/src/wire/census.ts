@@ -1,6 +1,6 @@
 /** Encodes the datagrams of the census. An unreadable or implausible one decodes to `undefined`. */
 import type { Address, Instant } from '@quorate/kernel'
-import type { ClusterName, Contents, ReplicaStatus } from '../auto/status.ts'
+import type { ClusterName, Contents, ReplicaStatus } from '../census/status.ts'
 import { decodeClusterId, encodeClusterId } from './frame.ts'
 import { Census } from './generated/frame.js'
 

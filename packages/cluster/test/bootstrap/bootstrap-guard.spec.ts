@@ -2,6 +2,7 @@ import assert from 'node:assert/strict'
 import { type Address, lanTiming, type ProbeResult } from '@quorate/kernel'
 import type { Member, MemberStatus } from '@quorate/membership'
 import { BootstrapGuard } from '../../src/bootstrap/bootstrap-guard.ts'
+import { Census } from '../../src/census/census.ts'
 
 const own = '10.0.0.1:7400'
 const address = '10.0.0.2:7400'
@@ -13,12 +14,42 @@ function member(status: MemberStatus, at: Address = address): Member {
   return { id: 'a', name: 'a', address: at, incarnation: 1, status, tags: empty, metadata: empty }
 }
 
-function newGuard(): BootstrapGuard {
-  return new BootstrapGuard({ address: own, cluster: 'test', timing: lanTiming })
+/** A guard with its census. `update` and `suspend` are whole steps, and return their probe effects. */
+function newGuard() {
+  const effects = []
+  const poll = () => assert.fail('0.1.0 does not answer polls')
+  const census = new Census({ timing: lanTiming, poll, probe: (effect) => effects.push(effect) })
+  const guard = new BootstrapGuard({ address: own, cluster: 'test', timing: lanTiming, census })
+  const endStep = (now) => {
+    census.probe(guard.open, now)
+    census.work(now)
+    return effects.splice(0)
+  }
+  return {
+    add: (address, now) => guard.add(address, now),
+    onProbed: (probed, now) => census.onInput(probed, now),
+    update(members, now) {
+      guard.update(members, now)
+      return endStep(now)
+    },
+    suspend() {
+      guard.suspend()
+      return endStep(0)
+    },
+    get isBlocking() {
+      return guard.isBlocking
+    },
+    get unanswered() {
+      return guard.unanswered
+    },
+    get deadline() {
+      return census.deadline()
+    },
+  }
 }
 
 /** A guard whose probe of `address` has reported this result. */
-function guardAfter(result: ProbeResult): BootstrapGuard {
+function guardAfter(result: ProbeResult) {
   const guard = newGuard()
   guard.add(address, 0)
   guard.update([], 0)

@@ -43,7 +43,13 @@ export type ProbeResult =
   /** The address accepted a connection and has not answered. The probe keeps waiting. */
   | { readonly result: 'silent' }
   /** The connection was refused, had no route, or was not accepted in time. */
-  | { readonly result: 'absent'; readonly isRefused?: boolean }
+  | {
+      readonly result: 'absent'
+      /** Whether the address refused both TCP and UDP, which is crash evidence. */
+      readonly isRefused?: boolean
+      /** The last refused connection began this long after the probe. @default 0 */
+      readonly refusedAfterMs?: number
+    }
   /** The responder is not another peer of this cluster, or it refuses to authenticate. */
   | { readonly result: 'foreign' }
   /** A peer of this cluster completed the authentication handshake. */

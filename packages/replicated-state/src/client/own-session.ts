@@ -124,17 +124,14 @@ export class OwnSession {
 
   /** Ends the session locally because the cluster is permanently gone and cannot log its end. */
   lost(): void {
-    const isHeld = this.#phase === 'open' || this.#phase === 'closing'
-    if (isHeld) this.#becomeOver(this.#isWanted ? 'expired' : 'closed')
+    this.#endLocally(this.#isWanted)
   }
 
   /** Ends the session locally, and does not ask for another. */
   giveUp(): void {
     const wasWanted = this.#isWanted
     this.#isWanted = false
-    if (this.#phase === 'open' || this.#phase === 'closing') {
-      this.#becomeOver(wasWanted ? 'expired' : 'closed')
-    }
+    this.#endLocally(wasWanted)
     this.#phase = 'none'
     // An opening that is still in flight must not be taken for this peer's session.
     this.#number++
@@ -256,6 +253,11 @@ export class OwnSession {
     this.#keepAlives.clear()
     this.#emitStatus('opened')
     this.#options.onOpened(this.#handle)
+  }
+
+  #endLocally(wasWanted: boolean): void {
+    const isHeld = this.#phase === 'open' || this.#phase === 'closing'
+    if (isHeld) this.#becomeOver(wasWanted ? 'expired' : 'closed')
   }
 
   #becomeOver(status: 'expired' | 'closed'): void {

@@ -10,6 +10,7 @@ import { connect, isIP, type Socket } from 'node:net'
 import {
   type Address,
   type Clock,
+  type Instant,
   type NetworkInput,
   type PeerId,
   type ProbeResult,
@@ -39,6 +40,9 @@ const maxHandshakes = 4
  */
 const refusalPatience = { timeoutMs: 1_500, maxPauseMs: 10 }
 
+/** A refusal that took longer has waited for that limit. */
+const lateRefusalMs = 250
+
 /** Errors of this process or host, which say nothing about the address. */
 const localErrors: ReadonlySet<unknown> = new Set([
   'EMFILE',
@@ -63,6 +67,9 @@ export interface AddressProberOptions {
 interface Probe {
   readonly address: Address
   readonly connectTimeoutMs: number
+  readonly startedAt: Instant
+  /** When a late refusal of UDP arrived, and the probe connected again. */
+  confirmedAt?: Instant
   promptDrops: number
   isSilent: boolean
   /** Cancels the report of silence; set once a connection has been accepted. */
@@ -87,7 +94,12 @@ export class AddressProber implements Prober {
   start(address: Address, connectTimeoutMs: number): void {
     if (this.#isClosed || this.#probes.has(address)) return
     const idle = { promptDrops: 0, isSilent: false, socket: undefined, cancelTimer: undefined }
-    const probe: Probe = { address, connectTimeoutMs, ...idle }
+    const probe: Probe = {
+      address,
+      connectTimeoutMs,
+      startedAt: this.#options.clock.now(),
+      ...idle,
+    }
     this.#probes.set(address, probe)
     this.#after(probe, 0, () => this.#connect(probe))
   }
@@ -151,8 +163,16 @@ export class AddressProber implements Prober {
     socket.once('end', onEnd)
   }
 
-  /** A firewall may reset connections to a running peer, so a refusal must be crash evidence. */
+  /**
+   * A firewall may reset connections to a running peer, so a refusal must be crash evidence. If UDP
+   * is refused late, the probe connects once more. A result that dated from the start of the probe
+   * could expire before the next one arrives, and no cluster would start beside this address.
+   */
   async #confirmRefusal(probe: Probe): Promise<void> {
+    if (probe.confirmedAt !== undefined) {
+      const refusedAfterMs = probe.confirmedAt - probe.startedAt
+      return this.#finish(probe, { result: 'absent', isRefused: true, refusedAfterMs })
+    }
     release(probe)
     probe.cancelReport?.()
     probe.confirming = new AbortController()
@@ -160,8 +180,13 @@ export class AddressProber implements Prober {
     const refused = await isRefused(probe.address, { ...refusalPatience, signal }).catch(
       () => false,
     )
-    if (!signal.aborted)
-      this.#finish(probe, { result: 'absent', ...(refused && { isRefused: true }) })
+    if (signal.aborted) return
+    const now = this.#options.clock.now()
+    if (!refused || now - probe.startedAt < lateRefusalMs) {
+      return this.#finish(probe, { result: 'absent', ...(refused && { isRefused: true }) })
+    }
+    probe.confirmedAt = now
+    this.#connect(probe)
   }
 
   #onAccepted(probe: Probe): void {

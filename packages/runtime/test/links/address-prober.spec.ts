@@ -78,7 +78,8 @@ describe('probing an address', function () {
     await once(socket.close(), 'close')
     assert.deepEqual(whileBound, { result: 'absent' })
     a.inputs.length = 0
-    assert.deepEqual(await finalResult(a, address), { result: 'absent', isRefused: true })
+    const { result, isRefused } = await finalResult(a, address)
+    assert.deepEqual({ result, isRefused }, { result: 'absent', isRefused: true })
   })
 
   it('identifies a peer of this cluster', async () => {

@@ -5,9 +5,9 @@
  */
 import type { ElectionEffect } from '@quorate/election'
 import type { Address, Instant, PeerId } from '@quorate/kernel'
+import type { ReplicaStatus } from '../../census/status.ts'
 import { decodeTags } from '../../wire/tags.ts'
 import type { Replica } from '../replica.ts'
-import type { ReplicaStatus } from '../status.ts'
 import { nextAfter } from '../wake-up.ts'
 import { EpochFence } from './epoch-fence.ts'
 import { Permit } from './permit.ts'

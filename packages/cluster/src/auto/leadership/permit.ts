@@ -7,8 +7,8 @@
  * starts a cluster must first hear from every listed address.
  */
 import { type Address, type Instant, safeShareMs } from '@quorate/kernel'
+import type { CensusResult, Finding } from '../../census/census.ts'
 import { decodeTags } from '../../wire/tags.ts'
-import type { CensusResult, Finding } from '../census.ts'
 import { knownAddresses, liveMembers, type Replica } from '../replica.ts'
 import { nextAfter } from '../wake-up.ts'
 

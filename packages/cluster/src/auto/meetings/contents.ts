@@ -1,6 +1,6 @@
 /** Finds out whether this peer's cluster has data: keys that outlast the sessions of their owners. */
 import type { Entry, ReplicatedState } from '@quorate/replicated-state'
-import type { Contents } from '../status.ts'
+import type { Contents } from '../../census/status.ts'
 
 type Step = { readonly type: string; readonly ephemeral?: boolean }
 

@@ -1,5 +1,5 @@
 /** Decides which of two clusters of one name goes on, and which of two replicas has the better log. */
-import { isNewer, type ReplicaStatus } from '../status.ts'
+import { isNewer, type ReplicaStatus } from '../../census/status.ts'
 
 /** For this long after an empty bootstrap, a cluster counts as an accident if it meets older data. */
 export const probationMs = 600_000

@@ -4,7 +4,7 @@
  * a cluster that has stopped for another does not start again when a partition hides the other.
  */
 import { type Address, forgetOldest, type Instant, isClockEpoch } from '@quorate/kernel'
-import { isNewer, type ReplicaStatus } from '../status.ts'
+import { isNewer, type ReplicaStatus } from '../../census/status.ts'
 import { type Circumstances, ruling } from './precedence.ts'
 
 const maxRivals = 64

@@ -44,6 +44,24 @@ export const evictedLeaderDies: Scenario = {
   },
 }
 
+/** Guards `hasEnded` in cluster/src/auto/starter.ts. */
+export const evictedHostRefusesOnce: Scenario = {
+  name: 'one refusal by the host of a delisted leader ends the wait for its cache',
+  run: (begin) => {
+    const stage = new Stage(begin, { cacheMs: 32_000, replicas: 2 })
+    const { script } = stage
+    const [leader, learner] = stage.replicas as Two
+    stage.separate([leader], [learner])
+    stage.delist(leader)
+    script.run(12_000)
+    script.crash(leader)
+    script.heal()
+    script.run(1_000)
+    stage.separate([leader], [learner])
+    script.until('the learner recovers without the wait', () => stage.leads(learner), 7_000)
+  },
+}
+
 /** Guards `#share` in cluster/src/auto/leadership/permit.ts. */
 export const votePassedToUnseenReplica: Scenario = {
   name: 'a replica that was never listed beside an anchor does not keep a delisted cluster going',

@@ -1,0 +1,80 @@
+import assert from 'node:assert/strict'
+import { lanTiming } from '@quorate/kernel'
+import { Census } from '../../src/census/census.ts'
+
+const address = '10.0.0.2:7400'
+const refused = { type: 'probed', address, result: 'absent', isRefused: true } as const
+const { probeTimeoutMs } = lanTiming
+
+/** `step` examines the addresses, and returns the result with what the census sent. */
+function newCensus(addresses = [address]) {
+  const sent = []
+  const poll = () => sent.push('poll')
+  const census = new Census({ timing: lanTiming, poll, probe: ({ type }) => sent.push(type) })
+  const step = (now, wanted = addresses) => {
+    const result = census.examine(new Set(wanted), now)
+    census.work(now)
+    return { ...result, sent: sent.splice(0) }
+  }
+  return { census, step }
+}
+
+/** A census whose probe of `address` began at `probeTimeoutMs`. */
+function probing() {
+  const { census, step } = newCensus()
+  step(0)
+  assert.deepEqual(step(probeTimeoutMs).sent, ['poll', 'probe'])
+  return { census, step }
+}
+
+describe('Census', () => {
+  it('only polls an address that answers', () => {
+    const { census, step } = newCensus()
+    for (let now = 0; now < 10_000; now = census.deadline()) {
+      assert.deepEqual(step(now).sent, ['poll'])
+      census.onAnswer({ address, askedAt: now, status: { id: 'a' }, hasPromised: false })
+      assert.deepEqual(step(now + 1).silent, [])
+    }
+  })
+
+  for (const result of ['silent', 'absent', 'foreign']) {
+    it(`does not take the result ${result} for a refusal`, () => {
+      const { census, step } = probing()
+      census.onInput({ type: 'probed', address, result }, 200)
+      assert.deepEqual(step(200).silent, [address])
+    })
+  }
+
+  it('dates a refusal from its connection attempt, however late the result arrives', () => {
+    const { census, step } = probing()
+    census.onInput({ ...refused, refusedAfterMs: 900 }, 2_000)
+    const askedAt = probeTimeoutMs + 900
+    assert.equal(step(2_000).findings[0].askedAt, askedAt)
+    assert.deepEqual(step(askedAt + census.validMs + 1).silent, [address])
+  })
+
+  it('ignores a probe that began before a restart', () => {
+    const { census, step } = probing()
+    census.restart(500)
+    census.onInput({ ...refused, refusedAfterMs: 900 }, 1_000)
+    assert.deepEqual(step(1_000).silent, [address])
+  })
+
+  it('probes again at once when a refusal did not arrive in time', () => {
+    const { census, step } = probing()
+    census.onInput({ type: 'probed', address, result: 'absent' }, 1_600)
+    assert.ok(step(1_600).sent.includes('probe'))
+  })
+
+  it('ends the probe of an address that no rule names any more', () => {
+    const { census, step } = probing()
+    assert.deepEqual(step(200, []).sent, ['end-probe'])
+    assert.equal(census.deadline(), undefined)
+  })
+
+  it('runs at most 256 probes at a time', () => {
+    const { step } = newCensus(Array.from({ length: 300 }, (_, i) => `10.0.1.1:${i + 1}`))
+    step(0)
+    assert.equal(step(probeTimeoutMs).sent.filter((type) => type === 'probe').length, 256)
+  })
+})
