@@ -22,8 +22,17 @@ export function envOf(peer: Peer): NodeJS.ProcessEnv {
 }
 
 export function start(env: NodeJS.ProcessEnv, args: readonly string[], input?: Uint8Array) {
+  return launch(process.execPath, [main, ...args], env, input)
+}
+
+/** Runs a shell script, in which `"$NODE" "$MAIN"` is the command. */
+export function startScript(env: NodeJS.ProcessEnv, script: string) {
+  return launch('sh', ['-c', script], { ...env, NODE: process.execPath, MAIN: main })
+}
+
+function launch(file: string, args: readonly string[], env: NodeJS.ProcessEnv, input?: Uint8Array) {
   const shared = { QUORATE_LAN: 'false', QUORATE_TRANSPORT: transport, QUORATE_TIMEOUT: '20s' }
-  const child = spawn(process.execPath, [main, ...args], {
+  const child = spawn(file, args, {
     env: { ...process.env, NODE_COMPILE_CACHE: compileCache, ...shared, ...env },
   })
   trackProcess(child)
@@ -40,7 +49,7 @@ export function start(env: NodeJS.ProcessEnv, args: readonly string[], input?: U
   })
   const prints = (pattern: RegExp) =>
     until(
-      `${args[0]} prints ${pattern}`,
+      `${args[1]} prints ${pattern}`,
       () => pattern.exec(Buffer.concat(out) + stderr) ?? false,
       30_000,
     )

@@ -13,6 +13,7 @@ export class Interrupted extends Failure {
 export class Interrupts {
   readonly #abort = new AbortController()
   #forward: ((signal: NodeJS.Signals) => void) | undefined
+  readonly #ignored = new Set<NodeJS.Signals>()
   #wasInterrupted = false
 
   constructor() {
@@ -32,8 +33,14 @@ export class Interrupts {
     this.#forward = forward
   }
 
+  /** Keeps this signal from aborting. `divert` still gets it. */
+  ignore(name: NodeJS.Signals): void {
+    this.#ignored.add(name)
+  }
+
   #on(name: NodeJS.Signals): void {
     if (this.#forward !== undefined) return this.#forward(name)
+    if (this.#ignored.has(name)) return
     // A second Ctrl-C skips the graceful shutdown. Supervisors may repeat the other signals.
     if (this.#wasInterrupted && name === 'SIGINT') process.exit(exitCodeOfSignal(name))
     this.#wasInterrupted = true

@@ -4,21 +4,26 @@ import { type Command, Option } from 'commander'
 import type { Peer } from '../../peer.ts'
 import { parseDuration, parseTimeout } from '../arguments.ts'
 import type { Context } from '../context.ts'
-import { withDeadline } from '../deadline.ts'
+import { pause, unlessAborted, withDeadline } from '../deadline.ts'
 import { exitCodes, Failure } from '../failure.ts'
 import { examples } from '../help.ts'
+import { inheritedDescriptors } from '../supervision/inherited-descriptors.ts'
 import { ProcessGroup } from '../supervision/process-group.ts'
+import { SignalRelay } from '../supervision/signal-relay.ts'
 import { type Outcome, supervise } from '../supervision/supervise.ts'
 import { Watchdog } from '../supervision/watchdog.ts'
 
 interface Flags {
   readonly try?: boolean
   readonly wait?: number
-  readonly killAfter: number
+  readonly atLeast?: number
+  readonly killAfter?: number
+  readonly passSecret?: boolean
 }
 
-/** The command is outside the terminal's process group, so it gets these only from us. */
-const alsoForwarded = ['SIGQUIT', 'SIGUSR1', 'SIGUSR2', 'SIGWINCH'] as const
+const defaultKillAfterMs = 1_000
+/** After a request to stop, a script's shell exits at once, while its worker may still drain. */
+const defaultFinishMs = 30_000
 
 const details = `
 The command gets QUORATE_FENCING_TOKEN and QUORATE_LOCK. Signals are passed on to it and its
@@ -40,16 +45,23 @@ export function addLockCommand(program: Command, context: Context): void {
         .argParser(parseTimeout)
         .conflicts('try'),
     )
-    .addOption(
-      new Option('--kill-after <duration>', 'the time between SIGTERM and SIGKILL')
-        .argParser(parseDuration)
-        .default(1_000, '1s'),
+    .option(
+      '--at-least <duration>',
+      'hold the lock this long, even if the command ends sooner',
+      parseTimeout,
     )
+    .option(
+      '--kill-after <duration>',
+      'the time until SIGKILL (default: 1s; 30s for children after a request to stop)',
+      parseDuration,
+    )
+    .option('--pass-secret', "leave QUORATE_SECRET in the command's environment")
     .addHelpText('after', details)
     .addHelpText(
       'after',
       examples(
         'quorate lock migrate -- ./migrate.sh --all',
+        'quorate lock nightly --try --at-least 1m -- ./nightly.sh',
         "quorate lock report --try -- sh -c 'report --token $QUORATE_FENCING_TOKEN'",
       ),
     )
@@ -68,26 +80,55 @@ async function runLocked(
   command: readonly string[],
   flags: Flags,
 ): Promise<void> {
+  const descriptors = inheritedDescriptors()
+  const relay = new SignalRelay(context.interrupts)
+  const { QUORATE_SECRET: _, ...withoutSecret } = process.env
   const peer = await context.connect()
-  const watchdog = await Watchdog.start()
+  const watchdog = await Watchdog.start(withoutSecret)
   const held = await acquire(context, peer, name, flags)
+  const holdUntil = performance.now() + (flags.atLeast ?? 0)
   context.signal.throwIfAborted()
-  const env = { ...process.env, QUORATE_LOCK: name, QUORATE_FENCING_TOKEN: `${held.fencingToken}` }
+  const env = {
+    ...(flags.passSecret ? process.env : withoutSecret),
+    QUORATE_LOCK: name,
+    QUORATE_FENCING_TOKEN: `${held.fencingToken}`,
+    QUORATE_LOCK_HOLDERS: [...enclosingHolders(), peer.id].join(','),
+  }
   let outcome: Outcome = { lostBecause: 'the session ended before the command started' }
   if (held.isHeld) {
-    const group = await ProcessGroup.start(command, env)
-    forwardSignals(context, group)
+    const group = await ProcessGroup.start(command, env, descriptors)
+    relay.start(group, watchdog)
     const remainingMs = () => peer.state.session.deadline - performance.now()
-    outcome = await supervise({ group, watchdog, held, remainingMs, graceMs: flags.killAfter })
-    context.interrupts.divert(undefined)
+    const graceMs = flags.killAfter ?? defaultKillAfterMs
+    const endChildren = () =>
+      relay.stopSignal === undefined
+        ? group.end(graceMs)
+        : group.letFinish(relay.stopSignal, flags.killAfter ?? defaultFinishMs)
+    outcome = await supervise({ group, watchdog, held, remainingMs, graceMs, endChildren })
+    relay.stop()
   }
   watchdog.stop()
-  // Stopping the peer releases the lock.
-  if ('exitCode' in outcome) context.exitCode = outcome.exitCode
-  else {
+  if ('lostBecause' in outcome) {
     const text = `lost the lock ${name} and ended the command: ${outcome.lostBecause}`
     throw new Failure(exitCodes.lockLost, text)
   }
+  context.exitCode = outcome.exitCode
+  // Stopping the peer releases the lock.
+  if (relay.stopSignal === undefined) await keepUntil(context, name, held, holdUntil)
+}
+
+/** Waits out `--at-least`. The command has run, so an early end does not change the exit code. */
+async function keepUntil(context: Context, name: string, held: Held, until: number): Promise<void> {
+  const leftMs = until - performance.now()
+  if (leftMs <= 0) return
+  const ended = AbortSignal.any([context.signal, held.signal])
+  await unlessAborted(pause(leftMs), ended).catch(() => {})
+  if (!held.isHeld) context.output.note(`quorate: lost the lock ${name} before --at-least passed`)
+}
+
+/** The peer ids of the `quorate lock` processes that this one runs under. */
+function enclosingHolders(): string[] {
+  return process.env.QUORATE_LOCK_HOLDERS?.split(',') ?? []
 }
 
 async function acquire(context: Context, peer: Peer, name: string, flags: Flags): Promise<Held> {
@@ -96,6 +137,10 @@ async function acquire(context: Context, peer: Peer, name: string, flags: Flags)
   const held = await context.ask(peer, (options) => named.tryAcquire(options))
   if (held !== undefined) return held
   const [holder] = await context.ask(peer, (options) => named.queue(options))
+  if (flags.wait === undefined && enclosingHolders().includes(holder?.peer?.id ?? '')) {
+    const problem = `the lock ${name} is held by an enclosing quorate lock, and is not reentrant`
+    throw new Failure(exitCodes.lockBusy, `${problem}; run the inner command without the lock`)
+  }
   const text = `the lock ${name} is held by ${holder?.peer?.name ?? 'another peer'}`
   const reason = () => new Failure(exitCodes.lockBusy, text)
   if (flags.try) throw reason()
@@ -104,12 +149,4 @@ async function acquire(context: Context, peer: Peer, name: string, flags: Flags)
   return await withDeadline({ ms: flags.wait, signal, reason }, (signal) =>
     named.acquire({ signal }),
   )
-}
-
-function forwardSignals({ interrupts }: Context, group: ProcessGroup): void {
-  interrupts.divert((signal) => group.signal(signal))
-  if (process.platform === 'win32') return
-  for (const signal of alsoForwarded) process.on(signal, () => group.signal(signal))
-  // Ctrl-Z would suspend only this process, and so lose the lock.
-  process.on('SIGTSTP', () => {})
 }

@@ -3,21 +3,35 @@ import { type ChildProcess, spawn, spawnSync } from 'node:child_process'
 import { once } from 'node:events'
 import { pause } from '../deadline.ts'
 import { exitCodeOfSignal, exitCodes, Failure, hasCode } from '../failure.ts'
+import { type GroupMember, groupMembers } from './group-members.ts'
 
 const isWindows = process.platform === 'win32'
 const pollMs = 10
+/** Listing a group reads a file for each process of the host. */
+const listingPollMs = 100
 
 export class ProcessGroup {
   readonly id: number
   /** Resolves with the command's exit code, as a shell would report it. */
   readonly exited: Promise<number>
 
-  /** @throws Failure with the code of a shell, if the command cannot be started */
-  static async start(command: readonly string[], env: NodeJS.ProcessEnv): Promise<ProcessGroup> {
+  /**
+   * Starts the command with the standard streams and these further `descriptors`.
+   *
+   * @throws Failure with the code of a shell, if the command cannot be started
+   */
+  static async start(
+    command: readonly string[],
+    env: NodeJS.ProcessEnv,
+    descriptors: readonly number[],
+  ): Promise<ProcessGroup> {
     const [file = '', ...args] = command
+    const stdio = Array.from({ length: Math.max(2, ...descriptors) + 1 }, (_, fd) =>
+      fd <= 2 || descriptors.includes(fd) ? fd : ('ignore' as const),
+    )
     try {
       // `detached` is the only way to get a process group. On Windows it would open a console.
-      const child = spawn(file, args, { env, stdio: 'inherit', detached: !isWindows })
+      const child = spawn(file, args, { env, stdio, detached: !isWindows })
       if (child.pid === undefined) await once(child, 'spawn')
       return new ProcessGroup(child)
     } catch (error) {
@@ -46,6 +60,30 @@ export class ProcessGroup {
     } catch {
       return false
     }
+  }
+
+  /** Signals the processes that `isChosen` accepts, or all if the system cannot list them. */
+  signalEach(signal: NodeJS.Signals, isChosen: (member: GroupMember) => boolean): void {
+    const members = groupMembers(this.id)
+    if (members === undefined) return void this.signal(signal)
+    for (const { pid } of members.filter(isChosen)) {
+      try {
+        process.kill(pid, signal)
+      } catch {
+        // It has ended meanwhile, or belongs to another user.
+      }
+    }
+  }
+
+  /** Waits for processes that already got `stopSignal`, and kills what remains after `graceMs`. */
+  async letFinish(stopSignal: NodeJS.Signals, graceMs: number): Promise<void> {
+    const killAt = performance.now() + graceMs
+    // A shell starts its background jobs with SIGINT ignored.
+    if (stopSignal !== 'SIGTERM') this.signalEach('SIGTERM', (one) => one.ignores(stopSignal))
+    while (this.signal(0) && groupMembers(this.id)?.length !== 0 && performance.now() < killAt) {
+      await pause(listingPollMs)
+    }
+    this.signal('SIGKILL')
   }
 
   /** Sends SIGTERM, and SIGKILL to what remains after `graceMs`. */

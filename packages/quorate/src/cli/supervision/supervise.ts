@@ -13,6 +13,8 @@ export interface Supervision {
   readonly remainingMs: () => number
   /** The time between SIGTERM and SIGKILL. */
   readonly graceMs: number
+  /** Ends the processes that outlive the command. */
+  readonly endChildren: () => Promise<void>
 }
 
 export type Outcome = { readonly exitCode: number } | { readonly lostBecause: string }
@@ -22,14 +24,14 @@ export type Outcome = { readonly exitCode: number } | { readonly lostBecause: st
  * lies before its deadline, so that the command is gone when the next holder starts.
  */
 export async function supervise(supervision: Supervision): Promise<Outcome> {
-  const { group, watchdog, held, remainingMs, graceMs } = supervision
+  const { group, watchdog, held, remainingMs, graceMs, endChildren } = supervision
   let exitCode: number | undefined
   // Children that outlive the command would run without the lock, so they end before its release.
   let isOver = false
   void group.exited.then(async (code) => {
     if (isOver) return
     if (held.isHeld) exitCode = code
-    await group.end(graceMs)
+    await endChildren()
     isOver = true
   })
   let longestMs = 0
