@@ -1,0 +1,77 @@
+import assert from 'node:assert/strict'
+import { mayBeWorker } from '@quorate/test-support/each-thread'
+import { transport } from '@quorate/test-support/each-transport'
+import { createPeer, uniqueCluster } from '@quorate/test-support/peers'
+import { useRelease } from '@quorate/test-support/released'
+import { until } from '@quorate/test-support/until'
+import type { Peer, PeerOptions } from 'quorate'
+import { lock } from 'quorate/recipes'
+import { type ExampleProcess, exampleStarter } from '../examples/example-process.ts'
+
+describe('stopOnSignal with a job in progress', function () {
+  this.timeout(60_000)
+  let witness: Peer
+  let cluster: string
+  const startProcess = exampleStarter()
+
+  beforeEach(async () => {
+    cluster = uniqueCluster('drain')
+    witness = await createPeer({ cluster, bootstrap: { expect: 1 }, voters: 1 })
+    await witness.ready()
+  })
+
+  afterEach(async () => await witness.stop())
+
+  async function signalled(more: Partial<PeerOptions>, release?: string): Promise<ExampleProcess> {
+    const discovery = { lan: false, seeds: [witness.address] }
+    const options = { cluster, transport, discovery, stopOnSignal: true, ...more }
+    const app = startProcess('test/deploy/drain-program.ts', JSON.stringify({ options, release }))
+    await app.prints('works')
+    app.signal('SIGTERM')
+    return app
+  }
+
+  async function finishesItsJob(app: ExampleProcess): Promise<void> {
+    await app.prints('refused')
+    assert.equal(await lock(witness, 'job').tryAcquire(), undefined)
+    app.signal('SIGUSR2')
+    assert.deepEqual(await app.ends(), { code: null, signal: 'SIGTERM' }, app.output)
+    assert.equal(app.output, 'works\nrefused\nfinished\n')
+  }
+
+  it('lets the job finish under its lock, also with a worker thread', async () => {
+    await finishesItsJob(await signalled({ worker: mayBeWorker }))
+  })
+
+  it('aborts the job after drainMs, and says so', async () => {
+    const app = await signalled({ stopOnSignal: { drainMs: 50 } })
+    assert.deepEqual(await app.ends(), { code: null, signal: 'SIGTERM' }, app.output)
+    assert.match(app.output, /aborted by ERR_QUORATE_DRAINING/)
+    assert.match(app.output, /deadline of 50 ms, and aborts lock "job"/)
+  })
+
+  it('ends the process at a later signal', async () => {
+    const app = await signalled({ stopOnSignal: { drainMs: 600_000 } })
+    await app.prints('refused')
+    await until('the process ends', () => {
+      app.signal('SIGINT')
+      return app.exit
+    })
+    assert.deepEqual([app.exit?.signal, app.output], ['SIGINT', 'works\nrefused\n'])
+  })
+
+  it('refuses a bad deadline', async () => {
+    for (const stopOnSignal of [{ drainMs: -1 }, { timeoutMs: 5 }, 5_000, null] as never[]) {
+      const refusal = { code: 'ERR_QUORATE_OPTION', message: /^stopOnSignal/ }
+      await assert.rejects(createPeer({ cluster, stopOnSignal }), refusal)
+    }
+  })
+
+  describe('beside a copy of 0.2.0', () => {
+    const release = useRelease('0.2.0')
+
+    it("drains through that copy's listener", async () => {
+      await finishesItsJob(await signalled({}, release.quorate()))
+    })
+  })
+})

@@ -1,0 +1,34 @@
+/** An application with a job under a lock. Its argument is a `Scenario` as JSON. It prints its steps. */
+import { once } from 'node:events'
+import { createPeer, type PeerOptions } from 'quorate'
+import { lock } from 'quorate/recipes'
+
+export interface Scenario {
+  readonly options: PeerOptions
+  /** The URL of an earlier release, which then starts the first peer and owns the signal listener. */
+  readonly release?: string
+}
+
+const { options, release }: Scenario = JSON.parse(process.argv[2] ?? '')
+if (release !== undefined) {
+  const earlier: { createPeer: typeof createPeer } = await import(release)
+  await earlier.createPeer({ ...options, name: 'earlier', stopOnSignal: true })
+}
+const [peer, idle] = await Promise.all([createPeer(options), createPeer({ ...options, name: 'b' })])
+await Promise.all([peer.ready(), idle.ready()])
+
+// Nothing here catches the errors that the drain causes.
+await Promise.all([
+  lock(peer, 'job').run(async ({ signal }) => {
+    const finish = once(process, 'SIGUSR2', { signal })
+    console.log('works')
+    await finish.catch(() => console.log(`aborted by ${signal.reason.code}`))
+    signal.throwIfAborted()
+    await lock(idle, 'inner').run(() => console.log('finished'))
+  }),
+  once(peer.jobs.draining, 'abort').then(() =>
+    lock(peer, 'late')
+      .run(() => console.log('started late'))
+      .finally(() => console.log('refused')),
+  ),
+])
