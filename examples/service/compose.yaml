@@ -11,8 +11,8 @@ services:
       # Each replica gets a free port of the host. `docker compose ps` lists them.
       - 127.0.0.1::8080
     restart: unless-stopped
-    # stop() can take 30 s while voters are missing. The default is 10 s.
-    stop_grace_period: 35s
+    # Up to 25 s for the drain, and 30 s for stop() while voters are missing. The default is 10 s.
+    stop_grace_period: 60s
     healthcheck:
       test:
         - CMD

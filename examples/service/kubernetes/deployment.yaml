@@ -21,8 +21,8 @@ spec:
         prometheus.io/path: /metrics
     spec:
       serviceAccountName: orders
-      # The preStop hook's 5 s, and up to 30 s for stop() while voters are missing.
-      terminationGracePeriodSeconds: 40
+      # The preStop hook's 5 s, up to 25 s for the drain, and 30 s for stop() while voters are missing.
+      terminationGracePeriodSeconds: 65
       securityContext:
         runAsNonRoot: true
         seccompProfile: { type: RuntimeDefault }
