@@ -36,6 +36,19 @@ export function countError(name: string, count: number, actual: number): Quorate
   return new QuorateError('ERR_QUORATE_COUNT', text, { name, count, actual })
 }
 
+/** Other peers run these shards with another count. The caller took no shard. */
+export function shardCountError(name: string, count: number, actual: number): QuorateError {
+  const fix = `pass count: ${actual}, or add previousCount: ${actual} to take over once those peers have stopped`
+  const text = `shards ${name} run with a count of ${actual}, this peer wants ${count}; ${fix}`
+  return new QuorateError('ERR_QUORATE_COUNT', text, { name, count, actual })
+}
+
+/** The abort reason for a shard that is beyond this peer's share. */
+export function shardMovedError(name: string, shard: number): QuorateError {
+  const text = `shard ${shard} of ${name} moves to another peer once its function has returned`
+  return new QuorateError('ERR_QUORATE_SHARD_MOVED', text, { name, shard })
+}
+
 /**
  * The resource has seen a higher token, so the caller is no longer the holder. Nothing was changed,
  * and a retry with this token will also fail.

@@ -85,6 +85,8 @@ export {
   services,
 } from './services/services.ts'
 export type { Instance } from './services/view.ts'
+export type { OwnedShard } from './shards/context.ts'
+export { type ShardOwner, type Shards, type ShardsOptions, shards } from './shards/shards.ts'
 export { type ShardMember, type ShardStatus, shardNames, shardStatus } from './shards/status.ts'
 export { type Counter, type CounterOptions, counter } from './values/counter.ts'
 export type { KeyPeer, KeyState } from './values/key-peer.ts'

@@ -9,6 +9,7 @@
  */
 import type { RecipePeer, RecipeState } from '../arguments.ts'
 import { encodeJson, type PeerLabel, peerLabelOf, recordIn } from '../values/json.ts'
+import { isRefusal } from '../values/outcomes.ts'
 
 export const maxCount = 4_096
 
@@ -53,4 +54,9 @@ export function decodeOwner(value: Uint8Array | undefined): Owner | undefined {
   const { member, peer: label } = recordIn(value) ?? {}
   const peer = peerLabelOf(label)
   return typeof member === 'string' && peer !== undefined ? { member, peer } : undefined
+}
+
+/** Whether a transaction failed only because another peer changed one of these keys first. */
+export function isConflict(error: unknown): boolean {
+  return isRefusal(error, 'ERR_QUORATE_KEY_EXISTS', 'ERR_QUORATE_VERSION_MISMATCH')
 }

@@ -1,0 +1,153 @@
+/**
+ * One membership, from the creation of its key until its functions have ended: it claims shards up
+ * to its share, stops the functions beyond its share, and releases each shard once its function has
+ * ended.
+ *
+ * Safety: a shard's owner is the member that created its ephemeral key. Only that member deletes the
+ * key, after the function has ended. Otherwise the key goes with the session, and `isHeld` turns
+ * false before that. Any doubt ends the whole membership.
+ */
+import { OperationAbandonedError, onAbort, type RealTimer } from 'quorate'
+import type { Ticket } from '../ephemeral/ticket.ts'
+import { forceReleasedError, sessionLapsedError, shardMovedError } from '../errors.ts'
+import { capacityRetryMs } from '../values/outcomes.ts'
+import { unlessAborted } from '../waiting/abort.ts'
+import { shardsToClaim, shareOf } from './assignment.ts'
+import { Claims } from './claims.ts'
+import type { RunContext } from './context.ts'
+import { countAt, isConflict, shardPath } from './keys.ts'
+import { Layout } from './layout.ts'
+import { type Grant, Task } from './task.ts'
+
+export class Member {
+  readonly #context: RunContext
+  readonly #ticket: Ticket
+  readonly #claims: Claims
+  readonly #layout: Layout
+  /** In the order in which the shards were claimed. */
+  readonly #tasks = new Map<number, Task>()
+  /** The shards whose functions have ended, and whose keys may still exist. */
+  #finished: number[] = []
+  #isLeaving = false
+  #woken = Promise.withResolvers<void>()
+  readonly #wake = (): void => this.#woken.resolve()
+
+  /** The ticket is the member's key, and must be valid. */
+  constructor(context: RunContext, ticket: Ticket) {
+    const { peer, folder, count } = context
+    this.#context = context
+    this.#ticket = ticket
+    this.#claims = new Claims(context, ticket)
+    this.#layout = new Layout(peer.state, folder, count, this.#wake)
+  }
+
+  /**
+   * Works until `signal` aborts or the membership is lost. Resolves when all functions have ended,
+   * and the keys are deleted or their session has ended.
+   */
+  async serve(signal: AbortSignal): Promise<void> {
+    const { sessionSignal } = this.#ticket
+    const unsubscribes = [signal, sessionSignal].map((one) => {
+      if (one.aborted) this.#leave(one.reason)
+      return onAbort(one, () => this.#leave(one.reason))
+    })
+    while (!this.#isDone) await this.#turn()
+    for (const unsubscribe of unsubscribes) unsubscribe()
+    this.#layout.close()
+    await unlessAborted(this.#claims.releaseAll(), sessionSignal).catch(() => {})
+  }
+
+  get #isDone(): boolean {
+    return this.#isLeaving && this.#tasks.size === 0
+  }
+
+  /** Makes one write, or waits until there may be something to do. */
+  async #turn(): Promise<void> {
+    const { time, warnings } = this.#context
+    this.#woken = Promise.withResolvers()
+    let retry: RealTimer | undefined
+    try {
+      if (await this.#write()) return
+    } catch (error) {
+      if (error instanceof OperationAbandonedError || !this.#claims.hasSession) {
+        this.#leave(sessionLapsedError(this.#claims.sessionId))
+      } else if (!isConflict(error)) {
+        const text =
+          'a claim or release failed, so shards may have no owner; this peer keeps trying'
+        warnings.warn('write', text, { err: error })
+        retry = time.setTimeout(this.#wake, capacityRetryMs)
+      }
+    }
+    if (!this.#isDone) await this.#woken.promise
+    if (retry !== undefined) time.clearTimeout(retry)
+  }
+
+  /** Returns false if there was nothing to write. */
+  async #write(): Promise<boolean> {
+    this.#checkHolds()
+    // A plan that lacks this member's last write would claim too much.
+    const isCurrent = this.#layout.revision >= this.#claims.revision
+    if (isCurrent && !this.#isLeaving) this.#stopSurplus()
+    if (!this.#claims.hasSession) return false
+    this.#finished = this.#finished.filter((shard) => this.#claims.owns(shard))
+    if (this.#finished.length > 0) {
+      await this.#claims.release(this.#finished)
+      return true
+    }
+    const wanted = isCurrent && !this.#isLeaving ? this.#wanted() : []
+    if (wanted.length > 0) this.#start(await this.#claims.claim(wanted))
+    return wanted.length > 0
+  }
+
+  #checkHolds(): void {
+    const { peer, folder, count } = this.#context
+    for (const task of this.#tasks.values()) task.check()
+    if (this.#isLeaving) return
+    const { status } = this.#ticket
+    if (status !== 'valid') this.#leave(this.#ticket.reason(status))
+    else if (countAt(peer.state.local, folder) !== count) this.#leave(forceReleasedError(folder))
+  }
+
+  /** Stops the newest functions, so that a peer that comes and goes disturbs the same few shards. */
+  #stopSurplus(): void {
+    const running = [...this.#tasks].filter(([, task]) => !task.isStopping)
+    for (const [shard, task] of running.slice(shareOf(this.#layout, this.#claims.member)))
+      task.stop(shardMovedError(this.#context.name, shard))
+  }
+
+  #wanted(): number[] {
+    const { peer, folder } = this.#context
+    const shards = shardsToClaim(this.#layout, this.#claims.member)
+    // If the replica already has another owner, the watch is about to report it.
+    const isFree = (shard: number) => peer.state.local.get(shardPath(folder, shard)) === undefined
+    return shards.every(isFree) ? shards : []
+  }
+
+  #start(grants: readonly Grant[]): void {
+    this.#checkHolds()
+    for (const grant of grants) {
+      const { shard } = grant
+      // An earlier function of this loop may have ended the membership.
+      if (this.#isLeaving) {
+        this.#finished.push(shard)
+        continue
+      }
+      const task = new Task(this.#context, grant, this.#leave)
+      this.#tasks.set(shard, task)
+      void task.run().then(() => {
+        this.#tasks.delete(shard)
+        this.#finished.push(shard)
+        this.#wake()
+      })
+    }
+  }
+
+  /** Stops all functions. The member's key goes at once, so the others take each shard as it is freed. */
+  readonly #leave = (reason: unknown): void => {
+    if (this.#isLeaving) return
+    this.#isLeaving = true
+    this.#wake()
+    this.#ticket.abandon()
+    for (const task of this.#tasks.values()) task.stop(reason)
+  }
+}
