@@ -61,8 +61,8 @@ export class ClusterClock {
   }
 
   /** Resolves when the messages in flight, and those that they cause, have been handled. */
-  async drain(): Promise<void> {
-    for (let turn = 0; turn < maxDrainTurns; turn++) {
+  async drain(maxTurns: number = maxDrainTurns): Promise<void> {
+    for (let turn = 0; turn < maxTurns; turn++) {
       await new Promise<void>((resolve) => this.#real.soon(resolve))
       if (this.#tasks.length === 0) return
     }

@@ -13,6 +13,9 @@ import { JobTracker } from './job-tracker.ts'
 import type { TestPeer } from './test-peer.ts'
 import { TtlKeys } from './ttl-keys.ts'
 
+/** A jump in the middle of an exchange of messages would make it seem to take hours. */
+const maxTurnsBeforeJump = 512
+
 export interface Skip {
   readonly limitMs: number
   /** Whether schedules, delays and backoffs move too. */
@@ -68,7 +71,7 @@ export class Timeline {
     const patience = this.jobs.patience()
     let hasFired = false
     for (let isLast = false; ; ) {
-      await this.clock.drain()
+      await this.clock.drain(settleMs === undefined ? undefined : maxTurnsBeforeJump)
       if (this.#isStopped) throw stoppedError()
       const value = condition()
       if (value) return value

@@ -50,3 +50,29 @@ export async function overdue(
   }
   return due.reverse()
 }
+
+export interface Counted {
+  readonly first: number
+  /** Exact up to `maxCatchUp`. Beyond that, cron text and calendars are extrapolated. */
+  readonly count: number
+}
+
+/** Counts the occurrences after `after`, up to and including `until`. Undefined if there is none. */
+export async function countBetween(
+  rule: Rule,
+  { after, until }: { readonly after: number; readonly until: number },
+  yieldTurn: () => Promise<void>,
+): Promise<Counted | undefined> {
+  const first = until > after ? nextOfRule(rule, after) : undefined
+  if (first === undefined || first > until) return undefined
+  if ('every' in rule) return { first, count: Math.floor((until - first) / rule.every) + 1 }
+  let count = 1
+  for (let at = nextOfRule(rule, first); at !== undefined && at <= until; ) {
+    if (count === maxCatchUp) {
+      return { first, count: Math.floor((count * (until - first)) / (at - first)) + 1 }
+    }
+    if (++count % occurrencesPerSlice === 0) await yieldTurn()
+    at = nextOfRule(rule, at)
+  }
+  return { first, count }
+}

@@ -13,7 +13,9 @@ async function run(seed: number, through?: (peer: Peer) => Peer) {
   const problems = new Set<string>()
   const application = async ({ name, peer, run: processRun, pause }: ApplicationRun) => {
     const { world } = injector.cluster
-    const one = startScheduler(peer, 'job', {
+    // Several leaders would print a warning for each run that they take from each other.
+    const jobs = overlaid(peer.jobs, { logger: { warn() {} } })
+    const one = startScheduler(overlaid(peer, { jobs }), 'job', {
       schedule: { every: everyMs },
       catchUp: 'all',
       run: async ({ at }) => {

@@ -1,0 +1,37 @@
+/** What the parts of one scheduler share. */
+import type { Jobs } from 'quorate'
+import type { KeyPeer } from '../values/key-peer.ts'
+import type { Pause } from '../waiting/pause.ts'
+import type { Entry } from './history.ts'
+import type { ScheduleKeys } from './keys.ts'
+import type { SettledOptions } from './options.ts'
+import type { Reporter } from './runs/reporter.ts'
+
+/** The wall clock, and waiting for it. */
+export interface SchedulerClock {
+  readonly now: () => number
+  readonly wait: Pause
+}
+
+/** How often to recheck the clock, which may be adjusted, and the record, which may be fixed. */
+export const maxWaitMs = 60_000
+
+export interface ScheduleContext extends SettledOptions {
+  readonly peer: KeyPeer
+  readonly jobs: Jobs
+  readonly name: string
+  readonly keys: ScheduleKeys
+  readonly clock: SchedulerClock
+  readonly reporter: Reporter
+  /** When the scheduler was started. */
+  readonly startedAt: number
+  /** Aborts when the scheduler is stopped, which cuts a run off. */
+  readonly stopped: AbortSignal
+  /** Aborts when the scheduler is stopped or its peer drains. No run starts after that. */
+  readonly leaving: AbortSignal
+  /**
+   * The end of this peer's latest attempt, with the revision of its key. If leadership was lost
+   * before the end was recorded, and this peer leads next, it records the true outcome.
+   */
+  ended?: { readonly revision: number; readonly entry: Entry }
+}

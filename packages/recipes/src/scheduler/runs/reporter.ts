@@ -1,0 +1,105 @@
+/** Tells the logger and the metrics what one scheduler did. */
+import type { Peer } from 'quorate'
+import { publishJob } from '../../jobs/events.ts'
+import type { KeyPeer } from '../../values/key-peer.ts'
+import { warn } from '../../warning.ts'
+import type { Counted } from '../catch-up.ts'
+import type { Entry } from '../history.ts'
+
+/** The pause between two warnings of one kind starts at the first value, and doubles. */
+const firstPauseMs = 60_000
+const maxPauseMs = 3_600_000
+
+/** Without a logger, a shorter delay causes no process warning: fast schedules have many. */
+const minWarnedMs = 1_000
+
+const warnedOfMemory = new WeakSet<object>()
+
+const iso = (at: number): string => new Date(at).toISOString()
+
+export class Reporter {
+  readonly #peer: KeyPeer
+  readonly #name: string
+  readonly #now: () => number
+  readonly #pauses = new Map<string, { readonly until: number; readonly ms: number }>()
+  /** The skipped occurrences that no warning has mentioned yet. */
+  #unmentioned: Counted | undefined
+
+  constructor(peer: KeyPeer, name: string, now: () => number) {
+    this.#peer = peer
+    this.#name = name
+    this.#now = now
+  }
+
+  warn(text: string, fields: Record<string, unknown> = {}): void {
+    warn(this.#peer, `schedule ${this.#name}${text}`, { schedule: this.#name, ...fields })
+  }
+
+  publish({ outcome, durationMs, count }: Entry, isTimeout = false): void {
+    const [peer, name] = [this.#peer.id, this.#name]
+    publishJob({ peer, kind: 'schedule', name, outcome, durationMs, isTimeout, count })
+  }
+
+  /** Warns of an attempt that did not succeed. `cause.err` is what the job threw, if it did. */
+  unsuccessful(entry: Entry, attempts: number, cause: { readonly err?: unknown } = {}): void {
+    const { at, outcome, attempt, error } = entry
+    const which = attempts > 1 ? ` (attempt ${attempt} of ${attempts})` : ''
+    const what = outcome === 'failed' ? 'failed' : 'was interrupted'
+    const why = 'err' in cause ? '' : `: ${error}`
+    const text = `, the run that was due at ${iso(at)} ${what}${which}${why}`
+    this.warn(text, { at: iso(at), attempt, ...cause })
+  }
+
+  /** `spanMs` is about how long the schedule has been, or will be, without a run. */
+  skipped({ first, count }: Counted, spanMs: number, reason: string): void {
+    const before = this.#unmentioned ?? { first, count: 0 }
+    const all = { first: before.first, count: before.count + count }
+    this.#unmentioned = all
+    if (!this.#isWorthWarning(spanMs) || !this.#mayWarn('skipped')) return
+    this.#unmentioned = undefined
+    const what = all.count === 1 ? 'the occurrence at' : `${all.count} occurrences since`
+    this.warn(` skipped ${what} ${iso(all.first)}, because ${reason}`, { count: all.count })
+  }
+
+  overrun(at: number, elapsedMs: number): void {
+    if (!this.#isWorthWarning(elapsedMs) || !this.#mayWarn('overrun')) return
+    this.warn(` is late, because ${stillRunning(at, elapsedMs)}`, { at: iso(at), elapsedMs })
+  }
+
+  cannotKeepHistory(error: unknown): void {
+    if (!this.#mayWarn('history')) return
+    this.warn(' runs, but cannot record its runs; free space or raise `limits`', { err: error })
+  }
+
+  /** Says, once for each peer, that a record in memory is lost when the last peer stops. */
+  catchUpWithoutRecord(): void {
+    const { storage, members = [] } = (this.#peer as Partial<Peer>).inspect?.() ?? {}
+    if (storage !== 'memory' || warnedOfMemory.has(this.#peer.state)) return
+    warnedOfMemory.add(this.#peer.state)
+    const text =
+      ' has no record of earlier runs, and this peer keeps its data in memory, so catchUp cannot ' +
+      'find what was due while no replica ran; set `storage`, or always keep a replica running'
+    if (members.length <= 1) return this.warn(text)
+    const fields = { peer: this.#peer.name, schedule: this.#name }
+    this.#peer.jobs?.logger?.info(fields, `schedule ${this.#name}${text}`)
+  }
+
+  #isWorthWarning(ms: number): boolean {
+    return ms >= minWarnedMs || this.#peer.jobs?.logger !== undefined
+  }
+
+  #mayWarn(kind: string): boolean {
+    const now = this.#now()
+    const last = this.#pauses.get(kind)
+    if (last !== undefined && now < last.until) return false
+    const isOngoing = last !== undefined && now < last.until + maxPauseMs
+    const ms = isOngoing ? Math.min(2 * last.ms, maxPauseMs) : firstPauseMs
+    this.#pauses.set(kind, { until: now + ms, ms })
+    return true
+  }
+}
+
+export function stillRunning(at: number, elapsedMs: number): string {
+  const run = `the run that was due at ${iso(at)} has not ended after ${Math.round(elapsedMs)} ms`
+  return `${run}; if it hangs, set timeoutMs`
+}

@@ -1,0 +1,193 @@
+/**
+ * Takes one run through its attempts.
+ *
+ * Safety: an attempt starts only after the write that claims it, and that write also stores the
+ * attempt's number. A later leader that finds the key knows that the attempt was cut off, and
+ * repeats the run only if `attempts` allows a higher number.
+ */
+import type { Held } from '../../ephemeral/held.ts'
+import { capacityRetryMs, isRefusal } from '../../values/outcomes.ts'
+import { eitherSignal } from '../../waiting/either-signal.ts'
+import { maxWaitMs, type ScheduleContext } from '../context.ts'
+import { cutOffEntry, type Entry } from '../history.ts'
+import { readRun, type StoredRun } from '../keys.ts'
+import { readRecord } from '../record.ts'
+import { type Attempt, startAttempt } from './attempt.ts'
+import type { Skips } from './skips.ts'
+import type { Change, ScheduleStore } from './store.ts'
+
+const maxBackoffMs = 3_600_000
+
+/** The longest wait for a job to end after its timeout. */
+const maxGraceMs = 5_000
+
+/** What the runner needs of the current leadership. */
+export interface Leading {
+  readonly held: Held
+  /** The path of this leader's key in the election. */
+  readonly candidate: string
+  /** Aborts when leadership is lost, or no further run may start. */
+  readonly signal: AbortSignal
+  readonly store: ScheduleStore
+  readonly skips: Skips
+}
+
+export type Planned = Pick<StoredRun, 'at' | 'isTriggered' | 'last'>
+
+/** A change that claims a run, with the value that gives the run back. */
+export type Claim = Change & { readonly undo: Uint8Array | undefined }
+
+export interface Ran {
+  /** The revision of the write that claimed the run. */
+  readonly revision: number
+  readonly startedAt: number
+  readonly endedAt: number
+}
+
+interface Attempted extends Ran {
+  /** The run, if it needs another attempt. */
+  readonly retry: StoredRun | undefined
+}
+
+export class Runner {
+  readonly #context: ScheduleContext
+  readonly #leading: Leading
+
+  constructor(context: ScheduleContext, leading: Leading) {
+    this.#context = context
+    this.#leading = leading
+  }
+
+  /** Returns undefined if the scheduler was stopped or drained before the job started. */
+  async run(planned: Planned, claim: Claim): Promise<Ran | undefined> {
+    this.#leading.store.adoptRun()
+    const first = await this.#attempt({ ...planned, attempt: 1 }, claim, undefined)
+    return first && { ...first, endedAt: (await this.#repeat(first.retry)) ?? first.endedAt }
+  }
+
+  /** Deals with the run that an earlier leader has left. Returns when its last attempt here ended. */
+  async resume(): Promise<number | undefined> {
+    const { peer, keys, attempts, reporter, ended } = this.#context
+    const { store } = this.#leading
+    const run = readRun(peer.state.local, keys)
+    if (run === undefined) return undefined
+    store.adoptRun()
+    // An earlier release ignores the key, and may have run later occurrences since.
+    const isLatest = readRecord(this.#context).last === run.last
+    if (run.retryAt !== undefined) {
+      if (isLatest && run.attempt < attempts) return await this.#repeat(run)
+      await store.writeRun({ run: undefined })
+      return undefined
+    }
+    const isKnown = ended?.revision === store.runRevision
+    const entry = isKnown ? ended.entry : cutOffEntry(run)
+    const retry = await this.#recordEnd(run, entry, isLatest)
+    if (!isKnown) reporter.unsuccessful(entry, attempts)
+    return await this.#repeat(retry)
+  }
+
+  async #repeat(first: StoredRun | undefined): Promise<number | undefined> {
+    const { clock } = this.#context
+    const { signal } = this.#leading
+    let endedAt: number | undefined
+    for (let run = first; run !== undefined && !signal.aborted; ) {
+      // The clock of the peer that set the time may have been far ahead.
+      const dueAt = Math.min(run.retryAt ?? 0, clock.now() + this.#backoffMs(run.attempt))
+      while (!signal.aborted && clock.now() < dueAt) {
+        await clock.wait(Math.min(dueAt - clock.now(), maxWaitMs), signal)
+      }
+      const next = await this.#attempt({ ...run, attempt: run.attempt + 1 }, undefined, run)
+      endedAt = next?.endedAt ?? endedAt
+      run = next?.retry
+    }
+    return endedAt
+  }
+
+  async #attempt(
+    { at, isTriggered, last, attempt }: Planned & { readonly attempt: number },
+    claim: Claim | undefined,
+    previous: StoredRun | undefined,
+  ): Promise<Attempted | undefined> {
+    const { peer, jobs, name, clock, leaving } = this.#context
+    const { held, candidate, signal, store } = this.#leading
+    if (signal.aborted) return undefined
+    const end = jobs.begin(`schedule ${JSON.stringify(name)}`)
+    try {
+      const starter = { peer: peer.name, candidate, startedAt: clock.now() }
+      const run = { at, isTriggered, last, attempt, ...starter }
+      const revision = await store.writeRun({ claim, run })
+      if (leaving.aborted) {
+        // The job has not started, so the next leader may have this attempt.
+        const undone = claim && {
+          ...claim,
+          value: claim.undo,
+          revision: claim.value ? revision : 0,
+        }
+        await store.writeRun({ claim: undone, run: previous })
+        return undefined
+      }
+      if (!held.isHeld) throw held.signal.reason
+      return { revision, ...(await this.#perform(run)) }
+    } finally {
+      end()
+    }
+  }
+
+  async #perform(run: StoredRun): Promise<Omit<Attempted, 'revision'>> {
+    const { attempts, reporter, clock } = this.#context
+    const { held, store, skips } = this.#leading
+    const startedAt = clock.now()
+    const attempt = startAttempt(this.#context, held, run)
+    const inProgress = eitherSignal(attempt.decided, held.signal)
+    await skips.watch({ ...run, startedAt }, inProgress.signal).finally(inProgress.release)
+    const { entry, endedAt, isTimeout, cause } = await attempt.result
+    this.#context.ended = { revision: store.runRevision, entry }
+    if (entry.outcome !== 'succeeded') reporter.unsuccessful(entry, attempts, cause)
+    if (entry.outcome !== 'interrupted') reporter.publish(entry, isTimeout)
+    try {
+      return { startedAt, endedAt, retry: await this.#recordEnd(run, entry, true) }
+    } finally {
+      if (isTimeout) await this.#allowCleanup(attempt)
+    }
+  }
+
+  /** Adds the entry to the history. Returns the run if it needs another attempt. */
+  async #recordEnd(
+    run: StoredRun,
+    entry: Entry,
+    mayRepeat: boolean,
+  ): Promise<StoredRun | undefined> {
+    const { attempts, clock, reporter } = this.#context
+    const { held, store } = this.#leading
+    const isRepeated = mayRepeat && entry.outcome !== 'succeeded' && run.attempt < attempts
+    const delayMs = entry.outcome === 'failed' ? this.#backoffMs(run.attempt) : 0
+    const retry = isRepeated ? { ...run, retryAt: clock.now() + delayMs } : undefined
+    for (;;) {
+      try {
+        await store.writeRun({ run: retry, entry })
+        break
+      } catch (error) {
+        // To resign now would make the next leader take the run for interrupted.
+        if (!isRefusal(error, 'ERR_QUORATE_OVERLOADED')) throw error
+        await clock.wait(capacityRetryMs, held.signal)
+      }
+    }
+    // Two leaders may know of one interruption, but only one records it.
+    if (entry.outcome === 'interrupted') reporter.publish(entry)
+    return retry
+  }
+
+  /** Gives a job that has timed out some time to end, so that the next run does not overlap it. */
+  async #allowCleanup({ returned }: Attempt): Promise<void> {
+    const { clock, timeoutMs = 0 } = this.#context
+    const { signal, release } = eitherSignal(returned, this.#leading.held.signal)
+    if (!signal.aborted) await clock.wait(Math.min(timeoutMs, maxGraceMs), signal)
+    release()
+  }
+
+  #backoffMs(attempt: number): number {
+    const { backoffMs } = this.#context
+    const grownMs = backoffMs * 2 ** Math.min(attempt - 1, 32)
+    return Math.max(Math.min(grownMs, maxBackoffMs), backoffMs)
+  }
+}

@@ -1,0 +1,50 @@
+/**
+ * Passes a schedule to the next leader without a gap. The leader that resigns stores how far it has
+ * come, and the next one goes on from there, also with `catchUp: 'none'`.
+ *
+ * Candidates lead in queue order. To reach a particular one, each candidate ahead of it resigns at
+ * once and joins the queue again.
+ */
+import type { Json } from 'quorate'
+import { encodeJson } from '../../values/json.ts'
+import { candidatesOf } from '../candidates.ts'
+import type { ScheduleContext } from '../context.ts'
+import { type Handover, readHandover } from '../keys.ts'
+import type { ScheduleStore } from '../runs/store.ts'
+
+/** A handover that takes longer is an outage, for which `catchUp` decides. */
+const maxHandoverMs = 30_000
+
+/** Returns false if there is no candidate to take over, or no space for the key. */
+export async function handOver(
+  { peer, keys }: ScheduleContext,
+  store: ScheduleStore,
+  handover: Handover,
+): Promise<boolean> {
+  const waiting = candidatesOf(peer.state.local, keys).slice(1)
+  if (!waiting.some(({ path }) => path === (handover.to ?? path))) return false
+  const change = { path: keys.handover, revision: store.revisionOf(keys.handover) }
+  const value = encodeJson(handover as Json)
+  return (await store.commitIfFits([{ ...change, value }])) !== undefined
+}
+
+/** Whether the schedule is on its way to a candidate behind this one. */
+export function isPassingThrough({ peer, keys }: ScheduleContext, candidate: string): boolean {
+  const to = readHandover(peer.state.local, keys)?.to
+  const candidates = to === undefined ? [] : candidatesOf(peer.state.local, keys)
+  return to !== candidate && candidates.slice(1).some(({ path }) => path === to)
+}
+
+/** Returns the time from which this candidate goes on, if the schedule was handed over to it. */
+export function handedOverAt(
+  { peer, keys, clock }: ScheduleContext,
+  store: ScheduleStore,
+  candidate: string,
+): number | undefined {
+  const since = readHandover(peer.state.local, keys)?.since
+  if (since === undefined || clock.now() - since > maxHandoverMs) return undefined
+  // It is out of date if a run has been claimed since, or if this candidate came later.
+  const revision = store.revisionOf(keys.handover)
+  const isCurrent = [keys.record, candidate].every((path) => store.revisionOf(path) < revision)
+  return isCurrent ? Math.min(since, clock.now()) : undefined
+}

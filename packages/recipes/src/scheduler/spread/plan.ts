@@ -1,0 +1,51 @@
+/**
+ * Decides which schedules move to which peers. Every peer computes the same plan from the same
+ * elections, and each carries out only its own moves.
+ *
+ * A schedule moves only to a peer that leads at least two fewer. Each move therefore lowers the sum
+ * of the squared loads, so the moves come to an end and none is undone.
+ */
+import type { Candidate } from '../candidates.ts'
+
+export interface Election {
+  readonly name: string
+  /** In order, with the leader first. */
+  readonly candidates: readonly Candidate[]
+  /** The candidate to which the schedule is moving now. */
+  readonly movingTo?: Candidate | undefined
+}
+
+/** Returns the path of the new leader's key, by the name of the schedule. */
+export function planMoves(elections: readonly Election[]): Map<string, string> {
+  const loads = new Map<string, number>()
+  const loadOf = (peer: string) => loads.get(peer) ?? 0
+  const movable = new Map<string, Election[]>()
+  for (const election of elections) {
+    const leader = election.movingTo ?? election.candidates[0]
+    if (leader === undefined) continue
+    loads.set(leader.peer, loadOf(leader.peer) + 1)
+    if (leader.isOld || election.movingTo !== undefined) continue
+    if (!movable.has(leader.peer)) movable.set(leader.peer, [])
+    movable.get(leader.peer)?.push(election)
+  }
+  const moves = new Map<string, string>()
+  while (movable.size > 0) {
+    const from = [...movable.keys()].reduce((a, b) => (loadOf(b) > loadOf(a) ? b : a))
+    const election = movable.get(from)?.pop()
+    if (election === undefined) {
+      movable.delete(from)
+      continue
+    }
+    const to = reachable(election).reduce((a, b) => (loadOf(b.peer) < loadOf(a.peer) ? b : a))
+    if (loadOf(to.peer) + 2 > loadOf(from)) continue
+    loads.set(from, loadOf(from) - 1).set(to.peer, loadOf(to.peer) + 1)
+    moves.set(election.name, to.path)
+  }
+  return moves
+}
+
+/** A candidate of an earlier release neither takes a handover nor passes one on. */
+function reachable({ candidates }: Election): readonly Candidate[] {
+  const firstOld = candidates.findIndex(({ isOld }) => isOld)
+  return firstOld < 0 ? candidates : candidates.slice(0, firstOld)
+}

@@ -1,0 +1,36 @@
+import assert from 'node:assert/strict'
+import { type Election, planMoves } from '../../../src/scheduler/spread/plan.ts'
+
+/** Each text is one election, with a letter for each candidate. A capital runs an old release. */
+function electionsOf(...queues: string[]): Election[] {
+  return queues.map((queue, i) => ({
+    name: `job-${i}`,
+    candidates: [...queue].map((peer) => ({ peer, path: peer, isOld: peer < 'a' })),
+  }))
+}
+
+const targets = (elections: Election[]) => [...planMoves(elections).values()].sort().join('')
+
+describe('the plan that spreads schedules', () => {
+  it('makes the fewest moves that even out the peers', () => {
+    assert.equal(targets(electionsOf(...Array(6).fill('abc'))), 'bbcc')
+    assert.equal(targets(electionsOf(...Array(6).fill('abc'), ...Array(6).fill('bac'))), 'cccc')
+  })
+
+  it('leaves a difference of one alone', () => {
+    assert.equal(targets(electionsOf('abc', 'abc', 'bac', 'cab')), '')
+  })
+
+  it('moves a schedule only to a peer that has it', () => {
+    assert.equal(targets(electionsOf('a', 'a', 'a', 'ab', 'c')), 'b')
+  })
+
+  it('moves none from, to or past an earlier release', () => {
+    assert.equal(targets(electionsOf('Xa', 'Xa', 'Xa', 'bYc', 'bYc', 'bYc')), '')
+  })
+
+  it('counts a schedule that is moving for its target', () => {
+    const [first = assert.fail(), ...others] = electionsOf('ab', 'ab')
+    assert.equal(targets([{ ...first, movingTo: first.candidates[1] }, ...others]), '')
+  })
+})
