@@ -11,6 +11,8 @@ scheduler(peer, 'report', {
   schedule: '* * * * * *',
   // After a failover, run the latest missed occurrence late.
   catchUp: 'last',
+  // Give up on a run that hangs, so that it does not block the later ones.
+  timeoutMs: 10_000,
   run: ({ at }) => console.log(`report for ${at.toISOString()}`),
 })
 console.log(`${peer.name} is ready`)

@@ -1,7 +1,13 @@
 /** What becomes of a run: its history, attempts, timeout, and the occurrences that it displaces. */
 import assert from 'node:assert/strict'
 import { once } from 'node:events'
-import { type Occurrence, type ScheduleRun, type Scheduler, scheduler, scheduleStatus } from '../../../src/index.ts'
+import {
+  type Occurrence,
+  type ScheduleRun,
+  type Scheduler,
+  scheduler,
+  scheduleStatus,
+} from '../../../src/index.ts'
 import { keysOf } from '../../../src/scheduler/keys.ts'
 import { loggedCluster, toStartOfHour } from '../../support/logged-cluster.ts'
 
