@@ -2,6 +2,7 @@
 import type { Peer } from 'quorate'
 import { publishJob } from '../../jobs/events.ts'
 import type { KeyPeer } from '../../values/key-peer.ts'
+import { peerTables } from '../../values/peer-cache.ts'
 import { warn } from '../../warning.ts'
 import type { Counted } from '../catch-up.ts'
 import type { Entry } from '../history.ts'
@@ -13,7 +14,7 @@ const maxPauseMs = 3_600_000
 /** Without a logger, a shorter delay causes no process warning: fast schedules have many. */
 const minWarnedMs = 1_000
 
-const warnedOfMemory = new WeakSet<object>()
+const warnedOf = peerTables<true>('schedule-warnings')
 
 const iso = (at: number): string => new Date(at).toISOString()
 
@@ -74,8 +75,9 @@ export class Reporter {
   /** Says, once for each peer, that a record in memory is lost when the last peer stops. */
   catchUpWithoutRecord(): void {
     const { storage, members = [] } = (this.#peer as Partial<Peer>).inspect?.() ?? {}
-    if (storage !== 'memory' || warnedOfMemory.has(this.#peer.state)) return
-    warnedOfMemory.add(this.#peer.state)
+    const warned = warnedOf(this.#peer.state)
+    if (storage !== 'memory' || warned.has('memory')) return
+    warned.set('memory', true)
     const text =
       ' has no record of earlier runs, and this peer keeps its data in memory, so catchUp cannot ' +
       'find what was due while no replica ran; set `storage`, or always keep a replica running'
