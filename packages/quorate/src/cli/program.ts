@@ -11,6 +11,7 @@ import { addStatusCommands } from './commands/status.ts'
 import { addUiCommand } from './commands/ui.ts'
 import { addWatchCommand } from './commands/watch.ts'
 import { addSharedFlags } from './connection/flags.ts'
+import { hideSecrets } from './connection/secret.ts'
 import { Context } from './context.ts'
 import { exitCodes, failureOf } from './failure.ts'
 import { examples, exitCodeHelp, packageVersion } from './help.ts'
@@ -26,30 +27,40 @@ const sections = [
 
 /** Resolves with the exit code, once all output is written. */
 export async function run(args: readonly string[]): Promise<number> {
-  // Templates of deployments leave variables empty to mean "not set".
-  for (const [name, value] of Object.entries(process.env)) {
-    if (name.startsWith('QUORATE_') && value === '') delete process.env[name]
-  }
   const program = new Command('quorate')
   const context = new Context(program)
-  define(program, context)
+  define(program, context, args)
+  dropUnsetVariables(program)
   try {
     await program.parseAsync(args, { from: 'user' })
     return context.exitCode
   } catch (error) {
-    return report(error, context)
+    return report(error, context, args)
   } finally {
     await context.close()
   }
 }
 
-function define(program: Command, context: Context): void {
+/**
+ * Templates of deployments leave variables empty to mean "not set". Kubernetes gives every pod
+ * `NAME_PORT=tcp://…` for each Service, which for one named `quorate-ui` is a variable of ours.
+ */
+function dropUnsetVariables(program: Command): void {
+  const options = [program, ...program.commands].flatMap((command) => command.options)
+  const ours = new Set(options.map(({ envVar }) => envVar))
+  for (const [name, value = ''] of Object.entries(process.env)) {
+    const isLink = ours.has(name) && name.endsWith('_PORT') && /^(tcp|udp|sctp):\/\//.test(value)
+    if (isLink || (name.startsWith('QUORATE_') && value === '')) delete process.env[name]
+  }
+}
+
+function define(program: Command, context: Context, args: readonly string[]): void {
   program
     .description('Inspect and operate a Quorate cluster. The command joins it as an observer.')
     .version(packageVersion())
     .exitOverride()
     .configureHelp({ showGlobalOptions: true })
-    .configureOutput({ outputError: (text, write) => write(safeText(text)) })
+    .configureOutput({ outputError: (text, write) => write(safeText(hideSecrets(text, args))) })
     .showHelpAfterError('Add --help for usage and examples.')
     .hook('preAction', () => {
       context.output.isJson = context.flags.json === true
@@ -71,11 +82,12 @@ function define(program: Command, context: Context): void {
   }
 }
 
-function report(error: unknown, { output }: Context): number {
+function report(error: unknown, { output }: Context, args: readonly string[]): number {
   // Commander has printed its own message.
   if (error instanceof CommanderError) return error.exitCode === 0 ? exitCodes.ok : exitCodes.usage
-  const { exitCode, message } = failureOf(error)
+  const { exitCode, message: text } = failureOf(error)
   if (exitCode === exitCodes.ok) return exitCode
+  const message = exitCode === exitCodes.usage ? hideSecrets(text, args) : text
   output.note(output.isJson ? safeJson({ error: message, exitCode }) : `quorate: ${message}`)
   return exitCode
 }

@@ -17,6 +17,7 @@ import { asJson, decodeJson, encodeJson, isSameJson } from '../values/json.ts'
 import { configInvalidError } from '../values/key-errors.ts'
 import type { KeyPeer } from '../values/key-peer.ts'
 import { unlessAborted } from '../waiting/abort.ts'
+import { warn } from '../warning.ts'
 import { ConfigEmitter, type ConfigRefusal } from './events.ts'
 import { type ConfigVersion, historyOf, historyPath, historySteps, maxHistory } from './history.ts'
 import { anyJson, check, isSchema, type Refused, type StandardSchema } from './standard-schema.ts'
@@ -206,7 +207,7 @@ export class Config<Input, Output> extends ConfigEmitter<Output> implements Asyn
     if (readNumber > this.#checked) {
       this.#checked = readNumber
       this.#refused = checked.issues && { revision, issues: checked.issues }
-      if (this.#refused !== undefined) this.emit('config:refused', this.#refused)
+      if (this.#refused !== undefined) this.#report(this.#refused)
     }
     if (checked.issues !== undefined || readNumber < this.#accepted) return
     this.#accepted = readNumber
@@ -214,6 +215,14 @@ export class Config<Input, Output> extends ConfigEmitter<Output> implements Asyn
     if (isSameJson(checked.json, previous.json)) return
     this.#good = checked
     this.emit('config:change', { value: checked.value, previous: previous.value, revision })
+  }
+
+  /** Without a listener or a logger, the application would ignore the stored value in silence. */
+  #report(refusal: ConfigRefusal): void {
+    if (this.emit('config:refused', refusal) && this.#peer.jobs?.logger === undefined) return
+    const { message } = configInvalidError(this.#path, 'stored', refusal.issues)
+    const fields = { path: this.#path, revision: refusal.revision }
+    warn(this.#peer, `${message}; this peer keeps its last valid value`, fields)
   }
 
   async #check(key: KeyValue | undefined): Promise<Accepted<Output> | Refused> {

@@ -1,7 +1,17 @@
 /** Writes a file so that its path holds either the earlier content or all of the new. */
 import { randomUUID } from 'node:crypto'
+import { fstatSync } from 'node:fs'
 import { open, realpath, rename, rm, stat, writeFile } from 'node:fs/promises'
 import { dirname } from 'node:path'
+
+/** Whether the path names the file or pipe behind this descriptor, as `/dev/stdout` does for 1. */
+export async function isDescriptor(path: string, descriptor: number): Promise<boolean> {
+  const named = await stat(path, { bigint: true }).catch(() => undefined)
+  // Two streams may share a terminal or /dev/null without harm.
+  if (named === undefined || named.isCharacterDevice()) return false
+  const { dev, ino } = fstatSync(descriptor, { bigint: true })
+  return ino !== 0n && named.ino === ino && named.dev === dev
+}
 
 /** Only the owner can read the file, because values may be confidential. */
 export async function writeAtomically(

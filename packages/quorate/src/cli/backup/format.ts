@@ -150,6 +150,7 @@ function isCount(value: unknown): value is number {
 }
 
 function headerOf(record: Record<string, unknown>): Header {
+  if (!isCount(record.version)) throw damaged('its header has no format version')
   if (record.version !== version) {
     const text = `the backup has format version ${record.version}, and this release reads ${version}; use the release that wrote it`
     throw new Failure(exitCodes.damaged, text)

@@ -4,7 +4,7 @@ import type { Command } from 'commander'
 import { pipe } from 'it-pipe'
 import { realTime } from '../../real-time.ts'
 import { parseToken } from '../arguments.ts'
-import { writeAtomically } from '../backup/file.ts'
+import { isDescriptor, writeAtomically } from '../backup/file.ts'
 import { decodeBackup, encodeBackup, type Header } from '../backup/format.ts'
 import { restoreMarker } from '../backup/markers.ts'
 import { restore } from '../backup/restore.ts'
@@ -52,6 +52,12 @@ function describe({ keys, cluster, revision, createdAt }: Header): string {
 
 async function backUp(context: Context, file: string): Promise<void> {
   const { output, signal } = context
+  // Messages in the same stream would damage the backup.
+  const isStdout = file === '-' || (await isDescriptor(file, 1))
+  if (file !== '-' && (await isDescriptor(file, 2))) {
+    const text = `${file} also receives the command's messages; redirect stderr, or name another file`
+    throw new Failure(exitCodes.usage, text)
+  }
   const peer = await context.connect()
   const { cursor, keys: all } = await context.ask(peer, (options) =>
     readSubtree(peer, '/', options),
@@ -80,13 +86,13 @@ async function backUp(context: Context, file: string): Promise<void> {
       }
     },
     (source) => encodeBackup(header, source),
-    (chunks) => (file === '-' ? toStdout(context, chunks) : writeAtomically(file, chunks, signal)),
+    (chunks) => (isStdout ? toStdout(context, chunks) : writeAtomically(file, chunks, signal)),
   ).catch((error) => {
     signal.throwIfAborted()
     const problem = failureOf(error).message
     throw new Failure(exitCodes.failed, `cannot write the backup to ${file}: ${problem}`)
   })
-  if (file === '-') output.note(`Saved ${describe(header)}`)
+  if (isStdout) output.note(`Saved ${describe(header)}`)
   else await output.result({ file, ...header }, () => [`Saved ${describe(header)} to ${file}`])
 }
 

@@ -5,14 +5,15 @@ import { given } from '../../options/rules.ts'
 import { parseDuration, parseInteger, parsePath } from '../arguments.ts'
 import type { Context } from '../context.ts'
 import { unlessAborted } from '../deadline.ts'
-import { exitCodes, Failure } from '../failure.ts'
+import { exitCodes, Failure, hasCode } from '../failure.ts'
 import { examples } from '../help.ts'
 import { kindOf, readSubtree } from '../subtree.ts'
 import { table } from '../terminal/table.ts'
 import { encodeValue, safeText, shownValue } from '../terminal/text.ts'
+import { jsonProblem, looksLikeJson, readStdin } from '../value.ts'
 
-/** The highest `limits.valueBytes` that a cluster can have. */
-const maxValueBytes = 2 * 1024 * 1024
+/** An entry of a configuration's history. */
+const historyName = /^value-\d{16}$/
 
 interface Flags {
   readonly ifVersion?: number
@@ -34,7 +35,7 @@ export function addKeyCommands(program: Command, context: Context): void {
     .command('set')
     .description('set a key')
     .argument('<path>', 'the key', parsePath)
-    .argument('[value]', 'the value; by default it is read from stdin')
+    .argument('[value]', 'the value; with - or by default it is read from stdin')
     .addOption(ifVersion())
     .addOption(
       new Option('--ttl <duration>', 'create a key that expires; it must not exist yet')
@@ -83,9 +84,9 @@ async function get(context: Context, path: string): Promise<void> {
   await output.write(`${safeText(shownValue(key.value)).replace(/\n$/, '')}\n`)
 }
 
-function missing({ state }: Peer, path: string): Failure {
+function missing({ state }: Peer, path: string, use = '`quorate ls` lists'): Failure {
   const hasChildren = state.local.children(path).names.length > 0
-  const hint = hasChildren ? '; there are keys below it, which `quorate ls` lists' : ''
+  const hint = hasChildren ? `; there are keys below it, which ${use}` : ''
   return new Failure(exitCodes.notFound, `there is no key ${path}${hint}`)
 }
 
@@ -95,9 +96,16 @@ async function set(
   text: string | undefined,
   { ifVersion, ttl }: Flags,
 ): Promise<void> {
-  const value =
-    text === undefined ? await unlessAborted(readStdin(), context.signal) : Buffer.from(text)
+  const isPiped = text === undefined || text === '-'
+  const value = isPiped ? await unlessAborted(readStdin(), context.signal) : Buffer.from(text)
   const peer = await context.connect()
+  const before = await context.ask(peer, (options) => peer.state.get(path, options))
+  // An unset variable leaves no argument, and the stdin of a cron job is empty.
+  if (isPiped && value.length === 0 && before !== undefined && before.value.length > 0) {
+    const problem = `stdin is empty, so ${path} has not changed; to empty it, pass '' as the value`
+    throw new Failure(exitCodes.usage, problem)
+  }
+  checkValue(context, peer, path, value)
   const { revision, version } = await context.ask(peer, async (options) =>
     ttl === undefined
       ? await peer.state.set(path, value, { ...options, ...given({ ifVersion }) })
@@ -108,27 +116,30 @@ async function set(
   ])
 }
 
-async function readStdin(): Promise<Uint8Array> {
-  if (process.stdin.isTTY) {
-    throw new Failure(exitCodes.usage, 'give the value as an argument, or pipe it to stdin')
+/** Refuses a value that is almost certainly a mistake, and warns of one that may be. */
+function checkValue({ output }: Context, { state }: Peer, path: string, value: Buffer): void {
+  const isConfig = state.local
+    .children(`${path}/history`)
+    .names.some((name) => historyName.test(name))
+  const problem = isConfig || looksLikeJson(value) ? jsonProblem(value) : undefined
+  if (problem === undefined) return
+  if (isConfig) {
+    throw new Failure(
+      exitCodes.refused,
+      `${path} is a configuration and has not changed: ${problem}`,
+    )
   }
-  const chunks: Buffer[] = []
-  let size = 0
-  for await (const chunk of process.stdin) {
-    size += chunk.length
-    if (size > maxValueBytes) {
-      throw new Failure(exitCodes.refused, `no value can have more than ${maxValueBytes} bytes`)
-    }
-    chunks.push(chunk)
-  }
-  return Buffer.concat(chunks)
+  output.note(`quorate: warning: config() and state.json cannot read ${path}: ${problem}`)
 }
 
 async function remove(context: Context, path: string, flags: Flags): Promise<void> {
   const peer = await context.connect()
   const how = given({ recursive: flags.recursive, ifVersion: flags.ifVersion })
   const { revision } = await context.ask(peer, (options) =>
-    peer.state.delete(path, { ...options, ...how }),
+    peer.state.delete(path, { ...options, ...how }).catch((error) => {
+      if (!hasCode(error, 'ERR_QUORATE_KEY_MISSING') || flags.recursive) throw error
+      throw missing(peer, path, '--recursive deletes')
+    }),
   )
   await context.output.result({ path, revision }, () => [`Deleted ${path} (revision ${revision})`])
 }

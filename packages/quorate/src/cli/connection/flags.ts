@@ -1,5 +1,5 @@
 /** The flags that all commands share, and the peer options that they stand for. */
-import { readFile } from 'node:fs/promises'
+import { readAddressFile } from '@quorate/runtime'
 import { type Command, Option } from 'commander'
 import type { PeerOptions } from '../../options/peer-options.ts'
 import { type Listen, parseInteger, parseList, parseListen, parseTimeout } from '../arguments.ts'
@@ -7,7 +7,10 @@ import { pause } from '../deadline.ts'
 import { exitCodes, Failure } from '../failure.ts'
 import { apiServerTargets, type KubernetesFlags, kubernetesOf } from './kubernetes.ts'
 import { localHostFor } from './local-host.ts'
-import { readSecret } from './secret.ts'
+import { readSecrets } from './secret.ts'
+
+/** How many entries of a file are tried for a route. Each takes a socket and perhaps a lookup. */
+const maxRoutes = 64
 
 export interface SharedFlags extends KubernetesFlags {
   readonly cluster?: string
@@ -15,7 +18,7 @@ export interface SharedFlags extends KubernetesFlags {
   readonly dns?: readonly string[]
   readonly peersFile?: string
   readonly lan: boolean
-  readonly secretFile?: string
+  readonly secretFile?: readonly string[]
   readonly listen?: Listen
   readonly advertise?: string
   readonly transport?: 'tcp' | 'quic'
@@ -41,7 +44,10 @@ export function addSharedFlags(program: Command): void {
     flag('--kubernetes-port <port>', "the peers' port in those pods").argParser(parseInteger),
     flag('--kubernetes-container <name>', 'the container that runs the peer'),
     new Option('--no-lan', 'do not use multicast DNS (env: QUORATE_LAN=false)'),
-    flag('--secret-file <file>', 'a file with the secret; or set QUORATE_SECRET'),
+    flag(
+      '--secret-file <file>',
+      'the secret, or set QUORATE_SECRET; twice during a rotation',
+    ).argParser((file, earlier: readonly string[] = []) => [...earlier, file]),
     flag('--listen <host[:port]>', 'by default, the route to the peers').argParser(parseListen),
     flag('--advertise <host:port>', 'where the peers reach this process, behind NAT'),
     flag('--transport <name>', "the cluster's transport").choices(['tcp', 'quic']),
@@ -78,7 +84,7 @@ export async function peerOptionsOf(flags: SharedFlags): Promise<PeerOptions> {
   if (cluster === undefined) {
     throw new Failure(exitCodes.usage, 'name the cluster with --cluster or QUORATE_CLUSTER')
   }
-  const secret = await readSecret(flags.secretFile)
+  const secret = await readSecrets(flags.secretFile)
   const kubernetes = kubernetesOf(flags)
   const listed = [...seeds, ...dns, ...(await addressesIn(peersFile))]
   const targets = kubernetes === undefined ? listed : [...apiServerTargets(), ...listed]
@@ -107,6 +113,7 @@ export async function peerOptionsOf(flags: SharedFlags): Promise<PeerOptions> {
 
 /** Only helps to choose a route. The peer reads the file itself, and reports its problems. */
 async function addressesIn(file: string | undefined): Promise<string[]> {
-  const text = file === undefined ? '' : await readFile(file, 'utf8').catch(() => '')
-  return parseList(text.replace(/#.*/g, '')).filter((entry) => /:\d+$/.test(entry))
+  const text = file === undefined ? '' : await readAddressFile(file).catch(() => '')
+  const entries = parseList(text.replace(/#.*/g, '')).filter((entry) => /:\d+$/.test(entry))
+  return [...new Set(entries)].slice(0, maxRoutes)
 }

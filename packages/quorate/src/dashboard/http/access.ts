@@ -48,7 +48,7 @@ export class Access {
     }
 
     if (headers.origin === undefined) return
-    const origin = URL.parse(headers.origin)
+    const origin = URL.canParse(headers.origin) ? new URL(headers.origin) : undefined
     // A proxy may replace Host or drop its port. The origin then has the public name.
     if (origin?.host !== host && !this.#allowedHosts.has(origin?.hostname ?? '')) {
       throw new HttpError(403, 'the request comes from another origin than the dashboard')

@@ -1,0 +1,20 @@
+import assert from 'node:assert/strict'
+import { createTestCluster } from 'quorate/testing'
+import { config } from '../../src/config/config.ts'
+
+describe('a configuration whose stored value is refused', () => {
+  it('tells the logger, in a running replica and in one that starts', async () => {
+    const messages = []
+    const ignore = () => {}
+    const warn = (_, message) => messages.push(message)
+    const logger = { debug: ignore, info: ignore, warn, error: warn }
+    await using cluster = await createTestCluster({ size: 1, logger })
+    const [peer] = cluster.peers
+    const warnings = () => messages.filter((text) => /^\/settings: .*not valid JSON/.test(text))
+    await using running = await config(peer, '/settings', { defaults: { limit: 1 } })
+    await peer.state.text.set('/settings', '{ "limit": 2, }')
+    await cluster.until(() => warnings().length === 1)
+    await using started = await config(peer, '/settings', { defaults: { limit: 1 } })
+    assert.deepEqual([warnings().length, running.value.limit, started.value.limit], [2, 1, 1])
+  })
+})
