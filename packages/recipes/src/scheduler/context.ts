@@ -29,6 +29,8 @@ export interface ScheduleContext extends SettledOptions {
   readonly stopped: AbortSignal
   /** Aborts when the scheduler is stopped or its peer drains. No run starts after that. */
   readonly leaving: AbortSignal
+  /** Makes a drain wait for this scheduler, until the result is called. */
+  readonly beginJob: () => () => void
   /**
    * The end of this peer's latest attempt, with the revision of its key. If leadership was lost
    * before the end was recorded, and this peer leads next, it records the true outcome.

@@ -8,8 +8,9 @@
 import type { Json } from 'quorate'
 import type { RecipeState } from '../arguments.ts'
 import { nameOfSegment, segmentOf } from '../names/escaping.ts'
-import { recipePath } from '../names/recipe-keys.ts'
+import { longestKey, recipePath } from '../names/recipe-keys.ts'
 import { recordIn } from '../values/json.ts'
+import { isRefusal } from '../values/outcomes.ts'
 import { latest } from './rule.ts'
 
 export type Local = RecipeState['local']
@@ -41,7 +42,17 @@ export function keysOf(name: string): ScheduleKeys {
   }
 }
 
-/** Lists the names that have a record or a candidate. It omits a name that its key has cut short. */
+/** @throws QuorateError ERR_QUORATE_PATH: a key of the schedule exceeds `limits.pathBytes` */
+export function checkKeys(local: Local, keys: ScheduleKeys): void {
+  for (const path of [longestKey('elections', keys.election), keys.record, keys.handover]) {
+    local.get(path)
+  }
+}
+
+/**
+ * Lists the names that have a record or a candidate. It omits a name that its key has cut short, and
+ * one that no scheduler could use.
+ */
 export function storedNames(local: Local): string[] {
   const names = new Set<string>()
   for (const name of keysBelow(local, '/recipes/schedules')) names.add(name)
@@ -53,7 +64,17 @@ export function storedNames(local: Local): string[] {
     const { name, isTruncated } = nameOfSegment(segment)
     if (!isTruncated) names.add(name)
   }
-  return [...names].sort()
+  return [...names].filter((name) => isUsable(local, name)).sort()
+}
+
+function isUsable(local: Local, name: string): boolean {
+  try {
+    checkKeys(local, keysOf(name))
+    return true
+  } catch (error) {
+    if (isRefusal(error, 'ERR_QUORATE_PATH')) return false
+    throw error
+  }
 }
 
 /** Yields the keys at any depth below the folder, relative to it. */

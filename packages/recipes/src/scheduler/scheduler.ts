@@ -6,11 +6,16 @@
  * run, another peer repeats the run only if `attempts` allows. A resource that a paused leader must
  * not touch has to compare fencing tokens.
  */
-import { type AbortOptions, OperationAbandonedError, onAbort, type QuorateError } from 'quorate'
+import {
+  type AbortOptions,
+  type Jobs,
+  OperationAbandonedError,
+  onAbort,
+  type QuorateError,
+} from 'quorate'
 import { checkName, checkOptions, checkPeer } from '../arguments.ts'
 import type { Held } from '../ephemeral/held.ts'
 import { releasedError } from '../errors.ts'
-import { longestKey } from '../names/recipe-keys.ts'
 import type { KeyPeer } from '../values/key-peer.ts'
 import { capacityRetryMs, isCapacityError, isRefusal } from '../values/outcomes.ts'
 import { unlessAborted } from '../waiting/abort.ts'
@@ -21,7 +26,7 @@ import { textOf } from '../warning.ts'
 import { electionOf } from './candidates.ts'
 import type { ScheduleContext, SchedulerClock } from './context.ts'
 import type { ScheduleRun } from './history.ts'
-import { keysOf } from './keys.ts'
+import { checkKeys, keysOf } from './keys.ts'
 import { ScheduleLeader } from './leader.ts'
 import { type SchedulerOptions, settleOptions } from './options.ts'
 import { readRecord } from './record.ts'
@@ -81,9 +86,7 @@ export function startScheduler(
   const settled = settleOptions(options)
   const keys = keysOf(name)
   // Validate the scheduler's paths now, rather than in the background.
-  for (const path of [longestKey('elections', keys.election), keys.record, keys.handover]) {
-    peer.state.local.get(path)
-  }
+  checkKeys(peer.state.local, keys)
   const reporter = new Reporter(peer, name, clock.now)
   const jobs = jobsOf(peer)
   const startedAt = clock.now()
@@ -97,9 +100,10 @@ class RunningScheduler implements Scheduler {
   /** Whether a warning has said that the scheduler cannot run, and it still cannot. */
   #isBlocked = false
 
-  constructor(context: Omit<ScheduleContext, 'stopped' | 'leaving'>) {
+  constructor(context: Omit<ScheduleContext, 'stopped' | 'leaving' | 'beginJob'>) {
     const leaving = eitherSignal(this.#end.signal, context.jobs.draining)
-    this.#context = { ...context, stopped: this.#end.signal, leaving: leaving.signal }
+    const beginJob = sharedJob(context.jobs, `schedule ${JSON.stringify(context.name)}`)
+    this.#context = { ...context, stopped: this.#end.signal, leaving: leaving.signal, beginJob }
     this.#ended = this.#keep().finally(leaving.release)
   }
 
@@ -150,11 +154,11 @@ class RunningScheduler implements Scheduler {
   }
 
   async #lead(held: Held): Promise<void> {
-    const { jobs, name, keys } = this.#context
+    const { jobs, keys, beginJob } = this.#context
     // A drain waits until the next peer can lead, not only for the run.
     let endJob = () => {}
     const unsubscribe = onAbort(jobs.draining, () => {
-      endJob = jobs.begin(`schedule ${JSON.stringify(name)}`)
+      endJob = beginJob()
     })
     try {
       await using _ = held
@@ -187,5 +191,17 @@ class RunningScheduler implements Scheduler {
     if (!this.#isBlocked) reporter.warn(` cannot run, and keeps trying: ${textOf(error)}`)
     this.#isBlocked = true
     await clock.wait(capacityRetryMs, leaving)
+  }
+}
+
+/** Like `jobs.begin`, but calls that overlap count as one job, so that a drain names it once. */
+function sharedJob(jobs: Jobs, description: string): () => () => void {
+  let users = 0
+  let end = () => {}
+  return () => {
+    if (users++ === 0) end = jobs.begin(description)
+    return () => {
+      if (--users === 0) end()
+    }
   }
 }

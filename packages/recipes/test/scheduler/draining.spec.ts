@@ -58,7 +58,7 @@ describe('a scheduler in a drain', function () {
     await cluster.advance(1_000)
     assert.equal(seen.length, 1)
     cleanedUp.resolve()
-    assert.deepEqual([...new Set((await drained).interrupted)], ['schedule "job"'])
+    assert.deepEqual((await drained).interrupted, ['schedule "job"'])
     await cluster.until(() => next.signal.aborted)
     const history = (await next.history()).map(({ outcome, peer }) => `${outcome} ${peer}`)
     assert.deepEqual(history, ['succeeded peer-2', 'interrupted peer-1'])

@@ -60,6 +60,19 @@ describe('a schedule seen from another peer', function () {
     assert.deepEqual(scheduleStatus(peers[2], 'a'), { ...status, peers: 0 })
   })
 
+  it('is not listed if a foreign key has a name that no scheduler could use', async () => {
+    await using logged = await loggedCluster()
+    const { cluster, peers } = logged
+    await peers[0].state.text.set(`/recipes/schedules/${'x'.repeat(1_000)}`, '')
+    for (const peer of [peers[0], peers[1]]) {
+      for (const name of ['a', 'b']) scheduler(peer, name, { schedule: { every: 100 }, run() {} })
+    }
+    const leaderOf = (name: string) => scheduleStatus(peers[0], name).history[0]?.peer
+    await cluster.advance(200)
+    assert.deepEqual(scheduleNames(peers[0]), ['a', 'b'])
+    await cluster.until(() => leaderOf('a') && leaderOf('b') && leaderOf('a') !== leaderOf('b'))
+  })
+
   it('is readable and runs although its keys are damaged', async () => {
     await using logged = await loggedCluster({ size: 1 })
     const { cluster, peers } = logged

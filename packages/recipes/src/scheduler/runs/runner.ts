@@ -108,10 +108,10 @@ export class Runner {
     claim: Claim | undefined,
     previous: StoredRun | undefined,
   ): Promise<Attempted | undefined> {
-    const { peer, jobs, name, clock, leaving } = this.#context
+    const { peer, clock, leaving, beginJob } = this.#context
     const { held, candidate, signal, store } = this.#leading
     if (signal.aborted) return undefined
-    const end = jobs.begin(`schedule ${JSON.stringify(name)}`)
+    const end = beginJob()
     try {
       const starter = { peer: peer.name, candidate, startedAt: clock.now() }
       const run = { at, isTriggered, last, attempt, ...starter }
