@@ -1,5 +1,6 @@
 /** Converts between the bytes of a key and text or JSON. Every error names the key's path. */
 import { QuorateError } from '@quorate/kernel'
+import { stringifyJson } from './json-text.ts'
 
 export interface Codec {
   /** @throws QuorateError ERR_QUORATE_VALUE */
@@ -36,15 +37,12 @@ export const textCodec: Codec = {
 
 export const jsonCodec: Codec = {
   encode(path, value) {
-    let text: string | undefined
     try {
-      text = JSON.stringify(value, refuseLoss)
+      return encoder.encode(stringifyJson(value))
     } catch (cause) {
       const why = cause instanceof Error ? `: ${cause.message}` : ''
       throw valueError(path, `cannot be stored as JSON${why}`, { cause })
     }
-    if (text === undefined) throw valueError(path, `cannot be stored as JSON: got ${typeof value}`)
-    return encoder.encode(text)
   },
   decode(path, bytes) {
     try {
@@ -53,18 +51,6 @@ export const jsonCodec: Codec = {
       throw decodeError(path, 'JSON', cause)
     }
   },
-}
-
-/** Objects whose contents `JSON.stringify` drops or garbles without an error. */
-const lossyTypes = [Map, Set, Promise, ArrayBuffer, Uint8Array]
-
-/** A replacer for `JSON.stringify` that throws where data would be lost silently. */
-function refuseLoss(field: string, value: unknown): unknown {
-  const isLostNumber = typeof value === 'number' && !Number.isFinite(value)
-  const type = typeof value === 'object' && lossyTypes.find((type) => value instanceof type)
-  if (!isLostNumber && !type) return value
-  const where = field === '' ? '' : ` in the field ${JSON.stringify(field)}`
-  throw new TypeError(`JSON has no ${type ? type.name : value}${where}`)
 }
 
 function valueError(path: string, problem: string, options?: ErrorOptions): QuorateError {

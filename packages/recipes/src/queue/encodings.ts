@@ -1,5 +1,5 @@
 /** How a queue turns its items into bytes and back. */
-import { type KeyValue, QuorateError } from 'quorate'
+import { type KeyValue, QuorateError, stringifyJson } from 'quorate'
 
 export interface Encoding<T> {
   /** @throws QuorateError ERR_QUORATE_VALUE; `path` names the queue */
@@ -35,15 +35,12 @@ export const textEncoding: Encoding<string> = {
 export function jsonEncoding<T>(): Encoding<T> {
   return {
     encode(value, path) {
-      const text = `a JSON item of ${path} must be JSON-serializable`
-      let json: string | undefined
       try {
-        json = JSON.stringify(value)
+        return Buffer.from(stringifyJson(value))
       } catch (cause) {
-        throw valueError(path, text, cause)
+        const why = cause instanceof Error ? `: ${cause.message}` : ''
+        throw valueError(path, `a JSON item of ${path} must be JSON-serializable${why}`, cause)
       }
-      if (json === undefined) throw valueError(path, text)
-      return new TextEncoder().encode(json)
     },
     decode(bytes, path) {
       try {
