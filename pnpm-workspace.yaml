@@ -9,6 +9,7 @@ allowBuilds:
   "@parcel/watcher": false
   classic-level: false
   esbuild: false
+  msgpackr-extract: false
   node: true
   protobufjs: false
 

@@ -10,6 +10,7 @@ const programs = new Map([
   ['learners', './overhead/learners.ts'],
   ['many', './membership/many.ts'],
   ['membership', './membership/main.ts'],
+  ['queue', './queue/main.ts'],
   ['recipes', './recipes/main.ts'],
   ['scale', '../../membership/bench/scale.ts'],
   ['snapshots', './overhead/snapshots.ts'],

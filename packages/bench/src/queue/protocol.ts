@@ -1,0 +1,68 @@
+/** What the queue benchmark asks of a process, whichever system it runs. */
+import { setTimeout as sleep } from 'node:timers/promises'
+import { monotonicMs } from '@quorate/test-support/monotonic'
+import { report } from '@quorate/test-support/processes/parent'
+
+export type Request =
+  | { type: 'fill'; queue: string; count: number; delayMs: number }
+  | { type: 'work'; queue: string; concurrency: number; forMs: number }
+  | { type: 'hold'; queue: string }
+  | { type: 'role' }
+
+export type Message =
+  | { type: 'ready' }
+  | { type: 'filled' }
+  /** `ms` runs from the worker's start to the start of its last job. */
+  | { type: 'worked'; count: number; ms: number }
+  | { type: 'holding' }
+  | { type: 'started'; at: number }
+  | { type: 'role'; isLeader: boolean }
+
+export interface Driver {
+  /** Adds this many jobs at once. */
+  readonly put: (queue: string, count: number, delayMs: number) => Promise<unknown>
+  /** Starts a worker, and returns the function that stops it. */
+  readonly work: (
+    queue: string,
+    concurrency: number,
+    handler: () => Promise<void>,
+  ) => Promise<() => Promise<void>>
+  readonly isLeader: () => boolean
+}
+
+export const payload = { to: 'someone@example.com', template: 'welcome' }
+
+const jobsPerPut = 1_000
+
+export function serve(driver: Driver): void {
+  process.on('message', async (request: Request) => report(await answer(driver, request)))
+  report<Message>({ type: 'ready' })
+}
+
+async function answer(driver: Driver, request: Request): Promise<Message> {
+  switch (request.type) {
+    case 'fill':
+      for (let left = request.count; left > 0; left -= jobsPerPut)
+        await driver.put(request.queue, Math.min(left, jobsPerPut), request.delayMs)
+      return { type: 'filled' }
+    case 'work': {
+      let [count, last] = [0, 0]
+      const stop = await driver.work(request.queue, request.concurrency, async () => {
+        count++
+        last = performance.now()
+      })
+      const [start, before] = [performance.now(), count]
+      await sleep(request.forMs)
+      await stop()
+      return { type: 'worked', count, ms: ((last - start) * count) / Math.max(1, count - before) }
+    }
+    case 'hold':
+      await driver.work(request.queue, 1, () => {
+        report<Message>({ type: 'started', at: monotonicMs() })
+        return new Promise(() => {})
+      })
+      return { type: 'holding' }
+    case 'role':
+      return { type: 'role', isLeader: driver.isLeader() }
+  }
+}

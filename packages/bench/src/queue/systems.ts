@@ -1,0 +1,75 @@
+/** Starts the systems of the queue benchmark, on loopback. */
+import { execFileSync, spawn } from 'node:child_process'
+import { join } from 'node:path'
+import { fileURLToPath } from 'node:url'
+import { installedProgram } from '@quorate/tools/built-program'
+import type { PeerOptions } from 'quorate'
+import { freePorts } from '../compare/systems/system.ts'
+import { Child, Forked, scratchDirectory } from '../harness/child.ts'
+import type { Message, Request } from './protocol.ts'
+
+export type Process = Forked<Message, Request>
+
+/** Starts the application's process with this number, from 0 to 2, or starts it again. */
+export type Start = (index: number) => Promise<Process>
+
+const host = '127.0.0.1'
+const limitMs = 120_000
+
+let installed: Promise<string> | undefined
+
+async function ready(program: string, argument: string): Promise<Process> {
+  const started: Process = new Forked(program, [argument], { limitMs })
+  await started.next('ready')
+  return started
+}
+
+/** Three voters with disks, as the installed package. */
+export async function quorate(): Promise<Start> {
+  installed ??= installedProgram(new URL('quorate-process.ts', import.meta.url))
+  const program = await installed
+  const directory = scratchDirectory()
+  const ports = await freePorts(host, 3)
+  return (index) => {
+    const options: PeerOptions = {
+      cluster: 'queue-benchmark',
+      listen: { host, port: ports[index] ?? 0 },
+      discovery: { lan: false, seeds: ports.map((port) => `${host}:${port}`) },
+      bootstrap: { expect: 3 },
+      storage: { directory: join(directory, `p${index}`) },
+    }
+    return ready(program, JSON.stringify(options))
+  }
+}
+
+/** Returns undefined if Redis is not installed. */
+export function redisVersion(): string | undefined {
+  try {
+    return /v=(\S+)/.exec(execFileSync('redis-server', ['--version'], { encoding: 'utf8' }))?.[1]
+  } catch {
+    return undefined
+  }
+}
+
+/** One Redis server that syncs every write, without a replica. */
+export async function bullmq(): Promise<Start> {
+  const [port] = await freePorts(host, 1)
+  const settings = {
+    bind: host,
+    port,
+    dir: scratchDirectory(),
+    save: '',
+    appendonly: 'yes',
+    appendfsync: 'always',
+  }
+  const args = Object.entries(settings).flatMap(([name, value]) => [`--${name}`, `${value}`])
+  const redis = new Child(spawn('redis-server', args, { stdio: ['ignore', 'pipe', 'inherit'] }))
+  await new Promise<void>((resolve, reject) => {
+    redis.process.stdout?.on('data', (text) => {
+      if (`${text}`.includes('Ready to accept')) resolve()
+    })
+    redis.process.once('exit', (code) => reject(new Error(`redis-server exited with ${code}`)))
+  })
+  const program = fileURLToPath(new URL('bullmq-process.ts', import.meta.url))
+  return () => ready(program, `${port}`)
+}
