@@ -21,8 +21,9 @@
  *   consumer's key replaces if the store is full. If that consumer dies, other writes may use the
  *   space. Later items then go first, until a take finds space and reserves it again.
  *
- * Competing producers take turns, and so do competing consumers (`turn.ts`). A take costs more with
- * each item that is held, so the queue suits up to hundreds of consumers. It is not a message broker.
+ * Competing producers take turns, and so do competing consumers (`turn.ts`). Workers have their own
+ * line (`worker/line.ts`). A take costs more with each item that is held, so the queue suits up to
+ * hundreds of items in progress. It is not a message broker.
  */
 import type { AbortOptions } from 'quorate'
 import { checkName, checkOptions, checkPeer, type RecipePeer, requireFields } from '../arguments.ts'
@@ -34,6 +35,8 @@ import { bytesEncoding, type Encoding, jsonEncoding, textEncoding } from './enco
 import { QueueKeys } from './keys.ts'
 import { type Management, management } from './management.ts'
 import { type Producer, producer } from './producer.ts'
+import { checkedSettings, type ProcessOptions, type QueueHandler } from './worker/options.ts'
+import { type QueueWorker, startWorker } from './worker/worker.ts'
 
 export interface QueueOptions {
   /**
@@ -53,7 +56,15 @@ export interface Queue<T = Uint8Array> extends Producer<T>, Consumer<T> {
 }
 
 /** All calls of a queue. */
-export interface WorkQueue<T = Uint8Array> extends Queue<T>, Management<T> {}
+export interface WorkQueue<T = Uint8Array> extends Queue<T>, Management<T> {
+  /**
+   * Starts a worker that calls `handler` for each item, until `stop()`, a drain or the peer's stop.
+   * An item whose handler throws is tried again after a delay, and kept as failed after its last attempt.
+   *
+   * @throws QuorateError ERR_QUORATE_OPTION
+   */
+  process: (handler: QueueHandler<T>, options?: ProcessOptions) => QueueWorker
+}
 
 /** The same queue with decoded items. `T` is not checked at run time. */
 export interface QueueViews<T = unknown> {
@@ -80,6 +91,15 @@ export function queue<T = unknown>(
     ...producer(peer, keys, { capacity, encode }),
     ...consumer(peer, keys, decode),
     ...management(peer, keys, decode),
+    process: (handler, options = {}) =>
+      startWorker({
+        peer,
+        name,
+        keys,
+        decode,
+        handler,
+        settings: checkedSettings(handler, options),
+      }),
     async count(options = {}) {
       checkOptions(options)
       await peer.state.sync(options)

@@ -1,0 +1,150 @@
+/**
+ * A worker's hold on one item. It is the same as that of `take`: a change of the item's counter, and
+ * an ephemeral key below it. The claim also records the attempt, so a crash has used it.
+ *
+ * Safety: the holder's key has a name that is never used again, and every later write of the claim
+ * checks that key. A write therefore has no effect once the item is lost, whenever it arrives, also in
+ * a later session or a recovered cluster.
+ */
+import { randomUUID } from 'node:crypto'
+import { type KeyValue, type Transaction, tokenOf } from 'quorate'
+import { abandonKey } from '../../ephemeral/removal.ts'
+import { setIfSame } from '../../values/compare-and-set.ts'
+import type { KeyState } from '../../values/key-peer.ts'
+import { unlessAborted } from '../../waiting/abort.ts'
+import { placeholderName, type QueueKeys, type StoredItem, taker } from '../keys.ts'
+import { type Label, labelOf } from '../labels.ts'
+import { empty } from '../steps.ts'
+
+/** A free item, with what its keys say about earlier attempts. */
+export interface Candidate {
+  readonly item: StoredItem
+  readonly label: Label
+  readonly takings: string
+  readonly counter: KeyValue | undefined
+  /** The attempts so far. Those beyond the label's ended without a result: their workers crashed. */
+  readonly used: number
+}
+
+export function candidateOf(state: KeyState, keys: QueueKeys, item: StoredItem): Candidate {
+  const label = labelOf(item.name)
+  const takings = keys.takingsOf(item.key.path)
+  const counter = state.local.get(takings)
+  const text = counter?.value.length ? Buffer.from(counter.value).toString() : ''
+  const used = /^\d{1,4}$/.test(text) ? Number(text) : label.attempts
+  return { item, label, takings, counter, used }
+}
+
+export class Claim {
+  readonly candidate: Candidate
+  readonly holder: string
+  /** Aborts when the session that owns the holder's key ends. */
+  readonly sessionSignal: AbortSignal
+  /** Set when the claim has committed. */
+  fencingToken = 0n
+  readonly #state: KeyState
+  readonly #session: string
+
+  constructor(state: KeyState, candidate: Candidate, holderName: string) {
+    this.candidate = candidate
+    this.holder = `${candidate.takings}/${holderName}`
+    this.sessionSignal = state.session.signal
+    this.#state = state
+    this.#session = state.session.id
+  }
+
+  get isSessionValid(): boolean {
+    const { session } = this.#state
+    return session.id === this.#session && !this.sessionSignal.aborted && session.isHeld
+  }
+
+  /** Checks the clocks and this replica on each read. */
+  get isHeld(): boolean {
+    return this.isSessionValid && this.#state.local.get(this.holder) !== undefined
+  }
+
+  /** Adds the step that makes a transaction fail unless this claim still holds the item. */
+  guard(transaction: Transaction): Transaction {
+    return transaction.check(this.holder, { version: 1 })
+  }
+
+  /** Adds the step that takes back the attempt which the claim has recorded. */
+  refund(transaction: Transaction): Transaction {
+    return transaction.set(this.candidate.takings, Buffer.from(`${this.candidate.used}`))
+  }
+
+  /** Deletes the holder's key in the background. A session that only seemed to end would keep it. */
+  abandon(): void {
+    abandonKey(this.#state, this.holder, this.#session)
+  }
+}
+
+export interface ClaimRequest {
+  readonly candidates: readonly Candidate[]
+  /** The most attempts to record. */
+  readonly attempts: number
+  readonly itemsPerTransaction: number
+  /** The store must not grow, so each holder's key replaces a placeholder. */
+  readonly isStoreFull: boolean
+}
+
+/**
+ * Claims the items in pipelined transactions. Each one requires the one before, so items are first
+ * taken in order. `error` is the failure of the first one that did not commit. The session must be valid.
+ */
+export async function claimAll(
+  state: KeyState,
+  request: ClaimRequest,
+): Promise<{ readonly claims: Claim[]; readonly error?: unknown }> {
+  const { candidates, itemsPerTransaction } = request
+  // It sorts after the placeholder, and is so much shorter that the counter's value fits too.
+  const holderName = `${taker}w${randomUUID().slice(-11)}`
+  const all = candidates.map((candidate) => new Claim(state, candidate, holderName))
+  const commits: Promise<Claim[]>[] = []
+  for (let from = 0; from < all.length; from += itemsPerTransaction) {
+    const claims = all.slice(from, from + itemsPerTransaction)
+    const transaction = state.transaction()
+    all[from - 1]?.guard(transaction)
+    for (const claim of claims) addClaim(state, transaction, claim, request)
+    commits.push(commit(state, transaction, claims))
+  }
+  const results = await Promise.allSettled(commits)
+  const claims = results.flatMap((result) => (result.status === 'fulfilled' ? result.value : []))
+  const failure = results.find((result) => result.status === 'rejected')
+  return failure === undefined ? { claims } : { claims, error: failure.reason }
+}
+
+function addClaim(
+  state: KeyState,
+  transaction: Transaction,
+  { candidate: { takings, counter, used }, holder }: Claim,
+  { attempts, isStoreFull }: ClaimRequest,
+): void {
+  const value = Buffer.from(`${used < attempts ? used + 1 : used}`)
+  setIfSame(transaction, { path: takings, value, read: counter })
+  const placeholder = `${takings}/${placeholderName}`
+  if (isStoreFull && state.local.get(placeholder) !== undefined) transaction.delete(placeholder)
+  transaction.create(holder, empty, { ephemeral: true })
+}
+
+async function commit(
+  state: KeyState,
+  transaction: Transaction,
+  claims: Claim[],
+): Promise<Claim[]> {
+  const { sessionSignal } = claims[0] as Claim
+  const committed = transaction.commit()
+  try {
+    // In a minority the commit would wait for ever.
+    const { revision } = await unlessAborted(committed, sessionSignal)
+    const token = tokenOf(state.cursor.epoch, revision)
+    for (const claim of claims) claim.fencingToken = token
+    return claims
+  } catch (error) {
+    const abandon = () => {
+      for (const claim of claims) if (state.local.get(claim.holder)) claim.abandon()
+    }
+    void committed.then(abandon, abandon)
+    throw error
+  }
+}

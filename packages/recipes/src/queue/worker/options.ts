@@ -1,0 +1,63 @@
+/** What an application gives to `process`, and what its handler gets. */
+import { requireFields } from '../../arguments.ts'
+import { requireRule, requireWhole } from '../../errors.ts'
+
+/** One attempt at an item. */
+export interface QueueJob<T = Uint8Array> {
+  readonly value: T
+  /** The id that `put` was given. */
+  readonly id: string | undefined
+  /** Counts from 1. Work on the item may have begun before, even at 1, if a drain interrupted it. */
+  readonly attempt: number
+  /**
+   * Aborts at the timeout (ERR_QUORATE_JOB_TIMEOUT), at a drain's deadline, or when the item may be
+   * lost. After that, returning no longer completes the item.
+   */
+  readonly signal: AbortSignal
+  /** Whether this handler still has the item to itself. Each read checks the clocks. */
+  readonly isHeld: boolean
+  /** Higher than the token of every earlier attempt at this item. */
+  readonly fencingToken: bigint
+}
+
+/** Returning completes the item. Throwing fails the attempt. */
+export type QueueHandler<T = Uint8Array> = (job: QueueJob<T>) => unknown
+
+export interface ProcessOptions {
+  /** How many items this worker handles at once, up to 1,000. @default 1 */
+  readonly concurrency?: number | undefined
+  /** How often an item is tried before it is kept as failed, up to 1,000. @default 3 */
+  readonly attempts?: number | undefined
+  /** The delay before the second attempt. It doubles with each further one, up to an hour. @default 1000 */
+  readonly backoffMs?: number | undefined
+  /** Aborts the handler's signal and fails the attempt after this time. @default no limit */
+  readonly timeoutMs?: number | undefined
+}
+
+export interface WorkerSettings {
+  readonly concurrency: number
+  readonly attempts: number
+  readonly backoffMs: number
+  readonly timeoutMs: number | undefined
+}
+
+const maxTimerMs = 2 ** 31 - 1
+const maxBackoffMs = 3_600_000
+
+/** @throws QuorateError ERR_QUORATE_OPTION */
+export function checkedSettings(handler: unknown, options: ProcessOptions): WorkerSettings {
+  const rule = 'a function, as in process(handler, options)'
+  requireRule('handler', handler, typeof handler === 'function', rule)
+  requireFields(undefined, options, ['concurrency', 'attempts', 'backoffMs', 'timeoutMs'])
+  const { concurrency = 1, attempts = 3, backoffMs = 1_000, timeoutMs } = options
+  requireWhole('concurrency', concurrency, 1, 1_000)
+  requireWhole('attempts', attempts, 1, 1_000)
+  requireWhole('backoffMs', backoffMs, 0, maxTimerMs)
+  if (timeoutMs !== undefined) requireWhole('timeoutMs', timeoutMs, 1, maxTimerMs)
+  return { concurrency, attempts, backoffMs, timeoutMs }
+}
+
+/** The delay after this attempt has failed. A `backoffMs` above the maximum does not grow. */
+export function backoffAfter(attempt: number, { backoffMs }: WorkerSettings): number {
+  return Math.max(backoffMs, Math.min(backoffMs * 2 ** (attempt - 1), maxBackoffMs))
+}

@@ -1,0 +1,146 @@
+/** Records the results of one worker's attempts. Results of the same moment share a transaction. */
+import { OperationAbandonedError, type Transaction } from 'quorate'
+import type { KeyPeer } from '../../values/key-peer.ts'
+import { capacityRetryMs, isRefusal } from '../../values/outcomes.ts'
+import { unlessAborted } from '../../waiting/abort.ts'
+import { jobsOf } from '../../waiting/jobs.ts'
+import { warn } from '../../warning.ts'
+import { Alarm } from '../alarm.ts'
+import type { QueueKeys } from '../keys.ts'
+import { newPlace } from '../labels.ts'
+import { addAt, deleteItem, isConflict, maxSteps, removeFromPlace } from '../steps.ts'
+import type { Claim } from './claim.ts'
+
+interface Completion {
+  readonly claim: Claim
+  readonly resolve: (isRecorded: boolean | Promise<boolean>) => void
+}
+
+/** A completion has up to five steps. */
+const completionsPerTransaction = Math.floor(maxSteps / 5)
+
+const maxErrorLength = 1_000
+const shortErrorLength = 100
+
+/** Every method resolves with whether the result is known to be recorded, and never rejects. */
+export class Results {
+  readonly #peer: KeyPeer
+  readonly #keys: QueueKeys
+  readonly #completions: Completion[] = []
+
+  constructor(peer: KeyPeer, keys: QueueKeys) {
+    this.#peer = peer
+    this.#keys = keys
+  }
+
+  /** Deletes the item. */
+  complete(claim: Claim): Promise<boolean> {
+    return new Promise((resolve) => {
+      if (this.#completions.push({ claim, resolve }) === 1) queueMicrotask(this.flush)
+    })
+  }
+
+  /** Sends the gathered completions now, so that they precede the next claim. */
+  readonly flush = (): void => {
+    while (this.#completions.length > 0)
+      void this.#completeAll(this.#completions.splice(0, completionsPerTransaction))
+  }
+
+  /** Moves the item aside until its next attempt. */
+  delay(claim: Claim, attempts: number, delayMs: number): Promise<boolean> {
+    const { item, label } = claim.candidate
+    const dueMs = Math.floor(jobsOf(this.#peer).time.dateNow() + delayMs)
+    const place = newPlace('delayed', dueMs, { id: label.id, attempts })
+    return this.#write(claim, (transaction) => {
+      removeFromPlace(transaction, this.#keys, item)
+      addAt(transaction, this.#keys, { place, value: item.key.value })
+    })
+  }
+
+  /** Keeps the item as failed. */
+  async fail(claim: Claim, attempts: number, error: string): Promise<boolean> {
+    const { item, label } = claim.candidate
+    const nowMs = Math.floor(jobsOf(this.#peer).time.dateNow())
+    const place = newPlace('failed', nowMs, { id: label.id, attempts })
+    const path = this.#keys.pathOf(place)
+    const addError = (transaction: Transaction, length: number) =>
+      transaction.create(`${path}/error`, Buffer.from(error.slice(0, length)))
+    let hasError = true
+    const isRecorded = await this.#write(claim, (transaction, isTooLarge) => {
+      removeFromPlace(transaction, this.#keys, item)
+      addAt(transaction, this.#keys, { place, value: item.key.value })
+      hasError = !isTooLarge
+      if (hasError) addError(transaction, maxErrorLength)
+    })
+    if (!isRecorded || hasError) return isRecorded
+    // The error fitted neither the transaction nor the store. The logger has it in any case.
+    const transaction = this.#peer.state.transaction().check(path, { version: 1 })
+    await this.#commit(claim, () => addError(transaction, shortErrorLength)).catch(() => {})
+    return true
+  }
+
+  /** Takes back the attempt and keeps the item, in case the process ends before the handler does. */
+  async refund(claim: Claim): Promise<void> {
+    const build = () => claim.refund(claim.guard(this.#peer.state.transaction()))
+    await this.#commit(claim, build).catch(() => {})
+  }
+
+  /** Frees the item in its old position, without using an attempt. */
+  giveBack(claim: Claim): Promise<boolean> {
+    return this.#write(claim, (transaction) => claim.refund(transaction).delete(claim.holder))
+  }
+
+  async #completeAll(completions: readonly Completion[]): Promise<void> {
+    const add = (transaction: Transaction, { candidate }: Claim) =>
+      deleteItem(transaction, this.#keys, candidate.item)
+    try {
+      await this.#commit((completions[0] as Completion).claim, () => {
+        const transaction = this.#peer.state.transaction()
+        for (const { claim } of completions) add(claim.guard(transaction), claim)
+        return transaction
+      })
+      for (const { resolve } of completions) resolve(true)
+    } catch {
+      // One lost item must not cost the others their results.
+      for (const { claim, resolve } of completions)
+        resolve(this.#write(claim, (transaction) => add(transaction, claim)))
+    }
+  }
+
+  /** Commits the steps, and tries again for as long as the claim holds the item. */
+  async #write(
+    claim: Claim,
+    build: (transaction: Transaction, isTooLarge: boolean) => void,
+  ): Promise<boolean> {
+    let isTooLarge = false
+    let hasWarned = false
+    while (claim.isHeld) {
+      try {
+        await this.#commit(claim, () => {
+          const transaction = claim.guard(this.#peer.state.transaction())
+          build(transaction, isTooLarge)
+          return transaction
+        })
+        return true
+      } catch (err) {
+        if (!claim.isHeld || isConflict(err) || err instanceof OperationAbandonedError) break
+        const codes = ['ERR_QUORATE_STORE_FULL', 'ERR_QUORATE_TRANSACTION_SIZE'] as const
+        if (!isTooLarge && isRefusal(err, ...codes)) {
+          isTooLarge = true
+          continue
+        }
+        const text = `${this.#keys.folder}: a worker cannot record a result, and keeps trying`
+        if (!hasWarned) warn(this.#peer, text, { err })
+        hasWarned = true
+        await new Alarm(this.#peer, claim.sessionSignal).wait({ afterMs: capacityRetryMs })
+      }
+    }
+    claim.abandon()
+    return false
+  }
+
+  /** Waits only while the claim's session lasts, because in a minority it would wait for ever. */
+  async #commit(claim: Claim, build: () => Transaction): Promise<void> {
+    await unlessAborted(build().commit(), claim.sessionSignal)
+  }
+}

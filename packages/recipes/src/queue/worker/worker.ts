@@ -1,0 +1,256 @@
+/**
+ * A worker: claims free items for its free slots, and runs the handler on each. It claims no item
+ * ahead of time, because a crash would use the attempts of items that never ran.
+ */
+import { type AbortOptions, type Jobs, OperationAbandonedError, onAbort } from 'quorate'
+import { checkOptions } from '../../arguments.ts'
+import { childNames } from '../../values/child-names.ts'
+import { capacityRetryMs, isRefusal } from '../../values/outcomes.ts'
+import { unlessAborted } from '../../waiting/abort.ts'
+import { jobsOf } from '../../waiting/jobs.ts'
+import { warn } from '../../warning.ts'
+import { Alarm } from '../alarm.ts'
+import { keepPromoting } from '../delayed.ts'
+import { newPlace } from '../labels.ts'
+import { addAt, empty, isConflict, maxSteps } from '../steps.ts'
+import { type Candidate, type Claim, candidateOf, claimAll } from './claim.ts'
+import { WorkerLine } from './line.ts'
+import { Runner, type Work } from './runner.ts'
+
+export interface QueueWorker extends AsyncDisposable {
+  /**
+   * Starts no more items, and resolves when the handlers in progress have ended and their results
+   * are recorded. So do not await it inside a handler. `signal` cancels only the wait.
+   */
+  stop: (options?: AbortOptions) => Promise<void>
+}
+
+/** A worker that leaves one item free for two such periods during its turn is skipped. */
+const patienceMs = 250
+
+/** A claim has three steps, or four in a full store, and one more links two transactions. */
+const claimsPerTransaction = Math.floor((maxSteps - 1) / 3)
+
+export function startWorker<T>(work: Work<T>): QueueWorker {
+  // These steps are never committed. They throw if the queue's name leaves no space for a label.
+  const place = newPlace('items', 0, { id: undefined, attempts: 1 })
+  addAt(work.peer.state.transaction(), work.keys, { place, value: empty })
+  const stopping = new AbortController()
+  const ended = new Worker(work, stopping).run()
+  const stop = async (options: AbortOptions = {}) => {
+    checkOptions(options)
+    stopping.abort()
+    await unlessAborted(ended, options.signal)
+  }
+  return { stop, [Symbol.asyncDispose]: () => stop() }
+}
+
+class Worker<T> {
+  readonly #work: Work<T>
+  readonly #jobs: Jobs
+  readonly #stopping: AbortController
+  readonly #runner: Runner<T>
+  readonly #line: WorkerLine
+  readonly #alarm: Alarm
+  /** The items in progress, by name. It includes lost ones whose handlers still run. */
+  readonly #running = new Map<string, Promise<void>>()
+  #freeSlots: number
+  /** Whether an item has its last attempt after a crash. */
+  #hasSuspect = false
+  /** After a lost race, the worker joins the line even if it is empty. */
+  #hasLostRace = false
+  #isStoreFull = false
+  #itemsPerTransaction = claimsPerTransaction
+  #hasWarned = false
+
+  constructor(work: Work<T>, stopping: AbortController) {
+    this.#work = work
+    this.#jobs = jobsOf(work.peer)
+    this.#stopping = stopping
+    this.#runner = new Runner(work)
+    this.#line = new WorkerLine(work.peer.state, work.keys.workers)
+    this.#alarm = new Alarm(work.peer, stopping.signal)
+    this.#freeSlots = work.settings.concurrency
+  }
+
+  /** Resolves when the worker has stopped and its items have ended. Never rejects. */
+  async run(): Promise<void> {
+    const { peer, keys } = this.#work
+    const { draining } = this.#jobs
+    if (draining.aborted) return
+    const unsubscribe = onAbort(draining, () => this.#stopping.abort())
+    const promoting = keepPromoting(peer, keys, this.#stopping.signal)
+    while (!this.#isOver) await this.#step().catch((error) => this.#recover(error))
+    this.#stopping.abort()
+    unsubscribe()
+    this.#line.leave()
+    await Promise.all([promoting, ...this.#running.values()])
+  }
+
+  get #isOver(): boolean {
+    return this.#stopping.signal.aborted || this.#work.peer.state.session.status === 'closed'
+  }
+
+  async #step(): Promise<void> {
+    const { peer, keys } = this.#work
+    if (this.#freeSlots === 0) return await this.#alarm.wait()
+    if (!peer.state.session.isHeld) return await this.#untilSession()
+    const line = this.#line
+    const mayTry = line.isJoined || !this.#hasLostRace
+    if (mayTry && line.ahead === undefined) {
+      const candidates = this.#choose()
+      if (candidates.length > 0) return await this.#claim(candidates)
+    }
+    if (line.isJoined) {
+      const { ahead } = line
+      if (ahead !== undefined) return await this.#awaitTurn(ahead)
+    } else {
+      this.#hasLostRace = false
+      if ((await line.join(this.#stopping.signal)) || this.#isOver) return
+      const candidates = peer.state.session.isHeld ? this.#choose() : []
+      if (candidates.length > 0) return await this.#claim(candidates)
+    }
+    const afterMs = line.isJoined ? undefined : capacityRetryMs
+    await this.#alarm.wait({ path: keys.folder, recursive: true, afterMs })
+  }
+
+  async #untilSession(): Promise<void> {
+    const { state } = this.#work.peer
+    // A read waits for a leader, so this does not poll during a long outage.
+    await state.sync({ signal: this.#stopping.signal })
+    if (!state.session.isHeld) await this.#alarm.wait({ afterMs: 50 })
+  }
+
+  /** Waits until the first worker in the line changes, and skips it if it has stalled. */
+  async #awaitTurn(ahead: string): Promise<void> {
+    const { keys } = this.#work
+    const { time } = this.#jobs
+    const isBehind = () => !this.#isOver && this.#line.isJoined && this.#line.ahead === ahead
+    let leftFree: string | undefined
+    while (isBehind()) {
+      const free = this.#candidates().next().value?.item.name
+      if (free !== undefined && free === leftFree) return this.#line.skip(ahead)
+      leftFree = free
+      if (free === undefined) await this.#alarm.wait({ path: keys.folder, recursive: true })
+      // Changes of the items do not wake the worker meanwhile, so a long line costs little.
+      let isLate = false
+      const timer = time.setTimeout(() => {
+        isLate = true
+        this.#alarm.wake()
+      }, patienceMs)
+      while (!isLate && isBehind()) await this.#alarm.wait({ path: keys.workers })
+      time.clearTimeout(timer)
+    }
+  }
+
+  /** Yields the free items that this worker may claim. */
+  *#candidates(): Generator<Candidate, undefined, undefined> {
+    const { peer, keys } = this.#work
+    let hasSuspect = this.#hasSuspect
+    for (const item of keys.free({ hasPlaceholder: this.#isStoreFull, except: this.#running })) {
+      const candidate = candidateOf(peer.state, keys, item)
+      if (this.#isSuspect(candidate)) {
+        if (hasSuspect) continue
+        hasSuspect = true
+      }
+      yield candidate
+    }
+  }
+
+  /**
+   * An item that kills its process also uses the attempts of the items beside it. A worker runs only
+   * one of them at a time for the last attempt, so that the others do not fail with it.
+   */
+  #isSuspect({ used, label }: Candidate): boolean {
+    return used > label.attempts && used === this.#work.settings.attempts - 1
+  }
+
+  /** Returns this worker's share of the free items. */
+  #choose(): Candidate[] {
+    const { peer, keys } = this.#work
+    const candidates = this.#candidates()
+    const first = candidates.next().value
+    if (first === undefined) {
+      if (!this.#isStoreFull) return []
+      // No free item has reserved space. Other keys may have been deleted meanwhile.
+      this.#isStoreFull = false
+      return this.#choose()
+    }
+    const later = childNames(peer.state.local, keys.items, { after: first.item.name, limit: 0 })
+    const share = Math.ceil((later.count + 1) / this.#line.length)
+    return [first, ...candidates.take(Math.min(this.#freeSlots, share) - 1)]
+  }
+
+  async #claim(candidates: readonly Candidate[]): Promise<void> {
+    const { peer, settings } = this.#work
+    const isStoreFull = this.#isStoreFull
+    const itemsPerTransaction = isStoreFull ? 1 : this.#itemsPerTransaction
+    const request = { candidates, attempts: settings.attempts, itemsPerTransaction, isStoreFull }
+    const end = this.#jobs.begin(this.#runner.title)
+    this.#runner.results.flush()
+    const claiming = claimAll(peer.state, request)
+    // The next worker sees this deletion after the claim, and so chooses other items.
+    this.#line.leave()
+    const { claims, error } = await claiming.catch((error: unknown) => ({ claims: [], error }))
+    for (const claim of claims) this.#start(claim)
+    end()
+    this.#isStoreFull = false
+    if (error === undefined) this.#hasWarned = false
+    else if (isConflict(error)) this.#hasLostRace = true
+    else if (isRefusal(error, 'ERR_QUORATE_STORE_FULL') && !isStoreFull && this.#hasReserved())
+      this.#isStoreFull = true
+    else if (isRefusal(error, 'ERR_QUORATE_TRANSACTION_SIZE') && itemsPerTransaction > 1)
+      this.#itemsPerTransaction = itemsPerTransaction >> 1
+    else throw error
+  }
+
+  #hasReserved(): boolean {
+    return this.#work.keys.first(true) !== undefined
+  }
+
+  #start(claim: Claim): void {
+    const { candidate } = claim
+    const { name } = candidate.item
+    const isSuspect = this.#isSuspect(candidate)
+    let hasSlot = true
+    const freeSlot = () => {
+      if (!hasSlot) return
+      hasSlot = false
+      this.#freeSlots++
+      if (isSuspect) this.#hasSuspect = false
+      this.#alarm.wake()
+    }
+    this.#freeSlots--
+    if (isSuspect) this.#hasSuspect = true
+    const end = this.#jobs.begin(this.#runner.title)
+    const ended = () => {
+      this.#running.delete(name)
+      freeSlot()
+      end()
+      // The item may be free again, and this worker has passed over it so far.
+      this.#alarm.wake()
+    }
+    const running = this.#mayRun(claim)
+      ? this.#runner.run(claim, freeSlot)
+      : this.#runner.results.giveBack(claim)
+    this.#running.set(name, running.then(ended, ended))
+  }
+
+  /** The worker may have been stopped or paused during the claim, or the item replaced. */
+  #mayRun(claim: Claim): boolean {
+    const { path, revision } = claim.candidate.item.key
+    const isSame = this.#work.peer.state.local.get(path)?.revision === revision
+    return isSame && !this.#isOver && claim.isHeld
+  }
+
+  /** A lost session is normal. Anything else is reported once, and tried again. */
+  async #recover(err: unknown): Promise<void> {
+    if (this.#isOver || isRefusal(err, 'ERR_QUORATE_SESSION_OVER')) return
+    if (!(err instanceof OperationAbandonedError) && !this.#hasWarned) {
+      this.#hasWarned = true
+      const text = `${this.#runner.title}: a worker cannot take items, and keeps trying`
+      warn(this.#work.peer, text, { queue: this.#work.name, err })
+    }
+    await this.#alarm.wait({ afterMs: capacityRetryMs })
+  }
+}

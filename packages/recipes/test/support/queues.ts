@@ -1,0 +1,75 @@
+/** A test cluster for the tests of queue workers, which keeps its warnings. */
+import { setImmediate } from 'node:timers/promises'
+import { type QueueCounts, type QueueJob, queue } from '@quorate/recipes'
+import type { Peer } from 'quorate'
+import { createTestCluster, type TestCluster, type TestClusterOptions } from 'quorate/testing'
+
+export const none: QueueCounts = { waiting: 0, delayed: 0, active: 0, failed: 0 }
+
+export class Queues {
+  readonly cluster: TestCluster
+  readonly warnings: readonly string[]
+
+  private constructor(cluster: TestCluster, warnings: readonly string[]) {
+    this.cluster = cluster
+    this.warnings = warnings
+  }
+
+  static async start(options: TestClusterOptions = {}): Promise<Queues> {
+    const warnings: string[] = []
+    const ignore = () => {}
+    const warn = (_: object, text: string) => void warnings.push(text)
+    const logger = { debug: ignore, info: ignore, warn, error: warn }
+    return new Queues(await createTestCluster({ logger, ...options }), warnings)
+  }
+
+  peer(index: number): Peer {
+    return this.cluster.peers[index] as Peer
+  }
+
+  /** The queue `jobs` on the peer with this index. */
+  at(index: number) {
+    return queue(this.peer(index), 'jobs').text
+  }
+
+  /** Advances time until the queue has these counts, and zero for the others. */
+  async untilCounts(counts: Partial<QueueCounts>, index = 0): Promise<void> {
+    const wanted = JSON.stringify({ ...none, ...counts })
+    let seen = ''
+    await this.peer(index).state.sync()
+    const isReached = () => {
+      const counting = this.at(index).counts({ local: true })
+      void counting.then((now) => {
+        seen = JSON.stringify(now)
+      })
+      return seen === wanted
+    }
+    await this.cluster.until(isReached).catch((cause) => {
+      throw new Error(`the counts are ${seen} instead of ${wanted}`, { cause })
+    })
+    await setImmediate()
+  }
+
+  async [Symbol.asyncDispose](): Promise<void> {
+    await this.cluster.dispose()
+  }
+}
+
+export interface Call extends PromiseWithResolvers<void> {
+  readonly job: QueueJob<string>
+}
+
+/** A handler that ends only when the test says so, whatever its signal does. */
+export function manual(): { calls: Call[]; handler: (job: QueueJob<string>) => Promise<void> } {
+  const calls: Call[] = []
+  const handler = (job: QueueJob<string>) => {
+    const call = { job, ...Promise.withResolvers<void>() }
+    calls.push(call)
+    return call.promise
+  }
+  return { calls, handler }
+}
+
+export function fails(): never {
+  throw new Error('boom')
+}
