@@ -49,7 +49,7 @@ class Group {
   }
 
   /** Jobs a second. A single worker of Quorate runs on a follower, which is the slower place. */
-  async rate({ workers, concurrency, waiting, delayed }: Load): Promise<number> {
+  async rate({ workers, concurrency, waiting, delayed }: Omit<Load, 'title'>): Promise<number> {
     const roles = await Promise.all(this.#processes.map((one) => one.ask({ type: 'role' }, 'role')))
     const followers = this.#processes.filter((_, i) => !roles[i]?.isLeader)
     const producer = followers[1] as Process
