@@ -1,8 +1,9 @@
 /** Workers under faults: no item is lost, held twice, or tried more often than allowed. */
 import assert from 'node:assert/strict'
 import { type QueueJob, queue } from '@quorate/recipes'
-import { OperationAbandonedError, type Peer, type RealTime, type RealTimer } from 'quorate'
-import { overlaid, withoutChecks, withState } from '../support/overridden-peer.ts'
+import { OperationAbandonedError, type Peer } from 'quorate'
+import { withoutChecks, withState } from '../support/overridden-peer.ts'
+import { withSimulatedJobs } from '../support/simulated-jobs.ts'
 import { type ApplicationRun, FaultInjector } from '../support/troubles.ts'
 
 const folder = '/recipes/queues/work'
@@ -28,7 +29,10 @@ class Work {
 
   constructor(seed: number, through?: (peer: Peer) => Peer) {
     const application = async (started: ApplicationRun) => {
-      const run = { ...started, peer: withSimulatedJobs(started, this.troubles) }
+      const run = {
+        ...started,
+        peer: withSimulatedJobs(started.peer, started.run, this.troubles.cluster),
+      }
       const handler = (job: QueueJob<string>) => this.#handle(run, job)
       const options = { concurrency: 2, attempts, backoffMs: 200, timeoutMs: 8_000 }
       queue(run.peer, 'work').text.process(handler, options)
@@ -129,22 +133,6 @@ class Work {
 
 function unlessAbandoned(error: unknown): void {
   if (!(error instanceof OperationAbandonedError)) throw error
-}
-
-/** Runs delays and timeouts on the simulated clock, and drops the expected warnings. */
-function withSimulatedJobs({ peer, run }: ApplicationRun, { cluster }: FaultInjector): Peer {
-  const { clock } = run.process
-  const cleared = new WeakSet<RealTimer>()
-  const time: RealTime = {
-    dateNow: () => cluster.world.now,
-    setTimeout(callback, ms) {
-      const timer: RealTimer = { unref: () => timer }
-      clock.setTimer(clock.now() + Math.max(1, ms), () => cleared.has(timer) || callback())
-      return timer
-    },
-    clearTimeout: (timer) => void (timer && cleared.add(timer)),
-  }
-  return overlaid(peer, { jobs: overlaid(peer.jobs, { time, logger: { warn: () => {} } }) })
 }
 
 describe('queue workers in the simulated world', function () {

@@ -1,7 +1,7 @@
 /** Workers in drains, crashes, pauses and full stores. */
 import assert from 'node:assert/strict'
 import { lock, queue } from '@quorate/recipes'
-import { overlaid, withState } from '../support/overridden-peer.ts'
+import { withState } from '../support/overridden-peer.ts'
 import { fails, manual, none, Queues } from '../support/queues.ts'
 
 const folder = '/recipes/queues/jobs'
@@ -127,8 +127,9 @@ describe('a queue worker under faults', function () {
     const slow = withState(q.peer(1), (state) => ({
       transaction: () => {
         const real = state.transaction()
+        const commit = real.commit.bind(real)
         return isSlow
-          ? overlaid(real, { commit: () => gate.promise.then(() => real.commit()) })
+          ? Object.assign(real, { commit: () => gate.promise.then(() => commit()) })
           : real
       },
     }))
@@ -202,6 +203,24 @@ describe('a queue worker under faults', function () {
     })
     await q.cluster.until(() => isStopped)
     assert.deepEqual(await q.at(1).counts(), { ...none, active: 1 })
+  })
+
+  it('a claim that commits only in the next session frees its item, and uses no attempt', async () => {
+    await using q = await Queues.start()
+    const gate = Promise.withResolvers<void>()
+    const late = withState(q.peer(1), (state) => ({
+      transaction: () => {
+        const real = state.transaction()
+        const commit = real.commit.bind(real)
+        return Object.assign(real, { commit: () => gate.promise.then(() => commit()) })
+      },
+    }))
+    await q.at(1).put('a')
+    const { calls, handler } = manual()
+    queue(late, 'jobs').text.process(handler, { attempts: 1 })
+    await q.cluster.expireSession(q.peer(1))
+    gate.resolve()
+    assert.equal((await q.cluster.until(() => calls[0])).job.attempt, 1)
   })
 
   it('delayed and failed items survive the crash of their producer and worker', async () => {

@@ -2,6 +2,7 @@
 import assert from 'node:assert/strict'
 import { subscribe, unsubscribe } from 'node:diagnostics_channel'
 import { type JobEvent, queue } from '@quorate/recipes'
+import { withState } from '../support/overridden-peer.ts'
 import { fails, manual, none, Queues } from '../support/queues.ts'
 
 const numbers = (count: number) => Array.from({ length: count }, (_, i) => `${i}`)
@@ -40,6 +41,32 @@ describe('a queue worker', function () {
       calls.map(({ job }) => job.value),
       numbers(101),
     )
+  })
+
+  it('sends a completion together with the next claim', async () => {
+    await using q = await Queues.start({ size: 1 })
+    for (const value of numbers(3)) await q.at(0).put(value)
+    const commitsPerMicrotask: number[] = []
+    let commits = 0
+    const counting = withState(q.peer(0), (state) => ({
+      transaction: () => {
+        const real = state.transaction()
+        const send = real.commit.bind(real)
+        const commit = () => {
+          // The peer gathers the operations until the same microtask.
+          if (commits++ === 0)
+            queueMicrotask(() => {
+              commitsPerMicrotask.push(commits)
+              commits = 0
+            })
+          return send()
+        }
+        return Object.assign(real, { commit })
+      },
+    }))
+    queue(counting, 'jobs').process(() => {})
+    await q.untilCounts(none)
+    assert.deepEqual(commitsPerMicrotask, [1, 2, 2, 1])
   })
 
   it('tries a failing item again after growing delays, while other items go on', async () => {

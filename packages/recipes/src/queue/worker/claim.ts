@@ -73,9 +73,19 @@ export class Claim {
     return transaction.set(this.candidate.takings, Buffer.from(`${this.candidate.used}`))
   }
 
-  /** Deletes the holder's key in the background. A session that only seemed to end would keep it. */
+  /**
+   * Deletes the holder's key in the background. A session that only seemed to end would keep it. Its
+   * name is unique, so the deletion is safe in any session.
+   */
   abandon(): void {
-    abandonKey(this.#state, this.holder, this.#session)
+    abandonKey(this.#state, this.holder)
+  }
+
+  /** Frees the item in the background, and takes back the attempt if that is still possible. */
+  undo(): void {
+    if (this.#state.local.get(this.holder) === undefined) return
+    const transaction = this.refund(this.guard(this.#state.transaction())).delete(this.holder)
+    transaction.commit().catch(() => this.abandon())
   }
 }
 
@@ -141,10 +151,11 @@ async function commit(
     for (const claim of claims) claim.fencingToken = token
     return claims
   } catch (error) {
-    const abandon = () => {
-      for (const claim of claims) if (state.local.get(claim.holder)) claim.abandon()
+    // A transaction that was not sent yet may still commit, in the next session.
+    const undo = () => {
+      for (const claim of claims) claim.undo()
     }
-    void committed.then(abandon, abandon)
+    void committed.then(undo, undo)
     throw error
   }
 }

@@ -19,6 +19,8 @@ interface Completion {
 /** A completion has up to five steps. */
 const completionsPerTransaction = Math.floor(maxSteps / 5)
 
+const microtasksToWake = 8
+
 const maxErrorLength = 1_000
 const shortErrorLength = 100
 
@@ -36,12 +38,12 @@ export class Results {
   /** Deletes the item. */
   complete(claim: Claim): Promise<boolean> {
     return new Promise((resolve) => {
-      if (this.#completions.push({ claim, resolve }) === 1) queueMicrotask(this.flush)
+      if (this.#completions.push({ claim, resolve }) === 1) void this.#flushSoon()
     })
   }
 
   /** Sends the gathered completions now, so that they precede the next claim. */
-  readonly flush = (): void => {
+  flush(): void {
     while (this.#completions.length > 0)
       void this.#completeAll(this.#completions.splice(0, completionsPerTransaction))
   }
@@ -88,6 +90,15 @@ export class Results {
   /** Frees the item in its old position, without using an attempt. */
   giveBack(claim: Claim): Promise<boolean> {
     return this.#write(claim, (transaction) => claim.refund(transaction).delete(claim.holder))
+  }
+
+  /**
+   * Lets the worker's loop wake first. If it claims, it flushes, and the completions share one
+   * message and one disk sync with the claim. That halves the round trips of a busy worker.
+   */
+  async #flushSoon(): Promise<void> {
+    for (let i = 0; i < microtasksToWake; i++) await undefined
+    this.flush()
   }
 
   async #completeAll(completions: readonly Completion[]): Promise<void> {

@@ -107,7 +107,8 @@ class Worker<T> {
     } else {
       this.#hasLostRace = false
       if ((await line.join(this.#stopping.signal)) || this.#isOver) return
-      const candidates = peer.state.session.isHeld ? this.#choose() : []
+      if (!peer.state.session.isHeld) return
+      const candidates = this.#choose()
       if (candidates.length > 0) return await this.#claim(candidates)
     }
     const afterMs = line.isJoined ? undefined : capacityRetryMs
@@ -209,6 +210,8 @@ class Worker<T> {
   }
 
   #start(claim: Claim): void {
+    // The process was paused during the claim, or an operator deleted its key.
+    if (!claim.isHeld) return void claim.undo()
     const { candidate } = claim
     const { name } = candidate.item
     const isSuspect = this.#isSuspect(candidate)
@@ -236,11 +239,11 @@ class Worker<T> {
     this.#running.set(name, running.then(ended, ended))
   }
 
-  /** The worker may have been stopped or paused during the claim, or the item replaced. */
+  /** The worker may have been stopped during the claim, or the item replaced. */
   #mayRun(claim: Claim): boolean {
     const { path, revision } = claim.candidate.item.key
     const isSame = this.#work.peer.state.local.get(path)?.revision === revision
-    return isSame && !this.#isOver && claim.isHeld
+    return isSame && !this.#isOver
   }
 
   /** A lost session is normal. Anything else is reported once, and tried again. */
