@@ -124,6 +124,26 @@ describe('recipe chaos', () => {
         ['a', 'b'].map((id) => ({ type: 'ran', recipe: 'scheduler', id, worker: id, due: 7 })),
         /due at 7 ran twice/,
       ],
+      ['two shards at one time', ['1', '2'].map((what) => hold('shards', what, { what })), ''],
+      [
+        'a shard that stays with its owner and then moves',
+        [
+          hold('shards', 'a', { lastAt: 4 }),
+          hold('shards', 'again', { worker: 'a', firstAt: 5 }),
+          hold('shards', 'b', later),
+        ],
+        '',
+      ],
+      [
+        'two owners of a shard',
+        [hold('shards', 'a', {}), hold('shards', 'b', overlapping)],
+        /shards: .*held 1\.0 ms/,
+      ],
+      [
+        'a shard that moves without a higher token',
+        [hold('shards', 'a', {}), hold('shards', 'b', { ...later, token: 1n })],
+        /shards: .*no higher token/,
+      ],
     ]
     for (const [what, facts, words] of cases) {
       it(`${words === '' ? 'lets through' : 'finds'} ${what}`, () => {

@@ -27,6 +27,7 @@ export function problemsOf(facts: readonly Fact[]): Problems {
     barrier: passedWhileClosed(calls('barrier')),
     services: twoRuns(facts),
     scheduler: ranTwice(facts),
+    shards: twoOwners(holds('shards')),
   }
 }
 
@@ -77,6 +78,17 @@ function tokensThatDoNotGrow(holds: readonly Hold[]): string[] {
     const before = holds[i - 1]
     if (before === undefined || one.token > before.token) return []
     return [`${shown(one)} came after ${shown(before)}: no higher token`]
+  })
+}
+
+/** Checks each shard like an election. One owner reports several holds with the same token. */
+function twoOwners(holds: readonly Hold[]): string[] {
+  return [...Map.groupBy(holds, ({ what }) => what).values()].flatMap((ofShard) => {
+    const firstOfOwners = ofShard.filter((one, i) => {
+      const before = ofShard[i - 1]
+      return before?.worker !== one.worker || before.token !== one.token
+    })
+    return [...overlaps(ofShard), ...tokensThatDoNotGrow(firstOfOwners)]
   })
 }
 

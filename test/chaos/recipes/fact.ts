@@ -15,6 +15,7 @@ export const recipes = [
   'barrier',
   'services',
   'scheduler',
+  'shards',
 ] as const
 export type Recipe = (typeof recipes)[number]
 
@@ -22,13 +23,16 @@ export type Recipe = (typeof recipes)[number]
 export const permits = 2
 export const participants = 3
 
+/** More than there are processes, so that each gets one. */
+export const shardCount = 7
+
 /** A hold, from its first successful check to its last. */
 export interface Hold {
   readonly type: 'hold'
   readonly recipe: Recipe
   readonly id: string
   readonly worker: string
-  /** The item or round that was held, or the mode: `read` or `write`. */
+  /** The item, round or shard that was held, or the mode: `read` or `write`. */
   readonly what: string
   readonly token: bigint
   readonly firstAt: number

@@ -1,9 +1,16 @@
-/** Jobs that briefly hold an election, read-write lock, semaphore or double barrier. */
+/** Jobs that briefly hold an election, read-write lock, semaphore, double barrier or shards. */
 import { randomInt } from 'node:crypto'
-import { doubleBarrier, leaderElection, readWriteLock, semaphore } from '@quorate/recipes'
+import {
+  doubleBarrier,
+  leaderElection,
+  type OwnedShard,
+  readWriteLock,
+  semaphore,
+  shards,
+} from '@quorate/recipes'
 import type { ProcessContext } from '../process.ts'
-import { participants, permits, type Report } from './fact.ts'
-import { Job } from './job.ts'
+import { participants, permits, type Report, shardCount } from './fact.ts'
+import { Job, pause } from './job.ts'
 
 export async function campaign(processContext: ProcessContext<Report>): Promise<void> {
   const job = new Job(processContext, 'election')
@@ -47,5 +54,23 @@ export async function meet(processContext: ProcessContext<Report>): Promise<void
     if (one === undefined) return
     await job.hold(one, one.round)
     await one.leave({ signal: job.rest })
+  })
+}
+
+/** Joins and leaves again and again, so that shards are moving when a fault begins. */
+export async function ownShards(processContext: ProcessContext<Report>): Promise<void> {
+  const job = new Job(processContext, 'shards')
+  const { run } = shards(job.peer, 'work', { count: shardCount })
+  // A hold that has begun goes on after the signal, so a shard that moved early would be noticed.
+  const work = async (owned: OwnedShard) => {
+    while (!owned.signal.aborted) await job.hold(owned, `shard ${owned.shard}`, owned.fencingToken)
+  }
+  await job.repeat(async () => {
+    const leave = new AbortController()
+    const signal = AbortSignal.any([job.rest, leave.signal])
+    void pause(1_000, 4_000).then(() => leave.abort())
+    await run(work, { signal }).catch((error) => {
+      if (error !== signal.reason) throw error
+    })
   })
 }

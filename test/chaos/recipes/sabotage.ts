@@ -25,6 +25,7 @@ const changes: Readonly<Record<Recipe, (state: State) => object>> = {
       state.create(path, value, { ...options, ephemeral: false }),
   }),
   scheduler: (state) => ({ ...withoutEarlierContenders(state), ...withoutChecks(state) }),
+  shards: withPrivateShardKeys,
 }
 
 /** Hides all contenders except the last. */
@@ -49,6 +50,23 @@ function withoutTakings(state: State): object {
         if (!isCount) real.check(...words)
       }
       return overlaid(real, { check })
+    },
+  }
+}
+
+/** Gives each process its own key for a shard, so that a claim excludes no other. */
+function withPrivateShardKeys(state: State): object {
+  const own = (path: string) => (/\/shard-\d+$/.test(path) ? `${path}.${process.pid}` : path)
+  return {
+    local: overlaid(state.local, { get: (path: string) => state.local.get(own(path)) }),
+    transaction: () => {
+      const real = state.transaction()
+      const steps: Pick<typeof real, 'check' | 'create' | 'delete'> = {
+        check: (path, condition) => real.check(own(path), condition),
+        create: (path, value, options) => real.create(own(path), value, options),
+        delete: (path) => real.delete(own(path)),
+      }
+      return overlaid(real, steps)
     },
   }
 }

@@ -2,11 +2,22 @@
 import { once } from 'node:events'
 import { runProcess } from '../process.ts'
 import type { Report } from './fact.ts'
-import { campaign, meet, readAndWrite, takePermits } from './holding-jobs.ts'
+import { campaign, meet, ownShards, readAndWrite, takePermits } from './holding-jobs.ts'
 import { announce, keepTime } from './long-running-jobs.ts'
 import { configure, count, pass, sumOf, work } from './value-jobs.ts'
 
-const jobs = [campaign, readAndWrite, takePermits, meet, count, configure, pass, work, keepTime]
+const jobs = [
+  campaign,
+  readAndWrite,
+  takePermits,
+  meet,
+  count,
+  configure,
+  pass,
+  work,
+  keepTime,
+  ownShards,
+]
 
 await runProcess<Report>(async (processContext) => {
   const { sum, stop } = processContext.phases
