@@ -14,6 +14,7 @@ const net = ['test/{browser,kubernetes,net}/**/*.spec.ts']
 const long = [
   'packages/simulator/test/{determinism,mutations,scenarios,seeds}.spec.ts',
   'packages/recipes/test/*/chaos.spec.ts',
+  'packages/recipes/test/shards/scale.spec.ts',
   'packages/recipes/test/values/{fairness,scale}.spec.ts',
   'packages/runtime/test/{auth/handshake,links/streams,pubsub/pubsub,storage/damage}.spec.ts',
   'test/{application,chaos,deploy,examples}/**/*.spec.ts',

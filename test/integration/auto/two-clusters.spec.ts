@@ -1,5 +1,6 @@
 /** Two automatic clusters of one name meet, and their peers have disks. */
 import assert from 'node:assert/strict'
+import { once } from 'node:events'
 import { existsSync, mkdtempSync, readdirSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
@@ -15,7 +16,7 @@ import {
 import { useRelease } from '@quorate/test-support/released'
 import { until, within } from '@quorate/test-support/until'
 import type { Peer, PeerOptions, QuorateError } from 'quorate'
-import { lock } from 'quorate/recipes'
+import { lock, type OwnedShard, shards } from 'quorate/recipes'
 import { run } from '../command/run.ts'
 import { mayMount, SmallDisk } from '../storage/small-disk.ts'
 
@@ -271,6 +272,34 @@ describe('two clusters of one name', function () {
     )
     await leader.keepCluster({ cluster: old.id, acceptDataLoss: true })
     await site.checkOutcome(old, recovered)
+  })
+
+  it('a peer that joins the other cluster gives up its shards, and gets a share there', async () => {
+    const old = await site.runOldCluster()
+    const [moved] = (await use(await site.startAll('new'), 'young')).peers as [Peer]
+    const calls: { peer: Peer; owned: OwnedShard }[] = []
+    const own = (peer: Peer) =>
+      void shards(peer, 'work', { count: 3 }).run((owned) => {
+        calls.push({ peer, owned })
+        return once(owned.signal, 'abort')
+      })
+    own(moved)
+    await until('it owns all shards', () => calls.length === 3, waitMs)
+    const young = calls.splice(0).map(({ owned }) => owned)
+    for (const peer of await site.startAll('b', 'c')) own(peer)
+    await joined(moved, old)
+    assert.ok(young.every(({ isHeld, signal }) => !isHeld && signal.aborted))
+    const held = () => calls.filter(({ owned }) => owned.isHeld)
+    const isEven = () => held().length === 3 && new Set(held().map(({ peer }) => peer)).size === 3
+    await until('each peer owns one shard', isEven, waitMs)
+    assert.deepEqual(
+      held()
+        .map(({ owned }) => owned.shard)
+        .sort(),
+      [0, 1, 2],
+    )
+    const last = held().find(({ peer }) => peer === moved)?.owned
+    assert.ok(last && young.every(({ fencingToken }) => fencingToken < last.fencingToken))
   })
 
   it('a peer on a full disk keeps its data, and sets it aside when there is space', async function () {

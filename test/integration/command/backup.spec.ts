@@ -1,8 +1,9 @@
 import assert from 'node:assert/strict'
+import { once } from 'node:events'
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { lock } from '@quorate/recipes'
+import { lock, type OwnedShard, shards } from '@quorate/recipes'
 import {
   bootstrapPeers,
   bytes,
@@ -11,6 +12,7 @@ import {
   text,
   uniqueCluster,
 } from '@quorate/test-support/peers'
+import { until } from '@quorate/test-support/until'
 import type { Peer } from 'quorate'
 import { envOf, run, start } from './run.ts'
 
@@ -77,6 +79,31 @@ describe('quorate backup and restore', function () {
     assert.ok(
       (await again.state.create('/box/n-', bytes(''), { sequential: true })).path > item.path,
     )
+  })
+
+  it('saves no key of shards, and leaves running shards alone in a restore', async () => {
+    const own = async (peer: Peer, name: string, count: number) => {
+      const calls: OwnedShard[] = []
+      void shards(peer, name, { count }).run((owned) => {
+        calls.push(owned)
+        return once(owned.signal, 'abort')
+      })
+      await until('all shards are owned', () => calls.length === count)
+      return calls
+    }
+    const [old, next] = [await cluster(), await cluster()]
+    const [before] = await own(old, 'saved', 2)
+    await own(old, 'running', 2)
+    await succeed(old, 'backup', file)
+    const running = await own(next, 'running', 3)
+    await succeed(next, 'restore', file, '--replace')
+    assert.deepEqual(next.state.local.children('/recipes/shards').names, ['running'])
+    assert.deepEqual(
+      running.map(({ isHeld, signal }) => isHeld && !signal.aborted),
+      [true, true, true],
+    )
+    const [after] = await own(next, 'saved', 5)
+    assert.ok(before && after && after.fencingToken > before.fencingToken)
   })
 
   // The command of 0.2.0 wrote the file. Never regenerate it with later code.

@@ -91,6 +91,20 @@ function testRecipesWith(version: Version): void {
     assert.ok((await mostHolders(20, open)) <= 10)
   })
 
+  it('shards work under an old leader, and leave no key on its replica', async () => {
+    const leave = new AbortController()
+    const { run } = current.shards(fresh.peer, 'work', { count: 6 })
+    const runs = [1, 2].map(() =>
+      run(({ signal }) => once(signal, 'abort'), { signal: leave.signal }),
+    )
+    const sizes = () =>
+      current.shardStatus(fresh.peer, 'work').members.map(({ shards }) => shards.length)
+    await until('the shares are even', () => sizes().join() === '3,3')
+    leave.abort()
+    await Promise.allSettled(runs)
+    assert.deepEqual((await old.peer.state.children('/recipes/shards')).names, [])
+  })
+
   it('a counter loses and repeats no addition', async () => {
     const sums = await onAll(({ peer, recipes }) =>
       times(20, () => recipes.counter(peer, 'n').add(1n)),
