@@ -16,7 +16,7 @@ export function textOf(thrown: unknown): string {
  * Emits a process warning with `what` and the thrown error. The text includes the stack, because
  * Node does not print a warning's `cause`.
  */
-export function warnOf(what: string, thrown: unknown): void {
+function emitWithStack(what: string, thrown: unknown): void {
   const hasStack = thrown instanceof Error && typeof thrown.stack === 'string'
   const text = hasStack ? thrown.stack : textOf(thrown)
   process.emitWarning(new Error(`${what}: ${text}`, { cause: thrown }))
@@ -30,7 +30,7 @@ export function warn(
 ): void {
   const logger = peer?.jobs?.logger
   if (logger !== undefined) logger.warn({ peer: peer?.name, ...fields }, text)
-  else if ('err' in fields) warnOf(text, fields.err)
+  else if ('err' in fields) emitWithStack(text, fields.err)
   else process.emitWarning(text)
 }
 

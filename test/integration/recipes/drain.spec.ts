@@ -1,7 +1,15 @@
 /** What `peer.drain()` does to locks and elections. */
 import assert from 'node:assert/strict'
 import { setImmediate as nextTurn } from 'node:timers/promises'
-import { type Held, leaderElection, lock, readWriteLock, semaphore } from '@quorate/recipes'
+import {
+  type Held,
+  leaderElection,
+  lock,
+  readWriteLock,
+  scheduler,
+  semaphore,
+  shards,
+} from '@quorate/recipes'
 import { until } from '@quorate/test-support/until'
 import type { Peer } from 'quorate'
 import { createTestCluster, type TestCluster } from 'quorate/testing'
@@ -106,6 +114,23 @@ describe('a drain', function () {
     await blocker.release()
     assert.equal(await running, 'done')
     assert.deepEqual(await drained, clean)
+  })
+
+  it('lets a scheduled run and a shard function take a lock', async () => {
+    const [ofSchedule, ofShard] = [job<unknown>(), job<unknown>()]
+    const ran: string[] = []
+    const thenLock = (name: string, fn: (given: unknown) => unknown) => async (given: unknown) => {
+      await fn(given)
+      await lock(peer, name).run(() => void ran.push(name))
+    }
+    scheduler(peer, 's', { schedule: { every: 100 }, run: thenLock('schedule', ofSchedule.fn) })
+    void shards(peer, 's', { count: 1 }).run(thenLock('shard', ofShard.fn))
+    await Promise.all([ofSchedule.started, ofShard.started])
+    const drained = peer.drain()
+    ofSchedule.finish()
+    ofShard.finish()
+    assert.deepEqual(await drained, clean)
+    assert.deepEqual(ran.sort(), ['schedule', 'shard'])
   })
 
   it('ends the wait of a nested run at the deadline', async () => {
