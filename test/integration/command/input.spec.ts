@@ -10,7 +10,6 @@ import { envOf, run, start, startScript } from './run.ts'
 
 describe('The command, with input as people give it', function () {
   this.timeout(60_000)
-  const onPosix = process.platform === 'win32' ? it.skip : it
   let peers: Peer[]
   let peer: Peer
   let directory: string
@@ -71,7 +70,7 @@ describe('The command, with input as people give it', function () {
     assert.match(stderr, /keys below it.*--recursive/)
   })
 
-  onPosix('writes a backup to /dev/stdout that can be restored', async () => {
+  it('writes a backup to /dev/stdout that can be restored', async () => {
     const script = '"$NODE" "$MAIN" backup /dev/stdout | "$NODE" "$MAIN" restore - --check'
     assert.match((await startScript(envOf(peer), script).done).stdout, /^Intact: /)
   })
@@ -84,20 +83,17 @@ describe('The command, with input as people give it', function () {
     assert.match(stderr, /^quorate: the backup is damaged: its header/)
   })
 
-  onPosix(
-    'does not wait for a peers file that is a pipe, or read one that is too long',
-    async () => {
-      execFileSync('mkfifo', [join(directory, 'pipe')])
-      const files = { 'regular file': 'pipe', '65536 bytes': 'long' }
-      fileWith('long', '127.0.0.1:1\n'.repeat(200_000))
-      for (const [problem, name] of Object.entries(files)) {
-        const args = ['status', '--timeout', '1s', '--peers-file', join(directory, name)]
-        const { code, stderr } = await start({ QUORATE_CLUSTER: uniqueCluster('none') }, args).done
-        assert.equal(code, 3)
-        assert.ok(stderr.includes(problem), stderr)
-      }
-    },
-  )
+  it('does not wait for a peers file that is a pipe, or read one that is too long', async () => {
+    execFileSync('mkfifo', [join(directory, 'pipe')])
+    const files = { 'regular file': 'pipe', '65536 bytes': 'long' }
+    fileWith('long', '127.0.0.1:1\n'.repeat(200_000))
+    for (const [problem, name] of Object.entries(files)) {
+      const args = ['status', '--timeout', '1s', '--peers-file', join(directory, name)]
+      const { code, stderr } = await start({ QUORATE_CLUSTER: uniqueCluster('none') }, args).done
+      assert.equal(code, 3)
+      assert.ok(stderr.includes(problem), stderr)
+    }
+  })
 
   it('ignores the variable that Kubernetes sets for a Service named quorate-ui', async () => {
     const env = { QUORATE_UI_PORT: 'tcp://10.96.0.7:7480' }
