@@ -1,4 +1,5 @@
 /** Performs the actions that a user with the token asks for. */
+import { queue, triggerSchedule } from '@quorate/recipes'
 import { TransactionFailedError } from '../errors.ts'
 import type { Peer } from '../peer.ts'
 import { realTime } from '../real-time.ts'
@@ -15,6 +16,9 @@ const fieldsOfActions: Record<Action['type'], Record<string, 'string' | 'number'
   set: { path: 'string', value: 'string', revision: 'number' },
   delete: { path: 'string', revision: 'number' },
   release: { path: 'string' },
+  'retry-item': { queue: 'string', id: 'string' },
+  'remove-item': { queue: 'string', id: 'string' },
+  'run-now': { schedule: 'string' },
   transfer: { peer: 'string' },
   'cluster-action': { label: 'string' },
   'peer-action': { label: 'string', peer: 'string' },
@@ -59,6 +63,12 @@ function dispatch(peer: Peer, action: Action, options: DashboardOptions, signal:
     }
     case 'release':
       return release(peer, action.path, signal)
+    case 'retry-item':
+      return requireItem(queue(peer, action.queue).retry(action.id, { signal }), 'no longer failed')
+    case 'remove-item':
+      return requireItem(queue(peer, action.queue).remove(action.id, { signal }), 'running or gone')
+    case 'run-now':
+      return triggerSchedule(peer, action.schedule, { signal })
     case 'transfer':
       return peer.transferLeadership(action.peer, { signal, forward: true })
     case 'cluster-action':
@@ -90,6 +100,10 @@ async function release({ state }: Peer, path: string, signal: AbortSignal): Prom
     if ((error as { code?: string }).code !== 'ERR_QUORATE_KEY_MISSING') throw error
     throw new HttpError(409, 'that peer has already left the queue; nothing was released')
   }
+}
+
+async function requireItem(isChanged: Promise<boolean>, otherwise: string): Promise<void> {
+  if (!(await isChanged)) throw new HttpError(409, `that item is ${otherwise}; nothing has changed`)
 }
 
 function labelled<T extends { readonly label: string }>(actions: readonly T[], label: string): T {

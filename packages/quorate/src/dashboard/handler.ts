@@ -11,6 +11,10 @@ import { Access } from './http/access.ts'
 import { readJson } from './http/body.ts'
 import { HttpError } from './http/http-error.ts'
 import { sendJson, sendPage } from './http/responses.ts'
+import { listQueues, queueDetails } from './model/jobs/queues.ts'
+import { listSchedules, scheduleRow } from './model/jobs/schedules.ts'
+import { listShards } from './model/jobs/shards.ts'
+import { summarizeJobs } from './model/jobs/summary.ts'
 import { listKeys } from './model/keys.ts'
 import { listLocks } from './model/locks.ts'
 import { overviewOf } from './model/overview.ts'
@@ -156,13 +160,28 @@ class Handler {
         return await listLocks(reading, filter)
       case 'services':
         return await listServices(reading, filter)
-      default:
-        throw new HttpError(404, 'view must be overview, keys, locks or services')
+      case 'jobs':
+        return await summarizeJobs(reading)
+      case 'queues':
+        return await listQueues(reading, filter)
+      case 'queue':
+        return await queueDetails(reading, query.get('name') ?? '')
+      case 'schedules':
+        return await listSchedules(reading, filter)
+      case 'schedule':
+        return scheduleRow(peer, query.get('name') ?? '')
+      case 'shards':
+        return await listShards(reading, filter)
+      default: {
+        const views = 'overview, keys, locks, services, jobs, queues, queue, schedules, schedule'
+        throw new HttpError(404, `view must be ${views} or shards`)
+      }
     }
   }
 }
 
 function statusOf(error: unknown): number {
   if (error instanceof HttpError) return error.status
-  return error instanceof QuorateError ? 400 : 500
+  if (!(error instanceof QuorateError)) return 500
+  return error.code === 'ERR_QUORATE_NO_SCHEDULER' ? 409 : 400
 }

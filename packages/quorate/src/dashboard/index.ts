@@ -1,6 +1,6 @@
 /**
- * A live web page for a cluster: its peers, elections, keys, locks and services. One peer serves it
- * from its own replica.
+ * A live web page for a cluster: its peers, elections, keys, locks, services, queues, schedules and
+ * shards. One peer serves it from its own replica.
  *
  * ```ts
  * import { createPeer } from 'quorate'

@@ -8,6 +8,12 @@ export interface Views {
   readonly keys: KeyListing
   readonly locks: Listing<Resource>
   readonly services: Listing<Service>
+  readonly jobs: JobsSummary
+  readonly queues: Listing<QueueRow>
+  readonly queue: QueueDetails
+  readonly schedules: Listing<ScheduleRow>
+  readonly schedule: ScheduleRow
+  readonly shards: Listing<ShardSet>
 }
 
 export interface Overview {
@@ -131,6 +137,93 @@ export interface Instance {
   readonly data: string
 }
 
+/** What the overview says about queues, schedules and shards. */
+export interface JobsSummary {
+  readonly queues: number
+  readonly schedules: number
+  readonly shardSets: number
+  /** The first few. */
+  readonly problems: readonly JobProblem[]
+  readonly problemCount: number
+  /** Whether there were too many names to check all. */
+  readonly isPartial: boolean
+}
+
+export interface JobProblem {
+  readonly tab: 'queues' | 'schedules' | 'shards'
+  readonly name: string
+  readonly problem: Problem
+}
+
+/** Why a queue, schedule or set of shards needs attention. */
+export interface Problem {
+  readonly tone: 'bad' | 'warning'
+  readonly text: string
+}
+
+export interface JobRow {
+  readonly name: string
+  readonly problem: Problem | undefined
+}
+
+export interface QueueRow extends JobRow {
+  readonly waiting: number
+  readonly delayed: number
+  readonly active: number
+  readonly failed: number
+}
+
+export interface QueueDetails extends QueueRow {
+  /** The newest few. */
+  readonly failedItems: readonly FailedItemRow[]
+}
+
+export interface FailedItemRow {
+  readonly id: string
+  readonly value: Excerpt
+  readonly error: string
+  readonly attempts: number
+}
+
+export interface ScheduleRow extends JobRow {
+  /** The rule, for display. */
+  readonly schedule: string
+  readonly next: number | undefined
+  readonly running: { readonly startedAt: number; readonly peer: string } | undefined
+  /** How many peers have a scheduler for it. */
+  readonly peers: number
+  /** The newest entry of the whole history that was not skipped. */
+  readonly lastRun: RunRow | undefined
+  /** Newest first. A list has only the first few. */
+  readonly history: readonly RunRow[]
+}
+
+export interface RunRow {
+  /** When it was due. */
+  readonly at: number
+  readonly outcome: 'succeeded' | 'failed' | 'interrupted' | 'skipped'
+  /** Such as `attempt 2`; often empty. */
+  readonly note: string
+  readonly error: string | undefined
+  readonly durationMs: number | undefined
+  readonly peer: string
+}
+
+export interface ShardSet extends JobRow {
+  readonly count: number
+  readonly unowned: number
+  /** The first few. */
+  readonly owners: readonly ShardOwner[]
+  readonly ownerCount: number
+}
+
+export interface ShardOwner {
+  readonly peer: string
+  readonly count: number
+  /** The start of a list such as `0-3, 7`. */
+  readonly shards: string
+}
+
 /** A write names the `revision` that the user saw, or 0 for a new key, and fails on any other. */
 export type Action =
   | {
@@ -141,6 +234,8 @@ export type Action =
     }
   | { readonly type: 'delete'; readonly path: string; readonly revision: number }
   | { readonly type: 'release'; readonly path: string }
+  | { readonly type: 'retry-item' | 'remove-item'; readonly queue: string; readonly id: string }
+  | { readonly type: 'run-now'; readonly schedule: string }
   | { readonly type: 'transfer'; readonly peer: string }
   | { readonly type: 'cluster-action'; readonly label: string }
   | { readonly type: 'peer-action'; readonly label: string; readonly peer: string }

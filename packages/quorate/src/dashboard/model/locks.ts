@@ -1,5 +1,5 @@
 /** The view of locks, semaphores and elections, with their holders and waiters. */
-import { recipeKeys } from '@quorate/recipes'
+import { recipeKeys, scheduleNames } from '@quorate/recipes'
 import type { Peer } from '../../peer.ts'
 import type { Contender, Listing, Resource } from '../protocol.ts'
 import { ownerName } from './keys.ts'
@@ -22,9 +22,13 @@ export function isContenderPath(path: string): boolean {
 
 export async function listLocks(reading: Reading, filter: string): Promise<Listing<Resource>> {
   const rows: Resource[] = []
+  // A schedule has its own page, so its election shows only if the filter asks for it.
+  const schedules = filter.startsWith('schedules/') ? [] : scheduleNames(reading.peer)
+  const hidden = new Set(schedules.map((name) => `schedules/${name}`))
   for (const { kind, folder, modes } of kinds) {
     const groups = eachGroup(reading, { folder, modes, filter })
     for await (const { name, path, entries, count } of groups) {
+      if (kind === 'election' && hidden.has(name)) continue
       if (rows.length === maxRows) return { rows, hasMore: true }
       await reading.pace()
       const queue = queueOf(reading.peer, entries)

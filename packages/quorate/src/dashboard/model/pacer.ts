@@ -1,4 +1,4 @@
-/** Keeps the dashboard's reads from delaying the peer, which shares their event loop. */
+/** Keeps the reads of the dashboard and the metrics from delaying the peer, which shares their event loop. */
 import { performance } from 'node:perf_hooks'
 import type { Peer } from '../../peer.ts'
 import { realTime } from '../../real-time.ts'
@@ -16,11 +16,11 @@ export class Pacer {
   #slice: { readonly endsAt: number; readonly next: Promise<void> } | undefined
 
   /** Resolves when the caller may take another step. Rejects once `signal` has aborted. */
-  async pace(signal: AbortSignal): Promise<void> {
+  async pace(signal?: AbortSignal): Promise<void> {
     while (this.#slice !== undefined && performance.now() >= this.#slice.endsAt) {
       await this.#slice.next
     }
-    signal.throwIfAborted()
+    signal?.throwIfAborted()
     if (this.#slice !== undefined) return
     const { promise, resolve } = Promise.withResolvers<void>()
     this.#slice = { endsAt: performance.now() + sliceMs, next: promise }

@@ -13,7 +13,10 @@ import { KeysTab } from './views/keys.ts'
 import { LocksTab } from './views/locks.ts'
 import { OverviewTab } from './views/overview.ts'
 import { PeersTab } from './views/peers.ts'
+import { QueuesTab } from './views/queues.ts'
+import { SchedulesTab } from './views/schedules.ts'
 import { ServicesTab } from './views/services.ts'
+import { ShardsTab } from './views/shards.ts'
 
 const tabs = [
   { id: 'overview', label: 'Overview', title: 'Overview', view: OverviewTab },
@@ -21,11 +24,14 @@ const tabs = [
   { id: 'keys', label: 'Keys', title: 'Keys', view: KeysTab },
   { id: 'locks', label: 'Locks', title: 'Locks and elections', view: LocksTab },
   { id: 'services', label: 'Services', title: 'Services', view: ServicesTab },
+  { id: 'queues', label: 'Queues', title: 'Queues', view: QueuesTab },
+  { id: 'schedules', label: 'Schedules', title: 'Schedules', view: SchedulesTab },
+  { id: 'shards', label: 'Shards', title: 'Shards', view: ShardsTab },
 ] as const
 
 export function App() {
   const { data: overview, error, refresh } = useView('overview')
-  const { tab: id, path } = useRoute()
+  const { tab: id, path, name } = useRoute()
   const tab = tabs.find((one) => one.id === id) ?? tabs[0]
   const switchTheme = useTheme()
   useEffect(() => {
@@ -70,7 +76,7 @@ export function App() {
           </div>
         </div>
         <${Banner} overview=${overview} error=${error} />
-        <${tab.view} key=${tab.id + path} overview=${overview} path=${path} />
+        <${tab.view} key=${tab.id + path + name} overview=${overview} path=${path} name=${name} />
       </main>
     </div>
   <//>`
@@ -87,7 +93,7 @@ function Banner({ overview, error }: { overview: Overview; error: RequestError |
   const reason =
     voters === 0
       ? 'This peer has not joined a cluster yet.'
-      : `This peer reaches ${count(up)} of ${count(voters)} voters. Writes have stopped, and keys and locks may be out of date.`
+      : `This peer reaches ${count(up)} of ${count(voters)} voters. Writes have stopped, and keys, locks and jobs may be out of date.`
   return html`<p class="banner bad" role="alert"><strong>No quorum.</strong> ${reason}</p>`
 }
 

@@ -2,10 +2,16 @@
 const whole = new Intl.NumberFormat('en')
 const rounded = new Intl.NumberFormat('en', { maximumSignificantDigits: 3 })
 const clock = new Intl.DateTimeFormat('en', { timeStyle: 'medium', hourCycle: 'h23' })
+const calendar = new Intl.DateTimeFormat('en', {
+  dateStyle: 'medium',
+  timeStyle: 'long',
+  hourCycle: 'h23',
+})
 
 export const count = (value: number): string => whole.format(value)
 export const figure = (value: number): string => rounded.format(value)
 export const timeOfDay = (at: number): string => clock.format(at)
+export const dateAndTime = (at: number): string => calendar.format(at)
 
 export function plural(value: number, noun: string): string {
   return `${count(value)} ${noun}${value === 1 ? '' : 's'}`
@@ -21,6 +27,12 @@ export function duration(ms: number): string {
   if (seconds < 120) return `${seconds} s`
   if (seconds < 7200) return `${Math.floor(seconds / 60)} min`
   return seconds < 172_800 ? `${Math.floor(seconds / 3600)} h` : `${Math.floor(seconds / 86_400)} d`
+}
+
+/** Like `duration`, but exact enough for a short run. */
+export function runTime(ms: number): string {
+  if (ms < 1000) return `${Math.round(ms)} ms`
+  return ms < 10_000 ? `${(ms / 1000).toFixed(1)} s` : duration(ms)
 }
 
 export function shortened(text: string, length: number): string {

@@ -4,6 +4,8 @@ import { useEffect, useState } from 'preact/hooks'
 export interface Route {
   readonly tab: string
   readonly path: string
+  /** The chosen queue, schedule or set of shards; empty if there is none. */
+  readonly name: string
 }
 
 export function useRoute(): Route {
@@ -15,9 +17,14 @@ export function useRoute(): Route {
     return () => removeEventListener('hashchange', update)
   }, [])
   const [tab = '', query] = hash.slice(1).split('?')
-  return { tab, path: new URLSearchParams(query).get('path') || '/' }
+  const parameters = new URLSearchParams(query)
+  return { tab, path: parameters.get('path') || '/', name: parameters.get('name') ?? '' }
 }
 
 export function linkToKey(path: string): string {
   return `#keys?${new URLSearchParams({ path })}`
+}
+
+export function linkToJob(tab: string, name: string): string {
+  return `#${tab}?${new URLSearchParams({ name })}`
 }

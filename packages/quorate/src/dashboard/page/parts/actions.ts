@@ -12,6 +12,8 @@ interface Request {
   readonly action: Action
   /** Asks before acting. */
   readonly confirmation?: { readonly title: string; readonly text: ComponentChildren }
+  /** What to say afterwards, if "done" would claim too much. */
+  readonly result?: string
 }
 
 /** Undefined if the dashboard is read-only. */
@@ -27,9 +29,9 @@ export function Actions({ canAct, children }: { canAct: boolean; children: Compo
     const timer = toast && setTimeout(() => setToast(undefined), toastMs[toast.tone])
     return () => clearTimeout(timer)
   }, [toast])
-  const run = async ({ action, label }: Request) => {
+  const run = async ({ action, label, result }: Request) => {
     await send(action)
-    setToast({ tone: 'good', text: `${label}: done.` })
+    setToast({ tone: 'good', text: result ?? `${label}: done.` })
   }
   const start = (request: Request) => {
     if (request.confirmation !== undefined) return setAsked(request)

@@ -2,6 +2,7 @@
 import { html } from 'htm/preact'
 import type { Listing } from '../../protocol.ts'
 import { sentence } from '../format.ts'
+import { linkToJob } from '../route.ts'
 import type { Live } from '../use-view.ts'
 
 export function Filter(props: { label: string; value: string; onInput: (text: string) => void }) {
@@ -30,6 +31,20 @@ export function ListStatus({ live: { data, error }, filter, title, hint }: ListS
   return filter
     ? html`<${Empty} title="Nothing matches the filter" />`
     : html`<${Empty} title=${title} hint=${hint} />`
+}
+
+/** The way back from the details of `name` to its list. */
+export function BackTo({ tab, name }: { tab: string; name: string }) {
+  return html`<nav class="breadcrumbs" aria-label="Path">
+    <a href="#${tab}">All ${tab}</a><a href=${linkToJob(tab, name)} aria-current="page"><bdi>${name}</bdi></a>
+  </nav>`
+}
+
+/** Says why details are missing or out of date. */
+export function DetailsStatus({ live: { data, error } }: { live: Live<unknown> }) {
+  if (error !== undefined)
+    return html`<${Empty} title="Cannot load the details" hint=${sentence(error.message)} />`
+  return data === undefined ? html`<${Empty} title="Loading…" />` : null
 }
 
 export function Overflow({ data }: { data: Listing<unknown> | undefined }) {

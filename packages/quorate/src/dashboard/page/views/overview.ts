@@ -1,12 +1,13 @@
 import { html } from 'htm/preact'
-import type { ComponentChildren } from 'preact'
 import { useState } from 'preact/hooks'
 import type { Overview, TimelineEvent } from '../../protocol.ts'
 import { count, plural, size, timeOfDay } from '../format.ts'
 import { Chart } from '../parts/chart.ts'
+import { JobsBar } from '../parts/jobs-bar.ts'
 import { Empty } from '../parts/list.ts'
 import { isGone, PeerButtons, Role, Status } from '../parts/peer.ts'
 import { Ring } from '../parts/ring.ts'
+import { Tile } from '../parts/tile.ts'
 
 const writeLatency = { title: 'Write latency', caption: 'Mean, of this peer', field: 'writeMs' }
 const readLatency = {
@@ -22,6 +23,7 @@ export function OverviewTab({ overview }: { overview: Overview }) {
   const selected = peers.find(({ id }) => id === selectedId) ?? peers[0]
   const isWriting = samples.slice(-3).some(({ writeMs }) => writeMs !== undefined)
   return html`<${Tiles} overview=${overview} />
+    <${JobsBar} />
     <div class="overview">
       <section class="card topology">
         <header>
@@ -68,14 +70,6 @@ function Tiles({ overview }: { overview: Overview }) {
     <//>
     <${Tile} label="Store" value=${plural(store.keys, 'key')}>${size(store.bytes)} · revision ${count(store.revision)}<//>
   </dl>`
-}
-
-function Tile(props: { label: string; value: string; tone?: string; children: ComponentChildren }) {
-  return html`<div class="card tile">
-    <dt>${props.label}</dt>
-    <dd class="figure" title=${props.value}><bdi>${props.value}</bdi></dd>
-    <dd class=${props.tone ? `status ${props.tone}` : 'muted'}>${props.children}</dd>
-  </div>`
 }
 
 function Timeline({ events }: { events: readonly TimelineEvent[] }) {

@@ -1,0 +1,17 @@
+/** Describes an entry of a schedule's history, for the dashboard and the command. */
+import type { ScheduleRun } from '@quorate/recipes'
+
+/** What sets the entry apart from one scheduled attempt. Empty if nothing does. */
+export function noteOf({ count, attempt, isTriggered }: ScheduleRun): string {
+  const notes = [
+    count > 1 && `${count.toLocaleString('en')} times`,
+    isTriggered && 'on request',
+    attempt > 1 && `attempt ${attempt}`,
+  ]
+  return notes.filter(Boolean).join(', ')
+}
+
+/** A skipped occurrence has no duration, nor has a run whose peer could not record its end. */
+export function isTimed({ outcome, durationMs }: ScheduleRun): boolean {
+  return durationMs > 0 || outcome === 'succeeded' || outcome === 'failed'
+}

@@ -1,0 +1,27 @@
+/** The view of the sets of shards, with their owners. */
+import { shardNames, shardStatus } from '@quorate/recipes'
+import type { Peer } from '../../../peer.ts'
+import type { Listing, ShardSet } from '../../protocol.ts'
+import type { Reading } from '../pacer.ts'
+import { ranges } from './ranges.ts'
+import { cut, listRows } from './rows.ts'
+
+const maxOwners = 64
+const maxRangesLength = 200
+
+export function listShards(reading: Reading, filter: string): Promise<Listing<ShardSet>> {
+  const { peer } = reading
+  return listRows(reading, { names: shardNames(peer), filter }, (name) => shardSet(peer, name))
+}
+
+export function shardSet(peer: Peer, name: string): ShardSet {
+  const { count, unowned, members } = shardStatus(peer, name)
+  const owners = members.slice(0, maxOwners).map((member) => ({
+    peer: member.name,
+    count: member.shards.length,
+    shards: cut(ranges(member.shards), maxRangesLength),
+  }))
+  const text = `${unowned.toLocaleString('en')} without an owner`
+  const problem = unowned > 0 ? ({ tone: 'warning', text } as const) : undefined
+  return { name, problem, count, unowned, owners, ownerCount: members.length }
+}

@@ -1,0 +1,41 @@
+import { html } from 'htm/preact'
+import { useState } from 'preact/hooks'
+import type { ShardSet } from '../../protocol.ts'
+import { count, plural } from '../format.ts'
+import { Icon } from '../parts/icon.ts'
+import { Filter, ListStatus, Overflow } from '../parts/list.ts'
+import { useView } from '../use-view.ts'
+
+export function ShardsTab({ name }: { name: string }) {
+  const [filter, setFilter] = useState(name)
+  const live = useView('shards', { filter })
+  return html`<${Filter} label="Filter by name" value=${filter} onInput=${setFilter} />
+    <${ListStatus} live=${live} filter=${filter} title="No shards" hint="A set of shards appears here when a peer runs it." />
+    <div class="cards">
+      ${live.data?.rows.map((row) => html`<${ShardCard} key=${row.name} set=${row} />`)}
+    </div>
+    <${Overflow} data=${live.data} />`
+}
+
+function ShardCard({ set }: { set: ShardSet }) {
+  const { name, owners, ownerCount } = set
+  return html`<section class="card" aria-label=${name}>
+    <header>
+      <h2 class="entry"><${Icon} name="shards" /><bdi>${name}</bdi></h2>
+      <span class="muted">${plural(set.count, 'shard')} · ${plural(ownerCount, 'peer')}</span>
+    </header>
+    <ul class="rows owners">
+      <li>
+        <span class="status ${set.problem?.tone ?? 'good'}">${set.problem?.text ?? 'Every shard has an owner'}</span>
+      </li>
+      ${owners.map(
+        (owner) => html`<li>
+          <span class="badge place ${owner.count > 0 ? 'voter' : ''}">${plural(owner.count, 'shard')}</span>
+          <strong><bdi>${owner.peer}</bdi></strong>
+          <code class="preview muted" title=${owner.shards}>${owner.shards}</code>
+        </li>`,
+      )}
+    </ul>
+    ${ownerCount > owners.length && html`<p class="note">and ${count(ownerCount - owners.length)} more</p>`}
+  </section>`
+}

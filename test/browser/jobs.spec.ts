@@ -1,0 +1,101 @@
+import assert from 'node:assert/strict'
+import { queue } from '@quorate/recipes'
+import type { Page } from 'playwright-core'
+import type { Peer } from 'quorate'
+import { type DashboardServer, serveDashboard } from 'quorate/dashboard'
+import { createTestCluster, type TestCluster } from 'quorate/testing'
+import { failItems, failOnce, shareShards } from '../integration/dashboard/jobs-fixture.ts'
+import { screenshot, useBrowser } from './browser.ts'
+
+const token = 'the-token-of-the-tests'
+const markup = '<img src=x onerror=alert(1)>'
+const odd = `${markup}#?&${'w'.repeat(80)}`
+const logger = { debug() {}, info() {}, warn() {}, error() {} }
+
+const press = (page: Page, name: string) => page.getByRole('button', { name, exact: true }).click()
+const confirm = (page: Page, name: string) =>
+  page.getByRole('dialog').getByRole('button', { name }).click()
+
+describe('Jobs in the dashboard, in a browser', function () {
+  this.timeout(60_000)
+  const open = useBrowser()
+  let cluster: TestCluster
+  let peer: Peer
+  let server: DashboardServer
+
+  before(async () => {
+    cluster = await createTestCluster({ logger })
+    peer = cluster.peers[0] as Peer
+    server = await serveDashboard(peer, { token })
+    await failItems(peer, 'mail', ['one', 'two'], 'no such mailbox')
+    await failItems(peer, odd, [odd], odd.repeat(3))
+    await failOnce(peer, 'report', 'CRM answered 500')
+    await failOnce(peer, odd, odd.repeat(3))
+    await shareShards(cluster.peers, odd, 12)
+  })
+  after(async () => {
+    await server?.close()
+    await cluster.dispose()
+  })
+
+  it('offers no action without a token', async () => {
+    await using readOnly = await serveDashboard(peer)
+    const page = await open(`${readOnly.url}#queues?name=mail`)
+    await page.getByText('no such mailbox').first().waitFor()
+    assert.equal(await page.getByRole('main').getByRole('button').count(), 0)
+    await page.getByRole('link', { name: 'Schedules' }).click()
+    await page.getByText('CRM answered 500').waitFor()
+    assert.equal(await page.getByRole('main').getByRole('button').count(), 0)
+    await page.context().close()
+  })
+
+  it('leads from the overview to a failed item, which it retries or removes', async () => {
+    const page = await open(`${server.url}#token=${token}`)
+    await page.getByRole('link', { name: 'mail 2 failed items' }).click()
+    await press(page, 'Retry one')
+    await page.getByRole('button', { name: 'Retry one' }).waitFor({ state: 'detached' })
+    await press(page, 'Remove two')
+    await confirm(page, 'Remove')
+    await page.getByText('No failed items').waitFor()
+    const counts = { waiting: 1, delayed: 0, active: 0, failed: 0 }
+    assert.deepEqual(await queue(peer, 'mail').counts(), counts)
+  })
+
+  it('shows the last outcome of a schedule in its row, and runs it now', async () => {
+    const page = await open(`${server.url}#token=${token}`)
+    await page.getByRole('link', { name: 'Schedules' }).click()
+    const row = page.getByRole('row', { name: 'report' })
+    await row.getByText('CRM answered 500').waitFor()
+    await press(page, 'Run now: report')
+    await confirm(page, 'Run now')
+    await row.getByText('succeeded').waitFor()
+    await row.getByRole('link').click()
+    const history = page.getByRole('region', { name: 'History' })
+    await history.getByText('CRM answered 500').waitFor()
+    assert.deepEqual(await history.locator('.badge').allTextContents(), ['succeeded', 'failed'])
+  })
+
+  for (const [device, viewport, colorScheme] of [
+    ['laptop', { width: 1280, height: 800 }, 'light'],
+    ['phone', { width: 375, height: 740 }, 'dark'],
+  ] as const) {
+    it(`shows names, values and errors as text, within the width of a ${device}`, async () => {
+      const page = await open(`${server.url}#token=${token}`, { viewport, colorScheme })
+      const named = new URLSearchParams({ name: odd })
+      for (const [index, [place, part]] of [
+        ['overview', '.jobs-bar'],
+        ['queues', 'table.queues'],
+        [`queues?${named}`, '.failures'],
+        ['schedules', 'table.schedules'],
+        [`schedules?${named}`, 'table.history'],
+        ['shards', '.cards'],
+      ].entries()) {
+        await page.goto(`${server.url}#${place}`)
+        await page.locator(`${part}`).getByText(markup).first().waitFor()
+        assert.equal(await page.locator('img').count(), 0)
+        assert.equal(await page.evaluate('document.documentElement.scrollWidth'), viewport.width)
+        await screenshot(page, `jobs-${device}-${index}`)
+      }
+    })
+  }
+})

@@ -1,0 +1,50 @@
+/** Jobs in known states, for the tests of the dashboard and the command. */
+import { once } from 'node:events'
+import { queue, scheduler, scheduleStatus, shardStatus, shards } from '@quorate/recipes'
+import { until } from '@quorate/test-support/until'
+import type { Peer } from 'quorate'
+
+/** Leaves a failed item for each id, whose value is its id, and no worker. */
+export async function failItems(peer: Peer, name: string, ids: readonly string[], error: string) {
+  const items = queue(peer, name).text
+  const { failed } = await items.counts()
+  const fail = () => Promise.reject(new Error(error))
+  const worker = items.process(fail, { attempts: 1, concurrency: 10 })
+  for (const id of ids) await items.put(id, { id })
+  await until(
+    'the items have failed',
+    async () => (await items.counts()).failed === failed + ids.length,
+  )
+  await worker.stop()
+}
+
+/** Starts a schedule that is not due during a test. Its first run has failed, and later ones succeed. */
+export async function failOnce(peer: Peer, name: string, error: string) {
+  let runs = 0
+  const job = scheduler(peer, name, {
+    schedule: `0 0 1 ${((new Date().getUTCMonth() + 6) % 12) + 1} *`,
+    run() {
+      if (++runs === 1) throw new Error(error)
+    },
+  })
+  await until('the schedule is known', () => scheduleStatus(peer, name).next !== undefined)
+  await job.trigger()
+  await until('the run has failed', () => scheduleStatus(peer, name).history.length === 1)
+  return job
+}
+
+/** Resolves when the peers own equal shares. The shards run until the peers stop. */
+export async function shareShards(peers: readonly Peer[], name: string, count: number) {
+  for (const peer of peers) {
+    shards(peer, name, { count })
+      .run(({ signal }) => once(signal, 'abort'))
+      .catch(() => {})
+  }
+  const isShared = (peer: Peer) => {
+    const even = shardStatus(peer, name).members.filter(
+      (one) => one.shards.length === count / peers.length,
+    )
+    return even.length === peers.length
+  }
+  await until('the shards are shared', () => peers.every(isShared))
+}
