@@ -50,6 +50,13 @@ export class Context {
     return peer
   }
 
+  /** Like `connect`, and then waits until the replica has every earlier write. */
+  async connectSynced(): Promise<Peer> {
+    const peer = await this.connect()
+    await this.ask(peer, (options) => peer.state.sync(options))
+    return peer
+  }
+
   /**
    * Like `connect`, but after the timeout it settles for a cluster that has no quorum. With
    * `isEnough`, it waits for that condition instead of a session.

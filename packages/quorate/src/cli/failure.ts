@@ -50,6 +50,7 @@ const codes: Readonly<Record<string, number>> = {
   ERR_QUORATE_RECOVERY_REFUSED: exitCodes.refused,
   ERR_QUORATE_KEEP_FAILED: exitCodes.refused,
   ERR_QUORATE_FEATURE_UNSUPPORTED: exitCodes.refused,
+  ERR_QUORATE_NO_SCHEDULER: exitCodes.refused,
   ERR_QUORATE_FORCE_RELEASED: exitCodes.lockLost,
 }
 

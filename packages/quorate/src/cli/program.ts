@@ -6,7 +6,10 @@ import { addKeepCommand } from './commands/keep.ts'
 import { addKeyCommands } from './commands/keys.ts'
 import { addLockCommand } from './commands/lock.ts'
 import { addLockAdminCommands } from './commands/locks.ts'
+import { addQueuesCommand } from './commands/queues.ts'
+import { addSchedulesCommand } from './commands/schedules.ts'
 import { addServeCommand } from './commands/serve.ts'
+import { addShardsCommand } from './commands/shards.ts'
 import { addStatusCommands } from './commands/status.ts'
 import { addUiCommand } from './commands/ui.ts'
 import { addWatchCommand } from './commands/watch.ts'
@@ -21,6 +24,7 @@ const sections = [
   ['Cluster:', [addStatusCommands, addAdminCommands, addKeepCommand]],
   ['Keys:', [addKeyCommands, addWatchCommand]],
   ['Locks:', [addLockCommand, addLockAdminCommands]],
+  ['Jobs:', [addQueuesCommand, addSchedulesCommand, addShardsCommand]],
   ['Backups:', [addBackupCommands]],
   ['Servers:', [addServeCommand, addUiCommand]],
 ] as const

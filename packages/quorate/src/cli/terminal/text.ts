@@ -43,6 +43,10 @@ export function shownValue(bytes: Uint8Array): string {
   return encoding === 'utf8' ? value : `base64:${value}`
 }
 
+export function shortened(text: string, length: number): string {
+  return text.length > length ? `${text.slice(0, length - 1).toWellFormed()}…` : text
+}
+
 export function counted(count: number, noun: string): string {
   return `${count.toLocaleString('en')} ${noun}${count === 1 ? '' : 's'}`
 }

@@ -1,0 +1,127 @@
+/** `queues`: the counts of all queues, the failed items of one, and retrying or removing them. */
+import { queue, queueNames } from '@quorate/recipes'
+import { type Command, InvalidArgumentError, Option } from 'commander'
+import type { Peer } from '../../peer.ts'
+import { parseInteger } from '../arguments.ts'
+import type { Context } from '../context.ts'
+import { exitCodes, Failure } from '../failure.ts'
+import { examples } from '../help.ts'
+import { table } from '../terminal/table.ts'
+import { counted, encodeValue, shortened, shownValue } from '../terminal/text.ts'
+
+interface Flags {
+  readonly limit: number
+  readonly retry?: string
+  readonly retryAll?: boolean
+  readonly remove?: string
+}
+
+export function addQueuesCommand(program: Command, context: Context): void {
+  program
+    .command('queues')
+    .description('list the queues; with a name, show, retry or remove its failed items')
+    .argument('[name]', 'only this queue, with its failed items')
+    .option('--limit <count>', 'show this many of the newest failed items', parseLimit, 20)
+    .addOption(new Option('--retry <id>', 'put a failed item back').conflicts('retryAll'))
+    .addOption(new Option('--retry-all', 'put every failed item back').conflicts('remove'))
+    .addOption(
+      new Option('--remove <id>', 'delete an item, unless it is running').conflicts('retry'),
+    )
+    .addHelpText(
+      'after',
+      examples('quorate queues', 'quorate queues mail', 'quorate queues mail --retry order-17'),
+    )
+    .action((name: string | undefined, flags: Flags) => run(context, name, flags))
+}
+
+function parseLimit(text: string): number {
+  const limit = parseInteger(text)
+  if (limit < 1) throw new InvalidArgumentError('Use a whole number from 1.')
+  return limit
+}
+
+async function run(context: Context, name: string | undefined, flags: Flags): Promise<void> {
+  const { retry, retryAll, remove, limit } = flags
+  if (name === undefined && (retry ?? remove ?? retryAll) !== undefined) {
+    throw new Failure(exitCodes.usage, 'name the queue, as in `quorate queues mail --retry ID`')
+  }
+  const peer = await context.connectSynced()
+  if (name === undefined) return await list(context, peer)
+  if (!queueNames(peer).includes(name)) {
+    throw new Failure(exitCodes.notFound, `there is no queue ${name}; see \`quorate queues\``)
+  }
+  if (retry !== undefined) return await change(context, peer, { name, id: retry, verb: 'retry' })
+  if (remove !== undefined) return await change(context, peer, { name, id: remove, verb: 'remove' })
+  await (retryAll ? retryEach(context, peer, name) : show(context, peer, name, limit))
+}
+
+async function countsOf(peer: Peer, name: string) {
+  return { name, ...(await queue(peer, name).counts({ local: true })) }
+}
+
+function countsTable(queues: readonly Awaited<ReturnType<typeof countsOf>>[]): string[] {
+  return table([
+    ['NAME', 'WAITING', 'DELAYED', 'ACTIVE', 'FAILED'],
+    ...queues.map((one) => [one.name, one.waiting, one.delayed, one.active, one.failed]),
+  ])
+}
+
+async function list({ output }: Context, peer: Peer): Promise<void> {
+  const queues = await Promise.all(queueNames(peer).map((name) => countsOf(peer, name)))
+  await output.result(queues, () => countsTable(queues))
+}
+
+async function show({ output }: Context, peer: Peer, name: string, limit: number): Promise<void> {
+  const counts = await countsOf(peer, name)
+  const items = await queue(peer, name).failed({ limit, local: true })
+  const failedItems = items.map((item) => ({ ...item, ...encodeValue(item.value) }))
+  const more = counts.failed - items.length
+  await output.result({ ...counts, failedItems }, () => {
+    const failures = table([
+      ['FAILED ITEM', 'ATTEMPTS', 'VALUE', 'ERROR'],
+      ...items.map((one) => [
+        one.id,
+        one.attempts,
+        shortened(shownValue(one.value), 40),
+        one.error,
+      ]),
+    ])
+    return [
+      ...countsTable([counts]),
+      ...(items.length > 0 ? ['', ...failures] : []),
+      ...(more > 0 ? [`and ${more} more; raise --limit to see them`] : []),
+    ]
+  })
+}
+
+interface Change {
+  readonly name: string
+  readonly id: string
+  readonly verb: 'retry' | 'remove'
+}
+
+async function change(context: Context, peer: Peer, { name, id, verb }: Change): Promise<void> {
+  if (!(await context.ask(peer, (options) => queue(peer, name)[verb](id, options)))) {
+    const problem =
+      verb === 'retry' ? 'has no failed item' : 'has no waiting, delayed or failed item'
+    throw new Failure(exitCodes.notFound, `${name} ${problem} ${id}; nothing has changed`)
+  }
+  const [json, line] =
+    verb === 'retry'
+      ? [{ name, retried: [id] }, `Put ${id} back in ${name}`]
+      : [{ name, removed: [id] }, `Removed ${id} from ${name}`]
+  await context.output.result(json, () => [line])
+}
+
+/** Retries the oldest first. It lists the items once, so that it ends even if they fail again at once. */
+async function retryEach(context: Context, peer: Peer, name: string): Promise<void> {
+  const items = queue(peer, name)
+  const failed = await items.failed({ limit: Number.MAX_SAFE_INTEGER, local: true })
+  const retried: string[] = []
+  for (const { id } of failed.reverse()) {
+    if (await context.ask(peer, (options) => items.retry(id, options))) retried.push(id)
+  }
+  await context.output.result({ name, retried }, () => [
+    `Put ${counted(retried.length, 'item')} back in ${name}`,
+  ])
+}

@@ -1,0 +1,99 @@
+/** `schedules`: the last and next run of all schedules, the history of one, and running it now. */
+import { scheduleNames, scheduleStatus, triggerSchedule } from '@quorate/recipes'
+import type { Command } from 'commander'
+import { isTimed, noteOf } from '../../dashboard/model/jobs/runs.ts'
+import type { Peer } from '../../peer.ts'
+import type { Context } from '../context.ts'
+import { exitCodes, Failure } from '../failure.ts'
+import { examples } from '../help.ts'
+import { table } from '../terminal/table.ts'
+import { shortened } from '../terminal/text.ts'
+
+type Status = ReturnType<typeof statusOf>
+
+export function addSchedulesCommand(program: Command, context: Context): void {
+  program
+    .command('schedules')
+    .description('list the schedules with their last and next runs; with a name, its history')
+    .argument('[name]', 'only this schedule, with its history')
+    .option('--run-now', 'request one more run, without waiting for its end')
+    .addHelpText(
+      'after',
+      examples(
+        'quorate schedules',
+        'quorate schedules report --json | jq .lastRun.outcome',
+        'quorate schedules report --run-now',
+      ),
+    )
+    .action((name: string | undefined, { runNow }: { runNow?: boolean }) =>
+      run(context, name, runNow === true),
+    )
+}
+
+async function run(context: Context, name: string | undefined, isRunNow: boolean): Promise<void> {
+  if (name === undefined && isRunNow) {
+    const example = '`quorate schedules report --run-now`'
+    throw new Failure(exitCodes.usage, `name the schedule, as in ${example}`)
+  }
+  const peer = await context.connectSynced()
+  const names = scheduleNames(peer)
+  if (name === undefined) {
+    const all = names.map((one) => statusOf(peer, one))
+    return await context.output.result(all, () => listLines(all))
+  }
+  if (!names.includes(name)) {
+    throw new Failure(exitCodes.notFound, `there is no schedule ${name}; see \`quorate schedules\``)
+  }
+  const status = statusOf(peer, name)
+  if (!isRunNow) return await context.output.result(status, () => detailLines(status))
+  await context.ask(peer, (options) => triggerSchedule(peer, name, options))
+  await context.output.result({ name, isRequested: true }, () => [`Requested a run of ${name}`])
+}
+
+function statusOf(peer: Peer, name: string) {
+  const { schedule, next = null, running = null, peers, history } = scheduleStatus(peer, name)
+  const lastRun = history.find(({ outcome }) => outcome !== 'skipped') ?? null
+  return { name, schedule, peers, next, running, lastRun, history }
+}
+
+const timeOf = (date: Date | null | undefined) => date?.toJSON().replace(/\.\d+Z$/, 'Z')
+
+function nextOf({ next, running, peers }: Status): string | undefined {
+  if (running !== null) return `running since ${timeOf(running.startedAt)}`
+  return next !== null && peers === 0 ? 'no peer has it' : timeOf(next)
+}
+
+function listLines(all: readonly Status[]): string[] {
+  return table([
+    ['NAME', 'SCHEDULE', 'LAST RUN', 'OUTCOME', 'NEXT', 'ERROR'],
+    ...all.map((one) => [
+      one.name,
+      one.schedule,
+      timeOf(one.lastRun?.at),
+      one.lastRun?.outcome,
+      nextOf(one),
+      one.lastRun?.error && shortened(one.lastRun.error, 60),
+    ]),
+  ])
+}
+
+function detailLines({ name, schedule, peers, next, running, history }: Status): string[] {
+  const facts = table([
+    ['Name', name],
+    ['Schedule', schedule],
+    ['Peers', peers],
+    ['Running', running ? `on ${running.peer} since ${timeOf(running.startedAt)}` : undefined],
+    ['Next', timeOf(next)],
+  ])
+  const runs = table([
+    ['DUE', 'OUTCOME', 'DURATION', 'PEER', 'ERROR'],
+    ...history.map((run) => [
+      timeOf(run.at),
+      [run.outcome, noteOf(run)].filter(Boolean).join(', '),
+      isTimed(run) ? `${Math.round(run.durationMs)} ms` : undefined,
+      run.peer,
+      run.error,
+    ]),
+  ])
+  return [...facts, '', ...(history.length > 0 ? runs : ['No run is recorded.'])]
+}
