@@ -145,3 +145,108 @@ tests:
           - exp_labels: { severity: warning, quorate_cluster: orders }
             exp_annotations:
               summary: "The store of orders is over 80% full. Delete keys before it refuses writes."
+  - name: a failed run alerts once for all peers, until a run succeeds
+    interval: 1m
+    input_series:
+      - series: quorate_schedule_last_run_failed{quorate_cluster="orders", quorate_peer="a", name="report"}
+        values: 0x4 1x9 0x9
+      - series: quorate_schedule_last_run_failed{quorate_cluster="orders", quorate_peer="b", name="report"}
+        values: 0x4 1x9 0x9
+    alert_rule_test:
+      - { alertname: QuorateScheduleFailing, eval_time: 4m, exp_alerts: [] }
+      - alertname: QuorateScheduleFailing
+        eval_time: 10m
+        exp_alerts:
+          - exp_labels: { severity: warning, quorate_cluster: orders, name: report }
+            exp_annotations:
+              summary: "The last run of report failed or was interrupted. `quorate schedules` shows the error."
+      - { alertname: QuorateScheduleFailing, eval_time: 16m, exp_alerts: [] }
+  - name: a hung run skips occurrences and times out, and is not also overdue
+    interval: 1m
+    input_series:
+      - series: quorate_schedule_running_seconds{quorate_cluster="orders", quorate_peer="a", name="report"}
+        values: 1+60x70
+      - series: quorate_schedule_next_run_timestamp_seconds{quorate_cluster="orders", quorate_peer="a", name="report"}
+        values: 60x70
+      - series: quorate_job_runs_total{quorate_cluster="orders", quorate_peer="a", kind="schedule", name="report", outcome="skipped"}
+        values: 0x9 1+1x60
+      - series: quorate_job_timeouts_total{quorate_cluster="orders", quorate_peer="a", kind="schedule", name="report"}
+        values: 0x66 1x3
+    alert_rule_test:
+      - { alertname: QuorateScheduleSkipped, eval_time: 9m, exp_alerts: [] }
+      - alertname: QuorateScheduleSkipped
+        eval_time: 11m
+        exp_alerts:
+          - exp_labels: { severity: warning, quorate_cluster: orders, name: report }
+            exp_annotations:
+              summary: "report skipped occurrences. Look for a long run, or a time when no peer had the schedule."
+      - { alertname: QuorateScheduleHung, eval_time: 59m, exp_alerts: [] }
+      - alertname: QuorateScheduleHung
+        eval_time: 61m
+        exp_alerts:
+          - exp_labels: { severity: warning, quorate_cluster: orders, name: report }
+            exp_annotations:
+              summary: "A run of report has lasted over an hour. Give the scheduler a timeoutMs."
+      - { alertname: QuorateScheduleOverdue, eval_time: 61m, exp_alerts: [] }
+      - { alertname: QuorateJobTimeouts, eval_time: 61m, exp_alerts: [] }
+      - alertname: QuorateJobTimeouts
+        eval_time: 68m
+        exp_alerts:
+          - exp_labels: { severity: warning, quorate_cluster: orders, kind: schedule, name: report }
+            exp_annotations:
+              summary: "Runs of the schedule report exceed their timeoutMs. Look for a call that hangs."
+  - name: a schedule that no peer runs is overdue
+    interval: 1m
+    input_series:
+      - series: quorate_schedule_running_seconds{quorate_cluster="orders", quorate_peer="a", name="report"}
+        values: 0x20
+      - series: quorate_schedule_next_run_timestamp_seconds{quorate_cluster="orders", quorate_peer="a", name="report"}
+        values: 600x20
+    alert_rule_test:
+      - { alertname: QuorateScheduleOverdue, eval_time: 14m, exp_alerts: [] }
+      - alertname: QuorateScheduleOverdue
+        eval_time: 16m
+        exp_alerts:
+          - exp_labels: { severity: warning, quorate_cluster: orders, name: report }
+            exp_annotations:
+              summary: "report is over five minutes late. Check that a peer starts its scheduler."
+  - name: a queue without progress is stalled, and a busy or shrinking one is not
+    interval: 1m
+    input_series:
+      - series: quorate_queue_items{quorate_cluster="orders", quorate_peer="a", name="mail", state="waiting"}
+        values: 5+1x30
+      - series: quorate_queue_items{quorate_cluster="orders", quorate_peer="a", name="mail", state="failed"}
+        values: 0x9 2x20
+      - series: quorate_queue_items{quorate_cluster="orders", quorate_peer="a", name="busy", state="waiting"}
+        values: 5+1x30
+      - series: quorate_job_runs_total{quorate_cluster="orders", quorate_peer="b", kind="queue", name="busy", outcome="succeeded"}
+        values: 0+9x30
+      - series: quorate_queue_items{quorate_cluster="orders", quorate_peer="a", name="taken", state="waiting"}
+        values: 90-1x30
+    alert_rule_test:
+      - alertname: QuorateQueueStalled
+        eval_time: 20m
+        exp_alerts:
+          - exp_labels: { severity: warning, quorate_cluster: orders, name: mail }
+            exp_annotations:
+              summary: "Items wait in mail, and none finishes. Check that its workers run and do not hang."
+      - { alertname: QuorateQueueHasFailedItems, eval_time: 9m, exp_alerts: [] }
+      - alertname: QuorateQueueHasFailedItems
+        eval_time: 20m
+        exp_alerts:
+          - exp_labels: { severity: warning, quorate_cluster: orders, name: mail }
+            exp_annotations:
+              summary: "mail has items with no attempt left. Fix the cause, then retry or remove them."
+  - name: shards move briefly, and later have no owner
+    interval: 1m
+    input_series:
+      - series: quorate_shards{quorate_cluster="orders", quorate_peer="a", name="tenants", owner="none"}
+        values: 0 4 0x7 16x10
+    alert_rule_test:
+      - { alertname: QuorateShardsUnowned, eval_time: 1m, exp_alerts: [] }
+      - alertname: QuorateShardsUnowned
+        eval_time: 16m
+        exp_alerts:
+          - exp_labels: { severity: critical, quorate_cluster: orders, name: tenants }
+            exp_annotations:
+              summary: "Shards of tenants have no owner. Check that a peer runs them."

@@ -77,3 +77,56 @@ groups:
         labels: { severity: warning }
         annotations:
           summary: "The store of {{ $labels.quorate_cluster }} is over 80% full. Delete keys before it refuses writes."
+  # Every peer reports the same gauges for a queue, schedule or set of shards, so these rules merge them.
+  - name: quorate-jobs
+    rules:
+      - alert: QuorateScheduleFailing
+        expr: max by (quorate_cluster, name) (quorate_schedule_last_run_failed) == 1
+        for: 2m
+        labels: { severity: warning }
+        annotations:
+          summary: "The last run of {{ $labels.name }} failed or was interrupted. `quorate schedules` shows the error."
+      - alert: QuorateScheduleHung
+        expr: max by (quorate_cluster, name) (quorate_schedule_running_seconds) > 3600
+        labels: { severity: warning }
+        annotations:
+          summary: "A run of {{ $labels.name }} has lasted over an hour. Give the scheduler a timeoutMs."
+      - alert: QuorateScheduleSkipped
+        expr: sum by (quorate_cluster, name) (increase(quorate_job_runs_total{outcome="skipped"}[15m])) > 0
+        labels: { severity: warning }
+        annotations:
+          summary: "{{ $labels.name }} skipped occurrences. Look for a long run, or a time when no peer had the schedule."
+      - alert: QuorateScheduleOverdue
+        expr: |
+          time() - max by (quorate_cluster, name) (quorate_schedule_next_run_timestamp_seconds) > 300
+          and max by (quorate_cluster, name) (quorate_schedule_running_seconds) == 0
+        labels: { severity: warning }
+        annotations:
+          summary: "{{ $labels.name }} is over five minutes late. Check that a peer starts its scheduler."
+      - alert: QuorateJobTimeouts
+        expr: sum by (quorate_cluster, kind, name) (increase(quorate_job_timeouts_total[15m])) > 0
+        labels: { severity: warning }
+        annotations:
+          summary: "Runs of the {{ $labels.kind }} {{ $labels.name }} exceed their timeoutMs. Look for a call that hangs."
+      - alert: QuorateQueueHasFailedItems
+        expr: max by (quorate_cluster, name) (quorate_queue_items{state="failed"}) > 0
+        for: 5m
+        labels: { severity: warning }
+        annotations:
+          summary: "{{ $labels.name }} has items with no attempt left. Fix the cause, then retry or remove them."
+      # Items that are read with take() do not count as runs, so a shrinking queue counts as progress too.
+      - alert: QuorateQueueStalled
+        expr: |
+          max by (quorate_cluster, name) (quorate_queue_items{state="waiting"}) > 0
+          unless sum by (quorate_cluster, name) (increase(quorate_job_runs_total{kind="queue"}[5m])) > 0
+          unless max by (quorate_cluster, name) (delta(quorate_queue_items{state="waiting"}[5m]) < 0)
+        for: 15m
+        labels: { severity: warning }
+        annotations:
+          summary: "Items wait in {{ $labels.name }}, and none finishes. Check that its workers run and do not hang."
+      - alert: QuorateShardsUnowned
+        expr: min by (quorate_cluster, name) (quorate_shards{owner="none"}) > 0
+        for: 5m
+        labels: { severity: critical }
+        annotations:
+          summary: "Shards of {{ $labels.name }} have no owner. Check that a peer runs them."

@@ -8,7 +8,8 @@ import { createPeer } from '@quorate/test-support/peers'
 import { until } from '@quorate/test-support/until'
 import { Registry } from 'prom-client'
 import { prometheusMetrics } from 'quorate/metrics'
-import { lock } from 'quorate/recipes'
+import { lock, scheduleStatus } from 'quorate/recipes'
+import { failItems, failOnce, shareShards } from '../integration/dashboard/jobs-fixture.ts'
 
 const examples = 'examples/monitoring'
 const read = (path: string) => readFileSync(path, 'utf8')
@@ -36,11 +37,16 @@ describe('Prometheus', function () {
         discovery: { lan: false },
         storage: { directory: join(folder, String(worker)) },
         worker,
+        logger: { debug() {}, info() {}, warn() {}, error() {} },
       })
       stack.use(peer)
       stack.use(prometheusMetrics(peer, { registry }))
       await peer.ready()
       await lock(peer, 'a').acquire()
+      await failItems(peer, 'a "quoted"\nqueue', ['a'], 'broken')
+      await (await failOnce(peer, 'a', 'broken')).trigger()
+      await until('it has run', () => scheduleStatus(peer, 'a').history.length === 2)
+      await shareShards([peer], 'a', 2)
     }
     output = await until("the worker's syncs are reported", async () => {
       const text = await registry.metrics()

@@ -199,12 +199,25 @@ export const lockWaitDuration: Timed = {
   buckets: [0.001, 0.005, 0.025, 0.1, 0.25, 0.5, 1, 2.5, 5, 10, 30, 60, 300],
 }
 
-export const timedMetrics: readonly Timed[] = [writeDuration, syncDuration, lockWaitDuration]
+export const jobDuration: Timed = {
+  name: 'quorate.job.duration',
+  unit: 's',
+  help: 'The time of an attempt at a queue item, or of a scheduled run, on this peer.',
+  labels: ['kind', 'name'],
+  buckets: [0.005, 0.025, 0.1, 0.5, 1, 5, 15, 60, 300, 900, 3600],
+}
+
+export const timedMetrics: readonly Timed[] = [
+  writeDuration,
+  syncDuration,
+  lockWaitDuration,
+  jobDuration,
+]
 
 const unitSuffixes = { s: '_seconds', By: '_bytes' } as const
 
-export function prometheusName(metric: Observed | Timed): string {
+export function prometheusName(metric: Definition & Partial<Pick<Observed, 'kind'>>): string {
   const unit = metric.unit === undefined ? '' : unitSuffixes[metric.unit]
-  const total = 'kind' in metric && metric.kind === 'counter' ? '_total' : ''
+  const total = metric.kind === 'counter' ? '_total' : ''
   return `${metric.name.replaceAll('.', '_')}${unit}${total}`
 }

@@ -14,6 +14,7 @@ import { requireFields, requireRule } from '../options/rules.ts'
 import type { Peer } from '../peer.ts'
 import { processWide } from '../process-wide.ts'
 import { type Labels, type Observed, observedMetrics, type Timed, timedMetrics } from './catalog.ts'
+import { type JobMetric, jobMetrics } from './job-catalog.ts'
 import { checkPeer } from './peer-argument.ts'
 import type { PeerMonitor } from './peer-monitor.ts'
 import { PeerSet, type Registration } from './peer-set.ts'
@@ -81,7 +82,23 @@ function peerSetOn(meter: Meter): PeerSet {
     }
   }
   meter.addBatchObservableCallback(collect, [...observables.values()])
+  observeJobs(meter, peers)
   return peers
+}
+
+function observeJobs(meter: Meter, peers: PeerSet): void {
+  const observables = new Map(jobMetrics.map((one) => [one, observableOf(meter, one)]))
+  const collect = async (result: BatchObservableResult) => {
+    const reads = peers.monitors.flatMap((monitor) =>
+      Array.from(observables, async ([metric, observable]) => {
+        for (const { value, labels } of await monitor.readJobs(metric)) {
+          result.observe(observable, value, withPeer(monitor, labels))
+        }
+      }),
+    )
+    await Promise.all(reads)
+  }
+  meter.addBatchObservableCallback(collect, [...observables.values()])
 }
 
 function histogramOf(meter: Meter, { name, help, unit, buckets }: Timed): Histogram {
@@ -89,7 +106,7 @@ function histogramOf(meter: Meter, { name, help, unit, buckets }: Timed): Histog
   return meter.createHistogram(name, { description: help, unit: unit ?? '', advice })
 }
 
-function observableOf(meter: Meter, { name, help, unit, kind }: Observed): Observable {
+function observableOf(meter: Meter, { name, help, unit, kind }: Observed | JobMetric): Observable {
   const options = { description: help, unit: unit ?? '' }
   return kind === 'counter'
     ? meter.createObservableCounter(name, options)

@@ -1,10 +1,12 @@
 /** Follows one peer for one exporter: counts its events, times its calls and reads its gauges. */
-import { tracingChannel } from 'node:diagnostics_channel'
+import { channel, tracingChannel } from 'node:diagnostics_channel'
+import type { JobEvent } from '@quorate/recipes'
 import { clockFrom, performanceOrigin, queueMicrotask } from '@quorate/runtime'
 import { type SyncMessage, syncChannel, type WriteMessage, writeChannel } from '../diagnostics.ts'
 import type { PeerEvents } from '../events.ts'
 import type { Peer } from '../peer.ts'
 import {
+  jobDuration,
   type Labels,
   lockWaitDuration,
   type Observed,
@@ -13,6 +15,9 @@ import {
   type Timed,
   writeDuration,
 } from './catalog.ts'
+import type { JobMetric, JobSnapshot } from './job-catalog.ts'
+import { JobCounts } from './job-counts.ts'
+import { readJobStates } from './job-states.ts'
 import { isClosed } from './peer-argument.ts'
 
 /** What the recipes trace for each call that waits in a lock's queue. */
@@ -24,6 +29,7 @@ interface LockWait {
 }
 
 const lockChannels = tracingChannel<LockWait, LockWait>('quorate:lock-wait')
+const jobChannel = channel('quorate:job')
 const clock = clockFrom(performanceOrigin())
 
 export interface Sample {
@@ -40,6 +46,8 @@ export class PeerMonitor {
   readonly #record: RecordDuration
   readonly #waitingSince = new WeakMap<LockWait, number>()
   readonly #lockWaiters = new Map<string, number>([['lock', 0]])
+  readonly #jobCounts = new JobCounts()
+  #jobSnapshot: Promise<JobSnapshot> | undefined
   #leaderTerm: number | undefined
   #leaderChanges = 0
   #sessionExpirations = 0
@@ -71,6 +79,27 @@ export class PeerMonitor {
     const values = read(this.#currentSnapshot())
     if (typeof values !== 'object') return [{ value: Number(values), labels: {} }]
     return Array.from(values, ([key, value]) => ({ value, labels: { [label]: key } }))
+  }
+
+  /** Like `read`. The calls that start in one synchronous run share one reading of the replica. */
+  async readJobs({ labels, rows }: JobMetric): Promise<Sample[]> {
+    if (isClosed(this.peer)) return []
+    this.#jobSnapshot ??= this.#takeJobSnapshot().finally(() => {
+      this.#jobSnapshot = undefined
+    })
+    return rows(await this.#jobSnapshot).map(([value, ...values]) => ({
+      value,
+      labels: Object.fromEntries(labels.map((label, i) => [label, values[i] ?? ''])),
+    }))
+  }
+
+  async #takeJobSnapshot(): Promise<JobSnapshot> {
+    const states = await readJobStates(this.peer)
+    const counts = [
+      ...this.#jobCounts.list('queue', states.queues),
+      ...this.#jobCounts.list('schedule', states.schedules),
+    ]
+    return { ...states, counts }
   }
 
   /** A scrape reads all metrics in one synchronous run, which shares one snapshot. */
@@ -114,7 +143,13 @@ export class PeerMonitor {
     ],
     [lockChannels.start, this.#listener((wait: LockWait) => this.#onWaitStart(wait))],
     [lockChannels.asyncStart, this.#listener((wait: LockWait) => this.#onWaitEnd(wait))],
+    [jobChannel, this.#listener((event: JobEvent) => this.#onJob(event))],
   ] as const
+
+  #onJob(event: JobEvent): void {
+    const labels = this.#jobCounts.add(event)
+    if (event.outcome !== 'skipped') this.#record(jobDuration, event.durationMs / 1_000, labels)
+  }
 
   #onWaitStart(wait: LockWait): void {
     this.#waitingSince.set(wait, clock.now())

@@ -15,6 +15,7 @@ import {
   timedMetrics,
 } from './catalog.ts'
 import { type HttpHandler, handlerOf } from './http.ts'
+import { type JobMetric, jobMetrics } from './job-catalog.ts'
 import { checkPeer } from './peer-argument.ts'
 import type { PeerMonitor } from './peer-monitor.ts'
 import { PeerSet, type Registration } from './peer-set.ts'
@@ -95,6 +96,7 @@ class PrometheusExporter {
   readonly #histograms = new Map(timedMetrics.map((metric) => [metric, histogramOf(metric)]))
   readonly #metrics = new Map<string, Metric>([
     ...observedMetrics.map((one) => [prometheusName(one), this.#collectorOf(one)] as const),
+    ...jobMetrics.map((one) => [prometheusName(one), this.#jobCollectorOf(one)] as const),
     ...[...this.#histograms].map(([one, histogram]) => [prometheusName(one), histogram] as const),
   ])
 
@@ -125,6 +127,27 @@ class PrometheusExporter {
     }
     const metric: Counter | Gauge =
       kind === 'counter' ? new Counter(configuration) : new Gauge(configuration)
+    return metric
+  }
+
+  #jobCollectorOf(job: JobMetric): Metric {
+    const configuration = {
+      name: prometheusName(job),
+      help: job.help,
+      labelNames: [...peerLabelNames, ...job.labels],
+      registers: [],
+      collect: async () => {
+        const read = async (monitor: PeerMonitor) => [monitor, await monitor.readJobs(job)] as const
+        const all = await Promise.all(this.peers.monitors.map(read))
+        // Nothing is awaited from here on, so two scrapes at once cannot add up their values.
+        metric.reset()
+        for (const [monitor, samples] of all) {
+          for (const { value, labels } of samples) metric.inc(withPeer(monitor, labels), value)
+        }
+      },
+    }
+    const metric: Counter | Gauge =
+      job.kind === 'counter' ? new Counter(configuration) : new Gauge(configuration)
     return metric
   }
 
