@@ -46,6 +46,14 @@ describe('The demo', function () {
     await page.getByRole('region', { name: 'nightly-report' }).getByText('next').waitFor()
     await screenshot(page, 'demo-locks')
 
+    await page.getByRole('link', { name: 'Schedules' }).click()
+    await page.getByRole('row', { name: 'take-orders' }).getByText('succeeded').waitFor()
+    await page.getByRole('link', { name: 'Queues' }).click()
+    await page.getByRole('link', { name: 'failed item' }).click()
+    await page.getByText('550 no such mailbox').first().waitFor()
+    await page.getByRole('link', { name: 'Shards' }).click()
+    await page.getByRole('region', { name: 'tenants' }).getByText('peer-6').waitFor()
+
     await page.getByRole('link', { name: 'Peers' }).click()
     await page.getByRole('button', { name: 'Pause peer-6' }).click()
     await page.getByRole('button', { name: 'Resume peer-6' }).waitFor()

@@ -2,12 +2,18 @@
 import { setTimeout as delay } from 'node:timers/promises'
 import { createPeer } from 'quorate'
 import { counter, leaderElection, lock, semaphore, services } from 'quorate/recipes'
+import { startJobs } from './jobs.ts'
 
 // The channel to the demo closes when the demo ends, even if it was killed.
 if (!process.connected) process.exit()
 process.on('disconnect', () => process.exit())
 
-const peer = await createPeer({ ...JSON.parse(process.env.PEER_OPTIONS ?? ''), bootstrap: 'auto' })
+const peer = await createPeer({
+  ...JSON.parse(process.env.PEER_OPTIONS ?? ''),
+  bootstrap: 'auto',
+  // Some jobs fail on purpose. The dashboard shows them, so the terminal stays quiet.
+  logger: { debug() {}, info() {}, warn() {}, error: console.error },
+})
 await peer.ready()
 
 const number = Number(/\d+$/.exec(peer.name))
@@ -58,3 +64,5 @@ void repeat(1_000, async () => {
   await using announcement = await services(peer, name).announce(address)
   while (!announcement.signal.aborted) await delay(1_000)
 })
+
+startJobs(peer)
