@@ -1,7 +1,8 @@
 /** How a test cluster skips time: for the jobs' timers, and over long stretches. */
 import assert from 'node:assert/strict'
 import { setTimeout as sleep } from 'node:timers/promises'
-import { lock } from '@quorate/recipes'
+import { lock, queue } from '@quorate/recipes'
+import { silentLogger } from '../../src/logger.ts'
 import type { Peer } from '../../src/peer.ts'
 import { createTestCluster } from '../../src/testing/index.ts'
 
@@ -27,6 +28,21 @@ describe('skipping time in a test cluster', function () {
     assert.equal(hours.length, 4)
     time.setTimeout(note, 50_000)
     await cluster.until(() => hours.length === 5)
+  })
+
+  it("moves a queue's delays and backoffs", async () => {
+    await using cluster = await createTestCluster({ logger: silentLogger })
+    const [first, second] = cluster.peers as [Peer, Peer]
+    const start = cluster.dateNow()
+    const hours: number[] = []
+    const fail = () => {
+      hours.push(Math.floor((cluster.dateNow() - start) / hourMs))
+      throw new Error('not yet')
+    }
+    queue(second, 'mail').text.process(fail, { attempts: 3, backoffMs: 2 * hourMs })
+    await queue(first, 'mail').text.put('a', { delayMs: 5 * hourMs })
+    await cluster.advance(dayMs)
+    assert.deepEqual(hours, [5, 7, 9])
   })
 
   it('leaves the wall clock alone until the test skips', async () => {
