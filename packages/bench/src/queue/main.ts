@@ -1,9 +1,11 @@
 /**
  * `npm run bench -- queue`: queue workers beside BullMQ on Redis with `appendfsync always`. It takes
- * about two minutes. Without Redis, it measures only Quorate.
+ * about two minutes; `--quick` leaves out the rows with 100,000 items. Without Redis,
+ * it measures only Quorate.
  */
 import { createRequire } from 'node:module'
 import { loadavg } from 'node:os'
+import { parseArgs } from 'node:util'
 import { machine } from '../harness/machine.ts'
 import { markdown } from '../harness/markdown.ts'
 import { bullmq, type Process, quorate, redisVersion, type Start } from './systems.ts'
@@ -16,15 +18,15 @@ interface Load {
   readonly delayed: number
 }
 
-const usual = { workers: 1, concurrency: 50, waiting: 30_000, delayed: 0 }
+const usual = { workers: 1, concurrency: 50, waiting: 20_000, delayed: 0 }
 /** The rows share one queue, so each has at least the backlog of the row before. */
 const loads: readonly Load[] = [
   { ...usual, title: 'concurrency 1', concurrency: 1 },
   { ...usual, title: 'concurrency 50' },
   { ...usual, title: '3 workers, concurrency 50 each', workers: 3 },
-  { ...usual, title: 'concurrency 50, 100,000 delayed', delayed: 100_000 },
 ]
-const long: Load = { ...usual, title: 'concurrency 50, 100,000 waiting', waiting: 100_000 }
+const manyDelayed: Load = { ...usual, title: 'concurrency 50, 100,000 delayed', delayed: 100_000 }
+const manyWaiting: Load = { ...usual, title: 'concurrency 50, 100,000 waiting', waiting: 100_000 }
 
 const runMs = 1_500
 const repetitions = 3
@@ -112,6 +114,7 @@ async function rates(
   return table
 }
 
+const isQuick = parseArgs({ options: { quick: { type: 'boolean' } } }).values.quick === true
 const redis = redisVersion()
 if (redis === undefined)
   console.error("BullMQ is left out: redis-server does not run (Debian's package redis-server)")
@@ -121,7 +124,8 @@ const systems = redis === undefined ? [quorate] : [quorate, bullmq]
 // BullMQ needs up to a minute and is idle meanwhile, so the other rows run beside it.
 const theirKill = redis === undefined ? undefined : afterKill(bullmq)
 // Both backlogs together would exceed the store's default limit.
-const table = [...(await rates(systems, loads)), ...(await rates(systems, [long]))]
+const table = await rates(systems, isQuick ? loads : [...loads, manyDelayed])
+if (!isQuick) table.push(...(await rates(systems, [manyWaiting])))
 const theirMs = await theirKill
 for (const killsLeader of [false, true]) {
   const samples: number[] = []
