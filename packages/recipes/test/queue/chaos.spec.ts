@@ -171,7 +171,7 @@ describe('queues in the simulated world', function () {
   this.timeout(120_000)
 
   it('every item is done and counted, by one consumer at a time, in order', async () => {
-    for (const seed of [1, 3]) {
+    for (const seed of [1, 2]) {
       const work = new Work(seed, undefined)
       assert.deepEqual(await work.run(), [], `seed ${seed}`)
       const { faults } = work.troubles
