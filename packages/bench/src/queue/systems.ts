@@ -1,5 +1,6 @@
 /** Starts the systems of the queue benchmark, on loopback. */
 import { execFileSync, spawn } from 'node:child_process'
+import { mkdtempSync } from 'node:fs'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { installedProgram } from '@quorate/tools/built-program'
@@ -16,6 +17,9 @@ export type Start = (index: number) => Promise<Process>
 const host = '127.0.0.1'
 const limitMs = 120_000
 
+const scratch = scratchDirectory()
+const newDirectory = () => mkdtempSync(join(scratch, 'data-'))
+
 let installed: Promise<string> | undefined
 
 async function ready(program: string, argument: string): Promise<Process> {
@@ -28,7 +32,7 @@ async function ready(program: string, argument: string): Promise<Process> {
 export async function quorate(): Promise<Start> {
   installed ??= installedProgram(new URL('quorate-process.ts', import.meta.url))
   const program = await installed
-  const directory = scratchDirectory()
+  const directory = newDirectory()
   const ports = await freePorts(host, 3)
   return (index) => {
     const options: PeerOptions = {
@@ -57,7 +61,7 @@ export async function bullmq(): Promise<Start> {
   const settings = {
     bind: host,
     port,
-    dir: scratchDirectory(),
+    dir: newDirectory(),
     save: '',
     appendonly: 'yes',
     appendfsync: 'always',
