@@ -1,5 +1,6 @@
 /** Jobs in known states, for the tests of the dashboard and the command. */
 import { once } from 'node:events'
+import { setTimeout as delay } from 'node:timers/promises'
 import { queue, scheduler, scheduleStatus, shardStatus, shards } from '@quorate/recipes'
 import { until } from '@quorate/test-support/until'
 import type { Peer } from 'quorate'
@@ -8,7 +9,8 @@ import type { Peer } from 'quorate'
 export async function failItems(peer: Peer, name: string, ids: readonly string[], error: string) {
   const items = queue(peer, name).text
   const { failed } = await items.counts()
-  const fail = () => Promise.reject(new Error(error))
+  // An attempt takes a moment, so that its duration in whole milliseconds is never 0.
+  const fail = () => delay(5).then(() => Promise.reject(new Error(error)))
   const worker = items.process(fail, { attempts: 1, concurrency: 10 })
   for (const id of ids) await items.put(id, { id })
   await until(
