@@ -32,7 +32,7 @@ function ShardCard({ set }: { set: ShardSet }) {
         (owner) => html`<li>
           <span class="badge place ${owner.count > 0 ? 'voter' : ''}">${plural(owner.count, 'shard')}</span>
           <strong><bdi>${owner.peer}</bdi></strong>
-          <code class="preview muted" title=${owner.shards}>${owner.shards}</code>
+          <code class="muted">${owner.shards}</code>
         </li>`,
       )}
     </ul>
