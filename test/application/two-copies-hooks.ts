@@ -10,6 +10,7 @@ const folder = process.env.QUORATE_COPIES ?? assert.fail('QUORATE_COPIES is not 
 
 const urls = new Map([
   ['quorate', entryUrl(folder, 'first', '')],
+  ['quorate/testing', entryUrl(folder, 'first', 'testing')],
   ['@quorate/recipes', entryUrl(folder, 'second', 'recipes')],
 ])
 
