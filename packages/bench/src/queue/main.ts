@@ -1,6 +1,6 @@
 /**
  * `npm run bench -- queue`: queue workers beside BullMQ on Redis with `appendfsync always`. It takes
- * about two minutes; `--quick` leaves out the rows with 100,000 items. Without Redis,
+ * about three minutes; `--quick` leaves out the rows with 100,000 items. Without Redis,
  * it measures only Quorate.
  */
 import { createRequire } from 'node:module'
