@@ -63,6 +63,12 @@ describe('The command, with input as people give it', function () {
     assert.match(stderr, /warning: .*not valid JSON/)
   })
 
+  it('sets a key whose path is too long to have a history', async () => {
+    const path = '/'.padEnd(1_024, 'x')
+    const { stderr } = await run(peer, 'set', path, 'value')
+    assert.equal(await text(path), 'value', stderr)
+  })
+
   it('points to --recursive for a path that only has keys below it', async () => {
     await peer.state.text.set('/folder/key', 'x')
     const { code, stderr } = await run(peer, 'delete', '/folder')

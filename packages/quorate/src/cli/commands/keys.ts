@@ -118,9 +118,11 @@ async function set(
 
 /** Refuses a value that is almost certainly a mistake, and warns of one that may be. */
 function checkValue({ output }: Context, { state }: Peer, path: string, value: Buffer): void {
-  const isConfig = state.local
-    .children(`${path}/history`)
-    .names.some((name) => historyName.test(name))
+  const namesIn = (folder: string) => state.local.children(folder).names
+  // The path of a history that does not exist may be too long to look up.
+  const isConfig =
+    namesIn(path).includes('history') &&
+    namesIn(`${path}/history`).some((name) => historyName.test(name))
   const problem = isConfig || looksLikeJson(value) ? jsonProblem(value) : undefined
   if (problem === undefined) return
   if (isConfig) {
