@@ -14,7 +14,7 @@ export interface Occurrence {
   readonly fencingToken: bigint
   /**
    * Aborts when this peer loses leadership, the scheduler is stopped, `timeoutMs` has passed, or a
-   * drain reaches its deadline.
+   * drain reaches its deadline. Without `timeoutMs`, it also does so after the run has returned.
    */
   readonly signal: AbortSignal
 }

@@ -1,6 +1,7 @@
 /** Calls the job once, with its signal and timeout, and decides the outcome. */
 import { onAbort, QuorateError } from 'quorate'
 import type { Held } from '../../ephemeral/held.ts'
+import { eitherSignal } from '../../waiting/either-signal.ts'
 import { textOf } from '../../warning.ts'
 import type { ScheduleContext } from '../context.ts'
 import type { Entry } from '../history.ts'
@@ -23,22 +24,41 @@ export interface Attempt {
   readonly decided: AbortSignal
 }
 
-export function startAttempt(context: ScheduleContext, held: Held, run: StoredRun): Attempt {
+/**
+ * Returns the signal for all runs of one leadership. It outlives each run, because a job may return
+ * and leave work behind.
+ */
+export function cutOffSignal({ stopped, jobs }: ScheduleContext, held: Held): AbortSignal {
+  const cutOff = new AbortController()
+  const sources = [held.signal, stopped, jobs.drainDeadline]
+  const check = () => {
+    const source = sources.find(({ aborted }) => aborted)
+    if (source === undefined) return
+    for (const unsubscribe of unsubscribes) unsubscribe()
+    cutOff.abort(source.reason)
+  }
+  const unsubscribes = sources.map((source) => onAbort(source, check))
+  check()
+  return cutOff.signal
+}
+
+export function startAttempt(
+  context: ScheduleContext,
+  run: StoredRun,
+  leadership: { readonly fencingToken: bigint; readonly signal: AbortSignal },
+): Attempt {
   const { jobs, clock, timeoutMs, name } = context
   const { at, attempt, peer, isTriggered } = run
-  const cutOff = new AbortController()
+  const timedOut = timeoutMs === undefined ? undefined : new AbortController()
+  const cutOff = eitherSignal(timedOut?.signal, leadership.signal)
   const returned = new AbortController()
   const decided = new AbortController()
   const { promise, resolve } = Promise.withResolvers<AttemptResult>()
   const startedAt = clock.now()
-  const unsubscribes = [held.signal, context.stopped, jobs.drainDeadline].map((source) =>
-    onAbort(source, () => cutOff.abort(source.reason)),
-  )
 
   const decide = (outcome: Entry['outcome'], cause: AttemptResult['cause'], isTimeout = false) => {
     if (decided.signal.aborted) return
     jobs.time.clearTimeout(timer)
-    for (const unsubscribe of unsubscribes) unsubscribe()
     const endedAt = clock.now()
     const reason = outcome === 'interrupted' ? cutOff.signal.reason : cause.err
     const error = outcome === 'succeeded' ? undefined : messageOf(reason)
@@ -51,7 +71,7 @@ export function startAttempt(context: ScheduleContext, held: Held, run: StoredRu
     const text = `schedule ${name} timed out after ${timeoutMs} ms`
     const err = new QuorateError('ERR_QUORATE_JOB_TIMEOUT', text, { name, timeoutMs })
     decide('failed', { err }, true)
-    cutOff.abort(err)
+    timedOut?.abort(err)
   }
   // The timer must not keep the process alive after the peer has stopped.
   const timer = timeoutMs === undefined ? undefined : jobs.time.setTimeout(timeOut, timeoutMs)
@@ -61,7 +81,7 @@ export function startAttempt(context: ScheduleContext, held: Held, run: StoredRu
   const occurrence = {
     at: new Date(at),
     attempt,
-    fencingToken: held.fencingToken,
+    fencingToken: leadership.fencingToken,
     get signal() {
       hasReadSignal = true
       return cutOff.signal
@@ -76,6 +96,8 @@ export function startAttempt(context: ScheduleContext, held: Held, run: StoredRu
       (err: unknown) => decide(cutOff.signal.aborted ? 'interrupted' : 'failed', { err }),
     )
     .finally(() => returned.abort(null))
+  // A job that has timed out may never return.
+  void promise.then(cutOff.release)
   return { result: promise, returned: returned.signal, decided: decided.signal }
 }
 

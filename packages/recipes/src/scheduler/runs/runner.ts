@@ -12,7 +12,7 @@ import { maxWaitMs, type ScheduleContext } from '../context.ts'
 import { cutOffEntry, type Entry } from '../history.ts'
 import { readRun, type StoredRun } from '../keys.ts'
 import { readRecord } from '../record.ts'
-import { type Attempt, startAttempt } from './attempt.ts'
+import { type Attempt, cutOffSignal, startAttempt } from './attempt.ts'
 import type { Skips } from './skips.ts'
 import type { Change, ScheduleStore } from './store.ts'
 
@@ -52,10 +52,12 @@ interface Attempted extends Ran {
 export class Runner {
   readonly #context: ScheduleContext
   readonly #leading: Leading
+  readonly #cutOff: AbortSignal
 
   constructor(context: ScheduleContext, leading: Leading) {
     this.#context = context
     this.#leading = leading
+    this.#cutOff = cutOffSignal(context, leading.held)
   }
 
   /** Returns undefined if the scheduler was stopped or drained before the job started. */
@@ -137,7 +139,8 @@ export class Runner {
     const { attempts, reporter, clock } = this.#context
     const { held, store, skips } = this.#leading
     const startedAt = clock.now()
-    const attempt = startAttempt(this.#context, held, run)
+    const { fencingToken } = held
+    const attempt = startAttempt(this.#context, run, { fencingToken, signal: this.#cutOff })
     const inProgress = eitherSignal(attempt.decided, held.signal)
     await skips.watch({ ...run, startedAt }, inProgress.signal).finally(inProgress.release)
     const { entry, endedAt, isTimeout, cause } = await attempt.result

@@ -133,6 +133,22 @@ describe("a schedule's runs", function () {
     assert.deepEqual(outcomes(await job.history()), ['succeeded'])
   })
 
+  for (const end of ['stop()', 'the end of the session']) {
+    it(`that leave work behind have their signal aborted by ${end}, as in 0.2.0`, async () => {
+      await using logged = await loggedCluster()
+      const { cluster, peers } = logged
+      const signals: AbortSignal[] = []
+      const job = scheduler(peers[0], 'job', {
+        schedule: { every: 1_000 },
+        run: ({ signal }) => signals.push(signal),
+      })
+      await cluster.until(() => signals.length > 1)
+      assert.equal(signals[0]?.aborted, false)
+      await (end === 'stop()' ? job.stop() : cluster.expireSession(peers[0]))
+      assert.equal(signals[0]?.aborted, true)
+    })
+  }
+
   it('fail at `timeoutMs`, and the schedule goes on although the job ignores its signal', async () => {
     await using logged = await loggedCluster({ size: 1 })
     const { cluster, peers, events } = logged
