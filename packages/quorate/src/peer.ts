@@ -482,7 +482,9 @@ export class Peer extends PeerEmitter {
     return promise
   }
 
+  /** Like `stop`, but first waits for a drain in progress, whose refusals may have ended the block. */
   async [Symbol.asyncDispose](): Promise<void> {
+    if (this.#jobs.draining.aborted) await this.drain()
     await this.stop()
   }
 

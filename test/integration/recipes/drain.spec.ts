@@ -169,6 +169,26 @@ describe('a drain', function () {
     finish()
   })
 
+  it('continues when a refused run leaves the block of `await using peer`', async () => {
+    const { fn, started, finish } = job()
+    void lock(peer, 'a').run(fn)
+    const held = await started
+    const main = async () => {
+      await using own = peer
+      await lock(own, 'a').run(() => {})
+    }
+    const refused = assert.rejects(main(), draining)
+    const drained = peer.drain()
+    // The refusal comes after a real timer, which the cluster does not skip.
+    await assert.rejects(lock(peer, 'b').run(fn), draining)
+    await cluster.advance(1_000)
+    assert.deepEqual([held.isHeld, held.signal.aborted], [true, false])
+    finish()
+    assert.deepEqual(await drained, clean)
+    await refused
+    assert.equal(peer.state.session.status, 'closed')
+  })
+
   it("aborts a leader's signal at once, and moves the leadership after its function", async () => {
     const { fn, started, finish } = job<{ signal: AbortSignal; isHeld: boolean }>()
     const running = leaderElection(peer, 'e').run(fn)

@@ -137,6 +137,8 @@ class RunningScheduler implements Scheduler {
   }
 
   async [Symbol.asyncDispose](): Promise<void> {
+    // A drain ends the scheduler by itself, and lets the current run finish.
+    if (this.#context.jobs.draining.aborted) await this.#ended
     await this.stop()
   }
 

@@ -64,6 +64,22 @@ describe('a scheduler in a drain', function () {
     assert.deepEqual(history, ['succeeded peer-2', 'interrupted peer-1'])
   })
 
+  it('lets the run finish when the block of `await using` ends', async () => {
+    await using logged = await loggedCluster({ size: 1 })
+    const { cluster, peers } = logged
+    const finish = Promise.withResolvers<void>()
+    const signals: AbortSignal[] = []
+    const run = ({ signal }: Occurrence) => signals.push(signal) && finish.promise
+    const job = scheduler(peers[0], 'job', { schedule: { every: 1_000 }, run })
+    await cluster.until(() => signals.length > 0)
+    const ended = Promise.all([peers[0].drain(), job[Symbol.asyncDispose]()])
+    await cluster.advance(100)
+    assert.equal(signals[0]?.aborted, false)
+    finish.resolve()
+    await ended
+    assert.equal((await job.history()).at(0)?.outcome, 'succeeded')
+  })
+
   it('gives up an idle schedule at once, while another one still runs', async () => {
     await using logged = await loggedCluster()
     const { cluster, peers } = logged
