@@ -54,17 +54,29 @@ export function checkKeys(local: Local, keys: ScheduleKeys): void {
  * one that no scheduler could use.
  */
 export function storedNames(local: Local): string[] {
-  const names = new Set<string>()
-  for (const name of keysBelow(local, '/recipes/schedules')) names.add(name)
-  for (const key of keysBelow(local, '/recipes/elections/schedules')) {
-    const name = /^(.+)\/candidate-\d{16}$/s.exec(key)?.[1]
-    if (name !== undefined) names.add(name)
-  }
-  for (const segment of local.children('/recipes/escaped/schedules').names) {
-    const { name, isTruncated } = nameOfSegment(segment)
-    if (!isTruncated) names.add(name)
-  }
-  return [...names].filter((name) => isUsable(local, name)).sort()
+  const plain = keysBelow(local, '/recipes/schedules')
+  const escaped = escapedNames(local, '/recipes/escaped/schedules')
+  return usable(local, [...plain, ...escaped, ...activeNames(local)])
+}
+
+/** Like `storedNames`, but only those with a candidate. Each past `Date` leaves a record behind. */
+export function activeNames(local: Local): string[] {
+  const plain = [...keysBelow(local, '/recipes/elections/schedules')].flatMap(
+    (key) => /^(.+)\/candidate-\d{16}$/s.exec(key)?.[1] ?? [],
+  )
+  const escaped = escapedNames(local, '/recipes/escaped/elections').flatMap(
+    (election) => /^schedules\/(.+)$/s.exec(election)?.[1] ?? [],
+  )
+  return usable(local, [...plain, ...escaped])
+}
+
+function escapedNames(local: Local, folder: string): string[] {
+  const all = local.children(folder).names.map(nameOfSegment)
+  return all.filter(({ isTruncated }) => !isTruncated).map(({ name }) => name)
+}
+
+function usable(local: Local, names: readonly string[]): string[] {
+  return [...new Set(names)].filter((name) => isUsable(local, name)).sort()
 }
 
 function isUsable(local: Local, name: string): boolean {

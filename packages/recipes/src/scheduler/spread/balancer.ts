@@ -2,7 +2,7 @@
 import { peerTables } from '../../values/peer-cache.ts'
 import { type Candidate, candidatesOf } from '../candidates.ts'
 import type { ScheduleContext } from '../context.ts'
-import { keysOf, readHandover, storedNames } from '../keys.ts'
+import { activeNames, keysOf, readHandover } from '../keys.ts'
 import { type Election, planMoves } from './plan.ts'
 
 /** Receives the path of the candidate that should lead, or undefined if the schedule stays. */
@@ -71,7 +71,7 @@ class Balancer {
     await this.#clock.wait(planDelayMs, signal)
     if (signal.aborted) return
     this.#plannedFor = undefined
-    const elections = storedNames(this.#state.local).flatMap((name) => this.#read(name))
+    const elections = activeNames(this.#state.local).flatMap((name) => this.#read(name))
     const candidates = elections.flatMap((election) => election.candidates)
     this.#known = new Map(candidates.map((one) => [one.path, one]))
     const moves = planMoves(elections)

@@ -1,7 +1,8 @@
 /** Schedules that spread over the peers, and move between them. */
 import assert from 'node:assert/strict'
+import { mock } from 'node:test'
 import type { Peer } from 'quorate'
-import { type Occurrence, scheduler } from '../../../src/index.ts'
+import { type Occurrence, scheduler, scheduleStatus } from '../../../src/index.ts'
 import { startScheduler } from '../../../src/scheduler/scheduler.ts'
 import { settled, startCluster } from '../../support/calls.ts'
 import type { PeerRun } from '../../support/cluster.ts'
@@ -47,6 +48,24 @@ describe('schedules on several peers', function () {
         times.map((_, i) => (times[0] ?? 0) + i * every),
       )
     }
+  })
+
+  it('spread without reading the records of schedules that no peer has', async () => {
+    await using logged = await loggedCluster()
+    const { cluster, peers } = logged
+    const finished = '/recipes/schedules/finished'
+    await peers[0].state.json.set(finished, { last: 0 })
+    const get = mock.method(peers[0].state.local, 'get')
+    // The keys of these names are escaped.
+    const names = ['//a', '//b']
+    for (const peer of [peers[0], peers[1]]) {
+      for (const name of names) scheduler(peer, name, { schedule: { every: 100 }, run() {} })
+      await cluster.advance(200)
+    }
+    const leaderOf = (name: string) => scheduleStatus(peers[2], name).history[0]?.peer
+    await cluster.until(() => names.some((name) => leaderOf(name) === 'peer-2'))
+    const paths = get.mock.calls.map((call) => call.arguments[0])
+    assert(paths.length > 0 && !paths.includes(finished))
   })
 
   it('lose and double no occurrence that falls due in a handover, without catchUp', async () => {
