@@ -171,13 +171,17 @@ describe('queues in the simulated world', function () {
   this.timeout(120_000)
 
   it('every item is done and counted, by one consumer at a time, in order', async () => {
-    for (const seed of [1, 2]) {
+    const works: Work[] = []
+    for (const seed of [1, 2, 3]) {
       const work = new Work(seed, undefined)
       assert.deepEqual(await work.run(), [], `seed ${seed}`)
-      const { faults } = work.troubles
-      assert.ok(Object.keys(faults).length > 2, `seed ${seed}: ${JSON.stringify(faults)}`)
-      assert.ok(work.done > 30 && work.again > 3, `seed ${seed}: ${work.done}, ${work.again}`)
+      works.push(work)
     }
+    // Any change of the network's traffic changes what one seed draws, so count over all of them.
+    const faults = new Set(works.flatMap(({ troubles }) => Object.keys(troubles.faults)))
+    const sumOf = (field: 'done' | 'again') => works.reduce((sum, work) => sum + work[field], 0)
+    assert.ok(faults.size > 2, [...faults].join())
+    assert.ok(sumOf('done') > 90 && sumOf('again') > 9, `${sumOf('done')}, ${sumOf('again')}`)
   })
 
   const sabotages: [string, RegExp, (peer: Peer) => Peer][] = [

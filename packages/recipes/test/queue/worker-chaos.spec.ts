@@ -139,18 +139,23 @@ describe('queue workers in the simulated world', function () {
   this.timeout(120_000)
 
   it('every item is handled or kept as failed, by one holder at a time', async () => {
-    const happened = new Set<string>()
-    for (const seed of [1, 3]) {
+    const unseen = new Set([
+      'crash',
+      'suspend',
+      'succeeded',
+      'repeated',
+      'lost',
+      'taken',
+      'retried',
+    ])
+    // Any change of the network's traffic changes what a seed draws, so add seeds until all has happened.
+    for (let seed = 1; seed <= 3 || (unseen.size > 0 && seed <= 10); seed++) {
       const work = new Work(seed)
       assert.deepEqual(await work.run(), [], `seed ${seed}`)
       const counts = Object.entries({ ...work.troubles.faults, ...work.seen })
-      for (const [what, count] of counts) if (count > 0) happened.add(what)
+      for (const [what, count] of counts) if (count > 0) unseen.delete(what)
     }
-    const wanted = ['crash', 'suspend', 'succeeded', 'repeated', 'lost', 'taken', 'retried']
-    assert.deepEqual(
-      wanted.filter((what) => !happened.has(what)),
-      [],
-    )
+    assert.deepEqual([...unseen], [])
   })
 
   it('a claim that is not checked is noticed', async () => {
