@@ -3,7 +3,8 @@ import { once } from 'node:events'
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { lock, type OwnedShard, shards } from '@quorate/recipes'
+import { isDeepStrictEqual } from 'node:util'
+import { lock, type OwnedShard, queue, shards } from '@quorate/recipes'
 import {
   bootstrapPeers,
   bytes,
@@ -104,6 +105,41 @@ describe('quorate backup and restore', function () {
     )
     const [after] = await own(next, 'saved', 5)
     assert.ok(before && after && after.fencingToken > before.fencingToken)
+  })
+
+  it('carries waiting, active, delayed and failed items, with their ids and attempts', async () => {
+    const [old, next] = [await cluster(), await cluster()]
+    const [source, target] = [queue(old, 'jobs').text, queue(next, 'jobs').text]
+    const untilCounts = (items: typeof source, counts: object) =>
+      until(JSON.stringify(counts), async () => isDeepStrictEqual(await items.counts(), counts))
+    await source.put('taken')
+    await source.take()
+    for (const id of ['failed', 'active', 'waiting']) await source.put(id, { id })
+    await source.put('delayed', { id: 'delayed', delayMs: 3_600_000 })
+    source.process(
+      ({ id, signal }) => (id === 'failed' ? assert.fail('boom') : once(signal, 'abort')),
+      {
+        attempts: 1,
+      },
+    )
+    await untilCounts(source, { waiting: 1, delayed: 1, active: 2, failed: 1 })
+    await succeed(old, 'backup', file)
+    await succeed(next, 'restore', file)
+
+    for (const id of ['failed', 'active', 'waiting', 'delayed']) await target.put('twice', { id })
+    assert.deepEqual(await target.counts(), { waiting: 3, delayed: 1, active: 0, failed: 1 })
+    const failed = { id: 'failed', value: 'failed', error: 'boom', attempts: 1 }
+    assert.deepEqual(await target.failed(), [failed])
+    await target.put('new')
+    assert.equal(await target.retry('failed'), true)
+    const seen: string[] = []
+    const worker = target.process(({ value, attempt }) => seen.push(`${value} ${attempt}`))
+    await untilCounts(target, { waiting: 0, delayed: 1, active: 0, failed: 0 })
+    await worker.stop()
+    assert.deepEqual(seen, ['taken 1', 'active 2', 'waiting 1', 'new 1', 'failed 1'])
+    assert.equal(await target.remove('delayed'), true)
+    const left = () => next.state.local.children('/recipes/queues/jobs').names
+    await until('the items leave no key', () => left().length === 0)
   })
 
   // The command of 0.2.0 wrote the file. Never regenerate it with later code.
