@@ -75,7 +75,8 @@ export function producer<T>(
     const hasSpace = () => items.every(fits)
     await turn.wait(hasSpace)
     return await runSerialized(state, { path: keys.folder, signal: options.signal }, async () => {
-      if (items.some(({ dueMs }) => dueMs !== undefined))
+      // No put may take the space that the items in `delayed` need to get out.
+      if (keys.sizeOf(keys.delayed) > 0 || items.some(({ dueMs }) => dueMs !== undefined))
         await reserveForPromotion(state, keys, options)
       // Count synchronously with the read of the key that guards the count.
       if (!hasSpace()) return false

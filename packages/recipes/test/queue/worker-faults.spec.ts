@@ -257,6 +257,37 @@ describe('a queue worker under faults', function () {
     })
   }
 
+  for (const isFullFirst of [false, true]) {
+    const when = isFullFirst ? 'before' : 'after'
+    it(`empties a store that filled up ${when} its items began their backoff`, async () => {
+      await using q = await Queues.start({ size: 1, limits: { storeBytes: 64 * 1_024 } })
+      let count = 0
+      const put = () =>
+        q
+          .at(0)
+          .put(`${count}`)
+          .then(
+            () => ++count,
+            () => 0,
+          )
+      const fill = async () => {
+        for (;;) await q.peer(0).state.create('/-', new Uint8Array(), { sequential: true })
+      }
+      while ((await put()) > 0 && isFullFirst);
+      const seen = new Set<string>()
+      q.at(0).process(({ value, attempt }) => (attempt === 1 ? fails() : seen.add(value)), {
+        backoffMs: 50_000,
+      })
+      // The producer takes whatever space the failed attempts free.
+      do await q.untilCounts({ delayed: count })
+      while (isFullFirst && (await put()) > 0)
+      await assert.rejects(fill(), { code: 'ERR_QUORATE_STORE_FULL' })
+      await q.cluster.advance(50_000)
+      await q.untilCounts(none)
+      assert.equal(seen.size, count)
+    })
+  }
+
   it('moves an item of the maximum size through every state', async () => {
     await using q = await Queues.start({ size: 1 })
     const large = 'x'.repeat(1_048_576)

@@ -2,10 +2,12 @@
 import { OperationAbandonedError, type Transaction } from 'quorate'
 import type { KeyPeer } from '../../values/key-peer.ts'
 import { capacityRetryMs, isRefusal } from '../../values/outcomes.ts'
+import { runSerialized } from '../../values/serialize.ts'
 import { unlessAborted } from '../../waiting/abort.ts'
 import { jobsOf } from '../../waiting/jobs.ts'
 import { warn } from '../../warning.ts'
 import { Alarm } from '../alarm.ts'
+import { reserveForPromotion } from '../delayed.ts'
 import type { QueueKeys } from '../keys.ts'
 import { newPlace } from '../labels.ts'
 import { addAt, deleteItem, isConflict, maxSteps, removeFromPlace } from '../steps.ts'
@@ -49,11 +51,16 @@ export class Results {
   }
 
   /** Moves the item aside until its next attempt. */
-  delay(claim: Claim, attempts: number, delayMs: number): Promise<boolean> {
+  async delay(claim: Claim, attempts: number, delayMs: number): Promise<boolean> {
     const { item, label } = claim.candidate
     const dueMs = Math.floor(jobsOf(this.#peer).time.dateNow() + delayMs)
     const place = newPlace('delayed', dueMs, { id: label.id, attempts })
-    return this.#write(claim, (transaction) => {
+    const { state } = this.#peer
+    const options = { path: this.#keys.delayed, signal: claim.sessionSignal }
+    const reserve = () => reserveForPromotion(state, this.#keys, options)
+    // In a full store the move frees space, and a later delay or put reserves it.
+    await runSerialized(state, options, reserve).catch(() => {})
+    return await this.#write(claim, (transaction) => {
       removeFromPlace(transaction, this.#keys, item)
       addAt(transaction, this.#keys, { place, value: item.key.value })
     })
