@@ -142,6 +142,23 @@ describe('quorate backup and restore', function () {
     await until('the items leave no key', () => left().length === 0)
   })
 
+  it('restores a queue while its workers run, and leaves no key of a handled item', async () => {
+    const [old, next] = [await cluster(), await cluster()]
+    const [source, target] = [queue(old, 'jobs').text, queue(next, 'jobs').text]
+    const ids = Array.from({ length: 1_000 }, (_, i) => `${i}`)
+    await Promise.all(ids.map((id) => source.put(id, { id })))
+    await source.put('due', { id: 'due', delayMs: 1 })
+    await succeed(old, 'backup', file)
+    const seen: string[] = []
+    const worker = target.process(({ value }) => seen.push(value), { concurrency: 100 })
+    await succeed(next, 'restore', file)
+    await until('all items are handled', () => seen.length > ids.length)
+    await worker.stop()
+    await next.state.sync()
+    assert.deepEqual(next.state.local.children('/recipes/queues/jobs').names, [])
+    assert.deepEqual(seen, [...ids, 'due'])
+  })
+
   // The command of 0.2.0 wrote the file. Never regenerate it with later code.
   it('restores a file of format 1 that 0.2.0 wrote', async () => {
     const peer = await cluster()

@@ -90,12 +90,20 @@ async function replaceKeys(restoring: Restoring, obsolete: readonly string[]): P
   // Values that shrink go first, so that the store never exceeds its final size.
   const grows = ({ path, value }: SavedKey) =>
     value.length >= (state.local.get(path)?.value.length ?? 0)
-  const { first = [], last = [] } = Object.groupBy(backup.keys, (key) =>
-    grows(key) ? 'last' : 'first',
+  const groups = Object.groupBy(backup.keys, (key) => (grows(key) ? groupOf(key) : 'first'))
+  const ordered = (['first', 'other', 'items', 'delayed'] as const).flatMap(
+    (one) => groups[one] ?? [],
   )
-  await inBatches(restoring, 'Restoring', [...first, ...last], (key, options) =>
-    write(peer, key, options),
-  )
+  await inBatches(restoring, 'Restoring', ordered, (key, options) => write(peer, key, options))
+}
+
+/**
+ * A running worker may finish a queue's item as soon as it exists. Items therefore go last, or their
+ * other keys would be written after that, and stay for ever.
+ */
+function groupOf({ path }: SavedKey): 'items' | 'delayed' | 'other' {
+  const folder = /^\/recipes\/(?:escaped\/)?queues\/[^/]+\/(items|delayed)\//.exec(path)?.[1]
+  return folder === 'items' || folder === 'delayed' ? folder : 'other'
 }
 
 /** Never uses a plain `set`, which would make a persistent key of a TTL key that has just expired. */
