@@ -17,9 +17,16 @@ export function textOf(thrown: unknown): string {
  * Node does not print a warning's `cause`.
  */
 function emitWithStack(what: string, thrown: unknown): void {
-  const hasStack = thrown instanceof Error && typeof thrown.stack === 'string'
-  const text = hasStack ? thrown.stack : textOf(thrown)
-  process.emitWarning(new Error(`${what}: ${text}`, { cause: thrown }))
+  process.emitWarning(new Error(`${what}: ${stackOf(thrown)}`, { cause: thrown }))
+}
+
+function stackOf(thrown: unknown): string {
+  try {
+    if (thrown instanceof Error && typeof thrown.stack === 'string') return thrown.stack
+  } catch {
+    // A getter threw. The caller must still record the failure.
+  }
+  return textOf(thrown)
 }
 
 /** Reports a problem. `fields.err` is the thrown value that caused it, if there is one. */

@@ -167,6 +167,30 @@ describe('a queue worker under faults', function () {
     )
   })
 
+  it('a lost handler that hangs does not hold up a later item with the same number', async () => {
+    await using q = await Queues.start()
+    const { calls, handler } = manual()
+    await Promise.all([q.at(0).put('a'), q.at(0).put('b')])
+    const worker = q.at(1).process(handler, { concurrency: 3 })
+    const key = `${folder}/items/item-0000000000000002`
+    await q.cluster.until(() => calls[1])
+    await q.cluster.expireSession(q.peer(1))
+    for (const _ of calls) await (await q.at(0).take()).done()
+    await q.at(0).put('c')
+    assert.equal(q.peer(0).state.text.local.get(key)?.value, 'c')
+    ;(await q.cluster.until(() => calls[2])).resolve()
+    calls[0]?.resolve()
+    await q.untilCounts(none)
+    let isStopped = false
+    void worker.stop().then(() => {
+      isStopped = true
+    })
+    await q.cluster.advance(1_000)
+    assert.equal(isStopped, false, 'stop waits for the lost handler')
+    calls[1]?.resolve()
+    await q.cluster.until(() => isStopped)
+  })
+
   it('tells a handler when an operator deletes its key', async () => {
     await using q = await Queues.start()
     const { calls, handler } = manual()
@@ -287,6 +311,14 @@ describe('a queue worker under faults', function () {
       assert.equal(seen.size, count)
     })
   }
+
+  it('records a failure whose stack cannot be read, without a logger', async () => {
+    await using q = await Queues.start({ size: 1, logger: undefined })
+    const error = Object.defineProperty(new Error('odd'), 'stack', { get: fails })
+    await q.at(0).put('a')
+    q.at(0).process(() => Promise.reject(error), { attempts: 1 })
+    await q.untilCounts({ failed: 1 })
+  })
 
   it('moves an item of the maximum size through every state', async () => {
     await using q = await Queues.start({ size: 1 })

@@ -53,7 +53,8 @@ class Worker<T> {
   readonly #line: WorkerLine
   readonly #alarm: Alarm
   /** The items in progress, by name. It includes lost ones whose handlers still run. */
-  readonly #running = new Map<string, Promise<void>>()
+  readonly #running = new Map<string, Claim>()
+  readonly #endings = new Set<Promise<void>>()
   #freeSlots: number
   /** Whether an item has its last attempt after a crash. */
   #hasSuspect = false
@@ -84,7 +85,7 @@ class Worker<T> {
     this.#stopping.abort()
     unsubscribe()
     this.#line.leave()
-    await Promise.all([promoting, ...this.#running.values()])
+    await Promise.all([promoting, ...this.#endings])
   }
 
   get #isOver(): boolean {
@@ -148,7 +149,8 @@ class Worker<T> {
   *#candidates(): Generator<Candidate, undefined, undefined> {
     const { peer, keys } = this.#work
     let hasSuspect = this.#hasSuspect
-    for (const item of keys.free({ hasPlaceholder: this.#isStoreFull, except: this.#running })) {
+    const except = { has: (name: string) => this.#isRunning(name) }
+    for (const item of keys.free({ hasPlaceholder: this.#isStoreFull, except })) {
       const candidate = candidateOf(peer.state, keys, item)
       if (this.#isSuspect(candidate)) {
         if (hasSuspect) continue
@@ -156,6 +158,17 @@ class Worker<T> {
       }
       yield candidate
     }
+  }
+
+  /** Another consumer may have completed a lost item, and a new item may have its name by now. */
+  #isRunning(name: string): boolean {
+    const claim = this.#running.get(name)
+    return claim !== undefined && (!claim.sessionSignal.aborted || this.#isSameItem(claim))
+  }
+
+  #isSameItem({ candidate }: Claim): boolean {
+    const { path, revision } = candidate.item.key
+    return this.#work.peer.state.local.get(path)?.revision === revision
   }
 
   /**
@@ -227,7 +240,8 @@ class Worker<T> {
     if (isSuspect) this.#hasSuspect = true
     const end = this.#jobs.begin(this.#runner.title)
     const ended = () => {
-      this.#running.delete(name)
+      if (this.#running.get(name) === claim) this.#running.delete(name)
+      this.#endings.delete(ending)
       freeSlot()
       end()
       // The item may be free again, and this worker has passed over it so far.
@@ -236,14 +250,14 @@ class Worker<T> {
     const running = this.#mayRun(claim)
       ? this.#runner.run(claim, freeSlot)
       : this.#runner.results.giveBack(claim)
-    this.#running.set(name, running.then(ended, ended))
+    const ending = running.then(ended, ended)
+    this.#running.set(name, claim)
+    this.#endings.add(ending)
   }
 
   /** The worker may have been stopped during the claim, or the item replaced. */
   #mayRun(claim: Claim): boolean {
-    const { path, revision } = claim.candidate.item.key
-    const isSame = this.#work.peer.state.local.get(path)?.revision === revision
-    return isSame && !this.#isOver
+    return this.#isSameItem(claim) && !this.#isOver
   }
 
   /** A lost session is normal. Anything else is reported once, and tried again. */
