@@ -3,6 +3,7 @@
  */
 import assert from 'node:assert/strict'
 import {
+  existsSync,
   globSync,
   linkSync,
   readdirSync,
@@ -16,6 +17,7 @@ import type { QuorateError } from '@quorate/kernel'
 import { ClassicLevel } from 'classic-level'
 import { databaseLocation } from '../../../src/storage/directory.ts'
 import { putBackLogs } from '../../../src/storage/leveldb/kept-logs.ts'
+import { until } from '../../support/until.ts'
 import {
   closeDisk,
   entry,
@@ -110,6 +112,8 @@ describe('a log that temporarily cannot be opened', function () {
     // LevelDB begins another log when one holds 4 MiB.
     const bytes = new Uint8Array(3 * 1_024 * 1_024)
     for (let i = 0; i < 4; i++) await write(disk, { type: 'value', name: 'snapshot', bytes })
+    // It flushes the old log in the background, and closing would cancel that.
+    await until('the old log is deleted', () => !existsSync(log))
     await closeDisk(disk)
     const logs = () => readdirSync(location).filter((name) => name.endsWith('.log'))
     const before = logs()
