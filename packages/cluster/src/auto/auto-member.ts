@@ -118,6 +118,11 @@ export class AutoMember implements Component {
     return this.#deferredUntil
   }
 
+  /** Whether an operator has just chosen this peer's cluster over the others of its name. */
+  get isChosen(): boolean {
+    return this.#cluster !== undefined && this.#meetings.choice.kept(this.#now) === this.#cluster.id
+  }
+
   /** Whether this replica may start a cluster. */
   get isCandidate(): boolean {
     const isListed = this.replica?.listing.isListed(this.#now) ?? false

@@ -130,8 +130,13 @@ export class Starter implements Component {
     if (this.#now < startsAt) return false
     if (findings.some(({ status }) => status !== undefined && this.#objects(status))) return false
     if (configuration === undefined) return !this.#mayHideDisks(findings)
+    // A voter that has moved to another cluster cannot come back until this one has a leader. Only an
+    // operator may write it off, because its cluster can have later writes.
+    const hasMoved = ({ status }: Finding) =>
+      status?.cluster !== undefined && status.cluster.id !== configuration.foundingId
+    const left = findings.filter((finding) => !(this.#member.isChosen && hasMoved(finding)))
     // Silence only pauses a claim. Otherwise one lost answer would make it start over.
-    return silent.length > 0 || sightings.isMajorityGone(id, configuration, findings, listing)
+    return silent.length > 0 || sightings.isMajorityGone(id, configuration, left, listing)
   }
 
   #objects(other: ReplicaStatus): boolean {

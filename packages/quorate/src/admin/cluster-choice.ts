@@ -115,7 +115,7 @@ function remainError(
 ): QuorateError {
   const peers = others.flatMap(({ members }) => members.map((one) => one.id))
   if (!isKeptLive) {
-    const text = `all members of the cluster ${id} have gone; start them, and keep it again`
+    const text = `all members of the cluster ${id} have gone, or it has recovered under a new id; if \`quorate keep\` still lists several clusters, start its members and keep it again`
     return keepError('cluster-gone', id, text, peers)
   }
   const remaining = others.map(

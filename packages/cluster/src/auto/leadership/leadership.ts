@@ -138,6 +138,8 @@ export class Leadership {
 
   /** Called when this process has not run for `stalledMs`. Its clock missed `lostMs` of that. */
   onStalled(stalledMs: number, lostMs: number): void {
+    // Otherwise this replica would seem to have worked beside a replacement that began meanwhile.
+    this.servedAt -= lostMs
     this.permit.onStalled(stalledMs, lostMs)
     this.#fence.onStalled(lostMs)
   }

@@ -97,6 +97,24 @@ export const disksNeedNoList: Scenario = {
   },
 }
 
+export const suspendedLeaderIsReplaced: Scenario = {
+  name: 'a leader that was suspended before its cluster was recovered joins without an operator',
+  run: (begin) => {
+    const stage = new Stage(begin, {})
+    const { script } = stage
+    const [leader, other, alone] = stage.replicas as Three
+    script.suspend(leader)
+    script.crash(other)
+    stage.delist(leader, other)
+    script.until('the third replica recovers', () => stage.leads(alone), 20_000)
+    script.run(10_000)
+    stage.relist(leader)
+    script.resume(leader)
+    const { clusterId } = script.of(alone)
+    script.until('the old leader joins', () => script.of(leader).clusterId === clusterId, 10_000)
+  },
+}
+
 /** Guards `ruling` in cluster/src/auto/meetings/precedence.ts. */
 export const olderDataWins: Scenario = {
   name: 'a cluster that was bootstrapped during a suspension joins the one with the older data',

@@ -113,6 +113,32 @@ export const relistedBehindPartition: Scenario = {
   },
 }
 
+export const keptClusterLacksItsMajority: Scenario = {
+  name: 'a chosen cluster in memory recovers although one of its voters runs in the other cluster',
+  run: (begin) => {
+    const stage = new Stage(begin, {})
+    const { script, list } = stage
+    const [leader, other, alone] = stage.replicas as Three
+    const { clusterId = '' } = script.of(leader)
+    stage.run.limits.isListWrong = true
+    stage.freeze([leader, other], list.addresses)
+    stage.separate([leader, other], [alone])
+    stage.delist(leader, other)
+    script.until('the third replica recovers', () => stage.leads(alone), 20_000)
+    script.run(15_000)
+    script.crash(other)
+    list.wrongLists.clear()
+    stage.relist(leader)
+    script.heal()
+    script.run(20_000)
+    script.check(/quorate keep/.test(script.of(leader).waitReason ?? ''), 'it says what to do')
+    script.runOf(leader).host.dispatch({ type: 'keep-cluster', cluster: clusterId })
+    script.until('the chosen cluster recovers', () => stage.leads(leader), 20_000)
+    const hasJoined = () => script.of(alone).clusterId === script.of(leader).clusterId
+    script.until('the other replica joins', hasJoined, 5_000)
+  },
+}
+
 export const divergedBehindFrozenList: Scenario = {
   name: 'a cluster that went on beside its recovery stops and keeps its data until an operator chooses',
   run: (begin) => {
