@@ -1,15 +1,13 @@
 /** Runs a function whenever this peer leads an election. */
 import { type AbortOptions, onAbort } from 'quorate'
 import type { RecipePeer } from '../arguments.ts'
-import { stoppedError } from '../errors.ts'
+import { isCausedBy, runInBackground } from '../jobs/background.ts'
 import { capacityRetryMs, isCapacityError, isRefusal } from '../values/outcomes.ts'
-import { eitherSignal } from '../waiting/either-signal.ts'
-import { endOfPeer } from '../waiting/end-of-peer.ts'
 import { jobsOf } from '../waiting/jobs.ts'
 import { pause } from '../waiting/pause.ts'
 import { textOf, warn } from '../warning.ts'
 import { type Leadership, withSignal } from './leadership.ts'
-import { checkRun, settleRelease } from './run.ts'
+import { settleRelease } from './run.ts'
 
 interface Candidate {
   readonly peer: RecipePeer
@@ -22,37 +20,9 @@ export function runLeading<Result>(
   fn: (leadership: Leadership) => Result,
   options: AbortOptions,
 ): Promise<Awaited<Result>> {
-  const running: Promise<Awaited<Result>> = leadAsJob(candidate, fn, options).catch((error) => {
-    // Applications start this in the background, and an orderly shutdown must not crash them.
-    const isAborted = options?.signal?.aborted === true && error === options.signal.reason
-    if (isAborted || isRefusal(error, 'ERR_QUORATE_STOPPED', 'ERR_QUORATE_DRAINING'))
-      running.catch(() => {})
-    throw error
-  })
-  return running
-}
-
-async function leadAsJob<Result>(
-  candidate: Candidate,
-  fn: (leadership: Leadership) => Result,
-  options: AbortOptions,
-): Promise<Awaited<Result>> {
-  checkRun(fn, options)
   const { peer, name } = candidate
-  const jobs = jobsOf(peer)
-  const { signal, release } = eitherSignal(options.signal, jobs.draining)
-  const end = jobs.begin(`election ${JSON.stringify(name)}`)
-  try {
-    return await leadUntilDone(candidate, fn, signal).finally(end)
-  } catch (error) {
-    const isDrained = jobs.draining.aborted && error === jobs.draining.reason
-    if (!isDrained || jobs.enclosing().length > 0) throw error
-    // Programs await this call at their top level. A rejection would end them under the other jobs.
-    await endOfPeer(peer, options.signal)
-    throw stoppedError(undefined)
-  } finally {
-    release()
-  }
+  const work = (signal: AbortSignal) => leadUntilDone(candidate, fn, signal)
+  return runInBackground({ peer, title: `election ${JSON.stringify(name)}`, fn, options, work })
 }
 
 async function leadUntilDone<Result>(
@@ -105,9 +75,4 @@ async function elected(
 /** Whether the leadership has ended other than by its own `resign`. */
 function isLost({ isHeld, signal }: Leadership): boolean {
   return !isHeld && !isRefusal(signal.reason, 'ERR_QUORATE_RELEASED')
-}
-
-/** Node's calls and Quorate's operations wrap the reason of a signal as their error's `cause`. */
-function isCausedBy(error: unknown, { reason }: AbortSignal): boolean {
-  return error === reason || (error instanceof Error && error.cause === reason)
 }

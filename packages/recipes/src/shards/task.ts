@@ -2,6 +2,7 @@
 import type { RealTimer } from 'quorate'
 import type { Ticket } from '../ephemeral/ticket.ts'
 import { forceReleasedError, releasedError } from '../errors.ts'
+import { isCausedBy } from '../jobs/background.ts'
 import { jobsOf } from '../waiting/jobs.ts'
 import { pauseOn } from '../waiting/pause.ts'
 import type { OwnedShard, RunContext } from './context.ts'
@@ -124,9 +125,4 @@ export class Task {
     const text = `the function of shard ${shard} still runs ${slowStopMs} ms after its signal aborted; ${effect}`
     this.#context.warnings.warn('slow-to-stop', text, { shard })
   }
-}
-
-/** Node's calls and Quorate's operations wrap the reason of a signal as their error's `cause`. */
-function isCausedBy(error: unknown, { reason }: AbortSignal): boolean {
-  return error === reason || (error instanceof Error && error.cause === reason)
 }
