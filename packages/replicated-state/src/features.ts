@@ -5,7 +5,14 @@
  *
  * Only append to this list, up to 32 names: peers gossip their support as one bit per position.
  */
-export const features = ['reconfigure', 'recipes-2', 'zookeeper', 'auto', 'advance'] as const
+export const features = [
+  'reconfigure',
+  'recipes-2',
+  'zookeeper',
+  'auto',
+  'advance',
+  'zookeeper-2',
+] as const
 
 export type Feature = (typeof features)[number]
 
