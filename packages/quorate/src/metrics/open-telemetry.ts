@@ -16,7 +16,7 @@ import { processWide } from '../process-wide.ts'
 import { type Labels, type Observed, observedMetrics, type Timed, timedMetrics } from './catalog.ts'
 import { type JobMetric, jobMetrics } from './job-catalog.ts'
 import { checkPeer } from './peer-argument.ts'
-import type { PeerMonitor } from './peer-monitor.ts'
+import type { PeerMonitor, Sample } from './peer-monitor.ts'
 import { PeerSet, type Registration } from './peer-set.ts'
 
 /** A `MeterProvider` for version 1.3 or later of the API. */
@@ -67,38 +67,58 @@ function globalProvider(): MeterProvider {
 
 function peerSetOn(meter: Meter): PeerSet {
   const histograms = new Map(timedMetrics.map((metric) => [metric, histogramOf(meter, metric)]))
-  const observables = new Map(observedMetrics.map((one) => [one, observableOf(meter, one)]))
   const peers = new PeerSet({
     record: (monitor, metric, seconds, labels) =>
       histograms.get(metric)?.record(seconds, withPeer(monitor, labels)),
   })
-  const collect = (result: BatchObservableResult) => {
-    for (const monitor of peers.monitors) {
-      for (const [metric, observable] of observables) {
-        for (const { value, labels } of monitor.read(metric)) {
-          result.observe(observable, value, withPeer(monitor, labels))
-        }
-      }
-    }
-  }
-  meter.addBatchObservableCallback(collect, [...observables.values()])
-  observeJobs(meter, peers)
+  observe(meter, peers, observedMetrics, (monitor, metric) => monitor.read(metric))
+  observe(meter, peers, jobMetrics, (monitor, metric) => monitor.readJobs(metric))
   return peers
 }
 
-function observeJobs(meter: Meter, peers: PeerSet): void {
-  const observables = new Map(jobMetrics.map((one) => [one, observableOf(meter, one)]))
+/** Reads these metrics of all peers at each collection. */
+function observe<Metric extends Observed | JobMetric>(
+  meter: Meter,
+  peers: PeerSet,
+  metrics: readonly Metric[],
+  read: (monitor: PeerMonitor, metric: Metric) => Sample[] | Promise<Sample[]>,
+): void {
+  const instruments = metrics.map((metric) => ({
+    metric,
+    observable: observableOf(meter, metric),
+    ended: new EndedSeries(),
+  }))
+  const samplesOf = async (monitor: PeerMonitor, metric: Metric) =>
+    (await read(monitor, metric)).map((one) => ({ ...one, labels: withPeer(monitor, one.labels) }))
   const collect = async (result: BatchObservableResult) => {
-    const reads = peers.monitors.flatMap((monitor) =>
-      Array.from(observables, async ([metric, observable]) => {
-        for (const { value, labels } of await monitor.readJobs(metric)) {
-          result.observe(observable, value, withPeer(monitor, labels))
-        }
-      }),
-    )
+    const reads = instruments.map(async ({ metric, observable, ended }) => {
+      const ofPeers = await Promise.all(peers.monitors.map((one) => samplesOf(one, metric)))
+      const samples = ofPeers.flat()
+      for (const { value, labels } of samples) result.observe(observable, value, labels)
+      // The last total of a counter stays true, and a time of 0 would be a date in 1970.
+      if (metric.kind === 'counter' || metric.name.endsWith('_timestamp')) return
+      for (const labels of ended.update(samples)) result.observe(observable, 0, labels)
+    })
     await Promise.all(reads)
   }
-  meter.addBatchObservableCallback(collect, [...observables.values()])
+  const observables = instruments.map(({ observable }) => observable)
+  meter.addBatchObservableCallback(collect, observables)
+}
+
+/**
+ * Finds the series of a gauge that have ended. With cumulative temporality the SDK exports the last
+ * value of such a series for ever, and the API cannot remove one. A last value of 0 at least keeps
+ * a stopped peer from looking like the leader.
+ */
+class EndedSeries {
+  #previous = new Map<string, Labels>()
+
+  /** Returns the labels that the previous collection had and this one lacks. */
+  update(samples: readonly Sample[]): Labels[] {
+    const previous = this.#previous
+    this.#previous = new Map(samples.map(({ labels }) => [JSON.stringify(labels), labels]))
+    return [...previous].filter(([key]) => !this.#previous.has(key)).map(([, labels]) => labels)
+  }
 }
 
 function histogramOf(meter: Meter, { name, help, unit, buckets }: Timed): Histogram {
