@@ -18,11 +18,17 @@ const libraries = [
 
 const imports = `
 import assert from 'node:assert/strict'
+import 'quorate/dashboard'
+import 'quorate/metrics'
+import 'quorate/zookeeper'
 import { lock } from 'quorate/recipes'
 import { createTestCluster } from 'quorate/testing'`
 
 const requires = `
 const assert = require('node:assert/strict')
+require('quorate/dashboard')
+require('quorate/metrics')
+require('quorate/zookeeper')
 const { lock } = require('quorate/recipes')
 const { createTestCluster } = require('quorate/testing')`
 

@@ -80,7 +80,10 @@ const importBuiltins: Plugin = {
       kind === 'require-call' && isBuiltin(path) ? { path, namespace } : undefined,
     )
     build.onLoad({ filter: /./, namespace }, ({ path }) => ({
-      contents: `import builtin from '${path}'\nmodule.exports = builtin`,
+      // An import of `process` reads all its getters, and under Jest `stdin` then stays open.
+      contents: /^(node:)?process$/.test(path)
+        ? 'module.exports = globalThis.process'
+        : `import builtin from '${path}'\nmodule.exports = builtin`,
     }))
   },
 }
