@@ -44,7 +44,7 @@ describe('The command', function () {
 
   it('lists and releases a lock with any name', async () => {
     const held = await lock(peer, 'a//b').acquire()
-    assert.match((await run(peer, 'locks')).stdout, /^a\/\/b +lock +holds +p1 /m)
+    assert.match((await run(peer, 'locks')).stdout, /^a\/\/b +lock +holds +p1 +\S+Z +\S+s$/m)
     assert.equal((await run(peer, 'release', 'a//b')).code, 0)
     await peer.state.sync()
     assert.equal(held.isHeld, false)

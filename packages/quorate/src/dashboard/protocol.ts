@@ -120,6 +120,8 @@ export interface Contender {
   readonly isHolder: boolean
   readonly peer: string
   readonly since: number | undefined
+  /** When it became a holder. Undefined for a waiter, and for a holder that does not record it. */
+  readonly heldSince: number | undefined
 }
 
 export interface Service {

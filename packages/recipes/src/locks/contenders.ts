@@ -14,6 +14,8 @@ export interface Tag {
   readonly peer: PeerLabel
   /** When the contender joined, by its own wall clock, in milliseconds since 1970. */
   readonly since: number
+  /** How long a holder waited. It is 0 until `grant-time.ts` corrects it; 0.2.0 does not write it. */
+  readonly waitedMs?: number | undefined
   /** For a semaphore, the number of permits that the contender expects. */
   readonly permits?: number | undefined
   /** The version of its recipe's protocol, for a recipe that has more than one. */
@@ -111,10 +113,17 @@ export function encodeTag(tag: Tag): Uint8Array {
 
 /** Never throws, because any peer may have written the value. */
 export function decodeTag(value: Uint8Array): Tag | undefined {
-  const { attempt, peer: label, since, permits, protocol } = recordIn(value) ?? {}
+  const { attempt, peer: label, since, waitedMs, permits, protocol } = recordIn(value) ?? {}
   const peer = peerLabelOf(label)
   if (typeof attempt !== 'string' || peer === undefined || typeof since !== 'number')
     return undefined
   if (permits !== undefined && typeof permits !== 'number') return undefined
-  return { attempt, peer, since, permits, ...(typeof protocol === 'number' && { protocol }) }
+  return {
+    attempt,
+    peer,
+    since,
+    permits,
+    ...(typeof waitedMs === 'number' && { waitedMs }),
+    ...(typeof protocol === 'number' && { protocol }),
+  }
 }

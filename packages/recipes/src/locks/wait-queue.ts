@@ -17,16 +17,18 @@
  * give no such token.
  */
 import { tracingChannel } from 'node:diagnostics_channel'
-import { type AbortOptions, realTime } from 'quorate'
+import type { AbortOptions } from 'quorate'
 import { checkOptions, type RecipePeer } from '../arguments.ts'
 import { Held } from '../ephemeral/held.ts'
 import { takeTicket } from '../ephemeral/take-ticket.ts'
 import type { Ticket } from '../ephemeral/ticket.ts'
 import { retryWhileDiskFull, unlessRefused } from '../values/outcomes.ts'
 import { unlessAborted } from '../waiting/abort.ts'
+import { jobsOf } from '../waiting/jobs.ts'
 import { paceAbort } from '../waiting/pace.ts'
 import { Wakeup } from '../waiting/wakeup.ts'
 import { encodeTag, listContenders, nearestContenders, tagOf } from './contenders.ts'
+import { recordGrant } from './grant-time.ts'
 import type { QueueRule } from './queue-rule.ts'
 import type { Contender } from './rules.ts'
 
@@ -41,6 +43,11 @@ export interface QueueEntry {
   readonly peer: { readonly id: string; readonly name: string } | undefined
   /** When it joined the queue, by that peer's wall clock. */
   readonly since: Date | undefined
+  /**
+   * When it became a holder, by that peer's wall clock, to within a second. Undefined for a waiter,
+   * and for a holder that runs 0.2.0 or earlier.
+   */
+  readonly heldSince?: Date | undefined
 }
 
 export interface ForceReleaseOptions extends AbortOptions {
@@ -85,11 +92,16 @@ export class WaitQueue {
     checkOptions(options)
     const { signal } = options
     const call = { folders: await this.#folders(signal), mode, signal }
+    const askedAt = jobsOf(this.#peer).time.dateNow()
     for (;;) {
       const ticket = await retryWhileDiskFull(() => this.#enqueue(call), signal)
       if (ticket === undefined) continue
       try {
-        if (await this.#isGranted(call, ticket)) return new Held(this.#peer, ticket, cutOff)
+        if (await this.#isGranted(call, ticket)) {
+          const held = new Held(this.#peer, ticket, cutOff)
+          recordGrant(this.#peer, ticket, held, askedAt)
+          return held
+        }
       } catch (error) {
         ticket.abandon()
         throw error
@@ -155,8 +167,16 @@ export class WaitQueue {
     const { id, name, state } = this.#peer
     const { modes, permits, protocol, checkBefore, checkAfter } = this.#rule
     await checkBefore?.(signal)
+    const { time } = jobsOf(this.#peer)
     const value = (attempt: string) =>
-      encodeTag({ attempt, peer: { id, name }, since: realTime.dateNow(), permits, protocol })
+      encodeTag({
+        attempt,
+        peer: { id, name },
+        since: time.dateNow(),
+        waitedMs: 0,
+        permits,
+        protocol,
+      })
     const find = (folder: string, attempt: string) =>
       listContenders(state, folder, modes).findLast(
         (place) => tagOf(state.local, place)?.attempt === attempt,
@@ -217,6 +237,9 @@ export class WaitQueue {
   #entryOf(place: Contender, isHolder: boolean): QueueEntry {
     const tag = tagOf(this.#peer.state.local, place)
     const { path, mode } = place
-    return { path, isHolder, mode, peer: tag?.peer, since: tag && new Date(tag.since) }
+    const since = tag && new Date(tag.since)
+    const heldSince =
+      isHolder && tag?.waitedMs !== undefined ? new Date(tag.since + tag.waitedMs) : undefined
+    return { path, isHolder, mode, peer: tag?.peer, since, heldSince }
   }
 }

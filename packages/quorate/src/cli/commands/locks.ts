@@ -9,11 +9,13 @@ import {
 } from '@quorate/recipes'
 import { type Command, Option } from 'commander'
 import type { KeyValue, Peer } from '../../index.ts'
+import { realTime } from '../../real-time.ts'
 import type { Context } from '../context.ts'
 import { exitCodes, Failure, hasCode } from '../failure.ts'
 import { examples } from '../help.ts'
 import { readSubtree } from '../subtree.ts'
-import { table } from '../terminal/table.ts'
+import { type Row, table } from '../terminal/table.ts'
+import { shownDuration } from '../terminal/text.ts'
 
 const kinds = {
   locks: 'lock',
@@ -102,18 +104,24 @@ async function list(context: Context, name: string | undefined, { kind }: Flags)
   const queues = await context.ask(peer, (options) => readQueues(peer, { name, kind }, options))
   await context.output.result(queues, () =>
     table([
-      ['NAME', 'KIND', 'STATE', 'PEER', 'SINCE'],
+      ['NAME', 'KIND', 'STATE', 'PEER', 'SINCE', 'FOR'],
       ...queues.flatMap(({ name, kind, queue }) =>
-        queue.map(({ isHolder, mode, peer, since }) => [
+        queue.map(({ isHolder, mode, peer, since, heldSince }) => [
           name,
           kind === 'read-write-lock' ? `${mode} lock` : kind,
           isHolder ? 'holds' : 'waits',
           peer?.name,
-          since?.toJSON(),
+          ...timeCells(isHolder ? heldSince : since),
         ]),
       ),
     ]),
   )
+}
+
+/** The start of a hold or wait, and its length so far. */
+function timeCells(start: Date | undefined): Row {
+  if (start === undefined || Number.isNaN(start.getTime())) return [undefined, undefined]
+  return [start.toJSON(), shownDuration(realTime.dateNow() - start.getTime())]
 }
 
 async function release(context: Context, name: string, flags: Flags): Promise<void> {

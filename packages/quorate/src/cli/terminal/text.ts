@@ -56,3 +56,11 @@ export function shownBytes(bytes: number): string {
   if (bytes < 1024 ** 2) return `${(bytes / 1024).toFixed(1)} KiB`
   return `${(bytes / 1024 ** 2).toFixed(1)} MiB`
 }
+
+/** Whole seconds, such as `45s` or `2h5m0s`. */
+export function shownDuration(ms: number): string {
+  const seconds = Math.max(0, Math.floor(ms / 1_000))
+  const hours = seconds >= 3_600 ? `${Math.floor(seconds / 3_600)}h` : ''
+  const minutes = seconds >= 60 ? `${Math.floor(seconds / 60) % 60}m` : ''
+  return `${hours}${minutes}${seconds % 60}s`
+}

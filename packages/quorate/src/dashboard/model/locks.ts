@@ -45,15 +45,18 @@ function queueOf(peer: Peer, entries: readonly Entry[]): Contender[] {
   for (const { path, mode } of entries) {
     const key = peer.state.local.get(path)
     if (key === undefined) continue
-    const { since, permits } = fieldsOf(key.value)
+    const { since, waitedMs, permits } = fieldsOf(key.value)
     const sharesWithReaders = mode === 'read' && queue.every((one) => one.mode === 'read')
     const hasPermit = mode === 'permit' && typeof permits === 'number' && queue.length < permits
+    const isHolder = queue.length === 0 || sharesWithReaders || hasPermit
+    const hasTimes = typeof since === 'number' && typeof waitedMs === 'number'
     queue.push({
       path,
       mode,
-      isHolder: queue.length === 0 || sharesWithReaders || hasPermit,
+      isHolder,
       peer: ownerName(peer, path) ?? 'no session',
       since: typeof since === 'number' ? since : undefined,
+      heldSince: isHolder && hasTimes ? since + waitedMs : undefined,
     })
   }
   return queue

@@ -39,7 +39,7 @@ function ResourceCard({ resource, now }: { resource: Resource; now: number }) {
           <strong><bdi>${one.peer}</bdi></strong>
           <span class="muted">
             ${kind === 'read-write lock' && `${one.mode} · `}
-            ${one.since !== undefined && `asked ${duration(now - one.since)} ago`}
+            ${timeOf(one, now)}
           </span>
           ${one.isHolder && html`<${Release} name=${name} holder=${one} />`}
         </li>`,
@@ -47,6 +47,11 @@ function ResourceCard({ resource, now }: { resource: Resource; now: number }) {
     </ol>
     ${queueLength > queue.length && html`<p class="note">and ${count(queueLength - queue.length)} more</p>`}
   </section>`
+}
+
+function timeOf({ since, heldSince }: Contender, now: number): string | undefined {
+  if (heldSince !== undefined) return `held for ${duration(now - heldSince)}`
+  return since === undefined ? undefined : `asked ${duration(now - since)} ago`
 }
 
 function Release({ name, holder }: { name: string; holder: Contender }) {
