@@ -21,6 +21,7 @@ import { LocalStatus } from './lifecycle/local-status.ts'
 import { ShutdownRunner } from './lifecycle/shutdown-runner.ts'
 import { clusterChooser, statusPublisher } from './lifecycle/status-updates.ts'
 import { createMachines } from './machines.ts'
+import { reportComponents } from './reports/components.ts'
 import type { Component } from './routing/component.ts'
 import { Inbox } from './routing/inbox.ts'
 import type { Parts } from './routing/parts.ts'
@@ -115,6 +116,7 @@ export function assemble(ports: Ports, options: ClusterOptions): Assembly {
     new SettingsChanges(parts),
     new RemoteRecoveries(parts, boot.nonce),
     new RemoteTransfers(parts),
+    ...reportComponents(parts, ports, auto),
     new ShutdownRunner(parts, autopilot),
   ].filter((component) => component !== undefined)
   const watchFeed = new WatchFeed(state)

@@ -32,6 +32,7 @@ import type { SettingsView } from './admin/current-settings.ts'
 import { type Assembly, assemble } from './assemble.ts'
 import type { ClusterEffect, ClusterInput, ClusterOptions, MachineInput } from './contract.ts'
 import type { LocalStatus } from './lifecycle/local-status.ts'
+import { missingVoters } from './lifecycle/missing-voters.ts'
 import { machineNames } from './machines.ts'
 import type { Component } from './routing/component.ts'
 import type { Inbound, InboundState } from './routing/inbox.ts'
@@ -40,7 +41,6 @@ import { routeInput, routeMessage } from './routing/route-input.ts'
 import { routeMembership } from './routing/route-membership.ts'
 import { routeState, routeVerdict } from './routing/route-state.ts'
 import type { StepContext } from './routing/step-context.ts'
-import { decodeTags } from './wire/tags.ts'
 
 export class Cluster implements Machine<ClusterInput, ClusterEffect> {
   readonly id: PeerId
@@ -83,18 +83,9 @@ export class Cluster implements Machine<ClusterInput, ClusterEffect> {
     return this.localStatus.clusterId
   }
 
-  /**
-   * The voters in the local log that a write cannot count on: those that are not alive with an open
-   * link, and those without free disk space, which may include this peer.
-   */
+  /** The voters in the local log that a write cannot count on, which may include this peer. */
   get missingVoters(): readonly PeerId[] {
-    return (this.state.configuration?.voters ?? []).filter((peer) => {
-      const member = this.membership.get(peer)
-      if (member !== undefined && decodeTags(member.tags).isFull) return true
-      return (
-        peer !== this.id && !(member?.status === 'alive' && this.#parts.connections.isOpen(peer))
-      )
-    })
+    return missingVoters(this.#parts)
   }
 
   /** The addresses that keep this peer from bootstrapping: they accept connections but have not answered. */

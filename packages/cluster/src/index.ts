@@ -22,5 +22,12 @@ export type {
 } from './contract.ts'
 export { type Holding, Host } from './host.ts'
 export { QuorumWatch, type QuorumWatchOptions } from './lifecycle/quorum-watch.ts'
+export type {
+  PeerReport,
+  Report,
+  ReportedList,
+  ReportedPath,
+  ReportedVoter,
+} from './reports/report.ts'
 export { areOfDisks, firstEpochOf, limitsOf, type SettingsChange } from './settings.ts'
 export { decodeTags, encodeTags, type Tags } from './wire/tags.ts'

@@ -193,6 +193,14 @@ export class Membership implements Machine<MembershipInput, MembershipEffect> {
     return this.#detector.roundTripMs(id)
   }
 
+  /**
+   * How many probes in a row a member has answered only through a relay or over a link. Undefined
+   * if it has answered none.
+   */
+  missedDatagramProbes(id: PeerId): number | undefined {
+    return this.#detector.missedDatagramProbes(id)
+  }
+
   /** Whether a discovered address has not yet had time to answer. */
   isAsking(now: Instant): boolean {
     return this.#joinManager.isAsking(now)

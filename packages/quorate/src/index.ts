@@ -16,6 +16,13 @@
  */
 import './node-version.ts'
 
+export type {
+  PeerReport,
+  Report,
+  ReportedList,
+  ReportedPath,
+  ReportedVoter,
+} from '@quorate/cluster'
 export {
   type Address,
   type PeerId,
@@ -33,6 +40,7 @@ export type { KeepClusterOptions } from './admin/cluster-choice.ts'
 export type { Features } from './admin/features.ts'
 export type { ReconfigureOptions } from './admin/reconfiguration.ts'
 export type { Recovered, RecoverOptions } from './admin/recovery.ts'
+export type { ReportsOptions } from './admin/reports.ts'
 export { createPeer } from './create-peer.ts'
 export { OperationAbandonedError, type Outcome, TransactionFailedError } from './errors.ts'
 export type { Leader, PeerEvents } from './events.ts'

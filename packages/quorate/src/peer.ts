@@ -4,7 +4,12 @@
  * this thread or in a worker thread; `Peer` does not know which.
  */
 
-import { type ClusterCommand, type ClusterNotice, QuorumWatch } from '@quorate/cluster'
+import {
+  type ClusterCommand,
+  type ClusterNotice,
+  type PeerReport,
+  QuorumWatch,
+} from '@quorate/cluster'
 import {
   type Address,
   type Instant,
@@ -22,6 +27,7 @@ import { Features } from './admin/features.ts'
 import { type ReconfigureOptions, reconfigure } from './admin/reconfiguration.ts'
 import { type Recovered, type RecoverOptions, recover } from './admin/recovery.ts'
 import { askToRecover, RecoveryServer } from './admin/remote-recovery.ts'
+import { askReports, type ReportsOptions } from './admin/reports.ts'
 import { Transfers } from './admin/transfers.ts'
 import { detached } from './async-context.ts'
 import {
@@ -342,6 +348,17 @@ export class Peer extends PeerEmitter {
   }
 
   /**
+   * Asks every live member, including this peer, for its own view of the cluster. It needs no quorum
+   * and changes nothing. It resolves when all have answered or `timeoutMs` has passed; the entry of a
+   * member without a report says why.
+   *
+   * @throws QuorateError ERR_QUORATE_OPTION, ERR_QUORATE_STOPPED
+   */
+  reports(options: ReportsOptions = {}): Promise<readonly PeerReport[]> {
+    return askReports(this.#admin, options)
+  }
+
+  /**
    * Sets the target number of voters, an odd number from 1 to 63. Resolves when the new target is
    * committed. The autopilot then promotes or demotes one peer at a time, as far as peers are
    * available. If `signal` aborts, the change may still happen.
@@ -529,6 +546,7 @@ export class Peer extends PeerEmitter {
         return this.#requests.onReadable(notice.id)
       case 'settings-answer':
       case 'recovery-answer':
+      case 'reports-answer':
         return this.#admin.onAnswer(notice)
       case 'recovery-asked':
         if (!notice.isCancelled) {

@@ -1,5 +1,6 @@
 /** The commands and notices of administrative requests. */
 import type { PeerId } from '@quorate/kernel'
+import type { PeerReport } from '../reports/report.ts'
 import type { SettingsChange } from '../settings.ts'
 
 /** The result of a forced recovery, or why the peer refused it. */
@@ -14,7 +15,14 @@ export type AdminCommand =
   | { readonly type: 'ask-recovery'; readonly id: number; readonly peer: PeerId }
   /** Asks the leader to transfer its leadership. Ends in a `transfer` notice. */
   | { readonly type: 'ask-transfer'; readonly to: PeerId }
-  /** Cancels either request. It may still take effect. */
+  /** Asks every live member for its report. Ends in a `reports-answer` notice. */
+  | {
+      readonly type: 'ask-reports'
+      readonly id: number
+      readonly timeoutMs: number
+      readonly probesLinks: boolean
+    }
+  /** Cancels a request with an id. It may still take effect. */
   | { readonly type: 'withdraw-request'; readonly id: number }
   /** Answers a `recovery-asked` notice. */
   | { readonly type: 'answer-recovery'; readonly key: string; readonly outcome: RecoveryOutcome }
@@ -23,6 +31,11 @@ export type AdminNotice =
   /** The change is applied here if `lacking` is empty. Otherwise those peers lack its feature. */
   | { readonly type: 'settings-answer'; readonly id: number; readonly lacking: readonly PeerId[] }
   | { readonly type: 'recovery-answer'; readonly id: number; readonly outcome: RecoveryOutcome }
+  | {
+      readonly type: 'reports-answer'
+      readonly id: number
+      readonly reports: readonly PeerReport[]
+    }
   /** Another peer asks this one for a forced recovery, or cancels that request. */
   | {
       readonly type: 'recovery-asked'

@@ -18,7 +18,7 @@ import type { Component } from '../routing/component.ts'
 import type { Inbound, Inbox } from '../routing/inbox.ts'
 import { routeLinks } from '../routing/route-links.ts'
 import type { StepContext } from '../routing/step-context.ts'
-import { encodeFrame } from '../wire/frame.ts'
+import { encodeFrame, type Part } from '../wire/frame.ts'
 import type { Detour } from '../wire/generated/frame.js'
 import { Boots } from './boots.ts'
 import { type LinkEffect, Links } from './links.ts'
@@ -58,11 +58,16 @@ export class Connections implements Component {
         (election.leaderLease?.silentMs(peer, now) ?? 0) >= 3 * timing.beatMs,
       others: () => membership.members().map(({ id }) => id),
       demand: (peer, now) => this.demand(peer, now),
-      send: (to, message) => this.#sendRelayed(to, message),
+      send: (to, message) => this.#sendDirectly(to, { kind: 'relay', message }),
       mark: (mark) => context.mark(mark),
       onReachability: (peer, isReached) =>
         this.#route([{ type: isReached ? 'opened' : 'closed', peer }]),
     })
+  }
+
+  /** The peers that this peer keeps links to. */
+  get wanted(): ReadonlySet<PeerId> {
+    return this.#links.wanted
   }
 
   isOpen(peer: PeerId): boolean {
@@ -122,6 +127,12 @@ export class Connections implements Component {
     this.#options.context.send(to, { kind: 'admin', message: AdminMessage.encode(message) })
   }
 
+  /** Like `sendAdmin`, but at once and never through a relay. */
+  sendAdminDirectly(to: PeerId, message: Partial<AdminMessage>, now: Instant): void {
+    if (!this.#links.isOpen(to)) return this.demand(to, now)
+    this.#sendDirectly(to, { kind: 'admin', message: AdminMessage.encode(message) })
+  }
+
   /** Requests a temporary link. */
   demand(peer: PeerId, now: Instant): void {
     this.#route(this.#links.demand(peer, now))
@@ -161,10 +172,9 @@ export class Connections implements Component {
     return peer !== id && (status === 'alive' || status === 'suspect') && !hasCrashed
   }
 
-  #sendRelayed(to: PeerId, message: Uint8Array): void {
+  #sendDirectly(to: PeerId, part: Part): void {
     const { context, localStatus, bootCounter } = this.#options
-    const parts = [{ kind: 'relay', message }] as const
-    const bytes = encodeFrame({ clusterId: localStatus.clusterId, bootCounter, parts })
+    const bytes = encodeFrame({ clusterId: localStatus.clusterId, bootCounter, parts: [part] })
     context.push({ type: 'frame', to, bytes })
   }
 

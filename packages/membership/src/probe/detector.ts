@@ -12,6 +12,7 @@ import { isLive, type Member } from '../view/member.ts'
 import type { View } from '../view/view.ts'
 import type { Message } from '../wire/wire.ts'
 import { LocalHealth } from './awareness.ts'
+import { DatagramPaths } from './datagram-paths.ts'
 import type { HostPacer } from './host-pacer.ts'
 import { Relays } from './indirect-probe.ts'
 import { type SwimProbe, SwimProber } from './probe.ts'
@@ -44,6 +45,7 @@ export class Detector {
   readonly #prober: SwimProber
   readonly #relays: Relays
   readonly #roundTrips: RoundTrips
+  readonly #paths: DatagramPaths
   #nextProbeAt: Instant
   #nextDeadProbeAt: Instant
 
@@ -53,7 +55,9 @@ export class Detector {
     this.#self = view.self.member.id
     this.#prober = new SwimProber(pace)
     this.#relays = new Relays(pace)
-    this.#roundTrips = new RoundTrips((id) => view.table.get(id) !== undefined)
+    const isKnown = (id: PeerId) => view.table.get(id) !== undefined
+    this.#roundTrips = new RoundTrips(isKnown)
+    this.#paths = new DatagramPaths(isKnown)
     this.#nextProbeAt = now + random.next() * pace.probeIntervalMs
     this.#nextDeadProbeAt = now + random.next() * pace.deadProbeIntervalMs
   }
@@ -71,6 +75,10 @@ export class Detector {
   /** Returns the smoothed probe round-trip time to a member, or undefined if unmeasured. */
   roundTripMs(id: PeerId): number | undefined {
     return this.#roundTrips.get(id)
+  }
+
+  missedDatagramProbes(id: PeerId): number | undefined {
+    return this.#paths.missedBy(id)
   }
 
   tick(now: Instant): void {
@@ -130,7 +138,11 @@ export class Detector {
     now: Instant,
   ): boolean {
     const roundTripMs = this.#prober.roundTripMs(sequence, target, now)
-    if (this.#prober.answer(sequence, target)) {
+    const isOwn = this.#prober.answer(sequence, target)
+    // A direct ack proves the path even if an ack by another route has ended the probe.
+    const isDirect = from.id === target && from.isByStream !== true
+    if (isOwn || isDirect) this.#paths.onAck(target, isDirect)
+    if (isOwn) {
       this.#health.improve()
       if (roundTripMs !== undefined) this.#roundTrips.measured(target, roundTripMs)
       if (from.isByStream === true) this.#options.mark('datagrams-blocked')

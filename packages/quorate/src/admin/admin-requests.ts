@@ -1,5 +1,11 @@
 /** Tracks this peer's administrative requests, which the machine answers under their ids. */
-import type { AdminCommand, AdminNotice, RecoveryOutcome, SettingsChange } from '@quorate/cluster'
+import type {
+  AdminCommand,
+  AdminNotice,
+  PeerReport,
+  RecoveryOutcome,
+  SettingsChange,
+} from '@quorate/cluster'
 import type { PeerId } from '@quorate/kernel'
 import { stoppedError } from '../errors.ts'
 import { PendingCalls } from '../pending-calls.ts'
@@ -24,6 +30,14 @@ export class AdminRequests {
   async askRecovery(peer: PeerId, signal?: AbortSignal): Promise<RecoveryOutcome> {
     const answer = await this.#ask((id) => ({ type: 'ask-recovery', id, peer }), signal)
     return (answer as Extract<Answer, { type: 'recovery-answer' }>).outcome
+  }
+
+  async askReports(
+    request: Pick<Extract<AdminCommand, { type: 'ask-reports' }>, 'timeoutMs' | 'probesLinks'>,
+    signal?: AbortSignal,
+  ): Promise<readonly PeerReport[]> {
+    const answer = await this.#ask((id) => ({ type: 'ask-reports', id, ...request }), signal)
+    return (answer as Extract<Answer, { type: 'reports-answer' }>).reports
   }
 
   onAnswer(answer: Answer): void {

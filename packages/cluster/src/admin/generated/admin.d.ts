@@ -6,6 +6,9 @@ export interface AdminMessage {
     recoveryReply?: RecoveryReply;
     transfer?: Transfer;
     transferReply?: TransferReply;
+    askReport?: AskReport;
+    reportReply?: ReportReply;
+    linkProbe?: LinkProbe;
 }
 export declare namespace AdminMessage {
     const codec: () => Codec<AdminMessage, Partial<AdminMessage>>;
@@ -71,4 +74,30 @@ export declare namespace RecoveryReply {
     const codec: () => Codec<RecoveryReply, Partial<RecoveryReply>>;
     function encode(obj: Partial<RecoveryReply>): Uint8Array<ArrayBuffer>;
     function decode(buf: Uint8Array, opts?: DecodeOptions<RecoveryReply>): RecoveryReply;
+}
+export interface AskReport {
+    askedAt: number;
+    probesLinks: boolean;
+}
+export declare namespace AskReport {
+    const codec: () => Codec<AskReport, Partial<AskReport>>;
+    function encode(obj: Partial<AskReport>): Uint8Array<ArrayBuffer>;
+    function decode(buf: Uint8Array, opts?: DecodeOptions<AskReport>): AskReport;
+}
+export interface ReportReply {
+    askedAt: number;
+    report: Uint8Array<ArrayBuffer>;
+}
+export declare namespace ReportReply {
+    const codec: () => Codec<ReportReply, Partial<ReportReply>>;
+    function encode(obj: Partial<ReportReply>): Uint8Array<ArrayBuffer>;
+    function decode(buf: Uint8Array, opts?: DecodeOptions<ReportReply>): ReportReply;
+}
+export interface LinkProbe {
+    isAnswer: boolean;
+}
+export declare namespace LinkProbe {
+    const codec: () => Codec<LinkProbe, Partial<LinkProbe>>;
+    function encode(obj: Partial<LinkProbe>): Uint8Array<ArrayBuffer>;
+    function decode(buf: Uint8Array, opts?: DecodeOptions<LinkProbe>): LinkProbe;
 }

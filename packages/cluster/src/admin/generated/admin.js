@@ -31,6 +31,18 @@ export var AdminMessage;
                     w.uint32(90);
                     TransferReply.codec().encode(obj.transferReply, w);
                 }
+                if (obj.askReport != null) {
+                    w.uint32(162);
+                    AskReport.codec().encode(obj.askReport, w);
+                }
+                if (obj.reportReply != null) {
+                    w.uint32(170);
+                    ReportReply.codec().encode(obj.reportReply, w);
+                }
+                if (obj.linkProbe != null) {
+                    w.uint32(178);
+                    LinkProbe.codec().encode(obj.linkProbe, w);
+                }
                 if (opts.lengthDelimited !== false) {
                     w.ldelim();
                 }
@@ -67,6 +79,24 @@ export var AdminMessage;
                         case 11: {
                             obj.transferReply = TransferReply.codec().decode(reader, reader.uint32(), {
                                 limits: opts.limits?.transferReply
+                            });
+                            break;
+                        }
+                        case 20: {
+                            obj.askReport = AskReport.codec().decode(reader, reader.uint32(), {
+                                limits: opts.limits?.askReport
+                            });
+                            break;
+                        }
+                        case 21: {
+                            obj.reportReply = ReportReply.codec().decode(reader, reader.uint32(), {
+                                limits: opts.limits?.reportReply
+                            });
+                            break;
+                        }
+                        case 22: {
+                            obj.linkProbe = LinkProbe.codec().decode(reader, reader.uint32(), {
+                                limits: opts.limits?.linkProbe
                             });
                             break;
                         }
@@ -487,3 +517,165 @@ export var RecoveryReply;
     }
     RecoveryReply.decode = decode;
 })(RecoveryReply || (RecoveryReply = {}));
+export var AskReport;
+(function (AskReport) {
+    let _codec;
+    AskReport.codec = () => {
+        if (_codec == null) {
+            _codec = message((obj, w, opts = {}) => {
+                if (opts.lengthDelimited !== false) {
+                    w.fork();
+                }
+                if ((obj.askedAt != null && obj.askedAt !== 0)) {
+                    w.uint32(9);
+                    w.double(obj.askedAt);
+                }
+                if ((obj.probesLinks != null && obj.probesLinks !== false)) {
+                    w.uint32(16);
+                    w.bool(obj.probesLinks);
+                }
+                if (opts.lengthDelimited !== false) {
+                    w.ldelim();
+                }
+            }, (reader, length, opts = {}) => {
+                const obj = {
+                    askedAt: 0,
+                    probesLinks: false
+                };
+                const end = length == null ? reader.len : reader.pos + length;
+                while (reader.pos < end) {
+                    const tag = reader.uint32();
+                    switch (tag >>> 3) {
+                        case 1: {
+                            obj.askedAt = reader.double();
+                            break;
+                        }
+                        case 2: {
+                            obj.probesLinks = reader.bool();
+                            break;
+                        }
+                        default: {
+                            reader.skipType(tag & 7);
+                            break;
+                        }
+                    }
+                }
+                return obj;
+            });
+        }
+        return _codec;
+    };
+    function encode(obj) {
+        return encodeMessage(obj, AskReport.codec());
+    }
+    AskReport.encode = encode;
+    function decode(buf, opts) {
+        return decodeMessage(buf, AskReport.codec(), opts);
+    }
+    AskReport.decode = decode;
+})(AskReport || (AskReport = {}));
+export var ReportReply;
+(function (ReportReply) {
+    let _codec;
+    ReportReply.codec = () => {
+        if (_codec == null) {
+            _codec = message((obj, w, opts = {}) => {
+                if (opts.lengthDelimited !== false) {
+                    w.fork();
+                }
+                if ((obj.askedAt != null && obj.askedAt !== 0)) {
+                    w.uint32(9);
+                    w.double(obj.askedAt);
+                }
+                if ((obj.report != null && obj.report.byteLength > 0)) {
+                    w.uint32(18);
+                    w.bytes(obj.report);
+                }
+                if (opts.lengthDelimited !== false) {
+                    w.ldelim();
+                }
+            }, (reader, length, opts = {}) => {
+                const obj = {
+                    askedAt: 0,
+                    report: nothing
+                };
+                const end = length == null ? reader.len : reader.pos + length;
+                while (reader.pos < end) {
+                    const tag = reader.uint32();
+                    switch (tag >>> 3) {
+                        case 1: {
+                            obj.askedAt = reader.double();
+                            break;
+                        }
+                        case 2: {
+                            obj.report = reader.bytes();
+                            break;
+                        }
+                        default: {
+                            reader.skipType(tag & 7);
+                            break;
+                        }
+                    }
+                }
+                return obj;
+            });
+        }
+        return _codec;
+    };
+    function encode(obj) {
+        return encodeMessage(obj, ReportReply.codec());
+    }
+    ReportReply.encode = encode;
+    function decode(buf, opts) {
+        return decodeMessage(buf, ReportReply.codec(), opts);
+    }
+    ReportReply.decode = decode;
+})(ReportReply || (ReportReply = {}));
+export var LinkProbe;
+(function (LinkProbe) {
+    let _codec;
+    LinkProbe.codec = () => {
+        if (_codec == null) {
+            _codec = message((obj, w, opts = {}) => {
+                if (opts.lengthDelimited !== false) {
+                    w.fork();
+                }
+                if ((obj.isAnswer != null && obj.isAnswer !== false)) {
+                    w.uint32(8);
+                    w.bool(obj.isAnswer);
+                }
+                if (opts.lengthDelimited !== false) {
+                    w.ldelim();
+                }
+            }, (reader, length, opts = {}) => {
+                const obj = {
+                    isAnswer: false
+                };
+                const end = length == null ? reader.len : reader.pos + length;
+                while (reader.pos < end) {
+                    const tag = reader.uint32();
+                    switch (tag >>> 3) {
+                        case 1: {
+                            obj.isAnswer = reader.bool();
+                            break;
+                        }
+                        default: {
+                            reader.skipType(tag & 7);
+                            break;
+                        }
+                    }
+                }
+                return obj;
+            });
+        }
+        return _codec;
+    };
+    function encode(obj) {
+        return encodeMessage(obj, LinkProbe.codec());
+    }
+    LinkProbe.encode = encode;
+    function decode(buf, opts) {
+        return decodeMessage(buf, LinkProbe.codec(), opts);
+    }
+    LinkProbe.decode = decode;
+})(LinkProbe || (LinkProbe = {}));

@@ -1,0 +1,67 @@
+/** Records how long this peer's disk writes took, and when its event loop stalled. */
+import { earliest, type Instant } from '@quorate/kernel'
+import type { ClusterInput } from '../contract.ts'
+import type { Component } from '../routing/component.ts'
+import type { Parts } from '../routing/parts.ts'
+import { maxItems } from './report.ts'
+
+const keptSyncs = 9
+
+/** A shorter delay is ordinary on a busy machine. */
+const minStallMs = 100
+const stallWindowMs = 60_000
+
+interface Stall {
+  readonly ms: number
+  readonly endedAt: Instant
+}
+
+export class Delays implements Component {
+  readonly #parts: Pick<Parts, 'membership' | 'election'>
+  readonly #syncsMs: number[] = []
+  #syncedAt: Instant = Number.NEGATIVE_INFINITY
+  #stalls: Stall[] = []
+  #steppedAt: Instant = Number.POSITIVE_INFINITY
+
+  constructor(parts: Pick<Parts, 'membership' | 'election'>) {
+    this.#parts = parts
+  }
+
+  get syncsMs(): number[] {
+    return this.#syncsMs.map(Math.round)
+  }
+
+  /** The longest stalls of the last minute, longest first. */
+  stallsMs(now: Instant): number[] {
+    const all = this.#recentStalls(now).map(({ ms }) => Math.round(ms))
+    return all.sort((a, b) => b - a).slice(0, maxItems)
+  }
+
+  /** A stall shows as a step that comes long after a machine's deadline, so it needs no timer. */
+  begin(now: Instant): void {
+    const previous = this.#steppedAt
+    this.#steppedAt = now
+    if (now - previous < minStallMs) return
+    const { membership, election } = this.#parts
+    const dueAt = earliest(membership.deadline(), election.deadline()) ?? now
+    const ms = now - Math.max(dueAt, previous)
+    if (ms >= minStallMs) this.#stalls = [...this.#recentStalls(now), { ms, endedAt: now }]
+  }
+
+  onInput(input: ClusterInput, now: Instant): void {
+    if (input.type !== 'persisted' || !input.durationMs) return
+    const { durationMs } = input
+    const startedAt = now - durationMs
+    // One write to disk may complete several of the machines' writes.
+    const isRepeat = durationMs === this.#syncsMs.at(-1) && startedAt < this.#syncedAt
+    // A write that a stall has prolonged says nothing about the disk.
+    const wasStalled = startedAt < (this.#stalls.at(-1)?.endedAt ?? startedAt)
+    if (isRepeat || wasStalled) return
+    this.#syncedAt = now
+    if (this.#syncsMs.push(durationMs) > keptSyncs) this.#syncsMs.shift()
+  }
+
+  #recentStalls(now: Instant): Stall[] {
+    return this.#stalls.filter(({ endedAt }) => now - endedAt < stallWindowMs)
+  }
+}

@@ -1,0 +1,125 @@
+/** Builds this peer's report. */
+import type { Instant, PeerId, Ports } from '@quorate/kernel'
+import type { Member } from '@quorate/membership'
+import { type Configuration, epochOf } from '@quorate/replicated-state'
+import type { AutoMember } from '../auto/auto-member.ts'
+import { missingVoters } from '../lifecycle/missing-voters.ts'
+import type { Component } from '../routing/component.ts'
+import type { Parts } from '../routing/parts.ts'
+import { decodeTags } from '../wire/tags.ts'
+import type { Delays } from './delays.ts'
+import type { LinkProbes } from './link-probes.ts'
+import { release } from './release.ts'
+import {
+  maxItems,
+  maxReasonLength,
+  type Report,
+  type ReportedList,
+  type ReportedPath,
+  type ReportedVoter,
+} from './report.ts'
+
+export interface ReportSources extends Parts {
+  readonly ports: Pick<Ports, 'clock' | 'storage'>
+  readonly auto: AutoMember
+  readonly delays: Delays
+  readonly linkProbes: LinkProbes
+}
+
+export class OwnReport implements Component {
+  readonly #sources: ReportSources
+  /** The last record of each voter. Membership forgets a dead member, but an operator needs its name. */
+  #voters = new Map<PeerId, Member | undefined>()
+  #startedAt: Instant | undefined
+
+  constructor(sources: ReportSources) {
+    this.#sources = sources
+  }
+
+  begin(now: Instant): void {
+    this.#startedAt ??= now
+  }
+
+  onMember(member: Member): void {
+    if (this.#voters.has(member.id)) this.#voters.set(member.id, member)
+  }
+
+  onConfiguration({ voters }: Configuration): void {
+    this.#voters = new Map(voters.map((id) => [id, this.#recordOf(id)]))
+  }
+
+  build(now: Instant): Report {
+    const { election, state, localStatus, ports, auto, delays } = this.#sources
+    const { configuration, tree } = state
+    const disk = localStatus.isFull ? 'disk-full' : 'disk'
+    return {
+      release,
+      clusterId: localStatus.clusterId,
+      epoch: configuration === undefined ? 1 : epochOf(configuration),
+      role: election.role,
+      term: election.term,
+      leader: election.leader,
+      revision: tree.revision,
+      appliedIndex: state.appliedIndex,
+      last: { term: state.log.last.term, index: state.log.last.index },
+      voters: this.#reportedVoters(),
+      targetVoters: configuration?.seats,
+      storage: ports.storage.isDurable ? disk : 'memory',
+      store: { keys: tree.size, bytes: tree.bytes, maxBytes: state.limits.storeBytes },
+      waitReason: auto.waitReason?.slice(0, maxReasonLength),
+      uptimeMs: Math.round(now - (this.#startedAt ?? now)),
+      wallMs: Math.max(0, Math.round(ports.clock.wall())),
+      syncsMs: delays.syncsMs,
+      stallsMs: delays.stallsMs(now),
+      paths: this.#doubtfulPaths(),
+      list: this.#list(now),
+    }
+  }
+
+  #recordOf(id: PeerId): Member | undefined {
+    return this.#sources.membership.get(id) ?? this.#voters.get(id)
+  }
+
+  #reportedVoters(): ReportedVoter[] {
+    const missing = missingVoters(this.#sources)
+    return (this.#sources.state.configuration?.voters ?? []).map((id) => {
+      const { name, address } = this.#recordOf(id) ?? {}
+      return { id, name, address, isMissing: missing.includes(id) }
+    })
+  }
+
+  /** The worst come first, because the list is cut off. */
+  #doubtfulPaths(): ReportedPath[] {
+    const { id: self, membership, linkProbes } = this.#sources
+    const missed = (path: ReportedPath) => (path.missedDatagramProbes ?? 0) + path.missedLinkProbes
+    return this.#alive()
+      .filter(({ id }) => id !== self)
+      .map(({ id }) => ({
+        peer: id,
+        missedDatagramProbes: membership.missedDatagramProbes(id),
+        missedLinkProbes: linkProbes.missedBy(id),
+      }))
+      .filter((path) => path.missedDatagramProbes === undefined || missed(path) > 0)
+      .sort((a, b) => missed(b) - missed(a))
+      .slice(0, maxItems)
+  }
+
+  /** The list of a host comes from the operating system, and is not read while the cluster runs. */
+  #list(now: Instant): ReportedList | undefined {
+    const listing = this.#sources.auto.replica?.listing
+    if (listing === undefined || listing.kind === 'host') return undefined
+    const isFailing = !listing.isExact && listing.isFailing(now)
+    const isOmitted = ({ address, tags }: Member) =>
+      decodeTags(tags).isAuto === true && !listing.addresses.has(address)
+    const omitted = isFailing ? [] : this.#alive().filter(isOmitted)
+    return {
+      isFailing,
+      lagMs: listing.isExact ? 0 : Math.ceil(listing.cacheMs + listing.intervalMs),
+      omitted: omitted.slice(0, maxItems).map(({ id }) => id),
+    }
+  }
+
+  #alive(): Member[] {
+    return this.#sources.membership.members().filter(({ status }) => status === 'alive')
+  }
+}

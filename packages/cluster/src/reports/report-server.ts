@@ -1,0 +1,42 @@
+/** Answers other peers' requests for this peer's report. A request over the rate limit is dropped. */
+import { forgetOldest, type Instant, type PeerId } from '@quorate/kernel'
+import type { Component } from '../routing/component.ts'
+import type { Inbound } from '../routing/inbox.ts'
+import type { Parts } from '../routing/parts.ts'
+import { encodeReport, type Report } from './report.ts'
+
+/** Each asking peer gets at most one answer per interval, and at most `maxAskers` get one. */
+const intervalMs = 50
+const maxAskers = 8
+
+export class ReportServer implements Component {
+  readonly #connections: Pick<Parts['connections'], 'sendAdmin'>
+  readonly #report: (probesLinks: boolean, now: Instant) => Report
+  /** When each peer was last answered, oldest first. */
+  readonly #answeredAt = new Map<PeerId, Instant>()
+
+  constructor(
+    connections: Pick<Parts['connections'], 'sendAdmin'>,
+    report: (probesLinks: boolean, now: Instant) => Report,
+  ) {
+    this.#connections = connections
+    this.#report = report
+  }
+
+  onMessage(from: PeerId, inbound: Inbound, now: Instant): void {
+    const request = inbound.type === 'admin' ? inbound.message.askReport : undefined
+    if (request === undefined || !this.#admits(from, now)) return
+    const report = encodeReport(this.#report(request.probesLinks, now))
+    const { askedAt } = request
+    this.#connections.sendAdmin(from, { reportReply: { askedAt, report } }, now)
+  }
+
+  #admits(from: PeerId, now: Instant): boolean {
+    const recent = [...this.#answeredAt].filter(([, at]) => now - at < intervalMs)
+    if (recent.length >= maxAskers || recent.some(([peer]) => peer === from)) return false
+    this.#answeredAt.delete(from)
+    this.#answeredAt.set(from, now)
+    forgetOldest(this.#answeredAt, maxAskers)
+    return true
+  }
+}

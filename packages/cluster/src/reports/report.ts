@@ -1,0 +1,165 @@
+/** What a peer says about itself when another asks, and its encoding. */
+import type { Role } from '@quorate/election'
+import type { Address, PeerId, Position, Term } from '@quorate/kernel'
+import type { Member } from '@quorate/membership'
+import { Report as WireReport } from './generated/report.js'
+
+/** The outcome of asking one member. */
+export type PeerReport = { readonly peer: Pick<Member, 'id' | 'name' | 'address'> } & (
+  | {
+      readonly report: Report
+      readonly roundTripMs: number
+      /** How far its wall clock is ahead of this peer's, give or take half the round trip. */
+      readonly clockOffsetMs: number
+    }
+  | {
+      readonly report: undefined
+      /** `too-old`: it runs a release before 0.3.0. `unreadable`: its answer was not a report. */
+      readonly reason: 'too-old' | 'no-answer' | 'unreadable'
+    }
+)
+
+/** One peer's own view. Its texts come from the network, so escape them before showing them. */
+export interface Report {
+  /** The version of Quorate that the peer runs. */
+  readonly release: string
+  /** Undefined until the peer has found a cluster. */
+  readonly clusterId: string | undefined
+  readonly epoch: number
+  /** Its role in elections. A learner and an observer are followers. */
+  readonly role: Role
+  readonly term: Term
+  readonly leader: PeerId | undefined
+  /** The revision of the last write that it has applied. */
+  readonly revision: number
+  readonly appliedIndex: number
+  /** The end of its log, which may not be committed. Both numbers are 0 without a log. */
+  readonly last: Position
+  /** The voters of the latest configuration in its log. Empty without a log. */
+  readonly voters: readonly ReportedVoter[]
+  /** Undefined without a log. */
+  readonly targetVoters: number | undefined
+  readonly storage: (typeof storages)[number]
+  readonly store: { readonly keys: number; readonly bytes: number; readonly maxBytes: number }
+  /** What `bootstrap: 'auto'` is waiting for; undefined if nothing. */
+  readonly waitReason: string | undefined
+  readonly uptimeMs: number
+  /** Its wall clock, in milliseconds since 1970. */
+  readonly wallMs: number
+  /** How long its last few writes to disk took, oldest first. */
+  readonly syncsMs: readonly number[]
+  /** The longest stalls of its event loop in the last minute. Each lasted at least this long. */
+  readonly stallsMs: readonly number[]
+  /** The paths to live members that are not known to work. */
+  readonly paths: readonly ReportedPath[]
+  /** Undefined unless it runs `bootstrap: 'auto'` with a list that can be wrong. */
+  readonly list: ReportedList | undefined
+}
+
+export interface ReportedVoter {
+  readonly id: PeerId
+  /** Undefined, like `address`, if the reporting process has never seen this voter. */
+  readonly name: string | undefined
+  readonly address: Address | undefined
+  /** Whether it is not alive, is not connected to the reporting peer, or cannot write to disk. */
+  readonly isMissing: boolean
+}
+
+export interface ReportedPath {
+  readonly peer: PeerId
+  /** How many probes in a row it answered, but not by a direct datagram. Undefined before the first. */
+  readonly missedDatagramProbes: number | undefined
+  /** How many probes in a row it did not answer over a direct link; see `probesLinks`. */
+  readonly missedLinkProbes: number
+}
+
+export interface ReportedList {
+  /** Whether the list of replicas cannot be read. */
+  readonly isFailing: boolean
+  /** How long a new replica may take to appear in a reading. */
+  readonly lagMs: number
+  /** The live replicas that the latest reading does not name. */
+  readonly omitted: readonly PeerId[]
+}
+
+/** The most items in each list of a report. A cluster has at most 63 voters. */
+export const maxItems = 64
+export const maxReasonLength = 1_024
+
+/** Twice what the largest report needs, so that later releases can add fields. */
+const maxReportBytes = 65_536
+
+const roles: readonly Role[] = ['follower', 'candidate', 'leader']
+const storages = ['memory', 'disk', 'disk-full'] as const
+
+export function encodeReport(report: Report): Uint8Array<ArrayBuffer> {
+  const { last, store, voters, syncsMs, stallsMs, paths, list, ...plain } = report
+  const durations = (all: readonly number[]) => all.map((ms) => ({ ms }))
+  const wire = {
+    ...plain,
+    ...store,
+    lastTerm: last.term,
+    lastIndex: last.index,
+    voters,
+    syncs: durations(syncsMs),
+    stalls: durations(stallsMs),
+    paths,
+    list,
+  }
+  // The codec skips an undefined field, although its types ask for an absent one.
+  return WireReport.encode(wire as WireReport)
+}
+
+/** Returns undefined for bytes that are too many, unreadable, or not a report. */
+export function decodeReport(bytes: Uint8Array): Report | undefined {
+  if (bytes.length > maxReportBytes) return undefined
+  try {
+    return reportOf(WireReport.decode(bytes))
+  } catch {
+    return undefined
+  }
+}
+
+function reportOf(wire: WireReport): Report | undefined {
+  const { release, epoch, term, revision, appliedIndex, keys, bytes, maxBytes } = wire
+  const { lastTerm, lastIndex, uptimeMs, wallMs, list } = wire
+  const role = roles.find((one) => one === wire.role)
+  const storage = storages.find((one) => one === wire.storage)
+  const durations = (all: WireReport['syncs']) => all.slice(0, maxItems).map(({ ms }) => ms)
+  const [syncsMs, stallsMs] = [durations(wire.syncs), durations(wire.stalls)]
+  const numbers = [epoch, term, revision, appliedIndex, keys, bytes, maxBytes, lastTerm, lastIndex]
+  const times = [uptimeMs, wallMs, list?.lagMs ?? 0, ...syncsMs, ...stallsMs]
+  const areWhole = [...numbers, ...times].every((one) => Number.isSafeInteger(one) && one >= 0)
+  if (role === undefined || storage === undefined || !areWhole) return undefined
+  return {
+    release,
+    clusterId: wire.clusterId || undefined,
+    epoch,
+    role,
+    term,
+    leader: wire.leader || undefined,
+    revision,
+    appliedIndex,
+    last: { term: lastTerm, index: lastIndex },
+    voters: wire.voters.slice(0, maxItems).map(({ id, name, address, isMissing }) => ({
+      id,
+      name: name || undefined,
+      address: address || undefined,
+      isMissing,
+    })),
+    targetVoters: wire.targetVoters || undefined,
+    storage,
+    store: { keys, bytes, maxBytes },
+    waitReason: wire.waitReason.slice(0, maxReasonLength) || undefined,
+    uptimeMs,
+    wallMs,
+    syncsMs,
+    stallsMs,
+    paths: wire.paths.slice(0, maxItems).map((path) => ({
+      peer: path.peer,
+      missedDatagramProbes: path.missedDatagramProbes,
+      missedLinkProbes: path.missedLinkProbes,
+    })),
+    list: list && { ...list, omitted: list.omitted.slice(0, maxItems) },
+  }
+}
