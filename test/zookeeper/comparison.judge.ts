@@ -9,7 +9,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { integerBelow, seededRandom } from '@quorate/kernel'
 import { until } from '@quorate/test-support/until'
-import { eventXid, JuteReader, opcodes } from '@quorate/zookeeper'
+import { errors, eventXid, JuteReader, opcodes } from '@quorate/zookeeper'
 import { type Drawn, Requests } from './comparison/requests.ts'
 import { Cluster } from './support/cluster.ts'
 import { freePorts, java, type Program } from './support/programs.ts'
@@ -80,7 +80,7 @@ async function play(seed: number, addresses: readonly string[]): Promise<string[
     const replies: Promise<unknown>[] = []
     for (let left = 1 + integerBelow(random, 24); left > 0; left--) {
       const request = requests.draw(at === connections.length - 1)
-      replies.push(connection.send(request))
+      if (await connection.isComparable(request)) replies.push(connection.send(request))
       // ZooKeeper checks a write against the old ACL for as long as a setACL before it is pending.
       if (request.opcode === opcodes.setAcl) await Promise.all(replies)
     }
@@ -91,7 +91,10 @@ async function play(seed: number, addresses: readonly string[]): Promise<string[
   const received = connections.map(({ lines }) => lines.splice(0))
   await first.client.call(opcodes.close)
   await second.sync()
-  for (let i = 0; i < 30; i++) await second.send(requests.draw(false))
+  for (let i = 0; i < 30; i++) {
+    const request = requests.draw(false)
+    if (await second.isComparable(request)) await second.send(request)
+  }
   for (const { client } of connections.slice(1)) await client.call(opcodes.close)
   return [...received, second.lines.filter((line) => !line.startsWith('event'))]
 }
@@ -122,6 +125,12 @@ class Recorder {
   send(request: Drawn): Promise<unknown> {
     this.#sent.push(request)
     return this.client.call(request.opcode, request.write)
+  }
+
+  /** ZooKeeper checks the ACL for exists only since 3.8.4, so exists is compared on readable nodes. */
+  async isComparable({ opcode, path }: Drawn): Promise<boolean> {
+    if (opcode !== opcodes.exists || path === undefined) return true
+    return (await this.client.read(opcodes.getData, path)).error !== errors.noPermission
   }
 
   /** Afterwards, this connection's peer has applied the bursts of the others. */

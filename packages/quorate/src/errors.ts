@@ -252,10 +252,14 @@ const leaseEndedTexts = {
 }
 
 /** Some peers lack the feature `zookeeper`, so nothing has changed. */
-export function featureUnsupportedError(what: string, peers: readonly PeerId[] = []): QuorateError {
+export function featureUnsupportedError(
+  what: string,
+  peers: readonly PeerId[] = [],
+  feature = 'zookeeper',
+): QuorateError {
   const which = peers.length === 0 ? 'the peers of earlier releases' : peers.join(', ')
   const text = `cannot ${what} until every peer supports it; upgrade, start or replace ${which}`
-  return new QuorateError('ERR_QUORATE_FEATURE_UNSUPPORTED', text, { feature: 'zookeeper', peers })
+  return new QuorateError('ERR_QUORATE_FEATURE_UNSUPPORTED', text, { feature, peers })
 }
 
 /** The peer has stopped, or never started: nothing was sent. */

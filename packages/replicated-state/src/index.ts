@@ -91,10 +91,12 @@ export {
   type Acl,
   type AclEntry,
   type Identity,
+  isSuperUser,
   openAcl,
   parseIpRange,
   permits,
   rights,
+  superUser,
 } from './nodes/acl.ts'
 export type { NodeEvent } from './nodes/record-edit.ts'
 export type { NodeRecords } from './nodes/records.ts'

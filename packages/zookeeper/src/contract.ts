@@ -24,11 +24,36 @@ export interface Crypto {
   readonly randomBytes: (count: number) => Uint8Array
   /** Returns the hash in base64. */
   readonly hash: (algorithm: 'sha1' | 'sha256', bytes: Uint8Array) => string
+  readonly md5: (bytes: Uint8Array) => Uint8Array
+  /** Compares in a time that does not depend on where the texts differ. */
+  readonly isEqual: (one: string, other: string) => boolean
+}
+
+export interface SaslUser {
+  readonly name: string
+  /** The MD5 of `name:realm:password`, in each text encoding that clients use. */
+  readonly secrets: readonly Uint8Array[]
+}
+
+/** What the host knows about a client before it has sent a request. */
+export interface Origin {
+  /** The client's address without a port. */
+  readonly ip: string
+  /** Whether the client needs no credential. @default true if there are no `digests` and no `users` */
+  readonly isTrusted?: boolean
+  /** The subject of the client's certificate, which the host has verified. */
+  readonly subject?: string | undefined
 }
 
 export interface GatewaySettings {
-  /** If not empty, a client must authenticate as one of these ids of the scheme `digest`. */
+  /** The ids of the scheme `digest` that let a client in. */
   readonly digests: readonly string[]
+  /** The users that may enter by SASL. @default none */
+  readonly users?: readonly SaslUser[]
+  /** The identities that pass every ACL, as `scheme:id`. @default none */
+  readonly superUsers?: readonly string[]
+  /** The paths at and below which clients may work. @default the whole tree */
+  readonly subtrees?: readonly string[]
   readonly minSessionTimeoutMs: number
   readonly maxSessionTimeoutMs: number
   readonly maxConnections: number
@@ -45,6 +70,8 @@ export interface GatewayOptions extends GatewaySettings {
   readonly nextId: () => number
 }
 
+export type GatewayFeature = 'zookeeper' | 'zookeeper-2'
+
 export type PeerCommand =
   | Extract<
       StateInput,
@@ -53,7 +80,7 @@ export type PeerCommand =
   | {
       readonly type: 'change-settings'
       readonly id: number
-      readonly change: { readonly feature: 'zookeeper' }
+      readonly change: { readonly feature: GatewayFeature }
     }
 
 export type PeerNotice =
@@ -62,8 +89,7 @@ export type PeerNotice =
   | { readonly type: 'settings-answer'; readonly id: number; readonly lacking: readonly string[] }
 
 export type SocketInput =
-  /** `ip` is the client's address without a port. */
-  | { readonly type: 'connected'; readonly connection: ConnectionId; readonly ip: string }
+  | ({ readonly type: 'connected'; readonly connection: ConnectionId } & Origin)
   /** The gateway keeps views of the bytes, so they must not change. */
   | { readonly type: 'received'; readonly connection: ConnectionId; readonly bytes: Uint8Array }
   /** The operating system has taken this many bytes of earlier `write` effects. */
@@ -98,8 +124,12 @@ export type SocketEffect =
   | { readonly type: 'pause'; readonly connection: ConnectionId; readonly isPaused: boolean }
   /** With the reason `finished`, the written bytes should still be delivered. */
   | { readonly type: 'close'; readonly connection: ConnectionId; readonly reason: CloseReason }
-  /** No client can be served until these peers support the feature `zookeeper`. */
-  | { readonly type: 'unsupported'; readonly peers: readonly string[] }
+  /** These peers lack a feature. Every client needs `zookeeper`, and some writes need `zookeeper-2`. */
+  | {
+      readonly type: 'unsupported'
+      readonly feature: GatewayFeature
+      readonly peers: readonly string[]
+    }
 
 export type GatewayEffect =
   | SocketEffect

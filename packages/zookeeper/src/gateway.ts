@@ -9,7 +9,13 @@ import { type ChangeBatch, type LeaseEvent, permits, rights } from '@quorate/rep
 import { Connection, type Connections } from './connections/connection.ts'
 import { Context } from './connections/context.ts'
 import { Renewals } from './connections/renewals.ts'
-import type { ConnectionId, GatewayEffect, GatewayInput, GatewayOptions } from './contract.ts'
+import type {
+  ConnectionId,
+  GatewayEffect,
+  GatewayInput,
+  GatewayOptions,
+  Origin,
+} from './contract.ts'
 import { sweepEveryMs } from './limits.ts'
 import { isReserved } from './nodes/node-view.ts'
 import { Watches } from './nodes/watches.ts'
@@ -66,7 +72,7 @@ export class Gateway implements Machine<GatewayInput, GatewayEffect>, Connection
   #handle(input: GatewayInput): void {
     switch (input.type) {
       case 'connected':
-        return this.#onConnected(input.connection, input.ip)
+        return this.#onConnected(input.connection, input)
       case 'received':
         return this.#connections.get(input.connection)?.onReceived(input.bytes)
       case 'written':
@@ -102,10 +108,19 @@ export class Gateway implements Machine<GatewayInput, GatewayEffect>, Connection
     }
   }
 
-  #onConnected(connection: ConnectionId, ip: string): void {
-    if (this.#connections.size >= this.context.options.maxConnections) {
+  #onConnected(connection: ConnectionId, origin: Origin): void {
+    const isFull = () => this.#connections.size >= this.context.options.maxConnections
+    if (isFull()) this.#closeOldestUnauthenticated()
+    if (isFull()) {
       this.context.emit({ type: 'close', connection, reason: 'too-many-connections' })
-    } else this.#connections.set(connection, new Connection(this, connection, ip))
+    } else this.#connections.set(connection, new Connection(this, connection, origin))
+  }
+
+  /** Otherwise clients without a credential could keep all others out by holding connections. */
+  #closeOldestUnauthenticated(): void {
+    for (const connection of this.#connections.values()) {
+      if (!connection.credentials.isAdmitted) return connection.close('unauthenticated')
+    }
   }
 
   /** The last bytes may hold a request to close the session, so they are served first. */
@@ -149,9 +164,10 @@ export class Gateway implements Machine<GatewayInput, GatewayEffect>, Connection
   }
 
   #onSettingsAnswer(id: number, lacking: readonly string[]): void {
-    if (id !== this.#enabling) return
+    if (id !== this.#enabling) return this.context.onSettingsAnswer(id, lacking)
     this.#enabling = undefined
-    if (lacking.length > 0) this.context.emit({ type: 'unsupported', peers: lacking })
+    if (lacking.length > 0)
+      this.context.emit({ type: 'unsupported', feature: 'zookeeper', peers: lacking })
     else for (const connection of this.#connections.values()) connection.wake()
   }
 

@@ -6,13 +6,16 @@
  * @packageDocumentation
  */
 
+export { saslRealm } from './access/sasl.ts'
 export type {
   CloseReason,
   ConnectionId,
   Crypto,
   GatewaySettings,
+  Origin,
   PeerCommand,
   PeerView,
+  SaslUser,
   SocketEffect,
   SocketInput,
 } from './contract.ts'
@@ -21,6 +24,7 @@ export {
   defaultMaxConnections,
   defaultMaxSessionTimeoutMs,
   defaultMinSessionTimeoutMs,
+  handshakeTimeoutMs,
   maxDriftBound,
 } from './limits.ts'
 export { errors, eventTypes, eventXid, opcodes } from './wire/codes.ts'

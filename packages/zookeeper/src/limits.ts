@@ -13,6 +13,12 @@ export const defaultMaxSessionTimeoutMs = 40_000
 
 /** The time to send the handshake, and then to send a required credential. */
 export const handshakeTimeoutMs = 10_000
+/** The longest frame of a client that still owes a credential. */
+export const maxUnauthenticatedFrameBytes = 8_192
+/** An address may open this many sessions that do not authenticate, and then one in each interval. */
+export const maxAttempts = 32
+export const attemptEveryMs = 1_000
+export const maxAttemptingAddresses = 10_000
 export const maxIdentities = 16
 export const maxCredentialBytes = 1_024
 /** Every replica walks through a node's list for each step of a multi, without a pause. */

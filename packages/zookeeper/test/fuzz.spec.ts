@@ -2,6 +2,7 @@
 import assert from 'node:assert/strict'
 import { integerBelow, type Random, seededRandom } from '@quorate/kernel'
 import { decodeEntry, encodeEntry } from '@quorate/replicated-state'
+import { Subtrees } from '../src/access/subtrees.ts'
 import { errors, opcodes } from '../src/index.ts'
 import { translate } from '../src/nodes/writes.ts'
 import { MalformedError } from '../src/wire/jute.ts'

@@ -5,6 +5,8 @@ import type { Writing } from '../support/raw-client.ts'
 
 export interface Drawn {
   readonly opcode: number
+  /** Only for the reads that can set a watch. */
+  readonly path?: string
   readonly write: Writing
   readonly read: (body: JuteReader) => unknown
 }
@@ -28,6 +30,11 @@ const acls: Entry[][] = [
     [25, 'world', 'anyone'],
   ],
   [[31, 'digest', 'no-hash']],
+  [
+    [31, 'x509', 'CN=app,O=Example'],
+    [29, 'world', 'anyone'],
+  ],
+  [[31, 'x509', 'no name']],
   [],
 ]
 
@@ -49,6 +56,7 @@ export class Requests {
     const watch = !isPersistent && this.#chance(0.6)
     const read = (opcode: number, reply: Drawn['read']): Drawn => ({
       opcode,
+      path,
       write: (out) => out.text(path).bool(watch),
       read: reply,
     })

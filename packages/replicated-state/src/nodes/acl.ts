@@ -17,9 +17,16 @@ export const openAcl: Acl = []
 
 export const rights = { read: 1, write: 2, create: 4, delete: 8, admin: 16, all: 31 } as const
 
+/** Passes every ACL. 0.2.0 does not know it, so a write may carry it only with the feature `zookeeper-2`. */
+export const superUser: Identity = { scheme: 'super', id: '' }
+
+export function isSuperUser({ scheme }: Identity): boolean {
+  return scheme === superUser.scheme
+}
+
 /** Whether one of the identities has one of the wanted rights. */
 export function permits(acl: Acl, wanted: number, identities: readonly Identity[]): boolean {
-  if (acl.length === 0) return true
+  if (acl.length === 0 || identities.some(isSuperUser)) return true
   return acl.some(
     (entry) =>
       (entry.rights & wanted) !== 0 &&

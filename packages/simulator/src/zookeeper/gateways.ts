@@ -49,6 +49,8 @@ export class Gateways implements Observer {
         randomBytes: (count) =>
           Uint8Array.from({ length: count }, () => simulation.world.between(0, 256)),
         hash: (algorithm, bytes) => createHash(algorithm).update(bytes).digest('base64'),
+        md5: (bytes) => createHash('md5').update(bytes).digest(),
+        isEqual: (one, other) => one === other,
       },
       dispatch: (command) => {
         if (command.type === 'renew-leases') this.#leases.onAsked(command.id)

@@ -1,12 +1,14 @@
 /** One client's connection: its handshake, its buffers in both directions, and its end. */
 import { type Instant, tokenOf } from '@quorate/kernel'
 import type { Attachment, Identity, NodeEvent, OperationResult } from '@quorate/replicated-state'
-import type { CloseReason, ConnectionId } from '../contract.ts'
+import type { Subtrees } from '../access/subtrees.ts'
+import type { CloseReason, ConnectionId, Origin } from '../contract.ts'
 import { answerWord, type Monitored } from '../four-letter-words.ts'
 import {
   handshakeTimeoutMs,
   maxFrameBytes,
   maxHandshakeBytes,
+  maxUnauthenticatedFrameBytes,
   maxUnsentBytes,
   maxUnsentReplyBytes,
 } from '../limits.ts'
@@ -43,6 +45,7 @@ export class Connection implements Client {
   readonly credentials: Credentials
   readonly #gateway: Connections
   readonly #context: Context
+  readonly #ip: string
   readonly #openedAt: Instant
   readonly #input = new FrameSplitter()
   readonly #output = new JuteWriter()
@@ -54,15 +57,18 @@ export class Connection implements Client {
   #session: Session | undefined
   #phase: 'open' | 'finishing' | 'closed' = 'open'
   #isPaused = false
+  /** Whether the handshake has spent an attempt of the client's address. */
+  #isAttempting = false
   /** The revision of the last reply. */
   #revision = 0
 
-  constructor(gateway: Connections, id: ConnectionId, ip: string) {
+  constructor(gateway: Connections, id: ConnectionId, origin: Origin) {
     this.id = id
     this.#gateway = gateway
     this.#context = gateway.context
     this.#openedAt = this.#context.now
-    this.credentials = new Credentials(this.#context.options, ip)
+    this.credentials = new Credentials(this.#context.options, origin)
+    this.#ip = origin.ip
   }
 
   /** Undefined until the lease is attached. */
@@ -72,6 +78,10 @@ export class Connection implements Client {
 
   get identities(): readonly Identity[] {
     return this.credentials.identities
+  }
+
+  get subtrees(): Subtrees {
+    return this.#context.subtrees
   }
 
   get lease(): number {
@@ -91,6 +101,12 @@ export class Connection implements Client {
     if (!this.isHeldBack) return false
     const { now, options } = this.#context
     return !this.#session?.liveness.mayWrite(now, options.peer.cluster.settings.timing.driftBound)
+  }
+
+  /** Whether the next frame is too long to be read before the client has authenticated. */
+  get #isFrameHeldBack(): boolean {
+    const length = this.#input.nextLength ?? 0
+    return length > maxUnauthenticatedFrameBytes && !this.credentials.isAdmitted
   }
 
   get #unsentBytes(): number {
@@ -113,13 +129,15 @@ export class Connection implements Client {
   flush(): void {
     try {
       if (this.#session === undefined) this.#shakeHands()
+      else if (this.#isAttempting) this.#authenticate(this.#session.pipeline)
       else this.#serve(this.#session.pipeline)
     } catch (error) {
       if (!(error instanceof MalformedError)) throw error
       this.close('malformed')
     }
     if (this.#phase === 'closed') return
-    this.#pause(this.#session?.pipeline.isFull ?? this.#handshake !== undefined)
+    const isFull = this.#session?.pipeline.isFull ?? this.#handshake !== undefined
+    this.#pause(isFull || this.#isFrameHeldBack)
     if (!this.isHeldBack || this.awaitsRenewal) return
     // A recovery waits only for the sessions of peers, so a peer without one promises nothing.
     if (!this.#context.options.peer.isSessionHeld) return
@@ -163,7 +181,7 @@ export class Connection implements Client {
   watch(path: string, kind: number): void {
     // A longer path cannot exist, so its watch would only take memory.
     const isPossible = path.length <= this.#context.options.peer.cluster.limits.pathBytes
-    if (this.#phase !== 'open' || !isPossible) return
+    if (this.#phase !== 'open' || !isPossible || !this.subtrees.contains(path)) return
     if (!this.#gateway.watches.add(this, path, kind)) this.close('too-many-watches')
   }
 
@@ -200,7 +218,7 @@ export class Connection implements Client {
   /** Otherwise clients without a credential could fill the cluster's lease table by reconnecting. */
   #endUnusedLease({ epoch, lease, attachment }: Attachment): void {
     // A resumed session may hold keys from an earlier connection.
-    if (this.credentials.isAdmitted || attachment > 1) return
+    if (this.credentials.isAdmitted || attachment > 1 || this.#session?.pipeline.isClosing) return
     const action = { type: 'close', by: { epoch, lease, attachment } } as const
     this.#context.operate({ type: 'lease', action }, () => {})
   }
@@ -212,12 +230,20 @@ export class Connection implements Client {
     const context = this.#context
     if (handshake === undefined || this.#command !== undefined) return
     if (!context.options.peer.isSessionHeld || context.isFull) return
+    if (!this.#mayAttempt()) return
     if (!context.isEnabled) return this.#gateway.enableFeature()
     if (isAhead(handshake, context)) return this.#catchUp(handshake)
     const { action, password } = actionOf(handshake, context)
     this.#command = context.operate({ type: 'lease', action }, (result) =>
       this.#onDecided(result, handshake, password),
     )
+  }
+
+  /** A handshake that has to wait is tried again in every sweep. */
+  #mayAttempt(): boolean {
+    if (this.credentials.isAdmitted) return true
+    this.#isAttempting ||= this.#context.attempts.spend(this.#ip, this.#context.now)
+    return this.#isAttempting
   }
 
   /** This replica may only be a moment behind, so it catches up once before it turns the client away. */
@@ -255,6 +281,18 @@ export class Connection implements Client {
     this.wake()
   }
 
+  /** Serves a client that owes a credential, which may be among the requests before a long one. */
+  #authenticate(pipeline: Pipeline): void {
+    this.#serve(pipeline)
+    if (this.credentials.isAdmitted) {
+      this.#isAttempting = false
+      this.#context.attempts.refund(this.#ip)
+      this.#serve(pipeline)
+    } else if (this.#phase === 'open' && this.#isFrameHeldBack && pipeline.isEmpty) {
+      this.close('unauthenticated')
+    }
+  }
+
   #serve(pipeline: Pipeline): void {
     do {
       while (this.#phase === 'open' && !pipeline.isFull && this.#readRequest(pipeline)) {}
@@ -265,7 +303,7 @@ export class Connection implements Client {
   }
 
   #readRequest(pipeline: Pipeline): boolean {
-    const frame = this.#input.next(maxFrameBytes)
+    const frame = this.#isFrameHeldBack ? undefined : this.#input.next(maxFrameBytes)
     if (frame === undefined) return false
     const { xid, request } = decodeRequest(frame)
     pipeline.push(xid, request, frame.length)

@@ -7,11 +7,15 @@ import {
   type Submission,
   sizeOf,
 } from '@quorate/replicated-state'
+import { Attempts } from '../access/attempts.ts'
+import { Subtrees } from '../access/subtrees.ts'
 import type { GatewayEffect, GatewayOptions, PeerCommand } from '../contract.ts'
 import { maxWriteBytesInFlight, maxWritesInFlight } from '../limits.ts'
 
 export class Context {
   readonly options: GatewayOptions
+  readonly subtrees: Subtrees
+  readonly attempts = new Attempts()
   /** The time of the current step, including the time that suspensions hid from the clock. */
   now: Instant = 0
   /** Whether full disks block writes, as of the last sweep. */
@@ -29,9 +33,12 @@ export class Context {
   >()
   readonly #reads = new Map<number, (isReadable: boolean) => void>()
   #bytesInFlight = 0
+  /** The command that enables `zookeeper-2`, and what waits for its answer. */
+  #enabling: { readonly id: number; readonly waiting: (() => void)[] } | undefined
 
   constructor(options: GatewayOptions) {
     this.options = options
+    this.subtrees = new Subtrees(options.subtrees)
   }
 
   get replica(): Replica {
@@ -40,6 +47,10 @@ export class Context {
 
   get isEnabled(): boolean {
     return this.options.peer.cluster.settings.features.includes('zookeeper')
+  }
+
+  get hasNewRules(): boolean {
+    return this.options.peer.cluster.settings.features.includes('zookeeper-2')
   }
 
   get isFull(): boolean {
@@ -89,6 +100,24 @@ export class Context {
     this.#reads.set(id, done)
     this.command({ type: 'read', id })
     return id
+  }
+
+  /** Calls `done` once the feature `zookeeper-2` is enabled, or a peer is known to lack it. */
+  enableNewRules(done: () => void): void {
+    if (this.#enabling === undefined) {
+      const id = this.options.nextId()
+      this.#enabling = { id, waiting: [] }
+      this.command({ type: 'change-settings', id, change: { feature: 'zookeeper-2' } })
+    }
+    this.#enabling.waiting.push(done)
+  }
+
+  onSettingsAnswer(id: number, peers: readonly string[]): void {
+    if (id !== this.#enabling?.id) return
+    const { waiting } = this.#enabling
+    this.#enabling = undefined
+    if (peers.length > 0) this.emit({ type: 'unsupported', feature: 'zookeeper-2', peers })
+    for (const done of waiting) done()
   }
 
   /** Cancels a command, unless it has ended or was sent. */

@@ -5,6 +5,7 @@
  */
 import {
   type Attachment,
+  isSuperUser,
   type LeaseAction,
   type LeaseOutcome,
   operationProblem,
@@ -12,6 +13,7 @@ import {
 } from '@quorate/replicated-state'
 import type { CloseReason } from '../contract.ts'
 import { maxQueuedBytes, maxQueuedRequests } from '../limits.ts'
+import { needsNewRules } from '../nodes/new-rules.ts'
 import { type Asker, answerQuery } from '../nodes/queries.ts'
 import { answerOf, translate } from '../nodes/writes.ts'
 import { errors } from '../wire/codes.ts'
@@ -40,6 +42,8 @@ interface Slot {
   readonly bytes: number
   /** The id of the command to the peer, once there is one. */
   command?: number
+  /** For a write that needs the feature `zookeeper-2`. */
+  enabling?: 'asked' | 'answered'
   done?: { readonly revision: number; readonly answer: Answer }
 }
 
@@ -62,6 +66,10 @@ export class Pipeline {
 
   get isFull(): boolean {
     return this.#slots.length >= maxQueuedRequests || this.#bytes >= maxQueuedBytes
+  }
+
+  get isEmpty(): boolean {
+    return this.#slots.length === 0
   }
 
   /** Whether the end of the session was submitted. */
@@ -102,6 +110,7 @@ export class Pipeline {
       if (slot === undefined) return
       const { request } = slot
       const isWrite = request.type === 'write' && this.#client.credentials.isAdmitted
+      if (isWrite && this.#awaitsNewRules(slot, request)) return
       if (isWrite) this.#write(slot, request)
       else if (request.type === 'close') this.#close(slot)
       else if (request.type !== 'ping') return
@@ -120,7 +129,8 @@ export class Pipeline {
     this.#bytes -= bytes
     if (this.#started > 0) this.#started--
     const { revision, answer } = done
-    this.#client.reply(xid, request.type === 'auth' ? undefined : revision, answer)
+    const hasNoZxid = request.type === 'auth' || request.type === 'sasl'
+    this.#client.reply(xid, hasNoZxid ? undefined : revision, answer)
     const isRefused = answer === errors.authFailed || answer === errors.authRequired
     const isFinal = isRefused || (request.type === 'unsupported' && request.isFinal)
     if (isFinal || request.type === 'close') this.#client.finish(request.type === 'close')
@@ -142,6 +152,10 @@ export class Pipeline {
         credentials.add(request.scheme, request.credential) ? errors.ok : errors.authFailed,
       )
     }
+    if (request.type === 'sasl') {
+      const token = credentials.exchange(request.token)
+      return now(token === undefined ? errors.authFailed : (writer) => writer.buffer(token))
+    }
     if (!credentials.isAdmitted) return now(errors.authRequired)
     if (request.type === 'write') return undefined
     if (request.type !== 'sync') return now(answerQuery(request, this.#client, replica))
@@ -154,6 +168,19 @@ export class Pipeline {
     return undefined
   }
 
+  /** Tries to enable the feature for a write that needs it. Later requests wait behind the write. */
+  #awaitsNewRules(slot: Slot, write: Write): boolean {
+    if (this.#context.hasNewRules) return false
+    if (slot.enabling === undefined && needsNewRules(write, this.#client.identities)) {
+      slot.enabling = 'asked'
+      this.#context.enableNewRules(() => {
+        slot.enabling = 'answered'
+        this.#client.wake()
+      })
+    }
+    return slot.enabling === 'asked'
+  }
+
   #write(slot: Slot, write: Write): void {
     const { options, replica } = this.#context
     // As for native callers, deletes wait for disk space, because a released lock must go.
@@ -161,9 +188,11 @@ export class Pipeline {
       slot.done = { revision: replica.tree.revision, answer: errors.system }
       return
     }
-    const { identities } = this.#client
+    const proved = this.#client.identities
+    // A peer of 0.2.0 would refuse what the others let the super user do.
+    const identities = this.#context.hasNewRules ? proved : proved.filter((id) => !isSuperUser(id))
     const { limits } = options.peer.cluster
-    const { steps, error } = translate(write, identities, limits)
+    const { steps, error } = translate(write, identities, limits, this.#context)
     const wallMs = Math.max(0, Math.floor(options.wall()))
     const serial = ++this.#serial
     const action = { type: 'write', by: this.#by, serial, wallMs, identities, steps } as const

@@ -11,6 +11,8 @@ import {
 import { maxAclEntries } from '../limits.ts'
 
 const anyone = { scheme: 'world', id: 'anyone' }
+/** The schemes whose identities `auth` stands for. */
+const authenticatedSchemes = ['digest', 'sasl', 'x509']
 
 /** Drops doubles and expands the scheme `auth`. Returns undefined if the list is invalid or too long. */
 export function storedAcl(
@@ -21,7 +23,7 @@ export function storedAcl(
   if (first === undefined) return undefined
   if (given.length === 1 && first.rights === rights.all && isAnyone(first)) return openAcl
   const unique = new Map(given.map((entry) => [JSON.stringify(entry), entry]))
-  const authenticated = identities.filter(({ scheme }) => scheme === 'digest')
+  const authenticated = identities.filter(({ scheme }) => authenticatedSchemes.includes(scheme))
   const acl: AclEntry[] = []
   for (const entry of unique.values()) {
     const ids = entry.scheme === 'auth' ? authenticated : [entry].filter(isValid)
@@ -47,6 +49,9 @@ export function userOf({ scheme, id }: Identity): string {
 
 function isValid(entry: Identity): boolean {
   if (entry.scheme === 'digest') return /^[^:]*:[^:]+:*$/.test(entry.id)
+  // The syntax of a Kerberos principal, and the start of a distinguished name.
+  if (entry.scheme === 'sasl') return /^(?:[^@]*|[^/@]*(?:\/[^/@]*)?@[^/@]*)$/.test(entry.id)
+  if (entry.scheme === 'x509') return /^(?:$| *[\w.]+ *=)/.test(entry.id)
   return entry.scheme === 'ip' ? parseIpRange(entry.id) !== undefined : isAnyone(entry)
 }
 

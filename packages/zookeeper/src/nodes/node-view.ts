@@ -1,5 +1,12 @@
 /** The replica as ZooKeeper's clients see it: with implicit parents, the root and `/zookeeper`. */
-import { type Acl, type NodeStat, type Replica, rights, rootPath } from '@quorate/replicated-state'
+import {
+  type Acl,
+  childOf,
+  type NodeStat,
+  type Replica,
+  rights,
+  rootPath,
+} from '@quorate/replicated-state'
 
 export interface Node {
   readonly stat: NodeStat
@@ -57,6 +64,16 @@ export function countBelow({ tree, records }: Replica, path: string): number {
   if (path !== rootPath) return count(path)
   const hidden = records.exists(reservedRoot) ? 1 + count(reservedRoot) : 0
   return count(path) - hidden + reservedChildren.size
+}
+
+/** An ancestor of a subtree that clients are confined to. It shows nothing of the other keys. */
+export function ancestorAt(
+  replica: Replica,
+  path: string,
+  names: readonly string[],
+): { stat: NodeStat; children: readonly string[] } {
+  const children = names.filter((name) => nodeAt(replica, childOf(path, name)) !== undefined)
+  return { stat: reservedNode(children.length).stat, children }
 }
 
 function reservedNode(children: number): Node {

@@ -6,6 +6,7 @@ import {
   type Replica,
   rights,
 } from '@quorate/replicated-state'
+import type { Subtrees } from '../access/subtrees.ts'
 import { maxUnsentBytes } from '../limits.ts'
 import { errors, opcodes } from '../wire/codes.ts'
 import {
@@ -17,12 +18,13 @@ import {
 } from '../wire/replies.ts'
 import type { NodeRead, Query, SetWatches } from '../wire/requests.ts'
 import { shownAcl, userOf } from './acls.ts'
-import { childrenAt, countBelow, type Node, nodeAt } from './node-view.ts'
+import { ancestorAt, childrenAt, countBelow, type Node, nodeAt } from './node-view.ts'
 import { watchKinds } from './watches.ts'
 
 /** The connection that asks. */
 export interface Asker {
   readonly identities: readonly Identity[]
+  readonly subtrees: Subtrees
   readonly lease: number
   watch: (path: string, kind: number) => void
   /** Returns the kinds of this connection's watches on the path. */
@@ -44,7 +46,7 @@ export function answerQuery(query: Query, asker: Asker, replica: Replica): Answe
     case 'getAcl':
       return readAcl(query.path, asker, replica)
     case 'getAllChildrenNumber': {
-      const node = permitted(nodeAt(replica, query.path), rights.read, asker)
+      const node = permitted(query.path, rights.read, asker, replica)
       return typeof node === 'number'
         ? node
         : (writer) => writer.int(countBelow(replica, query.path))
@@ -63,6 +65,7 @@ export function answerQuery(query: Query, asker: Asker, replica: Replica): Answe
     case 'addWatch': {
       const kind = addedKinds[query.mode]
       if (kind === undefined) return errors.badArguments
+      if (!asker.subtrees.contains(query.path)) return errors.noPermission
       asker.watch(query.path, kind)
       return (writer) => writer.int(errors.ok)
     }
@@ -78,12 +81,13 @@ export function answerQuery(query: Query, asker: Asker, replica: Replica): Answe
   }
 }
 
-function read({ type, path, watch }: NodeRead, asker: Asker, replica: Replica): Answer {
-  const found = nodeAt(replica, path)
-  // Only exists needs no permission, and only exists leaves a watch on a missing node.
-  const node = type === 'exists' ? (found ?? errors.noNode) : permitted(found, rights.read, asker)
+function read(request: NodeRead, asker: Asker, replica: Replica): Answer {
+  const { type, path, watch } = request
+  if (!asker.subtrees.contains(path)) return readAncestor(request, asker, replica)
+  const node = permitted(path, rights.read, asker, replica)
   const isOfData = type === 'exists' || type === 'getData'
-  if (watch && (type === 'exists' || typeof node !== 'number')) {
+  // Only exists leaves a watch on a missing node.
+  if (watch && (typeof node !== 'number' || (type === 'exists' && node === errors.noNode))) {
     asker.watch(path, isOfData ? data : children)
   }
   if (typeof node === 'number') return node
@@ -91,6 +95,20 @@ function read({ type, path, watch }: NodeRead, asker: Asker, replica: Replica): 
     if (type === 'getData') writer.buffer(node.data)
     if (!isOfData) writer.list(childrenAt(replica, path), (name) => writer.text(name))
     if (type !== 'getChildren') writeStat(writer, node.stat, replica.records)
+  }
+}
+
+/** Outside its subtrees, a client can only find and list their ancestors, and cannot watch. */
+function readAncestor({ type, path, watch }: NodeRead, asker: Asker, replica: Replica): Answer {
+  const names = asker.subtrees.namesBelow(path)
+  if (names === undefined || watch || type === 'getData') return errors.noPermission
+  const acl = nodeAt(replica, path)?.acl
+  if (acl === undefined) return errors.noNode
+  if (!permits(acl, rights.read, asker.identities)) return errors.noPermission
+  const { stat, children } = ancestorAt(replica, path, names)
+  return (writer) => {
+    if (type !== 'exists') writer.list(children, (name) => writer.text(name))
+    if (type !== 'getChildren') writeStat(writer, stat, replica.records)
   }
 }
 
@@ -107,7 +125,7 @@ function readAll(reads: readonly NodeRead[], asker: Asker, replica: Replica): An
 }
 
 function readAcl(path: string, asker: Asker, replica: Replica): Answer {
-  const node = permitted(nodeAt(replica, path), rights.read | rights.admin, asker)
+  const node = permitted(path, rights.read | rights.admin, asker, replica)
   if (typeof node === 'number') return node
   return (writer) => {
     const acl = shownAcl(node.acl, asker.identities)
@@ -116,28 +134,35 @@ function readAcl(path: string, asker: Asker, replica: Replica): Answer {
   }
 }
 
-function permitted(node: Node | undefined, wanted: number, asker: Asker): Node | number {
+function permitted(path: string, wanted: number, asker: Asker, replica: Replica): Node | number {
+  if (!asker.subtrees.contains(path)) return errors.noPermission
+  const node = nodeAt(replica, path)
   if (node === undefined) return errors.noNode
   return permits(node.acl, wanted, asker.identities) ? node : errors.noPermission
 }
 
-/** Fires each one-shot watch whose node has changed since the client's zxid, and sets the others. */
+/**
+ * Fires each one-shot watch whose node has changed since the client's zxid, and sets the others.
+ * Unlike in ZooKeeper, a node that the client may not read fires nothing, or its zxids would show.
+ */
 function restoreWatches(request: SetWatches, asker: Asker, replica: Replica): void {
   const isNew = (revision: number) => replica.records.zxidOf(revision) > request.zxid
+  const readable = (path: string) => permitted(path, rights.read, asker, replica)
   for (const path of request.data) {
-    const node = nodeAt(replica, path)
-    if (node === undefined) asker.notify('deleted', path)
-    else if (isNew(node.stat.changed)) asker.notify('changed', path)
+    const node = readable(path)
+    if (node === errors.noNode) asker.notify('deleted', path)
+    else if (typeof node !== 'number' && isNew(node.stat.changed)) asker.notify('changed', path)
     else asker.watch(path, data)
   }
   for (const path of request.exists) {
-    if (nodeAt(replica, path) === undefined) asker.watch(path, data)
+    if (typeof readable(path) === 'number') asker.watch(path, data)
     else asker.notify('created', path)
   }
   for (const path of request.children) {
-    const node = nodeAt(replica, path)
-    if (node === undefined) asker.notify('deleted', path)
-    else if (isNew(node.stat.childrenChanged)) asker.notify('children-changed', path)
+    const node = readable(path)
+    if (node === errors.noNode) asker.notify('deleted', path)
+    else if (typeof node !== 'number' && isNew(node.stat.childrenChanged))
+      asker.notify('children-changed', path)
     else asker.watch(path, children)
   }
   for (const path of request.persistent) asker.watch(path, persistent)

@@ -10,6 +10,7 @@ import {
   numberedPath,
   type StrictStep,
 } from '@quorate/replicated-state'
+import type { Subtrees } from '../access/subtrees.ts'
 import { errors, opcodes } from '../wire/codes.ts'
 import type { JuteWriter } from '../wire/jute.ts'
 import {
@@ -21,12 +22,19 @@ import {
 } from '../wire/replies.ts'
 import type { Change, Write } from '../wire/requests.ts'
 import { storedAcl } from './acls.ts'
+import { errorUnderOldRules } from './new-rules.ts'
 import { isReserved, isReservedNode } from './node-view.ts'
 
 export interface Translated {
   readonly steps: readonly StrictStep[]
   /** The error of the last step, if that is a `refuse`. */
   readonly error: number
+}
+
+/** What a gateway's writes may do. */
+interface Scope {
+  readonly subtrees: Subtrees
+  readonly hasNewRules: boolean
 }
 
 const modes = { ephemeral: [1, 3], sequential: [2, 3, 6], container: 4, timed: [5, 6], last: 6 }
@@ -37,10 +45,13 @@ export function translate(
   write: Write,
   identities: readonly Identity[],
   limits: Limits,
+  { subtrees, hasNewRules }: Scope,
 ): Translated {
   const steps: StrictStep[] = []
   for (const change of write.changes) {
-    const step = stepOf(change, identities, limits)
+    const oldError = hasNewRules ? undefined : errorUnderOldRules(change, identities)
+    const refusal = subtrees.allows(change) ? oldError : errors.noPermission
+    const step = refusal ?? stepOf(change, identities, limits)
     if (typeof step === 'number') return { steps: [...steps, { type: 'refuse' }], error: step }
     steps.push(step)
   }

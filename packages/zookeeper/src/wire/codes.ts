@@ -54,5 +54,6 @@ export const errors = {
 export const eventTypes = { created: 1, deleted: 2, changed: 3, 'children-changed': 4 } as const
 
 export const eventXid = -1
+export const authXid = -4
 export const connectedState = 3
 export const passwordBytes = 16

@@ -1,7 +1,7 @@
 /** Encodes what the gateway sends. */
 import { tokenOf } from '@quorate/kernel'
 import type { NodeEvent, NodeRecords, NodeStat } from '@quorate/replicated-state'
-import { connectedState, errors, eventTypes, eventXid } from './codes.ts'
+import { authXid, connectedState, errors, eventTypes, eventXid } from './codes.ts'
 import type { JuteWriter } from './jute.ts'
 
 /** An error code, or a function that writes the body of a successful reply. */
@@ -26,6 +26,8 @@ export function writeReply(writer: JuteWriter, xid: number, zxid: bigint, answer
     writer.int(xid).long(zxid)
     if (typeof answer === 'number') writer.int(answer)
     else answer(writer.int(errors.ok))
+    // The Java client reads a token from a failed SASL reply too. Without one, it reconnects for ever.
+    if (answer === errors.authFailed && xid !== authXid) writer.buffer(undefined)
   })
 }
 

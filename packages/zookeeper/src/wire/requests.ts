@@ -81,6 +81,7 @@ export type Request =
   | { readonly type: 'ping' }
   | { readonly type: 'close' }
   | { readonly type: 'auth'; readonly scheme: string; readonly credential: Uint8Array }
+  | { readonly type: 'sasl'; readonly token: Uint8Array }
   /** With `isFinal`, the connection closes after the error. */
   | { readonly type: 'unsupported'; readonly error: number; readonly isFinal: boolean }
 
@@ -191,7 +192,7 @@ function readOther(type: OpcodeName | undefined, reader: JuteReader): Request {
       reader.int()
       return { type, scheme: reader.text(), credential: reader.buffer() ?? noBytes }
     case 'sasl':
-      return { type: 'unsupported', error: errors.authFailed, isFinal: true }
+      return { type, token: (reader.isAtEnd ? undefined : reader.buffer()) ?? noBytes }
     case 'reconfig':
       return { type: 'unsupported', error: errors.reconfigDisabled, isFinal: false }
     default:

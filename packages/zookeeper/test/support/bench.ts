@@ -1,7 +1,7 @@
 /** A gateway on a single replica that commits every operation when the test lets it. */
 import { createHash } from 'node:crypto'
 import { defaultLimits, type Operation, Replica } from '@quorate/replicated-state'
-import type { GatewayInput, GatewaySettings, PeerCommand } from '../../src/contract.ts'
+import type { GatewayInput, GatewaySettings, Origin, PeerCommand } from '../../src/contract.ts'
 import { Gateway } from '../../src/gateway.ts'
 import { FrameSplitter, JuteReader, JuteWriter, opcodes } from '../../src/index.ts'
 
@@ -62,6 +62,11 @@ export class Bench {
   /** The next operation is refused before it reaches the log. */
   isOverloaded = false
   lacksDiskSpace = false
+  readonly features = ['zookeeper']
+  /** The peers that keep a feature from being enabled. */
+  oldPeers: readonly string[] = []
+  /** The features that the gateway has warned of, with the peers that lack them. */
+  readonly warnings: string[] = []
   readonly timing = { driftBound: 0.01 }
   readonly #gateway: Gateway
   readonly #sockets: Socket[] = []
@@ -76,7 +81,7 @@ export class Bench {
       state: { replica: this.replica },
       limits: defaultLimits,
       election: { role: 'leader' },
-      settings: { features: ['zookeeper'], minDriftBound: 0.01, timing: this.timing },
+      settings: { features: this.features, minDriftBound: 0.01, timing: this.timing },
     }
     this.#gateway = new Gateway({
       digests: [],
@@ -88,6 +93,8 @@ export class Bench {
       crypto: {
         randomBytes: (count) => new Uint8Array(count).fill(this.#lastId),
         hash: (algorithm, bytes) => createHash(algorithm).update(bytes).digest('base64'),
+        md5: (bytes) => createHash('md5').update(bytes).digest(),
+        isEqual: (one, other) => one === other,
       },
       lacksDiskSpace: () => this.lacksDiskSpace,
       wall: () => 1_700_000_000_000 + this.now,
@@ -96,15 +103,20 @@ export class Bench {
   }
 
   /** Opens a connection without a handshake. */
-  open(): Socket {
+  open(origin: Partial<Origin> = {}): Socket {
     const socket = new Socket(this, this.#sockets.length)
     this.#sockets.push(socket)
-    this.input({ type: 'connected', connection: this.#sockets.length - 1, ip: '127.0.0.1' })
+    this.input({
+      type: 'connected',
+      connection: this.#sockets.length - 1,
+      ip: '127.0.0.1',
+      ...origin,
+    })
     return socket
   }
 
-  connect(): Socket {
-    const socket = this.open()
+  connect(origin: Partial<Origin> = {}): Socket {
+    const socket = this.open(origin)
     socket.send(handshake)
     socket.received.next(1_000)
     return socket
@@ -126,6 +138,7 @@ export class Bench {
       for (const effect of this.#gateway.step(input, this.now)) {
         if (effect.type === 'wake') this.#inputs.push({ type: 'flush' })
         if (effect.type === 'command') this.#commands.push(effect.command)
+        if (effect.type === 'unsupported') this.warnings.push(`${effect.feature}: ${effect.peers}`)
         if (!('connection' in effect)) continue
         const { connection } = effect
         const socket = this.#sockets[connection] as Socket
@@ -147,6 +160,10 @@ export class Bench {
   #perform(command: PeerCommand): GatewayInput[] {
     if (command.type === 'renew-leases') return [{ ...command, type: 'leases-renewed' }]
     if (command.type === 'read') return [{ type: 'readable', id: command.id }]
+    if (command.type === 'change-settings') {
+      if (this.oldPeers.length === 0) this.features.push(command.change.feature)
+      return [{ type: 'settings-answer', id: command.id, lacking: this.oldPeers }]
+    }
     if (command.type !== 'operate') return []
     return command.operations.flatMap(({ id, operation }) => this.#operate(id, operation))
   }

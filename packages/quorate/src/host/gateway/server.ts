@@ -1,5 +1,4 @@
 /** The sockets of one ZooKeeper gateway. The protocol is in `@quorate/zookeeper`. */
-import { createHash, randomBytes } from 'node:crypto'
 import { once } from 'node:events'
 import { type AddressInfo, createServer, type Server, type Socket } from 'node:net'
 import type { ClusterNotice, Host } from '@quorate/cluster'
@@ -9,6 +8,7 @@ import { GatewayHost, type SocketEffect } from '@quorate/zookeeper'
 import { featureUnsupportedError } from '../../errors.ts'
 import { lacksDiskSpace } from '../../status/quorum.ts'
 import type { ServerOptions } from './contract.ts'
+import { gatewayCrypto } from './crypto.ts'
 
 interface Surroundings {
   readonly host: Host
@@ -20,6 +20,11 @@ interface Surroundings {
 /** How long a client has to take its last bytes. */
 const lingerMs = 2_000
 const warnEveryMs = 60_000
+
+const needsOf = {
+  zookeeper: "serve ZooKeeper's clients",
+  'zookeeper-2': "apply a ZooKeeper client's write that needs the feature zookeeper-2",
+}
 
 export class GatewayServer {
   readonly #options: ServerOptions
@@ -41,10 +46,7 @@ export class GatewayServer {
       clock,
       nextId,
       lacksDiskSpace: () => lacksDiskSpace(host.cluster),
-      crypto: {
-        randomBytes,
-        hash: (algorithm, bytes) => createHash(algorithm).update(bytes).digest('base64'),
-      },
+      crypto: gatewayCrypto,
       dispatch: (command) => host.dispatch(command),
       perform: (effect) => this.#perform(effect),
       fatal: (error) => {
@@ -104,7 +106,8 @@ export class GatewayServer {
 
   #perform(effect: SocketEffect): void {
     if (effect.type === 'unsupported') {
-      return this.#warn(featureUnsupportedError("serve ZooKeeper's clients", effect.peers))
+      const { feature, peers } = effect
+      return this.#warn(featureUnsupportedError(needsOf[feature], peers, feature))
     }
     const { connection } = effect
     const socket = this.#sockets.get(connection)
