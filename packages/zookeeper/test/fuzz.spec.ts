@@ -54,7 +54,10 @@ describe('damaged bytes', function () {
       try {
         const { request } = decodeRequest(damaged(random).subarray(4))
         if (request.type !== 'write') continue
-        const { steps } = translate(request, [], limits)
+        const { steps } = translate(request, [], limits, {
+          subtrees: new Subtrees(),
+          hasNewRules: true,
+        })
         const action = { type: 'write', by, serial: 1, wallMs: 1, identities: [], steps } as const
         const operation = { type: 'lease', action } as const
         const entry = {
