@@ -3,6 +3,7 @@ import { assert, type PeerId, type Ports } from '@quorate/kernel'
 import { defaultLimits, features } from '@quorate/replicated-state'
 import { CurrentSettings } from './admin/current-settings.ts'
 import { featureBits } from './admin/feature-support.ts'
+import { LimitsPlanner } from './admin/limits-planner.ts'
 import { RemoteRecoveries } from './admin/remote-recoveries.ts'
 import { RemoteTransfers } from './admin/remote-transfers.ts'
 import { SettingsChanges } from './admin/settings-changes.ts'
@@ -113,6 +114,7 @@ export function assemble(ports: Ports, options: ClusterOptions): Assembly {
     lossDetector(parts),
     statusPublisher(parts),
     connections,
+    options.limitsPlan && new LimitsPlanner(parts, options.limitsPlan),
     new SettingsChanges(parts),
     new RemoteRecoveries(parts, boot.nonce),
     new RemoteTransfers(parts),

@@ -21,6 +21,8 @@ import type { AdminCommand, AdminNotice } from './admin/contract.ts'
 import type { ReplacedNotice } from './census/status.ts'
 import type { LinkEffect } from './connections/links.ts'
 
+import type { LimitsPlan } from './settings.ts'
+
 export interface ClusterOptions {
   /** The cluster name. Peers with another cluster name are ignored. */
   readonly cluster: string
@@ -49,6 +51,8 @@ export interface ClusterOptions {
   readonly voters?: number | undefined
   /** The limits on operations. Must be the same on all peers. @default `defaultLimits` */
   readonly limits?: Limits | undefined
+  /** Higher limits for a cluster that this peer bootstraps, from the feature `zookeeper-2` on. */
+  readonly limitsPlan?: LimitsPlan | undefined
   /** False for an observer, which never votes and adopts the cluster's settings. @default true */
   readonly voter?: boolean | undefined
   /**

@@ -29,5 +29,11 @@ export type {
   ReportedPath,
   ReportedVoter,
 } from './reports/report.ts'
-export { areOfDisks, firstEpochOf, limitsOf, type SettingsChange } from './settings.ts'
+export {
+  areOfDisks,
+  firstEpochOf,
+  type LimitsPlan,
+  limitsOf,
+  type SettingsChange,
+} from './settings.ts'
 export { decodeTags, encodeTags, type Tags } from './wire/tags.ts'

@@ -21,6 +21,7 @@ import {
   type Feature,
   type Limits,
   maxLimits,
+  maxLongPathBytes,
 } from '@quorate/replicated-state'
 import { Settings as WireSettings } from './wire/generated/frame.js'
 
@@ -34,6 +35,8 @@ const logOnly: ReadonlySet<keyof WireSettings> = new Set([
   'features',
   'formerSessionTimeoutMs',
   'firstEpoch',
+  'plannedPathBytes',
+  'plannedStoreBytes',
 ])
 
 export interface BootstrapSettings {
@@ -62,7 +65,18 @@ export function encodeSettings(settings: BootstrapSettings): Uint8Array {
 export function limitsOf(settings: Uint8Array): Limits {
   const agreed = read(settings)
   if (agreed === undefined) return defaultLimits
-  const least = (name: keyof Limits) => Math.min(agreed[name], maxLimits[name])
+  return agreed.features.includes('zookeeper-2') ? plannedLimitsOf(agreed) : capped(agreed)
+}
+
+/** The limits that apply once the feature `zookeeper-2` is enabled. */
+function plannedLimitsOf(agreed: WireSettings): Limits {
+  const limits = capped({ ...agreed, storeBytes: agreed.plannedStoreBytes || agreed.storeBytes })
+  const pathBytes = Math.min(agreed.plannedPathBytes, maxLongPathBytes)
+  return { ...limits, pathBytes: Math.max(limits.pathBytes, pathBytes) }
+}
+
+function capped(limits: Limits): Limits {
+  const least = (name: keyof Limits) => Math.min(limits[name], maxLimits[name])
   return {
     pathBytes: least('pathBytes'),
     valueBytes: least('valueBytes'),
@@ -91,10 +105,24 @@ export function withFirstEpoch(settings: Uint8Array, firstEpoch: number): Uint8A
   return write({ ...readStored(settings), firstEpoch })
 }
 
+/** Higher limits for a new cluster. Earlier releases can join it until they take effect. */
+export type LimitsPlan = Partial<Pick<Limits, 'pathBytes' | 'storeBytes'>>
+
+/** Adds the plan, unless the cluster has one or was reconfigured. */
+export function withPlan(bytes: Uint8Array, plan: LimitsPlan): Uint8Array {
+  const before = readStored(bytes)
+  const hasPlan = before.plannedPathBytes > 0 || before.plannedStoreBytes > 0
+  if (hasPlan || before.features.includes('reconfigure')) return bytes
+  const { pathBytes: plannedPathBytes = 0, storeBytes: plannedStoreBytes = 0 } = plan
+  return write({ ...before, plannedPathBytes, plannedStoreBytes })
+}
+
 /** The settings that apply to every peer. */
 export interface AgreedSettings {
   readonly timing: Timing
   readonly limits: Limits
+  /** Set while the feature `zookeeper-2` would change the limits. */
+  readonly plannedLimits?: Limits
   readonly algorithm: Algorithm
   readonly features: readonly string[]
   /** The longest session timeout under which a grant may still be running. */
@@ -111,9 +139,13 @@ export function decodeSettings(bytes: Uint8Array): AgreedSettings | undefined {
   if (wire === undefined) return undefined
   const names = Object.keys(lanTiming) as (keyof Timing)[]
   const timing = { ...lanTiming, ...Object.fromEntries(names.map((name) => [name, wire[name]])) }
+  const [limits, plannedLimits] = [limitsOf(bytes), plannedLimitsOf(wire)]
+  const isPlanned =
+    plannedLimits.pathBytes !== limits.pathBytes || plannedLimits.storeBytes !== limits.storeBytes
   const settings: AgreedSettings = {
     timing,
-    limits: limitsOf(bytes),
+    limits,
+    ...(isPlanned && { plannedLimits }),
     algorithm: wire.algorithm === 'ring' ? 'ring' : 'bully',
     features: wire.features,
     maxSessionTimeoutMs: Math.max(wire.sessionTimeoutMs, wire.formerSessionTimeoutMs),
@@ -138,11 +170,23 @@ export function changeSettings(bytes: Uint8Array, change: SettingsChange): Uint8
   const longestMs = Math.max(before.sessionTimeoutMs, before.formerSessionTimeoutMs)
   return write({
     ...after,
-    // Existing keys could be neither read nor deleted under a lower limit.
-    pathBytes: Math.max(before.pathBytes, after.pathBytes),
+    ...changedSizes(before, limitsOf(bytes), change.limits),
     features: [...new Set([...before.features, change.feature])],
     formerSessionTimeoutMs: longestMs > after.sessionTimeoutMs ? longestMs : 0,
   })
+}
+
+/** The fields for the two limits that can be planned. A limit that stays keeps its plan. */
+function changedSizes(before: WireSettings, current: Limits, wanted = current) {
+  const isLong = wanted.pathBytes > maxLimits.pathBytes
+  const isResized = wanted.storeBytes !== current.storeBytes
+  // Existing keys could be neither read nor deleted under a lower `pathBytes`.
+  return {
+    pathBytes: Math.max(before.pathBytes, isLong ? 0 : wanted.pathBytes),
+    plannedPathBytes: Math.max(before.plannedPathBytes, isLong ? wanted.pathBytes : 0),
+    storeBytes: isResized ? wanted.storeBytes : before.storeBytes,
+    plannedStoreBytes: isResized ? 0 : before.plannedStoreBytes,
+  }
 }
 
 /** Drops the former session timeout, once every grant under it has run out. */

@@ -44,10 +44,19 @@ export const maxLimits: Limits = {
   transactionBytes: 2 * mib,
   storeBytes: 640 * mib,
 }
+/**
+ * The highest `pathBytes` with the feature `zookeeper-2`. No peer's options can name it, so only an
+ * entry in the log sets it. V8 hashes a string of 16,384 characters or more by its length alone.
+ */
+export const maxLongPathBytes = 16_000
 export const maxPathLevels = 32
+/** The levels of a path in a cluster whose `pathBytes` is above that of `maxLimits`. */
+export const maxLongPathLevels = 128
+/** The total size of a transaction's paths in UTF-8. Only long paths can reach it. */
+export const maxTransactionPathBytes = maxLimits.transactionSteps * maxLimits.pathBytes
 /** No correct peer sends a larger operation. */
 export const maxOperationBytes =
-  maxLimits.transactionBytes + maxLimits.transactionSteps * (maxLimits.pathBytes + 32)
+  maxLimits.transactionBytes + maxTransactionPathBytes + maxLimits.transactionSteps * 32
 
 /** 68 years. */
 export const maxTtlMs = (2 ** 31 - 1) * 1_000
@@ -64,6 +73,8 @@ export const maxExpiredKeysPerEntry = 256
  * A larger entry is applied in slices of this size, each a few milliseconds long.
  */
 export const deletedKeysPerTurn = 4_096
+/** A step of a ZooKeeper multi takes about as long as deleting this many keys. */
+export const keysPerStrictStep = 4
 
 /** A page of a subtree ends once its values have this size. */
 export const maxPageBytes = 16 * mib
@@ -74,8 +85,10 @@ export const minLeaseTimeoutMs = 100
 /** 24 hours. */
 export const maxLeaseTimeoutMs = 86_400_000
 export const maxLeaseSecretLength = 128
-/** The steps of one ZooKeeper multi. */
-export const maxStrictSteps = 4_096
+/** The steps of one ZooKeeper multi. A frame of 1 MiB holds this many of 32 bytes. */
+export const maxStrictSteps = 32_768
+/** The most that 0.2.0 reads. A gateway submits more only with the feature `zookeeper-2`. */
+export const maxFormerStrictSteps = 4_096
 /** A ZooKeeper container stays at least this long, because clients add its first child later. */
 export const containerLingerMs = 60_000
 

@@ -146,6 +146,12 @@ export class ReplicatedState implements Machine<StateInput, StateEffect> {
     return this.#store.replica
   }
 
+  /** The configuration that began the log; undefined once the log has been compacted. */
+  get firstConfiguration(): Configuration | undefined {
+    const entry = this.#store.log.entry(1)
+    return entry?.type === 'configuration' ? entry.configuration : undefined
+  }
+
   /** The limits on operations. Until a cluster is known, these are the highest possible limits. */
   get limits(): Limits {
     const { replica } = this.#store

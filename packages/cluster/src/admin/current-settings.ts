@@ -18,6 +18,8 @@ import { decodeTags } from '../wire/tags.ts'
 export interface SettingsView {
   readonly timing: Timing
   readonly limits: Limits
+  /** The limits that enabling the feature `zookeeper-2` would bring, if they differ. */
+  readonly plannedLimits?: Limits
   /** The features that are enabled as of the last applied entry. */
   readonly features: readonly string[]
   /** The longest session timeout under which a grant may still be running. */
@@ -98,12 +100,14 @@ export class CurrentSettings {
     this.#undecidedUntil = undefined
     this.isRestored = false
     if (verdict.type === 'refused') return verdict
-    const { timing, limits, maxSessionTimeoutMs } = verdict.agreed
+    const { timing, limits, plannedLimits, maxSessionTimeoutMs } = verdict.agreed
     const minDriftBound = Math.min(this.#view.minDriftBound, timing.driftBound)
     const names = Object.keys(timing) as (keyof Timing)[]
     const isRetimed = names.some((name) => timing[name] !== this.timing[name])
     Object.assign(this.timing, timing)
-    this.#view = { ...this.#view, timing, limits, maxSessionTimeoutMs, minDriftBound }
+    const { features } = this.#view
+    const planned = plannedLimits && { plannedLimits }
+    this.#view = { timing, limits, ...planned, features, maxSessionTimeoutMs, minDriftBound }
     return { ...verdict, isRetimed }
   }
 

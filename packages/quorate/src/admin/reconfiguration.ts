@@ -1,6 +1,7 @@
 /** Changes the timing and limits of a running cluster. */
 import type { SettingsChange, SettingsView } from '@quorate/cluster'
 import { type PeerId, QuorateError } from '@quorate/kernel'
+import { maxLimits, maxLongPathBytes } from '@quorate/replicated-state'
 import type { ClusterView } from '../host/view.ts'
 import type { PeerOptions } from '../options/peer-options.ts'
 import { resolveLimits, resolveTiming } from '../options/resolve.ts'
@@ -19,6 +20,8 @@ export interface ReconfigurationPorts {
   readonly nameOf: (peer: PeerId) => string
 }
 
+const highest = { ...maxLimits, pathBytes: maxLongPathBytes }
+
 /** Resolves when this peer has applied the change. */
 export async function reconfigure(
   { cluster, requests, admin, nameOf }: ReconfigurationPorts,
@@ -29,12 +32,24 @@ export async function reconfigure(
   requireRule('options', options, isGiven, 'an object with timing, limits or both')
   // Catch up first, because the values that are left out come from this peer's log.
   await requests.confirm(signal)
-  const lacking = await admin.changeSettings(changeOf(options, cluster.settings), signal)
+  const enact = async (change: SettingsChange) =>
+    refuseIfLacking(change.feature, await admin.changeSettings(change, signal), nameOf)
+  if ((changeOf(options, cluster.settings).limits?.pathBytes ?? 0) > maxLimits.pathBytes) {
+    await enact({ feature: 'zookeeper-2' })
+  }
+  await enact(changeOf(options, cluster.settings))
+}
+
+function refuseIfLacking(
+  feature: SettingsChange['feature'],
+  lacking: readonly PeerId[],
+  nameOf: ReconfigurationPorts['nameOf'],
+): void {
   if (lacking.length === 0) return
   const names = lacking.map(nameOf).join(', ')
   const text = `cannot reconfigure until every peer supports it; upgrade, start or replace ${names}`
   throw new QuorateError('ERR_QUORATE_FEATURE_UNSUPPORTED', text, {
-    feature: 'reconfigure',
+    feature,
     peers: lacking,
   })
 }
@@ -43,7 +58,9 @@ function changeOf(options: ReconfigureOptions, current: SettingsView): SettingsC
   const timing =
     options.timing === undefined ? undefined : resolveTiming(options.timing, current.timing)
   const limits =
-    options.limits === undefined ? undefined : resolveLimits(options.limits, current.limits)
+    options.limits === undefined
+      ? undefined
+      : resolveLimits(options.limits, current.limits, highest)
   const { pathBytes } = current.limits
   const rule = `at least the current ${pathBytes}, because longer paths could no longer be read or deleted`
   requireRule(

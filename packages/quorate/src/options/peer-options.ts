@@ -1,4 +1,6 @@
 /** The options of `createPeer`, as given and as resolved. `resolve.ts` validates them. */
+
+import type { LimitsPlan } from '@quorate/cluster'
 import type { Algorithm } from '@quorate/election'
 import type { Address, PeerId, Secrets, Timing, TransportName } from '@quorate/kernel'
 import type { Limits } from '@quorate/replicated-state'
@@ -218,7 +220,10 @@ export interface PeerOptions {
    */
   readonly limits?:
     | {
-        /** The maximum size of a path in UTF-8; 32 to 2,048. @default 1,024 */
+        /**
+         * The maximum size of a path in UTF-8; 32 to 2,048. `reconfigure` can raise it to 16,000.
+         * Above 2,048, a path may have 128 levels instead of 32. @default 1,024
+         */
         readonly pathBytes?: number | undefined
         /** The maximum size of a value; 1 to 2,097,152. @default 1 MiB */
         readonly valueBytes?: number | undefined
@@ -237,6 +242,13 @@ export interface PeerOptions {
         readonly storeBytes?: number | undefined
       }
     | undefined
+  /**
+   * Gives a cluster that this peer bootstraps the highest `pathBytes` and `storeBytes`, unless `limits`
+   * names them. They take effect when a ZooKeeper client first needs them. Other peers do not need
+   * the option, and a cluster that exists keeps its limits.
+   * @default false
+   */
+  readonly zookeeperLimits?: boolean | undefined
   /**
    * A preset: `local` (or its alias `fast`) for one machine, `lan` for one network, `wan` for
    * several sites. An object overrides individual values of `lan`. All peers of a cluster must have
@@ -289,6 +301,8 @@ export interface ResolvedOptions {
   readonly algorithm: Algorithm
   readonly priority: number
   readonly limits: Limits
+  /** Present only with `zookeeperLimits`. */
+  readonly limitsPlan?: LimitsPlan
   readonly timing: Timing
   readonly worker: boolean
   readonly stopOnSignal?: PeerOptions['stopOnSignal']

@@ -16,7 +16,7 @@ import {
   withoutSecrets,
 } from '@quorate/kernel'
 import { longestTextBytes } from '@quorate/membership'
-import { defaultLimits, type Limits, maxLimits } from '@quorate/replicated-state'
+import { defaultLimits, type Limits, maxLimits, maxLongPathBytes } from '@quorate/replicated-state'
 import { rotationRule } from '@quorate/runtime'
 import { fromString } from 'uint8arrays/from-string'
 import { checkDrainMs } from '../jobs/drain-options.ts'
@@ -55,6 +55,7 @@ const known: readonly (keyof PeerOptions)[] = [
   'election',
   'priority',
   'limits',
+  'zookeeperLimits',
   'timing',
   'worker',
   'stopOnSignal',
@@ -95,6 +96,7 @@ function resolveAll(options: PeerOptions): ResolvedOptions {
     algorithm: resolveElection(options.election),
     priority: resolvePriority(options.priority),
     limits: resolveLimits(options.limits),
+    ...resolveLimitsPlan(options),
     timing: resolveTiming(options.timing ?? 'lan'),
     worker: resolveWorker(options),
     stopOnSignal: resolveStopOnSignal(options.stopOnSignal),
@@ -282,7 +284,11 @@ function resolvePriority(priority = 0): number {
 const minPathBytes = 32
 
 /** `base` supplies the limits that are left out. */
-export function resolveLimits(limits: PeerOptions['limits'] = {}, base = defaultLimits): Limits {
+export function resolveLimits(
+  limits: PeerOptions['limits'] = {},
+  base = defaultLimits,
+  highest = maxLimits,
+): Limits {
   requireFields('limits', limits, Object.keys(defaultLimits))
   const { valueBytes = base.valueBytes } = limits
   const resolved: Limits = {
@@ -294,12 +300,23 @@ export function resolveLimits(limits: PeerOptions['limits'] = {}, base = default
   const least = { pathBytes: minPathBytes, transactionBytes: valueBytes }
   for (const field of Object.keys(defaultLimits) as (keyof Limits)[]) {
     const from = field in least ? least[field as keyof typeof least] : 1
-    const most = maxLimits[field]
+    const most = highest[field]
     const ofValue = field === 'transactionBytes' ? ', which is limits.valueBytes,' : ''
     const rule = `a whole number from ${from}${ofValue} to ${most}`
     requireRule(`limits.${field}`, resolved[field], isWhole(resolved[field], from, most), rule)
   }
   return resolved
+}
+
+/** A limit that the options name stays as it is. */
+function resolveLimitsPlan(options: PeerOptions): Pick<ResolvedOptions, 'limitsPlan'> {
+  const { zookeeperLimits = false, limits } = options
+  if (!requireBoolean('zookeeperLimits', zookeeperLimits)) return {}
+  const limitsPlan = {
+    ...(limits?.pathBytes === undefined && { pathBytes: maxLongPathBytes }),
+    ...(limits?.storeBytes === undefined && { storeBytes: maxLimits.storeBytes }),
+  }
+  return Object.keys(limitsPlan).length === 0 ? {} : { limitsPlan }
 }
 
 const presets = new Map<unknown, Timing>([

@@ -71,8 +71,11 @@ export class Edit {
   /** Containers created by this edit. They stay until a later edit empties them. */
   #newContainers: Set<string> | undefined
 
-  constructor({ tree, sessions, leases, records, time }: Edited) {
-    if (records.areKept) this.records = new RecordEdit(tree, records, time + records.wallOffsetMs)
+  /** `wallMs` is the time for the node records. By default it is estimated from log time. */
+  constructor({ tree, sessions, leases, records, time }: Edited, wallMs?: number) {
+    if (records.areKept) {
+      this.records = new RecordEdit(tree, records, wallMs ?? time + records.wallOffsetMs)
+    }
     this.#leases = leases
     this.#bytesBefore = tree.bytes
     this.#recordBytes = records.bytes
@@ -147,7 +150,8 @@ export class Edit {
   commit(): ChangeBatch | undefined {
     // A change of an ACL is only in the records, and takes no revision.
     this.records?.commit()
-    if (this.#changes.length === 0) return undefined
+    // A change of the root's data has an event, but changes no key.
+    if (this.#changes.length === 0 && !this.records?.events.length) return undefined
     this.#tree.revision = this.#revision
     this.#tree.clean()
     const batch = { revision: this.#revision, changes: this.#changes }

@@ -19,6 +19,10 @@ export interface Range {
 }
 
 export class Level {
+  /** The number of nodes at any depth below the path. The tree maintains it, and `above`. */
+  total = 0
+  /** The level that lists this level's path; undefined for the root's. */
+  above: Level | undefined
   /** Full paths. They are the keys' own strings, so they cost no extra memory or hashing. */
   #blocks: string[][]
   #size = 1
@@ -34,9 +38,14 @@ export class Level {
   /** Returns a level that later changes of this one do not affect. */
   copy(): Level {
     const copy = new Level('')
-    copy.#blocks = this.#blocks.map((block) => [...block])
+    copy.#blocks = this.#blocks.map((block) => block.slice())
     copy.#size = this.#size
+    copy.total = this.total
     return copy
+  }
+
+  *[Symbol.iterator](): Iterator<string> {
+    for (const block of this.#blocks) yield* block
   }
 
   /** The paths in the range, whose bounds are paths too. */

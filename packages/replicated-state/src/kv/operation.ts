@@ -2,13 +2,14 @@
  * Operations on the shared tree, and their results. An operation is applied at most once. Its
  * result is reported accurately, or as unknown when it can no longer be determined.
  */
+import { fromString } from 'uint8arrays/from-string'
 import {
   type LeaseOperation,
   type LeaseOutcome,
   leaseActionProblem,
   sizeOfAction,
 } from '../leases/operation.ts'
-import { type Limits, maxTtlMs } from '../limits.ts'
+import { type Limits, maxLimits, maxTransactionPathBytes, maxTtlMs } from '../limits.ts'
 import { pathProblem } from './paths.ts'
 import { isDecimal } from './sums.ts'
 
@@ -197,9 +198,18 @@ export function operationProblem(operation: Operation, limits: Limits): string |
     if (problem !== undefined) return problem
     if ('value' in step) bytes += step.value.length
   }
-  return bytes > transactionBytes
-    ? `the values of a transaction may total at most ${transactionBytes} bytes, got ${bytes}`
-    : undefined
+  if (bytes > transactionBytes) {
+    return `the values of a transaction may total at most ${transactionBytes} bytes, got ${bytes}`
+  }
+  return limits.pathBytes > maxLimits.pathBytes ? longPathsProblem(steps) : undefined
+}
+
+function longPathsProblem(steps: readonly Step[]): string | undefined {
+  const characters = steps.reduce((sum, { path }) => sum + path.length, 0)
+  if (3 * characters <= maxTransactionPathBytes) return undefined
+  const bytes = steps.reduce((sum, { path }) => sum + fromString(path).length, 0)
+  if (bytes <= maxTransactionPathBytes) return undefined
+  return `the paths of a transaction may total at most ${maxTransactionPathBytes} bytes, got ${bytes}`
 }
 
 /** Whether this is a valid time to live: a whole number of milliseconds of log time. */

@@ -3,13 +3,13 @@
  * not a key, but its children can be listed and watched.
  */
 import { fromString } from 'uint8arrays/from-string'
-import { defaultLimits, maxPathLevels } from '../limits.ts'
+import { defaultLimits, maxLimits, maxLongPathLevels, maxPathLevels } from '../limits.ts'
 
 export const rootPath = '/'
 
 /**
  * Describes why `path` is not a valid key name; undefined if it is valid. `maxBytes` is the
- * cluster's limit.
+ * cluster's limit, which also decides how many levels a path may have.
  */
 export function pathProblem(path: string, maxBytes = defaultLimits.pathBytes): string | undefined {
   if (path.length <= maxBytes && plainPath.test(path)) return undefined
@@ -77,9 +77,8 @@ function problemOfCharacters(path: string, maxBytes: number): string | undefined
     } else bytes += code < 0x80 ? 1 : code < 0x800 ? 2 : 3
   }
   if (bytes > maxBytes) return tooLong(path, maxBytes)
-  if (levels > maxPathLevels) {
-    return `a path may have at most ${maxPathLevels} levels, got ${levels}`
-  }
+  const maxLevels = maxBytes > maxLimits.pathBytes ? maxLongPathLevels : maxPathLevels
+  if (levels > maxLevels) return `a path may have at most ${maxLevels} levels, got ${levels}`
   return problemOfSegment(path, start, path.length)
 }
 

@@ -8,7 +8,13 @@
 import type { Term } from '@quorate/kernel'
 import { LeaseActions } from '../leases/lease-actions.ts'
 import { type LeaseEvent, Leases } from '../leases/leases.ts'
-import { defaultLimits, type Limits, type LimitsOf, maxExpiredKeysPerEntry } from '../limits.ts'
+import {
+  defaultLimits,
+  keysPerStrictStep,
+  type Limits,
+  type LimitsOf,
+  maxExpiredKeysPerEntry,
+} from '../limits.ts'
 import type {
   Configuration,
   Entry,
@@ -111,22 +117,22 @@ export class Replica {
   }
 
   /**
-   * About how many keys the entry deletes without naming them, with a session or a subtree. Counting
-   * stops above `max`.
+   * About how many keys the entry deletes without naming them, with a session or a subtree. The steps
+   * of a ZooKeeper multi count too, because there may be thousands.
    */
-  countImplied(entry: Entry, max: number): number {
+  countImplied(entry: Entry): number {
     if (entry.type === 'end-session') return this.sessions.get(entry.session)?.keys.size ?? 0
     if (entry.type === 'open-session') return this.sessions.of(entry.session.peer)?.keys.size ?? 0
     if (entry.type === 'end-lease') return this.leases.get(entry.lease)?.keys.size ?? 0
     if (entry.type !== 'operation') return 0
     if (entry.operation.type === 'lease') {
       const { action } = entry.operation
+      if (action.type === 'write') return Math.max(0, action.steps.length - 1) * keysPerStrictStep
       return action.type === 'close' ? (this.leases.get(action.by.lease)?.keys.size ?? 0) : 0
     }
     let count = 0
     for (const step of stepsOf(entry.operation)) {
-      if (step.type === 'delete' && step.recursive)
-        count += this.tree.countBelow(step.path, max - count)
+      if (step.type === 'delete' && step.recursive) count += this.tree.countBelow(step.path)
     }
     return count
   }

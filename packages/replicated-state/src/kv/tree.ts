@@ -29,6 +29,7 @@ interface Earlier {
   readonly list: KeyList
   readonly keys: Map<string, KeyValue | undefined>
   readonly levels: Map<string, Level | undefined>
+  readonly totals: Map<Level, number>
 }
 
 export class Tree {
@@ -105,16 +106,15 @@ export class Tree {
     return this.#level(path) !== undefined
   }
 
-  /** Counts the keys and implicit parents below `path`, and stops once there are more than `max`. */
-  countBelow(path: string, max: number): number {
+  /** The full paths one level below `path`, sorted. Later changes do not affect them. */
+  childPaths(path: string): Iterable<string> {
+    return this.#level(path)?.copy() ?? []
+  }
+
+  /** How many keys and implicit parents are below `path`, at any depth. It takes constant time. */
+  countBelow(path: string): number {
     const level = this.#level(path)
-    let count = level?.size ?? 0
-    if (level === undefined || count > max) return count
-    for (const child of level.paths()) {
-      count += this.countBelow(child, max - count)
-      if (count > max) break
-    }
-    return count
+    return level === undefined ? 0 : (this.#shown?.totals.get(level) ?? level.total)
   }
 
   /** Whether `path`, which is not a key yet, would be below an ephemeral key. */
@@ -169,7 +169,8 @@ export class Tree {
   *inSlices<T>(change: Sliced<T>, keys: number): Sliced<T> {
     const { revision, sequence, bytes } = this
     const list = this.list()
-    const earlier: Earlier = { revision, sequence, bytes, list, keys: new Map(), levels: new Map() }
+    const touched = { keys: new Map(), levels: new Map(), totals: new Map() }
+    const earlier: Earlier = { revision, sequence, bytes, list, ...touched }
     this.#recorded = earlier
     for (let done = 0; ; ) {
       const step = change.next()
@@ -226,6 +227,8 @@ export class Tree {
   /** `removeAll` as work that can pause. It drops whole levels, and never joins or splits paths. */
   *removingAll(path: string): Sliced<readonly KeyValue[]> {
     let removed: readonly KeyValue[] = []
+    const top = this.#levels.get(path)
+    if (top !== undefined) this.#count(top.above, -top.total)
     for (let paths = [path]; paths.length > 0; ) {
       const keys: KeyValue[] = []
       const below: string[] = []
@@ -267,8 +270,21 @@ export class Tree {
   }
 
   #recordLevel(path: string): void {
-    const levels = this.#recorded?.levels
-    if (levels?.has(path) === false) levels.set(path, this.#levels.get(path)?.copy())
+    const recorded = this.#recorded
+    if (recorded === undefined || recorded.levels.has(path)) return
+    const level = this.#levels.get(path)
+    const copy = level?.copy()
+    if (level && copy) copy.total = recorded.totals.get(level) ?? level.total
+    recorded.levels.set(path, copy)
+  }
+
+  /** Adds to the totals of a level and of all levels above it. */
+  #count(level: Level | undefined, nodes: number): void {
+    const totals = this.#recorded?.totals
+    for (let at = level; at !== undefined; at = at.above) {
+      if (totals?.has(at) === false) totals.set(at, at.total)
+      at.total += nodes
+    }
   }
 
   /**
@@ -282,15 +298,19 @@ export class Tree {
 
   /** Lists a new node, and its parents up to the first one that is listed already. */
   #join(path: string): void {
-    for (let at = path; at !== rootPath; at = parentOf(at)) {
-      const above = parentOf(at)
-      this.#recordLevel(above)
-      const level = this.#levels.get(above)
-      if (level !== undefined) return level.add(at)
+    const above = parentOf(path)
+    this.#recordLevel(above)
+    let level = this.#levels.get(above)
+    if (level === undefined) {
       this.#weighNode(above, 1)
-      this.#levels.set(above, new Level(at))
-      if (this.#keys.has(above)) return
-    }
+      level = new Level(path)
+      this.#levels.set(above, level)
+      if (above !== rootPath) {
+        if (!this.#keys.has(above)) this.#join(above)
+        level.above = this.#levels.get(parentOf(above))
+      }
+    } else level.add(path)
+    this.#count(level, 1)
   }
 
   /**
@@ -303,6 +323,7 @@ export class Tree {
       const level = this.#levels.get(above) as Level
       this.#recordLevel(above)
       level.delete(at)
+      this.#count(level, -1)
       if (level.size > 0) return
       this.#levels.delete(above)
       this.#weighNode(above, -1)

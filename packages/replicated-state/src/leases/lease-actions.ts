@@ -2,7 +2,7 @@
 import { type ChangeBatch, Edit, type Edited } from '../kv/edit.ts'
 import type { Outcome } from '../kv/operation.ts'
 import { type Sliced, sorted } from '../kv/sliced.ts'
-import { type Limits, maxLeases } from '../limits.ts'
+import { keysPerStrictStep, type Limits, maxLeases } from '../limits.ts'
 import { StrictSteps } from '../nodes/strict-steps.ts'
 import type { Lease, LeaseEvent } from './leases.ts'
 import type { LeaseAction, LeaseOutcome, NodeOutcome } from './operation.ts'
@@ -98,13 +98,20 @@ export class LeaseActions {
   }
 
   *#write(action: Of<'write'>, lease: Lease): Sliced<Performed> {
-    const state = this.#state
-    const { records, limits, time } = state
+    const { records, time } = this.#state
     const isNext = action.serial === lease.writes + 1
     if (!isNext || !records.areKept) return this.#done({ refusal: 'lease-moved' })
+    const performed = yield* this.#performSteps(action, lease)
+    // Only now, because a snapshot made between two slices must not show a part of this entry.
     lease.writes = action.serial
     records.wallOffsetMs = action.wallMs - time
-    const edit = new Edit(state)
+    return performed
+  }
+
+  *#performSteps(action: Of<'write'>, lease: Lease): Sliced<Performed> {
+    const state = this.#state
+    const { limits } = state
+    const edit = new Edit(state, action.wallMs)
     const { identities } = action
     const maxPathBytes = limits.pathBytes
     const steps = new StrictSteps({ state, edit, owner: lease, identities, maxPathBytes })
@@ -116,6 +123,7 @@ export class LeaseActions {
         return this.#done({ refusal: done, step: nodes.length })
       }
       nodes.push(done)
+      yield keysPerStrictStep
     }
     if (edit.overflow(limits.storeBytes) === undefined) {
       return this.#done({ nodes }, yield* edit.finish())

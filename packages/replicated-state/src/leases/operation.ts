@@ -30,7 +30,8 @@ export type StrictStep =
       readonly ttlMs: number
     }
   | {
-      readonly type: 'set'
+      /** `set-root` sets the data of `/`, which `set` refuses. It needs the feature `zookeeper-2`. */
+      readonly type: 'set' | 'set-root'
       readonly path: string
       readonly value: Uint8Array
       readonly isNull: boolean

@@ -151,8 +151,7 @@ export class Store {
     const share = this.#compaction.deletedKeysPerTurn ?? deletedKeysPerTurn
     for (let left = share; this.appliedIndex < this.#commitIndex && left >= 0; ) {
       const entry = this.log.entry(this.appliedIndex + 1) as Entry
-      const count =
-        this.#sliced === undefined ? this.#replica.countImplied(entry, share) : share + 1
+      const count = this.#sliced === undefined ? this.#replica.countImplied(entry) : share + 1
       left -= count
       if (count <= share) {
         this.#onApplied(this.#replica.apply(entry))

@@ -62,6 +62,12 @@ export class RecordEdit {
     else this.#onCreated(path)
   }
 
+  /** Undefined is ZooKeeper's null. */
+  setRootData(data: Uint8Array | undefined): void {
+    // The given bytes may be a view into a whole network frame.
+    this.#onChanged({ ...this.of(rootPath), data: data && new Uint8Array(data) })
+  }
+
   /** A key with children stays as an implicit parent, which has no data. */
   beforeRemove(path: string): void {
     if (this.#tree.hasChildren(path)) this.#onChanged({ ...this.of(path), lingers: undefined })

@@ -17,6 +17,8 @@ export interface NodeRecord extends NodeHistory {
   readonly isNull: boolean
   /** Set if the key's time to live ends only once it has no children. */
   readonly lingers: 'container' | 'ttl' | undefined
+  /** The data of the root, which is not a key. Other nodes, and a root with null data, have none. */
+  readonly data?: Uint8Array | undefined
 }
 
 /** An epoch and the first revision that it gave. */
@@ -103,7 +105,7 @@ export class NodeRecords {
       aclChanges: record.aclChanges,
       childrenCreated: record.childrenCreated,
       children: this.#tree.countChildren(record.path),
-      dataBytes: key?.value.length ?? 0,
+      dataBytes: (key?.value ?? record.data)?.length ?? 0,
       owner: key?.owner ?? 0,
     }
   }
@@ -149,5 +151,6 @@ export function newRecord(path: string, revision: number, wallMs: number): NodeR
 }
 
 export function bytesOfRecord(record: NodeRecord | undefined): number {
-  return record === undefined ? 0 : recordBytes + sizeOfIdentities(record.acl)
+  if (record === undefined) return 0
+  return recordBytes + sizeOfIdentities(record.acl) + (record.data?.length ?? 0)
 }

@@ -11,7 +11,7 @@ import { containerLingerMs } from '../limits.ts'
 import { type Identity, permits, rights } from './acl.ts'
 import type { RecordEdit } from './record-edit.ts'
 
-type Of<T extends StrictStep['type']> = Extract<StrictStep, { type: T }>
+type Of<T extends StrictStep['type']> = StrictStep & { type: T }
 type Done = NodeOutcome | LeaseRefusal
 
 const noBytes = new Uint8Array(0)
@@ -53,6 +53,7 @@ export class StrictSteps {
       case 'delete':
         return this.#delete(step)
       case 'set':
+      case 'set-root':
         return this.#set(step)
       case 'set-acl':
         return this.#setAcl(step)
@@ -91,12 +92,16 @@ export class StrictSteps {
     return {}
   }
 
-  #set(step: Of<'set'>): Done {
+  #set(step: Of<'set' | 'set-root'>): Done {
     const { path, value, isNull } = step
     const refusal = this.#refusal(step, rights.write, 'dataChanges')
     if (refusal !== undefined) return refusal
-    // The root is never a key, so it cannot hold data.
-    if (path === rootPath) return 'bad-path'
+    // 0.2.0 refuses a `set` of the root, so every replica must.
+    if ((path === rootPath) !== (step.type === 'set-root')) return 'bad-path'
+    if (path === rootPath) {
+      this.#records.setRootData(isNull ? undefined : value)
+      return this.#stat(path)
+    }
     this.#apply({ type: 'set', path, value })
     if (isNull) this.#records.replace({ ...this.#records.of(path), isNull })
     return this.#stat(path)
@@ -121,7 +126,7 @@ export class StrictSteps {
   }
 
   #refusal(
-    { path, version }: Of<'set' | 'set-acl' | 'check'>,
+    { path, version }: Of<'set' | 'set-root' | 'set-acl' | 'check'>,
     right: number,
     counter: 'dataChanges' | 'aclChanges',
   ): LeaseRefusal | undefined {

@@ -7,7 +7,7 @@ import {
   type LeaseRefusal,
   leaseRefusals,
 } from '../leases/operation.ts'
-import { maxLimits } from '../limits.ts'
+import { maxLongPathBytes } from '../limits.ts'
 import type { NodeRecord, NodeRecords } from '../nodes/records.ts'
 import type { Snapshot, SnapshotKey, LeaseOutcome as WireOutcome } from '../wire/generated/wire.js'
 import { isNumber } from '../wire/ranges.ts'
@@ -32,19 +32,21 @@ export function readLeases(wire: Snapshot, { leases, records }: Replica): boolea
 
 /** Records follow the keys in the same field, so that they are written and read in slices too. */
 export function wireRecord(record: NodeRecord): Partial<SnapshotKey> {
-  const { path, acl, isNull, lingers } = record
-  const node = { history: record, acl, isNull, lingers: lingerKinds.indexOf(lingers) }
+  const { path, acl, isNull, lingers, data } = record
+  const node = { history: record, acl, isNull, lingers: lingerKinds.indexOf(lingers), data }
   return { path, node } as unknown as Partial<SnapshotKey>
 }
 
 export function readRecord({ path, node }: SnapshotKey, records: NodeRecords): boolean {
   if (node?.history === undefined || !areNumbers(node.history)) return false
-  if (path !== rootPath && pathProblem(path, maxLimits.pathBytes) !== undefined) return false
+  if (path !== rootPath && pathProblem(path, maxLongPathBytes) !== undefined) return false
   if (!records.exists(path) || node.lingers >= lingerKinds.length) return false
   const { children: _children, dataBytes: _bytes, owner: _owner, ...history } = node.history
   const acl = records.shared(node.acl)
-  const { isNull } = node
-  records.set(path, { path, ...history, acl, isNull, lingers: lingerKinds[node.lingers] })
+  const { isNull, data } = node
+  if (data !== undefined && path !== rootPath) return false
+  const record = { path, ...history, acl, isNull, lingers: lingerKinds[node.lingers] }
+  records.set(path, data === undefined ? record : { ...record, data: new Uint8Array(data) })
   return true
 }
 

@@ -14,7 +14,7 @@ import {
   type LimitsOf,
   maxEndedSessions,
   maxLeases,
-  maxLimits,
+  maxLongPathBytes,
   maxOpenings,
   maxResults,
   maxSessions,
@@ -174,7 +174,7 @@ export function readKeys(bytes: Uint8Array, { tree, sessions, leases, records }:
 function readKey(wire: SnapshotKey): KeyValue | undefined {
   const { path, value, version, revision, owner, isContainer, ttlMs, expiresAt } = wire
   const isValid = isNumber(version) && version > 0 && isNumber(revision) && isNumber(owner)
-  if (!isValid || pathProblem(path, maxLimits.pathBytes) !== undefined) return undefined
+  if (!isValid || pathProblem(path, maxLongPathBytes) !== undefined) return undefined
   const isTimed = ttlMs !== 0 || expiresAt !== 0
   if (isTimed && !(isTtl(ttlMs) && isNumber(expiresAt) && expiresAt > 0)) return undefined
   return {

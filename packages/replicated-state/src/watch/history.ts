@@ -39,6 +39,8 @@ export class WatchHistory {
   }
 
   add({ revision, changes }: ChangeBatch): void {
+    // A change of the root's data takes a revision, but changes no key.
+    if (changes.length === 0) return
     const bytes = bytesOf(changes)
     if (bytes > this.#bounds.bytes) return this.beginAt(revision)
     for (const change of changes) this.#keep(change)

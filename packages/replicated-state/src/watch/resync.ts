@@ -17,7 +17,7 @@ export function readForResync(
   path: string,
   recursive: boolean,
 ): ReturnType<ReadEntries> {
-  const nodes = recursive ? tree.countBelow(path, maxWalkedNodes) : tree.countChildren(path)
+  const nodes = recursive ? tree.countBelow(path) : tree.countChildren(path)
   if (nodes <= maxWalkedNodes) return tree.entries(path, recursive)
   const all = tree.list()
   const gather = () => gathered(all, path, recursive)

@@ -7,7 +7,7 @@ import { isNumber } from './ranges.ts'
 
 /** The position in these lists is the number on the wire, so only append to them. */
 const actionTypes = ['open', 'attach', 'close', 'create', 'write'] as const
-const stepTypes = ['create', 'set', 'set-acl', 'delete', 'check', 'refuse'] as const
+const stepTypes = ['create', 'set', 'set-acl', 'delete', 'check', 'refuse', 'set-root'] as const
 
 /** The fields have the same names on the wire, and the encoder skips those that are missing. */
 export function wireLeaseAction(action: LeaseAction): WireAction {
@@ -46,6 +46,7 @@ function readStep(wire: WireStep): StrictStep | undefined {
       if (!isNumber(ttlMs)) return undefined
       return { type, path, value, isNull, acl, ephemeral, sequential, container, ttlMs }
     case 'set':
+    case 'set-root':
       return { type, path, value, isNull, version }
     case 'set-acl':
       return { type, path, acl, version }

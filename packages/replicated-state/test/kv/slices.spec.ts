@@ -35,7 +35,15 @@ function readAll({ tree, sessions, last }: Replica): unknown {
     keys: encodeKeys(tree.keys()),
     names: folders.map((path) => [tree.children(path), tree.countChildren(path), tree.get(path)]),
     entries: tree.entries('/', true).entries,
+    totals: folders.map((path) => {
+      assert.equal(tree.countBelow(path), walk(tree, path), `the count below ${path}`)
+      return tree.countBelow(path)
+    }),
   }
+}
+
+function walk(tree: Replica['tree'], path: string): number {
+  return [...tree.childPaths(path)].reduce((sum, child) => sum + 1 + walk(tree, child), 0)
 }
 
 describe('an entry that is applied in slices', () => {

@@ -3,6 +3,7 @@ import assert from 'node:assert/strict'
 import { readFileSync } from 'node:fs'
 import { type LeaseAction, type Operation, Replica, type StrictStep } from '../../src/index.ts'
 import { atOnce } from '../../src/kv/sliced.ts'
+import { deletedKeysPerTurn } from '../../src/limits.ts'
 import { decodeSnapshot } from '../../src/snapshot/reader.ts'
 import { encodeSnapshot } from '../../src/snapshot/snapshot.ts'
 import { decodeEntry, encodeEntry } from '../../src/wire/entry-codec.ts'
@@ -84,6 +85,53 @@ function filled(): Replica {
   log.write(create('/box'))
   return log.replica
 }
+
+describe('data on the root', () => {
+  const set = { path: '/', value, isNull: false, version: -1 }
+
+  it('takes a revision and an event, is no key, and survives a snapshot', () => {
+    const log = new Log()
+    const { tree, records } = log.replica
+    const [revision, size] = [tree.revision, tree.size]
+    const stat = log.write({ ...set, type: 'set-root' })?.nodes?.[0]?.stat
+    assert.deepEqual([stat?.changed, stat?.dataChanges, stat?.dataBytes], [revision + 1, 1, 1])
+    assert.deepEqual([tree.revision, tree.size], [revision + 1, size])
+    log.write(create('/child'))
+    assert.deepEqual(decodeSnapshot(encodeSnapshot(log.replica))?.records.of('/').data, value)
+    log.write({ ...set, type: 'set-root', value: new Uint8Array(0) })
+    assert.equal(decodeSnapshot(encodeSnapshot(log.replica))?.records.of('/').data?.length, 0)
+    log.write({ ...set, type: 'set-root', isNull: true })
+    assert.equal(records.of('/').data, undefined)
+  })
+
+  it('stays as it was if a later step fails', () => {
+    const log = new Log()
+    assert.equal(log.write({ ...set, type: 'set-root' }, create('/no/parent'))?.refusal, 'no-node')
+    assert.equal(log.replica.records.of('/').data, undefined)
+  })
+
+  it('is still refused to the step that 0.2.0 submits', () => {
+    assert.equal(new Log().write({ ...set, type: 'set' })?.refusal, 'bad-path')
+  })
+})
+
+describe('a large multi', () => {
+  it('is applied in slices, between which a snapshot shows none of it', () => {
+    const { replica } = new Log()
+    const steps = Array.from({ length: 5_000 }, (_, i) => create(`/old/${i}`, { ephemeral: true }))
+    const action = { type: 'write', by, serial: 1, wallMs: 2_000, identities: [], steps } as const
+    const operation = { type: 'lease', action } as const
+    const ids = { term: 1, session: 2, sequence: 3, acknowledged: 0 }
+    const entry = { type: 'operation', ...ids, operation } as const
+    assert.ok(replica.countImplied(entry) > deletedKeysPerTurn)
+    const before = encodeSnapshot(replica)
+    const work = replica.applyInSlices(entry, deletedKeysPerTurn)
+    let pauses = 0
+    for (; work.next().done !== true; pauses++) assert.deepEqual(encodeSnapshot(replica), before)
+    assert.equal(pauses, 4)
+    assert.equal(replica.tree.countBelow('/'), 5_002)
+  })
+})
 
 describe('node records', () => {
   it('native writes report implicit parents as nodes that come and go', () => {

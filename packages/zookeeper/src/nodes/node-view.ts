@@ -43,7 +43,7 @@ export function nodeAt({ tree, records }: Replica, path: string): Node | undefin
   }
   if (!records.exists(path)) return undefined
   const record = records.of(path)
-  const data = record.isNull ? undefined : tree.get(path)?.value
+  const data = record.data ?? (record.isNull ? undefined : tree.get(path)?.value)
   const stat = records.statOf(record)
   if (path !== rootPath || records.exists(reservedRoot)) return { stat, acl: record.acl, data }
   const counts = { children: stat.children + 1, childrenCreated: stat.childrenCreated + 1 }
@@ -60,10 +60,9 @@ export function childrenAt({ tree, records }: Replica, path: string): readonly s
 /** Counts the nodes at any depth below the path. */
 export function countBelow({ tree, records }: Replica, path: string): number {
   if (isReserved(path)) return reservedChildren.get(path)?.length ?? 0
-  const count = (at: string) => tree.countBelow(at, Number.POSITIVE_INFINITY)
-  if (path !== rootPath) return count(path)
-  const hidden = records.exists(reservedRoot) ? 1 + count(reservedRoot) : 0
-  return count(path) - hidden + reservedChildren.size
+  if (path !== rootPath) return tree.countBelow(path)
+  const hidden = records.exists(reservedRoot) ? 1 + tree.countBelow(reservedRoot) : 0
+  return tree.countBelow(path) - hidden + reservedChildren.size
 }
 
 /** An ancestor of a subtree that clients are confined to. It shows nothing of the other keys. */

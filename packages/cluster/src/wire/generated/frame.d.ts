@@ -87,6 +87,8 @@ export interface Settings {
     features: string[];
     formerSessionTimeoutMs: number;
     firstEpoch: number;
+    plannedPathBytes: number;
+    plannedStoreBytes: number;
 }
 export declare namespace Settings {
     const codec: () => Codec<Settings, Partial<Settings>>;

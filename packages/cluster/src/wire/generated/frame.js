@@ -579,6 +579,14 @@ export var Settings;
                     w.uint32(152);
                     w.uint64Number(obj.firstEpoch);
                 }
+                if ((obj.plannedPathBytes != null && obj.plannedPathBytes !== 0)) {
+                    w.uint32(160);
+                    w.uint32(obj.plannedPathBytes);
+                }
+                if ((obj.plannedStoreBytes != null && obj.plannedStoreBytes !== 0)) {
+                    w.uint32(168);
+                    w.uint32(obj.plannedStoreBytes);
+                }
                 if (opts.lengthDelimited !== false) {
                     w.ldelim();
                 }
@@ -602,7 +610,9 @@ export var Settings;
                     storeBytes: 0,
                     features: [],
                     formerSessionTimeoutMs: 0,
-                    firstEpoch: 0
+                    firstEpoch: 0,
+                    plannedPathBytes: 0,
+                    plannedStoreBytes: 0
                 };
                 const end = length == null ? reader.len : reader.pos + length;
                 while (reader.pos < end) {
@@ -685,6 +695,14 @@ export var Settings;
                         }
                         case 19: {
                             obj.firstEpoch = reader.uint64Number();
+                            break;
+                        }
+                        case 20: {
+                            obj.plannedPathBytes = reader.uint32();
+                            break;
+                        }
+                        case 21: {
+                            obj.plannedStoreBytes = reader.uint32();
                             break;
                         }
                         default: {

@@ -71,6 +71,7 @@ async function serve(context: Context, flags: Flags): Promise<void> {
   const peer = await context.start({
     ...(await peerOptionsOf(context.flags)),
     ...options,
+    zookeeperLimits: zookeeper !== undefined,
     storage: data === undefined ? undefined : { directory: data, adopt },
     election: { algorithm: election },
     logger: stderrLogger(output, context.flags.verbose ? 'debug' : 'info'),

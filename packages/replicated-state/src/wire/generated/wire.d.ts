@@ -569,6 +569,7 @@ export interface SnapshotNode {
     acl: AclEntry[];
     isNull: boolean;
     lingers: number;
+    data?: Uint8Array<ArrayBuffer>;
 }
 export declare namespace SnapshotNode {
     const codec: () => Codec<SnapshotNode, Partial<SnapshotNode>>;

@@ -4069,6 +4069,10 @@ export var SnapshotNode;
                     w.uint32(32);
                     w.uint32(obj.lingers);
                 }
+                if (obj.data != null) {
+                    w.uint32(42);
+                    w.bytes(obj.data);
+                }
                 if (opts.lengthDelimited !== false) {
                     w.ldelim();
                 }
@@ -4103,6 +4107,10 @@ export var SnapshotNode;
                         }
                         case 4: {
                             obj.lingers = reader.uint32();
+                            break;
+                        }
+                        case 5: {
+                            obj.data = reader.bytes();
                             break;
                         }
                         default: {
