@@ -108,6 +108,7 @@ export class Client {
     const [, timeoutMs, id, password] = [reply.int(), reply.int(), reply.long(), reply.buffer()]
     const isNew = this.#session.id === 0n
     simulation.count(`zookeeper-${timeoutMs === 0 ? 'expired' : isNew ? 'opened' : 'resumed'}`)
+    if (timeoutMs === 0) this.#surroundings.leases.onToldExpired(Number(this.#session.id))
     this.#session = { id, password: password as Uint8Array }
     if (timeoutMs === 0) {
       this.#events = new WatchEvents(simulation)

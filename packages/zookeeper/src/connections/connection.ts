@@ -54,6 +54,8 @@ export class Connection implements Client {
   #handshake: Handshake | undefined
   /** The command that opens or attaches the lease. */
   #command: number | undefined
+  /** Whether the replica has all that was committed when the handshake arrived. */
+  #hasCaughtUp = false
   #session: Session | undefined
   #phase: 'open' | 'finishing' | 'closed' = 'open'
   #isPaused = false
@@ -232,7 +234,7 @@ export class Connection implements Client {
     if (!context.options.peer.isSessionHeld || context.isFull) return
     if (!this.#mayAttempt()) return
     if (!context.isEnabled) return this.#gateway.enableFeature()
-    if (isAhead(handshake, context)) return this.#catchUp(handshake)
+    if (!this.#hasCaughtUp && isAhead(handshake, context)) return this.#catchUp()
     const { action, password } = actionOf(handshake, context)
     this.#command = context.operate({ type: 'lease', action }, (result) =>
       this.#onDecided(result, handshake, password),
@@ -246,12 +248,13 @@ export class Connection implements Client {
     return this.#isAttempting
   }
 
-  /** This replica may only be a moment behind, so it catches up once before it turns the client away. */
-  #catchUp(handshake: Handshake): void {
-    this.#command = this.#context.sync(() => {
+  /** Only a linearizable read tells a client of a faster peer from a client of replaced servers. */
+  #catchUp(): void {
+    this.#command = this.#context.sync((isReadable) => {
       this.#command = undefined
-      if (isAhead(handshake, this.#context)) this.close('client-ahead')
-      else this.wake()
+      this.#hasCaughtUp = isReadable
+      if (isReadable) this.wake()
+      else this.close('client-ahead')
     })
   }
 

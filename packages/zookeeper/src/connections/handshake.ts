@@ -10,16 +10,23 @@ export function negotiatedTimeoutMs({ timeoutMs }: Handshake, settings: GatewayS
   return Math.min(Math.max(timeoutMs, settings.minSessionTimeoutMs), settings.maxSessionTimeoutMs)
 }
 
-/** Whether the client has seen a later state than this replica has. */
-export function isAhead({ lastZxid }: Handshake, { replica }: Context): boolean {
-  return lastZxid > tokenOf(replica.epoch, replica.tree.revision)
+/** Whether the client has seen a later state than this replica has, or a later session. */
+export function isAhead({ lastZxid, sessionId }: Handshake, { replica }: Context): boolean {
+  const { epoch, tree, last } = replica
+  return lastZxid > tokenOf(epoch, tree.revision) || sessionId > tokenOf(epoch, last.index)
 }
 
-/** Only the log decides that a session has expired, so an unknown id is submitted too. */
+/**
+ * Only the log decides that a session has expired, so an unknown id is submitted too.
+ *
+ * The replica must have caught up with the cluster if the client is ahead. A client that is ahead
+ * even then has seen a history that this cluster lacks, so no lease here is the client's.
+ */
 export function actionOf(
   handshake: Handshake,
-  { options, replica }: Context,
+  context: Context,
 ): { action: LeaseAction; password: Uint8Array } {
+  const { options, replica } = context
   const { crypto } = options
   const timeoutMs = negotiatedTimeoutMs(handshake, options)
   const isNew = handshake.sessionId === 0n
@@ -30,6 +37,6 @@ export function actionOf(
     return { action: { type: 'open', secret, timeoutMs, wallMs }, password }
   }
   const handle = Number(handshake.sessionId - tokenOf(replica.epoch, 0))
-  const lease = Number.isSafeInteger(handle) && handle > 0 ? handle : 0
+  const lease = handle > 0 && !isAhead(handshake, context) ? handle : 0
   return { action: { type: 'attach', lease, secret, timeoutMs }, password }
 }

@@ -61,6 +61,7 @@ export class Bench {
   hasQuorum = true
   /** The next operation is refused before it reaches the log. */
   isOverloaded = false
+  refusesReads = false
   lacksDiskSpace = false
   readonly features = ['zookeeper']
   /** The peers that keep a feature from being enabled. */
@@ -159,11 +160,12 @@ export class Bench {
 
   #perform(command: PeerCommand): GatewayInput[] {
     if (command.type === 'renew-leases') return [{ ...command, type: 'leases-renewed' }]
-    if (command.type === 'read') return [{ type: 'readable', id: command.id }]
     if (command.type === 'change-settings') {
       if (this.oldPeers.length === 0) this.features.push(command.change.feature)
       return [{ type: 'settings-answer', id: command.id, lacking: this.oldPeers }]
     }
+    if (command.type === 'read')
+      return [{ type: this.refusesReads ? 'read-refused' : 'readable', id: command.id }]
     if (command.type !== 'operate') return []
     return command.operations.flatMap(({ id, operation }) => this.#operate(id, operation))
   }

@@ -1,5 +1,6 @@
 /**
  * Z3: a lease lasts for its timeout after each confirmed renewal was sent, within the drift bound.
+ * A client is told that its session has expired only after the lease has ended.
  * Z4: the client gives up first. It does so two thirds of the timeout after the gateway last wrote to
  * it. All times are true times, and no client closes its session.
  */
@@ -30,6 +31,11 @@ export class LeaseEnds implements Observer {
 
   onWritten(lease: number, at: number): void {
     this.#update(lease, (known) => ({ writtenAt: Math.max(known.writtenAt, at) }))
+  }
+
+  onToldExpired(lease: number): void {
+    if (this.#leases.get(lease)?.endedAt !== Number.POSITIVE_INFINITY) return
+    this.#simulation.report('Z3', `lease ${lease} has not ended, but its client was told so`)
   }
 
   readonly onNotice = (_run: ProcessRun, notice: ClusterNotice): void => {

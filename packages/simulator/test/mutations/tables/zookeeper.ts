@@ -43,6 +43,18 @@ export const zookeeperMutations: readonly Mutation[] = [
     plan,
   },
   {
+    invariant: 'Z3',
+    name: 'a lagging gateway tells a client that its session has expired',
+    edits: [
+      {
+        file: 'zookeeper/src/connections/connection.ts',
+        find: '!this.#hasCaughtUp && isAhead(handshake, context)',
+        replace: 'false',
+      },
+    ],
+    plan,
+  },
+  {
     invariant: 'Z4',
     name: 'a gateway answers for as long as the lease lasts',
     edits: [
