@@ -104,6 +104,8 @@ matchAcrossCopies(
 export function refusalOf(operation: Operation, refusal: OperationError): QuorateError {
   if (operation.type === 'lease')
     return refusalError(stepsOf(operation)[0]?.path ?? 'the lease', refusal)
+  if (operation.type === 'restore')
+    return refusalError(operation.nodes[refusal.step ?? -1]?.path ?? 'the restore', refusal)
   if (operation.type !== 'transaction') return refusalError(operation.path, refusal)
   const index = refusal.step
   if (index === undefined) return refusalError('the transaction', refusal)

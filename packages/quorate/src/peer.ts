@@ -24,6 +24,7 @@ import { AdminRequests } from './admin/admin-requests.ts'
 import { type AdvanceOptions, advance } from './admin/advance.ts'
 import { ClusterChoice, type KeepClusterOptions } from './admin/cluster-choice.ts'
 import { Features } from './admin/features.ts'
+import { nodeAccess } from './admin/node-access.ts'
 import { type ReconfigureOptions, reconfigure } from './admin/reconfiguration.ts'
 import { type Recovered, type RecoverOptions, recover } from './admin/recovery.ts'
 import { askToRecover, RecoveryServer } from './admin/remote-recovery.ts'
@@ -164,6 +165,14 @@ export class Peer extends PeerEmitter {
     })
     this.#leases = leases
     this.state = new State(cluster, this.#requests, this.#session, clock, { features, leases })
+    nodeAccess.set(this, {
+      view: cluster,
+      restore: (operation, signal) => this.#requests.operate(operation, signal),
+      enable: async (signal) => {
+        const lacking = await this.#admin.changeSettings({ feature: 'zookeeper-2' }, signal)
+        return lacking.map((id) => this.#nameOf(id))
+      },
+    })
     gatewayOpeners.set(this, (options) =>
       this.#host.openGateway(options, (error) => this.#onGatewayWarning(error)),
     )

@@ -55,6 +55,7 @@ export {
   type StrictStep,
 } from './leases/operation.ts'
 export {
+  containerLingerMs,
   defaultLimits,
   keysPerTurn,
   type Limits,
@@ -66,6 +67,7 @@ export {
   maxLimits,
   maxLimits as limitsAtMost,
   maxLongPathBytes,
+  maxOperationBytes,
   maxOperationBytesQueued as operationBytesQueuedAtMost,
   maxOperationsQueued as operationsQueuedAtMost,
   maxPathLevels as pathLevelsAtMost,
@@ -74,6 +76,7 @@ export {
   maxSettingsBytes,
   maxStrictSteps,
   maxTtlMs as ttlMsAtMost,
+  maxWholeNodes,
   minLeaseTimeoutMs,
 } from './limits.ts'
 export { type Counters, epochInForce, hasReached, isAdvancing, maxCounters } from './log/advance.ts'
@@ -101,9 +104,18 @@ export {
   superUser,
 } from './nodes/acl.ts'
 export type { NodeEvent } from './nodes/record-edit.ts'
-export type { NodeRecords } from './nodes/records.ts'
+export { bytesOfRecord, type NodeRecords } from './nodes/records.ts'
 export type { NodeStat } from './nodes/stat.ts'
 export { isNodePath, numberedPath } from './nodes/strict-steps.ts'
+export {
+  highestZxid,
+  type MinCounter,
+  type RestoreOperation,
+  type SavedRecord,
+  sizeOfWholeNode,
+  type WholeNode,
+  wholeNodeProblem,
+} from './nodes/whole-nodes.ts'
 export type { ReplicatedStateOptions } from './options.ts'
 export { Queue } from './queue.ts'
 export { ReplicatedState } from './replicated-state.ts'

@@ -89,6 +89,8 @@ export const maxLeaseSecretLength = 128
 export const maxStrictSteps = 32_768
 /** The most that 0.2.0 reads. A gateway submits more only with the feature `zookeeper-2`. */
 export const maxFormerStrictSteps = 4_096
+/** The nodes that one operation of a restore writes. */
+export const maxWholeNodes = 2_048
 /** A ZooKeeper container stays at least this long, because clients add its first child later. */
 export const containerLingerMs = 60_000
 

@@ -23,7 +23,7 @@ export interface ClusterView extends PlainView, Pick<Cluster, 'watches'> {
   readonly membership: Pick<Cluster['membership'], 'members' | 'get' | 'roundTripMs'>
   readonly state: Pick<
     Cluster['state'],
-    'configuration' | 'commitIndex' | 'appliedIndex' | 'tree' | 'limits' | 'sessions'
+    'configuration' | 'commitIndex' | 'appliedIndex' | 'tree' | 'limits' | 'sessions' | 'replica'
   >
 }
 

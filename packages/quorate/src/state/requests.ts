@@ -391,6 +391,7 @@ function refusalOfEnd(
  * go.
  */
 function hasValue(operation: Operation): boolean {
+  if (operation.type === 'restore') return operation.nodes.length > 0
   return stepsOf(operation).some((step) => 'value' in step || step.type === 'add')
 }
 

@@ -1,7 +1,7 @@
 /** Pending values share buffers, and posting one to another thread would copy its whole buffer. */
 
 import type { ClusterCommand } from '@quorate/cluster'
-import type { LeaseAction, Operation, Step } from '@quorate/replicated-state'
+import type { LeaseAction, Operation, Step, WholeNode } from '@quorate/replicated-state'
 
 /** Returns the command with each value copied to a buffer of its own. */
 export function withOwnBytes(command: ClusterCommand): ClusterCommand {
@@ -12,10 +12,11 @@ export function withOwnBytes(command: ClusterCommand): ClusterCommand {
 
 function own(operation: Operation): Operation {
   if (operation.type === 'lease') return { ...operation, action: ownStep(operation.action) }
+  if (operation.type === 'restore') return { ...operation, nodes: operation.nodes.map(ownStep) }
   if (operation.type !== 'transaction') return ownStep(operation)
   return { ...operation, steps: operation.steps.map(ownStep) }
 }
 
-function ownStep<Of extends Step | LeaseAction>(step: Of): Of {
+function ownStep<Of extends Step | LeaseAction | WholeNode>(step: Of): Of {
   return 'value' in step ? { ...step, value: new Uint8Array(step.value) } : step
 }

@@ -6,6 +6,7 @@ import type { Leases } from '../leases/leases.ts'
 import type { LogTime } from '../log/entry.ts'
 import { type NodeEvent, RecordEdit } from '../nodes/record-edit.ts'
 import type { NodeRecords } from '../nodes/records.ts'
+import type { WholeNode } from '../nodes/whole-nodes.ts'
 import type { Session, Sessions } from '../sessions/sessions.ts'
 import type { KeyValue } from './key-table.ts'
 import {
@@ -110,6 +111,18 @@ export class Edit {
       case 'add':
         return this.#sum(step)
     }
+  }
+
+  /** Writes a key with the kind and version that it had elsewhere. `before` must not be ephemeral. */
+  restore(node: WholeNode, before: KeyValue | undefined): void {
+    const { path, value, version, isContainer, ttlMs } = node
+    this.#put(
+      before?.path ?? path,
+      value,
+      { owner: undefined, isContainer, ttlMs },
+      before,
+      version,
+    )
   }
 
   /** Deletes a key that exists. */
@@ -250,9 +263,14 @@ export class Edit {
     return this.#put(path, value, kind, undefined)
   }
 
-  #put(path: string, value: Uint8Array, kind: Kind, before: KeyValue | undefined): StepOutcome {
+  #put(
+    path: string,
+    value: Uint8Array,
+    kind: Kind,
+    before: KeyValue | undefined,
+    version = (before?.version ?? 0) + 1,
+  ): StepOutcome {
     const { owner, isContainer, ttlMs } = kind
-    const version = (before?.version ?? 0) + 1
     const revision = this.#revision
     // Every change restarts the time to live.
     const expiresAt = ttlMs === undefined ? undefined : this.#time + ttlMs

@@ -10,6 +10,7 @@ import {
   sizeOfAction,
 } from '../leases/operation.ts'
 import { type Limits, maxLimits, maxTransactionPathBytes, maxTtlMs } from '../limits.ts'
+import { type RestoreOperation, restoreProblem, sizeOfRestore } from '../nodes/whole-nodes.ts'
 import { pathProblem } from './paths.ts'
 import { isDecimal } from './sums.ts'
 
@@ -87,7 +88,7 @@ export interface Transaction {
   readonly steps: readonly Step[]
 }
 
-export type Operation = KeyOperation | Transaction | LeaseOperation
+export type Operation = KeyOperation | Transaction | LeaseOperation | RestoreOperation
 
 /** Why the state refused a step: nothing changed. */
 export type StepError =
@@ -115,7 +116,7 @@ export interface Submission {
   readonly operation: Operation
 }
 
-/** `step` is the zero-based index of the transaction step that was refused. */
+/** `step` is the zero-based index of the transaction step or the restored node that was refused. */
 export type OperationError = StepError & { readonly step?: number }
 
 /** What a step did to its key. */
@@ -169,8 +170,9 @@ export type OperationResult =
   /** The operation was sent, but the state that recorded its outcome is gone. Very rare. */
   | { readonly ok: false; readonly unknown: true }
 
-/** The native steps of an operation. Of the lease operations, only `create` has one. */
+/** The native steps of an operation. Of the lease operations, only `create` has one. A restore has none. */
 export function stepsOf(operation: Operation): readonly Step[] {
+  if (operation.type === 'restore') return []
   if (operation.type === 'lease') {
     if (operation.action.type !== 'create') return []
     const { path, value, sequential } = operation.action
@@ -181,6 +183,7 @@ export function stepsOf(operation: Operation): readonly Step[] {
 
 /** Describes why an operation is invalid in any state; undefined if it is valid. */
 export function operationProblem(operation: Operation, limits: Limits): string | undefined {
+  if (operation.type === 'restore') return restoreProblem(operation, limits)
   if (operation.type === 'lease') {
     const [step] = stepsOf(operation)
     return step ? stepProblem(step, limits) : leaseActionProblem(operation.action, limits)
@@ -275,6 +278,7 @@ export function sequentialPath(prefix: string, sequence: number): string {
 /** The approximate size of an operation in memory and on the wire, in bytes. */
 export function sizeOf(operation: Operation): number {
   if (operation.type === 'lease') return sizeOfAction(operation.action)
+  if (operation.type === 'restore') return sizeOfRestore(operation)
   let bytes = 0
   for (const step of stepsOf(operation)) {
     bytes += step.path.length + ('value' in step ? step.value.length : 0) + 32
@@ -288,7 +292,8 @@ export function sizeOf(operation: Operation): number {
  */
 export function weightOf(operation: Operation, size: number): number {
   const isStrict = operation.type === 'lease' && operation.action.type === 'write'
-  const { length } = isStrict ? operation.action.steps : stepsOf(operation)
+  const steps = isStrict ? operation.action.steps : stepsOf(operation)
+  const { length } = operation.type === 'restore' ? operation.nodes : steps
   return Math.max(1, length) + Math.floor(size / bytesPerOperation)
 }
 

@@ -26,6 +26,7 @@ import type {
 import { epochOf, nowhere } from '../log/entry.ts'
 import { postponeExpiry } from '../nodes/lingering.ts'
 import { NodeRecords } from '../nodes/records.ts'
+import { applyRestore } from '../nodes/restoring.ts'
 import { Session, Sessions } from '../sessions/sessions.ts'
 import { appended, type ChangeBatch, Edit, type Write } from './edit.ts'
 import { type Operation, operationProblem, type StepOutcome, stepsOf } from './operation.ts'
@@ -236,6 +237,11 @@ export class Replica {
     const session = this.#admit(entry)
     if (session === undefined) return undefined
     const { operation } = entry
+    if (operation.type === 'restore') {
+      const { outcome, batch } = applyRestore(this, operation)
+      session.outcomes.push(outcome)
+      return batch
+    }
     if (operation.type !== 'lease') return yield* this.#perform(operation, session)
     const done = yield* this.#leaseActions.perform(operation.action, this.#last.index + 1)
     session.outcomes.push(done.outcome)

@@ -2,11 +2,14 @@
  * The changes that one edit makes to the node records, and the events that they cause. Each method
  * runs just before the tree changes. Nothing is stored until `commit`, so there is nothing to undo.
  */
+import { equals } from 'uint8arrays/equals'
 import { childOf, parentOf, rootPath } from '../kv/paths.ts'
 import type { Sliced } from '../kv/sliced.ts'
 import type { Tree } from '../kv/tree.ts'
 import type { Acl } from './acl.ts'
 import { bytesOfRecord, type NodeRecord, type NodeRecords, newRecord } from './records.ts'
+import type { Zxids } from './stat.ts'
+import type { SavedRecord, WholeNode } from './whole-nodes.ts'
 
 /** A change as ZooKeeper reports it. Unlike a `Change`, it covers implicit parents too. */
 export interface NodeEvent {
@@ -23,6 +26,9 @@ export class RecordEdit {
   readonly #revision: number
   readonly #wallMs: number
   readonly #changed = new Map<string, NodeRecord | undefined>()
+  /** The saved records of the nodes that a restore is about to create. */
+  #expected: Map<string, SavedRecord> | undefined
+  #hidesDeletions = false
 
   constructor(tree: Tree, records: NodeRecords, wallMs: number) {
     this.#tree = tree
@@ -57,6 +63,49 @@ export class RecordEdit {
     this.events[this.events.length - 2] = { type: 'created', path, acl }
   }
 
+  /** Gives a node this record when it is created, whether as a key or as an implicit parent. */
+  expect(path: string, saved: SavedRecord): void {
+    this.#expected ??= new Map()
+    this.#expected.set(path, saved)
+  }
+
+  /** Gives a node that exists this record. */
+  overwrite({ path, value }: WholeNode, saved: SavedRecord): void {
+    if (path === rootPath) this.#restoreRootData(saved.isNull ? undefined : value)
+    const present = this.of(path)
+    // A lower number would put a new waiter ahead of the client that holds a lock.
+    const keepsCounter = saved.childrenCreated < present.childrenCreated && this.#hasWaiter(path)
+    const { childrenCreated } = keepsCounter ? present : saved
+    this.replace({ ...this.#restored(present, saved), childrenCreated })
+  }
+
+  /** The node must exist. */
+  raiseCounter(path: string, childrenCreated: number): void {
+    const record = this.of(path)
+    if (record.childrenCreated < childrenCreated) this.replace({ ...record, childrenCreated })
+  }
+
+  /** From now on, a deletion leaves a restored parent its original zxid. */
+  hideDeletions(): void {
+    this.#hidesDeletions = true
+  }
+
+  #restoreRootData(data: Uint8Array | undefined): void {
+    const present = this.of(rootPath).data
+    const isSame = data && present ? equals(data, present) : data === present
+    if (!isSame) this.setRootData(data)
+  }
+
+  /** Whether the node has a numbered ephemeral child. */
+  #hasWaiter(path: string): boolean {
+    const isOwned = (name: string) => this.#tree.get(childOf(path, name))?.owner !== undefined
+    return this.#tree.children(path).some((name) => /\d{10}$/.test(name) && isOwned(name))
+  }
+
+  #restored(record: NodeRecord, saved: SavedRecord): NodeRecord {
+    return { ...record, ...saved, acl: this.#records.shared(saved.acl) }
+  }
+
   beforePut(path: string): void {
     if (this.#records.exists(path)) this.#onChanged(this.of(path))
     else this.#onCreated(path)
@@ -86,15 +135,23 @@ export class RecordEdit {
   #onCreated(path: string): void {
     const above = parentOf(path)
     if (!this.#records.exists(above)) this.#onCreated(above)
-    this.#note('created', newRecord(path, this.#revision, this.#wallMs))
+    const record = newRecord(path, this.#revision, this.#wallMs)
+    const saved = this.#expected?.get(path)
+    this.#note('created', saved === undefined ? record : this.#restored(record, saved))
     const parent = this.of(above)
+    const childrenChanged = this.#revision
+    // The saved record of a parent already counts its saved children.
+    if (saved !== undefined && parent.zxids?.childrenChanged !== undefined) {
+      return this.#note('children-changed', { ...parent, childrenChanged })
+    }
     const childrenCreated = parent.childrenCreated + 1
-    this.#note('children-changed', { ...parent, childrenCreated, childrenChanged: this.#revision })
+    const changed = withoutZxid(parent, 'childrenChanged')
+    this.#note('children-changed', { ...changed, childrenCreated, childrenChanged })
   }
 
   #onChanged(record: NodeRecord): void {
     this.#note('changed', {
-      ...record,
+      ...withoutZxid(record, 'changed'),
       changed: this.#revision,
       changedAt: this.#wallMs,
       dataChanges: record.dataChanges + 1,
@@ -122,11 +179,20 @@ export class RecordEdit {
   #onDeleted(path: string): void {
     this.events.push({ type: 'deleted', path, acl: this.of(path).acl })
     this.#changed.set(path, undefined)
-    this.#note('children-changed', { ...this.of(parentOf(path)), childrenChanged: this.#revision })
+    const parent = this.of(parentOf(path))
+    const changed = this.#hidesDeletions ? parent : withoutZxid(parent, 'childrenChanged')
+    this.#note('children-changed', { ...changed, childrenChanged: this.#revision })
   }
 
   #note(type: NodeEvent['type'], record: NodeRecord): void {
     this.replace(record)
     this.events.push({ type, path: record.path, acl: record.acl })
   }
+}
+
+/** Drops an original zxid of a restored node, so that clients see the revision that replaces it. */
+function withoutZxid(record: NodeRecord, name: keyof Zxids): NodeRecord {
+  if (record.zxids?.[name] === undefined) return record
+  const { [name]: _dropped, ...zxids } = record.zxids
+  return { ...record, zxids }
 }

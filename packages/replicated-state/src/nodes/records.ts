@@ -1,13 +1,13 @@
 /**
  * What ZooKeeper knows about a node and a key does not hold. A *node* is a key, an implicit parent or
- * the root. Records begin with the first lease that a gateway opens, so other clusters pay nothing
- * for them. A node that has not changed since then has no record, and reads as fixed defaults.
+ * the root. Records begin with the first lease that a gateway opens or with a restore, so other clusters
+ * pay nothing for them. A node that has not changed since then has no record, and reads as fixed defaults.
  */
 import { tokenOf } from '@quorate/kernel'
 import { rootPath } from '../kv/paths.ts'
 import type { Tree } from '../kv/tree.ts'
 import { type Acl, openAcl, sizeOfIdentities } from './acl.ts'
-import type { NodeHistory, NodeStat } from './stat.ts'
+import type { NodeHistory, NodeStat, Zxids } from './stat.ts'
 
 /** Immutable; a change replaces it. */
 export interface NodeRecord extends NodeHistory {
@@ -26,6 +26,9 @@ export interface EpochStart {
   readonly epoch: number
   readonly revision: number
 }
+
+/** The position in this list is the number on the wire. */
+export const lingerKinds = [undefined, 'container', 'ttl'] as const
 
 const recordBytes = 192
 const maxSharedAcls = 1_024
@@ -73,6 +76,11 @@ export class NodeRecords {
     return revision === 0 ? 0n : tokenOf(this.epochOf(revision), revision)
   }
 
+  /** One of a node's zxids, as ZooKeeper's clients see it. */
+  shownZxid(history: NodeHistory, name: keyof Zxids): bigint {
+    return history.zxids?.[name] ?? this.zxidOf(history[name])
+  }
+
   exists(path: string): boolean {
     return path === rootPath || this.#tree.has(path) || this.#tree.hasChildren(path)
   }
@@ -107,6 +115,7 @@ export class NodeRecords {
       children: this.#tree.countChildren(record.path),
       dataBytes: (key?.value ?? record.data)?.length ?? 0,
       owner: key?.owner ?? 0,
+      ...(record.zxids && { zxids: record.zxids }),
     }
   }
 
@@ -150,7 +159,7 @@ export function newRecord(path: string, revision: number, wallMs: number): NodeR
   }
 }
 
-export function bytesOfRecord(record: NodeRecord | undefined): number {
+export function bytesOfRecord(record: Pick<NodeRecord, 'acl' | 'data'> | undefined): number {
   if (record === undefined) return 0
   return recordBytes + sizeOfIdentities(record.acl) + (record.data?.length ?? 0)
 }

@@ -8,11 +8,9 @@ import {
   leaseRefusals,
 } from '../leases/operation.ts'
 import { maxLongPathBytes } from '../limits.ts'
-import type { NodeRecord, NodeRecords } from '../nodes/records.ts'
+import { lingerKinds, type NodeRecord, type NodeRecords } from '../nodes/records.ts'
 import type { Snapshot, SnapshotKey, LeaseOutcome as WireOutcome } from '../wire/generated/wire.js'
 import { isNumber } from '../wire/ranges.ts'
-
-const lingerKinds = [undefined, 'container', 'ttl'] as const
 
 /** The fields for the snapshot's head. */
 export function wireLeases({ leases, records }: Replica): Partial<Snapshot> {
@@ -74,6 +72,7 @@ export function readLeaseOutcome(wire: WireOutcome): LeaseOutcome | undefined {
   return wire.hasNodes ? { nodes } : {}
 }
 
+/** Skips a node's `zxids`, of which any 64 bits are valid. */
 function areNumbers(fields: object): boolean {
-  return Object.values(fields).every(isNumber)
+  return Object.entries(fields).every(([name, value]) => name === 'zxids' || isNumber(value))
 }

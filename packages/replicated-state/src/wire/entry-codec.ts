@@ -28,6 +28,7 @@ import {
 } from './generated/wire.js'
 import { readLeaseAction, wireLeaseAction } from './lease-codec.ts'
 import { isId, isNumber, isVoterCount } from './ranges.ts'
+import { readRestore, wireRestore } from './restore-codec.ts'
 
 const decodeOptions = {
   limits: { configuration: { voters: maxVoters } },
@@ -94,6 +95,7 @@ export function decodeEntry(bytes: Uint8Array): Decoded | undefined {
 /** @internal */
 export function wireOperation(operation: Operation): WireOperation {
   if (operation.type === 'lease') return { lease: wireLeaseAction(operation.action) }
+  if (operation.type === 'restore') return { restore: wireRestore(operation) }
   if (operation.type !== 'transaction') return wireStep(operation)
   return { transaction: { steps: operation.steps.map(wireStep) } }
 }
@@ -104,6 +106,7 @@ export function readOperation(wire: WireOperation): Operation | undefined {
     const action = readLeaseAction(wire.lease)
     return action && { type: 'lease', action }
   }
+  if (wire.restore !== undefined) return readRestore(wire.restore)
   if (wire.transaction === undefined) {
     const step = readStep(wire)
     return step?.type === 'check' || step?.type === 'check-revision' ? undefined : step

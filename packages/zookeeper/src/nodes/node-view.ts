@@ -46,8 +46,8 @@ export function nodeAt({ tree, records }: Replica, path: string): Node | undefin
   const data = record.data ?? (record.isNull ? undefined : tree.get(path)?.value)
   const stat = records.statOf(record)
   if (path !== rootPath || records.exists(reservedRoot)) return { stat, acl: record.acl, data }
-  const counts = { children: stat.children + 1, childrenCreated: stat.childrenCreated + 1 }
-  return { stat: { ...stat, ...counts }, acl: record.acl, data }
+  // As in ZooKeeper, `/zookeeper` is a child that was never created, so an empty root has cversion -1.
+  return { stat: { ...stat, children: stat.children + 1 }, acl: record.acl, data }
 }
 
 export function childrenAt({ tree, records }: Replica, path: string): readonly string[] {

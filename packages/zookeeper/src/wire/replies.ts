@@ -39,12 +39,12 @@ export function writeEvent(writer: JuteWriter, type: NodeEvent['type'], path: st
 
 export function writeStat(writer: JuteWriter, stat: NodeStat, records: NodeRecords): void {
   const owner = stat.owner === 0 ? 0n : tokenOf(records.epochOf(stat.created), stat.owner)
-  writer.long(records.zxidOf(stat.created)).long(records.zxidOf(stat.changed))
+  writer.long(records.shownZxid(stat, 'created')).long(records.shownZxid(stat, 'changed'))
   writer.long(BigInt(stat.createdAt)).long(BigInt(stat.changedAt))
   // ZooKeeper's cversion counts the creations and the deletions of children.
   writer.int(stat.dataChanges).int(2 * stat.childrenCreated - stat.children)
   writer.int(stat.aclChanges).long(owner).int(stat.dataBytes).int(stat.children)
-  writer.long(records.zxidOf(stat.childrenChanged))
+  writer.long(records.shownZxid(stat, 'childrenChanged'))
 }
 
 /** Writes the header of a step of a multi. */

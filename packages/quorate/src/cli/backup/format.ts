@@ -1,10 +1,15 @@
 /**
  * The backup format: lines of JSON. A header comes first, then one line for each key, and last the
  * SHA-256 of all bytes before that line. A file that was cut short therefore has no checksum.
+ *
+ * Version 2 has a record for each of ZooKeeper's nodes, and lines for the nodes that are not keys. A
+ * cluster without records gets version 1, which 0.2.0 can restore.
  */
 import { createHash } from 'node:crypto'
 import { pipe } from 'it-pipe'
 import { exitCodes, Failure } from '../failure.ts'
+import type { Contents, SavedKey } from './contents.ts'
+import { isCount, keyOf, lineOf } from './lines.ts'
 
 export interface Header {
   /** The cluster's name and id. */
@@ -16,40 +21,34 @@ export interface Header {
   readonly sequence: number
   readonly createdAt: string
   readonly keys: number
+  /** Missing in a backup of 0.2.0. */
+  readonly hasVersions?: true
+  /** How many nodes are not keys: the root and the implicit parents. Only version 2 has it. */
+  readonly parents?: number
 }
 
-export interface SavedKey {
-  readonly path: string
-  readonly value: Uint8Array
-  readonly isContainer: boolean
-  readonly ttlMs: number | undefined
-}
-
-export interface Backup {
+export interface Backup extends Contents {
   readonly header: Header
-  readonly keys: readonly SavedKey[]
   readonly sha256: string
 }
 
 const format = 'quorate-backup'
-const version = 1
+const versions = { keys: 1, nodes: 2 }
 const start = Buffer.from(`{"format":"${format}"`)
 const lineFeed = 0x0a
 const targetChunkBytes = 256 * 1024
-/** More than the largest value in base64. */
-const maxLineBytes = 4 * 1024 * 1024
+/** More than the largest value in base64, with the longest ACL. */
+const maxLineBytes = 16 * 1024 * 1024
 
-/** Yields the bytes of a backup. `header.keys` must be the number of keys. */
+/** Yields the bytes of a backup. The header must count the keys and the parents among them. */
 export function encodeBackup(header: Header, keys: Iterable<SavedKey>): Iterable<Buffer> {
   return pipe(linesOf(header, keys), inChunks, withChecksum)
 }
 
 function* linesOf(header: Header, keys: Iterable<SavedKey>): Generator<string> {
+  const version = header.parents === undefined ? versions.keys : versions.nodes
   yield JSON.stringify({ format, version, ...header })
-  for (const { path, value, isContainer, ttlMs } of keys) {
-    const base64 = Buffer.from(value).toString('base64')
-    yield JSON.stringify({ path, value: base64, isContainer: isContainer || undefined, ttlMs })
-  }
+  for (const key of keys) yield lineOf(key)
 }
 
 function* inChunks(lines: Iterable<string>): Generator<Buffer> {
@@ -123,7 +122,7 @@ async function collect(lines: AsyncIterable<Buffer>): Promise<Backup> {
   for await (const line of lines) {
     if (sha256 !== undefined) throw damaged('there is data after its checksum')
     if (header === undefined) header = headerOf(recordOf(line, 1))
-    else if (keys.length < header.keys) keys.push(keyOf(line, keys.length + 2))
+    else if (keys.length < linesIn(header)) keys.push(readKey(line, keys.length + 2, header))
     else {
       sha256 = hash.digest('hex')
       if (line.toString() !== checksumLine(sha256)) throw damaged('its checksum does not match')
@@ -133,8 +132,20 @@ async function collect(lines: AsyncIterable<Buffer>): Promise<Backup> {
   }
   if (header === undefined) throw damaged('it is empty')
   if (sha256 === undefined)
-    throw damaged(`it ends after ${keys.length} of ${header.keys} keys, without a checksum`)
-  return { header, keys, sha256 }
+    throw damaged(`it ends after ${keys.length} of ${linesIn(header)} keys, without a checksum`)
+  if (header.parents === undefined) return { header, keys, sha256 }
+  const parents = keys.filter(({ version }) => version === 0)
+  return { header, keys: keys.filter(({ version }) => version !== 0), parents, sha256 }
+}
+
+function linesIn({ keys, parents = 0 }: Header): number {
+  return keys + parents
+}
+
+function readKey(line: Buffer, number: number, { parents }: Header): SavedKey {
+  const key = keyOf(recordOf(line, number))
+  if (key !== undefined && (key.record === undefined) === (parents === undefined)) return key
+  throw damaged(`line ${number} is not a key`)
 }
 
 function recordOf(line: Buffer, number: number): Record<string, unknown> {
@@ -145,28 +156,21 @@ function recordOf(line: Buffer, number: number): Record<string, unknown> {
   }
 }
 
-function isCount(value: unknown): value is number {
-  return Number.isSafeInteger(value) && (value as number) >= 0
-}
-
 function headerOf(record: Record<string, unknown>): Header {
   if (!isCount(record.version)) throw damaged('its header has no format version')
-  if (record.version !== version) {
-    const text = `the backup has format version ${record.version}, and this release reads ${version}; use the release that wrote it`
+  if (record.version !== versions.keys && record.version !== versions.nodes) {
+    const text = `the backup has format version ${record.version}, and this release reads ${versions.keys} and ${versions.nodes}; use the release that wrote it`
     throw new Failure(exitCodes.damaged, text)
   }
-  const { cluster, clusterId, epoch, revision, sequence, createdAt, keys } = record
+  const { cluster, clusterId, epoch, revision, sequence, createdAt, keys, parents } = record
+  const hasNodes = record.version === versions.nodes
   const isValid =
     [cluster, clusterId, createdAt].every((text) => typeof text === 'string') &&
-    [epoch, revision, sequence, keys].every(isCount)
+    [epoch, revision, sequence, keys, hasNodes ? parents : 0].every(isCount)
   if (!isValid) throw damaged('its header is incomplete')
-  return { cluster, clusterId, epoch, revision, sequence, createdAt, keys } as Header
-}
-
-function keyOf(line: Buffer, number: number): SavedKey {
-  const { path, value, isContainer, ttlMs } = recordOf(line, number)
-  const isValid =
-    typeof path === 'string' && typeof value === 'string' && (ttlMs === undefined || isCount(ttlMs))
-  if (!isValid) throw damaged(`line ${number} is not a key`)
-  return { path, value: Buffer.from(value, 'base64'), isContainer: isContainer === true, ttlMs }
+  const added = {
+    ...(record.hasVersions === true && { hasVersions: true }),
+    ...(hasNodes && { parents }),
+  }
+  return { cluster, clusterId, epoch, revision, sequence, createdAt, keys, ...added } as Header
 }

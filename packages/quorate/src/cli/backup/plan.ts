@@ -1,10 +1,12 @@
 /** Decides what a restore must change, and refuses one that could not finish. */
+import { bytesOfRecord, openAcl, rootPath } from '@quorate/replicated-state'
 import type { KeyValue } from '../../index.ts'
 import { exitCodes, Failure } from '../failure.ts'
 import { counted, shownBytes } from '../terminal/text.ts'
-import type { Backup, SavedKey } from './format.ts'
+import type { Contents, SavedKey } from './contents.ts'
+import type { Backup } from './format.ts'
 import { isMarker, restoreMarker } from './markers.ts'
-import { ancestorsOf, lastingKeys } from './selection.ts'
+import { lastingKeys, nodePathsOf } from './selection.ts'
 
 export interface Target {
   /** All keys of the cluster, each before the keys below it. */
@@ -12,6 +14,8 @@ export interface Target {
   readonly maxStoreBytes: number
   /** Whether the user allows the loss of existing keys. */
   readonly mayReplace: boolean
+  /** Whether the cluster will keep a record for each node. @default false */
+  readonly hasRecords?: boolean
 }
 
 export function refusal(problem: string): Failure {
@@ -25,7 +29,8 @@ export function refusal(problem: string): Failure {
  *
  * @throws Failure
  */
-export function planRestore(backup: Backup, { keys, maxStoreBytes, mayReplace }: Target): string[] {
+export function planRestore(backup: Omit<Backup, 'header'>, target: Target): string[] {
+  const { keys, maxStoreBytes, mayReplace } = target
   const existing = lastingKeys(keys)
   const marker = keys.find(({ path }) => path === restoreMarker)
   const isResumed = marker !== undefined && Buffer.from(marker.value).toString() === backup.sha256
@@ -43,14 +48,13 @@ export function planRestore(backup: Backup, { keys, maxStoreBytes, mayReplace }:
     const found = `${counted(foreign.length, noun)}, such as ${foreign[0]?.path}`
     throw refusal(`the cluster already has ${found}; to replace all keys, pass --replace`)
   }
-  const ephemeral = keys.filter(({ owner, path }) => owner !== undefined && !isMarker(path))
-  const owned = new Set(ephemeral.map(({ path }) => path))
-  for (const { path } of backup.keys) {
-    const obstacle = [path, ...ancestorsOf(path)].find((one) => owned.has(one))
-    if (obstacle === undefined) continue
-    throw refusal(`the ephemeral key ${obstacle} is in the way of ${path}; stop its owner first`)
+  const paths = nodePathsOf(backup.keys)
+  const obstacle = ephemeralKeys(keys).find(({ path }) => paths.has(path))?.path
+  if (obstacle !== undefined) {
+    const blocked = backup.keys.find(({ path }) => `${path}/`.startsWith(`${obstacle}/`))?.path
+    throw refusal(`the ephemeral key ${obstacle} is in the way of ${blocked}; stop its owner first`)
   }
-  const bytes = storeBytesOf([...backup.keys, ...ephemeral]) + markerBytes
+  const bytes = neededBytes(backup, target)
   if (bytes > maxStoreBytes) {
     const sizes = `${shownBytes(bytes)}, and the cluster's limit is ${shownBytes(maxStoreBytes)}`
     throw refusal(`the keys need ${sizes}; raise storeBytes with \`quorate reconfigure\``)
@@ -63,15 +67,33 @@ export function planRestore(backup: Backup, { keys, maxStoreBytes, mayReplace }:
 
 /** The space that the restore's own keys take. */
 const markerBytes = 1_600
+/** Those keys, their parent and the root. */
+const markerNodes = 4
+
+function ephemeralKeys(keys: readonly KeyValue[]): KeyValue[] {
+  return keys.filter(({ owner, path }) => owner !== undefined && !isMarker(path))
+}
+
+/** The size of the store just before the restore ends. */
+export function neededBytes({ keys, parents = [] }: Contents, target: Target): number {
+  const all = [keys, ephemeralKeys(target.keys)].flat()
+  if (target.hasRecords !== true) return storeBytesOf(all) + markerBytes
+  const plainBytes = bytesOfRecord({ acl: openAcl })
+  let bytes = storeBytesOf(all, plainBytes) + markerBytes + markerNodes * plainBytes
+  for (const { path, value, record } of [keys, parents].flat()) {
+    if (record !== undefined) bytes += bytesOfRecord(record) - plainBytes
+    if (path === rootPath) bytes += value.length
+  }
+  return bytes
+}
 
 /** Counts as "Store size" in docs/reference/api.md does. */
-export function storeBytesOf(keys: readonly Pick<SavedKey, 'path' | 'value'>[]): number {
-  const nodes = new Set<string>()
+export function storeBytesOf(
+  keys: readonly Pick<SavedKey, 'path' | 'value'>[],
+  recordBytes = 0,
+): number {
   let bytes = 0
-  for (const { path, value } of keys) {
-    bytes += value.length + 256
-    for (const node of [path, ...ancestorsOf(path)]) nodes.add(node)
-  }
-  for (const node of nodes) bytes += 2 * node.length + 256
+  for (const { value } of keys) bytes += value.length + 256
+  for (const node of nodePathsOf(keys)) bytes += 2 * node.length + 256 + recordBytes
   return bytes
 }

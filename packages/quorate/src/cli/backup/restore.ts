@@ -3,35 +3,55 @@
  * a restore is not atomic. Instead every step can be repeated, and a marker key shows until the
  * last step that the restore is unfinished.
  */
-import type { Peer } from '../../peer.ts'
+import { tokenOf } from '@quorate/kernel'
+import { highestZxid, type Limits, wholeNodeProblem } from '@quorate/replicated-state'
+import type { Cursor, KeyValue } from '../../index.ts'
 import { realTime } from '../../real-time.ts'
 import { exitCodes, Failure, failureOf, hasCode } from '../failure.ts'
 import { readSubtree } from '../subtree.ts'
-import type { Backup, SavedKey } from './format.ts'
+import { asWholeNode } from './batches.ts'
+import type { Contents } from './contents.ts'
+import type { Header } from './format.ts'
+import { hasLaterVersions, lossOfKeysOnly, oldBackupWarning, protectedNodeOf } from './losses.ts'
 import { restoreMarker, restoreOwner } from './markers.ts'
-import { planRestore, refusal } from './plan.ts'
+import { neededBytes, planRestore, refusal } from './plan.ts'
+import { safeCounters } from './safe-counters.ts'
 import { countersFor } from './tokens.ts'
+import {
+  accessTo,
+  deleteKeys,
+  operate,
+  raiseCounters,
+  type Writer,
+  writeKeys,
+  writeNodes,
+} from './writing.ts'
 
-type AbortOptions = { readonly signal: AbortSignal }
-
-export interface Restoring {
-  readonly peer: Peer
-  readonly backup: Backup
+export interface Restoring extends Writer {
+  /** An import has no header. */
+  readonly backup: Contents & { readonly header?: Header; readonly sha256: string }
   readonly mayReplace: boolean
+  /** Whether to write only keys and values, which enables no feature for whole nodes. */
+  readonly isKeysOnly: boolean
   /** A fencing token that all later ones must exceed. */
   readonly aboveToken: bigint | undefined
-  /** Runs one request with a time limit. */
-  readonly ask: <T>(request: (options: AbortOptions) => Promise<T>) => Promise<T>
-  readonly progress: (what: string, done: number, total: number) => void
 }
 
-/** How much is in flight at once. More would delay the application's own writes. */
-const maxBatch = { keys: 512, bytes: 2 * 1024 * 1024 }
+/** Whole nodes; keys and then safe counters, for a backup of 0.2.0; or only keys. */
+type Method = 'nodes' | 'counters' | 'keys'
 
-export async function restore(restoring: Restoring): Promise<void> {
-  const { peer, backup, mayReplace, aboveToken, ask } = restoring
+interface Plan {
+  readonly method: Method
+  readonly obsolete: readonly string[]
+  /** Why the method is `keys`, if the backup needs more. */
+  readonly reason?: string | undefined
+}
+
+/** Returns a warning if the cluster has not got everything that its clients could see before. */
+export async function restore(restoring: Restoring): Promise<string | undefined> {
+  const { peer, ask } = restoring
   const { state } = peer
-  requireFit(peer, backup.keys)
+  requireFit(restoring.backup, limitsFor(restoring, restoring.isKeysOnly ? 'keys' : 'nodes'))
   await ask((options) =>
     state.create(restoreOwner, new Uint8Array(), { ...options, ephemeral: true }),
   ).catch((error) => {
@@ -39,108 +59,125 @@ export async function restore(restoring: Restoring): Promise<void> {
   })
   const session = state.session.signal
   const { keys, cursor } = await ask((options) => readSubtree(peer, '/', options))
-  const maxStoreBytes = peer.inspect().store.bytesAtMost
-  const obsolete = planRestore(backup, { keys, maxStoreBytes, mayReplace })
+  const plan = await prepare(restoring, keys)
   // Tokens rise first, so that no holder ever sees restored data with a token from before.
-  const target = { ...cursor, sequence: peer.inspect().log.sequence }
-  const counters = countersFor({
-    header: backup.header,
-    target,
-    aboveToken,
-    nowMs: realTime.dateNow(),
-  })
-  if (counters !== undefined) await ask((options) => peer.advance({ ...counters, ...options }))
+  await raiseTokens(restoring, cursor)
   // Without its session this restore no longer excludes another.
   const owning: Restoring = {
     ...restoring,
     ask: (request) => ask(({ signal }) => request({ signal: AbortSignal.any([signal, session]) })),
   }
   try {
-    await owning.ask((options) => state.set(restoreMarker, Buffer.from(backup.sha256), options))
-    await replaceKeys(owning, obsolete)
-    await owning.ask((options) => state.delete(restoreMarker, options))
+    await write(owning, plan)
   } catch (error) {
     const { exitCode, message } = failureOf(error)
     const text = `the restore is unfinished: ${message}. Run the same command again to finish it`
     throw new Failure(exitCode || exitCodes.failed, text)
   }
+  return warningOf(restoring.backup, plan)
 }
 
-/** Checks each key against the cluster's limits, by building a step that is never committed. */
-function requireFit({ state }: Peer, keys: readonly SavedKey[]): void {
-  for (const { path, value, isContainer, ttlMs } of keys) {
-    try {
-      state.transaction().create(path, value, { container: isContainer, ttlMs })
-    } catch (error) {
-      throw refusal(`${failureOf(error).message}; see \`quorate reconfigure --limits\``)
-    }
+function isOld({ header }: Restoring['backup']): boolean {
+  return header !== undefined && header.hasVersions !== true
+}
+
+/** Checks the restore against the cluster's keys, and then enables the feature if it is needed. */
+async function prepare(restoring: Restoring, keys: readonly KeyValue[]): Promise<Plan> {
+  const { peer, backup, mayReplace, ask } = restoring
+  const { view, enable } = accessTo(peer)
+  const targetFor = (method: Method) => ({
+    keys,
+    mayReplace,
+    maxStoreBytes: limitsFor(restoring, method).storeBytes,
+    hasRecords:
+      view.state.replica.records.areKept ||
+      method === 'counters' ||
+      (method === 'nodes' && backup.parents !== undefined),
+  })
+  const keysOnly = (reason?: string): Plan => {
+    requireFit(backup, limitsFor(restoring, 'keys'))
+    return { method: 'keys', obsolete: planRestore(backup, targetFor('keys')), reason }
   }
-}
-
-async function replaceKeys(restoring: Restoring, obsolete: readonly string[]): Promise<void> {
-  const { peer, backup } = restoring
-  const { state } = peer
-  const deletions = obsolete.map((path) => ({ path, value: new Uint8Array() }))
-  await inBatches(restoring, 'Deleting', deletions, ({ path }, options) =>
-    // A container goes with its last key, and a TTL key may expire.
-    state.delete(path, options).catch((error) => {
-      if (!hasCode(error, 'ERR_QUORATE_KEY_MISSING')) throw error
-    }),
+  if (restoring.isKeysOnly) return keysOnly('--keys-only was given')
+  const method = isOld(backup) ? 'counters' : 'nodes'
+  const isEnabled = peer.features.has('zookeeper-2')
+  const isPlain =
+    method === 'nodes' && backup.parents === undefined && !hasLaterVersions(backup.keys)
+  const target = targetFor(method)
+  // Enabling the feature shuts out earlier releases, so a backup that does not need it avoids it.
+  const isAvoidable = isPlain && !isEnabled && fits(restoring, targetFor('keys'))
+  if (isAvoidable && limitProblem(backup, view.settings.limits) === undefined) return keysOnly()
+  if (method === 'counters' && !fits(restoring, target)) {
+    return keysOnly('the store has no space for the counters; raise storeBytes and restore again')
+  }
+  const obsolete = planRestore(backup, target)
+  const lacking = isEnabled ? [] : await ask(({ signal }) => enable(signal))
+  if (lacking.length === 0) return { method, obsolete }
+  const problem = `these peers run an earlier release: ${lacking.join(', ')}`
+  if (backup.header === undefined) throw refusal(`${problem}; upgrade them first`)
+  const exposed = protectedNodeOf(backup)?.path
+  if (exposed === undefined) return keysOnly(`${problem}; upgrade them and restore again`)
+  throw refusal(
+    `the ACL of ${exposed} cannot be restored while ${problem}; upgrade them, or pass --keys-only to open all nodes to every client`,
   )
-  // Values that shrink go first, so that the store never exceeds its final size.
-  const grows = ({ path, value }: SavedKey) =>
-    value.length >= (state.local.get(path)?.value.length ?? 0)
-  const groups = Object.groupBy(backup.keys, (key) => (grows(key) ? groupOf(key) : 'first'))
-  const ordered = (['first', 'other', 'items', 'delayed'] as const).flatMap(
-    (one) => groups[one] ?? [],
-  )
-  await inBatches(restoring, 'Restoring', ordered, (key, options) => write(peer, key, options))
 }
 
-/**
- * A running worker may finish a queue's item as soon as it exists. Items therefore go last, or their
- * other keys would be written after that, and stay for ever.
- */
-function groupOf({ path }: SavedKey): 'items' | 'delayed' | 'other' {
-  const folder = /^\/recipes\/(?:escaped\/)?queues\/[^/]+\/(items|delayed)\//.exec(path)?.[1]
-  return folder === 'items' || folder === 'delayed' ? folder : 'other'
+function fits(restoring: Restoring, target: Parameters<typeof neededBytes>[1]): boolean {
+  return neededBytes(restoring.backup, target) <= target.maxStoreBytes
 }
 
-/** Never uses a plain `set`, which would make a persistent key of a TTL key that has just expired. */
-async function write({ state }: Peer, key: SavedKey, options: AbortOptions): Promise<unknown> {
-  const { path, value, isContainer, ttlMs } = key
-  for (;;) {
-    const present = state.local.get(path)
-    // Leave an equal key alone, so that its watchers see no change.
-    if (present && ttlMs === undefined && Buffer.compare(present.value, value) === 0) return
-    try {
-      return present === undefined
-        ? await state.create(path, value, { ...options, container: isContainer, ttlMs })
-        : await state.set(path, value, { ...options, ifVersion: present.version })
-    } catch (error) {
-      const isRace =
-        hasCode(error, 'ERR_QUORATE_KEY_EXISTS') || hasCode(error, 'ERR_QUORATE_VERSION_MISMATCH')
-      if (!isRace) throw error
-    }
+/** Enabling the feature may raise the limits. */
+function limitsFor({ peer }: Restoring, method: Method): Limits {
+  const { limits, plannedLimits = limits } = accessTo(peer).view.settings
+  return method === 'keys' ? limits : plannedLimits
+}
+
+function requireFit(contents: Contents, limits: Limits): void {
+  const problem = limitProblem(contents, limits)
+  if (problem !== undefined) throw refusal(`${problem}; see \`quorate reconfigure --limits\``)
+}
+
+function limitProblem({ keys, parents = [] }: Contents, limits: Limits): string | undefined {
+  for (const key of [parents, keys].flat()) {
+    const problem = wholeNodeProblem(asWholeNode(key), limits)
+    if (problem !== undefined) return `${key.path}: ${problem}`
   }
+  return undefined
 }
 
-async function inBatches<K extends Pick<SavedKey, 'value'>>(
-  { ask, progress }: Restoring,
-  what: string,
-  keys: readonly K[],
-  change: (key: K, options: AbortOptions) => Promise<unknown>,
-): Promise<void> {
-  for (let done = 0; done < keys.length; ) {
-    const batch: K[] = []
-    let bytes = 0
-    for (const key of keys.slice(done, done + maxBatch.keys)) {
-      if (bytes >= maxBatch.bytes) break
-      bytes += key.value.length
-      batch.push(key)
-    }
-    await ask((options) => Promise.all(batch.map((key) => change(key, options))))
-    done += batch.length
-    progress(what, done, keys.length)
+async function raiseTokens(restoring: Restoring, cursor: Cursor): Promise<void> {
+  const { peer, backup, ask } = restoring
+  const target = { ...cursor, sequence: peer.inspect().log.sequence }
+  const { header = { clusterId: cursor.cluster, epoch: 1, revision: 0, sequence: 0 } } = backup
+  let { aboveToken } = restoring
+  const reached = tokenOf(cursor.epoch, cursor.revision)
+  // A backup's header is above its zxids, but an import has only the nodes.
+  for (const { record } of backup.header ? [] : [backup.parents ?? [], backup.keys].flat()) {
+    const zxid = record === undefined ? 0n : highestZxid(record)
+    if (zxid > (aboveToken ?? reached)) aboveToken = zxid
   }
+  const counters = countersFor({ header, target, aboveToken, nowMs: realTime.dateNow() })
+  if (counters !== undefined) await ask((options) => peer.advance({ ...counters, ...options }))
+}
+
+async function write(restoring: Restoring, { method, obsolete }: Plan): Promise<void> {
+  const { peer, backup, ask } = restoring
+  await ask((options) => peer.state.set(restoreMarker, Buffer.from(backup.sha256), options))
+  await deleteKeys(restoring, obsolete)
+  if (method === 'nodes') {
+    await writeNodes(restoring, backup)
+    // An ordinary deletion would change the restored Stat of the root.
+    return await operate(restoring, { deleted: [restoreMarker, restoreOwner] })
+  }
+  await writeKeys(restoring, backup.keys)
+  if (method === 'counters') {
+    await raiseCounters(restoring, safeCounters(backup.keys, backup.header?.revision ?? 0))
+  }
+  await ask((options) => peer.state.delete(restoreMarker, options))
+}
+
+function warningOf(backup: Restoring['backup'], { method, reason }: Plan): string | undefined {
+  if (method === 'nodes') return undefined
+  const loss = isOld(backup) ? oldBackupWarning(method === 'counters') : lossOfKeysOnly(backup)
+  return loss === undefined || reason === undefined ? loss : `${loss} (${reason})`
 }

@@ -1,4 +1,5 @@
 /** Chooses the keys of a backup: those that would remain if every session ended. */
+import { parentOf, rootPath } from '@quorate/replicated-state'
 import type { KeyValue } from '../../index.ts'
 import { isMarker } from './markers.ts'
 
@@ -7,6 +8,21 @@ export function* ancestorsOf(path: string): Generator<string> {
   for (let end = path.lastIndexOf('/'); end > 0; end = path.lastIndexOf('/', end - 1)) {
     yield path.slice(0, end)
   }
+}
+
+/** The paths of the keys and of all nodes above them, without the root. */
+export function nodePathsOf(keys: readonly Pick<KeyValue, 'path'>[]): Set<string> {
+  const paths = new Set<string>()
+  for (const { path } of keys) {
+    addAncestors(paths, path)
+    paths.add(path)
+  }
+  return paths
+}
+
+/** `paths` must have the ancestors of each of its paths. */
+function addAncestors(paths: Set<string>, path: string): void {
+  for (let at = parentOf(path); at !== rootPath && !paths.has(at); at = parentOf(at)) paths.add(at)
 }
 
 /**
@@ -24,10 +40,8 @@ export function lastingKeys<K extends Pick<KeyValue, 'path' | 'owner' | 'isConta
     const isEmptied = isContainer && parents.has(path) && !parentsOfKept.has(path)
     const isKept = owner === undefined && !isEmptied && !isMarker(path)
     if (isKept) kept.push(key)
-    for (const ancestor of ancestorsOf(path)) {
-      parents.add(ancestor)
-      if (isKept) parentsOfKept.add(ancestor)
-    }
+    addAncestors(parents, path)
+    if (isKept) addAncestors(parentsOfKept, path)
   }
   return kept.reverse()
 }

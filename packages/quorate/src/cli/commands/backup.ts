@@ -4,20 +4,22 @@ import type { Command } from 'commander'
 import { pipe } from 'it-pipe'
 import { realTime } from '../../real-time.ts'
 import { parseToken } from '../arguments.ts'
+import { capture } from '../backup/capture.ts'
 import { isDescriptor, writeAtomically } from '../backup/file.ts'
 import { decodeBackup, encodeBackup, type Header } from '../backup/format.ts'
+import { oldBackupWarning } from '../backup/losses.ts'
 import { restoreMarker } from '../backup/markers.ts'
 import { restore } from '../backup/restore.ts'
-import { lastingKeys } from '../backup/selection.ts'
+import { accessTo } from '../backup/writing.ts'
 import type { Context } from '../context.ts'
 import { unlessAborted } from '../deadline.ts'
 import { exitCodes, Failure, failureOf } from '../failure.ts'
 import { examples } from '../help.ts'
-import { readSubtree } from '../subtree.ts'
 import { counted } from '../terminal/text.ts'
 
 interface RestoreFlags {
   readonly replace?: boolean
+  readonly keysOnly?: boolean
   readonly check?: boolean
   readonly aboveToken?: bigint
 }
@@ -37,6 +39,7 @@ export function addBackupCommands(program: Command, context: Context): void {
     .description('write a backup to a running cluster, and raise its fencing tokens')
     .argument('<file>', 'the file to read, or - for stdin')
     .option('--replace', 'replace the keys of a cluster that is not empty')
+    .option('--keys-only', "restore no versions, nor ZooKeeper's ACLs, Stat and counters")
     .option('--check', 'only check the file; needs no cluster')
     .option('--above-token <token>', 'make all later fencing tokens exceed this one', parseToken)
     .addHelpText(
@@ -58,15 +61,14 @@ async function backUp(context: Context, file: string): Promise<void> {
     const text = `${file} also receives the command's messages; redirect stderr, or name another file`
     throw new Failure(exitCodes.usage, text)
   }
-  const peer = await context.connect()
-  const { cursor, keys: all } = await context.ask(peer, (options) =>
-    readSubtree(peer, '/', options),
-  )
-  if (all.some(({ path }) => path === restoreMarker)) {
+  const peer = await context.connectSynced()
+  const { cursor } = peer.state
+  const { replica } = accessTo(peer).view.state
+  if (replica.tree.has(restoreMarker)) {
     const text = `a restore is unfinished; finish it, or delete ${restoreMarker} to accept the keys as they are`
     throw new Failure(exitCodes.refused, text)
   }
-  const keys = lastingKeys(all)
+  const { keys, parents } = capture(replica)
   const { cluster, log } = peer.inspect()
   const header: Header = {
     cluster: cluster.name,
@@ -76,10 +78,13 @@ async function backUp(context: Context, file: string): Promise<void> {
     sequence: log.sequence,
     createdAt: new Date(realTime.dateNow()).toISOString(),
     keys: keys.length,
+    hasVersions: true,
+    ...(parents && { parents: parents.length }),
   }
   await pipe(
     keys,
     function* (source) {
+      yield* parents ?? []
       for (const [done, key] of source.entries()) {
         output.progress('Saving', done, keys.length)
         yield key
@@ -106,19 +111,22 @@ async function restoreFrom(context: Context, file: string, flags: RestoreFlags):
   const backup = await unlessAborted(decodeBackup(source), signal)
   const { header, sha256 } = backup
   if (flags.check) {
+    if (header.hasVersions !== true) output.note(`Warning: ${oldBackupWarning(true)}`)
     return await output.result({ ...header, sha256 }, () => [`Intact: ${describe(header)}`])
   }
   const peer = await context.connect()
-  await restore({
+  const warning = await restore({
     peer,
     backup,
     mayReplace: flags.replace === true,
+    isKeysOnly: flags.keysOnly === true,
     aboveToken: flags.aboveToken,
     ask: (request) => context.ask(peer, request),
     progress: (what, done, total) => output.progress(what, done, total),
   })
+  if (warning !== undefined) output.note(`Warning: ${warning}`)
   const { epoch, revision } = peer.state.cursor
-  await output.result({ keys: header.keys, epoch, revision }, () => [
+  await output.result({ keys: header.keys, epoch, revision, warning }, () => [
     `Restored ${describe(header)}`,
   ])
 }

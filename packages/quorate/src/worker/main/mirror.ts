@@ -118,6 +118,7 @@ export class Mirror {
       appliedIndex: replica.last.index,
       sessions: replica.sessions,
       tree: replica.tree,
+      replica,
       limits: replica.configuration === undefined ? maxLimits : replica.limits,
     }
   }

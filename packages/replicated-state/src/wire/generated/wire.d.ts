@@ -191,6 +191,7 @@ export interface Operation {
     transaction?: Transaction;
     lease?: LeaseAction;
     add?: Add;
+    restore?: Restore;
 }
 export declare namespace Operation {
     const codec: () => Codec<Operation, Partial<Operation>>;
@@ -558,11 +559,55 @@ export interface NodeStat {
     children: number;
     dataBytes: number;
     owner: number;
+    zxids?: Zxids;
 }
 export declare namespace NodeStat {
     const codec: () => Codec<NodeStat, Partial<NodeStat>>;
     function encode(obj: Partial<NodeStat>): Uint8Array<ArrayBuffer>;
     function decode(buf: Uint8Array, opts?: DecodeOptions<NodeStat>): NodeStat;
+}
+export interface Zxids {
+    created?: bigint;
+    changed?: bigint;
+    childrenChanged?: bigint;
+}
+export declare namespace Zxids {
+    const codec: () => Codec<Zxids, Partial<Zxids>>;
+    function encode(obj: Partial<Zxids>): Uint8Array<ArrayBuffer>;
+    function decode(buf: Uint8Array, opts?: DecodeOptions<Zxids>): Zxids;
+}
+export interface Restore {
+    wallMs: number;
+    nodes: WholeNode[];
+    deleted: string[];
+    counters: MinCounter[];
+}
+export declare namespace Restore {
+    const codec: () => Codec<Restore, Partial<Restore>>;
+    function encode(obj: Partial<Restore>): Uint8Array<ArrayBuffer>;
+    function decode(buf: Uint8Array, opts?: DecodeOptions<Restore>): Restore;
+}
+export interface MinCounter {
+    path: string;
+    counter: number;
+}
+export declare namespace MinCounter {
+    const codec: () => Codec<MinCounter, Partial<MinCounter>>;
+    function encode(obj: Partial<MinCounter>): Uint8Array<ArrayBuffer>;
+    function decode(buf: Uint8Array, opts?: DecodeOptions<MinCounter>): MinCounter;
+}
+export interface WholeNode {
+    path: string;
+    value: Uint8Array<ArrayBuffer>;
+    version: number;
+    isContainer: boolean;
+    ttlMs: number;
+    record?: SnapshotNode;
+}
+export declare namespace WholeNode {
+    const codec: () => Codec<WholeNode, Partial<WholeNode>>;
+    function encode(obj: Partial<WholeNode>): Uint8Array<ArrayBuffer>;
+    function decode(buf: Uint8Array, opts?: DecodeOptions<WholeNode>): WholeNode;
 }
 export interface SnapshotNode {
     history?: NodeStat;

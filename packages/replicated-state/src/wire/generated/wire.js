@@ -1313,6 +1313,10 @@ export var Operation;
                     w.uint32(50);
                     Add.codec().encode(obj.add, w);
                 }
+                if (obj.restore != null) {
+                    w.uint32(66);
+                    Restore.codec().encode(obj.restore, w);
+                }
                 if (opts.lengthDelimited !== false) {
                     w.ldelim();
                 }
@@ -1355,6 +1359,12 @@ export var Operation;
                         case 6: {
                             obj.add = Add.codec().decode(reader, reader.uint32(), {
                                 limits: opts.limits?.add
+                            });
+                            break;
+                        }
+                        case 8: {
+                            obj.restore = Restore.codec().decode(reader, reader.uint32(), {
+                                limits: opts.limits?.restore
                             });
                             break;
                         }
@@ -3957,6 +3967,10 @@ export var NodeStat;
                     w.uint32(88);
                     w.uint64Number(obj.owner);
                 }
+                if (obj.zxids != null) {
+                    w.uint32(98);
+                    Zxids.codec().encode(obj.zxids, w);
+                }
                 if (opts.lengthDelimited !== false) {
                     w.ldelim();
                 }
@@ -4022,6 +4036,12 @@ export var NodeStat;
                             obj.owner = reader.uint64Number();
                             break;
                         }
+                        case 12: {
+                            obj.zxids = Zxids.codec().decode(reader, reader.uint32(), {
+                                limits: opts.limits?.zxids
+                            });
+                            break;
+                        }
                         default: {
                             reader.skipType(tag & 7);
                             break;
@@ -4042,6 +4062,313 @@ export var NodeStat;
     }
     NodeStat.decode = decode;
 })(NodeStat || (NodeStat = {}));
+export var Zxids;
+(function (Zxids) {
+    let _codec;
+    Zxids.codec = () => {
+        if (_codec == null) {
+            _codec = message((obj, w, opts = {}) => {
+                if (opts.lengthDelimited !== false) {
+                    w.fork();
+                }
+                if (obj.created != null) {
+                    w.uint32(8);
+                    w.uint64(obj.created);
+                }
+                if (obj.changed != null) {
+                    w.uint32(16);
+                    w.uint64(obj.changed);
+                }
+                if (obj.childrenChanged != null) {
+                    w.uint32(24);
+                    w.uint64(obj.childrenChanged);
+                }
+                if (opts.lengthDelimited !== false) {
+                    w.ldelim();
+                }
+            }, (reader, length, opts = {}) => {
+                const obj = {};
+                const end = length == null ? reader.len : reader.pos + length;
+                while (reader.pos < end) {
+                    const tag = reader.uint32();
+                    switch (tag >>> 3) {
+                        case 1: {
+                            obj.created = reader.uint64();
+                            break;
+                        }
+                        case 2: {
+                            obj.changed = reader.uint64();
+                            break;
+                        }
+                        case 3: {
+                            obj.childrenChanged = reader.uint64();
+                            break;
+                        }
+                        default: {
+                            reader.skipType(tag & 7);
+                            break;
+                        }
+                    }
+                }
+                return obj;
+            });
+        }
+        return _codec;
+    };
+    function encode(obj) {
+        return encodeMessage(obj, Zxids.codec());
+    }
+    Zxids.encode = encode;
+    function decode(buf, opts) {
+        return decodeMessage(buf, Zxids.codec(), opts);
+    }
+    Zxids.decode = decode;
+})(Zxids || (Zxids = {}));
+export var Restore;
+(function (Restore) {
+    let _codec;
+    Restore.codec = () => {
+        if (_codec == null) {
+            _codec = message((obj, w, opts = {}) => {
+                if (opts.lengthDelimited !== false) {
+                    w.fork();
+                }
+                if ((obj.wallMs != null && obj.wallMs !== 0)) {
+                    w.uint32(8);
+                    w.uint64Number(obj.wallMs);
+                }
+                if (obj.nodes != null && obj.nodes.length > 0) {
+                    for (const value of obj.nodes) {
+                        w.uint32(18);
+                        WholeNode.codec().encode(value, w);
+                    }
+                }
+                if (obj.deleted != null && obj.deleted.length > 0) {
+                    for (const value of obj.deleted) {
+                        w.uint32(26);
+                        w.string(value);
+                    }
+                }
+                if (obj.counters != null && obj.counters.length > 0) {
+                    for (const value of obj.counters) {
+                        w.uint32(34);
+                        MinCounter.codec().encode(value, w);
+                    }
+                }
+                if (opts.lengthDelimited !== false) {
+                    w.ldelim();
+                }
+            }, (reader, length, opts = {}) => {
+                const obj = {
+                    wallMs: 0,
+                    nodes: [],
+                    deleted: [],
+                    counters: []
+                };
+                const end = length == null ? reader.len : reader.pos + length;
+                while (reader.pos < end) {
+                    const tag = reader.uint32();
+                    switch (tag >>> 3) {
+                        case 1: {
+                            obj.wallMs = reader.uint64Number();
+                            break;
+                        }
+                        case 2: {
+                            if (opts.limits?.nodes != null && obj.nodes.length === opts.limits.nodes) {
+                                throw new MaxLengthError('Decode error - repeated field "nodes" had too many elements');
+                            }
+                            obj.nodes.push(WholeNode.codec().decode(reader, reader.uint32(), {
+                                limits: opts.limits?.nodes$
+                            }));
+                            break;
+                        }
+                        case 3: {
+                            if (opts.limits?.deleted != null && obj.deleted.length === opts.limits.deleted) {
+                                throw new MaxLengthError('Decode error - repeated field "deleted" had too many elements');
+                            }
+                            obj.deleted.push(reader.string());
+                            break;
+                        }
+                        case 4: {
+                            if (opts.limits?.counters != null && obj.counters.length === opts.limits.counters) {
+                                throw new MaxLengthError('Decode error - repeated field "counters" had too many elements');
+                            }
+                            obj.counters.push(MinCounter.codec().decode(reader, reader.uint32(), {
+                                limits: opts.limits?.counters$
+                            }));
+                            break;
+                        }
+                        default: {
+                            reader.skipType(tag & 7);
+                            break;
+                        }
+                    }
+                }
+                return obj;
+            });
+        }
+        return _codec;
+    };
+    function encode(obj) {
+        return encodeMessage(obj, Restore.codec());
+    }
+    Restore.encode = encode;
+    function decode(buf, opts) {
+        return decodeMessage(buf, Restore.codec(), opts);
+    }
+    Restore.decode = decode;
+})(Restore || (Restore = {}));
+export var MinCounter;
+(function (MinCounter) {
+    let _codec;
+    MinCounter.codec = () => {
+        if (_codec == null) {
+            _codec = message((obj, w, opts = {}) => {
+                if (opts.lengthDelimited !== false) {
+                    w.fork();
+                }
+                if ((obj.path != null && obj.path !== '')) {
+                    w.uint32(10);
+                    w.string(obj.path);
+                }
+                if ((obj.counter != null && obj.counter !== 0)) {
+                    w.uint32(16);
+                    w.uint64Number(obj.counter);
+                }
+                if (opts.lengthDelimited !== false) {
+                    w.ldelim();
+                }
+            }, (reader, length, opts = {}) => {
+                const obj = {
+                    path: '',
+                    counter: 0
+                };
+                const end = length == null ? reader.len : reader.pos + length;
+                while (reader.pos < end) {
+                    const tag = reader.uint32();
+                    switch (tag >>> 3) {
+                        case 1: {
+                            obj.path = reader.string();
+                            break;
+                        }
+                        case 2: {
+                            obj.counter = reader.uint64Number();
+                            break;
+                        }
+                        default: {
+                            reader.skipType(tag & 7);
+                            break;
+                        }
+                    }
+                }
+                return obj;
+            });
+        }
+        return _codec;
+    };
+    function encode(obj) {
+        return encodeMessage(obj, MinCounter.codec());
+    }
+    MinCounter.encode = encode;
+    function decode(buf, opts) {
+        return decodeMessage(buf, MinCounter.codec(), opts);
+    }
+    MinCounter.decode = decode;
+})(MinCounter || (MinCounter = {}));
+export var WholeNode;
+(function (WholeNode) {
+    let _codec;
+    WholeNode.codec = () => {
+        if (_codec == null) {
+            _codec = message((obj, w, opts = {}) => {
+                if (opts.lengthDelimited !== false) {
+                    w.fork();
+                }
+                if ((obj.path != null && obj.path !== '')) {
+                    w.uint32(10);
+                    w.string(obj.path);
+                }
+                if ((obj.value != null && obj.value.byteLength > 0)) {
+                    w.uint32(18);
+                    w.bytes(obj.value);
+                }
+                if ((obj.version != null && obj.version !== 0)) {
+                    w.uint32(24);
+                    w.uint64Number(obj.version);
+                }
+                if ((obj.isContainer != null && obj.isContainer !== false)) {
+                    w.uint32(32);
+                    w.bool(obj.isContainer);
+                }
+                if ((obj.ttlMs != null && obj.ttlMs !== 0)) {
+                    w.uint32(40);
+                    w.uint64Number(obj.ttlMs);
+                }
+                if (obj.record != null) {
+                    w.uint32(50);
+                    SnapshotNode.codec().encode(obj.record, w);
+                }
+                if (opts.lengthDelimited !== false) {
+                    w.ldelim();
+                }
+            }, (reader, length, opts = {}) => {
+                const obj = {
+                    path: '',
+                    value: nothing,
+                    version: 0,
+                    isContainer: false,
+                    ttlMs: 0
+                };
+                const end = length == null ? reader.len : reader.pos + length;
+                while (reader.pos < end) {
+                    const tag = reader.uint32();
+                    switch (tag >>> 3) {
+                        case 1: {
+                            obj.path = reader.string();
+                            break;
+                        }
+                        case 2: {
+                            obj.value = reader.bytes();
+                            break;
+                        }
+                        case 3: {
+                            obj.version = reader.uint64Number();
+                            break;
+                        }
+                        case 4: {
+                            obj.isContainer = reader.bool();
+                            break;
+                        }
+                        case 5: {
+                            obj.ttlMs = reader.uint64Number();
+                            break;
+                        }
+                        case 6: {
+                            obj.record = SnapshotNode.codec().decode(reader, reader.uint32(), {
+                                limits: opts.limits?.record
+                            });
+                            break;
+                        }
+                        default: {
+                            reader.skipType(tag & 7);
+                            break;
+                        }
+                    }
+                }
+                return obj;
+            });
+        }
+        return _codec;
+    };
+    function encode(obj) {
+        return encodeMessage(obj, WholeNode.codec());
+    }
+    WholeNode.encode = encode;
+    function decode(buf, opts) {
+        return decodeMessage(buf, WholeNode.codec(), opts);
+    }
+    WholeNode.decode = decode;
+})(WholeNode || (WholeNode = {}));
 export var SnapshotNode;
 (function (SnapshotNode) {
     let _codec;

@@ -1,0 +1,18 @@
+/** What a backup holds besides its header. */
+import type { SavedRecord } from '@quorate/replicated-state'
+
+export interface SavedKey {
+  readonly path: string
+  readonly value: Uint8Array
+  readonly isContainer: boolean
+  readonly ttlMs: number | undefined
+  /** 0 for a node that is not a key. Missing in a backup of 0.2.0. */
+  readonly version?: number
+  readonly record?: SavedRecord
+}
+
+export interface Contents {
+  readonly keys: readonly SavedKey[]
+  /** The root and the implicit parents. If it is set, they and all keys have records. */
+  readonly parents?: readonly SavedKey[]
+}

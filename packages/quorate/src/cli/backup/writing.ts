@@ -1,0 +1,124 @@
+/** The changes of a restore, in batches. Each can be repeated. */
+import { type MinCounter, maxWholeNodes, type RestoreOperation } from '@quorate/replicated-state'
+import { type NodeAccess, nodeAccess } from '../../admin/node-access.ts'
+import type { Peer } from '../../peer.ts'
+import { realTime } from '../../real-time.ts'
+import { hasCode } from '../failure.ts'
+import { batchesOf, inWritingOrder } from './batches.ts'
+import type { Contents, SavedKey } from './contents.ts'
+
+type AbortOptions = { readonly signal: AbortSignal }
+
+export interface Writer {
+  readonly peer: Peer
+  /** Runs one request with a time limit. */
+  readonly ask: <T>(request: (options: AbortOptions) => Promise<T>) => Promise<T>
+  readonly progress: (what: string, done: number, total: number) => void
+}
+
+/** How much is in flight at once. More would delay the application's own writes. */
+const maxBatch = { keys: 512, bytes: 2 * 1024 * 1024 }
+
+export function accessTo(peer: Peer): NodeAccess {
+  return nodeAccess.get(peer) as NodeAccess
+}
+
+export async function deleteKeys(writer: Writer, paths: readonly string[]): Promise<void> {
+  const value = new Uint8Array()
+  const deletions = paths.map((path) => ({ path, value }))
+  await inBatches(writer, 'Deleting', deletions, ({ path }, options) =>
+    // A container goes with its last key, and a TTL key may expire.
+    writer.peer.state.delete(path, options).catch((error) => {
+      if (!hasCode(error, 'ERR_QUORATE_KEY_MISSING')) throw error
+    }),
+  )
+}
+
+/** Writes only values and kinds, with the operations that every release has. */
+export async function writeKeys(writer: Writer, keys: readonly SavedKey[]): Promise<void> {
+  const ordered = inWritingOrder(keys, presentBytesIn(writer.peer))
+  await inBatches(writer, 'Restoring', ordered, (key, options) => write(writer.peer, key, options))
+}
+
+/** Waits for each operation, so that no node is written if the write of its parent failed. */
+export async function writeNodes(writer: Writer, contents: Contents): Promise<void> {
+  let done = 0
+  for (const nodes of batchesOf(contents, presentBytesIn(writer.peer))) {
+    await operate(writer, { nodes })
+    done += nodes.filter(({ version }) => version > 0).length
+    if (done > 0) writer.progress('Restoring', done, contents.keys.length)
+  }
+}
+
+export async function raiseCounters(writer: Writer, all: readonly MinCounter[]): Promise<void> {
+  let counters: MinCounter[] = []
+  let characters = 0
+  for (const [i, counter] of all.entries()) {
+    counters.push(counter)
+    characters += counter.path.length
+    const isFull = counters.length === maxWholeNodes || characters > maxBatch.bytes / 8
+    if (!isFull && i < all.length - 1) continue
+    await operate(writer, { counters })
+    writer.progress('Raising sequence counters', i + 1, all.length)
+    ;[counters, characters] = [[], 0]
+  }
+}
+
+export async function operate(
+  { peer, ask }: Writer,
+  changes: Partial<Pick<RestoreOperation, 'nodes' | 'counters' | 'deleted'>>,
+): Promise<void> {
+  const { nodes = [], counters = [], deleted = [] } = changes
+  const operation = {
+    type: 'restore',
+    wallMs: realTime.dateNow(),
+    nodes,
+    counters,
+    deleted,
+  } as const
+  await ask(({ signal }) => accessTo(peer).restore(operation, signal))
+}
+
+function presentBytesIn(peer: Peer): (path: string) => number {
+  const { view } = accessTo(peer)
+  return (path) => view.state.tree.get(path)?.value.length ?? 0
+}
+
+/** Never uses a plain `set`, which would make a persistent key of a TTL key that has just expired. */
+async function write({ state }: Peer, key: SavedKey, options: AbortOptions): Promise<unknown> {
+  const { path, value, isContainer, ttlMs } = key
+  for (;;) {
+    const present = state.local.get(path)
+    // Leave an equal key alone, so that its watchers see no change.
+    if (present && ttlMs === undefined && Buffer.compare(present.value, value) === 0) return
+    try {
+      return present === undefined
+        ? await state.create(path, value, { ...options, container: isContainer, ttlMs })
+        : await state.set(path, value, { ...options, ifVersion: present.version })
+    } catch (error) {
+      const isRace =
+        hasCode(error, 'ERR_QUORATE_KEY_EXISTS') || hasCode(error, 'ERR_QUORATE_VERSION_MISMATCH')
+      if (!isRace) throw error
+    }
+  }
+}
+
+async function inBatches<K extends Pick<SavedKey, 'value'>>(
+  { ask, progress }: Writer,
+  what: string,
+  keys: readonly K[],
+  change: (key: K, options: AbortOptions) => Promise<unknown>,
+): Promise<void> {
+  for (let done = 0; done < keys.length; ) {
+    const batch: K[] = []
+    let bytes = 0
+    for (const key of keys.slice(done, done + maxBatch.keys)) {
+      if (bytes >= maxBatch.bytes) break
+      bytes += key.value.length
+      batch.push(key)
+    }
+    await ask((options) => Promise.all(batch.map((key) => change(key, options))))
+    done += batch.length
+    progress(what, done, keys.length)
+  }
+}
