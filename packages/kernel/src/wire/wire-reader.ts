@@ -46,6 +46,18 @@ export class WireReader {
     return this.#number()
   }
 
+  uint64(): bigint {
+    const start = this.pos
+    const inexact = this.#number()
+    if (Number.isSafeInteger(inexact)) return BigInt(inexact)
+    let value = 0n
+    for (let at = this.pos - 1; at >= start; at--) {
+      value = (value << 7n) | BigInt((this.#bytes[at] as number) & 0x7f)
+    }
+    if (value >= 2n ** 64n) throw new RangeError('a number has more than 64 bits')
+    return value
+  }
+
   bool(): boolean {
     return this.uint64Number() !== 0
   }

@@ -82,6 +82,16 @@ export class WireWriter {
     return this
   }
 
+  /** A whole number from 0 to 2⁶⁴ − 1. It is slower than `uint64Number`. */
+  uint64(value: bigint): this {
+    if (value < 2n ** 53n) return this.uint64Number(Number(value))
+    this.#reserve(2)
+    const low = Number(value & 0x3fffn)
+    this.#bytes[this.#at++] = (low & 0x7f) | 0x80
+    this.#bytes[this.#at++] = (low >> 7) | 0x80
+    return this.uint64Number(Number(value >> 14n))
+  }
+
   bool(value: boolean): this {
     return this.uint32(value ? 1 : 0)
   }

@@ -6,6 +6,11 @@ import { WireReader, WireWriter } from '../../src/index.ts'
 const value = fc.oneof(
   fc.record({ kind: fc.constant('uint32'), type: fc.constant(0), value: fc.nat(2 ** 32 - 1) }),
   fc.record({ kind: fc.constant('uint64Number'), type: fc.constant(0), value: fc.maxSafeNat() }),
+  fc.record({
+    kind: fc.constant('uint64'),
+    type: fc.constant(0),
+    value: fc.bigInt(0n, 2n ** 64n - 1n),
+  }),
   fc.record({ kind: fc.constant('int32'), type: fc.constant(0), value: fc.nat(2 ** 31 - 1) }),
   fc.record({ kind: fc.constant('sint32'), type: fc.constant(0), value: fc.integer() }),
   fc.record({ kind: fc.constant('bool'), type: fc.constant(0), value: fc.boolean() }),
