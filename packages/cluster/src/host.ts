@@ -10,6 +10,7 @@ import {
   Driver,
   featuresValue,
   type Instant,
+  laterFeaturesValue,
   type Machine,
   type Ports,
   type StorageRecord,
@@ -51,7 +52,8 @@ export class Host {
   #unwritten: { readonly number: number; readonly records: readonly StorageRecord[] }[] = []
   #isWriting = false
   #isStopped = false
-  #isMarked: boolean
+  /** The values that storage does not have yet; see `#marked`. */
+  #missingMarks: readonly string[]
 
   /**
    * `stepped`: called after each step, before the first of its effects is performed.
@@ -67,7 +69,9 @@ export class Host {
     this.#ports = ports
     this.#notify = notify
     this.#synced = ports.storage.isDurable ? synced : undefined
-    this.#isMarked = ports.stored?.values.has(featuresValue) === true
+    this.#missingMarks = [featuresValue, laterFeaturesValue].filter(
+      (name) => ports.stored?.values.has(name) !== true,
+    )
     this.cluster = new Cluster(ports, options)
     this.#driver = new Driver<ClusterInput, ClusterEffect>({
       machine: stepped === undefined ? this.cluster : observed(this.cluster, stepped),
@@ -194,15 +198,21 @@ export class Host {
   }
 
   /**
-   * Marks storage before it gets the first entry that enables a feature. Version 0.1.0 cannot
-   * read what may follow, and storage with this value has a format that it refuses.
+   * Marks storage before it gets the first entry that enables a feature. An earlier release
+   * cannot read what may follow, and storage with such a value has a format that it refuses.
    */
   #marked(records: readonly StorageRecord[]): readonly StorageRecord[] {
     const { configuration } = this.cluster.state
-    if (this.#isMarked || configuration === undefined) return records
-    if ((decodeSettings(configuration.settings)?.features.length ?? 0) === 0) return records
-    this.#isMarked = true
-    return [valueRecord(featuresValue, Uint8Array.of(1)), ...records]
+    if (this.#missingMarks.length === 0 || configuration === undefined) return records
+    const features = decodeSettings(configuration.settings)?.features
+    if (features === undefined || features.length === 0) return records
+    const isDue = (name: string) => name === featuresValue || features.includes('zookeeper-2')
+    if (!this.#missingMarks.some(isDue)) return records
+    const marks = this.#missingMarks
+      .filter(isDue)
+      .map((name) => valueRecord(name, Uint8Array.of(1)))
+    this.#missingMarks = this.#missingMarks.filter((name) => !isDue(name))
+    return [...marks, ...records]
   }
 
   /** Keeps one write in flight. Records that arrive meanwhile are batched into the next one. */

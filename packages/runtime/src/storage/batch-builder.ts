@@ -14,7 +14,13 @@
  * run holds at least one entry of the log, and no index is missing from the log's first to its
  * last.
  */
-import { assert, featuresValue, outlivesCluster, type StorageRecord } from '@quorate/kernel'
+import {
+  assert,
+  featuresValue,
+  laterFeaturesValue,
+  outlivesCluster,
+  type StorageRecord,
+} from '@quorate/kernel'
 import { identityName } from './identity.ts'
 import { RecordBuffers } from './record-buffers.ts'
 import {
@@ -33,6 +39,9 @@ export const storeFormat = 3
 
 /** The same records, once the log may hold entries that 0.1.0 cannot read. */
 export const featuresFormat = 4
+
+/** The same records, once the log may hold entries that 0.2.0 cannot read. */
+export const laterFeaturesFormat = 5
 
 /** A run ends at this size, so that loading can yield to the event loop between runs. */
 const runBytes = 64 * 1_024
@@ -134,9 +143,14 @@ export class BatchBuilder {
     for (const each of operations) if (each.type === 'put') this.#buffers.release(each.value)
   }
 
+  #format(): number {
+    if (this.#values.has(laterFeaturesValue)) return laterFeaturesFormat
+    return this.#values.has(featuresValue) ? featuresFormat : storeFormat
+  }
+
   #meta(): Meta {
     return {
-      format: this.#values.has(featuresValue) ? featuresFormat : storeFormat,
+      format: this.#format(),
       storeId: this.#storeId,
       sequence: this.#sequence,
       first: this.#first,

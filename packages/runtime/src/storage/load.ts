@@ -4,7 +4,7 @@
  */
 import type { Stored } from '@quorate/kernel'
 import type { ClassicLevel } from 'classic-level'
-import { BatchBuilder, featuresFormat, storeFormat } from './batch-builder.ts'
+import { BatchBuilder, featuresFormat, laterFeaturesFormat, storeFormat } from './batch-builder.ts'
 import {
   checksumOf,
   type Meta,
@@ -106,8 +106,8 @@ class Scan {
   #addMeta(record: Uint8Array): void {
     const meta = readMeta(record)
     if (meta === undefined) throw this.#damaged('its meta record is garbled')
-    if (meta.format !== storeFormat && meta.format !== featuresFormat) {
-      const what = `was written in format ${meta.format}, and this version knows ${storeFormat} and ${featuresFormat} only`
+    if (![storeFormat, featuresFormat, laterFeaturesFormat].includes(meta.format)) {
+      const what = `was written in format ${meta.format}, and this version knows ${storeFormat} to ${laterFeaturesFormat} only`
       throw storageError('other-format', this.#directory, what)
     }
     this.#meta = meta
