@@ -36,6 +36,7 @@ export const invariants = [
   'Z2',
   'Z3',
   'Z4',
+  'Z5',
 ] as const
 export type Invariant = (typeof invariants)[number]
 

@@ -12,6 +12,7 @@ import {
 } from '@quorate/zookeeper'
 import type { LeaseEnds } from '../checkers/zookeeper/lease-ends.ts'
 import { RequestOrder } from '../checkers/zookeeper/request-order.ts'
+import { checkRestored, restoredPaths } from '../checkers/zookeeper/restored-nodes.ts'
 import { WatchEvents } from '../checkers/zookeeper/watch-events.ts'
 import type { Simulation } from '../simulation.ts'
 import type { ClientSocket, Gateways } from './gateways.ts'
@@ -28,6 +29,8 @@ interface Link {
   readonly frames: FrameSplitter
   readonly order: RequestOrder
   readonly pending: Map<number, (body: JuteReader) => void>
+  /** The paths of the pending reads of restored nodes, by xid. */
+  readonly restored: Map<number, string>
   isOpen: boolean
   heardAt: number
 }
@@ -86,7 +89,15 @@ export class Client {
     const order = new RequestOrder(simulation, this.#path)
     const heardAt = simulation.world.now
     const frames = new FrameSplitter()
-    const link: Link = { socket, frames, order, pending: new Map(), isOpen: false, heardAt }
+    const link: Link = {
+      socket,
+      frames,
+      order,
+      pending: new Map(),
+      restored: new Map(),
+      isOpen: false,
+      heardAt,
+    }
     this.#link = link
     const { id, password } = this.#session
     send(link, (out) => out.int(0).long(this.#zxid).int(this.#timeoutMs).long(id).buffer(password))
@@ -138,12 +149,17 @@ export class Client {
     this.#zxid = zxid
     if (error === errors.ok) link.pending.get(xid)?.(reply)
     link.pending.delete(xid)
+    const restored = link.restored.get(xid)
+    link.restored.delete(xid)
+    if (restored === undefined) return
+    checkRestored(this.#surroundings.simulation, restored, { zxid, error, body: reply })
   }
 
   #request(link: Link): void {
     const { simulation, paths } = this.#surroundings
     const { world } = simulation
     if (world.chance(0.4)) return this.#write(link)
+    if (world.chance(0.1)) return this.#readRestored(link)
     const path = world.chance(0.4) ? this.#path : world.pick(paths)
     if (world.chance(0.05)) return this.#call(link, opcodes.sync, (out) => out.text(path))
     const watch = world.chance(0.5)
@@ -155,6 +171,12 @@ export class Client {
       this.#events.onRead(path, version, watch)
     }
     this.#call(link, opcodes.getData, (out) => out.text(path).bool(watch), onData)
+  }
+
+  #readRestored(link: Link): void {
+    const path = this.#surroundings.simulation.world.pick(Object.values(restoredPaths))
+    this.#call(link, opcodes.getData, (out) => out.text(path).bool(false))
+    link.restored.set(this.#lastXid, path)
   }
 
   #write(link: Link): void {

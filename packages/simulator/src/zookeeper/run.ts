@@ -4,6 +4,7 @@ import type { Simulation } from '../simulation.ts'
 import { Client } from './client.ts'
 import { Gateways } from './gateways.ts'
 import type { ZooKeeperPlan } from './plan.ts'
+import { keepRestoring } from './restores.ts'
 
 /** Covers the longest fault, the longest silence of a client, and a new session. */
 const healingMs = 16_000
@@ -19,6 +20,8 @@ export function runZooKeeper(simulation: Simulation, plan: ZooKeeperPlan): numbe
   const paths = Array.from({ length: plan.clients }, (_, i) => `/client-${i}`)
   const clients = paths.map((path) => new Client({ simulation, gateways, leases, paths }, path))
   for (const client of clients) world.after(500, () => client.act())
+  // Until then, the clients use a cluster without the feature that a restore needs.
+  world.after(world.between(500, safetyMs / 3), () => keepRestoring(simulation))
   for (let at = 2_000; at < safetyMs; at += world.between(0, 2 * plan.faultEveryMs)) {
     world.at(at, () => injectFault(simulation))
   }

@@ -66,4 +66,28 @@ export const zookeeperMutations: readonly Mutation[] = [
     ],
     scenario: eventForSilentClient,
   },
+  {
+    invariant: 'Z5',
+    name: 'a restored implicit parent is created without its record',
+    edits: [
+      {
+        file: 'replicated-state/src/nodes/restoring.ts',
+        find: 'if (!existed && record !== undefined)',
+        replace: 'if (!existed && record !== undefined && version > 0)',
+      },
+    ],
+    plan,
+  },
+  {
+    invariant: 'Z5',
+    name: 'a restore writes a zxid that the cluster has not reached',
+    edits: [
+      {
+        file: 'replicated-state/src/nodes/restoring.ts',
+        find: 'highestZxid(node.record) > lastZxid',
+        replace: 'false',
+      },
+    ],
+    plan,
+  },
 ]
