@@ -1,9 +1,10 @@
 /** Opens a port on which ZooKeeper's clients use a peer's keys. */
 import { detached } from '../async-context.ts'
-import { gatewayOpeners } from '../host/gateway/registry.ts'
+import type { ServerOptions } from '../host/gateway/contract.ts'
+import { type GatewayOpener, gatewayOpeners } from '../host/gateway/registry.ts'
 import { requireRule } from '../options/rules.ts'
 import type { Peer } from '../peer.ts'
-import { resolveZooKeeperOptions, type ZooKeeperOptions } from './options.ts'
+import { loadZooKeeperOptions, type ZooKeeperOptions } from './options.ts'
 
 export interface ZooKeeperGateway extends AsyncDisposable {
   /** Where clients connect, `host:port`. */
@@ -25,9 +26,13 @@ export async function serveZooKeeper(
   peer: Peer,
   options: ZooKeeperOptions = {},
 ): Promise<ZooKeeperGateway> {
-  const open = gatewayOpeners.get(peer)
-  requireRule('peer', typeof peer, open !== undefined, 'the result of `await createPeer()`')
-  const resolved = resolveZooKeeperOptions(options)
-  const { address, close } = await detached(() => open(resolved))
+  requireRule('peer', typeof peer, gatewayOpeners.has(peer), 'the result of `await createPeer()`')
+  return await openGateway(peer, await loadZooKeeperOptions(options))
+}
+
+/** For callers that have checked the options before they created the peer. */
+export async function openGateway(peer: Peer, options: ServerOptions): Promise<ZooKeeperGateway> {
+  const open = gatewayOpeners.get(peer) as GatewayOpener
+  const { address, close } = await detached(() => open(options))
   return { address, close, [Symbol.asyncDispose]: close }
 }

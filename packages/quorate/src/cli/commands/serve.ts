@@ -2,26 +2,27 @@
 import { aborted } from 'node:util'
 import type { Command } from 'commander'
 import type { PeerOptions } from '../../index.ts'
-import { resolveZooKeeperOptions } from '../../zookeeper/options.ts'
-import { serveZooKeeper } from '../../zookeeper/serve.ts'
-import { parseBootstrap, parseInteger, parseList, parseNumbers, parseTiming } from '../arguments.ts'
+import { openGateway } from '../../zookeeper/serve.ts'
+import { parseBootstrap, parseInteger, parseNumbers, parseTiming } from '../arguments.ts'
 import { flag, peerOptionsOf } from '../connection/flags.ts'
 import type { Context } from '../context.ts'
 import { exitCodes, Failure } from '../failure.ts'
 import { examples } from '../help.ts'
 import { Interrupted } from '../interrupts.ts'
 import { stderrLogger } from '../terminal/logger.ts'
+import {
+  type GatewayFlags,
+  gatewayFlags,
+  gatewayOptionsOf,
+  withoutGatewayFlags,
+} from './serve-gateway.ts'
 
-type Flags = Pick<
-  PeerOptions,
-  'bootstrap' | 'name' | 'voters' | 'priority' | 'timing' | 'limits'
-> & {
-  readonly data?: string
-  readonly adopt?: boolean
-  readonly election?: 'bully' | 'ring'
-  readonly zookeeper?: string
-  readonly zookeeperDigests?: string[]
-}
+type Flags = Pick<PeerOptions, 'bootstrap' | 'name' | 'voters' | 'priority' | 'timing' | 'limits'> &
+  GatewayFlags & {
+    readonly data?: string
+    readonly adopt?: boolean
+    readonly election?: 'bully' | 'ring'
+  }
 
 export function addServeCommand(program: Command, context: Context): void {
   const command = program
@@ -32,6 +33,7 @@ export function addServeCommand(program: Command, context: Context): void {
       examples(
         'quorate serve -c orders --bootstrap auto',
         'quorate serve -c orders --bootstrap auto --zookeeper 127.0.0.1:2181',
+        'quorate serve -c orders --zookeeper 0.0.0.0:2181 --zookeeper-allow 10.0.0.0/8',
         'quorate serve -c orders --bootstrap 3 --data /var/lib/quorate --listen 10.0.0.7:7400 \\',
         '  --seeds 10.0.0.5:7400,10.0.0.6:7400 --secret-file /etc/quorate/secret',
       ),
@@ -48,11 +50,7 @@ export function addServeCommand(program: Command, context: Context): void {
     flag('--timing <preset|name=ms,…>', "the cluster's timing").argParser(parseTiming),
     flag('--limits <name=number,…>', "the cluster's limits").argParser(parseNumbers),
     flag('--election <algorithm>', "the cluster's algorithm").choices(['bully', 'ring']),
-    flag('--zookeeper <host:port>', "serve ZooKeeper's clients; beyond loopback, needs digests"),
-    flag(
-      '--zookeeper-digests <name:hash,…>',
-      'clients must authenticate as one of these',
-    ).argParser(parseList),
+    ...gatewayFlags(),
   ]
   for (const option of options) command.addOption(option)
   command.option('--adopt', 'accept a copied or moved --data directory')
@@ -60,13 +58,10 @@ export function addServeCommand(program: Command, context: Context): void {
 
 async function serve(context: Context, flags: Flags): Promise<void> {
   const { output, signal } = context
-  const { data, adopt, election, zookeeper, zookeeperDigests, ...options } = flags
-  if (zookeeperDigests !== undefined && zookeeper === undefined) {
-    throw new Failure(exitCodes.usage, '--zookeeper-digests needs --zookeeper')
-  }
-  const gatewayOptions = { listen: zookeeper, digests: zookeeperDigests }
+  const { data, adopt, election, ...options } = withoutGatewayFlags(flags)
+  const { zookeeper } = flags
   // Refuse wrong options before the peer joins and becomes a voter.
-  if (zookeeper !== undefined) resolveZooKeeperOptions(gatewayOptions)
+  const gatewayOptions = await gatewayOptionsOf(flags)
   if (adopt && data === undefined) throw new Failure(exitCodes.usage, '--adopt needs --data')
   const peer = await context.start({
     ...(await peerOptionsOf(context.flags)),
@@ -82,8 +77,8 @@ async function serve(context: Context, flags: Flags): Promise<void> {
     void output.result({ event, id, name, address, ...more }, () => [text]).catch(() => {})
   announce('listening', `${name} is listening on ${address}`)
   peer.once('session:open', () => announce('ready', `${name} is ready`))
-  if (zookeeper !== undefined) {
-    const gateway = await serveZooKeeper(peer, gatewayOptions)
+  if (gatewayOptions !== undefined) {
+    const gateway = await openGateway(peer, gatewayOptions)
     const text = `${name} serves ZooKeeper's clients on ${gateway.address}`
     announce('zookeeper', text, { zookeeper: gateway.address })
   }

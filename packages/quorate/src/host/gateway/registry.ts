@@ -2,6 +2,8 @@
 import { processWide } from '../../process-wide.ts'
 import type { OpenGateway, ServerOptions } from './contract.ts'
 
-type Openers = WeakMap<object, (options: ServerOptions) => Promise<OpenGateway>>
+export type GatewayOpener = (options: ServerOptions) => Promise<OpenGateway>
+
+type Openers = WeakMap<object, GatewayOpener>
 
 export const gatewayOpeners: Openers = processWide('gatewayOpeners', () => new WeakMap())

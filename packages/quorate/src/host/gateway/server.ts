@@ -7,8 +7,10 @@ import { bindError } from '@quorate/runtime'
 import { GatewayHost, type SocketEffect } from '@quorate/zookeeper'
 import { featureUnsupportedError } from '../../errors.ts'
 import { lacksDiskSpace } from '../../status/quorum.ts'
+import { Admission, ipOf } from './admission.ts'
 import type { ServerOptions } from './contract.ts'
 import { gatewayCrypto } from './crypto.ts'
+import { TlsHandshakes } from './tls-handshakes.ts'
 
 interface Surroundings {
   readonly host: Host
@@ -31,9 +33,12 @@ export class GatewayServer {
   readonly #surroundings: Surroundings
   readonly #gateway: GatewayHost
   readonly #server: Server
+  readonly #admission: Admission
+  readonly #tls: TlsHandshakes | undefined
   readonly #sockets = new Map<number, Socket>()
   #lastConnection = 0
-  #warnedAt = Number.NEGATIVE_INFINITY
+  /** Kept apart, so that refused clients cannot hide a problem of the gateway. */
+  readonly #warnedAt = { problem: Number.NEGATIVE_INFINITY, refusal: Number.NEGATIVE_INFINITY }
   #closed: Promise<void> | undefined
 
   constructor(options: ServerOptions, surroundings: Surroundings) {
@@ -54,11 +59,20 @@ export class GatewayServer {
         void this.close()
       },
     })
+    this.#admission = new Admission(options)
+    this.#tls =
+      options.tls &&
+      new TlsHandshakes(options.tls, {
+        clock,
+        maxPending: options.maxConnections,
+        onSecure: (socket, subject) => this.#onSecure(socket, subject),
+        onRefused: (ip, reason) => this.#warnOfRefusal(ip, reason),
+      })
     this.#server = createServer({ noDelay: true, allowHalfOpen: true }, (socket) =>
-      this.#accept(socket),
+      this.#onConnection(socket),
     )
-    // Sockets that the gateway has finished with count too, until they have closed.
-    this.#server.maxConnections = 2 * options.maxConnections
+    // Sockets that the gateway has finished with count too, until they have closed. So do handshakes.
+    this.#server.maxConnections = (this.#tls === undefined ? 2 : 3) * options.maxConnections
   }
 
   /** Resolves with the address. */
@@ -82,26 +96,51 @@ export class GatewayServer {
     this.#closed ??= new Promise((resolve) => {
       this.#gateway.stop()
       this.#server.close(() => resolve())
+      this.#tls?.close()
       for (const socket of this.#sockets.values()) socket.destroy()
     })
     return this.#closed
   }
 
-  #accept(socket: Socket): void {
+  /** A client that cannot enter is closed here, before any of its bytes are read. */
+  #onConnection(socket: Socket): void {
+    // An error is followed by `close`.
+    socket.on('error', () => {})
+    const ip = ipOf(socket)
+    // A socket that was reset at once has no address.
+    if (ip === '') socket.destroy()
+    else if (!this.#admission.mayEnter(ip))
+      this.#refuse(socket, 'its address is not in `allow` (--zookeeper-allow)')
+    else if (this.#tls === undefined) this.#accept(socket, undefined)
+    else this.#tls.start(socket)
+  }
+
+  #onSecure(socket: Socket, subject: string | undefined): void {
+    const mayEnter =
+      subject !== undefined || this.#admission.mayEnterWithoutCertificate(ipOf(socket))
+    if (mayEnter) this.#accept(socket, subject)
+    else this.#refuse(socket, 'it sent no certificate, and its address is not in `allow`')
+  }
+
+  #refuse(socket: Socket, reason: string): void {
+    this.#warnOfRefusal(ipOf(socket), reason)
+    socket.destroy()
+  }
+
+  #accept(socket: Socket, subject: string | undefined): void {
     const connection = ++this.#lastConnection
     const gateway = this.#gateway
     this.#sockets.set(connection, socket)
     socket.on('data', (bytes: Buffer) => gateway.onSocket({ type: 'received', connection, bytes }))
     // `echo ruok | nc` closes its side before the reply is written.
     socket.on('end', () => gateway.onSocket({ type: 'disconnected', connection }))
-    // An error is followed by `close`.
-    socket.on('error', () => {})
     socket.on('close', () => {
       this.#sockets.delete(connection)
       gateway.onSocket({ type: 'disconnected', connection })
     })
-    const ip = (socket.remoteAddress ?? '').replace(/^::ffff:/, '')
-    gateway.onSocket({ type: 'connected', connection, ip })
+    const ip = ipOf(socket)
+    const isTrusted = this.#admission.trusts(ip)
+    gateway.onSocket({ type: 'connected', connection, ip, isTrusted, subject })
   }
 
   #perform(effect: SocketEffect): void {
@@ -132,10 +171,14 @@ export class GatewayServer {
     )
   }
 
-  #warn(error: unknown): void {
+  #warnOfRefusal(ip: string, reason: string): void {
+    this.#warn(`refused a client${ip && ` at ${ip}`}, because ${reason}`, 'refusal')
+  }
+
+  #warn(error: unknown, kind: 'problem' | 'refusal' = 'problem'): void {
     const { clock, warn } = this.#surroundings
-    if (clock.now() < this.#warnedAt + warnEveryMs) return
-    this.#warnedAt = clock.now()
-    warn(error)
+    if (clock.now() < this.#warnedAt[kind] + warnEveryMs) return
+    this.#warnedAt[kind] = clock.now()
+    warn(typeof error === 'string' ? new Error(error) : error)
   }
 }
