@@ -26,10 +26,12 @@ const packages = {
   'python3-fixtures': hasModule('fixtures'),
   zookeeper: hasFile('/usr/share/zookeeper/bin/zkCli.sh'),
   'libcurator-recipes-java': hasFile('/usr/share/java/curator-recipes.jar'),
+  'libnetty-java': hasFile('/usr/share/java/netty-handler.jar'),
+  openssl: hasFile('/usr/bin/openssl'),
   'default-jdk-headless': hasFile('/usr/bin/javac'),
 }
 
-const judges = ['kazoo', 'tooz', 'comparison', 'curator', 'clients']
+const judges = ['kazoo', 'tooz', 'comparison', 'curator', 'clients', 'access']
 
 const reporter = fileURLToPath(import.meta.resolve('@quorate/tools/counting-reporter.js'))
 const results = new Results()
@@ -46,7 +48,7 @@ if (unknown !== undefined) {
   process.exitCode = 2
 } else {
   // Each lane runs at most one Java server or client at a time, so that two cores suffice.
-  const lanes = [['kazoo'], ['tooz', 'clients'], ['comparison', 'curator']]
+  const lanes = [['kazoo'], ['tooz', 'clients', 'access'], ['comparison', 'curator']]
   const directory = mkdtempSync(join(tmpdir(), 'quorate-judges-'))
   try {
     await Promise.all(

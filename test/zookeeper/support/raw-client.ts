@@ -46,9 +46,9 @@ export class RawClient {
   readonly #waiting: PromiseWithResolvers<Uint8Array>[] = []
   #lastXid = 0
 
-  private constructor(address: string) {
+  private constructor(socket: Socket) {
     const frames = new FrameSplitter()
-    this.socket = socketTo(address)
+    this.socket = socket
     this.socket.on('data', (bytes: Buffer) => {
       frames.push(bytes)
       for (let frame = frames.next(2 ** 26); frame; frame = frames.next(2 ** 26)) this.#take(frame)
@@ -61,9 +61,15 @@ export class RawClient {
 
   /** `session.timeoutMs` is 0 afterwards if the session has expired. */
   static async connect(address: string, session: Partial<RawSession> = {}): Promise<RawClient> {
+    const socket = socketTo(address)
+    await once(socket, 'connect')
+    return await RawClient.over(socket, session)
+  }
+
+  /** Shakes hands over a socket of the caller, such as one with TLS. */
+  static async over(socket: Socket, session: Partial<RawSession> = {}): Promise<RawClient> {
     const { id = 0n, password = new Uint8Array(16), timeoutMs = 30_000, lastZxid = 0n } = session
-    const client = new RawClient(address)
-    await once(client.socket, 'connect')
+    const client = new RawClient(socket)
     const reply = new JuteReader(
       await client.#send((out) =>
         out.int(0).long(lastZxid).int(timeoutMs).long(id).buffer(password),

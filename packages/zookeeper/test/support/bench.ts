@@ -123,6 +123,11 @@ export class Bench {
     return socket
   }
 
+  /** Applies an operation of a native caller. */
+  operate(operation: Operation): void {
+    for (const input of this.#operate(++this.#lastId, operation)) this.input(input)
+  }
+
   /** Lets time pass, while these clients ping. */
   pass(forMs: number, ...pinging: Socket[]): void {
     for (const until = this.now + forMs; this.now < until; ) {
