@@ -6,7 +6,7 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { connect } from 'node:tls'
-import { Lock } from '@quorate/recipes'
+import { lock } from '@quorate/recipes'
 import { createPeer, stopAll, uniqueCluster } from '@quorate/test-support/peers'
 import { useRelease } from '@quorate/test-support/released'
 import { until } from '@quorate/test-support/until'
@@ -19,8 +19,14 @@ import { fourLetters, RawClient, socketTo } from '../../zookeeper/support/raw-cl
 const elsewhere = '192.0.2.0/24'
 const warnings: string[] = []
 const ignore = () => {}
-const logger = { debug: ignore, info: ignore, error: ignore, warn: (fields: object) => void warnings.push(`${(fields as { err?: Error }).err}`) }
-const warned = (pattern: RegExp) => until(`a warning like ${pattern}`, () => warnings.some((text) => pattern.test(text)), 30_000)
+const logger = {
+  debug: ignore,
+  info: ignore,
+  error: ignore,
+  warn: (fields: object) => void warnings.push(`${(fields as { err?: Error }).err}`),
+}
+const warned = (pattern: RegExp) =>
+  until(`a warning like ${pattern}`, () => warnings.some((text) => pattern.test(text)), 30_000)
 const exists = async (client: RawClient) => (await client.read(opcodes.exists, '/')).error
 
 for (const worker of [false, true]) {
@@ -29,7 +35,12 @@ for (const worker of [false, true]) {
     let peer: Peer
 
     before(async () => {
-      peer = await createPeer({ cluster: uniqueCluster('access'), bootstrap: { expect: 1 }, worker, logger })
+      peer = await createPeer({
+        cluster: uniqueCluster('access'),
+        bootstrap: { expect: 1 },
+        worker,
+        logger,
+      })
       await peer.ready()
     })
 
@@ -56,7 +67,7 @@ for (const worker of [false, true]) {
 
     it('keeps a confined client from deleting a native lock', async () => {
       await using gateway = await serveZooKeeper(peer, { listen: 0, subtrees: ['/kafka'] })
-      await using held = await new Lock(peer, '/locks/a').acquire()
+      await using held = await lock(peer, 'report').acquire()
       const client = await RawClient.connect(gateway.address)
       const reply = await client.call(opcodes.delete, (out) => out.text(held.path).int(-1))
       assert.equal(reply.error, errors.noPermission)
@@ -84,27 +95,41 @@ for (const worker of [false, true]) {
       function secure(address: string, own?: Issued, session?: Buffer) {
         const store = own && readFileSync(own.storeFile)
         const options = { ca: readFileSync(authority.certFile), cert: store, key: store, session }
-        return connect({ host: '127.0.0.1', port: Number(address.split(':')[1]), ...options }).on('error', ignore)
+        return connect({ host: '127.0.0.1', port: Number(address.split(':')[1]), ...options }).on(
+          'error',
+          ignore,
+        )
       }
 
       it('needs a trusted certificate, even from an allowed address', async () => {
         await using gateway = await serveZooKeeper(peer, { listen: 0, tls, allow: 'localhost' })
         await assert.rejects(RawClient.over(secure(gateway.address)))
         await warned(/it sent no certificate/)
-        await assert.rejects(RawClient.over(secure(gateway.address, issue(directory, 'self', '/CN=member'))))
+        await assert.rejects(
+          RawClient.over(secure(gateway.address, issue(directory, 'self', '/CN=member'))),
+        )
         await assert.rejects(RawClient.connect(gateway.address))
         assert.equal(await exists(await RawClient.over(secure(gateway.address, member))), errors.ok)
       })
 
       it("with 'want' and no other way in, still closes a client without a certificate", async () => {
-        await using gateway = await serveZooKeeper(peer, { listen: 0, tls: { ...tls, clientAuth: 'want' } })
+        await using gateway = await serveZooKeeper(peer, {
+          listen: 0,
+          tls: { ...tls, clientAuth: 'want' },
+        })
         await assert.rejects(RawClient.over(secure(gateway.address)))
       })
 
       it('a resumed TLS session has the rights of the first, and no more', async () => {
-        const options = { tls: { ...tls, clientAuth: 'want' }, digests: [digestOf('a', 'b')] } as const
+        const options = {
+          tls: { ...tls, clientAuth: 'want' },
+          digests: [digestOf('a', 'b')],
+        } as const
         await using gateway = await serveZooKeeper(peer, { listen: 0, ...options })
-        for (const [own, error] of [[member, errors.ok], [undefined, errors.authRequired]] as const) {
+        for (const [own, error] of [
+          [member, errors.ok],
+          [undefined, errors.authRequired],
+        ] as const) {
           const [session] = await once(secure(gateway.address, own), 'session')
           const socket = secure(gateway.address, undefined, session)
           const client = await RawClient.over(socket)
@@ -127,7 +152,8 @@ for (const worker of [false, true]) {
       it("refuses another certificate's key, and an empty file of authorities", async () => {
         const caFile = join(directory, 'empty')
         writeFileSync(caFile, '')
-        const serve = (more: object) => serveZooKeeper(peer, { listen: 0, tls: { ...tls, ...more } })
+        const serve = (more: object) =>
+          serveZooKeeper(peer, { listen: 0, tls: { ...tls, ...more } })
         await assert.rejects(serve({ keyFile: member.keyFile }), /keyFile must be the key of/)
         await assert.rejects(serve({ caFile }), /caFile must be a PEM file/)
       })
@@ -143,19 +169,27 @@ describe('a super user beside a peer of 0.2.0', function () {
 
   it('writes as any client until the old peer has left, and the warning names that peer', async () => {
     const released: { createPeer: typeof createPeer } = await import(release.quorate())
-    const options = { cluster: uniqueCluster('access'), transport: 'tcp', timing: { sessionTimeoutMs: 15_000 } } as const
+    const options = {
+      cluster: uniqueCluster('access'),
+      transport: 'tcp',
+      timing: { sessionTimeoutMs: 15_000 },
+    } as const
     const fresh = await createPeer({ ...options, bootstrap: { expect: 1 }, logger })
     const old = await released.createPeer({ ...options, discovery: { seeds: [fresh.address] } })
     peers.push(fresh, old)
     await Promise.all([fresh.ready(), old.ready()])
-    await using gateway = await serveZooKeeper(fresh, { listen: 0, superUsers: [digestOf('a', 'b')] })
+    await using gateway = await serveZooKeeper(fresh, {
+      listen: 0,
+      superUsers: [digestOf('a', 'b')],
+    })
     const client = await RawClient.connect(gateway.address)
     await client.auth('a:b')
     const readOnly = await client.call(opcodes.create, (out) =>
       out.text('/a').text('1').int(1).int(1).text('world').text('anyone').int(0),
     )
     assert.equal(readOnly.error, errors.ok)
-    const set = async () => (await client.call(opcodes.setData, (out) => out.text('/a').text('2').int(-1))).error
+    const set = async () =>
+      (await client.call(opcodes.setData, (out) => out.text('/a').text('2').int(-1))).error
     assert.equal(await set(), errors.noPermission)
     await warned(new RegExp(`zookeeper-2.*${old.id}`))
     await old.stop()

@@ -39,7 +39,7 @@ export interface ZooKeeperOptions {
   readonly minSessionTimeoutMs?: number | undefined
   /** A client that asks for a longer timeout gets this one. @default 40,000 */
   readonly maxSessionTimeoutMs?: number | undefined
-  /** Further connections are closed at once. @default 1,000 */
+  /** A further connection replaces one that still owes a password, or is closed. @default 1,000 */
   readonly maxConnections?: number | undefined
 }
 

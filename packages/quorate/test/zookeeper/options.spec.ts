@@ -46,7 +46,11 @@ describe("a gateway's options", () => {
     ['10.0.0.0/8', ['10.255.0.1', '::ffff:10.0.0.1'], ['11.0.0.1', '127.0.0.1', '::a00:1']],
     ['10.1.2.3/16', ['10.1.9.9'], ['10.2.2.3']],
     ['10.1.0.0/255.255.0.0', ['10.1.9.9'], ['10.2.0.0']],
-    [[' 10.0.0.1, 10.0.0.3;\n[FD00::]/8,', 'localhost'], ['10.0.0.3', 'fd12::1', '::1'], ['10.0.0.2']],
+    [
+      [' 10.0.0.1, 10.0.0.3;\n[FD00::]/8,', 'localhost'],
+      ['10.0.0.3', 'fd12::1', '::1'],
+      ['10.0.0.2'],
+    ],
     ['::ffff:10.0.0.0/104 ::FFFF:c0a8:107', ['10.9.9.9', '192.168.1.7'], ['192.168.1.8']],
     ['fe80::/10', ['fe80::1%eth0'], ['fd00::1']],
     ['::/0', ['2001:db8::1'], ['10.0.0.1', '::ffff:10.0.0.1']],
@@ -55,13 +59,29 @@ describe("a gateway's options", () => {
   for (const [allow, inside, outside] of subnets) {
     it(`allow ${JSON.stringify(allow)} trusts exactly its addresses`, async () => {
       const admission = new Admission(await load({ listen: '[::]:0', allow }))
-      const entering = [...inside, ...outside].filter((remoteAddress) => admission.mayEnter(ipOf({ remoteAddress })))
+      const entering = [...inside, ...outside].filter((remoteAddress) =>
+        admission.mayEnter(ipOf({ remoteAddress })),
+      )
       assert.deepEqual(entering, inside)
     })
   }
 
   it('refuse a subnet that is not clear, instead of guessing a wider one', async () => {
-    const wrong = ['10.0.0.0/', '10.0.0.0/33', '10/8', '10.0.0.*', '010.0.0.1', '10.0.0.1:2181', 'kafka', '0.0.0.0', '10.0.0.1/0.0.0.0', '10.0.0.0/0.0.0.255', '::ffff:10.0.0.0/8', 'fe80::1%eth0', 7]
+    const wrong = [
+      '10.0.0.0/',
+      '10.0.0.0/33',
+      '10/8',
+      '10.0.0.*',
+      '010.0.0.1',
+      '10.0.0.1:2181',
+      'kafka',
+      '0.0.0.0',
+      '10.0.0.1/0.0.0.0',
+      '10.0.0.0/0.0.0.255',
+      '::ffff:10.0.0.0/8',
+      'fe80::1%eth0',
+      7,
+    ]
     for (const allow of wrong) await refuses({ allow: allow as string }, /^allow must be/)
   })
 
@@ -114,7 +134,13 @@ describe("a gateway's options", () => {
   })
 
   it('as flags, name the flag that is missing', async () => {
-    await assert.rejects(gatewayOptionsOf({ zookeeperAllow: ['::1'] }), /--zookeeper-allow needs --zookeeper$/)
-    await assert.rejects(gatewayOptionsOf({ zookeeper: '0', zookeeperCaFile: 'a' }), /--zookeeper-ca-file needs --zookeeper-cert-file/)
+    await assert.rejects(
+      gatewayOptionsOf({ zookeeperAllow: ['::1'] }),
+      /--zookeeper-allow needs --zookeeper$/,
+    )
+    await assert.rejects(
+      gatewayOptionsOf({ zookeeper: '0', zookeeperCaFile: 'a' }),
+      /--zookeeper-ca-file needs --zookeeper-cert-file/,
+    )
   })
 })
