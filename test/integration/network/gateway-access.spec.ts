@@ -29,6 +29,12 @@ const warned = (pattern: RegExp) =>
   until(`a warning like ${pattern}`, () => warnings.some((text) => pattern.test(text)), 30_000)
 const exists = async (client: RawClient) => (await client.read(opcodes.exists, '/')).error
 
+async function firstLeaf(client: RawClient, path: string): Promise<string> {
+  const { body } = await client.read(opcodes.getChildren, path || '/')
+  const name = body.list(() => body.text()).find((each) => each !== 'zookeeper')
+  return name === undefined ? path : await firstLeaf(client, `${path}/${name}`)
+}
+
 for (const worker of [false, true]) {
   describe(`access to a gateway, with worker: ${worker}`, function () {
     this.timeout(60_000)
@@ -68,10 +74,13 @@ for (const worker of [false, true]) {
     it('keeps a confined client from deleting a native lock', async () => {
       await using gateway = await serveZooKeeper(peer, { listen: 0, subtrees: ['/kafka'] })
       await using held = await lock(peer, 'report').acquire()
+      await using unconfined = await serveZooKeeper(peer, { listen: 0 })
+      const path = await firstLeaf(await RawClient.connect(unconfined.address), '')
+      assert.match(path, /report/)
       const client = await RawClient.connect(gateway.address)
-      const reply = await client.call(opcodes.delete, (out) => out.text(held.path).int(-1))
+      const reply = await client.call(opcodes.delete, (out) => out.text(path).int(-1))
       assert.equal(reply.error, errors.noPermission)
-      assert.ok(await peer.state.get(held.path))
+      assert.ok(held.isHeld && (await peer.state.get(path)))
       assert.equal((await client.create('/kafka')).error, errors.ok)
     })
 
