@@ -7,6 +7,7 @@ import { LimitsPlanner } from './admin/limits-planner.ts'
 import { RemoteRecoveries } from './admin/remote-recoveries.ts'
 import { RemoteTransfers } from './admin/remote-transfers.ts'
 import { SettingsChanges } from './admin/settings-changes.ts'
+import { StateCopies } from './admin/state-copies.ts'
 import { AutoMember } from './auto/auto-member.ts'
 import { Starter } from './auto/starter.ts'
 import { Autopilot } from './autopilot/autopilot.ts'
@@ -119,6 +120,7 @@ export function assemble(ports: Ports, options: ClusterOptions): Assembly {
     new RemoteRecoveries(parts, boot.nonce),
     new RemoteTransfers(parts),
     ...reportComponents(parts, ports, auto),
+    new StateCopies(parts, boot.nonce),
     new ShutdownRunner(parts, autopilot),
   ].filter((component) => component !== undefined)
   const watchFeed = new WatchFeed(state)

@@ -7,7 +7,13 @@
  *
  * @packageDocumentation
  */
-export type { AdminCommand, AdminNotice, RecoveryOutcome } from './admin/contract.ts'
+export type {
+  AdminCommand,
+  AdminNotice,
+  CopyChunk,
+  CopyRange,
+  RecoveryOutcome,
+} from './admin/contract.ts'
 export type { SettingsView } from './admin/current-settings.ts'
 export { newcomersOf, notJoinedYet } from './autopilot/newcomers.ts'
 export { attainableVoters, mayVote, neededVoters, wantedVoters } from './autopilot/wanted-voters.ts'

@@ -28,6 +28,7 @@ import { nodeAccess } from './admin/node-access.ts'
 import { type ReconfigureOptions, reconfigure } from './admin/reconfiguration.ts'
 import { type Recovered, type RecoverOptions, recover } from './admin/recovery.ts'
 import { askToRecover, RecoveryServer } from './admin/remote-recovery.ts'
+import { accessTo, replicaAccess } from './admin/replica-access.ts'
 import { askReports, type ReportsOptions } from './admin/reports.ts'
 import { Transfers } from './admin/transfers.ts'
 import { detached } from './async-context.ts'
@@ -176,6 +177,7 @@ export class Peer extends PeerEmitter {
     gatewayOpeners.set(this, (options) =>
       this.#host.openGateway(options, (error) => this.#onGatewayWarning(error)),
     )
+    replicaAccess.set(this, accessTo(cluster, this.#admin))
     const expect = settings.bootstrap === 'auto' ? undefined : settings.bootstrap?.expect
     const isFailureTolerant = (hasJustJoined: boolean) =>
       toleratesFailure(this.id, cluster, hasJustJoined)
@@ -553,6 +555,7 @@ export class Peer extends PeerEmitter {
       case 'readable':
       case 'seats-set':
         return this.#requests.onReadable(notice.id)
+      case 'copy-answer':
       case 'settings-answer':
       case 'recovery-answer':
       case 'reports-answer':

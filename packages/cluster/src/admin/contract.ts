@@ -8,7 +8,25 @@ export type RecoveryOutcome =
   | { readonly cluster: string; readonly epoch: number }
   | { readonly reason: string; readonly text: string }
 
+/** Which bytes of a member's snapshot to ask for. */
+export interface CopyRange {
+  readonly peer: PeerId
+  /** The same number for all requests of one snapshot. */
+  readonly copy: number
+  readonly offset: number
+}
+
+/** The next bytes of a member's snapshot. */
+export interface CopyChunk {
+  /** The last log index that the snapshot covers. */
+  readonly index: number
+  readonly bytes: Uint8Array
+  readonly isLast: boolean
+}
+
 export type AdminCommand =
+  /** Asks a member for a chunk of its applied state. Ends in a `copy-answer` notice. */
+  | { readonly type: 'ask-copy'; readonly id: number; readonly range: CopyRange }
   /** Changes the cluster's settings. Ends in a `settings-answer` notice. */
   | { readonly type: 'change-settings'; readonly id: number; readonly change: SettingsChange }
   /** Asks a member for a forced recovery. Ends in a `recovery-answer` notice. */
@@ -28,6 +46,8 @@ export type AdminCommand =
   | { readonly type: 'answer-recovery'; readonly key: string; readonly outcome: RecoveryOutcome }
 
 export type AdminNotice =
+  /** There is no chunk if the member has no state, cannot be asked, or did not answer. */
+  | { readonly type: 'copy-answer'; readonly id: number; readonly chunk: CopyChunk | undefined }
   /** The change is applied here if `lacking` is empty. Otherwise those peers lack its feature. */
   | { readonly type: 'settings-answer'; readonly id: number; readonly lacking: readonly PeerId[] }
   | { readonly type: 'recovery-answer'; readonly id: number; readonly outcome: RecoveryOutcome }

@@ -39,6 +39,8 @@ export interface Report {
   readonly voters: readonly ReportedVoter[]
   /** Undefined without a log. */
   readonly targetVoters: number | undefined
+  /** Whether its cluster was bootstrapped on disks. Undefined without a log. */
+  readonly hasDisks: boolean | undefined
   readonly storage: (typeof storages)[number]
   readonly store: { readonly keys: number; readonly bytes: number; readonly maxBytes: number }
   /** What `bootstrap: 'auto'` is waiting for; undefined if nothing. */
@@ -148,6 +150,7 @@ function reportOf(wire: WireReport): Report | undefined {
       isMissing,
     })),
     targetVoters: wire.targetVoters || undefined,
+    hasDisks: wire.hasDisks,
     storage,
     store: { keys, bytes, maxBytes },
     waitReason: wire.waitReason.slice(0, maxReasonLength) || undefined,

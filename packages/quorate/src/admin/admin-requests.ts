@@ -2,6 +2,8 @@
 import type {
   AdminCommand,
   AdminNotice,
+  CopyChunk,
+  CopyRange,
   PeerReport,
   RecoveryOutcome,
   SettingsChange,
@@ -25,6 +27,11 @@ export class AdminRequests {
   async changeSettings(change: SettingsChange, signal?: AbortSignal): Promise<readonly PeerId[]> {
     const answer = await this.#ask((id) => ({ type: 'change-settings', id, change }), signal)
     return (answer as Extract<Answer, { type: 'settings-answer' }>).lacking
+  }
+
+  async askCopy(range: CopyRange, signal?: AbortSignal): Promise<CopyChunk | undefined> {
+    const answer = await this.#ask((id) => ({ type: 'ask-copy', id, range }), signal)
+    return (answer as Extract<Answer, { type: 'copy-answer' }>).chunk
   }
 
   async askRecovery(peer: PeerId, signal?: AbortSignal): Promise<RecoveryOutcome> {

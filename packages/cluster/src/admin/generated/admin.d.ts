@@ -9,6 +9,8 @@ export interface AdminMessage {
     askReport?: AskReport;
     reportReply?: ReportReply;
     linkProbe?: LinkProbe;
+    copyRequest?: CopyRequest;
+    copyReply?: CopyReply;
 }
 export declare namespace AdminMessage {
     const codec: () => Codec<AdminMessage, Partial<AdminMessage>>;
@@ -53,6 +55,27 @@ export declare namespace TransferReply {
     const codec: () => Codec<TransferReply, Partial<TransferReply>>;
     function encode(obj: Partial<TransferReply>): Uint8Array<ArrayBuffer>;
     function decode(buf: Uint8Array, opts?: DecodeOptions<TransferReply>): TransferReply;
+}
+export interface CopyRequest {
+    copy: string;
+    offset: number;
+}
+export declare namespace CopyRequest {
+    const codec: () => Codec<CopyRequest, Partial<CopyRequest>>;
+    function encode(obj: Partial<CopyRequest>): Uint8Array<ArrayBuffer>;
+    function decode(buf: Uint8Array, opts?: DecodeOptions<CopyRequest>): CopyRequest;
+}
+export interface CopyReply {
+    copy: string;
+    offset: number;
+    index: number;
+    bytes: Uint8Array<ArrayBuffer>;
+    isLast: boolean;
+}
+export declare namespace CopyReply {
+    const codec: () => Codec<CopyReply, Partial<CopyReply>>;
+    function encode(obj: Partial<CopyReply>): Uint8Array<ArrayBuffer>;
+    function decode(buf: Uint8Array, opts?: DecodeOptions<CopyReply>): CopyReply;
 }
 export interface Recover {
     id: string;

@@ -43,6 +43,14 @@ export var AdminMessage;
                     w.uint32(178);
                     LinkProbe.codec().encode(obj.linkProbe, w);
                 }
+                if (obj.copyRequest != null) {
+                    w.uint32(242);
+                    CopyRequest.codec().encode(obj.copyRequest, w);
+                }
+                if (obj.copyReply != null) {
+                    w.uint32(250);
+                    CopyReply.codec().encode(obj.copyReply, w);
+                }
                 if (opts.lengthDelimited !== false) {
                     w.ldelim();
                 }
@@ -97,6 +105,18 @@ export var AdminMessage;
                         case 22: {
                             obj.linkProbe = LinkProbe.codec().decode(reader, reader.uint32(), {
                                 limits: opts.limits?.linkProbe
+                            });
+                            break;
+                        }
+                        case 30: {
+                            obj.copyRequest = CopyRequest.codec().decode(reader, reader.uint32(), {
+                                limits: opts.limits?.copyRequest
+                            });
+                            break;
+                        }
+                        case 31: {
+                            obj.copyReply = CopyReply.codec().decode(reader, reader.uint32(), {
+                                limits: opts.limits?.copyReply
                             });
                             break;
                         }
@@ -376,6 +396,147 @@ export var TransferReply;
     }
     TransferReply.decode = decode;
 })(TransferReply || (TransferReply = {}));
+export var CopyRequest;
+(function (CopyRequest) {
+    let _codec;
+    CopyRequest.codec = () => {
+        if (_codec == null) {
+            _codec = message((obj, w, opts = {}) => {
+                if (opts.lengthDelimited !== false) {
+                    w.fork();
+                }
+                if ((obj.copy != null && obj.copy !== '')) {
+                    w.uint32(10);
+                    w.string(obj.copy);
+                }
+                if ((obj.offset != null && obj.offset !== 0)) {
+                    w.uint32(16);
+                    w.uint64Number(obj.offset);
+                }
+                if (opts.lengthDelimited !== false) {
+                    w.ldelim();
+                }
+            }, (reader, length, opts = {}) => {
+                const obj = {
+                    copy: '',
+                    offset: 0
+                };
+                const end = length == null ? reader.len : reader.pos + length;
+                while (reader.pos < end) {
+                    const tag = reader.uint32();
+                    switch (tag >>> 3) {
+                        case 1: {
+                            obj.copy = reader.string();
+                            break;
+                        }
+                        case 2: {
+                            obj.offset = reader.uint64Number();
+                            break;
+                        }
+                        default: {
+                            reader.skipType(tag & 7);
+                            break;
+                        }
+                    }
+                }
+                return obj;
+            });
+        }
+        return _codec;
+    };
+    function encode(obj) {
+        return encodeMessage(obj, CopyRequest.codec());
+    }
+    CopyRequest.encode = encode;
+    function decode(buf, opts) {
+        return decodeMessage(buf, CopyRequest.codec(), opts);
+    }
+    CopyRequest.decode = decode;
+})(CopyRequest || (CopyRequest = {}));
+export var CopyReply;
+(function (CopyReply) {
+    let _codec;
+    CopyReply.codec = () => {
+        if (_codec == null) {
+            _codec = message((obj, w, opts = {}) => {
+                if (opts.lengthDelimited !== false) {
+                    w.fork();
+                }
+                if ((obj.copy != null && obj.copy !== '')) {
+                    w.uint32(10);
+                    w.string(obj.copy);
+                }
+                if ((obj.offset != null && obj.offset !== 0)) {
+                    w.uint32(16);
+                    w.uint64Number(obj.offset);
+                }
+                if ((obj.index != null && obj.index !== 0)) {
+                    w.uint32(24);
+                    w.uint64Number(obj.index);
+                }
+                if ((obj.bytes != null && obj.bytes.byteLength > 0)) {
+                    w.uint32(34);
+                    w.bytes(obj.bytes);
+                }
+                if ((obj.isLast != null && obj.isLast !== false)) {
+                    w.uint32(40);
+                    w.bool(obj.isLast);
+                }
+                if (opts.lengthDelimited !== false) {
+                    w.ldelim();
+                }
+            }, (reader, length, opts = {}) => {
+                const obj = {
+                    copy: '',
+                    offset: 0,
+                    index: 0,
+                    bytes: nothing,
+                    isLast: false
+                };
+                const end = length == null ? reader.len : reader.pos + length;
+                while (reader.pos < end) {
+                    const tag = reader.uint32();
+                    switch (tag >>> 3) {
+                        case 1: {
+                            obj.copy = reader.string();
+                            break;
+                        }
+                        case 2: {
+                            obj.offset = reader.uint64Number();
+                            break;
+                        }
+                        case 3: {
+                            obj.index = reader.uint64Number();
+                            break;
+                        }
+                        case 4: {
+                            obj.bytes = reader.bytes();
+                            break;
+                        }
+                        case 5: {
+                            obj.isLast = reader.bool();
+                            break;
+                        }
+                        default: {
+                            reader.skipType(tag & 7);
+                            break;
+                        }
+                    }
+                }
+                return obj;
+            });
+        }
+        return _codec;
+    };
+    function encode(obj) {
+        return encodeMessage(obj, CopyReply.codec());
+    }
+    CopyReply.encode = encode;
+    function decode(buf, opts) {
+        return decodeMessage(buf, CopyReply.codec(), opts);
+    }
+    CopyReply.decode = decode;
+})(CopyReply || (CopyReply = {}));
 export var Recover;
 (function (Recover) {
     let _codec;

@@ -24,6 +24,7 @@ export interface Report {
     stalls: Duration[];
     paths: Path[];
     list?: List;
+    hasDisks?: boolean;
 }
 export declare namespace Report {
     const codec: () => Codec<Report, Partial<Report>>;

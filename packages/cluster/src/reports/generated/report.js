@@ -110,6 +110,10 @@ export var Report;
                     w.uint32(186);
                     List.codec().encode(obj.list, w);
                 }
+                if (obj.hasDisks != null) {
+                    w.uint32(320);
+                    w.bool(obj.hasDisks);
+                }
                 if (opts.lengthDelimited !== false) {
                     w.ldelim();
                 }
@@ -254,6 +258,10 @@ export var Report;
                             obj.list = List.codec().decode(reader, reader.uint32(), {
                                 limits: opts.limits?.list
                             });
+                            break;
+                        }
+                        case 40: {
+                            obj.hasDisks = reader.bool();
                             break;
                         }
                         default: {

@@ -1,0 +1,71 @@
+/**
+ * Lets the command and the dashboard read a peer's own replica, and fetch a copy of another member's.
+ * `Peer` has no public method for this, because applications must not act on such a copy.
+ */
+import { performance } from 'node:perf_hooks'
+import { limitsOf } from '@quorate/cluster'
+import type { PeerId } from '@quorate/kernel'
+import { keysPerTurn, type Replica, SnapshotReader } from '@quorate/replicated-state'
+import type { ClusterView } from '../host/view.ts'
+import { processWide } from '../process-wide.ts'
+import { realTime } from '../real-time.ts'
+import type { AdminRequests } from './admin-requests.ts'
+
+export interface ReplicaAccess {
+  readonly own: () => ClusterView['state']
+  /**
+   * Fetches a member's applied state, which needs no leader. Resolves with undefined if the member has
+   * none, runs an earlier release, or is silent for 5 s. This peer's own replica does not change.
+   */
+  readonly copyOf: (member: PeerId, signal?: AbortSignal) => Promise<Replica | undefined>
+}
+
+export const replicaAccess: WeakMap<object, ReplicaAccess> = processWide(
+  'replicaAccess',
+  () => new WeakMap(),
+)
+
+const decodingSliceMs = 4
+
+export function accessTo(cluster: ClusterView, admin: AdminRequests): ReplicaAccess {
+  let copies = 0
+  return {
+    own: () => cluster.state,
+    async copyOf(peer, signal) {
+      const pieces = await fetchSnapshot(admin, { peer, copy: ++copies }, signal)
+      return pieces && (await decode(pieces, signal))
+    },
+  }
+}
+
+async function fetchSnapshot(
+  admin: AdminRequests,
+  source: { readonly peer: PeerId; readonly copy: number },
+  signal: AbortSignal | undefined,
+): Promise<Uint8Array[] | undefined> {
+  const pieces: Uint8Array[] = []
+  let index: number | undefined
+  for (let offset = 0; ; ) {
+    const chunk = await admin.askCopy({ ...source, offset }, signal)
+    index ??= chunk?.index
+    // A late repetition of the first request can make the member start a second snapshot.
+    if (chunk === undefined || chunk.index !== index) return undefined
+    pieces.push(chunk.bytes)
+    if (chunk.isLast) return pieces
+    offset += chunk.bytes.length
+  }
+}
+
+async function decode(
+  pieces: readonly Uint8Array[],
+  signal: AbortSignal | undefined,
+): Promise<Replica | undefined> {
+  const reader = new SnapshotReader(pieces, keysPerTurn, limitsOf)
+  while (!reader.isDone) {
+    await new Promise<void>((resolve) => realTime.setTimeout(resolve, 0))
+    signal?.throwIfAborted()
+    const until = performance.now() + decodingSliceMs
+    while (!reader.isDone && performance.now() < until) reader.work()
+  }
+  return reader.result
+}
