@@ -9,8 +9,9 @@ import {
   PeerProcess,
 } from '@quorate/test-support/processes/peer-process'
 import { restartLimitMs, Trio } from '@quorate/test-support/trials/disk-cluster'
-import { until, within } from '@quorate/test-support/until'
+import { timeScale, until, within } from '@quorate/test-support/until'
 import type { Inspection, Quorum } from 'quorate'
+import { run } from '../command/run.ts'
 import { mayMount, SmallDisk } from './small-disk.ts'
 
 const sessionTimeoutMs = 5_000
@@ -216,6 +217,9 @@ describe('peers whose disks are full', function () {
       () => knows(early.inspect()) && knows(late.inspect()),
       restartLimitMs,
     )
+    const status = await run(early, 'status', '--timeout', `${3 * timeScale}s`)
+    assert.equal(status.code, 3)
+    assert.match(status.stdout, /Free disk space on \S+, \S+, without/)
     const waiting = Promise.all([lock(late, 'report').acquire(), jobs.take()])
     await early.state.sync()
     await assert.rejects(late.state.set('/a', bytes('x')), { code: 'ERR_QUORATE_DISK_FULL' })

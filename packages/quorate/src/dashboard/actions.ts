@@ -8,7 +8,7 @@ import { HttpError } from './http/http-error.ts'
 import { isContenderPath } from './model/locks.ts'
 import { peerActionsFor } from './model/overview.ts'
 import type { DashboardOptions } from './options.ts'
-import type { Action } from './protocol.ts'
+import type { Action, Outage } from './protocol.ts'
 
 const timeoutMs = 10_000
 
@@ -24,8 +24,22 @@ const fieldsOfActions: Record<Action['type'], Record<string, 'string' | 'number'
   'peer-action': { label: 'string', peer: 'string' },
 }
 
-export async function perform(peer: Peer, body: unknown, options: DashboardOptions): Promise<void> {
+export async function perform(
+  peer: Peer,
+  body: unknown,
+  options: DashboardOptions,
+  outageNow: () => Promise<Outage | undefined>,
+): Promise<void> {
   const action = actionOf(body)
+  // The application's own actions may be what ends an outage.
+  const needsQuorum = action.type !== 'cluster-action' && action.type !== 'peer-action'
+  const outage = needsQuorum ? await outageNow() : undefined
+  if (outage !== undefined) {
+    throw new HttpError(
+      503,
+      `this action needs a quorum, so nothing has changed. ${outage.summary}`,
+    )
+  }
   const deadline = new AbortController()
   const timer = realTime.setTimeout(() => deadline.abort(), timeoutMs)
   try {

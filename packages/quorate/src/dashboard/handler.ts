@@ -17,6 +17,7 @@ import { listShards } from './model/jobs/shards.ts'
 import { summarizeJobs } from './model/jobs/summary.ts'
 import { listKeys } from './model/keys.ts'
 import { listLocks } from './model/locks.ts'
+import { OutageWatch, type Standing } from './model/outage-watch.ts'
 import { overviewOf } from './model/overview.ts'
 import { Pacer } from './model/pacer.ts'
 import { Sampler } from './model/sampler.ts'
@@ -69,6 +70,7 @@ class Handler {
   readonly #access: Access
   readonly #timeline: Timeline
   readonly #sampler: Sampler
+  readonly #outageWatch: OutageWatch
   readonly #pacer = new Pacer()
   #openRequests = 0
   #isClosed = false
@@ -79,12 +81,14 @@ class Handler {
     this.#access = new Access(options)
     this.#timeline = new Timeline(peer)
     this.#sampler = new Sampler(peer)
+    this.#outageWatch = new OutageWatch(peer)
   }
 
   close(): void {
     this.#isClosed = true
     this.#timeline.stop()
     this.#sampler.stop()
+    this.#outageWatch.stop()
   }
 
   async handle(request: IncomingMessage, response: ServerResponse, body: unknown): Promise<void> {
@@ -109,8 +113,12 @@ class Handler {
 
     this.#access.checkPermission(request)
     await this.#whileCounted(response, async (signal) => {
-      if (method !== 'POST') return sendJson(response, 200, await this.#view(query, signal))
-      await perform(this.#peer, await readJson(request, body), this.#options)
+      if (method !== 'POST') {
+        const standing = await this.#outageWatch.standing()
+        return sendJson(response, 200, marked(await this.#view(query, standing, signal), standing))
+      }
+      const outageNow = async () => (await this.#outageWatch.standing()).outage
+      await perform(this.#peer, await readJson(request, body), this.#options, outageNow)
       sendJson(response, 200, {})
     })
   }
@@ -142,15 +150,19 @@ class Handler {
     }
   }
 
-  async #view(query: URLSearchParams, signal: AbortSignal): Promise<Views[keyof Views]> {
-    const peer = this.#peer
+  async #view(
+    query: URLSearchParams,
+    standing: Standing,
+    signal: AbortSignal,
+  ): Promise<Views[keyof Views]> {
+    const peer = standing.view
     const reading = { peer, pace: () => this.#pacer.pace(signal) }
     const filter = query.get('filter') ?? ''
     await reading.pace()
     switch (query.get('view')) {
       case 'overview': {
         const history = { events: this.#timeline.events, samples: this.#sampler.read() }
-        return { ...overviewOf(peer, this.#options), ...history }
+        return { ...overviewOf(this.#peer, standing, this.#options), ...history }
       }
       case 'keys': {
         const range = { prefix: filter, after: query.get('after') || undefined }
@@ -178,6 +190,13 @@ class Handler {
       }
     }
   }
+}
+
+/** Adds the freshness to a view. Counting unknown keys gives zeros, which become null. */
+function marked(view: Views[keyof Views], { freshness }: Standing): object {
+  if (freshness !== 'unknown' || 'freshness' in view) return { ...view, freshness }
+  const fields = Object.entries(view).map(([name, one]) => [name, one === 0 ? null : one])
+  return { ...Object.fromEntries(fields), freshness }
 }
 
 function statusOf(error: unknown): number {

@@ -2,6 +2,17 @@
  * The JSON that the server and the page exchange. The page reads with `GET ?view=NAME` and acts with
  * `POST`. Both use the page's own path, so the server need not know where it is mounted.
  */
+import type { Outage, ReachablePeer, StaleSource } from '../status/outage/outage.ts'
+
+export type { Outage }
+
+/**
+ * Without a quorum, every view has this field too. The keys are `stale`, or `unknown` if no peer could
+ * send them. The lists of an unknown view are empty, and its counts are null.
+ */
+export interface Fresh {
+  readonly freshness: 'stale' | 'unknown' | undefined
+}
 
 export interface Views {
   readonly overview: Overview
@@ -16,7 +27,7 @@ export interface Views {
   readonly shards: Listing<ShardSet>
 }
 
-export interface Overview {
+export interface Overview extends Fresh {
   readonly cluster: string
   /** The id of the peer that serves the page. */
   readonly self: string
@@ -24,8 +35,21 @@ export interface Overview {
   readonly now: number
   readonly term: number
   readonly leader: string | undefined
-  readonly quorum: { readonly isAvailable: boolean; readonly voters: number; readonly up: number }
-  readonly store: { readonly keys: number; readonly bytes: number; readonly revision: number }
+  /** Here and in `store`, null means unknown. */
+  readonly quorum: {
+    readonly isAvailable: boolean
+    readonly voters: number | null
+    readonly up: number | null
+  }
+  readonly store: {
+    readonly keys: number | null
+    readonly bytes: number | null
+    readonly revision: number | null
+  }
+  /** Set while there is no quorum. */
+  readonly outage: Outage | undefined
+  /** Set while the keys are stale. */
+  readonly source: StaleSource | undefined
   readonly peers: readonly PeerRow[]
   /** Newest first. */
   readonly events: readonly TimelineEvent[]
@@ -44,6 +68,8 @@ export interface PeerRow {
   /** `unreachable` is a voter that the quorum lacks although gossip does not suspect it. */
   readonly status: 'alive' | 'suspect' | 'dead' | 'left' | 'unreachable' | 'disk full'
   readonly roundTripMs: number | undefined
+  /** Set for a reachable peer while there is no quorum. */
+  readonly position?: Pick<ReachablePeer, 'revision' | 'log' | 'note'> | undefined
   /** As JSON; empty if there is none. */
   readonly metadata: string
   /** The labels of the application's own actions on this peer. */
@@ -63,6 +89,8 @@ export interface Sample {
   readonly at: number
   /** Revisions of the store per second, which counts the writes of all peers. */
   readonly writeRate: number
+  /** If false, the serving peer saw no commits, so the rate is unknown. */
+  readonly hasQuorum: boolean
   /** The mean time of the serving peer's own writes. Undefined if none finished. */
   readonly writeMs: number | undefined
   /** The time of one linearizable read. Undefined if none finished since the last sample. */
@@ -83,6 +111,7 @@ export interface KeyDetails {
   readonly revision: number
   /** The name of the peer whose session owns an ephemeral key. */
   readonly owner: string | undefined
+  readonly isOwnerDead: boolean
   readonly ttlMs: number | undefined
   readonly isContainer: boolean
 }
@@ -119,6 +148,7 @@ export interface Contender {
   readonly mode: string
   readonly isHolder: boolean
   readonly peer: string
+  readonly isDead: boolean
   readonly since: number | undefined
   /** When it became a holder. Undefined for a waiter, and for a holder that does not record it. */
   readonly heldSince: number | undefined
@@ -135,6 +165,7 @@ export interface Service {
 export interface Instance {
   readonly id: string
   readonly peer: string
+  readonly isDead: boolean
   /** The start of its data, as JSON. */
   readonly data: string
 }
@@ -191,7 +222,9 @@ export interface ScheduleRow extends JobRow {
   /** The rule, for display. */
   readonly schedule: string
   readonly next: number | undefined
-  readonly running: { readonly startedAt: number; readonly peer: string } | undefined
+  readonly running:
+    | { readonly startedAt: number; readonly peer: string; readonly isDead: boolean }
+    | undefined
   /** How many peers have a scheduler for it. */
   readonly peers: number
   /** The newest entry of the whole history that was not skipped. */
@@ -221,6 +254,7 @@ export interface ShardSet extends JobRow {
 
 export interface ShardOwner {
   readonly peer: string
+  readonly isDead: boolean
   readonly count: number
   /** The start of a list such as `0-3, 7`. */
   readonly shards: string

@@ -1,5 +1,8 @@
 /** `transfer`, `voters`, `reconfigure` and `recover`. */
+
+import { isDeepStrictEqual } from 'node:util'
 import type { Command } from 'commander'
+import { lookAtOutage } from '../../status/outage/look.ts'
 import { parseInteger, parseNumbers, parseTiming, type TimingFlag } from '../arguments.ts'
 import { findMember, membersOf } from '../connection/roles.ts'
 import type { Context } from '../context.ts'
@@ -107,11 +110,27 @@ async function recover(
   const [only, ...others] = candidates
   if (only === undefined)
     throw new Failure(exitCodes.refused, 'no running peer has data to recover')
+  const outage = await lookAtOutage(peer, context.signal)
+  const { newest } = outage
   if (text === undefined && others.length > 0) {
-    const names = candidates.map(({ name, role }) => `${name} (${role})`).join(', ')
-    throw new Failure(exitCodes.usage, `name the peer whose data to keep: ${names}`)
+    const names = candidates.map(({ id, name, role }) => {
+      const revision = outage.reachable.find((one) => one.id === id)?.revision ?? 'unknown'
+      return `${name} (${role}, revision ${revision})`
+    })
+    const best = newest === null ? '' : `; ${newest.name} has the newest log`
+    throw new Failure(
+      exitCodes.usage,
+      `name the peer whose data to keep: ${names.join(', ')}${best}`,
+    )
   }
   const { id, name } = text === undefined ? only : findMember(candidates, text)
+  const logOf = (wanted: string | undefined) =>
+    outage.reachable.find((one) => one.id === wanted)?.log
+  if (newest !== null && !isDeepStrictEqual(logOf(id), logOf(newest.id))) {
+    output.note(
+      `quorate: warning: the log of ${name} differs from that of ${newest.name}, which is the better choice; see \`quorate status\``,
+    )
+  }
   if (!isConfirmed) {
     output.note(
       `${name} will start a new cluster from its own data. Writes that it lacks are lost.`,

@@ -2,12 +2,14 @@
 import { type Command, Option } from 'commander'
 import type { KeyValue, Peer } from '../../index.ts'
 import { given } from '../../options/rules.ts'
+import type { ReplicaView } from '../../status/outage/replica-view.ts'
 import { parseDuration, parseInteger, parsePath } from '../arguments.ts'
+import { type Keys, type StaleFlag, showKeys, staleOption } from '../connection/read.ts'
 import type { Context } from '../context.ts'
 import { unlessAborted } from '../deadline.ts'
 import { exitCodes, Failure, hasCode } from '../failure.ts'
 import { examples } from '../help.ts'
-import { kindOf, readSubtree } from '../subtree.ts'
+import { kindOf } from '../subtree.ts'
 import { table } from '../terminal/table.ts'
 import { encodeValue, safeText, shownValue } from '../terminal/text.ts'
 import { jsonProblem, looksLikeJson, readStdin } from '../value.ts'
@@ -15,7 +17,7 @@ import { jsonProblem, looksLikeJson, readStdin } from '../value.ts'
 /** An entry of a configuration's history. */
 const historyName = /^value-\d{16}$/
 
-interface Flags {
+interface Flags extends StaleFlag {
   readonly ifVersion?: number
   readonly ttl?: number
   readonly recursive?: boolean
@@ -29,8 +31,11 @@ export function addKeyCommands(program: Command, context: Context): void {
     .command('get')
     .description('print a value: byte for byte to a pipe or file, escaped on a terminal')
     .argument('<path>', 'the key', parsePath)
+    .addOption(staleOption())
     .addHelpText('after', examples('quorate get /config/limit', 'quorate get /logo > logo.png'))
-    .action((path: string) => get(context, path))
+    .action((path: string, flags: Flags) =>
+      showKeys(context, flags, (keys) => get(context, keys, path, flags)),
+    )
   program
     .command('set')
     .description('set a key')
@@ -69,22 +74,29 @@ export function addKeyCommands(program: Command, context: Context): void {
     .argument('[path]', 'the parent', parsePath, '/')
     .option('-r, --recursive', 'list the keys of all levels')
     .option('-l, --long', 'show kind, version, revision and size')
+    .addOption(staleOption())
     .addHelpText('after', examples('quorate ls', 'quorate ls -rl /config'))
-    .action((path: string, flags: Flags) => list(context, path, flags))
+    .action((path: string, flags: Flags) =>
+      showKeys(context, flags, (keys) => list(context, keys, path, flags)),
+    )
 }
 
-async function get(context: Context, path: string): Promise<void> {
-  const { output } = context
-  const peer = await context.connect()
-  const key = await context.ask(peer, (options) => peer.state.get(path, options))
-  if (key === undefined) throw missing(peer, path)
-  if (output.isJson)
-    return await output.result({ ...detailsOf(key), ...encodeValue(key.value) }, () => [])
+async function get({ output }: Context, keys: Keys, path: string, { stale }: Flags): Promise<void> {
+  // A pipeline or a command substitution would use the value, whatever the exit code.
+  if (keys.isStale && !stale && !output.isTerminal) return
+  const key = keys.view.state.local.get(path)
+  if (key === undefined) throw missing(keys.view, path)
+  if (output.isJson) {
+    return await output.result(
+      keys.marked({ ...detailsOf(key), ...encodeValue(key.value) }),
+      () => [],
+    )
+  }
   if (!output.isTerminal) return await output.write(key.value)
   await output.write(`${safeText(shownValue(key.value)).replace(/\n$/, '')}\n`)
 }
 
-function missing({ state }: Peer, path: string, use = '`quorate ls` lists'): Failure {
+function missing({ state }: Peer | ReplicaView, path: string, use = '`quorate ls` lists'): Failure {
   const hasChildren = state.local.children(path).names.length > 0
   const hint = hasChildren ? `; there are keys below it, which ${use}` : ''
   return new Failure(exitCodes.notFound, `there is no key ${path}${hint}`)
@@ -156,20 +168,22 @@ function detailsOf(key: KeyValue) {
   return { path, kind: kindOf(key), version, revision, size: key.value.length, ttlMs }
 }
 
-async function list(context: Context, path: string, { recursive, long }: Flags): Promise<void> {
-  const peer = await context.connect()
-  const { local } = peer.state
-  const rows = await context.ask(peer, async (options): Promise<Listed[]> => {
-    if (recursive) return (await readSubtree(peer, path, options)).keys.map(detailsOf)
-    await peer.state.sync(options)
-    return local.children(path).names.map((name) => {
-      const child = `${path === '/' ? '' : path}/${name}`
-      const key = local.get(child)
-      return key === undefined ? { path: child, kind: 'folder' } : detailsOf(key)
-    })
-  })
-  if (rows.length === 0 && path !== '/' && local.get(path) === undefined) throw missing(peer, path)
-  await context.output.result(rows, () =>
+async function list(
+  context: Context,
+  { view, marked }: Keys,
+  path: string,
+  { recursive, long }: Flags,
+): Promise<void> {
+  const { local } = view.state
+  const rows: Listed[] = recursive
+    ? view.subtree(path).map(detailsOf)
+    : local.children(path).names.map((name) => {
+        const child = `${path === '/' ? '' : path}/${name}`
+        const key = local.get(child)
+        return key === undefined ? { path: child, kind: 'folder' } : detailsOf(key)
+      })
+  if (rows.length === 0 && path !== '/' && local.get(path) === undefined) throw missing(view, path)
+  await context.output.result(rows.map(marked), () =>
     long
       ? table([
           ['KIND', 'VERSION', 'REVISION', 'SIZE', 'PATH'],

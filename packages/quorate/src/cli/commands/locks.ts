@@ -8,12 +8,13 @@ import {
   semaphore,
 } from '@quorate/recipes'
 import { type Command, Option } from 'commander'
-import type { KeyValue, Peer } from '../../index.ts'
+import type { KeyValue } from '../../index.ts'
 import { realTime } from '../../real-time.ts'
+import { type ReplicaView, viewOf } from '../../status/outage/replica-view.ts'
+import { type Keys, type StaleFlag, showKeys, staleOption } from '../connection/read.ts'
 import type { Context } from '../context.ts'
 import { exitCodes, Failure, hasCode } from '../failure.ts'
 import { examples } from '../help.ts'
-import { readSubtree } from '../subtree.ts'
 import { type Row, table } from '../terminal/table.ts'
 import { shownDuration } from '../terminal/text.ts'
 
@@ -32,7 +33,7 @@ interface Contended {
   readonly queue: readonly QueueEntry[]
 }
 
-interface Flags {
+interface Flags extends StaleFlag {
   readonly kind?: Kind
   readonly peer?: string
 }
@@ -44,8 +45,11 @@ export function addLockAdminCommands(program: Command, context: Context): void {
     .description('list the holders and waiters of locks, semaphores and elections')
     .argument('[name]', 'only this one')
     .addOption(kind())
+    .addOption(staleOption())
     .addHelpText('after', examples('quorate locks', 'quorate locks migrate --json'))
-    .action((name: string | undefined, flags: Flags) => list(context, name, flags))
+    .action((name: string | undefined, flags: Flags) =>
+      showKeys(context, flags, (keys) => list(context, keys, name, flags)),
+    )
   program
     .command('release')
     .description('take a lock from its holder, without waiting for the holder to stop')
@@ -58,11 +62,10 @@ export function addLockAdminCommands(program: Command, context: Context): void {
 
 /** Reads the queues that are not empty, sorted by name. */
 async function readQueues(
-  peer: Peer,
+  view: ReplicaView,
   wanted: { readonly name: string | undefined; readonly kind: Kind | undefined },
-  options: { signal: AbortSignal },
 ): Promise<Contended[]> {
-  const { keys } = await readSubtree(peer, '/recipes', options)
+  const keys = view.subtree('/recipes')
   const folders = Map.groupBy(
     keys.filter(({ owner }) => owner !== undefined),
     ({ path }) => path.slice(0, path.lastIndexOf('/')),
@@ -77,7 +80,7 @@ async function readQueues(
     const name = wanted.name ?? recipe.name
     // The key of a very long name has only its start, which does not lead back to the queue.
     if (recipeKeys.pathOf(recipe.kind, name) === folder) {
-      queues.push({ kind, name, queue: await queueOf(peer, kind, name, first).queue(options) })
+      queues.push({ kind, name, queue: await queueOf(view, kind, name, first).queue() })
     } else if (wanted.name === undefined && recipe.isTruncated) {
       const queue = own.map(({ path }, i) => ({ ...unknownEntry, path, isHolder: i === 0 }))
       queues.push({ kind, name: `${name}…`, queue })
@@ -88,7 +91,7 @@ async function readQueues(
 
 const unknownEntry = { mode: 'unknown', peer: undefined, since: undefined }
 
-function queueOf(peer: Peer, kind: Kind, name: string, first: KeyValue) {
+function queueOf(peer: ReplicaView, kind: Kind, name: string, first: KeyValue) {
   if (kind === 'semaphore') return semaphore(peer, name, { permits: permitsOf(first) })
   const recipes = { lock, 'read-write-lock': readWriteLock, election: leaderElection }
   return recipes[kind](peer, name)
@@ -99,36 +102,41 @@ function permitsOf({ value }: KeyValue): number {
   return Number(/"permits":([1-9]\d{0,2}|1000)\b/.exec(Buffer.from(value).toString())?.[1] ?? 1)
 }
 
-async function list(context: Context, name: string | undefined, { kind }: Flags): Promise<void> {
-  const peer = await context.connect()
-  const queues = await context.ask(peer, (options) => readQueues(peer, { name, kind }, options))
-  await context.output.result(queues, () =>
+async function list(
+  { output }: Context,
+  { view, marked }: Keys,
+  name: string | undefined,
+  { kind }: Flags,
+): Promise<void> {
+  const queues = (await readQueues(view, { name, kind })).map(({ queue, ...rest }) => ({
+    ...rest,
+    queue: queue.map((entry) => ({ ...entry, isDead: view.ownerOf(entry.path)?.isDead ?? false })),
+  }))
+  await output.result(queues.map(marked), () =>
     table([
       ['NAME', 'KIND', 'STATE', 'PEER', 'SINCE', 'FOR'],
       ...queues.flatMap(({ name, kind, queue }) =>
-        queue.map(({ isHolder, mode, peer, since, heldSince }) => [
+        queue.map(({ isHolder, isDead, mode, peer, since, heldSince }) => [
           name,
           kind === 'read-write-lock' ? `${mode} lock` : kind,
           isHolder ? 'holds' : 'waits',
-          peer?.name,
-          ...timeCells(isHolder ? heldSince : since),
+          isDead ? `${peer?.name ?? '-'} (dead)` : peer?.name,
+          ...timeCells(isHolder ? heldSince : since, isDead),
         ]),
       ),
     ]),
   )
 }
 
-/** The start of a hold or wait, and its length so far. */
-function timeCells(start: Date | undefined): Row {
+/** The start of a hold or wait, and its length so far. A dead peer's has ended at an unknown time. */
+function timeCells(start: Date | undefined, isDead: boolean): Row {
   if (start === undefined || Number.isNaN(start.getTime())) return [undefined, undefined]
-  return [start.toJSON(), shownDuration(realTime.dateNow() - start.getTime())]
+  return [start.toJSON(), isDead ? undefined : shownDuration(realTime.dateNow() - start.getTime())]
 }
 
 async function release(context: Context, name: string, flags: Flags): Promise<void> {
-  const peer = await context.connect()
-  const [found, ...others] = await context.ask(peer, (options) =>
-    readQueues(peer, { name, kind: flags.kind }, options),
-  )
+  const peer = await context.connectSynced()
+  const [found, ...others] = await readQueues(viewOf(peer), { name, kind: flags.kind })
   if (others.length > 0) {
     const choices = [found, ...others].map((one) => one?.kind).join(' or ')
     throw new Failure(exitCodes.usage, `${name} is ambiguous; pass --kind ${choices}`)

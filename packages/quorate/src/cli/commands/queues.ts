@@ -2,14 +2,16 @@
 import { queue, queueNames } from '@quorate/recipes'
 import { type Command, InvalidArgumentError, Option } from 'commander'
 import type { Peer } from '../../peer.ts'
+import type { ReplicaView } from '../../status/outage/replica-view.ts'
 import { parseInteger } from '../arguments.ts'
+import { type Keys, type StaleFlag, showKeys, staleOption } from '../connection/read.ts'
 import type { Context } from '../context.ts'
 import { exitCodes, Failure } from '../failure.ts'
 import { examples } from '../help.ts'
 import { table } from '../terminal/table.ts'
 import { counted, encodeValue, shortened, shownValue } from '../terminal/text.ts'
 
-interface Flags {
+interface Flags extends StaleFlag {
   readonly limit: number
   readonly retry?: string
   readonly retryAll?: boolean
@@ -27,6 +29,7 @@ export function addQueuesCommand(program: Command, context: Context): void {
     .addOption(
       new Option('--remove <id>', 'delete an item, unless it is running').conflicts('retry'),
     )
+    .addOption(staleOption().conflicts(['retry', 'retryAll', 'remove']))
     .addHelpText(
       'after',
       examples('quorate queues', 'quorate queues mail', 'quorate queues mail --retry order-17'),
@@ -42,20 +45,27 @@ function parseLimit(text: string): number {
 
 async function run(context: Context, name: string | undefined, flags: Flags): Promise<void> {
   const { retry, retryAll, remove, limit } = flags
-  if (name === undefined && (retry ?? remove ?? retryAll) !== undefined) {
+  if ((retry ?? remove ?? retryAll) === undefined) {
+    return await showKeys(context, flags, (keys) =>
+      name === undefined ? list(context, keys) : show(context, keys, name, limit),
+    )
+  }
+  if (name === undefined) {
     throw new Failure(exitCodes.usage, 'name the queue, as in `quorate queues mail --retry ID`')
   }
   const peer = await context.connectSynced()
-  if (name === undefined) return await list(context, peer)
-  if (!queueNames(peer).includes(name)) {
-    throw new Failure(exitCodes.notFound, `there is no queue ${name}; see \`quorate queues\``)
-  }
+  requireQueue(peer, name)
   if (retry !== undefined) return await change(context, peer, { name, id: retry, verb: 'retry' })
   if (remove !== undefined) return await change(context, peer, { name, id: remove, verb: 'remove' })
-  await (retryAll ? retryEach(context, peer, name) : show(context, peer, name, limit))
+  await retryEach(context, peer, name)
 }
 
-async function countsOf(peer: Peer, name: string) {
+function requireQueue(peer: Peer | ReplicaView, name: string): void {
+  if (queueNames(peer).includes(name)) return
+  throw new Failure(exitCodes.notFound, `there is no queue ${name}; see \`quorate queues\``)
+}
+
+async function countsOf(peer: ReplicaView, name: string) {
   return { name, ...(await queue(peer, name).counts({ local: true })) }
 }
 
@@ -66,17 +76,23 @@ function countsTable(queues: readonly Awaited<ReturnType<typeof countsOf>>[]): s
   ])
 }
 
-async function list({ output }: Context, peer: Peer): Promise<void> {
-  const queues = await Promise.all(queueNames(peer).map((name) => countsOf(peer, name)))
-  await output.result(queues, () => countsTable(queues))
+async function list({ output }: Context, { view, marked }: Keys): Promise<void> {
+  const queues = await Promise.all(queueNames(view).map((name) => countsOf(view, name)))
+  await output.result(queues.map(marked), () => countsTable(queues))
 }
 
-async function show({ output }: Context, peer: Peer, name: string, limit: number): Promise<void> {
-  const counts = await countsOf(peer, name)
-  const items = await queue(peer, name).failed({ limit, local: true })
+async function show(
+  { output }: Context,
+  { view, marked }: Keys,
+  name: string,
+  limit: number,
+): Promise<void> {
+  requireQueue(view, name)
+  const counts = await countsOf(view, name)
+  const items = await queue(view, name).failed({ limit, local: true })
   const failedItems = items.map((item) => ({ ...item, ...encodeValue(item.value) }))
   const more = counts.failed - items.length
-  await output.result({ ...counts, failedItems }, () => {
+  await output.result(marked({ ...counts, failedItems }), () => {
     const failures = table([
       ['FAILED ITEM', 'ATTEMPTS', 'VALUE', 'ERROR'],
       ...items.map((one) => [

@@ -1,8 +1,9 @@
 /** `schedules`: the last and next run of all schedules, the history of one, and running it now. */
-import { scheduleNames, scheduleStatus, triggerSchedule } from '@quorate/recipes'
+import { type RecipePeer, scheduleNames, scheduleStatus, triggerSchedule } from '@quorate/recipes'
 import type { Command } from 'commander'
 import { isTimed, noteOf } from '../../dashboard/model/jobs/runs.ts'
-import type { Peer } from '../../peer.ts'
+import type { ReplicaView } from '../../status/outage/replica-view.ts'
+import { type Keys, type StaleFlag, showKeys, staleOption } from '../connection/read.ts'
 import type { Context } from '../context.ts'
 import { exitCodes, Failure } from '../failure.ts'
 import { examples } from '../help.ts'
@@ -17,6 +18,7 @@ export function addSchedulesCommand(program: Command, context: Context): void {
     .description('list the schedules with their last and next runs; with a name, its history')
     .argument('[name]', 'only this schedule, with its history')
     .option('--run-now', 'request one more run, without waiting for its end')
+    .addOption(staleOption().conflicts('runNow'))
     .addHelpText(
       'after',
       examples(
@@ -25,40 +27,54 @@ export function addSchedulesCommand(program: Command, context: Context): void {
         'quorate schedules report --run-now',
       ),
     )
-    .action((name: string | undefined, { runNow }: { runNow?: boolean }) =>
-      run(context, name, runNow === true),
+    .action((name: string | undefined, flags: StaleFlag & { runNow?: boolean }) =>
+      flags.runNow
+        ? runNow(context, name)
+        : showKeys(context, flags, (keys) => show(context, keys, name)),
     )
 }
 
-async function run(context: Context, name: string | undefined, isRunNow: boolean): Promise<void> {
-  if (name === undefined && isRunNow) {
+async function show(
+  { output }: Context,
+  { view, marked }: Keys,
+  name: string | undefined,
+): Promise<void> {
+  if (name === undefined) {
+    const all = scheduleNames(view).map((one) => marked(statusOf(view, one)))
+    return await output.result(all, () => listLines(all))
+  }
+  requireSchedule(view, name)
+  const status = marked(statusOf(view, name))
+  await output.result(status, () => detailLines(status))
+}
+
+async function runNow(context: Context, name: string | undefined): Promise<void> {
+  if (name === undefined) {
     const example = '`quorate schedules report --run-now`'
     throw new Failure(exitCodes.usage, `name the schedule, as in ${example}`)
   }
   const peer = await context.connectSynced()
-  const names = scheduleNames(peer)
-  if (name === undefined) {
-    const all = names.map((one) => statusOf(peer, one))
-    return await context.output.result(all, () => listLines(all))
-  }
-  if (!names.includes(name)) {
-    throw new Failure(exitCodes.notFound, `there is no schedule ${name}; see \`quorate schedules\``)
-  }
-  const status = statusOf(peer, name)
-  if (!isRunNow) return await context.output.result(status, () => detailLines(status))
+  requireSchedule(peer, name)
   await context.ask(peer, (options) => triggerSchedule(peer, name, options))
   await context.output.result({ name, isRequested: true }, () => [`Requested a run of ${name}`])
 }
 
-function statusOf(peer: Peer, name: string) {
+function requireSchedule(peer: RecipePeer, name: string): void {
+  if (scheduleNames(peer).includes(name)) return
+  throw new Failure(exitCodes.notFound, `there is no schedule ${name}; see \`quorate schedules\``)
+}
+
+function statusOf(peer: ReplicaView, name: string) {
   const { schedule, next = null, running = null, peers, history } = scheduleStatus(peer, name)
   const lastRun = history.find(({ outcome }) => outcome !== 'skipped') ?? null
-  return { name, schedule, peers, next, running, lastRun, history }
+  const run = running && { ...running, isDead: peer.isDeadName(running.peer) }
+  return { name, schedule, peers, next, running: run, lastRun, history }
 }
 
 const timeOf = (date: Date | null | undefined) => date?.toJSON().replace(/\.\d+Z$/, 'Z')
 
 function nextOf({ next, running, peers }: Status): string | undefined {
+  if (running?.isDead) return `cut off on ${running.peer} (dead)`
   if (running !== null) return `running since ${timeOf(running.startedAt)}`
   return next !== null && peers === 0 ? 'no peer has it' : timeOf(next)
 }
@@ -82,7 +98,12 @@ function detailLines({ name, schedule, peers, next, running, history }: Status):
     ['Name', name],
     ['Schedule', schedule],
     ['Peers', peers],
-    ['Running', running ? `on ${running.peer} since ${timeOf(running.startedAt)}` : undefined],
+    [
+      'Running',
+      running
+        ? `on ${running.peer}${running.isDead ? ' (dead)' : ''} since ${timeOf(running.startedAt)}`
+        : undefined,
+    ],
     ['Next', timeOf(next)],
   ])
   const runs = table([

@@ -2,6 +2,7 @@
 import { shardNames, shardStatus } from '@quorate/recipes'
 import type { Command } from 'commander'
 import { ranges } from '../../dashboard/model/jobs/ranges.ts'
+import { type Keys, type StaleFlag, showKeys, staleOption } from '../connection/read.ts'
 import type { Context } from '../context.ts'
 import { exitCodes, Failure } from '../failure.ts'
 import { examples } from '../help.ts'
@@ -12,15 +13,17 @@ export function addShardsCommand(program: Command, context: Context): void {
     .command('shards')
     .description('list the sets of shards; with a name, which peer owns which shard')
     .argument('[name]', 'only this set, with its owners')
+    .addOption(staleOption())
     .addHelpText('after', examples('quorate shards', 'quorate shards tenants --json | jq .unowned'))
-    .action((name: string | undefined) =>
-      name === undefined ? list(context) : show(context, name),
+    .action((name: string | undefined, flags: StaleFlag) =>
+      showKeys(context, flags, (keys) =>
+        name === undefined ? list(context, keys) : show(context, keys, name),
+      ),
     )
 }
 
-async function list(context: Context): Promise<void> {
-  const peer = await context.connectSynced()
-  const sets = shardNames(peer).map((name) => ({ name, ...shardStatus(peer, name) }))
+async function list(context: Context, { view, marked }: Keys): Promise<void> {
+  const sets = shardNames(view).map((name) => marked({ name, ...shardStatus(view, name) }))
   await context.output.result(sets, () =>
     table([
       ['NAME', 'SHARDS', 'PEERS', 'UNOWNED'],
@@ -29,16 +32,20 @@ async function list(context: Context): Promise<void> {
   )
 }
 
-async function show(context: Context, name: string): Promise<void> {
-  const status = shardStatus(await context.connectSynced(), name)
+async function show(context: Context, { view, marked }: Keys, name: string): Promise<void> {
+  const status = shardStatus(view, name)
   const { count, members } = status
   if (count === 0) {
     throw new Failure(exitCodes.notFound, `no peer runs the shards ${name}; see \`quorate shards\``)
   }
   const owned = new Set(members.flatMap(({ shards }) => shards))
   const unowned = Array.from({ length: count }, (_, i) => i).filter((shard) => !owned.has(shard))
-  const rows = unowned.length > 0 ? [...members, { name: '(no owner)', shards: unowned }] : members
-  await context.output.result({ name, ...status }, () =>
+  const owners = members.map(({ id, name, shards }) => ({
+    name: view.isDead(id) ? `${name} (dead)` : name,
+    shards,
+  }))
+  const rows = unowned.length > 0 ? [...owners, { name: '(no owner)', shards: unowned }] : owners
+  await context.output.result(marked({ name, ...status }), () =>
     table([
       ['PEER', 'COUNT', 'SHARDS'],
       ...rows.map(({ name, shards }) => [name, shards.length, ranges(shards) || undefined]),

@@ -1,12 +1,18 @@
 /** `status` and `members`. Both also report on a cluster that has no quorum. */
 import type { Command } from 'commander'
+import type { Leader } from '../../events.ts'
 import type { Peer } from '../../peer.ts'
+import { lookAtOutage } from '../../status/outage/look.ts'
+import type { MissingVoter, NamedPeer, Outage, StoreSize } from '../../status/outage/outage.ts'
+import { named } from '../../status/outage/survey.ts'
 import { restoreMarker } from '../backup/markers.ts'
 import { noQuorumFailure } from '../connection/join.ts'
+import { adviceLines, positionCells, positionHeadings } from '../connection/outage-text.ts'
+import { isSynced } from '../connection/read.ts'
 import { isPresent, membersOf } from '../connection/roles.ts'
 import type { Context } from '../context.ts'
 import { examples } from '../help.ts'
-import { table } from '../terminal/table.ts'
+import { type Row, table } from '../terminal/table.ts'
 import { counted, shownBytes } from '../terminal/text.ts'
 
 export function addStatusCommands(program: Command, context: Context): void {
@@ -28,67 +34,134 @@ export function addStatusCommands(program: Command, context: Context): void {
 
 async function status(context: Context): Promise<void> {
   const peer = await context.find()
-  const hasJoined = peer.state.session.isHeld
-  if (hasJoined) await context.ask(peer, (options) => peer.state.sync(options))
-  const now = statusOf(peer, hasJoined)
-  const { cluster, leader, quorum, store } = now
-  const names = (some: readonly { name: string }[]) => some.map(({ name }) => name).join(', ')
-  await context.output.result(now, () =>
-    table([
-      ['Cluster', cluster.name],
-      ['Id', cluster.id],
-      ['Epoch', cluster.epoch ?? undefined],
-      ['Leader', leader === null ? 'none' : `${leader.name} (term ${leader.term})`],
-      ['Quorum', quorum.isAvailable ? 'available' : 'lost'],
-      [
-        'Voters',
-        `${names(quorum.voters)}${now.votersWanted ? ` (target ${now.votersWanted})` : ''}`,
-      ],
-      ...(quorum.missing.length > 0 ? [['Missing', names(quorum.missing)]] : []),
-      ['Members', `${now.members} running`],
-      ['Revision', now.revision ?? undefined],
-      [
-        'Store',
-        store === null
-          ? undefined
-          : `${counted(store.keys, 'key')}, ${shownBytes(store.bytes)} of ${shownBytes(store.maxBytes)}`,
-      ],
-      ...(now.isRestoring ? [['Restore', 'unfinished; if none is running, run it again']] : []),
-    ]),
-  )
-  if (!quorum.isAvailable) throw noQuorumFailure(peer)
+  const isCurrent = await isSynced(context, peer)
+  const isServing = isCurrent && peer.state.session.isHeld && peer.quorum.isAvailable
+  const outage = isServing ? undefined : await lookAtOutage(peer, context.signal)
+  const now = outage === undefined ? statusOf(peer) : statusIn(outage, peer, isCurrent)
+  await context.output.result(now, () => [
+    ...table(factsOf(now)),
+    ...(outage === undefined ? [] : outageLines(outage)),
+  ])
+  if (outage !== undefined) throw noQuorumFailure(peer, outage)
 }
 
-/** An observer that has not joined knows only what gossip says, so the other fields are null. */
-function statusOf(peer: Peer, hasJoined: boolean) {
+/** The result of `status --json`, in which null means unknown. */
+interface Status {
+  readonly cluster: { name: string; id: string | undefined; epoch: number | null }
+  readonly leader: Leader | null
+  readonly quorum: {
+    readonly isAvailable: boolean
+    /** If false, the two lists have only the voters that gossip knows. */
+    readonly areVotersKnown: boolean
+    readonly voters: readonly NamedPeer[]
+    readonly missing: readonly NamedPeer[]
+  }
+  readonly votersWanted: number | null
+  readonly members: number
+  /** Never stale, nor is `store`. */
+  readonly revision: number | null
+  readonly store: StoreSize | null
+  readonly isRestoring: boolean
+  readonly outage: Outage | null
+}
+
+function statusOf(peer: Peer): Status {
   const { cluster, log, store, votersWanted } = peer.inspect()
   const { isAvailable, voters, missing } = peer.quorum
-  const all = membersOf(peer)
-  const gossiped = all.filter(({ role }) => role === 'voter' || role === 'leader')
-  const named = ({ id, name }: { id: string; name: string }) => ({ id, name })
   return {
-    cluster: { ...cluster, epoch: hasJoined ? cluster.epoch : null },
+    cluster,
     leader: peer.leader ?? null,
     quorum: {
-      isAvailable: hasJoined && isAvailable,
-      voters: (hasJoined ? voters : gossiped).map(named),
+      isAvailable,
+      areVotersKnown: true,
+      voters: voters.map(named),
       // An observer may not have opened its links to all voters yet.
-      missing: hasJoined
-        ? missing
-            .filter(({ id, isFull }) => isFull || peer.members.get(id)?.status !== 'alive')
-            .map(named)
-        : gossiped.filter((one) => !isPresent(one)).map(named),
+      missing: missing
+        .filter(({ id, isFull }) => isFull || peer.members.get(id)?.status !== 'alive')
+        .map(named),
     },
     votersWanted: votersWanted ?? null,
-    members: all.filter(isPresent).length,
-    revision: hasJoined ? log.revision : null,
-    store: hasJoined ? { keys: store.keys, bytes: store.bytes, maxBytes: store.bytesAtMost } : null,
+    members: membersOf(peer).filter(isPresent).length,
+    revision: log.revision,
+    store: { keys: store.keys, bytes: store.bytes, maxBytes: store.bytesAtMost },
     isRestoring: peer.state.local.get(restoreMarker) !== undefined,
+    outage: null,
   }
+}
+
+function statusIn(outage: Outage, peer: Peer, isCurrent: boolean): Status {
+  const own = statusOf(peer)
+  const gossiped = membersOf(peer).filter(({ role }) => role === 'voter' || role === 'leader')
+  return {
+    ...own,
+    cluster: { ...own.cluster, epoch: own.quorum.voters.length > 0 ? own.cluster.epoch : null },
+    quorum: {
+      isAvailable: false,
+      areVotersKnown: outage.voters !== null,
+      voters: (outage.voters ?? gossiped).map(named),
+      missing: (outage.missing ?? gossiped.filter((one) => !isPresent(one))).map(named),
+    },
+    ...(!isCurrent && { revision: null, store: null }),
+    outage,
+  }
+}
+
+function factsOf(now: Status): Row[] {
+  const { cluster, leader, quorum, store, outage } = now
+  const missing = outage?.missing?.map(missingText).join(', ') ?? names(quorum.missing)
+  const atLeast = (text: string) => (text === '' ? 'unknown' : `unknown; at least ${text}`)
+  const target = now.votersWanted ? ` (target ${now.votersWanted})` : ''
+  const newest = outage?.reachable.find(({ store }) => store !== null)
+  const stale = newest && ` (possibly stale, from ${newest.name})`
+  return [
+    ['Cluster', cluster.name],
+    ['Id', cluster.id],
+    ['Epoch', cluster.epoch ?? 'unknown'],
+    ['Leader', leader === null ? 'none' : `${leader.name} (term ${leader.term})`],
+    ['Quorum', quorum.isAvailable ? 'available' : 'lost'],
+    [
+      'Voters',
+      quorum.areVotersKnown ? names(quorum.voters) + target : atLeast(names(quorum.voters)),
+    ],
+    ...(!quorum.areVotersKnown
+      ? [['Missing', atLeast(missing)]]
+      : missing
+        ? [['Missing', missing]]
+        : []),
+    ['Members', `${now.members} running`],
+    ['Revision', now.revision ?? (newest ? `${newest.revision}${stale}` : 'unknown')],
+    [
+      'Store',
+      store ? storeText(store) : newest?.store ? storeText(newest.store) + stale : 'unknown',
+    ],
+    ...(now.isRestoring ? [['Restore', 'unfinished; if none is running, run it again']] : []),
+  ]
+}
+
+function names(peers: readonly NamedPeer[]): string {
+  return peers.map(({ name }) => name).join(', ')
+}
+
+function missingText({ name, status, address }: MissingVoter): string {
+  return `${name} (${status}${address === null ? '' : `, ${address}`})`
+}
+
+function storeText({ keys, bytes, maxBytes }: StoreSize): string {
+  return `${counted(keys, 'key')}, ${shownBytes(bytes)} of ${shownBytes(maxBytes)}`
+}
+
+function outageLines(outage: Outage): string[] {
+  const rows = outage.reachable.map((one) => [one.name, one.role, ...positionCells(one)])
+  const peers =
+    rows.length > 0 ? ['', ...table([['REACHABLE', 'ROLE', ...positionHeadings], ...rows])] : []
+  return [...peers, '', ...adviceLines(outage)]
 }
 
 async function members(context: Context, showsAll: boolean): Promise<void> {
   const peer = await context.find()
+  if (!peer.state.session.isHeld || !peer.quorum.isAvailable) {
+    return await membersIn(await lookAtOutage(peer, context.signal), context, peer, showsAll)
+  }
   const rows = membersOf(peer).filter(({ status }) => showsAll || status !== 'left')
   await context.output.result(rows, () =>
     table([
@@ -96,4 +169,42 @@ async function members(context: Context, showsAll: boolean): Promise<void> {
       ...rows.map(({ name, role, status, address, id }) => [name, role, status, address, id]),
     ]),
   )
+}
+
+/** Also lists the missing voters that have left, or that gossip has forgotten. */
+async function membersIn(
+  outage: Outage,
+  { output }: Context,
+  peer: Peer,
+  showsAll: boolean,
+): Promise<void> {
+  const missing = outage.missing ?? []
+  const isMissing = (id: string) => missing.some((voter) => voter.id === id)
+  const known = membersOf(peer).filter(
+    ({ id, status }) => showsAll || status !== 'left' || isMissing(id),
+  )
+  const forgotten = missing
+    .filter(({ id }) => peer.members.get(id) === undefined)
+    .map((voter) => ({ ...voter, address: voter.address ?? '', role: 'voter', metadata: {} }))
+  const reached = new Map(outage.reachable.map((one) => [one.id, one]))
+  const rows = [...known, ...forgotten].map((row) => {
+    const {
+      role = isMissing(row.id) ? 'voter' : row.role,
+      revision = null,
+      log = null,
+    } = reached.get(row.id) ?? {}
+    return { ...row, role, isMissing: isMissing(row.id), revision, log }
+  })
+  await output.result(rows, () =>
+    table([
+      ['NAME', 'ROLE', 'STATUS', 'ADDRESS', 'ID', ...positionHeadings],
+      ...rows.map(({ name, role, status, address, id }) => {
+        const one = reached.get(id)
+        const position = one ? positionCells(one) : [undefined, undefined]
+        return [name, role, status, address || undefined, id, ...position]
+      }),
+    ]),
+  )
+  output.note('quorate: warning: the cluster has no quorum')
+  for (const line of adviceLines(outage)) output.note(line)
 }

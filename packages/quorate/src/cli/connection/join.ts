@@ -1,5 +1,6 @@
 /** Waits for an observer to join, and explains why it could not. */
 import type { Peer } from '../../peer.ts'
+import type { Outage } from '../../status/outage/outage.ts'
 import { pause } from '../deadline.ts'
 import { exitCodes, Failure } from '../failure.ts'
 import { type SharedFlags, usesLan } from './flags.ts'
@@ -31,12 +32,17 @@ export async function join(
   while (!(isEnough?.(peer) ?? peer.state.session.isHeld)) {
     signal.throwIfAborted()
     if (refusal !== undefined) throw refusal
-    const isCatchingUp = isEnough === undefined && peer.leader !== undefined
+    const isCatchingUp = isEnough === undefined && mayOpenSession(peer)
     const limitMs = isCatchingUp ? maxCatchUpTimeouts * timeoutMs : timeoutMs
     if (performance.now() - start > limitMs) return false
     await pause(pollMs)
   }
   return true
+}
+
+/** Opening a session is a write, so a leader cannot do it while too many disks are full. */
+function mayOpenSession({ leader, quorum }: Peer): boolean {
+  return leader !== undefined && (quorum.isAvailable || !quorum.voters.some(({ isFull }) => isFull))
 }
 
 /** Says where the peer looked. `problems` are the warnings of its discovery methods. */
@@ -62,14 +68,21 @@ export function noClusterFailure(
   return new Failure(exitCodes.unavailable, lines.join('. '))
 }
 
-/** Explains a cluster that was found but does not answer. */
-export function noQuorumFailure(peer: Peer): Failure {
+/** Explains a cluster that was found but does not answer. Pass `outage` if the command has shown it. */
+export function noQuorumFailure(peer: Peer, outage?: Outage): Failure {
   const listed = (some: readonly { name: string }[]) => some.map(({ name }) => name).join(', ')
   const present = membersOf(peer).filter(isPresent)
   const { missing, isAvailable } = peer.quorum
   const problem = isAvailable
     ? 'the cluster did not answer in time; try a longer --timeout'
-    : 'the cluster has no leader with a majority of the voters'
-  const absent = missing.length > 0 ? `; missing: ${listed(missing)}` : ''
-  return new Failure(exitCodes.unavailable, `${problem} (running: ${listed(present)}${absent})`)
+    : peer.leader !== undefined && missing.some(({ isFull }) => isFull)
+      ? 'too few voters have disk space'
+      : 'the cluster has no leader with a majority of the voters'
+  const missed = outage?.missing ?? missing
+  const absent = missed.length > 0 ? `; missing: ${listed(missed)}` : ''
+  const hint = outage === undefined && !isAvailable ? '; `quorate status` says what to do' : ''
+  return new Failure(
+    exitCodes.unavailable,
+    `${problem} (running: ${listed(present)}${absent})${hint}`,
+  )
 }

@@ -1,8 +1,9 @@
 /** The view of one level of the key tree. */
-import type { Peer } from '../../peer.ts'
+import type { ReplicaView } from '../../status/outage/replica-view.ts'
 import type { Excerpt, KeyDetails, KeyListing, KeyRow } from '../protocol.ts'
 import { namesBelow, type Range } from './names.ts'
 import type { Reading } from './pacer.ts'
+import { fieldsOf } from './recipe-keys.ts'
 
 const maxRows = 100
 const maxPreviewBytes = 120
@@ -23,19 +24,45 @@ export async function listKeys(reading: Reading, path: string, range: Range): Pr
   return { key, rows, hasMore: names.length > maxRows }
 }
 
-function detailsOf(peer: Peer, path: string, maxBytes: number): KeyDetails | undefined {
+function detailsOf(peer: ReplicaView, path: string, maxBytes: number): KeyDetails | undefined {
   const key = peer.state.local.get(path)
   if (key === undefined) return undefined
   const { value, version, revision, ttlMs, isContainer } = key
-  const owner = ownerName(peer, path)
-  return { value: excerptOf(value, maxBytes), version, revision, owner, ttlMs, isContainer }
+  const { name: owner, isDead: isOwnerDead } = ownerAt(peer, path)
+  return {
+    value: excerptOf(value, maxBytes),
+    version,
+    revision,
+    owner,
+    isOwnerDead,
+    ttlMs,
+    isContainer,
+  }
 }
 
-/** The name of the peer that owns an ephemeral key, or the end of its id if gossip lacks the name. */
-export function ownerName(peer: Peer, path: string): string | undefined {
-  const id = peer.state.ownerOf(path)
-  if (id !== undefined) return peer.members.get(id)?.name ?? id.slice(-6)
-  return peer.state.local.get(path)?.owner === undefined ? undefined : 'a lease'
+/**
+ * The peer that owns an ephemeral key. If gossip lacks its name, the name is the one that a recipe
+ * has put in the value, or else the end of its id.
+ */
+export function ownerAt(
+  peer: ReplicaView,
+  path: string,
+): { name: string | undefined; isDead: boolean } {
+  const owner = peer.ownerOf(path)
+  if (owner === undefined) {
+    return {
+      name: peer.state.local.get(path)?.owner === undefined ? undefined : 'a lease',
+      isDead: false,
+    }
+  }
+  const { id, name = recordedName(peer, path, id) ?? id.slice(-6), isDead } = owner
+  return { name, isDead }
+}
+
+function recordedName({ state }: ReplicaView, path: string, id: string): string | undefined {
+  const key = state.local.get(path)
+  const label = Object(key && fieldsOf(key.value).peer)
+  return label.id === id && typeof label.name === 'string' ? label.name : undefined
 }
 
 /** Returns text if the bytes are UTF-8 without control characters, and hexadecimal otherwise. */

@@ -1,8 +1,8 @@
 /** The view of locks, semaphores and elections, with their holders and waiters. */
 import { recipeKeys, scheduleNames } from '@quorate/recipes'
-import type { Peer } from '../../peer.ts'
+import type { ReplicaView } from '../../status/outage/replica-view.ts'
 import type { Contender, Listing, Resource } from '../protocol.ts'
-import { ownerName } from './keys.ts'
+import { ownerAt } from './keys.ts'
 import type { Reading } from './pacer.ts'
 import { type Entry, eachGroup, entryOf, fieldsOf } from './recipe-keys.ts'
 
@@ -40,7 +40,7 @@ export async function listLocks(reading: Reading, filter: string): Promise<Listi
 }
 
 /** Reads all entries in one step, so that it never shows two holders that did not hold together. */
-function queueOf(peer: Peer, entries: readonly Entry[]): Contender[] {
+function queueOf(peer: ReplicaView, entries: readonly Entry[]): Contender[] {
   const queue: Contender[] = []
   for (const { path, mode } of entries) {
     const key = peer.state.local.get(path)
@@ -50,11 +50,13 @@ function queueOf(peer: Peer, entries: readonly Entry[]): Contender[] {
     const hasPermit = mode === 'permit' && typeof permits === 'number' && queue.length < permits
     const isHolder = queue.length === 0 || sharesWithReaders || hasPermit
     const hasTimes = typeof since === 'number' && typeof waitedMs === 'number'
+    const { name = 'no session', isDead } = ownerAt(peer, path)
     queue.push({
       path,
       mode,
       isHolder,
-      peer: ownerName(peer, path) ?? 'no session',
+      peer: name,
+      isDead,
       since: typeof since === 'number' ? since : undefined,
       heldSince: isHolder && hasTimes ? since + waitedMs : undefined,
     })

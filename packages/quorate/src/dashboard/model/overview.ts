@@ -3,64 +3,94 @@ import { decodeTags } from '@quorate/cluster'
 import type { Peer } from '../../peer.ts'
 import { realTime } from '../../real-time.ts'
 import type { Member } from '../../state/copies.ts'
-import type { Quorum } from '../../status/quorum.ts'
 import type { DashboardOptions, PeerAction } from '../options.ts'
-import type { Overview, PeerRow } from '../protocol.ts'
+import type { Outage, Overview, PeerRow } from '../protocol.ts'
+import type { Standing } from './outage-watch.ts'
 
 const collator = new Intl.Collator('en', { numeric: true })
 
 export function overviewOf(
   peer: Peer,
+  { freshness, outage, state }: Standing,
   options: DashboardOptions,
 ): Omit<Overview, 'events' | 'samples'> {
-  const { cluster, term, leader, store, log } = peer.inspect()
-  const { quorum } = peer
-  const voters = new Set(quorum.voters.map(({ id }) => id))
-  const roleOf = (id: string) =>
-    id === leader?.id ? 'leader' : voters.has(id) ? 'voter' : 'learner'
-  const members = peer.members.list().map(
-    (member): PeerRow => ({
-      id: member.id,
-      name: member.name,
-      address: member.address,
-      role: decodeTags(member.tags).isObserver ? 'observer' : roleOf(member.id),
-      status: statusOf(member, quorum),
-      roundTripMs: peer.members.roundTripMs(member.id),
-      metadata: Object.keys(member.metadata).length === 0 ? '' : JSON.stringify(member.metadata),
-      actions: peerActionsFor(member, options).map(({ label }) => label),
-    }),
-  )
-  // A voter counts towards the quorum even after gossip has forgotten it.
-  const forgotten = quorum.voters
-    .filter(({ id }) => peer.members.get(id) === undefined)
-    .map(({ id, name }): PeerRow => {
-      const unknown = { address: '', roundTripMs: undefined, metadata: '', actions: [] }
-      return { id, name, role: roleOf(id), status: 'unreachable', ...unknown }
-    })
+  const { cluster, term, leader } = peer.inspect()
+  const { voters, missing } = outage ?? ownVotersOf(peer)
+  const { keys = null, bytes = null } = state?.store ?? {}
   return {
     cluster: cluster.name,
     self: peer.id,
     now: realTime.dateNow(),
-    term,
+    term: outage?.term ?? term,
     leader: leader?.id,
     quorum: {
-      isAvailable: quorum.isAvailable,
-      voters: voters.size,
-      up: voters.size - quorum.missing.length,
+      isAvailable: outage === undefined,
+      voters: voters?.length ?? null,
+      up: voters && missing && voters.length - missing.length,
     },
-    store: { keys: store.keys, bytes: store.bytes, revision: log.revision },
-    peers: [...members, ...forgotten].sort((a, b) => collator.compare(a.name, b.name)),
+    store: { keys, bytes, revision: state?.source.revision ?? null },
+    freshness,
+    outage,
+    source: outage && state?.source,
+    peers: peersOf(peer, { voters, missing, reachable: outage?.reachable ?? [] }, options),
     canAct: options.token !== undefined,
     actions: (options.actions ?? []).map(({ label }) => label),
   }
 }
 
-export function peerActionsFor(member: Member, options: DashboardOptions): PeerAction[] {
-  return (options.peerActions ?? []).filter((action) => action.isOffered?.(member) ?? true)
+function ownVotersOf({ quorum: { voters, missing } }: Peer): Pick<Outage, 'voters' | 'missing'> {
+  const status = (isFull: boolean) => (isFull ? 'disk full' : 'unreachable')
+  return {
+    voters,
+    missing: missing.map(({ id, name, isFull }) => ({
+      id,
+      name,
+      address: null,
+      status: status(isFull),
+    })),
+  }
 }
 
-function statusOf({ id, status }: Member, { missing }: Quorum): PeerRow['status'] {
-  const voter = missing.find((one) => one.id === id)
-  if (status !== 'alive' || voter === undefined) return status
-  return voter.isFull ? 'disk full' : 'unreachable'
+function peersOf(
+  peer: Peer,
+  { voters, missing, reachable }: Pick<Outage, 'voters' | 'missing' | 'reachable'>,
+  options: DashboardOptions,
+): PeerRow[] {
+  const reached = new Map(reachable.map((one) => [one.id, one]))
+  const roleOf = ({ id, tags }: Member): PeerRow['role'] => {
+    const { isObserver, isVoter } = decodeTags(tags)
+    if (isObserver) return 'observer'
+    const role = id === peer.leader?.id ? 'leader' : reached.get(id)?.role
+    if (role === 'leader' || role === 'voter') return role
+    return (voters?.some((voter) => voter.id === id) ?? isVoter) ? 'voter' : 'learner'
+  }
+  const members = peer.members.list().map((member): PeerRow => {
+    const absence = missing?.find(({ id }) => id === member.id)
+    const one = reached.get(member.id)
+    return {
+      id: member.id,
+      name: member.name,
+      address: member.address,
+      role: roleOf(member),
+      status: member.status === 'alive' ? (absence?.status ?? 'alive') : member.status,
+      roundTripMs: peer.members.roundTripMs(member.id),
+      position: one && { revision: one.revision, log: one.log, note: one.note },
+      metadata: Object.keys(member.metadata).length === 0 ? '' : JSON.stringify(member.metadata),
+      actions: peerActionsFor(member, options).map(({ label }) => label),
+    }
+  })
+  // A voter counts towards the quorum even after gossip has forgotten it.
+  const forgotten = (voters ?? [])
+    .filter(({ id }) => peer.members.get(id) === undefined)
+    .map(({ id, name }): PeerRow => {
+      const address = missing?.find((voter) => voter.id === id)?.address ?? ''
+      const role = id === peer.leader?.id ? 'leader' : 'voter'
+      const unknown = { roundTripMs: undefined, metadata: '', actions: [] }
+      return { id, name, address, role, status: 'unreachable', ...unknown }
+    })
+  return [...members, ...forgotten].sort((a, b) => collator.compare(a.name, b.name))
+}
+
+export function peerActionsFor(member: Member, options: DashboardOptions): PeerAction[] {
+  return (options.peerActions ?? []).filter((action) => action.isOffered?.(member) ?? true)
 }

@@ -67,7 +67,14 @@ export class Sampler {
     const writeRate = (writes * 1_000) / Math.max(1, now.at - last.at)
     const { count, totalMs } = this.#ownWrites
     const writeMs = count === 0 ? undefined : totalMs / count
-    this.#samples.push({ at: realTime.dateNow(), writeRate, writeMs, readMs: this.#readMs })
+    const hasQuorum = this.#peer.quorum.isAvailable
+    this.#samples.push({
+      at: realTime.dateNow(),
+      writeRate,
+      hasQuorum,
+      writeMs,
+      readMs: this.#readMs,
+    })
     if (this.#samples.length > maxSamples) this.#samples.shift()
     this.#last = now
     this.#readMs = undefined

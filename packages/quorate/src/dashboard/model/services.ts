@@ -1,6 +1,6 @@
 /** The view of services, both those in replicated keys and those in gossiped metadata. */
 import type { Instance, Listing, Service } from '../protocol.ts'
-import { ownerName } from './keys.ts'
+import { ownerAt } from './keys.ts'
 import type { Reading } from './pacer.ts'
 import { eachGroup, fieldsOf, matches, maxEntries } from './recipe-keys.ts'
 
@@ -28,7 +28,8 @@ async function* replicated(reading: Reading, filter: string): AsyncGenerator<Ser
       const key = peer.state.local.get(path)
       if (key === undefined) continue
       const data = previewOf(fieldsOf(key.value).data)
-      instances.push({ id: path, peer: ownerName(peer, path) ?? 'no session', data })
+      const owner = ownerAt(peer, path)
+      instances.push({ id: path, peer: owner.name ?? 'no session', isDead: owner.isDead, data })
     }
     const instanceCount = count - (entries.length - instances.length)
     yield { name, view: 'consistent', instances, instanceCount }
@@ -48,6 +49,7 @@ function* gossiped({ peer }: Reading, filter: string): Generator<Service> {
     const instances = found.slice(0, maxEntries).map(({ member, id, data }) => ({
       id: `${member.id}/${id}`,
       peer: member.name,
+      isDead: false,
       data: previewOf(data),
     }))
     yield { name, view: 'available', instances, instanceCount: found.length }

@@ -1,5 +1,5 @@
 /** Requests to the server, at the page's own path. */
-import type { Action, Failure, Views } from '../protocol.ts'
+import type { Action, Failure, Fresh, Views } from '../protocol.ts'
 import { recall, remember } from './storage.ts'
 
 export class RequestError extends Error {
@@ -39,7 +39,10 @@ export function takeTokenFromAddress(): boolean {
   return true
 }
 
-export function read<Name extends keyof Views>(view: Name, query: string): Promise<Views[Name]> {
+export function read<Name extends keyof Views>(
+  view: Name,
+  query: string,
+): Promise<Views[Name] & Fresh> {
   return request(`?view=${view}&${query}`, { method: 'GET' })
 }
 

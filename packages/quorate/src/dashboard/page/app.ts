@@ -1,11 +1,11 @@
 /** The frame around the tabs: navigation, connection status, sign-in and theme. */
 import { html } from 'htm/preact'
 import { useEffect, useState } from 'preact/hooks'
-import type { Overview } from '../protocol.ts'
 import { hasToken, type RequestError, setToken } from './api.ts'
-import { count, sentence } from './format.ts'
+import { sentence } from './format.ts'
 import { ActionButton, Actions } from './parts/actions.ts'
 import { Icon } from './parts/icon.ts'
+import { OutagePanel, Staleness } from './parts/outage.ts'
 import { useRoute } from './route.ts'
 import { recall, remember } from './storage.ts'
 import { useView } from './use-view.ts'
@@ -45,7 +45,16 @@ export function App() {
     </main>`
   }
   const self = overview.peers.find((peer) => peer.id === overview.self)
-  return html`<${Actions} canAct=${overview.canAct}>
+  const { outage, freshness } = overview
+  const isOfPeers = tab.id === 'overview' || tab.id === 'peers'
+  const [tone, status] = error
+    ? ['bad', 'Offline']
+    : outage
+      ? ['bad', 'No quorum']
+      : ['good', 'Live']
+  // Some services are in gossip, which needs no keys.
+  const isShown = isOfPeers || freshness !== 'unknown' || tab.id === 'services'
+  return html`<${Actions} canAct=${overview.canAct} hasQuorum=${outage === undefined}>
     <div class="frame">
       <header class="sidebar">
         <div class="brand"><${Icon} name="logo" />Quorate</div>
@@ -67,34 +76,28 @@ export function App() {
       <main>
         <div class="title">
           <h1>${tab.title}</h1>
-          <span class="status ${error ? 'bad' : 'good'}" role="status">${error ? 'Offline' : 'Live'}</span>
+          <span class="status ${tone}" role="status">${status}</span>
           <div class="buttons">
-            ${(tab.id === 'overview' || tab.id === 'peers' ? overview.actions : []).map(
+            ${(isOfPeers ? overview.actions : []).map(
               (label) =>
                 html`<${ActionButton} kind="primary" label=${label} action=${{ type: 'cluster-action', label }} />`,
             )}
           </div>
         </div>
-        <${Banner} overview=${overview} error=${error} />
-        <${tab.view} key=${tab.id + path + name} overview=${overview} path=${path} name=${name} />
+        <${Banner} error=${error} />
+        ${outage && html`<${OutagePanel} overview=${overview} outage=${outage} isOpen=${isOfPeers} />`}
+        ${outage && !isOfPeers && html`<${Staleness} what=${tab.title} source=${overview.source} />`}
+        ${isShown && html`<${tab.view} key=${tab.id + path + name} overview=${overview} path=${path} name=${name} />`}
       </main>
     </div>
   <//>`
 }
 
-function Banner({ overview, error }: { overview: Overview; error: RequestError | undefined }) {
-  const { isAvailable, up, voters } = overview.quorum
-  if (error !== undefined) {
-    return html`<p class="banner warning" role="alert">
-      <strong>This page is out of date.</strong> ${sentence(error.message)} Retrying…
-    </p>`
-  }
-  if (isAvailable) return null
-  const reason =
-    voters === 0
-      ? 'This peer has not joined a cluster yet.'
-      : `This peer reaches ${count(up)} of ${count(voters)} voters. Writes have stopped, and keys, locks and jobs may be out of date.`
-  return html`<p class="banner bad" role="alert"><strong>No quorum.</strong> ${reason}</p>`
+function Banner({ error }: { error: RequestError | undefined }) {
+  if (error === undefined) return null
+  return html`<p class="banner warning" role="alert">
+    <strong>This page is out of date.</strong> ${sentence(error.message)} Retrying…
+  </p>`
 }
 
 function SignIn({ onSubmit }: { onSubmit: () => void }) {

@@ -13,6 +13,11 @@ export const figure = (value: number): string => rounded.format(value)
 export const timeOfDay = (at: number): string => clock.format(at)
 export const dateAndTime = (at: number): string => calendar.format(at)
 
+/** A peer that has heard of no term counts 0. */
+export function termOf({ term }: { readonly term: number }): string {
+  return term === 0 ? '?' : count(term)
+}
+
 export function plural(value: number, noun: string): string {
   return `${count(value)} ${noun}${value === 1 ? '' : 's'}`
 }

@@ -1,5 +1,5 @@
 import { useEffect, useState } from 'preact/hooks'
-import type { Views } from '../protocol.ts'
+import type { Fresh, Views } from '../protocol.ts'
 import { type RequestError, read } from './api.ts'
 
 export interface Live<Data> {
@@ -15,8 +15,8 @@ const intervalMs = 500
 export function useView<Name extends keyof Views>(
   view: Name,
   parameters: Record<string, string> = {},
-): Live<Views[Name]> {
-  const [answer, setAnswer] = useState<{ data?: Views[Name]; error?: RequestError }>({})
+): Live<Views[Name] & Fresh> {
+  const [answer, setAnswer] = useState<{ data?: Views[Name] & Fresh; error?: RequestError }>({})
   const [round, setRound] = useState(0)
   const query = new URLSearchParams(parameters).toString()
   useEffect(() => {

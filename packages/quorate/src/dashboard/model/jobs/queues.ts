@@ -1,6 +1,6 @@
 /** The views of queues, and of one queue's failed items. */
 import { queue, queueNames } from '@quorate/recipes'
-import type { Peer } from '../../../peer.ts'
+import type { ReplicaView } from '../../../status/outage/replica-view.ts'
 import type { Listing, QueueDetails, QueueRow } from '../../protocol.ts'
 import { excerptOf } from '../keys.ts'
 import type { Reading } from '../pacer.ts'
@@ -15,7 +15,7 @@ export function listQueues(reading: Reading, filter: string): Promise<Listing<Qu
   return listRows(reading, { names: queueNames(peer), filter }, (name) => queueRow(peer, name))
 }
 
-export async function queueRow(peer: Peer, name: string): Promise<QueueRow> {
+export async function queueRow(peer: ReplicaView, name: string): Promise<QueueRow> {
   const { waiting, delayed, active, failed } = await queue(peer, name).counts({ local: true })
   const text = `${failed.toLocaleString('en')} failed ${failed === 1 ? 'item' : 'items'}`
   const problem = failed > 0 ? ({ tone: 'bad', text } as const) : undefined

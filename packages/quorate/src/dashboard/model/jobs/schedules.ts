@@ -1,6 +1,6 @@
 /** The views of schedules, and of one schedule's history. */
 import { scheduleNames, scheduleStatus } from '@quorate/recipes'
-import type { Peer } from '../../../peer.ts'
+import type { ReplicaView } from '../../../status/outage/replica-view.ts'
 import type { Listing, Problem, RunRow, ScheduleRow } from '../../protocol.ts'
 import type { Reading } from '../pacer.ts'
 import { cut, listRows } from './rows.ts'
@@ -22,7 +22,7 @@ export function listSchedules(reading: Reading, filter: string): Promise<Listing
   })
 }
 
-export function scheduleRow(peer: Peer, name: string): ScheduleRow {
+export function scheduleRow(peer: ReplicaView, name: string): ScheduleRow {
   const { schedule, next, running, peers, ...status } = scheduleStatus(peer, name)
   const history = status.history.map(
     (run): RunRow => ({
@@ -38,7 +38,11 @@ export function scheduleRow(peer: Peer, name: string): ScheduleRow {
     name,
     schedule,
     next: next?.getTime(),
-    running: running && { startedAt: running.startedAt.getTime(), peer: running.peer },
+    running: running && {
+      startedAt: running.startedAt.getTime(),
+      peer: running.peer,
+      isDead: peer.isDeadName(running.peer),
+    },
     peers,
     lastRun: history.find(({ outcome }) => outcome !== 'skipped'),
     history,

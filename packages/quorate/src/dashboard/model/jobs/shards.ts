@@ -1,6 +1,6 @@
 /** The view of the sets of shards, with their owners. */
 import { shardNames, shardStatus } from '@quorate/recipes'
-import type { Peer } from '../../../peer.ts'
+import type { ReplicaView } from '../../../status/outage/replica-view.ts'
 import type { Listing, ShardSet } from '../../protocol.ts'
 import type { Reading } from '../pacer.ts'
 import { ranges } from './ranges.ts'
@@ -14,14 +14,21 @@ export function listShards(reading: Reading, filter: string): Promise<Listing<Sh
   return listRows(reading, { names: shardNames(peer), filter }, (name) => shardSet(peer, name))
 }
 
-export function shardSet(peer: Peer, name: string): ShardSet {
+export function shardSet(peer: ReplicaView, name: string): ShardSet {
   const { count, unowned, members } = shardStatus(peer, name)
   const owners = members.slice(0, maxOwners).map((member) => ({
     peer: member.name,
+    isDead: peer.isDead(member.id),
     count: member.shards.length,
     shards: cut(ranges(member.shards), maxRangesLength),
   }))
-  const text = `${unowned.toLocaleString('en')} without an owner`
-  const problem = unowned > 0 ? ({ tone: 'warning', text } as const) : undefined
+  const stranded = members.flatMap(({ id, shards }) => (peer.isDead(id) ? shards : [])).length
+  const text = [
+    unowned > 0 && `${unowned.toLocaleString('en')} without an owner`,
+    stranded > 0 && `${stranded.toLocaleString('en')} on dead peers`,
+  ]
+    .filter(Boolean)
+    .join(', ')
+  const problem = text === '' ? undefined : ({ tone: 'warning', text } as const)
   return { name, problem, count, unowned, owners, ownerCount: members.length }
 }

@@ -19,10 +19,20 @@ interface Request {
 /** Undefined if the dashboard is read-only. */
 const Start = createContext<((request: Request) => void) | undefined>(undefined)
 
+const HasQuorum = createContext(true)
+
+/** The id of the text in the outage panel that says why buttons are disabled. */
+export const reasonId = 'disabled-reason'
+
 const toastMs = { good: 2_500, bad: 8_000 }
 
 /** Holds the open confirmation, so that a live update cannot change what the user confirms. */
-export function Actions({ canAct, children }: { canAct: boolean; children: ComponentChildren }) {
+export function Actions(props: {
+  canAct: boolean
+  hasQuorum: boolean
+  children: ComponentChildren
+}) {
+  const { canAct, hasQuorum, children } = props
   const [asked, setAsked] = useState<Request | undefined>(undefined)
   const [toast, setToast] = useState<{ tone: 'good' | 'bad'; text: string } | undefined>(undefined)
   useEffect(() => {
@@ -38,7 +48,7 @@ export function Actions({ canAct, children }: { canAct: boolean; children: Compo
     run(request).catch(({ message }: Error) => setToast({ tone: 'bad', text: sentence(message) }))
   }
   return html`<${Start.Provider} value=${canAct ? start : undefined}>
-    ${children}
+    <${HasQuorum.Provider} value=${hasQuorum}>${children}<//>
     ${
       asked?.confirmation &&
       html`<${Dialog} title=${asked.confirmation.title} submitLabel=${asked.label} kind="danger"
@@ -50,11 +60,20 @@ export function Actions({ canAct, children }: { canAct: boolean; children: Compo
   <//>`
 }
 
+/** The attributes that disable a button, with the reason, while there is no quorum. */
+export function useQuorumGuard(): Record<string, unknown> {
+  if (useContext(HasQuorum)) return {}
+  return { disabled: true, title: 'Needs a quorum', 'aria-describedby': reasonId }
+}
+
 /** Shows nothing if the dashboard is read-only. */
 export function ActionButton(props: Request & { kind?: string; description?: string }) {
   const start = useContext(Start)
+  const guard = useQuorumGuard()
   if (start === undefined) return null
-  return html`<button class=${props.kind} aria-label=${props.description} onClick=${() => start(props)}>
+  // The application's own actions may be what ends an outage.
+  const isOwn = props.action.type === 'cluster-action' || props.action.type === 'peer-action'
+  return html`<button class=${props.kind} aria-label=${props.description} ...${isOwn ? {} : guard} onClick=${() => start(props)}>
     ${props.label}
   </button>`
 }

@@ -7,14 +7,15 @@ interface ChartProps {
   readonly unit: string
   readonly caption: string
   readonly samples: readonly Sample[]
-  readonly field: Exclude<keyof Sample, 'at'>
+  readonly field: Exclude<keyof Sample, 'at' | 'hasQuorum'>
 }
 
 const [width, height] = [240, 60]
 const minSpanMs = 20_000
 
 /** A small area chart. A sample without a value leaves a gap. */
-export function Chart({ title, unit, caption, samples, field }: ChartProps) {
+export function Chart({ title, unit, caption, samples: all, field }: ChartProps) {
+  const samples = all.map((one) => (one.hasQuorum ? one : { ...one, writeRate: undefined }))
   const end = samples.at(-1)?.at ?? 0
   const spanMs = Math.max(minSpanMs, end - (samples[0]?.at ?? 0))
   const peak = Math.max(0, ...samples.map((sample) => sample[field] ?? 0))
@@ -38,6 +39,6 @@ export function Chart({ title, unit, caption, samples, field }: ChartProps) {
       <path class="grid" d="M0 6H${width}M0 33H${width}M0 ${height}H${width}" />
       <path class="area" d=${area} /><path class="line" d=${line} />
     </svg>
-    <p class="axis"><span>last ${duration(spanMs)}</span><span>peak ${figure(peak)}</span></p>
+    <p class="axis"><span>last ${duration(spanMs)}</span><span>peak ${drawn.length === 0 ? '–' : figure(peak)}</span></p>
   </section>`
 }

@@ -6,15 +6,17 @@ import { linkToJob } from '../route.ts'
 import { useView } from '../use-view.ts'
 import { Icon } from './icon.ts'
 
-export function JobsBar() {
+export function JobsBar({ hasQuorum }: { hasQuorum: boolean }) {
   const { data } = useView('jobs')
-  if (data === undefined || data.queues + data.schedules + data.shardSets === 0) return null
+  if (data === undefined || data.freshness === 'unknown') return null
+  if (data.queues + data.schedules + data.shardSets === 0) return null
   const { problems, problemCount, isPartial } = data
-  const tone = problems[0]?.problem.tone ?? 'good'
+  const tone = problems[0]?.problem.tone ?? (hasQuorum ? 'good' : 'warning')
   const need = `${plural(problemCount, 'job')} ${problemCount === 1 ? 'needs' : 'need'} attention`
   const fine = isPartial ? 'No problem in the jobs checked' : 'No failing jobs'
+  const headline = !hasQuorum ? 'Jobs are possibly stale' : problemCount > 0 ? need : fine
   return html`<section class="card jobs-bar" aria-label="Jobs">
-    <strong class="status ${tone}">${problemCount > 0 ? need : fine}</strong>
+    <strong class="status ${tone}">${headline}</strong>
     <div>
       ${problems.map(
         ({

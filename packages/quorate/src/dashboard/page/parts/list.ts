@@ -1,6 +1,6 @@
 /** The parts that all lists share. */
 import { html } from 'htm/preact'
-import type { Listing } from '../../protocol.ts'
+import type { Fresh, Listing } from '../../protocol.ts'
 import { sentence } from '../format.ts'
 import { linkToJob } from '../route.ts'
 import type { Live } from '../use-view.ts'
@@ -16,7 +16,7 @@ export function Empty({ title, hint }: { title: string; hint?: string }) {
 }
 
 interface ListStatusProps {
-  readonly live: Live<Listing<unknown>>
+  readonly live: Live<Listing<unknown> & Fresh>
   readonly filter: string
   readonly title: string
   readonly hint: string
@@ -27,7 +27,9 @@ export function ListStatus({ live: { data, error }, filter, title, hint }: ListS
   if (error !== undefined)
     return html`<${Empty} title="Cannot load this list" hint=${sentence(error.message)} />`
   if (data === undefined) return html`<${Empty} title="Loading…" />`
-  if (data.rows.length > 0) return null
+  if (data.rows.length > 0 || data.freshness === 'unknown') return null
+  if (data.freshness === 'stale' && !filter)
+    return html`<${Empty} title="None in the stale copy" />`
   return filter
     ? html`<${Empty} title="Nothing matches the filter" />`
     : html`<${Empty} title=${title} hint=${hint} />`

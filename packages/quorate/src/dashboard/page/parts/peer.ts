@@ -27,6 +27,13 @@ export function Status({ peer }: { peer: PeerRow }) {
   return html`<span class="status ${toneOf(peer)}">${peer.status}</span>`
 }
 
+/** Marks the holder or owner that it follows. */
+export function Dead({ isDead }: { isDead: boolean | undefined }) {
+  return isDead
+    ? html`${' '}<span class="badge bad" title="Its process has ended or cannot be reached">dead</span>`
+    : null
+}
+
 export function PeerButtons({ peer }: { peer: PeerRow }) {
   const confirmation = {
     title: 'Transfer leadership?',

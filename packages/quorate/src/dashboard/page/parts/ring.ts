@@ -1,7 +1,7 @@
 /** The peers as a ring. In a large cluster the voters form an inner ring, and the others are dots. */
 import { html } from 'htm/preact'
 import type { Overview, PeerRow } from '../../protocol.ts'
-import { count, shortened } from '../format.ts'
+import { shortened, termOf } from '../format.ts'
 import { isGone, isVoter, toneOf } from './peer.ts'
 
 interface Place {
@@ -50,7 +50,7 @@ export function Ring({ overview, selected, onSelect }: RingProps) {
     ${leader && followers.map(({ x, y }) => html`<path class="link" d="M${leader.x} ${leader.y}L${x} ${y}" />`)}
     <g class="hub" aria-hidden="true">
       <circle r="42" /><text class="caption" y="-12">TERM</text>
-      <text class=${term < 10_000 ? 'term' : 'name'} y="18">${count(term)}</text>
+      <text class=${term < 10_000 ? 'term' : 'name'} y="18">${termOf(overview)}</text>
     </g>
     ${places.map(
       (place) =>

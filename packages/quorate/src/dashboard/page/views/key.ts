@@ -4,7 +4,7 @@ import { useState } from 'preact/hooks'
 import type { Excerpt, KeyDetails } from '../../protocol.ts'
 import { send } from '../api.ts'
 import { count, duration, size } from '../format.ts'
-import { ActionButton } from '../parts/actions.ts'
+import { ActionButton, useQuorumGuard } from '../parts/actions.ts'
 import { Dialog } from '../parts/dialog.ts'
 
 export function contentOf({ encoding, content, isCut }: Excerpt): string {
@@ -20,13 +20,14 @@ export function lifetimeOf({ owner, ttlMs, isContainer }: KeyDetails): string {
 export function KeyCard(props: { path: string; details: KeyDetails; canAct: boolean }) {
   const { path, details, canAct } = props
   const { value, revision } = details
+  const guard = useQuorumGuard()
   // The key as it was when the editor opened, so that a later write is a conflict.
   const [edited, edit] = useState<KeyDetails | undefined>(undefined)
   // A text area would change the line ends of a value with carriage returns.
   const isEditable = value.encoding === 'text' && !value.isCut && !value.content.includes('\r')
   const facts = {
     Lifetime: lifetimeOf(details),
-    Owner: details.owner ?? 'none',
+    Owner: `${details.owner ?? 'none'}${details.isOwnerDead ? ' (dead)' : ''}`,
     Size: size(value.bytes),
     Version: count(details.version),
     Revision: count(revision),
@@ -39,7 +40,7 @@ export function KeyCard(props: { path: string; details: KeyDetails; canAct: bool
     <header>
       <h2>${value.encoding === 'hex' ? 'Value, in hexadecimal' : 'Value'}</h2>
       <div class="buttons">
-        ${canAct && isEditable && html`<button onClick=${() => edit(details)}>Edit</button>`}
+        ${canAct && isEditable && html`<button ...${guard} onClick=${() => edit(details)}>Edit</button>`}
         <${ActionButton} label="Delete" action=${{ type: 'delete', path, revision }} confirmation=${confirmation} />
       </div>
     </header>

@@ -3,8 +3,10 @@ import { html } from 'htm/preact'
 import { useState } from 'preact/hooks'
 import type { KeyRow, Overview } from '../../protocol.ts'
 import { count, size } from '../format.ts'
+import { useQuorumGuard } from '../parts/actions.ts'
 import { Icon } from '../parts/icon.ts'
 import { Filter, ListStatus } from '../parts/list.ts'
+import { Dead } from '../parts/peer.ts'
 import { linkToKey } from '../route.ts'
 import { useView } from '../use-view.ts'
 import { contentOf, KeyCard, KeyEditor, lifetimeOf } from './key.ts'
@@ -14,6 +16,7 @@ export function KeysTab({ overview, path }: { overview: Overview; path: string }
   // The last name of each earlier page.
   const [pages, setPages] = useState<readonly string[]>([])
   const [isCreating, setCreating] = useState(false)
+  const guard = useQuorumGuard()
   const live = useView('keys', { path, filter, after: pages.at(-1) ?? '' })
   const { rows = [], key, hasMore = false } = live.data ?? {}
   const folder = path === '/' ? path : `${path}/`
@@ -33,7 +36,7 @@ export function KeysTab({ overview, path }: { overview: Overview; path: string }
       html`<section class="card">
         <header>
           <${Filter} label="Filter by prefix" value=${filter} onInput=${search} />
-          ${overview.canAct && html`<button class="primary" onClick=${() => setCreating(true)}>New key</button>`}
+          ${overview.canAct && html`<button class="primary" ...${guard} onClick=${() => setCreating(true)}>New key</button>`}
         </header>
         <${ListStatus} live=${live} filter=${filter} title="No keys here" hint="Keys appear as soon as a peer writes them." />
         ${
@@ -76,7 +79,7 @@ function Row({ row: { name, hasChildren, key }, folder }: { row: KeyRow; folder:
       </a>
     </th>
     <td>${key && html`<code class="preview">${contentOf(key.value)}</code>`}</td>
-    <td>${key?.owner ? html`<span class="badge voter"><bdi>${key.owner}</bdi></span>` : key && html`<span class="muted">${lifetimeOf(key)}</span>`}</td>
+    <td>${key?.owner ? html`<span class="badge voter"><bdi>${key.owner}</bdi></span><${Dead} isDead=${key.isOwnerDead} />` : key && html`<span class="muted">${lifetimeOf(key)}</span>`}</td>
     <td class="muted">${key && size(key.value.bytes)}</td>
     <td class="muted">${key && count(key.version)}</td>
   </tr>`

@@ -5,6 +5,7 @@ import { count, duration } from '../format.ts'
 import { ActionButton } from '../parts/actions.ts'
 import { Icon } from '../parts/icon.ts'
 import { Filter, ListStatus, Overflow } from '../parts/list.ts'
+import { Dead } from '../parts/peer.ts'
 import { linkToKey } from '../route.ts'
 import { useView } from '../use-view.ts'
 
@@ -14,6 +15,7 @@ export function LocksTab({ overview }: { overview: Overview }) {
   return html`<${Filter} label="Filter by name" value=${filter} onInput=${setFilter} />
     <${ListStatus} live=${live} filter=${filter} title="No locks are held"
       hint="Locks, semaphores and elections appear here while a peer holds them." />
+    ${overview.outage && html`<p class="muted">A holder that cannot reach a quorum loses its lock within a session timeout. It stays listed until a leader removes it.</p>`}
     <div class="cards">
       ${live.data?.rows.map((row) => html`<${ResourceCard} key=${row.path} resource=${row} now=${overview.now} />`)}
     </div>
@@ -36,7 +38,7 @@ function ResourceCard({ resource, now }: { resource: Resource; now: number }) {
       ${queue.map(
         (one, index) => html`<li key=${one.path}>
           <span class="badge place ${one.isHolder ? 'leader' : ''}">${placeOf(index)}</span>
-          <strong><bdi>${one.peer}</bdi></strong>
+          <strong><bdi>${one.peer}</bdi><${Dead} isDead=${one.isDead} /></strong>
           <span class="muted">
             ${kind === 'read-write lock' && `${one.mode} · `}
             ${timeOf(one, now)}
@@ -49,7 +51,8 @@ function ResourceCard({ resource, now }: { resource: Resource; now: number }) {
   </section>`
 }
 
-function timeOf({ since, heldSince }: Contender, now: number): string | undefined {
+function timeOf({ since, heldSince, isDead }: Contender, now: number): string | undefined {
+  if (heldSince !== undefined && isDead) return `acquired ${duration(now - heldSince)} ago`
   if (heldSince !== undefined) return `held for ${duration(now - heldSince)}`
   return since === undefined ? undefined : `asked ${duration(now - since)} ago`
 }

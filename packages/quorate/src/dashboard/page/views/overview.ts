@@ -1,7 +1,7 @@
 import { html } from 'htm/preact'
 import { useState } from 'preact/hooks'
 import type { Overview, TimelineEvent } from '../../protocol.ts'
-import { count, plural, size, timeOfDay } from '../format.ts'
+import { count, plural, size, termOf, timeOfDay } from '../format.ts'
 import { Chart } from '../parts/chart.ts'
 import { JobsBar } from '../parts/jobs-bar.ts'
 import { Empty } from '../parts/list.ts'
@@ -23,7 +23,7 @@ export function OverviewTab({ overview }: { overview: Overview }) {
   const selected = peers.find(({ id }) => id === selectedId) ?? peers[0]
   const isWriting = samples.slice(-3).some(({ writeMs }) => writeMs !== undefined)
   return html`<${Tiles} overview=${overview} />
-    <${JobsBar} />
+    <${JobsBar} hasQuorum=${overview.outage === undefined} />
     <div class="overview">
       <section class="card topology">
         <header>
@@ -51,25 +51,51 @@ export function OverviewTab({ overview }: { overview: Overview }) {
 }
 
 function Tiles({ overview }: { overview: Overview }) {
-  const { peers, quorum, store, term } = overview
-  const leader = peers.find(({ role }) => role === 'leader')
-  const spare = quorum.up - (Math.floor(quorum.voters / 2) + 1)
+  const leader = overview.peers.find(({ role }) => role === 'leader')
+  return html`<dl class="tiles">
+    <${Tile} label="Leader" value=${leader?.name ?? 'None'} tone=${leader ? undefined : 'warning'}>Term ${termOf(overview)}<//>
+    <${QuorumTile} overview=${overview} />
+    <${PeersTile} overview=${overview} />
+    <${StoreTile} overview=${overview} />
+  </dl>`
+}
+
+function QuorumTile({ overview: { quorum } }: { overview: Overview }) {
+  const { isAvailable, up, voters } = quorum
+  if (up === null || voters === null) {
+    return html`<${Tile} label="Quorum" value="Voters unknown" tone="bad">Unavailable<//>`
+  }
+  const spare = up - (Math.floor(voters / 2) + 1)
   const tolerance = spare > 0 ? `Tolerates ${plural(spare, 'failure')}` : 'Tolerates no failure'
-  const quorumTone = !quorum.isAvailable ? 'bad' : spare > 0 ? 'good' : 'warning'
+  const tone = !isAvailable ? 'bad' : spare > 0 ? 'good' : 'warning'
+  return html`<${Tile} label="Quorum" value="${up} of ${plural(voters, 'voter')}" tone=${tone}>
+    ${isAvailable ? tolerance : 'Unavailable'}
+  <//>`
+}
+
+function PeersTile({ overview: { peers, quorum } }: { overview: Overview }) {
   const alive = peers.filter((peer) => peer.status === 'alive').length
   const gone = peers.filter(isGone).length
   const failing = peers.length - alive - gone
-  const others = [failing > 0 && `${failing} failing`, gone > 0 && `${gone} gone`].filter(Boolean)
-  return html`<dl class="tiles">
-    <${Tile} label="Leader" value=${leader?.name ?? 'None'} tone=${leader ? undefined : 'warning'}>Term ${count(term)}<//>
-    <${Tile} label="Quorum" value="${quorum.up} of ${plural(quorum.voters, 'voter')}" tone=${quorumTone}>
-      ${quorum.isAvailable ? tolerance : 'Unavailable'}
-    <//>
-    <${Tile} label="Peers" value="${count(alive)} alive" tone=${failing > 0 ? 'warning' : undefined}>
-      ${others.join(', ') || 'None failing'}
-    <//>
-    <${Tile} label="Store" value=${plural(store.keys, 'key')}>${size(store.bytes)} · revision ${count(store.revision)}<//>
-  </dl>`
+  const isUnknown = quorum.voters === null
+  const others = [
+    failing > 0 && `${failing} failing`,
+    gone > 0 && `${gone} gone`,
+    isUnknown && 'Others unknown',
+  ].filter(Boolean)
+  return html`<${Tile} label="Peers" value="${count(alive)} alive" tone=${failing > 0 || isUnknown ? 'warning' : undefined}>
+    ${others.join(', ') || 'None failing'}
+  <//>`
+}
+
+function StoreTile({ overview: { store, source } }: { overview: Overview }) {
+  const { keys, bytes, revision } = store
+  if (keys === null || bytes === null || revision === null) {
+    return html`<${Tile} label="Store" value="Unknown" tone="warning">No peer has sent its keys<//>`
+  }
+  return html`<${Tile} label="Store" value=${plural(keys, 'key')} tone=${source && 'warning'}>
+    ${source ? 'Possibly stale' : size(bytes)} · revision ${count(revision)}
+  <//>`
 }
 
 function Timeline({ events }: { events: readonly TimelineEvent[] }) {

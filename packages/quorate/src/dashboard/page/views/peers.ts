@@ -3,6 +3,7 @@ import { useState } from 'preact/hooks'
 import type { Overview } from '../../protocol.ts'
 import { figure, plural } from '../format.ts'
 import { Empty, Filter } from '../parts/list.ts'
+import { revisionOf } from '../parts/outage.ts'
 import { isGone, PeerButtons, Role, Status } from '../parts/peer.ts'
 
 export function PeersTab({ overview }: { overview: Overview }) {
@@ -23,7 +24,7 @@ export function PeersTab({ overview }: { overview: Overview }) {
         ? html`<${Empty} title="Nothing matches the filter" />`
         : html`<table class="peers">
           <thead><tr>
-            <th>Name</th><th>Role</th><th>Status</th><th>Address</th><th>Round trip</th>
+            <th>Name</th><th>Role</th><th>Status</th><th>Address</th><th>${overview.outage ? 'Revision' : 'Round trip'}</th>
             <th><span class="hidden">Actions</span></th>
           </tr></thead>
           <tbody>
@@ -37,7 +38,7 @@ export function PeersTab({ overview }: { overview: Overview }) {
                 <td><${Role} peer=${peer} /></td>
                 <td><${Status} peer=${peer} /></td>
                 <td><code>${peer.address}</code></td>
-                <td class="muted">${peer.roundTripMs !== undefined && !isGone(peer) && `${figure(peer.roundTripMs)} ms`}</td>
+                <td class="muted">${overview.outage ? peer.position && revisionOf(peer.position) : peer.roundTripMs !== undefined && !isGone(peer) && `${figure(peer.roundTripMs)} ms`}</td>
                 <td><${PeerButtons} peer=${peer} /></td>
               </tr>`,
             )}

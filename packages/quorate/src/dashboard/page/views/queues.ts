@@ -1,7 +1,7 @@
 /** The list of queues, and one queue with its failed items. */
 import { html } from 'htm/preact'
 import { useState } from 'preact/hooks'
-import type { FailedItemRow, QueueDetails, QueueRow } from '../../protocol.ts'
+import type { FailedItemRow, Fresh, QueueDetails, QueueRow } from '../../protocol.ts'
 import { count, plural, shortened } from '../format.ts'
 import { ActionButton } from '../parts/actions.ts'
 import { Icon } from '../parts/icon.ts'
@@ -51,15 +51,15 @@ function QueuePage({ name }: { name: string }) {
   const live = useView('queue', { name })
   return html`<${BackTo} tab="queues" name=${name} />
     <${DetailsStatus} live=${live} />
-    ${live.data && html`<${Details} queue=${live.data} />`}`
+    ${live.data && live.data.freshness !== 'unknown' && html`<${Details} queue=${live.data} />`}`
 }
 
-function Details({ queue }: { queue: QueueDetails }) {
+function Details({ queue }: { queue: QueueDetails & Fresh }) {
   const { name, failed, failedItems } = queue
   return html`<dl class="tiles">
       <${Tile} label="Waiting" value=${count(queue.waiting)}>For a free worker<//>
       <${Tile} label="Delayed" value=${count(queue.delayed)}>Not due yet<//>
-      <${Tile} label="Active" value=${count(queue.active)}>In progress<//>
+      <${Tile} label="Active" value=${count(queue.active)}>${queue.freshness === 'stale' ? 'Was in progress' : 'In progress'}<//>
       <${Tile} label="Failed" value=${count(failed)} tone=${failed > 0 ? 'bad' : undefined}>No attempt left<//>
     </dl>
     <section class="card" aria-label="Failed items">

@@ -13,6 +13,7 @@ import { useView } from '../use-view.ts'
 interface Shown {
   readonly row: ScheduleRow
   readonly now: number
+  readonly isStale: boolean
 }
 
 const tones = { succeeded: 'good', failed: 'bad', interrupted: 'warning', skipped: 'plain' }
@@ -33,16 +34,16 @@ function ScheduleList({ now }: { now: number }) {
       rows.length > 0 &&
       html`<table class="jobs schedules">
         <thead><tr><th>Name</th><th>Last run</th><th>Recent</th><th>Next</th><th><span class="hidden">Actions</span></th></tr></thead>
-        <tbody>${rows.map((row) => html`<${Row} key=${row.name} row=${row} now=${now} />`)}</tbody>
+        <tbody>${rows.map((row) => html`<${Row} key=${row.name} row=${row} now=${now} isStale=${live.data?.freshness === 'stale'} />`)}</tbody>
       </table>`
     }
     <${Overflow} data=${live.data} />
   </section>`
 }
 
-function Row({ row, now }: Shown) {
+function Row({ row, now, isStale }: Shown) {
   const { name, lastRun, history } = row
-  const next = nextOf({ row, now })
+  const next = nextOf({ row, now, isStale })
   const outcomes = history.map(({ outcome }) => outcome).join(', ')
   return html`<tr>
     <th scope="row">
@@ -70,7 +71,11 @@ function Row({ row, now }: Shown) {
   </tr>`
 }
 
-function nextOf({ row: { schedule, running, next, peers }, now }: Shown) {
+function nextOf({ row: { schedule, running, next, peers }, now, isStale }: Shown) {
+  if (running?.isDead) return { text: 'Cut off', detail: `on ${running.peer} (dead)`, tone: 'bad' }
+  if (running !== undefined && isStale) {
+    return { text: 'Was running', detail: `on ${running.peer}`, tone: 'warning' }
+  }
   if (running !== undefined) {
     const text = `Running for ${duration(now - running.startedAt)}`
     return { text, detail: `on ${running.peer}`, tone: 'voter' }
@@ -79,6 +84,7 @@ function nextOf({ row: { schedule, running, next, peers }, now }: Shown) {
   if (next === undefined) return { text: 'None due', detail: 'The schedule has ended' }
   if (peers === 0) return { text: 'Will not run', detail: 'No peer has it', tone: 'warning' }
   const detail = dateAndTime(next)
+  if (isStale) return { text: 'Needs a quorum', detail: `Due ${detail}`, tone: 'warning' }
   if (now - next > 5_000) return { text: `${duration(now - next)} late`, detail, tone: 'warning' }
   return { text: `Due in ${duration(next - now)}`, detail }
 }
@@ -106,12 +112,12 @@ function SchedulePage({ name, now }: { name: string; now: number }) {
   const live = useView('schedule', { name })
   return html`<${BackTo} tab="schedules" name=${name} />
     <${DetailsStatus} live=${live} />
-    ${live.data && html`<${Details} row=${live.data} now=${now} />`}`
+    ${live.data && live.data.freshness !== 'unknown' && html`<${Details} row=${live.data} now=${now} isStale=${live.data.freshness === 'stale'} />`}`
 }
 
-function Details({ row, now }: Shown) {
+function Details({ row, now, isStale }: Shown) {
   const { lastRun, history, peers } = row
-  const next = nextOf({ row, now })
+  const next = nextOf({ row, now, isStale })
   const success = history.find(({ outcome }) => outcome === 'succeeded')
   const ago = (run: RunRow | undefined) => (run ? `${duration(now - run.at)} ago` : 'None')
   return html`<dl class="tiles">

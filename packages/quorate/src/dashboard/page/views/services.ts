@@ -4,6 +4,7 @@ import type { Service } from '../../protocol.ts'
 import { count, plural } from '../format.ts'
 import { Icon } from '../parts/icon.ts'
 import { Filter, ListStatus, Overflow } from '../parts/list.ts'
+import { Dead } from '../parts/peer.ts'
 import { useView } from '../use-view.ts'
 
 export function ServicesTab() {
@@ -26,8 +27,8 @@ function ServiceCard({ service: { name, view, instances, instanceCount } }: { se
     </header>
     <ul class="rows">
       ${instances.map(
-        ({ id, peer, data }) => html`<li key=${id}>
-          <strong class="status good"><bdi>${peer}</bdi></strong>
+        ({ id, peer, isDead, data }) => html`<li key=${id}>
+          <strong class="status ${isDead ? 'bad' : 'good'}"><bdi>${peer}</bdi><${Dead} isDead=${isDead} /></strong>
           <code class="preview muted" title=${data}>${data}</code>
         </li>`,
       )}

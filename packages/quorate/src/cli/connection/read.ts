@@ -1,0 +1,80 @@
+/**
+ * Gives a command the keys to show. Without a quorum they are a survivor's, and may be stale. The
+ * command then exits with 3, unless the user has passed `--stale`.
+ */
+import { Option } from 'commander'
+import type { Peer } from '../../peer.ts'
+import { lookAtOutage } from '../../status/outage/look.ts'
+import type { Outage } from '../../status/outage/outage.ts'
+import { type ReplicaView, viewOf } from '../../status/outage/replica-view.ts'
+import { newestState, ownState } from '../../status/outage/stale-state.ts'
+import type { Context } from '../context.ts'
+import { exitCodes, Failure } from '../failure.ts'
+import { noQuorumFailure } from './join.ts'
+import { adviceLines, staleText } from './outage-text.ts'
+
+export interface StaleFlag {
+  readonly stale?: boolean
+}
+
+export interface Keys {
+  readonly view: ReplicaView
+  readonly isStale: boolean
+  /** Adds `isStale` to a JSON result that is stale. */
+  readonly marked: <T extends object>(result: T) => T
+}
+
+export function staleOption(): Option {
+  return new Option('--stale', "without a quorum, accept a surviving peer's data and exit with 0")
+}
+
+/** Calls `show` with keys that reflect every earlier write, or else with the newest that a peer has. */
+export async function showKeys(
+  context: Context,
+  { stale }: StaleFlag,
+  show: (keys: Keys) => Promise<void>,
+): Promise<void> {
+  const peer = await context.find()
+  if (await isSynced(context, peer)) {
+    return await show({ view: viewOf(peer), isStale: false, marked: (result) => result })
+  }
+  const outage = await lookAtOutage(peer, context.signal)
+  const view = await staleView(context, peer, outage)
+  try {
+    await show({ view, isStale: true, marked: (result) => ({ ...result, isStale: true }) })
+  } catch (error) {
+    // That a key is missing, or that a reader has had enough, must not hide the outage from a script.
+    if (stale || !(error instanceof Failure)) throw error
+    if (error.exitCode !== exitCodes.ok) context.output.note(error.message)
+  }
+  if (stale) return
+  const { exitCode, message } = noQuorumFailure(peer, outage)
+  throw new Failure(exitCode, `${message}; to accept stale data, pass --stale`)
+}
+
+/** Whether a linearizable read succeeds. While disks are full it does so without a session. */
+export async function isSynced(context: Context, peer: Peer): Promise<boolean> {
+  if (!peer.state.session.isHeld && peer.leader === undefined) return false
+  try {
+    await context.ask(peer, (options) => peer.state.sync(options))
+    return true
+  } catch (error) {
+    if (error instanceof Failure && error.exitCode === exitCodes.unavailable) return false
+    throw error
+  }
+}
+
+async function staleView(
+  { output, signal }: Context,
+  peer: Peer,
+  outage: Outage,
+): Promise<ReplicaView> {
+  const state = await newestState(peer, outage, ownState(peer), signal)
+  for (const line of adviceLines(outage)) output.note(line)
+  if (state === undefined) {
+    const { exitCode, message } = noQuorumFailure(peer, outage)
+    throw new Failure(exitCode, `${message}; the keys are unknown, because no peer could send them`)
+  }
+  output.note(`quorate: warning: no quorum, so the data is ${staleText(state.source)}`)
+  return viewOf(peer, { copy: state.copy, names: outage.voters ?? [] })
+}

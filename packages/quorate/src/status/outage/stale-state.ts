@@ -1,0 +1,59 @@
+/** Finds the newest state that can be read without a quorum. */
+import { decodeTags } from '@quorate/cluster'
+import type { Replica } from '@quorate/replicated-state'
+import { replicaAccess } from '../../admin/replica-access.ts'
+import type { Peer } from '../../peer.ts'
+import type { Outage, StaleSource, StoreSize } from './outage.ts'
+
+export interface StaleState {
+  readonly source: StaleSource
+  /** Undefined if the state is this peer's own replica. */
+  readonly copy: Replica | undefined
+  readonly store: StoreSize
+}
+
+/** A member that does not send its state costs 5 s. */
+const maxAsked = 2
+
+/** Undefined if this peer has applied nothing. */
+export function ownState(peer: Peer): StaleState | undefined {
+  const { id, name, log, store } = peer.inspect()
+  if (log.appliedIndex === 0) return undefined
+  return {
+    source: { id, name, revision: log.revision },
+    copy: undefined,
+    store: { keys: store.keys, bytes: store.bytes, maxBytes: store.bytesAtMost },
+  }
+}
+
+/**
+ * Fetches a copy if a reachable peer of this cluster has applied more than `known`. Otherwise resolves
+ * with `known`.
+ */
+export async function newestState(
+  peer: Peer,
+  { reachable }: Outage,
+  known: StaleState | undefined,
+  signal: AbortSignal,
+): Promise<StaleState | undefined> {
+  const { id: clusterId } = peer.inspect().cluster
+  const newer = reachable
+    .filter(
+      ({ id, revision }) => id !== peer.id && (revision ?? -1) > (known?.source.revision ?? -1),
+    )
+    .filter(({ id }) => clusterId === undefined || clusterOf(peer, id) === clusterId)
+    .sort((a, b) => (b.revision ?? 0) - (a.revision ?? 0))
+  for (const { id, name } of newer.slice(0, maxAsked)) {
+    const copy = await replicaAccess.get(peer)?.copyOf(id, signal)
+    if (copy === undefined) continue
+    const { revision, size: keys, bytes } = copy.tree
+    const store = { keys, bytes, maxBytes: copy.limits.storeBytes }
+    return { source: { id, name, revision }, copy, store }
+  }
+  return known
+}
+
+function clusterOf({ members }: Peer, id: string): string | undefined {
+  const member = members.get(id)
+  return member && decodeTags(member.tags).clusterId
+}

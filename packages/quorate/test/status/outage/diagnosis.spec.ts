@@ -1,0 +1,161 @@
+import assert from 'node:assert/strict'
+import { decodeTags, type Tags } from '@quorate/cluster'
+import { diagnose } from '../../../src/status/outage/diagnosis.ts'
+import { type Answer, type Seen, survey } from '../../../src/status/outage/survey.ts'
+
+const nowhere = { term: 0, index: 0 }
+
+function votersNamed(...names: string[]): Answer['voters'] {
+  return names.map((name) => ({ id: `id-${name}`, name, address: `${name}:1`, isMissing: false }))
+}
+
+/** A live voter on disk, in a cluster of `a`, `b` and `c`. With `null`, it has not answered. */
+function member(name: string, tags: Partial<Tags> = {}, answer: Partial<Answer> | null = {}): Seen {
+  const usual = { clusterId: 'ours', isVoter: true, isDurable: true, featureBits: 63 }
+  return {
+    id: `id-${name}`,
+    name,
+    address: `${name}:1`,
+    status: 'alive',
+    tags: { ...decodeTags(new Uint8Array()), ...usual, ...tags },
+    canAnswer: true,
+    answer:
+      answer === null
+        ? undefined
+        : {
+            term: 2,
+            leader: undefined,
+            revision: 7,
+            last: { term: 2, index: 20 },
+            store: { keys: 1, bytes: 1, maxBytes: 9 },
+            voters: votersNamed('a', 'b', 'c'),
+            hasDisks: tags.isDurable ?? true,
+            waitReason: undefined,
+            ...answer,
+          },
+  }
+}
+
+const noLog = { last: nowhere, voters: [], term: 0, revision: 0, hasDisks: undefined }
+const tool = member('tool', { isObserver: true, isVoter: false, isDurable: false }, noLog)
+
+function outageOf(...members: Seen[]) {
+  const outage = diagnose(survey(tool, [tool, ...members]))
+  return { ...outage, advice: outage.steps.join('\n') }
+}
+
+describe('diagnose', () => {
+  it('advises a restart before a forced recovery, if the voters have disks', () => {
+    const { cause, missing, steps } = outageOf(member('c'))
+    assert.equal(cause, 'voters-missing')
+    assert.deepEqual(
+      missing?.map(({ name, address }) => [name, address]),
+      [
+        ['a', 'a:1'],
+        ['b', 'b:1'],
+      ],
+    )
+    assert.match(steps[0]!, /^Start at least 1 of a, b again/)
+    assert.match(steps[1]!, /^Only if .*`quorate recover c`/)
+  })
+
+  it('advises to wait for an automatic cluster in memory', () => {
+    const { advice } = outageOf(
+      member('c', { isDurable: false, isAuto: true }, { waitReason: 'x:1 is silent' }),
+    )
+    assert.match(advice, /^Wait: .* from the data of c.*c reports: x:1 is silent/s)
+    assert.doesNotMatch(advice, /quorate recover/)
+  })
+
+  it('does not advise to wait for an automatic cluster on disks', () => {
+    assert.match(outageOf(member('c', { isAuto: true })).advice, /^Start .*quorate recover c/s)
+  })
+
+  it('offers a forced recovery or an empty cluster, if the voters were in memory', () => {
+    assert.match(
+      outageOf(member('c', { isDurable: false })).advice,
+      /quorate recover c.*restart all peers/s,
+    )
+  })
+
+  it('prefers the later term, then the longer log, then a voter', () => {
+    const learner = (last: Answer['last']) => member('b2', { isVoter: false }, { last })
+    assert.equal(outageOf(member('c'), learner({ term: 3, index: 15 })).newest?.name, 'b2')
+    assert.equal(outageOf(member('c'), learner({ term: 2, index: 21 })).newest?.name, 'b2')
+    assert.equal(outageOf(member('c'), learner({ term: 2, index: 20 })).newest?.name, 'c')
+  })
+
+  it('never names a peer without a disk or without a log for a cluster on disks', () => {
+    const inMemory = member('m', { isVoter: false, isDurable: false }, { hasDisks: true })
+    const { newest, advice, reachable } = outageOf(inMemory, member('e', { isVoter: false }, noLog))
+    assert.equal(newest, null)
+    assert.match(advice, /^Start .*quorate restore/s)
+    assert.deepEqual([reachable[1]?.revision, reachable[1]?.note], [null, 'no data'])
+  })
+
+  it('names no peer while a silent one may have a newer log', () => {
+    const { newest, advice } = outageOf(member('c'), member('d', { isVoter: false }, null))
+    assert.equal(newest, null)
+    assert.match(advice, /The revision of d is unknown/)
+  })
+
+  it('uses the id in a command if the name is ambiguous or unsafe in a shell', () => {
+    const twin = {
+      ...member('c', { isVoter: false }, { last: { term: 1, index: 1 } }),
+      id: 'id-twin',
+    }
+    assert.match(outageOf(member('c'), twin).advice, /`quorate recover id-c`/)
+    assert.match(outageOf({ ...member('c'), name: 'c; x' }).advice, /`quorate recover id-c`/)
+  })
+
+  it('notices a voter that was restarted without its directory', () => {
+    const fresh = { ...member('a', { isVoter: false }, noLog), id: 'id-new' }
+    assert.match(outageOf(member('c'), fresh).advice, /The running a started on another directory/)
+  })
+
+  it('advises to free disk space, also while there is a leader', () => {
+    const full = (name: string) => member(name, { isFull: true }, { leader: 'id-c' })
+    const { cause, advice } = outageOf(full('a'), full('b'), member('c', {}, { leader: 'id-c' }))
+    assert.equal(cause, 'disks-full')
+    assert.match(advice, /^Free disk space on a, b,/)
+    assert.doesNotMatch(advice, /recover/)
+  })
+
+  it('advises against a recovery if another peer has a leader that this one cannot reach', () => {
+    const { cause, summary, advice } = outageOf(member('c', {}, { leader: 'id-a' }))
+    assert.deepEqual([cause, summary.startsWith('a leads')], ['cut-off', true])
+    assert.match(advice, /Do not force a recovery/)
+  })
+
+  it('blames the network, and not one full disk, if the others can write', () => {
+    const led = { leader: 'id-c' }
+    const peers = [member('a', { isFull: true }, led), member('b', {}, led), member('c', {}, led)]
+    assert.equal(outageOf(...peers).cause, 'cut-off')
+  })
+
+  it('advises against a recovery while a majority is running', () => {
+    const { cause, advice } = outageOf(member('b'), member('c'))
+    assert.equal(cause, 'no-leader')
+    assert.match(advice, /Do not force a recovery.*bring back a/s)
+  })
+
+  it('advises against a second recovery beside another cluster', () => {
+    const { cause, advice } = outageOf(member('c'), member('a', { clusterId: 'recovered' }))
+    assert.equal(cause, 'several-clusters')
+    assert.match(advice, /restart c on an empty directory/)
+    const auto = outageOf(
+      member('c', { isAuto: true }),
+      member('a', { clusterId: 'other', isAuto: true }),
+    )
+    assert.match(auto.advice, /quorate keep/)
+  })
+
+  it('leaves everything unknown that an earlier release cannot say', () => {
+    const { voters, missing, term, reachable, advice } = outageOf({
+      ...member('c', {}, null),
+      canAnswer: false,
+    })
+    assert.deepEqual([voters, missing, term, reachable[0]?.revision], [null, null, null, null])
+    assert.match(advice, /Start the missing voters again/)
+  })
+})

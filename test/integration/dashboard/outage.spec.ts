@@ -1,0 +1,118 @@
+import assert from 'node:assert/strict'
+import { lock } from '@quorate/recipes'
+import { transport } from '@quorate/test-support/each-transport'
+import { bytes, createPeer, uniqueCluster } from '@quorate/test-support/peers'
+import { PeerProcess } from '@quorate/test-support/processes/peer-process'
+import { useRelease, versions } from '@quorate/test-support/released'
+import { until } from '@quorate/test-support/until'
+import { serveDashboard } from 'quorate/dashboard'
+import { createTestCluster } from 'quorate/testing'
+import { act, token, view } from './client.ts'
+import { logger } from './outage-fixture.ts'
+
+/** Polls the overview until the outage has this cause. */
+function overviewWith(url: string, cause: string | undefined) {
+  const look = async () => {
+    const overview = await view(url, { view: 'overview' })
+    return overview.outage?.cause === cause && overview
+  }
+  return until(`the cause is ${cause}`, look, 20_000)
+}
+
+describe('The dashboard in an outage', function () {
+  this.timeout(60_000)
+
+  it('shows its own replica as stale, marks dead holders, and refuses writes', async () => {
+    await using cluster = await createTestCluster()
+    const [first, second, third] = cluster.peers
+    await lock(first!, 'migrate').acquire()
+    await third!.state.set('/a', bytes('1'))
+    const ran: string[] = []
+    const actions = [{ label: 'Restart', run: () => void ran.push('Restart') }]
+    await using dashboard = await serveDashboard(third!, { token, actions })
+    const { url } = dashboard
+    assert.equal((await view(url, { view: 'locks' })).freshness, undefined)
+    await Promise.all([cluster.crash(first!), cluster.crash(second!)])
+    await cluster.advance(10_000)
+
+    const { quorum, outage, source } = await overviewWith(url, 'voters-missing')
+    assert.deepEqual(quorum, { isAvailable: false, voters: 3, up: 1 })
+    assert.match(outage.steps.join('\n'), /`quorate recover peer-3`/)
+    assert.deepEqual([source.name, source.revision], ['peer-3', third!.state.cursor.revision])
+    const { freshness, rows } = await view(url, { view: 'locks' })
+    assert.deepEqual(
+      [freshness, rows[0].queue[0].peer, rows[0].queue[0].isDead],
+      ['stale', 'peer-1', true],
+    )
+
+    const refused = await act(url, { type: 'set', path: '/b', value: '', revision: 0 })
+    assert.equal(refused.status, 503)
+    assert.match(refused.text, /needs a quorum, so nothing has changed.*peer-1, peer-2/)
+    assert.equal((await act(url, { type: 'cluster-action', label: 'Restart' })).status, 200)
+    assert.deepEqual(ran, ['Restart'])
+
+    // Gossip forgets the dead after a minute, and an outage often lasts longer.
+    await cluster.advance(90_000)
+    assert.equal(third!.members.get(first!.id), undefined)
+    await until('the voters keep their names', async () => {
+      const { peers } = await view(url, { view: 'overview' })
+      const shown = peers.map(
+        (one: { name: string; status: string }) => `${one.name} ${one.status}`,
+      )
+      return shown.join() === 'peer-1 unreachable,peer-2 unreachable,peer-3 alive'
+    })
+    assert.equal((await view(url, { view: 'locks' })).rows[0].queue[0].peer, 'peer-1')
+  })
+
+  it('says that its peer has stopped', async () => {
+    await using cluster = await createTestCluster({ size: 1 })
+    await using dashboard = await serveDashboard(cluster.peers[0]!)
+    await cluster.peers[0]!.stop()
+    assert.equal((await overviewWith(dashboard.url, 'stopped')).freshness, 'stale')
+  })
+
+  for (const version of versions) {
+    describe(`beside a survivor of ${version}`, () => {
+      const released = useRelease(version)
+
+      it('shows what it cannot know as unknown', async () => {
+        const shared = { cluster: uniqueCluster('old'), transport }
+        const start = (name: string, seeds: string[]) => {
+          const options = {
+            ...shared,
+            name,
+            bootstrap: { expect: 2 },
+            discovery: { lan: false, seeds },
+          }
+          return PeerProcess.start(options, [], released.program())
+        }
+        const survivor = await start('old', [])
+        const victim = await start('victim', [survivor.address])
+        await survivor.ask('state.set', '/a', bytes('1'))
+        await victim.kill()
+        await until('there is no leader', async () => (await survivor.leader()) === undefined)
+        const discovery = { lan: false, seeds: [survivor.address] }
+        await using observer = await createPeer({ ...shared, voter: false, discovery, logger })
+        await using dashboard = await serveDashboard(observer)
+
+        const { quorum, store, outage } = await overviewWith(dashboard.url, 'unknown')
+        assert.deepEqual(quorum, { isAvailable: false, voters: null, up: null })
+        assert.deepEqual(store, { keys: null, bytes: null, revision: null })
+        assert.match(outage.summary, /old cannot be asked/)
+        const { role, revision, note } = outage.reachable[0]
+        assert.deepEqual(
+          [outage.missing, role, revision, note],
+          [null, 'voter', null, 'earlier release'],
+        )
+        assert.match(
+          outage.steps.join(),
+          version === '0.1.0' ? /peer\.recover\(/ : /quorate recover old/,
+        )
+        const queue = await view(dashboard.url, { view: 'queue', name: 'mail' })
+        assert.deepEqual([queue.freshness, queue.waiting], ['unknown', null])
+        assert.equal(survivor.exit, undefined)
+        await survivor.kill()
+      })
+    })
+  }
+})
