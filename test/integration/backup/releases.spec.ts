@@ -63,6 +63,16 @@ describe('A backup and 0.2.0', function () {
     assert.equal((await stranger.read(opcodes.getData, '/queue')).error, errors.noPermission)
   })
 
+  it('restores a file of 0.2.0 to a store that has no space for counters, and says so', async () => {
+    const peer = await startPeer({
+      limits: { storeBytes: 8_000, valueBytes: 1_024, transactionBytes: 1_024 },
+    })
+    const file = join(import.meta.dirname, '../command/fixtures/format-1-zookeeper.backup')
+    assert.match(await succeed(peer, 'restore', file), /Warning: .*may collide.*raise storeBytes/)
+    assert.equal(peer.state.local.children('/queue').names.length, 2)
+    assert.equal(peer.features.has('zookeeper-2'), false)
+  })
+
   it('keeps the versions of native keys, in a file that 0.2.0 restores too', async () => {
     const [source, target, ofOld] = [await startPeer(), await startPeer(), await startPeer()]
     const file = join(folder, 'backup')

@@ -48,8 +48,9 @@ export function planRestore(backup: Omit<Backup, 'header'>, target: Target): str
     const found = `${counted(foreign.length, noun)}, such as ${foreign[0]?.path}`
     throw refusal(`the cluster already has ${found}; to replace all keys, pass --replace`)
   }
-  const paths = nodePathsOf(backup.keys)
-  const obstacle = ephemeralKeys(keys).find(({ path }) => paths.has(path))?.path
+  const ephemeral = ephemeralKeys(keys)
+  const paths = nodePathsOf(ephemeral.length === 0 ? [] : backup.keys)
+  const obstacle = ephemeral.find(({ path }) => paths.has(path))?.path
   if (obstacle !== undefined) {
     const blocked = backup.keys.find(({ path }) => `${path}/`.startsWith(`${obstacle}/`))?.path
     throw refusal(`the ephemeral key ${obstacle} is in the way of ${blocked}; stop its owner first`)
