@@ -27,6 +27,7 @@ export {
   handshakeTimeoutMs,
   maxDriftBound,
 } from './limits.ts'
+export { storedAcl } from './nodes/acls.ts'
 export { errors, eventTypes, eventXid, opcodes } from './wire/codes.ts'
 export { FrameSplitter } from './wire/frames.ts'
-export { JuteReader, JuteWriter } from './wire/jute.ts'
+export { JuteReader, JuteWriter, MalformedError } from './wire/jute.ts'

@@ -17,6 +17,11 @@ export class JuteReader {
     return this.#at === this.#bytes.length
   }
 
+  /** The bytes that have not been read. */
+  get rest(): Uint8Array {
+    return this.#bytes.subarray(this.#at)
+  }
+
   int(): number {
     return intAt(this.#bytes, this.#take(4))
   }
