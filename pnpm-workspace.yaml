@@ -1,6 +1,9 @@
 packages:
   - packages/*
   - examples/*
+  # These install their own frameworks, and the packed `quorate`.
+  - "!examples/nest"
+  - "!examples/next"
   - test
 
 # Which packages may run an install step. `node` unpacks the Node that every script here runs on;

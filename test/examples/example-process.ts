@@ -8,6 +8,8 @@ export interface Launch {
   readonly env: NodeJS.ProcessEnv
   /** A command that runs Node, such as `ip netns exec NAME`. */
   readonly prefix?: readonly string[]
+  /** The executable that runs the program. @default this Node */
+  readonly runtime?: string
 }
 
 export class ExampleProcess {
@@ -26,8 +28,9 @@ export class ExampleProcess {
       program,
       env,
       prefix = [],
+      runtime = process.execPath,
     }: Launch = typeof launch === 'string' ? { program: launch, env: {} } : launch
-    const [command = '', ...rest] = [...prefix, process.execPath, program, ...words]
+    const [command = '', ...rest] = [...prefix, runtime, program, ...words]
     this.#child = spawn(command, rest, {
       env: { ...process.env, ...env },
       detached: true,

@@ -1,15 +1,17 @@
 /** Opens the real network, clock and storage ports, and starts a peer on them. */
+import { QuorateError } from '@quorate/kernel'
 import { openPorts } from '@quorate/runtime'
 import { detached } from './async-context.ts'
 import { onPorts } from './host/ports-host.ts'
-import { drainThenStop } from './jobs/drain-then-stop.ts'
 import { guardedLogger, processWarningLogger, warning } from './logger.ts'
 import { defaultName } from './options/default-name.ts'
 import { expectsOthers, type PeerOptions, type ResolvedOptions } from './options/peer-options.ts'
 import { resolveOptions } from './options/resolve.ts'
-import { Peer } from './peer.ts'
+import { Peer, type PeerSettings } from './peer.ts'
+import { drainThenStop } from './process/drain-then-stop.ts'
+import { registerPeer } from './process/second-peer.ts'
+import { stopOnSignal } from './process/stop-on-signal.ts'
 import { hasOtherMembers } from './status/members.ts'
-import { stopOnSignal } from './stop-on-signal.ts'
 import { inWorker } from './worker/main/worker-host.ts'
 
 /**
@@ -22,28 +24,50 @@ import { inWorker } from './worker/main/worker-host.ts'
  * Nothing is left open.
  */
 export async function createPeer(options: PeerOptions): Promise<Peer> {
-  const resolved = resolveOptions(options)
-  // The peer outlives the request that may have created it.
-  return await detached(() => create(resolved))
+  return await startPeer(options, { isShared: false })
 }
 
-async function create(options: ResolvedOptions): Promise<Peer> {
+export async function startPeer(
+  options: PeerOptions,
+  { isShared }: { readonly isShared: boolean },
+): Promise<Peer> {
+  if (process.versions.bun !== undefined) {
+    const text =
+      'quorate does not run on Bun, where a peer cannot receive large messages; use Node 22 or newer'
+    throw new QuorateError('ERR_QUORATE_TRANSPORT_UNAVAILABLE', text)
+  }
+  const resolved = resolveOptions(options)
+  // The peer outlives the request that may have created it.
+  return await detached(() => create(resolved, isShared))
+}
+
+async function create(options: ResolvedOptions, isShared: boolean): Promise<Peer> {
   const signalStop = options.stopOnSignal ? stopOnSignal() : undefined
-  const onEnded = signalStop?.ended
+  const registration = registerPeer(options)
+  const ended = Promise.withResolvers<void>()
+  const onEnded = () => {
+    registration.ended()
+    signalStop?.ended()
+    ended.resolve()
+  }
   try {
     const peer = options.worker
-      ? new Peer(await inWorker(options), { ...options, onEnded })
-      : await createHere(options, onEnded)
-    const { drainMs } = typeof options.stopOnSignal === 'object' ? options.stopOnSignal : {}
-    signalStop?.started({ stop: () => drainThenStop(peer, drainMs) })
+      ? new Peer(await inWorker(options), { ...options, isShared, onEnded })
+      : await createHere(options, { isShared, onEnded })
+    const stopOptions = typeof options.stopOnSignal === 'object' ? options.stopOnSignal : {}
+    registration.started(peer)
+    signalStop?.started({ stop: () => drainThenStop(peer, stopOptions, ended.promise) })
     return peer
   } catch (error) {
-    signalStop?.ended()
+    onEnded()
     throw error
   }
 }
 
-async function createHere(options: ResolvedOptions, onEnded?: () => void): Promise<Peer> {
+async function createHere(
+  options: ResolvedOptions,
+  settings: Pick<PeerSettings, 'isShared' | 'onEnded'>,
+): Promise<Peer> {
   // The peer itself never holds the secret: the ports keep it.
   const { secret, ...resolved } = options
   const { cluster, logger } = resolved
@@ -61,7 +85,7 @@ async function createHere(options: ResolvedOptions, onEnded?: () => void): Promi
   })
   const name = resolved.name ?? defaultName(ports.id)
   try {
-    peer = new Peer(onPorts(ports, { ...resolved, name }), { ...resolved, onEnded })
+    peer = new Peer(onPorts(ports, { ...resolved, name }), { ...resolved, ...settings })
     return peer
   } catch (error) {
     await ports.close()

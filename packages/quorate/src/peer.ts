@@ -80,6 +80,8 @@ export type PeerSettings = Pick<ResolvedOptions, 'cluster' | 'timing' | 'voter'>
   readonly voter?: boolean | undefined
   /** The time of `peer.jobs`. @default realTime */
   readonly time?: RealTime | undefined
+  /** The value of `peer.jobs.isShared`. @default false */
+  readonly isShared?: boolean | undefined
   /** Called when the peer has stopped, for any reason, and has closed its ports. */
   readonly onEnded?: (() => void) | undefined
 }
@@ -122,10 +124,12 @@ export class Peer extends PeerEmitter {
     this.#logger = logger
     this.#hasNoLogger = settings.logger === undefined
     this.#onEnded = settings.onEnded
-    this.#jobs = new RunningJobs(settings.logger && logger, settings.time ?? realTime, (text) => {
+    const warn = (text: string) => {
       this.#logger.warn({ peer: this.name }, text)
       this.#warn(text)
-    })
+    }
+    const { time = realTime, isShared } = settings
+    this.#jobs = new RunningJobs(settings.logger && logger, time, warn, isShared)
     this.#host = createHost((notice) => this.#on(notice))
     const { cluster, clock } = this.#host
     this.#session = new Session(this.#host)

@@ -21,7 +21,7 @@ export function allFiles(): SourceFile[] {
 }
 
 function isForeign(path: string): boolean {
-  return /(^|\/)(node_modules|dist)(\/|$)/.test(path)
+  return /(^|\/)(node_modules|dist|\.next)(\/|$)/.test(path)
 }
 
 // The formatter starts each statement on a new line, which tells it from code in a string. An

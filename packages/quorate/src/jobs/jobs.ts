@@ -26,6 +26,8 @@ export interface Jobs {
   readonly logger: Logger | undefined
   /** The wall clock and timers for schedules, delays and backoffs. A test cluster can skip them. */
   readonly time: RealTime
+  /** Whether the peer came from `sharedPeer`, so that a job replaces an earlier one of its name. */
+  readonly isShared?: boolean
 }
 
 /** One call of a job's function. */

@@ -17,6 +17,7 @@ const maxJobsNamed = 10
 export class RunningJobs implements Jobs {
   readonly logger: Logger | undefined
   readonly time: RealTime
+  readonly isShared: boolean
   readonly call = callJob
   readonly enclosing = enclosingCalls
   readonly #warn: (text: string) => void
@@ -29,7 +30,13 @@ export class RunningJobs implements Jobs {
   #isStopped = false
   #isDrained = false
 
-  constructor(logger: Logger | undefined, time: RealTime, warn: (text: string) => void) {
+  constructor(
+    logger: Logger | undefined,
+    time: RealTime,
+    warn: (text: string) => void,
+    isShared = false,
+  ) {
+    this.isShared = isShared
     this.logger = logger
     this.time = time
     this.#warn = warn

@@ -271,7 +271,18 @@ export interface PeerOptions {
    * process, unless the application listens for that signal itself. See docs/how-to/shut-down.md.
    * @default false
    */
-  readonly stopOnSignal?: boolean | { readonly drainMs?: number | undefined } | undefined
+  readonly stopOnSignal?:
+    | boolean
+    | {
+        readonly drainMs?: number | undefined
+        /**
+         * For a framework that exits in its own signal handler. After the signal, `process.exit()`
+         * returns, and takes effect when the peer has stopped, or 35 s after the drain's deadline.
+         * @default true in a Next.js server, otherwise false
+         */
+        readonly delayExit?: boolean | undefined
+      }
+    | undefined
   /** @default none; problems that need an operator become process warnings */
   readonly logger?: Logger | undefined
 }

@@ -130,9 +130,12 @@ function resolveStopOnSignal(
   option: PeerOptions['stopOnSignal'] = false,
 ): ResolvedOptions['stopOnSignal'] {
   if (typeof option === 'boolean') return option
-  requireFields('stopOnSignal', option, ['drainMs'], 'true or false, or { drainMs }')
-  checkDrainMs('stopOnSignal.drainMs', option.drainMs)
-  return { drainMs: option.drainMs }
+  const rule = 'true or false, or { drainMs, delayExit }'
+  requireFields('stopOnSignal', option, ['drainMs', 'delayExit'], rule)
+  const { drainMs, delayExit } = option
+  checkDrainMs('stopOnSignal.drainMs', drainMs)
+  if (delayExit === undefined) return { drainMs }
+  return { drainMs, delayExit: requireBoolean('stopOnSignal.delayExit', delayExit) }
 }
 
 function resolveTransport(transport: PeerOptions['transport'] = 'tcp'): TransportName {

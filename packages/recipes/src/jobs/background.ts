@@ -4,9 +4,12 @@ import type { RecipePeer } from '../arguments.ts'
 import { stoppedError } from '../errors.ts'
 import { checkRun } from '../locks/run.ts'
 import { isRefusal } from '../values/outcomes.ts'
+import { unlessAborted } from '../waiting/abort.ts'
 import { eitherSignal } from '../waiting/either-signal.ts'
 import { endOfPeer } from '../waiting/end-of-peer.ts'
 import { jobsOf } from '../waiting/jobs.ts'
+import { warn } from '../warning.ts'
+import { claimName } from './names.ts'
 
 export interface BackgroundJob<Result> {
   readonly peer: RecipePeer
@@ -15,7 +18,7 @@ export interface BackgroundJob<Result> {
   /** The application's function and options, which are validated first. */
   readonly fn: unknown
   readonly options: AbortOptions
-  /** Its signal aborts with the application's, or when a drain begins. */
+  /** Its signal aborts with the application's, when a drain begins, or when the job is replaced. */
   readonly work: (signal: AbortSignal) => Promise<Result>
 }
 
@@ -35,19 +38,42 @@ async function runAsJob<Result>(job: BackgroundJob<Result>): Promise<Result> {
   const { peer, title, fn, options, work } = job
   checkRun(fn, options)
   const jobs = jobsOf(peer)
-  const { signal, release } = eitherSignal(options.signal, jobs.draining)
+  const ending = eitherSignal(options.signal, jobs.draining)
+  const claim = claimName(peer, title, ending.signal)
+  const { signal, release } = eitherSignal(claim.replaced, ending.signal)
   const end = jobs.begin(title)
+  const workInTurn = async () => {
+    if (claim.earlier !== undefined) await untilReplaced(job, claim.earlier, signal)
+    return await work(signal)
+  }
   try {
-    return await work(signal).finally(end)
+    return await workInTurn().finally(end).finally(claim.release)
   } catch (error) {
-    const isDrained = jobs.draining.aborted && error === jobs.draining.reason
-    if (!isDrained || jobs.enclosing().length > 0) throw error
+    const isRetired = [jobs.draining, claim.replaced].some(
+      (one) => one?.aborted && error === one.reason,
+    )
+    if (!isRetired || jobs.enclosing().length > 0) throw error
     // Programs await this call at their top level. A rejection would end them under the other jobs.
     await endOfPeer(peer, options.signal)
     throw stoppedError(undefined)
   } finally {
     release()
+    ending.release()
   }
+}
+
+const slowReplacementMs = 5_000
+
+/** Waits for the jobs that this one replaces. Their shards may have another count. */
+async function untilReplaced(
+  { peer, title }: BackgroundJob<unknown>,
+  earlier: Promise<unknown>,
+  signal: AbortSignal,
+): Promise<void> {
+  const { time } = jobsOf(peer)
+  const text = `${title} still waits for the function that it replaces; make that function end when its signal aborts`
+  const timer = time.setTimeout(() => warn(peer, text), slowReplacementMs).unref()
+  await unlessAborted(earlier, signal).finally(() => time.clearTimeout(timer))
 }
 
 /** Node's calls and Quorate's operations wrap the reason of a signal as their error's `cause`. */

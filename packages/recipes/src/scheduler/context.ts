@@ -27,7 +27,7 @@ export interface ScheduleContext extends SettledOptions {
   readonly startedAt: number
   /** Aborts when the scheduler is stopped, which cuts a run off. */
   readonly stopped: AbortSignal
-  /** Aborts when the scheduler is stopped or its peer drains. No run starts after that. */
+  /** Aborts when the scheduler is stopped or replaced, or its peer drains. No run starts after that. */
   readonly leaving: AbortSignal
   /** Makes a drain wait for this scheduler, until the result is called. */
   readonly beginJob: () => () => void

@@ -16,6 +16,7 @@ import {
 import { checkName, checkOptions, checkPeer } from '../arguments.ts'
 import type { Held } from '../ephemeral/held.ts'
 import { releasedError } from '../errors.ts'
+import { claimName } from '../jobs/names.ts'
 import type { KeyPeer } from '../values/key-peer.ts'
 import { capacityRetryMs, isCapacityError, isRefusal } from '../values/outcomes.ts'
 import { unlessAborted } from '../waiting/abort.ts'
@@ -39,7 +40,7 @@ export type { Occurrence, SchedulerOptions } from './options.ts'
 
 export interface Scheduler extends AsyncDisposable {
   /**
-   * Aborts when the scheduler is stopped or its `Date` is past (ERR_QUORATE_RELEASED), when it has
+   * Aborts when the scheduler is stopped or replaced, or its `Date` is past (ERR_QUORATE_RELEASED), when it has
    * left the schedule in a drain (ERR_QUORATE_DRAINING), or when its peer stops (ERR_QUORATE_STOPPED).
    */
   readonly signal: AbortSignal
@@ -62,7 +63,8 @@ export interface Scheduler extends AsyncDisposable {
 }
 
 /**
- * Starts the scheduler with this name. Use the same options on every peer.
+ * Starts the scheduler with this name. Use the same options on every peer. On a peer from
+ * `sharedPeer`, it replaces an earlier scheduler of that name, whose current run finishes first.
  *
  * @throws QuorateError ERR_QUORATE_OPTION; ERR_QUORATE_PATH: the name needs a higher `limits.pathBytes`
  */
@@ -93,6 +95,10 @@ export function startScheduler(
   return new RunningScheduler({ ...settled, peer, jobs, name, keys, clock, reporter, startedAt })
 }
 
+const duplicateText =
+  ' already has a scheduler on this peer, which keeps running; stop that one first, or get the peer ' +
+  'from sharedPeer() so that a reloaded module replaces its jobs'
+
 class RunningScheduler implements Scheduler {
   readonly #context: ScheduleContext
   readonly #end = new AbortController()
@@ -101,10 +107,17 @@ class RunningScheduler implements Scheduler {
   #isBlocked = false
 
   constructor(context: Omit<ScheduleContext, 'stopped' | 'leaving' | 'beginJob'>) {
-    const leaving = eitherSignal(this.#end.signal, context.jobs.draining)
-    const beginJob = sharedJob(context.jobs, `schedule ${JSON.stringify(context.name)}`)
+    const { peer, jobs, name, reporter } = context
+    const title = `schedule ${JSON.stringify(name)}`
+    const claim = claimName(peer, title, this.#end.signal)
+    if (claim.isDuplicate) reporter.warn(duplicateText)
+    const ending = eitherSignal(claim.replaced, this.#end.signal)
+    const leaving = eitherSignal(ending.signal, jobs.draining)
+    const beginJob = sharedJob(jobs, title)
     this.#context = { ...context, stopped: this.#end.signal, leaving: leaving.signal, beginJob }
-    this.#ended = this.#keep().finally(leaving.release)
+    this.#ended = this.#keep().finally(() => {
+      for (const { release } of [leaving, ending, claim]) release()
+    })
   }
 
   get signal(): AbortSignal {

@@ -9,14 +9,12 @@
  * exports of `node:timers` and `node:timers/promises`. Each function is therefore taken once, when
  * this module loads. If a fake is installed already, an equivalent that they leave alone is used.
  */
-import { performance } from 'node:perf_hooks'
 import timers from 'node:timers'
 import timerPromises from 'node:timers/promises'
 import { runInNewContext } from 'node:vm'
 import { schedulerTimers } from './scheduler-timers.ts'
 
-/** The real `performance.now()`. Fakes and spies replace the method on the object, not the class. */
-export const performanceNow: () => number = Object.getPrototypeOf(performance).now.bind(performance)
+export { performanceNow } from './performance-now.ts'
 
 /** The real `Date.now()`. */
 export const dateNow: () => number = realDateNow()

@@ -6,23 +6,24 @@
  * ordinary ones, and offer only what Quorate and its bundled libraries use.
  */
 
-import { performance } from 'node:perf_hooks'
 import type timers from 'node:timers'
 import type timerPromises from 'node:timers/promises'
 import { scheduler } from 'node:timers/promises'
+import { performanceNow as now } from './performance-now.ts'
 
 interface WaitOptions {
   readonly signal?: AbortSignal | undefined
   readonly ref?: boolean
 }
 
-const methods = Object.getPrototypeOf(scheduler) as {
+/** Bun's scheduler is a plain object. */
+const prototype = Object.getPrototypeOf(scheduler)
+const methods = ('wait' in prototype ? prototype : scheduler) as {
   wait: (ms: number, options?: WaitOptions) => Promise<void>
   yield: () => Promise<void>
 }
 const wait = methods.wait.bind(scheduler)
 const nextTurn = methods.yield.bind(scheduler)
-const now: () => number = Object.getPrototypeOf(performance).now.bind(performance)
 
 class Timer {
   readonly #callback: () => void

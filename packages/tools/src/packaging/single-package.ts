@@ -19,6 +19,7 @@ import {
 import { bundle } from './bundle.ts'
 import { compile, copyTypes } from './compile.ts'
 import { writeNotices } from './notices.ts'
+import { writeTracedFiles } from './traced-files.ts'
 
 if (import.meta.main) await buildSinglePackage(root)
 
@@ -42,10 +43,10 @@ export async function buildSinglePackage(folder: string): Promise<void> {
   ])
   writeNotices(folder, manifest, libraries)
   // Node.js resolves `#name` imports in the nearest manifest.
-  const imports = Object.entries(main.manifest.publishConfig.imports ?? {}).map(([name, file]) => [
-    name,
-    `./${posix.relative('dist', file)}`,
-  ])
+  const imports = Object.entries(main.manifest.publishConfig.imports ?? {}).map(
+    ([name, file]) => [name, `./${posix.relative('dist', file)}`] as const,
+  )
+  writeTracedFiles(output, [...imports.map(([, file]) => file), ...optionalLibrariesOf(manifest)])
   const scope = { type: 'module', imports: Object.fromEntries(imports) }
   writeFileSync(join(output, 'package.json'), `${JSON.stringify(scope, undefined, 2)}\n`)
 }

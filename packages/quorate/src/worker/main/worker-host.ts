@@ -379,7 +379,8 @@ function program(): URL {
   } catch {
     // A bundler has inlined this module without the thread's entry point.
     const rule =
-      'false when quorate is bundled into the application, unless it is marked as an external package'
+      'false when quorate is bundled into the application, unless it is marked as an external package ' +
+      "(Next.js: serverExternalPackages: ['quorate'])"
     throw optionError('worker', true, rule)
   }
 }

@@ -4,6 +4,7 @@
  */
 import { type AbortOptions, type Jobs, OperationAbandonedError, onAbort } from 'quorate'
 import { checkOptions } from '../../arguments.ts'
+import { claimName } from '../../jobs/names.ts'
 import { childNames } from '../../values/child-names.ts'
 import { capacityRetryMs, isRefusal } from '../../values/outcomes.ts'
 import { unlessAborted } from '../../waiting/abort.ts'
@@ -36,7 +37,9 @@ export function startWorker<T>(work: Work<T>): QueueWorker {
   const place = newPlace('items', 0, { id: undefined, attempts: 1 })
   addAt(work.peer.state.transaction(), work.keys, { place, value: empty })
   const stopping = new AbortController()
-  const ended = new Worker(work, stopping).run()
+  const claim = claimName(work.peer, `queue ${JSON.stringify(work.name)}`, stopping.signal)
+  if (claim.replaced !== undefined) onAbort(claim.replaced, () => stopping.abort())
+  const ended = new Worker(work, stopping).run().finally(claim.release)
   const stop = async (options: AbortOptions = {}) => {
     checkOptions(options)
     stopping.abort()

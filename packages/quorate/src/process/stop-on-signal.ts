@@ -9,7 +9,8 @@ import { constants } from 'node:os'
 import { isMainThread } from 'node:worker_threads'
 import { optionError } from '@quorate/kernel'
 import { clockFrom, performanceOrigin } from '@quorate/runtime'
-import { processWide } from './process-wide.ts'
+import { processWide } from '../process-wide.ts'
+import { exitDelay } from './exit-delay.ts'
 
 type Signal = 'SIGTERM' | 'SIGINT'
 
@@ -102,10 +103,14 @@ class SignalStops {
       this.#stoppingSince = now
       this.#exitSignal = isUnhandled ? signal : undefined
       void this.#stopAll()
-    } else if (isUnhandled && this.#exitSignal === undefined) {
+      return
+    }
+    const isSecond = now - this.#stoppingSince >= duplicateMs
+    if (isSecond) exitDelay.end()
+    if (isUnhandled && this.#exitSignal === undefined) {
       // The application's handler has finished, removed itself and sent the signal again.
       this.#exitSignal = signal
-    } else if (isUnhandled && now - this.#stoppingSince >= duplicateMs) {
+    } else if (isUnhandled && isSecond) {
       this.#exit(signal)
     }
   }
@@ -133,6 +138,7 @@ class SignalStops {
 
   #exit(signal: Signal): void {
     this.#listen(false)
+    exitDelay.end()
     const exit = () => process.exit(128 + constants.signals[signal])
     this.#clock.setTimer(this.#clock.now() + deliveryMs, exit)
     process.kill(process.pid, signal)

@@ -1,0 +1,73 @@
+/**
+ * What `stopOnSignal` does to one peer. The signal listener may belong to an earlier release, which
+ * knows only `stop()`, so the drain happens here and not in the listener.
+ */
+import { QuorateError } from '@quorate/kernel'
+import { defaultDrainMs } from '../jobs/drain-options.ts'
+import type { PeerOptions } from '../options/peer-options.ts'
+import type { Peer } from '../peer.ts'
+import { processWide } from '../process-wide.ts'
+import { realTime } from '../real-time.ts'
+import { exitDelay, isNextServer } from './exit-delay.ts'
+
+type StopOptions = Exclude<PeerOptions['stopOnSignal'], boolean | undefined>
+
+/** The time after a drain's deadline: 5 s for late jobs, and 30 s for `stop()` without all voters. */
+const afterDrainMs = 35_000
+
+const drains = processWide('signalDrains', () => new Set<Promise<unknown>>())
+const signalled = processWide('signalledPeers', () => new WeakSet<object>())
+
+/** Whether a signal has told this peer to stop, so that the process is about to end. */
+export function isSignalled(peer: Peer): boolean {
+  return signalled.has(peer)
+}
+
+/**
+ * Runs within the signal's first listener, and so before a framework's handler can exit. `ended`
+ * resolves when the peer has closed its ports, before any caller of `stop()` resumes.
+ */
+export async function drainThenStop(
+  peer: Peer,
+  { drainMs, delayExit = isNextServer() }: StopOptions,
+  ended: Promise<void>,
+): Promise<void> {
+  signalled.add(peer)
+  const limitMs = (drainMs ?? defaultDrainMs) + afterDrainMs
+  const release = delayExit ? exitDelay.hold(limitMs) : undefined
+  if (!delayExit) void ended.then(warnOnExit(peer))
+  try {
+    await drain(peer, drainMs)
+    await peer.stop()
+  } finally {
+    // Let the application's code that awaited the peer run before the exit.
+    if (release !== undefined) realTime.setTimeout(release, 0)
+  }
+}
+
+async function drain(peer: Peer, timeoutMs: number | undefined): Promise<void> {
+  const drained = peer.drain({ timeoutMs })
+  // The listener of every release ignores an uncaught error that has this cause.
+  const cause = new QuorateError('ERR_QUORATE_STOPPED', 'the process received a signal to stop')
+  peer.jobs.draining.reason.cause ??= cause
+  drains.add(drained)
+  await drained
+  drains.delete(drained)
+  // A job of another peer in this process may still use this one.
+  await Promise.all(drains)
+}
+
+/** Warns if the process exits before the returned function is called. */
+function warnOnExit(peer: Peer): () => void {
+  const warn = () => {
+    const text =
+      'the process exits before its peer has stopped, so the cluster sees a crash; set ' +
+      'stopOnSignal: { delayExit: true }, or await peer.drain() and peer.stop() before process.exit()'
+    const { logger } = peer.jobs
+    if (logger !== undefined) return logger.warn({ peer: peer.name }, text)
+    // `emitWarning` waits for the next tick, which never comes.
+    process.emit('warning', Object.assign(new Error(`${peer.name}: ${text}`), { name: 'Warning' }))
+  }
+  process.once('exit', warn)
+  return () => process.off('exit', warn)
+}

@@ -1,0 +1,65 @@
+/** One peer for each cluster and process, however often the calling module is evaluated. */
+import { startPeer } from '../create-peer.ts'
+import type { PeerOptions } from '../options/peer-options.ts'
+import { resolveOptions } from '../options/resolve.ts'
+import type { Peer } from '../peer.ts'
+import { processWide } from '../process-wide.ts'
+import { isSignalled } from './drain-then-stop.ts'
+import { differences, type Fingerprints, fingerprintsOf } from './fingerprints.ts'
+import { warnAbout } from './warn-about.ts'
+
+interface Shared {
+  readonly peer: Promise<Peer>
+  readonly fingerprints: Fingerprints
+  /** The changed options that a warning has named. */
+  readonly reported: Set<string>
+}
+
+const byCluster = processWide('sharedPeers', () => new Map<string, Shared>())
+
+/**
+ * Returns this process's peer of `options.cluster`, and starts it like `createPeer` if there is
+ * none. Use it where a framework reloads modules or bundles them more than once.
+ *
+ * On this peer, a scheduler, a queue worker, or the `run` of an election or of shards replaces an
+ * earlier one of the same name. The peer keeps the options of the first call, and a call with other
+ * options causes a warning. After a failed start or a stop, the next call starts a new peer, unless
+ * `stopOnSignal` stopped it. See docs/how-to/use-a-framework.md.
+ *
+ * @throws as `createPeer`
+ */
+export async function sharedPeer(options: PeerOptions): Promise<Peer> {
+  for (;;) {
+    const shared = byCluster.get(options?.cluster)
+    if (shared === undefined) return await start(options)
+    const peer = await shared.peer
+    if (peer.state.session.status !== 'closed' || isSignalled(peer)) {
+      reportChanges(shared, options)
+      return peer
+    }
+    // The next peer may need the same port and directory.
+    await peer.stop().catch(() => {})
+    if (byCluster.get(options.cluster) === shared) byCluster.delete(options.cluster)
+  }
+}
+
+function start(options: PeerOptions): Promise<Peer> {
+  const { cluster } = resolveOptions(options)
+  const peer = startPeer(options, { isShared: true }).catch((error: unknown) => {
+    byCluster.delete(cluster)
+    throw error
+  })
+  byCluster.set(cluster, { peer, fingerprints: fingerprintsOf(options), reported: new Set() })
+  return peer
+}
+
+/** Restarting the peer instead would stop it under the modules and bundles that still use it. */
+function reportChanges({ fingerprints, reported }: Shared, options: PeerOptions): void {
+  const changed = differences(fingerprints, fingerprintsOf(options))
+  if (changed.length === 0) return
+  resolveOptions(options)
+  if (changed.every((name) => reported.has(name))) return
+  for (const name of changed) reported.add(name)
+  const text = `sharedPeer() ignores the changed options ${changed.join(', ')}, because the peer is already running`
+  warnAbout(options, `${text}; restart the process to apply them`)
+}

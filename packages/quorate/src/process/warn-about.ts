@@ -1,0 +1,11 @@
+import { guardedLogger } from '../logger.ts'
+import type { PeerOptions } from '../options/peer-options.ts'
+
+/** Warns about a call, through the logger of its options or as a process warning. */
+export function warnAbout(
+  { cluster, logger }: Pick<PeerOptions, 'cluster' | 'logger'>,
+  text: string,
+): void {
+  if (logger === undefined) process.emitWarning(`cluster ${cluster}: ${text}`)
+  else guardedLogger(logger).warn({ cluster }, text)
+}

@@ -1,0 +1,65 @@
+import assert from 'node:assert/strict'
+import { cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { uniqueCluster } from '@quorate/test-support/peers'
+import { until } from '@quorate/test-support/until'
+import { exampleStarter } from '../examples/example-process.ts'
+import { freePort } from '../integration/kubernetes/free-port.ts'
+import { buildExample, withoutTelemetry } from './project.ts'
+import { count, stopDuringReport, visit } from './replicas.ts'
+
+describe('the Next.js example', function () {
+  this.timeout(600_000)
+  const start = exampleStarter()
+  let project: string
+  /** The standalone output alone, where no other `node_modules` can help it. */
+  let image: string
+
+  before(async () => {
+    image = mkdtempSync(join(tmpdir(), 'quorate-image-'))
+    project = await buildExample('next')
+    cpSync(join(project, '.next/standalone'), image, { recursive: true, verbatimSymlinks: true })
+  })
+
+  after(() => rmSync(image, { recursive: true, force: true }))
+
+  async function startServer(variables: NodeJS.ProcessEnv) {
+    const listen = { HOSTNAME: '127.0.0.1', PORT: String(await freePort()) }
+    const env = { ...withoutTelemetry, ...listen, ...variables }
+    return start({ program: join(image, 'server.js'), env })
+  }
+
+  it('has storage and a worker thread in its standalone output', async () => {
+    const env = { CLUSTER: uniqueCluster('next'), DATA: join(image, 'data') }
+    for (const visits of [1, 2]) {
+      const server = await startServer(env)
+      assert.equal((await visit(server)).visits, visits)
+      server.signal('SIGTERM')
+      await server.ends()
+    }
+  })
+
+  it('finishes its report after SIGTERM, and leaves the cluster before Next.js exits', async () => {
+    const CLUSTER = uniqueCluster('next')
+    const replicas = [await startServer({ CLUSTER }), await startServer({ CLUSTER })]
+    assert.deepEqual(await stopDuringReport(CLUSTER, replicas), { code: 143, signal: null })
+  })
+
+  it('runs the edited job on the same peer under next dev', async () => {
+    const program = join(project, 'node_modules/next/dist/bin/next')
+    const env = { ...withoutTelemetry, CLUSTER: uniqueCluster('next') }
+    const port = String(await freePort())
+    const server = start({ program, env }, 'dev', project, '-H', '127.0.0.1', '-p', port)
+    const { peer } = await visit(server)
+    await server.prints('Report sent')
+    const file = join(project, 'lib/jobs.js')
+    writeFileSync(file, readFileSync(file, 'utf8').replace('Report sent', 'Edited report'))
+    const hasEditRun = async () => {
+      assert.equal((await visit(server)).peer, peer)
+      return count(server, 'Edited report') >= 2
+    }
+    await until('the edited job has run twice', hasEditRun, 60_000)
+    assert.doesNotMatch(server.output, /Edited report.*Report sent|Warning/s)
+  })
+})

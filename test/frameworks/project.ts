@@ -1,0 +1,57 @@
+/** Installs an application beside the packed `quorate`, outside the repository. Needs the registry. */
+import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { basename, join } from 'node:path'
+import { buildSinglePackage } from '@quorate/tools/packaging/single-package'
+import { root } from '@quorate/tools/root.js'
+import { manifestIn } from '@quorate/tools/workspace'
+import { npm } from '../repo/packaging/install/package-managers.ts'
+
+const tarball = `quorate-${manifestIn(root).version}.tgz`
+
+export const withoutTelemetry = { NEXT_TELEMETRY_DISABLED: '1', DO_NOT_TRACK: '1' }
+
+/** Has the tarball and `examples`, as the repository's root does after `npm pack`. */
+let packing: Promise<string> | undefined
+
+async function pack(): Promise<string> {
+  const folder = mkdtempSync(join(tmpdir(), 'quorate-frameworks-'))
+  process.once('exit', () => rmSync(folder, { recursive: true, force: true }))
+  const source = join(folder, 'package')
+  await buildSinglePackage(source)
+  const { scripts: _, ...manifest } = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8'))
+  writeFileSync(join(source, 'package.json'), JSON.stringify(manifest))
+  await npm(['pack', '--pack-destination', folder], { cwd: source })
+  return folder
+}
+
+async function folderOf(name: string): Promise<string> {
+  packing ??= pack()
+  const folder = join(await packing, 'examples', name)
+  mkdirSync(folder, { recursive: true })
+  return folder
+}
+
+function run(cwd: string, ...args: string[]): Promise<void> {
+  return npm(args, { cwd, node: process.execPath, env: withoutTelemetry })
+}
+
+/** Installs and builds a copy of an example, as its README says. Returns the folder. */
+export async function buildExample(name: string): Promise<string> {
+  const folder = await folderOf(name)
+  const generated = ['node_modules', '.next', 'dist', 'package-lock.json']
+  const filter = (path: string) => !generated.includes(basename(path))
+  cpSync(join(root, 'examples', name), folder, { recursive: true, filter })
+  await run(folder, 'install', '--no-audit', '--no-fund', '--prefer-offline')
+  await run(folder, 'run', 'build')
+  return folder
+}
+
+/** Makes a project with `quorate` and this package, such as `vite@8.4.6`. Returns the folder. */
+export async function installBeside(library: string): Promise<string> {
+  const folder = await folderOf(library)
+  writeFileSync(join(folder, 'package.json'), '{ "type": "module" }')
+  const flags = ['--no-audit', '--no-fund', '--prefer-offline']
+  await run(folder, 'install', ...flags, `../../${tarball}`, library)
+  return folder
+}
