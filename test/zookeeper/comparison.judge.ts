@@ -36,6 +36,9 @@ describe("the comparison with Debian's ZooKeeper", function () {
     const flags = [
       '-Dzookeeper.extendedTypesEnabled=true',
       '-Dznode.container.checkIntervalMs=3600000',
+      // ZooKeeper knows only the schemes of its providers, and by default has neither of these.
+      '-Dzookeeper.authProvider.x509=org.apache.zookeeper.server.auth.X509AuthenticationProvider',
+      '-Dzookeeper.authProvider.sasl=org.apache.zookeeper.server.auth.SASLAuthenticationProvider',
     ]
     server = java(
       ['zookeeper'],

@@ -35,6 +35,12 @@ const acls: Entry[][] = [
     [29, 'world', 'anyone'],
   ],
   [[31, 'x509', 'no name']],
+  [
+    [31, 'sasl', 'kafka/broker@EXAMPLE.COM'],
+    [29, 'world', 'anyone'],
+  ],
+  [[31, 'sasl', 'two@at@signs']],
+  [[31, 'unknown', 'scheme']],
   [],
 ]
 
