@@ -6,11 +6,15 @@ export type ConnectionId = number
 /** The peer as the gateway sees it. The gateway reads the values again for every use. */
 export interface PeerView {
   readonly cluster: {
-    readonly state: Pick<ReplicatedState, 'replica'>
+    readonly state: Pick<ReplicatedState, 'replica' | 'committedVoters'> & {
+      readonly leading: { lagOf: (peer: string) => number | undefined } | undefined
+    }
     readonly limits: Limits
-    readonly election: { readonly role: string }
+    readonly election: { readonly role: string; readonly leader?: string | undefined }
+    readonly membership: { get: (peer: string) => { readonly status: string } | undefined }
     readonly settings: {
       readonly features: readonly string[]
+      readonly plannedLimits?: Limits | undefined
       readonly timing: { readonly driftBound: number }
       /** Only for measuring suspensions, where a lower bound is the safer one. */
       readonly minDriftBound: number
@@ -39,6 +43,7 @@ export interface SaslUser {
 export interface Origin {
   /** The client's address without a port. */
   readonly ip: string
+  readonly port?: number | undefined
   /** Whether the client needs no credential. @default true if there are no `digests` and no `users` */
   readonly isTrusted?: boolean
   /** The subject of the client's certificate, which the host has verified. */
@@ -59,7 +64,21 @@ export interface GatewaySettings {
   readonly maxConnections: number
 }
 
+/** What only the host can measure, for the four-letter words. It omits what it cannot. */
+export interface ServerFigures {
+  /** Where the gateway listens. */
+  readonly host?: string | undefined
+  readonly port?: number | undefined
+  readonly uptimeMs?: number | undefined
+  /** The file descriptors of the whole process. */
+  readonly openFiles?: number | undefined
+  readonly maxFiles?: number | undefined
+}
+
 export interface GatewayOptions extends GatewaySettings {
+  readonly figures?: () => ServerFigures
+  /** @default `defaultWorkPerTurn` */
+  readonly workPerTurn?: number
   readonly peer: PeerView
   readonly crypto: Crypto
   /** Whether too many voters have full disks for a write to commit. @default never */

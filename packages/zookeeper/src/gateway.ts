@@ -1,11 +1,11 @@
 /**
  * The state machine that serves ZooKeeper's clients from one peer. Inputs only note what happened.
- * The work is done in a flush, between two steps of the peer: first the events of all applied
- * entries go out, and only then are reads answered. So no reply shows a change before its event
- * does (invariant Z2).
+ * The work is done in a flush, between two steps of the peer: first the events of applied entries
+ * go out, and only then are reads answered. So no reply shows a change before its event does
+ * (invariant Z2). A flush does a bounded amount of work, and asks for another if there is more.
  */
 import { type Instant, type Machine, unreachable } from '@quorate/kernel'
-import { type ChangeBatch, type LeaseEvent, permits, rights } from '@quorate/replicated-state'
+import type { LeaseEvent } from '@quorate/replicated-state'
 import { Connection, type Connections } from './connections/connection.ts'
 import { Context } from './connections/context.ts'
 import { Renewals } from './connections/renewals.ts'
@@ -16,9 +16,11 @@ import type {
   GatewayOptions,
   Origin,
 } from './contract.ts'
-import { sweepEveryMs } from './limits.ts'
+import { maxWaitingEvents, sweepEveryMs } from './limits.ts'
 import { isReserved } from './nodes/node-view.ts'
 import { Watches } from './nodes/watches.ts'
+import { costs } from './turns/budget.ts'
+import { Rota } from './turns/rota.ts'
 
 export class Gateway implements Machine<GatewayInput, GatewayEffect>, Connections {
   readonly context: Context
@@ -26,11 +28,7 @@ export class Gateway implements Machine<GatewayInput, GatewayEffect>, Connection
   readonly #renewals: Renewals
   readonly #connections = new Map<ConnectionId, Connection>()
   readonly #byLease = new Map<number, Connection>()
-  /** The connections that the next flush serves. */
-  #awake = new Set<Connection>()
-  /** The connections that may have writes waiting for those of others to end. */
-  #crowdedOut: Connection[] = []
-  #batches: ChangeBatch[] = []
+  readonly #rota: Rota
   #isFlushDue = false
   #sweepAt: Instant | undefined
   #lostMs = 0
@@ -40,6 +38,7 @@ export class Gateway implements Machine<GatewayInput, GatewayEffect>, Connection
   constructor(options: GatewayOptions) {
     this.context = new Context(options)
     this.#renewals = new Renewals(this.context)
+    this.#rota = new Rota(this.context)
   }
 
   /** Whether an applied entry would concern no client. */
@@ -60,12 +59,12 @@ export class Gateway implements Machine<GatewayInput, GatewayEffect>, Connection
     return this.#sweepAt
   }
 
-  get connectionCount(): number {
-    return this.#connections.size
+  get connections(): ReadonlyMap<ConnectionId, Connection> {
+    return this.#connections
   }
 
   wake(connection: Connection): void {
-    this.#awake.add(connection)
+    this.#rota.add(connection)
     this.#askForFlush()
   }
 
@@ -80,7 +79,7 @@ export class Gateway implements Machine<GatewayInput, GatewayEffect>, Connection
       case 'disconnected':
         return this.#onDisconnected(input.connection)
       case 'result':
-        if (this.#crowdedOut.length > 0) this.#askForFlush()
+        if (this.#rota.isCrowded) this.#askForFlush()
         return this.context.onResult(input.id, input.result)
       case 'readable':
       case 'read-refused':
@@ -90,7 +89,7 @@ export class Gateway implements Machine<GatewayInput, GatewayEffect>, Connection
       case 'lease':
         return this.#onLease(input)
       case 'applied':
-        this.#batches.push(input.batch)
+        this.context.backlog.push(input.batch)
         return this.#askForFlush()
       case 'installed':
       case 'abandoned':
@@ -125,9 +124,9 @@ export class Gateway implements Machine<GatewayInput, GatewayEffect>, Connection
 
   /** The last bytes may hold a request to close the session, so they are served first. */
   #onDisconnected(id: ConnectionId): void {
-    if (!this.#connections.has(id)) return
-    this.#serve()
-    this.#connections.get(id)?.close('finished')
+    const connection = this.#connections.get(id)
+    if (connection !== undefined && this.#rota.has(connection)) connection.closeOnceServed()
+    else connection?.close('finished')
   }
 
   onAttached(connection: Connection): void {
@@ -139,7 +138,8 @@ export class Gateway implements Machine<GatewayInput, GatewayEffect>, Connection
     this.#connections.delete(connection.id)
     if (this.#byLease.get(connection.lease) === connection) this.#byLease.delete(connection.lease)
     this.watches.removeAll(connection)
-    this.#awake.delete(connection)
+    this.#rota.delete(connection)
+    if (!this.watches.isSwept) this.#askForFlush()
   }
 
   #onLease({ lease, attachment }: LeaseEvent): void {
@@ -152,7 +152,7 @@ export class Gateway implements Machine<GatewayInput, GatewayEffect>, Connection
 
   /** The changes that led to the new state are unknown. Clients resume, and setWatches finds them. */
   #onReplaced(): void {
-    this.#batches = []
+    this.context.backlog.clear()
     for (const connection of this.#byLease.values()) connection.close('state-replaced')
   }
 
@@ -187,35 +187,36 @@ export class Gateway implements Machine<GatewayInput, GatewayEffect>, Connection
   }
 
   #flush(): void {
-    this.#serve()
+    const { backlog, workPerTurn } = this.context
+    this.#sendEvents()
+    const served = this.#rota.serve()
+    this.#renewals.ask(served.filter(({ isHeldBack }) => isHeldBack))
+    this.watches.sweep(workPerTurn)
     this.#isFlushDue = false
-    if (this.#awake.size > 0) this.#askForFlush()
+    const hasEvents = backlog.revision !== undefined
+    if (hasEvents || this.#rota.isDue || !this.watches.isSwept) this.#askForFlush()
   }
 
-  #serve(): void {
-    const context = this.context
-    for (const batch of this.#batches.splice(0)) this.#sendEvents(batch)
-    const awake = new Set([...this.#crowdedOut, ...this.#awake])
-    this.#awake = new Set()
-    const [fresh, served]: [Connection[], Connection[]] = [[], []]
-    for (const connection of awake) {
-      const wasFull = context.isFull
-      connection.flush()
-      if (context.isFull) (wasFull ? fresh : served).push(connection)
-    }
-    // A connection that could submit nothing goes first next time.
-    this.#crowdedOut = [...fresh, ...served]
-    this.#renewals.ask([...awake].filter(({ isHeldBack }) => isHeldBack))
-  }
-
-  #sendEvents({ revision, nodes = [] }: ChangeBatch): void {
-    for (const event of nodes) {
-      if (isReserved(event.path)) continue
-      for (const connection of this.watches.fire(event)) {
-        if (!permits(event.acl, rights.read, connection.identities)) continue
-        connection.session?.pipeline.answerBefore(revision)
-        connection.notify(event.type, event.path)
+  #sendEvents(): void {
+    const { backlog, budget, workPerTurn } = this.context
+    if (backlog.waiting > maxWaitingEvents) this.#closeWatchers()
+    if (this.isUnwatched) backlog.clear()
+    budget.grant(workPerTurn)
+    for (let event = backlog.first; event && !budget.isSpent; event = backlog.first) {
+      budget.spend(costs.item)
+      if (!isReserved(event.path)) {
+        for (const connection of this.watches.fire(event, budget)) {
+          connection.onEvent(event, backlog.revision as number)
+        }
       }
+      backlog.shift()
+    }
+  }
+
+  /** Entries cause events faster than they can be sent. Clients resume, and setWatches finds them. */
+  #closeWatchers(): void {
+    for (const connection of this.#byLease.values()) {
+      if (connection.hasWatches) connection.close('slow-client')
     }
   }
 }

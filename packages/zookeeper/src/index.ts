@@ -16,6 +16,7 @@ export type {
   PeerCommand,
   PeerView,
   SaslUser,
+  ServerFigures,
   SocketEffect,
   SocketInput,
 } from './contract.ts'

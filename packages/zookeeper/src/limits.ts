@@ -36,9 +36,23 @@ export const maxUnsentBytes = 8 * mib
 export const maxWritesInFlight = 4_096
 export const maxWriteBytesInFlight = 16 * mib
 
+/**
+ * The work of one event-loop iteration, in units of about a microsecond. Events, connections that
+ * asked for little, busy connections and the watches of closed connections each get this much.
+ */
+export const defaultWorkPerTurn = 8_192
+/** At most this many connections share one iteration's work. The others go first in the next. */
+export const maxSharesPerTurn = 64
+/** Replies with more items are built one at a time, so that few are in memory and each ends soon. */
+export const maxShortReplyItems = 4_096
+/** With more events than this behind those being sent, all clients with watches are closed. */
+export const maxWaitingEvents = 1_000_000
+
 /** Watched paths. A request for one more closes its connection. */
 export const maxWatchesPerConnection = 100_000
 export const maxWatches = 500_000
+/** Towards `maxWatches`, a longer path counts as several. */
+export const charactersPerWatch = 2_048
 
 /** With a much higher `timing.driftBound`, a renewal leaves no time in which a reply is safe. */
 export const maxDriftBound = 0.1

@@ -29,6 +29,7 @@ export class Gateways implements Observer {
   readonly #hosts = new Map<ProcessRun, GatewayHost>()
   readonly #sockets = new Map<number, Served>()
   #lastId = 0
+  #starts = 0
 
   constructor(simulation: Simulation, leases: LeaseEnds) {
     this.#simulation = simulation
@@ -44,6 +45,8 @@ export class Gateways implements Observer {
       minSessionTimeoutMs: 1_000,
       maxSessionTimeoutMs: 40_000,
       maxConnections: 100,
+      // Every other start has so little work a turn that events and replies wait for later turns.
+      ...(this.#starts++ % 2 === 1 && { workPerTurn: 1 }),
       nextId: () => -++this.#lastId,
       crypto: {
         randomBytes: (count) =>

@@ -1,9 +1,17 @@
 /** One client's connection: its handshake, its buffers in both directions, and its end. */
 import { type Instant, tokenOf } from '@quorate/kernel'
-import type { Attachment, Identity, NodeEvent, OperationResult } from '@quorate/replicated-state'
+import {
+  type Acl,
+  type Attachment,
+  type Identity,
+  maxLongPathBytes,
+  type NodeEvent,
+  type OperationResult,
+  permits,
+  rights,
+} from '@quorate/replicated-state'
 import type { Subtrees } from '../access/subtrees.ts'
 import type { CloseReason, ConnectionId, Origin } from '../contract.ts'
-import { answerWord, type Monitored } from '../four-letter-words.ts'
 import {
   handshakeTimeoutMs,
   maxFrameBytes,
@@ -12,7 +20,11 @@ import {
   maxUnsentBytes,
   maxUnsentReplyBytes,
 } from '../limits.ts'
+import { answerWord } from '../monitoring/four-letter-words.ts'
+import type { Monitored } from '../monitoring/monitored.ts'
+import { Traffic } from '../monitoring/traffic.ts'
 import type { Watches } from '../nodes/watches.ts'
+import { costOfBytes, costs } from '../turns/budget.ts'
 import { passwordBytes } from '../wire/codes.ts'
 import { FrameSplitter } from '../wire/frames.ts'
 import { JuteWriter, MalformedError } from '../wire/jute.ts'
@@ -40,15 +52,30 @@ interface Session {
   readonly liveness: Liveness
 }
 
+/** This many requests are decoded before the first of them is served. */
+const requestsPerBatch = 16
+/** With this much input, a connection that has a whole frame waiting is not read. */
+const maxUnreadBytes = 65_536
+
 export class Connection implements Client {
   readonly id: ConnectionId
   readonly credentials: Credentials
+  readonly origin: Origin
+  readonly traffic = new Traffic()
   readonly #gateway: Connections
   readonly #context: Context
-  readonly #ip: string
   readonly #openedAt: Instant
   readonly #input = new FrameSplitter()
   readonly #output = new JuteWriter()
+  /** The events that follow a reply that is still being built. */
+  readonly #laterEvents = new JuteWriter()
+  /** The size of the largest reply that the client may not have taken yet. */
+  #largestReplyBytes = 0
+  /** Many nodes share one ACL, and a long one is slow to check. */
+  #verdicts: { identities: readonly Identity[]; byAcl: WeakMap<Acl, boolean> } | undefined
+  #receivedAt: Instant = 0
+  /** Whether the client has closed its side. */
+  #hasLeft = false
   /** Bytes given to the socket that the operating system has not taken yet. */
   #unwrittenBytes = 0
   #handshake: Handshake | undefined
@@ -70,7 +97,7 @@ export class Connection implements Client {
     this.#context = gateway.context
     this.#openedAt = this.#context.now
     this.credentials = new Credentials(this.#context.options, origin)
-    this.#ip = origin.ip
+    this.origin = origin
   }
 
   /** Undefined until the lease is attached. */
@@ -88,6 +115,18 @@ export class Connection implements Client {
 
   get lease(): number {
     return this.#session?.by.lease ?? 0
+  }
+
+  get isClosed(): boolean {
+    return this.#phase === 'closed'
+  }
+
+  get isPaused(): boolean {
+    return this.#isPaused
+  }
+
+  get hasWatches(): boolean {
+    return this.#gateway.watches.countOf(this) > 0
   }
 
   get takesReplies(): boolean {
@@ -112,12 +151,20 @@ export class Connection implements Client {
   }
 
   get #unsentBytes(): number {
-    return this.#output.length + this.#unwrittenBytes
+    return this.#output.length + this.#laterEvents.length + this.#unwrittenBytes
+  }
+
+  /** Whether the input has outrun the connection's share of the work. */
+  get #isBehind(): boolean {
+    const { unreadBytes, nextLength = 0 } = this.#input
+    return unreadBytes >= Math.max(maxUnreadBytes, 4 + nextLength)
   }
 
   onReceived(bytes: Uint8Array): void {
     if (this.#phase !== 'open') return
     this.#input.push(bytes)
+    this.#receivedAt = this.#context.now
+    if (this.#isBehind) this.#pause(true)
     this.#session?.liveness.onHeard(this.#context.now)
     this.wake()
   }
@@ -125,10 +172,24 @@ export class Connection implements Client {
   onWritten(count: number): void {
     if (!this.takesReplies) this.wake()
     this.#unwrittenBytes -= count
+    if (this.#unsentBytes === 0) this.#largestReplyBytes = 0
   }
 
-  /** Handles the complete frames, and sends what may be sent. */
+  /** Closes the connection once the requests that have arrived have had their turn. */
+  closeOnceServed(): void {
+    this.#hasLeft = true
+    this.wake()
+  }
+
+  /** Handles complete frames as far as the budget allows, and sends what may be sent. */
   flush(): void {
+    this.#work()
+    const { budget, isFull } = this.#context
+    const hasMore = budget.isSpent || (isFull && this.#session?.pipeline.isEmpty === false)
+    if (this.#hasLeft && !hasMore) this.close('finished')
+  }
+
+  #work(): void {
     try {
       if (this.#session === undefined) this.#shakeHands()
       else if (this.#isAttempting) this.#authenticate(this.#session.pipeline)
@@ -139,7 +200,7 @@ export class Connection implements Client {
     }
     if (this.#phase === 'closed') return
     const isFull = this.#session?.pipeline.isFull ?? this.#handshake !== undefined
-    this.#pause(isFull || this.#isFrameHeldBack)
+    this.#pause(isFull || this.#isFrameHeldBack || this.#isBehind)
     if (!this.isHeldBack || this.awaitsRenewal) return
     // A recovery waits only for the sessions of peers, so a peer without one promises nothing.
     if (!this.#context.options.peer.isSessionHeld) return
@@ -161,28 +222,59 @@ export class Connection implements Client {
     } else if (this.isHeldBack) this.wake()
   }
 
-  reply(xid: number, revision: number | undefined, answer: Answer): void {
+  reply(xid: number, revision: number | undefined, answer: Answer, askedAt: Instant): void {
     const context = this.#context
     const session = this.#session as Session
     if (revision !== undefined) this.#revision = Math.max(this.#revision, revision)
     const zxid = revision === undefined ? 0n : tokenOf(session.by.epoch, this.#revision)
+    const { length } = this.#output
     writeReply(this.#output, xid, zxid, answer)
-    context.sent++
+    const bytes = this.#output.length - length
+    this.#largestReplyBytes = Math.max(this.#largestReplyBytes, bytes)
+    context.budget.spend(costs.request + costOfBytes(bytes))
+    if (this.#laterEvents.length > 0) this.#output.raw(this.#laterEvents.take())
+    this.traffic.onAnswered(context.now - askedAt)
+    context.traffic.onAnswered(context.now - askedAt)
     // The client's pings may be waiting in a socket that is not being read.
     if (this.#isPaused) session.liveness.onHeard(context.now)
   }
 
-  notify(type: NodeEvent['type'], path: string): void {
+  /** A watch of this connection has fired. */
+  onEvent({ type, path, acl }: NodeEvent, revision: number): void {
+    const pipeline = this.#session?.pipeline
+    if (pipeline === undefined || !this.mayRead(acl)) return
+    pipeline.answerBefore(revision)
+    this.notify(type, path, pipeline.isReading ? this.#laterEvents : this.#output)
+  }
+
+  notify(type: NodeEvent['type'], path: string, output = this.#output): void {
     if (this.#phase !== 'open') return
-    if (this.#unsentBytes > maxUnsentBytes) return this.close('slow-client')
-    writeEvent(this.#output, type, path)
-    this.#context.sent++
+    const isSlow = this.#unsentBytes > maxUnsentBytes + this.#largestReplyBytes
+    if (isSlow) return this.close('slow-client')
+    writeEvent(output, type, path)
+    this.#context.budget.spend(costs.item + costOfBytes(path.length))
+    this.traffic.sent++
+    this.#context.traffic.sent++
     this.wake()
+  }
+
+  mayRead(acl: Acl): boolean {
+    if (acl.length === 0) return true
+    const { identities } = this
+    if (this.#verdicts?.identities !== identities) {
+      this.#verdicts = { identities, byAcl: new WeakMap() }
+    }
+    const known = this.#verdicts.byAcl.get(acl)
+    if (known !== undefined) return known
+    this.#context.budget.spend(costs.item * acl.length)
+    const verdict = permits(acl, rights.read, identities)
+    this.#verdicts.byAcl.set(acl, verdict)
+    return verdict
   }
 
   watch(path: string, kind: number): void {
     // A longer path cannot exist, so its watch would only take memory.
-    const isPossible = path.length <= this.#context.options.peer.cluster.limits.pathBytes
+    const isPossible = path.length <= maxLongPathBytes
     if (this.#phase !== 'open' || !isPossible || !this.subtrees.contains(path)) return
     if (!this.#gateway.watches.add(this, path, kind)) this.close('too-many-watches')
   }
@@ -235,6 +327,7 @@ export class Connection implements Client {
     if (!this.#mayAttempt()) return
     if (!context.isEnabled) return this.#gateway.enableFeature()
     if (!this.#hasCaughtUp && isAhead(handshake, context)) return this.#catchUp()
+    context.budget.spend(costs.handshake)
     const { action, password } = actionOf(handshake, context)
     this.#command = context.operate({ type: 'lease', action }, (result) =>
       this.#onDecided(result, handshake, password),
@@ -244,7 +337,7 @@ export class Connection implements Client {
   /** A handshake that has to wait is tried again in every sweep. */
   #mayAttempt(): boolean {
     if (this.credentials.isAdmitted) return true
-    this.#isAttempting ||= this.#context.attempts.spend(this.#ip, this.#context.now)
+    this.#isAttempting ||= this.#context.attempts.spend(this.origin.ip, this.#context.now)
     return this.#isAttempting
   }
 
@@ -260,7 +353,10 @@ export class Connection implements Client {
 
   #readHandshake(): Handshake | undefined {
     const first = this.#input.nextLength ?? 0
-    const text = first > maxHandshakeBytes ? answerWord(first, this.#gateway) : undefined
+    const text =
+      first > maxHandshakeBytes
+        ? answerWord(first, this.#gateway, this.credentials.isAdmitted)
+        : undefined
     if (text !== undefined) return void this.#sendLast(text)
     const frame = this.#input.next(maxHandshakeBytes)
     return frame && decodeHandshake(frame)
@@ -289,7 +385,7 @@ export class Connection implements Client {
     this.#serve(pipeline)
     if (this.credentials.isAdmitted) {
       this.#isAttempting = false
-      this.#context.attempts.refund(this.#ip)
+      this.#context.attempts.refund(this.origin.ip)
       this.#serve(pipeline)
     } else if (this.#phase === 'open' && this.#isFrameHeldBack && pipeline.isEmpty) {
       this.close('unauthenticated')
@@ -297,20 +393,27 @@ export class Connection implements Client {
   }
 
   #serve(pipeline: Pipeline): void {
-    do {
-      while (this.#phase === 'open' && !pipeline.isFull && this.#readRequest(pipeline)) {}
-      const wasFull = pipeline.isFull
-      pipeline.run()
-      if (!wasFull) return
-    } while (this.#phase === 'open' && !pipeline.isFull)
+    pipeline.run()
+    while (this.#readRequests(pipeline)) pipeline.run()
+  }
+
+  /** Returns whether it has read any. */
+  #readRequests(pipeline: Pipeline): boolean {
+    const mayRead = () =>
+      this.#phase === 'open' && !pipeline.isFull && !this.#context.budget.isSpent
+    let count = 0
+    while (count < requestsPerBatch && mayRead() && this.#readRequest(pipeline)) count++
+    return count > 0
   }
 
   #readRequest(pipeline: Pipeline): boolean {
     const frame = this.#isFrameHeldBack ? undefined : this.#input.next(maxFrameBytes)
     if (frame === undefined) return false
     const { xid, request } = decodeRequest(frame)
-    pipeline.push(xid, request, frame.length)
-    this.#context.received++
+    pipeline.push(xid, request, frame.length, this.#receivedAt)
+    this.#context.budget.spend(costs.request + costOfBytes(frame.length))
+    this.traffic.received++
+    this.#context.traffic.received++
     return true
   }
 
@@ -322,6 +425,7 @@ export class Connection implements Client {
 
   #send(bytes: Uint8Array): void {
     this.#unwrittenBytes += bytes.length
+    this.#context.budget.spend(costs.socketWrite)
     this.#context.emit({ type: 'write', connection: this.id, bytes })
   }
 

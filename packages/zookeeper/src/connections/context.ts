@@ -10,26 +10,36 @@ import {
 import { Attempts } from '../access/attempts.ts'
 import { Subtrees } from '../access/subtrees.ts'
 import type { GatewayEffect, GatewayOptions, PeerCommand } from '../contract.ts'
-import { maxWriteBytesInFlight, maxWritesInFlight } from '../limits.ts'
+import { defaultWorkPerTurn, maxWriteBytesInFlight, maxWritesInFlight } from '../limits.ts'
+import { Traffic } from '../monitoring/traffic.ts'
+import { growthOf } from '../nodes/new-rules.ts'
+import { Budget } from '../turns/budget.ts'
+import { EventBacklog } from '../turns/event-backlog.ts'
+import { LongReplies } from '../turns/long-replies.ts'
 
 export class Context {
   readonly options: GatewayOptions
   readonly subtrees: Subtrees
   readonly attempts = new Attempts()
+  readonly workPerTurn: number
+  readonly budget = new Budget()
+  readonly backlog = new EventBacklog()
+  readonly longReplies = new LongReplies()
   /** The time of the current step, including the time that suspensions hid from the clock. */
   now: Instant = 0
   /** Whether full disks block writes, as of the last sweep. */
   lacksDiskSpace = false
-  /** Frames, for the four-letter words. */
-  received = 0
-  sent = 0
+  /** Of all connections, for the four-letter words. */
+  readonly traffic = new Traffic()
+  /** About how much the writes in flight may add to the store. */
+  growthInFlight = 0
   /** How many connections were closed for each reason. */
   readonly closed = new Map<string, number>()
   #effects: GatewayEffect[] = []
   #submissions: Submission[] = []
   readonly #operations = new Map<
     number,
-    { size: number; done: (result: OperationResult) => void }
+    { size: number; growth: number; done: (result: OperationResult) => void }
   >()
   readonly #reads = new Map<number, (isReadable: boolean) => void>()
   #bytesInFlight = 0
@@ -38,6 +48,7 @@ export class Context {
 
   constructor(options: GatewayOptions) {
     this.options = options
+    this.workPerTurn = options.workPerTurn ?? defaultWorkPerTurn
     this.subtrees = new Subtrees(options.subtrees)
   }
 
@@ -53,7 +64,9 @@ export class Context {
     return this.options.peer.cluster.settings.features.includes('zookeeper-2')
   }
 
+  /** Whether writes must wait. They wait for unsent events too, so that those cannot pile up. */
   get isFull(): boolean {
+    if (this.backlog.revision !== undefined) return true
     return (
       this.#operations.size >= maxWritesInFlight || this.#bytesInFlight >= maxWriteBytesInFlight
     )
@@ -88,7 +101,10 @@ export class Context {
   operate(operation: Operation, done: (result: OperationResult) => void): number {
     const id = this.options.nextId()
     const size = sizeOf(operation)
-    this.#operations.set(id, { size, done })
+    const action = operation.type === 'lease' ? operation.action : undefined
+    const growth = action?.type === 'write' ? growthOf(action.steps.length, size) : 0
+    this.#operations.set(id, { size, growth, done })
+    this.growthInFlight += growth
     this.#bytesInFlight += size
     this.#submissions.push({ id, operation })
     return id
@@ -131,6 +147,7 @@ export class Context {
     if (pending === undefined) return
     this.#operations.delete(id)
     this.#bytesInFlight -= pending.size
+    this.growthInFlight -= pending.growth
     pending.done(result)
   }
 

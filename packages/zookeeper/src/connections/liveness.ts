@@ -26,6 +26,10 @@ export class Liveness {
     this.#heardAt = now
   }
 
+  get timeoutMs(): number {
+    return this.#timeoutMs
+  }
+
   onHeard(now: Instant): void {
     this.#heardAt = now
   }

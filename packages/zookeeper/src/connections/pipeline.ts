@@ -3,22 +3,26 @@
  * Z1). Consecutive writes are in the log together. A read runs when all earlier requests are
  * answered, and later writes wait for it, so it sees exactly the writes that came before it.
  */
+import type { Instant } from '@quorate/kernel'
 import {
   type Attachment,
   isSuperUser,
   type LeaseAction,
   type LeaseOutcome,
+  maxFormerStrictSteps,
   operationProblem,
   Queue,
+  type Sliced,
 } from '@quorate/replicated-state'
 import type { CloseReason } from '../contract.ts'
 import { maxQueuedBytes, maxQueuedRequests } from '../limits.ts'
-import { needsNewRules } from '../nodes/new-rules.ts'
-import { type Asker, answerQuery } from '../nodes/queries.ts'
+import { needsNewRules, needsPlannedLimits } from '../nodes/new-rules.ts'
+import { type Asker, answerQuery, isLong, setsWatches } from '../nodes/queries.ts'
 import { answerOf, translate } from '../nodes/writes.ts'
+import { costOfBytes, costs } from '../turns/budget.ts'
 import { errors } from '../wire/codes.ts'
 import type { Answer } from '../wire/replies.ts'
-import type { Request, Write } from '../wire/requests.ts'
+import type { Query, Request, Write } from '../wire/requests.ts'
 import type { Context } from './context.ts'
 import type { Credentials } from './credentials.ts'
 
@@ -27,8 +31,9 @@ export interface Client extends Asker {
   readonly credentials: Credentials
   /** Whether the client has taken enough of the earlier replies to be given more. */
   readonly takesReplies: boolean
+  readonly hasWatches: boolean
   /** Without a revision, the reply has the zxid 0. */
-  reply: (xid: number, revision: number | undefined, answer: Answer) => void
+  reply: (xid: number, revision: number | undefined, answer: Answer, askedAt: Instant) => void
   /** Sends the replies so far, and then closes. */
   finish: (hasSessionEnded: boolean) => void
   close: (reason: CloseReason) => void
@@ -40,6 +45,9 @@ interface Slot {
   readonly xid: number
   readonly request: Request
   readonly bytes: number
+  readonly receivedAt: Instant
+  /** For a read that takes several turns: the revision that it shows, and the rest of its work. */
+  reading?: { readonly revision: number; readonly work: Sliced<Answer> }
   /** The id of the command to the peer, once there is one. */
   command?: number
   /** For a write that needs the feature `zookeeper-2`. */
@@ -72,20 +80,29 @@ export class Pipeline {
     return this.#slots.length === 0
   }
 
+  get length(): number {
+    return this.#slots.length
+  }
+
+  /** Whether a read has seen the replica and is not answered yet. Later events must follow its reply. */
+  get isReading(): boolean {
+    return this.#slots.first?.reading !== undefined
+  }
+
   /** Whether the end of the session was submitted. */
   get isClosing(): boolean {
     return this.#isClosing
   }
 
-  push(xid: number, request: Request, bytes: number): void {
-    this.#slots.push({ xid, request, bytes })
+  push(xid: number, request: Request, bytes: number, receivedAt: Instant): void {
+    this.#slots.push({ xid, request, bytes, receivedAt })
     this.#bytes += bytes
   }
 
-  /** Answers and submits as much as possible. The events of all applied entries must have been sent. */
+  /** Answers and submits as much as the budget allows. */
   run(): void {
     do this.#start()
-    while (this.#answerFirst())
+    while (!this.#context.budget.isSpent && this.#answerFirst())
   }
 
   /** Answers the writes that were decided before this revision, so that they precede its events. */
@@ -99,6 +116,7 @@ export class Pipeline {
     if (first?.request.type === 'sync' && first.command !== undefined) {
       this.#context.withdraw(first.command)
     }
+    this.#context.longReplies.leave(this.#client)
     this.#slots.clear()
     this.#started = 0
   }
@@ -107,7 +125,7 @@ export class Pipeline {
   #start(): void {
     while (!this.#isClosing && !this.#context.isFull && this.#client.takesReplies) {
       const slot = this.#slots.at(this.#started)
-      if (slot === undefined) return
+      if (slot === undefined || this.#context.budget.isSpent) return
       const { request } = slot
       const isWrite = request.type === 'write' && this.#client.credentials.isAdmitted
       if (isWrite && this.#awaitsNewRules(slot, request)) return
@@ -124,28 +142,41 @@ export class Pipeline {
     if (slot === undefined) return false
     const done = slot.done ?? (slot.command === undefined ? this.#perform(slot) : undefined)
     if (done === undefined) return false
-    const { xid, request, bytes } = slot
+    if (this.#client.hasWatches && this.#waitsForEvents(done.revision)) return false
+    const { xid, request, bytes, receivedAt } = slot
     this.#slots.shift()
     this.#bytes -= bytes
     if (this.#started > 0) this.#started--
     const { revision, answer } = done
     const hasNoZxid = request.type === 'auth' || request.type === 'sasl'
-    this.#client.reply(xid, hasNoZxid ? undefined : revision, answer)
+    this.#client.reply(xid, hasNoZxid ? undefined : revision, answer, receivedAt)
     const isRefused = answer === errors.authFailed || answer === errors.authRequired
     const isFinal = isRefused || (request.type === 'unsupported' && request.isFinal)
     if (isFinal || request.type === 'close') this.#client.finish(request.type === 'close')
     return true
   }
 
+  /** Whether events up to this revision are unsent. If so, the client is served again after them. */
+  #waitsForEvents(revision: number): boolean {
+    const next = this.#context.backlog.revision
+    if (next === undefined || next > revision) return false
+    this.#client.wake()
+    return true
+  }
+
   /** Performs the first request if it needs no entry in the log. */
   #perform(slot: Slot): Slot['done'] {
-    if (!this.#client.takesReplies) return undefined
+    if (slot.reading !== undefined) return this.#continueRead(slot.reading)
+    if (!this.#client.takesReplies) return void this.#context.longReplies.leave(this.#client)
     const { replica } = this.#context
     const { credentials } = this.#client
     const { request } = slot
     const now = (answer: Answer) => ({ revision: replica.tree.revision, answer })
     if (request.type === 'close') return undefined
-    if (request.type === 'ping') return now(errors.ok)
+    const isHeld = this.#client.hasWatches && this.#waitsForEvents(replica.tree.revision)
+    // A ping cannot wait, so its reply repeats the last zxid.
+    if (request.type === 'ping') return isHeld ? { revision: 0, answer: errors.ok } : now(errors.ok)
+    if (isHeld) return undefined
     if (request.type === 'unsupported') return now(request.error)
     if (request.type === 'auth') {
       return now(
@@ -158,7 +189,7 @@ export class Pipeline {
     }
     if (!credentials.isAdmitted) return now(errors.authRequired)
     if (request.type === 'write') return undefined
-    if (request.type !== 'sync') return now(answerQuery(request, this.#client, replica))
+    if (request.type !== 'sync') return this.#beginRead(slot, request)
     slot.command = this.#context.sync((isReadable) => {
       if (!isReadable) return this.#client.close('no-quorum')
       // Later entries of the peer's step may already be applied, and their events then go first.
@@ -168,10 +199,43 @@ export class Pipeline {
     return undefined
   }
 
+  #beginRead(slot: Slot, query: Query): Slot['done'] {
+    const { replica, backlog, longReplies } = this.#context
+    const { revision } = replica.tree
+    // A new watch must not get the events of changes that the reply already shows.
+    const isEarly = backlog.revision !== undefined && setsWatches(query)
+    if (isEarly && this.#waitsForEvents(revision)) return undefined
+    if (!isLong(query, this.#client, replica)) longReplies.leave(this.#client)
+    else if (!longReplies.enter(this.#client)) return undefined
+    const answer = answerQuery(query, this.#client, replica)
+    if (typeof answer === 'object') {
+      slot.reading = { revision, work: answer }
+      return this.#continueRead(slot.reading)
+    }
+    longReplies.leave(this.#client)
+    return { revision, answer }
+  }
+
+  #continueRead({ revision, work }: NonNullable<Slot['reading']>): Slot['done'] {
+    const { budget, longReplies } = this.#context
+    do {
+      const slice = work.next()
+      if (slice.done === true) {
+        longReplies.leave(this.#client)
+        return { revision, answer: slice.value }
+      }
+      budget.spend(slice.value)
+    } while (!budget.isSpent)
+    return undefined
+  }
+
   /** Tries to enable the feature for a write that needs it. Later requests wait behind the write. */
   #awaitsNewRules(slot: Slot, write: Write): boolean {
     if (this.#context.hasNewRules) return false
-    if (slot.enabling === undefined && needsNewRules(write, this.#client.identities)) {
+    const isNeeded = () =>
+      needsNewRules(write, this.#client.identities) ||
+      needsPlannedLimits(write, slot.bytes, this.#context)
+    if (slot.enabling === undefined && isNeeded()) {
       slot.enabling = 'asked'
       this.#context.enableNewRules(() => {
         slot.enabling = 'answered'
@@ -182,7 +246,8 @@ export class Pipeline {
   }
 
   #write(slot: Slot, write: Write): void {
-    const { options, replica } = this.#context
+    const { options, replica, budget } = this.#context
+    budget.spend(costs.request + costOfBytes(slot.bytes))
     // As for native callers, deletes wait for disk space, because a released lock must go.
     if (this.#context.lacksDiskSpace && write.changes.some((change) => 'data' in change)) {
       slot.done = { revision: replica.tree.revision, answer: errors.system }
@@ -196,7 +261,8 @@ export class Pipeline {
     const wallMs = Math.max(0, Math.floor(options.wall()))
     const serial = ++this.#serial
     const action = { type: 'write', by: this.#by, serial, wallMs, identities, steps } as const
-    if (operationProblem({ type: 'lease', action }, limits) === undefined) {
+    const isReadable = this.#context.hasNewRules || steps.length <= maxFormerStrictSteps
+    if (isReadable && operationProblem({ type: 'lease', action }, limits) === undefined) {
       this.#submit(slot, action, (outcome) => answerOf(write, outcome, error, replica.records))
     } else this.#submit(slot, { ...action, steps: [] }, () => errors.badArguments)
   }

@@ -3,6 +3,7 @@ import {
   type Acl,
   childOf,
   type NodeStat,
+  nameOf,
   type Replica,
   rights,
   rootPath,
@@ -50,11 +51,15 @@ export function nodeAt({ tree, records }: Replica, path: string): Node | undefin
   return { stat: { ...stat, children: stat.children + 1 }, acl: record.acl, data }
 }
 
-export function childrenAt({ tree, records }: Replica, path: string): readonly string[] {
+/** The names of the children as they are now, however late the caller goes through them. */
+export function childrenAt({ tree, records }: Replica, path: string): Iterable<string> {
   if (isReserved(path)) return reservedChildren.get(path) ?? []
-  const names = tree.children(path)
-  if (path === rootPath && !records.exists(reservedRoot)) names.push(reservedName)
-  return names
+  return namesOf(tree.childPaths(path), path === rootPath && !records.exists(reservedRoot))
+}
+
+function* namesOf(paths: Iterable<string>, addsReserved: boolean): Iterable<string> {
+  for (const path of paths) yield nameOf(path)
+  if (addsReserved) yield reservedName
 }
 
 /** Counts the nodes at any depth below the path. */

@@ -1,14 +1,21 @@
-/** Answers the requests that need only the local replica, and sets their watches. */
+/**
+ * Answers the requests that need only the local replica, and sets their watches. A request whose
+ * work grows with the tree or with its own size takes what it needs at once, and is encoded in slices.
+ */
 import {
+  type Acl,
   type Identity,
   type NodeEvent,
   permits,
   type Replica,
   rights,
+  type Sliced,
 } from '@quorate/replicated-state'
 import type { Subtrees } from '../access/subtrees.ts'
-import { maxUnsentBytes } from '../limits.ts'
+import { maxShortReplyItems, maxUnsentBytes } from '../limits.ts'
+import { costOfBytes, costs } from '../turns/budget.ts'
 import { errors, opcodes } from '../wire/codes.ts'
+import { JuteWriter } from '../wire/jute.ts'
 import {
   type Answer,
   writeEndOfSteps,
@@ -26,6 +33,7 @@ export interface Asker {
   readonly identities: readonly Identity[]
   readonly subtrees: Subtrees
   readonly lease: number
+  mayRead: (acl: Acl) => boolean
   watch: (path: string, kind: number) => void
   /** Returns the kinds of this connection's watches on the path. */
   watching: (path: string) => number
@@ -39,7 +47,32 @@ const { data, children, persistent, recursive, all } = watchKinds
 const removedKinds = [undefined, children, data, all, persistent, recursive]
 const addedKinds = [persistent, recursive]
 
-export function answerQuery(query: Query, asker: Asker, replica: Replica): Answer {
+/** The reads of a multiRead fail once its reply has this size. */
+const maxMultiReadBytes = maxUnsentBytes / 2
+/** The least that a node's data and a child's name add to a reply. */
+const leastBytes = { data: 81, name: 5 }
+const namesPerSlice = 32
+
+/** An answer, or the work that makes it. The first slice must run before the replica changes. */
+export type Answering = Answer | Sliced<Answer>
+
+/** Whether the reply has more than `maxShortReplyItems` items. */
+export function isLong(query: Query, asker: Asker, { tree, leases }: Replica): boolean {
+  let items = query.type === 'getEphemerals' ? (leases.get(asker.lease)?.keys.size ?? 0) : 0
+  for (const each of query.type === 'multiRead' ? query.reads : [query]) {
+    const isListing = each.type === 'getChildren' || each.type === 'getChildren2'
+    items += isListing ? tree.countChildren(each.path) : 1
+    if (items > maxShortReplyItems) return true
+  }
+  return false
+}
+
+export function setsWatches(query: Query): boolean {
+  if (query.type === 'multiRead') return query.reads.some(({ watch }) => watch)
+  return 'watch' in query ? query.watch : query.type === 'setWatches' || query.type === 'addWatch'
+}
+
+export function answerQuery(query: Query, asker: Asker, replica: Replica): Answering {
   switch (query.type) {
     case 'multiRead':
       return readAll(query.reads, asker, replica)
@@ -51,17 +84,13 @@ export function answerQuery(query: Query, asker: Asker, replica: Replica): Answe
         ? node
         : (writer) => writer.int(countBelow(replica, query.path))
     }
-    case 'getEphemerals': {
-      const owned = [...(replica.leases.get(asker.lease)?.keys ?? [])]
-      const paths = owned.filter((path) => path.startsWith(query.path.trim()))
-      return (writer) => writer.list(paths, (path) => writer.text(path))
-    }
+    case 'getEphemerals':
+      return listEphemerals([...(replica.leases.get(asker.lease)?.keys ?? [])], query.path.trim())
     case 'whoAmI':
       return (writer) =>
         writer.list(asker.identities, (id) => writer.text(id.scheme).text(userOf(id)))
     case 'setWatches':
-      restoreWatches(query, asker, replica)
-      return errors.ok
+      return restoreWatches(query, asker, replica)
     case 'addWatch': {
       const kind = addedKinds[query.mode]
       if (kind === undefined) return errors.badArguments
@@ -81,7 +110,8 @@ export function answerQuery(query: Query, asker: Asker, replica: Replica): Answe
   }
 }
 
-function read(request: NodeRead, asker: Asker, replica: Replica): Answer {
+/** `tally` gets the least size of the answer. */
+function read(request: NodeRead, asker: Asker, replica: Replica, tally = { bytes: 0 }): Answering {
   const { type, path, watch } = request
   if (!asker.subtrees.contains(path)) return readAncestor(request, asker, replica)
   const node = permitted(path, rights.read, asker, replica)
@@ -91,11 +121,39 @@ function read(request: NodeRead, asker: Asker, replica: Replica): Answer {
     asker.watch(path, isOfData ? data : children)
   }
   if (typeof node === 'number') return node
-  return (writer) => {
+  const { stat } = node
+  tally.bytes += isOfData ? leastBytes.data + stat.dataBytes : leastBytes.name * stat.children
+  const writeEnd = (writer: JuteWriter) => {
     if (type === 'getData') writer.buffer(node.data)
-    if (!isOfData) writer.list(childrenAt(replica, path), (name) => writer.text(name))
-    if (type !== 'getChildren') writeStat(writer, node.stat, replica.records)
+    if (type !== 'getChildren') writeStat(writer, stat, replica.records)
   }
+  return isOfData ? writeEnd : list(stat.children, childrenAt(replica, path), writeEnd)
+}
+
+function* list(
+  count: number,
+  names: Iterable<string>,
+  writeEnd?: (writer: JuteWriter) => void,
+): Sliced<Answer> {
+  const body = new JuteWriter().int(count)
+  let [written, paidBytes] = [0, 0]
+  for (const name of names) {
+    body.text(name)
+    if (++written % namesPerSlice !== 0) continue
+    yield namesPerSlice * costs.item + costOfBytes(body.length - paidBytes)
+    paidBytes = body.length
+  }
+  writeEnd?.(body)
+  return (writer) => writer.raw(body.take())
+}
+
+function* listEphemerals(owned: readonly string[], prefix: string): Sliced<Answer> {
+  const paths: string[] = []
+  for (let at = 0; at < owned.length; at += namesPerSlice) {
+    paths.push(...owned.slice(at, at + namesPerSlice).filter((path) => path.startsWith(prefix)))
+    yield namesPerSlice * costs.item + costOfBytes(prefix.length)
+  }
+  return yield* list(paths.length, paths)
 }
 
 /** Outside its subtrees, a client can only find and list their ancestors, and cannot watch. */
@@ -104,7 +162,7 @@ function readAncestor({ type, path, watch }: NodeRead, asker: Asker, replica: Re
   if (names === undefined || watch || type === 'getData') return errors.noPermission
   const acl = nodeAt(replica, path)?.acl
   if (acl === undefined) return errors.noNode
-  if (!permits(acl, rights.read, asker.identities)) return errors.noPermission
+  if (!asker.mayRead(acl)) return errors.noPermission
   const { stat, children } = ancestorAt(replica, path, names)
   return (writer) => {
     if (type !== 'exists') writer.list(children, (name) => writer.text(name))
@@ -113,15 +171,24 @@ function readAncestor({ type, path, watch }: NodeRead, asker: Asker, replica: Re
 }
 
 /** Each read fails by itself. Those that would make the reply too large fail too. */
-function readAll(reads: readonly NodeRead[], asker: Asker, replica: Replica): Answer {
-  return (writer) => {
-    for (const each of reads) {
-      const answer = writer.length > maxUnsentBytes / 2 ? errors.system : read(each, asker, replica)
-      if (typeof answer === 'number') writeFailedStep(writer, answer)
-      else answer(writeStep(writer, opcodes[each.type]))
-    }
-    writeEndOfSteps(writer)
+function* readAll(reads: readonly NodeRead[], asker: Asker, replica: Replica): Sliced<Answer> {
+  const tally = { bytes: 0 }
+  // All reads see one revision, so there is no pause between them.
+  const taken = reads.map((each) =>
+    tally.bytes > maxMultiReadBytes ? errors.system : read(each, asker, replica, tally),
+  )
+  yield reads.length * costs.item
+  const body = new JuteWriter()
+  for (const [i, { type }] of reads.entries()) {
+    const { length } = body
+    const answering = length > maxMultiReadBytes ? errors.system : (taken[i] as Answering)
+    const answer = typeof answering === 'object' ? yield* answering : answering
+    if (typeof answer === 'number') writeFailedStep(body, answer)
+    else answer(writeStep(body, opcodes[type]))
+    yield costs.item + costOfBytes(body.length - length)
   }
+  writeEndOfSteps(body)
+  return (writer) => writer.raw(body.take())
 }
 
 function readAcl(path: string, asker: Asker, replica: Replica): Answer {
@@ -138,14 +205,16 @@ function permitted(path: string, wanted: number, asker: Asker, replica: Replica)
   if (!asker.subtrees.contains(path)) return errors.noPermission
   const node = nodeAt(replica, path)
   if (node === undefined) return errors.noNode
-  return permits(node.acl, wanted, asker.identities) ? node : errors.noPermission
+  const isPermitted =
+    wanted === rights.read ? asker.mayRead(node.acl) : permits(node.acl, wanted, asker.identities)
+  return isPermitted ? node : errors.noPermission
 }
 
 /**
  * Fires each one-shot watch whose node has changed since the client's zxid, and sets the others.
  * Unlike in ZooKeeper, a node that the client may not read fires nothing, or its zxids would show.
  */
-function restoreWatches(request: SetWatches, asker: Asker, replica: Replica): void {
+function* restoreWatches(request: SetWatches, asker: Asker, replica: Replica): Sliced<Answer> {
   const isNew = (revision: number) => replica.records.zxidOf(revision) > request.zxid
   const readable = (path: string) => permitted(path, rights.read, asker, replica)
   for (const path of request.data) {
@@ -153,10 +222,12 @@ function restoreWatches(request: SetWatches, asker: Asker, replica: Replica): vo
     if (node === errors.noNode) asker.notify('deleted', path)
     else if (typeof node !== 'number' && isNew(node.stat.changed)) asker.notify('changed', path)
     else asker.watch(path, data)
+    yield costs.node
   }
   for (const path of request.exists) {
     if (typeof readable(path) === 'number') asker.watch(path, data)
     else asker.notify('created', path)
+    yield costs.node
   }
   for (const path of request.children) {
     const node = readable(path)
@@ -164,7 +235,13 @@ function restoreWatches(request: SetWatches, asker: Asker, replica: Replica): vo
     else if (typeof node !== 'number' && isNew(node.stat.childrenChanged))
       asker.notify('children-changed', path)
     else asker.watch(path, children)
+    yield costs.node
   }
-  for (const path of request.persistent) asker.watch(path, persistent)
-  for (const path of request.recursive) asker.watch(path, recursive)
+  for (const kind of ['persistent', 'recursive'] as const) {
+    for (const path of request[kind]) {
+      asker.watch(path, watchKinds[kind])
+      yield costs.node
+    }
+  }
+  return errors.ok
 }

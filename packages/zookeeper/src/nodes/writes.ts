@@ -8,6 +8,7 @@ import {
   type NodeOutcome,
   type NodeRecords,
   numberedPath,
+  rootPath,
   type StrictStep,
 } from '@quorate/replicated-state'
 import type { Subtrees } from '../access/subtrees.ts'
@@ -73,7 +74,8 @@ function stepOf(
       return createOf(change, identities)
     case 'setData': {
       const { data, version } = change
-      return { type: 'set', path, value: data ?? noBytes, isNull: data === undefined, version }
+      const type = path === rootPath ? 'set-root' : 'set'
+      return { type, path, value: data ?? noBytes, isNull: data === undefined, version }
     }
     case 'setAcl': {
       if (!isNodePath(path, limits.pathBytes)) return errors.badArguments

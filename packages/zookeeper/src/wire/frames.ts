@@ -12,6 +12,10 @@ export class FrameSplitter {
     return this.#end - this.#start < 4 ? undefined : intAt(this.#bytes, this.#start)
   }
 
+  get unreadBytes(): number {
+    return this.#end - this.#start
+  }
+
   push(chunk: Uint8Array): void {
     const unread = this.#end - this.#start
     if (unread === 0) {

@@ -115,7 +115,12 @@ export class JuteWriter {
 
   buffer(value: Uint8Array | undefined): this {
     if (value === undefined) return this.int(-1)
-    this.int(value.length).#reserve(value.length)
+    return this.int(value.length).raw(value)
+  }
+
+  /** Writes the bytes without a count. */
+  raw(value: Uint8Array): this {
+    this.#reserve(value.length)
     this.#bytes.set(value, this.#at)
     this.#at += value.length
     return this

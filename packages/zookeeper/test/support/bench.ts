@@ -1,7 +1,7 @@
 /** A gateway on a single replica that commits every operation when the test lets it. */
 import { createHash } from 'node:crypto'
-import { defaultLimits, type Operation, Replica } from '@quorate/replicated-state'
-import type { GatewayInput, GatewaySettings, Origin, PeerCommand } from '../../src/contract.ts'
+import { defaultLimits, type Limits, type Operation, Replica } from '@quorate/replicated-state'
+import type { GatewayInput, GatewayOptions, Origin, PeerCommand } from '../../src/contract.ts'
 import { Gateway } from '../../src/gateway.ts'
 import { FrameSplitter, JuteReader, JuteWriter, opcodes } from '../../src/index.ts'
 
@@ -69,20 +69,39 @@ export class Bench {
   /** The features that the gateway has warned of, with the peers that lack them. */
   readonly warnings: string[] = []
   readonly timing = { driftBound: 0.01 }
+  /** The limits that the feature `zookeeper-2` would bring. */
+  plannedLimits: Limits | undefined
+  /** The other voters that are alive, and how many entries each lacks. */
+  readonly followers = new Map<string, number>()
+  /** Called after each flush. */
+  onTurn = (): void => {}
   readonly #gateway: Gateway
   readonly #sockets: Socket[] = []
   readonly #inputs: GatewayInput[] = []
   readonly #commands: PeerCommand[] = []
   #lastId = 0
+  #isCollecting = false
 
-  constructor(settings: Partial<GatewaySettings> = {}) {
+  constructor(settings: Partial<GatewayOptions> = {}) {
     const session = { peer: 'a', boot: { counter: 1, nonce: 'n' }, number: 1 }
     this.replica.apply({ type: 'open-session', term: 1, session })
+    const leading = { lagOf: (peer: string) => this.followers.get(peer) }
+    const bench = this
     const cluster = {
-      state: { replica: this.replica },
+      state: { replica: this.replica, committedVoters: ['a', 'b', 'c'], leading },
+      membership: {
+        get: (peer: string) => ({ status: this.followers.has(peer) ? 'alive' : 'dead' }),
+      },
       limits: defaultLimits,
-      election: { role: 'leader' },
-      settings: { features: this.features, minDriftBound: 0.01, timing: this.timing },
+      election: { role: 'leader', leader: 'a' },
+      settings: {
+        features: this.features,
+        minDriftBound: 0.01,
+        timing: this.timing,
+        get plannedLimits() {
+          return bench.plannedLimits
+        },
+      },
     }
     this.#gateway = new Gateway({
       digests: [],
@@ -137,9 +156,30 @@ export class Bench {
     }
   }
 
+  /** Delivers all inputs of `send` before the next flush, as one event-loop iteration would. */
+  together(send: () => void): void {
+    this.#isCollecting = true
+    send()
+    this.#isCollecting = false
+    this.input({ type: 'resumed', lostMs: 0 })
+  }
+
   /** Delivers the input and everything that follows from it. */
   input(first: GatewayInput): void {
     this.#inputs.push(first)
+    if (!this.#isCollecting) this.#deliver()
+  }
+
+  #deliver(): void {
+    this.#isCollecting = true
+    try {
+      this.#deliverAll()
+    } finally {
+      this.#isCollecting = false
+    }
+  }
+
+  #deliverAll(): void {
     for (let input = this.#inputs.shift(); input; input = this.#inputs.shift()) {
       for (const effect of this.#gateway.step(input, this.now)) {
         if (effect.type === 'wake') this.#inputs.push({ type: 'flush' })
@@ -157,6 +197,7 @@ export class Bench {
           if (socket.isReading) this.#inputs.push({ type: 'written', connection, count })
         }
       }
+      if (input.type === 'flush') this.onTurn()
       // The peer delivers all notices of a step before the next flush.
       if (this.hasQuorum)
         this.#inputs.unshift(...this.#commands.splice(0).flatMap((each) => this.#perform(each)))

@@ -10,6 +10,7 @@ import { lacksDiskSpace } from '../../status/quorum.ts'
 import { Admission, ipOf } from './admission.ts'
 import type { ServerOptions } from './contract.ts'
 import { gatewayCrypto } from './crypto.ts'
+import { fileDescriptorCounter } from './file-descriptors.ts'
 import { TlsHandshakes } from './tls-handshakes.ts'
 
 interface Surroundings {
@@ -45,12 +46,20 @@ export class GatewayServer {
     const { host, clock, nextId, warn } = surroundings
     this.#options = options
     this.#surroundings = surroundings
+    const startedAt = clock.now()
+    const countFiles = fileDescriptorCounter(clock)
     this.#gateway = new GatewayHost({
       ...options,
       peer: host,
       clock,
       nextId,
       lacksDiskSpace: () => lacksDiskSpace(host.cluster),
+      figures: () => ({
+        host: options.host,
+        port: (this.#server.address() as AddressInfo | null)?.port,
+        uptimeMs: Math.floor(clock.now() - startedAt),
+        ...countFiles(),
+      }),
       crypto: gatewayCrypto,
       dispatch: (command) => host.dispatch(command),
       perform: (effect) => this.#perform(effect),
@@ -140,7 +149,14 @@ export class GatewayServer {
     })
     const ip = ipOf(socket)
     const isTrusted = this.#admission.trusts(ip)
-    gateway.onSocket({ type: 'connected', connection, ip, isTrusted, subject })
+    gateway.onSocket({
+      type: 'connected',
+      connection,
+      ip,
+      port: socket.remotePort,
+      isTrusted,
+      subject,
+    })
   }
 
   #perform(effect: SocketEffect): void {

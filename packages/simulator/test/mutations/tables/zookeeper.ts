@@ -22,10 +22,9 @@ export const zookeeperMutations: readonly Mutation[] = [
     name: 'reads are answered before the events are sent',
     edits: [
       {
-        file: 'zookeeper/src/gateway.ts',
-        find: '    for (const batch of this.#batches.splice(0))',
-        replace:
-          '    for (const each of this.#awake) each.flush()\n    for (const batch of this.#batches.splice(0))',
+        file: 'zookeeper/src/connections/pipeline.ts',
+        find: 'if (next === undefined || next > revision) return false',
+        replace: 'if (next !== -revision - 1) return false',
       },
     ],
     plan,
