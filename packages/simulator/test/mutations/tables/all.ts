@@ -354,8 +354,8 @@ const invariantMutations: readonly Mutation[] = [
     edits: [
       {
         file: 'membership/src/probe/detector.ts',
-        find: 'if (this.#prober.answer(sequence, target)) {',
-        replace: 'if (sequence < 0) {',
+        find: 'const isOwn = this.#prober.answer(sequence, target)',
+        replace: 'const isOwn = sequence < 0',
       },
       {
         file: view,
