@@ -1,0 +1,96 @@
+/**
+ * Opens a backup of format 2 and a storage directory of format 5. Commit 1f34bb10 wrote both. Never
+ * regenerate them with later code.
+ *
+ * A ZooKeeper client created `/private` for its digest alone and changed its data. It created `/queue`
+ * with three sequential children and deleted the last, and then the container `/box` with one child. A
+ * native caller set `/implicit/native`. The directory is that of a single voter that restored the backup.
+ */
+import assert from 'node:assert/strict'
+import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { brotliDecompressSync } from 'node:zlib'
+import { bytes, createPeer, text, uniqueCluster } from '@quorate/test-support/peers'
+import { errors, opcodes } from '@quorate/zookeeper'
+import type { Peer } from 'quorate'
+import { run } from '../command/run.ts'
+import { clientOf, create, treeOf } from './nodes.ts'
+
+const backup = join(import.meta.dirname, '../command/fixtures/format-2.backup')
+
+/** Brotli-compressed JSON that maps each file name to its bytes in Latin-1. */
+const archive = new URL(
+  '../../../packages/runtime/test/storage/fixtures/format-5.json.br',
+  import.meta.url,
+)
+
+async function assertWhole(peer: Peer): Promise<void> {
+  const owner = await clientOf(peer)
+  assert.deepEqual(await treeOf(owner, '/private'), [
+    {
+      path: '/private',
+      data: bytes('secret').join(),
+      acl: ['31 digest owner:sVc43neJxZzFi5A+ZUTGKpN61EI='],
+      czxid: 1n,
+      mzxid: 2n,
+      pzxid: 1n,
+      ctime: 1_798_404_464_366n,
+      mtime: 1_798_404_464_393n,
+      version: 1,
+      cversion: 0,
+      aversion: 0,
+      isEphemeral: false,
+      length: 6,
+      children: 0,
+    },
+  ])
+  const stranger = await clientOf(peer, false)
+  assert.equal((await stranger.read(opcodes.getData, '/private')).error, errors.noPermission)
+  const [queue] = await treeOf(owner, '/queue')
+  assert.deepEqual([queue?.data, queue?.cversion, queue?.children, queue?.pzxid], [null, 4, 2, 7n])
+  assert.equal(await create(owner, '/queue/item-', { mode: 2 }), '/queue/item-0000000003')
+  assert.equal(text((await peer.state.get('/implicit/native'))?.value), 'n')
+  await peer.state.delete('/implicit/native')
+  assert.equal((await owner.read(opcodes.exists, '/implicit')).error, errors.noNode)
+  assert.equal((await treeOf(owner, '/box')).length, 2)
+}
+
+describe('Stored formats that hold whole nodes', function () {
+  this.timeout(60_000)
+  let directory: string
+  let peer: Peer | undefined
+
+  beforeEach(() => {
+    directory = mkdtempSync(join(tmpdir(), 'quorate-formats-'))
+  })
+
+  afterEach(async () => {
+    await peer?.stop()
+    rmSync(directory, { recursive: true })
+  })
+
+  it('a backup of format 2 restores with its ACLs, Stat and sequence counters', async () => {
+    peer = await createPeer({ cluster: uniqueCluster('formats'), bootstrap: { expect: 1 } })
+    await peer.ready()
+    const { code, stderr } = await run(peer, 'restore', backup)
+    assert.equal(code, 0, stderr)
+    await assertWhole(peer)
+  })
+
+  it('a directory of format 5 opens with its id, its feature and its nodes', async () => {
+    mkdirSync(join(directory, 'store'))
+    const files = JSON.parse(brotliDecompressSync(readFileSync(archive)).toString())
+    for (const name of Object.keys(files))
+      writeFileSync(join(directory, name), files[name], 'latin1')
+    peer = await createPeer({
+      cluster: 'fixture',
+      discovery: { lan: false },
+      storage: { directory, adopt: true },
+    })
+    await peer.ready()
+    assert.equal(peer.id, '12D3KooWQ1pNiGZY2d5qdvfYnQjW4bBKqTeNUqzTv3xuG5A8MdD3')
+    await assertWhole(peer)
+    assert.ok(peer.features.has('zookeeper-2'))
+  })
+})
