@@ -42,7 +42,7 @@ describe('arguments', () => {
     ['--seed 1 --seeds 2', /^--seeds and --seed exclude each other$/],
     ['--seed 1 --scenario list', /exclude each other$/],
     ['--seed 1 --jobs 2', /^--jobs goes with --seeds, not with --seed$/],
-    ['--seed 1 --without L9', /^--without must be one of E1 E2 .* Z4, got "L9"$/],
+    ['--seed 1 --without L9', /^--without must be one of E1 E2 .* Z5, got "L9"$/],
     ['--scenario list --without L2', /^--without goes with seeds, not with --scenario$/],
     ['--seed 1 --algorithm ring', /^--algorithm goes with --scenario/],
     ['--scenario x --algorithm raft', /^--algorithm must be bully or ring, got "raft"$/],
