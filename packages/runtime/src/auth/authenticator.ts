@@ -9,7 +9,6 @@ import type { Counters } from '../counters.ts'
 import { type Dial, parseMultiaddr } from '../libp2p/node.ts'
 import { streamsAt, type Transport } from '../libp2p/transport.ts'
 import type { Identity } from '../links/address-prober.ts'
-import { timeoutSignal } from '../time/real-time.ts'
 import type { ThrottledWarnings } from '../warnings.ts'
 import {
   HandshakeRefused,
@@ -19,10 +18,11 @@ import {
   refusalText,
   respondToHandshake,
 } from './handshake.ts'
+import { HandshakeTimer } from './handshake-timer.ts'
 import type { Keyring, SecretKeys } from './keyring.ts'
 import type { PendingConnections } from './pending-connections.ts'
 
-/** A running peer answers within milliseconds, as it does for a link. */
+/** A running peer answers within milliseconds, as it does for a link. It then gets more time. */
 const probeTimeoutMs = 1_000
 
 /** The libp2p errors for a node with another cluster name, and for this peer's own identity. */
@@ -202,14 +202,17 @@ export class Authenticator {
     use: (stream: Stream, connection: Connection) => Promise<T>,
   ): Promise<T> {
     const { dial, protocol } = this.#options
-    const signal = timeoutSignal(probeTimeoutMs)
+    const dialing = new AbortController()
+    const { signal } = dialing
+    const timer = new HandshakeTimer(probeTimeoutMs, () => dialing.abort())
     let connection: Connection | undefined
     const giveUp = () => connection?.abort(new Error('the authentication probe timed out'))
     signal.addEventListener('abort', giveUp, { once: true })
     try {
-      connection = await dial(parseMultiaddr(target), signal)
+      connection = await dial(parseMultiaddr(target), signal, timer.onProgress)
       return await use(await connection.newStream([protocol], { signal }), connection)
     } finally {
+      timer.cancel()
       signal.removeEventListener('abort', giveUp)
       connection?.abort(new Error('the authentication probe is complete'))
     }

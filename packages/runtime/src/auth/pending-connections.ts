@@ -2,7 +2,7 @@
  * Limits inbound connections that are not authenticated yet. Each takes a slot for a limited time,
  * and the slots are limited in total and per host. This bounds the work that unauthenticated peers
  * can cause. A failed handshake keeps its slot until the timeout; a successful one frees it at
- * once.
+ * once. A slow handshake gets more time, but only until a new connection needs its slot.
  *
  * An outbound connection needs no slot, but any host can announce an address. The same byte limit
  * therefore applies until the other side is authenticated.
@@ -14,13 +14,14 @@
 
 import type { Connection, Libp2p, MultiaddrConnection } from '@libp2p/interface'
 import type { Counters } from '../counters.ts'
+import { onProgress } from '../libp2p/connection-progress.ts'
 import { filterReads } from '../libp2p/patches/filter-reads.ts'
 import { socketOf } from '../libp2p/patches/tcp-socket.ts'
 import { limitAnswers } from '../libp2p/patches/yamux-bounds.ts'
-import { clearTimeout, setTimeout } from '../time/real-time.ts'
+import { HandshakeTimer } from './handshake-timer.ts'
 
-/** Time allowed from connection to authentication. A healthy peer needs less. */
-export const handshakeTimeoutMs = 1_000
+/** The time for which a connection is sure of its slot. A healthy peer needs less. */
+const slotMs = 1_000
 
 /**
  * Authentication takes 600 bytes. Bytes read before it cost libp2p far more than they cost the
@@ -40,7 +41,10 @@ interface Slot {
   readonly from: string
   /** Whether the slot is from the pool that all unknown hosts share. */
   readonly isShared: boolean
-  readonly timer: NodeJS.Timeout
+  readonly timer: HandshakeTimer
+  /** The connection as it was accepted. */
+  readonly raw: MultiaddrConnection
+  /** The connection once libp2p's handshake is complete. */
   connection: Connection | undefined
 }
 
@@ -73,16 +77,15 @@ export class PendingConnections {
     const host = hostOf(connection)
     const isShared = !this.#known.has(host)
     const from = isShared ? networkOf(host) : host
-    const taken = this.#taken.get(from) ?? 0
-    const isFull = (isShared && this.#shared >= maxSharedSlots) || taken >= maxSlotsPerHost
-    if (this.#isClosed || isFull) {
+    if (this.#isClosed || !this.#makeRoom(from, isShared)) {
       this.#counters.inboundTurnedAway++
       return false
     }
-    const timer = setTimeout(() => this.#onTimeout(key), handshakeTimeoutMs)
-    const slot: Slot = { from, isShared, timer, connection: undefined }
+    const timer = new HandshakeTimer(slotMs, () => this.#onTimeout(key))
+    onProgress(connection, timer.onProgress)
+    const slot: Slot = { from, isShared, timer, raw: connection, connection: undefined }
     this.#slots.set(key, slot)
-    this.#taken.set(from, taken + 1)
+    this.#taken.set(from, (this.#taken.get(from) ?? 0) + 1)
     if (isShared) this.#shared++
     this.#bound(connection, () => this.#counters.inboundTurnedAway++)
     // Applies until libp2p's handshake is complete. The muxer enforces the limit after that.
@@ -92,6 +95,21 @@ export class PendingConnections {
       if (socket?.bytesRead === 0) this.#leave(key)
     })
     return true
+  }
+
+  /** Whether a slot is free. If none is, ends the oldest slow handshake that holds one. */
+  #makeRoom(from: string, isShared: boolean): boolean {
+    const isHostFull = (this.#taken.get(from) ?? 0) >= maxSlotsPerHost
+    const isPoolFull = isShared && this.#shared >= maxSharedSlots
+    if (!isHostFull && !isPoolFull) return true
+    for (const [key, slot] of this.#slots) {
+      // The slots are in the order of their age, so no later one is extended either.
+      if (!slot.timer.isExtended) break
+      if ((isHostFull && slot.from !== from) || (isPoolFull && !slot.isShared)) continue
+      this.#onTimeout(key)
+      return true
+    }
+    return false
   }
 
   /** Applies the byte limit to an outbound connection before any byte is read. */
@@ -153,18 +171,18 @@ export class PendingConnections {
   }
 
   #onTimeout(key: Key): void {
-    const connection = this.#slots.get(key)?.connection
+    const slot = this.#slots.get(key)
+    const connection = slot?.connection ?? slot?.raw
     this.#leave(key)
-    // libp2p ends a connection that is not upgraded yet, because it has the same timeout.
-    if (connection === undefined || connection.status !== 'open') return
-    this.#counters.inboundIdle++
+    if (connection?.status !== 'open') return
+    if (slot?.connection !== undefined) this.#counters.inboundIdle++
     connection.abort(new Error('authentication timed out'))
   }
 
   #leave(key: Key): void {
     const slot = this.#slots.get(key)
     if (slot === undefined) return
-    clearTimeout(slot.timer)
+    slot.timer.cancel()
     this.#slots.delete(key)
     if (slot.isShared) this.#shared--
     const left = (this.#taken.get(slot.from) ?? 0) - 1

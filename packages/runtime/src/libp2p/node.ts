@@ -16,14 +16,22 @@ import type {
 } from '@libp2p/interface'
 import { type Multiaddr, multiaddr } from '@multiformats/multiaddr'
 import { createLibp2p } from 'libp2p'
-import { handshakeTimeoutMs } from '../auth/pending-connections.ts'
+import { maxHandshakeMs } from '../auth/handshake-timer.ts'
 import { setTimeout } from '../time/real-time.ts'
+import { onProgress } from './connection-progress.ts'
 import { withChangedUpgrader } from './patches/changed-upgrader.ts'
 import { type AddressManager, stopAddressTimer } from './patches/cleanup.ts'
 import type { Transport } from './transport.ts'
 
-/** Dials one address, bypassing libp2p's queue, which would join dials of one peer into one. */
-export type Dial = (address: Multiaddr, signal: AbortSignal) => Promise<Connection>
+/**
+ * Dials one address, bypassing libp2p's queue, which would join dials of one peer into one.
+ * `onAnswer` is called whenever the other side has sent something.
+ */
+export type Dial = (
+  address: Multiaddr,
+  signal: AbortSignal,
+  onAnswer?: () => void,
+) => Promise<Connection>
 
 /** Decides whether to accept an inbound connection, before any byte is read. */
 export type Enter = (connection: MultiaddrConnection) => boolean
@@ -38,10 +46,16 @@ export interface Node {
   readonly stop: () => Promise<void>
 }
 
+/** libp2p hands these options on to the transport, and the transport to the upgrader. */
+interface DialOptions {
+  readonly signal?: AbortSignal | undefined
+  readonly onAnswer?: (() => void) | undefined
+}
+
 /** What we use of the components that libp2p hands to a service. */
 interface Components {
   readonly transportManager: {
-    dial: (address: Multiaddr, options: { signal: AbortSignal }) => Promise<Connection>
+    dial: (address: Multiaddr, options: DialOptions) => Promise<Connection>
   }
   readonly addressManager: AddressManager
 }
@@ -79,8 +93,9 @@ export async function startNode(options: NodeOptions): Promise<Node> {
       maxConnections: Number.MAX_SAFE_INTEGER,
       inboundConnectionThreshold: 100_000,
       maxIncomingPendingConnections: 1_024,
-      inboundUpgradeTimeout: handshakeTimeoutMs,
-      inboundStreamProtocolNegotiationTimeout: handshakeTimeoutMs,
+      // The listener ends a handshake sooner, unless it makes progress.
+      inboundUpgradeTimeout: maxHandshakeMs,
+      inboundStreamProtocolNegotiationTimeout: maxHandshakeMs,
       outboundStreamProtocolNegotiationTimeout: 2_000,
       reconnectRetries: 0,
     },
@@ -106,7 +121,8 @@ export async function startNode(options: NodeOptions): Promise<Node> {
   return {
     libp2p,
     privateKey,
-    dial: (address, signal) => unlessAborted(transportManager.dial(address, { signal }), signal),
+    dial: (address, signal, onAnswer) =>
+      unlessAborted(transportManager.dial(address, { signal, onAnswer }), signal),
     stop: async () => {
       await libp2p.stop()
       stopAddressTimer(addressManager)
@@ -122,6 +138,8 @@ function watched<Components, T extends Libp2pTransport>(
   return withChangedUpgrader(create, (upgrader) => ({
     upgradeInbound: (connection, options) => upgrader.upgradeInbound(connection, options),
     upgradeOutbound: (connection, options) => {
+      const { onAnswer }: DialOptions = options
+      if (onAnswer !== undefined) onProgress(connection, onAnswer)
       dialled(connection)
       return upgrader.upgradeOutbound(connection, options)
     },

@@ -10,6 +10,7 @@
 import type { Connection, Stream, StreamCloseEvent } from '@libp2p/interface'
 import type { Address, Clock, PeerId } from '@quorate/kernel'
 import type { Admitted, Authenticator } from '../auth/authenticator.ts'
+import { HandshakeTimer } from '../auth/handshake-timer.ts'
 import type { Counters } from '../counters.ts'
 import { type Dial, parseMultiaddr } from '../libp2p/node.ts'
 import { watchedOf } from '../libp2p/patches/tcp-socket.ts'
@@ -21,7 +22,7 @@ import { StallDetector } from './stall-detector.ts'
 
 /**
  * A peer on a LAN answers a dial in milliseconds, or in hundreds if it is busy. After packet loss,
- * the system retries after one second and again after two.
+ * the system retries after one second and again after two. A peer that has answered gets more time.
  */
 const dialTimeoutMs = 3_000
 
@@ -92,14 +93,14 @@ export class Link {
   async dial(): Promise<void> {
     const { target, protocol, dial, authenticator, counters, events, peer } = this.#options
     const { signal } = this.#dialing
-    const timer = setTimeout(() => this.#dialing.abort(), dialTimeoutMs)
+    const timer = new HandshakeTimer(dialTimeoutMs, () => this.#dialing.abort())
     let connection: Connection | undefined
     const giveUp = () => abort(connection, signal.reason)
     signal.addEventListener('abort', giveUp, { once: true })
     try {
       // Emit no event during the call to `connect`, even for an invalid address.
       await Promise.resolve()
-      connection = await dial(parseMultiaddr(target), signal)
+      connection = await dial(parseMultiaddr(target), signal, timer.onProgress)
       // Defence in depth: libp2p's handshake has already verified the identity in the target.
       if (connection.remotePeer.toString() !== peer) throw new Error('another peer answered')
       const stream = await connection.newStream([protocol], { signal })
@@ -115,7 +116,7 @@ export class Link {
       counters.dialFailures++
       events.failed(this, error)
     } finally {
-      clearTimeout(timer)
+      timer.cancel()
       signal.removeEventListener('abort', giveUp)
     }
   }
