@@ -23,6 +23,23 @@ describe('streams', () => {
     }
   })
 
+  it('only the two ends of a blocked path count missed probes, until it works again', () => {
+    const network = Network.joined(5, { seed: 5 })
+    const ends = ['p1', 'p2'].map((id) => network.peer(id).address)
+    const missed = () =>
+      network.up.flatMap((from) =>
+        network.up
+          .filter(({ id }) => (from.machine.missedDatagramProbes(id) ?? 0) > 0)
+          .map((to) => `${from.id} to ${to.id}`),
+      )
+    network.passes = (from, to) => !(ends.includes(from) && ends.includes(to))
+    network.run(10_000)
+    assert.deepEqual(missed(), ['p1 to p2', 'p2 to p1'])
+    network.passes = () => true
+    network.run(10_000)
+    assert.deepEqual(missed(), [])
+  })
+
   it('without links it is dead', () => {
     const network = blocked(3)
     network.run(10_000)
