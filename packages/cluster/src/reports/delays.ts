@@ -11,6 +11,9 @@ const keptSyncs = 9
 const minStallMs = 100
 const stallWindowMs = 60_000
 
+/** An application may still be loading for this long. Until there is a leader, that harms nothing. */
+const startMs = 5_000
+
 interface Stall {
   readonly ms: number
   readonly endedAt: Instant
@@ -22,6 +25,8 @@ export class Delays implements Component {
   #syncedAt: Instant = Number.NEGATIVE_INFINITY
   #stalls: Stall[] = []
   #steppedAt: Instant = Number.POSITIVE_INFINITY
+  /** A stall that began before this instant is not reported. */
+  #startsUntil: Instant | undefined
 
   constructor(parts: Pick<Parts, 'membership' | 'election'>) {
     this.#parts = parts
@@ -33,7 +38,9 @@ export class Delays implements Component {
 
   /** The longest stalls of the last minute, longest first. */
   stallsMs(now: Instant): number[] {
-    const all = this.#recentStalls(now).map(({ ms }) => Math.round(ms))
+    const all = this.#recentStalls(now)
+      .filter(({ ms, endedAt }) => endedAt - ms >= (this.#startsUntil ?? now))
+      .map(({ ms }) => Math.round(ms))
     return all.sort((a, b) => b - a).slice(0, maxItems)
   }
 
@@ -41,11 +48,17 @@ export class Delays implements Component {
   begin(now: Instant): void {
     const previous = this.#steppedAt
     this.#steppedAt = now
+    this.#startsUntil ??= now + startMs
     if (now - previous < minStallMs) return
     const { membership, election } = this.#parts
     const dueAt = earliest(membership.deadline(), election.deadline()) ?? now
     const ms = now - Math.max(dueAt, previous)
     if (ms >= minStallMs) this.#stalls = [...this.#recentStalls(now), { ms, endedAt: now }]
+  }
+
+  onElection(_: unknown, now: Instant): void {
+    if (this.#parts.election.leader !== undefined)
+      this.#startsUntil = earliest(this.#startsUntil, now)
   }
 
   onInput(input: ClusterInput, now: Instant): void {
