@@ -63,7 +63,14 @@ export const importScopes: readonly ImportScope[] = [
   },
   // These entry points build on the rest of `quorate`, which must not load their libraries.
   ...Object.entries({
-    cli: ['@quorate/replicated-state', 'commander', 'it-pipe'],
+    cli: [
+      '@quorate/replicated-state',
+      '@quorate/zookeeper',
+      'adler-32',
+      'commander',
+      'it-pipe',
+      'snappyjs',
+    ],
     dashboard: ['preact', 'preact/*', 'htm', 'htm/*', 'esbuild'],
     metrics: ['prom-client', '@opentelemetry/api'],
   }).map(([name, libraries]) => ({

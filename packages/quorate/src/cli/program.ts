@@ -2,6 +2,7 @@
 import { Command, CommanderError } from 'commander'
 import { addAdminCommands } from './commands/admin.ts'
 import { addBackupCommands } from './commands/backup.ts'
+import { addImportCommand } from './commands/import.ts'
 import { addKeepCommand } from './commands/keep.ts'
 import { addKeyCommands } from './commands/keys.ts'
 import { addLockCommand } from './commands/lock.ts'
@@ -25,7 +26,7 @@ const sections = [
   ['Keys:', [addKeyCommands, addWatchCommand]],
   ['Locks:', [addLockCommand, addLockAdminCommands]],
   ['Jobs:', [addQueuesCommand, addSchedulesCommand, addShardsCommand]],
-  ['Backups:', [addBackupCommands]],
+  ['Backups:', [addBackupCommands, addImportCommand]],
   ['Servers:', [addServeCommand, addUiCommand]],
 ] as const
 

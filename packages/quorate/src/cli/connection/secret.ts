@@ -43,7 +43,7 @@ export function hideSecrets(message: string, args: readonly string[]): string {
   const own = process.env.QUORATE_SECRET?.trim()
   const secrets = args.flatMap((argument) => {
     const [, flag = '', value = argument] = /^(--[\w-]+)=(.+)$/s.exec(argument) ?? []
-    const isNamed = /secret|key|passw|token/i.test(flag) && !flag.endsWith('-file')
+    const isNamed = /secret|key|passw|token|auth/i.test(flag) && !flag.endsWith('-file')
     // A key's path can look like base64, and a flag like the line of an environment file.
     const isRandom = !/^[/-]/.test(value) && mayHoldSecret(value)
     return value.length >= 4 && (isNamed || isRandom || value === own) ? [value] : []

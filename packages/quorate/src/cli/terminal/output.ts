@@ -57,12 +57,12 @@ export class Output {
   }
 
   /** Shows progress: in place on a terminal, and as an occasional line in a log. */
-  progress(what: string, done: number, total: number): void {
+  progress(what: string, done: number, total: number, unit = 'keys'): void {
     const now = realTime.dateNow()
     const { isTTY } = this.#stderr
     if (now - this.#progressAt < progressIntervalMs[isTTY ? 'terminal' : 'log']) return
     this.#progressAt = now
-    const text = `${what}: ${done} of ${total} keys (${Math.floor((100 * done) / total)}%)`
+    const text = `${what}: ${done} of ${total} ${unit} (${Math.floor((100 * done) / total)}%)`
     if (!isTTY) return this.note(text)
     this.#stderr.write(`\r${text}\x1b[K`)
     this.#showsProgress = true

@@ -1,0 +1,45 @@
+/** Compares what the cluster holds after an import with the nodes that were to be copied. */
+import { setImmediate } from 'node:timers/promises'
+import { isDeepStrictEqual } from 'node:util'
+import type { SavedNode } from '../backup/nodes.ts'
+import { parentOf, type Reading } from './source.ts'
+
+const nodesPerTurn = 2_000
+
+/** Describes the first difference; undefined if there is none. */
+export async function findDifference(
+  expected: readonly SavedNode[],
+  nodeAt: (path: string) => SavedNode | undefined,
+  { signal, progress }: Reading,
+): Promise<string | undefined> {
+  // Containers and TTL nodes may expire as soon as they are written.
+  const mayExpire = ({ isContainer, ttlMs }: SavedNode) => isContainer || ttlMs !== undefined
+  const mayLoseChild = new Set(expected.filter(mayExpire).map(({ path }) => parentOf(path)))
+  for (const [done, node] of expected.entries()) {
+    if (done % nodesPerTurn === 0) {
+      progress('Verifying', done, expected.length, 'nodes')
+      await setImmediate()
+      signal.throwIfAborted()
+    }
+    const found = nodeAt(node.path)
+    if (found === undefined) {
+      if (mayExpire(node)) continue
+      return `${node.path} is missing`
+    }
+    const hasLostChild = mayLoseChild.has(node.path) && found.pzxid > node.pzxid
+    const field = differingField(node, hasLostChild ? { ...found, pzxid: node.pzxid } : found)
+    if (field !== undefined) return `the ${field} of ${node.path} differs`
+  }
+  return undefined
+}
+
+function differingField(expected: SavedNode, found: SavedNode): string | undefined {
+  const entries = ({ acl }: SavedNode) => acl.map(({ rights, scheme, id }) => [rights, scheme, id])
+  const isSame = (field: keyof SavedNode) => {
+    if (field === 'acl') return isDeepStrictEqual(entries(expected), entries(found))
+    const [one, other] = [expected[field], found[field]]
+    const areBytes = one instanceof Uint8Array && other instanceof Uint8Array
+    return areBytes ? Buffer.compare(one, other) === 0 : one === other
+  }
+  return (Object.keys(expected) as (keyof SavedNode)[]).find((field) => !isSame(field))
+}
