@@ -27,11 +27,21 @@ const packages = {
   zookeeper: hasFile('/usr/share/zookeeper/bin/zkCli.sh'),
   'libcurator-recipes-java': hasFile('/usr/share/java/curator-recipes.jar'),
   'libnetty-java': hasFile('/usr/share/java/netty-handler.jar'),
+  'libsnappy-java': hasFile('/usr/share/java/snappy-java.jar'),
   openssl: hasFile('/usr/bin/openssl'),
+  patroni: hasFile('/usr/bin/patroni'),
+  postgresql: hasFile('/usr/lib/postgresql'),
+  'clickhouse-server': hasFile('/usr/sbin/clickhouse-server'),
   'default-jdk-headless': hasFile('/usr/bin/javac'),
 }
 
-const judges = ['kazoo', 'tooz', 'comparison', 'curator', 'clients', 'access']
+/** Each lane runs at most one Java server or client at a time, so that two cores suffice. */
+const lanes = [
+  ['kazoo', 'files', 'import'],
+  ['tooz', 'clients', 'access'],
+  ['comparison', 'curator', 'moving'],
+]
+const judges = lanes.flat()
 
 const reporter = fileURLToPath(import.meta.resolve('@quorate/tools/counting-reporter.js'))
 const results = new Results()
@@ -47,8 +57,6 @@ if (unknown !== undefined) {
   console.error(`The judges need Debian packages. Install them with:\n\n  apt-get install ${names}`)
   process.exitCode = 2
 } else {
-  // Each lane runs at most one Java server or client at a time, so that two cores suffice.
-  const lanes = [['kazoo'], ['tooz', 'clients', 'access'], ['comparison', 'curator']]
   const directory = mkdtempSync(join(tmpdir(), 'quorate-judges-'))
   try {
     await Promise.all(

@@ -69,8 +69,13 @@ describe('tidy: imports', () => {
   }
 
   it('no file imports from another package by path', () => {
+    // This judge reads a real ZooKeeper's files a hundred times, with a reader that is not exported.
+    const isExempt = (path: string, target: string) =>
+      path === 'test/zookeeper/files.judge.ts' &&
+      target.startsWith('packages/quorate/src/cli/import/')
     const wrong = relativeImports()
       .filter(({ path, target }) => packageOf(path) !== packageOf(target))
+      .filter(({ path, target }) => !isExempt(path, target))
       .map(({ path, target }) => `${path} imports ${target}`)
     assert.deepEqual(wrong, [])
   })

@@ -37,6 +37,13 @@ export class Cluster {
     await peer.line(/"event":"ready"/)
   }
 
+  /** Runs the `quorate` command against this cluster. */
+  async command(...args: string[]): Promise<{ code: number | null; output: string }> {
+    const flags = ['-c', this.#name, '--seeds', this.#seeds.join(), '--no-lan', '--timeout', '60s']
+    const program = new Program(process.execPath, [cli, ...args, ...flags])
+    return { code: await program.exitCode, output: program.output }
+  }
+
   async leader(): Promise<number> {
     const find = async () => {
       const reports = await Promise.all(this.addresses.map((at) => fourLetters(at, 'srvr')))

@@ -1,5 +1,5 @@
 /** Runs the programs of the judges. */
-import { type ChildProcess, spawn } from 'node:child_process'
+import { type ChildProcess, type SpawnOptions, spawn } from 'node:child_process'
 import { once } from 'node:events'
 import { type AddressInfo, createServer } from 'node:net'
 import { createInterface } from 'node:readline'
@@ -12,8 +12,13 @@ export class Program {
   readonly child: ChildProcess
   readonly exitCode: Promise<number | null>
 
-  constructor(file: string, args: readonly string[], env: Record<string, string> = {}) {
-    this.child = trackProcess(spawn(file, args, { env: { ...process.env, ...env } }))
+  constructor(
+    file: string,
+    args: readonly string[],
+    env: Record<string, string> = {},
+    options: Pick<SpawnOptions, 'cwd' | 'uid' | 'gid'> = {},
+  ) {
+    this.child = trackProcess(spawn(file, args, { ...options, env: { ...process.env, ...env } }))
     this.exitCode = once(this.child, 'close').then(([code]) => code as number | null)
     for (const input of [this.child.stdout, this.child.stderr]) {
       if (input) createInterface({ input }).on('line', (line) => this.lines.push(line))
