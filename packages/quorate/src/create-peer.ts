@@ -1,5 +1,4 @@
 /** Opens the real network, clock and storage ports, and starts a peer on them. */
-import { QuorateError } from '@quorate/kernel'
 import { openPorts } from '@quorate/runtime'
 import { detached } from './async-context.ts'
 import { onPorts } from './host/ports-host.ts'
@@ -31,11 +30,6 @@ export async function startPeer(
   options: PeerOptions,
   { isShared }: { readonly isShared: boolean },
 ): Promise<Peer> {
-  if (process.versions.bun !== undefined) {
-    const text =
-      'quorate does not run on Bun, where a peer cannot receive large messages; use Node 22 or newer'
-    throw new QuorateError('ERR_QUORATE_TRANSPORT_UNAVAILABLE', text)
-  }
   const resolved = resolveOptions(options)
   // The peer outlives the request that may have created it.
   return await detached(() => create(resolved, isShared))

@@ -41,6 +41,12 @@ const edits: readonly Edit[] = [
     replacement: 'export default () => new EventTarget();',
   },
   {
+    // Noise gives larger messages to Node's ChaCha20-Poly1305, which Bun lacks.
+    file: /libp2p-noise.dist.src.crypto.index\.js$/,
+    find: /if \((\w+\.byteLength < 1200)\)/g,
+    replacement: 'if ($1 || process.versions.bun !== undefined)',
+  },
+  {
     // Importing `process` reads all its properties, which opens the three standard streams.
     file: /libp2p.dist.src.user-agent\.js$/,
     find: /^import process from 'node:process';/m,

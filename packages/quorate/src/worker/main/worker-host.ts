@@ -67,6 +67,13 @@ const leavingSessionTimeouts = 6
 const leavingMs = 10_000
 
 /**
+ * Bun does not measure a thread's event loop. There the two ways in which a thread ends are covered
+ * separately: this side notes that it terminates the thread, and the thread's `exit` listener clears
+ * the shared memory after an error.
+ */
+const measuresThreads = process.versions.bun === undefined
+
+/**
  * Starts a worker, and resolves when its sockets are open and its state has arrived here.
  * @throws as `openPorts`, and ERR_QUORATE_OPTION for options that cannot be passed to another
  * thread.
@@ -106,6 +113,7 @@ class WorkerHost implements PeerHost {
   #commands: ClusterCommand[] = []
   /** Once set, nothing is held and no notice is delivered. */
   #isStopped = false
+  #isTerminated = false
   #hasExited = false
   /** Why the thread failed to start, and the error that ended it. */
   #refusal: unknown
@@ -233,7 +241,7 @@ class WorkerHost implements PeerHost {
     try {
       await this.#untilExit(this.#calls.call('close', undefined))
     } finally {
-      void this.#worker.terminate()
+      this.#terminate()
       await within(this.clock, endTimeoutMs, this.#exited.promise)
     }
   }
@@ -250,7 +258,7 @@ class WorkerHost implements PeerHost {
   #limitLeaving(): void {
     const retiringMs = leavingSessionTimeouts * this.cluster.settings.maxSessionTimeoutMs
     const at = this.clock.now() + retiringMs + leavingMs
-    this.#endLeaving = this.clock.setTimer(at, () => void this.#worker.terminate())
+    this.#endLeaving = this.clock.setTimer(at, () => this.#terminate())
   }
 
   #createLeaseTimers(): readonly LeaseTimer[] {
@@ -276,8 +284,13 @@ class WorkerHost implements PeerHost {
 
   /** Node reports −1 as soon as the thread starts to exit, before any of its handles close. */
   #isRunning(): boolean {
-    if (this.#isStopped || this.#hasExited) return false
-    return this.#worker.performance.eventLoopUtilization().idle >= 0
+    if (this.#isStopped || this.#isTerminated || this.#hasExited) return false
+    return !measuresThreads || this.#worker.performance.eventLoopUtilization().idle >= 0
+  }
+
+  #terminate(): void {
+    this.#isTerminated = true
+    void this.#worker.terminate()
   }
 
   /** Posts a message after all queued commands. */
@@ -299,7 +312,7 @@ class WorkerHost implements PeerHost {
         Object.assign(this, message.identity)
         // Node starts measuring the loop at the first call, so call it once while the thread is
         // running.
-        this.#worker.performance.eventLoopUtilization()
+        if (measuresThreads) this.#worker.performance.eventLoopUtilization()
         return
       case 'gateway-warning':
         return this.#gatewayWarnings.get(message.id)?.(deserializeError(message.error))
@@ -326,7 +339,7 @@ class WorkerHost implements PeerHost {
     if (notice.type !== 'fatal') return
     // The peer was never returned. The caller of `createPeer` gets the error once the thread exits.
     this.#refusal ??= notice.error
-    void this.#worker.terminate()
+    this.#terminate()
   }
 
   #onExit(): void {

@@ -42,9 +42,9 @@ interface Encrypting {
 const lengthBytes = 2
 /**
  * Noise uses Node's cipher from this length on. The cipher for shorter texts needs the key as
- * bytes.
+ * bytes. Bun lacks Node's cipher, so there the bundle uses the other one for all lengths.
  */
-const nodeCipherBytes = 1_200
+const nodeCipherBytes = process.versions.bun === undefined ? 1_200 : Number.POSITIVE_INFINITY
 
 const keyObjects = new WeakMap<Uint8Array, KeyObject>()
 
