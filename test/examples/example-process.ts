@@ -10,6 +10,8 @@ export interface Launch {
   readonly prefix?: readonly string[]
   /** The executable that runs the program. @default this Node */
   readonly runtime?: string
+  /** @default the repository's root */
+  readonly cwd?: string
 }
 
 export class ExampleProcess {
@@ -29,9 +31,11 @@ export class ExampleProcess {
       env,
       prefix = [],
       runtime = process.execPath,
+      cwd,
     }: Launch = typeof launch === 'string' ? { program: launch, env: {} } : launch
     const [command = '', ...rest] = [...prefix, runtime, program, ...words]
     this.#child = spawn(command, rest, {
+      cwd,
       env: { ...process.env, ...env },
       detached: true,
       stdio: ['ignore', 'pipe', 'pipe'],

@@ -27,7 +27,7 @@ describe('the Next.js example', function () {
   async function startServer(variables: NodeJS.ProcessEnv) {
     const listen = { HOSTNAME: '127.0.0.1', PORT: String(await freePort()) }
     const env = { ...withoutTelemetry, ...listen, ...variables }
-    return start({ program: join(image, 'server.js'), env })
+    return start({ program: join(image, 'server.js'), env, cwd: image })
   }
 
   it('has storage and a worker thread in its standalone output', async () => {
@@ -50,7 +50,7 @@ describe('the Next.js example', function () {
     const program = join(project, 'node_modules/next/dist/bin/next')
     const env = { ...withoutTelemetry, CLUSTER: uniqueCluster('next') }
     const port = String(await freePort())
-    const server = start({ program, env }, 'dev', project, '-H', '127.0.0.1', '-p', port)
+    const server = start({ program, env, cwd: project }, 'dev', '-H', '127.0.0.1', '-p', port)
     const { peer } = await visit(server)
     await server.prints('Report sent')
     const file = join(project, 'lib/jobs.js')
