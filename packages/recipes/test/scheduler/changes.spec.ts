@@ -50,7 +50,10 @@ describe('a scheduler', function () {
     const both = [start(date), start(date)]
     await cluster.until('both are done', () => both.every(({ signal }) => signal.aborted))
     await runBriefly(date, 'all')
-    assert.deepEqual([runs, warnings], [[+date], []])
+    assert.deepEqual(runs, [+date])
+    // The two schedulers share one peer here.
+    assert.equal(warnings.length, 1)
+    assert.match(warnings.join(), /already has a scheduler on this peer/)
   })
 
   it('runs at a date that passes during its election', async () => {
