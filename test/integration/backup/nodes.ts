@@ -10,6 +10,9 @@ export const credential = 'owner:word'
 export async function clientOf(peer: Peer, isOwner = true): Promise<RawClient> {
   const client = await RawClient.connect((await serveZooKeeper(peer, { listen: 0 })).address)
   if (isOwner) await client.auth(credential)
+  // The session must outlast a slow command. A read fails only once the connection has closed.
+  const beat = setInterval(() => client.read(opcodes.exists, '/').catch(() => {}), 5_000).unref()
+  void client.closed.then(() => clearInterval(beat))
   return client
 }
 
