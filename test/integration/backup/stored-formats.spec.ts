@@ -7,23 +7,17 @@
  * native caller set `/implicit/native`. The directory is that of a single voter that restored the backup.
  */
 import assert from 'node:assert/strict'
-import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { brotliDecompressSync } from 'node:zlib'
 import { bytes, createPeer, text, uniqueCluster } from '@quorate/test-support/peers'
 import { errors, opcodes } from '@quorate/zookeeper'
 import type { Peer } from 'quorate'
 import { run } from '../command/run.ts'
+import { unpackDirectory } from '../storage/stored-directories.ts'
 import { clientOf, create, treeOf } from './nodes.ts'
 
 const backup = join(import.meta.dirname, '../command/fixtures/format-2.backup')
-
-/** Brotli-compressed JSON that maps each file name to its bytes in Latin-1. */
-const archive = new URL(
-  '../../../packages/runtime/test/storage/fixtures/format-5.json.br',
-  import.meta.url,
-)
 
 async function assertWhole(peer: Peer): Promise<void> {
   const owner = await clientOf(peer)
@@ -79,10 +73,7 @@ describe('Stored formats that hold whole nodes', function () {
   })
 
   it('a directory of format 5 opens with its id, its feature and its nodes', async () => {
-    mkdirSync(join(directory, 'store'))
-    const files = JSON.parse(brotliDecompressSync(readFileSync(archive)).toString())
-    for (const name of Object.keys(files))
-      writeFileSync(join(directory, name), files[name], 'latin1')
+    unpackDirectory(5, directory)
     peer = await createPeer({
       cluster: 'fixture',
       discovery: { lan: false },

@@ -1,28 +1,23 @@
 /** A peer starts on a storage directory of format 4, which holds every new kind of entry. */
 import assert from 'node:assert/strict'
-import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { brotliDecompressSync } from 'node:zlib'
 import { createPeer, text } from '@quorate/test-support/peers'
 import { errors, opcodes } from '@quorate/zookeeper'
 import type { Peer } from 'quorate'
 import { serveZooKeeper } from 'quorate/zookeeper'
 import { RawClient } from '../../zookeeper/support/raw-client.ts'
+import { unpackDirectory } from './stored-directories.ts'
 
 /**
- * Commit c808eadd wrote this directory. Never regenerate it with later code. The archive is
- * Brotli-compressed JSON that maps each file name to its bytes in Latin-1.
+ * Commit c808eadd wrote this directory. Never regenerate it with later code.
  *
  * A single voter did the following once before a snapshot and once after it, with `before` and `after`
  * as NAME. It added 21 to `/sum`, and created `/NAME-leased` under a new lease. A ZooKeeper client
  * created `/NAME` for the digest of `a:b` alone and changed its data. It created and deleted one
  * sequential child, and then created an ephemeral one.
  */
-const archive = new URL(
-  '../../../packages/runtime/test/storage/fixtures/format-4.json.br',
-  import.meta.url,
-)
 const tokens = {
   before: '8-b0f9ae79f2b10d51fb9377a9889aa43f',
   after: '87-355ce4fbd16007f50b08c0c540f0b34d',
@@ -36,10 +31,7 @@ describe('a peer on a directory of format 4', function () {
 
   before(async () => {
     directory = mkdtempSync(join(tmpdir(), 'quorate-features-'))
-    mkdirSync(join(directory, 'store'))
-    const files = JSON.parse(brotliDecompressSync(readFileSync(archive)).toString())
-    for (const name of Object.keys(files))
-      writeFileSync(join(directory, name), files[name], 'latin1')
+    unpackDirectory(4, directory)
     peer = await createPeer({
       cluster: 'fixture',
       discovery: { lan: false },

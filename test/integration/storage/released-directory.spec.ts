@@ -1,17 +1,12 @@
 /** A peer starts on a storage directory that the released version wrote. */
 import assert from 'node:assert/strict'
-import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { brotliDecompressSync } from 'node:zlib'
 import { bytes, createPeer, text } from '@quorate/test-support/peers'
+import { unpackDirectory } from './stored-directories.ts'
 
-/** `packages/runtime/test/storage/support/released-directory.ts` describes its format and its content. */
-const archive = new URL(
-  '../../../packages/runtime/test/storage/fixtures/format-3.json.br',
-  import.meta.url,
-)
-
+/** `packages/runtime/test/storage/support/released-directory.ts` describes its content. */
 describe('a peer on a directory of the released version', function () {
   this.timeout(30_000)
   let directory: string
@@ -19,10 +14,7 @@ describe('a peer on a directory of the released version', function () {
 
   beforeEach(() => {
     directory = mkdtempSync(join(tmpdir(), 'quorate-released-'))
-    mkdirSync(join(directory, 'store'))
-    const files = JSON.parse(brotliDecompressSync(readFileSync(archive)).toString())
-    for (const name of Object.keys(files))
-      writeFileSync(join(directory, name), files[name], 'latin1')
+    unpackDirectory(3, directory)
   })
 
   afterEach(async () => {
