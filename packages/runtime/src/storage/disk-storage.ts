@@ -90,6 +90,11 @@ export class DiskStorage implements Storage {
     return done
   }
 
+  /** Resolves when all writes so far have ended, however long that takes. Never rejects. */
+  idle(): Promise<void> {
+    return this.#last
+  }
+
   /**
    * Stops waiting for disk space, and resolves to true when no write is in progress. Resolves to
    * false if a write is stalled, because it may never end. Never rejects.
@@ -101,7 +106,7 @@ export class DiskStorage implements Storage {
     const hangs = new Promise<boolean>((resolve) => {
       timer = setTimeout(resolve, hungMs, false)
     })
-    const isSettled = await Promise.race([this.#last.then(() => true), hangs])
+    const isSettled = await Promise.race([this.idle().then(() => true), hangs])
     clearTimeout(timer)
     return isSettled
   }

@@ -11,6 +11,7 @@ import {
   type Put,
   storeFormat,
 } from './batch-builder.ts'
+import { databaseLocation } from './directory.ts'
 import { journalFormat } from './journal/journal.ts'
 import { type JournalContent, journalName, readJournal } from './journal/journal-file.ts'
 import {
@@ -33,6 +34,8 @@ export interface Loaded extends Stored {
   /** The checksum of the last write's last record. */
   readonly checksum: number
   readonly builder: BatchBuilder
+  /** Whether the format says that a journal may hold writes. */
+  readonly hasJournal: boolean
   /** The runs that only the journal has. */
   readonly journaled: readonly Put[]
   /** Whether the journal holds part of an unfinished write. */
@@ -65,7 +68,7 @@ export async function load(database: Database, directory: string): Promise<Loade
     await iterator.close()
   }
   if (damage !== undefined) throw damage
-  if (scan.hasJournal) scan.addJournal(await readJournal(database.location))
+  scan.addJournal(await readJournal(databaseLocation(directory)))
   return scan.finish()
 }
 
@@ -98,20 +101,26 @@ class Scan {
     else this.#addRun(read.first, record, meta)
   }
 
-  get hasJournal(): boolean {
-    return this.#meta?.format === journalFormat
-  }
-
   /**
    * Adds the runs that follow the database's last write. A torn last block is left out. A damaged
    * block before it shows as a gap in the numbers of the writes.
    */
   addJournal(content: JournalContent | undefined): void {
+    const later = content?.runs.filter(({ sequence }) => sequence > this.#sequence) ?? []
+    if (this.#meta?.format !== journalFormat) {
+      // The journal takes writes only once the format is durable, so the database has lost that write.
+      if (later.length > 0) throw this.#damaged('its journal has later writes than the database')
+      return
+    }
     this.#source = `the file ${journalName} or the last file *.log`
     if (content === undefined) throw this.#damaged('its journal is missing or cut off')
-    this.#journaled = content.runs.filter(({ sequence }) => sequence > this.#sequence)
-    this.#isJournalTorn = content.isTorn
-    for (const { key, value } of this.#journaled) this.add(key, value)
+    for (const { key, value } of later) this.add(key, value)
+    this.#journaled = later
+    // A crash can tear only the block after the last write.
+    this.#isJournalTorn = content.garbled.has(later.length)
+    if (this.#isJournalTorn && content.garbled.has(later.length + 1)) {
+      throw this.#damaged('two blocks of its journal are garbled')
+    }
   }
 
   finish(): Loaded | undefined {
@@ -132,6 +141,7 @@ class Scan {
       values: this.#values,
       entries: this.#entries,
       firstIndex: first,
+      hasJournal: meta.format === journalFormat,
       journaled: this.#journaled,
       isJournalTorn: this.#isJournalTorn,
       builder: new BatchBuilder({ storeId, values, sequence, first, last, ...runs }),

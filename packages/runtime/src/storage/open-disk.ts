@@ -42,7 +42,7 @@ export interface DiskOptions {
   readonly cluster: string
   /** Accept a directory that was copied or restored. @default false */
   readonly adopt?: boolean | undefined
-  /** Receives the warning that says where data was set aside. */
+  /** Receives the warnings that data was set aside, or that the journal has failed. */
   readonly warn?: ((error: Error) => void) | undefined
 }
 
@@ -55,7 +55,10 @@ export interface Disk {
   readonly boot: number
   /** Describes an unfinished write that was truncated, if there was one. */
   readonly cut: string | undefined
-  /** Waits for the current write, then releases the directory. Never rejects. */
+  /**
+   * Waits for the current write, then releases the directory. If that write is stalled, it resolves
+   * first, and releases the directory when the write ends. Never rejects.
+   */
   readonly close: () => Promise<void>
 }
 
@@ -68,7 +71,7 @@ export async function openDisk(options: DiskOptions): Promise<Disk> {
     await makeDirectory(directory)
     const release = await holdDirectory(directory)
     try {
-      const store = await openStore(directory, await readHighWaterMark(directory))
+      const store = await openStore(directory, await readHighWaterMark(directory), options)
       try {
         return await start({ store, release }, directory, options)
       } catch (error) {
@@ -88,9 +91,10 @@ export async function openDisk(options: DiskOptions): Promise<Disk> {
 function openStore(
   directory: string,
   highWaterMark: HighWaterMarkContent | undefined,
+  { warn }: DiskOptions,
 ): Promise<Store> {
   const wasWritten = highWaterMark !== undefined && highWaterMark.sequence > 0
-  return Store.open(directory, !wasWritten)
+  return Store.open(directory, !wasWritten, warn)
 }
 
 /** The resources to release on close. */
@@ -152,14 +156,19 @@ async function start(
   }
   // It only takes up disk space, and the next copy would remove it too.
   await removeUnfinishedCopy(directory).catch(() => {})
-  const close = async () => {
-    // An unresponsive disk cannot be closed either, so leave the files to the system.
-    if (!(await storage.settled())) return
+  const closeFiles = async () => {
     // Errors on close do not affect the writes that were already acknowledged.
     await follower.sync().catch(() => {})
     await follower.close().catch(() => {})
     await store.close().catch(() => {})
     await release()
+  }
+  let closing: Promise<void> | undefined
+  const closeWhenIdle = async () => {
+    if (await storage.settled()) return await closeFiles()
+    // An unresponsive disk cannot be closed either. If it recovers, the files must not be left to the
+    // garbage collector: from Node 25 on, that ends the process.
+    void storage.idle().then(closeFiles)
   }
   const { privateKey, boot } = identity
   return {
@@ -168,7 +177,10 @@ async function start(
     privateKey,
     boot,
     cut: cutOf(store, loaded, directory),
-    close,
+    close: () => {
+      closing ??= closeWhenIdle()
+      return closing
+    },
   }
 }
 
@@ -213,9 +225,8 @@ function checkHighWaterMark(
     throw damaged(`its file '${highWaterMarkFileName}' belongs to another store`)
   if (sequence < highWaterMark.sequence) {
     const what = `it ends with write ${sequence}, and ${highWaterMark.sequence} were made`
-    throw damaged(
-      `${what}: the last file *.log or the journal in its folder 'store' is cut off, garbled or gone`,
-    )
+    const files = loaded.hasJournal ? 'the journal or the last file *.log' : 'the last file *.log'
+    throw damaged(`${what}: ${files} in its folder 'store' is cut off, garbled or gone`)
   }
 }
 

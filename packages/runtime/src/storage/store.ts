@@ -1,13 +1,13 @@
 /**
- * One peer's database and its journal. It opens with every acknowledged write, or not at all. It must be reopened
- * after a write fails for lack of space, because LevelDB may have left part of that write in its
- * log and would lose anything written after it.
+ * One peer's database and its journal. It opens with every acknowledged write, or not at all. It
+ * must be reopened after a write fails for lack of space, because LevelDB may have left part of that
+ * write in its log and would lose anything written after it.
  */
 import { open, rm } from 'node:fs/promises'
 import { join } from 'node:path'
 import type { Operation } from './batch-builder.ts'
 import { databaseLocation } from './directory.ts'
-import { Journal } from './journal/journal.ts'
+import { Journal, type JournalOptions } from './journal/journal.ts'
 import { loadDatabase } from './leveldb/database.ts'
 import { type DriveCache, openDriveCache } from './leveldb/drive-cache.ts'
 import { keepLogs, putBackLogs, releaseLogs } from './leveldb/kept-logs.ts'
@@ -43,16 +43,25 @@ export class Store {
     database: Database,
     cache: DriveCache | undefined,
     torn: Torn | undefined,
+    warn: JournalOptions['warn'],
   ) {
     this.torn = torn
     this.#directory = directory
     this.#database = database
     this.#cache = cache
-    this.#journal = new Journal(database.location, (operations) => this.#write(operations))
+    this.#journal = new Journal({
+      location: database.location,
+      writeDatabase: (operations) => this.#write(operations),
+      warn,
+    })
   }
 
   /** Throws the database's error, or ERR_QUORATE_STORAGE. */
-  static async open(directory: string, createIfMissing: boolean): Promise<Store> {
+  static async open(
+    directory: string,
+    createIfMissing: boolean,
+    warn?: JournalOptions['warn'],
+  ): Promise<Store> {
     const { ClassicLevel } = await loadDatabase(directory)
     const location = databaseLocation(directory)
     await refuseDamaged(directory)
@@ -66,7 +75,7 @@ export class Store {
       // Open it in the same tick, or the library opens it automatically with default options.
       const database: Database = new ClassicLevel(location, encoding)
       const cut = await openWhole(directory, database, cache, logs, createIfMissing)
-      return new Store(directory, database, cache, torn ?? cut)
+      return new Store(directory, database, cache, torn ?? cut, warn)
     } catch (error) {
       await cache?.close()
       throw error
@@ -112,7 +121,8 @@ export class Store {
    * otherwise, because LevelDB keeps its log until a table holds the contents.
    */
   async reopen(failed: readonly Operation[]): Promise<void> {
-    await checkFreeSpace(this.#directory, maxLogBytes + 2 * bytesOf(failed))
+    const bytes = bytesOf(this.#journal.pending) + bytesOf(failed)
+    await checkFreeSpace(this.#directory, maxLogBytes + 2 * bytes)
     await this.#database.close()
     await refuseDamaged(this.#directory)
     const { location } = this.#database

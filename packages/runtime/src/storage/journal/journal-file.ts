@@ -30,8 +30,8 @@ export interface JournaledRun extends Put {
 export interface JournalContent {
   /** In the order of the blocks. */
   readonly runs: readonly JournaledRun[]
-  /** Whether a block is neither empty nor valid. */
-  readonly isTorn: boolean
+  /** The positions of the blocks that are neither empty nor valid. */
+  readonly garbled: ReadonlySet<number>
 }
 
 /** Whether the operation stores a run that fits in a block. */
@@ -48,10 +48,21 @@ export class JournalFile {
     this.#handle = handle
   }
 
-  /** Replaces any earlier file. Rejects if the system or the file system has no direct I/O. */
-  static async create(location: string): Promise<JournalFile> {
+  /** Replaces any earlier file. Resolves to undefined if the system or the file system has no direct I/O. */
+  static async create(location: string): Promise<JournalFile | undefined> {
     // Elsewhere these flags are missing, or do not flush the drive's cache.
-    if (process.platform !== 'linux') throw new Error('the journal needs Linux')
+    if (process.platform !== 'linux') return undefined
+    try {
+      return await JournalFile.#createDirect(location)
+    } catch (error) {
+      await removeJournal(location).catch(() => {})
+      // open(2) and write(2) report a missing or stricter direct I/O with this code.
+      if ((error as NodeJS.ErrnoException).code === 'EINVAL') return undefined
+      throw error
+    }
+  }
+
+  static async #createDirect(location: string): Promise<JournalFile> {
     const { O_WRONLY, O_CREAT, O_TRUNC, O_DIRECT, O_DSYNC } = constants
     const flags = O_WRONLY | O_CREAT | O_TRUNC | O_DIRECT | O_DSYNC
     const handle = await open(join(location, journalName), flags, 0o600)
@@ -89,14 +100,14 @@ export async function readJournal(location: string): Promise<JournalContent | un
   if (file?.length !== blockCount * blockBytes) return undefined
   const empty = Buffer.alloc(blockBytes)
   const runs: JournaledRun[] = []
-  let isTorn = false
+  const garbled = new Set<number>()
   for (let at = 0; at < file.length; at += blockBytes) {
     const block = file.subarray(at, at + blockBytes)
     const run = decodeBlock(block)
     if (run !== undefined) runs.push(run)
-    else if (!block.equals(empty)) isTorn = true
+    else if (!block.equals(empty)) garbled.add(at / blockBytes)
   }
-  return { runs, isTorn }
+  return { runs, garbled }
 }
 
 export function removeJournal(location: string): Promise<void> {

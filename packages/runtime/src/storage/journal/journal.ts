@@ -15,14 +15,23 @@
 import { assert } from '@quorate/kernel'
 import type { Operation, Put } from '../batch-builder.ts'
 import { encodeMeta, type Meta, metaKey, readKey, readMeta } from '../records.ts'
+import { reasonOf } from '../storage-error.ts'
 import { blockCount, fitsInBlock, JournalFile, removeJournal } from './journal-file.ts'
 
 /** The records of any earlier format, and a journal that may hold later writes. */
 export const journalFormat = 6
 
+export interface JournalOptions {
+  /** The folder of the database. */
+  readonly location: string
+  /** Resolves when the whole batch is durable in the database. */
+  readonly writeDatabase: (operations: readonly Operation[]) => Promise<void>
+  /** Receives the warning that the journal has failed. */
+  readonly warn: ((error: Error) => void) | undefined
+}
+
 export class Journal {
-  readonly #location: string
-  readonly #writeDatabase: (operations: readonly Operation[]) => Promise<void>
+  readonly #options: JournalOptions
   #file: JournalFile | undefined
   #hasTriedFile = false
   /** The runs that the database lacks. */
@@ -32,14 +41,16 @@ export class Journal {
   #isMarked = false
   /** Whether the last checkpoint failed. The database must then be reopened before any write. */
   #hasFailed = false
+  /** After `close`, the file at this path may belong to another peer. */
+  #isClosed = false
 
-  /** `writeDatabase` resolves when the whole batch is durable in the database. */
-  constructor(
-    location: string,
-    writeDatabase: (operations: readonly Operation[]) => Promise<void>,
-  ) {
-    this.#location = location
-    this.#writeDatabase = writeDatabase
+  constructor(options: JournalOptions) {
+    this.#options = options
+  }
+
+  /** The runs that the next checkpoint stores. */
+  get pending(): readonly Put[] {
+    return this.#pending
   }
 
   /** Takes the runs that were found after a crash. The next batch, which must have a meta record, stores them. */
@@ -49,6 +60,7 @@ export class Journal {
 
   /** Resolves when the batch is durable. After a failure, the same batch may be written again. */
   async write(operations: readonly Operation[]): Promise<void> {
+    if (this.#isClosed) throw new Error('the store is closed')
     const [run] = operations
     if (operations.length === 1 && fitsInBlock(run)) {
       if (!this.#hasTriedFile) await this.#createFile()
@@ -59,11 +71,12 @@ export class Journal {
 
   /** Leaves a directory without a journal, unless the database cannot be written. Never rejects. */
   async close(): Promise<void> {
+    this.#isClosed = true
     await this.#closeFile()
     if (this.#meta === undefined || this.#hasFailed) return
     try {
       if (this.#isMarked) await this.#checkpoint([])
-      await removeJournal(this.#location)
+      await removeJournal(this.#options.location)
     } catch {
       // The next start reads the journal, as it does after a crash.
     }
@@ -72,10 +85,17 @@ export class Journal {
   async #createFile(): Promise<void> {
     this.#hasTriedFile = true
     try {
-      this.#file = await JournalFile.create(this.#location)
-    } catch {
-      await removeJournal(this.#location).catch(() => {})
+      this.#file = await JournalFile.create(this.#options.location)
+    } catch (error) {
+      this.#warnOf(error)
     }
+  }
+
+  #warnOf(cause: unknown): void {
+    const { location, warn } = this.#options
+    const effect = 'Nothing is lost, but small writes are slower until the peer restarts'
+    const what = `the journal in ${location} could not be written (${reasonOf(cause)})`
+    warn?.(new Error(`${what}. ${effect}. Check the disk and its free space`, { cause }))
   }
 
   async #closeFile(): Promise<void> {
@@ -90,8 +110,9 @@ export class Journal {
     if (this.#file === undefined || !this.#isMarked || block === blockCount) return false
     try {
       await this.#file.write(block, run)
-    } catch {
+    } catch (error) {
       await this.#closeFile()
+      this.#warnOf(error)
       return false
     }
     // The caller reuses the record's buffer.
@@ -104,7 +125,7 @@ export class Journal {
     const isMarked = meta === undefined && this.#file !== undefined
     const mark = meta === undefined && isMarked !== this.#isMarked ? [this.#mark(isMarked)] : []
     this.#hasFailed = true
-    await this.#writeDatabase([...mark, ...this.#pending, ...operations])
+    await this.#options.writeDatabase([...mark, ...this.#pending, ...operations])
     this.#hasFailed = false
     this.#pending = []
     this.#meta = meta ?? this.#meta

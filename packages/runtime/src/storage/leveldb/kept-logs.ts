@@ -1,7 +1,7 @@
 /**
  * Protects LevelDB's logs during recovery. If the process is out of file descriptors, LevelDB skips
  * a log that it cannot open and then deletes it, losing all writes since the last table. It reports
- * this only in its journal (db/db_impl.cc, `MaybeIgnoreError`). So each log gets a hard link, which
+ * this only in its info log (db/db_impl.cc, `MaybeIgnoreError`). So each log gets a hard link, which
  * stays until LevelDB confirms that it read the log.
  *
  * Links left by an interrupted open are restored after the other logs and replayed. Replaying a log
@@ -16,8 +16,8 @@ import { firstLog, nameOf } from './manifest.ts'
 /** LevelDB ignores files with unknown names. */
 const keptEnding = '.kept'
 
-/** LevelDB's journal, which it starts again on every open. */
-const journalName = 'LOG'
+/** LevelDB's info log, which it starts again on every open. */
+const infoLogName = 'LOG'
 
 /** Restores the logs kept by an interrupted open. Call it before anything reads the logs. */
 export async function putBackLogs(location: string): Promise<void> {
@@ -57,19 +57,19 @@ export async function keepLogs(location: string): Promise<readonly string[]> {
 export async function releaseLogs(database: Database, logs: readonly string[]): Promise<void> {
   if (logs.length === 0) return
   const { location } = database
-  const journal = await readFile(join(location, journalName), 'latin1').catch((error) => {
+  const infoLog = await readFile(join(location, infoLogName), 'latin1').catch((error) => {
     if (error.code === 'ENOENT') return ''
     throw error
   })
   // Lines end with CR LF on Windows.
   const isConfirmed = (log: string) =>
-    new RegExp(`Recovering log #${numberIn(log)}\\r?\\n`).test(journal)
+    new RegExp(`Recovering log #${numberIn(log)}\\r?\\n`).test(infoLog)
   const unconfirmed = logs.find((log) => !isConfirmed(log))
   const kept = logs.map((log) => join(location, log + keptEnding))
   if (unconfirmed !== undefined) {
-    const reason = /Ignoring error (.*)/.exec(journal)?.[1]
+    const reason = /Ignoring error (.*)/.exec(infoLog)?.[1]
     if (reason !== undefined) throw new Error(`${unconfirmed} was not read: ${reason}`)
-    // LevelDB runs without a journal if it cannot create one: when it is out of descriptors, and on
+    // LevelDB runs without an info log if it cannot create one: when it is out of descriptors, and on
     // Windows under a path that is not ASCII (port-libuv/env_win.cc, `NewLogger`).
     if (!(await holdsLogs(database, kept))) {
       throw new Error(`${unconfirmed} was not read; the usual cause is: Too many open files`)

@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict'
 import { spawn } from 'node:child_process'
 import { once } from 'node:events'
-import fs, { cpSync, existsSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import fs, { cpSync, existsSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { createInterface } from 'node:readline'
 import { fileURLToPath } from 'node:url'
@@ -11,6 +11,7 @@ import { ClassicLevel } from 'classic-level'
 import { blockBytes, blockCount } from '../../../src/storage/journal/journal-file.ts'
 import type { Disk } from '../../../src/storage/open-disk.ts'
 import { metaKey, readMeta } from '../../../src/storage/records.ts'
+import { until } from '../../support/until.ts'
 import {
   closeDisk,
   edit,
@@ -61,14 +62,14 @@ function assertHolds(disk: Disk, count: number): void {
 }
 
 /** Calls `before` ahead of each write to a file that is later opened for direct I/O. */
-function watchJournal(before: (flags: number) => void): void {
+function watchJournal(before: (flags: number) => unknown): void {
   const { open: openFile } = fs.promises
   replace(fs.promises, 'open', async (path, flags, mode) => {
     const handle = await openFile(path, flags, mode)
     if (!String(path).endsWith('journal')) return handle
     const original = handle.write
     const watched = async (...call: unknown[]) => {
-      before(Number(flags))
+      await before(Number(flags))
       return await Reflect.apply(original, handle, call)
     }
     return Object.assign(handle, { write: watched })
@@ -230,6 +231,41 @@ describe('the journal', function () {
       assertHolds(await open(directory, adopt), writes)
     })
 
+    function damageBlocks(...blocks: number[]): void {
+      const damaged = Buffer.from(whole)
+      for (const block of blocks) damaged[block * blockBytes + 100] ^= 1
+      writeFileSync(journalOf(directory), damaged)
+    }
+
+    it('is refused if its last two writes are damaged, because a crash tears only one', async () => {
+      damageBlocks(writes - 3, writes - 2)
+      await assertDamaged(/two blocks of its journal are garbled/)
+    })
+
+    it('opens without a warning if only an unused block is damaged', async () => {
+      damageBlocks(200)
+      const disk = await open(directory, adopt)
+      assertHolds(disk, writes)
+      assert.equal(disk.cut, undefined)
+    })
+
+    it("is refused if the database's last write, which set format 6, is damaged", async () => {
+      const store = join(directory, 'store')
+      const path = join(store, readdirSync(store).find((name) => name.endsWith('.log')) as string)
+      const log = readFileSync(path)
+      log[log.length - 10] ^= 1
+      writeFileSync(path, log)
+      // The first attempt must not remove the evidence.
+      for (const _ of [1, 2]) await assertDamaged(/journal has later writes than the database/)
+    })
+
+    it('is refused if the database and the witness file are gone', async () => {
+      for (const name of ['store', 'witness']) rmSync(join(directory, name), { recursive: true })
+      fs.mkdirSync(join(directory, 'store'))
+      writeFileSync(journalOf(directory), whole)
+      await assertDamaged(/journal has later writes than the database/)
+    })
+
     it('is refused if it is truncated or missing', async () => {
       writeFileSync(journalOf(directory), whole.subarray(0, 5 * blockBytes))
       await assertDamaged(/journal is missing or cut off/)
@@ -254,6 +290,7 @@ describe('the journal', function () {
     it('has format 6 until a start has moved it into the database', async () => {
       assert.equal(await formatOf(directory), 6)
       await open(directory, adopt)
+      assertHolds(await open(crashed(directory), adopt), writes)
       const again = crashed(directory)
       rmSync(journalOf(again))
       assert.equal(await formatOf(again), 3)
@@ -262,9 +299,11 @@ describe('the journal', function () {
 
     it('is read on a file system without direct I/O, where the database then takes all writes', async () => {
       withoutDirectIo()
-      const disk = await open(directory, adopt)
+      const warnings: Error[] = []
+      const disk = await open(directory, { ...adopt, warn: (error) => warnings.push(error) })
       assertHolds(disk, writes)
       await append(disk, writes + 1, writes + 5)
+      assert.deepEqual(warnings, [])
       const again = crashed(directory)
       assert.deepEqual([existsSync(journalOf(again)), await formatOf(again)], [false, 3])
       assertHolds(await open(again, adopt), writes + 5)
@@ -296,6 +335,52 @@ describe('the journal', function () {
     assertHolds(await open(copy, adopt), 6)
     await append(disk, 7, 8)
     assertHolds(await open(crashed(directory), adopt), 8)
+  })
+
+  for (const [step, writesBefore] of [
+    ['created', 0],
+    ['written', 3],
+  ] as const) {
+    it(`warns once if it cannot be ${step}`, async () => {
+      let isBroken = false
+      watchJournal(() => {
+        if (isBroken) throw systemError('EIO', 'i/o error')
+      })
+      const warnings: string[] = []
+      const disk = await open(freshDirectory(), { warn: ({ message }) => warnings.push(message) })
+      await append(disk, 1, writesBefore)
+      isBroken = true
+      await append(disk, writesBefore + 1, 8)
+      assert.equal(warnings.length, 1)
+      assert.match(warnings[0] as string, /journal in .*EIO.*Nothing is lost.*until .* restarts/)
+    })
+  }
+
+  it("leaves the next owner's journal alone after it is closed", async () => {
+    const directory = freshDirectory()
+    const earlier = await open(directory)
+    await closeDisk(earlier)
+    await append(await open(directory), 1, 10)
+    await assert.rejects(write(earlier, entry(1, 1)), { code: 'ERR_QUORATE_STORAGE' })
+    await earlier.close()
+    assertHolds(await open(crashed(directory), adopt), 10)
+  })
+
+  // From Node 25 on, a file handle that is left to the garbage collector ends the process.
+  it('is closed, and its directory released, when a write that stalled during the stop ends', async () => {
+    let stall: PromiseWithResolvers<void> | undefined
+    watchJournal(() => stall?.promise)
+    const directory = freshDirectory()
+    const disk = await open(directory)
+    await append(disk, 1, 2)
+    stall = Promise.withResolvers()
+    const writing = append(disk, 3, 3)
+    await closeDisk(disk)
+    assert.equal((await refusal(directory)).data.problem, 'in-use')
+    stall.resolve()
+    await writing
+    const next = await until('the directory is free', () => open(directory).catch(() => undefined))
+    assertHolds(next, 3)
   })
 
   for (const outcome of ['none', 'all']) {

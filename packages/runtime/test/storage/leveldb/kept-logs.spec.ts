@@ -55,10 +55,10 @@ describe('a log that temporarily cannot be opened', function () {
         symlinkSync(basename(log), log)
       }
       await this.open(...options)
-      const journal = readFileSync(join(location, 'LOG'), 'latin1')
+      const infoLog = readFileSync(join(location, 'LOG'), 'latin1')
       const words = /Too many levels of symbolic links/
-      assert.match(journal, words)
-      writeFileSync(join(location, 'LOG'), journal.replace(words, 'Too many open files'))
+      assert.match(infoLog, words)
+      writeFileSync(join(location, 'LOG'), infoLog.replace(words, 'Too many open files'))
     }
   }
 
