@@ -1,4 +1,5 @@
 import { EventEmitter } from 'node:events'
+import { emitWarning } from '@quorate/runtime'
 import { detached } from './async-context.ts'
 import { unknownEventWarning } from './unknown-event.ts'
 
@@ -67,7 +68,7 @@ export class GuardedEmitter<
     const warning = unknownEventWarning(event, listener, Object.keys(events))
     if (warning === undefined) return
     this.#reportedEvents.add(event)
-    process.emitWarning(warning)
+    emitWarning(warning)
   }
 
   #call(event: string, listener: CallableFunction, args: unknown[]): void {

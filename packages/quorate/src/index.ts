@@ -35,6 +35,7 @@ export {
 } from '@quorate/kernel'
 export type { Change, Cursor, Feature, KeyValue, WatchBatch } from '@quorate/replicated-state'
 export type { ResolveFunction } from '@quorate/runtime'
+export { emitWarning } from '@quorate/runtime'
 export type { AdvanceOptions } from './admin/advance.ts'
 export type { KeepClusterOptions } from './admin/cluster-choice.ts'
 export type { Features } from './admin/features.ts'

@@ -1,5 +1,6 @@
 import { inspect } from 'node:util'
 import { QuorateError } from '@quorate/kernel'
+import { emitWarning } from '@quorate/runtime'
 
 /**
  * The logger that a peer writes to. pino, bunyan and others have this shape. Errors go in the field
@@ -31,7 +32,7 @@ export const listenersLogger: Logger = {
   ...silentLogger,
   error: (fields) => {
     const { err, event } = fields as { err?: unknown; event?: string }
-    process.emitWarning(`a listener of ${event} failed: ${inspect(err)}`)
+    emitWarning(`a listener of ${event} failed: ${inspect(err)}`)
   },
 }
 
@@ -50,7 +51,7 @@ export function processWarningLogger(cluster: string): Logger {
   const warn = (fields: object) => {
     const { source = '', err } = fields as { source?: string; err?: Error }
     if (source !== 'storage' && !unreported.delete(source)) return
-    process.emitWarning(`a peer of cluster ${cluster}: ${err?.message}`)
+    emitWarning(`a peer of cluster ${cluster}: ${err?.message}`)
   }
   return { ...silentLogger, warn }
 }

@@ -20,6 +20,7 @@ import {
   type Term,
 } from '@quorate/kernel'
 import { epochOf, isAdvancing } from '@quorate/replicated-state'
+import { emitWarning } from '@quorate/runtime'
 import { AdminRequests } from './admin/admin-requests.ts'
 import { type AdvanceOptions, advance } from './admin/advance.ts'
 import { ClusterChoice, type KeepClusterOptions } from './admin/cluster-choice.ts'
@@ -715,7 +716,7 @@ export class Peer extends PeerEmitter {
 
   /** Emits a process warning if no logger is configured, because the problem needs an operator. */
   #warn(text: string): void {
-    if (this.#hasNoLogger) process.emitWarning(`${this.name} of cluster ${this.#cluster}: ${text}`)
+    if (this.#hasNoLogger) emitWarning(`${this.name} of cluster ${this.#cluster}: ${text}`)
   }
 
   #named(id: PeerId | undefined, term: Term): Leader | undefined {

@@ -1,5 +1,5 @@
 /** Reports the recipes' problems to the peer's logger, or as process warnings if it has none. */
-import type { Peer } from 'quorate'
+import { emitWarning, type Peer } from 'quorate'
 
 export type LoggingPeer = Pick<Peer, 'name'> & Partial<Pick<Peer, 'jobs'>>
 
@@ -17,7 +17,7 @@ export function textOf(thrown: unknown): string {
  * Node does not print a warning's `cause`.
  */
 function emitWithStack(what: string, thrown: unknown): void {
-  process.emitWarning(new Error(`${what}: ${stackOf(thrown)}`, { cause: thrown }))
+  emitWarning(new Error(`${what}: ${stackOf(thrown)}`, { cause: thrown }))
 }
 
 function stackOf(thrown: unknown): string {
@@ -38,7 +38,7 @@ export function warn(
   const logger = peer?.jobs?.logger
   if (logger !== undefined) logger.warn({ peer: peer?.name, ...fields }, text)
   else if ('err' in fields) emitWithStack(text, fields.err)
-  else process.emitWarning(text)
+  else emitWarning(text)
 }
 
 const warned = new Set<string>()

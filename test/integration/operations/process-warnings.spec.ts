@@ -1,5 +1,8 @@
 import assert from 'node:assert/strict'
-import { spawnSync } from 'node:child_process'
+import { spawn, spawnSync } from 'node:child_process'
+import { once } from 'node:events'
+import { closeSync, openSync } from 'node:fs'
+import { text } from 'node:stream/consumers'
 import { onEachThread } from '@quorate/test-support/each-thread'
 import { createPeer, stopAll, uniqueCluster } from '@quorate/test-support/peers'
 import { until } from '@quorate/test-support/until'
@@ -49,6 +52,39 @@ describe('a process that exits because ready() timed out', () => {
     assert.match(stderr, /waiting for the cluster: found 1 of 3 initial voters/)
     assert.match(stderr, /TimeoutError/)
   })
+})
+
+describe('a process whose stderr cannot be written', function () {
+  this.timeout(30_000)
+
+  async function survivesWarnings(stderr: number | 'pipe') {
+    const program = `
+      import { once } from 'node:events'
+      import { createPeer } from 'quorate'
+      const peer = await createPeer({ cluster: '${uniqueCluster('no-stderr')}', bootstrap: { expect: 1 } })
+      for (const unknownEvent of ['one', 'two', 'three']) {
+        peer.on(unknownEvent, () => {})
+        await once(process, 'warning')
+        await new Promise((resolve) => setTimeout(resolve, 1))
+      }
+      await peer.stop()
+      console.log('listeners left:', process.stderr.listenerCount('error'))`
+    const child = spawn(process.execPath, ['--input-type=module', '--eval', program], {
+      cwd: 'test',
+      stdio: ['ignore', 'pipe', stderr],
+      timeout: 25_000,
+    })
+    child.stderr?.destroy()
+    const [stdout, [status]] = await Promise.all([text(child.stdout), once(child, 'exit')])
+    assert.deepEqual({ stdout, status }, { stdout: 'listeners left: 0\n', status: 0 })
+  }
+
+  it('survives warnings on a full disk', async () => {
+    const full = openSync('/dev/full', 'w')
+    await survivesWarnings(full).finally(() => closeSync(full))
+  })
+
+  it('survives warnings after the reader of its pipe has ended', () => survivesWarnings('pipe'))
 })
 
 onEachThread('a peer that finds no other peer', function (worker) {

@@ -42,6 +42,16 @@ describe('tidy: files', () => {
     assert.deepEqual(wrong, [])
   })
 
+  it('process warnings go through the function that survives a failing stderr', () => {
+    const callers = sourceFiles()
+      .filter(
+        ({ path, text }) =>
+          /^packages\/[^/]+\/src\//.test(path) && /process\.emitWarning\(/.test(text),
+      )
+      .map(({ path }) => path)
+    assert.deepEqual(callers, ['packages/runtime/src/emit-warning.ts'])
+  })
+
   it('the generated codecs and signatures match their sources', function () {
     this.timeout(60_000)
     execFileSync(process.execPath, ['packages/tools/src/generate.ts', '--check'], { stdio: 'pipe' })

@@ -1,3 +1,4 @@
+import { emitWarning } from '@quorate/runtime'
 import { guardedLogger } from '../logger.ts'
 import type { PeerOptions } from '../options/peer-options.ts'
 
@@ -6,6 +7,6 @@ export function warnAbout(
   { cluster, logger }: Pick<PeerOptions, 'cluster' | 'logger'>,
   text: string,
 ): void {
-  if (logger === undefined) process.emitWarning(`cluster ${cluster}: ${text}`)
+  if (logger === undefined) emitWarning(`cluster ${cluster}: ${text}`)
   else guardedLogger(logger).warn({ cluster }, text)
 }

@@ -1,5 +1,7 @@
 /** The options of a test cluster: those of `createPeer`, without the ones for sockets and disks. */
+
 import { inspect } from 'node:util'
+import { emitWarning } from '@quorate/runtime'
 import { type Logger, silentLogger } from '../logger.ts'
 import type { PeerOptions } from '../options/peer-options.ts'
 import { isWhole, requireFields, requireRule } from '../options/rules.ts'
@@ -21,7 +23,7 @@ export type TestPeerOptions = Pick<PeerOptions, (typeof peerFields)[number]>
 /** The default logger. A test causes its faults on purpose, so only errors deserve a warning. */
 export const errorLogger: Logger = {
   ...silentLogger,
-  error: (fields, message) => process.emitWarning(`${message}: ${inspect(fields)}`),
+  error: (fields, message) => emitWarning(`${message}: ${inspect(fields)}`),
 }
 
 /** Checks what `createPeer` does not. @throws QuorateError ERR_QUORATE_OPTION */

@@ -1,5 +1,7 @@
 /** Makes a patch fail loudly when a library no longer has the private member that it changes. */
 
+import { emitWarning } from '../../emit-warning.ts'
+
 const reported = new Set<string>()
 
 /**
@@ -12,7 +14,7 @@ export function required<T>(member: T | undefined, name: string): T {
   const error = new Error(
     `Quorate cannot patch libp2p, because ${name} is missing; install the library versions that Quorate pins`,
   )
-  if (!reported.has(name)) process.emitWarning(error)
+  if (!reported.has(name)) emitWarning(error)
   reported.add(name)
   throw error
 }
