@@ -270,9 +270,8 @@ export async function warmUp({ loadMs, ...trial }: Pick<Trial, 'cluster' | 'load
   for (const window of [256, 32, 1]) await load(long, 'each', 'set', window)
   await load(long, 'leader', 'set', 32)
   const short = { ...trial, loadMs }
-  for (const window of [32, 1]) {
-    await load(short, 'each', 'linear', window)
-    await load(short, 'each', 'lock', window)
-  }
+  // Not with a window of 1: a lone `sync` and `get` sometimes times out in ZooKeeper 3.8.
+  await load(short, 'each', 'linear', 32)
+  for (const window of [32, 1]) await load(short, 'each', 'lock', window)
   await fanOut({ cluster: trial.cluster, rounds: warmUpRounds }, 100)
 }
