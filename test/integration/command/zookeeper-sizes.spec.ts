@@ -4,6 +4,7 @@ import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
+import { transport } from '@quorate/test-support/each-transport'
 import { createPeer, uniqueCluster } from '@quorate/test-support/peers'
 import { useRelease } from '@quorate/test-support/released'
 import { until } from '@quorate/test-support/until'
@@ -50,7 +51,7 @@ describe('quorate serve --zookeeper', function () {
     const create: typeof createPeer = isOld
       ? (await import(release.quorate())).createPeer
       : createPeer
-    const peer = await create({ cluster, discovery: { lan: false }, ...options })
+    const peer = await create({ cluster, transport, discovery: { lan: false }, ...options })
     stops.push(() => peer.stop())
     await peer.ready()
     return peer
