@@ -82,7 +82,12 @@ export function assemble(ports: Ports, options: ClusterOptions): Assembly {
   )
   const inbox = new Inbox()
   const base = { id, timing, ...machines, localStatus, context: new StepContext() }
-  const connections = new Connections({ ...base, inbox, bootCounter: boot.counter })
+  const connections = new Connections({
+    ...base,
+    inbox,
+    bootCounter: boot.counter,
+    hasAllowList: allow !== undefined,
+  })
   const parts: Parts = { ...base, connections }
 
   const census = new Census({

@@ -123,6 +123,11 @@ export class Cluster implements Machine<ClusterInput, ClusterEffect> {
     return this.#parts.connections.hasCrashed(peer)
   }
 
+  /** At the leader, for how long the link to `peer` has acknowledged no heartbeat; otherwise 0. */
+  linkSilentMs(peer: PeerId, now: Instant): number {
+    return this.#parts.connections.silentMs(peer, now)
+  }
+
   step(input: ClusterInput, now: Instant): readonly ClusterEffect[] {
     for (const component of this.#components) component.begin?.(now)
     this.#drain(now)
@@ -233,8 +238,9 @@ export class Cluster implements Machine<ClusterInput, ClusterEffect> {
       case 'election': {
         const effects = this.election.step(next.input, now)
         for (const component of this.#components) component.onElection?.(effects, now)
-        const { withholds } = this.#parts.auto
-        return routeElection(this.#context, effects, this.election.durableTerm, withholds)
+        const { auto, connections } = this.#parts
+        const rest = connections.divert(effects, now)
+        return routeElection(this.#context, rest, this.election.durableTerm, auto.withholds)
       }
       case 'state':
         return this.#onState(this.state.step(next.input, now), now)

@@ -13,6 +13,7 @@ import type { ClusterEffect, ClusterInput } from '../src/contract.ts'
 import { encodeSettings } from '../src/settings.ts'
 import { decodeFrame, encodeFrame, type Part } from '../src/wire/frame.ts'
 import { Boot, Detour } from '../src/wire/generated/frame.js'
+import { encodeHeartbeatCopy } from '../src/wire/heartbeat-copy.ts'
 
 const clusterId = '00112233445566778899aabbccddeeff'
 const voters = ['a', 'b', 'c']
@@ -28,7 +29,7 @@ class Bench {
   readonly refusals: string[] = []
   readonly #sent: { to: PeerId; message: ElectionMessage | StateMessage }[] = []
 
-  constructor() {
+  constructor(allow?: readonly PeerId[]) {
     const bootstrapOnly = { algorithm: 'bully', voters: 5, isDurable: true } as const
     const settings = encodeSettings({ timing: lanTiming, ...bootstrapOnly })
     const proposal = { id: clusterId, voters, settings }
@@ -43,7 +44,13 @@ class Bench {
       stored: { values: new Map([['founding', founding]]), entries: [], firstIndex: 1 },
     } as unknown as Ports
     const bootstrap = { expect: 3 }
-    this.cluster = new Cluster(ports, { cluster: 'x', name: 'a', timing: lanTiming, bootstrap })
+    this.cluster = new Cluster(ports, {
+      cluster: 'x',
+      name: 'a',
+      timing: lanTiming,
+      bootstrap,
+      allow,
+    })
     this.input({ type: 'start' }).input({ type: 'tick' })
     for (const peer of ['b', 'c']) this.input({ type: 'link-opened', peer, address })
     assert.deepEqual(this.cluster.state.configuration?.voters, voters)
@@ -278,5 +285,28 @@ describe('pubsub frames', () => {
     assert.ok(new Set(bench.marks).has('frame-unreadable'))
     assert.ok(new Set(bench.marks).has('gossip-not-taken'))
     assert.equal(bench.cluster.state.log.last.index, 1)
+  })
+})
+
+describe('a heartbeat that comes by datagram', () => {
+  /** The leader that the peer knows just after the election timeout of the link's last heartbeat. */
+  function leaderAfterCopy(bench: Bench): PeerId | undefined {
+    const heartbeat = (round: number) => election({ type: 'beat', term: 5, round })
+    bench.receive('b', heartbeat(1))
+    bench.now += lanTiming.stickinessMs - 1
+    const frame = encodeFrame({ clusterId, bootCounter: 1, parts: [heartbeat(2)] })
+    const bytes = encodeHeartbeatCopy({ from: 'b', bytes: frame })
+    bench.input({ type: 'datagram', from: address, bytes })
+    bench.now += 2
+    assert.ok(!bench.marks.includes('datagram-dropped-malformed'))
+    return bench.input({ type: 'tick' }).cluster.election.leader
+  }
+
+  it('renews the known leader', () => {
+    assert.equal(leaderAfterCopy(new Bench()), 'b')
+  })
+
+  it('is ignored with `allow`, because an unlisted peer could have sent it', () => {
+    assert.equal(leaderAfterCopy(new Bench(voters)), undefined)
   })
 })

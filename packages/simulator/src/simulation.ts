@@ -11,10 +11,12 @@ import type { Broken, Observer } from './observe/observer.ts'
 import { Trace } from './observe/trace.ts'
 import { SimulatedPeer } from './peer.ts'
 import { isLeading, type ProcessRun } from './process-run.ts'
+import { readDatagramFrame } from './scenarios/frame-reader.ts'
 import { DatagramNetwork } from './world/datagrams.ts'
 import { Discovery } from './world/discovery.ts'
 import { GossipNetwork } from './world/gossip.ts'
-import { type Interfere, LinkNetwork } from './world/links.ts'
+import type { Interfere } from './world/interference.ts'
+import { LinkNetwork } from './world/links.ts'
 import type { SimulatedProcess } from './world/process.ts'
 import type { SimulatedList } from './world/replica-list.ts'
 import { Topology } from './world/topology.ts'
@@ -72,7 +74,11 @@ export class Simulation {
       return
     }
     this.topology = new Topology(world)
-    this.datagrams = new DatagramNetwork(world, this.topology)
+    this.datagrams = new DatagramNetwork(world, this.topology, {
+      read: readDatagramFrame,
+      observe: (from, frame) => this.#framed(from, undefined, frame),
+      interfere,
+    })
     this.discovery = new Discovery(world, this.topology)
     this.links = new LinkNetwork({
       world,

@@ -2,6 +2,7 @@
  * The connection manager: tracks which peers this peer reaches, by a direct link or through a
  * relay. The state machines see both as an open link.
  */
+import type { ElectionEffect } from '@quorate/election'
 import {
   earliest,
   type Instant,
@@ -10,6 +11,7 @@ import {
   type Timing,
 } from '@quorate/kernel'
 import type { Member } from '@quorate/membership'
+import type { Configuration } from '@quorate/replicated-state'
 import { AdminMessage } from '../admin/generated/admin.js'
 import type { ClusterInput } from '../contract.ts'
 import type { LocalStatus } from '../lifecycle/local-status.ts'
@@ -20,7 +22,9 @@ import { routeLinks } from '../routing/route-links.ts'
 import type { StepContext } from '../routing/step-context.ts'
 import { encodeFrame, type Part } from '../wire/frame.ts'
 import type { Detour } from '../wire/generated/frame.js'
+import { isHeartbeatCopy } from '../wire/heartbeat-copy.ts'
 import { Boots } from './boots.ts'
+import { HeartbeatCopies } from './heartbeat-copies.ts'
 import { type LinkEffect, Links } from './links.ts'
 import { Relay, type RelayedFrame } from './relay.ts'
 
@@ -31,6 +35,8 @@ export interface ConnectionsOptions extends Pick<Machines, 'membership' | 'elect
   readonly localStatus: LocalStatus
   readonly bootCounter: number
   readonly inbox: Inbox
+  /** Whether only listed peers may open links. A datagram does not prove which peer sent it. */
+  readonly hasAllowList: boolean
 }
 
 export class Connections implements Component {
@@ -38,10 +44,11 @@ export class Connections implements Component {
   readonly #links: Links
   readonly #boots: Boots
   readonly #relay: Relay
+  readonly #copies: HeartbeatCopies | undefined
 
   constructor(options: ConnectionsOptions) {
     this.#options = options
-    const { timing, bootCounter, context, inbox, membership, election } = options
+    const { timing, bootCounter, context, inbox, membership } = options
     const links = new Links({
       memberOf: (peer) => membership.get(peer),
       bootOf: (peer) => inbox.bootOf(peer),
@@ -54,8 +61,7 @@ export class Connections implements Component {
       bootCounter,
       links,
       isAlive: (peer, boot) => this.#isAlive(peer, boot),
-      isSilent: (peer, now) =>
-        (election.leaderLease?.silentMs(peer, now) ?? 0) >= 3 * timing.beatMs,
+      isSilent: (peer, now) => this.silentMs(peer, now) >= 3 * timing.beatMs,
       others: () => membership.members().map(({ id }) => id),
       demand: (peer, now) => this.demand(peer, now),
       send: (to, message) => this.#sendDirectly(to, { kind: 'relay', message }),
@@ -63,6 +69,11 @@ export class Connections implements Component {
       onReachability: (peer, isReached) =>
         this.#route([{ type: isReached ? 'opened' : 'closed', peer }]),
     })
+    // Linux limits the rate of refusals. Copies to a closed port would use up those that crash
+    // evidence needs.
+    const addressOf = (peer: PeerId) =>
+      this.isOpen(peer) ? membership.get(peer)?.address : undefined
+    this.#copies = options.hasAllowList ? undefined : new HeartbeatCopies({ ...options, addressOf })
   }
 
   /** The peers that this peer keeps links to. */
@@ -79,6 +90,15 @@ export class Connections implements Component {
     return this.#boots.crashed.has(peer)
   }
 
+  /**
+   * At the leader, for how long `peer` has acknowledged no heartbeat that went over a link, directly
+   * or through a relay. It is 0 at other peers.
+   */
+  silentMs(peer: PeerId, now: Instant): number {
+    const onAnyPathMs = this.#options.election.leaderLease?.silentMs(peer, now) ?? 0
+    return Math.max(onAnyPathMs, this.#copies?.unansweredMs(peer, now) ?? 0)
+  }
+
   onInput(input: ClusterInput, now: Instant): void {
     switch (input.type) {
       case 'flush':
@@ -91,12 +111,24 @@ export class Connections implements Component {
       case 'link-closed':
       case 'verified':
         return this.#onLink(input, now)
+      case 'datagram':
+        return isHeartbeatCopy(input.bytes) ? this.#copies?.onDatagram(input.bytes) : undefined
       default:
     }
   }
 
   onMessage(from: PeerId, inbound: Inbound): void {
     this.#boots.on(from, inbound)
+    if (inbound.type === 'election') this.#copies?.onLinkMessage(from, inbound.message)
+  }
+
+  /** Sends what has to go by datagram, and returns the election's other effects. */
+  divert(effects: readonly ElectionEffect[], now: Instant): readonly ElectionEffect[] {
+    return this.#copies?.divert(effects, now) ?? effects
+  }
+
+  onConfiguration({ voters }: Configuration): void {
+    this.#copies?.onVoters(voters)
   }
 
   onMember({ id, status }: Member, now: Instant): void {

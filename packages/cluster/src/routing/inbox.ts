@@ -111,6 +111,18 @@ export class Inbox {
     })
   }
 
+  /**
+   * Reads the election message in a frame that came by datagram. Like a pubsub frame, it proves
+   * nothing about process runs or clusters, so both must be those that a link has shown.
+   */
+  readCopy({ from, bytes }: Sent, clusterId: string | undefined): ElectionMessage | undefined {
+    const frame = decodeFrame(bytes)
+    if (frame === undefined || frame.bootCounter !== this.bootOf(from)) return undefined
+    if (clusterId === undefined || frame.clusterId !== clusterId) return undefined
+    const inbound = frame.parts[0] && readPart(frame.parts[0])
+    return inbound?.type === 'election' ? inbound.message : undefined
+  }
+
   #note(peer: PeerId, bootCounter: number): void {
     this.#boots.delete(peer)
     this.#boots.set(peer, bootCounter)

@@ -2,6 +2,7 @@
 import { type PeerId, unreachable } from '@quorate/kernel'
 import type { ClusterInput } from '../contract.ts'
 import { isCensus } from '../wire/census.ts'
+import { isHeartbeatCopy } from '../wire/heartbeat-copy.ts'
 import type { Inbound } from './inbox.ts'
 import type { StepContext } from './step-context.ts'
 
@@ -21,7 +22,8 @@ export function routeInput(context: StepContext, input: ClusterInput): void {
       context.to('election', input)
       return context.to('state', input)
     case 'datagram':
-      return isCensus(input.bytes) ? undefined : context.to('membership', input)
+      if (isCensus(input.bytes) || isHeartbeatCopy(input.bytes)) return
+      return context.to('membership', input)
     case 'discovered':
     case 'metadata':
       return context.to('membership', input)

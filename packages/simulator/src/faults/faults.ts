@@ -105,6 +105,7 @@ export class Faults {
     'disk-loss': () => this.#loseDisk(),
     'torn-write': () => this.#tearing.arm(),
     'slow-link': () => this.#slowLink(),
+    'link-stall': () => this.#stallLinks(),
     'link-break': () => this.#breakLink(),
     leave: () => this.#atVictim((run, peer) => this.#leave(run, peer)),
     'set-voters': () => this.#atVictim((run) => this.#setVoters(run)),
@@ -320,6 +321,25 @@ export class Faults {
     this.#happened('slow-link', () => `${from} to ${to} ${extraMs.toFixed(0)} ms`)
     topology.slow(from, to, extraMs)
     world.after(world.between(500, 6_000), () => topology.slow(from, to, 0))
+  }
+
+  /** Stalls most links of one peer, each for its own time. Datagrams still pass. */
+  #stallLinks(): void {
+    const { world, topology, peers } = this.#simulation
+    const { name, machine } = this.#victim()
+    const longestMs = world.pick([700, 2_000, 9_000])
+    this.#happened('link-stall', () => `${name} up to ${longestMs} ms`)
+    for (const { machine: other } of peers) {
+      if (other === machine) continue
+      for (const [from, to] of [
+        [machine, other],
+        [other, machine],
+      ] as const) {
+        if (!world.chance(0.7)) continue
+        topology.stallLinks(from, to)
+        world.after(world.between(200, longestMs), () => topology.resumeLinks(from, to))
+      }
+    }
   }
 
   /** Breaks a link while both of its peers stay alive. */

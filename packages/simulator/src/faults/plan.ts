@@ -29,6 +29,7 @@ export const faultKinds = [
   'disk-loss',
   'torn-write',
   'slow-link',
+  'link-stall',
   'link-break',
   'leave',
   'set-voters',

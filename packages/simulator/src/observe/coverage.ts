@@ -42,6 +42,7 @@ export const requiredMarks: readonly string[] = [
   'pre-vote-lost',
   'vote-refused',
   'won',
+  'heartbeat-copied',
   'step-down-lease',
   'step-down-term',
   'stale-answered',

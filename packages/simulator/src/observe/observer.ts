@@ -20,7 +20,7 @@ export interface Observer {
     records: readonly StorageRecord[],
     isDurable: boolean,
   ) => void
-  /** `to` is undefined for a pubsub message. */
+  /** `to` is undefined for a pubsub message and for a datagram. */
   readonly onFrame?: (run: ProcessRun, to: PeerId | undefined, frame: Uint8Array) => void
   /** The process run has ended: it was killed, or it left. */
   readonly onEnd?: (run: ProcessRun) => void

@@ -17,6 +17,10 @@ const messageField = 2
 const toField = 1
 const frameField = 3
 
+/** The first byte of a datagram that holds a heartbeat or its answer, and the field of its frame. */
+const heartbeatMarker = 1
+const heartbeatFrameField = 2
+
 /** Fields of a state message. */
 const termField = 1
 /** Messages that only a leader sends: append, snapshot chunk, keep-alive reply and read reply. */
@@ -44,6 +48,12 @@ export function readRelay(
   const frame = fields.find(({ field }) => field === frameField)?.bytes
   if (to === undefined || frame === undefined) return undefined
   return { to: String.fromCharCode(...to), frame }
+}
+
+/** Returns the frame in a datagram, or undefined if the datagram is of a kind that has none. */
+export function readDatagramFrame(datagram: Uint8Array): Uint8Array | undefined {
+  if (datagram[0] !== heartbeatMarker) return undefined
+  return fieldsOf(datagram.subarray(1)).find(({ field }) => field === heartbeatFrameField)?.bytes
 }
 
 /** Splits a frame into one frame per message. */

@@ -10,7 +10,7 @@ import {
 } from '@quorate/election'
 import { decode as decodeStateMessage, type StateMessage } from '@quorate/replicated-state'
 import type { SimulatedPeer } from '../peer.ts'
-import type { Arrivals, Interfere } from '../world/links.ts'
+import type { Arrivals, Interfere } from '../world/interference.ts'
 import { bootstrapComponent, cutFrame, electionComponent, stateComponent } from './frame-reader.ts'
 
 export type Message = ElectionMessage | StateMessage | BootstrapMessage
@@ -19,8 +19,10 @@ export type Message = ElectionMessage | StateMessage | BootstrapMessage
 export interface Selection {
   readonly from?: SimulatedPeer | undefined
   readonly to?: SimulatedPeer | undefined
-  /** True selects only pubsub messages, and false only messages on links. */
+  /** True selects only pubsub messages, and false only the others. */
   readonly isGossip?: boolean
+  /** True selects only copies of heartbeats and their answers, and false only the others. */
+  readonly isDatagram?: boolean
   readonly when: Message['type'] | ((message: Message) => boolean)
 }
 
@@ -40,9 +42,10 @@ export class Held {
     return this.messages.length
   }
 
-  takes(from: string, { process, isGossip }: Arrivals, message: Message): boolean {
-    const { from: sender, to: receiver, when } = this.#selection
-    if ((this.#selection.isGossip ?? isGossip) !== isGossip) return false
+  takes(from: string, { process, path }: Arrivals, message: Message): boolean {
+    const { from: sender, to: receiver, isGossip, isDatagram, when } = this.#selection
+    if (isGossip !== undefined && isGossip !== (path === 'gossip')) return false
+    if (isDatagram !== undefined && isDatagram !== (path === 'datagram')) return false
     if (sender !== undefined && sender.id !== from) return false
     if (receiver !== undefined && receiver.id !== process.id) return false
     return typeof when === 'string' ? message.type === when : when(message)

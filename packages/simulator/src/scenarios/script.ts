@@ -153,6 +153,12 @@ export class Script {
     this.cut(b, a)
   }
 
+  /** Stops the packets of links in this direction, until `heal`. Datagrams still pass. */
+  stallLinks(from: SimulatedPeer, to: SimulatedPeer): void {
+    this.#note('stall links', () => `${from.name} to ${to.name}`)
+    this.simulation.topology.stallLinks(from.machine, to.machine)
+  }
+
   /** Blocks connections that `from` opens to `to`, until `heal`. */
   bar(from: SimulatedPeer, to: SimulatedPeer): void {
     this.#note('bar', () => `${from.name} from ${to.name}`)

@@ -1,5 +1,6 @@
 /** Simulated datagrams: lost, duplicated, delayed, reordered, and dropped if nothing listens. */
 import type { Address, Datagrams, NetworkInput } from '@quorate/kernel'
+import type { Interfere } from './interference.ts'
 import type { SimulatedProcess } from './process.ts'
 import type { Topology } from './topology.ts'
 import type { World } from './world.ts'
@@ -9,15 +10,27 @@ const maxBytes = 1_350
 
 export type Handle = (input: NetworkInput) => void
 
+/** Lets checkers and scripts treat a frame in a datagram like one on a link. */
+export interface DatagramFrames {
+  /** Returns the frame in a datagram; undefined if it has none. A frame has only one message. */
+  readonly read: (datagram: Uint8Array) => Uint8Array | undefined
+  /** Called for every frame that is sent. */
+  readonly observe: (from: SimulatedProcess, frame: Uint8Array) => void
+  /** Decides whether and when a frame is delivered. By default it is delivered on arrival. */
+  readonly interfere?: Interfere | undefined
+}
+
 export class DatagramNetwork {
   readonly #world: World
   readonly #topology: Topology
+  readonly #frames: DatagramFrames | undefined
   readonly #handles = new Map<SimulatedProcess, Handle>()
   sent = 0
   lost = 0
   doubled = 0
 
-  constructor(world: World, topology: Topology) {
+  constructor(world: World, topology: Topology, frames?: DatagramFrames) {
+    this.#frames = frames
     this.#world = world
     this.#topology = topology
   }
@@ -37,6 +50,8 @@ export class DatagramNetwork {
   #send(from: SimulatedProcess, to: Address, bytes: Uint8Array): void {
     if (bytes.length > maxBytes) throw new Error(`a datagram of ${bytes.length} bytes`)
     if (!from.isAlive) return
+    const frame = this.#frames?.read(bytes)
+    if (frame !== undefined) this.#frames?.observe(from, frame)
     this.sent++
     if (this.#topology.isLost()) {
       this.lost++
@@ -57,7 +72,12 @@ export class DatagramNetwork {
       if (!this.#topology.isOpen(from.machine, receiver.machine)) return
       const handle = this.#handles.get(receiver)
       if (handle === undefined) return
-      receiver.arrive('datagram', () => handle({ type: 'datagram', from: from.address, bytes }))
+      const deliver = (): void =>
+        receiver.arrive('datagram', () => handle({ type: 'datagram', from: from.address, bytes }))
+      const interfere = this.#frames?.interfere
+      const frame = this.#frames?.read(bytes)
+      if (interfere === undefined || frame === undefined) deliver()
+      else interfere(frame, from, { path: 'datagram', process: receiver, deliver })
     })
   }
 }

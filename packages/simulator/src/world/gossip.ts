@@ -4,7 +4,7 @@
  */
 import type { Gossip } from '@quorate/kernel'
 import type { Handle } from './datagrams.ts'
-import type { Interfere } from './links.ts'
+import type { Interfere } from './interference.ts'
 import type { SimulatedProcess } from './process.ts'
 import type { Topology } from './topology.ts'
 import type { World } from './world.ts'
@@ -83,9 +83,9 @@ export class GossipNetwork {
         this.#handles.get(to)?.({ type: 'gossip', from: from.id, bytes: frame })
       })
     world.after(delay, () => {
-      if (!topology.isOpen(from.machine, to.machine)) return
+      if (!topology.carriesLinks(from.machine, to.machine)) return
       if (interfere === undefined) deliver(bytes)
-      else interfere(bytes, from, { isGossip: true, process: to, deliver })
+      else interfere(bytes, from, { path: 'gossip', process: to, deliver })
     })
   }
 

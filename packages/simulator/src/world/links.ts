@@ -8,6 +8,7 @@
  */
 import type { Address, PeerId, Streams } from '@quorate/kernel'
 import type { Handle } from './datagrams.ts'
+import type { Interfere } from './interference.ts'
 import type { SimulatedProcess } from './process.ts'
 import type { Topology } from './topology.ts'
 import type { World } from './world.ts'
@@ -57,15 +58,6 @@ export interface LinkOptions {
   readonly observe?: (from: SimulatedProcess, to: PeerId, frame: Uint8Array) => void
   /** Decides whether and when a frame is delivered. By default it is delivered on arrival. */
   readonly interfere?: Interfere | undefined
-}
-
-export type Interfere = (frame: Uint8Array, from: SimulatedProcess, to: Arrivals) => void
-
-/** The receiving end of a link, or a pubsub subscriber. */
-export interface Arrivals {
-  readonly isGossip: boolean
-  readonly process: SimulatedProcess
-  readonly deliver: (frame: Uint8Array) => void
 }
 
 export class LinkNetwork {
@@ -163,7 +155,7 @@ export class LinkNetwork {
     const target = this.#topology.at(link.address)
     const machine = target?.machine ?? machineOf(link.address)
     const isReachable =
-      this.#topology.isOpenBothWays(link.from.machine, machine) &&
+      this.#topology.carriesLinksBothWays(link.from.machine, machine) &&
       !this.#topology.isBarred(link.from.machine, machine)
     if (isReachable && target?.isPaused !== true) {
       const isRight = target?.id === link.peer && target.cluster === link.from.cluster
@@ -234,7 +226,7 @@ export class LinkNetwork {
 
   #arrive(link: Link, to: SimulatedProcess, frame: Uint8Array): void {
     if (this.#world.now > link.arrivesUntil || !to.isAlive) return
-    const isCut = !this.#topology.isOpen(link.from.machine, to.machine)
+    const isCut = !this.#topology.carriesLinks(link.from.machine, to.machine)
     if (link.stalled.length > 0 || isCut) {
       if (link.isDead && !link.isLeftBehind) return
       link.stalled.push(frame)
@@ -250,7 +242,7 @@ export class LinkNetwork {
       })
     const { interfere } = this.#options
     if (interfere === undefined) deliver(frame)
-    else interfere(frame, link.from, { isGossip: false, process: to, deliver })
+    else interfere(frame, link.from, { path: 'link', process: to, deliver })
   }
 
   #stall(link: Link): void {
@@ -301,7 +293,7 @@ export class LinkNetwork {
     if (this.#world.now > link.arrivesUntil) this.#leftBehind.delete(link)
     if (link.isDead && !link.isLeftBehind) return
     if (to === undefined || link.stalled.length === 0) return
-    if (!this.#topology.isOpen(link.from.machine, to.machine)) return
+    if (!this.#topology.carriesLinks(link.from.machine, to.machine)) return
     const frames = link.stalled.splice(0)
     if (link.isLeftBehind) this.framesLeftBehind += frames.length
     for (const frame of frames) this.#transmit(link, to, frame)
@@ -329,7 +321,7 @@ export class LinkNetwork {
   #notifyRemoteClose(link: Link, since = this.#world.now): void {
     if (!link.from.isAlive) return
     const machine = machineOf(link.address)
-    if (this.#topology.isOpenBothWays(machine, link.from.machine)) {
+    if (this.#topology.carriesLinksBothWays(machine, link.from.machine)) {
       this.#notifyClosed(link, 'remote')
     } else if (this.#world.now - since > this.#options.breakAfterMs()) {
       this.#notifyClosed(link, 'local')
@@ -351,7 +343,7 @@ export class LinkNetwork {
       return
     }
     this.#world.after(rtt(), () => {
-      if (!this.#topology.isOpenBothWays(from.machine, machine)) {
+      if (!this.#topology.carriesLinksBothWays(from.machine, machine)) {
         this.#world.after(verifyTimeoutMs, () => answer(false))
       } else if (!isRefused()) answer(false)
       // TCP was refused, so now check that connected UDP is refused too.

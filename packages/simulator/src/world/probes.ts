@@ -74,7 +74,7 @@ export class SimulatedProber implements Prober {
     const topology = this.#topology
     const { now } = this.#world
     const [from, to] = [this.#process.machine, machineOf(probe.address)]
-    if (!topology.isOpenBothWays(from, to) || topology.isBarred(from, to)) {
+    if (!topology.carriesLinksBothWays(from, to) || topology.isBarred(from, to)) {
       return now - probe.reachedAt >= probe.connectTimeoutMs ? { result: 'absent' } : undefined
     }
     probe.reachedAt = now

@@ -1,6 +1,6 @@
 /**
  * The network between machines: cuts in each direction, delays and packet loss. Datagrams and links
- * share it, so a cut affects both.
+ * share it, so a cut affects both. A stall affects only links.
  */
 import type { Address } from '@quorate/kernel'
 import type { SimulatedProcess } from './process.ts'
@@ -30,6 +30,7 @@ export class Topology {
   readonly #world: World
   readonly #listening = new Map<Address, SimulatedProcess>()
   readonly #cuts = new Set<string>()
+  readonly #stalls = new Set<string>()
   readonly #barred = new Set<string>()
   readonly #dark = new Set<number>()
   readonly #slow = new Map<string, number>()
@@ -61,6 +62,15 @@ export class Topology {
   /** Blocks all packets from one machine to the other. The reverse direction is unaffected. */
   cut(from: number, to: number): void {
     this.#cuts.add(`${from}>${to}`)
+  }
+
+  /** Like `cut`, but datagrams pass: TCP waits to retransmit, or a firewall drops only TCP. */
+  stallLinks(from: number, to: number): void {
+    this.#stalls.add(`${from}>${to}`)
+  }
+
+  resumeLinks(from: number, to: number): void {
+    if (this.#stalls.delete(`${from}>${to}`)) this.#healed()
   }
 
   /** Adds a firewall at `to` that blocks connections opened by `from`. Other traffic passes. */
@@ -97,6 +107,7 @@ export class Topology {
 
   healAll(): void {
     this.#cuts.clear()
+    this.#stalls.clear()
     this.#barred.clear()
     this.#healed()
   }
@@ -123,6 +134,15 @@ export class Topology {
   /** Whether packets pass in both directions. */
   isOpenBothWays(a: number, b: number): boolean {
     return this.isOpen(a, b) && this.isOpen(b, a)
+  }
+
+  /** Whether the packets of links pass. */
+  carriesLinks(from: number, to: number): boolean {
+    return this.isOpen(from, to) && (this.#stalls.size === 0 || !this.#stalls.has(`${from}>${to}`))
+  }
+
+  carriesLinksBothWays(a: number, b: number): boolean {
+    return this.carriesLinks(a, b) && this.carriesLinks(b, a)
   }
 
   drawDelayMs(from: number, to: number): number {

@@ -40,6 +40,15 @@ export declare namespace Detour {
     function encode(obj: Partial<Detour>): Uint8Array<ArrayBuffer>;
     function decode(buf: Uint8Array, opts?: DecodeOptions<Detour>): Detour;
 }
+export interface HeartbeatCopy {
+    from: string;
+    frame: Uint8Array<ArrayBuffer>;
+}
+export declare namespace HeartbeatCopy {
+    const codec: () => Codec<HeartbeatCopy, Partial<HeartbeatCopy>>;
+    function encode(obj: Partial<HeartbeatCopy>): Uint8Array<ArrayBuffer>;
+    function decode(buf: Uint8Array, opts?: DecodeOptions<HeartbeatCopy>): HeartbeatCopy;
+}
 export interface Tags {
     expect: number;
     cluster: Uint8Array<ArrayBuffer>;

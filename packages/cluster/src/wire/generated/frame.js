@@ -273,6 +273,63 @@ export var Detour;
     }
     Detour.decode = decode;
 })(Detour || (Detour = {}));
+export var HeartbeatCopy;
+(function (HeartbeatCopy) {
+    let _codec;
+    HeartbeatCopy.codec = () => {
+        if (_codec == null) {
+            _codec = message((obj, w, opts = {}) => {
+                if (opts.lengthDelimited !== false) {
+                    w.fork();
+                }
+                if ((obj.from != null && obj.from !== '')) {
+                    w.uint32(10);
+                    w.string(obj.from);
+                }
+                if ((obj.frame != null && obj.frame.byteLength > 0)) {
+                    w.uint32(18);
+                    w.bytes(obj.frame);
+                }
+                if (opts.lengthDelimited !== false) {
+                    w.ldelim();
+                }
+            }, (reader, length, opts = {}) => {
+                const obj = {
+                    from: '',
+                    frame: nothing
+                };
+                const end = length == null ? reader.len : reader.pos + length;
+                while (reader.pos < end) {
+                    const tag = reader.uint32();
+                    switch (tag >>> 3) {
+                        case 1: {
+                            obj.from = reader.string();
+                            break;
+                        }
+                        case 2: {
+                            obj.frame = reader.bytes();
+                            break;
+                        }
+                        default: {
+                            reader.skipType(tag & 7);
+                            break;
+                        }
+                    }
+                }
+                return obj;
+            });
+        }
+        return _codec;
+    };
+    function encode(obj) {
+        return encodeMessage(obj, HeartbeatCopy.codec());
+    }
+    HeartbeatCopy.encode = encode;
+    function decode(buf, opts) {
+        return decodeMessage(buf, HeartbeatCopy.codec(), opts);
+    }
+    HeartbeatCopy.decode = decode;
+})(HeartbeatCopy || (HeartbeatCopy = {}));
 export var Tags;
 (function (Tags) {
     let _codec;

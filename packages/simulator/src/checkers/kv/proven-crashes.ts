@@ -13,7 +13,7 @@ import type { Simulation } from '../../simulation.ts'
 /** Enough for several repeats of a report, and half of the shortest session timeout in any plan. */
 const maxDelayMs = 750
 
-/** The leader is in touch with a voter that has acknowledged a heartbeat of at most this age. */
+/** The leader is in touch with a voter whose link has acknowledged a heartbeat of at most this age. */
 const maxSilenceMs = 150
 
 const checkEveryMs = 10
@@ -113,10 +113,6 @@ function isProven({ victim, witnesses }: Crash, leader: ProcessRun): boolean {
 
 function isInTouch(voter: ProcessRun, leader: ProcessRun): boolean {
   if (voter === leader) return true
-  const silentMs = leader.host.cluster.election.leaderLease?.silentMs(
-    voter.id,
-    leader.process.clock.now(),
-  )
-  const isHeard = silentMs !== undefined && silentMs <= maxSilenceMs
-  return isHeard && voter.host.cluster.election.leader === leader.id
+  const silentMs = leader.host.cluster.linkSilentMs(voter.id, leader.process.clock.now())
+  return silentMs <= maxSilenceMs && voter.host.cluster.election.leader === leader.id
 }

@@ -61,6 +61,12 @@ export const restartedTooFast: Scenario = {
   run: (begin) => {
     const script = begin({ expect: 3, voters: 3, store: 'memory' })
     const { leader, others } = script.bootstrap()
+    // The leader needs a few milliseconds to notice the crashes. A peer that got its log meanwhile
+    // would have joined.
+    script.hold({
+      from: leader,
+      when: ({ type }) => type === 'append' || type === 'snapshot-chunk',
+    })
     for (const [i, old] of [...others, leader].entries()) {
       script.crash(old)
       const restarted = script.start({ hasBootstrap: true })

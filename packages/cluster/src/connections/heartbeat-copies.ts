@@ -1,0 +1,137 @@
+/**
+ * Keeps a leader's lease while its links stall. After a lost packet, TCP may deliver nothing for
+ * 200 ms, and for 600 ms if the retransmission is lost too. That is longer than the lease on a LAN.
+ * So while a voter's link does not answer, the leader also sends its heartbeats by datagram, and the
+ * voter acknowledges those copies by datagram.
+ *
+ * A copy is an ordinary election message that took another path. The lease counts from when the
+ * heartbeat was sent, so a copy may be lost, repeated or late (E3). A copy only renews what a link
+ * has established: it never introduces a term or a leader.
+ *
+ * Datagrams carry no log entries. The copies therefore stop after a while, so that a leader whose
+ * links stay blocked loses its lease and is replaced.
+ */
+import {
+  type Election,
+  type ElectionEffect,
+  type ElectionMessage,
+  encodeElectionMessage,
+} from '@quorate/election'
+import type { Address, Instant, PeerId, Timing } from '@quorate/kernel'
+import type { Inbox } from '../routing/inbox.ts'
+import type { StepContext } from '../routing/step-context.ts'
+import { encodeFrame } from '../wire/frame.ts'
+import { decodeHeartbeatCopy, encodeHeartbeatCopy } from '../wire/heartbeat-copy.ts'
+
+/** For how many heartbeat intervals a silent link is bridged. A relay takes over after as many. */
+const copiedBeats = 20
+
+export interface HeartbeatCopiesOptions {
+  readonly id: PeerId
+  readonly bootCounter: number
+  readonly timing: Pick<Timing, 'beatMs'>
+  readonly election: Pick<Election, 'term' | 'leader'>
+  readonly localStatus: { readonly clusterId: string | undefined }
+  readonly context: Pick<StepContext, 'push' | 'mark' | 'to'>
+  readonly inbox: Pick<Inbox, 'readCopy'>
+  /** Where to send a copy; undefined if the peer should get none. */
+  readonly addressOf: (peer: PeerId) => Address | undefined
+}
+
+type Heartbeat = Extract<ElectionMessage, { type: 'beat' }>
+
+/** A voter whose link has not answered the latest heartbeats. */
+interface Wait {
+  /** When the first of those heartbeats was sent. */
+  readonly since: Instant
+  copyAt: Instant
+}
+
+export class HeartbeatCopies {
+  readonly #options: HeartbeatCopiesOptions
+  readonly #waits = new Map<PeerId, Wait>()
+  #voters: readonly PeerId[] = []
+  /** At a follower, the round that came by datagram and is not acknowledged yet. */
+  #receivedRound: number | undefined
+
+  constructor(options: HeartbeatCopiesOptions) {
+    this.#options = options
+  }
+
+  /** For how long the link to a voter has left this leader's heartbeats unanswered. */
+  unansweredMs(peer: PeerId, now: Instant): number {
+    return now - (this.#waits.get(peer)?.since ?? now)
+  }
+
+  /** Only voters get copies, because learners are many and do not affect the lease. */
+  onVoters(voters: readonly PeerId[]): void {
+    this.#voters = voters
+    for (const peer of this.#waits.keys()) if (!voters.includes(peer)) this.#waits.delete(peer)
+  }
+
+  /**
+   * Copies the heartbeats that need it, and returns the effects that are left to route. The answer
+   * to a copy goes by datagram only, so that an answer over a link proves that links work both ways.
+   */
+  divert(effects: readonly ElectionEffect[], now: Instant): readonly ElectionEffect[] {
+    let answer: ElectionEffect | undefined
+    for (const effect of effects) {
+      if (effect.type === 'role') {
+        this.#waits.clear()
+        this.#receivedRound = undefined
+      }
+      if (effect.type !== 'send') continue
+      const { to, message } = effect
+      if (message.type === 'beat') this.#onHeartbeatSent(to, message, now)
+      else if (message.type === 'beat-ack' && message.round === this.#receivedRound) {
+        this.#receivedRound = undefined
+        this.#send(to, message)
+        answer = effect
+      }
+    }
+    return answer === undefined ? effects : effects.filter((effect) => effect !== answer)
+  }
+
+  /** Handles an election message that came over a link, directly or through a relay. */
+  onLinkMessage(from: PeerId, { type }: ElectionMessage): void {
+    if (type === 'beat-ack') this.#waits.delete(from)
+  }
+
+  onDatagram(datagram: Uint8Array): void {
+    const { election, localStatus, context, inbox } = this.#options
+    const copy = decodeHeartbeatCopy(datagram)
+    if (copy === undefined) return context.mark('datagram-dropped-malformed')
+    const { from } = copy
+    const message = inbox.readCopy(copy, localStatus.clusterId)
+    if (message?.term !== election.term) return
+    if (message.type === 'beat' && from === election.leader) this.#receivedRound = message.round
+    else if (message.type !== 'beat-ack') return
+    context.to('election', { type: 'message', from, message })
+  }
+
+  /** Reads start extra rounds, so at most one round in each heartbeat interval is copied. */
+  #onHeartbeatSent(to: PeerId, heartbeat: Heartbeat, now: Instant): void {
+    const { beatMs } = this.#options.timing
+    const wait = this.#waits.get(to)
+    if (wait === undefined) {
+      if (!this.#voters.includes(to)) return
+      this.#waits.set(to, { since: now, copyAt: now + beatMs })
+      return
+    }
+    if (now < wait.copyAt || now - wait.since > copiedBeats * beatMs) return
+    if (!this.#send(to, heartbeat)) return
+    wait.copyAt = now + beatMs
+    this.#options.context.mark('heartbeat-copied')
+  }
+
+  /** The term is durable already: a leader has stored it, and an acknowledgement waits for it. */
+  #send(peer: PeerId, message: ElectionMessage): boolean {
+    const { id, bootCounter, localStatus, context, addressOf } = this.#options
+    const to = addressOf(peer)
+    if (to === undefined) return false
+    const parts = [{ kind: 'election', message: encodeElectionMessage(message) }] as const
+    const frame = encodeFrame({ clusterId: localStatus.clusterId, bootCounter, parts })
+    context.push({ type: 'datagram', to, bytes: encodeHeartbeatCopy({ from: id, bytes: frame }) })
+    return true
+  }
+}

@@ -1,0 +1,91 @@
+/**
+ * Links stall while datagrams pass, as when TCP waits to retransmit or a firewall drops only TCP.
+ * Guards cluster/src/connections/heartbeat-copies.ts (E3, V1).
+ */
+import type { SimulatedPeer } from '../../peer.ts'
+import type { Scenario } from '../scenario.ts'
+import type { Script } from '../script.ts'
+
+/** Linux sends a packet that was lost twice again after 200 + 400 ms. */
+const lostTwiceMs = 600
+
+/** The leader copies heartbeats for a second. Its lease and an election follow. */
+const replacedMs = 2_000
+
+/** Stalled links stay open, so that the leader has no other reason to end its lease. */
+const linkBreakMs = 60_000
+
+/** The links that stall: those from the leader, those to it, or both. */
+const directions = ['outbound', 'inbound', 'both'] as const
+type Direction = (typeof directions)[number]
+
+export const shortStalls: Scenario = {
+  name: 'the leader stays while its links stall for two retransmissions',
+  run: (begin) => {
+    for (const expect of [3, 5]) {
+      const script = begin({ expect, linkBreakMs })
+      const { leader, others } = script.bootstrap()
+      const { term } = script.of(leader).election
+      const isFollowed = () =>
+        script.leader() === leader &&
+        others.every((peer) => script.of(peer).election.leader === leader.id)
+      for (const direction of directions) {
+        stall(script, leader, direction)
+        for (let ms = 0; ms < lostTwiceMs; ms += 10) {
+          script.run(10)
+          script.check(isFollowed(), `all follow the leader after ${ms} ms (${direction})`)
+        }
+        script.heal()
+        script.checkWrite(others[0])
+        script.run(500)
+      }
+      script.check(script.of(leader).election.term === term, 'the term is unchanged')
+      const copies = script.marks('heartbeat-copied')
+      script.run(2_000)
+      script.check(script.marks('heartbeat-copied') === copies, 'working links need no copies')
+      script.conclude()
+    }
+  },
+}
+
+/** Datagrams carry no log entries, so they must not keep a leader that cannot replicate. */
+export const lastingStalls: Scenario = {
+  name: 'a leader whose links stay stalled is replaced although datagrams pass',
+  run: (begin) => {
+    for (const direction of directions) {
+      const script = begin({ linkBreakMs })
+      const { leader, others } = script.bootstrap()
+      stall(script, leader, direction)
+      script.failover(leader, replacedMs)
+      script.checkWrite(others[0])
+      script.conclude()
+    }
+  },
+}
+
+/** A datagram may be late or replayed, so it only renews what a link has established. */
+export const lateCopies: Scenario = {
+  name: 'late copies of heartbeats do not bring back a replaced leader',
+  run: (begin) => {
+    const script = begin({ linkBreakMs })
+    const { leader, others } = script.bootstrap()
+    stall(script, leader, 'both')
+    const copies = script.hold({ from: leader, isDatagram: true, when: 'beat' })
+    script.failover(leader, replacedMs)
+    script.run(100)
+    const next = script.leader()
+    script.check(copies.count > 0, 'the former leader has sent copies')
+    copies.release()
+    script.run(10)
+    const follows = (peer: SimulatedPeer) => script.of(peer).election.leader === next?.id
+    script.check(others.every(follows), 'the voters still follow the next leader')
+    script.conclude()
+  },
+}
+
+function stall(script: Script, leader: SimulatedPeer, direction: Direction): void {
+  for (const other of script.peers.filter((peer) => peer !== leader)) {
+    if (direction !== 'inbound') script.stallLinks(leader, other)
+    if (direction !== 'outbound') script.stallLinks(other, leader)
+  }
+}
