@@ -123,11 +123,6 @@ export class Cluster implements Machine<ClusterInput, ClusterEffect> {
     return this.#parts.connections.hasCrashed(peer)
   }
 
-  /** At the leader, for how long the link to `peer` has acknowledged no heartbeat; otherwise 0. */
-  linkSilentMs(peer: PeerId, now: Instant): number {
-    return this.#parts.connections.silentMs(peer, now)
-  }
-
   step(input: ClusterInput, now: Instant): readonly ClusterEffect[] {
     for (const component of this.#components) component.begin?.(now)
     this.#drain(now)

@@ -7,7 +7,13 @@ export type Role = 'follower' | 'candidate' | 'leader'
 
 export type ElectionInput =
   | { readonly type: 'tick' }
-  | { readonly type: 'message'; readonly from: PeerId; readonly message: ElectionMessage }
+  | {
+      readonly type: 'message'
+      readonly from: PeerId
+      readonly message: ElectionMessage
+      /** Whether it bypassed the links that carry the log, and so does not show that they work. */
+      readonly isCopy?: boolean
+    }
   /**
    * The term check: a message for another state machine carries this term. `leads`: the sender
    * claims to lead that term, as the sender of an append or a snapshot does.

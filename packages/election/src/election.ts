@@ -137,7 +137,10 @@ export class Election implements Machine<ElectionInput, ElectionEffect> {
    * The leader's record of heartbeat acknowledgements; undefined unless this peer is the leader.
    */
   get leaderLease():
-    | Pick<LeaderLease, 'acknowledgedAt' | 'silentMs' | 'promisedUntil'>
+    | Pick<
+        LeaderLease,
+        'acknowledgedAt' | 'silentMs' | 'linkAcknowledgedAt' | 'linkSilentMs' | 'promisedUntil'
+      >
     | undefined {
     return this.#lease
   }
@@ -167,7 +170,7 @@ export class Election implements Machine<ElectionInput, ElectionEffect> {
         this.#onTick(now)
         break
       case 'message':
-        this.#onMessage(input.from, input.message, now)
+        this.#onMessage(input, now)
         break
       case 'observe':
         this.#onObserve(input, now)
@@ -246,13 +249,14 @@ export class Election implements Machine<ElectionInput, ElectionEffect> {
     return this.#outbox.take()
   }
 
-  #onMessage(from: PeerId, message: ElectionMessage, now: Instant): void {
+  #onMessage(input: Extract<ElectionInput, { type: 'message' }>, now: Instant): void {
+    const { from, message, isCopy = false } = input
     if (!this.#terms.believes(termIn(message))) return
     switch (message.type) {
       case 'beat':
         return this.#onHeartbeat(from, message, now)
       case 'beat-ack':
-        return this.#onHeartbeatAck(from, message, now)
+        return this.#onHeartbeatAck(from, message, isCopy, now)
       case 'ask':
       case 'answer':
       case 'token':
@@ -424,9 +428,14 @@ export class Election implements Machine<ElectionInput, ElectionEffect> {
     this.#countVotes(phase.answers, now)
   }
 
-  #onHeartbeatAck(from: PeerId, { term, round }: MessageOf<'beat-ack'>, now: Instant): void {
+  #onHeartbeatAck(
+    from: PeerId,
+    { term, round }: MessageOf<'beat-ack'>,
+    isCopy: boolean,
+    now: Instant,
+  ): void {
     if (term > this.term) this.#onHigherTerm(from, term, now)
-    else if (term === this.term) this.#lease?.onAck(from, round, now)
+    else if (term === this.term) this.#lease?.onAck(from, round, now, isCopy)
   }
 
   /** Completes a transfer. Leadership and the lease end before the target is told to campaign. */

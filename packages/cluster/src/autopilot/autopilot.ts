@@ -217,13 +217,13 @@ export class Autopilot implements Component {
   #isPresent(peer: PeerId, now: Instant): boolean {
     const { election, connections, timing } = this.#parts
     const { leaderLease } = election
-    const heardAt = leaderLease === undefined ? now : leaderLease.acknowledgedAt(peer)
+    const heardAt = leaderLease === undefined ? now : leaderLease.linkAcknowledgedAt(peer)
     const isHeard = now - heardAt <= timing.leaseMs
     return isHeard && this.#isAlive(peer) && connections.isOpen(peer)
   }
 
   #heardAt(peer: PeerId): Instant {
-    return this.#parts.election.leaderLease?.acknowledgedAt(peer) ?? Number.NEGATIVE_INFINITY
+    return this.#parts.election.leaderLease?.linkAcknowledgedAt(peer) ?? Number.NEGATIVE_INFINITY
   }
 
   #isAlive(peer: PeerId): boolean {

@@ -48,7 +48,7 @@ export class Connections implements Component {
 
   constructor(options: ConnectionsOptions) {
     this.#options = options
-    const { timing, bootCounter, context, inbox, membership } = options
+    const { timing, bootCounter, context, inbox, membership, election } = options
     const links = new Links({
       memberOf: (peer) => membership.get(peer),
       bootOf: (peer) => inbox.bootOf(peer),
@@ -61,7 +61,8 @@ export class Connections implements Component {
       bootCounter,
       links,
       isAlive: (peer, boot) => this.#isAlive(peer, boot),
-      isSilent: (peer, now) => this.silentMs(peer, now) >= 3 * timing.beatMs,
+      isSilent: (peer, now) =>
+        (election.leaderLease?.linkSilentMs(peer, now) ?? 0) >= 3 * timing.beatMs,
       others: () => membership.members().map(({ id }) => id),
       demand: (peer, now) => this.demand(peer, now),
       send: (to, message) => this.#sendDirectly(to, { kind: 'relay', message }),
@@ -90,15 +91,6 @@ export class Connections implements Component {
     return this.#boots.crashed.has(peer)
   }
 
-  /**
-   * At the leader, for how long `peer` has acknowledged no heartbeat that went over a link, directly
-   * or through a relay. It is 0 at other peers.
-   */
-  silentMs(peer: PeerId, now: Instant): number {
-    const onAnyPathMs = this.#options.election.leaderLease?.silentMs(peer, now) ?? 0
-    return Math.max(onAnyPathMs, this.#copies?.unansweredMs(peer, now) ?? 0)
-  }
-
   onInput(input: ClusterInput, now: Instant): void {
     switch (input.type) {
       case 'flush':
@@ -119,7 +111,6 @@ export class Connections implements Component {
 
   onMessage(from: PeerId, inbound: Inbound): void {
     this.#boots.on(from, inbound)
-    if (inbound.type === 'election') this.#copies?.onLinkMessage(from, inbound.message)
   }
 
   /** Sends what has to go by datagram, and returns the election's other effects. */

@@ -9,7 +9,7 @@
  * has established: it never introduces a term or a leader.
  *
  * Datagrams carry no log entries. The copies therefore stop after a while, so that a leader whose
- * links stay blocked loses its lease and is replaced.
+ * links stay blocked or fall behind loses its lease and is replaced.
  */
 import {
   type Election,
@@ -23,14 +23,14 @@ import type { StepContext } from '../routing/step-context.ts'
 import { encodeFrame } from '../wire/frame.ts'
 import { decodeHeartbeatCopy, encodeHeartbeatCopy } from '../wire/heartbeat-copy.ts'
 
-/** For how many heartbeat intervals a silent link is bridged. A relay takes over after as many. */
+/** For how many heartbeat intervals a silent link is bridged. A relay follows soon afterwards. */
 const copiedBeats = 20
 
 export interface HeartbeatCopiesOptions {
   readonly id: PeerId
   readonly bootCounter: number
-  readonly timing: Pick<Timing, 'beatMs'>
-  readonly election: Pick<Election, 'term' | 'leader'>
+  readonly timing: Timing
+  readonly election: Pick<Election, 'term' | 'leader' | 'leaderLease'>
   readonly localStatus: { readonly clusterId: string | undefined }
   readonly context: Pick<StepContext, 'push' | 'mark' | 'to'>
   readonly inbox: Pick<Inbox, 'readCopy'>
@@ -40,17 +40,10 @@ export interface HeartbeatCopiesOptions {
 
 type Heartbeat = Extract<ElectionMessage, { type: 'beat' }>
 
-/** A voter whose link has not answered the latest heartbeats. */
-interface Wait {
-  /** When the first of those heartbeats was sent. */
-  readonly since: Instant
-  copyAt: Instant
-}
-
 export class HeartbeatCopies {
   readonly #options: HeartbeatCopiesOptions
-  readonly #waits = new Map<PeerId, Wait>()
-  #voters: readonly PeerId[] = []
+  /** The voters, and when the leader may next send each a copy. */
+  #copyAt = new Map<PeerId, Instant>()
   /** At a follower, the round that came by datagram and is not acknowledged yet. */
   #receivedRound: number | undefined
 
@@ -58,15 +51,9 @@ export class HeartbeatCopies {
     this.#options = options
   }
 
-  /** For how long the link to a voter has left this leader's heartbeats unanswered. */
-  unansweredMs(peer: PeerId, now: Instant): number {
-    return now - (this.#waits.get(peer)?.since ?? now)
-  }
-
   /** Only voters get copies, because learners are many and do not affect the lease. */
   onVoters(voters: readonly PeerId[]): void {
-    this.#voters = voters
-    for (const peer of this.#waits.keys()) if (!voters.includes(peer)) this.#waits.delete(peer)
+    this.#copyAt = new Map(voters.map((voter) => [voter, Number.NEGATIVE_INFINITY]))
   }
 
   /**
@@ -76,10 +63,7 @@ export class HeartbeatCopies {
   divert(effects: readonly ElectionEffect[], now: Instant): readonly ElectionEffect[] {
     let answer: ElectionEffect | undefined
     for (const effect of effects) {
-      if (effect.type === 'role') {
-        this.#waits.clear()
-        this.#receivedRound = undefined
-      }
+      if (effect.type === 'role') this.#receivedRound = undefined
       if (effect.type !== 'send') continue
       const { to, message } = effect
       if (message.type === 'beat') this.#onHeartbeatSent(to, message, now)
@@ -92,36 +76,31 @@ export class HeartbeatCopies {
     return answer === undefined ? effects : effects.filter((effect) => effect !== answer)
   }
 
-  /** Handles an election message that came over a link, directly or through a relay. */
-  onLinkMessage(from: PeerId, { type }: ElectionMessage): void {
-    if (type === 'beat-ack') this.#waits.delete(from)
-  }
-
   onDatagram(datagram: Uint8Array): void {
     const { election, localStatus, context, inbox } = this.#options
     const copy = decodeHeartbeatCopy(datagram)
     if (copy === undefined) return context.mark('datagram-dropped-malformed')
+    const inbound = inbox.readCopy(copy, localStatus.clusterId)
+    if (inbound.type === 'mark') return context.push(inbound)
     const { from } = copy
-    const message = inbox.readCopy(copy, localStatus.clusterId)
-    if (message?.term !== election.term) return
-    if (message.type === 'beat' && from === election.leader) this.#receivedRound = message.round
-    else if (message.type !== 'beat-ack') return
-    context.to('election', { type: 'message', from, message })
+    const { message } = inbound
+    const isFromLeader = message.type === 'beat' && from === election.leader
+    if (message.term !== election.term || !(isFromLeader || message.type === 'beat-ack')) {
+      return context.mark('heartbeat-copy-ignored')
+    }
+    if (isFromLeader) this.#receivedRound = message.round
+    context.to('election', { type: 'message', from, message, isCopy: true })
   }
 
   /** Reads start extra rounds, so at most one round in each heartbeat interval is copied. */
   #onHeartbeatSent(to: PeerId, heartbeat: Heartbeat, now: Instant): void {
-    const { beatMs } = this.#options.timing
-    const wait = this.#waits.get(to)
-    if (wait === undefined) {
-      if (!this.#voters.includes(to)) return
-      this.#waits.set(to, { since: now, copyAt: now + beatMs })
-      return
-    }
-    if (now < wait.copyAt || now - wait.since > copiedBeats * beatMs) return
-    if (!this.#send(to, heartbeat)) return
-    wait.copyAt = now + beatMs
-    this.#options.context.mark('heartbeat-copied')
+    const { timing, election, context } = this.#options
+    const copyAt = this.#copyAt.get(to)
+    if (copyAt === undefined || now < copyAt) return
+    const silentMs = election.leaderLease?.linkSilentMs(to, now) ?? 0
+    if (!needsCopy(silentMs, timing) || !this.#send(to, heartbeat)) return
+    this.#copyAt.set(to, now + timing.beatMs)
+    context.mark('heartbeat-copied')
   }
 
   /** The term is durable already: a leader has stored it, and an acknowledgement waits for it. */
@@ -134,4 +113,14 @@ export class HeartbeatCopies {
     context.push({ type: 'datagram', to, bytes: encodeHeartbeatCopy({ from: id, bytes: frame }) })
     return true
   }
+}
+
+/** `silentMs` is the age of the latest heartbeat that the voter has acknowledged over a link. */
+function needsCopy(silentMs: number, timing: Timing): boolean {
+  const { beatMs, leaseMs, stickinessMs, sessionTimeoutMs } = timing
+  // On a slow network, a working link always has several heartbeats in flight.
+  const firstMs = Math.max(2 * beatMs, leaseMs / 4)
+  // Keep-alives need a link, so a blocked leader must be replaced well before sessions expire.
+  const lastMs = Math.min(copiedBeats * beatMs, sessionTimeoutMs / 2 - stickinessMs)
+  return firstMs <= silentMs && silentMs <= lastMs
 }

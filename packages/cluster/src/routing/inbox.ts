@@ -115,12 +115,18 @@ export class Inbox {
    * Reads the election message in a frame that came by datagram. Like a pubsub frame, it proves
    * nothing about process runs or clusters, so both must be those that a link has shown.
    */
-  readCopy({ from, bytes }: Sent, clusterId: string | undefined): ElectionMessage | undefined {
+  readCopy(
+    { from, bytes }: Sent,
+    clusterId: string | undefined,
+  ): Extract<Inbound, { type: 'election' | 'mark' }> {
     const frame = decodeFrame(bytes)
-    if (frame === undefined || frame.bootCounter !== this.bootOf(from)) return undefined
-    if (clusterId === undefined || frame.clusterId !== clusterId) return undefined
-    const inbound = frame.parts[0] && readPart(frame.parts[0])
-    return inbound?.type === 'election' ? inbound.message : undefined
+    if (frame?.parts[0]?.kind !== 'election') return mark('frame-unreadable')
+    const isKnownRun = frame.bootCounter === this.#boots.get(from)
+    if (!isKnownRun || clusterId === undefined || frame.clusterId !== clusterId) {
+      return mark('heartbeat-copy-ignored')
+    }
+    const inbound = readPart(frame.parts[0])
+    return inbound.type === 'election' ? inbound : mark('message-unreadable')
   }
 
   #note(peer: PeerId, bootCounter: number): void {
@@ -168,6 +174,6 @@ function decodePart(kind: Part['kind'], bytes: Uint8Array): Inbound | undefined 
   }
 }
 
-function mark(name: string): Inbound {
+function mark(name: string): Extract<Inbound, { type: 'mark' }> {
   return { type: 'mark', mark: name }
 }

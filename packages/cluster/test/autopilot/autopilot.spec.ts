@@ -26,7 +26,11 @@ describe('autopilot', () => {
       id: 'a',
       timing: lanTiming,
       membership: { members: () => [], get: member },
-      election: { role: 'leader', term: 1, leaderLease: { acknowledgedAt: () => 10 * reviewMs } },
+      election: {
+        role: 'leader',
+        term: 1,
+        leaderLease: { linkAcknowledgedAt: () => 10 * reviewMs },
+      },
       state,
       context,
       localStatus: { learners: [], isFull: false, priorities: () => new Map() },

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { type ElectionEffect, type ElectionMessage, encodeElectionMessage } from '@quorate/election'
-import { lanTiming } from '@quorate/kernel'
+import { lanTiming, localTiming, wanTiming } from '@quorate/kernel'
 import { HeartbeatCopies } from '../../src/connections/heartbeat-copies.ts'
 import { Inbox } from '../../src/routing/inbox.ts'
 import { encodeFrame } from '../../src/wire/frame.ts'
@@ -19,7 +19,7 @@ const send = (to: string, message: ElectionMessage): ElectionEffect => ({
 })
 
 /** One of the voters a, b and c, of which a leads. It has had a frame from each over a link. */
-function voter(id: string) {
+function voter(id: string, timing = lanTiming) {
   const inbox = new Inbox()
   const bytes = encodeFrame({ clusterId, bootCounter: 1, parts: [] })
   for (const from of ['a', 'b', 'c']) inbox.read({ from, bytes }, clusterId)
@@ -27,15 +27,21 @@ function voter(id: string) {
   const inputs = []
   const marks = []
   const closed = new Set()
+  /** The send time of the latest heartbeat that the links have acknowledged. */
+  const link = { answeredAt: 0 }
   const copies = new HeartbeatCopies({
     id,
     bootCounter: 1,
-    timing: lanTiming,
-    election: { term, leader: 'a' },
+    timing,
+    election: {
+      term,
+      leader: 'a',
+      leaderLease: { linkSilentMs: (_, now) => now - link.answeredAt },
+    },
     localStatus: { clusterId },
     inbox,
     context: {
-      push: (effect) => sent.push(effect),
+      push: (effect) => (effect.type === 'mark' ? marks.push(effect.mark) : sent.push(effect)),
       mark: (mark) => marks.push(mark),
       to: (_, input) => inputs.push(input),
     },
@@ -50,7 +56,7 @@ function voter(id: string) {
       assert.deepEqual(copies.divert(effects, now), effects, 'it also goes over the link')
       return sent.length > before
     })
-  return { copies, sent, inputs, marks, closed, copiedAt }
+  return { copies, sent, inputs, marks, closed, link, copiedAt }
 }
 
 function every(ms: number, count: number, from = 0): number[] {
@@ -64,21 +70,33 @@ function datagram(from: string, message: ElectionMessage, envelope = {}): Uint8A
 }
 
 describe('copies of heartbeats', () => {
-  it('are not sent while the link answers', () => {
-    const { copies, copiedAt } = voter('a')
-    for (const now of every(beatMs, 5)) {
-      assert.deepEqual(copiedAt('b', [now]), [])
-      copies.onLinkMessage('b', ack(now + 1))
+  it('are not sent while the link answers, also with the longest round trip of a WAN', () => {
+    for (const [timing, inFlight] of [
+      [lanTiming, 1],
+      [wanTiming, 2],
+    ] as const) {
+      const { link, copiedAt } = voter('a', timing)
+      for (const now of every(timing.beatMs, 5)) {
+        link.answeredAt = now - inFlight * timing.beatMs
+        assert.deepEqual(copiedAt('b', [now]), [])
+      }
     }
-    assert.equal(copies.unansweredMs('b', 5 * beatMs), 0)
   })
 
   it('start after one unanswered heartbeat, and end after twenty', () => {
-    assert.deepEqual(voter('a').copiedAt('b', every(beatMs, 60)), every(beatMs, 20, beatMs))
+    for (const timing of [lanTiming, localTiming]) {
+      const copied = voter('a', timing).copiedAt('b', every(timing.beatMs, 60))
+      assert.deepEqual(copied, every(timing.beatMs, 19, 2 * timing.beatMs))
+    }
+  })
+
+  it('end sooner if sessions are short', () => {
+    const { copiedAt } = voter('a', { ...lanTiming, sessionTimeoutMs: 1_200 })
+    assert.deepEqual(copiedAt('b', every(beatMs, 60)), [100, 150, 200])
   })
 
   it('are sent once in each heartbeat interval, however many rounds reads start', () => {
-    assert.deepEqual(voter('a').copiedAt('b', every(1, 3 * beatMs)), [beatMs, 2 * beatMs])
+    assert.deepEqual(voter('a').copiedAt('b', every(1, 4 * beatMs)), [2 * beatMs, 3 * beatMs])
   })
 
   it('go neither to a learner nor to a peer without a link', () => {
@@ -89,46 +107,38 @@ describe('copies of heartbeats', () => {
 
   it('are answered by datagram only, and the same heartbeat over the link is answered there', () => {
     const [leader, follower] = [voter('a'), voter('b')]
-    leader.copiedAt('b', [0, beatMs])
-    const round = beatMs + 1
+    leader.copiedAt('b', [100])
+    const round = 101
     assert.equal(leader.sent[0].to, 'b:7400')
     follower.copies.onDatagram(leader.sent[0].bytes)
-    assert.deepEqual(follower.inputs, [{ type: 'message', from: 'a', message: beat(round) }])
+    assert.deepEqual(follower.inputs, [
+      { type: 'message', from: 'a', message: beat(round), isCopy: true },
+    ])
 
     const answer = [send('a', ack(round))]
     assert.deepEqual(follower.copies.divert(answer, 0), [])
     leader.copies.onDatagram(follower.sent[0].bytes)
-    assert.deepEqual(leader.inputs, [{ type: 'message', from: 'b', message: ack(round) }])
-    assert.equal(leader.copies.unansweredMs('b', 80), 80, 'the link is still silent')
+    assert.deepEqual(leader.inputs, [
+      { type: 'message', from: 'b', message: ack(round), isCopy: true },
+    ])
 
     assert.deepEqual(follower.copies.divert(answer, 1), answer)
     assert.equal(follower.sent.length, 1)
-  })
-
-  it('forget a silent voter when it loses its vote, or the leader its role', () => {
-    const { copies, copiedAt } = voter('a')
-    for (const to of ['b', 'c']) copiedAt(to, [0])
-    const silence = () => ['b', 'c'].map((peer) => copies.unansweredMs(peer, 500))
-    copies.onVoters(['a', 'c'])
-    assert.deepEqual(silence(), [0, 500])
-    copies.divert([{ type: 'role', role: 'follower', term }], 500)
-    assert.deepEqual(silence(), [0, 0])
   })
 
   for (const [what, bytes] of Object.entries({
     'a later term': datagram('a', { ...beat(1), term: term + 1 }),
     'an earlier term': datagram('a', { ...beat(1), term: term - 1 }),
     'a peer that is not the known leader': datagram('c', beat(1)),
-    'an unknown peer': datagram('x', ack(1)),
+    'an unknown peer': datagram('x', ack(1), { bootCounter: 0 }),
     'another cluster': datagram('a', beat(1), { clusterId: 'cd'.repeat(16) }),
     'another process run': datagram('a', beat(1), { bootCounter: 2 }),
     'another kind of message': datagram('a', { type: 'hand-over', term }),
-    'no message': datagram('a', beat(1), { parts: [] }),
   })) {
-    it(`are ignored if they have ${what}`, () => {
-      const { copies, inputs } = voter('b')
+    it(`are ignored and counted if they have ${what}`, () => {
+      const { copies, inputs, marks } = voter('b')
       copies.onDatagram(bytes)
-      assert.deepEqual(inputs, [])
+      assert.deepEqual([inputs, marks], [[], ['heartbeat-copy-ignored']])
     })
   }
 
@@ -137,6 +147,7 @@ describe('copies of heartbeats', () => {
     const whole = datagram('a', beat(1))
     for (let length = 1; length < whole.length; length++) copies.onDatagram(whole.slice(0, length))
     assert.deepEqual(inputs, [])
-    assert.deepEqual(new Set(marks), new Set(['datagram-dropped-malformed']))
+    assert.equal(marks.length, whole.length - 1)
+    assert.deepEqual(new Set(marks), new Set(['datagram-dropped-malformed', 'frame-unreadable']))
   })
 })

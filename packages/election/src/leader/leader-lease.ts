@@ -48,6 +48,8 @@ export class LeaderLease {
   /** The heartbeat of the latest round. */
   #heartbeat: ElectionMessage
   readonly #acknowledged = new Map<PeerId, Acknowledged>()
+  /** The send time of the latest round that each peer acknowledged over a link. */
+  readonly #linkAcknowledgedAt = new Map<PeerId, Instant>()
   #confirmedRound = 0
   #heartbeats = 0
   #lastHeartbeatAt: Instant = Number.NEGATIVE_INFINITY
@@ -120,6 +122,11 @@ export class LeaderLease {
     return this.#acknowledged.get(peer)?.sentAt ?? Number.NEGATIVE_INFINITY
   }
 
+  /** Like `acknowledgedAt`, without copies. It shows whether the peer can get the log. */
+  linkAcknowledgedAt(peer: PeerId): Instant {
+    return this.#linkAcknowledgedAt.get(peer) ?? Number.NEGATIVE_INFINITY
+  }
+
   /** Until when `peer` has promised to support no candidate, not even itself; −Infinity if never. */
   promisedUntil(peer: PeerId): Instant {
     return this.#acknowledged.get(peer)?.leaseUntil ?? Number.NEGATIVE_INFINITY
@@ -129,11 +136,19 @@ export class LeaderLease {
    * The time since the last heartbeat that `peer` acknowledged was sent; 0 if none was sent since.
    */
   silentMs(peer: PeerId, now: Instant): number {
+    return this.#silentMs(peer, this.acknowledgedAt(peer), now)
+  }
+
+  /** Like `silentMs`, without copies. */
+  linkSilentMs(peer: PeerId, now: Instant): number {
+    return this.#silentMs(peer, this.linkAcknowledgedAt(peer), now)
+  }
+
+  #silentMs(peer: PeerId, acknowledgedAt: Instant, now: Instant): number {
     if (!this.#voterSet.follows(peer)) return 0
     const lastAt = this.#voterSet.isVoter(peer)
       ? this.#lastHeartbeatAt
       : this.#lastLearnerHeartbeatAt
-    const acknowledgedAt = this.acknowledgedAt(peer)
     return acknowledgedAt < lastAt ? now - acknowledgedAt : 0
   }
 
@@ -183,7 +198,9 @@ export class LeaderLease {
     this.#startIfUrgent(now)
   }
 
-  onAck(from: PeerId, round: number, now: Instant): void {
+  /** `isCopy`: the heartbeat and its acknowledgement bypassed the links. */
+  onAck(from: PeerId, round: number, now: Instant, isCopy = false): void {
+    if (!isCopy) this.#onLinkAck(from, round)
     if (!this.#voterSet.follows(from) || !this.#acknowledge(from, round)) return
     this.#emitConfirmed()
     this.#startIfUrgent(now)
@@ -200,8 +217,21 @@ export class LeaderLease {
   /** Drops the acknowledgements of peers that are no longer voters or learners. */
   forgetRemovedPeers(): void {
     for (const peer of this.#acknowledged.keys()) {
-      if (!this.#voterSet.follows(peer)) this.#acknowledged.delete(peer)
+      if (this.#voterSet.follows(peer)) continue
+      this.#acknowledged.delete(peer)
+      this.#linkAcknowledgedAt.delete(peer)
     }
+  }
+
+  #onLinkAck(from: PeerId, round: number): void {
+    if (!this.#voterSet.follows(from) || !this.#isRemembered(round)) return
+    const sentAt = this.#sentAt[round % windowRounds] as number
+    if (sentAt > this.linkAcknowledgedAt(from)) this.#linkAcknowledgedAt.set(from, sentAt)
+  }
+
+  /** Whether the round was sent, and its send time is still known. */
+  #isRemembered(round: number): boolean {
+    return round <= this.#round && round > this.#round - windowRounds
   }
 
   /** Starts an extra round, but only one at a time. Requests made meanwhile share the next one. */
@@ -232,7 +262,7 @@ export class LeaderLease {
 
   /** Records an acknowledgement. Returns true if a majority has now acknowledged a newer round. */
   #acknowledge(from: PeerId, round: number): boolean {
-    if (round > this.#round || round <= this.#round - windowRounds) return false
+    if (!this.#isRemembered(round)) return false
     const sentAt = this.#sentAt[round % windowRounds] as number
     const leaseUntil = sentAt + (this.#roundLeaseMs[round % windowRounds] as number)
     const known = this.#acknowledged.get(from)

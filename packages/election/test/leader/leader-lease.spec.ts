@@ -38,6 +38,20 @@ describe('leader lease', () => {
     assert.equal(lease.acknowledgedAt('b'), 10)
   })
 
+  it('a copy extends the lease, but only an acknowledgement over the link shows that it works', () => {
+    const { lease } = leadership(['a', 'b', 'c'])
+    lease.onAck('b', 1, 1)
+    for (let round = 2; round <= 4; round++) lease.beat(100 * round)
+    lease.onAck('b', 4, 401, true)
+    assert.equal(lease.leaseUntil, 400 + 350)
+    const silence = () => [lease.silentMs('b', 410), lease.linkSilentMs('b', 410)]
+    assert.deepEqual(silence(), [0, 410])
+    for (const round of [2, 1, 5]) lease.onAck('b', round, 410)
+    assert.deepEqual(silence(), [0, 210], 'a link that is behind stays behind')
+    lease.onAck('b', 4, 410)
+    assert.deepEqual(silence(), [0, 0])
+  })
+
   it('ignores an old, duplicate or invented acknowledgement', () => {
     const { lease: three } = leadership(['a', 'b', 'c'])
     for (let round = 2; round <= 3; round++) three.beat(100 * round)

@@ -113,6 +113,10 @@ function isProven({ victim, witnesses }: Crash, leader: ProcessRun): boolean {
 
 function isInTouch(voter: ProcessRun, leader: ProcessRun): boolean {
   if (voter === leader) return true
-  const silentMs = leader.host.cluster.linkSilentMs(voter.id, leader.process.clock.now())
-  return silentMs <= maxSilenceMs && voter.host.cluster.election.leader === leader.id
+  const silentMs = leader.host.cluster.election.leaderLease?.linkSilentMs(
+    voter.id,
+    leader.process.clock.now(),
+  )
+  const isHeard = silentMs !== undefined && silentMs <= maxSilenceMs
+  return isHeard && voter.host.cluster.election.leader === leader.id
 }

@@ -2,6 +2,7 @@
  * Links stall while datagrams pass, as when TCP waits to retransmit or a firewall drops only TCP.
  * Guards cluster/src/connections/heartbeat-copies.ts (E3, V1).
  */
+import { lanTiming } from '@quorate/kernel'
 import type { SimulatedPeer } from '../../peer.ts'
 import type { Scenario } from '../scenario.ts'
 import type { Script } from '../script.ts'
@@ -63,22 +64,63 @@ export const lastingStalls: Scenario = {
   },
 }
 
-/** A datagram may be late or replayed, so it only renews what a link has established. */
-export const lateCopies: Scenario = {
-  name: 'late copies of heartbeats do not bring back a replaced leader',
+/** Keep-alives need a link, so the copies must end early enough for the next leader to get them. */
+export const shortSessions: Scenario = {
+  name: 'short sessions survive a leader whose links stay stalled',
+  run: (begin) => {
+    for (const timing of [
+      { ...lanTiming, sessionTimeoutMs: 1_500 },
+      { ...lanTiming, beatMs: 300, leaseMs: 1_000, stickinessMs: 1_200 },
+    ]) {
+      const script = begin({ timing, linkBreakMs })
+      const { leader, others } = script.bootstrap()
+      script.run(1_000)
+      const sessions = () => others.map((peer) => script.of(peer).state.session?.id.number).join()
+      const before = sessions()
+      stall(script, leader, 'both')
+      script.run(2 * timing.sessionTimeoutMs)
+      script.check(sessions() === before, `the sessions of ${timing.sessionTimeoutMs} ms survive`)
+      script.conclude()
+    }
+  },
+}
+
+/** An old heartbeat that the link delivers now and then must not count as a working link. */
+export const tricklingLink: Scenario = {
+  name: 'a link that falls ever further behind is relayed although datagrams pass',
   run: (begin) => {
     const script = begin({ linkBreakMs })
     const { leader, others } = script.bootstrap()
-    stall(script, leader, 'both')
+    const queued = script.hold({ from: leader, to: others[0], isDatagram: false, when: 'beat' })
+    for (let ms = 0; ms < replacedMs; ms += 200) {
+      script.run(200)
+      queued.deliverOne()
+    }
+    script.check(script.marks('detour-taken') > 0, 'the leader has taken a relay')
+    queued.release()
+    script.conclude()
+  },
+}
+
+/** A datagram may be late or replayed, so it only renews what a link has established. */
+export const lateCopies: Scenario = {
+  name: 'late copies of heartbeats do not bring back a leader that the voters have given up',
+  run: (begin) => {
+    const script = begin({ linkBreakMs })
+    const { leader, others } = script.bootstrap()
+    const { term } = script.of(leader).election
     const copies = script.hold({ from: leader, isDatagram: true, when: 'beat' })
-    script.failover(leader, replacedMs)
-    script.run(100)
-    const next = script.leader()
-    script.check(copies.count > 0, 'the former leader has sent copies')
+    const ballots = script.hold({ when: 'pre-vote-request' })
+    stall(script, leader, 'both')
+    const isGivenUp = () => others.every((peer) => script.of(peer).election.leader === undefined)
+    script.until('the voters have no leader', isGivenUp, replacedMs)
+    script.check(copies.count > 0, 'the leader has sent copies')
     copies.release()
     script.run(10)
-    const follows = (peer: SimulatedPeer) => script.of(peer).election.leader === next?.id
-    script.check(others.every(follows), 'the voters still follow the next leader')
+    script.check(script.of(others[0]).election.term === term, 'the term is unchanged')
+    script.check(isGivenUp(), 'the voters still have no leader')
+    ballots.drop()
+    script.failover(leader, replacedMs)
     script.conclude()
   },
 }
