@@ -1,7 +1,7 @@
 /** Executions of `bootstrap: 'auto'` that random faults rarely reach. */
 import assert from 'node:assert/strict'
 import { lanTiming } from '@quorate/kernel'
-import { addressAt } from '../src/auto/orchestrator.ts'
+import { addressAt, Orchestrator } from '../src/auto/orchestrator.ts'
 import { drawAutoPlan } from '../src/auto/plan.ts'
 import { Holders, holds } from '../src/checkers/auto/holders.ts'
 import { drawPlan } from '../src/faults/plan.ts'
@@ -91,6 +91,23 @@ describe('automatic replicas', () => {
       list.add(addressAt(start(`later${i}`).peer))
       wait(4_000)
       assert.match(host.cluster.waitReason ?? '', /has stopped changing/)
+    }
+  })
+})
+
+describe('the orchestrator', () => {
+  it('keeps the substitute of hibernating replicas if it is the only replica left', () => {
+    for (let seed = 1; seed <= 10; seed++) {
+      const world = new World(seed)
+      const auto = { ...drawAutoPlan(world), replicas: 1, faults: [] }
+      const simulation = new Simulation({ world, plan: drawPlan(world, 'auto', { auto }) })
+      simulation.list = new SimulatedList(world, auto)
+      const orchestrator = new Orchestrator(simulation, simulation.list, auto)
+      const first = orchestrator.add()
+      orchestrator.inject('hibernate')
+      orchestrator.replicas.delete(first)
+      orchestrator.stop()
+      assert.equal(orchestrator.replicas.size, 1, `seed ${seed}`)
     }
   })
 })

@@ -158,7 +158,9 @@ export class Orchestrator {
     for (const { process } of runs) process.suspend()
     for (const peer of peers) this.#list.remove(addressAt(peer))
     const substitute = this.add()
-    if (world.chance(0.5)) this.#for(30_000, () => this.#remove(substitute))
+    // The others may have been scaled down meanwhile, and a run needs one replica.
+    if (world.chance(0.5))
+      this.#for(30_000, () => this.replicas.size > 1 && this.#remove(substitute))
     this.#for(45_000, () => {
       for (const peer of peers) this.#relist(peer)
       for (const { process } of runs) process.resume()
