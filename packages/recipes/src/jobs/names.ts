@@ -12,6 +12,8 @@ export interface NameClaim {
   readonly replaced: AbortSignal | undefined
   /** Resolves when the jobs that this one replaces have ended. Undefined if there are none. */
   readonly earlier: Promise<unknown> | undefined
+  /** The wall-clock time at which the first job of this series of replacements started, if any. */
+  readonly earlierSince: number | undefined
   /** Whether an earlier job of this name goes on beside this one. */
   readonly isDuplicate: boolean
   /** Call it when the job has ended. */
@@ -22,6 +24,8 @@ interface Holder {
   readonly stopping: AbortSignal
   readonly replacing: AbortController | undefined
   readonly ended: Promise<void>
+  /** When this job started, or the first one in its series of replacements. */
+  readonly since: number
 }
 
 const holdersOf = peerTables<Set<Holder>>('jobNames')
@@ -37,11 +41,14 @@ export function claimName(peer: RecipePeer, title: string, stopping: AbortSignal
   for (const { replacing } of replaced) replacing?.abort(replacedError(title))
   const isDuplicate = holders.values().some(goesOn)
   const { promise: ended, resolve } = Promise.withResolvers<void>()
-  const holder = { stopping, replacing: replaces ? new AbortController() : undefined, ended }
+  const earlierSince = replaced[0]?.since
+  const since = earlierSince ?? jobs.time.dateNow()
+  const holder = { stopping, replacing: replaces ? new AbortController() : undefined, ended, since }
   table.set(title, holders.add(holder))
   return {
     replaced: holder.replacing?.signal,
     earlier: replaced.length === 0 ? undefined : Promise.all(replaced.map((one) => one.ended)),
+    earlierSince,
     isDuplicate,
     release() {
       if (holders.delete(holder) && holders.size === 0) table.delete(title)

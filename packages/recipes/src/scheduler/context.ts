@@ -29,6 +29,10 @@ export interface ScheduleContext extends SettledOptions {
   readonly stopped: AbortSignal
   /** Aborts when the scheduler is stopped or replaced, or its peer drains. No run starts after that. */
   readonly leaving: AbortSignal
+  /** Since when this peer has had the schedulers that this one replaces. Undefined if there are none. */
+  readonly earlierSince: number | undefined
+  /** Aborts when a later scheduler takes the place of this one. Undefined if none can. */
+  readonly replaced: AbortSignal | undefined
   /** Makes a drain wait for this scheduler, until the result is called. */
   readonly beginJob: () => () => void
   /**

@@ -99,6 +99,8 @@ const duplicateText =
   ' already has a scheduler on this peer, which keeps running; stop that one first, or get the peer ' +
   'from sharedPeer() so that a reloaded module replaces its jobs'
 
+type LifecycleField = 'stopped' | 'leaving' | 'earlierSince' | 'replaced' | 'beginJob'
+
 class RunningScheduler implements Scheduler {
   readonly #context: ScheduleContext
   readonly #end = new AbortController()
@@ -106,15 +108,21 @@ class RunningScheduler implements Scheduler {
   /** Whether a warning has said that the scheduler cannot run, and it still cannot. */
   #isBlocked = false
 
-  constructor(context: Omit<ScheduleContext, 'stopped' | 'leaving' | 'beginJob'>) {
+  constructor(context: Omit<ScheduleContext, LifecycleField>) {
     const { peer, jobs, name, reporter } = context
     const title = `schedule ${JSON.stringify(name)}`
     const claim = claimName(peer, title, this.#end.signal)
     if (claim.isDuplicate) reporter.warn(duplicateText)
     const ending = eitherSignal(claim.replaced, this.#end.signal)
     const leaving = eitherSignal(ending.signal, jobs.draining)
-    const beginJob = sharedJob(jobs, title)
-    this.#context = { ...context, stopped: this.#end.signal, leaving: leaving.signal, beginJob }
+    this.#context = {
+      ...context,
+      stopped: this.#end.signal,
+      leaving: leaving.signal,
+      earlierSince: claim.earlierSince,
+      replaced: claim.replaced,
+      beginJob: sharedJob(jobs, title),
+    }
     this.#ended = this.#keep().finally(() => {
       for (const { release } of [leaving, ending, claim]) release()
     })

@@ -4,6 +4,10 @@
  *
  * Candidates lead in queue order. To reach a particular one, each candidate ahead of it resigns at
  * once and joins the queue again.
+ *
+ * A candidate that enters the queue after the handover does not go on from there, because the
+ * schedule may have been without a peer in between. The exception is a scheduler that replaces one
+ * which its peer already had at that time.
  */
 import type { Json } from 'quorate'
 import { encodeJson } from '../../values/json.ts'
@@ -15,14 +19,15 @@ import type { ScheduleStore } from '../runs/store.ts'
 /** A handover that takes longer is an outage, for which `catchUp` decides. */
 const maxHandoverMs = 30_000
 
-/** Returns false if there is no candidate to take over, or no space for the key. */
+/** Returns false if there is no successor, or no space for the key. */
 export async function handOver(
-  { peer, keys }: ScheduleContext,
+  { peer, keys, replaced }: ScheduleContext,
   store: ScheduleStore,
   handover: Handover,
 ): Promise<boolean> {
   const waiting = candidatesOf(peer.state.local, keys).slice(1)
-  if (!waiting.some(({ path }) => path === (handover.to ?? path))) return false
+  const isWaiting = waiting.some(({ path }) => path === (handover.to ?? path))
+  if (!isWaiting && replaced?.aborted !== true) return false
   const change = { path: keys.handover, revision: store.revisionOf(keys.handover) }
   const value = encodeJson(handover as Json)
   return (await store.commitIfFits([{ ...change, value }])) !== undefined
@@ -37,14 +42,16 @@ export function isPassingThrough({ peer, keys }: ScheduleContext, candidate: str
 
 /** Returns the time from which this candidate goes on, if the schedule was handed over to it. */
 export function handedOverAt(
-  { peer, keys, clock }: ScheduleContext,
+  { peer, keys, clock, earlierSince }: ScheduleContext,
   store: ScheduleStore,
   candidate: string,
 ): number | undefined {
   const since = readHandover(peer.state.local, keys)?.since
   if (since === undefined || clock.now() - since > maxHandoverMs) return undefined
-  // It is out of date if a run has been claimed since, or if this candidate came later.
   const revision = store.revisionOf(keys.handover)
-  const isCurrent = [keys.record, candidate].every((path) => store.revisionOf(path) < revision)
-  return isCurrent ? Math.min(since, clock.now()) : undefined
+  // A run that has been claimed since makes the handover out of date.
+  const isCurrent = store.revisionOf(keys.record) < revision
+  const wasQueued = store.revisionOf(candidate) < revision
+  const isInherited = earlierSince !== undefined && earlierSince <= since
+  return isCurrent && (wasQueued || isInherited) ? Math.min(since, clock.now()) : undefined
 }
