@@ -12,7 +12,7 @@ export interface NameClaim {
   readonly replaced: AbortSignal | undefined
   /** Resolves when the jobs that this one replaces have ended. Undefined if there are none. */
   readonly earlier: Promise<unknown> | undefined
-  /** The wall-clock time at which the first job of this series of replacements started, if any. */
+  /** When the first job of this series of replacements started. Undefined if this job replaces none. */
   readonly earlierSince: number | undefined
   /** Whether an earlier job of this name goes on beside this one. */
   readonly isDuplicate: boolean

@@ -92,7 +92,9 @@ export class ScheduleLeader {
     const { rule, clock } = this.#context
     this.#freeSince = (await this.#runner.resume()) ?? this.#freeSince ?? clock.now()
     if (this.#signal.aborted) return undefined
-    const now = this.#freeSince
+    // What the history counts as skipped must not run, whichever leader has counted it.
+    const { skippedUntil = this.#freeSince } = this.#store.readHistory()
+    const now = Math.max(this.#freeSince, Math.min(skippedUntil, clock.now()))
     let record = readRecord(this.#context)
     // A new schedule has missed nothing, but its date may have passed during the election.
     const { last = 'once' in rule ? Math.min(now, rule.once - 1) : now } = record

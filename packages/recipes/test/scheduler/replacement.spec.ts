@@ -1,5 +1,8 @@
 /** Schedulers that replace each other on a shared peer, as they do when a module is reloaded. */
 import assert from 'node:assert/strict'
+import { scheduleStatus } from '../../src/index.ts'
+import { candidatesOf } from '../../src/scheduler/candidates.ts'
+import { keysOf } from '../../src/scheduler/keys.ts'
 import { startScheduler } from '../../src/scheduler/scheduler.ts'
 import { collectWarnings, settled, startCluster } from '../support/calls.ts'
 import type { PeerRun, SimulatedCluster } from '../support/cluster.ts'
@@ -7,6 +10,7 @@ import { overlaid } from '../support/overridden-peer.ts'
 import { pauseIn } from '../support/pause.ts'
 
 const every = 2_000
+const keys = keysOf('report')
 
 describe('a scheduler that replaces another', function () {
   this.timeout(60_000)
@@ -28,16 +32,20 @@ describe('a scheduler that replaces another', function () {
   })
 
   /** Starts the next version of the job. */
-  function load(index = 0) {
+  function load({ index = 0, schedule = { every }, durationMs = 0 } = {}) {
     const replica = replicas[index] ?? assert.fail()
     const { jobs } = replica.peer
     const time = overlaid(jobs.time, { dateNow: now })
     const peer = overlaid(replica.peer, { jobs: overlaid(jobs, { isShared: true, time }) })
     const version = ++versions
+    const wait = pauseIn(replica)
     return startScheduler(peer, 'report', {
-      schedule: { every },
-      run: ({ at }) => runs.push({ at: +at, version }),
-      clock: { now, wait: pauseIn(replica) },
+      schedule,
+      async run({ at }) {
+        runs.push({ at: +at, version })
+        if (durationMs > 0) await wait(durationMs)
+      },
+      clock: { now, wait },
     })
   }
 
@@ -54,6 +62,18 @@ describe('a scheduler that replaces another', function () {
     await afterNextRun()
     assert.deepEqual(runs.slice(length), [expected])
     assert.deepEqual(warnings, [])
+  }
+
+  /** Takes the schedule from its leader, without a handover. */
+  async function deposeLeader(): Promise<void> {
+    const { state } = replicas[0]?.peer ?? assert.fail()
+    await settled(cluster, state.delete(candidatesOf(state.local, keys)[0]?.path ?? assert.fail()))
+    await cluster.run(100)
+  }
+
+  function outcomesOf(at: number): string[] {
+    const { history } = scheduleStatus(replicas[0]?.peer ?? assert.fail(), 'report')
+    return history.filter((entry) => +entry.at === at).map(({ outcome }) => outcome)
   }
 
   it('runs an occurrence that falls due during the replacement', async () => {
@@ -91,17 +111,58 @@ describe('a scheduler that replaces another', function () {
   }
 
   it('takes over from a peer that hands the schedule to the replaced one', async () => {
-    const leader = load(1)
+    const leader = load({ index: 1 })
     await afterNextRun()
     load()
     const at = await afterNextRun()
     offsetMs += at + 300 - now()
     void leader.stop()
     const { local } = replicas[1]?.peer.state ?? assert.fail()
-    const handover = '/recipes/schedule-runs/report/handover'
-    await cluster.until('it is handed over', () => local.get(handover) !== undefined)
+    await cluster.until('it is handed over', () => local.get(keys.handover) !== undefined)
     load()
     await expectNextRun({ at, version: 3 })
+  })
+
+  it('applies a changed schedule only from its own start', async () => {
+    load()
+    const at = await afterNextRun()
+    offsetMs += at + 900 - now()
+    const reloadedAt = now()
+    load({ schedule: { every: 300 } })
+    await afterNextRun()
+    assert.deepEqual(runs[1], { at: Math.ceil(reloadedAt / 300) * 300, version: 2 })
+  })
+
+  it('does not run an occurrence that it skipped during the late run before it', async () => {
+    load({ durationMs: 500 })
+    const at = await afterNextRun()
+    offsetMs += at + every - 300 - now()
+    load({ durationMs: 500 })
+    await cluster.run(every)
+    assert.deepEqual([outcomesOf(at), outcomesOf(at + every)], [['succeeded'], ['skipped']])
+  })
+
+  it('does not run an occurrence that another leader has skipped since', async () => {
+    load()
+    const at = await afterNextRun()
+    load()
+    await cluster.run(100)
+    load({ index: 1 })
+    await cluster.run(100)
+    offsetMs += at + 300 - now()
+    await deposeLeader()
+    await deposeLeader()
+    assert.deepEqual(outcomesOf(at), ['skipped'])
+  })
+
+  it('does not use the handover again after a run', async () => {
+    load()
+    await afterNextRun()
+    load()
+    const at = await afterNextRun()
+    offsetMs += at + 300 - now()
+    await deposeLeader()
+    assert.deepEqual(outcomesOf(at), ['skipped'])
   })
 
   it('does not run what fell due after the last scheduler had stopped', async () => {

@@ -7,13 +7,14 @@
  *
  * A candidate that enters the queue after the handover does not go on from there, because the
  * schedule may have been without a peer in between. The exception is a scheduler that replaces one
- * which its peer already had at that time.
+ * which its peer already had at the stored time.
  */
 import type { Json } from 'quorate'
 import { encodeJson } from '../../values/json.ts'
 import { candidatesOf } from '../candidates.ts'
 import type { ScheduleContext } from '../context.ts'
 import { type Handover, readHandover } from '../keys.ts'
+import { readRecord } from '../record.ts'
 import type { ScheduleStore } from '../runs/store.ts'
 
 /** A handover that takes longer is an outage, for which `catchUp` decides. */
@@ -42,10 +43,11 @@ export function isPassingThrough({ peer, keys }: ScheduleContext, candidate: str
 
 /** Returns the time from which this candidate goes on, if the schedule was handed over to it. */
 export function handedOverAt(
-  { peer, keys, clock, earlierSince }: ScheduleContext,
+  context: ScheduleContext,
   store: ScheduleStore,
   candidate: string,
 ): number | undefined {
+  const { peer, keys, clock, rule, startedAt, earlierSince } = context
   const since = readHandover(peer.state.local, keys)?.since
   if (since === undefined || clock.now() - since > maxHandoverMs) return undefined
   const revision = store.revisionOf(keys.handover)
@@ -53,5 +55,8 @@ export function handedOverAt(
   const isCurrent = store.revisionOf(keys.record) < revision
   const wasQueued = store.revisionOf(candidate) < revision
   const isInherited = earlierSince !== undefined && earlierSince <= since
-  return isCurrent && (wasQueued || isInherited) ? Math.min(since, clock.now()) : undefined
+  if (!isCurrent || !(wasQueued || isInherited)) return undefined
+  // The times of a changed schedule were not due before its scheduler started.
+  const from = readRecord(context).inForce === rule ? since : Math.max(since, startedAt)
+  return Math.min(from, clock.now())
 }
