@@ -6,7 +6,7 @@ import { uniqueCluster } from '@quorate/test-support/peers'
 import { until } from '@quorate/test-support/until'
 import { exampleStarter } from '../examples/example-process.ts'
 import { freePort } from '../integration/kubernetes/free-port.ts'
-import { buildExample, withoutTelemetry } from './project.ts'
+import { buildExample, installExample, run, withoutTelemetry } from './project.ts'
 import { count, stopDuringReport, visit } from './replicas.ts'
 
 describe('the Next.js example', function () {
@@ -64,4 +64,37 @@ describe('the Next.js example', function () {
     await until('the edited job has run twice', hasEditRun, 60_000)
     assert.doesNotMatch(server.output, /Edited report.*Report sent|Warning/s)
   })
+})
+
+describe('a Next.js application that bundles the package', function () {
+  this.timeout(600_000)
+  const start = exampleStarter()
+  let project: string
+
+  before(async () => {
+    project = await installExample('next', 'next-bundled')
+    writeFileSync(join(project, 'next.config.js'), 'export default {}')
+    // A worker thread needs `serverExternalPackages`.
+    const file = join(project, 'lib/peer.js')
+    writeFileSync(file, readFileSync(file, 'utf8').replace('worker: true', 'worker: false'))
+  })
+
+  for (const bundler of ['turbopack', 'webpack']) {
+    it(`forms a cluster, finishes its report after SIGTERM, and leaves, with ${bundler}`, async () => {
+      await run(project, 'run', 'build', '--', `--${bundler}`)
+      const program = join(project, 'node_modules/next/dist/bin/next')
+      const env = { ...withoutTelemetry, CLUSTER: uniqueCluster('next') }
+      const startServer = async () =>
+        start(
+          { program, env, cwd: project },
+          'start',
+          '-H',
+          '127.0.0.1',
+          '-p',
+          `${await freePort()}`,
+        )
+      const replicas = [await startServer(), await startServer()]
+      assert.deepEqual(await stopDuringReport(env.CLUSTER, replicas), { code: 143, signal: null })
+    })
+  }
 })

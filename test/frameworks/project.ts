@@ -32,18 +32,25 @@ async function folderOf(name: string): Promise<string> {
   return folder
 }
 
-function run(cwd: string, ...args: string[]): Promise<void> {
+/** Runs npm in a project. */
+export function run(cwd: string, ...args: string[]): Promise<void> {
   return npm(args, { cwd, node: process.execPath, env: withoutTelemetry })
 }
 
 /** Installs and builds a copy of an example, as its README says. Returns the folder. */
 export async function buildExample(name: string): Promise<string> {
-  const folder = await folderOf(name)
+  const folder = await installExample(name, name)
+  await run(folder, 'run', 'build')
+  return folder
+}
+
+/** Installs a copy of an example in a folder of the name `copy`. Returns the folder. */
+export async function installExample(name: string, copy: string): Promise<string> {
+  const folder = await folderOf(copy)
   const generated = ['node_modules', '.next', 'dist', 'package-lock.json']
   const filter = (path: string) => !generated.includes(basename(path))
   cpSync(join(root, 'examples', name), folder, { recursive: true, filter })
   await run(folder, 'install', '--no-audit', '--no-fund', '--prefer-offline')
-  await run(folder, 'run', 'build')
   return folder
 }
 

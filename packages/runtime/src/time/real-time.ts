@@ -22,20 +22,33 @@ export const dateNow: () => number = realDateNow()
 /** The real `process.hrtime.bigint()`. */
 export const hrtimeNs: () => bigint = unwrapped(process.hrtime, 'hrtime').bigint
 
-export const { setTimeout, clearTimeout, setInterval, clearInterval, setImmediate } = areReal(
-  timers,
-  ['setTimeout', 'clearTimeout', 'setInterval', 'clearInterval', 'setImmediate'],
-)
+const realTimers = areReal(timers, [
+  'setTimeout',
+  'clearTimeout',
+  'setInterval',
+  'clearInterval',
+  'setImmediate',
+])
   ? timers
   : schedulerTimers
 
-/** The real `setTimeout` and `setImmediate` of `node:timers/promises`. */
-export const { setTimeout: delay, setImmediate: nextTurn } = areReal(timerPromises, [
-  'setTimeout',
-  'setImmediate',
-])
+const realPromises = areReal(timerPromises, ['setTimeout', 'setImmediate'])
   ? timerPromises
   : schedulerTimers.promises
+
+// Do not destructure these exports. In the built package, this module assigns them on first use.
+// Turbopack overlooks an assignment by destructuring, and exports `undefined`.
+export const setTimeout = realTimers.setTimeout
+export const clearTimeout = realTimers.clearTimeout
+export const setInterval = realTimers.setInterval
+export const clearInterval = realTimers.clearInterval
+export const setImmediate = realTimers.setImmediate
+
+/** The real `setTimeout` of `node:timers/promises`. */
+export const delay = realPromises.setTimeout
+
+/** The real `setImmediate` of `node:timers/promises`. */
+export const nextTurn = realPromises.setImmediate
 
 const resolved = Promise.resolve()
 
