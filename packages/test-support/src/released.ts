@@ -1,39 +1,31 @@
 /**
- * Provides earlier releases from git history, for tests of upgrades. Node runs their sources
- * directly, with this checkout's third-party libraries.
+ * Provides earlier releases from git history, for tests of upgrades. Each is bundled from its own
+ * sources, with this checkout's third-party libraries.
  */
-import { execFileSync, spawnSync } from 'node:child_process'
-import {
-  cpSync,
-  existsSync,
-  mkdirSync,
-  mkdtempSync,
-  readdirSync,
-  realpathSync,
-  rmSync,
-  symlinkSync,
-} from 'node:fs'
+import { cpSync, existsSync, mkdtempSync, realpathSync, renameSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
-import { dirname, join } from 'node:path'
-import { fileURLToPath, pathToFileURL } from 'node:url'
+import { join } from 'node:path'
+import { pathToFileURL } from 'node:url'
+import { bundleRelease } from '@quorate/tools/releases/bundle-release'
+import { hasCommit, unpackRelease } from '@quorate/tools/releases/unpack'
 
-const commits = { '0.1.0': '2020659', '0.2.0': '82fcc3bd' } as const
+export const commits = { '0.1.0': '2020659', '0.2.0': '82fcc3bd', '0.3.0': '44814967' } as const
 export type Version = keyof typeof commits
 export const versions = Object.keys(commits) as Version[]
 
-const root = fileURLToPath(new URL('../../..', import.meta.url))
-/** 0.1.0 has no `cluster` and no `zookeeper`. */
-const packages = [
-  'kernel',
-  'membership',
-  'election',
-  'replicated-state',
-  'cluster',
-  'zookeeper',
-  'runtime',
-  'quorate',
-  'recipes',
-]
+/** Whether `version` was released before `other`. */
+export function isBefore(version: Version, other: Version): boolean {
+  return versions.indexOf(version) < versions.indexOf(other)
+}
+
+const entryPoints = {
+  quorate: 'quorate/src/index.ts',
+  recipes: 'recipes/src/index.ts',
+  runtime: 'runtime/src/index.ts',
+  command: 'quorate/src/cli/main.ts',
+  'peer-program': 'test-support/src/processes/peer-program.ts',
+  'replica-program': 'test-support/src/processes/replica-program.ts',
+} as const
 
 export interface Released {
   /** The URLs of its entry points, for `import()`. */
@@ -42,79 +34,71 @@ export interface Released {
   readonly runtime: () => string
   /** The `program` of a `PeerProcess` that runs this release. */
   readonly program: () => URL
+  /** The program of a replica of `Replicas`. 0.1.0 has none. */
+  readonly replicaProgram: () => URL
+  /** The program of the `quorate` command. 0.1.0 has none. */
+  readonly command: () => URL
 }
 
 /**
  * Builds the release before the tests of the current `describe`, and deletes it after them. They are
  * skipped if the git history lacks it. The result is usable once they run.
+ *
+ * If `QUORATE_TEST_CACHE` names a directory, all processes share one build in it, and the process
+ * that set the variable deletes it.
  */
 export function useRelease(version: Version): Released {
   let folder = ''
-  before(function () {
+  let ownDirectory: string | undefined
+  before(async function () {
+    this.timeout(120_000)
     const commit = commits[version]
-    if (spawnSync('git', ['cat-file', '-e', `${commit}^{commit}`], { cwd: root }).status !== 0) {
+    if (!hasCommit(commit)) {
       console.log(`    skipped: commit ${commit} is not in this checkout; fetch the full history`)
       this.skip()
     }
-    folder = realpathSync(mkdtempSync(join(tmpdir(), 'quorate-released-')))
-    extract(commit, folder)
-    linkLibraries(folder)
+    let directory = process.env.QUORATE_TEST_CACHE
+    if (!directory) directory = ownDirectory = mkdtempSync(join(tmpdir(), 'quorate-released-'))
+    folder = await builtRelease(version, directory)
   })
   after(() => {
-    if (folder !== '') rmSync(folder, { recursive: true, force: true })
+    if (ownDirectory !== undefined) rmSync(ownDirectory, { recursive: true, force: true })
   })
-  const url = (path: string) => pathToFileURL(join(folder, 'packages', path))
+  const url = (name: keyof typeof entryPoints) => pathToFileURL(join(folder, 'dist', `${name}.js`))
   return {
-    quorate: () => url('quorate/src/index.ts').href,
-    recipes: () => url('recipes/src/index.ts').href,
-    runtime: () => url('runtime/src/index.ts').href,
-    program: () => url('test-support/src/processes/peer-program.ts'),
+    quorate: () => url('quorate').href,
+    recipes: () => url('recipes').href,
+    runtime: () => url('runtime').href,
+    program: () => url('peer-program'),
+    replicaProgram: () => url('replica-program'),
+    command: () => url('command'),
   }
 }
 
-function extract(commit: string, folder: string): void {
-  const git = (...args: string[]) => execFileSync('git', args, { cwd: root, encoding: 'utf8' })
-  const wanted = packages.flatMap((name) => [
-    `packages/${name}/src`,
-    `packages/${name}/package.json`,
-  ])
-  const paths = git('ls-tree', '--name-only', commit, ...wanted)
-    .trim()
-    .split('\n')
-  git('archive', '-o', join(folder, 'release.tar'), commit, ...paths)
-  execFileSync('tar', ['-xf', 'release.tar'], { cwd: folder })
-  // This checkout's peer program then imports the released `quorate`.
-  for (const path of ['src', 'package.json']) {
-    const from = join('packages', 'test-support', path)
-    cpSync(join(root, from), join(folder, from), { recursive: true })
+/**
+ * Returns the release's folder in `directory`, and builds it if it is missing. Several processes may
+ * do so at once: the folder appears only when it is complete, and the first build stays.
+ */
+export async function builtRelease(version: Version, directory: string): Promise<string> {
+  const folder = join(realpathSync(directory), `release-${version}`)
+  if (existsSync(folder)) return folder
+  const draft = mkdtempSync(`${folder}-draft-`)
+  try {
+    await build(version, draft)
+    renameSync(draft, folder)
+  } catch (error) {
+    if (!existsSync(folder)) throw error
+  } finally {
+    rmSync(draft, { recursive: true, force: true })
   }
+  return folder
 }
 
-/** Links the released packages, and every library that one of their successors has installed. */
-function linkLibraries(folder: string): void {
-  const link = (name: string, target: string) => {
-    const path = join(folder, 'node_modules', name)
-    if (existsSync(path)) return
-    mkdirSync(dirname(path), { recursive: true })
-    symlinkSync(realpathSync(target), path, 'junction')
-  }
-  for (const name of packages) {
-    const released = join(folder, 'packages', name)
-    if (existsSync(released)) link(name === 'quorate' ? name : `@quorate/${name}`, released)
-  }
-  for (const name of packages) {
-    const installed = join(root, 'packages', name, 'node_modules')
-    for (const library of librariesIn(installed)) link(library, join(installed, library))
-  }
-}
-
-function librariesIn(directory: string): string[] {
-  if (!existsSync(directory)) return []
-  return readdirSync(directory)
-    .filter((name) => !name.startsWith('.') && name !== '@quorate')
-    .flatMap((name) =>
-      name.startsWith('@')
-        ? readdirSync(join(directory, name)).map((one) => `${name}/${one}`)
-        : [name],
-    )
+async function build(version: Version, folder: string): Promise<void> {
+  unpackRelease(commits[version], folder)
+  // This checkout's programs then import the released `quorate`.
+  cpSync(import.meta.dirname, join(folder, 'packages/test-support/src'), { recursive: true })
+  // The replica imports `quorate/recipes`, which 0.1.0 lacks.
+  const { 'replica-program': _, ...withoutReplica } = entryPoints
+  await bundleRelease(folder, version === '0.1.0' ? withoutReplica : entryPoints)
 }

@@ -57,7 +57,7 @@ describe("bootstrap 'auto' on one host", function () {
     it('a surviving one follows a leader that has made itself the only voter', async () => {
       const current = replicas.start({ priority: 1 })
       await replicas.held()
-      const program = new URL('replica-program.ts', release.program())
+      const program = release.replicaProgram()
       const old = [1, 2, 3, 4].map(() => replicas.start({}, [], program))
       await until('the current release leads', () => current.lastWrite?.isLeader, 60_000)
       await outliveThree([current, ...old])

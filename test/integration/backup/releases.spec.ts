@@ -80,7 +80,7 @@ describe('A backup and 0.2.0', function () {
     await succeed(source, 'backup', file)
     assert.doesNotMatch(await succeed(target, 'restore', file), /Warning/)
     assert.equal(target.state.local.get('/a')?.version, 3)
-    const OLD = fileURLToPath(new URL('cli/main.ts', release.quorate()))
+    const OLD = fileURLToPath(release.command())
     const env = { ...envOf(ofOld), OLD, FILE: file }
     const { code, stderr } = await startScript(env, '"$NODE" "$OLD" restore "$FILE"').done
     assert.equal(code, 0, stderr)

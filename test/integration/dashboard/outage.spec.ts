@@ -3,7 +3,7 @@ import { lock } from '@quorate/recipes'
 import { transport } from '@quorate/test-support/each-transport'
 import { bytes, createPeer, uniqueCluster } from '@quorate/test-support/peers'
 import { PeerProcess } from '@quorate/test-support/processes/peer-process'
-import { useRelease, versions } from '@quorate/test-support/released'
+import { isBefore, useRelease, versions } from '@quorate/test-support/released'
 import { until } from '@quorate/test-support/until'
 import { serveDashboard } from 'quorate/dashboard'
 import { createTestCluster } from 'quorate/testing'
@@ -71,7 +71,8 @@ describe('The dashboard in an outage', function () {
     assert.equal((await overviewWith(dashboard.url, 'stopped')).freshness, 'stale')
   })
 
-  for (const version of versions) {
+  // Later releases answer reports, so their state is known.
+  for (const version of versions.filter((one) => isBefore(one, '0.3.0'))) {
     describe(`beside a survivor of ${version}`, () => {
       const released = useRelease(version)
 

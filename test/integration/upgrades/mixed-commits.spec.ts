@@ -1,13 +1,19 @@
-/** A caller commits by itself only under a leader of this release, and reads see every write. */
+/** A caller commits by itself only under a leader of 0.3.0 or later, and reads see every write. */
 import assert from 'node:assert/strict'
 import { bytes, createPeer, stopAll, text, uniqueCluster } from '@quorate/test-support/peers'
-import { useRelease } from '@quorate/test-support/released'
+import { isBefore, useRelease, type Version, versions } from '@quorate/test-support/released'
 import { until, within } from '@quorate/test-support/until'
 import type { Peer } from 'quorate'
 
-describe('writes and reads in a cluster with a peer of 0.2.0', function () {
-  this.timeout(60_000)
-  const release = useRelease('0.2.0')
+for (const version of versions.filter((one) => one !== '0.1.0')) {
+  describe(`writes and reads in a cluster with a peer of ${version}`, function () {
+    this.timeout(60_000)
+    testCommitsWith(version)
+  })
+}
+
+function testCommitsWith(version: Version): void {
+  const release = useRelease(version)
   const peers: Peer[] = []
 
   afterEach(() => stopAll(peers.splice(0)))
@@ -38,11 +44,11 @@ describe('writes and reads in a cluster with a peer of 0.2.0', function () {
         for (const key of keys) assert.equal(key && text(key.value), value)
       }
       for (let round = 0; round < 20; round++) for (const peer of peers) await writeAndRead(peer)
-      if (role === 'leader') return
+      if (role === 'leader' && isBefore(version, '0.3.0')) return
       await until('the caller has committed by itself', async () => {
         await writeAndRead(caller)
         return (caller.inspect().marks['caller-committed'] ?? 0) > 0
       })
     })
   }
-})
+}

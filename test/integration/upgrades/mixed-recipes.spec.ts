@@ -4,7 +4,7 @@ import { once } from 'node:events'
 import { setImmediate } from 'node:timers/promises'
 import * as current from '@quorate/recipes'
 import { bytes, createPeer, stopAll, text, uniqueCluster } from '@quorate/test-support/peers'
-import { useRelease, type Version, versions } from '@quorate/test-support/released'
+import { isBefore, useRelease, type Version, versions } from '@quorate/test-support/released'
 import { until, within } from '@quorate/test-support/until'
 import type { Peer } from 'quorate'
 
@@ -135,71 +135,118 @@ function testRecipesWith(version: Version): void {
     assert.deepEqual(await open(fresh).count(), { waiting: 0, taken: 0 })
   })
 
-  it('schedules that both releases have at once run each occurrence once, in any order of leaders', async () => {
-    const runs = new Map(['a', 'b', 'c'].map((name) => [name, [] as [number, Side][]]))
-    const candidates = (name: string) => current.scheduleStatus(fresh.peer, name).peers
-    const start = (side: Side) => {
-      const jobs = [...runs].map(([name, list]) =>
-        side.recipes.scheduler(side.peer, name, {
-          schedule: { every: 200 },
-          catchUp: 'all',
-          run: ({ at }) => list.push([at.getTime(), side]),
-        }),
-      )
-      return () => Promise.all(jobs.map((job) => job.stop()))
-    }
-    let stopLeader = start(old)
-    for (const [leader, next] of [
-      [old, fresh],
-      [fresh, old],
-      [old, fresh],
-    ] as const) {
-      const leads = () => [...runs.values()].every((list) => list.at(-1)?.[1] === leader)
-      await until('the leader runs all', leads)
-      const stopNext = start(next)
-      await until('both are candidates', () => [...runs.keys()].every((n) => candidates(n) === 2))
-      // This is long enough for a plan, which must not move a schedule between the releases.
-      const wanted = (runs.get('a')?.length ?? 0) + 4
-      await until('it goes on', () => (runs.get('a')?.length ?? 0) >= wanted)
-      assert(leads())
-      const triggered = leader === old && current.triggerSchedule(fresh.peer, 'a')
-      if (triggered) await assert.rejects(triggered, { code: 'ERR_QUORATE_NO_SCHEDULER' })
+  // Before 0.3.0, a schedule stays with its leader, and has no attempts and no trigger.
+  if (isBefore(version, '0.3.0')) {
+    it('schedules that both releases have at once run each occurrence once, in any order of leaders', async () => {
+      const runs = new Map(['a', 'b', 'c'].map((name) => [name, [] as [number, Side][]]))
+      const candidates = (name: string) => current.scheduleStatus(fresh.peer, name).peers
+      const start = (side: Side) => {
+        const jobs = [...runs].map(([name, list]) =>
+          side.recipes.scheduler(side.peer, name, {
+            schedule: { every: 200 },
+            catchUp: 'all',
+            run: ({ at }) => list.push([at.getTime(), side]),
+          }),
+        )
+        return () => Promise.all(jobs.map((job) => job.stop()))
+      }
+      let stopLeader = start(old)
+      for (const [leader, next] of [
+        [old, fresh],
+        [fresh, old],
+        [old, fresh],
+      ] as const) {
+        const leads = () => [...runs.values()].every((list) => list.at(-1)?.[1] === leader)
+        await until('the leader runs all', leads)
+        const stopNext = start(next)
+        await until('both are candidates', () => [...runs.keys()].every((n) => candidates(n) === 2))
+        // This is long enough for a plan, which must not move a schedule between the releases.
+        const wanted = (runs.get('a')?.length ?? 0) + 4
+        await until('it goes on', () => (runs.get('a')?.length ?? 0) >= wanted)
+        assert(leads())
+        const triggered = leader === old && current.triggerSchedule(fresh.peer, 'a')
+        if (triggered) await assert.rejects(triggered, { code: 'ERR_QUORATE_NO_SCHEDULER' })
+        await stopLeader()
+        stopLeader = stopNext
+      }
       await stopLeader()
-      stopLeader = stopNext
-    }
-    await stopLeader()
-    for (const list of runs.values()) {
-      const times = list.map(([at]) => at - (list[0]?.[0] ?? 0))
-      assert.deepEqual(
-        times,
-        [...times.keys()].map((i) => 200 * i),
-      )
-    }
-  })
-
-  it('a run that was cut off is recorded, but not repeated after the old release ran later ones', async () => {
-    const attempts: number[] = []
-    const schedule = { every: 200 }
-    const cutOff = current.scheduler(fresh.peer, 'cut', {
-      schedule,
-      attempts: 2,
-      async run({ attempt, signal }) {
-        if (attempts.push(attempt) === 1) await once(signal, 'abort')
-      },
+      for (const list of runs.values()) {
+        const times = list.map(([at]) => at - (list[0]?.[0] ?? 0))
+        assert.deepEqual(
+          times,
+          [...times.keys()].map((i) => 200 * i),
+        )
+      }
     })
-    await until('it runs', () => attempts.length > 0)
-    let oldRuns = 0
-    const next = old.recipes.scheduler(old.peer, 'cut', { schedule, run: () => oldRuns++ })
-    const status = () => current.scheduleStatus(fresh.peer, 'cut')
-    await until('the old release waits', () => status().peers === 2)
-    await current.leaderElection(fresh.peer, 'schedules/cut').forceResign()
-    await until('the old release runs', () => oldRuns > 0)
-    await next.stop()
-    await until('the new release runs again', () => attempts.length > 1)
-    await cutOff.stop()
-    assert(attempts.every((attempt) => attempt === 1))
-    assert.equal(status().history.filter(({ outcome }) => outcome === 'interrupted').length, 1)
-  })
+
+    it('a run that was cut off is recorded, but not repeated after the old release ran later ones', async () => {
+      const attempts: number[] = []
+      const schedule = { every: 200 }
+      const cutOff = current.scheduler(fresh.peer, 'cut', {
+        schedule,
+        attempts: 2,
+        async run({ attempt, signal }) {
+          if (attempts.push(attempt) === 1) await once(signal, 'abort')
+        },
+      })
+      await until('it runs', () => attempts.length > 0)
+      let oldRuns = 0
+      const next = old.recipes.scheduler(old.peer, 'cut', { schedule, run: () => oldRuns++ })
+      const status = () => current.scheduleStatus(fresh.peer, 'cut')
+      await until('the old release waits', () => status().peers === 2)
+      await current.leaderElection(fresh.peer, 'schedules/cut').forceResign()
+      await until('the old release runs', () => oldRuns > 0)
+      await next.stop()
+      await until('the new release runs again', () => attempts.length > 1)
+      await cutOff.stop()
+      assert(attempts.every((attempt) => attempt === 1))
+      assert.equal(status().history.filter(({ outcome }) => outcome === 'interrupted').length, 1)
+    })
+  } else {
+    it('schedules that both releases have spread over both, and run each occurrence once', async () => {
+      const runs = new Map(['a', 'b', 'c', 'd'].map((name) => [name, [] as [number, Side][]]))
+      const jobs = [old, fresh].flatMap((side) =>
+        [...runs].map(([name, list]) =>
+          side.recipes.scheduler(side.peer, name, {
+            schedule: { every: 200 },
+            catchUp: 'all',
+            run: ({ at }) => list.push([at.getTime(), side]),
+          }),
+        ),
+      )
+      const ledBy = (side: Side) => [...runs.values()].filter((list) => list.at(-1)?.[1] === side)
+      try {
+        const isEven = () => ledBy(old).length === 2 && ledBy(fresh).length === 2
+        await until('each release runs two', isEven, 30_000)
+      } finally {
+        await Promise.all(jobs.map((job) => job.stop()))
+      }
+      for (const list of runs.values()) {
+        const times = list.map(([at]) => at - (list[0]?.[0] ?? 0))
+        assert.deepEqual(
+          times,
+          [...times.keys()].map((i) => 200 * i),
+        )
+      }
+    })
+
+    it('a schedule of either release is triggered by the other', async () => {
+      for (const [owner, caller] of [
+        [old, fresh],
+        [fresh, old],
+      ] as const) {
+        const name = `yearly-${owner.peer.id}`
+        let runs = 0
+        const options = { schedule: { every: 365 * 86_400_000 }, run: () => runs++ }
+        await using _scheduler = owner.recipes.scheduler(owner.peer, name, options)
+        const status = () => caller.recipes.scheduleStatus(caller.peer, name)
+        await until('the caller knows the schedule', () => status().peers === 1)
+        await caller.recipes.triggerSchedule(caller.peer, name)
+        await until('the caller sees the run', () => status().history[0]?.outcome === 'succeeded')
+        assert.equal(runs, 1)
+      }
+    })
+  }
 
   it('a schedule passes from one release to the other and back, with each run once', async () => {
     const runs: number[] = []

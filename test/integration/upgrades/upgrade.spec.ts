@@ -1,6 +1,6 @@
-/** Upgrades a running cluster from the real code of 0.1.0 and 0.2.0, one process at a time. */
+/** Upgrades a running cluster from the real code of 0.1.0, one process at a time. */
 import assert from 'node:assert/strict'
-import { existsSync, mkdtempSync, rmSync } from 'node:fs'
+import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { bytes, createPeer, text, uniqueCluster } from '@quorate/test-support/peers'
@@ -88,78 +88,5 @@ describe('an upgrade from 0.1.0', function () {
       assert.equal(await late.ask('isLeader'), false)
       assert.deepEqual(await late.ask('stop'), { escaped: [] })
     })
-  }
-})
-
-describe('an upgrade from 0.2.0', function () {
-  this.timeout(180_000)
-  const release = useRelease('0.2.0')
-
-  it('leaves a directory that 0.2.0 refuses after a kill, and opens whole after a stop', async function () {
-    const directory = mkdtempSync(join(tmpdir(), 'quorate-upgrade-'))
-    const options = {
-      cluster: uniqueCluster('journal'),
-      bootstrap: { expect: 1 },
-      storage: { directory },
-    }
-    const processes: PeerProcess[] = []
-    const start = async (program?: URL) => {
-      const started = await PeerProcess.start(options, [], program)
-      processes.push(started)
-      await within('it is ready', started.ask('ready'), 30_000)
-      return started
-    }
-    try {
-      const killed = await start()
-      for (let i = 0; i < 10; i++) await killed.ask('state.set', `/keys/${i}`, bytes('a'))
-      await killed.kill()
-      // Without direct I/O there is no journal, and the format never changes.
-      if (!existsSync(join(directory, 'store', 'journal'))) this.skip()
-
-      const refused = new PeerProcess(options, [], release.program())
-      processes.push(refused)
-      const { code, message } = await until('it is refused', () => refused.refusal, 30_000)
-      assert.equal(code, 'ERR_QUORATE_STORAGE')
-      assert.match(message, /format 6/)
-
-      const stopped = await start()
-      await stopped.ask('state.set', '/keys/10', bytes('a'))
-      await stopped.stop()
-      const back = await start(release.program())
-      const { names } = await back.ask<{ names: string[] }>('state.children', '/keys')
-      assert.deepEqual([back.id, names.length], [killed.id, 11])
-    } finally {
-      await Promise.all(processes.map((one) => one.kill()))
-      rmSync(directory, { recursive: true, force: true })
-    }
-  })
-
-  it("in memory with 'auto' and a list of replicas keeps every write and a held lock", async () => {
-    const setup = { store: 'in memory', bootstrap: 'auto', hasList: true } as const
-    await using cluster = await RollingUpgrade.start(release, setup)
-    const { epoch } = cluster.client.state.cursor
-    await cluster.upgradeAll(async () => {})
-    assert.equal(cluster.client.state.cursor.epoch, epoch)
-    await cluster.assertNothingLost()
-  })
-
-  for (const bootstrap of [{ expect: 3 }, 'auto'] as const) {
-    for (const store of stores) {
-      const title = `${store} with ${bootstrap === 'auto' ? "'auto'" : 'expect'}`
-      it(`${title} keeps every write and a held lock, and reconfigures meanwhile`, async () => {
-        await using cluster = await RollingUpgrade.start(release, { store, bootstrap })
-        const { client } = cluster
-        await cluster.upgradeAll(async (leaving) => {
-          // A new process leads by now, so the last old one applies what that leader wrote.
-          if (leaving.name !== 'peer3') return
-          await client.reconfigure({ limits: { transactionSteps: 200 } })
-          await leaving.ask('state.sync')
-          const { settings } = await leaving.ask<ReturnType<Peer['inspect']>>('inspect')
-          assert.equal(settings.limits.transactionSteps, 200)
-        })
-        assert.equal(client.inspect().settings.limits.transactionSteps, 200)
-        await cluster.assertNothingLost()
-      })
-    }
   }
 })

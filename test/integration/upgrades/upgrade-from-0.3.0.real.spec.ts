@@ -1,0 +1,42 @@
+/** Upgrades a running cluster from the real code of 0.3.0, one process at a time. */
+import assert from 'node:assert/strict'
+import { mkdtempSync, rmSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { bytes, uniqueCluster } from '@quorate/test-support/peers'
+import { PeerProcess } from '@quorate/test-support/processes/peer-process'
+import { useRelease } from '@quorate/test-support/released'
+import { within } from '@quorate/test-support/until'
+import { testRollingUpgrades } from './rolling-upgrade-tests.ts'
+
+describe('an upgrade from 0.3.0', function () {
+  this.timeout(180_000)
+  const release = useRelease('0.3.0')
+
+  it('lets each release open the directory of the other after a kill, with the newest feature', async () => {
+    const directory = mkdtempSync(join(tmpdir(), 'quorate-upgrade-'))
+    const options = {
+      cluster: uniqueCluster('journal'),
+      bootstrap: { expect: 1 },
+      storage: { directory },
+    }
+    const processes: PeerProcess[] = []
+    try {
+      for (const [run, program] of [release.program(), undefined, release.program()].entries()) {
+        const peer = await PeerProcess.start(options, [], program)
+        processes.push(peer)
+        await within('it is ready', peer.ask('ready'), 30_000)
+        assert.equal(await peer.ask('features.enable', 'zookeeper-2'), true)
+        for (let i = 0; i < 10; i++) await peer.ask('state.set', `/keys/${run}-${i}`, bytes('a'))
+        const { names } = await peer.ask<{ names: string[] }>('state.children', '/keys')
+        assert.deepEqual([peer.id, names.length], [processes[0]?.id, 10 * (run + 1)])
+        await peer.kill()
+      }
+    } finally {
+      await Promise.all(processes.map((one) => one.kill()))
+      rmSync(directory, { recursive: true, force: true })
+    }
+  })
+
+  testRollingUpgrades(release)
+})
