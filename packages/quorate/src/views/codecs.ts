@@ -1,6 +1,6 @@
 /** Converts between the bytes of a key and text or JSON. Every error names the key's path. */
 import { QuorateError } from '@quorate/kernel'
-import { stringifyJson } from './json-text.ts'
+import { stringifyKeyJson } from './json-text.ts'
 
 export interface Codec {
   /** @throws QuorateError ERR_QUORATE_VALUE */
@@ -38,7 +38,7 @@ export const textCodec: Codec = {
 export const jsonCodec: Codec = {
   encode(path, value) {
     try {
-      return encoder.encode(stringifyJson(value))
+      return encoder.encode(stringifyKeyJson(value))
     } catch (cause) {
       const why = cause instanceof Error ? `: ${cause.message}` : ''
       throw valueError(path, `cannot be stored as JSON${why}`, { cause })

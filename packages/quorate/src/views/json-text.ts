@@ -2,20 +2,25 @@
 import { types } from 'node:util'
 
 /**
- * Like `JSON.stringify`, but throws where that would silently lose data: for `NaN`, an infinity, an
- * invalid `Date`, a `Map`, `Set`, `Promise` or `RegExp`, binary data, and an `Error` without fields.
- * An object's own `toJSON` is respected, except a `Buffer`'s.
+ * Like `JSON.stringify`, but throws where that would silently lose data: for `NaN`, an infinity, a
+ * `Map`, `Set`, `Promise`, `RegExp`, `ArrayBuffer` or `DataView`, and an `Error` without fields.
+ * An object's own `toJSON` is respected, so a `Buffer` becomes `{ type: 'Buffer', data }`.
  *
  * @throws TypeError, whose message names the field
  */
 export function stringifyJson(value: unknown): string {
-  const text: string | undefined = JSON.stringify(value, refuseLoss)
-  if (text === undefined) throw new TypeError(`got ${typeof value}`)
-  return text
+  return stringifyWithout(lossyTypes, value)
 }
 
-/** These also recognise the objects of another realm, such as a Jest test's. */
-const lossyTypes = Object.entries({
+/** Like `stringifyJson`, but also refuses a plain `Uint8Array`: bytes belong in `state.set`. */
+export function stringifyKeyJson(value: unknown): string {
+  return stringifyWithout(refusedInKeys, value)
+}
+
+/** The checks also recognise the objects of another realm, such as a Jest test's. */
+type TypeChecks = readonly (readonly [name: string, isOfType: (value: object) => boolean])[]
+
+const lossyTypes: TypeChecks = Object.entries({
   Map: types.isMap,
   Set: types.isSet,
   WeakMap: types.isWeakMap,
@@ -23,24 +28,27 @@ const lossyTypes = Object.entries({
   Promise: types.isPromise,
   RegExp: types.isRegExp,
   ArrayBuffer: types.isAnyArrayBuffer,
-  Uint8Array: types.isUint8Array,
-  'binary data': ArrayBuffer.isView,
-  Error: (value: unknown) => types.isNativeError(value) && Object.keys(value).length === 0,
+  DataView: types.isDataView,
+  Error: (value: object) => types.isNativeError(value) && Object.keys(value).length === 0,
 })
 
-/** A replacer gets `value` after its `toJSON`, so it reads the original from the parent. */
-function refuseLoss(this: Record<string, unknown>, field: string, value: unknown): unknown {
-  const lost = lostIn(value, () => this[field])
-  if (lost === undefined) return value
-  const where = field === '' ? '' : ` in the field ${JSON.stringify(field)}`
-  throw new TypeError(`JSON has no ${lost}${where}`)
+const refusedInKeys: TypeChecks = [...lossyTypes, ['Uint8Array', types.isUint8Array]]
+
+function stringifyWithout(refused: TypeChecks, whole: unknown): string {
+  // A replacer gets each value after its `toJSON`.
+  const text: string | undefined = JSON.stringify(whole, (field, value: unknown) => {
+    const name = refusedName(refused, value)
+    if (name === undefined) return value
+    const where = field === '' ? '' : ` in the field ${JSON.stringify(field)}`
+    throw new TypeError(`JSON has no ${name}${where}`)
+  })
+  if (text === undefined) throw new TypeError(`got ${typeof whole}`)
+  return text
 }
 
-function lostIn(value: unknown, original: () => unknown): string | undefined {
+function refusedName(refused: TypeChecks, value: unknown): string | undefined {
   if (typeof value === 'number') return Number.isFinite(value) ? undefined : `${value}`
-  if (value === null) return types.isDate(original()) ? 'invalid Date' : undefined
-  if (typeof value !== 'object' || Array.isArray(value)) return undefined
-  if ('type' in value && value.type === 'Buffer' && Buffer.isBuffer(original())) return 'Buffer'
+  if (typeof value !== 'object' || value === null || Array.isArray(value)) return undefined
   if (Object.getPrototypeOf(value) === Object.prototype) return undefined
-  return lossyTypes.find(([, isOfType]) => isOfType(value))?.[0]
+  return refused.find(([, isOfType]) => isOfType(value))?.[0]
 }

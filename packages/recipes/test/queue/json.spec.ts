@@ -1,4 +1,4 @@
-/** `queue.json` and `state.json` refuse the same values: those that JSON would lose. */
+/** `queue.json` and `state.json` refuse the values that JSON would lose, and store the others. */
 import assert from 'node:assert/strict'
 import { runInNewContext } from 'node:vm'
 import { queue } from '@quorate/recipes'
@@ -19,17 +19,18 @@ const refused = {
   Infinity: Number.POSITIVE_INFINITY,
   Promise: Promise.resolve(1),
   ArrayBuffer: new ArrayBuffer(1),
-  Uint8Array: new Uint8Array([1]),
-  Buffer: Buffer.from('a'),
-  Float32Array: new Float32Array([1]),
+  DataView: new DataView(new ArrayBuffer(1)),
+  'Float32Array with NaN': new Float32Array([Number.NaN]),
   Error: new Error('lost'),
   RegExp: /a/,
-  'invalid Date': new Date('?'),
   bigint: 1n,
 }
 
 const kept = {
   Date: new Date(0),
+  'invalid Date': new Date('?'),
+  Buffer: Buffer.from('a'),
+  Float32Array: new Float32Array([1]),
   URL: new URL('https://example.com/'),
   'class with toJSON': new Tags(['a']),
   'missing field': { a: 1, b: undefined },
@@ -71,11 +72,20 @@ describe('JSON values', () => {
     }
 
     it(`${view} names the field and its type`, async () => {
-      await assert.rejects(roundTrip({ file: Buffer.from('a') }), /no Buffer in the field "file"/)
+      await assert.rejects(
+        roundTrip({ file: new ArrayBuffer(1) }),
+        /no ArrayBuffer in the field "file"/,
+      )
     })
 
     it(`${view} stores other values as JSON.stringify does`, async () => {
       assert.deepEqual(await roundTrip(kept), JSON.parse(JSON.stringify(kept)))
     })
   }
+
+  it('state.json refuses a plain Uint8Array, and queue.json stores its numbers', async () => {
+    const value = { key: Uint8Array.of(7, 8) }
+    await assert.rejects(roundTrips['state.json'](value), /no Uint8Array in the field "key"/)
+    assert.deepEqual(await roundTrips['queue.json'](value), { key: { 0: 7, 1: 8 } })
+  })
 })
