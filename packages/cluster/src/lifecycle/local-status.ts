@@ -155,6 +155,16 @@ export class LocalStatus {
     }))
   }
 
+  /** @deprecated Use `bootstrapInputs`. This is its name and its result in 0.1.0. */
+  foundings(
+    members: readonly Member[],
+  ): { room: 'founding'; input: { type: 'heard-founded'; foundingId: string } }[] {
+    return [...this.#clustersOf(members).keys()].map((foundingId) => ({
+      room: 'founding',
+      input: { type: 'heard-founded', foundingId },
+    }))
+  }
+
   /**
    * Returns a warning if another cluster has the same name (clusters never merge), or if a peer has
    * a different `expect`. Each conflict is reported once.
@@ -288,6 +298,11 @@ export class LocalStatus {
   hasBootstrapPeers(members: readonly Member[]): boolean {
     const expect = this.#expect ?? 1
     return expect > 1 && this.candidates(members).peers.length >= expect
+  }
+
+  /** @deprecated Use `hasBootstrapPeers`. This is its name in 0.1.0. */
+  hasFounders(members: readonly Member[]): boolean {
+    return this.hasBootstrapPeers(members)
   }
 
   #waitingPeers(members: readonly Member[]): Member[] {

@@ -47,6 +47,16 @@ describe('local status', () => {
     assert.equal(localStatus.clusterId, first)
   })
 
+  it('still has the methods of 0.1.0, with their results', () => {
+    const localStatus = new LocalStatus('me', 3, own)
+    assert.deepEqual(localStatus.foundings([member('a', first)]), [
+      { room: 'founding', input: { type: 'heard-founded', foundingId: first } },
+    ])
+    const waiting = [member('a', undefined), member('b', undefined)]
+    assert.equal(localStatus.hasFounders(waiting), true)
+    assert.equal(localStatus.hasFounders(waiting.slice(1)), false)
+  })
+
   it('stops joining a cluster whose voters are gone before its log arrives, and joins the next', () => {
     const localStatus = new LocalStatus('me', undefined, own)
     localStatus.adopt([member('a', first)])
