@@ -1,0 +1,74 @@
+/**
+ * Records what a release added to the public surface, from the code of its commit:
+ *
+ *     node packages/tools/src/run.js test/repo/compatibility/record.ts VERSION
+ */
+import { execFileSync } from 'node:child_process'
+import { existsSync, mkdtempSync, realpathSync, rmSync, writeFileSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { commits, isBefore, versions } from '@quorate/test-support/released'
+import { command } from '@quorate/tools/command'
+import { unpackRelease } from '@quorate/tools/releases/unpack'
+import { errorCodesIn } from './error-codes.ts'
+import { ExportedNames, entryPointsIn } from './exported-names.ts'
+import { type Probed, probe } from './probe.ts'
+import { type ReleaseRecord, recordOf, recordPath } from './records.ts'
+
+async function surfaceOf(checkout: string): Promise<ReleaseRecord> {
+  const entryPoints = [...entryPointsIn(checkout)]
+  using exported = new ExportedNames(entryPoints.map(([, file]) => file))
+  const names = Object.fromEntries(entryPoints.map(([name, file]) => [name, exported.list(file)]))
+  return { names, errorCodes: errorCodesIn(checkout), ...(await probed(checkout)) }
+}
+
+async function probed(checkout: string): Promise<Probed> {
+  const protocol = join(checkout, 'packages/quorate/src/dashboard/protocol.ts')
+  // 0.1.0 has no dashboard and no command.
+  if (!existsSync(protocol)) return { command: [], routes: [] }
+  using exported = new ExportedNames([protocol])
+  const declared = (pattern: RegExp): string[] =>
+    exported.list(protocol).flatMap((name) => pattern.exec(name)?.[1] ?? [])
+  const routes = [
+    'GET /',
+    'HEAD /',
+    ...declared(/^type Views\.([^.]+)$/).map((view) => `GET /?view=${view}`),
+    ...declared(/^type Action\.type\.'(.+)'$/).map((type) => `POST / ${type}`),
+  ]
+  const result = await probe(checkout, routes)
+  const silent = routes.filter((route) => !result.routes.includes(route))
+  if (silent.length > 0) throw new Error(`the dashboard declares but does not answer ${silent}`)
+  return result
+}
+
+function additions(surface: ReleaseRecord, earlier: readonly ReleaseRecord[]): ReleaseRecord {
+  const added = (listOf: (record: ReleaseRecord) => readonly string[] | undefined): string[] => {
+    const known = new Set(earlier.flatMap((record) => listOf(record) ?? []))
+    return (listOf(surface) ?? []).filter((one) => !known.has(one))
+  }
+  const names = Object.keys(surface.names)
+    .map((entry) => [entry, added(({ names }) => names[entry])] as const)
+    .filter(([, list]) => list.length > 0)
+  return {
+    names: Object.fromEntries(names),
+    errorCodes: added(({ errorCodes }) => errorCodes),
+    command: added(({ command }) => command),
+    routes: added(({ routes }) => routes),
+  }
+}
+
+const version = versions.find((one) => one === process.argv[2])
+if (version === undefined) {
+  const fix = 'add a new release to packages/test-support/src/released.ts first'
+  throw new Error(`the version must be one of ${versions}, got ${process.argv[2]}; ${fix}`)
+}
+const folder = realpathSync(mkdtempSync(join(tmpdir(), 'quorate-record-')))
+try {
+  unpackRelease(commits[version], folder)
+  const earlier = versions.filter((one) => isBefore(one, version)).map(recordOf)
+  const record = additions(await surfaceOf(folder), earlier)
+  writeFileSync(recordPath(version), JSON.stringify(record, null, 2))
+  execFileSync(...command('biome', ['format', '--write', recordPath(version)]))
+} finally {
+  rmSync(folder, { recursive: true })
+}
