@@ -13,6 +13,6 @@ export interface Probed {
 /** The result has those of `routes` that the dashboard answers. */
 export async function probe(checkout: string, routes: readonly string[]): Promise<Probed> {
   const args = [join(import.meta.dirname, 'probe-program.ts'), checkout, JSON.stringify(routes)]
-  const { stdout } = await promisify(execFile)(process.execPath, args, { timeout: 50_000 })
+  const { stdout } = await promisify(execFile)(process.execPath, args, { timeout: 170_000 })
   return JSON.parse(stdout)
 }

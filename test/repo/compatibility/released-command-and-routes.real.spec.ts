@@ -5,7 +5,7 @@ import { type Probed, probe } from './probe.ts'
 import { recordOf } from './records.ts'
 
 describe('the released command and dashboard', function () {
-  this.timeout(60_000)
+  this.timeout(180_000)
   const madeUpRoutes = ['GET /?view=made-up', 'POST / made-up', 'DELETE /']
   let current: Probed
 

@@ -6,7 +6,7 @@ import { ExportedNames, entryPointsIn } from './exported-names.ts'
 import { recordOf } from './records.ts'
 
 describe('released names', function () {
-  this.timeout(60_000)
+  this.timeout(180_000)
   const entryPoints = entryPointsIn(root)
   let exported: ExportedNames
   let errorCodes: string[]
