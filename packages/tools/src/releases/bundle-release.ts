@@ -43,7 +43,7 @@ export async function bundleRelease(
     target: 'node22',
     logLevel: 'error',
   })
-  // A peer finds its worker thread through this manifest, and the command finds its version.
+  // A peer finds its worker thread through this manifest. From 0.3.0 on, `--version` reads it too.
   const { version } = manifestIn(join(packages, 'quorate'))
   const manifest = { version, type: 'module', imports: { '#thread': './dist/thread.js' } }
   writeFileSync(join(folder, 'package.json'), JSON.stringify(manifest))
