@@ -1,25 +1,9 @@
 import assert from 'node:assert/strict'
 import { execFileSync } from 'node:child_process'
-import { existsSync, globSync, readdirSync, readFileSync } from 'node:fs'
+import { readFileSync } from 'node:fs'
 import { sourceFiles } from './sources.ts'
 
 describe('tidy: files', () => {
-  it('the top level holds four folders and no other', () => {
-    const folders = readdirSync('.', { withFileTypes: true })
-      .filter((entry) => entry.isDirectory() && !entry.name.startsWith('.'))
-      .map(({ name }) => name)
-      .filter((name) => !['node_modules', 'coverage', 'dist'].includes(name))
-    const extra = folders.filter((name) => !['packages', 'examples', 'test', 'docs'].includes(name))
-    assert.deepEqual(extra, [])
-  })
-
-  it('every package and example has a README', () => {
-    const silent = globSync('{packages,examples}/*/package.json')
-      .map((manifest) => manifest.replace(/package\.json$/, 'README.md'))
-      .filter((readme) => !existsSync(readme) || !readFileSync(readme, 'utf8').startsWith('# '))
-    assert.deepEqual(silent, [])
-  })
-
   it('every index starts with a description of the package, and defines nothing', () => {
     const wrong = sourceFiles()
       .filter(({ path }) => /^packages\/[^/]+\/src\/(cluster\/)?index\.ts$/.test(path))

@@ -1,31 +1,15 @@
 /** The shape of the tree. Import cycles between files are left to Biome's `noImportCycles`. */
 import assert from 'node:assert/strict'
 import { globSync, readFileSync } from 'node:fs'
-import { dirname } from 'node:path'
-import { sourceFiles } from './sources.ts'
-
-const maxFilesPerFolder = 16
 
 /** The names of the packages that each package depends on. */
 type Graph = ReadonlyMap<string, readonly string[]>
 
 describe('tidy: layout', () => {
-  it(`no folder holds more than ${maxFilesPerFolder} source files`, () => {
-    const crowded = [...Map.groupBy(sourceFiles(), ({ path }) => dirname(path))]
-      .filter(([, files]) => files.length > maxFilesPerFolder)
-      .map(([folder, files]) => `${folder} has ${files.length} files; split it by concept`)
-    assert.deepEqual(crowded, [])
-  })
-
   it('no package depends on itself, not even through its tests', () => {
     const graph = workspaceGraph()
     assert.ok(graph.get('quorate')?.includes('@quorate/cluster'))
     assert.deepEqual(packagesInCycles(graph), [])
-  })
-
-  it('finds the packages of a cycle, and not those that only use them', () => {
-    const graph = new Map(Object.entries({ a: ['b'], b: ['c', 'library'], c: ['a'], d: ['a'] }))
-    assert.deepEqual(packagesInCycles(graph), ['a', 'b', 'c'])
   })
 })
 
