@@ -7,7 +7,8 @@ import { setTimeout as delay } from 'node:timers/promises'
 /** Multiplies every limit. */
 export const timeScale = Number(process.env.QUORATE_TIME_SCALE ?? 1)
 
-const pollMs = 5
+/** A long wait looks less often, because tests share the processor. It ends at most 5% late. */
+const pollMsAfter = (waitedMs: number): number => Math.min(50, Math.max(5, waitedMs / 20))
 
 /** Resolves with what `look` returns, once that is neither undefined nor false. */
 export async function until<T>(
@@ -15,12 +16,13 @@ export async function until<T>(
   look: () => T | undefined | false | Promise<T | undefined | false>,
   limitMs = 8_000,
 ): Promise<T> {
-  const end = performance.now() + limitMs * timeScale
+  const start = performance.now()
+  const end = start + limitMs * timeScale
   for (;;) {
     const seen = await look()
     if (seen !== undefined && seen !== false) return seen
     if (performance.now() > end) throw new Error(`not within ${limitMs * timeScale} ms: ${what}`)
-    await delay(pollMs)
+    await delay(pollMsAfter(performance.now() - start))
   }
 }
 

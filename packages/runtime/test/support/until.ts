@@ -18,7 +18,9 @@ export async function until<T>(
   for (;;) {
     const value = await probe()
     if (value !== undefined && value !== false) return value
-    if (performance.now() - since > timeoutMs) throw new Error(`timed out waiting until ${what}`)
-    await new Promise((resolve) => setTimeout(resolve, 2))
+    const waitedMs = performance.now() - since
+    if (waitedMs > timeoutMs) throw new Error(`timed out waiting until ${what}`)
+    // A long wait looks less often, because tests share the processor.
+    await new Promise((resolve) => setTimeout(resolve, Math.min(50, Math.max(2, waitedMs / 20))))
   }
 }

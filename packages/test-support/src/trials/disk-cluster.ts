@@ -6,6 +6,7 @@ import assert from 'node:assert/strict'
 import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
+import { setTimeout as delay } from 'node:timers/promises'
 import type { PeerOptions } from 'quorate'
 import { bytes, text, uniqueCluster } from '../peers.ts'
 import { PeerProcess } from '../processes/peer-process.ts'
@@ -62,8 +63,10 @@ export class Trio {
         try {
           await peer.ask('state.create', `/written/${name}`, bytes(name))
         } catch (error) {
-          if ((error as { code?: string }).code === 'ERR_QUORATE_DISK_FULL') continue
-          return
+          if ((error as { code?: string }).code !== 'ERR_QUORATE_DISK_FULL') return
+          // A refusal comes at once, so an unpaced writer would take a whole core.
+          await delay(10)
+          continue
         }
         this.acknowledged.add(name)
       }
@@ -87,7 +90,7 @@ export class Trio {
   async hasAll(): Promise<void> {
     for (const peer of this.peers) {
       const { names } = await peer.ask<Children>('state.children', '/written')
-      const missing = [...this.acknowledged].filter((name) => !names.includes(name))
+      const missing = [...this.acknowledged.difference(new Set(names))]
       assert.deepEqual(missing, [], `at ${peer.name}`)
     }
     const [name = ''] = this.acknowledged
