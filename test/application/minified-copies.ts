@@ -2,8 +2,8 @@
 import { cpSync, globSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { pathToFileURL } from 'node:url'
-import { buildSinglePackage } from '@quorate/tools/packaging/single-package'
 import { root } from '@quorate/tools/root.js'
+import { copySinglePackage } from '@quorate/tools/testing/shared-build'
 import { transform } from 'esbuild'
 
 export type CopyName = 'first' | 'second'
@@ -11,7 +11,7 @@ export type CopyName = 'first' | 'second'
 /** Builds both copies in `folder`. */
 export async function buildCopies(folder: string): Promise<void> {
   const first = join(folder, 'first')
-  await buildSinglePackage(first)
+  await copySinglePackage(first)
   for (const name of globSync('dist/single/**/*.js', { cwd: first })) {
     const file = join(first, name)
     const { code } = await transform(readFileSync(file, 'utf8'), { minify: true, format: 'esm' })

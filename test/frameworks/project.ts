@@ -2,8 +2,8 @@
 import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { basename, join } from 'node:path'
-import { buildSinglePackage } from '@quorate/tools/packaging/single-package'
 import { root } from '@quorate/tools/root.js'
+import { copySinglePackage } from '@quorate/tools/testing/shared-build'
 import { manifestIn } from '@quorate/tools/workspace'
 import { npm } from '../repo/packaging/install/package-managers.ts'
 
@@ -18,7 +18,7 @@ async function pack(): Promise<string> {
   const folder = mkdtempSync(join(tmpdir(), 'quorate-frameworks-'))
   process.once('exit', () => rmSync(folder, { recursive: true, force: true }))
   const source = join(folder, 'package')
-  await buildSinglePackage(source)
+  await copySinglePackage(source)
   const { scripts: _, ...manifest } = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8'))
   writeFileSync(join(source, 'package.json'), JSON.stringify(manifest))
   await npm(['pack', '--pack-destination', folder], { cwd: source })

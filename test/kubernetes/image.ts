@@ -4,8 +4,8 @@ import { cpSync, realpathSync, symlinkSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join, relative } from 'node:path'
 import { promisify } from 'node:util'
-import { buildSinglePackage } from '@quorate/tools/packaging/single-package'
 import { root } from '@quorate/tools/root.js'
+import { copySinglePackage } from '@quorate/tools/testing/shared-build'
 import { imageProgram } from '../examples/service-manifests.ts'
 
 /** The supervisor gives each run its own temporary folder. */
@@ -21,7 +21,7 @@ export const image = {
 export async function buildImage(): Promise<void> {
   const installed = join(folder, 'node_modules/quorate')
   cpSync(join(root, 'package.json'), join(installed, 'package.json'))
-  await buildSinglePackage(installed)
+  await copySinglePackage(installed)
   const storage = 'node_modules/classic-level'
   symlinkSync(realpathSync(join(root, storage)), join(folder, storage))
   writeFileSync(join(folder, 'package.json'), '{ "type": "module" }')

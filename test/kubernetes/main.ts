@@ -2,7 +2,7 @@
  * Runs the manifests of examples/service against a real kube-apiserver, kube-controller-manager and
  * etcd, with a stand-in for the scheduler and the kubelets:
  *
- *     npm run test:kubernetes -- [options of mocha]
+ *     npm run test:kubernetes -- [-g WORDS]
  *
  * The tests and the control plane share one network namespace, and each pod has its own. Exits with
  * 2 if these tests cannot run on this machine.

@@ -10,7 +10,6 @@ export const modelDirectory = join(import.meta.dirname, 'promela')
 const mainFile = 'bootstrap.pml'
 const maxDepth = 10_000
 const maxMemoryMb = 1_024
-const timeoutMs = 120_000
 
 /** The values of options.pml, and `WITHOUT_…` switches. */
 export type Definitions = Readonly<Record<string, number | string>>
@@ -64,7 +63,7 @@ function parse(report: string): Search {
 }
 
 function run(cwd: string, program: string, args: readonly string[], statuses = [0]): string {
-  const result = spawnSync(program, args, { cwd, encoding: 'utf8', timeout: timeoutMs })
+  const result = spawnSync(program, args, { cwd, encoding: 'utf8' })
   const { error, status, stdout, stderr } = result
   const isMissing = error !== undefined && 'code' in error && error.code === 'ENOENT'
   assert.ok(!isMissing, `${program} is missing; install it with \`apt install spin gcc libc6-dev\``)

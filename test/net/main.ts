@@ -1,8 +1,7 @@
 /**
- * Runs the tests on real hosts, in network namespaces:
+ * Runs the tests on real hosts, in network namespaces. The test runner starts it for each file.
  *
- *     npm run test:net -- [options of mocha] [files]     all of test/net when no file is given
- *     QUORATE_TRANSPORT=quic npm run test:net -- test/net/loss.spec.ts      links over QUIC
+ *     node test/net/main.ts [options of mocha] [files]     all of test/net when no file is given
  *
  * It supervises mocha, and removes all of the run's processes and namespaces at the end, on SIGINT
  * and on SIGTERM. If it is killed itself, the next run cleans up. Exits with 2 if these tests

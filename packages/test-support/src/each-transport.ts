@@ -23,8 +23,7 @@ export function onEachTransport(
   }
 }
 
-/** Runs a suite only over TCP. A run over QUIC lists it as pending, with the reason. */
-export function onTcpAlone(title: string, why: string, body: (this: Mocha.Suite) => void): void {
+/** Runs a suite only over TCP. `_why` tells the reader why it cannot run over QUIC. */
+export function onTcpAlone(title: string, _why: string, body: (this: Mocha.Suite) => void): void {
   if (transport === 'tcp') describe(title, body)
-  else it(`${title}: ${why}`)
 }

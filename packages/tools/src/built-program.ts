@@ -2,16 +2,24 @@
  * Lets a benchmark measure what an application runs: the published form of the packages, without a
  * type stripper in memory.
  */
-import { cpSync, mkdtempSync, realpathSync, rmSync, symlinkSync, writeFileSync } from 'node:fs'
+import {
+  cpSync,
+  mkdirSync,
+  mkdtempSync,
+  realpathSync,
+  rmSync,
+  symlinkSync,
+  writeFileSync,
+} from 'node:fs'
 import { tmpdir } from 'node:os'
-import { basename, join } from 'node:path'
+import { basename, dirname, join } from 'node:path'
 import process from 'node:process'
 import { fileURLToPath } from 'node:url'
 import { build } from './build.ts'
 import { bundle } from './packaging/bundle.ts'
 import { buildSinglePackage } from './packaging/single-package.ts'
 import { root } from './root.js'
-import { manifestIn } from './workspace.ts'
+import { manifestIn, optionalLibrariesOf } from './workspace.ts'
 
 /**
  * Builds the packages into a temporary directory and compiles `source` beside them, so that it
@@ -43,13 +51,16 @@ async function compileBeside(
   return join(output, `${name}.js`)
 }
 
-async function installSinglePackage(directory: string): Promise<readonly string[]> {
-  const { name, optionalDependencies = {} } = manifestIn(root)
+/** Builds the single package in the directory's `node_modules`, and returns its name. */
+export async function installSinglePackage(directory: string): Promise<readonly string[]> {
+  const manifest = manifestIn(root)
+  const { name } = manifest
   const modules = join(directory, 'node_modules')
   await buildSinglePackage(join(modules, name))
   cpSync(join(root, 'package.json'), join(modules, name, 'package.json'))
-  for (const library of Object.keys(optionalDependencies)) {
+  for (const library of optionalLibrariesOf(manifest)) {
     const installed = realpathSync(join(root, 'packages/runtime/node_modules', library))
+    mkdirSync(dirname(join(modules, library)), { recursive: true })
     symlinkSync(installed, join(modules, library), 'junction')
   }
   return [name]

@@ -1,4 +1,4 @@
-/** Tests the lock checker. The chaos runs are in `test/chaos/chaos.spec.ts`. */
+/** Tests the lock checker. The chaos runs are in `test/chaos/chaos.real.spec.ts`. */
 import assert from 'node:assert/strict'
 import { lossesOf, problemsOf } from './checker.ts'
 import type { Log, Section } from './section.ts'

@@ -1,4 +1,4 @@
-/** Tests the recipe checker. The chaos runs are in `test/chaos/chaos.spec.ts`. */
+/** Tests the recipe checker. The chaos runs are in `test/chaos/chaos.real.spec.ts`. */
 import assert from 'node:assert/strict'
 import { listed, problemsAtRest } from './checker.ts'
 import type { Call, Fact, Hold, Sum } from './fact.ts'

@@ -1,5 +1,5 @@
 /**
- * One peer of `lease.spec.ts`, in a process of its own. The leader asks `isLeader` as fast as it can
+ * One peer of `lease.real.spec.ts`, in a process of its own. The leader asks `isLeader` as fast as it can
  * and notes the answers, with instants of the clock that all processes share.
  *
  * The processes agree through files, which a loop that never yields can read. No step depends on how

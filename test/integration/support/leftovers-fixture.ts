@@ -1,4 +1,4 @@
-/** Tests that fail without cleaning up. `leftovers.spec.ts` runs them in a mocha of its own. */
+/** Tests that fail without cleaning up. `leftovers.real.spec.ts` runs them in a mocha of its own. */
 import assert from 'node:assert/strict'
 import { fork } from 'node:child_process'
 import { once } from 'node:events'

@@ -3,7 +3,7 @@ import assert from 'node:assert/strict'
 import * as recipes from 'quorate/recipes'
 import { read } from './markdown.ts'
 
-/** The code of the blocks that `examples.spec.ts` runs to their end. */
+/** The code of the blocks that `examples.real.spec.ts` runs to their end. */
 function programsOf(page: string): string {
   return [...read(page).matchAll(/^```ts\n([\s\S]*?)^```$/gm)].map(([, code]) => code).join('\n')
 }

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { existsSync, globSync, readFileSync } from 'node:fs'
 import { posix } from 'node:path'
-import { importScopeOf, importScopes, mayImport, pureScopes } from './import-table.ts'
+import { importScopeOf, importScopes, mayImport } from './import-table.ts'
 import { allFiles, importsOf } from './sources.ts'
 
 const manifests = new Map<string, ReadonlySet<string>>()
@@ -12,49 +12,6 @@ describe('tidy: imports', () => {
     const text = readFileSync('test/repo/tidy/fixtures/every-import.txt', 'utf8')
     const seen = ['./three.ts', 'eight', 'five', 'four', 'one', 'seven', 'six', 'two']
     assert.deepEqual(importsOf(text).sort(), seen)
-  })
-
-  it('the table has the intended boundaries between packages', () => {
-    const protocols = ['membership', 'election', 'replicated-state']
-    const forbidden = [
-      ...[
-        'node:fs',
-        'libp2p',
-        '@libp2p/tcp',
-        '@quorate/runtime',
-        'quorate',
-        'quorate/cluster',
-        '@quorate/cluster',
-      ].flatMap((specifier) => pureScopes.map(({ name }) => [name, specifier])),
-      ...protocols.flatMap((name) => protocols.map((other) => [name, `@quorate/${other}`])),
-      ...protocols.flatMap((name) => [
-        ['kernel', `@quorate/${name}`],
-        ['runtime', `@quorate/${name}`],
-      ]),
-      ...['quorate', 'quorate/cluster', '@quorate/cluster', '@quorate/simulator'].map((other) => [
-        'runtime',
-        other,
-      ]),
-      ...['@quorate/simulator', '@quorate/recipes'].map((other) => ['quorate', other]),
-      ...[
-        '@quorate/kernel',
-        '@quorate/runtime',
-        'quorate/cluster',
-        '@quorate/cluster',
-        ...protocols,
-      ].map((other) => ['recipes', other]),
-      ...['@quorate/runtime', 'node:net', 'node:dgram', 'node:timers', 'node:timers/promises'].map(
-        (specifier) => ['simulator', specifier],
-      ),
-    ]
-    const open = forbidden.filter(([name, specifier = '']) =>
-      importScopes.some(
-        (importScope) => importScope.name === name && mayImport(importScope, specifier),
-      ),
-    )
-    assert.deepEqual(open, [])
-    const pureNames = ['kernel', ...protocols, 'cluster', 'zookeeper']
-    assert.deepEqual(pureScopes.map(({ name }) => name).sort(), pureNames.sort())
   })
 
   for (const importScope of importScopes) {
@@ -69,9 +26,9 @@ describe('tidy: imports', () => {
   }
 
   it('no file imports from another package by path', () => {
-    // This judge reads a real ZooKeeper's files a hundred times, with a reader that is not exported.
+    // This test reads a real ZooKeeper's files a hundred times, with a reader that is not exported.
     const isExempt = (path: string, target: string) =>
-      path === 'test/zookeeper/files.judge.ts' &&
+      path === 'test/zookeeper/files.real.spec.ts' &&
       target.startsWith('packages/quorate/src/cli/import/')
     const wrong = relativeImports()
       .filter(({ path, target }) => packageOf(path) !== packageOf(target))

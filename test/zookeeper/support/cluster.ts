@@ -2,13 +2,11 @@
 import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { fileURLToPath } from 'node:url'
+import { commandFile } from '@quorate/test-support/command-file'
 import { uniqueCluster } from '@quorate/test-support/peers'
 import { until } from '@quorate/test-support/until'
 import { freePorts, Program } from './programs.ts'
 import { fourLetters } from './raw-client.ts'
-
-const cli = fileURLToPath(new URL('../../../packages/quorate/src/cli/main.ts', import.meta.url))
 
 export class Cluster {
   readonly peers: Program[] = []
@@ -29,7 +27,7 @@ export class Cluster {
   /** Starts a peer from its directory, and waits until it has a session. */
   async startPeer(index: number): Promise<void> {
     const peer = new Program(process.execPath, [
-      ...[cli, 'serve', '-c', this.#name, '--json', '--bootstrap', '3'],
+      ...[commandFile, 'serve', '-c', this.#name, '--json', '--bootstrap', '3'],
       ...['--listen', `${this.#seeds[index]}`, '--seeds', this.#seeds.join()],
       ...['--data', join(this.#directory, `${index}`), '--zookeeper', `${this.addresses[index]}`],
     ])
@@ -40,7 +38,7 @@ export class Cluster {
   /** Runs the `quorate` command against this cluster. */
   async command(...args: string[]): Promise<{ code: number | null; output: string }> {
     const flags = ['-c', this.#name, '--seeds', this.#seeds.join(), '--no-lan', '--timeout', '60s']
-    const program = new Program(process.execPath, [cli, ...args, ...flags])
+    const program = new Program(process.execPath, [commandFile, ...args, ...flags])
     return { code: await program.exitCode, output: program.output }
   }
 

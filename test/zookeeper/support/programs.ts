@@ -1,4 +1,4 @@
-/** Runs the programs of the judges. */
+/** Runs ZooKeeper's clients and servers, and other programs. */
 import { type ChildProcess, type SpawnOptions, spawn } from 'node:child_process'
 import { once } from 'node:events'
 import { type AddressInfo, createServer } from 'node:net'

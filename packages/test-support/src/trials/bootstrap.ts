@@ -4,6 +4,7 @@ import { mkdtemp, rm } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { setTimeout as delay } from 'node:timers/promises'
+import { fileURLToPath } from 'node:url'
 import { integerBelow, type Random } from '@quorate/kernel'
 import { builtProgram } from '@quorate/tools/built-program'
 import { transport } from '../each-transport.ts'
@@ -12,7 +13,9 @@ import { Forked } from '../processes/child.ts'
 import { timeScale, until } from '../until.ts'
 import type { ChildMessage, Order, PeerStatus } from './bootstrap-peer.ts'
 
-const program = await builtProgram(new URL('bootstrap-peer.ts', import.meta.url))
+const source = new URL('bootstrap-peer.ts', import.meta.url)
+// The test runner has already built the package, and gives it to every child process.
+const program = process.env.QUORATE_TEST_CACHE ? fileURLToPath(source) : await builtProgram(source)
 const env = { NODE_COMPILE_CACHE: join(tmpdir(), 'node-compile-cache'), ...process.env }
 
 /** The time allowed for loading the program in ten processes at once, before measuring starts. */

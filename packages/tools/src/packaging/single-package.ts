@@ -21,6 +21,9 @@ import { compile, copyTypes } from './compile.ts'
 import { writeNotices } from './notices.ts'
 import { writeTracedFiles } from './traced-files.ts'
 
+/** What `buildSinglePackage` writes. */
+export const generatedFiles = ['dist/single', 'sbom.cdx.json', 'THIRD-PARTY-LICENSES'] as const
+
 if (import.meta.main) await buildSinglePackage(root)
 
 /** Writes the generated files that the root manifest names into `folder`. */

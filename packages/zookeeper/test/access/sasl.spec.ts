@@ -1,4 +1,4 @@
-/** SASL DIGEST-MD5 against a client written from RFC 2831. The judge `access` runs Java's client. */
+/** SASL DIGEST-MD5 against a client written from RFC 2831. `test/zookeeper` runs Java's client. */
 import assert from 'node:assert/strict'
 import { createHash } from 'node:crypto'
 import { errors, opcodes } from '../../src/index.ts'

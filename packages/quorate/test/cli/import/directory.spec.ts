@@ -1,4 +1,4 @@
-/** Crashes, damage and other releases. `test/zookeeper/files.judge.ts` reads a real server's files. */
+/** Crashes, damage and other releases. `test/zookeeper/files.real.spec.ts` reads a real server's files. */
 import assert from 'node:assert/strict'
 import { appendFileSync } from 'node:fs'
 import { join } from 'node:path'

@@ -1,0 +1,66 @@
+/** Finds the test files, and divides them into jobs. A job is one run of mocha. */
+import { globSync } from 'node:fs'
+import { posix, sep } from 'node:path'
+import { root } from '../root.js'
+import { type Kind, kindOf, kinds } from './kinds.ts'
+
+export interface Job {
+  readonly name: string
+  readonly kind: Kind
+  /** Relative to the repository, with forward slashes. */
+  readonly files: readonly string[]
+  /** Overrides the transport of the peers that the tests create. */
+  readonly transport?: 'quic'
+}
+
+/** The files that can run a second time, over QUIC. */
+const overQuic = 'test/integration/**/*.{smoke,real,alone}.spec.ts'
+
+/** Those of them whose subject is the traffic between peers, or how peers start, fail and stop. */
+const quicLane = [
+  'test/integration/cluster/*',
+  'test/integration/auto/one-host.*',
+  'test/integration/operations/{recovery,rolling-restart,stale-identity,stopping}.*',
+  'test/integration/recipes/locks.*',
+  'test/integration/state/{keys,leases,long-log,many-keys,watches}.*',
+]
+
+/** These take longest. They start first, so that the run does not end with one of them alone. */
+const longest = [
+  'test/{kubernetes,model}/**',
+  'packages/simulator/**',
+  'packages/{quorate,recipes}',
+]
+
+export function allTestFiles(): string[] {
+  const patterns = ['packages/*/test/**/*.spec.ts', 'test/**/*.spec.ts']
+  return globSync(patterns, { cwd: root, exclude: ['**/node_modules/**'] })
+    .map((file) => file.replaceAll(sep, '/'))
+    .sort()
+}
+
+/** The unit tests of a package share a job, because loading the package takes longer than most. */
+export function jobsOf(files: readonly string[]): Job[] {
+  const groups = Map.groupBy(files, (file) =>
+    kindOf(file) === kinds.unit ? (/^(packages\/)?[^/]+/.exec(file)?.[0] ?? file) : file,
+  )
+  const jobs = Array.from(groups, ([name, files]) => ({
+    name,
+    files,
+    kind: kindOf(files[0] ?? ''),
+  }))
+  const isLong = ({ name }: Job) => longest.some((pattern) => posix.matchesGlob(name, pattern))
+  return [...jobs.filter(isLong), ...jobs.filter((job) => !isLong(job))]
+}
+
+export function isInQuicLane(file: string): boolean {
+  return quicLane.some((pattern) => posix.matchesGlob(file, pattern))
+}
+
+export function quicJobsOf(files: readonly string[]): Job[] {
+  return jobsOf(files.filter((file) => posix.matchesGlob(file, overQuic))).map((job) => ({
+    ...job,
+    name: `${job.name} over QUIC`,
+    transport: 'quic',
+  }))
+}

@@ -1,0 +1,87 @@
+/**
+ * Runs tests in lanes. The last lines of its output list the failures and count the tests.
+ *
+ *     npm test                        the quick kinds of files; see `kinds.ts`
+ *     npm run test:long               all other files, and the QUIC lane
+ *     npm test -- PATH… [-g WORDS]    these files and folders, of any kind
+ *
+ * If TEST_COUNTS names a file, the results are written to it.
+ */
+import { chmodSync, mkdtempSync, realpathSync, rmSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { isolationPrefix } from './isolation.ts'
+import type { Job } from './jobs.ts'
+import { kinds } from './kinds.ts'
+import { runInLanes } from './lanes.ts'
+import { type Plan, planOf } from './plan.ts'
+import { Results } from './results.js'
+import { runJob } from './run-job.ts'
+import { buildShared, envOfBuild } from './shared-build.ts'
+import { digestOf, recordFile, recordPass } from './unchanged.ts'
+
+const plan = readPlan()
+console.log(`Testing on Node.js ${process.version}`)
+for (const file of plan.unchanged) {
+  console.log(`Left out ${file}, which has passed with the same inputs; --everything runs it.`)
+}
+
+// The name is short, because tests create Unix sockets below it.
+const directory = realpathSync(mkdtempSync(join(tmpdir(), 'quorate-')))
+chmodSync(directory, 0o755)
+const cache = join(directory, 'cache')
+const env = { ...process.env, QUORATE_TEST_CACHE: cache, NODE_COMPILE_CACHE: join(cache, 'code') }
+const isolation = isolationPrefix()
+const interruption = new AbortController()
+for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP']) process.on(signal, () => interruption.abort())
+
+const total = new Results()
+let building: Promise<void> | undefined
+try {
+  await runInLanes(plan.jobs, { maxShared: plan.lanes, run })
+} finally {
+  interruption.abort()
+  rmSync(directory, { recursive: true, force: true })
+}
+if (total.passed + total.failed + total.skipped === 0 && plan.unchanged.length === 0) {
+  total.fail('the run, because no test matches')
+}
+console.log(`Finished in ${Math.round(process.uptime())} s.`)
+total.finish()
+
+function readPlan(): Plan {
+  try {
+    return planOf(process.argv.slice(2))
+  } catch (error) {
+    console.error((error as Error).message)
+    process.exit(2)
+  }
+}
+
+async function run(job: Job): Promise<void> {
+  // A package's own tests import its internals, so only the tests across packages use the build.
+  const needsBuild = job.name.startsWith('test/') && job.kind !== kinds.unit
+  if (needsBuild) {
+    building ??= buildShared(cache, env)
+    await building
+  }
+  const { signal } = interruption
+  if (signal.aborted) {
+    if (total.failed === 0) total.fail('the run, which was interrupted')
+    return
+  }
+  const digest = digestOf(job.name)
+  const { output, results } = await runJob(job, {
+    directory,
+    env: needsBuild ? { ...env, ...envOfBuild(cache) } : env,
+    mochaArgs: plan.mochaArgs,
+    isolation,
+    signal,
+  })
+  console.log(`${job.name}, after ${Math.round(process.uptime())} s\n${output.trimEnd()}\n`)
+  total.add(results)
+  const isWholePass = plan.mochaArgs.length === 0 && results.failed + results.skipped === 0
+  if (isWholePass && recordPass(job.name, digest)) {
+    console.log(`Recorded in ${recordFile} that ${job.name} has passed; commit that.`)
+  }
+}

@@ -1,0 +1,60 @@
+/** Turns the command line of the test runner into the jobs to run. */
+import { availableParallelism } from 'node:os'
+import { relative, resolve, sep } from 'node:path'
+import { parseArgs } from 'node:util'
+import { root } from '../root.js'
+import { allTestFiles, isInQuicLane, type Job, jobsOf, quicJobsOf } from './jobs.ts'
+import { kindOf } from './kinds.ts'
+import { isUnchanged } from './unchanged.ts'
+
+export interface Plan {
+  readonly jobs: readonly Job[]
+  /** The files that are left out, because they have passed with the same inputs. */
+  readonly unchanged: readonly string[]
+  /** The most jobs on real time that run at once. */
+  readonly lanes: number
+  readonly mochaArgs: readonly string[]
+}
+
+const options = {
+  /** Runs what `npm test` does not. */
+  long: { type: 'boolean' },
+  /** With `--long`, also runs the files whose inputs are unchanged, and all of `--quic`. */
+  everything: { type: 'boolean' },
+  /** Runs the integration tests over QUIC, and nothing else. */
+  quic: { type: 'boolean' },
+  lanes: { type: 'string', default: String(3 * availableParallelism()) },
+  grep: { type: 'string', short: 'g' },
+} as const
+
+export function planOf(args: readonly string[]): Plan {
+  const { values, positionals: paths } = parseArgs({ args, options, allowPositionals: true })
+  if (!/^[1-9]\d*$/.test(values.lanes)) {
+    throw new Error(`--lanes is "${values.lanes}", but must be a positive whole number`)
+  }
+  const common = {
+    unchanged: [],
+    lanes: Number(values.lanes),
+    mochaArgs: values.grep === undefined ? [] : ['--grep', values.grep],
+  }
+  const files = paths.length > 0 ? [...new Set(paths.flatMap(filesAt))] : defaultFiles()
+  if (values.quic) return { ...common, jobs: quicJobsOf(files) }
+  if (paths.length > 0) return { ...common, jobs: jobsOf(files) }
+  if (!values.long) return { ...common, jobs: jobsOf(files.filter((file) => kindOf(file).isQuick)) }
+  const unchanged = values.everything ? [] : files.filter((file) => isUnchanged(file))
+  const long = files.filter((file) => !kindOf(file).isQuick && !unchanged.includes(file))
+  const overQuic = values.everything ? files : files.filter(isInQuicLane)
+  return { ...common, unchanged, jobs: [...jobsOf(long), ...quicJobsOf(overQuic)] }
+}
+
+/** `npm run check` runs the tests in `test/repo/tidy`. */
+function defaultFiles(): string[] {
+  return allTestFiles().filter((file) => !file.startsWith('test/repo/tidy/'))
+}
+
+function filesAt(path: string): string[] {
+  const wanted = relative(root, resolve(path)).replaceAll(sep, '/')
+  const files = allTestFiles().filter((file) => file === wanted || file.startsWith(`${wanted}/`))
+  if (files.length > 0) return files
+  throw new Error(`${path} has no test file; name a *.spec.ts file or a folder in the repository`)
+}

@@ -1,0 +1,120 @@
+/** Runs a job as a process of mocha, and ends everything that it started. */
+import { type ChildProcess, spawn } from 'node:child_process'
+import { once } from 'node:events'
+import {
+  chmodSync,
+  closeSync,
+  existsSync,
+  mkdtempSync,
+  openSync,
+  readFileSync,
+  rmSync,
+} from 'node:fs'
+import { writeFile } from 'node:fs/promises'
+import { constants, setPriority } from 'node:os'
+import { join } from 'node:path'
+import { command } from '../command.ts'
+import { root } from '../root.js'
+import type { Job } from './jobs.ts'
+import { Results } from './results.js'
+
+export interface Setting {
+  /** The run's temporary directory. */
+  readonly directory: string
+  readonly env: NodeJS.ProcessEnv
+  readonly mochaArgs: readonly string[]
+  /** The words before the command of an isolated job. */
+  readonly isolation: readonly string[]
+  /** Ends the job. */
+  readonly signal: AbortSignal
+}
+
+export interface Outcome {
+  readonly output: string
+  readonly results: Results
+}
+
+const reporter = join(import.meta.dirname, 'counting-reporter.js')
+
+/**
+ * These suites create network namespaces. A program of their own runs mocha and removes them, or
+ * exits with 2 if the machine lacks what they need.
+ */
+const supervised = /^test\/(net|kubernetes)\//
+
+/** A job of normal priority that runs this long hangs, and is ended. */
+const limitMs = 20 * 60_000
+
+/** After SIGTERM, a job has this long to remove its namespaces and mounts. */
+const graceMs = 15_000
+
+export async function runJob(job: Job, setting: Setting): Promise<Outcome> {
+  const folder = mkdtempSync(join(setting.directory, 'j'))
+  // Some tests start programs as another user.
+  chmodSync(folder, 0o1777)
+  const [log, counts] = [`${folder}.log`, `${folder}.counts`]
+  const output = openSync(log, 'w')
+  const [file = '', ...args] = commandOf(job, setting)
+  const transport = job.transport && { QUORATE_TRANSPORT: job.transport }
+  const child = spawn(file, args, {
+    cwd: root,
+    // A process group of its own. On Windows this would open a console.
+    detached: process.platform !== 'win32',
+    env: { ...setting.env, ...transport, TEST_COUNTS: counts, TMPDIR: folder },
+    stdio: ['ignore', output, output],
+  })
+  closeSync(output)
+  if (job.kind.hasLowPriority) lowerPriority(child)
+  const status = await ended(child, setting.signal, job.kind.hasLowPriority ? 3 * limitMs : limitMs)
+  const results = new Results()
+  const cannotRun = status === 2 && supervised.test(job.name) && !existsSync(counts)
+  if (cannotRun) results.skip(`${job.name}: ${readFileSync(log, 'utf8').trim()}`)
+  else results.addRun(job.name, counts, status)
+  rmSync(folder, { recursive: true, force: true, maxRetries: 3 })
+  return { output: readFileSync(log, 'utf8'), results }
+}
+
+function commandOf({ files, kind }: Job, { mochaArgs, isolation }: Setting): string[] {
+  // On a shared processor, the duration of a computation proves nothing. The job's limit still holds.
+  const timeout = kind.lanes === 'computing' ? ['--timeout', kind.hasLowPriority ? '0' : '2m'] : []
+  const args = [...files, ...timeout, ...mochaArgs, '--reporter', reporter]
+  const folder = supervised.exec(files[0] ?? '')?.[0]
+  if (folder !== undefined) return [process.execPath, join(root, folder, 'main.ts'), ...args]
+  return [...(kind.isIsolated ? isolation : []), ...command('mocha', args).flat()]
+}
+
+function lowerPriority({ pid }: ChildProcess): void {
+  if (pid === undefined) return
+  setPriority(pid, constants.priority.PRIORITY_LOW)
+  // With autogroups, Linux first divides the processor between sessions, and the job is one (sched(7)).
+  // Other systems lack the file.
+  writeFile(`/proc/${pid}/autogroup`, String(constants.priority.PRIORITY_LOW)).catch(() => {})
+}
+
+/** Resolves with the exit code, or with the signal that ended the process. */
+async function ended(
+  child: ChildProcess,
+  signal: AbortSignal,
+  withinMs: number,
+): Promise<number | string> {
+  const stop = () => {
+    signalGroup(child, 'SIGTERM')
+    setTimeout(() => signalGroup(child, 'SIGKILL'), graceMs).unref()
+  }
+  signal.addEventListener('abort', stop)
+  const limit = setTimeout(stop, withinMs)
+  const [code, killedBy] = (await once(child, 'exit')) as [number, null] | [null, string]
+  clearTimeout(limit)
+  signal.removeEventListener('abort', stop)
+  signalGroup(child, 'SIGKILL')
+  return killedBy ?? code
+}
+
+function signalGroup(child: ChildProcess, signal: NodeJS.Signals): void {
+  try {
+    if (process.platform === 'win32') child.kill(signal)
+    else if (child.pid !== undefined) process.kill(-child.pid, signal)
+  } catch {
+    // The whole group has exited.
+  }
+}

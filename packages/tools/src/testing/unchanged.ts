@@ -1,0 +1,59 @@
+/**
+ * Lets a run leave out a slow file whose result depends on a few inputs alone, if it has passed with
+ * the same inputs. `test/passed-inputs.json` holds their digests. It is in git, so that a new clone
+ * benefits too. A digest that is out of date only makes the file run.
+ */
+import { createHash } from 'node:crypto'
+import { globSync, readFileSync, statSync, writeFileSync } from 'node:fs'
+import { join, sep } from 'node:path'
+import { root } from '../root.js'
+
+/**
+ * The simulator is deterministic, and `test/repo/tidy` checks that it imports only these packages.
+ * The lock file pins their libraries and Node.js.
+ */
+const ofSimulator = [
+  'packages/{kernel,membership,election,replicated-state,cluster,zookeeper}/{package.json,src/**}',
+  'packages/simulator/{package.json,src/**,test/**}',
+  'pnpm-lock.yaml',
+]
+
+/** Everything in the repository that the result of each file depends on. */
+const inputsOf = new Map<string, readonly string[]>([
+  ['test/model/bootstrap.slow.spec.ts', ['test/model/**']],
+  ['packages/simulator/test/determinism.slow.spec.ts', ofSimulator],
+  ['packages/simulator/test/mutations.slow.spec.ts', ofSimulator],
+  ['packages/simulator/test/scenarios.slow.spec.ts', ofSimulator],
+  ['packages/simulator/test/seeds.slow.spec.ts', ofSimulator],
+])
+
+export const recordFile = 'test/passed-inputs.json'
+
+export function isUnchanged(file: string, repository: string = root): boolean {
+  return inputsOf.has(file) && recordIn(repository)[file] === digestOf(file, repository)
+}
+
+/**
+ * Records that the file has passed. `digest` is from before it ran, in case an input was edited
+ * meanwhile. Returns whether the record has changed.
+ */
+export function recordPass(file: string, digest: string, repository: string = root): boolean {
+  const before = recordIn(repository)
+  if (!inputsOf.has(file) || before[file] === digest) return false
+  const record = { ...before, [file]: digest }
+  writeFileSync(join(repository, recordFile), `${JSON.stringify(record, undefined, 2)}\n`)
+  return true
+}
+
+function recordIn(repository: string): Readonly<Record<string, string>> {
+  return JSON.parse(readFileSync(join(repository, recordFile), 'utf8'))
+}
+
+export function digestOf(file: string, repository: string = root): string {
+  const paths = globSync(inputsOf.get(file) ?? [], { cwd: repository })
+    .map((path) => path.replaceAll(sep, '/'))
+    .filter((path) => statSync(join(repository, path)).isFile())
+    .sort()
+  const contents = paths.map((path) => [path, readFileSync(join(repository, path), 'utf8')])
+  return createHash('sha256').update(JSON.stringify(contents)).digest('hex')
+}

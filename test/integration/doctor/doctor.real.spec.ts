@@ -1,0 +1,235 @@
+/** Each test produces real faults in a real cluster. Blocked paths are in test/net/doctor.real.spec.ts. */
+import assert from 'node:assert/strict'
+import { execFileSync } from 'node:child_process'
+import { closeSync, mkdtempSync, openSync, read, rmSync, writeSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { promisify } from 'node:util'
+import { lanTiming } from '@quorate/kernel'
+import { clockFrom, openPorts } from '@quorate/runtime'
+import { onTcpAlone, transport } from '@quorate/test-support/each-transport'
+import { bytes, createPeer, stopAll, uniqueCluster } from '@quorate/test-support/peers'
+import { PeerProcess } from '@quorate/test-support/processes/peer-process'
+import { useRelease } from '@quorate/test-support/released'
+import { until, within } from '@quorate/test-support/until'
+import { onPorts, Peer, type PeerOptions } from 'quorate'
+import { start } from '../command/run.ts'
+import { mayMount, SmallDisk } from '../storage/small-disk.ts'
+import { ofLoad, outcomeOf, problemOf } from './doctor.ts'
+
+const waitMs = 40_000
+
+describe('quorate doctor', function () {
+  this.timeout(120_000)
+  const peers: Peer[] = []
+  const processes: PeerProcess[] = []
+  let cluster: string
+  let root: string
+
+  beforeEach(() => {
+    cluster = uniqueCluster('doctor')
+    root = mkdtempSync(join(tmpdir(), 'quorate-doctor-'))
+  })
+  afterEach(async () => {
+    await Promise.all([stopAll(peers.splice(0)), ...processes.splice(0).map((one) => one.kill())])
+    rmSync(root, { recursive: true, force: true })
+  })
+
+  const addresses = () => [...peers, ...processes].map(({ address }) => address)
+  const env = () => ({ QUORATE_CLUSTER: cluster, QUORATE_SEEDS: addresses().join() })
+  const doctor = (...args: string[]) => outcomeOf(start(env(), ['doctor', '--json', ...args]))
+  const onDisk = (name: string) => ({ storage: { directory: join(root, name) } })
+  const ready = () => within('ready', Promise.all(peers.map((peer) => peer.ready())), waitMs)
+  const logger = { debug() {}, info() {}, warn() {}, error() {} }
+
+  async function add(name: string, options: Partial<PeerOptions>): Promise<Peer> {
+    const discovery = { lan: false, seeds: addresses() }
+    const peer = await createPeer({ cluster, name, discovery, logger, ...options })
+    peers.push(peer)
+    return peer
+  }
+
+  it('finds nothing in a young cluster, then a missing voter, then a lost quorum', async () => {
+    // The limits for stalls and syncs follow the timing, and other tests may overload this machine.
+    const timing = { stickinessMs: 2_000 }
+    const voter = (name: string) => add(name, { bootstrap: { expect: 3 }, timing, ...onDisk(name) })
+    const [, b, c] = [await voter('a'), await voter('b'), await voter('c')]
+    const healthy = await start(env(), ['doctor']).done
+    assert.match(healthy.stdout, /^ok +quorum, tolerance, .*, restore\n\nFound no problem\.\n$/)
+    assert.equal(healthy.code, 0)
+
+    await c.stop()
+    const weak = await doctor()
+    assert.match(problemOf(weak, 'tolerance', ['c']), /one more failure stops the cluster.*restart/)
+    assert.deepEqual([weak.code, weak.checks.quorum], [7, 'ok'])
+
+    await b.stop()
+    const down = await doctor('--timeout', '2s')
+    assert.match(
+      problemOf(down, 'quorum', ['b', 'c']),
+      /2 of 3 voters.*Start .* again.*quorate recover a/,
+    )
+    assert.deepEqual([down.code, down.checks.restore, down.checks.store], [3, 'unknown', 'ok'])
+  })
+
+  it('finds a wrong clock, a nearly full store, an interrupted restore and a single voter', async () => {
+    const limits = { storeBytes: 2 ** 20, valueBytes: 2 ** 17, transactionBytes: 2 ** 17 }
+    const a = await add('a', { bootstrap: { expect: 1 }, limits })
+    const clock = { ...clockFrom(0), wall: () => Date.now() - 30_000 }
+    const discovery = { lan: false, seeds: [a.address] }
+    const listen = { host: '127.0.0.1', port: 0 }
+    const ports = await openPorts({ cluster, listen, discovery, clock, transport })
+    const options = {
+      cluster,
+      name: 'late\x1b[2J',
+      timing: lanTiming,
+      transport,
+      voter: false,
+      logger,
+    }
+    peers.push(new Peer(onPorts(ports, options), options))
+    await ready()
+    for (let i = 0; i < 9; i++) await a.state.set(`/large/${i}`, new Uint8Array(100_000))
+    await a.state.set('/quorate/restore', bytes('left by a restore that was killed'))
+
+    const { code, stdout } = await start(env(), ['doctor', '--skip', ofLoad]).done
+
+    assert.match(stdout, /^PROBLEM +tolerance, clocks, store, restore\nskipped +syncs, stalls$/m)
+    assert.match(stdout, /late\\u001b\[2J is (29|30)\.\d s behind that of a.*\n +Fix: synchronize/)
+    assert.match(stdout, /the store is 8\d% full.*\n +Fix: .*--limits storeBytes/)
+    assert.match(stdout, /a restore was interrupted.*\n +Fix: run the same/)
+    assert.match(stdout, /has 1 voter, so it tolerates no failure\.\n +Fix: start 2 more peers\./)
+    assert.equal(code, 7)
+  })
+
+  it('finds a stalled event loop and slow syncs', async function () {
+    if (process.platform === 'win32') this.skip()
+    const slow = await add('slow', { bootstrap: { expect: 1 }, ...onDisk('slow') })
+    const discovery = { lan: false, seeds: [slow.address] }
+    const stalled = await PeerProcess.start({ cluster, name: 'stalled', discovery })
+    processes.push(stalled)
+    await within('ready', stalled.ask('ready'), waitMs)
+    await stalled.ask('block', 1_200, false)
+    const isDone = new AbortController()
+    const delaying = delayThreadPool(join(root, 'pipe'), isDone.signal)
+    try {
+      for (let i = 0; i < 3; i++) await slow.state.set('/key', bytes('value'))
+      const outcome = await doctor()
+      assert.match(problemOf(outcome, 'syncs', ['slow']), /take about \d+ ms.*UV_THREADPOOL_SIZE/)
+      const stall = outcome.problems.find(
+        ({ check, peers }) => check === 'stalls' && peers[0]?.name === 'stalled',
+      )
+      assert.match(`${stall?.problem} ${stall?.remedy}`, /at least \d{3,} ms.*worker: true/)
+    } finally {
+      isDone.abort()
+      await delaying
+    }
+  })
+
+  it('finds a replica that the list omits, and a list that cannot be read', async () => {
+    let isFaulty = false
+    const replica = (name: string, faulty: () => string[]) => {
+      const resolve = () => (isFaulty ? faulty() : addresses())
+      const discovery = { lan: false, resolve, lagMs: 0 }
+      return add(name, { bootstrap: 'auto', timing: { sessionTimeoutMs: 2_000 }, discovery })
+    }
+    await replica('a', () => addresses().slice(0, 2))
+    await replica('b', () => assert.fail('throttled'))
+    await replica('c', addresses)
+    await ready()
+    isFaulty = true
+
+    const outcome = await doctor()
+
+    const [failing, omitted] = outcome.problems.filter(({ check }) => check === 'list')
+    assert.match(failing?.problem ?? '', /cannot be read by b,/, JSON.stringify(outcome))
+    assert.match(omitted?.problem ?? '', /^c \(.*\) is running, but is not in the list .* by a,/)
+    assert.equal(outcome.code, 7)
+  })
+
+  it('finds two clusters of one name', async () => {
+    for (const name of ['a', 'b'])
+      await add(name, { bootstrap: { expect: 1 }, discovery: { lan: false } })
+    await ready()
+    const outcome = await doctor('--timeout', '2s')
+    assert.match(
+      problemOf(outcome, 'clusters', ['a', 'b']),
+      /2 clusters have this name.*all but one/,
+    )
+    assert.equal(outcome.code, 7)
+  })
+
+  it('finds a full disk', async function () {
+    if (!mayMount) this.skip()
+    const disk = new SmallDisk(join(root, 'full'))
+    try {
+      const peer = await add('full', { bootstrap: { expect: 1 }, ...onDisk('full') })
+      await ready()
+      disk.fill()
+      peer.state.set('/large', new Uint8Array(500_000)).catch(() => {})
+      await until('the disk is full', () => peer.inspect().storage === 'disk-full', waitMs)
+      const outcome = await doctor('--timeout', '2s')
+      assert.match(problemOf(outcome, 'disks', ['full']), /full or stalled.*free/)
+      assert.match(problemOf(outcome, 'quorum', ['full']), /free/i)
+      assert.equal(outcome.code, 3)
+    } finally {
+      disk.free()
+      await stopAll(peers)
+      disk.unmount()
+    }
+  })
+
+  it('refuses to skip a check that does not exist', async () => {
+    const { code, stderr } = await start(env(), ['doctor', '--skip', 'udp,clock']).done
+    assert.match(stderr, /no check clock; use quorum, /)
+    assert.equal(code, 2)
+  })
+
+  onTcpAlone('beside earlier releases', 'one transport is enough', () => {
+    const releases = [useRelease('0.1.0'), useRelease('0.2.0')]
+
+    it('finds mixed versions, says what it could not check, and does them no harm', async () => {
+      const bootstrap = { expect: 3 }
+      const current = await add('current', { bootstrap })
+      const options = { cluster, bootstrap, discovery: { lan: false, seeds: [current.address] } }
+      const starting = releases.map(({ program }, i) =>
+        PeerProcess.start({ ...options, name: `old${i + 1}` }, [], program()),
+      )
+      processes.push(...(await Promise.all(starting)))
+      await within('ready', Promise.all(processes.map((old) => old.ask('ready'))), waitMs)
+
+      // One at a time, because each command is a peer that the other would examine.
+      const mixed = await doctor()
+      const rest = await doctor('--skip', `versions,${ofLoad}`)
+
+      const text = problemOf(mixed, 'versions', ['old1', 'old2'])
+      assert.match(
+        text,
+        /0\.1\.0 \(old1\), 0\.2\.0 \(old2\), [\d.]+ \(current\).*upgrade old1, old2/,
+      )
+      const gap = rest.unchecked.find(({ reason }) => reason.includes('before 0.3.0'))
+      assert.deepEqual(gap?.checks, ['clocks', 'udp', 'tcp'])
+      assert.deepEqual([rest.code, rest.problems, rest.checks.tolerance], [8, [], 'ok'])
+      for (const old of processes) {
+        await within('a write', old.ask('state.set', '/key', bytes(old.name)), waitMs)
+        const { marks } = await old.ask<{ marks: Record<string, number> }>('inspect')
+        assert.equal(marks['message-unreadable'], undefined)
+      }
+    })
+  })
+})
+
+/** Keeps all threads of libuv's pool busy, so that each write to disk queues for 200 ms or more. */
+async function delayThreadPool(pipe: string, signal: AbortSignal): Promise<void> {
+  execFileSync('mkfifo', [pipe])
+  const file = openSync(pipe, 'r+')
+  const threads = Number(process.env.UV_THREADPOOL_SIZE ?? 4)
+  const occupy = async () => {
+    while (!signal.aborted) await promisify(read)(file, Buffer.alloc(1), 0, 1, null)
+  }
+  const timer = setInterval(() => writeSync(file, Buffer.alloc(threads)), 200)
+  // Half of the reads wait in the queue, so that a write to disk always has some ahead of it.
+  await Promise.all(Array.from({ length: 2 * threads }, occupy))
+  clearInterval(timer)
+  closeSync(file)
+}

@@ -1,0 +1,143 @@
+/** The single package, laid out as an install would. `install/` has the slow tests that really install it. */
+import assert from 'node:assert/strict'
+import { execFileSync } from 'node:child_process'
+import { cpSync, globSync, readFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { root } from '@quorate/tools/root.js'
+import { copySinglePackage } from '@quorate/tools/testing/shared-build'
+import { build as bundle } from 'esbuild'
+import { Application } from './application.ts'
+import { nodes } from './nodes.ts'
+
+interface Sbom {
+  readonly bomFormat: string
+  readonly metadata: { readonly component: { readonly name: string } }
+  readonly components: readonly { name: string; version: string; purl: string }[]
+}
+
+describe('The single package, without its optional dependencies', function () {
+  this.timeout(120_000)
+  let application: Application
+  let installed: string
+  const read = (file: string) => readFileSync(join(installed, file), 'utf8')
+  const code = () => globSync('dist/**/*.js', { cwd: installed }).map(read).join('\n')
+
+  before(async () => {
+    application = new Application()
+    installed = join(application.folder, 'node_modules/quorate')
+    cpSync(join(root, 'package.json'), join(installed, 'package.json'))
+    await copySinglePackage(installed)
+  })
+
+  after(() => application.remove())
+
+  it('has types for every entry point', () => application.assertHasTypes())
+
+  it('lists every bundled library in its SBOM and in its licence file', () => {
+    const sbom = JSON.parse(read('sbom.cdx.json')) as Sbom
+    assert.equal(sbom.bomFormat, 'CycloneDX')
+    assert.equal(sbom.metadata.component.name, 'quorate')
+    const listed = new Set(sbom.components.map(({ name }) => name))
+    const origins = code().matchAll(/^\/\/ .*node_modules\/((?:@[^/]+\/)?[^/]+)/gm)
+    const bundled = new Set([...origins].map(([, name = '']) => name))
+    assert(bundled.has('libp2p'))
+    assert.deepEqual([...bundled.difference(listed)], [])
+    const licences = read('THIRD-PARTY-LICENSES')
+    for (const { name, version, purl } of sbom.components) {
+      assert.equal(decodeURIComponent(purl), `pkg:npm/${name}@${version}`)
+      assert(licences.includes(`${name} ${version} (`), name)
+    }
+  })
+
+  it('calls no built-in that the compiler allows and Node.js 22 lacks', () => {
+    const newer =
+      /\b(RegExp\.escape|Promise\.try|Math\.f16round|new Float16Array|new (Async)?DisposableStack|new SuppressedError)\(/
+    assert.equal(newer.exec(code())?.[0], undefined)
+  })
+
+  for (const { major, node } of nodes) {
+    describe(`on Node.js ${major}`, () => {
+      it('loads every entry point, by import and by require', async () => {
+        assert.equal(await application.run(node, entryPoints), `${major} quorate true function\n`)
+      })
+
+      it('has the quorate command', () => {
+        const { bin, version } = JSON.parse(read('package.json'))
+        const command = join(installed, bin.quorate)
+        assert.match(read(bin.quorate), /^#!\/usr\/bin\/env node\n/)
+        assert.equal(
+          execFileSync(node, [command, '--version'], { encoding: 'utf8' }),
+          `${version}\n`,
+        )
+      })
+
+      it('runs in memory, in a worker thread too', async () => {
+        for (const worker of [false, true]) {
+          assert.equal(await application.run(node, inMemory(worker)), 'held\n')
+        }
+      })
+
+      it('names the missing package when storage is asked for', async () => {
+        assert.match(
+          await application.run(node, withStorage),
+          /^ERR_QUORATE_STORAGE .*classic-level/,
+        )
+      })
+
+      for (const [format, minify] of [
+        ['esm', false],
+        ['cjs', false],
+        ['cjs', true],
+      ] as const) {
+        it(`runs in an application that esbuild bundles as ${format}${minify ? ', minified' : ''}`, async () => {
+          // The bundle runs in another folder, where no package is installed.
+          const elsewhere = new Application()
+          try {
+            const outfile = join(elsewhere.folder, format === 'esm' ? 'out.mjs' : 'out.cjs')
+            const entryPoints = [application.write('main.js', inMemory(false))]
+            const options = { bundle: true, platform: 'node', format, minify } as const
+            const { warnings } = await bundle({ entryPoints, outfile, ...options })
+            assert.deepEqual(warnings, [])
+            assert.equal(
+              execFileSync(node, [outfile], { encoding: 'utf8', timeout: 50_000 }),
+              'held\n',
+            )
+          } finally {
+            elsewhere.remove()
+          }
+        })
+      }
+    })
+  }
+})
+
+const entryPoints = `
+import { createRequire } from 'node:module'
+import { Cluster } from 'quorate/cluster'
+import { lock } from 'quorate/recipes'
+const require = createRequire(import.meta.url)
+const { name } = require('quorate/package.json')
+const major = process.versions.node.split('.')[0]
+console.log(major, name, require('quorate/recipes').lock === lock, typeof Cluster)
+`
+
+const inMemory = (worker: boolean) => `
+import { createPeer } from 'quorate'
+import { lock } from 'quorate/recipes'
+async function main() {
+  const cluster = 'single-' + crypto.randomUUID()
+  const options = { cluster, bootstrap: { expect: 2 }, worker: ${worker} }
+  const peers = await Promise.all([createPeer(options), createPeer(options)])
+  await Promise.all(peers.map((peer) => peer.ready()))
+  const held = await lock(peers[0], 'a').acquire()
+  if (held.isHeld) console.log('held')
+  await Promise.all(peers.map((peer) => peer.stop()))
+}
+void main()
+`
+
+const withStorage = `
+import { createPeer } from 'quorate'
+const options = { cluster: 'single', discovery: { lan: false }, storage: { directory: 'data' } }
+await createPeer(options).catch(({ code, message }) => console.log(code, message))
+`

@@ -1,0 +1,62 @@
+import assert from 'node:assert/strict'
+import { mkdirSync, mkdtempSync, renameSync, rmSync, writeFileSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { allTestFiles } from '@quorate/tools/testing/jobs'
+import { kindOf } from '@quorate/tools/testing/kinds'
+import { planOf } from '@quorate/tools/testing/plan'
+import { digestOf, isUnchanged, recordPass } from '@quorate/tools/testing/unchanged'
+
+const filesOf = (...args: string[]) =>
+  planOf(args).jobs.flatMap(({ files, transport }) => (transport === undefined ? files : []))
+
+describe('the plan of a test run', () => {
+  it('has every file exactly once, in the check, the quick run or the long one', () => {
+    const runs = [['test/repo/tidy'], [], ['--long', '--everything']]
+    assert.deepEqual(runs.flatMap((args) => filesOf(...args)).sort(), allTestFiles())
+  })
+
+  it('has a QUIC lane in the long run, and all tests over QUIC on request', () => {
+    const overQuic = (...args: string[]) =>
+      planOf(args).jobs.filter((job) => job.transport === 'quic')
+    assert.ok(overQuic('--long').some(({ name }) => name.includes('auto/one-host')))
+    assert.deepEqual(overQuic('--long', '--everything'), planOf(['--quic']).jobs)
+  })
+
+  it('has the files of any kind in a named folder, whether or not their inputs have changed', () => {
+    assert.deepEqual(filesOf('./test/model/'), ['test/model/bootstrap.slow.spec.ts'])
+  })
+
+  it('refuses a path without tests, and a misspelt kind', () => {
+    assert.throws(() => planOf(['test/mode']), /test\/mode has no test file/)
+    assert.throws(() => kindOf('test/lock.raal.spec.ts'), /unknown kind "raal"/)
+  })
+})
+
+describe('a test whose inputs are recorded', () => {
+  const file = 'test/model/bootstrap.slow.spec.ts'
+  let repository = ''
+  const pathOf = (name: string) => join(repository, 'test/model/promela', name)
+
+  beforeEach(() => {
+    repository = mkdtempSync(join(tmpdir(), 'quorate-inputs-'))
+    mkdirSync(pathOf(''), { recursive: true })
+    writeFileSync(join(repository, 'test/passed-inputs.json'), '{}')
+    writeFileSync(pathOf('list.pml'), 'a rule')
+  })
+  afterEach(() => rmSync(repository, { recursive: true }))
+
+  for (const [change, make] of Object.entries({
+    edited: () => writeFileSync(pathOf('list.pml'), 'another rule'),
+    added: () => writeFileSync(pathOf('start.pml'), ''),
+    renamed: () => renameSync(pathOf('list.pml'), pathOf('start.pml')),
+  })) {
+    it(`is left out after a pass, until an input is ${change}`, () => {
+      assert.equal(isUnchanged(file, repository), false)
+      recordPass(file, digestOf(file, repository), repository)
+      assert.equal(isUnchanged(file, repository), true)
+      make()
+      assert.equal(isUnchanged(file, repository), false)
+    })
+  }
+})
