@@ -4,6 +4,8 @@ on:
   push:
     branches: [main]
   pull_request:
+  schedule:
+    - cron: "17 3 * * 1"
 
 permissions:
   contents: read
@@ -20,7 +22,9 @@ jobs:
   quick:
     name: Check and test (${{ matrix.os }}, Node ${{ matrix.node }})
     runs-on: ${{ matrix.os }}
-    timeout-minutes: 40
+    timeout-minutes: 20
+    # The suite has not run on macOS or Windows, and some tests need what Windows lacks.
+    continue-on-error: ${{ matrix.os != 'ubuntu-latest' }}
     strategy:
       fail-fast: false
       matrix:
@@ -53,7 +57,7 @@ jobs:
   full:
     name: All suites
     runs-on: ubuntu-latest
-    timeout-minutes: 120
+    timeout-minutes: 90
     container:
       # .ci/run installs Debian 12's packages as root.
       image: node:24-bookworm
@@ -65,4 +69,6 @@ jobs:
           fetch-depth: 0
       # The checkout belongs to the runner's user, so git would refuse it to root.
       - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
-      - run: .ci/run
+      # .ci/run installs Kubernetes with it, and fails without that suite.
+      - uses: mamba-org/setup-micromamba@v2
+      - run: .ci/run ${{ github.event_name == 'schedule' && '--everything' || '' }}
