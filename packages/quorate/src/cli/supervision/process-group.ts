@@ -38,6 +38,11 @@ export class ProcessGroup {
       if (hasCode(error, 'ENOENT')) {
         throw new Failure(exitCodes.noSuchCommand, `command not found: ${file}`)
       }
+      // Node refuses to start a batch file without a shell.
+      if (isWindows && hasCode(error, 'EINVAL') && /\.(bat|cmd)$/i.test(file)) {
+        const remedy = `a batch file needs a shell, so run it as: cmd /c ${file}`
+        throw new Failure(exitCodes.cannotRun, `cannot run ${file}: ${remedy}`)
+      }
       throw new Failure(exitCodes.cannotRun, `cannot run ${file}: ${(error as Error).message}`)
     }
   }
