@@ -6,7 +6,9 @@ import { createPeer, uniqueCluster } from '@quorate/test-support/peers'
 import { until, within } from '@quorate/test-support/until'
 import { lock } from 'quorate/recipes'
 import { exampleStarter } from '../examples/example-process.ts'
-import { installBeside, withoutTelemetry } from './project.ts'
+import { bun, skipWithout } from '../platforms/programs.ts'
+import { createProject, homeIn } from '../platforms/project.ts'
+import { withoutTelemetry } from './project.ts'
 
 /** Copies a large value, and holds a lock until the drain begins. */
 const program = `
@@ -29,8 +31,9 @@ describe('Bun', function () {
   const start = exampleStarter()
   let project: string
 
-  before(async () => {
-    project = await installBeside('bun@1.5.0')
+  before(async function () {
+    skipWithout(this, bun)
+    project = await createProject()
     writeFileSync(join(project, 'main.js'), program)
   })
 
@@ -47,8 +50,8 @@ describe('Bun', function () {
       const startBun = (name: string) => {
         const storage = { directory: join(project, `${name}-${worker}`) }
         const options = { ...shared, name, worker, storage, discovery: { seeds: [node.address] } }
-        const runtime = join(project, 'node_modules/.bin/bun')
-        const launch = { runtime, program: join(project, 'main.js'), env: withoutTelemetry }
+        const env = { ...homeIn(project), ...withoutTelemetry }
+        const launch = { runtime: bun.file, program: join(project, 'main.js'), env }
         return start(launch, JSON.stringify(options))
       }
 
