@@ -60,7 +60,10 @@ export class ProcessGroup {
       if (!isWindows) return process.kill(-this.id, signal)
       // Windows has neither groups nor signals: it can only end the tree of a running process.
       process.kill(this.id, 0)
-      if (signal !== 0) spawnSync('taskkill', ['/pid', String(this.id), '/t', '/f'])
+      if (signal === 0) return true
+      const { status } = spawnSync('taskkill', ['/pid', String(this.id), '/t', '/f'])
+      // `taskkill` can be missing from the PATH. The command itself must end even then.
+      if (status !== 0) process.kill(this.id, 'SIGKILL')
       return true
     } catch {
       return false
