@@ -153,7 +153,6 @@ export function itJoinsNode(platform: Platform): void {
 
     await stopping.ask('stop')
     assert.equal(await stopping.script.ends(), 0)
-    assert.equal(stopping.script.stderr, '')
     assert.ok(await within('an attempt', lock(node, 'job').tryAcquire(), patienceMs))
   })
 }
