@@ -38,6 +38,11 @@ export class ProcessGroup {
       if (hasCode(error, 'ENOENT')) {
         throw new Failure(exitCodes.noSuchCommand, `command not found: ${file}`)
       }
+      // Node refuses to start a batch file without a shell.
+      if (isWindows && hasCode(error, 'EINVAL') && /\.(bat|cmd)$/i.test(file)) {
+        const remedy = `a batch file needs a shell, so run it as: cmd /c ${file}`
+        throw new Failure(exitCodes.cannotRun, `cannot run ${file}: ${remedy}`)
+      }
       throw new Failure(exitCodes.cannotRun, `cannot run ${file}: ${(error as Error).message}`)
     }
   }
@@ -55,7 +60,10 @@ export class ProcessGroup {
       if (!isWindows) return process.kill(-this.id, signal)
       // Windows has neither groups nor signals: it can only end the tree of a running process.
       process.kill(this.id, 0)
-      if (signal !== 0) spawnSync('taskkill', ['/pid', String(this.id), '/t', '/f'])
+      if (signal === 0) return true
+      const { status } = spawnSync('taskkill', ['/pid', String(this.id), '/t', '/f'])
+      // `taskkill` can be missing from the PATH. The command itself must end even then.
+      if (status !== 0) process.kill(this.id, 'SIGKILL')
       return true
     } catch {
       return false
