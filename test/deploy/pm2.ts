@@ -13,6 +13,9 @@ export class Pm2 {
   /** No other variable is inherited, so no key can link the daemon to pm2's monitoring service. */
   readonly #env = {
     PATH: process.env.PATH,
+    // These two make the application import the built package.
+    NODE_OPTIONS: process.env.NODE_OPTIONS,
+    QUORATE_TEST_CACHE: process.env.QUORATE_TEST_CACHE,
     HOME: this.home,
     PM2_HOME: this.home,
     // These turn off the update check on first use, the daily one, and the monitoring agent.

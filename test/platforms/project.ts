@@ -4,8 +4,8 @@ import { findPackageJSON } from 'node:module'
 import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
 import { pathToFileURL } from 'node:url'
-import { buildSinglePackage } from '@quorate/tools/packaging/single-package'
 import { root } from '@quorate/tools/root.js'
+import { copySinglePackage } from '@quorate/tools/testing/shared-build'
 import { manifestIn } from '@quorate/tools/workspace'
 import { build } from 'esbuild'
 
@@ -18,7 +18,7 @@ export async function createProject(): Promise<string> {
   const project = realpathSync(mkdtempSync(join(tmpdir(), 'quorate-platform-')))
   process.once('exit', () => rmSync(project, { recursive: true, force: true }))
   const installed = join(project, 'node_modules/quorate')
-  await buildSinglePackage(installed)
+  await copySinglePackage(installed)
   cpSync(join(root, 'package.json'), join(installed, 'package.json'))
   copyLibrary('classic-level', join(root, 'packages/runtime'), project)
   writeFileSync(join(project, 'package.json'), '{ "type": "module" }')

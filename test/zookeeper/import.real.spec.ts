@@ -1,5 +1,4 @@
-/** Runs `quorate import { requirePackages } from './support/packages.ts'
-import zookeeper` from Debian's ZooKeeper, and compares what both sides serve. */
+/** Runs `quorate import zookeeper` from Debian's ZooKeeper, and compares what both sides serve. */
 import assert from 'node:assert/strict'
 import { once } from 'node:events'
 import { writeFileSync } from 'node:fs'
@@ -8,6 +7,7 @@ import { join } from 'node:path'
 import { errors, opcodes } from '@quorate/zookeeper'
 import { acls, assertCopy, churn, connect, create, credential, served } from './moving/tree.ts'
 import { Cluster } from './support/cluster.ts'
+import { requirePackages } from './support/packages.ts'
 import { freePorts } from './support/programs.ts'
 import { RawClient, socketTo } from './support/raw-client.ts'
 import { RealServer } from './support/real-server.ts'

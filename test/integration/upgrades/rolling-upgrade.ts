@@ -20,7 +20,7 @@ interface Setup {
   readonly hasList?: boolean
 }
 
-const writeEveryMs = 10
+const writeEveryMs = 40
 
 export class RollingUpgrade implements AsyncDisposable {
   /** The observer, which runs this checkout's code. */

@@ -7,7 +7,7 @@ export interface Kind {
   readonly lanes: 'computing' | 'shared' | 'exclusive'
   /** Whether these files get only the processor time that other jobs leave. */
   readonly hasLowPriority?: true
-  /** Whether each file gets a network namespace of its own, where the user may create one. */
+  /** Whether each file gets namespaces of its own, where the user may create them; see `isolation.ts`. */
   readonly isIsolated?: true
 }
 

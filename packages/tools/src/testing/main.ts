@@ -43,9 +43,7 @@ try {
   interruption.abort()
   rmSync(directory, { recursive: true, force: true })
 }
-if (total.passed + total.failed + total.skipped === 0 && plan.unchanged.length === 0) {
-  total.fail('the run, because no test matches')
-}
+if (total.passed + total.failed === 0) total.fail('the run, in which no test matched or could run')
 console.log(`Finished in ${Math.round(process.uptime())} s.`)
 total.finish()
 

@@ -79,8 +79,11 @@ function commandOf({ files, kind }: Job, { mochaArgs, isolation }: Setting): str
   const timeout = kind.lanes === 'computing' ? ['--timeout', kind.hasLowPriority ? '0' : '2m'] : []
   const args = [...files, ...timeout, ...mochaArgs, '--reporter', reporter]
   const folder = supervised.exec(files[0] ?? '')?.[0]
-  if (folder !== undefined) return [process.execPath, join(root, folder, 'main.ts'), ...args]
-  return [...(kind.isIsolated ? isolation : []), ...command('mocha', args).flat()]
+  const words =
+    folder === undefined
+      ? command('mocha', args).flat()
+      : [process.execPath, join(root, folder, 'main.ts'), ...args]
+  return kind.isIsolated ? [...isolation, ...words] : words
 }
 
 function lowerPriority({ pid }: ChildProcess): void {

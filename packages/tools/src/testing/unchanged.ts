@@ -14,6 +14,7 @@ import { root } from '../root.js'
  */
 const ofSimulator = [
   'packages/{kernel,membership,election,replicated-state,cluster,zookeeper}/{package.json,src/**}',
+  'packages/kernel/testing/**',
   'packages/simulator/{package.json,src/**,test/**}',
   'pnpm-lock.yaml',
 ]
