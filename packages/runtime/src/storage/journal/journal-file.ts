@@ -13,6 +13,7 @@ import { join } from 'node:path'
 import type { Operation, Put } from '../batch-builder.ts'
 import { syncDirectory } from '../directory.ts'
 import { readKey, readRun, runKeyBytes } from '../records.ts'
+import { honoursSyncedWrites } from './file-systems.ts'
 
 export const journalName = 'journal'
 
@@ -48,10 +49,15 @@ export class JournalFile {
     this.#handle = handle
   }
 
-  /** Replaces any earlier file. Resolves to undefined if the system or the file system has no direct I/O. */
+  /**
+   * Replaces any earlier file, whose writes must be in the database. Resolves to undefined, and leaves
+   * no file, if a block cannot be written durably with direct I/O here.
+   */
   static async create(location: string): Promise<JournalFile | undefined> {
-    // Elsewhere these flags are missing, or do not flush the drive's cache.
-    if (process.platform !== 'linux') return undefined
+    if (!(await honoursSyncedWrites(location))) {
+      await removeJournal(location).catch(() => {})
+      return undefined
+    }
     try {
       return await JournalFile.#createDirect(location)
     } catch (error) {
@@ -68,8 +74,11 @@ export class JournalFile {
     const handle = await open(join(location, journalName), flags, 0o600)
     try {
       await writeWhole(handle, alignedBuffer(blockCount * blockBytes), 0)
+      const file = new JournalFile(handle)
+      // A disk whose sectors are larger than a block accepts the whole file, but refuses this write.
+      await writeWhole(handle, file.#block, blockBytes)
       await syncDirectory(location)
-      return new JournalFile(handle)
+      return file
     } catch (error) {
       await handle.close()
       throw error

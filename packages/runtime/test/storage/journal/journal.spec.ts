@@ -26,7 +26,13 @@ import {
   write,
 } from '../support/directories.ts'
 import { Model, randomWrite } from '../support/model.ts'
-import { replace, restoreSystem, withoutDirectIo } from '../support/systems.ts'
+import {
+  onFileSystem,
+  replace,
+  restoreSystem,
+  withoutDirectIo,
+  withSectors,
+} from '../support/systems.ts'
 import { numberedEntry } from './numbered-entry.ts'
 
 const sectorBytes = 512
@@ -89,7 +95,9 @@ describe('the journal', function () {
     const hasJournal = existsSync(journalOf(directory))
     await removeAll()
     if (hasJournal) return
-    console.log('    skipped: the temporary directory has no direct I/O')
+    console.log(
+      '    skipped: the file system of the temporary directory gets no journal; set TMPDIR',
+    )
     this.skip()
   })
 
@@ -308,7 +316,45 @@ describe('the journal', function () {
       assert.deepEqual([existsSync(journalOf(again)), await formatOf(again)], [false, 3])
       assertHolds(await open(again, adopt), writes + 5)
     })
+
+    for (const [where, imitate] of [
+      ['FUSE', () => onFileSystem(0x65735546)],
+      ['NFS', () => onFileSystem(0x6969)],
+      ['overlayfs', () => onFileSystem(0x794c7630)],
+      ['a file system that does not say its type', () => onFileSystem(undefined)],
+      ['sectors of 8 KiB', () => withSectors(8_192)],
+      ['sectors of 64 KiB', () => withSectors(65_536)],
+    ] as const) {
+      it(`is read on ${where}, where the database then takes all writes without a warning`, async () => {
+        imitate()
+        const warnings: Error[] = []
+        const disk = await open(directory, { ...adopt, warn: (error) => warnings.push(error) })
+        assertHolds(disk, writes)
+        await append(disk, writes + 1, writes + 5)
+        const again = crashed(directory)
+        await closeDisk(disk)
+        assert.deepEqual(warnings, [])
+        assert.deepEqual([existsSync(journalOf(again)), await formatOf(again)], [false, 3])
+        assertHolds(await open(again, adopt), writes + 5)
+      })
+    }
   })
+
+  for (const [where, imitate] of [
+    ['ext4', () => onFileSystem(0xef53)],
+    ['XFS', () => onFileSystem(0x58465342)],
+    ['Btrfs', () => onFileSystem(0x9123683e)],
+    ['sectors of 4 KiB', () => withSectors(4_096)],
+  ] as const) {
+    it(`is used on ${where}`, async () => {
+      imitate()
+      const directory = freshDirectory()
+      await append(await open(directory), 1, 5)
+      const copy = crashed(directory)
+      assert.equal(await formatOf(copy), 6)
+      assertHolds(await open(copy, adopt), 5)
+    })
+  }
 
   it('is gone after a stop, which leaves the earlier format', async () => {
     const directory = freshDirectory()

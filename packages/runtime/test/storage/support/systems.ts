@@ -54,3 +54,30 @@ export function withoutDirectIo(): void {
     return await open(path, flags, mode)
   })
 }
+
+/** Makes `statfs` report this type of file system, or fail if it is undefined. */
+export function onFileSystem(type: number | undefined): void {
+  const { statfs } = fs.promises
+  const changed = async (path: string) => {
+    if (type === undefined) throw Object.assign(new Error('ENOSYS: statfs'), { code: 'ENOSYS' })
+    return Object.assign(await statfs(path), { type })
+  }
+  replace(fs.promises, 'statfs', changed as typeof statfs)
+}
+
+/** Makes a direct write fail unless it covers whole sectors of this size, as write(2) describes. */
+export function withSectors(sectorBytes: number): void {
+  const { open } = fs.promises
+  replace(fs.promises, 'open', async (path, flags, mode) => {
+    const handle = await open(path, flags, mode)
+    if (typeof flags !== 'number' || (flags & fs.constants.O_DIRECT) === 0) return handle
+    const original = handle.write.bind(handle)
+    const write = async (bytes: Uint8Array, offset: number, length: number, position: number) => {
+      if (length % sectorBytes !== 0 || position % sectorBytes !== 0) {
+        throw Object.assign(new Error('EINVAL: invalid argument'), { code: 'EINVAL' })
+      }
+      return await original(bytes, offset, length, position)
+    }
+    return Object.assign(handle, { write })
+  })
+}
