@@ -41,7 +41,8 @@ export const listenersLogger: Logger = {
  * process warnings:
  *
  * - No other peer was found, once. Otherwise the user would wait without explanation.
- * - A torn write was discarded from disk, or data was set aside. Nothing else would ever report it.
+ * - A problem of the storage, such as a torn write that was discarded or a journal that outlasts a
+ *   stop. Nothing else would ever report it.
  *
  * The first lists every discovery method and its problem. The remaining warnings are either covered
  * by that list or do not keep the peer from joining.

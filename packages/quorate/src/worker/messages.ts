@@ -58,6 +58,8 @@ export type ToMain =
   | Update
   | CallMessage
   | { readonly type: 'gateway-warning'; readonly id: number; readonly error: SerializedError }
+  /** A warning from closing the storage. It is not part of an update, because a stopped peer takes none. */
+  | { readonly type: 'closing-warning'; readonly error: SerializedError }
   /** A bug, a mismatch with the cluster's settings, or sockets that could not be opened. */
   | { readonly type: 'fatal'; readonly error: SerializedError }
 

@@ -23,6 +23,8 @@ import { Reporter } from './reporter.ts'
 import { SharedLeases } from './shared-leases.ts'
 import { ThreadCalls } from './thread-calls.ts'
 
+type Warning = Extract<ThreadNotice, { type: 'warning' }>
+
 const calls = new ThreadCalls<MainFunctions>(post)
 
 class Thread {
@@ -30,6 +32,7 @@ class Thread {
   readonly #host: PortsHost
   readonly #holding: SharedLeases
   readonly #gateways = new Map<number, OpenGateway>()
+  #isStopped = false
 
   constructor(ports: RuntimePorts, { options }: WorkerSettings, holding: SharedLeases) {
     const { id, address, clock, storage, counters } = ports
@@ -46,6 +49,11 @@ class Thread {
 
   get isAlone(): boolean {
     return !hasOtherMembers(this.#host.cluster.membership.members(), this.#host.id)
+  }
+
+  warn(warning: Warning): void {
+    if (!this.#isStopped) this.reporter.notice(warning)
+    else if (warning.source === 'storage') post({ type: 'closing-warning', error: warning.error })
   }
 
   on(message: ToWorker): void {
@@ -102,6 +110,7 @@ class Thread {
   }
 
   #stop(): void {
+    this.#isStopped = true
     this.#holding.close()
     this.#host.stop()
   }
@@ -131,7 +140,7 @@ async function open(settings: WorkerSettings): Promise<void> {
     warn: ({ source, error }) => {
       const warning = { type: 'warning', source, error: serializeError(error) } as const
       if (thread === undefined) early.push(warning)
-      else thread.reporter.notice(warning)
+      else thread.warn(warning)
     },
   })
   try {

@@ -42,7 +42,7 @@ export interface DiskOptions {
   readonly cluster: string
   /** Accept a directory that was copied or restored. @default false */
   readonly adopt?: boolean | undefined
-  /** Receives the warnings that data was set aside, or that the journal has failed. */
+  /** Receives the warnings that data was set aside, or that the journal has failed or outlasts a stop. */
   readonly warn?: ((error: Error) => void) | undefined
 }
 
@@ -166,6 +166,7 @@ async function start(
   let closing: Promise<void> | undefined
   const closeWhenIdle = async () => {
     if (await storage.settled()) return await closeFiles()
+    store.warnOfStalledStop()
     // An unresponsive disk cannot be closed either. If it recovers, the files must not be left to the
     // garbage collector: from Node 25 on, that ends the process.
     void storage.idle().then(closeFiles)

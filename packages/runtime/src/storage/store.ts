@@ -127,9 +127,14 @@ export class Store {
     await refuseDamaged(this.#directory)
     const { location } = this.#database
     await putBackLogs(location)
-    await openWhole(this.#directory, this.#database, this.#cache, await keepLogs(location), false)
+    await openWhole(this.#directory, this.#database, await keepLogs(location), false)
     // The database's lock was released while it was closed, so check that nothing else wrote to it.
     await this.#loadEndingWith([this.#checksum, lastChecksumOf(failed)])
+  }
+
+  /** Call it when the peer stops without `close`, because a write does not end. */
+  warnOfStalledStop(): void {
+    this.#journal.warnIfLeft('a write has stalled')
   }
 
   async close(): Promise<void> {

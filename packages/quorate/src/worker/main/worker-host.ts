@@ -51,7 +51,7 @@ import { SharedLeases } from '../shared-leases.ts'
 import { ThreadCalls } from '../thread-calls.ts'
 import { LeaseTimer } from './lease-timer.ts'
 import { OperationLimit } from './operation-limit.ts'
-import { Receiver } from './receiver.ts'
+import { Receiver, type ReceiverOptions } from './receiver.ts'
 
 /**
  * How long to wait for a terminated thread. Its handles are closed at once, but it exits only when
@@ -97,6 +97,7 @@ class WorkerHost implements PeerHost {
   readonly #holding = new SharedLeases()
   readonly #checkRotation: (secret: Secrets) => void
   readonly #receiver: Receiver
+  readonly #warn: ReceiverOptions['warn']
   readonly #operationLimit = new OperationLimit()
   /** The timers for the lease and the session. */
   readonly #leaseTimers: readonly LeaseTimer[]
@@ -126,10 +127,11 @@ class WorkerHost implements PeerHost {
     const origin = performanceOrigin()
     this.clock = clockFrom(origin)
     const log = guardedLogger(logger ?? processWarningLogger(cluster))
+    this.#warn = (source, error) => log.warn({ source, err: error }, warning)
     this.#receiver = new Receiver({
       notify: (notice) => this.#deliver(notice),
       holding: () => this.#holding.read(),
-      warn: (source, error) => log.warn({ source, err: error }, warning),
+      warn: this.#warn,
       echoed: (number) => this.#echoes.resolve(number),
       synced: (durationMs) => publishSync(this.id, durationMs),
       taken: (size) => this.#post({ type: 'taken', size }),
@@ -316,6 +318,8 @@ class WorkerHost implements PeerHost {
         return
       case 'gateway-warning':
         return this.#gatewayWarnings.get(message.id)?.(deserializeError(message.error))
+      case 'closing-warning':
+        return this.#warn('storage', deserializeError(message.error))
       case 'snapshot':
       case 'update':
         this.#receiver.receive(message)

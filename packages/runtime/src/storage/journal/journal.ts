@@ -26,7 +26,7 @@ export interface JournalOptions {
   readonly location: string
   /** Resolves when the whole batch is durable in the database. */
   readonly writeDatabase: (operations: readonly Operation[]) => Promise<void>
-  /** Receives the warning that the journal has failed. */
+  /** Receives the warning that the journal has failed, or that it outlasts a stop. */
   readonly warn: ((error: Error) => void) | undefined
 }
 
@@ -39,8 +39,10 @@ export class Journal {
   /** The last meta record that was written since opening, without the mark. */
   #meta: Meta | undefined
   #isMarked = false
-  /** Whether the last checkpoint failed. The database must then be reopened before any write. */
-  #hasFailed = false
+  /** Also true while a batch that sets the mark is unfinished, because it may reach the disk. */
+  #mayBeMarked = false
+  /** Set if the last checkpoint failed. The database must then be reopened before any write. */
+  #failure: { readonly cause: unknown } | undefined
   /** After `close`, the file at this path may belong to another peer. */
   #isClosed = false
 
@@ -69,17 +71,29 @@ export class Journal {
     await this.#checkpoint(operations)
   }
 
-  /** Leaves a directory without a journal, unless the database cannot be written. Never rejects. */
+  /** Leaves a directory without a journal, or warns that the database cannot be written. Never rejects. */
   async close(): Promise<void> {
     this.#isClosed = true
     await this.#closeFile()
-    if (this.#meta === undefined || this.#hasFailed) return
-    try {
-      if (this.#isMarked) await this.#checkpoint([])
-      await removeJournal(this.#options.location)
-    } catch {
-      // The next start reads the journal, as it does after a crash.
+    if (this.#meta === undefined) return
+    if (this.#isMarked && this.#failure === undefined) await this.#checkpoint([]).catch(() => {})
+    if (this.#failure === undefined) {
+      // Without the mark, every release ignores a file that stays.
+      return await removeJournal(this.#options.location).catch(() => {})
     }
+    const { cause } = this.#failure
+    this.warnIfLeft(`the database could not be written (${reasonOf(cause)})`, cause)
+  }
+
+  /** Warns that the peer stops for this reason without a checkpoint, if the directory needs one. */
+  warnIfLeft(reason: string, cause?: unknown): void {
+    if (!this.#mayBeMarked) return
+    const { location, warn } = this.#options
+    const text =
+      `the peer has stopped, but its journal in ${location} stays because ${reason}. Nothing is ` +
+      'lost: the next start reads the journal, so do not delete it. A release before 0.3.0 refuses ' +
+      'the directory; to go back to one, fix the cause, start this release and stop it again'
+    warn?.(new Error(text, { cause }))
   }
 
   async #createFile(): Promise<void> {
@@ -124,12 +138,18 @@ export class Journal {
     const meta = metaOf(operations)
     const isMarked = meta === undefined && this.#file !== undefined
     const mark = meta === undefined && isMarked !== this.#isMarked ? [this.#mark(isMarked)] : []
-    this.#hasFailed = true
-    await this.#options.writeDatabase([...mark, ...this.#pending, ...operations])
-    this.#hasFailed = false
+    this.#mayBeMarked ||= isMarked
+    try {
+      await this.#options.writeDatabase([...mark, ...this.#pending, ...operations])
+    } catch (cause) {
+      this.#failure = { cause }
+      throw cause
+    }
+    this.#failure = undefined
     this.#pending = []
     this.#meta = meta ?? this.#meta
     this.#isMarked = isMarked
+    this.#mayBeMarked = isMarked
   }
 
   /** Rewrites the meta record with or without the mark. */

@@ -467,6 +467,99 @@ describe('the journal', function () {
     assertHolds(await open(directory), 5)
   })
 
+  describe('at a stop', () => {
+    const stays =
+      /journal in .* stays because (.*)\. Nothing is lost.* before 0\.3\.0.* stop it again/
+    let directory: string
+    let disk: Disk
+    let warnings: string[]
+    let stall: PromiseWithResolvers<void> | undefined
+
+    beforeEach(async () => {
+      directory = freshDirectory()
+      warnings = []
+      stall = undefined
+      watchJournal(() => stall?.promise)
+      disk = await open(directory, { warn: ({ message }) => warnings.push(message) })
+    })
+
+    /** The batch reaches the database if `isWritten`, as when only its sync fails. */
+    function failBatches(error: Error, isWritten = false): void {
+      const { batch } = ClassicLevel.prototype
+      replace(ClassicLevel.prototype, 'batch', async function (this: unknown, ...call: unknown[]) {
+        if (isWritten) await Reflect.apply(batch, this, call)
+        throw error
+      } as never)
+    }
+
+    async function reasonsOfStop(): Promise<(string | undefined)[]> {
+      await closeDisk(disk)
+      restoreSystem()
+      return warnings.map((warning) => stays.exec(warning)?.[1])
+    }
+
+    it('goes without a warning', async () => {
+      await append(disk, 1, 5)
+      assert.deepEqual(await reasonsOfStop(), [])
+    })
+
+    it('stays with a warning if the last checkpoint finds the disk full, until the next stop', async () => {
+      await append(disk, 1, 5)
+      failBatches(systemError('ENOSPC', 'No space left on device'))
+      assert.deepEqual(await reasonsOfStop(), [
+        'the database could not be written (ENOSPC: No space left on device)',
+      ])
+      assert.equal(await formatOf(directory), 6)
+      const next = await open(directory)
+      assertHolds(next, 5)
+      await closeDisk(next)
+      assert.deepEqual([existsSync(journalOf(directory)), await formatOf(directory)], [false, 3])
+    })
+
+    it('stays with a warning if a write still waits for disk space', async () => {
+      await append(disk, 1, 5)
+      const full = Promise.withResolvers<unknown>()
+      disk.storage.watch?.(full.resolve)
+      failBatches(systemError('ENOSPC', 'No space left on device'))
+      const refused = assert.rejects(write(disk, value('vote', 1)))
+      await full.promise
+      assert.match(
+        (await reasonsOfStop()).join(),
+        /^the database could not be written \(ENOSPC[^,]*$/,
+      )
+      await refused
+    })
+
+    it('stays with a warning if the write that sets format 6 has failed, but may be stored', async () => {
+      failBatches(systemError('EIO', 'i/o error'), true)
+      await assert.rejects(append(disk, 1, 1))
+      assert.deepEqual(await reasonsOfStop(), [
+        'the database could not be written (EIO: i/o error)',
+      ])
+      assert.equal(await formatOf(directory), 6)
+    })
+
+    it('stays with a warning while a write is stalled', async () => {
+      await append(disk, 1, 2)
+      stall = Promise.withResolvers()
+      const writing = append(disk, 3, 3)
+      const reasons = await reasonsOfStop()
+      stall.resolve()
+      await writing
+      await until('the directory is free', () => open(directory).catch(() => undefined))
+      assert.deepEqual(reasons, ['a write has stalled'])
+    })
+
+    it('causes no warning after a failed write if the directory has its earlier format', async () => {
+      await append(disk, 1, 5)
+      await write(disk, value('vote', 1))
+      failBatches(systemError('EIO', 'i/o error'))
+      await assert.rejects(write(disk, value('vote', 2)))
+      assert.deepEqual(await reasonsOfStop(), [])
+      assert.equal(await formatOf(directory), 3)
+    })
+  })
+
   it('loses no acknowledged write of a process that is killed while it appends', async () => {
     const random = seededRandom(1)
     const directory = freshDirectory()
