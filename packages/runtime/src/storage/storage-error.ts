@@ -74,9 +74,7 @@ export function openError(directory: string, error: unknown): QuorateError {
     return storageError('in-use', directory, 'is open elsewhere', error)
   }
   const reason = reasonOf(error)
-  // Node words a missing file differently, so this matches only files that the database needs.
-  const isIncomplete = /does not exist|No such file|cannot find the file/.test(reason)
-  if (isCorruption(error) || isIncomplete) {
+  if (isCorruption(error) || isIncomplete(error)) {
     // LevelDB uses the file CURRENT to decide whether a store exists.
     const isGone = reason.includes('create_if_missing')
     const what = isGone ? "the file CURRENT in its folder 'store' is missing" : reason
@@ -88,6 +86,11 @@ export function openError(directory: string, error: unknown): QuorateError {
 /** Whether the database reported corruption. */
 export function isCorruption(error: unknown): boolean {
   return codesOf(error).includes('LEVEL_CORRUPTION')
+}
+
+/** Whether the database lacks a file that it needs. Node words a missing file differently. */
+export function isIncomplete(error: unknown): boolean {
+  return /does not exist|No such file|cannot find the file/.test(reasonOf(error))
 }
 
 function codesOf(error: unknown): readonly (string | undefined)[] {

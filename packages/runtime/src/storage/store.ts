@@ -6,7 +6,7 @@
 import { open, rm } from 'node:fs/promises'
 import { join } from 'node:path'
 import type { Operation } from './batch-builder.ts'
-import { databaseLocation } from './directory.ts'
+import { databaseLocation, syncDirectory } from './directory.ts'
 import { Journal, type JournalOptions } from './journal/journal.ts'
 import { loadDatabase } from './leveldb/database.ts'
 import { type DriveCache, openDriveCache } from './leveldb/drive-cache.ts'
@@ -14,9 +14,10 @@ import { keepLogs, putBackLogs, releaseLogs } from './leveldb/kept-logs.ts'
 import { type Torn, tornLog } from './leveldb/log-file.ts'
 import { currentManifest, cutTornEdit } from './leveldb/manifest.ts'
 import { damagedTable } from './leveldb/tables.ts'
+import { discardEmptyDatabase } from './leveldb/unfinished-creation.ts'
 import { type Database, type Loaded, load } from './load.ts'
 import { checksumOf } from './records.ts'
-import { isCorruption, reasonOf, storageError } from './storage-error.ts'
+import { isCorruption, isIncomplete, reasonOf, storageError } from './storage-error.ts'
 
 /** Opening converts LevelDB's log into a table, which can be this large. */
 const maxLogBytes = 4 * 1_024 * 1_024
@@ -74,7 +75,7 @@ export class Store {
     try {
       // Open it in the same tick, or the library opens it automatically with default options.
       const database: Database = new ClassicLevel(location, encoding)
-      const cut = await openWhole(directory, database, cache, logs, createIfMissing)
+      const cut = await openWhole(directory, database, logs, createIfMissing)
       return new Store(directory, database, cache, torn ?? cut, warn)
     } catch (error) {
       await cache?.close()
@@ -154,14 +155,14 @@ export class Store {
 async function openWhole(
   directory: string,
   database: Database,
-  cache: DriveCache | undefined,
   logs: readonly string[],
   createIfMissing: boolean,
 ): Promise<Torn | undefined> {
   const cut = await openCut(directory, database, createIfMissing)
   try {
-    // The tables that replace the logs must be durable before the logs are removed.
-    await cache?.flush()
+    // LevelDB does not sync its rename of CURRENT, on which every later write depends. On macOS, this
+    // also flushes the tables that replace the logs from the drive's cache; see `drive-cache.ts`.
+    await syncDirectory(database.location)
     await releaseLogs(database, logs)
   } catch (error) {
     await database.close()
@@ -180,8 +181,13 @@ async function openCut(
     await database.open(options)
     return undefined
   } catch (error) {
-    if (!isCorruption(error)) throw error
     // LevelDB reads the manifest while it holds the lock, so no other process is writing it.
+    const mayBeNew = createIfMissing && (isCorruption(error) || isIncomplete(error))
+    if (mayBeNew && (await discardEmptyDatabase(database.location))) {
+      await database.open(options)
+      return undefined
+    }
+    if (!isCorruption(error)) throw error
     const cut = await cutTornEdit(database.location).catch(() => undefined)
     if (cut === undefined) {
       // LevelDB names other damage itself: a missing file, or CURRENT.

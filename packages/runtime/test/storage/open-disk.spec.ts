@@ -247,6 +247,44 @@ describe('openDisk', function () {
     }
   })
 
+  describe('with a first manifest that never reached the disk', () => {
+    /** What a power failure can leave of a file that was not synced. */
+    const remains = { empty: Buffer.alloc(0), 'all zeros': Buffer.alloc(41), missing: undefined }
+
+    function loseManifest(directory: string, content: Buffer | undefined): void {
+      const store = join(directory, 'store')
+      mkdirSync(store, { recursive: true })
+      writeFileSync(join(store, 'CURRENT'), 'MANIFEST-000001\n')
+      if (content !== undefined) writeFileSync(join(store, 'MANIFEST-000001'), content)
+    }
+
+    for (const [how, content] of Object.entries(remains)) {
+      it(`starts as a new peer if it is ${how}`, async () => {
+        const directory = freshDirectory()
+        loseManifest(directory, content)
+        writeFileSync(join(directory, 'store', '000003.log'), '')
+        const disk = await open(directory)
+        assert.deepEqual([disk.boot, disk.stored, disk.cut], [1, undefined, undefined])
+        await write(disk, value('vote', 7))
+        await closeDisk(disk)
+        assert.deepEqual(found(await open(directory))?.values, { vote: [7] })
+      })
+    }
+
+    for (const kept of ['witness', 'store/*.log', 'store/*.ldb']) {
+      it(`refuses the directory if ${kept} shows that something was stored`, async () => {
+        const used = await made()
+        await closeDisk(await open(used))
+        const directory = freshDirectory()
+        loseManifest(directory, remains.empty)
+        const [file = ''] = globSync(kept, { cwd: used })
+        cpSync(join(used, file), join(directory, file))
+        for (const _ of [1, 2]) assert.equal((await refusal(directory)).data.problem, 'damaged')
+        assert.deepEqual(readFileSync(join(directory, file)), readFileSync(join(used, file)))
+      })
+    }
+  })
+
   it("refuses a path that is not a directory, with the system's error", async () => {
     const directory = freshDirectory()
     writeFileSync(directory, '')
