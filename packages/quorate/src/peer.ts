@@ -392,8 +392,9 @@ export class Peer extends PeerEmitter {
 
   /**
    * Changes the cluster's `timing`, `limits` or both, and resolves when this peer has applied the
-   * change. Leases, sessions and locks stay valid. From then on, a peer whose options differ adopts
-   * the cluster's values and warns. If `signal` aborts, the change may still happen.
+   * change. Leases, sessions and locks stay valid. From then on, any peer whose options differ adopts
+   * the cluster's values and warns, as one with `bootstrap: 'auto'` always does. If `signal` aborts,
+   * the change may still happen.
    *
    * @throws QuorateError ERR_QUORATE_OPTION; ERR_QUORATE_FEATURE_UNSUPPORTED while a peer of an
    * earlier release is in the cluster (nothing has changed); ERR_QUORATE_STOPPED.
@@ -623,8 +624,11 @@ export class Peer extends PeerEmitter {
 
   #onAdopted(difference: string): void {
     const text = "using the cluster's settings instead of this peer's options"
-    this.#logger.warn({ peer: this.name, difference }, text)
-    this.#warn(`${text}: ${difference}; update the options, or call peer.reconfigure()`)
+    const advice =
+      "to change the cluster's timing or limits, call peer.reconfigure() or run " +
+      "`quorate reconfigure`; otherwise give this peer the cluster's values"
+    this.#logger.warn({ peer: this.name, difference }, `${text}; ${advice}`)
+    this.#warn(`${text}: ${difference}; ${advice}`)
   }
 
   #onReplaced({ previous, keptRevision }: Extract<ClusterNotice, { type: 'replaced' }>): void {

@@ -183,12 +183,14 @@ export interface PeerOptions {
   readonly voter?: boolean | undefined
   /**
    * The directory for this peer's identity, votes and log. It must not be shared, and is created if
-   * missing. After a restart the peer keeps its id, its place as a voter and its data. Either all
-   * initial voters have storage or none has. `adopt` accepts a copied or restored directory; use it
-   * only if no peer has run on the original or on another copy since the copy was made.
+   * missing. A plain path means `{ directory: path }`. After a restart the peer keeps its id, its
+   * place as a voter and its data. Either all initial voters have storage or none has. `adopt`
+   * accepts a copied or restored directory; use it only if no peer has run on the original or on
+   * another copy since the copy was made.
    * @default in memory: a restarted process is a new peer
    */
   readonly storage?:
+    | string
     | { readonly directory: string; readonly adopt?: boolean | undefined }
     | undefined
   /**
@@ -200,8 +202,9 @@ export interface PeerOptions {
    * How the voters decide which of them campaigns first when the leader is gone. It does not affect
    * which voters can win. With `bully`, each voter asks all higher-ranked voters at once, which
    * takes the fewest round trips. With `ring`, one token circulates, which takes the fewest
-   * messages when many voters notice at once. All peers of a cluster must use the same algorithm; a
-   * joining peer with a different one is refused. @default { algorithm: 'bully' }
+   * messages when many voters notice at once. A cluster keeps the algorithm that it started with. A
+   * peer with another one adopts the cluster's or stops, as described for `timing`.
+   * @default { algorithm: 'bully' }
    */
   readonly election?: { readonly algorithm?: Algorithm | undefined } | undefined
   /**
@@ -213,8 +216,8 @@ export interface PeerOptions {
    */
   readonly priority?: number | undefined
   /**
-   * Size limits for operations and for the whole store. All peers of a cluster must have the same
-   * limits: the initial voters agree on them, and a joining peer whose limits differ is refused.
+   * Size limits for operations and for the whole store of a new cluster. `peer.reconfigure` changes
+   * them later. A peer with other limits adopts the cluster's or stops, as described for `timing`.
    * Larger values need more memory on every peer and can delay the leader's heartbeats for longer.
    * @default see each field
    */
@@ -251,8 +254,12 @@ export interface PeerOptions {
   readonly zookeeperLimits?: boolean | undefined
   /**
    * A preset: `local` (or its alias `fast`) for one machine, `lan` for one network, `wan` for
-   * several sites. An object overrides individual values of `lan`. All peers of a cluster must have
-   * the same timing; a joining peer whose timing differs is refused.
+   * several sites. An object overrides individual values of `lan`.
+   *
+   * The option sets the timing of a new cluster; `peer.reconfigure` changes it later. A peer whose
+   * timing differs from its cluster's adopts the cluster's and warns, if it has `bootstrap: 'auto'`
+   * or the cluster was ever reconfigured. An observer adopts it without a warning. Any other peer
+   * stops with ERR_QUORATE_SETTINGS.
    * @default 'lan'
    */
   readonly timing?: 'local' | 'fast' | 'lan' | 'wan' | TimingOptions | undefined

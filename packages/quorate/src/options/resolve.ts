@@ -262,11 +262,19 @@ function resolveVoter({ voter = true, bootstrap }: PeerOptions): Pick<ResolvedOp
 
 function resolveStorage(storage: PeerOptions['storage']): ResolvedOptions['storage'] {
   if (storage === undefined) return undefined
-  requireFields('storage', storage, ['directory', 'adopt'])
+  if (typeof storage === 'string') {
+    requirePath('storage', storage)
+    return { directory: storage, adopt: false }
+  }
+  requireFields('storage', storage, ['directory', 'adopt'], 'the path of a directory, or an object')
   const { directory, adopt = false } = storage
-  const isPath = typeof directory === 'string' && directory !== '' && !directory.includes('\0')
-  requireRule('storage.directory', directory, isPath, 'the path of a directory')
+  requirePath('storage.directory', directory)
   return { directory, adopt: requireBoolean('storage.adopt', adopt) }
+}
+
+function requirePath(name: string, value: unknown): void {
+  const isPath = typeof value === 'string' && value !== '' && !value.includes('\0')
+  requireRule(name, value, isPath, 'the path of a directory')
 }
 
 function resolveElection(election: PeerOptions['election'] = {}): Algorithm {

@@ -50,7 +50,9 @@ const refused: [name: string, options: unknown, option: string, words: RegExp][]
     /host:port/,
   ],
   ['expect 0', { cluster: 'a', bootstrap: { expect: 0 } }, 'bootstrap.expect', /1 to 9, got 0/],
-  ['storage as a string', { cluster: 'a', storage: './data' }, 'storage', /an object, got/],
+  ['storage true', { cluster: 'a', storage: true }, 'storage', /a directory, or an object, got/],
+  ['an empty path as storage', { cluster: 'a', storage: '' }, 'storage', /path of a directory/],
+  ['an impossible path as storage', { cluster: 'a', storage: 'a\0' }, 'storage', /path/],
   ['no directory', { cluster: 'a', storage: {} }, 'storage.directory', /the path of a directory/],
   ['directory 0', { cluster: 'a', storage: { directory: 0 } }, 'storage.directory', /got 0/],
   [
@@ -226,6 +228,11 @@ describe('options', () => {
   it('accepts a directory, and adopts a copied one only on request', () => {
     const storage = { directory: './data' }
     const resolved = resolveOptions({ cluster: 'a', storage }).storage
+    assert.deepEqual(resolved, { directory: './data', adopt: false })
+  })
+
+  it('accepts a plain path as storage', () => {
+    const resolved = resolveOptions({ cluster: 'a', storage: './data' }).storage
     assert.deepEqual(resolved, { directory: './data', adopt: false })
   })
 
