@@ -26,7 +26,13 @@ import {
   write,
 } from '../support/directories.ts'
 import { Model, randomWrite } from '../support/model.ts'
-import { replace, restoreSystem, withoutDirectIo } from '../support/systems.ts'
+import {
+  onFileSystem,
+  replace,
+  restoreSystem,
+  withoutDirectIo,
+  withSectors,
+} from '../support/systems.ts'
 import { numberedEntry } from './numbered-entry.ts'
 
 const sectorBytes = 512
@@ -89,7 +95,9 @@ describe('the journal', function () {
     const hasJournal = existsSync(journalOf(directory))
     await removeAll()
     if (hasJournal) return
-    console.log('    skipped: the temporary directory has no direct I/O')
+    console.log(
+      '    skipped: the file system of the temporary directory gets no journal; set TMPDIR',
+    )
     this.skip()
   })
 
@@ -308,7 +316,45 @@ describe('the journal', function () {
       assert.deepEqual([existsSync(journalOf(again)), await formatOf(again)], [false, 3])
       assertHolds(await open(again, adopt), writes + 5)
     })
+
+    for (const [where, imitate] of [
+      ['FUSE', () => onFileSystem(0x65735546)],
+      ['NFS', () => onFileSystem(0x6969)],
+      ['overlayfs', () => onFileSystem(0x794c7630)],
+      ['a file system that does not say its type', () => onFileSystem(undefined)],
+      ['sectors of 8 KiB', () => withSectors(8_192)],
+      ['sectors of 64 KiB', () => withSectors(65_536)],
+    ] as const) {
+      it(`is read on ${where}, where the database then takes all writes without a warning`, async () => {
+        imitate()
+        const warnings: Error[] = []
+        const disk = await open(directory, { ...adopt, warn: (error) => warnings.push(error) })
+        assertHolds(disk, writes)
+        await append(disk, writes + 1, writes + 5)
+        const again = crashed(directory)
+        await closeDisk(disk)
+        assert.deepEqual(warnings, [])
+        assert.deepEqual([existsSync(journalOf(again)), await formatOf(again)], [false, 3])
+        assertHolds(await open(again, adopt), writes + 5)
+      })
+    }
   })
+
+  for (const [where, imitate] of [
+    ['ext4', () => onFileSystem(0xef53)],
+    ['XFS', () => onFileSystem(0x58465342)],
+    ['Btrfs', () => onFileSystem(0x9123683e)],
+    ['sectors of 4 KiB', () => withSectors(4_096)],
+  ] as const) {
+    it(`is used on ${where}`, async () => {
+      imitate()
+      const directory = freshDirectory()
+      await append(await open(directory), 1, 5)
+      const copy = crashed(directory)
+      assert.equal(await formatOf(copy), 6)
+      assertHolds(await open(copy, adopt), 5)
+    })
+  }
 
   it('is gone after a stop, which leaves the earlier format', async () => {
     const directory = freshDirectory()
@@ -419,6 +465,99 @@ describe('the journal', function () {
     restoreSystem()
     assert.equal(attempts, 1)
     assertHolds(await open(directory), 5)
+  })
+
+  describe('at a stop', () => {
+    const stays =
+      /journal in .* stays because (.*)\. Nothing is lost.* before 0\.3\.0.* stop it again/
+    let directory: string
+    let disk: Disk
+    let warnings: string[]
+    let stall: PromiseWithResolvers<void> | undefined
+
+    beforeEach(async () => {
+      directory = freshDirectory()
+      warnings = []
+      stall = undefined
+      watchJournal(() => stall?.promise)
+      disk = await open(directory, { warn: ({ message }) => warnings.push(message) })
+    })
+
+    /** The batch reaches the database if `isWritten`, as when only its sync fails. */
+    function failBatches(error: Error, isWritten = false): void {
+      const { batch } = ClassicLevel.prototype
+      replace(ClassicLevel.prototype, 'batch', async function (this: unknown, ...call: unknown[]) {
+        if (isWritten) await Reflect.apply(batch, this, call)
+        throw error
+      } as never)
+    }
+
+    async function reasonsOfStop(): Promise<(string | undefined)[]> {
+      await closeDisk(disk)
+      restoreSystem()
+      return warnings.map((warning) => stays.exec(warning)?.[1])
+    }
+
+    it('goes without a warning', async () => {
+      await append(disk, 1, 5)
+      assert.deepEqual(await reasonsOfStop(), [])
+    })
+
+    it('stays with a warning if the last checkpoint finds the disk full, until the next stop', async () => {
+      await append(disk, 1, 5)
+      failBatches(systemError('ENOSPC', 'No space left on device'))
+      assert.deepEqual(await reasonsOfStop(), [
+        'the database could not be written (ENOSPC: No space left on device)',
+      ])
+      assert.equal(await formatOf(directory), 6)
+      const next = await open(directory)
+      assertHolds(next, 5)
+      await closeDisk(next)
+      assert.deepEqual([existsSync(journalOf(directory)), await formatOf(directory)], [false, 3])
+    })
+
+    it('stays with a warning if a write still waits for disk space', async () => {
+      await append(disk, 1, 5)
+      const full = Promise.withResolvers<unknown>()
+      disk.storage.watch?.(full.resolve)
+      failBatches(systemError('ENOSPC', 'No space left on device'))
+      const refused = assert.rejects(write(disk, value('vote', 1)))
+      await full.promise
+      assert.match(
+        (await reasonsOfStop()).join(),
+        /^the database could not be written \(ENOSPC[^,]*$/,
+      )
+      await refused
+    })
+
+    it('stays with a warning if the write that sets format 6 has failed, but may be stored', async () => {
+      failBatches(systemError('EIO', 'i/o error'), true)
+      await assert.rejects(append(disk, 1, 1))
+      assert.deepEqual(await reasonsOfStop(), [
+        'the database could not be written (EIO: i/o error)',
+      ])
+      assert.equal(await formatOf(directory), 6)
+    })
+
+    it('stays with a warning while a write is stalled', async () => {
+      await append(disk, 1, 2)
+      stall = Promise.withResolvers()
+      const writing = append(disk, 3, 3)
+      const reasons = await reasonsOfStop()
+      stall.resolve()
+      await writing
+      await until('the directory is free', () => open(directory).catch(() => undefined))
+      assert.deepEqual(reasons, ['a write has stalled'])
+    })
+
+    it('causes no warning after a failed write if the directory has its earlier format', async () => {
+      await append(disk, 1, 5)
+      await write(disk, value('vote', 1))
+      failBatches(systemError('EIO', 'i/o error'))
+      await assert.rejects(write(disk, value('vote', 2)))
+      assert.deepEqual(await reasonsOfStop(), [])
+      assert.equal(await formatOf(directory), 3)
+    })
   })
 
   it('loses no acknowledged write of a process that is killed while it appends', async () => {
