@@ -17,6 +17,8 @@ export const clauses: Readonly<Record<string, Clause>> = {
   SHARING: [1, 'KEEPS_PERMIT', 'oneReplica'],
   // A census in which no known replica is silent is evidence.
   CENSUS_EVIDENCE: [1, 'KEEPS_PERMIT', 'oneReplica'],
+  // A failure of the list does not let a replica go on that has seen its removal.
+  REMOVAL_STANDS: [1, 'ONE_HOLDER', 'oneReplica'],
   // A replica that has dropped out is still known.
   REMEMBERING: [1, 'ONE_HOLDER', 'oneReplica'],
   // Proof of an end lapses if the address stays listed and is silent.

@@ -92,6 +92,7 @@ inline endProcess(a) {
   replica[a].view = 0;
   replica[a].readAge = NEVER_READ;
   replica[a].unsettled = 0;
+  replica[a].dropped = 0;
   replica[a].ended = 0;
   replica[a].rivalLed = 0;
   replica[a].hasSeenDisks = false;

@@ -50,9 +50,10 @@ inline assumeLimits() {
   eachIn(i, running & ~replicasOf(NONE))
     /*
      * A. Every replica of a cluster is delisted, or has given the cluster up. One that was running then
-     * cannot read a current list, while all replicas that it knows answer or have ended.
+     * cannot read a current list and has not seen its removal, while all replicas that it knows answer or
+     * have ended.
      */
-    isClear = has(censusTakers & unableToRead & ~sleptDelisted, i);
+    isClear = has(censusTakers & unableToRead & ~sleptDelisted, i) && !(has(failing, i) && isRemoved(i));
     eachIn(j, replicasOf(replica[i].cluster) & surelyListed)
       when(!isIdle(j)) isClear = false done
     done;

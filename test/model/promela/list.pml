@@ -38,6 +38,8 @@ inline applyReading(a) {
       replica[a].unsettled = LAG + T;
       replica[a].claim = 0
     done;
+    when(replica[a].dropped == 1) replica[a].dropped = 0 done;
+    when(!DISKS && has(replica[a].view & ~reading[a], a)) replica[a].dropped = CACHE + 1 done;
     replica[a].view = reading[a];
     replica[a].readAge = 0;
     reading[a] = 0;

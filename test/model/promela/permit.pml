@@ -2,6 +2,8 @@
 
 #define needsPermit(a) (!DISKS && hasLog(a) && !isStopped(a))
 #define isFailing(a) (replica[a].readAge > 0)
+/* A replica that has seen its removal cannot go on without the list. */
+#define needsReading(a) (isRemoved(a) && with(REMOVAL_STANDS))
 /* How long ago its permit ended, but at most the lag. */
 #define gapOf(a) (LAG - replica[a].permit)
 
@@ -58,7 +60,7 @@ inline goOnWithoutAnchor(a) {
   :: isListed(a) -> isClear = set == 0 || !with(DOUBT_OF_NEW_ADDRESSES)
   :: else ->
     isClear = silent == 0 &&
-      (hasPermit(a) || isFailing(a) || !with(STAYING_STOPPED)) &&
+      (hasPermit(a) || isFailing(a) && !needsReading(a) || !with(STAYING_STOPPED)) &&
       (!replica[a].hasStalled || !with(DOUBT_AFTER_SUSPENSION))
   fi;
   /* No answer may show a claim or, once the permit has ended, a cluster that wins. */
@@ -82,7 +84,7 @@ inline goOnWithoutAnchor(a) {
     when(replica[a].resumesIn == 0)
       reaches(RESUMPTION, !hasPermit(a));
       when(isListed(a)) anchor(a) done;
-      when(silent == 0 && with(CENSUS_EVIDENCE))
+      when(silent == 0 && !(isFailing(a) && needsReading(a)) && with(CENSUS_EVIDENCE))
         extendPermit(a, 0);
         add(censusTakers, a)
       done

@@ -73,8 +73,12 @@ inline checkKeepsPermit() {
   known = 0;
   eachIn(i, (clusterCount == 1 -> running & ~replicasOf(NONE) : 0))
     when(!isIdle(i))
-      /* All reach each other. A replica needs a first reading, to know whom to ask. */
-      when(group[i] == running && (farSide | suspended) == 0 && replica[i].readAge != NEVER_READ)
+      /*
+       * All reach each other. A replica needs a first reading, to know whom to ask. It needs a current
+       * one once it has seen its removal.
+       */
+      when(group[i] == running && (farSide | suspended) == 0 && replica[i].readAge != NEVER_READ &&
+           !(has(failing, i) && isRemoved(i)))
         when(replica[i].permit == TERM + LAG) add(set, i) done;
         check(KEEPS_PERMIT, has(set | ~permitHolders, i))
       done;

@@ -22,6 +22,7 @@ typedef Replica {
   byte view;        /* The addresses of its latest reading */
   byte readAge;     /* Ticks since that reading */
   byte unsettled;   /* Ticks until its view has not changed for the lag plus T */
+  byte dropped;     /* Ticks until a reading can prove that it is listed again after a removal */
   byte memory[N];   /* Ticks until it forgets each address */
   byte ended;       /* The addresses where it has proof that the replica has ended */
 
@@ -121,6 +122,7 @@ hidden byte group[N]; /* The replicas that each one reaches in this tick, itself
 #define isListed(a) (has(replica[a].view, a) && replica[a].readAge <= T)
 #define seesItselfDropped(a) (replica[a].readAge == 0 && !has(replica[a].view, a) && \
   replica[a].view != 0 && replica[a].anchorAge >= LAG + T)
+#define isRemoved(a) (replica[a].readAge != NEVER_READ && !has(replica[a].view, a) || replica[a].dropped > 0)
 #define hasPermit(a) (replica[a].permit > LAG)
 #define isAnchor(a) (hasPermit(a) && replica[a].anchorAge <= T)
 #define isIdle(a) (replica[a].claim > 0 || replica[a].promise > 0)
@@ -158,6 +160,8 @@ inline countDown() {
       when(has(suspended, i) && replica[i].asleepFor < LAG + T) replica[i].asleepFor++ done;
       decrease(replica[i].patience);
       decrease(replica[i].unsettled);
+      /* Only a reading takes the last tick away. */
+      when(replica[i].dropped > 1) replica[i].dropped-- done;
       decrease(replica[i].permit);
       decrease(replica[i].promise);
       decrease(replica[i].fence);

@@ -36,11 +36,16 @@ export class Listing {
   #addresses: ReadonlySet<Address> = new Set()
   #reading: Pick<ListReading, 'joiners' | 'pending' | 'isFirstStart'> = {}
   #readAt: Instant = never
+  /** How long the latest reading took. */
+  #tookMs = 0
   #askedAt: Instant = never
   #changedAt: Instant = never
   #resumedAt: Instant = never
   #wallOffsetMs = 0
   #listedAt: Instant = never
+  /** When a reading last lacked this replica, although the one before it had shown it. */
+  #droppedAt: Instant = never
+  #isRemoved = false
   /** Since when each replica has been missing from the list or the members, without proof that it ended. */
   readonly #absent = new Map<Address, Instant>()
   /** Since when each replica has been known to have ended. */
@@ -124,9 +129,21 @@ export class Listing {
     return this.hasSelf && (this.isExact || now < this.#readAt + this.permitMs)
   }
 
-  /** Whether two readings in a row have failed or are overdue. */
+  /**
+   * Whether a reading has lacked this replica, and none has since proved that it is listed. Within the
+   * cache time of a removal, a reading that shows it may be the older one.
+   */
+  get isRemoved(): boolean {
+    return this.#isRemoved
+  }
+
+  /**
+   * Whether two readings in a row have failed or are overdue. A slow list is not failing, as long as
+   * its readings arrive in time to renew a permit.
+   */
   isFailing(now: Instant): boolean {
-    return now >= this.#readAt + this.permitMs / 2
+    const { permitMs, intervalMs } = this
+    return now >= this.#readAt + Math.min(permitMs / 2 + this.#tookMs, permitMs - intervalMs)
   }
 
   hasEnded(address: Address): boolean {
@@ -171,8 +188,12 @@ export class Listing {
     this.#reading = reading
     this.#addresses = listed
     this.#readAt = startedAt
+    this.#tookMs = now - startedAt
     this.#wallOffsetMs = wallMs - now
     if (this.hasSelf) this.#listedAt = startedAt
+    if (dropped.includes(this.#options.address)) this.#droppedAt = now
+    const cachedUntil = this.#droppedAt + this.cacheMs * (1 + this.#options.timing.driftBound)
+    this.#isRemoved = !this.hasSelf || startedAt < cachedUntil
     for (const address of dropped) this.onMissing(address, now)
     this.#forget(startedAt)
   }

@@ -31,6 +31,9 @@ export function waitReason(view: WaitView): string | undefined {
     const stops =
       silent.length > 0 ? `cannot lead while ${named(silent)} is silent` : 'cannot lead yet'
     const effect = view.hasLog ? stops : 'cannot start a cluster'
+    if (listing.isRemoved && listing.wasListed && listing.isFailing(now)) {
+      return `the list of replicas has dropped this replica (${address}) and now cannot be read, so a replacement may be running; stop this process if it was removed on purpose, or else check the source in \`discovery\``
+    }
     if (listing.hasSelf || listing.readAt === Number.NEGATIVE_INFINITY) {
       return `the list of replicas cannot be read, so this replica ${effect}; check the source in \`discovery\``
     }

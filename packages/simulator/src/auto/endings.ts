@@ -66,12 +66,23 @@ function spoilList(run: AutoRun): void {
       )
       if (world.chance(failing)) list.outages.add(machine)
     }
-    world.runUntil(world.now + world.between(1_000, 15_000))
+    const endsAt = world.now + world.between(1_000, 15_000)
+    if (simulation.until(() => areVotersDroppedAndBlind(run), endsAt - world.now))
+      steadiness.isDue = false
+    world.runUntil(endsAt)
     list.outages.clear()
   }
   list.wrongLists.clear()
   world.runUntil(world.now + simulation.plan.timing.sessionTimeoutMs)
   steadiness.isDue = false
+}
+
+/** Whether the list has shown every voter its own removal, and now fails for all of them. */
+function areVotersDroppedAndBlind({ simulation, list, runs }: AutoRun): boolean {
+  const voters = runs.filter(({ id }) => simulation.leader()?.voters?.includes(id))
+  const isBlind = ({ machine, process }: ProcessRun) =>
+    list.outages.has(machine) && list.mayHaveOmitted(process)
+  return voters.length > 0 && voters.every(isBlind)
 }
 
 function loseNode(run: AutoRun): void {

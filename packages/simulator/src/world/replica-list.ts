@@ -11,6 +11,18 @@ import type { World } from './world.ts'
 const wallBaseMs = 1_800_000_000_000
 const skewMs = 150
 
+/** More than any two simulated clocks differ in speed. */
+const maxDrift = 0.1
+
+/** What the list has told one process. The times are true times. */
+interface Shown {
+  /** When its latest reading began. */
+  readonly readAt: number
+  readonly hasSelf: boolean
+  /** When it last got a reading without its own address. */
+  readonly omittedAt: number
+}
+
 export class SimulatedList {
   /** The machines whose readings fail. */
   readonly outages = new Set<number>()
@@ -18,8 +30,11 @@ export class SimulatedList {
   readonly wrongLists = new Map<number, readonly Address[]>()
   /** How many replicas exist but do not run. Only Kubernetes reports them. */
   pending = 0
+  /** How much longer every reading takes. It shows the list as of its start. */
+  delayMs = 0
   /** The other peers that have registered. Only the list of a host shows them. */
   readonly joiners = new Set<Address>()
+  readonly #shown = new WeakMap<SimulatedProcess, Shown>()
   readonly #world: World
   readonly #options: Pick<ReplicaList, 'kind' | 'lagMs' | 'cacheMs'>
   readonly #versions: { readonly at: number; readonly addresses: readonly Address[] }[] = []
@@ -47,6 +62,18 @@ export class SimulatedList {
     return [this.#at(from), ...later].every((addresses) => addresses.includes(address))
   }
 
+  /** Whether the latest reading of this process lacked its own address. */
+  hasOmitted(process: SimulatedProcess): boolean {
+    return this.#shown.get(process)?.hasSelf === false
+  }
+
+  /** The same, or a reading lacked it so shortly before that the latest one may be the older. */
+  mayHaveOmitted(process: SimulatedProcess): boolean {
+    const { lagMs, cacheMs = lagMs } = this.#options
+    const shown = this.#shown.get(process)
+    return shown !== undefined && shown.readAt < shown.omittedAt + cacheMs * (1 + maxDrift)
+  }
+
   port(process: SimulatedProcess, handle: Handle): ReplicaList {
     const world = this.#world
     const { kind, cacheMs } = this.#options
@@ -57,15 +84,24 @@ export class SimulatedList {
       const ageMs = world.pick([0, lagMs, world.between(0, lagMs)])
       const addresses = this.wrongLists.get(process.machine) ?? this.#at(world.now - ageMs)
       const tookMs = world.between(0.1, kind === 'external' && world.chance(0.05) ? 1_500 : 10)
+      const readAt = world.now
       const deliver = () => {
+        this.#noteShown(process, readAt, addresses.includes(process.address))
         for (const address of addresses) handle({ type: 'discovered', address })
         const joiners = kind === 'host' ? [...this.joiners] : []
         const [pending, wallMs] = [this.pending, world.now + wallOffsetMs]
         handle({ type: 'listed', startedAt, addresses, joiners, pending, wallMs })
       }
-      world.after(tookMs, () => process.arrive('stream', deliver))
+      world.after(tookMs + this.delayMs, () => process.arrive('stream', deliver))
     }
     return { kind, lagMs, cacheMs, read, wallMs: () => world.now + wallOffsetMs }
+  }
+
+  #noteShown(process: SimulatedProcess, readAt: number, hasSelf: boolean): void {
+    const before = this.#shown.get(process)
+    if (before !== undefined && readAt < before.readAt) return
+    const omittedAt = hasSelf ? (before?.omittedAt ?? Number.NEGATIVE_INFINITY) : this.#world.now
+    this.#shown.set(process, { readAt, hasSelf, omittedAt })
   }
 
   #publish(addresses: readonly Address[]): void {

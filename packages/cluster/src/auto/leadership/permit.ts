@@ -117,10 +117,12 @@ export class Permit {
     const voters = state.configuration?.voters ?? []
     const isLeaderless = election.leader === undefined
     const isVoter = voters.includes(id)
-    if (listing.isExact ? !isLeaderless : !isVoter && !listing.isListed(now)) return
     // Learners are many, so they leave the full census to the voters if those are listed.
     const ofVoters = voters.flatMap((voter) => membership.get(voter)?.address ?? [])
     const isFull = isVoter || listing.isExact || !ofVoters.some((one) => listing.addresses.has(one))
+    // Voters that have seen their removal depend on the learners' census if the list then fails.
+    const takesPart = isVoter || (isFull ? listing.hasSelf : listing.isListed(now))
+    if (listing.isExact ? !isLeaderless : !takesPart) return
     const result = census.examine(isFull ? this.#replicaAddresses(now) : new Set(ofVoters), now)
     this.silent = result.silent
     for (const address of result.silent) listing.onSilent(address)
@@ -160,9 +162,11 @@ export class Permit {
     const areAllHere = silent.length === 0 && (isListed || !listing.isExact)
     // Since it was last an anchor, this replica has then had a permit and has not seen itself dropped.
     const wasAnchorAllAlong = isUnbroken && this.#excused.size > 0
+    // A replica that has seen its removal knows that a replacement may start, whatever fails next.
+    const mayIgnoreList = listing.isFailing(now) && !listing.isRemoved
     const isClear = isListed
       ? wasAnchorAllAlong || silent.every((address) => this.#excused.has(address))
-      : areAllHere && !this.#hasStalled && (isUnbroken || listing.isFailing(now))
+      : areAllHere && !this.#hasStalled && (isUnbroken || mayIgnoreList)
     if (!isClear || findings.some((finding) => this.#opposes(finding, isUnbroken))) {
       this.#unopposedSince = undefined
       return
@@ -177,7 +181,7 @@ export class Permit {
     if (isListed) this.#anchor()
     if (!areAllHere) return
     // A reading that is still to come may show a new replica that already counts this one as gone.
-    const informedAt = listing.isFailing(now) ? now : listing.readAt
+    const informedAt = mayIgnoreList ? now : listing.readAt
     this.#extend(Math.min(informedAt, ...findings.map(({ askedAt }) => askedAt)))
   }
 

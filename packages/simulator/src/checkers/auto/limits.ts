@@ -20,7 +20,7 @@ const never = Number.NEGATIVE_INFINITY
 
 interface Cluster {
   readonly firstEpoch: number
-  /** When the list last had none of its replicas, while one of them could not read it. */
+  /** When the list last had none of its replicas, while one could not read it and had not seen that. */
   blindAt: number
   /** When one of its replicas had last returned to the list, and was cut off from another cluster. */
   returnedApartAt: number
@@ -57,7 +57,10 @@ export class Limits implements Observer {
       const cluster = id === undefined ? undefined : this.#clusterOf(id, own)
       if (cluster === undefined) continue
       const listed = own.filter(({ process }) => addresses.includes(process.address))
-      const isBlind = own.some(({ machine }) => this.#list.outages.has(machine))
+      const isBlind = own.some(
+        ({ machine, process }) =>
+          this.#list.outages.has(machine) && !this.#list.hasOmitted(process),
+      )
       if (listed.length === 0 && isBlind) cluster.blindAt = now
       // The limit applies for as long as the separation that began at the return goes on.
       const isStillApart = cluster.returnedApartAt > now - 4 * sampleMs

@@ -1,4 +1,7 @@
-/** A5: replicas that all reach each other lose no session and go on writing, whatever the list does. */
+/**
+ * A5: replicas that all reach each other lose no session and go on writing, whatever the list does,
+ * unless it first drops every voter and then fails. Their replacement may be running then.
+ */
 import type { ClusterNotice } from '@quorate/cluster'
 import type { Observer } from '../../observe/observer.ts'
 import type { ProcessRun } from '../../process-run.ts'

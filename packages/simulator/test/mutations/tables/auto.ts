@@ -2,6 +2,7 @@
 
 import type { AutoFaultKind, AutoPlan } from '../../../src/auto/plan.ts'
 import type { Plan } from '../../../src/faults/plan.ts'
+import { removedReplicaLosesList } from '../../../src/scenarios/auto/removed-replicas.ts'
 import {
   observerOfDelistedLeader,
   unequalReplicasRecover,
@@ -58,6 +59,14 @@ export const autoMutations: readonly Mutation[] = [
     name: 'a leader without a list goes on although a replica is silent',
     edits: edit('leadership/permit', 'silent.length === 0 && (isListed', '(isListed'),
     scenario: evictedBehindCache,
+    // The old leader also goes on with its lower tokens.
+    alsoSeenBy: ['A2'],
+  },
+  {
+    invariant: 'A1',
+    name: 'a replica that has seen its removal goes on when its list fails',
+    edits: edit('leadership/permit', ' && !listing.isRemoved', ''),
+    scenario: removedReplicaLosesList,
     // The old leader also goes on with its lower tokens.
     alsoSeenBy: ['A2'],
   },
