@@ -22,8 +22,10 @@ export function firstDeployment(workload: Workload): Case {
     service.notes.push(
       `ready ${afterCreateMs} ms after the last createPeer, ${afterStartMs} ms after the last process started`,
     )
-    // Loading the modules is left out, because it depends on the machine. A session lasts 5 s.
-    assert.ok(afterCreateMs < 3_000, service.notes.join())
+    // The pods of a workload that was deleted just before may hold a session for another 5 s.
+    assert.ok(afterStartMs >= 5_000, service.notes.join())
+    // Loading the modules is left out, because it depends on the machine.
+    assert.ok(afterCreateMs < 9_000, service.notes.join())
   }
 }
 

@@ -10,8 +10,7 @@ describe('examples/service on Kubernetes', function () {
 
   describe('within a time limit', () => {
     cases(plane, 1, {
-      'a new Deployment forms a cluster without waiting for a session':
-        firstDeployment('deployment'),
+      'a new Deployment forms a cluster after one session timeout': firstDeployment('deployment'),
       'a new StatefulSet does too': firstDeployment('statefulset'),
       'a lost majority writes within 15 s of the start of its replacements': lostMajority,
     })

@@ -12,8 +12,8 @@ metadata:
   name: orders-list-pods
 rules:
   - { apiGroups: [""], resources: [pods], verbs: [list, watch] }
-  # Optional. It shows that pods are the first of their kind, which saves 5 s at the first start.
-  - { apiGroups: [apps], resources: [replicasets, statefulsets], verbs: [get] }
+  # Optional. It lets a pod read its own StatefulSet.
+  - { apiGroups: [apps], resources: [statefulsets], verbs: [get] }
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding

@@ -40,6 +40,16 @@ onEachThread('discovery.kubernetes', function (worker) {
     assert.equal(await leaderOf([replica, observer]), replica)
   })
 
+  it('waits a session timeout before the first start, because a deleted pod leaves no trace', async () => {
+    const port = await freePort()
+    api().put(pod('a', '127.0.0.1', { port }))
+    const startedAt = performance.now()
+    const timing = { sessionTimeoutMs: 3_000 }
+    const replica = await start({ bootstrap: 'auto', listen: { port }, timing })
+    await within('the replica is ready', replica.ready(), 20_000)
+    assert.ok(performance.now() - startedAt >= timing.sessionTimeoutMs)
+  })
+
   it('hears of a pod that appears later', async () => {
     const early = await start()
     await until('a watch is open', () => api().watches.size === 1)

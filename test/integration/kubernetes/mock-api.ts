@@ -16,7 +16,6 @@ export interface MockPod {
     uid?: string
     resourceVersion?: string
     deletionTimestamp?: string
-    creationTimestamp?: string
     ownerReferences?: object[]
   }
   spec: { containers: object[]; initContainers?: object[]; nodeName?: string }
@@ -47,8 +46,6 @@ export function pod(
 export class MockApi {
   readonly directory = mkdtempSync(join(tmpdir(), 'quorate-account-'))
   readonly requests: { verb: Verb; url: URL }[] = []
-  /** The metadata of the objects of the group `apps` that may be read, by `RESOURCE/NAME`. */
-  readonly controllers = new Map<string, object>()
   readonly watches = new Set<ServerResponse>()
   /** While true, watches stay open and deliver nothing. */
   isWatchStale = false
@@ -121,13 +118,6 @@ export class MockApi {
 
   #answer(request: IncomingMessage, response: ServerResponse): void {
     const url = new URL(request.url ?? '', 'https://127.0.0.1')
-    const object = /^\/apis\/apps\/v1\/namespaces\/shop\/(.+)$/.exec(url.pathname)?.[1]
-    if (object !== undefined) {
-      const metadata = this.controllers.get(object)
-      if (metadata === undefined) refuse(response, 403, 'forbidden')
-      else response.end(JSON.stringify({ metadata }))
-      return
-    }
     const isPartial = request.headers.accept?.includes('as=PartialObjectMetadataList')
     const verb = url.searchParams.has('watch') ? 'watch' : isPartial ? 'metadata' : 'list'
     this.requests.push({ verb, url })

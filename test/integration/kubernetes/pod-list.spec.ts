@@ -34,7 +34,7 @@ describe('the list of pods', () => {
       cluster: uniqueCluster('pods'),
       listen: { host: '127.0.0.1', port },
       gossip: false,
-      list: { lagMs: 0, trustsPods: true },
+      list: { lagMs: 0 },
       warn: ({ source, error }) => warnings.push(`${source}: ${error.message}`),
       ...more,
       discovery: { lan: false, seeds: [], ...more.discovery, kubernetes: source },
@@ -45,14 +45,14 @@ describe('the list of pods', () => {
     })
   }
 
-  async function read(): Promise<{ hosts: string[]; pending?: number; isFirstStart?: boolean }> {
+  async function read(): Promise<{ hosts: string[]; pending?: number }> {
     const startedAt = ports.clock.now()
     ports.list?.read(startedAt)
     const reading = await until('a reading', () =>
       readings.find((one) => one.startedAt === startedAt),
     )
     const hosts = reading.addresses.map((address) => address.replace(`:${port}`, ''))
-    return { hosts, pending: reading.pending ?? -1, isFirstStart: reading.isFirstStart ?? false }
+    return { hosts, pending: reading.pending ?? -1 }
   }
 
   async function readingFails(reason: RegExp): Promise<void> {
@@ -92,7 +92,6 @@ describe('the list of pods', () => {
     assert.deepEqual(await read(), {
       hosts: ['127.0.0.2', '127.0.0.3'],
       pending: 3,
-      isFirstStart: false,
     })
     assert.deepEqual([ports.list?.kind, ports.list?.lagMs], ['external', 0])
   })
@@ -154,77 +153,7 @@ describe('the list of pods', () => {
         { name: 'peer', ...running },
       ]
       api().put(inPhase('Pending', one))
-      assert.deepEqual(await read(), { hosts: ['127.0.0.2'], pending: 0, isFirstStart: true })
-    })
-  })
-
-  describe('the pod of a controller', () => {
-    const at = (second: number) => `2030-01-01T00:00:0${second}Z`
-    const revision = (number: number) => ({ 'deployment.kubernetes.io/revision': `${number}` })
-    const cases = [
-      ['is first if both were created together', 'ReplicaSet', { annotations: revision(1) }, true],
-      ['is first in a new StatefulSet too', 'StatefulSet', {}, true],
-      [
-        'is not first if the controller is older',
-        'ReplicaSet',
-        { creationTimestamp: at(3) },
-        false,
-      ],
-      ['is not first in a later revision', 'ReplicaSet', { annotations: revision(2) }, false],
-      ['is not first if the controller was created again', 'StatefulSet', { uid: 'next' }, false],
-      ['is not first if the controller cannot be read', 'ReplicaSet', undefined, false],
-      ['is not first under another kind of controller', 'Job', {}, false],
-    ] as const
-    for (const [title, kind, changes, isFirstStart] of cases) {
-      it(title, async () => {
-        const metadata = { uid: 'owner', creationTimestamp: at(4), ...changes }
-        if (changes) api().controllers.set(`${kind.toLowerCase()}s/orders`, metadata)
-        const ownerReferences = [{ kind, name: 'orders', uid: 'owner', controller: true }]
-        const owned = { name: 'a', creationTimestamp: at(5), ownerReferences }
-        api().put({ ...pod('a', '127.0.0.2'), metadata: owned })
-        await open()
-        assert.deepEqual(await read(), { hosts: ['127.0.0.2'], pending: 0, isFirstStart })
-        assert.deepEqual(warnings, [])
-      })
-    }
-  })
-
-  describe('a start is no longer the first', () => {
-    const b = (container: object = {}) => pod('b', '127.0.0.3', { container })
-    const traces: Record<string, () => void> = {
-      'after a restart': () => api().put(b({ restartCount: 1 })),
-      'when a container has ended': () => api().put(b({ state: { terminated: {} } })),
-      'when an earlier container has ended': () => api().put(b({ lastState: { terminated: {} } })),
-      'when a pod is being deleted': () => api().put(deleting(b())),
-      'when a pod has finished': () => api().put(inPhase('Failed', b())),
-      'when a pod has disappeared': () => api().delete('b'),
-      'when another pod has taken the name of one': () =>
-        api().put({ ...b(), metadata: { name: 'b', uid: 'another' } }),
-    }
-    for (const [title, leaveTrace] of Object.entries(traces)) {
-      it(`${title}, even if the watch says nothing`, async () => {
-        api().put(pod('a', '127.0.0.2'), b(), unscheduled('c'))
-        api().isWatchStale = true
-        await open()
-        assert.equal((await read()).isFirstStart, true)
-        leaveTrace()
-        assert.equal((await read()).isFirstStart, false)
-      })
-    }
-
-    it('when a pod came and went between two readings', async () => {
-      await open()
-      await isWatching()
-      api().put(b())
-      api().delete('b')
-      api().put(pod('c', '127.0.0.4'))
-      await until('the last pod is discovered', () => discovered.includes(`127.0.0.4:${port}`))
-      assert.equal((await read()).isFirstStart, false)
-    })
-
-    it('if the history of the pods is not trusted', async () => {
-      await open({}, { list: { lagMs: 0 } })
-      assert.equal((await read()).isFirstStart, false)
+      assert.deepEqual(await read(), { hosts: ['127.0.0.2'], pending: 0 })
     })
   })
 
@@ -238,7 +167,7 @@ describe('the list of pods', () => {
     api().put(pod('a', '127.0.0.2'))
     await until('the pod is discovered', () => discovered.length > 0)
     response.end(JSON.stringify({ metadata: { resourceVersion: '0' }, items: null }))
-    assert.deepEqual(await reading, { hosts: [], pending: 0, isFirstStart: true })
+    assert.deepEqual(await reading, { hosts: [], pending: 0 })
   })
 
   it('is current although the watch is stale, because no list accepts a cached state', async () => {

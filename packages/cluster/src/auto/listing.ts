@@ -34,7 +34,7 @@ export interface ListingOptions {
 export class Listing {
   readonly #options: ListingOptions
   #addresses: ReadonlySet<Address> = new Set()
-  #reading: Pick<ListReading, 'joiners' | 'pending' | 'isFirstStart'> = {}
+  #reading: Pick<ListReading, 'joiners' | 'pending'> = {}
   #readAt: Instant = never
   /** How long the latest reading took. */
   #tookMs = 0
@@ -95,7 +95,7 @@ export class Listing {
     return this.#absent.keys()
   }
 
-  get reading(): Pick<ListReading, 'joiners' | 'pending' | 'isFirstStart'> {
+  get reading(): Pick<ListReading, 'joiners' | 'pending'> {
     return this.#reading
   }
 

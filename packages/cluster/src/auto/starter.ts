@@ -191,9 +191,9 @@ export class Starter implements Component {
   /** Whether a peer that the census has not reached may still have a session of an earlier cluster. */
   #maySessionsRemain(findings: readonly Finding[]): boolean {
     const { listing, sightings } = this.#replica
-    const { joiners = [], isFirstStart = false } = listing.reading
+    const { joiners = [] } = listing.reading
     if (sightings.hasSeenCluster) return true
-    if (listing.kind !== 'host') return !isFirstStart
+    if (listing.kind !== 'host') return true
     return joiners.some((joiner) => !findings.some(({ address }) => address === joiner))
   }
 

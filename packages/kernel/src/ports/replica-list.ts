@@ -31,11 +31,6 @@ export interface ListReading {
   readonly joiners?: readonly Address[]
   /** How many more replicas exist but do not run yet, such as Pending pods. @default 0 */
   readonly pending?: number
-  /**
-   * True if the list knows the history of its replicas, and shows no trace of an earlier process.
-   * A first cluster then starts without waiting for earlier sessions.
-   */
-  readonly isFirstStart?: boolean
   /** The wall clock at the end of the reading, in milliseconds since 1970. */
   readonly wallMs: number
 }

@@ -36,9 +36,7 @@ export function isExactList(discovery: Discovery = {}): boolean {
 }
 
 export function exactList(discovery: Discovery = {}): NonNullable<ResolvedOptions['list']> {
-  const { lagMs } = discovery
-  // The API server knows nothing about earlier processes at the address of a seed.
-  return { lagMs: lagMs ?? 0, trustsPods: lagMs === undefined && seedsOf(discovery).length === 0 }
+  return { lagMs: discovery.lagMs ?? 0 }
 }
 
 function seedsOf({ seeds = [] }: Discovery): string[] {

@@ -8,19 +8,14 @@ describe('the list of replicas with discovery.kubernetes', () => {
     return resolveOptions({ cluster: 'orders', bootstrap: 'auto', discovery }).list
   }
 
-  it('has no lag, and may show that a start is the first', () => {
-    for (const more of [{}, { dns: [], seeds: [' '] }]) {
-      assert.deepEqual(listWith(more), { lagMs: 0, trustsPods: true })
+  it('has no lag, also with fixed addresses', () => {
+    for (const more of [{}, { dns: [], seeds: [' '] }, { seeds: ['10.0.0.1:7400'] }]) {
+      assert.deepEqual(listWith(more), { lagMs: 0 })
     }
   })
 
-  it('honours lagMs, and then never shows a first start', () => {
-    for (const lagMs of [0, 700])
-      assert.deepEqual(listWith({ lagMs }), { lagMs, trustsPods: false })
-  })
-
-  it('never shows a first start if it includes fixed addresses', () => {
-    assert.deepEqual(listWith({ seeds: ['10.0.0.1:7400'] }), { lagMs: 0, trustsPods: false })
+  it('honours lagMs', () => {
+    for (const lagMs of [0, 700]) assert.deepEqual(listWith({ lagMs }), { lagMs })
   })
 
   it('lags as much as any other source that it includes', () => {

@@ -25,9 +25,7 @@ interface List<Item> {
 }
 
 interface Request {
-  readonly verb: 'list' | 'watch' | 'get'
-  /** A resource of the group `apps` and a name. @default the selected pods */
-  readonly object?: string
+  readonly verb: 'list' | 'watch'
   readonly query?: Readonly<Record<string, string>>
   readonly accept: string
   readonly signal: AbortSignal
@@ -74,12 +72,6 @@ export class PodApi {
   async listMetadata(signal: AbortSignal): Promise<Metadata[]> {
     const { items } = await this.#list<{ metadata: Metadata }>(metadataOnly, signal)
     return (items ?? []).map(({ metadata }) => metadata)
-  }
-
-  /** Returns the metadata of an object of the group `apps`, such as `replicasets/NAME`. */
-  async controller(object: string, signal: AbortSignal): Promise<Metadata | undefined> {
-    const response = await this.#get({ verb: 'get', object, accept: json, signal })
-    return (JSON.parse(await bodyOf(response)) as { metadata?: Metadata } | null)?.metadata
   }
 
   /** Yields the changes after the list with this version. It ends when a new list is needed. */
@@ -130,10 +122,7 @@ export class PodApi {
   #send(request: Request, token: string): Promise<IncomingMessage> {
     const { server, namespace, selector, caFile } = this.#source
     const query = new URLSearchParams({ labelSelector: selector, ...request.query })
-    const scope = `namespaces/${encodeURIComponent(namespace)}`
-    const { object } = request
-    const path =
-      object === undefined ? `/api/v1/${scope}/pods?${query}` : `/apis/apps/v1/${scope}/${object}`
+    const path = `/api/v1/namespaces/${encodeURIComponent(namespace)}/pods?${query}`
     return new Promise((resolve, reject) => {
       let isAnswered = false
       const sent = get({

@@ -13,7 +13,6 @@ import {
   QuorateError,
 } from '@quorate/kernel'
 import { reachableAddress } from '../net/routable.ts'
-import { Controllers } from './controllers.ts'
 import type { KubernetesSource } from './options.ts'
 import type { Pod } from './pod.ts'
 import { PodApi } from './pod-api.ts'
@@ -24,23 +23,20 @@ const readingTimeoutMs = 2_000
 const watchSeconds = 60
 const watchGraceMs = 5_000
 
-export type PodReading = Required<Pick<ListReading, 'addresses' | 'pending' | 'isFirstStart'>>
+export type PodReading = Required<Pick<ListReading, 'addresses' | 'pending'>>
 
 export class PodList {
   readonly source: KubernetesSource
   readonly #host: string
   readonly #api: PodApi
-  readonly #controllers: Controllers
   /** The version of each pod that arrived last, by uid. It may be older than another that arrived. */
   readonly #known = new Map<string, Pod>()
-  #hasSeenEarlierProcess = false
 
   /** `address` is this peer's. */
   constructor(source: KubernetesSource, address: Address) {
     this.source = source
     this.#host = parseAddress(address)?.host ?? ''
     this.#api = new PodApi(source)
-    this.#controllers = new Controllers(this.#api)
   }
 
   /**
@@ -60,17 +56,12 @@ export class PodList {
   /** Returns the state of some moment after this call, or rejects within 2 s. */
   async read(): Promise<PodReading> {
     const pods = await this.#api.within(readingTimeoutMs, async (signal) => {
-      const current = (await this.#confirmed(signal)) ?? (await this.#list(signal)).pods
-      const isFirst =
-        !this.#hasSeenEarlierProcess && (await this.#controllers.areFirstPods(current, signal))
-      this.#hasSeenEarlierProcess ||= !isFirst
-      return current
+      return (await this.#confirmed(signal)) ?? (await this.#list(signal)).pods
     })
     const isPending = (pod: Pod) => !pod.isEnding && this.#addressOf(pod) === undefined
     return {
       addresses: this.addressesOf(pods),
       pending: pods.filter(isPending).length,
-      isFirstStart: !this.#hasSeenEarlierProcess,
     }
   }
 
@@ -135,12 +126,10 @@ export class PodList {
 
   #remember(pod: Pod): void {
     this.#known.set(pod.uid, pod)
-    this.#hasSeenEarlierProcess ||= pod.showsEarlierProcess
   }
 
   #forget(uid: string): void {
     this.#known.delete(uid)
-    this.#hasSeenEarlierProcess = true
   }
 
   #addressOf({ isRunning, ips, port }: Pod): Address | undefined {

@@ -5,9 +5,7 @@ export interface Metadata {
   readonly uid: string
   readonly name: string
   readonly resourceVersion: string
-  readonly creationTimestamp?: string
   readonly deletionTimestamp?: string
-  readonly annotations?: Readonly<Record<string, string>>
   readonly ownerReferences?: readonly (Controller & { readonly controller?: boolean })[]
 }
 
@@ -26,9 +24,7 @@ interface Container {
 
 interface ContainerStatus {
   readonly name: string
-  readonly restartCount?: number
-  readonly state?: { readonly running?: object; readonly terminated?: object }
-  readonly lastState?: { readonly terminated?: object }
+  readonly state?: { readonly running?: object }
 }
 
 /** The fields of a `v1.Pod` that are read. */
@@ -56,8 +52,6 @@ export interface Pod {
   /** Changes with every change of the pod. Versions can only be compared for equality. */
   readonly version: string
   readonly controller: Controller | undefined
-  /** The wall time of its creation, in whole seconds; NaN if unknown. */
-  readonly createdMs: number
   readonly node: string | undefined
   readonly ips: readonly string[]
   /** The peer's port, if it is known. */
@@ -66,8 +60,6 @@ export interface Pod {
   readonly isRunning: boolean
   /** Whether the pod has finished or is being deleted, so that no container will start in it. */
   readonly isEnding: boolean
-  /** Whether a process of this pod has ended, or is about to. */
-  readonly showsEarlierProcess: boolean
   /** The wall time at which the grace period of its deletion ends, or Infinity. */
   readonly deadlineMs: number
   /** Whether the control plane has overruled the kubelet, as it does when a node stops reporting. */
@@ -103,13 +95,11 @@ export function podOf(
     name,
     version,
     controller: metadata.ownerReferences?.find(({ controller }) => controller === true),
-    createdMs: Date.parse(metadata.creationTimestamp ?? ''),
     node: spec.nodeName,
     ips: status.podIPs?.map(({ ip }) => ip) ?? (status.podIP ? [status.podIP] : []),
     port,
     isRunning: !isFinished && statusesOf(candidates).some(({ state }) => Boolean(state?.running)),
     isEnding,
-    showsEarlierProcess: isEnding || statusesOf(containers).some(hasEnded),
     deadlineMs: Date.parse(metadata.deletionTimestamp ?? '') || Number.POSITIVE_INFINITY,
     isMarkedNotReady: shouldBeReady && condition('Ready') === 'False',
   }
@@ -125,8 +115,4 @@ function peerContainers(
     containers.filter((container) => container.name === name),
     containers.filter(({ ports }) => ports?.some(({ containerPort }) => containerPort === port)),
   ].find((found) => found.length > 0)
-}
-
-function hasEnded({ restartCount = 0, state, lastState }: ContainerStatus): boolean {
-  return restartCount > 0 || Boolean(state?.terminated ?? lastState?.terminated)
 }

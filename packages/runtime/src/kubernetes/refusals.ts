@@ -5,7 +5,7 @@ import { type KubernetesSource, selectorRule } from './options.ts'
 export interface Refusal {
   readonly status: number
   readonly body: string
-  readonly verb: 'list' | 'watch' | 'get'
+  readonly verb: 'list' | 'watch'
   /** The token that was sent. */
   readonly token: string
 }
@@ -31,7 +31,7 @@ kind: Role
 metadata: { name: "${name}", namespace: "${namespace}" }
 rules:
   - { apiGroups: [""], resources: [pods], verbs: [list, watch] }
-  - { apiGroups: [apps], resources: [replicasets, statefulsets], verbs: [get] }
+  - { apiGroups: [apps], resources: [statefulsets], verbs: [get] }
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding

@@ -12,7 +12,8 @@ import { parseHostName } from '../discovery/dns-name.ts'
 import { listedSources } from '../discovery/listed-sources.ts'
 import { type NameResolver, nameResolvers } from '../discovery/name-resolver.ts'
 import type { DiscoverySources } from '../discovery/options.ts'
-import { type PodListOptions, withPods } from '../kubernetes/with-pods.ts'
+import type { PodList } from '../kubernetes/pod-list.ts'
+import { withPods } from '../kubernetes/with-pods.ts'
 import { isLoopback } from '../net/addresses.ts'
 import { dateNow } from '../time/real-time.ts'
 import { OngoingWarning } from '../warnings.ts'
@@ -29,13 +30,14 @@ const dnsCacheMs = 32_000
 /** The application may keep the system's resolver busy, and a reading must not wait for that. */
 const systemWaitMs = 1_000
 
-export interface ListPortOptions extends PodListOptions {
+export interface ListPortOptions {
   readonly cluster: string
   readonly address: Address
   readonly kind: ReplicaList['kind']
   readonly lagMs: number
   readonly isLagAssumed?: boolean | undefined
   readonly sources: DiscoverySources
+  readonly pods?: PodList | undefined
   /** Takes other projects out of the list of a host. */
   readonly foreignPeers?: Pick<ForeignPeers, 'without'> | undefined
   readonly warn: (error: Error) => void
@@ -113,7 +115,7 @@ export class ListPort implements ReplicaList {
   }
 
   async #read(startedAt: Instant): Promise<void> {
-    const { sources, address } = this.#options
+    const { sources, address, pods } = this.#options
     const external = { sources, address, resolver: this.#resolver, closed: this.#closed.signal }
     const onName = () => {
       this.#hasNames = true
@@ -122,7 +124,7 @@ export class ListPort implements ReplicaList {
     try {
       const listed =
         this.#registry === undefined
-          ? await withPods(this.#options, readExternalList({ ...external, onName }))
+          ? await withPods(pods, readExternalList({ ...external, onName }))
           : await this.#readHost(this.#registry)
       this.#problem.isOver()
       this.#handle?.({ type: 'listed', startedAt, ...listed, wallMs: dateNow() })

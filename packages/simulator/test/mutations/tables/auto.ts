@@ -99,7 +99,7 @@ export const autoMutations: readonly Mutation[] = [
   {
     invariant: 'A1',
     name: 'a replica that has seen no cluster bootstraps without waiting',
-    edits: edit('starter', 'return !isFirstStart', 'return false'),
+    edits: edit('starter', "!== 'host') return true", "!== 'host') return false"),
     plan: observed('fixed', 'restart'),
   },
   {
