@@ -245,7 +245,7 @@ class SocketPorts implements RuntimePorts {
       probe: (address) => this.#probeSecret(authenticator, address),
     })
     const { kubernetes } = given.sources
-    this.pods = kubernetes && new PodList(kubernetes, this.address)
+    this.pods = kubernetes && new PodList(kubernetes, this.address, datagrams)
     this.#discovery = makeDiscovery({
       ...shared,
       pods: this.pods,

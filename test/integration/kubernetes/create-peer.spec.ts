@@ -6,7 +6,7 @@ import { createPeer, leaderOf, stopAll, uniqueCluster } from '@quorate/test-supp
 import { until, within } from '@quorate/test-support/until'
 import type { Peer, PeerOptions, QuorateError } from 'quorate'
 import { freePort } from './free-port.ts'
-import { mockApiForEach, pod, refuse } from './mock-api.ts'
+import { mockApiForEach, ownedBy, pod, refuse } from './mock-api.ts'
 
 onEachThread('discovery.kubernetes', function (worker) {
   this.timeout(30_000)
@@ -48,6 +48,21 @@ onEachThread('discovery.kubernetes', function (worker) {
     const replica = await start({ bootstrap: 'auto', listen: { port }, timing })
     await within('the replica is ready', replica.ready(), 20_000)
     assert.ok(performance.now() - startedAt >= timing.sessionTimeoutMs)
+  })
+
+  it("says that it waits for a Job's pod, and starts when that pod has finished", async () => {
+    const port = await freePort()
+    const job = ownedBy('Job', pod('report-1', '127.0.0.2', { port }))
+    api().put(pod('a', '127.0.0.1', { port }), job)
+    const warnings: string[] = []
+    const warn = ({ err }: { err?: Error }, text: string) => warnings.push(`${text} ${err?.message}`)
+    const logger = { debug() {}, info() {}, warn, error() {} }
+    const replica = await start({ bootstrap: 'auto', listen: { port }, crashEvidence: 'off', logger })
+    const warning = await until('the warning', () => warnings.find((text) => /neither/.test(text)), 20_000)
+    assert.match(warning, /pod report-1 belongs to the Job report/)
+    assert.doesNotMatch(warning, /--force/)
+    api().put({ ...job, status: { ...job.status, phase: 'Succeeded' } })
+    await within('the replica is ready', replica.ready(), 20_000)
   })
 
   it('hears of a pod that appears later', async () => {

@@ -7,6 +7,7 @@ import type { AddressInfo, Socket } from 'node:net'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { selfSigned } from '@quorate/test-support/kubernetes/certificate'
+import type { IssuedCertificate } from '@quorate/test-support/kubernetes/intermediate'
 
 export type Verb = 'list' | 'metadata' | 'watch'
 
@@ -20,6 +21,11 @@ export interface MockPod {
   }
   spec: { containers: object[]; initContainers?: object[]; nodeName?: string }
   status: Record<string, unknown>
+}
+
+interface Change {
+  readonly before: MockPod | undefined
+  readonly after: MockPod | undefined
 }
 
 export const running = { state: { running: {} }, restartCount: 0 }
@@ -43,18 +49,29 @@ export function pod(
   }
 }
 
+/** The same pod, as a controller of this kind has created it. */
+export function ownedBy(kind: 'Job' | 'ReplicaSet', one: MockPod): MockPod {
+  const apiVersion = kind === 'Job' ? 'batch/v1' : 'apps/v1'
+  const ownerReferences = [{ apiVersion, kind, name: 'report', uid: 'owner', controller: true }]
+  return { ...one, metadata: { ...one.metadata, ownerReferences } }
+}
+
 export class MockApi {
   readonly directory = mkdtempSync(join(tmpdir(), 'quorate-account-'))
   readonly requests: { verb: Verb; url: URL }[] = []
   readonly watches = new Set<ServerResponse>()
   /** While true, watches stay open and deliver nothing. */
   isWatchStale = false
+  /** How long the answer to a list takes. It has the pods as of the request. */
+  delayMs = 0
   /** Returns true if it has taken the request. */
   intercept: (verb: Verb, response: ServerResponse) => boolean = () => false
   readonly #server: Server
   readonly #pods = new Map<string, MockPod>()
   readonly #sockets = new Set<Socket>()
-  readonly #events: string[] = []
+  readonly #events: Change[] = []
+  /** The `fieldSelector` of each watch. */
+  readonly #selectors = new WeakMap<ServerResponse, string>()
   #token = ''
 
   constructor() {
@@ -80,6 +97,11 @@ export class MockApi {
     await closed
   }
 
+  useCertificate({ cert, key, authority }: IssuedCertificate): void {
+    this.#server.setSecureContext({ cert, key })
+    writeFileSync(join(this.directory, 'ca.crt'), authority)
+  }
+
   /** From now on, the previous token is rejected. */
   rotateToken(): void {
     const claims = { sub: 'system:serviceaccount:shop:orders', jti: Math.random() }
@@ -90,16 +112,16 @@ export class MockApi {
   put(...pods: readonly MockPod[]): void {
     for (const one of pods) {
       const { name } = one.metadata
-      const type = this.#pods.has(name) ? 'MODIFIED' : 'ADDED'
+      const before = this.#pods.get(name)
       const resourceVersion = String(this.#events.length + 1)
       const stored = { ...one, metadata: { uid: `uid-${name}`, ...one.metadata, resourceVersion } }
       this.#pods.set(name, stored)
-      this.#emit(type, stored)
+      this.#emit({ before, after: stored })
     }
   }
 
   delete(name: string): void {
-    this.#emit('DELETED', this.#pods.get(name))
+    this.#emit({ before: this.#pods.get(name), after: undefined })
     this.#pods.delete(name)
   }
 
@@ -107,13 +129,14 @@ export class MockApi {
     return this.requests.filter((request) => request.verb === verb).length
   }
 
-  #emit(type: string, object: MockPod | undefined): void {
-    const line = `${JSON.stringify({ type, object })}\n`
-    this.#events.push(line)
+  #emit(change: Change): void {
+    this.#events.push(change)
     if (this.isWatchStale) return
-    // An event may span chunks.
-    for (const watch of this.watches)
+    for (const watch of this.watches) {
+      const line = lineOf(change, this.#selectors.get(watch) ?? '')
+      // An event may span chunks.
       for (const part of [line.slice(0, 9), line.slice(9)]) watch.write(part)
+    }
   }
 
   #answer(request: IncomingMessage, response: ServerResponse): void {
@@ -121,26 +144,42 @@ export class MockApi {
     const isPartial = request.headers.accept?.includes('as=PartialObjectMetadataList')
     const verb = url.searchParams.has('watch') ? 'watch' : isPartial ? 'metadata' : 'list'
     this.requests.push({ verb, url })
+    const selector = url.searchParams.get('fieldSelector') ?? ''
     if (request.headers.authorization !== `Bearer ${this.#token}`)
       refuse(response, 401, 'Unauthorized')
     else if (this.intercept(verb, response)) return
     else if (verb === 'watch')
-      this.#watch(response, Number(url.searchParams.get('resourceVersion')))
+      this.#watch(response, Number(url.searchParams.get('resourceVersion')), selector)
     else {
-      const items = [...this.#pods.values()].map((one) =>
+      const items = [...this.#pods.values()].filter((one) => matches(one, selector)).map((one) =>
         isPartial ? { metadata: one.metadata } : one,
       )
       const metadata = { resourceVersion: String(this.#events.length) }
-      response.end(JSON.stringify({ metadata, items }))
+      const timer = setTimeout(() => response.end(JSON.stringify({ metadata, items })), this.delayMs)
+      response.on('close', () => clearTimeout(timer))
     }
   }
 
-  #watch(response: ServerResponse, version: number): void {
+  #watch(response: ServerResponse, version: number, selector: string): void {
+    this.#selectors.set(response, selector)
     response.flushHeaders()
-    if (!this.isWatchStale) response.write(this.#events.slice(version).join(''))
+    if (!this.isWatchStale) response.write(this.#events.slice(version).map((change) => lineOf(change, selector)).join(''))
     this.watches.add(response)
     response.on('close', () => this.watches.delete(response))
   }
+}
+
+/** Only terms of the form `status.phase!=PHASE` are supported. */
+function matches(one: MockPod | undefined, selector: string): boolean {
+  return one !== undefined && !selector.split(',').includes(`status.phase!=${one.status.phase}`)
+}
+
+/** A watch reports a pod that no longer matches as deleted. Empty if it reports nothing. */
+function lineOf({ before, after }: Change, selector: string): string {
+  const [did, does] = [matches(before, selector), matches(after, selector)]
+  if (!did && !does) return ''
+  const type = does ? (did ? 'MODIFIED' : 'ADDED') : 'DELETED'
+  return `${JSON.stringify({ type, object: does ? after : before })}\n`
 }
 
 export function refuse(response: ServerResponse, code: number, message: string): true {

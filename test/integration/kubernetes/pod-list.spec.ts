@@ -1,19 +1,23 @@
 /** What the runtime's ports make of the API server's pods. */
 import assert from 'node:assert/strict'
+import { createSocket } from 'node:dgram'
+import { once } from 'node:events'
 import { writeFileSync } from 'node:fs'
 import type { ServerResponse } from 'node:http'
 import { join } from 'node:path'
 import type { ListReading } from '@quorate/kernel'
 import { openPorts, type PortsOptions, type RuntimePorts } from '@quorate/runtime'
 import { selfSigned } from '@quorate/test-support/kubernetes/certificate'
+import { fromIntermediate } from '@quorate/test-support/kubernetes/intermediate'
 import { uniqueCluster } from '@quorate/test-support/peers'
 import { until } from '@quorate/test-support/until'
 import { freePort } from './free-port.ts'
-import { type MockPod, mockApiForEach, pod, refuse, running } from './mock-api.ts'
+import { type MockPod, mockApiForEach, ownedBy, pod, refuse, running } from './mock-api.ts'
 
 type Kubernetes = NonNullable<PortsOptions['discovery']['kubernetes']>
 
-describe('the list of pods', () => {
+describe('the list of pods', function () {
+  this.timeout(60_000)
   let ports: RuntimePorts
   afterEach(() => ports.close())
   const api = mockApiForEach()
@@ -50,6 +54,7 @@ describe('the list of pods', () => {
     ports.list?.read(startedAt)
     const reading = await until('a reading', () =>
       readings.find((one) => one.startedAt === startedAt),
+      20_000,
     )
     const hosts = reading.addresses.map((address) => address.replace(`:${port}`, ''))
     return { hosts, pending: reading.pending ?? -1 }
@@ -59,7 +64,7 @@ describe('the list of pods', () => {
     const before = readings.length
     ports.list?.read(ports.clock.now())
     const isFailure = (text: string) => text.startsWith('discovery: ') && reason.test(text)
-    await until(`a warning that matches ${reason}`, () => warnings.some(isFailure))
+    await until(`a warning that matches ${reason}`, () => warnings.some(isFailure), 20_000)
     assert.equal(readings.length, before)
   }
 
@@ -157,6 +162,154 @@ describe('the list of pods', () => {
     })
   })
 
+  describe('beside pods that are no replicas', () => {
+    const self = () => pod('self', '127.0.0.1', { port })
+    const job = (changes: { port?: number } = {}) => ownedBy('Job', pod('job', '127.0.0.2', changes))
+    const doubtAbout = (host: string) => readings.at(-1)?.doubts?.get(`${host}:${port}`) ?? ''
+
+    /** Sends a datagram from this host and the peers' port, as a peer does. */
+    async function answerFrom(host: string): Promise<void> {
+      const before = ports.counters.datagramsIn
+      await using socket = createSocket('udp4')
+      await once(socket.bind(port, host), 'listening')
+      socket.send('hello', port, '127.0.0.1')
+      await until('the datagram arrives', () => ports.counters.datagramsIn > before)
+    }
+
+    beforeEach(() => open())
+
+    it("ignores a Job's pods without the port, but still asks them for a peer", async () => {
+      api().put(self(), job(), ownedBy('Job', unscheduled('next')))
+      assert.deepEqual(await read(), { hosts: ['127.0.0.1'], pending: 0 })
+      await until('the pod is discovered', () => discovered.includes(`127.0.0.2:${port}`))
+    })
+
+    it("lists a Job's pod once it has answered, but not the next pod at its address", async () => {
+      api().put(self(), job())
+      await answerFrom('127.0.0.2')
+      assert.deepEqual((await read()).hosts, ['127.0.0.1', '127.0.0.2'])
+      assert.equal(doubtAbout('127.0.0.2'), '')
+      api().delete('job')
+      await read()
+      api().put(ownedBy('Job', pod('next', '127.0.0.2')))
+      assert.deepEqual((await read()).hosts, ['127.0.0.1'])
+    })
+
+    const listed: Record<string, [() => MockPod[], RegExp]> = {
+      "a Job's pod that declares the port": [
+        () => [self(), job({ port })],
+        /pod job belongs to the Job report.*declares port \d+; remove that port/,
+      ],
+      "a Job's pod if this pod does not declare the port either": [
+        () => [pod('self', '127.0.0.1'), job()],
+        /pod job belongs to the Job report.*declare port \d+ on the replicas' container/,
+      ],
+      'a pod without the port that no Job owns': [
+        () => [self(), ownedBy('ReplicaSet', pod('web', '127.0.0.2'))],
+        /pod web does not declare port \d+.*change discovery.kubernetes.selector/,
+      ],
+    }
+    for (const [title, [pods, cause]] of Object.entries(listed)) {
+      it(`lists ${title}, and names the cause`, async () => {
+        api().put(...pods())
+        assert.deepEqual((await read()).hosts, ['127.0.0.1', '127.0.0.2'])
+        assert.match(doubtAbout('127.0.0.2'), cause)
+      })
+    }
+
+    it('leaves out its own pod while other replicas may ignore it', async () => {
+      api().put(ownedBy('Job', pod('self', '127.0.0.1')))
+      assert.deepEqual((await read()).hosts, ['127.0.0.1'])
+      api().put(pod('replica', '127.0.0.2', { port }))
+      assert.deepEqual((await read()).hosts, ['127.0.0.2'])
+      assert.match(doubtAbout('127.0.0.1'), /declare port \d+ on its container/)
+    })
+  })
+
+  it('reports its own removal from the watch, although its token is rejected from then on', async () => {
+    api().put(pod('self', '127.0.0.1'), pod('b', '127.0.0.2'), pod('c', '127.0.0.3'))
+    await open()
+    await isWatching()
+    await read()
+    api().intercept = (_, response) => refuse(response, 401, 'Unauthorized')
+    api().delete('c')
+    api().delete('self')
+    const removal = await until('the removal is reported', () => readings[1])
+    // A watch can be stale, so it makes no other address look gone, and no reading look newer.
+    assert.deepEqual(removal.addresses, [`127.0.0.2:${port}`, `127.0.0.3:${port}`])
+    assert.equal(removal.startedAt, readings[0]?.startedAt)
+  })
+
+  it('downloads no pod that has finished', async () => {
+    // A pod without a spec would make a reading fail.
+    const finished = (phase: string) => ({ metadata: { name: phase }, status: { phase } }) as never
+    api().put(pod('a', '127.0.0.2'), pod('b', '127.0.0.3'), finished('Failed'))
+    await open()
+    await isWatching()
+    const lists = api().count('list')
+    api().put(finished('Succeeded'), inPhase('Failed', pod('b', '127.0.0.3')))
+    assert.deepEqual((await read()).hosts, ['127.0.0.2'])
+    assert.deepEqual([api().count('list'), warnings], [lists, []])
+  })
+
+  it('reads a list that takes 2.6 s, even if a change makes it ask twice', async () => {
+    await open()
+    await isWatching()
+    api().isWatchStale = true
+    api().delayMs = 2_600
+    api().put(pod('a', '127.0.0.2'))
+    assert.deepEqual((await read()).hosts, ['127.0.0.2'])
+    assert.deepEqual(warnings, [])
+  })
+
+  it('finds peers in a list that is too slow for a reading', async () => {
+    api().delayMs = 6_000
+    api().put(pod('a', '127.0.0.2'))
+    await open()
+    await until('the pod is discovered', () => discovered.includes(`127.0.0.2:${port}`), 20_000)
+  })
+
+  for (const status of [429, 503]) {
+    it(`sends no list before the Retry-After of status ${status} has passed`, async () => {
+      await open()
+      await isWatching()
+      const arrivals: number[] = []
+      api().intercept = (_, response) =>
+        arrivals.push(performance.now()) === 1 &&
+        refuse(response.setHeader('retry-after', 2), status, 'later')
+      await readingFails(/later/)
+      await until(
+        'a reading succeeds',
+        () => {
+          ports.list?.read(ports.clock.now())
+          return readings[0]
+        },
+        20_000,
+      )
+      const [refusedAt = 0, nextAt = 0] = arrivals
+      assert.ok(nextAt - refusedAt >= 2_000, `the next came after ${nextAt - refusedAt} ms`)
+      assert.equal(warnings.length, 1)
+    })
+  }
+
+  it('goes on reading while only its watch must wait', async () => {
+    api().intercept = (verb, response) =>
+      verb === 'watch' && refuse(response.setHeader('retry-after', 50), 429, 'later')
+    await open()
+    await until('discovery has listed three more times', () => api().count('list') >= 4, 20_000)
+    await read()
+    assert.equal(api().count('watch'), 1)
+  })
+
+  it('trusts an intermediate authority without its root, and no other', async () => {
+    api().useCertificate(fromIntermediate(['127.0.0.1']))
+    api().put(pod('a', '127.0.0.2'))
+    await open()
+    assert.deepEqual((await read()).hosts, ['127.0.0.2'])
+    writeFileSync(join(api().directory, 'ca.crt'), fromIntermediate(['127.0.0.1']).authority)
+    await readingFails(/UNABLE_TO_VERIFY_LEAF_SIGNATURE/)
+  })
+
   it('does not take a pod that is newer than a list for one that has disappeared', async () => {
     await open()
     await isWatching()
@@ -212,7 +365,7 @@ describe('the list of pods', () => {
   })
 
   const failures: Record<string, [(response: ServerResponse) => unknown, RegExp]> = {
-    'does not answer': [() => {}, /no answer within 2000 ms/],
+    'does not answer': [() => {}, /no answer within 5000 ms/],
     'stops in the middle of its answer': [
       (response) => response.write('{"items":['),
       /no answer within/,

@@ -20,6 +20,8 @@ const maxRemembered = 1_024
 
 const never = Number.NEGATIVE_INFINITY
 
+type Details = Pick<ListReading, 'joiners' | 'pending' | 'doubts'>
+
 export interface ListingOptions {
   readonly list: Omit<ReplicaList, 'read'>
   readonly address: Address
@@ -34,7 +36,7 @@ export interface ListingOptions {
 export class Listing {
   readonly #options: ListingOptions
   #addresses: ReadonlySet<Address> = new Set()
-  #reading: Pick<ListReading, 'joiners' | 'pending'> = {}
+  #reading: Details = {}
   #readAt: Instant = never
   /** How long the latest reading took. */
   #tookMs = 0
@@ -95,7 +97,7 @@ export class Listing {
     return this.#absent.keys()
   }
 
-  get reading(): Pick<ListReading, 'joiners' | 'pending'> {
+  get reading(): Details {
     return this.#reading
   }
 

@@ -37,16 +37,25 @@ export function waitReason(view: WaitView): string | undefined {
     if (listing.hasSelf || listing.readAt === Number.NEGATIVE_INFINITY) {
       return `the list of replicas cannot be read, so this replica ${effect}; check the source in \`discovery\``
     }
+    const doubt = listing.reading.doubts?.get(address)
+    if (doubt !== undefined) return `this replica ${effect}, because ${doubt}`
     return `this replica's address ${address} is not in the list of replicas (${listing.addresses.size === 0 ? 'empty' : named([...listing.addresses])}), so it ${effect}; the list must name every running replica, ready or not (in Kubernetes, use discovery.kubernetes or set publishNotReadyAddresses)`
   }
-  if (silent.length > 0) {
-    return `these addresses neither answer nor refuse a connection, so a cluster may be running there: ${named(silent)}; resume those replicas or check that UDP and TCP reach them, and if their machine is dead, remove them from the list (in Kubernetes: kubectl delete pod --force)`
-  }
+  if (silent.length > 0) return silenceReason(silent, listing)
   if (view.hasLog && view.isRecovering)
     return 'a new cluster will start when all earlier sessions have ended'
   if (view.lacksPermit) return 'the cluster will resume once no replacement can be running'
   if (view.hasLog) return undefined
   return 'this replica has not joined a cluster yet; it starts one only when the list of replicas has stopped changing, all earlier sessions have ended and no other replica has data; with storage, a majority of all replicas must be running, and a cluster that it has seen on disks must come back'
+}
+
+function silenceReason(silent: readonly Address[], { reading }: Listing): string {
+  const doubts = silent.flatMap((address) => reading.doubts?.get(address) ?? [])
+  const finding = `these addresses neither answer nor refuse a connection, so a cluster may be running there: ${named(silent)}`
+  const remedy =
+    'resume those replicas or check that UDP and TCP reach them, and if their machine is dead, remove them from the list (in Kubernetes: kubectl delete pod --force)'
+  const remedies = doubts.length < silent.length ? [remedy] : []
+  return [finding, ...remedies, ...doubts.slice(0, maxNamed)].join('; ')
 }
 
 function named(addresses: readonly Address[]): string {

@@ -31,6 +31,11 @@ export interface ListReading {
   readonly joiners?: readonly Address[]
   /** How many more replicas exist but do not run yet, such as Pending pods. @default 0 */
   readonly pending?: number
+  /**
+   * For an operator: why a listed address may have no replica, or why the reader's own address is
+   * left out. No rule depends on it.
+   */
+  readonly doubts?: ReadonlyMap<Address, string>
   /** The wall clock at the end of the reading, in milliseconds since 1970. */
   readonly wallMs: number
 }

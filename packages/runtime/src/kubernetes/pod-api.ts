@@ -2,13 +2,16 @@
 import type { IncomingMessage } from 'node:http'
 import { Agent, get } from 'node:https'
 import { formatAddress, QuorateError } from '@quorate/kernel'
-import { clearTimeout, setTimeout } from '../time/real-time.ts'
+import { clearTimeout, performanceNow, setTimeout } from '../time/real-time.ts'
 import { type KubernetesSource, readAccountFile } from './options.ts'
 import { type ApiPod, type Metadata, type Pod, podOf } from './pod.ts'
-import { refusalError } from './refusals.ts'
+import { refusalError, retryAfterMs } from './refusals.ts'
 
 const json = 'application/json'
 const metadataOnly = `${json};as=PartialObjectMetadataList;g=meta.k8s.io;v=v1, ${json}`
+
+/** Kubernetes keeps up to 12,500 finished pods. A watch reports a pod that finishes as deleted. */
+const unfinished = 'status.phase!=Failed,status.phase!=Succeeded'
 
 /** Bounds the memory for one list or one event. A pod takes about 10 KB. */
 const maxCharacters = 64 * 1024 * 1024
@@ -36,6 +39,8 @@ export class PodApi {
   readonly #source: KubernetesSource
   readonly #agent = new Agent({ keepAlive: true, maxFreeSockets: 2 })
   readonly #running = new Set<AbortController>()
+  /** The latest refusal with a `Retry-After`. The server limits lists and watches separately. */
+  readonly #pauses = new Map<Request['verb'], { readonly until: number; readonly error: Error }>()
   #isClosed = false
 
   constructor(source: KubernetesSource) {
@@ -110,18 +115,24 @@ export class PodApi {
   }
 
   async #get(request: Request): Promise<IncomingMessage> {
+    const { verb } = request
+    const pause = this.#pauses.get(verb)
+    if (pause !== undefined && performanceNow() < pause.until) throw pause.error
     // The kubelet replaces the token before it expires.
     const token = readAccountFile(this.#source.tokenFile)
     const response = await this.#send(request, token)
     const { statusCode: status = 0 } = response
     if (status === 200) return response
     const body = await bodyOf(response)
-    throw refusalError(this.#source, { status, body, verb: request.verb, token })
+    const error = refusalError(this.#source, { status, body, verb, token })
+    const until = performanceNow() + retryAfterMs(status, response.headers['retry-after'])
+    if (until > (this.#pauses.get(verb)?.until ?? 0)) this.#pauses.set(verb, { until, error })
+    throw error
   }
 
   #send(request: Request, token: string): Promise<IncomingMessage> {
     const { server, namespace, selector, caFile } = this.#source
-    const query = new URLSearchParams({ labelSelector: selector, ...request.query })
+    const query = new URLSearchParams({ labelSelector: selector, fieldSelector: unfinished, ...request.query })
     const path = `/api/v1/namespaces/${encodeURIComponent(namespace)}/pods?${query}`
     return new Promise((resolve, reject) => {
       let isAnswered = false
@@ -134,6 +145,8 @@ export class PodApi {
           'user-agent': 'quorate',
         },
         ca: readAccountFile(caFile),
+        // Like Kubernetes' own client, trust every certificate in that file, self-signed or not.
+        allowPartialTrustChain: true,
         agent: this.#agent,
         signal: request.signal,
       })

@@ -12,29 +12,51 @@ import {
   parseAddress,
   QuorateError,
 } from '@quorate/kernel'
+import type { BoundDatagrams } from '../datagrams/datagrams.ts'
 import { reachableAddress } from '../net/routable.ts'
 import type { KubernetesSource } from './options.ts'
+import { type Candidate, replicasAmong } from './other-pods.ts'
 import type { Pod } from './pod.ts'
 import { PodApi } from './pod-api.ts'
 
-const readingTimeoutMs = 2_000
+/** `createPeer` waits this long to learn of a missing permission. A later refusal is a warning. */
+const checkTimeoutMs = 2_000
+
+/** A reading's age counts from its request, so a slower one could not renew a permit. */
+const readingTimeoutMs = 5_000
+
+/** An old list still leads to peers. */
+const discoveryTimeoutMs = 30_000
 
 /** A watch is replaced this often, which limits how long a dead connection goes unnoticed. */
 const watchSeconds = 60
 const watchGraceMs = 5_000
 
-export type PodReading = Required<Pick<ListReading, 'addresses' | 'pending'>>
+export type PodReading = Required<Pick<ListReading, 'addresses' | 'pending' | 'doubts'>>
+
+type Senders = Pick<BoundDatagrams, 'isHeard' | 'forgetHeard'>
 
 export class PodList {
   readonly source: KubernetesSource
+  /**
+   * Called when the watch shows that this peer's address has left the list. The token of a deleted pod
+   * may be rejected before any reading shows that, while an open watch goes on.
+   */
+  onOwnRemoval: (() => void) | undefined
+  readonly #address: Address
   readonly #host: string
+  readonly #senders: Senders
   readonly #api: PodApi
   /** The version of each pod that arrived last, by uid. It may be older than another that arrived. */
   readonly #known = new Map<string, Pod>()
+  /** The uids of the pods from which a peer has sent a datagram. */
+  readonly #answered = new Set<string>()
 
   /** `address` is this peer's. */
-  constructor(source: KubernetesSource, address: Address) {
+  constructor(source: KubernetesSource, address: Address, senders: Senders) {
     this.source = source
+    this.#address = address
+    this.#senders = senders
     this.#host = parseAddress(address)?.host ?? ''
     this.#api = new PodApi(source)
   }
@@ -47,21 +69,23 @@ export class PodList {
    */
   async check(): Promise<void> {
     await this.#api
-      .within(readingTimeoutMs, (signal) => this.#list(signal))
+      .within(checkTimeoutMs, (signal) => this.#list(signal))
       .catch((error: unknown) => {
         if (error instanceof QuorateError) throw error
       })
   }
 
-  /** Returns the state of some moment after this call, or rejects within 2 s. */
+  /** Returns the state of some moment after this call. It sends one or two requests, of 5 s at most. */
   async read(): Promise<PodReading> {
-    const pods = await this.#api.within(readingTimeoutMs, async (signal) => {
-      return (await this.#confirmed(signal)) ?? (await this.#list(signal)).pods
-    })
-    const isPending = (pod: Pod) => !pod.isEnding && this.#addressOf(pod) === undefined
+    const current =
+      (await this.#api.within(readingTimeoutMs, (signal) => this.#confirmed(signal))) ??
+      (await this.#api.within(readingTimeoutMs, (signal) => this.#list(signal))).pods
+    const candidates = current.map((pod) => this.#candidateOf(pod))
+    const { pods, doubts } = replicasAmong(candidates, this.#address)
     return {
       addresses: this.addressesOf(pods),
-      pending: pods.filter(isPending).length,
+      pending: pods.filter(({ isEnding, address }) => !isEnding && address === undefined).length,
+      doubts,
     }
   }
 
@@ -70,13 +94,14 @@ export class PodList {
    * the watch ends, after a minute or two at the latest.
    */
   async follow(changed: (pods: readonly Pod[]) => void): Promise<void> {
-    const listed = await this.#api.within(readingTimeoutMs, (signal) => this.#list(signal))
+    const listed = await this.#api.within(discoveryTimeoutMs, (signal) => this.#list(signal))
     const pods = new Map(listed.pods.map((pod) => [pod.uid, pod]))
     changed(listed.pods)
     // The peers of one deployment start together, and should not list together for ever.
     const seconds = Math.round(watchSeconds * (1 + Math.random()))
     await this.#api.within(seconds * 1_000 + watchGraceMs, async (signal) => {
       for await (const { pod, isDeleted } of this.#api.watch(listed.version, seconds, signal)) {
+        const wasOwn = this.#isOwn(pods.get(pod.uid))
         if (isDeleted) {
           pods.delete(pod.uid)
           this.#forget(pod.uid)
@@ -84,7 +109,9 @@ export class PodList {
           pods.set(pod.uid, pod)
           this.#remember(pod)
         }
-        changed([...pods.values()])
+        const current = [...pods.values()]
+        if (wasOwn && !current.some((one) => this.#isOwn(one))) this.onOwnRemoval?.()
+        changed(current)
       }
     })
   }
@@ -129,11 +156,33 @@ export class PodList {
   }
 
   #forget(uid: string): void {
+    const pod = this.#known.get(uid)
     this.#known.delete(uid)
+    this.#answered.delete(uid)
+    const address = pod && this.#assignedTo(pod)
+    if (address === undefined) return
+    // The next pod that gets this address has not answered.
+    const isShared = [...this.#known.values()].some((other) => this.#assignedTo(other) === address)
+    if (!isShared) this.#senders.forgetHeard(address)
   }
 
-  #addressOf({ isRunning, ips, port }: Pod): Address | undefined {
-    if (!isRunning || port === undefined) return undefined
+  #candidateOf(pod: Pod): Candidate {
+    const address = this.#addressOf(pod)
+    if (address !== undefined && this.#senders.isHeard(address)) this.#answered.add(pod.uid)
+    return { ...pod, address, hasAnswered: this.#answered.has(pod.uid) }
+  }
+
+  #isOwn(pod: Pod | undefined): boolean {
+    return pod !== undefined && this.#addressOf(pod) === this.#address
+  }
+
+  #addressOf(pod: Pod): Address | undefined {
+    return pod.isRunning ? this.#assignedTo(pod) : undefined
+  }
+
+  /** The address that a peer in this pod has when it runs. */
+  #assignedTo({ ips, port }: Pod): Address | undefined {
+    if (port === undefined) return undefined
     return ips
       .map((ip) => reachableAddress(this.#host, formatAddress(ip, port)))
       .find((address) => address !== undefined)

@@ -11,6 +11,7 @@ export interface Metadata {
 
 /** The object that has created a pod and replaces it, such as a ReplicaSet. */
 export interface Controller {
+  readonly apiVersion: string
   readonly kind: string
   readonly name: string
   readonly uid: string
@@ -56,6 +57,8 @@ export interface Pod {
   readonly ips: readonly string[]
   /** The peer's port, if it is known. */
   readonly port: number | undefined
+  /** Whether one of its containers declares that port. */
+  readonly declaresPort: boolean
   /** Whether the container with the peer runs. It also does in a pod that is terminating. */
   readonly isRunning: boolean
   /** Whether the pod has finished or is being deleted, so that no container will start in it. */
@@ -98,6 +101,7 @@ export function podOf(
     node: spec.nodeName,
     ips: status.podIPs?.map(({ ip }) => ip) ?? (status.podIP ? [status.podIP] : []),
     port,
+    declaresPort: containers.some((container) => declares(container, port)),
     isRunning: !isFinished && statusesOf(candidates).some(({ state }) => Boolean(state?.running)),
     isEnding,
     deadlineMs: Date.parse(metadata.deletionTimestamp ?? '') || Number.POSITIVE_INFINITY,
@@ -113,6 +117,10 @@ function peerContainers(
 ): readonly Container[] | undefined {
   return [
     containers.filter((container) => container.name === name),
-    containers.filter(({ ports }) => ports?.some(({ containerPort }) => containerPort === port)),
+    containers.filter((container) => declares(container, port)),
   ].find((found) => found.length > 0)
+}
+
+function declares({ ports = [] }: Container, port: number | undefined): boolean {
+  return ports.some(({ containerPort }) => containerPort === port)
 }

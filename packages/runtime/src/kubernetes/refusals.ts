@@ -2,6 +2,9 @@
 import { optionError, QuorateError } from '@quorate/kernel'
 import { type KubernetesSource, selectorRule } from './options.ts'
 
+/** A wrong header must not keep a peer from the list for long. */
+const maxRetryAfterMs = 60_000
+
 export interface Refusal {
   readonly status: number
   readonly body: string
@@ -21,6 +24,12 @@ export function refusalError(source: KubernetesSource, refusal: Refusal): Error 
   }
   if (status === 401) return new Error(`it rejects the token in ${source.tokenFile}`)
   return new Error(`it answered with status ${status}${said === '' ? '' : `: ${said}`}`)
+}
+
+/** How long the server wants no request. As in client-go, only whole seconds with 429 or 5xx count. */
+export function retryAfterMs(status: number, header = ''): number {
+  const isAsked = (status === 429 || status >= 500) && /^\d+$/.test(header)
+  return isAsked ? Math.min(Number(header) * 1_000, maxRetryAfterMs) : 0
 }
 
 function forbidden({ namespace }: KubernetesSource, { verb, token }: Refusal): QuorateError {

@@ -69,6 +69,8 @@ export class ListPort implements ReplicaList {
   readonly #problem: OngoingWarning
   #handle: ((reading: ListReading) => void) | undefined
   #readings = 0
+  /** The reading that began last, of those that have succeeded. */
+  #latest: ListReading | undefined
   /** Stays true, because a replica may still read a name that this one no longer does. */
   #hasNames: boolean
 
@@ -101,6 +103,8 @@ export class ListPort implements ReplicaList {
 
   start(handle: (reading: ListReading) => void): void {
     this.#handle = handle
+    const { pods } = this.#options
+    if (pods !== undefined) pods.onOwnRemoval = () => this.#reportOwnRemoval()
   }
 
   read(startedAt: Instant): void {
@@ -127,7 +131,7 @@ export class ListPort implements ReplicaList {
           ? await withPods(pods, readExternalList({ ...external, onName }))
           : await this.#readHost(this.#registry)
       this.#problem.isOver()
-      this.#handle?.({ type: 'listed', startedAt, ...listed, wallMs: dateNow() })
+      this.#deliver({ type: 'listed', startedAt, ...listed, wallMs: dateNow() })
     } catch (cause) {
       if (this.#handle === undefined) return
       const text = `the list of replicas cannot be read (${(cause as Error).message}); a running cluster goes on while its replicas reach each other, but no new cluster can start, and a cluster in memory stops if a replica becomes silent too`
@@ -135,6 +139,18 @@ export class ListPort implements ReplicaList {
     } finally {
       this.#readings--
     }
+  }
+
+  /** Repeats the latest reading without this replica. A watch cannot prove that anything is current. */
+  #reportOwnRemoval(): void {
+    if (this.#latest === undefined) return
+    const addresses = this.#latest.addresses.filter((one) => one !== this.#options.address)
+    this.#deliver({ ...this.#latest, addresses, wallMs: dateNow() })
+  }
+
+  #deliver(reading: ListReading): void {
+    if (reading.startedAt >= (this.#latest?.startedAt ?? reading.startedAt)) this.#latest = reading
+    this.#handle?.(reading)
   }
 
   async #readHost(registry: HostRegistry): Promise<ReturnType<typeof byRole>> {
