@@ -8,7 +8,7 @@ import { setTimeout as delay } from 'node:timers/promises'
 import { fileURLToPath } from 'node:url'
 import { promisify } from 'node:util'
 import { onTcpAlone } from '@quorate/test-support/each-transport'
-import { Lan } from '@quorate/test-support/net/lan'
+import { ip, Lan } from '@quorate/test-support/net/lan'
 import { Replicas } from '@quorate/test-support/processes/replicas'
 
 const sessionTimeoutMs = 3_000
@@ -79,6 +79,23 @@ onTcpAlone("the evidence of bootstrap 'auto'", 'over QUIC no refusal counts', fu
     await replicas.held()
     replicas.assertOneHolder()
     assert.deepEqual(first.recoveries, [])
+  })
+
+  it('replicas with two networks take the addresses that the list names', async () => {
+    lan = new Lan(2)
+    const file = join(directory, 'list')
+    writeFileSync(file, lan.numbers.map((host) => `${lan.addressOf(host)}:7400\n`).join(''))
+    for (const host of lan.numbers) {
+      const onHost = (command: string) => ip('-n', lan.namespaceOf(host), ...command.split(' '))
+      onHost('link add eth1 type veth peer name other')
+      onHost(`address add 172.18.0.${host}/16 dev eth1`)
+      for (const link of ['eth1', 'other']) onHost(`link set ${link} up`)
+      const listen = { host: '0.0.0.0', port: 7_400 }
+      replicas.start({ listen, discovery: { lan: false, file, lagMs: 0 } }, lan.enter(host))
+    }
+    await replicas.writing()
+    await replicas.held()
+    replicas.assertOneHolder()
   })
 
   it('a reset connection is no refusal while datagrams are dropped', async () => {

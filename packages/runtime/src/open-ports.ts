@@ -46,13 +46,14 @@ import { bindError, isInUse } from './net/bind-error.ts'
 import { frameProtocol } from './net/cluster-tag.ts'
 import type { InterfaceTable } from './net/interfaces.ts'
 import { isNear } from './net/near.ts'
-import { ownHost } from './net/own-host.ts'
+import { ambiguousHosts, ownHost } from './net/own-host.ts'
 import { isOwnHost, readInterfaces } from './net/system-interfaces.ts'
 import { type PortsOptions, type RuntimeWarning, resolveOptions } from './options.ts'
 import { GossipPort } from './pubsub/pubsub.ts'
 import { ForeignPeers } from './replicas/foreign-peers.ts'
 import { type HostRegistry, registerJoiner } from './replicas/host-registry.ts'
 import { ListPort, listKind } from './replicas/list-port.ts'
+import { listedHosts } from './replicas/listed-hosts.ts'
 import { memoryStorage } from './storage/memory-storage.ts'
 import { type Disk, openDisk } from './storage/open-disk.ts'
 import { takeOver, takeoverMs } from './takeover.ts'
@@ -116,12 +117,13 @@ async function openChecked(checked: PortsOptions): Promise<RuntimePorts> {
   const { cluster, secret } = resolved
   const transport = resolved.transport === 'quic' ? await quicTransport() : tcpTransport
   const showsCrash = transport.showsCrash && resolved.crashEvidence !== false
+  const sources = resolveSources(resolved, interfaces)
   const common: Common = {
     options: resolved,
     transport: { ...transport, showsCrash },
-    sources: resolveSources(resolved, interfaces),
+    sources,
     advertisedName,
-    addressAt: addressAt(resolved, interfaces),
+    addressAt: await addressAt(resolved, interfaces, sources),
     isForwarded: isForwarded(resolved, interfaces),
     counters,
     warn,
@@ -381,12 +383,14 @@ class SocketPorts implements RuntimePorts {
   }
 }
 
-function addressAt(
+async function addressAt(
   { advertise, listen }: PortsOptions,
   table: InterfaceTable | undefined,
-): Common['addressAt'] {
+  sources: DiscoverySources,
+): Promise<Common['addressAt']> {
   if (advertise !== undefined) return () => advertise
-  const host = ownHost(listen.host, table)
+  const hosts = ambiguousHosts(listen.host, table)
+  const host = ownHost(listen.host, table, await listedHosts({ hosts, port: listen.port, sources }))
   return (port) => formatAddress(host, port)
 }
 

@@ -27,7 +27,8 @@ export interface PortsOptions {
   /**
    * Where other peers reach this one, if that differs from `listen`: an IP address or host name,
    * and a port. It requires a fixed `listen.port`. A name is resolved when the ports are opened.
-   * Without it, a peer on a wildcard uses the machine's address, if there is one obvious choice.
+   * Without it, a peer on a wildcard uses the machine's address, if there is one obvious choice
+   * or `discovery` lists exactly one.
    */
   readonly advertise?: Address | undefined
   /**

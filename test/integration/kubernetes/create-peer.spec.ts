@@ -55,10 +55,19 @@ onEachThread('discovery.kubernetes', function (worker) {
     const job = ownedBy('Job', pod('report-1', '127.0.0.2', { port }))
     api().put(pod('a', '127.0.0.1', { port }), job)
     const warnings: string[] = []
-    const warn = ({ err }: { err?: Error }, text: string) => warnings.push(`${text} ${err?.message}`)
+    const warn = ({ reason = '' }: { reason?: string }) => warnings.push(reason)
     const logger = { debug() {}, info() {}, warn, error() {} }
-    const replica = await start({ bootstrap: 'auto', listen: { port }, crashEvidence: 'off', logger })
-    const warning = await until('the warning', () => warnings.find((text) => /neither/.test(text)), 20_000)
+    const replica = await start({
+      bootstrap: 'auto',
+      listen: { port },
+      crashEvidence: 'off',
+      logger,
+    })
+    const warning = await until(
+      'the warning',
+      () => warnings.find((text) => /neither/.test(text)),
+      20_000,
+    )
     assert.match(warning, /pod report-1 belongs to the Job report/)
     assert.doesNotMatch(warning, /--force/)
     api().put({ ...job, status: { ...job.status, phase: 'Succeeded' } })

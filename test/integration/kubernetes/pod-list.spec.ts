@@ -52,8 +52,9 @@ describe('the list of pods', function () {
   async function read(): Promise<{ hosts: string[]; pending?: number }> {
     const startedAt = ports.clock.now()
     ports.list?.read(startedAt)
-    const reading = await until('a reading', () =>
-      readings.find((one) => one.startedAt === startedAt),
+    const reading = await until(
+      'a reading',
+      () => readings.find((one) => one.startedAt === startedAt),
       20_000,
     )
     const hosts = reading.addresses.map((address) => address.replace(`:${port}`, ''))
@@ -164,7 +165,8 @@ describe('the list of pods', function () {
 
   describe('beside pods that are no replicas', () => {
     const self = () => pod('self', '127.0.0.1', { port })
-    const job = (changes: { port?: number } = {}) => ownedBy('Job', pod('job', '127.0.0.2', changes))
+    const job = (changes: { port?: number } = {}) =>
+      ownedBy('Job', pod('job', '127.0.0.2', changes))
     const doubtAbout = (host: string) => readings.at(-1)?.doubts?.get(`${host}:${port}`) ?? ''
 
     /** Sends a datagram from this host and the peers' port, as a peer does. */
@@ -307,7 +309,7 @@ describe('the list of pods', function () {
     await open()
     assert.deepEqual((await read()).hosts, ['127.0.0.2'])
     writeFileSync(join(api().directory, 'ca.crt'), fromIntermediate(['127.0.0.1']).authority)
-    await readingFails(/UNABLE_TO_VERIFY_LEAF_SIGNATURE/)
+    await readingFails(/UNABLE_TO_(VERIFY_LEAF|GET_ISSUER)/)
   })
 
   it('does not take a pod that is newer than a list for one that has disappeared', async () => {

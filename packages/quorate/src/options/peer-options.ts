@@ -43,8 +43,8 @@ export interface PeerOptions {
   /**
    * Where this peer listens. TCP and UDP use the same port number; port 0 picks a free one. The
    * host is an IP address of this machine, or a wildcard (`0.0.0.0`, `::`), which requires
-   * `advertise` unless the machine has one obvious address. Any host
-   * other than loopback requires a `secret`.
+   * `advertise` unless the machine has one obvious address, or `discovery` lists exactly one of its
+   * addresses. Any host other than loopback requires a `secret`.
    * @default { host: '127.0.0.1', port: 0 }
    */
   readonly listen?:

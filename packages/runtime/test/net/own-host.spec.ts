@@ -2,7 +2,7 @@ import assert from 'node:assert/strict'
 import { isIP } from 'node:net'
 import type { NetworkInterfaceInfo } from 'node:os'
 import type { InterfaceTable } from '../../src/net/interfaces.ts'
-import { ownHost } from '../../src/net/own-host.ts'
+import { ambiguousHosts, type Listed, ownHost } from '../../src/net/own-host.ts'
 
 function machine(interfaces: Record<string, readonly string[]>): InterfaceTable {
   return Object.fromEntries(
@@ -35,6 +35,21 @@ describe('the address of a peer without advertise', () => {
   it("is the machine's only address of the wildcard's family", () => {
     assert.equal(ownHost('0.0.0.0', pod), '10.1.0.5')
     assert.equal(ownHost('::', pod), 'fd00::5')
+  })
+
+  it('is the one that the list names, if the machine has several', () => {
+    const task = machine({ eth0: ['10.0.1.2', 'fd00::2'], eth1: ['172.18.0.2'] })
+    const hosts = ambiguousHosts('0.0.0.0', task)
+    assert.deepEqual(hosts, ['10.0.1.2', '172.18.0.2'])
+    assert.deepEqual([ambiguousHosts('::', task), ambiguousHosts('10.0.1.2', task)], [[], []])
+    for (const host of hosts) assert.equal(ownHost('0.0.0.0', task, { hosts: [host] }), host)
+    const refusals: [Listed, RegExp][] = [
+      [{ hosts }, /discovery lists 10.0.1.2 and 172.18.0.2/],
+      [{ hosts: [] }, /discovery lists none/],
+      [{ hosts: [], problem: 'no answer' }, /discovery fails \(no answer\)/],
+    ]
+    for (const [listed, message] of refusals)
+      assert.throws(() => ownHost('0.0.0.0', task, listed), { code: 'ERR_QUORATE_OPTION', message })
   })
 
   it('is never link-local, nor on a bridge for containers', () => {

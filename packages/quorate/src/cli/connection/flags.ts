@@ -5,6 +5,7 @@ import type { PeerOptions } from '../../options/peer-options.ts'
 import { type Listen, parseInteger, parseList, parseListen, parseTimeout } from '../arguments.ts'
 import { pause } from '../deadline.ts'
 import { exitCodes, Failure } from '../failure.ts'
+import { dualStackHost } from './dual-stack.ts'
 import { apiServerTargets, type KubernetesFlags, kubernetesOf } from './kubernetes.ts'
 import { localHostFor } from './local-host.ts'
 import { readSecrets } from './secret.ts'
@@ -90,6 +91,7 @@ export async function peerOptionsOf(flags: SharedFlags): Promise<PeerOptions> {
   const targets = kubernetes === undefined ? listed : [...apiServerTargets(), ...listed]
   const host =
     listen?.host ??
+    (await dualStackHost(kubernetes, listen?.port ?? 0)) ??
     (await Promise.race([localHostFor(targets), pause(flags.timeout).then(() => undefined)]))
   if (secret === undefined && host !== undefined && !/^(127\.|::1$|localhost$)/.test(host)) {
     const text = `a peer on ${host} needs the cluster's secret; set QUORATE_SECRET or pass --secret-file`

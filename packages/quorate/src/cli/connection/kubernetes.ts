@@ -10,7 +10,7 @@ export interface KubernetesFlags {
   readonly kubernetesContainer?: string
 }
 
-type KubernetesOption = NonNullable<PeerOptions['discovery']>['kubernetes']
+export type KubernetesOption = NonNullable<PeerOptions['discovery']>['kubernetes']
 
 export function kubernetesOf(flags: KubernetesFlags): KubernetesOption {
   const { kubernetes: selector, kubernetesNamespace: namespace } = flags
