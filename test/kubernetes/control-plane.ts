@@ -10,7 +10,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { text } from 'node:stream/consumers'
 import { setTimeout as delay } from 'node:timers/promises'
-import { selfSigned } from '@quorate/test-support/kubernetes/certificate'
+import { fromIntermediate } from '@quorate/test-support/kubernetes/intermediate'
 import { until } from '@quorate/test-support/until'
 import { apiHost, apiPort } from './network.ts'
 import { type Program, pathOf } from './programs.ts'
@@ -29,15 +29,21 @@ export class ApiError extends Error {
 
 export class ControlPlane {
   readonly folder = mkdtempSync(join(tmpdir(), 'control-plane-'))
-  readonly certificate = selfSigned([apiHost])
+  /** Its authority is an intermediate, so every case shows that a pod needs no root certificate. */
+  readonly certificate = fromIntermediate([apiHost])
   readonly #token = randomUUID()
-  readonly #agent = new Agent({ keepAlive: true, ca: this.certificate.cert })
+  readonly #agent = new Agent({
+    keepAlive: true,
+    ca: this.certificate.authority,
+    allowPartialTrustChain: true,
+  })
   readonly #running = new Map<Program, ChildProcess>()
 
   async start(): Promise<void> {
     const { privateKey } = generateKeyPairSync('ec', { namedCurve: 'P-256' })
     const files = {
       'tls.crt': this.certificate.cert,
+      'ca.crt': this.certificate.authority,
       'tls.key': this.certificate.key,
       'accounts.key': privateKey.export({ type: 'sec1', format: 'pem' }),
       'tokens.csv': `${this.#token},admin,admin,system:masters\n`,
@@ -138,7 +144,7 @@ export class ControlPlane {
   }
 
   #kubeconfig(): object {
-    const cluster = { server: `https://${apiHost}:${apiPort}`, 'certificate-authority': 'tls.crt' }
+    const cluster = { server: `https://${apiHost}:${apiPort}`, 'certificate-authority': 'ca.crt' }
     return {
       apiVersion: 'v1',
       kind: 'Config',

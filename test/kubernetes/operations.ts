@@ -48,7 +48,7 @@ function rollingUpdate(workload: Workload): Case {
   }
 }
 
-async function isRejected(service: Service, token: string): Promise<boolean> {
+export async function isRejected(service: Service, token: string): Promise<boolean> {
   const path = service.pathOf({ apiVersion: 'v1', kind: 'Pod' })
   const call = service.plane.call('GET', path, undefined, token)
   return await call.then(

@@ -105,6 +105,11 @@ export class Pod extends Sandbox {
     this.#env.KUBERNETES_SERVICE_PORT = String(apiPort)
   }
 
+  /** Makes the container reach the API server through another port. Call it before the start. */
+  useApiPort(port: number): void {
+    this.#env.KUBERNETES_SERVICE_PORT = String(port)
+  }
+
   /** Requests a token that is bound to this pod, and replaces the files of its service account. */
   async projectToken(): Promise<void> {
     const { metadata, spec } = this.#api
@@ -116,7 +121,7 @@ export class Pod extends Sandbox {
     })
     this.token = status.token
     mkdirSync(this.#accountFolder, { recursive: true })
-    const files = { token: this.token, namespace, 'ca.crt': this.#plane.certificate.cert }
+    const files = { token: this.token, namespace, 'ca.crt': this.#plane.certificate.authority }
     for (const [name, content] of Object.entries(files)) {
       writeFileSync(join(this.#accountFolder, '.new'), content)
       renameSync(join(this.#accountFolder, '.new'), join(this.#accountFolder, name))

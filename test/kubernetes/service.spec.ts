@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict'
 import { cases, controlPlaneForSuite, run } from './cases.ts'
 import { faults, lostMajority } from './faults.ts'
+import { lists } from './lists.ts'
 import { firstDeployment, operations } from './operations.ts'
 import { Service } from './service.ts'
 
@@ -17,7 +18,7 @@ describe('examples/service on Kubernetes', function () {
   })
 
   describe('in operation and under faults', () => {
-    cases(plane, 4, { ...faults, ...operations })
+    cases(plane, 4, { ...faults, ...operations, ...lists })
   })
 
   describe('without its API server', () => {
