@@ -42,7 +42,7 @@ export class Front {
     if (!path?.includes('watch=')) {
       this.lists.push(list)
       if (this.retryAfterSeconds !== undefined)
-        return void answer.writeHead(429, { 'retry-after': this.retryAfterSeconds }).end()
+        return void answer.writeHead(429, { 'retry-after': `${this.retryAfterSeconds}` }).end()
       await delay(this.delayMs)
     }
     if (answer.destroyed) return
