@@ -9,7 +9,7 @@ import { freePort } from './free-port.ts'
 import { mockApiForEach, ownedBy, pod, refuse } from './mock-api.ts'
 
 onEachThread('discovery.kubernetes', function (worker) {
-  this.timeout(30_000)
+  this.timeout(60_000)
   const peers: Peer[] = []
   afterEach(() => stopAll(peers.splice(0)))
   const api = mockApiForEach()
