@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict'
 import { cases, controlPlaneForSuite, run } from './cases.ts'
 import { faults, lostMajority } from './faults.ts'
+import { lists } from './lists.ts'
 import { firstDeployment, operations } from './operations.ts'
 import { Service } from './service.ts'
 
@@ -10,15 +11,14 @@ describe('examples/service on Kubernetes', function () {
 
   describe('within a time limit', () => {
     cases(plane, 1, {
-      'a new Deployment forms a cluster without waiting for a session':
-        firstDeployment('deployment'),
+      'a new Deployment forms a cluster after one session timeout': firstDeployment('deployment'),
       'a new StatefulSet does too': firstDeployment('statefulset'),
       'a lost majority writes within 15 s of the start of its replacements': lostMajority,
     })
   })
 
   describe('in operation and under faults', () => {
-    cases(plane, 4, { ...faults, ...operations })
+    cases(plane, 4, { ...faults, ...operations, ...lists })
   })
 
   describe('without its API server', () => {

@@ -27,7 +27,8 @@ export interface PortsOptions {
   /**
    * Where other peers reach this one, if that differs from `listen`: an IP address or host name,
    * and a port. It requires a fixed `listen.port`. A name is resolved when the ports are opened.
-   * Without it, a peer on a wildcard uses the machine's address, if there is one obvious choice.
+   * Without it, a peer on a wildcard uses the machine's address, if there is one obvious choice
+   * or `discovery` lists exactly one.
    */
   readonly advertise?: Address | undefined
   /**
@@ -67,11 +68,8 @@ export interface PortsOptions {
   /**
    * Provides the port `list`, for `bootstrap: 'auto'`. `lagMs` is how far the list may lag. If that
    * is only a default (`isLagAssumed`), a list with DNS names also allows for their caches.
-   * `trustsPods` lets the history of the pods show that a start is the first.
    */
-  readonly list?:
-    | { readonly lagMs: number; readonly isLagAssumed?: boolean; readonly trustsPods?: boolean }
-    | undefined
+  readonly list?: { readonly lagMs: number; readonly isLagAssumed?: boolean } | undefined
   /**
    * Where this peer keeps its identity and durable state: a directory of its own, created if
    * missing. `adopt` accepts a copied or restored directory, and is safe only if no peer has since

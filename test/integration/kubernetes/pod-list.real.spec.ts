@@ -1,19 +1,23 @@
 /** What the runtime's ports make of the API server's pods. */
 import assert from 'node:assert/strict'
+import { createSocket } from 'node:dgram'
+import { once } from 'node:events'
 import { writeFileSync } from 'node:fs'
 import type { ServerResponse } from 'node:http'
 import { join } from 'node:path'
 import type { ListReading } from '@quorate/kernel'
 import { openPorts, type PortsOptions, type RuntimePorts } from '@quorate/runtime'
 import { selfSigned } from '@quorate/test-support/kubernetes/certificate'
+import { fromIntermediate } from '@quorate/test-support/kubernetes/intermediate'
 import { uniqueCluster } from '@quorate/test-support/peers'
 import { until } from '@quorate/test-support/until'
 import { freePort } from './free-port.ts'
-import { type MockPod, mockApiForEach, pod, refuse, running } from './mock-api.ts'
+import { type MockPod, mockApiForEach, ownedBy, pod, refuse, running } from './mock-api.ts'
 
 type Kubernetes = NonNullable<PortsOptions['discovery']['kubernetes']>
 
-describe('the list of pods', () => {
+describe('the list of pods', function () {
+  this.timeout(60_000)
   let ports: RuntimePorts
   afterEach(() => ports.close())
   const api = mockApiForEach()
@@ -34,7 +38,7 @@ describe('the list of pods', () => {
       cluster: uniqueCluster('pods'),
       listen: { host: '127.0.0.1', port },
       gossip: false,
-      list: { lagMs: 0, trustsPods: true },
+      list: { lagMs: 0 },
       warn: ({ source, error }) => warnings.push(`${source}: ${error.message}`),
       ...more,
       discovery: { lan: false, seeds: [], ...more.discovery, kubernetes: source },
@@ -45,21 +49,23 @@ describe('the list of pods', () => {
     })
   }
 
-  async function read(): Promise<{ hosts: string[]; pending?: number; isFirstStart?: boolean }> {
+  async function read(): Promise<{ hosts: string[]; pending?: number }> {
     const startedAt = ports.clock.now()
     ports.list?.read(startedAt)
-    const reading = await until('a reading', () =>
-      readings.find((one) => one.startedAt === startedAt),
+    const reading = await until(
+      'a reading',
+      () => readings.find((one) => one.startedAt === startedAt),
+      20_000,
     )
     const hosts = reading.addresses.map((address) => address.replace(`:${port}`, ''))
-    return { hosts, pending: reading.pending ?? -1, isFirstStart: reading.isFirstStart ?? false }
+    return { hosts, pending: reading.pending ?? -1 }
   }
 
   async function readingFails(reason: RegExp): Promise<void> {
     const before = readings.length
     ports.list?.read(ports.clock.now())
     const isFailure = (text: string) => text.startsWith('discovery: ') && reason.test(text)
-    await until(`a warning that matches ${reason}`, () => warnings.some(isFailure))
+    await until(`a warning that matches ${reason}`, () => warnings.some(isFailure), 20_000)
     assert.equal(readings.length, before)
   }
 
@@ -92,7 +98,6 @@ describe('the list of pods', () => {
     assert.deepEqual(await read(), {
       hosts: ['127.0.0.2', '127.0.0.3'],
       pending: 3,
-      isFirstStart: false,
     })
     assert.deepEqual([ports.list?.kind, ports.list?.lagMs], ['external', 0])
   })
@@ -154,78 +159,157 @@ describe('the list of pods', () => {
         { name: 'peer', ...running },
       ]
       api().put(inPhase('Pending', one))
-      assert.deepEqual(await read(), { hosts: ['127.0.0.2'], pending: 0, isFirstStart: true })
+      assert.deepEqual(await read(), { hosts: ['127.0.0.2'], pending: 0 })
     })
   })
 
-  describe('the pod of a controller', () => {
-    const at = (second: number) => `2030-01-01T00:00:0${second}Z`
-    const revision = (number: number) => ({ 'deployment.kubernetes.io/revision': `${number}` })
-    const cases = [
-      ['is first if both were created together', 'ReplicaSet', { annotations: revision(1) }, true],
-      ['is first in a new StatefulSet too', 'StatefulSet', {}, true],
-      [
-        'is not first if the controller is older',
-        'ReplicaSet',
-        { creationTimestamp: at(3) },
-        false,
+  describe('beside pods that are no replicas', () => {
+    const self = () => pod('self', '127.0.0.1', { port })
+    const job = (changes: { port?: number } = {}) =>
+      ownedBy('Job', pod('job', '127.0.0.2', changes))
+    const doubtAbout = (host: string) => readings.at(-1)?.doubts?.get(`${host}:${port}`) ?? ''
+
+    /** Sends a datagram from this host and the peers' port, as a peer does. */
+    async function answerFrom(host: string): Promise<void> {
+      const before = ports.counters.datagramsIn
+      await using socket = createSocket('udp4')
+      await once(socket.bind(port, host), 'listening')
+      socket.send('hello', port, '127.0.0.1')
+      await until('the datagram arrives', () => ports.counters.datagramsIn > before)
+    }
+
+    beforeEach(() => open())
+
+    it("ignores a Job's pods without the port, but still asks them for a peer", async () => {
+      api().put(self(), job(), ownedBy('Job', unscheduled('next')))
+      assert.deepEqual(await read(), { hosts: ['127.0.0.1'], pending: 0 })
+      await until('the pod is discovered', () => discovered.includes(`127.0.0.2:${port}`))
+    })
+
+    it("lists a Job's pod once it has answered, but not the next pod at its address", async () => {
+      api().put(self(), job())
+      await answerFrom('127.0.0.2')
+      assert.deepEqual((await read()).hosts, ['127.0.0.1', '127.0.0.2'])
+      assert.equal(doubtAbout('127.0.0.2'), '')
+      api().delete('job')
+      await read()
+      api().put(ownedBy('Job', pod('next', '127.0.0.2')))
+      assert.deepEqual((await read()).hosts, ['127.0.0.1'])
+    })
+
+    const listed: Record<string, [() => MockPod[], RegExp]> = {
+      "a Job's pod that declares the port": [
+        () => [self(), job({ port })],
+        /pod job belongs to the Job report.*declares port \d+; remove that port/,
       ],
-      ['is not first in a later revision', 'ReplicaSet', { annotations: revision(2) }, false],
-      ['is not first if the controller was created again', 'StatefulSet', { uid: 'next' }, false],
-      ['is not first if the controller cannot be read', 'ReplicaSet', undefined, false],
-      ['is not first under another kind of controller', 'Job', {}, false],
-    ] as const
-    for (const [title, kind, changes, isFirstStart] of cases) {
-      it(title, async () => {
-        const metadata = { uid: 'owner', creationTimestamp: at(4), ...changes }
-        if (changes) api().controllers.set(`${kind.toLowerCase()}s/orders`, metadata)
-        const ownerReferences = [{ kind, name: 'orders', uid: 'owner', controller: true }]
-        const owned = { name: 'a', creationTimestamp: at(5), ownerReferences }
-        api().put({ ...pod('a', '127.0.0.2'), metadata: owned })
-        await open()
-        assert.deepEqual(await read(), { hosts: ['127.0.0.2'], pending: 0, isFirstStart })
-        assert.deepEqual(warnings, [])
+      "a Job's pod if this pod does not declare the port either": [
+        () => [pod('self', '127.0.0.1'), job()],
+        /pod job belongs to the Job report.*declare port \d+ on the replicas' container/,
+      ],
+      'a pod without the port that no Job owns': [
+        () => [self(), ownedBy('ReplicaSet', pod('web', '127.0.0.2'))],
+        /pod web does not declare port \d+.*change discovery.kubernetes.selector/,
+      ],
+    }
+    for (const [title, [pods, cause]] of Object.entries(listed)) {
+      it(`lists ${title}, and names the cause`, async () => {
+        api().put(...pods())
+        assert.deepEqual((await read()).hosts, ['127.0.0.1', '127.0.0.2'])
+        assert.match(doubtAbout('127.0.0.2'), cause)
       })
     }
+
+    it('leaves out its own pod while other replicas may ignore it', async () => {
+      api().put(ownedBy('Job', pod('self', '127.0.0.1')))
+      assert.deepEqual((await read()).hosts, ['127.0.0.1'])
+      api().put(pod('replica', '127.0.0.2', { port }))
+      assert.deepEqual((await read()).hosts, ['127.0.0.2'])
+      assert.match(doubtAbout('127.0.0.1'), /declare port \d+ on its container/)
+    })
   })
 
-  describe('a start is no longer the first', () => {
-    const b = (container: object = {}) => pod('b', '127.0.0.3', { container })
-    const traces: Record<string, () => void> = {
-      'after a restart': () => api().put(b({ restartCount: 1 })),
-      'when a container has ended': () => api().put(b({ state: { terminated: {} } })),
-      'when an earlier container has ended': () => api().put(b({ lastState: { terminated: {} } })),
-      'when a pod is being deleted': () => api().put(deleting(b())),
-      'when a pod has finished': () => api().put(inPhase('Failed', b())),
-      'when a pod has disappeared': () => api().delete('b'),
-      'when another pod has taken the name of one': () =>
-        api().put({ ...b(), metadata: { name: 'b', uid: 'another' } }),
-    }
-    for (const [title, leaveTrace] of Object.entries(traces)) {
-      it(`${title}, even if the watch says nothing`, async () => {
-        api().put(pod('a', '127.0.0.2'), b(), unscheduled('c'))
-        api().isWatchStale = true
-        await open()
-        assert.equal((await read()).isFirstStart, true)
-        leaveTrace()
-        assert.equal((await read()).isFirstStart, false)
-      })
-    }
+  it('reports its own removal from the watch, although its token is rejected from then on', async () => {
+    api().put(pod('self', '127.0.0.1'), pod('b', '127.0.0.2'), pod('c', '127.0.0.3'))
+    await open()
+    await isWatching()
+    await read()
+    api().intercept = (_, response) => refuse(response, 401, 'Unauthorized')
+    api().delete('c')
+    api().delete('self')
+    const removal = await until('the removal is reported', () => readings[1])
+    // A watch can be stale, so it makes no other address look gone, and no reading look newer.
+    assert.deepEqual(removal.addresses, [`127.0.0.2:${port}`, `127.0.0.3:${port}`])
+    assert.equal(removal.startedAt, readings[0]?.startedAt)
+  })
 
-    it('when a pod came and went between two readings', async () => {
+  it('downloads no pod that has finished', async () => {
+    // A pod without a spec would make a reading fail.
+    const finished = (phase: string) => ({ metadata: { name: phase }, status: { phase } }) as never
+    api().put(pod('a', '127.0.0.2'), pod('b', '127.0.0.3'), finished('Failed'))
+    await open()
+    await isWatching()
+    const lists = api().count('list')
+    api().put(finished('Succeeded'), inPhase('Failed', pod('b', '127.0.0.3')))
+    assert.deepEqual((await read()).hosts, ['127.0.0.2'])
+    assert.deepEqual([api().count('list'), warnings], [lists, []])
+  })
+
+  it('reads a list that takes 2.6 s, even if a change makes it ask twice', async () => {
+    await open()
+    await isWatching()
+    api().isWatchStale = true
+    api().delayMs = 2_600
+    api().put(pod('a', '127.0.0.2'))
+    assert.deepEqual((await read()).hosts, ['127.0.0.2'])
+    assert.deepEqual(warnings, [])
+  })
+
+  it('finds peers in a list that is too slow for a reading', async () => {
+    api().delayMs = 6_000
+    api().put(pod('a', '127.0.0.2'))
+    await open()
+    await until('the pod is discovered', () => discovered.includes(`127.0.0.2:${port}`), 20_000)
+  })
+
+  for (const status of [429, 503]) {
+    it(`sends no list before the Retry-After of status ${status} has passed`, async () => {
       await open()
       await isWatching()
-      api().put(b())
-      api().delete('b')
-      api().put(pod('c', '127.0.0.4'))
-      await until('the last pod is discovered', () => discovered.includes(`127.0.0.4:${port}`))
-      assert.equal((await read()).isFirstStart, false)
+      const arrivals: number[] = []
+      api().intercept = (_, response) =>
+        arrivals.push(performance.now()) === 1 &&
+        refuse(response.setHeader('retry-after', 2), status, 'later')
+      await readingFails(/later/)
+      await until(
+        'a reading succeeds',
+        () => {
+          ports.list?.read(ports.clock.now())
+          return readings[0]
+        },
+        20_000,
+      )
+      const [refusedAt = 0, nextAt = 0] = arrivals
+      assert.ok(nextAt - refusedAt >= 2_000, `the next came after ${nextAt - refusedAt} ms`)
+      assert.equal(warnings.length, 1)
     })
+  }
 
-    it('if the history of the pods is not trusted', async () => {
-      await open({}, { list: { lagMs: 0 } })
-      assert.equal((await read()).isFirstStart, false)
-    })
+  it('goes on reading while only its watch must wait', async () => {
+    api().intercept = (verb, response) =>
+      verb === 'watch' && refuse(response.setHeader('retry-after', 50), 429, 'later')
+    await open()
+    await until('discovery has listed three more times', () => api().count('list') >= 4, 20_000)
+    await read()
+    assert.equal(api().count('watch'), 1)
+  })
+
+  it('trusts an intermediate authority without its root, and no other', async () => {
+    api().useCertificate(fromIntermediate(['127.0.0.1']))
+    api().put(pod('a', '127.0.0.2'))
+    await open()
+    assert.deepEqual((await read()).hosts, ['127.0.0.2'])
+    writeFileSync(join(api().directory, 'ca.crt'), fromIntermediate(['127.0.0.1']).authority)
+    await readingFails(/UNABLE_TO_(VERIFY_LEAF|GET_ISSUER)/)
   })
 
   it('does not take a pod that is newer than a list for one that has disappeared', async () => {
@@ -238,7 +322,7 @@ describe('the list of pods', () => {
     api().put(pod('a', '127.0.0.2'))
     await until('the pod is discovered', () => discovered.length > 0)
     response.end(JSON.stringify({ metadata: { resourceVersion: '0' }, items: null }))
-    assert.deepEqual(await reading, { hosts: [], pending: 0, isFirstStart: true })
+    assert.deepEqual(await reading, { hosts: [], pending: 0 })
   })
 
   it('is current although the watch is stale, because no list accepts a cached state', async () => {
@@ -283,7 +367,7 @@ describe('the list of pods', () => {
   })
 
   const failures: Record<string, [(response: ServerResponse) => unknown, RegExp]> = {
-    'does not answer': [() => {}, /no answer within 2000 ms/],
+    'does not answer': [() => {}, /no answer within 5000 ms/],
     'stops in the middle of its answer': [
       (response) => response.write('{"items":['),
       /no answer within/,

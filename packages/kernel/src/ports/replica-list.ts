@@ -32,10 +32,10 @@ export interface ListReading {
   /** How many more replicas exist but do not run yet, such as Pending pods. @default 0 */
   readonly pending?: number
   /**
-   * True if the list knows the history of its replicas, and shows no trace of an earlier process.
-   * A first cluster then starts without waiting for earlier sessions.
+   * For an operator: why a listed address may have no replica, or why the reader's own address is
+   * left out. No rule depends on it.
    */
-  readonly isFirstStart?: boolean
+  readonly doubts?: ReadonlyMap<Address, string>
   /** The wall clock at the end of the reading, in milliseconds since 1970. */
   readonly wallMs: number
 }

@@ -2,13 +2,16 @@
 import type { IncomingMessage } from 'node:http'
 import { Agent, get } from 'node:https'
 import { formatAddress, QuorateError } from '@quorate/kernel'
-import { clearTimeout, setTimeout } from '../time/real-time.ts'
+import { clearTimeout, performanceNow, setTimeout } from '../time/real-time.ts'
 import { type KubernetesSource, readAccountFile } from './options.ts'
 import { type ApiPod, type Metadata, type Pod, podOf } from './pod.ts'
-import { refusalError } from './refusals.ts'
+import { refusalError, retryAfterMs } from './refusals.ts'
 
 const json = 'application/json'
 const metadataOnly = `${json};as=PartialObjectMetadataList;g=meta.k8s.io;v=v1, ${json}`
+
+/** Kubernetes keeps up to 12,500 finished pods. A watch reports a pod that finishes as deleted. */
+const unfinished = 'status.phase!=Failed,status.phase!=Succeeded'
 
 /** Bounds the memory for one list or one event. A pod takes about 10 KB. */
 const maxCharacters = 64 * 1024 * 1024
@@ -25,9 +28,7 @@ interface List<Item> {
 }
 
 interface Request {
-  readonly verb: 'list' | 'watch' | 'get'
-  /** A resource of the group `apps` and a name. @default the selected pods */
-  readonly object?: string
+  readonly verb: 'list' | 'watch'
   readonly query?: Readonly<Record<string, string>>
   readonly accept: string
   readonly signal: AbortSignal
@@ -38,6 +39,8 @@ export class PodApi {
   readonly #source: KubernetesSource
   readonly #agent = new Agent({ keepAlive: true, maxFreeSockets: 2 })
   readonly #running = new Set<AbortController>()
+  /** The latest refusal with a `Retry-After`. The server limits lists and watches separately. */
+  readonly #pauses = new Map<Request['verb'], { readonly until: number; readonly error: Error }>()
   #isClosed = false
 
   constructor(source: KubernetesSource) {
@@ -76,12 +79,6 @@ export class PodApi {
     return (items ?? []).map(({ metadata }) => metadata)
   }
 
-  /** Returns the metadata of an object of the group `apps`, such as `replicasets/NAME`. */
-  async controller(object: string, signal: AbortSignal): Promise<Metadata | undefined> {
-    const response = await this.#get({ verb: 'get', object, accept: json, signal })
-    return (JSON.parse(await bodyOf(response)) as { metadata?: Metadata } | null)?.metadata
-  }
-
   /** Yields the changes after the list with this version. It ends when a new list is needed. */
   async *watch(version: string, seconds: number, signal: AbortSignal): AsyncGenerator<PodEvent> {
     const query = { watch: 'true', resourceVersion: version, timeoutSeconds: String(seconds) }
@@ -118,22 +115,25 @@ export class PodApi {
   }
 
   async #get(request: Request): Promise<IncomingMessage> {
+    const { verb } = request
+    const pause = this.#pauses.get(verb)
+    if (pause !== undefined && performanceNow() < pause.until) throw pause.error
     // The kubelet replaces the token before it expires.
     const token = readAccountFile(this.#source.tokenFile)
     const response = await this.#send(request, token)
     const { statusCode: status = 0 } = response
     if (status === 200) return response
     const body = await bodyOf(response)
-    throw refusalError(this.#source, { status, body, verb: request.verb, token })
+    const error = refusalError(this.#source, { status, body, verb, token })
+    const until = performanceNow() + retryAfterMs(status, response.headers['retry-after'])
+    if (until > (this.#pauses.get(verb)?.until ?? 0)) this.#pauses.set(verb, { until, error })
+    throw error
   }
 
   #send(request: Request, token: string): Promise<IncomingMessage> {
     const { server, namespace, selector, caFile } = this.#source
-    const query = new URLSearchParams({ labelSelector: selector, ...request.query })
-    const scope = `namespaces/${encodeURIComponent(namespace)}`
-    const { object } = request
-    const path =
-      object === undefined ? `/api/v1/${scope}/pods?${query}` : `/apis/apps/v1/${scope}/${object}`
+    const query = new URLSearchParams({ labelSelector: selector, fieldSelector: unfinished, ...request.query })
+    const path = `/api/v1/namespaces/${encodeURIComponent(namespace)}/pods?${query}`
     return new Promise((resolve, reject) => {
       let isAnswered = false
       const sent = get({
@@ -145,6 +145,8 @@ export class PodApi {
           'user-agent': 'quorate',
         },
         ca: readAccountFile(caFile),
+        // Like Kubernetes' own client, trust every certificate in that file, self-signed or not.
+        allowPartialTrustChain: true,
         agent: this.#agent,
         signal: request.signal,
       })

@@ -5,14 +5,13 @@ export interface Metadata {
   readonly uid: string
   readonly name: string
   readonly resourceVersion: string
-  readonly creationTimestamp?: string
   readonly deletionTimestamp?: string
-  readonly annotations?: Readonly<Record<string, string>>
   readonly ownerReferences?: readonly (Controller & { readonly controller?: boolean })[]
 }
 
 /** The object that has created a pod and replaces it, such as a ReplicaSet. */
 export interface Controller {
+  readonly apiVersion: string
   readonly kind: string
   readonly name: string
   readonly uid: string
@@ -26,9 +25,7 @@ interface Container {
 
 interface ContainerStatus {
   readonly name: string
-  readonly restartCount?: number
-  readonly state?: { readonly running?: object; readonly terminated?: object }
-  readonly lastState?: { readonly terminated?: object }
+  readonly state?: { readonly running?: object }
 }
 
 /** The fields of a `v1.Pod` that are read. */
@@ -56,18 +53,16 @@ export interface Pod {
   /** Changes with every change of the pod. Versions can only be compared for equality. */
   readonly version: string
   readonly controller: Controller | undefined
-  /** The wall time of its creation, in whole seconds; NaN if unknown. */
-  readonly createdMs: number
   readonly node: string | undefined
   readonly ips: readonly string[]
   /** The peer's port, if it is known. */
   readonly port: number | undefined
+  /** Whether one of its containers declares that port. */
+  readonly declaresPort: boolean
   /** Whether the container with the peer runs. It also does in a pod that is terminating. */
   readonly isRunning: boolean
   /** Whether the pod has finished or is being deleted, so that no container will start in it. */
   readonly isEnding: boolean
-  /** Whether a process of this pod has ended, or is about to. */
-  readonly showsEarlierProcess: boolean
   /** The wall time at which the grace period of its deletion ends, or Infinity. */
   readonly deadlineMs: number
   /** Whether the control plane has overruled the kubelet, as it does when a node stops reporting. */
@@ -103,13 +98,12 @@ export function podOf(
     name,
     version,
     controller: metadata.ownerReferences?.find(({ controller }) => controller === true),
-    createdMs: Date.parse(metadata.creationTimestamp ?? ''),
     node: spec.nodeName,
     ips: status.podIPs?.map(({ ip }) => ip) ?? (status.podIP ? [status.podIP] : []),
     port,
+    declaresPort: containers.some((container) => declares(container, port)),
     isRunning: !isFinished && statusesOf(candidates).some(({ state }) => Boolean(state?.running)),
     isEnding,
-    showsEarlierProcess: isEnding || statusesOf(containers).some(hasEnded),
     deadlineMs: Date.parse(metadata.deletionTimestamp ?? '') || Number.POSITIVE_INFINITY,
     isMarkedNotReady: shouldBeReady && condition('Ready') === 'False',
   }
@@ -123,10 +117,10 @@ function peerContainers(
 ): readonly Container[] | undefined {
   return [
     containers.filter((container) => container.name === name),
-    containers.filter(({ ports }) => ports?.some(({ containerPort }) => containerPort === port)),
+    containers.filter((container) => declares(container, port)),
   ].find((found) => found.length > 0)
 }
 
-function hasEnded({ restartCount = 0, state, lastState }: ContainerStatus): boolean {
-  return restartCount > 0 || Boolean(state?.terminated ?? lastState?.terminated)
+function declares({ ports = [] }: Container, port: number | undefined): boolean {
+  return ports.some(({ containerPort }) => containerPort === port)
 }

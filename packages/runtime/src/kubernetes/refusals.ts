@@ -2,10 +2,13 @@
 import { optionError, QuorateError } from '@quorate/kernel'
 import { type KubernetesSource, selectorRule } from './options.ts'
 
+/** A wrong header must not keep a peer from the list for long. */
+const maxRetryAfterMs = 60_000
+
 export interface Refusal {
   readonly status: number
   readonly body: string
-  readonly verb: 'list' | 'watch' | 'get'
+  readonly verb: 'list' | 'watch'
   /** The token that was sent. */
   readonly token: string
 }
@@ -23,6 +26,12 @@ export function refusalError(source: KubernetesSource, refusal: Refusal): Error 
   return new Error(`it answered with status ${status}${said === '' ? '' : `: ${said}`}`)
 }
 
+/** How long the server wants no request. As in client-go, only whole seconds with 429 or 5xx count. */
+export function retryAfterMs(status: number, header = ''): number {
+  const isAsked = (status === 429 || status >= 500) && /^\d+$/.test(header)
+  return isAsked ? Math.min(Number(header) * 1_000, maxRetryAfterMs) : 0
+}
+
 function forbidden({ namespace }: KubernetesSource, { verb, token }: Refusal): QuorateError {
   const account = accountOf(token) ?? { namespace, name: 'default' }
   const name = `${account.name}-list-pods`
@@ -31,7 +40,7 @@ kind: Role
 metadata: { name: "${name}", namespace: "${namespace}" }
 rules:
   - { apiGroups: [""], resources: [pods], verbs: [list, watch] }
-  - { apiGroups: [apps], resources: [replicasets, statefulsets], verbs: [get] }
+  - { apiGroups: [apps], resources: [statefulsets], verbs: [get] }
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding

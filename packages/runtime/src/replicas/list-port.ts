@@ -12,7 +12,8 @@ import { parseHostName } from '../discovery/dns-name.ts'
 import { listedSources } from '../discovery/listed-sources.ts'
 import { type NameResolver, nameResolvers } from '../discovery/name-resolver.ts'
 import type { DiscoverySources } from '../discovery/options.ts'
-import { type PodListOptions, withPods } from '../kubernetes/with-pods.ts'
+import type { PodList } from '../kubernetes/pod-list.ts'
+import { withPods } from '../kubernetes/with-pods.ts'
 import { isLoopback } from '../net/addresses.ts'
 import { dateNow } from '../time/real-time.ts'
 import { OngoingWarning } from '../warnings.ts'
@@ -29,13 +30,14 @@ const dnsCacheMs = 32_000
 /** The application may keep the system's resolver busy, and a reading must not wait for that. */
 const systemWaitMs = 1_000
 
-export interface ListPortOptions extends PodListOptions {
+export interface ListPortOptions {
   readonly cluster: string
   readonly address: Address
   readonly kind: ReplicaList['kind']
   readonly lagMs: number
   readonly isLagAssumed?: boolean | undefined
   readonly sources: DiscoverySources
+  readonly pods?: PodList | undefined
   /** Takes other projects out of the list of a host. */
   readonly foreignPeers?: Pick<ForeignPeers, 'without'> | undefined
   readonly warn: (error: Error) => void
@@ -67,6 +69,8 @@ export class ListPort implements ReplicaList {
   readonly #problem: OngoingWarning
   #handle: ((reading: ListReading) => void) | undefined
   #readings = 0
+  /** The reading that began last, of those that have succeeded. */
+  #latest: ListReading | undefined
   /** Stays true, because a replica may still read a name that this one no longer does. */
   #hasNames: boolean
 
@@ -99,6 +103,8 @@ export class ListPort implements ReplicaList {
 
   start(handle: (reading: ListReading) => void): void {
     this.#handle = handle
+    const { pods } = this.#options
+    if (pods !== undefined) pods.onOwnRemoval = () => this.#reportOwnRemoval()
   }
 
   read(startedAt: Instant): void {
@@ -113,7 +119,7 @@ export class ListPort implements ReplicaList {
   }
 
   async #read(startedAt: Instant): Promise<void> {
-    const { sources, address } = this.#options
+    const { sources, address, pods } = this.#options
     const external = { sources, address, resolver: this.#resolver, closed: this.#closed.signal }
     const onName = () => {
       this.#hasNames = true
@@ -122,10 +128,10 @@ export class ListPort implements ReplicaList {
     try {
       const listed =
         this.#registry === undefined
-          ? await withPods(this.#options, readExternalList({ ...external, onName }))
+          ? await withPods(pods, readExternalList({ ...external, onName }))
           : await this.#readHost(this.#registry)
       this.#problem.isOver()
-      this.#handle?.({ type: 'listed', startedAt, ...listed, wallMs: dateNow() })
+      this.#deliver({ type: 'listed', startedAt, ...listed, wallMs: dateNow() })
     } catch (cause) {
       if (this.#handle === undefined) return
       const text = `the list of replicas cannot be read (${(cause as Error).message}); a running cluster goes on while its replicas reach each other, but no new cluster can start, and a cluster in memory stops if a replica becomes silent too`
@@ -133,6 +139,18 @@ export class ListPort implements ReplicaList {
     } finally {
       this.#readings--
     }
+  }
+
+  /** Repeats the latest reading without this replica. A watch cannot prove that anything is current. */
+  #reportOwnRemoval(): void {
+    if (this.#latest === undefined) return
+    const addresses = this.#latest.addresses.filter((one) => one !== this.#options.address)
+    this.#deliver({ ...this.#latest, addresses, wallMs: dateNow() })
+  }
+
+  #deliver(reading: ListReading): void {
+    if (reading.startedAt >= (this.#latest?.startedAt ?? reading.startedAt)) this.#latest = reading
+    this.#handle?.(reading)
   }
 
   async #readHost(registry: HostRegistry): Promise<ReturnType<typeof byRole>> {

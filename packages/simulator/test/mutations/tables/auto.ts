@@ -2,6 +2,7 @@
 
 import type { AutoFaultKind, AutoPlan } from '../../../src/auto/plan.ts'
 import type { Plan } from '../../../src/faults/plan.ts'
+import { removedReplicaLosesList } from '../../../src/scenarios/auto/removed-replicas.ts'
 import {
   observerOfDelistedLeader,
   unequalReplicasRecover,
@@ -63,6 +64,14 @@ export const autoMutations: readonly Mutation[] = [
   },
   {
     invariant: 'A1',
+    name: 'a replica that has seen its removal goes on when its list fails',
+    edits: edit('leadership/permit', ' && !listing.isRemoved', ''),
+    scenario: removedReplicaLosesList,
+    // The old leader also goes on with its lower tokens.
+    alsoSeenBy: ['A2'],
+  },
+  {
+    invariant: 'A1',
     name: 'a new replica becomes an anchor without being listed beside one',
     edits: edit(
       'leadership/permit',
@@ -90,7 +99,7 @@ export const autoMutations: readonly Mutation[] = [
   {
     invariant: 'A1',
     name: 'a replica that has seen no cluster bootstraps without waiting',
-    edits: edit('starter', 'return !isFirstStart', 'return false'),
+    edits: edit('starter', "!== 'host') return true", "!== 'host') return false"),
     plan: observed('fixed', 'restart'),
   },
   {
