@@ -63,6 +63,8 @@ jobs:
       image: node:24-bookworm
       # The tests create network namespaces and mount small disks. An init process reaps orphans.
       options: --privileged --init
+      # The journal is not used on overlayfs, so its tests need a volume.
+      volumes: [/tmp]
     steps:
       - uses: actions/checkout@v4
         with:

@@ -151,11 +151,14 @@ export class MockApi {
     else if (verb === 'watch')
       this.#watch(response, Number(url.searchParams.get('resourceVersion')), selector)
     else {
-      const items = [...this.#pods.values()].filter((one) => matches(one, selector)).map((one) =>
-        isPartial ? { metadata: one.metadata } : one,
-      )
+      const items = [...this.#pods.values()]
+        .filter((one) => matches(one, selector))
+        .map((one) => (isPartial ? { metadata: one.metadata } : one))
       const metadata = { resourceVersion: String(this.#events.length) }
-      const timer = setTimeout(() => response.end(JSON.stringify({ metadata, items })), this.delayMs)
+      const timer = setTimeout(
+        () => response.end(JSON.stringify({ metadata, items })),
+        this.delayMs,
+      )
       response.on('close', () => clearTimeout(timer))
     }
   }
@@ -163,7 +166,13 @@ export class MockApi {
   #watch(response: ServerResponse, version: number, selector: string): void {
     this.#selectors.set(response, selector)
     response.flushHeaders()
-    if (!this.isWatchStale) response.write(this.#events.slice(version).map((change) => lineOf(change, selector)).join(''))
+    if (!this.isWatchStale)
+      response.write(
+        this.#events
+          .slice(version)
+          .map((change) => lineOf(change, selector))
+          .join(''),
+      )
     this.watches.add(response)
     response.on('close', () => this.watches.delete(response))
   }

@@ -189,8 +189,8 @@ export interface PeerOptions {
    * another copy since the copy was made.
    * @default in memory: a restarted process is a new peer
    */
-  readonly storage?:
-    | string
+  readonly storage?: // The absent fields let a program read `options.storage?.directory` without narrowing the type.
+    | (string & { readonly directory?: undefined; readonly adopt?: undefined })
     | { readonly directory: string; readonly adopt?: boolean | undefined }
     | undefined
   /**

@@ -132,7 +132,11 @@ export class PodApi {
 
   #send(request: Request, token: string): Promise<IncomingMessage> {
     const { server, namespace, selector, caFile } = this.#source
-    const query = new URLSearchParams({ labelSelector: selector, fieldSelector: unfinished, ...request.query })
+    const query = new URLSearchParams({
+      labelSelector: selector,
+      fieldSelector: unfinished,
+      ...request.query,
+    })
     const path = `/api/v1/namespaces/${encodeURIComponent(namespace)}/pods?${query}`
     return new Promise((resolve, reject) => {
       let isAnswered = false
