@@ -67,6 +67,12 @@ export const lists: Record<string, Case> = {
     assert.equal(service.holds.length, holds)
   },
 
+  'pods with two interfaces take the addresses that the API server lists': async (service) => {
+    service.kubelet.beforeStart = (pod) => pod.addInterface()
+    for (const { ip, output } of await service.deploy('deployment', 2))
+      assert.ok(output.includes(`is ready at ${ip}:7400`), output)
+  },
+
   'failed pods add nothing to a list': async (service) => {
     using front = await Front.before(service)
     await service.deploy('deployment', 1)

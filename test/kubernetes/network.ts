@@ -59,6 +59,19 @@ export class Sandbox {
     )
   }
 
+  /** Adds an interface that leads nowhere, as a pod with `hostNetwork` has. */
+  async addInterface(): Promise<void> {
+    await feed(
+      ['ip', '-n', this.#name, '-batch', '-'],
+      [
+        'link add eth1 type veth peer name other',
+        'address add 172.18.0.2/16 dev eth1',
+        'link set eth1 up',
+        'link set other up',
+      ],
+    )
+  }
+
   /** Drops all packets between this pod and those, until `heal`. */
   async cutFrom(others: readonly { readonly ip: string }[]): Promise<void> {
     const ips = others.map(({ ip }) => ip).join(', ')

@@ -12,17 +12,23 @@ import type { KubernetesOption } from './kubernetes.ts'
 const maxPods = 4
 const connectTimeoutMs = 2_000
 
-/**
- * Returns this process's address on the first connection that a peer accepts. Undefined if no pod has
- * two addresses or none accepts. `port` is the port to listen on, or 0.
- */
+/** Undefined if the pods do not tell. `port` is the port to listen on, or 0. */
 export async function dualStackHost(
   kubernetes: KubernetesOption,
   port: number,
 ): Promise<string | undefined> {
   if (kubernetes === undefined) return undefined
   // The peer lists the pods itself, and reports what is wrong.
-  const pods = await runningPodAddresses(kubernetes, port).catch(() => [])
+  return await hostTowardsPeers(await runningPodAddresses(kubernetes, port).catch(() => []))
+}
+
+/**
+ * Returns this process's address on the first connection that a peer accepts, given the addresses of
+ * each pod. Undefined if no pod has two addresses or none accepts.
+ */
+export async function hostTowardsPeers(
+  pods: readonly (readonly Address[])[],
+): Promise<string | undefined> {
   const targets = pods.filter((addresses) => addresses.length > 1).slice(0, maxPods)
   if (targets.length === 0) return undefined
   const done = new AbortController()
