@@ -144,7 +144,7 @@ export class Permit {
   #share({ address, askedAt, status }: Finding, now: Instant): void {
     const { parts, listing } = this.#replica
     if (status === undefined || status.cluster?.id !== parts.localStatus.clusterId) return
-    if (status.permitMs > 0) {
+    if (status.permitMs > 0 && (status.isAnchor || !this.#seesReplacement())) {
       const sharedMs = safeShareMs(status.permitMs, parts.timing.driftBound)
       this.#until = Math.max(this.#until, askedAt + Math.min(sharedMs, listing.permitMs))
       this.#hasStalled = false
@@ -152,6 +152,15 @@ export class Permit {
     // Every version of the list then has an anchor. Otherwise a version from between the old anchor's
     // removal and this replica's entry could let a replacement start beside it.
     if (status.isAnchor && listing.addresses.has(address) && listing.isListed(now)) this.#anchor()
+  }
+
+  /**
+   * Whether the list has dropped this replica, and shows a silent address that may be its replacement.
+   * A replica that cannot read the list does not know that address, so its permit proves nothing here.
+   */
+  #seesReplacement(): boolean {
+    const { listing } = this.#replica
+    return listing.isRemoved && this.silent.some((address) => listing.addresses.has(address))
   }
 
   /** Goes on without an anchor: at once if its permit still runs, and otherwise after a wait. */

@@ -110,3 +110,26 @@ export const onlyLearnerStaysListed: Scenario = {
     script.run(30_000)
   },
 }
+
+export const removedVoterSeesReplacement: Scenario = {
+  name: 'a removed voter that sees its replacement takes no permit from a learner without a list',
+  run: (begin) => {
+    const stage = new Stage(begin, { replicas: 2, lagMs: 0 })
+    const { script, replicas } = stage
+    const [voter, learner] = replicas as [SimulatedPeer, SimulatedPeer]
+    stage.delist(voter)
+    script.run(8_000)
+    failList(stage, [learner])
+    stage.delist(learner)
+    script.run(10_000)
+    const next = stage.run.orchestrator.add()
+    stage.separate([next], replicas)
+    script.until('the replacement leads', () => stage.leads(next), 20_000)
+    script.check(
+      !replicas.some((peer) => holds(script.runOf(peer))),
+      'the old replicas hold nothing',
+    )
+    script.run(20_000)
+    script.check(!stage.leads(voter), 'the removed voter stays stopped')
+  },
+}
