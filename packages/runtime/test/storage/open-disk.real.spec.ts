@@ -285,6 +285,15 @@ describe('openDisk', function () {
     }
   })
 
+  it('refuses a used directory of which only the manifest is left', async () => {
+    const directory = await made()
+    await closeDisk(await open(directory))
+    for (const file of globSync(['witness', 'store/*.{ldb,log}'], { cwd: directory })) {
+      rmSync(join(directory, file))
+    }
+    assert.equal((await refusal(directory)).data.problem, 'damaged')
+  })
+
   it("refuses a path that is not a directory, with the system's error", async () => {
     const directory = freshDirectory()
     writeFileSync(directory, '')

@@ -6,12 +6,14 @@
 import { readdir, rm, stat } from 'node:fs/promises'
 import { join } from 'node:path'
 import { journalName } from '../journal/journal-file.ts'
+import { tablesOf } from './manifest.ts'
 
 /**
- * Removes CURRENT, so that the next open creates the database. If any file holds data, this changes
- * nothing and returns false.
+ * Removes CURRENT, so that the next open creates the database. If any file holds data, or the manifest
+ * names a table that did, this changes nothing and returns false.
  */
 export async function discardEmptyDatabase(location: string): Promise<boolean> {
+  if ((await tablesOf(location)).length > 0) return false
   for (const name of await readdir(location)) {
     const mayHoldData = name === journalName || /\.(ldb|log|kept)$/.test(name)
     if (mayHoldData && (await stat(join(location, name))).size > 0) return false
