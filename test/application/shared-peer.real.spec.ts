@@ -1,5 +1,8 @@
 import assert from 'node:assert/strict'
 import { once } from 'node:events'
+import { mkdtempSync, rmSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
 import { mayBeWorker } from '@quorate/test-support/each-thread'
 import { trackPeer } from '@quorate/test-support/leftovers'
 import { createPeer, uniqueCluster } from '@quorate/test-support/peers'
@@ -54,6 +57,18 @@ describe('sharedPeer', function () {
     assert.equal(warnings.length, 1)
     assert.match(warnings.join(), /ignores the changed options priority,/)
     await assert.rejects(shared({ priority: 0.5 }), { code: 'ERR_QUORATE_OPTION' })
+  })
+
+  it('takes a path and its long form for the same storage', async () => {
+    const directory = mkdtempSync(join(tmpdir(), 'quorate-shared-'))
+    try {
+      const cluster = uniqueCluster('stored')
+      await using stored = await shared({ cluster, storage: directory })
+      assert.equal(await shared({ cluster, storage: { directory } }), stored)
+      assert.deepEqual(warnings, [])
+    } finally {
+      rmSync(directory, { recursive: true })
+    }
   })
 
   it('lets a scheduled run finish, and then runs only the latest scheduler', async () => {

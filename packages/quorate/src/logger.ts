@@ -14,7 +14,7 @@ export interface Logger {
 }
 
 /** The log message for runtime warnings. */
-export const warning = 'non-fatal problem; the peer keeps running'
+export const warning = 'non-fatal problem'
 
 /** Returns the log message for the error that blocks storage: a stalled write or a full disk. */
 export function storageWarning(error: Error): string {

@@ -49,13 +49,22 @@ function start(options: PeerOptions): Promise<Peer> {
     byCluster.delete(cluster)
     throw error
   })
-  byCluster.set(cluster, { peer, fingerprints: fingerprintsOf(options), reported: new Set() })
+  byCluster.set(cluster, {
+    peer,
+    fingerprints: fingerprintsOf(inLongForm(options)),
+    reported: new Set(),
+  })
   return peer
+}
+
+function inLongForm(options: PeerOptions): PeerOptions {
+  const { storage } = options
+  return typeof storage === 'string' ? { ...options, storage: { directory: storage } } : options
 }
 
 /** Restarting the peer instead would stop it under the modules and bundles that still use it. */
 function reportChanges({ fingerprints, reported }: Shared, options: PeerOptions): void {
-  const changed = differences(fingerprints, fingerprintsOf(options))
+  const changed = differences(fingerprints, fingerprintsOf(inLongForm(options)))
   if (changed.length === 0) return
   resolveOptions(options)
   if (changed.every((name) => reported.has(name))) return
