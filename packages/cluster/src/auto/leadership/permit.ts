@@ -117,12 +117,11 @@ export class Permit {
     const voters = state.configuration?.voters ?? []
     const isLeaderless = election.leader === undefined
     const isVoter = voters.includes(id)
+    // A learner without a current reading could not know a replacement, yet its voters would share its permit.
+    if (listing.isExact ? !isLeaderless : !isVoter && !listing.isListed(now)) return
     // Learners are many, so they leave the full census to the voters if those are listed.
     const ofVoters = voters.flatMap((voter) => membership.get(voter)?.address ?? [])
     const isFull = isVoter || listing.isExact || !ofVoters.some((one) => listing.addresses.has(one))
-    // Voters that have seen their removal depend on the learners' census if the list then fails.
-    const takesPart = isVoter || (isFull ? listing.hasSelf : listing.isListed(now))
-    if (listing.isExact ? !isLeaderless : !takesPart) return
     const result = census.examine(isFull ? this.#replicaAddresses(now) : new Set(ofVoters), now)
     this.silent = result.silent
     for (const address of result.silent) listing.onSilent(address)
@@ -144,7 +143,7 @@ export class Permit {
   #share({ address, askedAt, status }: Finding, now: Instant): void {
     const { parts, listing } = this.#replica
     if (status === undefined || status.cluster?.id !== parts.localStatus.clusterId) return
-    if (status.permitMs > 0 && (status.isAnchor || !this.#seesReplacement())) {
+    if (status.permitMs > 0) {
       const sharedMs = safeShareMs(status.permitMs, parts.timing.driftBound)
       this.#until = Math.max(this.#until, askedAt + Math.min(sharedMs, listing.permitMs))
       this.#hasStalled = false
@@ -152,15 +151,6 @@ export class Permit {
     // Every version of the list then has an anchor. Otherwise a version from between the old anchor's
     // removal and this replica's entry could let a replacement start beside it.
     if (status.isAnchor && listing.addresses.has(address) && listing.isListed(now)) this.#anchor()
-  }
-
-  /**
-   * Whether the list has dropped this replica, and shows a silent address that may be its replacement.
-   * A replica that cannot read the list does not know that address, so its permit proves nothing here.
-   */
-  #seesReplacement(): boolean {
-    const { listing } = this.#replica
-    return listing.isRemoved && this.silent.some((address) => listing.addresses.has(address))
   }
 
   /** Goes on without an anchor: at once if its permit still runs, and otherwise after a wait. */

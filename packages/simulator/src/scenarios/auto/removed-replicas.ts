@@ -98,21 +98,8 @@ export const removedReplicasAreListedAgain: Scenario = {
   },
 }
 
-export const onlyLearnerStaysListed: Scenario = {
-  name: 'a learner that stayed listed keeps its removed voter going when the list fails',
-  run: (begin) => {
-    const stage = new Stage(begin, { replicas: 2 })
-    const { script, replicas } = stage
-    stage.run.steadiness.isDue = true
-    stage.delist(replicas[0] as SimulatedPeer)
-    script.run(8_000)
-    failList(stage, replicas)
-    script.run(30_000)
-  },
-}
-
-export const removedVoterSeesReplacement: Scenario = {
-  name: 'a removed voter that sees its replacement takes no permit from a learner without a list',
+export const removedVoterWithBlindLearner: Scenario = {
+  name: 'a removed voter takes no permit from a learner that has lost the list',
   run: (begin) => {
     const stage = new Stage(begin, { replicas: 2, lagMs: 0 })
     const { script, replicas } = stage
@@ -129,7 +116,8 @@ export const removedVoterSeesReplacement: Scenario = {
       !replicas.some((peer) => holds(script.runOf(peer))),
       'the old replicas hold nothing',
     )
+    stage.freeze([voter], [])
     script.run(20_000)
-    script.check(!stage.leads(voter), 'the removed voter stays stopped')
+    script.check(!stage.leads(voter), 'the voter stays stopped when its list is empty')
   },
 }
