@@ -69,7 +69,14 @@ export interface PortsOptions {
    * Provides the port `list`, for `bootstrap: 'auto'`. `lagMs` is how far the list may lag. If that
    * is only a default (`isLagAssumed`), a list with DNS names also allows for their caches.
    */
-  readonly list?: { readonly lagMs: number; readonly isLagAssumed?: boolean } | undefined
+  readonly list?:
+    | {
+        readonly lagMs: number
+        readonly isLagAssumed?: boolean
+        /** @deprecated Has no effect: a first start on Kubernetes always waits for earlier sessions. */
+        readonly trustsPods?: boolean
+      }
+    | undefined
   /**
    * Where this peer keeps its identity and durable state: a directory of its own, created if
    * missing. `adopt` accepts a copied or restored directory, and is safe only if no peer has since

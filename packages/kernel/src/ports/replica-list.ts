@@ -31,6 +31,8 @@ export interface ListReading {
   readonly joiners?: readonly Address[]
   /** How many more replicas exist but do not run yet, such as Pending pods. @default 0 */
   readonly pending?: number
+  /** @deprecated Has no effect: only a first start on one host skips the wait for earlier sessions. */
+  readonly isFirstStart?: boolean
   /**
    * For an operator: why a listed address may have no replica, or why the reader's own address is
    * left out. No rule depends on it.
