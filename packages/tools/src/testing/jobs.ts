@@ -18,11 +18,11 @@ const overQuic = 'test/integration/**/*.{smoke,real,alone}.spec.ts'
 
 /** Those of them whose subject is the traffic between peers, or how peers start, fail and stop. */
 const quicLane = [
-  'test/integration/cluster/*',
+  'test/integration/cluster/{cluster,discovery,lease,quorum,transfer,voters}.*',
   'test/integration/auto/one-host.*',
-  'test/integration/operations/{recovery,rolling-restart,stale-identity,stopping}.*',
+  'test/integration/operations/{recovery,stopping}.*',
   'test/integration/recipes/locks.*',
-  'test/integration/state/{keys,leases,long-log,many-keys,watches}.*',
+  'test/integration/state/{keys,long-log,many-keys}.*',
 ]
 
 /** These take longest. They start first, so that the run does not end with one of them alone. */
