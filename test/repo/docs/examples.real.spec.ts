@@ -98,7 +98,8 @@ function environment(): NodeJS.ProcessEnv {
 
 /** Starts the program unless it was started before, and resolves with what it printed. */
 function outputOf(example: Example): Promise<string> {
-  const options = { env: environment(), timeout: 20_000 * timeScale }
+  // This only ends a program that hangs. The simulator's examples compute for seconds, on a shared core.
+  const options = { env: environment(), timeout: 120_000 * timeScale }
   const run =
     runs.get(example) ??
     promisify(execFile)(process.execPath, [fileOf(example)], options).then(({ stdout }) => stdout)
@@ -125,7 +126,7 @@ function listedBy({ output }: Worker): number {
 }
 
 describe('examples in the documentation', function () {
-  this.timeout(60_000)
+  this.timeout(150_000)
   const workers: Worker[] = []
 
   async function addWorker(example: Example): Promise<Worker> {
