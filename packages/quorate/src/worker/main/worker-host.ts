@@ -113,6 +113,7 @@ class WorkerHost implements PeerHost {
   #endLeaving: (() => void) | undefined
   #commands: ClusterCommand[] = []
   /** Once set, nothing is held and no notice is delivered. */
+  #isStarted = false
   #isStopped = false
   #isTerminated = false
   #hasExited = false
@@ -186,6 +187,8 @@ class WorkerHost implements PeerHost {
 
   start(): void {
     this.#post({ type: 'start' })
+    this.#isStarted = true
+    this.#flush()
   }
 
   isFull(of: 'operations' | 'reads'): boolean {
@@ -303,7 +306,9 @@ class WorkerHost implements PeerHost {
 
   #flush(): void {
     const commands = this.#commands
-    if (commands.length === 0) return
+    // A command sets the peer's timers going. If this thread were then busy, the peer could elect
+    // itself before `start`, which would make its state machine forget that leader.
+    if (commands.length === 0 || !this.#isStarted) return
     this.#commands = []
     this.#post({ type: 'commands', commands })
   }
