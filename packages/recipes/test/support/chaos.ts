@@ -5,6 +5,7 @@
 import { leaderElection, lock, type RecipePeer, readWriteLock, semaphore } from '@quorate/recipes'
 import { type Member, SimulatedCluster } from './cluster.ts'
 import { Contender, type Contest, type Grant, type Holding } from './contender.ts'
+import { useWorldTime } from './world-time.ts'
 
 export const recipes = ['lock', 'election', 'read-write', 'semaphore'] as const
 export type Recipe = (typeof recipes)[number]
@@ -57,6 +58,7 @@ class Chaos {
 
   async run(): Promise<Report> {
     const cluster = this.#cluster
+    using _time = useWorldTime(cluster.world)
     for (const member of cluster.members) this.#start(member)
     const observe = () => this.#observe()
     const isRunning = ({ run }: Member) => run?.peer.state.session.isHeld === true

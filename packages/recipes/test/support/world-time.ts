@@ -1,0 +1,26 @@
+/** Puts the recipes' wall clock and timers on simulated time, so that a run depends only on its seed. */
+import { mock } from 'node:test'
+import type { World } from '@quorate/simulator/world'
+import { realTime } from 'quorate'
+
+const startMs = Date.UTC(2026, 0, 1)
+
+/** The clock and the timers are real again once the result is disposed. */
+export function useWorldTime(world: World): Disposable {
+  const running = new Set<unknown>()
+  const methods = [
+    mock.method(realTime, 'dateNow', () => startMs + Math.floor(world.now)),
+    mock.method(realTime, 'setTimeout', (callback: () => void, ms: number) => {
+      const timer = { unref: () => timer }
+      running.add(timer)
+      world.after(ms, () => running.delete(timer) && callback())
+      return timer
+    }),
+    mock.method(realTime, 'clearTimeout', (timer: unknown) => void running.delete(timer)),
+  ]
+  return {
+    [Symbol.dispose]() {
+      for (const method of methods) method.mock.restore()
+    },
+  }
+}
