@@ -57,13 +57,16 @@ export class ExampleProcess {
 
   async prints(text: string | RegExp): Promise<void> {
     await until(
-      `the example prints ${text}, not ${this.output}`,
+      `the example prints ${text}`,
       () => {
-        if (this.exit !== undefined && !this.output.match(text)) throw new Error(this.output)
+        if (this.exit !== undefined && !this.output.match(text))
+          throw new Error('the example ended')
         return this.output.match(text) !== null
       },
       30_000,
-    )
+    ).catch((cause: Error) => {
+      throw new Error(`${cause.message}; it printed:\n${this.output}`, { cause })
+    })
   }
 
   /** Signals only the example's main process, as `kill` does. */
