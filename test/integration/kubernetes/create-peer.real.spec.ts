@@ -9,7 +9,7 @@ import { freePort } from './free-port.ts'
 import { mockApiForEach, ownedBy, pod, refuse } from './mock-api.ts'
 
 onEachThread('discovery.kubernetes', function (worker) {
-  this.timeout(60_000)
+  this.timeout(90_000)
   const peers: Peer[] = []
   afterEach(() => stopAll(peers.splice(0)))
   const api = mockApiForEach()
@@ -63,10 +63,11 @@ onEachThread('discovery.kubernetes', function (worker) {
       crashEvidence: 'off',
       logger,
     })
+    // A peer warns at its second check, after 20 s, or at a later one if the reason has changed.
     const warning = await until(
       'the warning',
       () => warnings.find((text) => /neither/.test(text)),
-      20_000,
+      45_000,
     )
     assert.match(warning, /pod report-1 belongs to the Job report/)
     assert.doesNotMatch(warning, /--force/)
