@@ -14,7 +14,7 @@ export interface Lanes {
 }
 
 /** Another job starts only while work of normal priority takes less than this share of all cores. */
-const maxLoad = 0.8
+const maxLoad = 0.6
 const sampleMs = 500
 
 export async function runInLanes(jobs: readonly Job[], lanes: Lanes): Promise<void> {
