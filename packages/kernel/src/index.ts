@@ -66,6 +66,7 @@ export { integerBelow, type Random, seededRandom, shuffled } from './random.ts'
 export { RepeatedRequests } from './repeated-requests.ts'
 export { mayHoldSecret, notShown, shownOfUnknown, withoutSecrets } from './secrecy.ts'
 export {
+  datacenterTiming,
   lanTiming,
   localTiming,
   longestLeaseMs,

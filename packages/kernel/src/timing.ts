@@ -48,6 +48,26 @@ export const lanTiming: Timing = {
   probeTimeoutMs: 100,
 }
 
+/**
+ * For peers in one data centre: round trips below 2 ms, and an event loop that never stalls for
+ * long. It replaces a leader or a lock's holder quickly, without crash evidence.
+ */
+export const datacenterTiming: Timing = {
+  // Eight heartbeats per election timeout, as on a LAN.
+  beatMs: 30,
+  // Longer than TCP's first retransmission timeout (200 ms).
+  stickinessMs: 250,
+  // Below stickiness · (1 − ρ)²/(1 + ρ) = 235.
+  leaseMs: 230,
+  driftBound: 0.02,
+  roundMs: 20,
+  // Long enough for an election with slow disks, so that a change of leader ends no session.
+  sessionTimeoutMs: 1_000,
+  // Same as on a LAN: a failover does not wait for the membership protocol.
+  probeIntervalMs: 200,
+  probeTimeoutMs: 100,
+}
+
 /** For peers on one machine: round trips below 1 ms, and immediate evidence of a crash. */
 export const localTiming: Timing = {
   beatMs: 15,

@@ -264,7 +264,7 @@ export interface PeerOptions {
    * stops with ERR_QUORATE_SETTINGS.
    * @default 'lan'
    */
-  readonly timing?: 'local' | 'fast' | 'lan' | 'wan' | TimingOptions | undefined
+  readonly timing?: 'local' | 'fast' | 'datacenter' | 'lan' | 'wan' | TimingOptions | undefined
   /**
    * Runs the peer in a worker thread, so that an application that blocks its event loop stays a
    * member, keeps its sessions and can lead. The API is the same, and local reads stay synchronous.

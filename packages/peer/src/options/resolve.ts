@@ -6,6 +6,7 @@
 import { type Algorithm, maxPriority } from '@quorate/election'
 import {
   type Address,
+  datacenterTiming,
   lanTiming,
   localTiming,
   longestLeaseMs,
@@ -324,6 +325,7 @@ function resolveLimitsPlan(options: PeerOptions): Pick<ResolvedOptions, 'limitsP
 const presets = new Map<unknown, Timing>([
   ['local', localTiming],
   ['fast', localTiming],
+  ['datacenter', datacenterTiming],
   ['lan', lanTiming],
   ['wan', wanTiming],
 ])
