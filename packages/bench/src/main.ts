@@ -6,6 +6,7 @@ const programs = new Map([
   ['bootstrap', './failover/bootstrap.ts'],
   ['failover', './failover/failover.ts'],
   ['floor', './overhead/floor.ts'],
+  ['host', './host/main.ts'],
   ['keys', './overhead/keys.ts'],
   ['learners', './overhead/learners.ts'],
   ['many', './membership/many.ts'],

@@ -36,6 +36,11 @@ export function installedProgram(source: URL): Promise<string> {
   return compileBeside(installSinglePackage, source)
 }
 
+/** Like `builtProgram`, for a program that imports none of the published packages. */
+export function standaloneProgram(source: URL): Promise<string> {
+  return compileBeside(async () => [], source)
+}
+
 /** `install` fills a directory's `node_modules`, and returns the names of the packages. */
 async function compileBeside(
   install: (directory: string) => Promise<readonly string[]>,
