@@ -61,13 +61,18 @@ export function parseNumbers(text: string): Record<string, number> {
   return Object.fromEntries(pairs.map((pair) => [pair?.[1], Number(pair?.[2])]))
 }
 
-export type TimingFlag = 'local' | 'fast' | 'lan' | 'wan' | Record<string, number>
+const presets = ['local', 'fast', 'datacenter', 'lan', 'wan'] as const
+
+export type TimingFlag = (typeof presets)[number] | Record<string, number>
 
 export function parseTiming(text: string): TimingFlag {
   const name = text.trim()
-  if (name === 'local' || name === 'fast' || name === 'lan' || name === 'wan') return name
+  const preset = presets.find((known) => known === name)
+  if (preset !== undefined) return preset
   if (name.includes('=')) return parseNumbers(name)
-  throw new InvalidArgumentError('Use local, lan, wan, or values such as sessionTimeoutMs=8000.')
+  throw new InvalidArgumentError(
+    'Use datacenter, local, lan, wan, or values such as sessionTimeoutMs=8000.',
+  )
 }
 
 export function parseBootstrap(text: string): 'auto' | { expect: number } {

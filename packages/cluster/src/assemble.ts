@@ -1,5 +1,5 @@
 /** Builds the machines of one peer, and the components that its options need. */
-import { assert, type PeerId, type Ports } from '@quorate/kernel'
+import { assert, type PeerId, type Ports, safetyPeriodOf } from '@quorate/kernel'
 import { defaultLimits, features } from '@quorate/replicated-state'
 import { CurrentSettings } from './admin/current-settings.ts'
 import { featureBits } from './admin/feature-support.ts'
@@ -102,8 +102,8 @@ export function assemble(ports: Ports, options: ClusterOptions): Assembly {
     census,
     name: options.cluster,
     mode: isAuto ? 'auto' : expect === undefined ? 'join' : 'expect',
-    ownTimeoutMs: options.timing.sessionTimeoutMs,
-    maxTimeoutMs: () => settings.maxSessionTimeoutMs,
+    ownTimeoutMs: safetyPeriodOf(options.timing),
+    maxTimeoutMs: () => settings.maxSafetyPeriodMs,
   })
   const expectBootstrap =
     bootstrap && new ExpectBootstrap(parts, census, bootstrap, ports, options, own)

@@ -79,7 +79,7 @@ export type ClusterCommand =
    */
   | { readonly type: 'recover'; readonly clusterId: string }
   /**
-   * Tells all live members for two session timeouts that the automatic cluster with this id is to be
+   * Tells all live members for two safety periods that the automatic cluster with this id is to be
    * kept. The peers of other clusters of this name then give up their data and join it.
    */
   | { readonly type: 'keep-cluster'; readonly cluster: string }

@@ -37,6 +37,7 @@ export type {
   ReportedVoter,
 } from './reports/report.ts'
 export {
+  featuresOfChange,
   firstEpochOf,
   type LimitsPlan,
   limitsOf,

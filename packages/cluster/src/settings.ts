@@ -13,6 +13,7 @@ import {
   lanTiming,
   type PeerId,
   QuorateError,
+  safetyPeriodOf,
   type Timing,
 } from '@quorate/kernel'
 import {
@@ -53,13 +54,22 @@ export interface BootstrapSettings {
 
 export function encodeSettings(settings: BootstrapSettings): Uint8Array {
   const { timing, algorithm, voters, isDurable, limits = defaultLimits } = settings
-  return WireSettings.encode({
-    ...timing,
+  return write({
+    ...storedTiming(timing),
     ...limits,
     algorithm,
     voters,
     store: isDurable ? 'disk' : 'memory',
+    features: featuresOfTiming(timing),
   })
+}
+
+function storedTiming(timing: Timing) {
+  return { ...timing, safetyPeriodMs: timing.safetyPeriodMs ?? 0 }
+}
+
+function featuresOfTiming(timing: Timing | undefined): Feature[] {
+  return timing?.safetyPeriodMs === undefined ? [] : ['safety-period']
 }
 
 /** The cluster's limits on operations, capped at what any peer can handle. */
@@ -144,6 +154,7 @@ export function decodeSettings(bytes: Uint8Array): AgreedSettings | undefined {
   const wire = read(bytes)
   if (wire === undefined) return undefined
   const names = Object.keys(lanTiming) as (keyof Timing)[]
+  if (wire.safetyPeriodMs > 0) names.push('safetyPeriodMs')
   const timing = { ...lanTiming, ...Object.fromEntries(names.map((name) => [name, wire[name]])) }
   const [limits, plannedLimits] = [currentLimitsOf(wire), plannedLimitsOf(wire)]
   const isPlanned =
@@ -169,15 +180,23 @@ export interface SettingsChange {
   readonly counters?: Counters | undefined
 }
 
+/** The features that a change enables. The last one needs the latest release. */
+export function featuresOfChange({ feature, timing }: SettingsChange): Feature[] {
+  return [feature, ...featuresOfTiming(timing)]
+}
+
 /** Applies a change. Applying it a second time changes nothing. */
 export function changeSettings(bytes: Uint8Array, change: SettingsChange): Uint8Array {
   const before = readStored(bytes)
-  const after = { ...before, ...change.timing, ...change.limits }
-  const longestMs = Math.max(before.sessionTimeoutMs, before.formerSessionTimeoutMs)
+  const after = { ...before, ...(change.timing && storedTiming(change.timing)), ...change.limits }
+  // Permits under a longer safety period may still be running, like grants under a longer timeout.
+  const isShortened = safetyPeriodOf(after) < safetyPeriodOf(before)
+  const formerMs = isShortened ? safetyPeriodOf(before) : before.sessionTimeoutMs
+  const longestMs = Math.max(formerMs, before.formerSessionTimeoutMs)
   return write({
     ...after,
     ...changedSizes(before, currentLimitsOf(before), change.limits),
-    features: [...new Set([...before.features, change.feature])],
+    features: [...new Set([...before.features, ...featuresOfChange(change)])],
     formerSessionTimeoutMs: longestMs > after.sessionTimeoutMs ? longestMs : 0,
   })
 }
@@ -234,8 +253,13 @@ function settingsDifference(
     (name) => !ignored.has(name) && !logOnly.has(name) && mine[name] !== theirs[name],
   )
   if (different.length === 0) return undefined
+  const valueIn = (side: WireSettings, name: keyof WireSettings) =>
+    name === 'safetyPeriodMs' && side[name] === 0 ? 'not set' : side[name]
   return different
-    .map((name) => `${name} is ${mine[name]} here and ${theirs[name]} in the cluster`)
+    .map(
+      (name) =>
+        `${name} is ${valueIn(mine, name)} here and ${valueIn(theirs, name)} in the cluster`,
+    )
     .join(', ')
 }
 
@@ -289,7 +313,9 @@ function readStored(bytes: Uint8Array): WireSettings {
  * Version 0.1.0 knows no features, but it stops if the algorithm differs from its own. Its
  * error then reads "algorithm is bully here and", this text, and "in the cluster".
  */
-function write(settings: WireSettings): Uint8Array {
+function write(
+  settings: Partial<WireSettings> & Pick<WireSettings, 'algorithm' | 'features'>,
+): Uint8Array {
   const { algorithm, features } = settings
   if (features.length === 0) return WireSettings.encode(settings)
   const notice = `but this peer needs a newer release of quorate, because ${features.join(' and ')} is enabled`

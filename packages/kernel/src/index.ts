@@ -70,7 +70,9 @@ export {
   lanTiming,
   localTiming,
   longestLeaseMs,
+  type PeriodTiming,
   safeShareMs,
+  safetyPeriodOf,
   type Timing,
   wanTiming,
 } from './timing.ts'

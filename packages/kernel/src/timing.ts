@@ -21,6 +21,12 @@ export interface Timing {
   readonly roundMs: number
   /** A session whose owner is silent for this long is expired by the leader. */
   readonly sessionTimeoutMs: number
+  /**
+   * The unit of the waits that must not shrink with the session timeout: for an earlier cluster's
+   * locks, for the list of replicas, and for a missing voter. If the session timeout is longer, that
+   * counts. Setting this enables the feature `safety-period`. @default the session timeout
+   */
+  readonly safetyPeriodMs?: number | undefined
   /** How often a member probes another one. */
   readonly probeIntervalMs: number
   /** How long a member waits for a probe's answer before it asks others to probe too. */
@@ -63,6 +69,8 @@ export const datacenterTiming: Timing = {
   roundMs: 20,
   // Long enough for an election with slow disks, so that a change of leader ends no session.
   sessionTimeoutMs: 1_000,
+  // The session timeout of a LAN, so that a cluster with either preset can replace the other.
+  safetyPeriodMs: 5_000,
   // Same as on a LAN: a failover does not wait for the membership protocol.
   probeIntervalMs: 200,
   probeTimeoutMs: 100,
@@ -102,6 +110,14 @@ export const wanTiming: Timing = {
   probeIntervalMs: 2_500,
   // Three round trips.
   probeTimeoutMs: 1_000,
+}
+
+/** The part of a timing that decides its safety period. */
+export type PeriodTiming = Pick<Timing, 'sessionTimeoutMs' | 'safetyPeriodMs'>
+
+/** The safety period in milliseconds. No session lasts longer without a renewal. */
+export function safetyPeriodOf({ sessionTimeoutMs, safetyPeriodMs = 0 }: PeriodTiming): number {
+  return Math.max(sessionTimeoutMs, safetyPeriodMs)
 }
 
 /** The longest lease that cannot overlap the next leader's, for any drift within the bound. */

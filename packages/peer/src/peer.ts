@@ -97,7 +97,7 @@ export class Peer extends PeerEmitter {
 
   /**
    * Resolves once this peer has joined, has caught up and knows the leader, and the cluster can
-   * tolerate the loss of one older peer for each new one. It waits at most two session timeouts for that last
+   * tolerate the loss of one older peer for each new one. It waits at most two safety periods for that last
    * condition. In a rolling restart, the next process may then be restarted. Readiness happens
    * once; for the current state, use `quorum` and `state.session`.
    *
@@ -209,7 +209,7 @@ export class Peer extends PeerEmitter {
    *
    * First make sure that the missing voters are stopped. They can rejoin only as new members, and
    * if they still had a majority they would keep running as a second cluster. Recovery takes one
-   * session timeout, so that any lock unknown to this peer has expired.
+   * safety period, so that any lock unknown to this peer has expired.
    *
    * With `peer`, this peer asks that member to recover, and returns its result or refusal.
    *
@@ -231,7 +231,7 @@ export class Peer extends PeerEmitter {
    *
    * @throws QuorateError ERR_QUORATE_OPTION without `acceptDataLoss: true`; ERR_QUORATE_KEEP_FAILED
    * if no live member belongs to that cluster (nothing has changed), or with the peers that remain
-   * after six session timeouts without progress; ERR_QUORATE_STOPPED.
+   * after six safety periods without progress; ERR_QUORATE_STOPPED.
    */
   async keepCluster(options: KeepClusterOptions): Promise<void> {
     if (this.#components.status.isStopping) throw stoppedError()
@@ -270,7 +270,7 @@ export class Peer extends PeerEmitter {
 
   /**
    * Leaves the cluster permanently. The peer first gives up its vote, so that the others need not
-   * wait for it. If the vote cannot be removed, the peer stops after two session timeouts, and in
+   * wait for it. If the vote cannot be removed, the peer stops after two safety periods, and in
    * any case after six.
    */
   leave(): Promise<void> {

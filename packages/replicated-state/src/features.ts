@@ -14,6 +14,7 @@ export const features = [
   'zookeeper-2',
   'queue-replace',
   'reserve',
+  'safety-period',
 ] as const
 
 export type Feature = (typeof features)[number]

@@ -1,5 +1,5 @@
 /** A cluster in one process, and the faults that a test can inject into it. */
-import { optionError } from '@quorate/kernel'
+import { optionError, safetyPeriodOf } from '@quorate/kernel'
 import type { Peer, PeerOptions } from '@quorate/peer'
 import {
   detached,
@@ -21,7 +21,7 @@ import { startTestPeer, type TestPeer } from './test-peer.ts'
 import { Timeline } from './timeline.ts'
 
 /** How long a wait lasts before it fails. That is a minute of cluster time by default. */
-const waitTimeouts = 12
+const waitPeriods = 12
 
 /** The most peers that `bootstrap.expect` allows. Further voters are promoted afterwards. */
 const maxInitialVoters = 9
@@ -146,33 +146,34 @@ export class TestCluster {
   /**
    * Expires a peer's session, so that it loses its locks and ephemeral keys. Resolves when the peer
    * has a new session. If the peer cannot get one, because it is paused or cut off, resolves after
-   * two session timeouts. A leader also loses its lease.
+   * two safety periods. A leader also loses its lease.
    */
   async expireSession(peer: Peer): Promise<void> {
     const { process } = this.#find(peer)
     if (process.hasEnded) throw stoppedError()
     const { session } = peer.state
     const { id } = session
-    process.suspendFor(2 * this.#sessionTimeoutMs)
+    // Just after a reconfiguration, the session may still rest on a longer former timeout.
+    process.suspendFor(2 * this.#safetyPeriodMs)
     const isRenewed = () => session.id !== id && session.status === 'connected'
-    await this.#timeline.skipUntil(isRenewed, { limitMs: 2 * this.#sessionTimeoutMs })
+    await this.#timeline.skipUntil(isRenewed, { limitMs: 2 * this.#safetyPeriodMs })
   }
 
   /**
    * Lets this many milliseconds pass for the peers, and for their schedules, delays and backoffs. The
-   * application's own timers do not move. A skip of over twelve session timeouts leaves out the
+   * application's own timers do not move. A skip of over twelve safety periods leaves out the
    * heartbeats of a steady cluster, so a day takes about a second.
    */
   async advance(ms: number): Promise<void> {
     requireRule('ms', ms, Number.isFinite(ms) && ms >= 0, 'milliseconds, 0 or more')
-    const longMs = waitTimeouts * this.#sessionTimeoutMs
+    const longMs = waitPeriods * this.#safetyPeriodMs
     const settleMs = ms > longMs ? longMs : undefined
     await this.#timeline.skipUntil(() => false, { limitMs: ms, movesJobs: true, settleMs })
   }
 
   /**
    * Advances time until `condition` returns a truthy value, and resolves with that value. Rejects
-   * after twelve session timeouts. The condition must be synchronous; `state.local` has such reads.
+   * after twelve safety periods. The condition must be synchronous; `state.local` has such reads.
    */
   async until<T>(condition: () => T): Promise<Exclude<NonNullable<T>, false>> {
     requireRule('condition', condition, typeof condition === 'function', 'a function')
@@ -216,8 +217,8 @@ export class TestCluster {
   }
 
   /** The longest that any peer runs with, because a test may reconfigure the cluster. */
-  get #sessionTimeoutMs(): number {
-    return Math.max(...this.peers.map((peer) => peer.inspect().settings.timing.sessionTimeoutMs))
+  get #safetyPeriodMs(): number {
+    return Math.max(...this.peers.map((peer) => safetyPeriodOf(peer.inspect().settings.timing)))
   }
 
   #startPeer(own: Partial<PeerOptions>): Peer {
@@ -252,7 +253,7 @@ export class TestCluster {
     condition: () => T,
     movesJobs = false,
   ): Promise<Exclude<NonNullable<T>, false>> {
-    const limitMs = waitTimeouts * this.#sessionTimeoutMs
+    const limitMs = waitPeriods * this.#safetyPeriodMs
     const value = await this.#timeline.skipUntil(condition, { limitMs, movesJobs })
     if (value) return value as Exclude<NonNullable<T>, false>
     const states = [...this.#peers.values()].map(stateOf).join(', ')

@@ -1,6 +1,12 @@
 /** The options reference lists exactly the options of `createPeer`, and the real timing presets. */
 import assert from 'node:assert/strict'
-import { lanTiming, localTiming, wanTiming } from '@quorate/kernel'
+import {
+  datacenterTiming,
+  lanTiming,
+  localTiming,
+  safetyPeriodOf,
+  wanTiming,
+} from '@quorate/kernel'
 import { documentedNames, read, readAll, section, tableRows } from './markdown.ts'
 
 const page = read('docs/reference/options.md')
@@ -38,13 +44,14 @@ describe('the options reference', () => {
     const fieldIn = (cell = '') => /^`timing\.(\w+)`$/.exec(cell)?.[1]
     const rows = tableRows(section(page, '## Timing')).filter(([first]) => fieldIn(first))
     const olderNames = tableRows(section(read('docs/how-to/upgrade.md'), '## Older names'))
-    for (const [i, preset] of [localTiming, lanTiming, wanTiming].entries()) {
+    for (const [i, preset] of [localTiming, datacenterTiming, lanTiming, wanTiming].entries()) {
       const documented = rows.map((cells) => {
         // The presets use the older name where an option has one.
         const [older] = olderNames.find(([, current]) => current === cells[0]) ?? []
         return [fieldIn(older ?? cells[0]), Number(cells[i + 1])]
       })
-      assert.deepEqual(Object.fromEntries(documented), preset)
+      const safetyPeriodMs = safetyPeriodOf(preset)
+      assert.deepEqual(Object.fromEntries(documented), { ...preset, safetyPeriodMs })
     }
   })
 })

@@ -11,7 +11,7 @@ import { examples } from '../help.ts'
 import { confirm } from '../terminal/confirm.ts'
 import { table } from '../terminal/table.ts'
 
-/** Changes that wait for old sessions and leases take a few session timeouts. */
+/** Changes that wait for old sessions and leases take a few safety periods. */
 const slowChangeMs = 90_000
 
 interface Settings {
@@ -35,7 +35,11 @@ export function addAdminCommands(program: Command, context: CommandContext): voi
   program
     .command('reconfigure')
     .description("change the cluster's timing or limits")
-    .option('--timing <preset|name=ms,…>', 'local, lan, wan, or single values', parseTiming)
+    .option(
+      '--timing <preset|name=ms,…>',
+      'datacenter, local, lan, wan, or single values',
+      parseTiming,
+    )
     .option('--limits <name=number,…>', 'such as valueBytes or storeBytes', parseNumbers)
     .addHelpText(
       'after',

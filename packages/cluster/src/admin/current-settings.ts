@@ -2,7 +2,13 @@
  * The settings that this peer runs with: its options until it has a log, and then those of the
  * latest configuration in the log. It also decides whether a peer whose options differ may stay.
  */
-import { type Instant, type PeerId, QuorateError, type Timing } from '@quorate/kernel'
+import {
+  type Instant,
+  type PeerId,
+  QuorateError,
+  safetyPeriodOf,
+  type Timing,
+} from '@quorate/kernel'
 import type { Member } from '@quorate/membership'
 import type { Configuration, Feature, Limits } from '@quorate/replicated-state'
 import { isGone } from '../lifecycle/local-status.ts'
@@ -83,6 +89,11 @@ export class CurrentSettings {
     return this.#view.maxSessionTimeoutMs
   }
 
+  /** The longest safety period under which a permit or a grant may still be running. */
+  get maxSafetyPeriodMs(): number {
+    return Math.max(this.maxSessionTimeoutMs, safetyPeriodOf(this.timing))
+  }
+
   view(applied: Configuration | undefined): SettingsView {
     const features = (applied && decodeSettings(applied.settings)?.features) ?? noFeatures
     const known = this.#view.features
@@ -102,8 +113,9 @@ export class CurrentSettings {
     if (verdict.type === 'refused') return verdict
     const { timing, limits, plannedLimits, maxSessionTimeoutMs } = verdict.agreed
     const minDriftBound = Math.min(this.#view.minDriftBound, timing.driftBound)
-    const names = Object.keys(timing) as (keyof Timing)[]
+    const names = Object.keys({ ...this.timing, ...timing }) as (keyof Timing)[]
     const isRetimed = names.some((name) => timing[name] !== this.timing[name])
+    if (timing.safetyPeriodMs === undefined) Reflect.deleteProperty(this.timing, 'safetyPeriodMs')
     Object.assign(this.timing, timing)
     const { features } = this.#view
     const planned = plannedLimits && { plannedLimits }

@@ -21,6 +21,7 @@ import type { ClusterParts } from '../routing/parts.ts'
 import {
   changeSettings,
   decodeSettings,
+  featuresOfChange,
   type SettingsChange,
   withoutFormerTimeout,
 } from '../settings.ts'
@@ -96,8 +97,11 @@ export class SettingsChanges implements Component {
     const { id: self, membership, state, election, connections } = this.#parts
     const { settings: before, foundingId: cluster } = applied.configuration
     const settings = changeSettings(before, change) as Uint8Array<ArrayBuffer>
-    const isEnabled = decodeSettings(before)?.features.includes(change.feature) === true
-    const lacking = isEnabled ? [] : peersLacking(change.feature, membership, state)
+    const enabled = decodeSettings(before)?.features ?? []
+    const needed = featuresOfChange(change).filter((feature) => !enabled.includes(feature))
+    const lacking = [
+      ...new Set(needed.flatMap((feature) => peersLacking(feature, membership, state))),
+    ]
     const { counters } = change
     const { revision, sequence } = state.tree
     const reached = { epoch: epochOf(applied.configuration), revision, sequence }

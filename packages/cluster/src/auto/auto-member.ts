@@ -44,9 +44,9 @@ export interface AutoMemberOptions {
   readonly name: string
   /** `auto`, `expect`, or neither for a peer that only joins. */
   readonly mode: 'auto' | 'expect' | 'join'
-  /** The session timeout in this peer's options. */
+  /** The safety period in this peer's options. */
   readonly ownTimeoutMs: number
-  /** The longest session timeout under which this cluster's grants may still be running. */
+  /** The longest safety period under which this cluster's permits or grants may still be running. */
   readonly maxTimeoutMs: () => number
 }
 

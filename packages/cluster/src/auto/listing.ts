@@ -3,7 +3,7 @@
  * replicas have dropped out of it so recently that they may still be running.
  *
  * Absence is not death. A replica that was delisted at time d may read its own address until d plus
- * the cache time, and its cluster may hold something for one more session timeout.
+ * the cache time, and its cluster may hold something for one more safety period.
  */
 
 import {
@@ -13,6 +13,7 @@ import {
   type ListReading,
   type ReplicaList,
   safeShareMs,
+  safetyPeriodOf,
   type Timing,
 } from '@quorate/kernel'
 import * as clause from './clauses/index.ts'
@@ -29,9 +30,9 @@ export interface ListingOptions {
   readonly address: Address
   /** The cluster's timing. It changes in place. */
   readonly timing: Timing
-  /** The session timeout in this replica's options. */
+  /** The safety period in this replica's options. */
   readonly ownTimeoutMs: number
-  /** The longest session timeout under which a cluster's grants may still be running. */
+  /** The longest safety period under which a cluster's permits or grants may still be running. */
   readonly maxTimeoutMs: () => number
 }
 
@@ -82,7 +83,7 @@ export class Listing {
    */
   get permitMs(): number {
     const { timing, ownTimeoutMs } = this.#options
-    return safeShareMs(Math.min(timing.sessionTimeoutMs, ownTimeoutMs), timing.driftBound)
+    return safeShareMs(Math.min(safetyPeriodOf(timing), ownTimeoutMs), timing.driftBound)
   }
 
   get intervalMs(): number {

@@ -28,12 +28,12 @@ export class Sightings {
   #reportedTimeoutMs = 0
   readonly #voters = new Map<PeerId, KnownVoter>()
 
-  /** `ownTimeoutMs`: the longer of the session timeouts in this peer's options and in its log. */
+  /** `ownTimeoutMs`: the longer of the safety periods in this peer's options and in its log. */
   constructor(ownTimeoutMs: () => number) {
     this.#ownTimeoutMs = ownTimeoutMs
   }
 
-  /** The longest session to wait for. This peer's log may lack an increase that others have. */
+  /** The longest safety period to wait for. This peer's log may lack an increase that others have. */
   get maxTimeoutMs(): number {
     return Math.max(this.#ownTimeoutMs(), this.#reportedTimeoutMs)
   }

@@ -12,6 +12,7 @@ import {
   type Instant,
   integerBelow,
   type Ports,
+  safetyPeriodOf,
 } from '@quorate/kernel'
 import type { CensusResult, Finding } from '../census/census.ts'
 import type { ReplicaStatus } from '../census/status.ts'
@@ -127,7 +128,7 @@ export class Starter implements Component {
     const { configuration } = state
     const searchEndsAt = (this.#startedAt ?? never) + searchIntervals * timing.probeIntervalMs
     // A claim ends sessions, which a short partition and a wrong list together must not do.
-    const sessionsEndAt = (this.#leaderlessSince ?? never) + timing.sessionTimeoutMs
+    const sessionsEndAt = (this.#leaderlessSince ?? never) + safetyPeriodOf(timing)
     const spares = configuration !== undefined && !listing.isExact
     const startsAt = Math.max(searchEndsAt, spares ? sessionsEndAt : never)
     this.#wakeAt(startsAt)

@@ -6,7 +6,7 @@
  * The price is that a leader which hangs in that time is replaced later. Replicas that start
  * together do not pay it.
  */
-import { type Instant, isClockEpoch, isDue, type PeerId } from '@quorate/kernel'
+import { type Instant, isClockEpoch, isDue, type PeerId, safetyPeriodOf } from '@quorate/kernel'
 import type { Member } from '@quorate/membership'
 import { type Configuration, epochOf } from '@quorate/replicated-state'
 import { isGone } from '../lifecycle/local-status.ts'
@@ -60,7 +60,7 @@ export class LateJoiners implements Component {
   #update(now: Instant): void {
     const { state, timing, context } = this.#parts
     const { sessionTimeoutMs } = timing
-    const lateFrom = (this.#startedAt ?? now) + sessionTimeoutMs
+    const lateFrom = (this.#startedAt ?? now) + safetyPeriodOf(timing)
     const ends = [...this.#seenAt.values()]
       .filter((seenAt) => seenAt >= lateFrom)
       .map((seenAt) => seenAt + lateMs)

@@ -7,7 +7,7 @@
  *
  * A peer without the option is not a replacement. It may be a script that exits in a moment.
  */
-import { type Instant, isDue, type PeerId } from '@quorate/kernel'
+import { type Instant, isDue, type PeerId, safetyPeriodOf } from '@quorate/kernel'
 import type { Member } from '@quorate/membership'
 import type { Configuration, StateEffect } from '@quorate/replicated-state'
 import type { Component } from '../routing/component.ts'
@@ -15,8 +15,8 @@ import type { ClusterParts } from '../routing/parts.ts'
 import { votersHaveDisks } from '../settings.ts'
 import { decodeTags } from '../wire/tags.ts'
 
-/** For how many session timeouts a peer is a newcomer: 30 s on a LAN, Kubernetes' grace period. */
-const newcomerTimeouts = 6
+/** For how many safety periods a peer is a newcomer: 30 s on a LAN, Kubernetes' grace period. */
+const newcomerPeriods = 6
 
 /**
  * The `joinedAt` tag of a peer that may become a newcomer. Other peers may find its session in the
@@ -76,7 +76,7 @@ export class NewcomerStatus implements Component {
     const { localStatus, state, timing } = this.#parts
     if (effect.type !== 'session' || effect.status !== 'opened') return
     if (!this.#hasLog || localStatus.joinedAt !== notJoinedYet) return
-    this.#set(state.session?.handle ?? 0, now + newcomerTimeouts * timing.sessionTimeoutMs)
+    this.#set(state.session?.handle ?? 0, now + newcomerPeriods * safetyPeriodOf(timing))
   }
 
   work(now: Instant): void {

@@ -15,7 +15,15 @@
  *   need each other.
  * - When many peers have just joined, a majority of the votes moves to them; see `Newcomer`.
  */
-import { type Instant, majority, type PeerId, type Term, type Timing } from '@quorate/kernel'
+import {
+  type Instant,
+  majority,
+  type PeerId,
+  type PeriodTiming,
+  safetyPeriodOf,
+  type Term,
+  type Timing,
+} from '@quorate/kernel'
 import type { Newcomer } from './newcomers.ts'
 import { isRequired, wantedVoters } from './wanted-voters.ts'
 
@@ -79,23 +87,23 @@ interface Change {
 }
 
 export interface VoterPlannerOptions {
-  readonly timing: Pick<Timing, 'beatMs' | 'leaseMs' | 'sessionTimeoutMs'>
+  readonly timing: Pick<Timing, 'beatMs' | 'leaseMs'> & PeriodTiming
 }
 
 /**
- * A retiring voter waits two session timeouts to be removed (`Shutdown`). The leader may count on
+ * A retiring voter waits two safety periods to be removed (`Shutdown`). The leader may count on
  * it for this many of them, to remove lost voters first and then the retiring voter itself.
  */
-const retiringTimeouts = 1.5
+const retiringPeriods = 1.5
 
-/** How many session timeouts a voter with disk storage gets to come back from a crash. */
-const returnTimeouts = 6
+/** How many safety periods a voter with disk storage gets to come back from a crash. */
+const returnPeriods = 6
 
 /** How many it gets to come back from a graceful stop. */
-const absenceTimeouts = 120
+const absencePeriods = 120
 
 /** How many a third peer gets to arrive. Until then two voters keep every write on both. */
-const pairTimeouts = 2
+const pairPeriods = 2
 
 /** The least time between two extra reviews, in heartbeats. A busy leader takes many more steps. */
 const extraReviewBeats = 0.1
@@ -155,8 +163,8 @@ export class VoterPlanner {
     return this.#timing.leaseMs / 2 + this.#timing.leaseMs
   }
 
-  get #sessionTimeoutMs(): number {
-    return this.#timing.sessionTimeoutMs
+  get #periodMs(): number {
+    return safetyPeriodOf(this.#timing)
   }
 
   /** When to review next; undefined unless this peer is the leader. */
@@ -167,7 +175,7 @@ export class VoterPlanner {
   /** Records the leader, as far as this peer knows. */
   onLeader(leader: PeerId | undefined, now: Instant): void {
     const since = this.#leaderlessSince ?? now
-    if (now - since > this.#sessionTimeoutMs) this.#inTouchSince = now
+    if (now - since > this.#periodMs) this.#inTouchSince = now
     this.#leaderlessSince = leader === undefined ? since : undefined
   }
 
@@ -325,7 +333,7 @@ export class VoterPlanner {
     const moved = isSelfRetiring ? undefined : towardNewcomers(view, electable)
     if (moved !== undefined) return moved
     const surplus = lost ?? leastNeeded(others)
-    const staysPair = now - (this.#pairSince ?? now) >= pairTimeouts * this.#sessionTimeoutMs
+    const staysPair = now - (this.#pairSince ?? now) >= pairPeriods * this.#periodMs
     // A retiring leader needs a voter to transfer leadership to, even if the target is one voter.
     if ((ids.length > targetVoters || staysPair) && surplus !== undefined && !isSelfRetiring)
       return without(surplus.id)
@@ -369,16 +377,12 @@ export class VoterPlanner {
     const isRetiring = voter.isRetiring && voter.isOnlyMarked !== true
     const since = this.#retiring.get(id) ?? now
     if (isRetiring) this.#retiring.set(id, since)
-    return (
-      isPresent &&
-      !isFull &&
-      (!isRetiring || now - since < retiringTimeouts * this.#sessionTimeoutMs)
-    )
+    return isPresent && !isFull && (!isRetiring || now - since < retiringPeriods * this.#periodMs)
   }
 
   /**
    * Whether the voter has been missing too long to be expected back. Time under earlier leaders
-   * counts, or a series of short terms would never replace any voter. But one timeout must fall in
+   * counts, or a series of short terms would never replace any voter. But one period must fall in
    * the current term, because the voter may have just come back. A voter that opens a session is
    * back too, and `ready()` at other peers counts on it from then on.
    */
@@ -392,8 +396,8 @@ export class VoterPlanner {
     const missing = known === undefined || session > known.session ? { since: now, session } : known
     this.#missing.set(voter.id, missing)
     const { since } = missing
-    const expectedMs = expectedTimeouts(voter) * this.#sessionTimeoutMs
-    if (now - since < Math.min(expectedMs, this.#sessionTimeoutMs)) return false
+    const expectedMs = expectedPeriods(voter) * this.#periodMs
+    if (now - since < Math.min(expectedMs, this.#periodMs)) return false
     const goneSince = Math.max(voter.goneSince, this.#inTouchSince)
     return now - Math.min(since, goneSince) >= expectedMs
   }
@@ -442,9 +446,9 @@ function isPremature(next: readonly PeerId[], { self, voters }: VoterPlannerView
   return toleranceOf(next) < toleranceOf(voters) || voters.some(isAwaited)
 }
 
-/** For how many session timeouts a missing voter may still come back with its state. */
-function expectedTimeouts({ isDurable, hasLeft, hasCrashed }: Voter): number {
-  if (isDurable) return hasLeft ? absenceTimeouts : returnTimeouts
+/** For how many safety periods a missing voter may still come back with its state. */
+function expectedPeriods({ isDurable, hasLeft, hasCrashed }: Voter): number {
+  if (isDurable) return hasLeft ? absencePeriods : returnPeriods
   return hasLeft || hasCrashed ? 0 : 1
 }
 

@@ -5,7 +5,13 @@
  * until a probe shows that no peer of this cluster listens there, or until the membership record of
  * that peer arrives and tells whether it has a cluster.
  */
-import type { Address, Instant, PeerId, Timing } from '@quorate/kernel'
+import {
+  type Address,
+  type Instant,
+  type PeerId,
+  type PeriodTiming,
+  safetyPeriodOf,
+} from '@quorate/kernel'
 import { type Member, type MembershipInput, reportedMembers } from '@quorate/membership'
 import type { Census } from '../census/census.ts'
 import { decodeTags } from '../wire/tags.ts'
@@ -13,13 +19,13 @@ import { decodeTags } from '../wire/tags.ts'
 /** Discovery and gossip can name any number of addresses. */
 const maxAddresses = 4_096
 
-/** An address that does not block is forgotten when nothing has named it for this long. */
-const forgetTimeouts = 12
+/** An address that does not block is forgotten when nothing has named it for this many safety periods. */
+const forgetPeriods = 12
 
 export interface BootstrapGuardOptions {
   readonly address: Address
   readonly cluster: string
-  readonly timing: Pick<Timing, 'sessionTimeoutMs'>
+  readonly timing: PeriodTiming
   readonly census: Census
 }
 
@@ -83,7 +89,7 @@ export class BootstrapGuard {
       if (probed?.result === 'peer') this.#peers.set(address, probed.id)
       if (!this.#isClear(address)) continue
       this.#peers.delete(address)
-      if (now - namedAt > forgetTimeouts * timing.sessionTimeoutMs) this.#namedAt.delete(address)
+      if (now - namedAt > forgetPeriods * safetyPeriodOf(timing)) this.#namedAt.delete(address)
     }
     const hasAnswered = (at: Address) => aliveAt.has(at) || aliveIds.has(this.#peers.get(at))
     this.open = [...this.#namedAt.keys()].filter((address) => !hasAnswered(address))

@@ -4,7 +4,7 @@
  * when they hold nothing (`lossDetector`).
  *
  * - A peer that has seen members of a cluster, but sees none of its voters, does not bootstrap
- *   while one of those members may hold something. This lasts at most a session timeout, because no
+ *   while one of those members may hold something. This lasts at most a safety period, because no
  *   voter is left to extend a session. A member that has gone silent may only be cut off, and may
  *   consider its grants valid until then.
  * - Candidates that see each other first search for remaining members. They may find each other
@@ -12,7 +12,7 @@
  *   have contacted an existing cluster yet: only a few addresses of a list are tried at a time, and
  *   a name must be resolved first.
  */
-import type { Instant, PeerId } from '@quorate/kernel'
+import { type Instant, type PeerId, safetyPeriodOf } from '@quorate/kernel'
 import type { Member } from '@quorate/membership'
 import { isGone } from '../lifecycle/local-status.ts'
 import type { ClusterParts } from '../routing/parts.ts'
@@ -26,10 +26,10 @@ import { decodeTags } from '../wire/tags.ts'
 const searchIntervals = 2
 
 /**
- * How many session timeouts to wait for name resolution. A system whose first name server is silent
+ * How many safety periods to wait for name resolution. A system whose first name server is silent
  * tries the next after 5 s. If names never resolve, candidates that see each other still bootstrap.
  */
-const lookUpTimeouts = 2
+const lookUpPeriods = 2
 
 export interface RebootstrapGuardOptions
   extends Pick<ClusterParts, 'id' | 'timing' | 'localStatus' | 'membership' | 'connections'> {
@@ -61,7 +61,7 @@ export class RebootstrapGuard {
    * contacted only afterwards.
    */
   lookUp(isOver: boolean, now: Instant): void {
-    const waitsForMs = lookUpTimeouts * this.#options.timing.sessionTimeoutMs
+    const waitsForMs = lookUpPeriods * safetyPeriodOf(this.#options.timing)
     this.#lookUpUntil = isOver ? now : now + waitsForMs
   }
 
@@ -74,24 +74,24 @@ export class RebootstrapGuard {
     for (const known of this.#until.keys()) if (!held.has(known)) this.#until.delete(known)
     for (const clusterId of held) {
       if (this.#until.has(clusterId)) continue
-      this.#until.set(clusterId, now + this.#sessionTimeoutMs(clusterId, members))
+      this.#until.set(clusterId, now + this.#waitMs(clusterId, members))
     }
     const until = Math.max(this.#searchesUntil(members, now), ...this.#until.values())
     this.#deadline = now < until ? until : undefined
     return this.#deadline !== undefined
   }
 
-  /** A reconfigured cluster may have a longer session timeout than this peer's options. */
-  #sessionTimeoutMs(clusterId: string, members: readonly Member[]): number {
+  /** A reconfigured cluster may have a session timeout above the period in this peer's options. */
+  #waitMs(clusterId: string, members: readonly Member[]): number {
     const timeouts = members
       .map(({ tags }) => decodeTags(tags))
       .map((tags) => (tags.clusterId === clusterId ? (tags.reconfiguredTimeoutMs ?? 0) : 0))
-    return Math.max(this.#options.timing.sessionTimeoutMs, ...timeouts)
+    return Math.max(safetyPeriodOf(this.#options.timing), ...timeouts)
   }
 
   #searchesUntil(members: readonly Member[], now: Instant): Instant {
     const { timing, searchesFirst, localStatus, membership } = this.#options
-    const { beatMs, probeIntervalMs, sessionTimeoutMs } = timing
+    const { beatMs, probeIntervalMs } = timing
     if (!searchesFirst || !localStatus.hasBootstrapPeers(members)) {
       this.#search = undefined
       return now
@@ -99,7 +99,7 @@ export class RebootstrapGuard {
     if (now < this.#lookUpUntil) return this.#lookUpUntil
     this.#search ??= {
       until: now + searchIntervals * probeIntervalMs,
-      latest: now + sessionTimeoutMs,
+      latest: now + safetyPeriodOf(timing),
     }
     const { until, latest } = this.#search
     if (now < until) return until

@@ -12,8 +12,10 @@ import {
   type Address,
   earliest,
   type Instant,
+  type PeriodTiming,
   type ProbeResult,
   safeShareMs,
+  safetyPeriodOf,
   type Timing,
 } from '@quorate/kernel'
 import type { ClusterInput, ProbeEffect } from '../contract.ts'
@@ -52,10 +54,7 @@ interface Target {
 }
 
 export interface CensusOptions {
-  readonly timing: Pick<
-    Timing,
-    'probeIntervalMs' | 'probeTimeoutMs' | 'sessionTimeoutMs' | 'driftBound'
-  >
+  readonly timing: Pick<Timing, 'probeIntervalMs' | 'probeTimeoutMs' | 'driftBound'> & PeriodTiming
   readonly poll: (address: Address) => void
   readonly probe: (effect: ProbeEffect) => void
 }
@@ -73,8 +72,8 @@ const repeatIntervals = 5
  * How long a replica promises to stay idle after a poll. A replica whose event loop stalls for longer
  * makes a claim start over.
  */
-export function promiseMsOf({ sessionTimeoutMs, probeTimeoutMs }: CensusOptions['timing']): number {
-  return Math.max(sessionTimeoutMs / 2, renewals * probeTimeoutMs)
+export function promiseMsOf(timing: CensusOptions['timing']): number {
+  return Math.max(safetyPeriodOf(timing) / 2, renewals * timing.probeTimeoutMs)
 }
 
 export class Census implements Component {
@@ -201,7 +200,7 @@ export class Census implements Component {
     const { timing, probe } = this.#options
     const promiseMs = promiseMsOf(timing)
     // Without polls, a timeout counts as absence, so it must outlast a full accept backlog.
-    const connectTimeoutMs = target.pollAt === undefined ? timing.sessionTimeoutMs : promiseMs
+    const connectTimeoutMs = target.pollAt === undefined ? safetyPeriodOf(timing) : promiseMs
     target.probedAt = now
     // Probing a busy replica costs it a handshake.
     target.probeAt = now + promiseMs
@@ -211,7 +210,7 @@ export class Census implements Component {
   #nextProbeAt({ pollAt, probed, probeAt }: Target, probedAt: Instant, now: Instant): Instant {
     const { timing } = this.#options
     // Another service logs each probe, and rarely gives up its port.
-    if (probed?.result === 'foreign') return now + timing.sessionTimeoutMs
+    if (probed?.result === 'foreign') return now + safetyPeriodOf(timing)
     if (pollAt === undefined) return now + repeatIntervals * timing.probeIntervalMs
     return probed?.result === 'absent' ? probedAt + promiseMsOf(timing) / renewals : probeAt
   }

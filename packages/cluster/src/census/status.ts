@@ -27,7 +27,7 @@ export interface ReplicaStatus {
   readonly isClaiming: boolean
   /** Whether its cluster must never be replaced automatically, for example because it has disks. */
   readonly isPinned: boolean
-  /** The longest session timeout under which it or its cluster may hold something. */
+  /** The longest safety period under which it or its cluster may hold something. */
   readonly sessionTimeoutMs: number
   /** The rest of its `LeadPermit`, which the receiver may share. */
   readonly permitMs: number

@@ -14,14 +14,14 @@
  *
  * This is not one of the state machines, and none of them depends on it.
  */
-import type { Clock, PeerId, Timing } from '@quorate/kernel'
+import { type Clock, type PeerId, safetyPeriodOf, type Timing } from '@quorate/kernel'
 
 const electionTimeoutsUntilLost = 2
 const stepsPerElectionTimeout = 4
 
 export interface QuorumWatchOptions {
   readonly clock: Clock
-  readonly timing: Pick<Timing, 'stickinessMs' | 'sessionTimeoutMs'>
+  readonly timing: Pick<Timing, 'stickinessMs' | 'sessionTimeoutMs' | 'safetyPeriodMs'>
   /** Called when the quorum is lost or regained. The constructor also accepts it as `onChange`. */
   readonly tell: (isAvailable: boolean) => void
   /**
@@ -65,7 +65,7 @@ export class QuorumWatch {
   }
 
   /**
-   * Resolves to true if no leader appears for a whole session timeout from now. By then every grant
+   * Resolves to true if no leader appears for a whole safety period from now. By then every grant
    * by the last leader has expired, including those this peer never heard of. Messages are received
    * only while the event loop runs, so only that time counts, and the wait restarts after a stall.
    * Only one call may be pending at a time.
@@ -73,7 +73,8 @@ export class QuorumWatch {
   staysVacant(): Promise<boolean> {
     if (!this.#isLeaderless) return Promise.resolve(false)
     const { clock, timing } = this.#options
-    const { stickinessMs, sessionTimeoutMs } = timing
+    const { stickinessMs } = timing
+    const periodMs = safetyPeriodOf(timing)
     const stepMs = stickinessMs / stepsPerElectionTimeout
     return new Promise((resolve) => {
       let heardForMs = 0
@@ -83,7 +84,7 @@ export class QuorumWatch {
           const lateMs = clock.now() - at
           if (lateMs > stickinessMs) heardForMs = 0
           else if (lateMs <= stepMs) heardForMs += stepMs
-          if (heardForMs < sessionTimeoutMs) return wait()
+          if (heardForMs < periodMs) return wait()
           this.#onceHeard(() => {
             this.#endLeaderlessWait = undefined
             resolve(true)

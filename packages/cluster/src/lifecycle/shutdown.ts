@@ -14,7 +14,14 @@
  * while other peers finish their jobs; see `DrainWait`.
  */
 import type { ElectionEffect } from '@quorate/election'
-import { type Instant, majority, type PeerId, type Timing } from '@quorate/kernel'
+import {
+  type Instant,
+  majority,
+  type PeerId,
+  type PeriodTiming,
+  safetyPeriodOf,
+  type Timing,
+} from '@quorate/kernel'
 
 /**
  * A transfer takes up to ten rounds, followed by an election. After this many, shutdown continues
@@ -28,12 +35,12 @@ const lingerMs = 1_000
 const leaderlessMs = 3_000
 
 /**
- * A leader needs somewhat more than a session timeout to give up on a voter that does not answer.
+ * A leader needs somewhat more than a safety period to give up on a voter that does not answer.
  */
-const retireTimeouts = 2
+const retirePeriods = 2
 
 /** The limit on the total wait, which endless leader changes would otherwise restart forever. */
-const maxRetireTimeouts = 6
+const maxRetirePeriods = 6
 
 const leaveMs = 300
 
@@ -69,7 +76,7 @@ export interface ShutdownView {
 }
 
 export interface ShutdownOptions {
-  readonly timing: Pick<Timing, 'roundMs' | 'sessionTimeoutMs'>
+  readonly timing: Pick<Timing, 'roundMs'> & PeriodTiming
   /** Whether the peer leaves permanently and gives up its vote. */
   readonly retires: boolean
 }
@@ -96,8 +103,8 @@ export class Shutdown {
     this.#retires = retires
     this.#phaseEndsAt = now
     this.#transferMs = transferRounds * timing.roundMs
-    this.#retireMs = retireTimeouts * timing.sessionTimeoutMs
-    this.#maxRetireMs = maxRetireTimeouts * timing.sessionTimeoutMs
+    this.#retireMs = retirePeriods * safetyPeriodOf(timing)
+    this.#maxRetireMs = maxRetirePeriods * safetyPeriodOf(timing)
     this.#retiresUntil = now
   }
 

@@ -9,7 +9,7 @@
  * Any progress ends a stall, however little. The watch counts its own checks and not the time, so
  * a pause of this process is held against no other peer.
  */
-import type { Instant, PeerId } from '@quorate/kernel'
+import { type Instant, type PeerId, safetyPeriodOf } from '@quorate/kernel'
 import type { StateEffect } from '@quorate/replicated-state'
 import type { Component } from '../routing/component.ts'
 import type { ClusterParts } from '../routing/parts.ts'
@@ -20,7 +20,7 @@ const checksPerStall = 10
 
 /**
  * An entry may wait for two writes, and storage reports a write as hung only after 5 s. A disk that
- * is only slow must not count, however short the session timeout is.
+ * is only slow must not count, however short the safety period is.
  */
 const minStallMs = 10_000
 
@@ -43,7 +43,7 @@ export class StallWatch implements Component {
   }
 
   get #stallMs(): number {
-    return Math.max(minStallMs, this.#parts.timing.sessionTimeoutMs)
+    return Math.max(minStallMs, safetyPeriodOf(this.#parts.timing))
   }
 
   onState(effect: StateEffect): void {

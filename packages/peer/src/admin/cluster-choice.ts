@@ -3,7 +3,14 @@
  * it, and follows the members' tags until the other clusters have no member left.
  */
 import type { ClusterCommand } from '@quorate/cluster'
-import { type Clock, type Instant, QuorateError, type Timing } from '@quorate/kernel'
+import {
+  type Clock,
+  type Instant,
+  type PeriodTiming,
+  QuorateError,
+  safetyPeriodOf,
+  type Timing,
+} from '@quorate/kernel'
 import { checkOptions } from '../arguments/operation-arguments.ts'
 import { requireRule } from '../arguments/rules.ts'
 import { PendingCalls } from '../async/pending-calls.ts'
@@ -24,12 +31,12 @@ export interface KeepClusterOptions {
 export interface ClusterChoicePorts {
   readonly membership: Pick<ClusterView['membership'], 'members'>
   readonly clock: Pick<Clock, 'now' | 'setTimer'>
-  readonly timing: Pick<Timing, 'beatMs' | 'sessionTimeoutMs'>
+  readonly timing: Pick<Timing, 'beatMs'> & PeriodTiming
   readonly dispatch: (command: ClusterCommand) => void
 }
 
-/** The wait ends after this many session timeouts in which no peer has left another cluster. */
-const maxIdleTimeouts = 6
+/** The wait ends after this many safety periods in which no peer has left another cluster. */
+const maxIdlePeriods = 6
 
 interface Progress {
   readonly id: string
@@ -86,14 +93,14 @@ export class ClusterChoice {
     const count = others.flatMap(({ members }) => members).length
     if (count < progress.fewest) Object.assign(progress, { fewest: count, since: now })
     const isDone = isKeptLive && count === 0
-    if (!isDone && now - progress.since >= maxIdleTimeouts * timing.sessionTimeoutMs) {
+    if (!isDone && now - progress.since >= maxIdlePeriods * safetyPeriodOf(timing)) {
       return this.#pending.reject(id, remainError(id, others, isKeptLive))
     }
     // Set the timer first: a listener may abort the call or stop the peer during `dispatch`.
     if (isDone) this.#pending.resolve(id)
     else this.#cancelTimer = clock.setTimer(now + timing.beatMs, () => this.#check(progress))
     if (now < progress.repeatAt) return
-    progress.repeatAt = now + timing.sessionTimeoutMs
+    progress.repeatAt = now + safetyPeriodOf(timing)
     dispatch({ type: 'keep-cluster', cluster: id })
   }
 }

@@ -1,5 +1,5 @@
 /** Changes the timing, the limits and the number of voters of a running cluster. */
-import type { SettingsChange, SettingsView } from '@quorate/cluster'
+import { featuresOfChange, type SettingsChange, type SettingsView } from '@quorate/cluster'
 import { type PeerId, QuorateError } from '@quorate/kernel'
 import { maxLimits, maxLongPathBytes } from '@quorate/replicated-state'
 import { type AbortOptions, checkOptions } from '../arguments/operation-arguments.ts'
@@ -33,8 +33,10 @@ export async function reconfigure(
   requireRule('options', options, isGiven, 'an object with timing, limits or both')
   // Catch up first, because the values that are left out come from this peer's log.
   await requests.confirm(signal)
-  const enact = async (change: SettingsChange) =>
-    refuseIfLacking(change.feature, await admin.changeSettings(change, signal), nameOf)
+  const enact = async (change: SettingsChange) => {
+    const latest = featuresOfChange(change).at(-1) ?? change.feature
+    refuseIfLacking(latest, await admin.changeSettings(change, signal), nameOf)
+  }
   if ((changeOf(options, cluster.settings).limits?.pathBytes ?? 0) > maxLimits.pathBytes) {
     await enact({ feature: 'zookeeper-2' })
   }
@@ -62,7 +64,7 @@ function refuseIfLacking(
 ): void {
   if (lacking.length === 0) return
   const names = lacking.map(nameOf).join(', ')
-  const text = `cannot reconfigure until every peer supports it; upgrade, start or replace ${names}`
+  const text = `cannot reconfigure until every peer supports it (the feature ${feature}); upgrade, start or replace ${names}`
   throw new QuorateError('ERR_QUORATE_FEATURE_UNSUPPORTED', text, {
     feature,
     peers: lacking,

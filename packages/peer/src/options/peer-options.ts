@@ -115,7 +115,7 @@ export interface PeerOptions {
         /**
          * Returns the `host:port` of every replica, for example from a cloud API. An IP address alone
          * gets this peer's port. It must throw rather than return a partial list. It is called every
-         * 10 s, or with `bootstrap: 'auto'` five times per session timeout. @default none
+         * 10 s, or with `bootstrap: 'auto'` five times per safety period. @default none
          */
         readonly resolve?: ResolveFunction | undefined
         /**
@@ -146,7 +146,7 @@ export interface PeerOptions {
          * For `bootstrap: 'auto'`: how long the list may take to show a change, caches included. A
          * bootstrap or recovery waits longer than this. If it is not set, a list with DNS names also
          * allows for a cache of 30 s.
-         * @default 0.4 session timeouts (2,000), or 0 if `kubernetes` is the only discovery
+         * @default 0.4 safety periods (2,000), or 0 if `kubernetes` is the only discovery
          */
         readonly lagMs?: number | undefined
       }
@@ -255,8 +255,9 @@ export interface PeerOptions {
    */
   readonly zookeeperLimits?: boolean | undefined
   /**
-   * A preset: `local` (or its alias `fast`) for one machine, `lan` for one network, `wan` for
-   * several sites. An object overrides individual values of `lan`.
+   * A preset: `local` (or its alias `fast`) for one machine, `datacenter` for a fast failover in one
+   * data centre, `lan` for one network, `wan` for several sites. An object overrides individual
+   * values of `lan`.
    *
    * The option sets the timing of a new cluster; `peer.reconfigure` changes it later. A peer whose
    * timing differs from its cluster's adopts the cluster's and warns, if it has `bootstrap: 'auto'`

@@ -11,6 +11,7 @@ import {
   localTiming,
   longestLeaseMs,
   parseAddress,
+  safetyPeriodOf,
   type Timing,
   type TransportName,
   wanTiming,
@@ -199,15 +200,15 @@ function resolveDiscovery(discovery: PeerOptions['discovery'] = {}): ResolvedOpt
   return { lan, seeds: [...seeds], dns, file, ...others }
 }
 
-/** The default lag of the list of replicas, as a share of the session timeout. */
+/** The default lag of the list of replicas, as a share of the safety period. */
 const lagShare = 0.4
 
 function resolveList({ bootstrap, discovery, timing }: PeerOptions): Pick<ResolvedOptions, 'list'> {
   if (bootstrap !== 'auto') return {}
   if (isExactList(discovery)) return { list: exactList(discovery) }
-  const { sessionTimeoutMs } = resolveTiming(timing ?? 'lan')
+  const periodMs = safetyPeriodOf(resolveTiming(timing ?? 'lan'))
   if (discovery?.lagMs !== undefined) return { list: { lagMs: discovery.lagMs } }
-  return { list: { lagMs: lagShare * sessionTimeoutMs, isLagAssumed: true } }
+  return { list: { lagMs: lagShare * periodMs, isLagAssumed: true } }
 }
 
 function resolveWorker({ worker = false, transport }: PeerOptions): boolean {
@@ -371,8 +372,12 @@ function withoutAliases(timing: TimingOptions): {
 
 /** Checks the constraints between timing values. Every preset satisfies them too. */
 export function resolveTimes(timing: TimingOptions, base = lanTiming): Timing {
-  const fields = [...timingAliases.map(([alias]) => alias), ...Object.keys(lanTiming)]
-  requireFields('timing', timing, fields, "'local', 'lan', 'wan' or an object")
+  const fields = [
+    ...timingAliases.map(([alias]) => alias),
+    ...Object.keys(lanTiming),
+    'safetyPeriodMs',
+  ]
+  requireFields('timing', timing, fields, "'datacenter', 'local', 'lan', 'wan' or an object")
   const { times, nameOf } = withoutAliases(timing)
   const resolved: Timing = { ...base, ...times }
   for (const [field, value] of Object.entries(resolved)) {

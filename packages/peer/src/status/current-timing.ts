@@ -9,7 +9,7 @@ import type { ClusterView } from '../contract/view.ts'
 export function currentTiming(
   cluster: Partial<Pick<ClusterView, 'settings'>>,
   initial: Timing,
-): Pick<Timing, 'beatMs' | 'stickinessMs' | 'sessionTimeoutMs'> {
+): Pick<Timing, 'beatMs' | 'stickinessMs' | 'sessionTimeoutMs' | 'safetyPeriodMs'> {
   return {
     get beatMs() {
       return (cluster.settings?.timing ?? initial).beatMs
@@ -19,6 +19,9 @@ export function currentTiming(
     },
     get sessionTimeoutMs() {
       return cluster.settings?.maxSessionTimeoutMs ?? initial.sessionTimeoutMs
+    },
+    get safetyPeriodMs() {
+      return (cluster.settings?.timing ?? initial).safetyPeriodMs
     },
   }
 }

@@ -7,16 +7,22 @@
  * can tolerate the loss of a voter. That wait is limited, because there may be no peer to replace a
  * lost voter.
  */
-import type { Clock, Instant, Timing } from '@quorate/kernel'
+import {
+  type Clock,
+  type Instant,
+  type PeriodTiming,
+  safetyPeriodOf,
+  type Timing,
+} from '@quorate/kernel'
 import { PendingCalls } from '../async/pending-calls.ts'
 
 /** How long to wait after a refusal, in case other peers accept this one. */
 const graceMs = 400
 
 /**
- * A voter lost without crash evidence is dropped after one session timeout and replaced soon after.
+ * A voter lost without crash evidence is dropped after one safety period and replaced soon after.
  */
-const toleranceTimeouts = 2
+const tolerancePeriods = 2
 
 /** The first interval between failure tolerance checks. It doubles up to a quarter heartbeat. */
 const checkIntervalMs = 5
@@ -29,7 +35,7 @@ const maxReportedRefusals = 64
 
 export class Readiness {
   readonly #clock: Clock
-  readonly #timing: Pick<Timing, 'beatMs' | 'sessionTimeoutMs'>
+  readonly #timing: Pick<Timing, 'beatMs'> & PeriodTiming
   readonly #hasOtherMembers: () => boolean
   readonly #toleratesFailure: (hasJustJoined: boolean) => boolean
   readonly #waiting = new PendingCalls<void, 'ready'>()
@@ -40,7 +46,7 @@ export class Readiness {
 
   constructor(
     clock: Clock,
-    timing: Pick<Timing, 'beatMs' | 'sessionTimeoutMs'>,
+    timing: Pick<Timing, 'beatMs'> & PeriodTiming,
     hasOtherMembers: () => boolean,
     toleratesFailure: (hasJustJoined: boolean) => boolean,
   ) {
@@ -62,7 +68,7 @@ export class Readiness {
     this.#reported.clear()
     this.#meetsMembersUntil = this.#clock.now() + meetingBeats * this.#timing.beatMs
     this.#check(
-      this.#clock.now() + toleranceTimeouts * this.#timing.sessionTimeoutMs,
+      this.#clock.now() + tolerancePeriods * safetyPeriodOf(this.#timing),
       checkIntervalMs,
     )
   }

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict'
-import { lanTiming, localTiming, QuorateError, wanTiming } from '@quorate/kernel'
+import { datacenterTiming, lanTiming, localTiming, QuorateError, wanTiming } from '@quorate/kernel'
 import { defaultLimits } from '@quorate/replicated-state'
 import type { PeerOptions } from '../../src/options/peer-options.ts'
 import { resolveOptions, resolveTimes } from '../../src/options/resolve.ts'
@@ -240,12 +240,26 @@ describe('options', () => {
     for (const [timing, preset] of [
       ['local', localTiming],
       ['fast', localTiming],
+      ['datacenter', datacenterTiming],
       ['lan', lanTiming],
       ['wan', wanTiming],
     ] as const) {
       assert.deepEqual(resolveOptions({ cluster: 'a', timing }).timing, preset)
       assert.deepEqual(resolveTimes(preset), preset)
     }
+  })
+
+  it("assumes the same lag of the list with 'datacenter' as with 'lan'", () => {
+    const listOf = (timing: PeerOptions['timing']) =>
+      resolveOptions({ cluster: 'a', bootstrap: 'auto', discovery: { dns: ['a:1'] }, timing }).list
+    assert.deepEqual(listOf('datacenter'), listOf('lan'))
+    assert.equal(listOf({ sessionTimeoutMs: 1_000 })?.lagMs, 400)
+    assert.equal(listOf({ sessionTimeoutMs: 1_000, safetyPeriodMs: 10_000 })?.lagMs, 4_000)
+  })
+
+  it('checks the safety period, and keeps it when other times change', () => {
+    assert.throws(() => resolveTimes({ safetyPeriodMs: 0 }), /timing.safetyPeriodMs/)
+    assert.equal(resolveTimes({ sessionTimeoutMs: 8_000 }, datacenterTiming).safetyPeriodMs, 5_000)
   })
 
   it('treats undefined as omitted, also in limits and timing', () => {

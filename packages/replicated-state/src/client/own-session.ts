@@ -3,7 +3,14 @@
  * It ends at its deadline on the local clock, regardless of any later message (invariant S2). So
  * the holder always stops before the cluster may give its keys away.
  */
-import { type Boot, type Instant, type PeerId, safeShareMs, type Timing } from '@quorate/kernel'
+import {
+  type Boot,
+  type Instant,
+  type PeerId,
+  safeShareMs,
+  safetyPeriodOf,
+  type Timing,
+} from '@quorate/kernel'
 import type { SessionStatus } from '../effect.ts'
 import { isSameSession, type SessionHandle, type SessionId } from '../log/entry.ts'
 import type { StateBody } from '../message.ts'
@@ -282,7 +289,7 @@ export class OwnSession {
   #sendOpening(now: Instant): void {
     // An opening can be applied without effect (at the session limit), and the leader appends each
     // only once. A new one ends the previous one, so it must not come faster than commits do.
-    const waitMs = 2 ** (1 + this.#lostOpenings) * this.#options.timing.sessionTimeoutMs
+    const waitMs = 2 ** (1 + this.#lostOpenings) * safetyPeriodOf(this.#options.timing)
     if (this.#openedAt !== undefined && now - this.#openedAt > waitMs) {
       this.#lostOpenings++
       this.#becomeOpening()

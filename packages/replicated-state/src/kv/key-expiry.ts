@@ -4,13 +4,13 @@
  * clock or follower clock affects it. The time between the last timestamped entry and this term is
  * not counted, so a leader change can lengthen a key's lifetime but never shorten it (within the
  * drift bound). While any key has a time to live, the leader logs the time at least once per
- * session timeout, so no more than that is lost.
+ * safety period, so no more than that is lost.
  *
  * Keys expire through a dedicated entry. At most one is in flight, and at most one is appended per
  * heartbeat unless the previous one left expired keys behind. Earlier log entries apply first, so a
  * key that was set in the meantime stays.
  */
-import type { Instant, Timing } from '@quorate/kernel'
+import { type Instant, safetyPeriodOf, type Timing } from '@quorate/kernel'
 import { maxLogTime } from '../limits.ts'
 import type { LogTime } from '../log/entry.ts'
 import type { Replica } from './replica.ts'
@@ -62,7 +62,7 @@ export class KeyExpiry {
   deadline({ tree, last }: Replica): Instant | undefined {
     const first = tree.nextExpiry
     if (first === undefined || last.index < this.#last.index) return undefined
-    return Math.min(this.#dueAt(first.at), this.#notedAt + this.#timing.sessionTimeoutMs)
+    return Math.min(this.#dueAt(first.at), this.#notedAt + safetyPeriodOf(this.#timing))
   }
 
   /** When the key is past its expiry: one millisecond later, because entries hold whole ones. */

@@ -1,6 +1,6 @@
 /** Checks that there is a quorum, and that it would survive the loss of a voter. */
 import { findsStalled, type Report, type ReportedVoter } from '@quorate/cluster'
-import { isClockEpoch, majority } from '@quorate/kernel'
+import { isClockEpoch, majority, safetyPeriodOf } from '@quorate/kernel'
 import { counted } from '../../terminal/text.ts'
 import type { Examination, Examined } from '../examination.ts'
 import { type Finding, type Named, namesOf, unreported } from '../findings.ts'
@@ -8,8 +8,8 @@ import { type Finding, type Named, namesOf, unreported } from '../findings.ts'
 /** The smallest set of voters that tolerates a failure. */
 const fewest = 3
 
-/** How many session timeouts a new peer gets to become a voter. */
-const promotionTimeouts = 3
+/** How many safety periods a new peer gets to become a voter. */
+const promotionPeriods = 3
 
 export function checkQuorum(examination: Examination): Finding[] {
   const { latest, hasLeader, peers, outage } = examination
@@ -90,7 +90,7 @@ function tooFewVoters({ peers, timing }: Examination, latest: Report): Finding {
   ]
   const named = voters.map(({ peer }) => peer)
   if (steps.length > 0) return { peers: named, problem, remedy: steps.join(', and ') }
-  const youngMs = promotionTimeouts * timing.sessionTimeoutMs
+  const youngMs = promotionPeriods * safetyPeriodOf(timing)
   if (eligible.some(({ report }) => report !== undefined && report.uptimeMs < youngMs)) {
     return { peers: named, reason: 'the leader is still making new peers voters', isPending: true }
   }

@@ -7,6 +7,7 @@
 import type { ElectionEffect } from '@quorate/election'
 import type { Address, Instant, PeerId } from '@quorate/kernel'
 import type { ReplicaStatus } from '../../census/status.ts'
+import { decodeSettings } from '../../settings.ts'
 import { decodeTags } from '../../wire/tags.ts'
 import * as clause from '../clauses/index.ts'
 import type { Replica } from '../replica.ts'
@@ -33,7 +34,7 @@ export class LeadershipGuard {
   /** The notice of this replica's leadership, while it may not act on it yet. */
   #withheld: LeaderNotice | undefined
 
-  /** `ownTimeoutMs`: the session timeout in this replica's options. */
+  /** `ownTimeoutMs`: the safety period in this replica's options. */
   constructor(replica: Replica, ownTimeoutMs: number) {
     this.#replica = replica
     this.#ownTimeoutMs = ownTimeoutMs
@@ -87,7 +88,7 @@ export class LeadershipGuard {
   }
 
   /**
-   * The longest session that this leader may grant. A replacement waits only for the timeout in its
+   * The longest session that this leader may grant. A replacement waits only for the period in its
    * options, and can end the sessions of only those replicas that it reaches.
    */
   maxGrantMs(holder: PeerId, now: Instant): number {
@@ -162,7 +163,19 @@ export class LeadershipGuard {
     const { session } = this.#replica.parts.state
     if (session === undefined) return
     this.servedAt = now
-    this.#fence.confirm(Math.min(session.deadline, now + this.#replica.listing.permitMs))
+    const validUntil = session.deadline + this.#beyondSessionMs
+    this.#fence.confirm(Math.min(validUntil, now + this.#replica.listing.permitMs))
+  }
+
+  /**
+   * How long a grant rules out another cluster after the session's own end. With disks, it does so for
+   * the whole safety period. In memory, the grant may have been the rest of the leader's permit.
+   */
+  get #beyondSessionMs(): number {
+    const { parts, listing, hasDisks } = this.#replica
+    const { configuration } = parts.state
+    const agreed = hasDisks() && configuration ? decodeSettings(configuration.settings) : undefined
+    return Math.max(0, listing.permitMs - (agreed?.maxSessionTimeoutMs ?? listing.permitMs))
   }
 
   /** Called while another cluster may start or run with this replica's knowledge. */

@@ -3,7 +3,13 @@
  * for one of them (rule 8). `Rivals` has the decision itself.
  */
 
-import { type Address, type Instant, isClockEpoch, type Ports } from '@quorate/kernel'
+import {
+  type Address,
+  type Instant,
+  isClockEpoch,
+  type Ports,
+  safetyPeriodOf,
+} from '@quorate/kernel'
 import type { Member } from '@quorate/membership'
 import { type Census, promiseMsOf } from '../../census/census.ts'
 import type { ClusterName, ReplicaStatus } from '../../census/status.ts'
@@ -78,7 +84,7 @@ export class Meetings {
     this.#hasMet = true
     const isMember = (at: Address) => liveMembers(parts).some(({ address }) => address === at)
     const mayRun = (at: Address) => listing?.addresses.has(at) === true || isMember(at)
-    rivals.prune(now - timing.sessionTimeoutMs, mayRun)
+    rivals.prune(now - safetyPeriodOf(timing), mayRun)
     census?.examine(new Set([...this.#foreign, ...rivals.addresses]), now)
     const circumstances = this.circumstances(now)
     const own = {

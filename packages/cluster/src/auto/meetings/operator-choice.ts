@@ -1,11 +1,11 @@
 /** An operator's choice of the cluster that is to be kept, and its announcement to all members. */
-import type { Instant, Timing } from '@quorate/kernel'
+import { type Instant, safetyPeriodOf, type Timing } from '@quorate/kernel'
 import { nextAfter } from '../wake-up.ts'
 
-/** For how many session timeouts a choice is announced. */
-const announcedTimeouts = 2
+/** For how many safety periods a choice is announced. */
+const announcedPeriods = 2
 /** For how many it is obeyed after it was last heard. The kept cluster may have to recover first. */
-const obeyedTimeouts = 4
+const obeyedPeriods = 4
 
 const never = Number.NEGATIVE_INFINITY
 
@@ -32,12 +32,12 @@ export class OperatorChoice {
   /** Called at the peer that the operator has asked. */
   choose(cluster: string, now: Instant): void {
     this.obey(cluster, now)
-    this.#announcedUntil = now + announcedTimeouts * this.#timing.sessionTimeoutMs
+    this.#announcedUntil = now + announcedPeriods * safetyPeriodOf(this.#timing)
   }
 
   obey(cluster: string, now: Instant): void {
     this.#cluster = cluster
-    this.#obeyedUntil = now + obeyedTimeouts * this.#timing.sessionTimeoutMs
+    this.#obeyedUntil = now + obeyedPeriods * safetyPeriodOf(this.#timing)
   }
 
   /** Returns the choice if it is to be sent to all members now. */

@@ -101,6 +101,7 @@ export interface Settings {
     firstEpoch: number;
     plannedPathBytes: number;
     plannedStoreBytes: number;
+    safetyPeriodMs: number;
 }
 export declare namespace Settings {
     const codec: () => Codec<Settings, Partial<Settings>>;

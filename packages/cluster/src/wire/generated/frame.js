@@ -671,6 +671,10 @@ export var Settings;
                     w.uint32(168);
                     w.uint32(obj.plannedStoreBytes);
                 }
+                if ((obj.safetyPeriodMs != null && obj.safetyPeriodMs !== 0)) {
+                    w.uint32(177);
+                    w.double(obj.safetyPeriodMs);
+                }
                 if (opts.lengthDelimited !== false) {
                     w.ldelim();
                 }
@@ -696,7 +700,8 @@ export var Settings;
                     formerSessionTimeoutMs: 0,
                     firstEpoch: 0,
                     plannedPathBytes: 0,
-                    plannedStoreBytes: 0
+                    plannedStoreBytes: 0,
+                    safetyPeriodMs: 0
                 };
                 const end = length == null ? reader.len : reader.pos + length;
                 while (reader.pos < end) {
@@ -787,6 +792,10 @@ export var Settings;
                         }
                         case 21: {
                             obj.plannedStoreBytes = reader.uint32();
+                            break;
+                        }
+                        case 22: {
+                            obj.safetyPeriodMs = reader.double();
                             break;
                         }
                         default: {

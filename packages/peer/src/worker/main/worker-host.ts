@@ -20,6 +20,7 @@ import {
   optionError,
   type PeerId,
   type Secrets,
+  safetyPeriodOf,
   suspensionMs,
   unseenSince,
 } from '@quorate/kernel'
@@ -60,10 +61,10 @@ import { Receiver, type ReceiverOptions } from './receiver.ts'
 const endTimeoutMs = 2_000
 
 /**
- * A peer takes at most this many session timeouts to give up its vote, plus a few seconds for the
+ * A peer takes at most this many safety periods to give up its vote, plus a few seconds for the
  * rest of its shutdown (see `Shutdown`).
  */
-const leavingSessionTimeouts = 6
+const leavingPeriods = 6
 const leavingMs = 10_000
 
 /**
@@ -261,7 +262,8 @@ class WorkerHost implements PeerHost {
    * exit.
    */
   #limitLeaving(stayMs: number): void {
-    const retiringMs = leavingSessionTimeouts * this.cluster.settings.maxSessionTimeoutMs
+    const { timing, maxSessionTimeoutMs } = this.cluster.settings
+    const retiringMs = leavingPeriods * Math.max(maxSessionTimeoutMs, safetyPeriodOf(timing))
     const at = this.clock.now() + Math.max(retiringMs, stayMs) + leavingMs
     this.#endLeaving = this.clock.setTimer(at, () => this.#terminate())
   }

@@ -37,8 +37,8 @@ export const diskMutations: readonly Mutation[] = [
     edits: [
       {
         file: seats,
-        find: 'return hasLeft ? absenceTimeouts : returnTimeouts',
-        replace: 'return hasLeft ? absenceTimeouts : 1e9 * returnTimeouts',
+        find: 'return hasLeft ? absencePeriods : returnPeriods',
+        replace: 'return hasLeft ? absencePeriods : 1e9 * returnTimeouts',
       },
     ],
     plan: { ...faults(['disk-loss', 3_000]), peers: 4, store: 'durable', safetyMs: 9_000 },
