@@ -24,9 +24,9 @@ import { scratchDirectory } from '../harness/child.ts'
 import { hardware } from '../harness/machine.ts'
 import { markdown } from '../harness/markdown.ts'
 import { type Arguments, readArguments, type SystemName, usage } from './arguments.ts'
-import { prepareDelayLine } from './delay/delay-line.ts'
+import { startDelayLine } from './delay/delay-line.ts'
 import { enterNamespace } from './delay/namespace.ts'
-import { delayRows } from './delay/rows.ts'
+import { delayRows, oneWayDelayMs } from './delay/rows.ts'
 import { growth } from './growth.ts'
 import { lockRows } from './lock-rows.ts'
 import { isHeadline, ratioCells, ratioHead, resultsOf } from './report/headline.ts'
@@ -115,9 +115,10 @@ function isInstalled(system: System): boolean {
 }
 
 function canDelay(): boolean {
-  const missing = whyNoNamespace ?? prepareDelayLine(directory)
-  if (missing !== undefined) console.log(`The rows with a delay are left out: ${missing}`)
-  return missing === undefined
+  const line =
+    whyNoNamespace ?? startDelayLine(directory, { delayMs: oneWayDelayMs, lossPercent: 0 })
+  if (typeof line === 'string') console.log(`The rows with a delay are left out: ${line}`)
+  return typeof line !== 'string'
 }
 
 /** Measures every system once per repetition, so that the systems alternate. */

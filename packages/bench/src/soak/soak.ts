@@ -1,11 +1,12 @@
 /**
  * Runs the checks that are too long for the test suite: thousands of simulated seeds, the failover
- * benchmark, repeated tours, 200 `kill -9` trials under load, ten minutes of overload, an hour of
- * contention for one lock, and ten minutes of all other recipes. Prints a report, which `--write`
- * also saves as docs/results/soak.txt. Exits with 1 if anything failed.
+ * benchmark, repeated tours, 200 `kill -9` trials under load, ten minutes of overload, twenty
+ * minutes of sessions under packet loss, an hour of contention for one lock, and ten minutes of all
+ * other recipes. Prints a report, which `--write` also saves as docs/results/soak.txt. Exits with 1
+ * if anything failed.
  *
  * Options and their defaults: `--seeds 5000 --start 100000 --tours 20 --trials 50 --kills 200` and
- * `--overload-minutes 10 --lock-seconds 3600 --recipe-seconds 600`.
+ * `--overload-minutes 10 --session-minutes 20 --lock-seconds 3600 --recipe-seconds 600`.
  */
 
 import { execFileSync, spawn } from 'node:child_process'
@@ -28,6 +29,7 @@ const { values } = parseArgs({
     trials: { type: 'string', default: '50' },
     kills: { type: 'string', default: '200' },
     'overload-minutes': { type: 'string', default: '10' },
+    'session-minutes': { type: 'string', default: '20' },
     'lock-seconds': { type: 'string', default: '3600' },
     'recipe-seconds': { type: 'string', default: '600' },
     write: { type: 'boolean', default: false },
@@ -51,6 +53,7 @@ const runs: Run[] = [
   await tours(Number(values.tours)),
   await run('Killed at random moments, on disk', `${soak}/kill.ts`, '--trials', values.kills),
   await run('Overload', `${soak}/overload.ts`, '--minutes', values['overload-minutes']),
+  await run('Sessions', `${soak}/sessions/main.ts`, '--minutes', values['session-minutes']),
   await chaos('One lock', 'lock', values['lock-seconds']),
   await chaos('All other recipes', 'recipes', values['recipe-seconds']),
 ]
@@ -84,7 +87,7 @@ function chaos(title: string, folder: string, seconds: string): Promise<Run> {
 }
 
 function isProgress(line: string): boolean {
-  return /^(\d+ of \d+ seeds, 0 failed|trial \d+: .*)$/.test(line)
+  return /^(\d+ of \d+ seeds, 0 failed|(trial|minute) \d+: .*)$/.test(line)
 }
 
 /** Runs the tour `count` times, and reports the output of each failure and the median duration. */

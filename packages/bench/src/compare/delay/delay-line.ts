@@ -1,23 +1,39 @@
 /**
- * Delays the packets between the peers of a running cluster, by routing them through a tun device.
- * Packets between a client and its server are not delayed. This changes routes and rules, so use it
- * only after `enterNamespace` has succeeded.
+ * Delays and drops the packets between peers, by routing them through a tun device. Packets between
+ * a client and its server are not affected. This changes routes and rules, so use it only after
+ * `enterNamespace` has succeeded.
  */
-import { execFileSync, spawn } from 'node:child_process'
+import { execFileSync } from 'node:child_process'
 import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
-import { Child } from '../../harness/child.ts'
 import { compile } from '../systems/compile.ts'
+import { Program } from '../systems/program.ts'
 
-export const oneWayDelayMs = 0.5
+/** What the line does to each packet, in either direction. */
+export interface Impairment {
+  readonly delayMs: number
+  readonly lossPercent: number
+}
+
+/** What the line has done since it started. */
+export interface PacketCounts {
+  readonly tcp: { readonly seen: number; readonly dropped: number }
+  readonly udp: { readonly seen: number; readonly dropped: number }
+  readonly meanDelayMs: number
+  readonly maxDelayMs: number
+}
+
+export interface DelayLine {
+  counts(): Promise<PacketCounts>
+}
 
 const source = fileURLToPath(new URL('delay-line.c', import.meta.url))
 const device = 'delay'
 const table = 100
 
-/** Starts the delay line. Returns undefined, or a sentence that says what is missing. */
-export function prepareDelayLine(directory: string): string | undefined {
+/** Starts the delay line. Returns it, or a sentence that says what is missing. */
+export function startDelayLine(directory: string, impairment: Impairment): DelayLine | string {
   const program = join(directory, 'delay-line')
   const missing = compile(source, program, 'c', 'gcc, libc6-dev')
   if (missing !== undefined) return missing
@@ -35,12 +51,13 @@ export function prepareDelayLine(directory: string): string | undefined {
     'rule add pref 100 lookup local',
     'rule del pref 0',
   ])
-  const args = [device, String(oneWayDelayMs * 1_000)]
-  new Child(spawn(program, args, { stdio: ['pipe', 'ignore', 'inherit'] }))
-  return undefined
+  const args = [device, String(impairment.delayMs * 1_000), String(impairment.lossPercent)]
+  const log = join(directory, 'delay-line.log')
+  const line = new Program('the delay line', [program, ...args], { log, isServer: false })
+  return { counts: async () => (await line.ask('')) as unknown as PacketCounts }
 }
 
-/** Delays the packets to and from each `host:port` while `measure` runs. */
+/** Routes the packets to and from each `host:port` through the line while `measure` runs. */
 export async function withDelay<T>(
   addresses: readonly string[],
   measure: () => Promise<T>,

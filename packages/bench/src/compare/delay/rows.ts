@@ -1,6 +1,8 @@
 /** The rows with a delay between the peers, as on a network between zones. */
 import { load, milliseconds, type Row } from '../rows.ts'
-import { oneWayDelayMs, withDelay } from './delay-line.ts'
+import { withDelay } from './delay-line.ts'
+
+export const oneWayDelayMs = 0.5
 
 export const delayRows: readonly Row[] = [
   delayed('writes, one client at a follower, window 1', 'set'),
