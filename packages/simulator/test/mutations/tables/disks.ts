@@ -38,7 +38,7 @@ export const diskMutations: readonly Mutation[] = [
       {
         file: seats,
         find: 'return hasLeft ? absencePeriods : returnPeriods',
-        replace: 'return hasLeft ? absencePeriods : 1e9 * returnTimeouts',
+        replace: 'return hasLeft ? absencePeriods : 1e9 * returnPeriods',
       },
     ],
     plan: { ...faults(['disk-loss', 3_000]), peers: 4, store: 'durable', safetyMs: 9_000 },
