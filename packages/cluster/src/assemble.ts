@@ -19,6 +19,7 @@ import { forcedRecovery } from './bootstrap/forced-recovery.ts'
 import { lossDetector } from './bootstrap/loss-detector.ts'
 import { Census } from './census/census.ts'
 import { Connections } from './connections/connections.ts'
+import { keepAliveCarrier } from './connections/keep-alive-carrier.ts'
 import type { ClusterOptions } from './contract.ts'
 import { LocalStatus } from './lifecycle/local-status.ts'
 import { ShutdownRunner } from './lifecycle/shutdown-runner.ts'
@@ -125,6 +126,7 @@ export function assemble(ports: Ports, options: ClusterOptions): Assembly {
     new StallWatch(parts),
     statusPublisher(parts),
     connections,
+    keepAliveCarrier(parts),
     options.limitsPlan && new LimitsPlanner(parts, options.limitsPlan),
     new SettingsChanges(parts),
     new RemoteRecoveries(parts, boot.nonce),

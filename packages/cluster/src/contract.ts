@@ -113,7 +113,8 @@ export type ClusterNotice =
   | Extract<StateEffect, { type: 'result' | 'readable' | 'read-refused' | 'seats-set' }>
   | Extract<StateEffect, { type: 'applied' | 'installed' | 'abandoned' | 'session' }>
   | Extract<StateEffect, { type: 'configuration' | 'lease' | 'leases-renewed' }>
-  | Extract<ElectionEffect, { type: 'role' | 'leader' | 'transfer' }>
+  | Omit<Extract<ElectionEffect, { type: 'role' }>, 'formerContactAt'>
+  | Extract<ElectionEffect, { type: 'leader' | 'transfer' }>
   | Extract<MembershipEffect, { type: 'member' }>
   /** Increments a counter. `times`: the occurrences since its last notice. @default 1 */
   | { readonly type: 'mark'; readonly mark: string; readonly times?: number }

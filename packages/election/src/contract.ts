@@ -1,5 +1,5 @@
 /** The inputs and effects of the election machine. */
-import type { PeerId, Term } from '@quorate/kernel'
+import type { Instant, PeerId, Term } from '@quorate/kernel'
 import type { Position } from './campaign/rank.ts'
 import type { ElectionMessage } from './message.ts'
 
@@ -95,7 +95,13 @@ export type ElectionEffect =
   /** Store this as the value `vote`, and read it with `decodeVote` at the next start. */
   | { readonly type: 'persist'; readonly token: number; readonly bytes: Uint8Array }
   /** Emitted after every change of role or term. The role `leader` is emitted once per term. */
-  | { readonly type: 'role'; readonly role: Role; readonly term: Term }
+  | {
+      readonly type: 'role'
+      readonly role: Role
+      readonly term: Term
+      /** For a new leader: no earlier leader had a majority's answer to what it sent after this. */
+      readonly formerContactAt?: Instant
+    }
   /** The leader, as far as known. It names this peer only once this peer holds a lease. */
   | { readonly type: 'leader'; readonly leader: PeerId | undefined; readonly term: Term }
   /** This peer voted for `candidate`, which is the leader from now on if it wins. */

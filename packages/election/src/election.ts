@@ -29,6 +29,7 @@ import { LeadershipTransfer } from './leader/transfer.ts'
 import { type ElectionMessage, type StrategyMessage, termIn } from './message.ts'
 import { checkTiming, type ElectionOptions } from './options.ts'
 import { Outbox } from './outbox.ts'
+import { LeaderContact } from './voting/leader-contact.ts'
 import { Stickiness } from './voting/stickiness.ts'
 import { TermStore } from './voting/term-store.ts'
 import { Voter } from './voting/voter.ts'
@@ -47,6 +48,7 @@ export class Election implements Machine<ElectionInput, ElectionEffect> {
   readonly #campaign: Campaign
   readonly #voter: Voter
   readonly #transfer: LeadershipTransfer
+  readonly #contact = new LeaderContact()
   readonly #outbox = new Outbox()
   #role: Role = 'follower'
   #lease: LeaderLease | undefined
@@ -93,6 +95,7 @@ export class Election implements Machine<ElectionInput, ElectionEffect> {
     this.#voter = new Voter({
       ...machines,
       stickiness: this.#stickiness,
+      contact: this.#contact,
       campaign: this.#campaign,
       protects: (at) => this.#protects(at),
       enter: (term) => this.#becomeFollower(term),
@@ -337,6 +340,8 @@ export class Election implements Machine<ElectionInput, ElectionEffect> {
    * crashed: its late messages are ignored until a link to it opens again.
    */
   #follow(leader: PeerId, term: Term, now: Instant): boolean {
+    // The entries in a late message are still stored, so it counts as contact.
+    this.#contact.note(now)
     if (this.#voterSet.hasCrashed(leader)) return false
     if (term > this.term) {
       if (this.#lease !== undefined) this.#outbox.mark('step-down-term')
@@ -400,13 +405,15 @@ export class Election implements Machine<ElectionInput, ElectionEffect> {
     return true
   }
 
-  #onVote(from: PeerId, { term, granted }: MessageOf<'vote'>, now: Instant): void {
+  #onVote(from: PeerId, vote: MessageOf<'vote'>, now: Instant): void {
+    const { term, granted, contactAgeMs } = vote
     const { phase } = this.#campaignPhase
     if (term !== this.term) return
     // A vote after the ballot must not count. This peer may have sent a pre-vote request for the
     // next term since, and a voter takes that as proof that it holds no lease in this one (E3).
     if (phase.name !== 'vote') return granted ? this.#campaignPhase.onLateVote(now) : undefined
     record(phase.answers, from, granted)
+    if (granted) this.#contact.onVote(from, contactAgeMs, now)
     this.#countVotes(phase.answers, now)
   }
 
@@ -546,6 +553,7 @@ export class Election implements Machine<ElectionInput, ElectionEffect> {
     this.#role = 'follower'
     this.#lease = undefined
     lease?.end()
+    if (lease !== undefined) this.#contact.note(this.#now)
     if (lease !== undefined) this.#transfer.onLeadershipEnded()
     if (term !== this.term) this.#transfer.stopProving()
     if (term !== this.term || vote !== undefined) this.#terms.accept(term, vote)
@@ -560,6 +568,7 @@ export class Election implements Machine<ElectionInput, ElectionEffect> {
   #becomeCandidate(handedOver?: Term): void {
     this.#role = 'candidate'
     this.#transfer.stopProving()
+    this.#contact.beginBallot()
     this.#campaign.startVote(handedOver, this.#now)
     this.#terms.accept(this.term + 1, this.#id)
     this.#outbox.push({ type: 'role', role: 'candidate', term: this.term })
@@ -580,7 +589,9 @@ export class Election implements Machine<ElectionInput, ElectionEffect> {
       outbox: this.#outbox,
     })
     this.#outbox.mark('won')
-    this.#outbox.push({ type: 'role', role: 'leader', term: this.term })
+    const formerContactAt = this.#contact.latestAt
+    const bound = formerContactAt !== undefined && { formerContactAt }
+    this.#outbox.push({ type: 'role', role: 'leader', term: this.term, ...bound })
     this.#setLeader(this.#id)
     this.#lease.resetCount(now)
   }

@@ -56,7 +56,13 @@ export type ElectionMessage =
       readonly handedOver?: Term
     }
   /** `term` repeats the request's. A granted vote is durable at the sender. */
-  | { readonly type: 'vote'; readonly term: Term; readonly granted: boolean }
+  | {
+      readonly type: 'vote'
+      readonly term: Term
+      readonly granted: boolean
+      /** The time since the sender last heard from a leader, or led. Omitted if it does not know. */
+      readonly contactAgeMs?: number
+    }
   /** A heartbeat from the leader of `term`. Round numbers increase within a term. */
   | {
       readonly type: 'beat'

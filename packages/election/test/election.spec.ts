@@ -321,7 +321,9 @@ describe('election: votes', () => {
     const bench = Bench.follower('b', three, 'c').receive('a', { ...request, term: 6 })
     assert.deepEqual(bench.sent(), [])
     bench.input({ type: 'crashed', peer: 'c' }).persisted()
-    assert.deepEqual(bench.sent(), [{ to: 'a', type: 'vote', term: 6, granted: true }])
+    assert.deepEqual(bench.sent(), [
+      { to: 'a', type: 'vote', term: 6, granted: true, contactAgeMs: 0 },
+    ])
   })
 
   it('drops a held vote request if the leader is heard again first', () => {

@@ -1,5 +1,5 @@
 /** The machine's inputs: events from the host and other machines, and application requests. */
-import type { PeerId, Term } from '@quorate/kernel'
+import type { Instant, PeerId, Term } from '@quorate/kernel'
 import type { Submission } from './kv/operation.ts'
 import type { Renewal } from './leases/leases.ts'
 import type { Counters } from './log/advance.ts'
@@ -35,7 +35,11 @@ export type StateInput =
       readonly type: 'role'
       readonly role: 'leader' | 'follower' | 'candidate'
       readonly term: Term
+      /** For a new leader: every grant of an earlier leader began before this. @default now */
+      readonly formerContactAt?: Instant
     }
+  /** This peer is sending a heartbeat or acknowledging one, so a message can share its frame. */
+  | { readonly type: 'heartbeat' }
   /** Freezes the log for a leadership transfer to `target`. Undefined cancels the transfer. */
   | { readonly type: 'quiesce'; readonly target: PeerId | undefined }
   /** The leader, to which operations, reads and keep-alives are sent. */

@@ -98,7 +98,13 @@ export type StateBody =
       readonly number: number
     }
   | { readonly type: 'close-session'; readonly session: SessionHandle }
-  | { readonly type: 'keep-alive'; readonly session: SessionHandle; readonly id: number }
+  | {
+      readonly type: 'keep-alive'
+      readonly session: SessionHandle
+      readonly id: number
+      /** Whether the acknowledgement may wait for the leader's next heartbeat. */
+      readonly mayWait?: boolean
+    }
   | {
       readonly type: 'keep-alive-ack'
       readonly session: SessionHandle

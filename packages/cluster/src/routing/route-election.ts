@@ -24,7 +24,7 @@ export function routeElection(
         break
       case 'role':
         context.to('state', effect)
-        context.push(effect)
+        context.push({ type: 'role', role: effect.role, term: effect.term })
         break
       case 'leader':
         context.to('state', effect)

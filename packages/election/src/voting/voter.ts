@@ -9,6 +9,7 @@ import type { Campaign } from '../campaign/campaign.ts'
 import type { CampaignPhase } from '../campaign/campaign-phase.ts'
 import type { ElectionMessage } from '../message.ts'
 import type { Outbox } from '../outbox.ts'
+import type { LeaderContact } from './leader-contact.ts'
 import type { Stickiness } from './stickiness.ts'
 import type { TermStore } from './term-store.ts'
 import type { VoterSet } from './voter-set.ts'
@@ -18,6 +19,7 @@ type MessageOf<Type extends ElectionMessage['type']> = Extract<ElectionMessage, 
 export interface VoterOptions {
   readonly voterSet: VoterSet
   readonly stickiness: Stickiness
+  readonly contact: Pick<LeaderContact, 'ageMs'>
   readonly phase: CampaignPhase
   readonly campaign: Campaign
   readonly terms: TermStore
@@ -73,7 +75,7 @@ export class Voter {
   }
 
   onVoteRequest(from: PeerId, request: MessageOf<'vote-request'>, now: Instant): void {
-    const { voterSet, terms, phase, protects, vote } = this.#options
+    const { voterSet, terms, phase, contact, protects, vote } = this.#options
     if (voterSet.voters.length === 0) return
     const { term, last, handedOver } = request
     voterSet.heardPosition(from, last)
@@ -90,7 +92,10 @@ export class Voter {
     else if (terms.vote !== from) return this.#refuse(from, term)
     if (terms.isDurable) phase.yieldTo(from, now)
     else phase.yieldWhileWriting(from, now)
-    terms.sendWhenDurable(from, { type: 'vote', term, granted: true })
+    // A leader that transfers has renewed sessions until now, so the next one starts full timeouts.
+    const contactAgeMs = handedOver === undefined ? contact.ageMs(now) : undefined
+    const report = contactAgeMs !== undefined && { contactAgeMs }
+    terms.sendWhenDurable(from, { type: 'vote', term, granted: true, ...report })
   }
 
   /**

@@ -16,7 +16,7 @@ export interface VoteRecord {
 }
 
 /** Longer than any election timeout that a peer accepts as an option. */
-const maxPeriodMs = 3_600_000
+export const maxPeriodMs = 3_600_000
 
 /** No valid message is longer than this. */
 const maxBytes = 1024
@@ -37,7 +37,7 @@ const messages = new MessageTable<ElectionMessage>({
   'pre-vote-request': { term, transferOf, ...rank },
   'vote-request': { term, last: isPosition, handedOver: optionalField(isNumber) },
   'pre-vote': { term, granted: isAnyValue, transferOf },
-  vote: { term, granted: isAnyValue },
+  vote: { term, granted: isAnyValue, contactAgeMs: optionalField(isPeriod) },
   answer: { term, outranks: isAnyValue },
   token: { term, origin: isId, ...rank },
   prepared: { term, isReady: isAnyValue },

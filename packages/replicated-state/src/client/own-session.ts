@@ -208,6 +208,24 @@ export class OwnSession {
     }
   }
 
+  /**
+   * Whether a keep-alive is due so soon that it should share the frame of a heartbeat or of its
+   * acknowledgement. While heartbeats flow, the keep-alive's own timer therefore never fires.
+   */
+  awaitsHeartbeat(now: Instant): boolean {
+    const { route, timing } = this.#options
+    if (this.#phase !== 'open' || this.#isSuspended || this.#sentAt === undefined) return false
+    const pauseMs = Math.max(this.#intervalMs() - earlyBeats * timing.beatMs, timing.beatMs / 2)
+    return now >= this.#sentAt + pauseMs && route.isReachable
+  }
+
+  /** `mayWait`: this peer gets every heartbeat, so the next one can carry the acknowledgement. */
+  onHeartbeat(now: Instant, mayWait: boolean): void {
+    if (!this.awaitsHeartbeat(now)) return
+    this.#sentAt = now
+    this.#sendKeepAlive(now, mayWait)
+  }
+
   /** Sends what is due. */
   flush(now: Instant): void {
     if (this.#phase === 'none') return
@@ -305,14 +323,15 @@ export class OwnSession {
     })
   }
 
-  #sendKeepAlive(now: Instant): void {
+  #sendKeepAlive(now: Instant, mayWait = false): void {
     const id = ++this.#lastKeepAlive
     this.#keepAlives.set(id, now)
     for (const old of this.#keepAlives.keys()) {
       if (this.#keepAlives.size <= keepAlivesRemembered) break
       this.#keepAlives.delete(old)
     }
-    this.#options.route.send({ type: 'keep-alive', session: this.#handle, id })
+    const keepAlive = { type: 'keep-alive', session: this.#handle, id } as const
+    this.#options.route.send(mayWait ? { ...keepAlive, mayWait } : keepAlive)
   }
 
   /** The interval after which the same message is sent again. */
@@ -350,4 +369,8 @@ export class OwnSession {
   }
 }
 
-const keepAlivesRemembered = 16
+/** More than a holder sends on heartbeats in one timeout, so a slow answer still counts. */
+const keepAlivesRemembered = 128
+
+/** A keep-alive may be this many heartbeat intervals early. A learner gets every third heartbeat. */
+const earlyBeats = 3

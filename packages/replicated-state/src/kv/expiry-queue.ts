@@ -24,6 +24,12 @@ export class ExpiryQueue<Key extends string | number> {
     return this.#heap[0]
   }
 
+  /** The key's expiry time; undefined if it has none. */
+  get(key: Key): number | undefined {
+    const place = this.#places.get(key)
+    return place === undefined ? undefined : this.#heap[place]?.at
+  }
+
   /** Sets the key's expiry time. Undefined means that it never expires or was deleted. */
   set(key: Key, at: number | undefined): void {
     const place = this.#places.get(key)

@@ -7,7 +7,7 @@
  * a request now joined A's round, A would serve a stale read, or extend a session that has ended.
  *
  * Many requests share one heartbeat round. A read starts a round at once, and so does a renewal of
- * leases, for which clients' replies may wait. A keep-alive has seconds to spare and uses the next
+ * leases, for which clients' replies may wait. A keep-alive has time to spare and uses the next
  * regular heartbeat; otherwise every session of a large cluster would cause extra rounds.
  */
 import { majority, type PeerId } from '@quorate/kernel'
@@ -25,6 +25,7 @@ export type Request =
       readonly from: PeerId
       readonly id: number
       readonly session: SessionHandle
+      readonly mayWait: boolean
     }
 
 export interface Round {

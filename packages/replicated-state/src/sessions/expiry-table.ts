@@ -1,8 +1,9 @@
 /**
  * Decides, during one leader's term, when the sessions or leases of silent holders end. The holder
  * stops first: it counts from when it sent a keep-alive or renewal and assumes the worst clock
- * drift, while the leader counts from when it received it (invariant S2). A new leader does not
- * know what earlier leaders promised, so it grants every handle a full timeout.
+ * drift, while the leader counts from when it received it (invariant S2). A new leader counts
+ * sessions from the last contact of its voters with an earlier leader, if they all report one. It
+ * grants a full timeout otherwise, and to every lease, whose client may have to reconnect first.
  */
 import { type Instant, isDue } from '@quorate/kernel'
 import { ExpiryQueue } from '../kv/expiry-queue.ts'
@@ -44,6 +45,11 @@ export class ExpiryTable {
   /** Returns a handle that has timed out and must be ended now, if there is one. */
   due(now: Instant): number | undefined {
     return isDue(this.deadline(), now) ? this.#queue.first?.key : undefined
+  }
+
+  expiresAt(handle: number): Instant | undefined {
+    const at = this.#queue.get(handle)
+    return at === undefined ? undefined : at + this.#sharedTimeoutMs()
   }
 
   deadline(): Instant | undefined {

@@ -61,7 +61,7 @@ const flatBodies = new MessageTable<FlatBody>({
   'offer-recall': { bootNonce: isId, index: isNumber },
   'offer-returned': { bootNonce: isId, index: isNumber, commit: isNumber },
   witnessed: { index: isNumber },
-  'keep-alive': { session: isNumber, id: isNumber },
+  'keep-alive': { session: isNumber, id: isNumber, mayWait: optionalField(isAnyValue, false) },
   'keep-alive-ack': { session: isNumber, id: isNumber, grant: optionalField(isGrant) },
   'append-reject': { index: isNumber, hintTerm: isNumber, hintIndex: isNumber },
   'snapshot-chunk': { ...last, offset: isNumber, total: isNumber, chunk: isAnyValue },

@@ -148,6 +148,35 @@ describe('sessions', () => {
     assert.equal(bench.state.log.last.index, index + 1)
   })
 
+  it('or counts from the last contact of its voters with an earlier leader', () => {
+    const { bench, session } = leaderWithSession()
+    bench.follow('c', 2)
+    bench.step({ type: 'role', role: 'leader', term: 3, formerContactAt: 100 }, 300)
+    assert.equal(bench.state.leading?.expiresAt(session), 100 + timing.sessionTimeoutMs)
+    bench.term = 3
+    keepAlive(bench, session, 1)
+    assert.equal(bench.state.leading?.expiresAt(session), 300 + timing.sessionTimeoutMs)
+  })
+
+  it('an acknowledgement that may wait leaves with the first heartbeat after its round', () => {
+    const { bench, session } = leaderWithSession()
+    bench.receive<'keep-alive'>('b', { type: 'keep-alive', session, id: 5, mayWait: true })
+    assert.deepEqual(sent(bench.step({ type: 'heartbeat' }), 'keep-alive-ack'), [], 'unconfirmed')
+    assert.deepEqual(sent(bench.confirmAll(), 'keep-alive-ack'), [])
+    assert.equal(bench.state.awaitsHeartbeat(bench.now), true)
+    const [ack] = sent(bench.step({ type: 'heartbeat' }), 'keep-alive-ack')
+    assert.deepEqual([ack?.to, ack?.message.id], ['b', 5])
+    assert.equal(bench.state.awaitsHeartbeat(bench.now), false)
+  })
+
+  it('and never, if the end of the session was appended meanwhile', () => {
+    const { bench, session } = leaderWithSession()
+    bench.receive<'keep-alive'>('b', { type: 'keep-alive', session, id: 5, mayWait: true })
+    bench.confirmAll()
+    bench.receive<'close-session'>('b', { type: 'close-session', session })
+    assert.deepEqual(sent(bench.step({ type: 'heartbeat' }), 'keep-alive-ack'), [])
+  })
+
   it('evidence of a crash needs a majority of voters, newer than the last keep-alive', () => {
     const { bench, session } = leaderWithSession()
     const { index } = bench.state.log.last

@@ -4,6 +4,7 @@ import type { Simulation } from '../simulation.ts'
 import type { History } from '../workload/history.ts'
 import type { Workload } from '../workload/workload.ts'
 import { Expiries } from './kv/expiries.ts'
+import { InheritedSessions } from './kv/inherited-sessions.ts'
 import { LocalReads } from './kv/local-reads.ts'
 import { Operations } from './kv/operations.ts'
 import { Order } from './kv/order.ts'
@@ -53,6 +54,7 @@ export function watchAll(simulation: Simulation, watched: Watched): { members: M
     logChecker,
     new ReadIndexes(simulation),
     ends,
+    new InheritedSessions(simulation),
     expiries,
     new ProvenCrashes(simulation),
     new ReserveUse(simulation, history, oracle),

@@ -55,6 +55,7 @@ export interface Ballot {
     term: number;
     granted: boolean;
     transferOf?: number;
+    contactAgeMs?: number;
 }
 export declare namespace Ballot {
     const codec: () => Codec<Ballot, Partial<Ballot>>;

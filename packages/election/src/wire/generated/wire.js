@@ -362,6 +362,10 @@ export var Ballot;
                     w.uint32(24);
                     w.uint64Number(obj.transferOf);
                 }
+                if (obj.contactAgeMs != null) {
+                    w.uint32(33);
+                    w.double(obj.contactAgeMs);
+                }
                 if (opts.lengthDelimited !== false) {
                     w.ldelim();
                 }
@@ -384,6 +388,10 @@ export var Ballot;
                         }
                         case 3: {
                             obj.transferOf = reader.uint64Number();
+                            break;
+                        }
+                        case 4: {
+                            obj.contactAgeMs = reader.double();
                             break;
                         }
                         default: {

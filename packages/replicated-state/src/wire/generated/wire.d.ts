@@ -157,6 +157,7 @@ export declare namespace CloseSession {
 export interface KeepAlive {
     session: number;
     id: number;
+    mayWait: boolean;
 }
 export declare namespace KeepAlive {
     const codec: () => Codec<KeepAlive, Partial<KeepAlive>>;

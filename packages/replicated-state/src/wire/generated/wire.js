@@ -1124,13 +1124,18 @@ export var KeepAlive;
                     w.uint32(16);
                     w.uint64Number(obj.id);
                 }
+                if ((obj.mayWait != null && obj.mayWait !== false)) {
+                    w.uint32(24);
+                    w.bool(obj.mayWait);
+                }
                 if (opts.lengthDelimited !== false) {
                     w.ldelim();
                 }
             }, (reader, length, opts = {}) => {
                 const obj = {
                     session: 0,
-                    id: 0
+                    id: 0,
+                    mayWait: false
                 };
                 const end = length == null ? reader.len : reader.pos + length;
                 while (reader.pos < end) {
@@ -1142,6 +1147,10 @@ export var KeepAlive;
                         }
                         case 2: {
                             obj.id = reader.uint64Number();
+                            break;
+                        }
+                        case 3: {
+                            obj.mayWait = reader.bool();
                             break;
                         }
                         default: {

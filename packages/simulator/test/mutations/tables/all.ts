@@ -30,6 +30,7 @@ import { deadMajorityMutations } from './dead-majority.ts'
 import { diskMutations } from './disks.ts'
 import { electionMutations } from './election.ts'
 import { keyMutations } from './keys.ts'
+import { leaderChangeMutations } from './leader-changes.ts'
 import { reconfigurationMutations } from './reconfiguration.ts'
 import { stateMutations } from './state.ts'
 import { zookeeperMutations } from './zookeeper.ts'
@@ -442,6 +443,7 @@ export const mutations: readonly Mutation[] = [
   ...electionMutations,
   ...keyMutations,
   ...stateMutations,
+  ...leaderChangeMutations,
   ...callerCommitMutations,
   ...reconfigurationMutations,
   ...deadMajorityMutations,
