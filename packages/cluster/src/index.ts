@@ -28,6 +28,7 @@ export type {
 } from './contract.ts'
 export { type Holding, Host } from './host.ts'
 export { QuorumWatch, type QuorumWatchOptions } from './lifecycle/quorum-watch.ts'
+/** @internal */
 export { stalledVoters } from './lifecycle/stalled-voters.ts'
 export type {
   PeerReport,
@@ -44,4 +45,5 @@ export {
   type SettingsChange,
   votersHaveDisks as areOfDisks,
 } from './settings.ts'
+/** @internal */
 export { decodeTags, encodeTags, findsStalled, type Tags } from './wire/tags.ts'
