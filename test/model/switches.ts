@@ -73,6 +73,8 @@ export const clauses: Readonly<Record<string, Clause>> = {
   RAISING: [7, 'RISING_TOKENS', 'suspendedReplicaReturns'],
   // It first takes a census.
   LOOKING_AROUND: [7, 'ONE_HOLDER', 'twoReplicas'],
+  // With disks, it gives a dropped replica the lag to find it.
+  WAIT_FOR_DROPPED: [7, 'ONE_HOLDER', 'oneDisk'],
   // It waits until any other cluster has been without a leader or a permit for T.
   WAIT_FOR_RIVALS: [7, 'ONE_HOLDER', 'oneDisk'],
   // It raises the epoch above every cluster that it hears of. Only beyond the limits can there be one.

@@ -38,6 +38,11 @@ inline fenceEpoch() {
     when(hasLog(j)) replica[j].rivalLed = TERM done;
     when(replica[j].hasLeader) isOpposed = true done
   done;
+  /* No census asks a dropped replica with a disk. That replica finds this leader within the lag. */
+  when(DISKS && !isClear && replica[leader].listenedFor < LAG && with(WAIT_FOR_DROPPED))
+    replica[leader].listenedFor++;
+    isOpposed = true
+  done;
   when(!isOpposed)
     when(!isClear && with(RAISING) || mustRaise)
       printf("  %d raises the epoch\n", leader);
@@ -58,7 +63,8 @@ inline grant() {
   eachIn(j, set)
     when(!isStopped(j)) replica[j].fence = max(replica[j].fence, count + GRACE) done
   done;
-  replica[leader].fence = TERM + GRACE
+  replica[leader].fence = TERM + GRACE;
+  replica[leader].listenedFor = 0
 }
 
 /* An election takes no time. The voter with the longest permit wins, because it can grant the most. */
@@ -81,6 +87,7 @@ inline electLeaders() {
       done
     done;
     leaderOf[c] = leader;
+    eachIn(i, replicasOf(c) & ~only(leader)) replica[i].listenedFor = 0 done;
     when(leader < N) replicate() done
   done
 }

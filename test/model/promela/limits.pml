@@ -8,6 +8,9 @@ byte censusTakers;
 
 #define unableToRead (failing | cachedReaders)
 #define surelyListed (list[0] & laggedList(1) & laggedList(LAG - 1) & list[LAG])
+/* With disks, the replicas that find `a` within the lag, or that it finds: one reads the other's address. */
+#define soonFound(a) (DISKS -> sideOf(a) & \
+  ((has(unableToRead, a) -> 0 : list[0]) | (has(list[0], a) -> ALL & ~unableToRead : 0)) : 0)
 #define assumeNot(limit, condition) isOutsideLimits = isOutsideLimits || limit && (condition)
 
 inline noteHistory() {
@@ -63,17 +66,18 @@ inline assumeLimits() {
     /*
      * B. A replica was delisted while it was suspended or unable to read the list, or it has a disk. It
      * returns to the list while it is cut off from its replacement: by the partition, or because the
-     * replacement is delisted and neither has seen the other.
+     * replacement is delisted and neither has seen the other. With disks, the latter counts only if the
+     * replacement cannot read the list.
      */
-    set = ALL & ~sideOf(i) | ALL & ~group[i] & ~list[0];
+    set = ALL & ~sideOf(i) | ALL & ~group[i] & ~list[0] & ~soonFound(i);
     judgeCutOff(i, set);
     assumeNot(with(LIMIT_B), has(missedDelisting & list[0], i) && isCutOff);
 
     /* D. The same for a replica that returns before it has seen itself delisted for the lag plus T. */
     assumeNot(with(LIMIT_D), has(unawareOfDelisting & ~missedDelisting & list[0], i) && isCutOff);
 
-    /* F. A replica with a disk runs while it is delisted and does not reach its replacement. */
-    set = ALL & ~group[i];
+    /* F. A replica with a disk runs while it is delisted and cannot find or reach its replacement. */
+    set = ALL & ~group[i] & ~soonFound(i);
     judgeCutOff(i, set);
     assumeNot(with(LIMIT_F), DISKS && !has(surelyListed, i) && isCutOff)
   done;

@@ -44,6 +44,7 @@ typedef Replica {
   bool hasSeenDisks;
 
   byte fence;       /* For how long its cluster may grant without raising the epoch */
+  byte listenedFor; /* Ticks for which it has led after a gap, up to the lag. Only with disks */
   bool isOvertaken; /* It has heard of a later epoch than its cluster's */
   byte rivals;      /* The addresses that last reported another cluster */
   byte stopsFor;    /* Those of them whose cluster stops its own */
@@ -147,7 +148,8 @@ inline revoke(a) {
   replica[a].permit = 0;
   replica[a].anchorAge = NEVER_ANCHORED;
   replica[a].resumesIn = 0;
-  replica[a].fence = 0
+  replica[a].fence = 0;
+  replica[a].listenedFor = 0
 }
 
 /* The replica drops what it knew as a member of its cluster. */

@@ -236,6 +236,15 @@ const table: { [Name in keyof Clauses]: Row<FactsOf<Name>> } = {
     unless: { 'all have answered': { silent: [] }, 'its time is over': { now: 2_500 } },
     evenIf: { 'no reading has named a replica to ask': { silent: [], hasReading: false } },
   },
+  waitForDropped: {
+    holds: { hasDisks: true, isExact: false, hasGap: true, now: 4_499, endsAt: 4_500 },
+    unless: {
+      'the cluster is in memory': { hasDisks: false },
+      'the list drops no live replica': { isExact: true },
+      'no other cluster can have begun': { hasGap: false },
+      'its time is over': { now: 4_500 },
+    },
+  },
   waitForRivals: {
     holds: { now: 5_999, rivalWorkingAt: 1_000, timeoutMs: 5_000 },
     unless: {

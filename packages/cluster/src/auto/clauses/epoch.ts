@@ -26,6 +26,21 @@ export function lookingAround(facts: {
 }
 
 /**
+ * WAIT_FOR_DROPPED: whether a leader with a disk still waits to be found. A cluster on disk that began in
+ * the gap may run on after the list has dropped it, so no census asks it. In memory, the wait to resume
+ * (rule 3) covers this.
+ */
+export function waitForDropped(facts: {
+  hasDisks: boolean
+  isExact: boolean
+  hasGap: boolean
+  now: Instant
+  endsAt: Instant
+}): boolean {
+  return facts.hasDisks && !facts.isExact && facts.hasGap && facts.now < facts.endsAt
+}
+
+/**
  * WAIT_FOR_RIVALS: whether the leader still waits for another cluster. That cluster stops when it hears
  * of this leader, but its sessions last T longer.
  */

@@ -74,6 +74,7 @@ export class EpochFence {
     this.#deadline = undefined
     if (election.role !== 'leader') return
     if (now < this.#validUntil) this.confirm(now + listing.permitMs)
+    this.#pollIfDropped(now)
     const applied = state.appliedConfiguration?.configuration
     if (state.leading?.isReady !== true || applied === undefined) return
     if (!this.#needsNewEpoch(applied, now)) {
@@ -82,12 +83,33 @@ export class EpochFence {
     }
     if (this.#raise?.term !== election.term) this.#raise = { term: election.term, startedAt: now }
     if (!this.#hasFinishedCensus(this.#raise, applied, now)) return
+    if (this.#awaitsDropped(this.#raise, now)) return
     const isNeeded = this.#needsNewEpoch(applied, now)
     if (isNeeded && this.#mayRaise(applied) && !this.#hasRaised(this.#raise, applied, now)) return
     const [rivalWorkingAt, timeoutMs] = [rivals.workingAt, sightings.maxTimeoutMs]
     if (clause.waitForRivals({ now, rivalWorkingAt, timeoutMs }))
       this.#deadline = rivalWorkingAt + timeoutMs
     else this.confirm(now + listing.permitMs)
+  }
+
+  /**
+   * A leader with a disk goes on when the list drops it, and a cluster that returns then lacks its
+   * address. Joins back off at a silent address, so only these polls arrive within that cluster's wait.
+   */
+  #pollIfDropped(now: Instant): void {
+    const { listing, census, hasDisks } = this.#replica
+    if (hasDisks() && !listing.isExact && !listing.hasSelf) census.examine(listing.addresses, now)
+  }
+
+  /** Gives such a leader the time to read this cluster's addresses, and to poll them. */
+  #awaitsDropped({ startedAt }: Raise, now: Instant): boolean {
+    const { listing, sightings, hasDisks } = this.#replica
+    const { isExact, lagMs } = listing
+    const hasGap = clause.raising({ now, validUntil: this.#validUntil })
+    const endsAt = startedAt + lagMs + sightings.maxTimeoutMs / 2
+    if (!clause.waitForDropped({ hasDisks: hasDisks(), isExact, hasGap, now, endsAt })) return false
+    this.#deadline = endsAt
+    return true
   }
 
   #needsNewEpoch(applied: Configuration, now: Instant): boolean {

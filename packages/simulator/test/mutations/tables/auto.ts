@@ -3,6 +3,10 @@
 import type { AutoFaultKind, AutoPlan } from '../../../src/auto/plan.ts'
 import type { Plan } from '../../../src/faults/plan.ts'
 import {
+  disksReturnBesideDropped,
+  disksStartLongAfterListing,
+} from '../../../src/scenarios/auto/dropped-disks.ts'
+import {
   ignoredReplicaLosesList,
   learnerLosesListAtRemoval,
   removedReplicaLosesList,
@@ -95,6 +99,22 @@ export const autoMutations: readonly Mutation[] = [
     edits: edit('clauses/resumption', 'facts.isOfOtherCluster && facts.mayBeWorking', 'false'),
     scenario: partitionAsWinnerResumes,
     // The other leader also goes on with its lower tokens.
+    alsoSeenBy: ['A2'],
+  },
+  {
+    invariant: 'A1',
+    name: 'a cluster that returns from its disks does not wait for a dropped replica',
+    edits: edit('clauses/epoch', 'facts.hasGap && ', 'false && '),
+    scenario: disksReturnBesideDropped,
+    // The dropped leader also goes on with its lower tokens.
+    alsoSeenBy: ['A2'],
+  },
+  {
+    invariant: 'A1',
+    name: 'a dropped leader with a disk does not poll the listed addresses',
+    edits: edit('leadership/epoch-fence', 'this.#pollIfDropped(now)', ''),
+    scenario: disksStartLongAfterListing,
+    // The dropped leader also goes on with its lower tokens.
     alsoSeenBy: ['A2'],
   },
   {
