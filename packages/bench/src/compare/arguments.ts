@@ -15,6 +15,8 @@ export const groups = [
   'kill',
   'stop',
   'handover',
+  'datacenter',
+  'lan',
 ] as const
 export type Group = (typeof groups)[number]
 

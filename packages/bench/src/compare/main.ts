@@ -1,19 +1,19 @@
 /**
  * Compares Quorate with Debian's ZooKeeper and etcd, in one run on one machine:
  *
- *     npm run bench                 all rows, three times each, in about 20 minutes
+ *     npm run bench                 all rows, in about 25 minutes
  *     npm run bench -- --write      the same, and saves all samples
- *     npm run bench -- --headline   only the figures that the documentation shows, in 9 minutes
+ *     npm run bench -- --headline   only the figures that the documentation shows, in 13 minutes
  *     npm run bench -- --quick      each row once and briefly, as a smoke test
  *     npm run bench -- --rows writes,reads --systems quorate,etcd --repetitions 5
  *     npm run bench -- --growth     Quorate only: how it scales
  *     npm run bench -- --profile    Quorate only: where a write spends its time
  *
- * The column `gateway` is ZooKeeper's C client against Quorate. Each system runs as three processes with disks. A row is measured on all systems before the next
- * row starts. The table shows medians, and the slowest hand-over of a lock. A system that is not
- * installed is left out with a message. `--write` replaces the samples and the chart in
- * `docs/results`, and the tables of the README and the performance page, so it needs all three
- * systems.
+ * The column `gateway` is ZooKeeper's C client against Quorate. Each system runs as three processes
+ * with disks. A row is measured on all systems before the next row starts. The table shows medians,
+ * and the slowest failovers. A system that is not installed is left out with a message. `--write`
+ * replaces the samples and the chart in `docs/results`, and the tables of the README and the
+ * performance page, so it needs all three systems.
  */
 
 import { execFileSync } from 'node:child_process'
@@ -27,6 +27,9 @@ import { type Arguments, readArguments, type SystemName, usage } from './argumen
 import { startDelayLine } from './delay/delay-line.ts'
 import { enterNamespace } from './delay/namespace.ts'
 import { delayRows, oneWayDelayMs } from './delay/rows.ts'
+import { SeriesRunner } from './failover/measure.ts'
+import { failoverRows } from './failover/rows.ts'
+import type { Sampler, Series } from './failover/series.ts'
 import { growth } from './growth.ts'
 import { lockRows } from './lock-rows.ts'
 import { isHeadline, ratioCells, ratioHead, resultsOf } from './report/headline.ts'
@@ -83,9 +86,19 @@ async function compare({ repetitions, rows: wanted, systems: named }: Arguments)
   console.log(`${systems.map((it) => it.version()).join('; ')}\n`)
   const measured: Measured[] = []
   const hasDelay = wantsDelay && canDelay()
-  const all = [...rows, ...lockRows, ...(hasDelay ? delayRows : [])]
+  const all = [...rows, ...lockRows, ...(hasDelay ? delayRows : []), ...failoverRows]
+  const runner = new SeriesRunner(systems, samplerOf)
   for (const row of all.filter(({ group }) => wanted.has(group))) {
     if (given.isHeadline && !row.figures.some(isHeadline)) continue
+    if ('sample' in row) {
+      // These rows come last and use new clusters. Idle ones would take CPU time.
+      for (const system of kept.keys()) await endKept(system)
+      measured.push(await runner.measure(row))
+      for (const [name, all] of Object.entries(measured.at(-1)?.samples ?? {})) {
+        showSamples(row, name, all)
+      }
+      continue
+    }
     const samples = await samplesOf(row, systems, repetitions)
     const some = row.figures.map((figure, i) => ({
       figure,
@@ -124,24 +137,37 @@ function canDelay(): boolean {
 /** Measures every system once per repetition, so that the systems alternate. */
 async function samplesOf(row: Row, systems: readonly System[], repetitions: number) {
   const samples = new Map<SystemName, (readonly number[])[]>(systems.map(({ name }) => [name, []]))
-  const [{ label } = { label: '' }] = row.figures
   for (let i = 0; i < repetitions; i++) {
     for (const system of systems) {
       const numbers = await measure(row, (row.variant && system.variants?.[row.variant]) ?? system)
       if (numbers === undefined) continue
       samples.get(system.name)?.push(numbers)
-      console.error(`${label}: ${system.name} ${numbers.map((it) => it.toFixed(2)).join(' ')}`)
+      showSamples(row, system.name, numbers)
     }
   }
   return samples
 }
 
-/** A measurement that fails is reported, and its row lacks that sample. */
-async function measure(row: Row, system: System): Promise<readonly number[] | undefined> {
-  const note = (text: string) => {
-    notes.push(`${system.name}, ${row.figures[0]?.label}: ${text}`)
+function showSamples({ figures }: Row | Series, system: string, numbers: readonly number[]): void {
+  console.error(`${figures[0]?.label}: ${system} ${numbers.map((it) => it.toFixed(2)).join(' ')}`)
+}
+
+function samplerOf(series: Series, system: System): Sampler {
+  const note = noteOf(series, system)
+  const start = () => trialOf({ cluster: series.timing }, system, note)
+  return { system: system.name, repetitions: given.repetitions, start, note }
+}
+
+function noteOf({ figures }: Row | Series, system: System): Trial['note'] {
+  return (text) => {
+    notes.push(`${system.name}, ${figures[0]?.label}: ${text}`)
     console.error(`! ${notes.at(-1)}`)
   }
+}
+
+/** A measurement that fails is reported, and its row lacks that sample. */
+async function measure(row: Row, system: System): Promise<readonly number[] | undefined> {
+  const note = noteOf(row, system)
   try {
     const trial = await trialOf(row, system, note)
     try {
@@ -163,7 +189,11 @@ async function endKept(system: System): Promise<void> {
   kept.delete(system)
 }
 
-async function trialOf(row: Row, system: System, note: Trial['note']): Promise<Trial> {
+async function trialOf(
+  row: Pick<Row, 'cluster'>,
+  system: System,
+  note: Trial['note'],
+): Promise<Trial> {
   const running = row.cluster === 'kept' ? kept.get(system) : undefined
   if (running !== undefined) return { cluster: running, startMs: Number.NaN, note, ...effort }
   const timing: Timing = row.cluster === 'kept' ? 'default' : row.cluster

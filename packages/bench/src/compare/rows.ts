@@ -137,10 +137,6 @@ export const rows: readonly Row[] = [
     variant: 'cached',
     measure: async ({ startMs }) => [startMs],
   },
-  failover('kill', 'SIGKILL', 'default'),
-  failover('kill', 'SIGKILL', 'fast'),
-  failover('stop', 'SIGSTOP', 'default'),
-  failover('stop', 'SIGSTOP', 'fast'),
 ]
 
 function writes(where: Where, window: 1 | 32 | 256): Row {
@@ -237,28 +233,6 @@ export async function fanOut(
   }
   await Promise.all(clients.map((client) => client.ask('watch 0')))
   return { p50: percentile(spans, 0.5), p99: percentile(spans, 0.99) }
-}
-
-function failover(group: 'kill' | 'stop', signal: 'SIGKILL' | 'SIGSTOP', timing: Timing): Row {
-  const what = group === 'kill' ? 'kill -9' : 'SIGSTOP'
-  const timings = timing === 'fast' ? 'short timeouts' : 'defaults'
-  return {
-    group,
-    figures: [milliseconds(`${what} of the leader → next acknowledged write, ${timings}`)],
-    cluster: timing,
-    measure: async ({ cluster, loadMs, note }) => {
-      const leader = await cluster.leader()
-      const writer = await cluster.clientOfFollower(leader)
-      await load({ cluster, loadMs: loadMs / 2, note }, 'follower', 'set', 32)
-      await delay(settleMs)
-      writer.report('beat')
-      await delay(settleMs / 2)
-      const since = cluster.signal(leader, signal)
-      const { at } = await writer.ask(`since ${since}`)
-      writer.report('rest')
-      return [Number(at) - since]
-    },
-  }
 }
 
 /**

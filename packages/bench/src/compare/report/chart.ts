@@ -1,10 +1,10 @@
 /** Draws the headline ratios as an SVG bar chart, on a logarithmic axis that starts each bar at 1. */
 import { type HeadlineResult, writtenRatio } from './headline.ts'
 
-const width = 720
+const width = 800
 const rowHeight = 22
 const top = 34
-const plot = { left: 280, right: 660 }
+const plot = { left: 360, right: 740 }
 const ticks = [0.25, 0.5, 1, 2, 4, 8, 16, 32, 64]
 const [minRatio, maxRatio] = [0.15, 100]
 const colors = { ahead: '#0969da', behind: '#bc4c00', text: '#1f2328', grid: '#d1d9e0' }

@@ -1,5 +1,6 @@
 /** The figures that the documentation shows, and their tables. */
-import { headlineSystems } from '../arguments.ts'
+import { headlineSystems, type SystemName } from '../arguments.ts'
+import { cases, failures, labelOf, type Setup, setups } from '../failover/cases.ts'
 import { type Measured, mediansOf, ratio } from './table.ts'
 
 export interface Headline {
@@ -15,11 +16,14 @@ export interface HeadlineResult extends Headline {
   readonly ratio: number | undefined
 }
 
-const failover = 'kill -9 of the leader → next acknowledged write, defaults'
-const handOver = 'kill -9 of the holder of a lock → the next one has it, defaults'
 const pipelined = 'writes, a client per peer, window 256'
 const lock = 'a lock acquired and released, p50'
 const idleMemory = 'memory of a peer, idle, on average'
+const setupTitles: Record<Setup, string> = {
+  evidence: 'crash evidence',
+  datacenter: 'datacenter',
+  lan: 'lan',
+}
 
 /** The rows of the performance page. */
 export const headlines: readonly Headline[] = [
@@ -62,8 +66,10 @@ export const headlines: readonly Headline[] = [
     label: 'writes to servers, three clients, window 256',
     title: 'Writes to quorate serve, window 256',
   },
-  { label: failover, title: 'Leader killed → next write' },
-  { label: handOver, title: 'Lock holder killed → next holder' },
+  ...cases.map(({ failure, setup }) => ({
+    label: labelOf(failure, setup),
+    title: `${failure.title}, ${setupTitles[setup]}`,
+  })),
   {
     label: 'three cold processes → first acknowledged write',
     title: 'Cold start → first write',
@@ -86,10 +92,8 @@ export const headlines: readonly Headline[] = [
   { label: 'private memory of a peer, idle, on average', title: 'Idle private memory per process' },
 ]
 
-/** The rows of the README. Each is also one of `headlines`. */
+/** The rows of the README's second table. Each is also one of `headlines`. */
 export const readmeHeadlines: readonly Headline[] = [
-  { label: failover, title: 'Leader killed → next write, with crash evidence' },
-  { label: handOver, title: 'Lock holder killed → next holder, with crash evidence' },
   { label: pipelined, title: 'Pipelined writes per second' },
   { label: lock, title: 'Lock and unlock, p50' },
   { label: idleMemory, title: 'Idle memory per process' },
@@ -124,4 +128,16 @@ export function ratioCells(result: HeadlineResult): string[] {
 /** The cells of a README row, whose title already says that a rate is per second. */
 export function readmeCells({ title, measured }: HeadlineResult): string[] {
   return [title, ...mediansOf(measured, headlineSystems).map((cell) => cell.replace(' /s', ''))]
+}
+
+/** The rows of the README's failover table: Quorate in each setup, and then the other systems. */
+export function failoverCells(all: readonly Measured[]): string[][] {
+  return failures.map((failure) => {
+    const cellsOf = (setup: Setup, systems: readonly SystemName[]) => {
+      const measured = all.find(({ figure }) => figure.label === labelOf(failure, setup))
+      return measured === undefined ? systems.map(() => '–') : mediansOf(measured, systems)
+    }
+    const own = setups.flatMap((setup) => cellsOf(setup, ['quorate']))
+    return [failure.title, ...own, ...cellsOf('datacenter', ['ZooKeeper', 'etcd'])]
+  })
 }

@@ -12,7 +12,7 @@
  *                               {"reported"}    unrequested: the time when all N had seen it
  *   beat; since T; rest         {"at"}          a write every 2 ms; the first that was submitted
  *                                               after T is acknowledged
- *   hold                        {"at"}          the time when it acquired the shared lock
+ *   hold NAME                   {"at"}          the time when it acquired the lock of that name
  *
  * All times are milliseconds of the machine's monotonic clock.
  */
@@ -43,6 +43,7 @@ static const double beat_ms = 2;
 static char value[VALUE_BYTES];
 static int value_bytes = 100;
 static int keys = 1;
+static char held_name[16];
 
 static double now_ms(void) {
   struct timespec now;
@@ -63,7 +64,7 @@ static void ephemeral_path(char *path, size_t size, long slot) {
 /* The path under which a lock's contenders queue. With `LOCK`, each slot has its own. */
 static void lock_path(char *path, size_t size, enum operation operation, long slot) {
   if (operation == LOCK) snprintf(path, size, "/locks/%d-%ld", (int)getpid(), slot);
-  else snprintf(path, size, operation == HOLD ? "/locks/held" : "/locks/contended");
+  else snprintf(path, size, "/locks/%s", operation == HOLD ? held_name : "contended");
 }
 
 static void answer_at(const char *what, double at) {
@@ -253,7 +254,7 @@ static void command(const char *line) {
   else if (strncmp(line, "touch", 5) == 0) {
     touched = now_ms();
     if (submit(SET, TOKEN_TOUCH, KEY_FAN) != 0) completed(TOKEN_TOUCH, 0);
-  } else if (strncmp(line, "hold", 4) == 0) {
+  } else if (sscanf(line, "hold %15s", held_name) == 1) {
     if (submit(HOLD, TOKEN_HOLD, 0) != 0) completed(TOKEN_HOLD, 0);
   } else if (strncmp(line, "beat", 4) == 0) {
     beats.count = 0;

@@ -8,7 +8,9 @@
  *
  * Locks follow etcd's package `concurrency`: one transaction puts a key with a lease and reads the
  * oldest key. Any other contender waits for the deletion of the key before its own. A holder that
- * will be killed has the shortest lease that the server grants, and keeps it alive.
+ * will be killed has the shortest lease that the server grants, and renews it after a third of its
+ * time, which is when etcd's own client finds a renewal due. More renewals would leave a dead holder
+ * more time.
  */
 #include "client.h"
 #include <arpa/inet.h>
@@ -20,7 +22,7 @@
 #include <sys/socket.h>
 
 enum { FRAME_HEAD = 5, OUT_BYTES = 1 << 16, TOKEN_LEASE = -1, TOKEN_WATCH = -2, TOKEN_LOCK = -3 };
-enum { LEASE_SECONDS = 3600, SHORTEST_SECONDS = 1, ALIVE_MS = 300, RECEIVE_WINDOW = 1 << 24 };
+enum { LEASE_SECONDS = 3600, SHORTEST_SECONDS = 1, RECEIVE_WINDOW = 1 << 24 };
 /* Values of RangeRequest.sort_order and sort_target. */
 enum { ASCEND = 1, DESCEND = 2, BY_CREATION = 2 };
 
@@ -167,7 +169,7 @@ static void on_watch_response(const uint8_t *at, const uint8_t *end) {
 }
 
 static struct lock locks[SLOTS + 8];
-static double alive_at;
+static double alive_at, alive_ms;
 
 struct slice { const uint8_t *at, *end; };
 
@@ -252,7 +254,7 @@ static void await_gone(struct lock *lock, struct slice key, uint64_t revision) {
 static void keep_alive(void) {
   struct lock *lock = &locks[TOKEN_HOLD];
   if (alive_at == 0 || now_ms() < alive_at) return;
-  alive_at = now_ms() + ALIVE_MS;
+  alive_at = now_ms() + alive_ms;
   struct buffer message = {0};
   append_number(&message, 1, lock->lease);
   send_lock_call(lock, KEEP, &message, "/etcdserverpb.Lease/LeaseKeepAlive");
@@ -288,9 +290,14 @@ static void on_lock_reply(struct call *call) {
   uint64_t revision = 0;
   find(find(reply, 1, 0, NULL), 3, 0, &revision);
   switch (call->stage) {
-  case GRANT:
-    alive_at = now_ms() + ALIVE_MS;
+  case GRANT: {
+    uint64_t seconds = 0;
+    find(reply, 3, 0, &seconds);
+    if (seconds == 0) return completed(token, 0);
+    alive_ms = seconds * 1000.0 / 3;
+    alive_at = now_ms() + alive_ms;
     return place(lock);
+  }
   case PLACE: {
     lock->created = revision;
     struct slice range = find(find(reply, 3, 1, NULL), 1, 0, NULL);
@@ -460,7 +467,8 @@ static int wait_for_input(int ms) {
     keep_alive();
     flush();
   }
-  if (alive_at > 0 && ms > ALIVE_MS) ms = ALIVE_MS;
+  double left_ms = alive_at - now_ms();
+  if (fd >= 0 && alive_at > 0 && left_ms < ms) ms = left_ms > 0 ? left_ms + 1 : 0;
   struct pollfd polled[] = {{STDIN_FILENO, POLLIN, 0}, {fd, POLLIN, 0}};
   if (out.length > 0 || (fd >= 0 && nghttp2_session_want_write(session))) polled[1].events |= POLLOUT;
   if (poll(polled, 2, ms) < 0) return 0;

@@ -42,10 +42,16 @@ export class Program extends Child {
     return this.process.pid
   }
 
-  /** @throws Error that says what happened instead of an answer. */
-  async ask(line: string): Promise<Answer> {
+  /**
+   * With `field`, takes only an answer that has it, so that another question may be open meanwhile.
+   *
+   * @throws Error that says what happened instead of an answer.
+   */
+  async ask(line: string, field?: string): Promise<Answer> {
     this.report(line)
-    return await this.#take((answer) => !('reported' in answer), line)
+    const matches = (answer: Answer) =>
+      field === undefined ? !('reported' in answer) : field in answer
+    return await this.#take(matches, line)
   }
 
   /** Resolves when all of its watchers have seen the next change. */

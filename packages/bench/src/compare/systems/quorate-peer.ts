@@ -207,8 +207,8 @@ function answerSince(): void {
 }
 
 /** Acquires the lock, waiting for any other holder to go. */
-async function hold(): Promise<void> {
-  const { isHeld } = await lock(peer, 'held').acquire()
+async function hold(name: string): Promise<void> {
+  const { isHeld } = await lock(peer, name).acquire()
   answer({ at: isHeld ? monotonicMs() : 0 })
 }
 

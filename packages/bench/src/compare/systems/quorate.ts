@@ -2,7 +2,7 @@
  * Quorate in the comparison. The application and the peer are one process, so there is no client.
  */
 import { readdirSync, readFileSync } from 'node:fs'
-import { dirname, join } from 'node:path'
+import { basename, dirname, join } from 'node:path'
 import process from 'node:process'
 import { installedProgram } from '@quorate/tools/built-program'
 import type { PeerOptions } from 'quorate'
@@ -23,6 +23,11 @@ let filledCache: Promise<string> | undefined
 const cluster = 'side-by-side'
 const servedNetwork = 4
 const presets = { default: 'lan', fast: 'local' } as const
+/** The options of the variants without crash evidence. The first are those of the deployment guides. */
+const withoutEvidence = {
+  datacenter: { crashEvidence: 'off', timing: 'datacenter', worker: true },
+  lan: { crashEvidence: 'off', timing: 'lan' },
+} as const
 
 const embedded: System = {
   name: 'quorate',
@@ -34,14 +39,10 @@ const embedded: System = {
   },
   describe: (timing: Timing) => ({
     options: { timing: presets[timing], storage: 'a directory', bootstrap: { expect: 3 } },
+    ...(timing === 'default' && { withoutEvidence }),
     client: 'quorate-peer.ts: the application is in the peer',
   }),
-  layOut: async (place: Place) => ({
-    ...(await commands(place, 0)),
-    client: undefined,
-    followerClient: undefined,
-    leads: async (_, peer) => (await peer.ask('leader')).leader === true,
-  }),
+  layOut: (place) => embeddedLayout(place, {}),
 }
 
 /** The same processes, with a compile cache that an earlier cluster has filled. */
@@ -91,23 +92,49 @@ const served: System = {
   },
 }
 
-export const quorate: System = { ...embedded, variants: { cached, served } }
+export const quorate: System = {
+  ...embedded,
+  variants: {
+    cached,
+    served,
+    datacenter: {
+      ...embedded,
+      layOut: (place) => embeddedLayout(place, withoutEvidence.datacenter),
+    },
+    lan: { ...embedded, layOut: (place) => embeddedLayout(place, withoutEvidence.lan) },
+  },
+}
+
+async function embeddedLayout(place: Place, overrides: Partial<PeerOptions>): Promise<Layout> {
+  return {
+    ...(await commands(place, 0, overrides)),
+    client: undefined,
+    followerClient: undefined,
+    leads: async (_, peer) => (await peer.ask('leader', 'leader')).leader === true,
+  }
+}
 
 /** Returns the command and the address of each peer, on the loopback subnet with this number. */
-export async function commands(place: Place, network: number) {
+export async function commands(
+  place: Place,
+  network: number,
+  overrides: Partial<PeerOptions> = {},
+) {
   const { size, directory, timing, nodeArguments = [] } = place
   const path = await peerProgram()
   const seeds = await freeAddresses(size, network)
   const peers = seeds.map((address, i): Command => {
     const [host, port] = address.split(':')
     const options: PeerOptions = {
-      cluster,
+      // Several clusters may run at once.
+      cluster: `${cluster}-${basename(directory)}`,
       name: `p${i + 1}`,
       listen: { host, port: Number(port) },
       discovery: { lan: false, seeds },
       bootstrap: { expect: size },
       timing: presets[timing],
       storage: { directory: join(directory, `p${i + 1}`) },
+      ...overrides,
     }
     return [process.execPath, ...nodeArguments, path, JSON.stringify(options)]
   })

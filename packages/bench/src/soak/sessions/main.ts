@@ -10,6 +10,7 @@
 import { spawn } from 'node:child_process'
 import { randomBytes } from 'node:crypto'
 import { readFileSync } from 'node:fs'
+import { loadavg } from 'node:os'
 import { join } from 'node:path'
 import { setTimeout as delay } from 'node:timers/promises'
 import { until } from '@quorate/test-support/until'
@@ -82,7 +83,9 @@ async function soak(): Promise<Tally[]> {
     await delay(Math.max(0, begunAt + reached * minuteMs - performance.now()))
     const answers = await Promise.all(holders.map((holder) => holder.ask('tally', 'tally')))
     const tallies = answers.map(({ tally }) => tally)
-    console.log(`minute ${reached}: ${progressOf(tallies)}`)
+    console.log(
+      `minute ${reached}: ${progressOf(tallies)}; load average ${loadavg()[0]?.toFixed(1)}`,
+    )
     if (reached === minutes) return tallies
   }
 }

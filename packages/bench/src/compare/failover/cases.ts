@@ -1,0 +1,61 @@
+/** The failures that the documentation shows, and the ways in which Quorate runs for them. */
+import type { Fault } from '../systems/system.ts'
+
+/** With crash evidence and the default timing, or without evidence and with that preset. */
+export const setups = ['evidence', 'datacenter', 'lan'] as const
+export type Setup = (typeof setups)[number]
+
+export interface Failure {
+  readonly title: string
+  readonly label: string
+  readonly fault: Fault
+  /** The role of the lock's holder in Quorate. Undefined if the time is that to the next write. */
+  readonly holder?: 'follower' | 'leader'
+}
+
+export const leaderKilled: Failure = {
+  title: 'Leader killed → next write',
+  label: 'kill -9 of the leader → next acknowledged write',
+  fault: 'SIGKILL',
+}
+
+export const holderKilled: Failure = {
+  title: 'Lock holder killed → next holder',
+  label: 'kill -9 of the holder of a lock → the next one has it',
+  fault: 'SIGKILL',
+  holder: 'follower',
+}
+
+export const failures: readonly Failure[] = [
+  leaderKilled,
+  holderKilled,
+  {
+    title: 'Leader with the lock killed → next holder',
+    label: 'kill -9 of a holder that leads → the next one has the lock',
+    fault: 'SIGKILL',
+    holder: 'leader',
+  },
+  {
+    title: 'Lock holder frozen → next holder',
+    label: 'SIGSTOP of the holder of a lock → the next one has it',
+    fault: 'SIGSTOP',
+    holder: 'follower',
+  },
+  {
+    title: 'Leader with the lock frozen → next holder',
+    label: 'SIGSTOP of a holder that leads → the next one has the lock',
+    fault: 'SIGSTOP',
+    holder: 'leader',
+  },
+]
+
+/** Each failure in each setup. A frozen process gives no evidence, so `lan` covers that case. */
+export const cases = setups.flatMap((setup) =>
+  failures
+    .filter(({ fault }) => setup !== 'evidence' || fault === 'SIGKILL')
+    .map((failure) => ({ failure, setup })),
+)
+
+export function labelOf({ label }: Failure, setup: Setup): string {
+  return setup === 'evidence' ? `${label}, defaults` : `${label}, ${setup}, no evidence`
+}

@@ -1,0 +1,43 @@
+/** The rows about a leader or a lock's holder that is killed or frozen. */
+import { milliseconds, type Row } from '../rows.ts'
+import type { Timing } from '../systems/system.ts'
+import { cases, type Failure, holderKilled, labelOf, leaderKilled, type Setup } from './cases.ts'
+import { nextHolders } from './next-holder.ts'
+import { nextWrite, nextWrites } from './next-write.ts'
+import type { Series } from './series.ts'
+
+export const failoverRows: readonly (Row | Series)[] = [
+  ...cases.map(({ failure, setup }) => seriesOf(failure, setup, 'default')),
+  seriesOf(leaderKilled, 'evidence', 'fast'),
+  seriesOf(holderKilled, 'evidence', 'fast'),
+  leaderStopped('default'),
+  leaderStopped('fast'),
+]
+
+function seriesOf(failure: Failure, setup: Setup, timing: Timing): Series {
+  const { fault, holder } = failure
+  const hasEvidence = setup === 'evidence'
+  const subject = holder === undefined ? 'kill' : 'handover'
+  const label = timing === 'fast' ? `${failure.label}, short timeouts` : labelOf(failure, setup)
+  return {
+    group: hasEvidence ? subject : setup,
+    figures: [{ ...milliseconds(label), showsSlowest: true }],
+    experiment: `${subject} ${fault} ${timing}`,
+    timing,
+    variant: hasEvidence ? undefined : setup,
+    sample: (sampler) =>
+      holder === undefined
+        ? nextWrites(sampler, fault)
+        : nextHolders(sampler, { fault, isLeader: holder === 'leader', hasEvidence }),
+  }
+}
+
+function leaderStopped(timing: Timing): Row {
+  const timings = timing === 'fast' ? 'short timeouts' : 'defaults'
+  return {
+    group: 'stop',
+    figures: [milliseconds(`SIGSTOP of the leader → next acknowledged write, ${timings}`)],
+    cluster: timing,
+    measure: async (trial) => [await nextWrite(trial, 'SIGSTOP')],
+  }
+}
