@@ -55,14 +55,50 @@ describe('The single package, without its optional dependencies', function () {
     assert.equal(newer.exec(code())?.[0], undefined)
   })
 
-  it('loads no tool when an application imports `quorate`', async () => {
-    const packages: string[] = JSON.parse(await application.run(process.execPath, loadedPackages))
-    assert(packages.includes('peer'))
-    const tools = /^(recipes|inspect|cli|dashboard|metrics|testing|gateway|zookeeper)$/
-    assert.deepEqual(
-      packages.filter((name) => tools.test(name)),
-      [],
-    )
+  describe('loads only what is needed', () => {
+    const tools = 'recipes inspect cli dashboard metrics testing gateway zookeeper'.split(' ')
+    const optional = {
+      network: /node_modules\/libp2p\//,
+      pubsub: /node_modules\/@libp2p\/gossipsub\//,
+      mdns: /node_modules\/multicast-dns\//,
+      storage: /^packages\/runtime\/src\/storage\/open-disk/,
+      tools: new RegExp(`^packages/(${tools.join('|')})/`),
+      builtIns: /^NativeModule (https?|tls|zlib)$/,
+    }
+    async function partsLoadedBy(options?: object): Promise<string[]> {
+      const output = await application.run(process.execPath, loadedModules(options))
+      const modules: string[] = JSON.parse(output)
+      assert(modules.includes('packages/peer/src/create-peer.ts'))
+      return Object.entries(optional)
+        .filter(([, pattern]) => modules.some((name) => pattern.test(name)))
+        .map(([part]) => part)
+    }
+
+    it('no tool and no network stack for the import of `quorate`', async () => {
+      assert.deepEqual(await partsLoadedBy(), [])
+    })
+
+    it('no network stack in the main thread of a peer with a worker', async () => {
+      assert.deepEqual(await partsLoadedBy({ worker: true }), [])
+    })
+
+    it('no storage and no HTTP for a default peer', async () => {
+      assert.deepEqual(await partsLoadedBy({}), ['network', 'pubsub', 'mdns'])
+    })
+
+    it('no pubsub and no multicast DNS if they are turned off', async () => {
+      const options = { gossip: false, discovery: { lan: false } }
+      assert.deepEqual(await partsLoadedBy(options), ['network'])
+    })
+
+    it('and storage if it is asked for', async () => {
+      const parts = await partsLoadedBy({ storage: { directory: 'loaded' } })
+      assert(parts.includes('storage'))
+    })
+  })
+
+  it('runs when it is converted to CommonJS and `import()` is refused, as under Jest', async () => {
+    assert.equal(await application.run(process.execPath, withoutImport), 'ready\n')
   })
 
   for (const { major, node } of nodes) {
@@ -121,19 +157,59 @@ describe('The single package, without its optional dependencies', function () {
   }
 })
 
-/** Prints the packages that the loaded code comes from, which the bundle names in comments. */
-const loadedPackages = `
+/**
+ * Prints the source files of the main thread's code, which the bundle names in comments, and Node's
+ * modules. With `options`, it runs a peer first.
+ */
+const loadedModules = (options?: object) => `
 import { registerHooks } from 'node:module'
-const names = new Set()
+const names = []
 registerHooks({
   load(url, context, next) {
     const loaded = next(url, context)
-    for (const [, name] of String(loaded.source).matchAll(/^.. packages.([a-z-]+).src/gm)) names.add(name)
+    for (const [, name] of String(loaded.source).matchAll(/^[/][/] ([^ ]+[.][jt]s)$/gm)) names.push(name)
     return loaded
   },
 })
-await import('quorate')
-console.log(JSON.stringify([...names]))
+const builtIns = process.moduleLoadList.length
+const { createPeer } = await import('quorate')
+const options = ${JSON.stringify(options)}
+if (options !== undefined) {
+  const cluster = 'loaded-' + crypto.randomUUID()
+  const peer = await createPeer({ cluster, bootstrap: { expect: 1 }, ...options }).catch((error) => {
+    // This installation lacks the database.
+    if (error.code !== 'ERR_QUORATE_STORAGE') throw error
+  })
+  await peer?.ready()
+  await peer?.stop()
+}
+const modules = [...names, ...process.moduleLoadList.slice(builtIns)]
+console.log(JSON.stringify(modules))
+`
+
+/** Loads the package as Jest does with the manual's transform. Code from `compileFunction` cannot import. */
+const withoutImport = `
+import { readFileSync } from 'node:fs'
+import { createRequire, isBuiltin } from 'node:module'
+import { compileFunction } from 'node:vm'
+import { transformSync } from ${JSON.stringify(import.meta.resolve('esbuild'))}
+const modules = new Map()
+const requireFrom = (parent) => (specifier) => {
+  if (isBuiltin(specifier)) return process.getBuiltinModule(specifier)
+  const path = createRequire(parent).resolve(specifier)
+  if (!modules.has(path)) {
+    const module = { exports: {}, require: requireFrom(path) }
+    modules.set(path, module)
+    const { code } = transformSync(readFileSync(path, 'utf8'), { format: 'cjs' })
+    compileFunction(code, ['module', 'exports', 'require'])(module, module.exports, module.require)
+  }
+  return modules.get(path).exports
+}
+const { createPeer } = requireFrom(process.cwd() + '/')('quorate')
+const peer = await createPeer({ cluster: 'converted-' + crypto.randomUUID(), bootstrap: { expect: 1 } })
+await peer.ready()
+await peer.stop()
+console.log('ready')
 `
 
 const entryPoints = `

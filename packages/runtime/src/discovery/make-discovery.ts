@@ -11,7 +11,7 @@ import { multicastInterfaces, readInterfaces } from '../net/system-interfaces.ts
 import type { RuntimeWarning } from '../options.ts'
 import { Discovery, type DiscoveryOptions } from './discovery.ts'
 import { parseHostName } from './dns-name.ts'
-import { LanDiscovery } from './lan/lan-discovery.ts'
+import type { LanDiscovery } from './lan/lan-discovery.ts'
 import { listedSources } from './listed-sources.ts'
 import { noPeersWarning } from './no-peers-warning.ts'
 import type { DiscoverySources } from './options.ts'
@@ -21,6 +21,8 @@ export interface MakeDiscoveryOptions
   extends Pick<DiscoveryOptions, 'address' | 'random' | 'counters' | 'discovered'> {
   readonly sources: DiscoverySources
   readonly pods?: PodList | undefined
+  /** Required if `sources` has `lan`. */
+  readonly LanDiscovery: typeof LanDiscovery | undefined
   readonly cluster: string
   /** A DNS label, unique to this peer. */
   readonly instance: string
@@ -51,8 +53,9 @@ export function makeDiscovery(options: MakeDiscoveryOptions): Discovery {
     },
   })
   if (sources.lan !== undefined) {
+    assert(options.LanDiscovery !== undefined, 'LAN discovery is loaded if it is enabled')
     discovery.add(
-      new LanDiscovery({
+      new options.LanDiscovery({
         ...options,
         service: lanService(cluster),
         host,

@@ -1,6 +1,6 @@
 /** The requests for pods that are sent to the Kubernetes API server, as this pod's service account. */
 import type { IncomingMessage } from 'node:http'
-import { Agent, get } from 'node:https'
+import type { Agent } from 'node:https'
 import { formatAddress, QuorateError } from '@quorate/kernel'
 import { clearTimeout, performanceNow, setTimeout } from '../time/real-time.ts'
 import { type KubernetesSource, readAccountFile } from './options.ts'
@@ -45,10 +45,10 @@ interface Request {
 /** Every method rejects with a message for an operator. A `QuorateError` needs an operator to act. */
 export class PodApi {
   readonly #source: KubernetesSource
-  readonly #agent = new Agent({ keepAlive: true, maxFreeSockets: 2 })
   readonly #running = new Set<AbortController>()
   /** The latest refusal with a `Retry-After`. The server limits lists and watches separately. */
   readonly #pauses = new Map<Request['verb'], { readonly until: number; readonly error: Error }>()
+  #agent: Agent | undefined
   #isClosed = false
 
   constructor(source: KubernetesSource) {
@@ -114,7 +114,7 @@ export class PodApi {
   close(): void {
     this.#isClosed = true
     for (const controller of this.#running) controller.abort(new Error('the peer has stopped'))
-    this.#agent.destroy()
+    this.#agent?.destroy()
   }
 
   async #list<Item>(accept: string, signal: AbortSignal): Promise<List<Item>> {
@@ -144,7 +144,11 @@ export class PodApi {
     throw error
   }
 
-  #send(request: Request, token: string): Promise<IncomingMessage> {
+  async #send(request: Request, token: string): Promise<IncomingMessage> {
+    // HTTP and TLS are large, and a peer outside Kubernetes needs neither.
+    const { Agent, get } = await import('node:https')
+    request.signal.throwIfAborted()
+    this.#agent ??= new Agent({ keepAlive: true, maxFreeSockets: 2 })
     const { server, namespace, selector, caFile } = this.#source
     const query = new URLSearchParams({
       labelSelector: selector,
@@ -156,7 +160,7 @@ export class PodApi {
       request.statefulSet === undefined
         ? `/api/v1/${scope}/pods?${query}`
         : `/apis/apps/v1/${scope}/statefulsets/${encodeURIComponent(request.statefulSet)}`
-    return new Promise((resolve, reject) => {
+    return await new Promise((resolve, reject) => {
       let isAnswered = false
       const sent = get({
         ...server,

@@ -11,11 +11,14 @@ import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { isBuiltin } from 'node:module'
 import { dirname, join, relative, sep } from 'node:path'
 import { build, type Metafile, type Plugin } from 'esbuild'
+import { hiddenFromBundlers, loadableEverywhere } from './dynamic-imports.ts'
 import { embeddedPage } from './embedded-page.ts'
 import { editedLibraries, neverCalled } from './trimmed-libraries.ts'
 
+const runtime = join(import.meta.dirname, '../../../runtime/src')
+
 /** Makes the libraries use real time when an application's tests install fake timers. */
-const libraryGlobals = join(import.meta.dirname, '../../../runtime/src/time/library-globals.ts')
+const libraryGlobals = join(runtime, 'time/library-globals.ts')
 
 export interface Bundling {
   /** The directory that the paths in the bundle's comments are relative to. */
@@ -46,7 +49,7 @@ export async function bundle(bundling: Bundling): Promise<readonly string[]> {
       ...plugins,
       importBuiltins,
       editedLibraries,
-      undividedPeer,
+      undivided,
       recipesInternals,
       embeddedPage((files) => pageFiles.push(...files)),
     ],
@@ -63,7 +66,7 @@ export async function bundle(bundling: Bundling): Promise<readonly string[]> {
   })
   for (const { path, text } of outputFiles) {
     mkdirSync(dirname(path), { recursive: true })
-    writeFileSync(path, inAscii(hiddenFromBundlers(text, optional)), {
+    writeFileSync(path, inAscii(loadableEverywhere(hiddenFromBundlers(text, optional))), {
       mode: text.startsWith('#!') ? 0o755 : 0o644,
     })
   }
@@ -91,18 +94,26 @@ const importBuiltins: Plugin = {
   },
 }
 
+/** Entry points, each with a module that is always loaded when the entry point is used. */
+const loadedWith: readonly (readonly [entry: RegExp, specifier: string])[] = [
+  [/packages.(cli|dashboard|gateway|metrics|testing).src.index\.ts$/, '@quorate/peer'],
+  [/runtime.src.socket-ports\.ts$/, join(runtime, 'index.ts')],
+  [/runtime.src.*\b(open-disk|pubsub|lan-discovery)\.ts$/, join(runtime, 'socket-ports.ts')],
+]
+
 /**
  * esbuild makes a file for each combination of entry points that share code, and every application
- * would load them all. These entry points are only used with a peer, so they may import all of it.
+ * would load them all. An entry point that imports the whole of a module does not divide it.
  */
-const undividedPeer: Plugin = {
-  name: 'undivided-peer',
+const undivided: Plugin = {
+  name: 'undivided',
   setup(build) {
-    const filter = /packages.(cli|dashboard|gateway|metrics|testing).src.index\.ts$/
-    build.onLoad({ filter }, ({ path }) => ({
-      contents: `${readFileSync(path, 'utf8')}\nimport '@quorate/peer'`,
-      loader: 'ts',
-    }))
+    for (const [filter, specifier] of loadedWith) {
+      build.onLoad({ filter }, ({ path }) => ({
+        contents: `${readFileSync(path, 'utf8')}\nimport ${JSON.stringify(specifier)}`,
+        loader: 'ts',
+      }))
+    }
   },
 }
 
@@ -113,20 +124,6 @@ const recipesInternals: Plugin = {
     const path = join(import.meta.dirname, '../../../recipes/src/internal.ts')
     build.onResolve({ filter: /^@quorate\/recipes\/internal$/ }, () => ({ path }))
   },
-}
-
-/**
- * Moves the name in each `import("name")` of an optional package into a variable. An application's
- * bundler follows a literal name, and then fails if the package is missing or has a binary.
- */
-function hiddenFromBundlers(text: string, optional: readonly string[]): string {
-  return optional.reduce((result, name) => {
-    const literal = `import(${JSON.stringify(name)})`
-    if (!result.includes(literal)) return result
-    const variable = `optional_${name.replaceAll(/\W/g, '_')}`
-    const hidden = `import(/* webpackIgnore: true */ /* @vite-ignore */ ${variable})`
-    return `var ${variable} = "${name}";\n${result.replaceAll(literal, hidden)}`
-  }, text)
 }
 
 /**
