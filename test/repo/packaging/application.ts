@@ -30,9 +30,9 @@ export class Application {
   }
 
   /** Runs a program and returns what it printed. */
-  async run(node: string, program: string): Promise<string> {
+  async run(node: string, program: string, flags: readonly string[] = []): Promise<string> {
     const file = this.write('program.js', program)
-    return (await run(node, [file], { cwd: this.folder, timeout: 50_000 })).stdout
+    return (await run(node, [...flags, file], { cwd: this.folder, timeout: 50_000 })).stdout
   }
 
   /** Compiles against every entry point, and checks the package's own declarations too. */

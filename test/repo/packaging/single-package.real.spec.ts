@@ -123,6 +123,19 @@ describe('The single package, without its optional dependencies', function () {
         }
       })
 
+      it("leaves V8's fast promises on, except for a job that needs async hooks", async () => {
+        const tripped = async (body: string, ...flags: string[]) => {
+          const trace = ['--trace-protector-invalidation', ...flags]
+          const output = await application.run(node, withLock(body), trace)
+          return output.match(/(?<=protector cell )Promise\w+/g) ?? []
+        }
+        const job = 'await lock(peer, "a").run(async () => {})'
+        if (major > 22) return assert.deepEqual(await tripped(job), [])
+        assert.deepEqual(await tripped('await (await lock(peer, "a").acquire()).release()'), [])
+        assert.deepEqual(await tripped(job, '--experimental-async-context-frame'), [])
+        assert.deepEqual(await tripped(job), ['PromiseHook'])
+      })
+
       it('names the missing package when storage is asked for', async () => {
         assert.match(
           await application.run(node, withStorage),
@@ -235,6 +248,16 @@ async function main() {
   await Promise.all(peers.map((peer) => peer.stop()))
 }
 void main()
+`
+
+const withLock = (body: string) => `
+import { createPeer } from 'quorate'
+import { lock } from 'quorate/recipes'
+const options = { cluster: 'promises-' + crypto.randomUUID(), bootstrap: { expect: 1 } }
+const peer = await createPeer(options)
+await peer.ready()
+${body}
+await peer.stop()
 `
 
 const withStorage = `

@@ -2,7 +2,11 @@
  * Tracks which jobs the running code is part of, across `await` and callbacks.
  *
  * On Node 22, an enabled `AsyncLocalStorage` turns on async hooks, which slow down every promise in
- * the process. The storage is therefore disabled whenever no job runs.
+ * the process. The storage is therefore disabled whenever no job runs. A small cost stays, because V8
+ * stops inlining the promises of async functions once it has seen a hook.
+ *
+ * The hooks cannot wait for a drain to begin: a callback that a job has set up before must count as
+ * part of that job. Async stack traces are no substitute, because they end at timers and listeners.
  */
 import { AsyncLocalStorage } from 'node:async_hooks'
 import { processWide } from '../async/process-wide.ts'
