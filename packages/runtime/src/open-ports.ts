@@ -1,6 +1,9 @@
 /**
  * The entry to the network stack, which is loaded here and not with the package. A thread that opens
  * no ports, such as the main thread of a peer with `worker: true`, never pays for it.
+ *
+ * A module that is loaded here must not keep an `Error` at its top level. That error's stack would
+ * retain the functions of the first caller, and with them the data of its request.
  */
 import { withoutSecrets } from '@quorate/kernel'
 import { type PortsOptions, resolveOptions } from './options.ts'

@@ -458,7 +458,9 @@ async function bind(setup: NetworkSetup, key: PrivateKey | undefined): Promise<B
     const streamPort = datagrams.port + transport.portOffset
     try {
       // Port 65535 has no next port for streams.
-      if (streamsAt(transport, { host, port: datagrams.port }) === undefined) throw noNextPort
+      if (streamsAt(transport, { host, port: datagrams.port }) === undefined) {
+        throw new Error('EADDRINUSE')
+      }
       const enter: Enter = (connection) => pendingConnections.enter(connection)
       const dialled: Dialled = (connection) => pendingConnections.dialled(connection)
       const node = await startNode({ transport, host, port: streamPort, enter, dialled, key })
@@ -472,8 +474,6 @@ async function bind(setup: NetworkSetup, key: PrivateKey | undefined): Promise<B
     }
   }
 }
-
-const noNextPort = new Error('EADDRINUSE')
 
 function bindDatagramsOf(setup: NetworkSetup): Promise<BoundDatagrams> {
   const { options, transport, counters, warn, keyring, notices } = setup

@@ -94,9 +94,10 @@ const importBuiltins: Plugin = {
   },
 }
 
-/** Entry points, each with a module that is always loaded when the entry point is used. */
+/** Entry points, each with a module that a process has loaded anyway when it uses the entry point. */
 const loadedWith: readonly (readonly [entry: RegExp, specifier: string])[] = [
   [/packages.(cli|dashboard|gateway|metrics|testing).src.index\.ts$/, '@quorate/peer'],
+  [/peer.src.host.gateway.server\.ts$/, '../../index.ts'],
   [/runtime.src.socket-ports\.ts$/, join(runtime, 'index.ts')],
   [/runtime.src.*\b(open-disk|pubsub|lan-discovery)\.ts$/, join(runtime, 'socket-ports.ts')],
 ]
