@@ -22,7 +22,10 @@ async function answersOf({ check, liveness, readiness }: HealthChecks): Promise<
   return [status, ...codes]
 }
 
-describe('health checks', () => {
+describe('health checks', function () {
+  // The first peer loads the network stack, which takes seconds from the sources.
+  this.timeout(30_000)
+
   it('say live but not ready before the peer has joined', async () => {
     await using peer = await createPeer({ cluster: 'health', discovery: { lan: false } })
     assert.deepEqual(await answersOf(healthChecks(peer)), ['starting', 200, 503])

@@ -6,8 +6,15 @@
  * retain the functions of the first caller, and with them the data of its request.
  */
 import { withoutSecrets } from '@quorate/kernel'
+import { requireFreeDescriptors } from './free-descriptors.ts'
+import { bindError } from './net/bind-error.ts'
 import { type PortsOptions, resolveOptions } from './options.ts'
 import type { RuntimePorts } from './socket-ports.ts'
+
+/** Enough to load the built files, which Node may read at the same time. */
+const minFreeDescriptors = 3
+
+let stack: typeof import('./socket-ports.ts') | undefined
 
 /**
  * Opens the storage, binds the sockets, and creates or loads the identity. No input is delivered
@@ -27,9 +34,21 @@ import type { RuntimePorts } from './socket-ports.ts'
 export async function openPorts(options: PortsOptions): Promise<RuntimePorts> {
   try {
     const checked = resolveOptions(options)
-    const { openSocketPorts } = await import('./socket-ports.ts')
-    return await openSocketPorts(checked)
+    if (stack === undefined) {
+      await refuseWithoutDescriptors(checked)
+      stack = await import('./socket-ports.ts')
+    }
+    return await stack.openSocketPorts(checked)
   } catch (error) {
     throw withoutSecrets(error, options?.secret)
   }
+}
+
+/** Node remembers an import that has failed, so no retry would succeed after it. */
+async function refuseWithoutDescriptors({ listen: { host, port } }: PortsOptions): Promise<void> {
+  await requireFreeDescriptors(minFreeDescriptors).catch((error: NodeJS.ErrnoException) => {
+    // A sandbox may deny the check itself.
+    if (error.code !== 'EMFILE' && error.code !== 'ENFILE') return
+    throw bindError(error, { protocol: 'UDP', host, port, use: 'datagrams' })
+  })
 }

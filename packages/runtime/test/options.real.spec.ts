@@ -28,7 +28,10 @@ function isAbout(error: QuorateError, option: string, value: unknown): void {
   assert.ok(error.message.startsWith(`${option} must be `), error.message)
 }
 
-describe('options', () => {
+describe('options', function () {
+  // The first call loads the network stack, which takes seconds from the sources.
+  this.timeout(30_000)
+
   for (const host of [
     'example.org',
     '',

@@ -97,6 +97,16 @@ describe('The single package, without its optional dependencies', function () {
     })
   })
 
+  it('refuses a first peer without file descriptors, and starts one when some are free', function () {
+    if (process.platform !== 'linux') return this.skip()
+    const program = application.write('descriptors.js', withoutDescriptors)
+    const args = ['-c', 'ulimit -n 64; exec "$0" "$@"', process.execPath, program]
+    assert.equal(
+      execFileSync('bash', args, { encoding: 'utf8', timeout: 50_000 }),
+      'ERR_QUORATE_ADDRESS_UNAVAILABLE EMFILE\nready\n',
+    )
+  })
+
   it('runs when it is converted to CommonJS and `import()` is refused, as under Jest', async () => {
     assert.equal(await application.run(process.execPath, withoutImport), 'ready\n')
   })
@@ -258,6 +268,23 @@ const peer = await createPeer(options)
 await peer.ready()
 ${body}
 await peer.stop()
+`
+
+const withoutDescriptors = `
+import { closeSync, openSync } from 'node:fs'
+import { createPeer } from 'quorate'
+const options = { cluster: 'descriptors-' + crypto.randomUUID(), bootstrap: { expect: 1 } }
+const held = []
+try {
+  for (;;) held.push(openSync('/dev/null', 'r'))
+} catch {}
+const refusal = await createPeer(options).catch((error) => error)
+for (const descriptor of held) closeSync(descriptor)
+console.log(refusal.code, refusal.data?.reason)
+const peer = await createPeer(options)
+await peer.ready()
+await peer.stop()
+console.log('ready')
 `
 
 const withStorage = `

@@ -6,10 +6,9 @@
  * A killed process causes no close and no refusal over QUIC; the connection just goes silent. The
  * end of a link is therefore never evidence of a crash.
  */
-import { type FileHandle, open } from 'node:fs/promises'
-import { devNull } from 'node:os'
 import type { quic } from '@chainsafe/libp2p-quic'
 import { QuorateError } from '@quorate/kernel'
+import { requireFreeDescriptors } from '../free-descriptors.ts'
 import { withOurStreams, withParallelHandshakes } from './patches/quic.ts'
 import {
   hostMultiaddr,
@@ -74,12 +73,7 @@ export async function quicTransport(
 
 /** Checks for free file descriptors first, because the binary ends the process if it finds none. */
 async function loadLibrary(): Promise<Library> {
-  const files: FileHandle[] = []
-  try {
-    while (files.length < minFreeDescriptors) files.push(await open(devNull))
-  } finally {
-    for (const file of files) await file.close()
-  }
+  await requireFreeDescriptors(minFreeDescriptors)
   return await import('@chainsafe/libp2p-quic')
 }
 
