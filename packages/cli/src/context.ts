@@ -2,10 +2,17 @@
 
 import { commandMetadata } from '@quorate/inspect'
 import { createPeer, type Logger, type Peer, type PeerOptions } from '@quorate/peer'
-import { maxTimerMs, silentLogger } from '@quorate/peer/internal'
+import { internalsOf, maxTimerMs, silentLogger } from '@quorate/peer/internal'
 import type { Command } from 'commander'
 import { observerFlags, peerOptionsOf, type SharedFlags } from './connection/flags.ts'
-import { join, noClusterFailure, noQuorumFailure } from './connection/join.ts'
+import {
+  type JoinOptions,
+  join,
+  joinWithoutKeys,
+  noClusterFailure,
+  noQuorumFailure,
+} from './connection/join.ts'
+import type { Overview } from './connection/leader-watch.ts'
 import { isPresent, membersOf } from './connection/roles.ts'
 import { pause, withDeadline } from './deadline.ts'
 import { Interrupts } from './interrupts.ts'
@@ -14,6 +21,11 @@ import { Output } from './terminal/output.ts'
 
 /** An observer that has not left by then is cut off, and its session will expire by itself. */
 const maxLeaveMs = 2_000
+
+interface Observer {
+  readonly peer: Peer
+  readonly requireFound: () => void
+}
 
 export class CommandContext {
   readonly output = new Output(process.stdout, process.stderr)
@@ -57,11 +69,39 @@ export class CommandContext {
     return peer
   }
 
+  /** Like `connect`, but after the timeout it settles for a cluster that has no quorum. */
+  async find({ isImpatient = false } = {}): Promise<Peer> {
+    const { peer, requireFound } = await this.#observe({ defersLog: false })
+    if (!(await join(peer, { ...this.joinOptions, isImpatient }))) requireFound()
+    return peer
+  }
+
   /**
-   * Like `connect`, but after the timeout it settles for a cluster that has no quorum. With
-   * `isEnough`, it waits for that condition instead of a session.
+   * Like `find`, for a command that needs no keys. With an overview, the peer knows the members and
+   * the leader, but has no log and no session. Without one, it is as `find` leaves it, unless
+   * `isEnough` has ended the wait.
    */
-  async find(isEnough?: (peer: Peer) => boolean): Promise<Peer> {
+  async findWithoutKeys(
+    isEnough?: (peer: Peer, overview: Overview | undefined) => boolean,
+  ): Promise<{ peer: Peer; overview: Overview | undefined }> {
+    const { peer, requireFound } = await this.#observe({ defersLog: true })
+    const condition = isEnough && ((overview: Overview | undefined) => isEnough(peer, overview))
+    const options = {
+      ...this.joinOptions,
+      isEnough: condition,
+      isImpatient: isEnough !== undefined,
+    }
+    const overview = await joinWithoutKeys(peer, options)
+    if (overview === undefined && !peer.state.session.isHeld) requireFound()
+    return { peer, overview }
+  }
+
+  get joinOptions(): JoinOptions {
+    return { timeoutMs: this.flags.timeout, signal: this.signal, output: this.output }
+  }
+
+  /** Starts the observer. `requireFound` throws if it knows no peer of the cluster. */
+  async #observe({ defersLog }: { defersLog: boolean }): Promise<Observer> {
     const flags = observerFlags(this.#program)
     const problems = new Map<string, string>()
     const log = flags.verbose ? stderrLogger(this.output, 'debug') : silentLogger
@@ -74,10 +114,12 @@ export class CommandContext {
     const logger = { ...log, warn }
     const peer = await this.start({ ...options, voter: false, metadata: commandMetadata, logger })
     this.#observer = peer
-    if (await join(peer, flags.timeout, this.signal, isEnough)) return peer
-    const isFound = membersOf(peer).some((one) => isPresent(one) && one.role !== 'observer')
-    if (isFound) return peer
-    throw noClusterFailure(peer, flags, problems.values())
+    if (defersLog) internalsOf(peer)?.observer?.deferLog(true)
+    const requireFound = () => {
+      const isFound = membersOf(peer).some((one) => isPresent(one) && one.role !== 'observer')
+      if (!isFound) throw noClusterFailure(peer, flags, problems.values())
+    }
+    return { peer, requireFound }
   }
 
   /** Runs one request to the cluster, for at most `--timeout` plus `extraMs`. */

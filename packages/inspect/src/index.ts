@@ -6,7 +6,7 @@
 
 export { type QueueItemStatus, retryFailedItems } from '@quorate/recipes/internal'
 export { commandMetadata, isCommand } from './cluster/commands.ts'
-export { type MemberRole, roleOf } from './cluster/roles.ts'
+export { type MemberRole, type Roles, roleOf } from './cluster/roles.ts'
 export { storeSizeOf } from './cluster/store.ts'
 export { idleAfterMs } from './jobs/idle-queues.ts'
 export { itemsOf, type QueueFacts, queueFacts } from './jobs/queues.ts'

@@ -23,7 +23,12 @@ export { type Codec, jsonCodec, textCodec } from './views/codecs.ts'
 export { processWide } from './async/process-wide.ts'
 export type { ServerOptions, Subnet, TlsSettings } from './contract/gateway.ts'
 export type { HostFactory } from './contract/peer-host.ts'
-export { internalsOf, type NodeAccess, type PeerInternals } from './core/internals.ts'
+export {
+  internalsOf,
+  type NodeAccess,
+  type ObserverAccess,
+  type PeerInternals,
+} from './core/internals.ts'
 export { Admission, ipOf } from './host/gateway/admission.ts'
 export { copyOfKey } from './model/copies.ts'
 export { stoppedError } from './model/errors.ts'

@@ -29,6 +29,8 @@ export type StateInput =
    * This peer abandoned the cluster it was joining before any entry arrived. It may join another.
    */
   | { readonly type: 'given-up' }
+  /** While its log is deferred, a learner does not register, so no leader sends it the store. */
+  | { readonly type: 'defer-log'; readonly isDeferred: boolean }
   /** The cluster is permanently gone, and a replacement may give away what this peer holds. */
   | { readonly type: 'lost' }
   | {

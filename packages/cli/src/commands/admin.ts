@@ -4,6 +4,8 @@ import { isDeepStrictEqual } from 'node:util'
 import { lookAtOutage } from '@quorate/inspect'
 import type { Command } from 'commander'
 import { parseInteger, parseNumbers, parseTiming, type TimingFlag } from '../arguments.ts'
+import { noQuorumFailure } from '../connection/join.ts'
+import { LeaderWatch } from '../connection/leader-watch.ts'
 import { findMember, membersOf } from '../connection/roles.ts'
 import type { CommandContext } from '../context.ts'
 import { exitCodes, Failure } from '../failure.ts'
@@ -61,21 +63,31 @@ export function addAdminCommands(program: Command, context: CommandContext): voi
 }
 
 async function transfer(context: CommandContext, text: string): Promise<void> {
-  const peer = await context.connect()
+  const { peer, overview } = await context.findWithoutKeys()
+  if (overview === undefined && !peer.state.session.isHeld) throw noQuorumFailure(peer)
   const { id, name } = findMember(membersOf(peer), text)
-  await context.ask(peer, (options) => peer.transferLeadership(id, options))
+  // A peer without a log learns of the new leader only from reports.
+  const watch = overview && new LeaderWatch(peer)
+  await context
+    .ask(peer, (options) => peer.transferLeadership(id, options))
+    .finally(() => watch?.stop())
   await context.output.result({ leader: { id, name }, term: peer.term }, () => [
     `${name} is the leader in term ${peer.term}`,
   ])
 }
 
 async function voters(context: CommandContext, count: number | undefined): Promise<void> {
-  const peer = await context.connect()
-  await context.ask(peer, (options) =>
-    count === undefined ? peer.state.sync(options) : peer.setVoters(count, options),
-  )
-  const target = peer.inspect().votersWanted
-  const rows = peer.quorum.voters.map(({ id, name }) => {
+  // A change names the configuration in the log that it replaces.
+  const { peer, overview } =
+    count === undefined ? await context.findWithoutKeys() : { peer: await context.find() }
+  if (overview === undefined) {
+    if (!peer.state.session.isHeld) throw noQuorumFailure(peer)
+    await context.ask(peer, (options) =>
+      count === undefined ? peer.state.sync(options) : peer.setVoters(count, options),
+    )
+  }
+  const target = overview?.report.targetVoters ?? peer.inspect().votersWanted
+  const rows = (overview ?? peer).quorum.voters.map(({ id, name }) => {
     const status = peer.members.get(id)?.status ?? 'unknown'
     return { id, name, status, isLeader: id === peer.leader?.id }
   })
@@ -103,7 +115,7 @@ async function recover(
   isConfirmed: boolean,
 ): Promise<void> {
   const { output } = context
-  const peer = await context.find()
+  const { peer } = await context.findWithoutKeys()
   if (peer.leader !== undefined) {
     const problem = `${peer.leader.name} leads the cluster, so it needs no recovery`
     throw new Failure(exitCodes.refused, problem)

@@ -42,8 +42,8 @@ export function addDoctorCommand(program: Command, context: CommandContext): voi
 }
 
 async function doctor(context: CommandContext, skipped: readonly Skippable[]): Promise<void> {
-  // With a condition, the wait is not extended for a leader that cannot open a session.
-  const peer = await context.find(({ state }) => state.session.isHeld)
+  // A leader that cannot open a session is a finding, so the wait for it is short.
+  const peer = await context.find({ isImpatient: true })
   const skippedChecks = skipped.filter((name) => name !== 'queues')
   const [diagnosis, warnings] = await Promise.all([
     observe(peer, skippedChecks, context.signal),

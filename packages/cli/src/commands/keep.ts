@@ -3,7 +3,7 @@ import { isClockEpoch } from '@quorate/kernel'
 import type { Peer } from '@quorate/peer'
 import { clustersOf, type SeenCluster, unlessAborted } from '@quorate/peer/internal'
 import type { Command } from 'commander'
-import { join } from '../connection/join.ts'
+import { joinWithoutKeys } from '../connection/join.ts'
 import type { CommandContext } from '../context.ts'
 import { pause } from '../deadline.ts'
 import { exitCodes, Failure } from '../failure.ts'
@@ -56,24 +56,24 @@ async function keep(context: CommandContext, text: string, isConfirmed: boolean)
   output.note(`Telling all peers to keep ${id}.`)
   await peer.keepCluster({ cluster: id, acceptDataLoss: true, signal })
   // The peer goes on announcing the choice meanwhile, which a stopped cluster needs to resume.
-  const hasJoined = await join(peer, context.flags.timeout, signal)
-  const leader = hasJoined ? (peer.leader ?? null) : null
+  const overview = await joinWithoutKeys(peer, context.joinOptions)
+  const leader = (peer.state.session.isHeld ? peer.leader : overview?.leader) ?? null
   await output.result({ cluster: id, leader }, () => [
     `Kept the cluster ${id}. No running peer belongs to another one.`,
     leader === null ? 'It has no leader yet; see quorate status.' : `${leader.name} leads it.`,
   ])
 }
 
-/** Looks until it knows a cluster with this prefix, and either sees a second one or has joined. */
+/** Looks until it knows a cluster with this prefix, and either sees a second one or a leader. */
 async function survey(
   context: CommandContext,
   prefix: string,
 ): Promise<{ peer: Peer; clusters: SeenCluster[] }> {
   const seenBy = (peer: Peer) => clustersOf(peer.members.list().filter(({ id }) => id !== peer.id))
-  const peer = await context.find((one) => {
+  const { peer } = await context.findWithoutKeys((one, overview) => {
     const seen = seenBy(one)
     const isKnown = seen.some(({ id }) => id.startsWith(prefix))
-    return isKnown && (seen.length > 1 || one.state.session.isHeld)
+    return isKnown && (seen.length > 1 || overview !== undefined)
   })
   await unlessAborted(pause(settleMs), context.signal)
   const clusters = seenBy(peer)

@@ -13,6 +13,7 @@ import type { Leader, Peer } from '@quorate/peer'
 import type { Command } from 'commander'
 import { restoreMarker } from '../backup/markers.ts'
 import { noQuorumFailure } from '../connection/join.ts'
+import type { Overview } from '../connection/leader-watch.ts'
 import { adviceLines, positionCells, positionHeadings } from '../connection/outage-text.ts'
 import { isSynced } from '../connection/read.ts'
 import { isPresent, membersOf } from '../connection/roles.ts'
@@ -39,7 +40,11 @@ export function addStatusCommands(program: Command, context: CommandContext): vo
 }
 
 async function status(context: CommandContext): Promise<void> {
-  const peer = await context.find()
+  const { peer, overview } = await context.findWithoutKeys()
+  if (overview !== undefined) {
+    const now = reportedStatus(peer, overview)
+    return await context.output.result(now, () => table(factsOf(now)))
+  }
   const isCurrent = await isSynced(context, peer)
   const isServing = isCurrent && peer.state.session.isHeld && peer.quorum.isAvailable
   const outage = isServing ? undefined : await lookAtOutage(peer, context.signal)
@@ -69,6 +74,20 @@ interface Status {
   readonly store: StoreSize | null
   readonly isRestoring: boolean
   readonly outage: Outage | null
+}
+
+function reportedStatus(peer: Peer, { leader, quorum, report }: Overview): Status {
+  return {
+    cluster: { name: peer.inspect().cluster.name, id: report.clusterId, epoch: report.epoch },
+    leader,
+    quorum: { isAvailable: true, areVotersKnown: true, ...quorum },
+    votersWanted: report.targetVoters ?? null,
+    members: membersOf(peer).filter(isPresent).length,
+    revision: report.revision,
+    store: report.store,
+    isRestoring: report.isRestoring === true,
+    outage: null,
+  }
 }
 
 function statusOf(peer: Peer): Status {
@@ -167,11 +186,13 @@ function outageLines(outage: Outage): string[] {
 }
 
 async function members(context: CommandContext, showsAll: boolean): Promise<void> {
-  const peer = await context.find()
-  if (!peer.state.session.isHeld || !peer.quorum.isAvailable) {
+  const { peer, overview } = await context.findWithoutKeys()
+  if (overview === undefined && !(peer.state.session.isHeld && peer.quorum.isAvailable)) {
     return await membersIn(await lookAtOutage(peer, context.signal), context, peer, showsAll)
   }
-  const rows = membersOf(peer).filter(({ status }) => showsAll || status !== 'left')
+  const rows = membersOf(peer, undefined, overview).filter(
+    ({ status }) => showsAll || status !== 'left',
+  )
   await context.output.result(rows, () =>
     table([
       ['NAME', 'ROLE', 'STATUS', 'ADDRESS', 'ID'],

@@ -2,43 +2,99 @@
 
 import type { Outage } from '@quorate/inspect'
 import type { Peer } from '@quorate/peer'
+import { internalsOf } from '@quorate/peer/internal'
 import { pause } from '../deadline.ts'
 import { exitCodes, Failure } from '../failure.ts'
+import type { Output } from '../terminal/output.ts'
+import { CopyMeter, copyProgressOf, copyText } from './copy-meter.ts'
 import { type SharedFlags, usesLan } from './flags.ts'
+import { LeaderWatch, type Overview } from './leader-watch.ts'
 import { isPresent, membersOf } from './roles.ts'
 
 const pollMs = 10
 
-/** While a leader is sending a large store, the wait may last this many timeouts. */
+/** A leader first builds its snapshot, which shows no progress. That may take this many timeouts. */
 const maxCatchUpTimeouts = 24
 
+export interface JoinOptions {
+  readonly timeoutMs: number
+  readonly signal: AbortSignal
+  readonly output: Output
+  /** Whether a leader that sends nothing gets only one timeout. */
+  readonly isImpatient?: boolean
+  /** Ends the wait early. */
+  readonly isEnough?: ((overview: Overview | undefined) => boolean) | undefined
+}
+
 /**
- * Resolves with whether the peer has a session within the timeout. It does not wait for `ready()`,
- * which also waits for the cluster to tolerate a failure. `isEnough` replaces the session as the
- * condition; the wait is then not extended for a large store.
+ * Resolves with whether the peer has copied the store and has a session. The timeout starts again
+ * whenever the copy gets further. It does not wait for `ready()`, which also waits for the cluster
+ * to tolerate a failure.
  *
  * @throws QuorateError ERR_QUORATE_NOT_ADMITTED, and the signal's reason
  */
-export async function join(
+export async function join(peer: Peer, options: JoinOptions): Promise<boolean> {
+  const { timeoutMs, signal, output, isImpatient = false, isEnough } = options
+  internalsOf(peer)?.observer?.deferLog(false)
+  const meter = new CopyMeter(output)
+  const start = performance.now()
+  const isOver = (now: number) => {
+    if (peer.state.session.isHeld || isEnough?.(undefined)) return true
+    const progress = copyProgressOf(peer)
+    if (peer.leader !== undefined || progress !== undefined) meter.update(progress, now)
+    const timeouts = !isImpatient && mayOpenSession(peer) ? maxCatchUpTimeouts : 1
+    return now > Math.max(start, meter.advancedAt) + timeouts * timeoutMs
+  }
+  await poll(peer, signal, isOver).finally(() => output.clearProgress())
+  return peer.state.session.isHeld
+}
+
+/**
+ * Like `join`, for a peer whose log is deferred. It resolves with the leader's overview, and the peer
+ * copies nothing. Otherwise it resolves with undefined: there is no leader, or `isEnough` holds, or
+ * the reports did not suffice and the peer has tried to join.
+ */
+export async function joinWithoutKeys(
   peer: Peer,
-  timeoutMs: number,
+  options: JoinOptions,
+): Promise<Overview | undefined> {
+  const { timeoutMs, signal, isEnough = (overview) => overview !== undefined } = options
+  const watch = new LeaderWatch(peer)
+  const start = performance.now()
+  let ledAt: number | undefined
+  // A voter of 0.1.0 or 0.2.0 may lead without any report showing it.
+  const mayBeLed = () => watch.isLeaderReported || watch.hasMetOldVoter
+  const needsLog = (now: number) => {
+    ledAt = watch.overview === undefined && mayBeLed() ? (ledAt ?? now) : undefined
+    // Reports do not confirm a leader whose voters are mostly full, or out of this peer's reach.
+    return ledAt !== undefined && (watch.hasMetOldVoter || now > ledAt + timeoutMs / 2)
+  }
+  try {
+    const isOver = (now: number) =>
+      isEnough(watch.overview) || needsLog(now) || now > start + timeoutMs
+    await poll(peer, signal, isOver)
+  } finally {
+    watch.stop()
+  }
+  const { overview } = watch
+  if (!isEnough(overview) && overview === undefined && mayBeLed()) await join(peer, options)
+  return overview
+}
+
+async function poll(
+  peer: Peer,
   signal: AbortSignal,
-  isEnough?: (peer: Peer) => boolean,
-): Promise<boolean> {
+  isOver: (now: number) => boolean,
+): Promise<void> {
   let refusal: unknown
   peer.ready().catch((error) => {
     refusal = error
   })
-  const start = performance.now()
-  while (!(isEnough?.(peer) ?? peer.state.session.isHeld)) {
+  while (!isOver(performance.now())) {
+    await pause(pollMs)
     signal.throwIfAborted()
     if (refusal !== undefined) throw refusal
-    const isCatchingUp = isEnough === undefined && mayOpenSession(peer)
-    const limitMs = isCatchingUp ? maxCatchUpTimeouts * timeoutMs : timeoutMs
-    if (performance.now() - start > limitMs) return false
-    await pause(pollMs)
   }
-  return true
 }
 
 /** Opening a session is a write, so a leader cannot do it while too many voters cannot write. */
@@ -75,8 +131,13 @@ export function noQuorumFailure(peer: Peer, outage?: Outage): Failure {
   const listed = (some: readonly { name: string }[]) => some.map(({ name }) => name).join(', ')
   const present = membersOf(peer).filter(isPresent)
   const { missing, isAvailable } = peer.quorum
+  const copy = copyProgressOf(peer)
+  const late =
+    copy === undefined
+      ? 'the cluster did not answer in time; try a longer --timeout'
+      : `the copy of the store has stalled at "${copyText(copy)}"; check the network to the leader, or try a longer --timeout`
   const problem = isAvailable
-    ? 'the cluster did not answer in time; try a longer --timeout'
+    ? late
     : peer.leader !== undefined && missing.some(({ isFull }) => isFull)
       ? 'too few voters have disk space'
       : 'the cluster has no leader with a majority of the voters'

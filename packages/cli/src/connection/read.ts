@@ -15,6 +15,8 @@ import type { Peer } from '@quorate/peer'
 import { Option } from 'commander'
 import type { CommandContext } from '../context.ts'
 import { exitCodes, Failure } from '../failure.ts'
+import { shownBytes } from '../terminal/text.ts'
+import { noticeableMs } from './copy-meter.ts'
 import { noQuorumFailure } from './join.ts'
 import { adviceLines, staleText } from './outage-text.ts'
 
@@ -84,7 +86,11 @@ async function staleView(
   peer: Peer,
   outage: Outage,
 ): Promise<ReplicaView> {
-  const state = await newestState(peer, outage, ownState(peer), signal)
+  const shownFrom = performance.now() + noticeableMs
+  const state = await newestState(peer, outage, ownState(peer), signal, (bytes) => {
+    if (performance.now() >= shownFrom)
+      output.progressLine(`Copying the store: ${shownBytes(bytes)}`)
+  })
   if (state === undefined) {
     const { exitCode, message } = noQuorumFailure(peer, outage)
     throw new Failure(exitCode, `${message}; the keys are unknown, because no peer could send them`)

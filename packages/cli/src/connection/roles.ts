@@ -1,5 +1,5 @@
 /** The members as an operator sees them, and how to name one. */
-import { type MemberRole, type Outage, roleOf } from '@quorate/inspect'
+import { type MemberRole, type Outage, type Roles, roleOf } from '@quorate/inspect'
 import type { Member, Peer } from '@quorate/peer'
 import { exitCodes, Failure } from '../failure.ts'
 
@@ -10,15 +10,15 @@ export interface MemberRow extends Pick<Member, 'id' | 'name' | 'address' | 'sta
 }
 
 /** Lists all members but the command itself, with the leader first. */
-export function membersOf(peer: Peer, outage?: Outage): MemberRow[] {
+export function membersOf(peer: Peer, outage?: Outage, known: Roles = peer): MemberRow[] {
   return peer.members
     .list()
     .filter(({ id }) => id !== peer.id)
-    .map((member) => ({ member, rank: roles.indexOf(roleOf(peer, member)) }))
+    .map((member) => ({ member, rank: roles.indexOf(roleOf(known, member)) }))
     .sort((a, b) => a.rank - b.rank || a.member.name.localeCompare(b.member.name))
     .map(({ member }) => {
       const { id, name, address, status, metadata } = member
-      return { id, name, address, status, role: roleOf(peer, member, outage), metadata }
+      return { id, name, address, status, role: roleOf(known, member, outage), metadata }
     })
 }
 

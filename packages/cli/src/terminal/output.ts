@@ -35,7 +35,7 @@ export class Output {
 
   /** Writes unescaped data, and resolves when the reader has made space for more. */
   write(data: string | Uint8Array): Promise<void> {
-    this.#clearProgress()
+    this.clearProgress()
     return new Promise((resolve, reject) => {
       this.#stdout.write(data, (error) => {
         if (!error) resolve()
@@ -52,17 +52,25 @@ export class Output {
 
   /** Prints one line to stderr. */
   note(text: string): void {
-    this.#clearProgress()
+    this.clearProgress()
     this.#stderr.write(`${safeLine(text)}\n`)
   }
 
-  /** Shows progress: in place on a terminal, and as an occasional line in a log. */
+  /** Whether progress is shown in place, and so leaves no line behind. */
+  get isProgressInPlace(): boolean {
+    return this.#stderr.isTTY === true
+  }
+
   progress(what: string, done: number, total: number, unit = 'keys'): void {
+    this.progressLine(`${what}: ${done} of ${total} ${unit} (${Math.floor((100 * done) / total)}%)`)
+  }
+
+  /** Shows progress: in place on a terminal, and as an occasional line in a log. */
+  progressLine(text: string): void {
     const now = realTime.dateNow()
     const { isTTY } = this.#stderr
     if (now - this.#progressAt < progressIntervalMs[isTTY ? 'terminal' : 'log']) return
     this.#progressAt = now
-    const text = `${what}: ${done} of ${total} ${unit} (${Math.floor((100 * done) / total)}%)`
     if (!isTTY) return this.note(text)
     this.#stderr.write(`\r${text}\x1b[K`)
     this.#showsProgress = true
@@ -70,12 +78,12 @@ export class Output {
 
   /** Resolves when everything has been written, so that the process can exit. */
   async flush(): Promise<void> {
-    this.#clearProgress()
+    this.clearProgress()
     const flushed = (stream: Stream) => new Promise((resolve) => stream.write('', resolve))
     await Promise.all([flushed(this.#stdout), flushed(this.#stderr)])
   }
 
-  #clearProgress(): void {
+  clearProgress(): void {
     if (this.#showsProgress) this.#stderr.write('\r\x1b[K')
     this.#showsProgress = false
   }

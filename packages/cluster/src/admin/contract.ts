@@ -42,6 +42,11 @@ export type AdminCommand =
       /** @internal Asks only this member. */
       readonly only?: PeerId | undefined
     }
+  /**
+   * Keeps a new observer from asking for the log, or lets it ask again. Meanwhile it gets no
+   * heartbeats, and learns of the leader only from the reports that it asks for.
+   */
+  | { readonly type: 'defer-log'; readonly isDeferred: boolean }
   /** Cancels a request with an id. It may still take effect. */
   | { readonly type: 'withdraw-request'; readonly id: number }
   /** Answers a `recovery-asked` notice. */

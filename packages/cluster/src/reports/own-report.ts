@@ -20,6 +20,9 @@ import {
   type ReportedVoter,
 } from './report.ts'
 
+/** The key that the command keeps while it restores a backup. */
+const restoreMarker = '/quorate/restore'
+
 export interface ReportSources extends ClusterParts {
   readonly ports: Pick<Ports, 'clock' | 'storage'>
   readonly auto: AutoMember
@@ -72,6 +75,8 @@ export class OwnReport implements Component {
         bytes: tree.bytes + state.replica.records.bytes,
         maxBytes: state.limits.storeBytes,
       },
+      hasSession: state.session?.isAlive(now) ?? false,
+      isRestoring: tree.get(restoreMarker) !== undefined,
       waitReason: auto.waitReason?.slice(0, maxReasonLength),
       uptimeMs: Math.round(now - (this.#startedAt ?? now)),
       wallMs: Math.max(0, Math.round(ports.clock.wall())),

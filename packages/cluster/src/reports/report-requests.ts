@@ -96,12 +96,21 @@ export class ReportRequests implements Component {
     return { peer, report: undefined, reason: answersReports(member) ? 'no-answer' : 'too-old' }
   }
 
+  /** A peer that has deferred its log gets no heartbeats, so the leader's own report stands for one. */
+  #noteLeader(from: PeerId, { role, term, clusterId }: Report): void {
+    const { state, localStatus, context } = this.#parts
+    const isOurLeader = role === 'leader' && clusterId === localStatus.clusterId
+    if (!state.isLogDeferred || !isOurLeader) return
+    context.to('election', { type: 'observe', from, term, leads: true })
+  }
+
   #read(peer: PeerReport['peer'], reply: ReportReply, now: Instant): PeerReport {
     const report = decodeReport(reply.report)
     if (report === undefined) {
       this.#parts.context.mark('message-unreadable')
       return { peer, report, reason: 'unreadable' }
     }
+    this.#noteLeader(peer.id, report)
     const roundTripMs = now - reply.askedAt
     const clockOffsetMs = report.wallMs - (this.#wallMs() - roundTripMs / 2)
     return { peer, report, roundTripMs, clockOffsetMs }

@@ -43,6 +43,10 @@ export interface Report {
   readonly hasDisks: boolean | undefined
   readonly storage: (typeof storages)[number]
   readonly store: { readonly keys: number; readonly bytes: number; readonly maxBytes: number }
+  /** Whether its own session is valid. Undefined before 0.4.0. */
+  readonly hasSession?: boolean | undefined
+  /** Whether a restore or an import has begun and not finished. Undefined before 0.4.0. */
+  readonly isRestoring?: boolean | undefined
   /** What `bootstrap: 'auto'` is waiting for; undefined if nothing. */
   readonly waitReason: string | undefined
   readonly uptimeMs: number
@@ -153,6 +157,8 @@ function reportOf(wire: WireReport): Report | undefined {
     hasDisks: wire.hasDisks,
     storage,
     store: { keys, bytes, maxBytes },
+    hasSession: wire.hasSession,
+    isRestoring: wire.isRestoring,
     waitReason: wire.waitReason.slice(0, maxReasonLength) || undefined,
     uptimeMs,
     wallMs,

@@ -40,6 +40,7 @@ export function routeInput(context: StepContext, input: ClusterInput): void {
     case 'set-seats':
     case 'withdraw-seats':
     case 'renew-leases':
+    case 'defer-log':
       return context.to('state', input)
     case 'transfer':
       return context.to('election', input)

@@ -29,13 +29,14 @@ export function ownState(peer: Peer): StaleState | undefined {
 
 /**
  * Fetches a copy if a reachable peer of this cluster has applied more than `known`. Otherwise resolves
- * with `known`.
+ * with `known`. `onProgress` gets the number of bytes that have arrived.
  */
 export async function newestState(
   peer: Peer,
   { reachable }: Outage,
   known: StaleState | undefined,
   signal: AbortSignal,
+  onProgress?: (bytes: number) => void,
 ): Promise<StaleState | undefined> {
   const { id: clusterId } = peer.inspect().cluster
   const newer = reachable
@@ -45,7 +46,7 @@ export async function newestState(
     .filter(({ id }) => clusterId === undefined || clusterOf(peer, id) === clusterId)
     .sort((a, b) => (b.revision ?? 0) - (a.revision ?? 0))
   for (const { id, name } of newer.slice(0, maxAsked)) {
-    const copy = await internalsOf(peer)?.replica.copyOf(id, signal)
+    const copy = await internalsOf(peer)?.replica.copyOf(id, signal, onProgress)
     if (copy === undefined) continue
     const { revision, size: keys, bytes } = copy.tree
     const store = { keys, bytes, maxBytes: copy.limits.storeBytes }

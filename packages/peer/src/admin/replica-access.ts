@@ -15,8 +15,13 @@ export interface ReplicaAccess {
   /**
    * Fetches a member's applied state, which needs no leader. Resolves with undefined if the member has
    * none, runs an earlier release, or is silent for 5 s. This peer's own replica does not change.
+   * `onProgress` gets the number of bytes that have arrived.
    */
-  readonly copyOf: (member: PeerId, signal?: AbortSignal) => Promise<Replica | undefined>
+  readonly copyOf: (
+    member: PeerId,
+    signal?: AbortSignal,
+    onProgress?: (bytes: number) => void,
+  ) => Promise<Replica | undefined>
 }
 
 const decodingSliceMs = 4
@@ -25,8 +30,8 @@ export function accessTo(cluster: ClusterView, admin: AdminRequests): ReplicaAcc
   let copies = 0
   return {
     own: () => cluster.state,
-    async copyOf(peer, signal) {
-      const pieces = await fetchSnapshot(admin, { peer, copy: ++copies }, signal)
+    async copyOf(peer, signal, onProgress) {
+      const pieces = await fetchSnapshot(admin, { peer, copy: ++copies }, signal, onProgress)
       return pieces && (await decode(pieces, signal))
     },
   }
@@ -36,6 +41,7 @@ async function fetchSnapshot(
   admin: AdminRequests,
   source: { readonly peer: PeerId; readonly copy: number },
   signal: AbortSignal | undefined,
+  onProgress: ((bytes: number) => void) | undefined,
 ): Promise<Uint8Array[] | undefined> {
   const pieces: Uint8Array[] = []
   let index: number | undefined
@@ -47,6 +53,7 @@ async function fetchSnapshot(
     pieces.push(chunk.bytes)
     if (chunk.isLast) return pieces
     offset += chunk.bytes.length
+    onProgress?.(offset)
   }
 }
 

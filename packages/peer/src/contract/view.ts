@@ -25,7 +25,9 @@ export interface ClusterView extends PlainView, Pick<Cluster, 'watches'> {
   readonly state: Pick<
     Cluster['state'],
     'configuration' | 'commitIndex' | 'appliedIndex' | 'tree' | 'limits' | 'sessions' | 'replica'
-  >
+  > &
+    // A worker does not send this.
+    Partial<Pick<Cluster['state'], 'copyProgress'>>
 }
 
 export function plainViewOf(cluster: PlainView): PlainView {

@@ -1,4 +1,6 @@
 /** What Quorate's own tools may do with a peer, and applications may not. */
+import type { PeerReport } from '@quorate/cluster'
+import type { PeerId } from '@quorate/kernel'
 import type { LeaseOutcome, Operation } from '@quorate/replicated-state'
 import { accessTo, type ReplicaAccess } from '../admin/replica-access.ts'
 import { processWide } from '../async/process-wide.ts'
@@ -10,6 +12,16 @@ export interface PeerInternals {
   readonly nodes: NodeAccess
   readonly replica: ReplicaAccess
   readonly openGateway: (options: ServerOptions) => Promise<OpenGateway>
+  /** Undefined for a peer of 0.3.0. */
+  readonly observer?: ObserverAccess | undefined
+}
+
+/** Lets the command look at a cluster without copying its store. */
+export interface ObserverAccess {
+  /** Keeps a peer that has just been created from asking for the log, or lets it ask again. */
+  readonly deferLog: (isDeferred: boolean) => void
+  /** Asks one member for its report. Resolves with undefined if that member is gone. */
+  readonly reportOf: (member: PeerId, timeoutMs: number) => Promise<PeerReport | undefined>
 }
 
 /** Lets the command read and write whole nodes. */
@@ -37,13 +49,15 @@ function sharedMap<Member extends keyof PeerInternals>(
 const nodeAccess = sharedMap<'nodes'>('nodeAccess')
 const replicaAccess = sharedMap<'replica'>('replicaAccess')
 const gatewayOpeners = sharedMap<'openGateway'>('gatewayOpeners')
+const observerAccess = sharedMap<'observer'>('observerAccess')
 
 /** Undefined unless `peer` is a `Peer` of 0.3.0 or later, from any copy of the package. */
 export function internalsOf(peer: object): PeerInternals | undefined {
   const nodes = nodeAccess.get(peer)
   const replica = replicaAccess.get(peer)
   const openGateway = gatewayOpeners.get(peer)
-  return nodes && replica && openGateway && { nodes, replica, openGateway }
+  const observer = observerAccess.get(peer)
+  return nodes && replica && openGateway && { nodes, replica, openGateway, observer }
 }
 
 export function registerInternals(
@@ -59,6 +73,11 @@ export function registerInternals(
     },
   })
   replicaAccess.set(peer, accessTo(host.cluster, admin))
+  observerAccess.set(peer, {
+    deferLog: (isDeferred) => host.dispatch({ type: 'defer-log', isDeferred }),
+    reportOf: async (only, timeoutMs) =>
+      (await admin.askReports({ only, timeoutMs, probesLinks: false }))[0],
+  })
   gatewayOpeners.set(peer, (options) =>
     host.openGateway(options, (error) => announcer.gatewayProblem(error)),
   )

@@ -19,6 +19,8 @@ export interface LearnerRegistrationOptions {
 }
 
 export class LearnerRegistration {
+  /** While true, this peer sends no request. */
+  isDeferred = false
   readonly #options: LearnerRegistrationOptions
   #askedAt: Instant | undefined
   /** The heartbeat interval at the last request, by which the voters time the registration out. */
@@ -42,7 +44,7 @@ export class LearnerRegistration {
 
   /** A link has just opened. */
   onLink(peer: PeerId, isLearner: boolean): void {
-    if (isLearner) this.#ask(peer)
+    if (isLearner && !this.isDeferred) this.#ask(peer)
   }
 
   deadline(isLearner: boolean): Instant | undefined {
@@ -50,6 +52,7 @@ export class LearnerRegistration {
   }
 
   #dueAt(isLearner: boolean): Instant | undefined {
+    if (this.isDeferred) return undefined
     const { timing, route } = this.#options
     const againMs = (route.isLeaderKnown ? 20 : 5) * Math.min(timing.beatMs, this.#askedBeatMs)
     const againAt = this.#askedAt === undefined ? Number.NEGATIVE_INFINITY : this.#askedAt + againMs

@@ -1,6 +1,7 @@
 /** A snapshot from the leader that has fully arrived and is being read incrementally. */
 import type { PeerId } from '@quorate/kernel'
 import type { Replica } from '../kv/replica.ts'
+import type { CopyProgress } from '../learners/copy-progress.ts'
 import type { Position } from '../log/entry.ts'
 import type { Store } from '../log/store.ts'
 import { SnapshotReader } from './reader.ts'
@@ -27,6 +28,10 @@ export class Installation {
     this.#reader = new SnapshotReader(chunks, store.keysPerTurn, store.limitsOf)
     this.#bytes = new Rope(chunks)
     store.beginInstall()
+  }
+
+  get progress(): CopyProgress {
+    return { phase: 'loading', done: this.#reader.at, total: this.#bytes.length }
   }
 
   isOf({ term, index }: Position): boolean {

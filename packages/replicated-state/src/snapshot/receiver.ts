@@ -3,6 +3,7 @@
  * state to the store. A duplicate chunk is answered with the current offset.
  */
 import type { PeerId } from '@quorate/kernel'
+import type { CopyProgress } from '../learners/copy-progress.ts'
 import type { Store } from '../log/store.ts'
 import type { StateBody } from '../message.ts'
 import type { Outbox } from '../outbox.ts'
@@ -30,6 +31,11 @@ export class SnapshotReceiver {
   /** Whether a snapshot is being read, so that `work` has to be called repeatedly. */
   get isWorking(): boolean {
     return this.#installation !== undefined
+  }
+
+  get progress(): CopyProgress | undefined {
+    const { commitIndex } = this.#options.store
+    return this.#installation?.progress ?? this.#assembly.progressAfter(commitIndex)
   }
 
   onChunk(from: PeerId, body: StateBody & { type: 'snapshot-chunk' }): void {

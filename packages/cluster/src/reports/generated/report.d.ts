@@ -25,6 +25,8 @@ export interface Report {
     paths: Path[];
     list?: List;
     hasDisks?: boolean;
+    hasSession?: boolean;
+    isRestoring?: boolean;
 }
 export declare namespace Report {
     const codec: () => Codec<Report, Partial<Report>>;

@@ -114,6 +114,14 @@ export var Report;
                     w.uint32(320);
                     w.bool(obj.hasDisks);
                 }
+                if (obj.hasSession != null) {
+                    w.uint32(328);
+                    w.bool(obj.hasSession);
+                }
+                if (obj.isRestoring != null) {
+                    w.uint32(336);
+                    w.bool(obj.isRestoring);
+                }
                 if (opts.lengthDelimited !== false) {
                     w.ldelim();
                 }
@@ -262,6 +270,14 @@ export var Report;
                         }
                         case 40: {
                             obj.hasDisks = reader.bool();
+                            break;
+                        }
+                        case 41: {
+                            obj.hasSession = reader.bool();
+                            break;
+                        }
+                        case 42: {
+                            obj.isRestoring = reader.bool();
                             break;
                         }
                         default: {
