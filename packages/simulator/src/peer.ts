@@ -3,10 +3,11 @@
  * does the identity if the disk is durable.
  */
 
-import { Host } from '@quorate/cluster'
-import { type Boot, type PeerId, type Ports, seededRandom } from '@quorate/kernel'
+import { type ClusterNotice, Host } from '@quorate/cluster'
+import { type Boot, type PeerId, type Ports, QuorateError, seededRandom } from '@quorate/kernel'
 import { defaultLimits, ReplicatedState } from '@quorate/replicated-state'
 import type { Environment } from './environment.ts'
+import { type PeerSetup, releases } from './faults/presets.ts'
 import type { ProcessRun } from './process-run.ts'
 import type { Handle } from './world/datagrams.ts'
 import { SimulatedDisk } from './world/disk.ts'
@@ -21,6 +22,7 @@ export interface PeerOptions {
   readonly cluster: string
   readonly hasBootstrap: boolean
   readonly priority: number
+  readonly setup: PeerSetup
 }
 
 export class SimulatedPeer {
@@ -36,8 +38,11 @@ export class SimulatedPeer {
   #currentRun: ProcessRun | undefined
   /** The current latency range of disk writes. */
   diskLatencyMs: readonly [number, number] = [0.05, 1]
+  /** The options and the release of the next process run. */
+  setup: PeerSetup
 
   constructor(options: PeerOptions) {
+    this.setup = options.setup
     this.#options = options
     this.#simulation = options.simulation
     this.name = options.name
@@ -154,13 +159,16 @@ export class SimulatedPeer {
   #newRun(process: SimulatedProcess, hasBootstrap: boolean): ProcessRun {
     const { plan, world, list } = this.#simulation
     const bootstrap = list === undefined ? { expect: plan.expect } : 'auto'
+    const { timing, release } = this.setup
+    this.setup = { timing }
     let run: ProcessRun | undefined
     const host = new Host(
       this.#ports(process),
       {
         cluster: this.#options.cluster,
         name: this.name,
-        timing: plan.timing,
+        timing,
+        ...(release !== undefined && { features: releases[release] }),
         voters: plan.voters,
         algorithm: plan.algorithm,
         priority: this.#options.priority,
@@ -176,7 +184,9 @@ export class SimulatedPeer {
         },
       },
       (notice) => {
-        if (run !== undefined) this.#simulation.noticed(run, notice)
+        if (run === undefined) return
+        if (release !== undefined && isRefusedOutsider(run, notice)) this.#upgrade(run)
+        else this.#simulation.noticed(run, notice)
       },
     )
     run = {
@@ -190,6 +200,16 @@ export class SimulatedPeer {
       hasBootstrap,
     }
     return run
+  }
+
+  /** Restarts a peer that has stopped for lack of a feature, as its operator would. */
+  #upgrade(run: ProcessRun): void {
+    this.#simulation.count('earlier-release-refused')
+    this.#simulation.world.after(0, () => {
+      if (this.#currentRun !== run) return
+      this.crash()
+      this.start()
+    })
   }
 
   #ports(process: SimulatedProcess): Ports {
@@ -261,4 +281,11 @@ export class SimulatedPeer {
     const digits = Math.floor(this.#simulation.world.between(0, 0x10000))
     return `${digits.toString(16).padStart(4, '0')}-${this.name}.${this.#runCount + 1}`
   }
+}
+
+/** Whether the peer stops for the cluster's settings, and is no voter. A voter must never be refused. */
+function isRefusedOutsider({ id, host }: ProcessRun, notice: ClusterNotice): boolean {
+  if (notice.type !== 'fatal' || !(notice.error instanceof QuorateError)) return false
+  const isVoter = host.cluster.state.configuration?.voters.includes(id) === true
+  return notice.error.code === 'ERR_QUORATE_SETTINGS' && !isVoter
 }

@@ -11,6 +11,7 @@ import { checkSlowDisks } from './checkers/raft/slow-disks.ts'
 import { VoterSets } from './checkers/raft/voter-sets.ts'
 import { Faults } from './faults/faults.ts'
 import { drawPlan, kindOf, type Plan, type RunKind } from './faults/plan.ts'
+import { presetsOf } from './faults/presets.ts'
 import { scaleUpDuringStall } from './faults/scale-up.ts'
 import type { Broken } from './observe/observer.ts'
 import { Simulation } from './simulation.ts'
@@ -51,9 +52,10 @@ const restartMs = 600
 export function runSeed(seed: number, options: RunOptions = {}): Outcome {
   const world = new World(seed)
   const { kind = kindOf(seed) } = options
-  const plan = drawPlan(world, kind, options.plan)
+  const plan = drawPlan(world, kind, { presets: presetsOf(seed), ...options.plan })
   const simulation = new Simulation({ world, plan, write: options.write, without: options.without })
   simulation.count(`runs-${kind}`)
+  simulation.count(`presets-${plan.presets}`)
   simulation.trace.note('world', 'plan', () => describePlan(plan))
   const { operations, recovery } = runPlan(simulation)
   const { broken, trace, marks } = simulation
@@ -130,6 +132,10 @@ function runWithFaults(simulation: Simulation): Pick<Outcome, 'operations' | 're
 }
 
 export function describePlan(plan: Plan): string {
+  return `${describeRun(plan)}; timing ${plan.presets}`
+}
+
+function describeRun(plan: Plan): string {
   if (plan.zookeeper !== undefined) return `ZooKeeper, ${JSON.stringify(plan.zookeeper)}`
   if (plan.auto !== undefined) return `automatic, ${plan.store}, ${JSON.stringify(plan.auto)}`
   const { peers, expect, voters, candidates, store, keepEntries, hasGossip } = plan

@@ -7,6 +7,7 @@ import type { ClusterNotice } from '@quorate/cluster'
 import type { PeerId, StorageRecord } from '@quorate/kernel'
 import { type Invariant, invariants } from './checkers/invariants.ts'
 import type { Plan } from './faults/plan.ts'
+import { setupOf } from './faults/presets.ts'
 import type { Broken, Observer } from './observe/observer.ts'
 import { Trace } from './observe/trace.ts'
 import { SimulatedPeer } from './peer.ts'
@@ -103,7 +104,8 @@ export class Simulation {
   addPeer(name: string, hasBootstrap: boolean, cluster = 'simulated'): SimulatedPeer {
     const machine = this.#firstMachine + this.peers.length
     const priority = this.plan.priorities[this.peers.length] ?? 0
-    const options = { simulation: this, name, machine, cluster, hasBootstrap, priority }
+    const setup = setupOf(this.plan, this.peers.length)
+    const options = { simulation: this, name, machine, cluster, hasBootstrap, priority, setup }
     const peer = new SimulatedPeer(options)
     this.peers.push(peer)
     return peer

@@ -1,5 +1,5 @@
 /** The trials that end an automatic run, once its replicas have healed. `Ending` describes them. */
-import { majority } from '@quorate/kernel'
+import { majority, safetyPeriodOf } from '@quorate/kernel'
 import { holds } from '../checkers/auto/holders.ts'
 import type { Limits } from '../checkers/auto/limits.ts'
 import type { Steadiness } from '../checkers/auto/steadiness.ts'
@@ -73,7 +73,7 @@ function spoilList(run: AutoRun): void {
     list.outages.clear()
   }
   list.wrongLists.clear()
-  world.runUntil(world.now + simulation.plan.timing.sessionTimeoutMs)
+  world.runUntil(world.now + safetyPeriodOf(simulation.plan.timing))
   steadiness.isDue = false
 }
 

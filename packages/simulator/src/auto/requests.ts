@@ -1,6 +1,9 @@
 /** What applications ask of automatic replicas, so that it meets their recoveries. */
+
 import type { ClusterCommand } from '@quorate/cluster'
+import { safetyPeriodOf } from '@quorate/kernel'
 import { defaultLimits } from '@quorate/replicated-state'
+import { presetsWithin } from '../faults/presets.ts'
 import type { ProcessRun } from '../process-run.ts'
 import type { Simulation } from '../simulation.ts'
 
@@ -11,14 +14,14 @@ type RequestKind = (typeof requestKinds)[number]
 const ephemeralKeys = 300
 
 export class Requests {
-  /** The longest session timeout that was asked for. */
+  /** The longest safety period that was asked for. */
   maxTimeoutMs: number
   readonly #simulation: Simulation
   #lastId = 0
 
   constructor(simulation: Simulation) {
     this.#simulation = simulation
-    this.maxTimeoutMs = simulation.plan.timing.sessionTimeoutMs
+    this.maxTimeoutMs = safetyPeriodOf(simulation.plan.timing)
   }
 
   send(kind: RequestKind, run: ProcessRun): void {
@@ -42,8 +45,12 @@ export class Requests {
       const counters = { epoch: epoch + 1, revision: revision + 1_000, sequence: 0 }
       return { type: 'change-settings', id: 1, change: { feature: kind, counters } }
     }
+    if (plan.presets !== 'lan' && world.chance(0.7)) {
+      const timing = world.pick(presetsWithin(plan.timing))
+      return { type: 'change-settings', id: 2, change: { feature: kind, timing } }
+    }
     const factor = world.pick([0.7, 1, 3])
-    const sessionTimeoutMs = Math.round(factor * plan.timing.sessionTimeoutMs)
+    const sessionTimeoutMs = Math.round(factor * safetyPeriodOf(plan.timing))
     this.maxTimeoutMs = Math.max(this.maxTimeoutMs, sessionTimeoutMs)
     const timing = { ...plan.timing, sessionTimeoutMs }
     return { type: 'change-settings', id: 2, change: { feature: kind, timing } }

@@ -1,5 +1,5 @@
 /** Automatic replicas on an external list, with the steps that scenarios about that list share. */
-import type { Address } from '@quorate/kernel'
+import { type Address, lanTiming } from '@quorate/kernel'
 import type { Plan } from '../faults/plan.ts'
 import type { SimulatedPeer } from '../peer.ts'
 import type { Scenario } from '../scenarios/scenario.ts'
@@ -18,12 +18,13 @@ export class Stage {
 
   constructor(
     begin: Parameters<Scenario['run']>[0],
-    changes: Partial<AutoPlan> & Partial<Pick<Plan, 'store'>> & { hasOnlyLocks?: boolean },
+    changes: Partial<AutoPlan> &
+      Partial<Pick<Plan, 'store' | 'timing'>> & { hasOnlyLocks?: boolean },
   ) {
     const calm = { lagMs: 2_000, replicas: 3, hasObserver: false, faultEveryMs: 0, faults: [] }
-    const { store = 'memory', hasOnlyLocks = false, ...rest } = changes
+    const { store = 'memory', timing = lanTiming, hasOnlyLocks = false, ...rest } = changes
     const auto: AutoPlan = { ...calm, kind: 'external', ...rest }
-    this.script = begin({ auto, store })
+    this.script = begin({ auto, store, timing })
     this.run = new AutoRun(this.script.simulation, auto)
     this.list = this.run.list
     this.run.healing.hasOnlyLocks = () => hasOnlyLocks

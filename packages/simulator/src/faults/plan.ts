@@ -4,12 +4,13 @@
  * fault that is always present hides bugs that appear only without it.
  */
 import type { Algorithm } from '@quorate/election'
-import { lanTiming, type Timing } from '@quorate/kernel'
+import { datacenterTiming, lanTiming, type Timing } from '@quorate/kernel'
 import { defaultLimits } from '@quorate/replicated-state'
 import { type AutoPlan, drawAutoPlan } from '../auto/plan.ts'
 import type { DiskKind } from '../world/disk.ts'
 import type { World } from '../world/world.ts'
 import { drawZooKeeperPlan, type ZooKeeperPlan } from '../zookeeper/plan.ts'
+import type { PresetMix } from './presets.ts'
 
 export const faultKinds = [
   'weather',
@@ -96,7 +97,9 @@ export interface Plan {
   readonly algorithm: Algorithm
   /** Priorities in peer order. Missing ones are 0, and in half of the seeds all are missing. */
   readonly priorities: readonly number[]
+  /** The `timing` option of the peers, unless `presets` gives some of them another. */
   readonly timing: Timing
+  readonly presets: PresetMix
   /** If set, the run has replicas with `bootstrap: 'auto'`, and faults and checkers of its own. */
   readonly auto?: AutoPlan | undefined
   /** If set, the run has ZooKeeper's clients, and faults and checkers of its own. */
@@ -122,7 +125,7 @@ export const bounds = {
 } as const
 
 /**
- * A leader waits six session timeouts for a voter with a disk. With this shorter timeout, a voter
+ * A leader waits six safety periods for a voter with a disk. With this shorter one, a voter
  * that has lost its disk or stalls for long is replaced during the faults, so that another one can
  * be lost.
  */
@@ -152,6 +155,7 @@ const defaultPlan: Plan = {
   algorithm: 'bully',
   priorities: [],
   timing: lanTiming,
+  presets: 'lan',
   safetyMs: 48_000,
   livenessMs: bounds.livenessMs,
   operationEveryMs: 0,
@@ -193,7 +197,9 @@ const rates: Partial<Record<FaultKind, FaultRate>> = {
 
 /** Draws a plan of the given kind from the seed. `changes` overrides the drawn values. */
 export function drawPlan(world: World, kind: RunKind, changes: Partial<Plan> = {}): Plan {
-  const drawn = drawClassicPlan(world)
+  const { presets = 'lan' } = changes
+  const timing = presets === 'datacenter' ? datacenterTiming : lanTiming
+  const drawn = { ...drawClassicPlan(world), timing }
   if (kind === 'auto') {
     const store = world.chance(0.2) ? 'durable' : 'memory'
     const auto = { ...drawAutoPlan(world), ...changes.auto }
@@ -209,7 +215,7 @@ export function drawPlan(world: World, kind: RunKind, changes: Partial<Plan> = {
   }
   const { faultEveryMs } = { ...drawn, ...changes }
   const isReplaced = faultEveryMs.has('disk-loss') || faultEveryMs.has('absence')
-  return { ...drawn, ...(isReplaced && soonReplaced), ...changes }
+  return { ...drawn, ...(isReplaced && presets === 'lan' && soonReplaced), ...changes }
 }
 
 function drawClassicPlan(world: World): Plan {

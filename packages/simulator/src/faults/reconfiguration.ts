@@ -1,17 +1,21 @@
 /** Draws the settings that the `reconfigure` fault asks for. */
 import type { SettingsChange } from '@quorate/cluster'
-import { longestLeaseMs } from '@quorate/kernel'
+import { longestLeaseMs, safetyPeriodOf } from '@quorate/kernel'
 import { defaultLimits } from '@quorate/replicated-state'
 import type { World } from '../world/world.ts'
 import type { Plan } from './plan.ts'
+import { presetsWithin } from './presets.ts'
 
 /**
  * The election timeout varies by a factor of ten, with the longest lease that it allows. The
- * session timeout never exceeds the plan's, from which the liveness checkers take their bounds.
+ * safety period never exceeds the plan's, from which the liveness checkers take their bounds.
  */
 export function drawChange(world: World, plan: Plan): SettingsChange {
   const { timing } = plan
-  const sessionTimeoutMs = timing.sessionTimeoutMs * world.pick([0.25, 0.5, 1])
+  if (plan.presets !== 'lan' && world.chance(0.7)) {
+    return { feature: 'reconfigure', timing: world.pick(presetsWithin(timing)) }
+  }
+  const sessionTimeoutMs = safetyPeriodOf(timing) * world.pick([0.25, 0.5, 1])
   const stickinessMs = Math.min(
     timing.stickinessMs * world.pick([0.3, 1, 3]),
     sessionTimeoutMs / 2.1,

@@ -4,10 +4,12 @@
  * zero.
  */
 import { faultKinds, runKinds } from '../faults/plan.ts'
+import { presetMixes } from '../faults/presets.ts'
 
 /** The counters that a thousand seeds must hit at least once. */
 export const requiredMarks: readonly string[] = [
   ...runKinds.map((kind) => `runs-${kind}`),
+  ...presetMixes.map((presets) => `presets-${presets}`),
   ...faultKinds.map((kind) => `fault-${kind}`),
   'all-disks-slow',
   'app-add',

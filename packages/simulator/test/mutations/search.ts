@@ -59,7 +59,9 @@ export function run(
   try {
     if (row.scenario !== undefined) return runScript(row.scenario, seed, without)
     // Most checkers are off during the closing phases, so only a row that asks for one gets it.
-    const plan = { ...voters(3), scalesUpDuringStall: false, slowSyncMs: undefined, ...row.plan }
+    // The rows' fault rates are chosen for the times of `lan`.
+    const usual = { scalesUpDuringStall: false, slowSyncMs: undefined, presets: 'lan' } as const
+    const plan = { ...voters(3), ...usual, ...row.plan }
     const kind = plan.auto ? 'auto' : plan.zookeeper ? 'zookeeper' : 'classic'
     const { broken } = runSeed(seed, { kind, plan, without })
     return broken && { by: broken.invariant, text: broken.text }

@@ -5,7 +5,7 @@
  */
 
 import { decodeTags } from '@quorate/cluster'
-import { majority, type PeerId } from '@quorate/kernel'
+import { majority, type PeerId, safetyPeriodOf } from '@quorate/kernel'
 import type { Observer } from '../../observe/observer.ts'
 import { isLeading, type ProcessRun } from '../../process-run.ts'
 import type { Simulation } from '../../simulation.ts'
@@ -49,7 +49,7 @@ export class ProvenCrashes implements Observer {
     this.#nextCheckAt = world.now + checkEveryMs
     // A new leader restarts the session timeout, so a session can outlive its holder by more than one.
     this.#crashes = this.#crashes.filter(
-      ({ at }) => world.now - at < 3 * plan.timing.sessionTimeoutMs,
+      ({ at }) => world.now - at < 3 * safetyPeriodOf(plan.timing),
     )
     const leader = this.#simulation.runs().find(isLeading)
     for (const crash of this.#crashes) this.#check(crash, leader)

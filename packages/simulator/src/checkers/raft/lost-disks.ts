@@ -4,14 +4,14 @@
  * another peer is available. Otherwise it counts against the majority forever, and further losses
  * would stop all writes (V1).
  */
-import type { PeerId } from '@quorate/kernel'
+import { type PeerId, safetyPeriodOf } from '@quorate/kernel'
 import type { Observer } from '../../observe/observer.ts'
 import type { ProcessRun } from '../../process-run.ts'
 import type { Simulation } from '../../simulation.ts'
 import type { Oracle } from '../oracle.ts'
 
-/** The number of session timeouts that a leader waits for a voter with a disk. */
-const returnTimeouts = 6
+/** The number of safety periods that a leader waits for a voter with a disk. */
+const returnPeriods = 6
 
 /** Time for a stable leader to emerge after the faults and all leadership transfers. */
 const settledMs = 8_000
@@ -49,9 +49,9 @@ export class LostDisks implements Observer {
     const { world, plan } = this.#simulation
     for (const [peer, lostAt] of this.#lostAt) {
       const calmMs = world.now - Math.max(lostAt, plan.safetyMs) - settledMs
-      if (calmMs >= plan.timing.sessionTimeoutMs) this.#checkSession(peer)
+      if (calmMs >= safetyPeriodOf(plan.timing)) this.#checkSession(peer)
       if (this.#absent.has(peer)) continue
-      if (calmMs >= returnTimeouts * plan.timing.sessionTimeoutMs) this.#checkReplaced(peer)
+      if (calmMs >= returnPeriods * safetyPeriodOf(plan.timing)) this.#checkReplaced(peer)
     }
   }
 

@@ -1,4 +1,5 @@
 /** Bugs in changing the timing while leases and sessions are running. */
+import { datacenterReplacesLan } from '../../../src/scenarios/bootstrap/datacenter.ts'
 import {
   shorterElectionTimeout,
   shorterSessionTimeout,
@@ -29,5 +30,19 @@ export const reconfigurationMutations: readonly Mutation[] = [
       },
     ],
     scenario: shorterSessionTimeout,
+  },
+  {
+    invariant: 'A1',
+    name: 'the safety period is always the session timeout',
+    edits: [
+      {
+        file: 'kernel/src/timing.ts',
+        find: 'Math.max(sessionTimeoutMs, safetyPeriodMs)',
+        replace: 'sessionTimeoutMs',
+      },
+    ],
+    scenario: datacenterReplacesLan,
+    // The old leader also goes on with its lower tokens.
+    alsoSeenBy: ['A2'],
   },
 ]
