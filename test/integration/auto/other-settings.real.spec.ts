@@ -70,6 +70,16 @@ describe("an 'auto' replica with other timing and limits", function () {
     })
   }
 
+  it("joins a cluster that was started with 'datacenter', and takes over its safety period", async () => {
+    const first = await start({ logger, timing: 'datacenter', worker: mayBeWorker })
+    assert.deepEqual(first.inspect().features, ['safety-period', 'auto'])
+    const second = await start({ logger })
+    const { sessionTimeoutMs, safetyPeriodMs } = second.inspect().settings.timing
+    assert.deepEqual([sessionTimeoutMs, safetyPeriodMs], [1_000, 5_000])
+    const named = 'safetyPeriodMs is not set here and 5000 in the cluster'
+    await until('it warns', () => warnings.some((one) => one.includes(named)))
+  })
+
   for (const worker of mayBeWorker ? [false, true] : [false]) {
     it(`keeps the values that are stored at its path, and warns (worker: ${worker})`, async () => {
       const directory = join(root, 'data')

@@ -67,6 +67,21 @@ describe('the settings of a running cluster', function () {
     assert.equal(held.isHeld, true)
   })
 
+  it("change to 'datacenter' and back, and single times keep its safety period", async () => {
+    const peer = await start({ bootstrap: { expect: 1 } })
+    const periods = () => {
+      const { sessionTimeoutMs, safetyPeriodMs } = peer.inspect().settings.timing
+      return [sessionTimeoutMs, safetyPeriodMs]
+    }
+    await peer.reconfigure({ timing: 'datacenter' })
+    assert.deepEqual(periods(), [1_000, 5_000])
+    assert.deepEqual(peer.inspect().features, ['reconfigure', 'safety-period'])
+    await peer.reconfigure({ timing: { sessionTimeoutMs: 8_000 } })
+    assert.deepEqual(periods(), [8_000, 5_000])
+    await peer.reconfigure({ timing: 'lan' })
+    assert.deepEqual(periods(), [5_000, undefined])
+  })
+
   it('survive a restart and a recovery that an observer asks for', async () => {
     const options = (i: number) => ({
       storage: { directory: join(root, `${i}`) },

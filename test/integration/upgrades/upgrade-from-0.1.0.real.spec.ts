@@ -61,6 +61,21 @@ describe('an upgrade from 0.1.0', function () {
     })
   })
 
+  it("tells 0.1.0 that a cluster which began with the timing 'datacenter' needs a newer release", async () => {
+    const cluster = uniqueCluster('period')
+    await using peer = await createPeer({ cluster, bootstrap: { expect: 1 }, timing: 'datacenter' })
+    await within('it is ready', peer.ready())
+    const old = await PeerProcess.start({ cluster }, [], release.program())
+    try {
+      await assert.rejects(within('it is refused', old.ask('ready'), 20_000), {
+        code: 'ERR_QUORATE_SETTINGS',
+        message: /needs a newer release of quorate, because safety-period is enabled/,
+      })
+    } finally {
+      await old.kill()
+    }
+  })
+
   for (const store of stores) {
     it(`${store} keeps every write and a held lock, and enables features only at the end`, async () => {
       await using cluster = await RollingUpgrade.start(release, { store, bootstrap: { expect: 3 } })

@@ -97,5 +97,32 @@ describe('an upgrade from 0.3.0', function () {
     }
   })
 
+  it("changes to the timing 'datacenter' only once 0.3.0 has left, and then keeps it out", async () => {
+    const options = { cluster: uniqueCluster('period'), voters: 1 }
+    await using peer = await createPeer({ ...options, bootstrap: { expect: 1 } })
+    await within('it is ready', peer.ready())
+    const old = await PeerProcess.start({ ...options, name: 'old' }, [], release.program())
+    let late: PeerProcess | undefined
+    try {
+      await within('0.3.0 is ready', old.ask('ready'), 30_000)
+      await assert.rejects(peer.reconfigure({ timing: 'datacenter' }), {
+        code: 'ERR_QUORATE_FEATURE_UNSUPPORTED',
+        message: /upgrade, start or replace old$/,
+        data: { feature: 'safety-period', peers: [old.id] },
+      })
+      assert.deepEqual(peer.inspect().features, [])
+      await old.ask('stop')
+      await until('it has left', () => peer.members.get(old.id)?.status === 'left')
+      await peer.reconfigure({ timing: 'datacenter' })
+      late = await PeerProcess.start(options, [], release.program())
+      await assert.rejects(within('it is refused', late.ask('ready'), 30_000), {
+        code: 'ERR_QUORATE_SETTINGS',
+        message: /feature safety-period; upgrade/,
+      })
+    } finally {
+      await Promise.all([old.kill(), late?.kill()])
+    }
+  })
+
   testRollingUpgrades(release)
 })

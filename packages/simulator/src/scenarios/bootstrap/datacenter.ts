@@ -207,20 +207,22 @@ export const earlierReleases: readonly Scenario[] = (
   },
 }))
 
-/** The steps of a transfer are measured in rounds, which are shorter than on a LAN. */
+/** The steps of a bootstrap and of a transfer are measured in rounds, which are shorter than on a LAN. */
 export const transfersOnSlowDisks: Scenario = {
-  name: 'with datacenter, a busy leader transfers its leadership on disks that take 50 ms',
+  name: 'with datacenter, a cluster bootstraps and a busy leader hands over on disks that take 50 ms',
   run: (begin) => {
     for (const seed of [1, 2, 3, 4, 5, 6]) {
       const script = begin({ seed, timing: datacenterTiming })
-      const { leader, others } = script.bootstrap()
-      for (const peer of script.peers) script.slowDisk(peer, 50)
+      for (let i = 0; i < 3; i++) script.slowDisk(script.add({ hasBootstrap: true }), 50)
+      for (const peer of script.peers) peer.start()
+      const leader = script.settle()
+      const target = script.peers.find((peer) => peer !== leader) as SimulatedPeer
       for (let i = 0; i < 20 + seed; i++) {
         script.set(leader, `/a/${i % 3}`)
         script.run(11)
       }
-      script.transfer(leader, others[0])
-      script.until('the target leads', () => script.leader() === others[0], 1_000)
+      script.transfer(leader, target)
+      script.until('the target leads', () => script.leader() === target, 1_000)
     }
   },
 }
