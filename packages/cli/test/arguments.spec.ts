@@ -1,5 +1,15 @@
 import assert from 'node:assert/strict'
-import { parseCrashEvidence } from '../src/arguments.ts'
+import { parseCrashEvidence, parseTiming } from '../src/arguments.ts'
+
+describe('the value of --timing', () => {
+  it('is a preset or single times', () => {
+    for (const preset of ['local', 'fast', 'datacenter', 'lan', 'wan']) {
+      assert.equal(parseTiming(` ${preset} `), preset)
+    }
+    assert.deepEqual(parseTiming('safetyPeriodMs=9000'), { safetyPeriodMs: 9_000 })
+    assert.throws(() => parseTiming('datacentre'), /Use datacenter, local, lan, wan/)
+  })
+})
 
 describe('the value of --crash-evidence', () => {
   it('is auto, off, or a list of trusted subnets', () => {

@@ -5,7 +5,7 @@ import { QuorumWatch } from '../../src/index.ts'
 const stickinessMs = 400
 const sessionTimeoutMs = 5_000
 
-function setUp(heard?: () => Promise<void> | undefined) {
+function setUp(heard?: () => Promise<void> | undefined, safetyPeriodMs?: number) {
   let now = 0
   const timers = new Set<{ at: number; callback: () => void }>()
   const clock: Clock = {
@@ -31,7 +31,7 @@ function setUp(heard?: () => Promise<void> | undefined) {
   }
   const reported: boolean[] = []
   const report = (isThere: boolean) => void reported.push(isThere)
-  const timing = { stickinessMs, sessionTimeoutMs }
+  const timing = { stickinessMs, sessionTimeoutMs, safetyPeriodMs }
   const watch = new QuorumWatch({ clock, timing, tell: report, heard })
   return { watch, pass, stall, told: reported, timers }
 }
@@ -132,6 +132,18 @@ describe('quorum watch', () => {
     assert.equal(watch.isVacant, false)
     watch.onLeader(undefined)
     assert.equal(watch.isVacant, true)
+  })
+
+  it('reports that there was no leader only after the safety period, if that is longer', async () => {
+    const { watch, pass } = setUp(undefined, 2 * sessionTimeoutMs)
+    const early = watch.staysVacant()
+    pass(2 * sessionTimeoutMs - 1)
+    watch.onLeader('a')
+    assert.equal(await early, false)
+    watch.onLeader(undefined)
+    const whole = watch.staysVacant()
+    pass(2 * sessionTimeoutMs)
+    assert.equal(await whole, true)
   })
 
   it('waits for delayed leader changes before it reports that there was no leader', async () => {

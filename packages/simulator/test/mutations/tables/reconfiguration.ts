@@ -1,9 +1,10 @@
 /** Bugs in changing the timing while leases and sessions are running. */
-import { datacenterReplacesLan } from '../../../src/scenarios/bootstrap/datacenter.ts'
+
 import {
   shorterElectionTimeout,
   shorterSessionTimeout,
 } from '../../../src/scenarios/election/shorter-timing.ts'
+import { datacenterReplacesLan } from '../../../src/scenarios/timing/datacenter.ts'
 import type { Mutation } from '../mutation.ts'
 
 export const reconfigurationMutations: readonly Mutation[] = [

@@ -207,6 +207,34 @@ export const earlierReleases: readonly Scenario[] = (
   },
 }))
 
+export const earlierInitialVoter: Scenario = {
+  name: 'initial voters with datacenter bootstrap only once the last of them is upgraded',
+  run: (begin) => {
+    const script = begin({ timing: datacenterTiming })
+    const reasons: string[] = []
+    script.simulation.watch({
+      onNotice: (_, notice) => void (notice.type === 'refused' && reasons.push(notice.reason)),
+    })
+    const old = script.add({ hasBootstrap: true })
+    // The closest timing that an earlier release can have.
+    old.setup = { timing: { ...datacenterTiming, safetyPeriodMs: undefined }, release: '0.3.0' }
+    old.start()
+    script.startMany(2, { hasBootstrap: true })
+    script.run(4_000)
+    const hasCluster = script.peers.some((peer) => script.of(peer).clusterId !== undefined)
+    script.check(!hasCluster, 'there is no cluster')
+    const named = 'safetyPeriodMs is 5000 here and not set'
+    script.check(
+      reasons.some((reason) => reason.includes(named)),
+      'a warning names the setting',
+    )
+    script.crash(old)
+    old.setup = { timing: datacenterTiming }
+    old.start()
+    script.settle(10_000)
+  },
+}
+
 /** The steps of a bootstrap and of a transfer are measured in rounds, which are shorter than on a LAN. */
 export const transfersOnSlowDisks: Scenario = {
   name: 'with datacenter, a cluster bootstraps and a busy leader hands over on disks that take 50 ms',
