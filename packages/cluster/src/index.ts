@@ -38,7 +38,6 @@ export type {
   ReportedVoter,
 } from './reports/report.ts'
 export {
-  featuresOfChange,
   firstEpochOf,
   type LimitsPlan,
   limitsOf,

@@ -180,7 +180,7 @@ export interface SettingsChange {
   readonly counters?: Counters | undefined
 }
 
-/** The features that a change enables. The last one needs the latest release. */
+/** The features that a change enables. */
 export function featuresOfChange({ feature, timing }: SettingsChange): Feature[] {
   return [feature, ...featuresOfTiming(timing)]
 }

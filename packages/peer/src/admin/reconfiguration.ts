@@ -1,5 +1,5 @@
 /** Changes the timing, the limits and the number of voters of a running cluster. */
-import { featuresOfChange, type SettingsChange, type SettingsView } from '@quorate/cluster'
+import type { SettingsChange, SettingsView } from '@quorate/cluster'
 import { type PeerId, QuorateError } from '@quorate/kernel'
 import { maxLimits, maxLongPathBytes } from '@quorate/replicated-state'
 import { type AbortOptions, checkOptions } from '../arguments/operation-arguments.ts'
@@ -34,8 +34,9 @@ export async function reconfigure(
   // Catch up first, because the values that are left out come from this peer's log.
   await requests.confirm(signal)
   const enact = async (change: SettingsChange) => {
-    const latest = featuresOfChange(change).at(-1) ?? change.feature
-    refuseIfLacking(latest, await admin.changeSettings(change, signal), nameOf)
+    // A peer that lacks the change's own feature lacks this later one too.
+    const feature = change.timing?.safetyPeriodMs === undefined ? change.feature : 'safety-period'
+    refuseIfLacking(feature, await admin.changeSettings(change, signal), nameOf)
   }
   if ((changeOf(options, cluster.settings).limits?.pathBytes ?? 0) > maxLimits.pathBytes) {
     await enact({ feature: 'zookeeper-2' })

@@ -117,6 +117,19 @@ describe('a test cluster', () => {
     })
   }
 
+  it("moves a paused holder's lock sooner with the timing 'datacenter'", async () => {
+    await using cluster = await createTestCluster({ timing: 'datacenter' })
+    const [leader, first, second] = await rolesOf(cluster)
+    await lock(first, 'a').acquire()
+    cluster.pause(first)
+    await cluster.advance(1_500)
+    const held = await lock(second, 'a').tryAcquire()
+    assert.equal(held?.isHeld, true)
+    await cluster.expireSession(second)
+    assert.equal(held?.isHeld, false)
+    assert.equal(leader.features.has('safety-period'), true)
+  })
+
   it('expires the session of a paused peer', async () => {
     await using cluster = await createTestCluster()
     const [leader, first] = await rolesOf(cluster)
