@@ -168,6 +168,8 @@ export class SimulatedPeer {
         cluster: this.#options.cluster,
         name: this.name,
         timing,
+        // Either preset may start the next automatic cluster, and an observer adopts it too.
+        ...(list !== undefined && plan.presets === 'mixed' && { adoptsSettings: true }),
         ...(release !== undefined && { features: releases[release] }),
         voters: plan.voters,
         algorithm: plan.algorithm,
