@@ -1,0 +1,33 @@
+/** The reports of earlier releases do not suffice for `status`, so it copies their store. */
+import assert from 'node:assert/strict'
+import { bytes, uniqueCluster } from '@quorate/test-support/peers'
+import { useRelease, versions } from '@quorate/test-support/released'
+import { start } from './run.ts'
+
+for (const version of versions) {
+  describe(`The command, with a cluster of ${version}`, function () {
+    this.timeout(120_000)
+    const release = useRelease(version)
+
+    it('shows the leader and the store', async () => {
+      const { createPeer } = await import(release.quorate())
+      const cluster = uniqueCluster('earlier')
+      const peer = await createPeer({ cluster, name: 'old', bootstrap: { expect: 1 } })
+      try {
+        await peer.ready()
+        await peer.state.set('/a', bytes('1'))
+        const env = {
+          QUORATE_CLUSTER: cluster,
+          QUORATE_SEEDS: peer.address,
+          QUORATE_TRANSPORT: 'tcp',
+        }
+        const { code, stdout, stderr } = await start(env, ['status', '--json']).done
+        assert.equal(code, 0, stderr)
+        const { leader, quorum, store } = JSON.parse(stdout)
+        assert.deepEqual([leader.name, quorum.isAvailable, store.keys], ['old', true, 1])
+      } finally {
+        await peer.stop()
+      }
+    })
+  })
+}
