@@ -20,6 +20,7 @@ import { lossDetector } from './bootstrap/loss-detector.ts'
 import { Census } from './census/census.ts'
 import { Connections } from './connections/connections.ts'
 import { keepAliveCarrier } from './connections/keep-alive-carrier.ts'
+import { ProbeSavings } from './connections/probe-savings.ts'
 import type { ClusterOptions } from './contract.ts'
 import { LocalStatus } from './lifecycle/local-status.ts'
 import { ShutdownRunner } from './lifecycle/shutdown-runner.ts'
@@ -39,6 +40,7 @@ export interface Assembly extends ClusterParts {
   readonly settings: CurrentSettings
   readonly watchFeed: WatchFeed
   readonly auto: AutoMember
+  readonly probeSavings: ProbeSavings
   /** Only with `bootstrap.expect`. */
   readonly expectBootstrap: ExpectBootstrap | undefined
   readonly components: readonly Component[]
@@ -110,6 +112,7 @@ export function assemble(ports: Ports, options: ClusterOptions): Assembly {
     bootstrap && new ExpectBootstrap(parts, census, bootstrap, ports, options, own)
   const list = isAuto ? ports.list?.kind : undefined
   const autopilot = isObserver ? undefined : new Autopilot(parts, list)
+  const probeSavings = new ProbeSavings(parts)
   // The order matters: a peer chooses its cluster before it bootstraps, publishes tags or dials.
   // The census follows every rule that names addresses to it.
   const components = [
@@ -126,6 +129,7 @@ export function assemble(ports: Ports, options: ClusterOptions): Assembly {
     new StallWatch(parts),
     statusPublisher(parts),
     connections,
+    probeSavings,
     keepAliveCarrier(parts),
     options.limitsPlan && new LimitsPlanner(parts, options.limitsPlan),
     new SettingsChanges(parts),
@@ -136,5 +140,5 @@ export function assemble(ports: Ports, options: ClusterOptions): Assembly {
     new ShutdownRunner(parts, autopilot),
   ].filter((component) => component !== undefined)
   const watchFeed = new WatchFeed(state)
-  return { ...parts, inbox, settings, watchFeed, auto, expectBootstrap, components }
+  return { ...parts, inbox, settings, watchFeed, auto, probeSavings, expectBootstrap, components }
 }

@@ -34,7 +34,7 @@ import type { ClusterEffect, ClusterInput, ClusterOptions, MachineInput } from '
 import type { LocalStatus } from './lifecycle/local-status.ts'
 import { missingVoters } from './lifecycle/missing-voters.ts'
 import { machineNames } from './machines.ts'
-import type { Component } from './routing/component.ts'
+import { type Listeners, listenersOf } from './routing/component.ts'
 import type { Inbound, InboundState } from './routing/inbox.ts'
 import { routeElection } from './routing/route-election.ts'
 import { routeInput, routeMessage } from './routing/route-input.ts'
@@ -53,7 +53,7 @@ export class Cluster implements Machine<ClusterInput, ClusterEffect> {
   readonly watches: WatchHub
   readonly #parts: Assembly
   readonly #context: StepContext
-  readonly #components: readonly Component[]
+  readonly #listeners: Listeners
 
   constructor(ports: Ports, options: ClusterOptions) {
     const parts = assemble(ports, options)
@@ -66,7 +66,7 @@ export class Cluster implements Machine<ClusterInput, ClusterEffect> {
     this.watches = parts.watchFeed.hub
     this.#parts = parts
     this.#context = parts.context
-    this.#components = parts.components
+    this.#listeners = listenersOf(parts.components)
   }
 
   /** The settings that this peer runs with: the cluster's, or its own until it has a log. */
@@ -124,7 +124,7 @@ export class Cluster implements Machine<ClusterInput, ClusterEffect> {
   }
 
   step(input: ClusterInput, now: Instant): readonly ClusterEffect[] {
-    for (const component of this.#components) component.begin?.(now)
+    for (const component of this.#listeners.begin) component.begin(now)
     this.#drain(now)
     this.#onInput(input, now)
     this.#drain(now)
@@ -136,14 +136,15 @@ export class Cluster implements Machine<ClusterInput, ClusterEffect> {
   deadline(): Instant | undefined {
     let first = this.#parts.settings.deadline
     for (const name of machineNames) first = earliest(first, this.#parts[name]?.deadline())
-    for (const component of this.#components) first = earliest(first, component.deadline?.())
+    for (const component of this.#listeners.deadline) first = earliest(first, component.deadline())
     return first
   }
 
   #onInput(input: ClusterInput, now: Instant): void {
-    const { inbox } = this.#parts
+    const { inbox, probeSavings } = this.#parts
     switch (input.type) {
       case 'frame':
+        probeSavings.onFrame(input.from, now)
         return this.#onMessages(input.from, inbox.read(input, this.clusterId), now)
       case 'gossip':
         return this.#onMessages(input.from, inbox.readGossip(input, this.clusterId), now)
@@ -158,7 +159,7 @@ export class Cluster implements Machine<ClusterInput, ClusterEffect> {
         break
       default:
     }
-    for (const component of this.#components) component.onInput?.(input, now)
+    for (const component of this.#listeners.onInput) component.onInput(input, now)
     routeInput(this.#context, input)
   }
 
@@ -166,9 +167,9 @@ export class Cluster implements Machine<ClusterInput, ClusterEffect> {
     const { configuration } = this.state
     const isUndecided = this.#parts.settings.deadline !== undefined
     if (isUndecided && configuration !== undefined) this.#onConfiguration(configuration, now)
-    for (const component of this.#components) {
+    for (const component of this.#listeners.work) {
       this.#drain(now)
-      component.work?.(now)
+      component.work(now)
     }
     this.#drain(now)
   }
@@ -185,7 +186,7 @@ export class Cluster implements Machine<ClusterInput, ClusterEffect> {
         const frame = connections.onRelayed(from, inbound.message, now)
         if (frame) this.#onMessages(frame.from, inbox.readRelayed(frame, this.clusterId), now)
       } else {
-        for (const component of this.#components) component.onMessage?.(from, inbound, now)
+        for (const component of this.#listeners.onMessage) component.onMessage(from, inbound, now)
         routeMessage(this.#context, from, inbound)
       }
       this.#drain(now)
@@ -219,7 +220,7 @@ export class Cluster implements Machine<ClusterInput, ClusterEffect> {
       else if (!this.#context.takeStatusChange()) return
       else {
         const members = this.membership.members()
-        for (const component of this.#components) component.onStatus?.(members, now)
+        for (const component of this.#listeners.onStatus) component.onStatus(members, now)
       }
     }
   }
@@ -232,7 +233,7 @@ export class Cluster implements Machine<ClusterInput, ClusterEffect> {
         return this.#parts.expectBootstrap?.step(next.input, now)
       case 'election': {
         const effects = this.election.step(next.input, now)
-        for (const component of this.#components) component.onElection?.(effects, now)
+        for (const component of this.#listeners.onElection) component.onElection(effects, now)
         const { auto, connections } = this.#parts
         const rest = connections.divert(effects, now)
         return routeElection(this.#context, rest, this.election.durableTerm, auto.withholds)
@@ -247,11 +248,9 @@ export class Cluster implements Machine<ClusterInput, ClusterEffect> {
   #onMembership(effects: readonly MembershipEffect[], now: Instant): void {
     for (const effect of effects) {
       routeMembership(this.#parts, effect, now)
-      for (const component of this.#components) {
-        component.onMembership?.(effect, now)
-        if (effect.type !== 'member' || effect.member.id === this.id) continue
-        component.onMember?.(effect.member, now)
-      }
+      for (const component of this.#listeners.onMembership) component.onMembership(effect, now)
+      if (effect.type !== 'member' || effect.member.id === this.id) continue
+      for (const component of this.#listeners.onMember) component.onMember(effect.member, now)
     }
   }
 
@@ -260,7 +259,7 @@ export class Cluster implements Machine<ClusterInput, ClusterEffect> {
     for (const effect of effects) {
       if (effect.type === 'configuration') this.#onConfiguration(effect.configuration, now)
       else routeState(this.#context, effect, this.election.durableTerm)
-      for (const component of this.#components) component.onState?.(effect, now)
+      for (const component of this.#listeners.onState) component.onState(effect, now)
     }
   }
 
@@ -272,7 +271,8 @@ export class Cluster implements Machine<ClusterInput, ClusterEffect> {
     if (verdict.type !== 'accepted') return
     // A voter must know its own log position and the priorities before it campaigns.
     context.to('election', { type: 'position', last: this.state.log.last })
-    for (const component of this.#components) component.onConfiguration?.(configuration, now)
+    for (const component of this.#listeners.onConfiguration)
+      component.onConfiguration(configuration, now)
     context.to('election', { type: 'voters', voters: configuration.voters })
     if (auto.wantsSession) context.to('state', { type: 'open-session' })
     context.push({ type: 'configuration', configuration })

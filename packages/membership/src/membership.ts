@@ -43,6 +43,10 @@ export type MembershipInput =
   | { readonly type: 'stream'; readonly from: PeerId; readonly bytes: Uint8Array }
   /** A link to that member was opened or closed. */
   | { readonly type: 'link'; readonly peer: PeerId; readonly isOpen: boolean }
+  /** Another protocol shows that the member is alive. Ignored unless `skippableProbe` names it. */
+  | { readonly type: 'vouched'; readonly peer: PeerId }
+  /** The member does not answer another protocol, so it is probed out of turn. */
+  | { readonly type: 'silent'; readonly peer: PeerId }
   /** The address of a seed, or one found by LAN discovery. */
   | { readonly type: 'discovered'; readonly address: Address }
   /** Sets this peer's tags, which the composing layer uses. At most 128 bytes. */
@@ -201,6 +205,14 @@ export class Membership implements Machine<MembershipInput, MembershipEffect> {
     return this.#detector.missedDatagramProbes(id)
   }
 
+  /**
+   * The member whose probe is due soon and would only show that it is alive; undefined if there is
+   * none. It is cheap, so that the host can ask for every message, and pass `vouched` for only a few.
+   */
+  skippableProbe(now: Instant): PeerId | undefined {
+    return this.#detector.skippableProbe(now)
+  }
+
   /** Whether a discovered address has not yet had time to answer. */
   isAsking(now: Instant): boolean {
     return this.#joinManager.isAsking(now)
@@ -228,6 +240,12 @@ export class Membership implements Machine<MembershipInput, MembershipEffect> {
       case 'link':
         if (input.isOpen) this.#links.add(input.peer)
         else this.#links.delete(input.peer)
+        break
+      case 'vouched':
+        this.#detector.onVouched(input.peer, now)
+        break
+      case 'silent':
+        this.#detector.onSilent(input.peer, now)
         break
       case 'discovered':
         this.#onDiscovered(input.address, now)

@@ -33,6 +33,13 @@ export interface Pace {
   readonly probeIntervalMs: number
   readonly probeTimeoutMs: number
   /**
+   * Other evidence that a member is alive replaces its probe if that is due within this time: a
+   * third of an interval, which is longer than the pause between two heartbeats in every preset.
+   */
+  readonly skipWindowMs: number
+  /** No probe is skipped if the member's last direct ack is older than this: 10 intervals. */
+  readonly pathProofMs: number
+  /**
    * How many members relay an indirect probe (SWIM's k). More relays tolerate more loss but cost
    * more datagrams after each unanswered probe. @default 3
    */
@@ -122,6 +129,8 @@ export function resolvePace(options: MembershipOptions): Pace {
   return {
     probeIntervalMs,
     probeTimeoutMs,
+    skipWindowMs: probeIntervalMs / 3,
+    pathProofMs: 10 * probeIntervalMs,
     indirectProbes: 3,
     suspicionFloorMs: Math.min(10 * probeIntervalMs, 2_000),
     suspicionMultiplier: 3.5,

@@ -78,11 +78,12 @@ export class Starter implements Component {
 
   /** Whether this replica has no working cluster, and is free to start one. */
   #isSeeking(): boolean {
-    const { isCandidate, promises, cluster, isPinned, search } = this.#member
     const since = this.#leaderlessSince
+    if (since === undefined) return false
+    const { isCandidate, promises, cluster, isPinned, search } = this.#member
     // A delisted replica is invisible to the others, and one that has promised is counted as idle.
     // A claim by either could succeed beside another replica's.
-    if (since === undefined || !isCandidate || this.#now < promises.until || isPinned) return false
+    if (!isCandidate || this.#now < promises.until || isPinned) return false
     if (cluster === undefined || search !== undefined) return true
     const at = since + leaderlessTimeouts * this.#replica.parts.timing.stickinessMs
     this.#wakeAt(at)

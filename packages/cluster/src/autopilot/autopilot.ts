@@ -47,8 +47,11 @@ export class Autopilot implements Component {
     })
   }
 
+  /** A review that is due waits for the step of the next heartbeat, which saves a wake-up. */
   deadline(): Instant | undefined {
-    return earliest(this.#planner.deadline, this.#transferPolicy.deadline())
+    const reviewAt = this.#planner.deadline
+    const latestAt = reviewAt === undefined ? undefined : reviewAt + this.#parts.timing.beatMs
+    return earliest(latestAt, this.#transferPolicy.deadline())
   }
 
   onInput(input: ClusterInput, now: Instant): void {

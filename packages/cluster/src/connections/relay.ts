@@ -150,14 +150,14 @@ export class Relay {
   }
 
   /**
-   * When to check next. No check is needed while all wanted peers have a link and this peer is not
-   * the leader.
+   * When to check next. While all wanted peers have a link, only the leader checks, for silent
+   * links. It leaves that to the tick of a heartbeat if it can, which saves a wake-up.
    */
   deadline(isLeading: boolean): Instant | undefined {
-    const { links, isAlive } = this.#options
-    if (isLeading || this.#routes.size > 0) return this.#lookAt
+    const { links, isAlive, timing } = this.#options
+    if (this.#routes.size > 0) return this.#lookAt
     for (const peer of links.wanted) if (!links.isOpen(peer) && isAlive(peer)) return this.#lookAt
-    return undefined
+    return isLeading ? this.#lookAt + timing.beatMs : undefined
   }
 
   #look(peer: PeerId, now: Instant): void {

@@ -32,3 +32,30 @@ export interface Component {
   /** When the component needs a step; undefined while nothing is pending. */
   deadline?(): Instant | undefined
 }
+
+/** For each method, the components that have it, in their order. */
+export type Listeners = {
+  readonly [Method in keyof Component]-?: readonly Required<Pick<Component, Method>>[]
+}
+
+/**
+ * Sorts the components by their methods. Most have only a few, and a step that asked every
+ * component for every method would spend much of its time on that.
+ */
+export function listenersOf(components: readonly Component[]): Listeners {
+  const having = <Method extends keyof Component>(method: Method) =>
+    components.filter((one) => one[method] !== undefined) as Required<Pick<Component, Method>>[]
+  return {
+    begin: having('begin'),
+    onInput: having('onInput'),
+    onMessage: having('onMessage'),
+    onMember: having('onMember'),
+    onMembership: having('onMembership'),
+    onElection: having('onElection'),
+    onState: having('onState'),
+    onConfiguration: having('onConfiguration'),
+    onStatus: having('onStatus'),
+    work: having('work'),
+    deadline: having('deadline'),
+  }
+}

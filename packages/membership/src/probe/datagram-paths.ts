@@ -1,12 +1,21 @@
 /**
- * Counts the probes that a member answered only through a relay or over a link, which shows an
- * operator where datagrams are blocked. The protocol does not depend on the counts.
+ * Tracks whether each member answers probes by datagram, or only through a relay or over a link.
+ * That shows an operator where datagrams are blocked, and the detector which probes it may skip.
  */
-import type { PeerId } from '@quorate/kernel'
+import type { Instant, PeerId } from '@quorate/kernel'
+
+interface Path {
+  /** The probes since the last direct ack. */
+  readonly missed: number
+  /** When the latest ack came, if it was direct. */
+  readonly provenAt: Instant
+}
+
+const never = Number.NEGATIVE_INFINITY
 
 export class DatagramPaths {
   readonly #isKnown: (id: PeerId) => boolean
-  readonly #missed = new Map<PeerId, number>()
+  readonly #paths = new Map<PeerId, Path>()
   /** Above this size, the entries of unknown peers are pruned. */
   #maxSize = 16
 
@@ -17,13 +26,19 @@ export class DatagramPaths {
 
   /** The probes since the member's last direct ack; undefined if it has answered none. */
   missedBy(id: PeerId): number | undefined {
-    return this.#missed.get(id)
+    return this.#paths.get(id)?.missed
   }
 
-  onAck(id: PeerId, isDirect: boolean): void {
-    this.#missed.set(id, isDirect ? 0 : (this.#missed.get(id) ?? 0) + 1)
-    if (this.#missed.size <= this.#maxSize) return
-    for (const each of this.#missed.keys()) if (!this.#isKnown(each)) this.#missed.delete(each)
-    this.#maxSize = 16 + 2 * this.#missed.size
+  /** When the member's latest ack came; −Infinity if there is none, or it was not direct. */
+  provenAt(id: PeerId): Instant {
+    return this.#paths.get(id)?.provenAt ?? never
+  }
+
+  onAck(id: PeerId, isDirect: boolean, now: Instant): void {
+    const missed = isDirect ? 0 : (this.missedBy(id) ?? 0) + 1
+    this.#paths.set(id, { missed, provenAt: isDirect ? now : never })
+    if (this.#paths.size <= this.#maxSize) return
+    for (const each of this.#paths.keys()) if (!this.#isKnown(each)) this.#paths.delete(each)
+    this.#maxSize = 16 + 2 * this.#paths.size
   }
 }

@@ -2,8 +2,9 @@
  * The failure detector. It schedules direct and indirect probes and raises suspicions (SWIM §3.1),
  * at a pace that depends on this peer's health (Lifeguard §IV-A).
  *
- * A silent member is suspected within two probe rounds (M1). Time during which this peer was
- * stalled does not count against other members (M2).
+ * A silent member is suspected within two probe rounds (M1), which start `pathProofMs` later at
+ * most if the host goes on vouching for it. Time during which this peer was stalled does not count
+ * against other members (M2).
  */
 import { earliest, type Instant, type PeerId, type Random } from '@quorate/kernel'
 import type { PacketSender, Recipient } from '../gossip/packet-sender.ts'
@@ -94,7 +95,36 @@ export class Detector {
     this.#probeDead(now)
   }
 
-  /** Probes a member out of turn, because others suspect it. */
+  /**
+   * The member whose probe may be skipped now. Only the member whose turn it is qualifies, because
+   * skipping others first would postpone a silent one. A probe also carries gossip, improves local
+   * health, measures the round trip and tests the datagram path, so none of these may be needed.
+   */
+  skippableProbe(now: Instant): PeerId | undefined {
+    const { pace, view } = this.#options
+    if (this.#nextProbeAt - now > pace.skipWindowMs) return undefined
+    if (view.gossip.size > 0 || this.#health.multiplier > 1) return undefined
+    const id = view.table.nextInRound()
+    if (id === undefined || this.#member(id)?.status !== 'alive') return undefined
+    const isPathKnown = now - this.#paths.provenAt(id) < pace.pathProofMs
+    return isPathKnown && this.#roundTrips.isSettled(id) ? id : undefined
+  }
+
+  /** Counts another protocol's evidence as the answer to the next probe, if that may be skipped. */
+  onVouched(id: PeerId, now: Instant): void {
+    if (this.skippableProbe(now) !== id) return
+    const { pace, view } = this.#options
+    view.table.takeFromRound(id)
+    this.#nextProbeAt = nextTickAt(this.#nextProbeAt, pace.probeIntervalMs, now)
+  }
+
+  /** A suspect needs no extra probe, and one of a dead member would use up its host's refusals. */
+  onSilent(id: PeerId, now: Instant): void {
+    const member = this.#member(id)
+    if (id !== this.#self && member?.status === 'alive') this.doubt(member, now)
+  }
+
+  /** Probes a member out of turn, for example because others suspect it. */
   doubt(member: Member, now: Instant): void {
     if (!this.#prober.isProbing(member.id)) this.#probe(member, now)
   }
@@ -141,7 +171,7 @@ export class Detector {
     const isOwn = this.#prober.answer(sequence, target)
     // A direct ack proves the path even if an ack by another route has ended the probe.
     const isDirect = from.id === target && from.isByStream !== true
-    if (isOwn || isDirect) this.#paths.onAck(target, isDirect)
+    if (isOwn || isDirect) this.#paths.onAck(target, isDirect, now)
     if (isOwn) {
       this.#health.improve()
       if (roundTripMs !== undefined) this.#roundTrips.measured(target, roundTripMs)

@@ -95,6 +95,12 @@ export class MemberTable {
     return id === undefined ? undefined : this.#entries.get(id)
   }
 
+  /** The member that `nextToProbe` will return, unless the members change first. */
+  nextInRound(): PeerId | undefined {
+    this.#startRound()
+    return this.#order[this.#next]
+  }
+
   /** Marks a member as probed in this round. Returns false if it was not still pending. */
   takeFromRound(id: PeerId): boolean {
     this.#startRound()
