@@ -85,15 +85,14 @@ async function handOver(
   }: { readonly holder: Program; readonly next: Program; readonly name: string },
   fail: () => Promise<number>,
 ): Promise<number> {
-  if (Number((await holder.ask(`hold ${name}`)).at) === 0) {
-    throw new Error('the holder did not acquire the lock')
+  const acquire = async (client: Program, role: string) => {
+    const { at, error = 'it gave no reason' } = await client.ask(`hold ${name}`, 'at')
+    if (at === 0) throw new Error(`the ${role} did not acquire the lock: ${error}`)
+    return Number(at)
   }
+  await acquire(holder, 'holder')
   // The pause lets the waiter queue, and an earlier load drain.
-  const [{ at }, since] = await Promise.all([
-    next.ask(`hold ${name}`, 'at'),
-    delay(settleMs).then(fail),
-  ])
-  if (Number(at) === 0) throw new Error('the waiter did not acquire the lock')
-  if (Number(at) < since) throw new Error('the waiter acquired the lock before the holder failed')
-  return Number(at) - since
+  const [at, since] = await Promise.all([acquire(next, 'waiter'), delay(settleMs).then(fail)])
+  if (at < since) throw new Error('the waiter acquired the lock before the holder failed')
+  return at - since
 }

@@ -208,8 +208,12 @@ function answerSince(): void {
 
 /** Acquires the lock, waiting for any other holder to go. */
 async function hold(name: string): Promise<void> {
-  const { isHeld } = await lock(peer, name).acquire()
-  answer({ at: isHeld ? monotonicMs() : 0 })
+  try {
+    const { isHeld } = await lock(peer, name).acquire()
+    answer({ at: isHeld ? monotonicMs() : 0 })
+  } catch (error) {
+    answer({ at: 0, error: String(error) })
+  }
 }
 
 function leader(): void {
