@@ -3,18 +3,18 @@ import { setTimeout as delay } from 'node:timers/promises'
 import { load, settleMs, type Trial } from '../rows.ts'
 import type { Program } from '../systems/program.ts'
 import type { Fault } from '../systems/system.ts'
+import type { Setup } from './cases.ts'
 import { attempt, inNewClusters, ownSampleCount, type Sampler } from './series.ts'
 
 export interface HolderFailure {
   readonly fault: Fault
   /** Whether Quorate's holder is the leader. The holders of the other systems are clients. */
   readonly isLeader: boolean
-  /** Whether Quorate has crash evidence, and so waits for no timeout. */
-  readonly hasEvidence: boolean
+  readonly setup: Setup
 }
 
-/** A multiple of the intervals at which Quorate renews a session. */
-const peerCycleMs = 1_500
+/** A multiple of the intervals at which Quorate renews a session. Evidence waits for no timeout. */
+const peerCycleMs: Record<Setup, number> = { evidence: 0, datacenter: 300, lan: 500 }
 /** A multiple of the intervals at which ZooKeeper and etcd renew sessions and look for expired ones. */
 const clientCycleMs = 4_000
 const clustersAtOnce = 5
@@ -25,20 +25,21 @@ export function nextHolders(sampler: Sampler, failure: HolderFailure): Promise<n
 }
 
 /**
- * The holder is a voter, so each sample needs its own cluster. Clusters that wait for a timeout are
- * nearly idle, and run together. A hand-over by crash evidence is all work, so it runs alone and warm.
+ * The holder is a voter, so each sample needs its own cluster. With `lan`, the clusters mostly wait,
+ * and run together. In the other setups, neighbours would add a noticeable part of the time.
  */
-function ofPeers(sampler: Sampler, { fault, isLeader, hasEvidence }: HolderFailure) {
-  const count = ownSampleCount(sampler.repetitions)
-  const atOnce = hasEvidence ? 1 : clustersAtOnce
+function ofPeers(sampler: Sampler, { fault, isLeader, setup }: HolderFailure) {
+  const { repetitions } = sampler
+  const count = setup === 'evidence' ? repetitions : ownSampleCount(repetitions)
+  const atOnce = setup === 'lan' ? clustersAtOnce : 1
   return inNewClusters(sampler, { count, atOnce }, async (trial) => {
     const { cluster } = trial
-    if (hasEvidence) await warmUpLocks(trial)
+    if (setup === 'evidence') await warmUpLocks(trial)
     const leader = await cluster.leader()
     const [next, follower] = cluster.clients.toSpliced(leader, 1) as [Program, Program]
     const holder = isLeader ? (cluster.clients[leader] as Program) : follower
     return await handOver({ holder, next, name: 'held' }, async () => {
-      if (!hasEvidence) await delay(Math.random() * peerCycleMs)
+      await delay(Math.random() * peerCycleMs[setup])
       await cluster.requireLeader(leader)
       return holder.signal(fault)
     })

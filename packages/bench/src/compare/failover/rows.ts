@@ -28,7 +28,7 @@ function seriesOf(failure: Failure, setup: Setup, timing: Timing): Series {
     sample: (sampler) =>
       holder === undefined
         ? nextWrites(sampler, fault)
-        : nextHolders(sampler, { fault, isLeader: holder === 'leader', hasEvidence }),
+        : nextHolders(sampler, { fault, isLeader: holder === 'leader', setup }),
   }
 }
 
