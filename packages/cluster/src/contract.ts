@@ -121,6 +121,8 @@ export type ClusterNotice =
   | { readonly type: 'refused'; readonly reason: string }
   /** A peer has lost log entries, or stores no new ones. The text says which, and what to do. */
   | { readonly type: 'replication-warning'; readonly text: string }
+  /** The event loop stalled for at least `ms`. `role` is what this peer was when the stall began. */
+  | { readonly type: 'stall'; readonly ms: number; readonly role: 'leader' | 'voter' | 'learner' }
   /** Storage ran out of free space, with this error; undefined when it has space again. */
   | { readonly type: 'storage'; readonly lack: Error | undefined }
   | Extract<NetworkInput, { type: 'not-admitted' }>

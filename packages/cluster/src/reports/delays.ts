@@ -1,4 +1,4 @@
-/** Records how long this peer's disk writes took, and when its event loop stalled. */
+/** Records how long this peer's disk writes took, and when its event loop stalled. Announces each stall. */
 import { earliest, type Instant } from '@quorate/kernel'
 import type { ClusterInput } from '../contract.ts'
 import type { Component } from '../routing/component.ts'
@@ -19,8 +19,10 @@ interface Stall {
   readonly endedAt: Instant
 }
 
+type Parts = Pick<ClusterParts, 'id' | 'membership' | 'election' | 'state' | 'context'>
+
 export class Delays implements Component {
-  readonly #parts: Pick<ClusterParts, 'membership' | 'election'>
+  readonly #parts: Parts
   readonly #syncsMs: number[] = []
   #syncedAt: Instant = Number.NEGATIVE_INFINITY
   #stalls: Stall[] = []
@@ -28,7 +30,7 @@ export class Delays implements Component {
   /** A stall that began before this instant is not reported. */
   #startsUntil: Instant | undefined
 
-  constructor(parts: Pick<ClusterParts, 'membership' | 'election'>) {
+  constructor(parts: Parts) {
     this.#parts = parts
   }
 
@@ -50,10 +52,14 @@ export class Delays implements Component {
     this.#steppedAt = now
     this.#startsUntil ??= now + startMs
     if (now - previous < minStallMs) return
-    const { membership, election } = this.#parts
-    const dueAt = earliest(membership.deadline(), election.deadline()) ?? now
+    const { id, membership, election, state, context } = this.#parts
+    const dueAt =
+      earliest(earliest(membership.deadline(), election.deadline()), state.deadline()) ?? now
     const ms = now - Math.max(dueAt, previous)
-    if (ms >= minStallMs) this.#stalls = [...this.#recentStalls(now), { ms, endedAt: now }]
+    if (ms < minStallMs) return
+    this.#stalls = [...this.#recentStalls(now), { ms, endedAt: now }]
+    const asFollower = state.configuration?.voters.includes(id) ? 'voter' : 'learner'
+    context.push({ type: 'stall', ms, role: election.role === 'leader' ? 'leader' : asFollower })
   }
 
   onElection(_: unknown, now: Instant): void {

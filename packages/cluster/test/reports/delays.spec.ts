@@ -10,6 +10,8 @@ class Bench {
   #dueAt = 50
   readonly delays = new Delays({
     election: this.#election,
+    state: { deadline: () => undefined },
+    context: { push: () => {} },
     membership: { deadline: () => this.#dueAt },
   } as unknown as ClusterParts)
 

@@ -10,6 +10,7 @@ import { copyOfMember } from '../model/copies.ts'
 import type { Leader, PeerEmitter } from '../model/events.ts'
 import { inabilityOf, type Quorum } from '../model/quorum.ts'
 import { guardedLogger, type Logger, storageWarning } from '../reporting/logger.ts'
+import type { StallWarningFields } from '../status/stall-warning.ts'
 import type { StoreWarningFields } from '../status/store-warning.ts'
 import type { PeerSettings } from './settings.ts'
 
@@ -41,6 +42,11 @@ export class Announcer {
   }
 
   storeUsage(fields: StoreWarningFields, text: string): void {
+    this.#log('warn', { ...fields }, text)
+    this.#warnProcess(text)
+  }
+
+  stall(fields: StallWarningFields, text: string): void {
     this.#log('warn', { ...fields }, text)
     this.#warnProcess(text)
   }

@@ -27,6 +27,7 @@ import { notReadyReason } from '../status/not-ready-reason.ts'
 import { NotReadyWarning } from '../status/not-ready-warning.ts'
 import { PeerStatus } from '../status/peer-status.ts'
 import { Readiness } from '../status/readiness.ts'
+import { StallWarning } from '../status/stall-warning.ts'
 import { StoreWarning } from '../status/store-warning.ts'
 import { Announcer, type NamedEmitter } from './announcer.ts'
 import type { PeerComponents } from './components.ts'
@@ -77,6 +78,12 @@ export function assemble(
         crashMargin: () => crashMarginOf(cluster),
         watchStalls: () => watchStalls({ clock, timing, hasEnded: () => status.hasEnded }),
       },
+    }),
+    stallWarning: new StallWarning({
+      clock,
+      timing: () => cluster.settings.timing,
+      isInWorker: settings.worker === true,
+      warn: (fields, text) => announcer.stall(fields, text),
     }),
     // An observer, such as the command's peer, has its own way to show the store.
     storeWarning: administration.isObserver

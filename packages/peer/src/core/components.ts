@@ -17,6 +17,7 @@ import type { Members } from '../status/members.ts'
 import type { NotReadyWarning } from '../status/not-ready-warning.ts'
 import type { PeerStatus } from '../status/peer-status.ts'
 import type { Readiness } from '../status/readiness.ts'
+import type { StallWarning } from '../status/stall-warning.ts'
 import type { StoreWarning } from '../status/store-warning.ts'
 import type { Announcer } from './announcer.ts'
 
@@ -29,6 +30,7 @@ export interface PeerComponents {
   readonly quorumWatch: QuorumWatch
   readonly readiness: Readiness
   readonly notReadyWarning: NotReadyWarning
+  readonly stallWarning: StallWarning
   readonly storeWarning: StoreWarning | undefined
   readonly members: Members
   readonly session: Session

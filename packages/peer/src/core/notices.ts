@@ -50,6 +50,11 @@ export function onNotice(peer: PeerComponents, notice: HostNotice): void {
       return announcer.refused(notice.reason)
     case 'replication-warning':
       return announcer.warn(notice.text)
+    case 'stall':
+      // A peer that is starting or stopping holds nothing, and its own start-up blocks the loop.
+      if (peer.readiness.hasJoined && status.stopping === undefined)
+        peer.stallWarning.onStall(notice)
+      return
     case 'not-admitted':
       return onNotAdmitted(peer, notice)
     case 'storage':

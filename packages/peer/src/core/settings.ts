@@ -7,6 +7,8 @@ export type PeerSettings = Pick<ResolvedOptions, 'cluster' | 'timing' | 'voter'>
   readonly logger?: Logger | undefined
   readonly bootstrap?: ResolvedOptions['bootstrap']
   readonly voter?: boolean | undefined
+  /** Whether the host runs in a worker thread. @default false */
+  readonly worker?: boolean | undefined
   /** The time of `peer.jobs`. @default realTime */
   readonly time?: RealTime | undefined
   /** The value of `peer.jobs.isShared`. @default false */
