@@ -31,7 +31,12 @@ export async function buildImage(): Promise<void> {
   const imports = ['quorate', 'quorate/metrics', 'quorate/recipes'].map(
     (name) => `--import=${name}`,
   )
-  await promisify(execFile)(process.execPath, [...imports, '--eval', '0'], {
+  const withWorker = `const { createPeer } = await import('quorate')
+    const discovery = { lan: false }
+    const peer = await createPeer({ cluster: 'image', bootstrap: { expect: 1 }, discovery, worker: true })
+    await peer.ready()
+    await peer.stop()`
+  await promisify(execFile)(process.execPath, [...imports, '--eval', withWorker], {
     cwd: folder,
     env: image.env,
   })

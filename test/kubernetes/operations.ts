@@ -3,7 +3,7 @@ import assert from 'node:assert/strict'
 import { setTimeout as delay } from 'node:timers/promises'
 import { until } from '@quorate/test-support/until'
 import { yaml } from '../examples/service-manifests.ts'
-import type { Case } from './cases.ts'
+import { type Case, onLan } from './cases.ts'
 import type { ApiError } from './control-plane.ts'
 import type { Pod } from './pod.ts'
 import { type Manifest, manifestsIn, type Service, type Workload } from './service.ts'
@@ -21,10 +21,30 @@ export async function firstDeployment(service: Service, workload: Workload): Pro
   service.notes.push(
     `ready ${afterCreateMs} ms after the last createPeer, ${afterStartMs} ms after the last process started`,
   )
-  // The pods of a workload that was deleted just before may hold a session for another 5 s.
+  // The pods of a workload that was deleted just before may have had `lan` timing, and so a session for another 5 s.
   assert.ok(afterStartMs >= 5_000, service.notes.join())
   // Loading the modules is left out, because it depends on the machine.
   assert.ok(afterCreateMs < 9_000, service.notes.join())
+}
+
+/** The service must run. */
+export async function blockedHolder(service: Service): Promise<void> {
+  const holder = await service.holder()
+  assert.match(holder.output, /the session timeout is 1000 ms/)
+  const holds = service.holds.length
+  holder.signal('SIGUSR2')
+  await until('it blocks', () => holder.output.includes('the main thread blocks'), 30_000)
+  // The probe waits for the main thread, which is how a kubelet finds a stuck application.
+  const [live] = await Promise.all([
+    holder.request('GET', '/live'),
+    service.order(service.pods.filter((pod) => pod !== holder)),
+  ])
+  assert.ok(live)
+  await until('it runs', () => holder.output.includes('the main thread runs again'), 30_000)
+  await service.order([holder])
+  assert.equal(await service.holder(), holder)
+  assert.equal(service.holds.length, holds)
+  assert.doesNotMatch(holder.output, /the event loop stalled/)
 }
 
 async function rollingUpdate(service: Service, workload: Workload): Promise<void> {
@@ -55,7 +75,7 @@ export async function isRejected(service: Service, token: string): Promise<boole
 
 export const operations: Record<string, Case> = {
   'a Deployment keeps its state in a rolling update, and two of its pods return to one voter':
-    async (service) => {
+    onLan(async (service) => {
       await rollingUpdate(service, 'deployment')
       await service.change({ replicas: 2 })
       const pods = await service.ready(2)
@@ -64,19 +84,19 @@ export const operations: Record<string, Case> = {
       await pods.find((pod) => pod !== leader)?.remove()
       await service.order([leader])
       service.assertNoRecovery()
-    },
+    }),
 
-  'a StatefulSet keeps its state in a rolling update, and when it is scaled down to one': async (
-    service,
-  ) => {
-    await rollingUpdate(service, 'statefulset')
-    await service.change({ replicas: 1 })
-    await service.order(await service.ready(1))
-    await service.holder()
-  },
+  'a StatefulSet keeps its state in a rolling update, and when it is scaled down to one': onLan(
+    async (service) => {
+      await rollingUpdate(service, 'statefulset')
+      await service.change({ replicas: 1 })
+      await service.order(await service.ready(1))
+      await service.holder()
+    },
+  ),
 
   'scaling from three to five, one and two keeps the state, although proxies end before their pods':
-    async (service) => {
+    onLan(async (service) => {
       await service.deploy('deployment')
       await service.change({ replicas: 5 })
       const five = await service.ready(5)
@@ -104,7 +124,7 @@ export const operations: Record<string, Case> = {
       await service.order(await service.ready(2))
       await service.holder()
       service.assertNoRecovery()
-    },
+    }),
 
   'a pod reads the list with its new token after the old one has become invalid': async (
     service,

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict'
 import { cases, controlPlaneForSuite, run } from './cases.ts'
 import { faults, lostMajority } from './faults.ts'
 import { lists } from './lists.ts'
-import { firstDeployment, operations } from './operations.ts'
+import { blockedHolder, firstDeployment, operations } from './operations.ts'
 import { Service } from './service.ts'
 
 describe('examples/service on Kubernetes', function () {
@@ -11,9 +11,12 @@ describe('examples/service on Kubernetes', function () {
 
   describe('within a time limit', () => {
     cases(plane, 1, {
-      'a new StatefulSet forms a cluster after one session timeout': (service) =>
-        firstDeployment(service, 'statefulset'),
-      'a new Deployment does too, and writes within 15 s of the start of a lost majority’s replacements':
+      'a new StatefulSet forms a cluster after 5 s, and keeps a lock whose holder blocks for two session timeouts':
+        async (service) => {
+          await firstDeployment(service, 'statefulset')
+          await blockedHolder(service)
+        },
+      'a new Deployment forms one too, and writes within 15 s of the start of a lost majority’s replacements':
         async (service) => {
           await firstDeployment(service, 'deployment')
           await lostMajority(service)
@@ -35,6 +38,8 @@ describe('examples/service on Kubernetes', function () {
 
   async function outage(inMemory: Service, onVolumes: Service): Promise<void> {
     const services = [inMemory, onVolumes]
+    // Six pods must not lose a session in 45 s, whatever else the machine runs. See `onLan`.
+    for (const { env } of services) env.TIMING = 'lan'
     await Promise.all([inMemory.deploy('deployment'), onVolumes.deploy('statefulset')])
     const tokens = () => services.map(({ holds }) => holds.map(({ token }) => token))
     const before = tokens()

@@ -33,6 +33,8 @@ export class Service {
   readonly kubelet: Kubelet
   /** Measurements to print with the test's result. */
   readonly notes: string[] = []
+  /** Variables that `install` adds to the manifest's container. */
+  readonly env: Record<string, string> = {}
   #workloadPath = ''
   #lastOrder = 0
 
@@ -65,6 +67,9 @@ export class Service {
     const secret = { apiVersion: 'v1', kind: 'Secret', metadata: { name: 'orders' }, stringData }
     const [main] = manifestsIn(workload)
     assert.ok(main)
+    type Template = { spec: { containers: [{ env: object[] }] } }
+    const [{ env }] = (main.spec as { template: Template }).template.spec.containers
+    env.push(...Object.entries(this.env).map(([name, value]) => ({ name, value })))
     const spec = { ...(main.spec as object), ...(replicas !== undefined && { replicas }) }
     await this.apply(secret, ...others, { ...main, spec })
     this.#workloadPath = `${this.pathOf(main)}/${main.metadata.name}`

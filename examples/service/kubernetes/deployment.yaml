@@ -42,8 +42,8 @@ spec:
             - { name: quorate, containerPort: 7400, protocol: TCP }
             - { name: quorate-udp, containerPort: 7400, protocol: UDP }
           resources:
-            # No CPU limit: a throttled process misses heartbeats.
-            requests: { cpu: 100m, memory: 192Mi }
+            # No CPU limit: it throttles the worker thread too, which then misses heartbeats.
+            requests: { cpu: 250m, memory: 256Mi }
             limits: { memory: 512Mi }
           securityContext:
             allowPrivilegeEscalation: false
@@ -62,6 +62,8 @@ spec:
           livenessProbe:
             httpGet: { path: /live, port: http }
             timeoutSeconds: 5
+            # A stuck main thread ignores SIGTERM, and the worker keeps its locks until the kill.
+            terminationGracePeriodSeconds: 10
           lifecycle:
             # Lets requests drain before SIGTERM stops the peer. Needs Kubernetes 1.30.
             preStop:

@@ -5,7 +5,7 @@ import { healthChecks, prometheusMetrics } from 'quorate/metrics'
 import { counter } from 'quorate/recipes'
 
 const { QUORATE_SECRET, PEERS_SELECTOR, PEERS_DNS, PEERS_LAG_MS, DATA_DIRECTORY } = process.env
-const { CRASH_EVIDENCE = 'auto' } = process.env
+const { CRASH_EVIDENCE = 'auto', TIMING } = process.env
 
 export const peer = await createPeer({
   cluster: 'orders',
@@ -16,6 +16,10 @@ export const peer = await createPeer({
     ? { lan: false, kubernetes: { selector: PEERS_SELECTOR } }
     : { lan: false, dns: PEERS_DNS, lagMs: Number(PEERS_LAG_MS ?? 5_000) },
   bootstrap: 'auto',
+  // A silent replica loses its locks after about a second, or with `lan` after 5 s.
+  timing: TIMING === 'lan' ? 'lan' : 'datacenter',
+  // The peer keeps answering while this thread is busy.
+  worker: true,
   // `auto`, `off`, or the subnet of the pods. The manual's deployment guide says which to use.
   crashEvidence:
     CRASH_EVIDENCE === 'auto' || CRASH_EVIDENCE === 'off'
