@@ -91,6 +91,7 @@ export class Election implements Machine<ElectionInput, ElectionEffect> {
         this.#stickiness.release(leader)
         this.#becomeCandidate(this.term)
       },
+      awaitTarget: (target, at) => this.#campaignPhase.awaitTransferee(target, at),
     })
     this.#voter = new Voter({
       ...machines,

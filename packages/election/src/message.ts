@@ -22,7 +22,10 @@ export type StrategyMessage =
 export type TransferMessage =
   /** The leader of `term` asks the target whether it reaches a majority. */
   | { readonly type: 'prepare'; readonly term: Term }
-  /** Whether a majority answered the target. `term` repeats the request's. */
+  /**
+   * Whether a majority answered the target. `term` repeats the request's. It also acknowledges a
+   * `hand-over`; releases up to 0.3.0 neither send nor heed that.
+   */
   | { readonly type: 'prepared'; readonly term: Term; readonly isReady: boolean }
   /**
    * TimeoutNow: the leader of `term` has stepped down and ended its lease. Campaign immediately.

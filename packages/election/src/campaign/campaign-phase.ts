@@ -42,6 +42,11 @@ const maxQuickRetries = 4
 const writesPerVote = 3
 /** A longer write counts as a hung disk, which is not waited for. */
 const maxWriteMs = 5_000
+/**
+ * The share of an election timeout that the target of a transfer gets for its write. If it fails, the
+ * former leader still campaigns before the other voters time out.
+ */
+const transfereeShare = 0.75
 
 export class CampaignPhase {
   #roundMs: number
@@ -191,6 +196,17 @@ export class CampaignPhase {
   yieldTo(to: PeerId, now: Instant): void {
     const waitMs = 2 * this.#roundMs * this.#jitter() + writesPerVote * this.#writeMs
     this.#phase = { name: 'yielding', to, until: now + waitMs }
+  }
+
+  /**
+   * The target of this peer's transfer is writing its vote. This peer wrote its own last vote before
+   * it led, so that time says little about the disks now.
+   */
+  awaitTransferee(peer: PeerId, now: Instant): void {
+    const phase = this.#phase
+    if (phase.name !== 'yielding' || phase.to !== peer || phase.until === undefined) return
+    const until = Math.max(phase.until, now + transfereeShare * this.#maxBackoffMs)
+    this.#phase = { ...phase, until }
   }
 
   /** Ends a long wait for a peer that turned out to be unreachable. */

@@ -7,6 +7,8 @@
  *    binding.
  * 2. The leader stops appending until the target has the whole log.
  * 3. Only then does the leader step down, which ends its lease, and tell the target to campaign.
+ *    The target repeats `prepared` at once, because its vote requests must wait for its disk.
+ *    Without that answer, the former leader campaigns again after a few rounds.
  *
  * The first two steps each have a timeout. After a timeout the leader continues as if no transfer
  * had been requested.
@@ -57,6 +59,8 @@ export interface TransferOptions {
    * decide.
    */
   readonly beginCampaign: (leader: PeerId) => void
+  /** Gives `target` more time, if this peer has handed over to it and still waits. */
+  readonly awaitTarget: (target: PeerId, now: Instant) => void
 }
 
 type PreVote = Extract<ElectionMessage, { type: 'pre-vote' }>
@@ -83,6 +87,7 @@ export class LeadershipTransfer {
     else if (message.type === 'prepare') this.#onPrepare(from, message.term, now)
     else if (canCampaign()) {
       outbox.mark('hand-over-taken')
+      outbox.send(from, { type: 'prepared', term: message.term, isReady: true })
       beginCampaign(from)
     }
   }
@@ -113,6 +118,7 @@ export class LeadershipTransfer {
 
   #onPrepared(from: PeerId, isReady: boolean, now: Instant): void {
     const phase = this.#phase
+    if (phase.name === 'idle' && isReady) return this.#options.awaitTarget(from, now)
     if (phase.name !== 'preparing' || phase.target !== from) return
     if (!isReady) return this.#fail('unreachable')
     const { roundMs, outbox } = this.#options

@@ -116,6 +116,15 @@ describe('transfer: at the leader', () => {
     assert.deepEqual(bench.sent()[0], { to: 'a', type: 'pre-vote-request', term: 6, last })
   })
 
+  it('waits longer for a target that confirms the hand-over, but less than an election timeout', () => {
+    const handedOver = () => quiescing().input({ type: 'quiesced', target: 'b' }).forget()
+    const waitMs = (bench) => bench.election.deadline() - bench.now
+    const confirmation = { type: 'prepared', term: 5, isReady: true }
+    assert.equal(waitMs(handedOver().receive('b', confirmation)), 0.75 * stickinessMs)
+    assert.ok(waitMs(handedOver().receive('a', confirmation)) <= 3 * roundMs)
+    assert.ok(waitMs(handedOver().receive('b', { ...confirmation, term: 4 })) <= 3 * roundMs)
+  })
+
   it('votes for the target', () => {
     const bench = quiescing().input({ type: 'quiesced', target: 'b' }).forget()
     bench.receive('b', { type: 'vote-request', term: 6, last, handedOver: 5 }).persisted()
@@ -182,6 +191,11 @@ describe('transfer: at the target', () => {
     assert.deepEqual(bench.sent()[0], { to: 'a', ...request }, 'the repeated request names it too')
     bench.receive('a', { type: 'vote', term: 6, granted: true })
     assert.equal(bench.election.role, 'leader')
+  })
+
+  it('confirms a hand-over before its vote is durable', () => {
+    const bench = target().receive('c', { type: 'hand-over', term: 5 })
+    assert.deepEqual(bench.sent(), [{ to: 'c', type: 'prepared', term: 5, isReady: true }])
   })
 
   it('ignores a hand-over that is late, duplicated or not from the leader of its term', () => {

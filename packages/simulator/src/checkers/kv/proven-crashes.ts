@@ -47,7 +47,7 @@ export class ProvenCrashes implements Observer {
     const { world, plan } = this.#simulation
     if (this.#crashes.length === 0 || world.now < this.#nextCheckAt) return
     this.#nextCheckAt = world.now + checkEveryMs
-    // A new leader restarts the session timeout, so a session can outlive its holder by more than one.
+    // A change of leader can restart the session timeout, so a session can outlive its holder by more than one.
     this.#crashes = this.#crashes.filter(
       ({ at }) => world.now - at < 3 * safetyPeriodOf(plan.timing),
     )

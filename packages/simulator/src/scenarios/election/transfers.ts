@@ -2,6 +2,7 @@
  * Leadership transfers under load, and with crashes or delayed messages at the worst moment. No
  * write may fail, and no two leases may overlap.
  */
+import { datacenterTiming, lanTiming } from '@quorate/kernel'
 import type { SimulatedPeer } from '../../peer.ts'
 import type { Message } from '../messages.ts'
 import type { Scenario } from '../scenario.ts'
@@ -253,3 +254,33 @@ export const leaderLeaves: Scenario = {
     script.conclude()
   },
 }
+
+/**
+ * The old leader knows the disks' speed only from its last vote, which was written quickly. Guards
+ * `awaitTransferee` in campaign-phase.ts: it must not campaign while the target writes its vote.
+ */
+export const transfersAfterDisksSlowDown: readonly Scenario[] = (
+  [
+    ['lan', lanTiming],
+    ['datacenter', datacenterTiming],
+  ] as const
+).map(([preset, timing]) => ({
+  name: `with ${preset}, a busy leader hands over on disks that have slowed to 50 ms since its election`,
+  run: (begin) => {
+    for (let seed = 1; seed <= 6; seed++) {
+      const script = begin({ seed, timing, expect: seed % 3 === 0 ? 5 : 3 })
+      const { leader, others } = script.bootstrap()
+      const [target] = others
+      const { term } = script.of(leader).election
+      for (const peer of script.peers) script.slowDisk(peer, 50)
+      for (let i = 0; i < 20 + seed; i++) {
+        script.set(leader, `/a/${i % 3}`)
+        script.run(11)
+      }
+      script.transfer(leader, target)
+      script.failover(leader, 1_000)
+      const isFirstBallot = script.of(target).election.term === term + 1
+      script.check(script.leader() === target && isFirstBallot, `the target wins with seed ${seed}`)
+    }
+  },
+}))
