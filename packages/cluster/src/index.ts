@@ -29,7 +29,7 @@ export type {
 export { type Holding, Host } from './host.ts'
 export { QuorumWatch, type QuorumWatchOptions } from './lifecycle/quorum-watch.ts'
 /** @internal */
-export { stalledVoters } from './lifecycle/stalled-voters.ts'
+export { findsStalled, stalledVoters } from './lifecycle/stalled-voters.ts'
 export type {
   PeerReport,
   Report,
@@ -44,5 +44,4 @@ export {
   type SettingsChange,
   votersHaveDisks as areOfDisks,
 } from './settings.ts'
-/** @internal */
-export { decodeTags, encodeTags, findsStalled, type Tags } from './wire/tags.ts'
+export { decodeTags, encodeTags, type Tags } from './wire/tags.ts'

@@ -1,4 +1,6 @@
 import assert from 'node:assert/strict'
+import { readFileSync } from 'node:fs'
+import { basename, join } from 'node:path'
 import { versions } from '@quorate/test-support/released'
 import { root } from '@quorate/tools/root.js'
 import { errorCodesIn } from './error-codes.ts'
@@ -29,6 +31,18 @@ describe('released names', function () {
         assert.deepEqual(missing, [])
       })
     }
+
+    // The signatures are made from the shipped declarations, which leave out what is `@internal`.
+    it(`the package still declares the exports that ${version} added`, () => {
+      const missing = Object.entries(record.names).flatMap(([entryPoint, names]) => {
+        if (!entryPoint.startsWith('quorate')) return []
+        const file = join(root, 'docs/reference/signatures', `${basename(entryPoint)}.md`)
+        const page = readFileSync(file, 'utf8')
+        const exports = names.flatMap((name) => /^(?:type|value) (\w+)$/.exec(name)?.[1] ?? [])
+        return exports.filter((name) => !page.includes(`\n### ${name}\n`))
+      })
+      assert.deepEqual(missing, [])
+    })
 
     it(`the error codes that ${version} added still exist`, () => {
       const missing = record.errorCodes.filter((code) => !errorCodes.includes(code))

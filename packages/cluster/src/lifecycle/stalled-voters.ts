@@ -1,7 +1,12 @@
 import type { PeerId } from '@quorate/kernel'
 import type { Membership } from '@quorate/membership'
-import { decodeTags, findsStalled } from '../wire/tags.ts'
+import { decodeTags, digestOfId, type Tags } from '../wire/tags.ts'
 import { isGone } from './local-status.ts'
+
+/** Whether the peer with these tags finds that `peer` stores no new entries. */
+export function findsStalled({ stalled }: Tags, peer: PeerId): boolean {
+  return stalled?.includes(digestOfId(peer)) === true
+}
 
 /** The voters that store no new entries, as the leader or they themselves gossip; see `StallWatch`. */
 export function stalledVoters(

@@ -154,11 +154,6 @@ function read(bytes: Uint8Array): Tags {
   }
 }
 
-/** Whether the peer with these tags finds that `peer` stores no new entries. */
-export function findsStalled({ stalled }: Tags, peer: PeerId): boolean {
-  return stalled?.includes(digestOfId(peer)) === true
-}
-
 /** The upper 24 bits of the id's FNV-1a hash, which tell the voters of one cluster apart. */
 export function digestOfId(id: PeerId): number {
   let hash = 0x811c9dc5
