@@ -45,7 +45,7 @@ export type MembershipInput =
   | { readonly type: 'link'; readonly peer: PeerId; readonly isOpen: boolean }
   /** Another protocol shows that the member is alive. Ignored unless `skippableProbe` names it. */
   | { readonly type: 'vouched'; readonly peer: PeerId }
-  /** The member does not answer another protocol, so it is probed out of turn. */
+  /** The member is probed out of turn, for example because it does not answer another protocol. */
   | { readonly type: 'silent'; readonly peer: PeerId }
   /** The address of a seed, or one found by LAN discovery. */
   | { readonly type: 'discovered'; readonly address: Address }

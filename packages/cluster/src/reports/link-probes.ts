@@ -26,16 +26,19 @@ export class LinkProbes implements Component {
     return Math.max(0, (this.#unanswered.get(peer) ?? 0) - 1)
   }
 
-  /** Probes the live peers to which this peer keeps a link. */
+  /** Probes the live peers to which this peer keeps a link, over that link and by datagram. */
   probe(now: Instant): void {
     if (now - this.#probedAt < minIntervalMs) return
     this.#probedAt = now
-    const { connections, membership } = this.#parts
+    const { connections, membership, context } = this.#parts
     const before = this.#unanswered
     this.#unanswered = new Map()
     for (const peer of connections.wanted) {
       const member = membership.get(peer)
-      if (member?.status !== 'alive' || !answersReports(member)) continue
+      if (member?.status !== 'alive') continue
+      // Frames replace most pings of a linked peer, so the last test of UDP may be seconds old.
+      context.to('membership', { type: 'silent', peer })
+      if (!answersReports(member)) continue
       this.#unanswered.set(peer, (before.get(peer) ?? 0) + 1)
       connections.sendAdminDirectly(peer, { linkProbe: { isAnswer: false } }, now)
     }

@@ -1,5 +1,6 @@
 /** A cluster that has been idle for long enough to skip probes (M1). */
 import type { SimulatedPeer } from '../../peer.ts'
+import { dispatch } from '../../process-run.ts'
 import type { Scenario } from '../scenario.ts'
 import type { Script } from '../script.ts'
 
@@ -62,6 +63,28 @@ export const silentAmongMany: Scenario = {
       script.until('it has refuted that', () => status() === 'alive', probeIntervalMs)
       script.run(2_000)
     }
+    script.conclude()
+  },
+}
+
+/** Otherwise `quorate doctor` would call UDP fine for 2 s after a firewall has blocked it. */
+export const pathsOnRequest: Scenario = {
+  name: 'idle peers ping each other at once when a request for reports probes the links',
+  run: (begin) => {
+    const script = begin()
+    const { leader } = script.bootstrap()
+    script.run(settleMs)
+    const roundTrips = () =>
+      script.peers.flatMap((peer) =>
+        script.peers
+          .filter((other) => other !== peer)
+          .map(({ id }) => script.of(peer).membership.roundTripMs(id)),
+      )
+    const before = roundTrips()
+    dispatch(script.runOf(leader), { type: 'ask-reports', id: 1, timeoutMs: 90, probesLinks: true })
+    const isMeasured = () => roundTrips().every((ms, pair) => ms !== before[pair])
+    const { probeIntervalMs } = script.simulation.plan.timing
+    script.until('every peer has pinged every other', isMeasured, probeIntervalMs)
     script.conclude()
   },
 }
