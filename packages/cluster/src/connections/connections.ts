@@ -11,7 +11,7 @@ import {
   type Timing,
 } from '@quorate/kernel'
 import type { Member } from '@quorate/membership'
-import type { Configuration } from '@quorate/replicated-state'
+import type { Configuration, StateEffect } from '@quorate/replicated-state'
 import { AdminMessage } from '../admin/generated/admin.js'
 import type { ClusterInput } from '../contract.ts'
 import type { LocalStatus } from '../lifecycle/local-status.ts'
@@ -104,7 +104,7 @@ export class Connections implements Component {
       case 'verified':
         return this.#onLink(input, now)
       case 'datagram':
-        return isHeartbeatCopy(input.bytes) ? this.#copies?.onDatagram(input.bytes) : undefined
+        return isHeartbeatCopy(input.bytes) ? this.#copies?.onDatagram(input.bytes, now) : undefined
       default:
     }
   }
@@ -116,6 +116,10 @@ export class Connections implements Component {
   /** Sends what has to go by datagram, and returns the election's other effects. */
   divert(effects: readonly ElectionEffect[], now: Instant): readonly ElectionEffect[] {
     return this.#copies?.divert(effects, now) ?? effects
+  }
+
+  onState(effect: StateEffect, now: Instant): void {
+    this.#copies?.onState(effect, now)
   }
 
   onConfiguration({ voters }: Configuration): void {

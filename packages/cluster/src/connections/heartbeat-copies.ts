@@ -10,6 +10,10 @@
  *
  * Datagrams carry no log entries. The copies therefore stop after a while, so that a leader whose
  * links stay blocked or fall behind loses its lease and is replaced.
+ *
+ * A session of a second would not outlast such a stall either. So with a safety period, learners get
+ * copies too, and keep-alives and their answers are copied while heartbeats are. The holder counts
+ * from when it sent a keep-alive, so these copies may be lost, repeated or late as well (S2).
  */
 import {
   type Election,
@@ -18,13 +22,12 @@ import {
   encodeElectionMessage,
 } from '@quorate/election'
 import type { Address, Instant, PeerId, Timing } from '@quorate/kernel'
+import { encode, type StateEffect, type StateMessage } from '@quorate/replicated-state'
 import type { Inbox } from '../routing/inbox.ts'
 import type { StepContext } from '../routing/step-context.ts'
-import { encodeFrame } from '../wire/frame.ts'
+import { encodeFrame, type Part } from '../wire/frame.ts'
 import { decodeHeartbeatCopy, encodeHeartbeatCopy } from '../wire/heartbeat-copy.ts'
-
-/** For how many heartbeat intervals a silent link is bridged. A relay follows soon afterwards. */
-const copiedBeats = 20
+import { needsCopies, sessionBridgeMs } from './stalled-links.ts'
 
 export interface HeartbeatCopiesOptions {
   readonly id: PeerId
@@ -42,17 +45,20 @@ type Heartbeat = Extract<ElectionMessage, { type: 'beat' }>
 
 export class HeartbeatCopies {
   readonly #options: HeartbeatCopiesOptions
+  #voters: readonly PeerId[] = []
   /** The voters, and when the leader may next send each a copy. */
   #copyAt = new Map<PeerId, Instant>()
   /** At a follower, the round that came by datagram and is not acknowledged yet. */
   #receivedRound: number | undefined
+  /** At a follower, when the last heartbeat came by datagram. */
+  #receivedAt: Instant = Number.NEGATIVE_INFINITY
 
   constructor(options: HeartbeatCopiesOptions) {
     this.#options = options
   }
 
-  /** Only voters get copies, because learners are many and do not affect the lease. */
   onVoters(voters: readonly PeerId[]): void {
+    this.#voters = voters
     this.#copyAt = new Map(voters.map((voter) => [voter, Number.NEGATIVE_INFINITY]))
   }
 
@@ -69,58 +75,90 @@ export class HeartbeatCopies {
       if (message.type === 'beat') this.#onHeartbeatSent(to, message, now)
       else if (message.type === 'beat-ack' && message.round === this.#receivedRound) {
         this.#receivedRound = undefined
-        this.#send(to, message)
+        this.#send(to, electionPart(message))
         answer = effect
       }
     }
     return answer === undefined ? effects : effects.filter((effect) => effect !== answer)
   }
 
-  onDatagram(datagram: Uint8Array): void {
+  /** Copies a keep-alive or its answer if the link is stalled. It also goes over the link. */
+  onState(effect: StateEffect, now: Instant): void {
+    if (effect.type !== 'send' || !isRenewal(effect.message)) return
+    const { timing, election } = this.#options
+    if (sessionBridgeMs(timing) === 0) return
+    const isStalled =
+      election.leaderLease === undefined
+        ? now < this.#receivedAt + timing.leaseMs
+        : this.#needsCopies(effect.to, now)
+    if (isStalled) this.#send(effect.to, { kind: 'state', message: encode(effect.message) })
+  }
+
+  onDatagram(datagram: Uint8Array, now: Instant): void {
     const { election, localStatus, context, inbox } = this.#options
     const copy = decodeHeartbeatCopy(datagram)
     if (copy === undefined) return context.mark('datagram-dropped-malformed')
     const inbound = inbox.readCopy(copy, localStatus.clusterId)
     if (inbound.type === 'mark') return context.push(inbound)
     const { from } = copy
+    if (inbound.type === 'state') return this.#onRenewal(from, inbound.message, now)
     const { message } = inbound
     const isFromLeader = message.type === 'beat' && from === election.leader
     if (message.term !== election.term || !(isFromLeader || message.type === 'beat-ack')) {
       return context.mark('heartbeat-copy-ignored')
     }
-    if (isFromLeader) this.#receivedRound = message.round
+    if (isFromLeader) {
+      this.#receivedRound = message.round
+      this.#receivedAt = now
+    }
     context.to('election', { type: 'message', from, message, isCopy: true })
   }
 
-  /** Reads start extra rounds, so at most one round in each heartbeat interval is copied. */
-  #onHeartbeatSent(to: PeerId, heartbeat: Heartbeat, now: Instant): void {
+  /** The leader limits the time itself, so that replayed datagrams cannot keep a dead peer's session. */
+  #onRenewal(from: PeerId, message: StateMessage, now: Instant): void {
     const { timing, election, context } = this.#options
+    const { leaderLease, leader, term } = election
+    const isExpected =
+      leaderLease === undefined
+        ? message.type === 'keep-alive-ack' && from === leader
+        : message.type === 'keep-alive' &&
+          now < leaderLease.linkAcknowledgedAt(from) + sessionBridgeMs(timing)
+    if (!isExpected || message.term !== term) return context.mark('heartbeat-copy-ignored')
+    context.to('state', { type: 'message', from, message })
+  }
+
+  #needsCopies(peer: PeerId, now: Instant): boolean {
+    const { id, timing, election } = this.#options
+    const silentMs = (one: PeerId) =>
+      one === id ? 0 : (election.leaderLease?.linkSilentMs(one, now) ?? 0)
+    return needsCopies(peer, { timing, voters: this.#voters, silentMs })
+  }
+
+  /** Reads start extra rounds for voters, so at most one round in each heartbeat interval is copied. */
+  #onHeartbeatSent(to: PeerId, heartbeat: Heartbeat, now: Instant): void {
+    const { timing, context } = this.#options
     const copyAt = this.#copyAt.get(to)
-    if (copyAt === undefined || now < copyAt) return
-    const silentMs = election.leaderLease?.linkSilentMs(to, now) ?? 0
-    if (!needsCopy(silentMs, timing) || !this.#send(to, heartbeat)) return
-    this.#copyAt.set(to, now + timing.beatMs)
+    if (copyAt !== undefined && now < copyAt) return
+    if (!this.#needsCopies(to, now) || !this.#send(to, electionPart(heartbeat))) return
+    if (copyAt !== undefined) this.#copyAt.set(to, now + timing.beatMs)
     context.mark('heartbeat-copied')
   }
 
   /** The term is durable already: a leader has stored it, and an acknowledgement waits for it. */
-  #send(peer: PeerId, message: ElectionMessage): boolean {
+  #send(peer: PeerId, part: Part): boolean {
     const { id, bootCounter, localStatus, context, addressOf } = this.#options
     const to = addressOf(peer)
     if (to === undefined) return false
-    const parts = [{ kind: 'election', message: encodeElectionMessage(message) }] as const
-    const frame = encodeFrame({ clusterId: localStatus.clusterId, bootCounter, parts })
+    const frame = encodeFrame({ clusterId: localStatus.clusterId, bootCounter, parts: [part] })
     context.push({ type: 'datagram', to, bytes: encodeHeartbeatCopy({ from: id, bytes: frame }) })
     return true
   }
 }
 
-/** `silentMs` is the age of the latest heartbeat that the voter has acknowledged over a link. */
-function needsCopy(silentMs: number, timing: Timing): boolean {
-  const { beatMs, leaseMs, stickinessMs, sessionTimeoutMs } = timing
-  // On a slow network, a working link always has several heartbeats in flight.
-  const firstMs = Math.max(2 * beatMs, leaseMs / 4)
-  // Keep-alives need a link, so a blocked leader must be replaced well before sessions expire.
-  const lastMs = Math.min(copiedBeats * beatMs, sessionTimeoutMs / 2 - stickinessMs)
-  return firstMs <= silentMs && silentMs <= lastMs
+function electionPart(message: ElectionMessage): Part {
+  return { kind: 'election', message: encodeElectionMessage(message) }
+}
+
+function isRenewal({ type }: StateMessage): boolean {
+  return type === 'keep-alive' || type === 'keep-alive-ack'
 }

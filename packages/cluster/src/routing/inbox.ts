@@ -112,21 +112,25 @@ export class Inbox {
   }
 
   /**
-   * Reads the election message in a frame that came by datagram. Like a pubsub frame, it proves
+   * Reads the election or state message in a frame that came by datagram. Like a pubsub frame, it proves
    * nothing about process runs or clusters, so both must be those that a link has shown.
    */
   readCopy(
     { from, bytes }: Sent,
     clusterId: string | undefined,
-  ): Extract<Inbound, { type: 'election' | 'mark' }> {
+  ): Extract<Inbound, { type: 'election' | 'state' | 'mark' }> {
     const frame = decodeFrame(bytes)
-    if (frame?.parts[0]?.kind !== 'election') return mark('frame-unreadable')
+    const part = frame?.parts[0]
+    if (frame === undefined || (part?.kind !== 'election' && part?.kind !== 'state')) {
+      return mark('frame-unreadable')
+    }
     const isKnownRun = frame.bootCounter === this.#boots.get(from)
     if (!isKnownRun || clusterId === undefined || frame.clusterId !== clusterId) {
       return mark('heartbeat-copy-ignored')
     }
-    const inbound = readPart(frame.parts[0])
-    return inbound.type === 'election' ? inbound : mark('message-unreadable')
+    const inbound = readPart(part)
+    const isReadable = inbound.type === 'election' || inbound.type === 'state'
+    return isReadable ? inbound : mark('message-unreadable')
   }
 
   #note(peer: PeerId, bootCounter: number): void {

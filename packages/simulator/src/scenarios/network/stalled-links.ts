@@ -2,7 +2,7 @@
  * Links stall while datagrams pass, as when TCP waits to retransmit or a firewall drops only TCP.
  * Guards cluster/src/connections/heartbeat-copies.ts (E3, V1).
  */
-import { lanTiming } from '@quorate/kernel'
+import { datacenterTiming, lanTiming } from '@quorate/kernel'
 import type { SimulatedPeer } from '../../peer.ts'
 import type { Scenario } from '../scenario.ts'
 import type { Script } from '../script.ts'
@@ -64,11 +64,12 @@ export const lastingStalls: Scenario = {
   },
 }
 
-/** Keep-alives need a link, so the copies must end early enough for the next leader to get them. */
+/** Keep-alives may need a link, so the copies must end early enough for the next leader to get them. */
 export const shortSessions: Scenario = {
   name: 'short sessions survive a leader whose links stay stalled',
   run: (begin) => {
     for (const timing of [
+      datacenterTiming,
       { ...lanTiming, sessionTimeoutMs: 1_500 },
       { ...lanTiming, beatMs: 300, leaseMs: 1_000, stickinessMs: 1_200 },
     ]) {
@@ -79,6 +80,7 @@ export const shortSessions: Scenario = {
       const before = sessions()
       stall(script, leader, 'both')
       script.run(2 * timing.sessionTimeoutMs)
+      script.check(![undefined, leader].includes(script.leader()), 'another peer leads')
       script.check(sessions() === before, `the sessions of ${timing.sessionTimeoutMs} ms survive`)
       script.conclude()
     }

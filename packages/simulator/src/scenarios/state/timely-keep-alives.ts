@@ -1,8 +1,11 @@
-/** Keep-alives in a healthy cluster: what they cost, and how much of the timeout they leave. */
-import { datacenterTiming, lanTiming } from '@quorate/kernel'
+/** How keep-alives travel: with heartbeats, and by datagram while a link stalls. */
+import { datacenterTiming, lanTiming, safetyPeriodOf } from '@quorate/kernel'
 import { decode } from '@quorate/replicated-state'
+import type { SimulatedPeer } from '../../peer.ts'
 import { electionComponent, readParts, stateComponent } from '../frame-reader.ts'
 import type { Scenario } from '../scenario.ts'
+import type { Script } from '../script.ts'
+import { has } from './orphaned-keys.ts'
 
 /** Guards cluster/src/connections/keep-alive-carrier.ts. */
 export const keepAlivesShareFrames: Scenario = {
@@ -33,9 +36,12 @@ export const keepAlivesShareFrames: Scenario = {
   },
 }
 
-/** TCP delivers nothing for 600 ms when a packet and its first retransmission are lost. */
+/** Linux delivers nothing for 200 + 400 + 800 ms when a packet is lost three times. */
+const lostThriceMs = 1_400
+
+/** Guards the copies of keep-alives in cluster/src/connections/heartbeat-copies.ts. */
 export const sessionsOutlastStalledLink: Scenario = {
-  name: 'short sessions outlast a link that loses a packet twice',
+  name: 'short sessions outlast a link that loses a packet three times',
   run: (begin) => {
     const script = begin({ timing: datacenterTiming, linkBreakMs: 60_000 })
     const { leader, others } = script.bootstrap()
@@ -43,17 +49,57 @@ export const sessionsOutlastStalledLink: Scenario = {
     const sessions = () => script.peers.map((peer) => script.of(peer).state.session?.handle).join()
     const before = sessions()
     const { term } = script.of(leader).election
+    const copies = script.marks('heartbeat-copied')
+    script.run(1_000)
+    script.check(script.marks('heartbeat-copied') === copies, 'working links need no copies')
     for (const holder of [others[0], learner]) {
-      for (const isOutbound of [true, false]) {
-        const [from, to] = isOutbound ? [holder, leader] : [leader, holder]
-        const stalled = script.hold({ from, to, isDatagram: false, when: () => true })
-        script.run(620)
-        stalled.release()
-        script.run(script.world.between(500, 600))
+      for (const direction of ['outbound', 'inbound', 'both'] as const) {
+        stallLinks(script, holder, direction)
+        for (let ms = 0; ms < lostThriceMs; ms += 20) {
+          script.run(20)
+          const isFollowing = script.of(holder).election.leader === leader.id
+          script.check(isFollowing, `${holder.name} knows its leader after ${ms} ms (${direction})`)
+        }
+        script.heal()
+        script.run(500)
+        script.check(sessions() === before, `all sessions last (${holder.name}, ${direction})`)
       }
     }
-    script.check(sessions() === before, 'all sessions last')
     script.check(script.of(leader).election.term === term, 'the term is unchanged')
     script.conclude()
   },
+}
+
+/** A holder without a link can neither write nor unlock, so datagrams must not keep its locks. */
+export const blockedHolderLosesLock: Scenario = {
+  name: 'a holder whose links stay stalled loses its lock within a safety period',
+  run: (begin) => {
+    const script = begin({ timing: datacenterTiming, linkBreakMs: 60_000 })
+    const { leader, others } = script.bootstrap()
+    const [holder] = others
+    script.done(script.lock(holder, '/e/lock'))
+    const replayed = script.hold({ from: holder, isDatagram: true, when: 'keep-alive' })
+    stallLinks(script, holder, 'both')
+    script.run(500)
+    // The first copies arrive late, one at a time, as if they were replayed.
+    for (let ms = 500; ms < safetyPeriodOf(datacenterTiming); ms += 500) {
+      replayed.deliverOne()
+      script.run(500)
+    }
+    script.check(!has(script, leader, '/e/lock'), 'the lock is free')
+    replayed.drop()
+    script.conclude()
+  },
+}
+
+/** Stalls the peer's links to all others, so that no relay helps. */
+function stallLinks(
+  script: Script,
+  peer: SimulatedPeer,
+  direction: 'outbound' | 'inbound' | 'both',
+): void {
+  for (const other of script.peers.filter((one) => one !== peer)) {
+    if (direction !== 'inbound') script.stallLinks(peer, other)
+    if (direction !== 'outbound') script.stallLinks(other, peer)
+  }
 }
