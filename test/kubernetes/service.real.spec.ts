@@ -25,7 +25,7 @@ describe('examples/service on Kubernetes', function () {
   })
 
   describe('in operation and under faults', () => {
-    cases(plane, 4, { ...faults, ...operations, ...lists })
+    cases(plane, 3, { ...faults, ...operations, ...lists })
   })
 
   describe('without its API server', () => {
