@@ -48,6 +48,8 @@ export class HeartbeatCopies {
   #voters: readonly PeerId[] = []
   /** The voters, and when the leader may next send each a copy. */
   #copyAt = new Map<PeerId, Instant>()
+  /** When the leader last sent heartbeats to learners, and when it did so before that. */
+  #learnersSentAt = { latest: Number.NEGATIVE_INFINITY, previous: Number.NEGATIVE_INFINITY }
   /** At a follower, the round that came by datagram and is not acknowledged yet. */
   #receivedRound: number | undefined
   /** At a follower, when the last heartbeat came by datagram. */
@@ -138,10 +140,21 @@ export class HeartbeatCopies {
   #onHeartbeatSent(to: PeerId, heartbeat: Heartbeat, now: Instant): void {
     const { timing, context } = this.#options
     const copyAt = this.#copyAt.get(to)
-    if (copyAt !== undefined && now < copyAt) return
+    if (copyAt === undefined ? this.#hasLearnerAnswered(to, now) : now < copyAt) return
     if (!this.#needsCopies(to, now) || !this.#send(to, electionPart(heartbeat))) return
     if (copyAt !== undefined) this.#copyAt.set(to, now + timing.beatMs)
     context.mark('heartbeat-copied')
+  }
+
+  /**
+   * Notes a heartbeat to a learner, and returns whether its link has answered the one before. After a
+   * pause of the leader every link looks silent, and copies to all learners would cause the next pause.
+   */
+  #hasLearnerAnswered(learner: PeerId, now: Instant): boolean {
+    const { latest } = this.#learnersSentAt
+    if (now > latest) this.#learnersSentAt = { latest: now, previous: latest }
+    const lease = this.#options.election.leaderLease
+    return lease === undefined || lease.linkAcknowledgedAt(learner) >= this.#learnersSentAt.previous
   }
 
   /** The term is durable already: a leader has stored it, and an acknowledgement waits for it. */

@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict'
 import { type ElectionEffect, type ElectionMessage, encodeElectionMessage } from '@quorate/election'
-import { lanTiming, localTiming, wanTiming } from '@quorate/kernel'
+import { datacenterTiming, lanTiming, localTiming, wanTiming } from '@quorate/kernel'
+import { encode } from '@quorate/replicated-state'
 import { HeartbeatCopies } from '../../src/connections/heartbeat-copies.ts'
 import { Inbox } from '../../src/routing/inbox.ts'
 import { encodeFrame } from '../../src/wire/frame.ts'
@@ -28,7 +29,9 @@ function voter(id: string, timing = lanTiming) {
   const marks = []
   const closed = new Set()
   /** The send time of the latest heartbeat that the links have acknowledged. */
-  const link = { answeredAt: 0 }
+  const link = { answeredAt: 0, byPeer: {} }
+  const linkAcknowledgedAt = (peer) => link.byPeer[peer] ?? link.answeredAt
+  const linkSilentMs = (peer, now) => now - linkAcknowledgedAt(peer)
   const copies = new HeartbeatCopies({
     id,
     bootCounter: 1,
@@ -36,7 +39,7 @@ function voter(id: string, timing = lanTiming) {
     election: {
       term,
       leader: 'a',
-      leaderLease: { linkSilentMs: (_, now) => now - link.answeredAt },
+      leaderLease: id === 'a' ? { linkAcknowledgedAt, linkSilentMs } : undefined,
     },
     localStatus: { clusterId },
     inbox,
@@ -149,5 +152,91 @@ describe('copies of heartbeats', () => {
     assert.deepEqual(inputs, [])
     assert.equal(marks.length, whole.length - 1)
     assert.deepEqual(new Set(marks), new Set(['datagram-dropped-malformed', 'frame-unreadable']))
+  })
+})
+
+describe('copies with a safety period', () => {
+  const keepAlive = { type: 'keep-alive', term, session: 7, id: 1 } as const
+  const answer = { type: 'keep-alive-ack', term, session: 7, id: 1 } as const
+
+  /** The leader, whose link to voter c always answers. */
+  function leader(timing = datacenterTiming) {
+    const peer = voter('a', timing)
+    peer.link.byPeer.c = Number.POSITIVE_INFINITY
+    return peer
+  }
+
+  function isCopied({ copies, sent }, to: string, message, now: number): boolean {
+    const before = sent.length
+    copies.onState({ type: 'send', to, message }, now)
+    return sent.length > before
+  }
+
+  function isAccepted({ copies, inputs }, from: string, message, now: number): boolean {
+    const parts = [{ kind: 'state', message: encode(message) }] as const
+    const bytes = encodeFrame({ clusterId, bootCounter: 1, parts })
+    const before = inputs.length
+    copies.onDatagram(encodeHeartbeatCopy({ from, bytes }), now)
+    return inputs.length > before
+  }
+
+  it('go to a voter and a learner for the period minus the session timeout', () => {
+    assert.deepEqual(leader().copiedAt('b', every(30, 200)), every(30, 132, 60))
+    assert.deepEqual(leader().copiedAt('learner', every(90, 60)), every(90, 43, 180))
+  })
+
+  it('end early if no majority answers over links', () => {
+    const blocked = () => voter('a', datacenterTiming)
+    assert.deepEqual(blocked().copiedAt('b', every(30, 200)), every(30, 7, 60))
+    assert.deepEqual(blocked().copiedAt('learner', every(90, 60)), [180])
+  })
+
+  it('do not go to learners that have answered, however late the next heartbeat is', () => {
+    const { link, copiedAt } = leader()
+    copiedAt('one', [0])
+    for (const now of every(150, 5, 150)) {
+      for (const to of ['one', 'two']) assert.deepEqual(copiedAt(to, [now]), [])
+      link.answeredAt = now
+    }
+  })
+
+  it('include keep-alives for one lease after a heartbeat came by datagram', () => {
+    for (const [timing, expected] of [
+      [datacenterTiming, [true, false]],
+      [lanTiming, [false, false]],
+    ] as const) {
+      const holder = voter('b', timing)
+      assert.equal(isCopied(holder, 'a', keepAlive, 0), false)
+      holder.copies.onDatagram(datagram('a', beat(1)), 0)
+      const times = [timing.leaseMs - 1, timing.leaseMs]
+      assert.deepEqual(
+        times.map((now) => isCopied(holder, 'a', keepAlive, now)),
+        expected,
+      )
+    }
+  })
+
+  it('include the answers to keep-alives while the link is silent, and no other message', () => {
+    const copied = [30, 100, 4_001].map((now) => isCopied(leader(), 'b', answer, now))
+    assert.deepEqual(copied, [false, true, false])
+    assert.equal(isCopied(leader(lanTiming), 'b', answer, 100), false)
+    assert.equal(isCopied(leader(), 'b', { type: 'read-reply', term, id: 1, index: 1 }, 100), false)
+  })
+
+  it('renew a session only in the current term, and not long after the link fell silent', () => {
+    assert.equal(isAccepted(leader(), 'b', keepAlive, 3_999), true)
+    assert.equal(isAccepted(leader(), 'b', keepAlive, 4_000), false)
+    assert.equal(isAccepted(leader(), 'b', { ...keepAlive, term: term - 1 }, 100), false)
+    assert.equal(isAccepted(leader(), 'b', answer, 100), false)
+    assert.equal(isAccepted(leader(lanTiming), 'b', keepAlive, 100), false)
+  })
+
+  it('answer a holder only if they come from its leader, in the current term', () => {
+    const holder = voter('b', datacenterTiming)
+    assert.equal(isAccepted(holder, 'a', answer, 0), true)
+    assert.equal(isAccepted(holder, 'c', answer, 0), false)
+    assert.equal(isAccepted(holder, 'a', { ...answer, term: term + 1 }, 0), false)
+    assert.equal(isAccepted(holder, 'a', keepAlive, 0), false)
+    assert.deepEqual(holder.marks, Array(3).fill('heartbeat-copy-ignored'))
   })
 })
