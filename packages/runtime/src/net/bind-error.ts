@@ -28,7 +28,8 @@ const reasons: ReadonlyMap<string, string> = new Map([
 
 /** Returns the error unchanged if it is not about the address. */
 export function bindError(error: unknown, { protocol, host, port, use }: BindTarget): unknown {
-  const text = error instanceof Error ? error.message : ''
+  // Under Jest, Node's errors come from another realm, and `instanceof Error` is false.
+  const text = String((error as Partial<Error> | undefined)?.message ?? '')
   const where = `${protocol} port ${port} of ${host}`
   const data = { host, port, protocol }
   if (inUse.test(text)) {

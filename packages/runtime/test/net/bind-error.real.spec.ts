@@ -1,4 +1,5 @@
 import assert from 'node:assert/strict'
+import { runInNewContext } from 'node:vm'
 import { QuorateError } from '@quorate/kernel'
 import { zeroCounters } from '../../src/counters.ts'
 import { bindDatagrams } from '../../src/datagrams/datagrams.ts'
@@ -72,6 +73,13 @@ describe('an address that cannot be bound', () => {
     const error = bindError(cause, { protocol: 'TCP', host, port, use })
     assert.ok(error instanceof QuorateError)
     assert.equal(error.data.reason, 'EMFILE')
+  })
+
+  it("is recognized in an error of another realm, as Node's errors are under Jest", () => {
+    const cause = runInNewContext("new Error('bind EADDRINUSE 127.0.0.1:7400')")
+    const error = bindError(cause, { protocol: 'UDP', host: '127.0.0.1', port, use })
+    assert.ok(error instanceof QuorateError)
+    assert.equal(error.code, 'ERR_QUORATE_ADDRESS_IN_USE')
   })
 
   it('an unrelated error is returned unchanged', () => {
