@@ -9,8 +9,11 @@ import { leaderAmong, type PeerProcess } from '@quorate/test-support/processes/p
 import { until } from '@quorate/test-support/until'
 import { cutDeathMs, Hosts, inspected, longMs, noneDead, report } from './hosts.ts'
 
-/** About ten arrive per second. After this many, each host has had an answer from every other. */
-const roundOfDatagrams = 50
+/**
+ * A host receives at most eight in a round of probes, which takes over 2 s while heartbeats replace
+ * most probes. After this many, each host has had an answer from every other.
+ */
+const roundOfDatagrams = 20
 
 onTcpAlone('hosts whose datagrams are dropped', 'QUIC itself uses datagrams', function () {
   this.timeout(240_000)
