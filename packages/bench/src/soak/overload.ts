@@ -20,11 +20,11 @@ const intervalMs = 30_000
 /** The most operations that can wait at one peer: 16,384 unsent and 1,024 sent. */
 const maxWaiting = 17_408
 /**
- * The factor by which latency may exceed the queue's drain time. The last accepted operation waits
- * for all earlier ones, which takes longer if its peer, or the whole cluster, is slower than usual.
+ * The factor by which latency may exceed the time that a peer's full queue needs to drain at that
+ * peer's mean rate. The last accepted operation waits for all earlier ones, and the rate varies.
  * The value comes from measurements, not from a guarantee.
  */
-const unevenness = 3
+const unevenness = 2
 /** The largest allowed ratio of memory in the second half of the run to that in the first. */
 const maxGrowth = 1.15
 
@@ -70,6 +70,9 @@ try {
   reports.push(await overload.report())
   show(reports.at(-1) as OverloadReport)
   console.log(`submitted ${times.toFixed(2)} times the sustainable load`)
+  const loaded = reports.slice(0, -1).flatMap(({ byPeer }) => byPeer)
+  const worst = Math.max(...loaded.map(({ p99Ms, completed }) => p99Ms / drainMsOf(completed)))
+  console.log(`the p99 was at most ${worst.toFixed(2)} times the drain time of its peer's queue`)
   const problems = problemsOf(reports)
   if (times < minLoadFactor)
     problems.push('the applications were too slow to submit twice the load')
@@ -99,6 +102,11 @@ function show(report: OverloadReport): void {
   console.log(`${line}  ${report.rssBytes.map(mib).join(' ')}`)
 }
 
+/** How long a full queue waits at a peer that completes this many operations in an interval. */
+function drainMsOf(completed: number): number {
+  return (maxWaiting * intervalMs) / completed
+}
+
 /** The last report covers the time in which the queues drained. */
 function problemsOf(reports: readonly OverloadReport[]): string[] {
   const problems: string[] = []
@@ -115,8 +123,8 @@ function problemsOf(reports: readonly OverloadReport[]): string[] {
   const changes = reports.at(-1)?.leaderChanges ?? 0
   if (changes > 0) problems.push(`${changes} leader changes`)
   const loaded = reports.slice(0, -1)
-  for (const { p99Ms, completed } of loaded) {
-    const boundMs = (unevenness * maxWaiting * peers * intervalMs) / completed
+  for (const { p99Ms, completed } of loaded.flatMap(({ byPeer }) => byPeer)) {
+    const boundMs = unevenness * drainMsOf(completed)
     if (p99Ms > boundMs)
       problems.push(`p99 of ${p99Ms.toFixed(0)} ms exceeds the bound of ${boundMs.toFixed(0)} ms`)
   }

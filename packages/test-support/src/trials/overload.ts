@@ -26,6 +26,8 @@ export interface OverloadReport extends Omit<LoadReport, 'rssBytes' | 'failures'
   readonly failures: readonly string[]
   /** One value per peer. */
   readonly rssBytes: readonly number[]
+  /** The peers do not get equal shares of the cluster's rate. */
+  readonly byPeer: readonly Pick<LoadReport, 'completed' | 'p99Ms'>[]
   /** How often the leader or its term has changed since the load began. */
   readonly leaderChanges: number
 }
@@ -102,6 +104,7 @@ export class Overload {
       p99Ms: max(({ p99Ms }) => p99Ms),
       maxMs: max(({ maxMs }) => maxMs),
       rssBytes: reports.map(({ rssBytes }) => rssBytes),
+      byPeer: reports.map(({ completed, p99Ms }) => ({ completed, p99Ms })),
       leaderChanges: this.#terms.size - 1,
     }
   }
