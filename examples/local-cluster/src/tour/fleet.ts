@@ -66,7 +66,12 @@ export class Fleet {
       },
     }
     const timer = setTimeout(() => {
-      wait.fail(new NotObserved(what, `waited ${limitMs / 1000} s`))
+      wait.fail(
+        new NotObserved(
+          what,
+          `waited ${limitMs / 1000} s; if this machine is busy, try again later`,
+        ),
+      )
     }, limitMs)
     this.#waits.add(wait)
     if (this.#failure === undefined) wait.look()
