@@ -1,6 +1,43 @@
 /**
- * `quorate/cluster` is another name for the package `@quorate/cluster`.
+ * `quorate/cluster` has the public exports of the package `@quorate/cluster`.
  *
  * @packageDocumentation
  */
-export * from '@quorate/cluster'
+export {
+  type AdminCommand,
+  type AdminNotice,
+  areOfDisks,
+  attainableVoters,
+  Cluster,
+  type ClusterCommand,
+  type ClusterEffect,
+  type ClusterInput,
+  type ClusterNotice,
+  type ClusterOptions,
+  type CopyChunk,
+  type CopyRange,
+  decodeTags,
+  encodeTags,
+  firstEpochOf,
+  type Holding,
+  Host,
+  type LimitsPlan,
+  limitsOf,
+  mayVote,
+  neededVoters,
+  newcomersOf,
+  notJoinedYet,
+  type PeerReport,
+  QuorumWatch,
+  type QuorumWatchOptions,
+  type RecoveryOutcome,
+  type ReplacedNotice,
+  type Report,
+  type ReportedList,
+  type ReportedPath,
+  type ReportedVoter,
+  type SettingsChange,
+  type SettingsView,
+  type Tags,
+  wantedVoters,
+} from '@quorate/cluster'
