@@ -48,7 +48,8 @@ const cases: Record<string, Case> = {
   '1 a second': { limit: perSecond(1), loads: mixed, windows: 12 },
   '50 in 100 ms': { limit: { count: 50, perMs: 100 }, loads: mixed, windows: 30 },
   '300 in 3 s': { limit: { count: 300, perMs: 3_000 }, loads: mixed, windows: 3 },
-  'one caller alone': { limit: perSecond(1_000), loads: [callers(1)], maxWrites: 60 },
+  // A batch takes at most three writes, there are 20 a second, and a measured window lasts 1.11 s.
+  'one caller alone': { limit: perSecond(1_000), loads: [callers(1)], maxWrites: 3 * 20 * 1.11 },
   'callers that work': {
     limit: perSecond(100),
     loads: [callers(1, 5), callers(2, 8), callers(15, 100)],
