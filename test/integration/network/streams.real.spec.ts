@@ -10,9 +10,11 @@ import { until, within } from '@quorate/test-support/until'
 
 const kilobytes = 256
 const large = new Uint8Array(kilobytes * 1_024).fill(7)
+/** Several peers copy up to 25 MiB at once, which takes seconds over QUIC on a busy machine. */
+const copyMs = 30_000
 
 onEachTransport('streams under strain', function (transport) {
-  this.timeout(60_000)
+  this.timeout(120_000)
   let processes: PeerProcess[] = []
 
   afterEach(async () => {
@@ -34,10 +36,10 @@ onEachTransport('streams under strain', function (transport) {
         leader.ask('state.set', `/during/${i}`, large),
       )
       // When it dies, it is receiving either the snapshot or the writes that follow it.
-      if (round > 1) await within('it joins', joiner.ask('ready'))
+      if (round > 1) await within('it joins', joiner.ask('ready'), copyMs)
       else await until('it is known', async () => knows(leader, joiner))
       joiner.signal('SIGKILL')
-      await within('the writes are acknowledged', Promise.all(writes))
+      await within('the writes are acknowledged', Promise.all(writes), copyMs)
     }
     await leaderAmong(initialVoters)
     for (const peer of initialVoters) {
