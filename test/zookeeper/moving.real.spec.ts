@@ -74,7 +74,9 @@ describe('Patroni and ClickHouse', function () {
       to.name,
       '--force',
     )
-    assert.match(output, /Successfully switched over/)
+    // Patroni reads the leader's key before the request's, which the new leader deletes. If it takes
+    // over between those reads, Patroni reports a failure. So the roles decide.
+    assert.match(output, /Successfully switched over|503, Switchover failed/)
     await hasRoles(to)
   }
 
