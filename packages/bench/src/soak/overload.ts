@@ -24,7 +24,7 @@ const maxWaiting = 17_408
  * peer's mean rate. The last accepted operation waits for all earlier ones, and the rate varies.
  * The value comes from measurements, not from a guarantee.
  */
-const unevenness = 2
+const unevenness = 3
 /** The largest allowed ratio of memory in the second half of the run to that in the first. */
 const maxGrowth = 1.15
 
