@@ -27,7 +27,7 @@ async function run(systems: readonly System[]) {
 }
 
 describe('comparison benchmark: failover rows', () => {
-  it('measures Quorate anew for each row, in the setup of that row', async () => {
+  it('measures Quorate again for each row, in the setup of that row', async () => {
     const { used } = await run([quorate])
     const { datacenter, lan } = quorate.variants ?? {}
     const times = (system?: System) => used.filter((it) => it === system).length
