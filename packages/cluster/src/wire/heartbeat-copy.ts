@@ -1,4 +1,4 @@
-/** Encodes the datagrams that carry a copy of a heartbeat or of its acknowledgement. */
+/** Encodes the datagrams that carry a copy of a heartbeat, of a keep-alive, or of the answer to either. */
 import type { PeerId } from '@quorate/kernel'
 import { HeartbeatCopy } from './generated/frame.js'
 
