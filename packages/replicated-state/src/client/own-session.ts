@@ -25,6 +25,8 @@ export interface SessionView {
   readonly handle: SessionHandle
   readonly status: 'connected' | 'suspended'
   readonly deadline: Instant
+  /** @internal When the latest keep-alive was sent that a leader has granted; -Infinity before the first. */
+  readonly renewedAt: Instant
   /**
    * Checks the deadline at each call. True as long as no other session can hold this one's keys.
    */
@@ -59,6 +61,7 @@ export class OwnSession {
   #number = 0
   #handle: SessionHandle = 0
   #deadline: Instant = 0
+  #renewedAt: Instant = Number.NEGATIVE_INFINITY
   #isSuspended = false
   /** When this opening was first sent. The leader cannot have received it any earlier. */
   #openedAt: Instant | undefined
@@ -92,7 +95,7 @@ export class OwnSession {
     const handle = this.#handle
     // Read the latest deadline, because every acknowledgement extends it.
     const isAlive = (now: Instant): boolean => this.#isHeld(handle) && now < this.#deadline
-    return { id: this.#id(), handle, status, deadline, isAlive }
+    return { id: this.#id(), handle, status, deadline, renewedAt: this.#renewedAt, isAlive }
   }
 
   open(): void {
@@ -124,6 +127,7 @@ export class OwnSession {
    */
   resumed(lostMs: number, now: Instant): void {
     this.#deadline -= lostMs
+    this.#renewedAt -= lostMs
     if (this.#openedAt !== undefined) this.#openedAt -= lostMs
     for (const [id, sentAt] of this.#keepAlives) this.#keepAlives.set(id, sentAt - lostMs)
     this.checkDeadline(now)
@@ -199,6 +203,7 @@ export class OwnSession {
     if (accepted?.sessionTimeoutMs === 0) return
     this.#grant = accepted ?? this.#grant
     this.#deadline = Math.max(this.#deadline, sentAt + this.#safeTimeoutMs())
+    this.#renewedAt = Math.max(this.#renewedAt, sentAt)
     this.#acknowledgedAt = now
     if (this.#phase === 'confirming') {
       if (this.#hasTimeLeft(now)) this.#becomeOpen(now)
@@ -266,6 +271,7 @@ export class OwnSession {
     this.#phase = 'opening'
     this.#number++
     this.#openedAt = undefined
+    this.#renewedAt = Number.NEGATIVE_INFINITY
     this.#sentAt = undefined
   }
 

@@ -263,6 +263,16 @@ describe('sessions', () => {
     assert.ok(!view.isAlive(bench.now))
   })
 
+  it('dates a renewal from when its keep-alive was sent, also across a suspension', () => {
+    const bench = holder()
+    const sentAt = bench.now
+    bench.step({ type: 'tick' }, 20)
+    bench.confirmAll()
+    assert.equal(sessionOf(bench)?.renewedAt, sentAt)
+    bench.step({ type: 'resumed', lostMs: 100 })
+    assert.equal(sessionOf(bench)?.renewedAt, sentAt - 100)
+  })
+
   it('ends at once when its cluster is lost', () => {
     const bench = holder()
     const view = sessionOf(bench) as SessionView

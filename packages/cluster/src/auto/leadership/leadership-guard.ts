@@ -7,7 +7,6 @@
 import type { ElectionEffect } from '@quorate/election'
 import type { Address, Instant, PeerId } from '@quorate/kernel'
 import type { ReplicaStatus } from '../../census/status.ts'
-import { decodeSettings } from '../../settings.ts'
 import { decodeTags } from '../../wire/tags.ts'
 import * as clause from '../clauses/index.ts'
 import type { Replica } from '../replica.ts'
@@ -158,24 +157,18 @@ export class LeadershipGuard {
     this.#fence.confirm(now + this.#replica.listing.permitMs)
   }
 
-  /** A session shows that its leader was allowed to grant it. */
+  /**
+   * A session shows that its leader was allowed to grant it. With disks, that rules out another cluster
+   * for one permit from the last renewal, whether the session is shorter or longer. In memory, the
+   * grant may have been the rest of the leader's permit.
+   */
   onSession(now: Instant): void {
-    const { session } = this.#replica.parts.state
+    const { parts, listing, hasDisks } = this.#replica
+    const { session } = parts.state
     if (session === undefined) return
     this.servedAt = now
-    const validUntil = session.deadline + this.#beyondSessionMs
-    this.#fence.confirm(Math.min(validUntil, now + this.#replica.listing.permitMs))
-  }
-
-  /**
-   * How long a grant rules out another cluster after the session's own end. With disks, it does so for
-   * the whole safety period. In memory, the grant may have been the rest of the leader's permit.
-   */
-  get #beyondSessionMs(): number {
-    const { parts, listing, hasDisks } = this.#replica
-    const { configuration } = parts.state
-    const agreed = hasDisks() && configuration ? decodeSettings(configuration.settings) : undefined
-    return Math.max(0, listing.permitMs - (agreed?.maxSessionTimeoutMs ?? listing.permitMs))
+    if (hasDisks()) this.#fence.confirm(session.renewedAt + listing.permitMs)
+    else this.#fence.confirm(Math.min(session.deadline, now + listing.permitMs))
   }
 
   /** Called while another cluster may start or run with this replica's knowledge. */

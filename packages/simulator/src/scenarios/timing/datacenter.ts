@@ -107,7 +107,7 @@ export const slowListBesideSilentReplica: Scenario = {
   },
 }
 
-/** Guards `#beyondSessionMs` in cluster/src/auto/leadership/leadership-guard.ts. */
+/** Guards `onSession` in cluster/src/auto/leadership/leadership-guard.ts. */
 export const epochSurvivesShortGap: Scenario = {
   name: 'replicas with disks and datacenter keep their epoch through seconds without a list or a leader',
   run: (begin) => {
@@ -122,6 +122,53 @@ export const epochSurvivesShortGap: Scenario = {
     script.heal()
     script.settle(10_000)
     script.check(script.marks('auto-epoch-raised') === raised, 'the epoch is unchanged')
+  },
+}
+
+/** Guards `onSession` too. A keep-alive's answer can name a timeout that the follower's log lacks. */
+export const grantAheadOfLog: Scenario = {
+  name: 'replicas with disks raise their epoch after a gap, although one had a grant of lan and a log of datacenter',
+  run: (begin) => {
+    const stage = new Stage(begin, { timing: datacenterTiming, store: 'durable', lagMs: 0 })
+    const { script, replicas } = stage
+    const [leader, current, behind] = replicas as [SimulatedPeer, SimulatedPeer, SimulatedPeer]
+    const appends = script.hold({ to: behind, when: 'append' })
+    reconfigure(script, leader, lanTiming)
+    const { clock } = script.runOf(behind).process
+    const hasLongGrant = () =>
+      (script.of(behind).state.session?.deadline ?? 0) > clock.now() + 4_000
+    script.until('the follower has a grant of lan', hasLongGrant, 1_000)
+    leader.crash({ losesPower: true })
+    stage.delist(...replicas)
+    const replacement = stage.run.orchestrator.add()
+    for (const peer of [current, behind]) script.isolate(peer)
+    appends.drop()
+    script.until('the replacement leads', () => stage.leads(replacement), 7_000)
+    script.run(200)
+    script.crash(replacement)
+    stage.delist(replacement)
+    script.heal()
+    stage.relist(current, behind)
+    stage.expectHealing()
+    script.check(script.marks('auto-limit-reached') === 0, 'no limit was needed as an excuse')
+  },
+}
+
+/** A replacement waits for the period in its options, however long the cluster's sessions have become. */
+export const gapWithinLongSessions: Scenario = {
+  name: 'replicas with disks raise their epoch after a gap that their reconfigured sessions outlast',
+  run: (begin) => {
+    const stage = new Stage(begin, { store: 'durable', lagMs: 0 })
+    const { script, list, replicas } = stage
+    reconfigure(script, replicas[0] as SimulatedPeer, { ...lanTiming, sessionTimeoutMs: 15_000 })
+    for (const { machine } of replicas) list.outages.add(machine)
+    script.run(10_000)
+    const raised = script.marks('auto-epoch-raised')
+    for (const replica of replicas) script.isolate(replica)
+    script.run(8_000)
+    script.heal()
+    script.settle(10_000)
+    script.check(script.marks('auto-epoch-raised') > raised, 'the epoch is raised')
   },
 }
 

@@ -27,6 +27,7 @@ import {
   evictedLeaderDies,
   votePassedToUnseenReplica,
 } from '../../../src/scenarios/auto/stale-lists.ts'
+import { grantAheadOfLog } from '../../../src/scenarios/timing/datacenter.ts'
 import type { Edit, Mutation } from '../mutation.ts'
 
 function replicas(count: number, faultEveryMs: number, ...faults: AutoFaultKind[]): Partial<Plan> {
@@ -176,6 +177,12 @@ export const autoMutations: readonly Mutation[] = [
       'const isNeeded = this.#isOvertaken(applied)',
     ),
     scenario: suspendedInMemory,
+  },
+  {
+    invariant: 'A2',
+    name: 'a replica with a disk counts a permit from the end of its session',
+    edits: edit('leadership/leadership-guard', 'session.renewedAt +', 'session.deadline +'),
+    scenario: grantAheadOfLog,
   },
   {
     invariant: 'A3',
