@@ -42,6 +42,7 @@ export interface HeartbeatCopiesOptions {
 }
 
 type Heartbeat = Extract<ElectionMessage, { type: 'beat' }>
+type LeaderEffect = Extract<ElectionEffect, { type: 'leader' }>
 
 export class HeartbeatCopies {
   readonly #options: HeartbeatCopiesOptions
@@ -54,6 +55,8 @@ export class HeartbeatCopies {
   #receivedRound: number | undefined
   /** At a follower, when the last heartbeat came by datagram. */
   #receivedAt: Instant = Number.NEGATIVE_INFINITY
+  /** The last leader that this peer has followed. */
+  #followed: LeaderEffect | undefined
 
   constructor(options: HeartbeatCopiesOptions) {
     this.#options = options
@@ -72,6 +75,7 @@ export class HeartbeatCopies {
     let answer: ElectionEffect | undefined
     for (const effect of effects) {
       if (effect.type === 'role') this.#receivedRound = undefined
+      if (effect.type === 'leader' && effect.leader !== undefined) this.#followed = effect
       if (effect.type !== 'send') continue
       const { to, message } = effect
       if (message.type === 'beat') this.#onHeartbeatSent(to, message, now)
@@ -105,7 +109,7 @@ export class HeartbeatCopies {
     const { from } = copy
     if (inbound.type === 'state') return this.#onRenewal(from, inbound.message, now)
     const { message } = inbound
-    const isFromLeader = message.type === 'beat' && from === election.leader
+    const isFromLeader = message.type === 'beat' && this.#follows(from)
     if (message.term !== election.term || !(isFromLeader || message.type === 'beat-ack')) {
       return context.mark('heartbeat-copy-ignored')
     }
@@ -114,6 +118,16 @@ export class HeartbeatCopies {
       this.#receivedAt = now
     }
     context.to('election', { type: 'message', from, message, isCopy: true })
+  }
+
+  /**
+   * A learner gets few heartbeats, so it may have timed out before the first copy from a late leader.
+   * It then returns to that leader. A voter does not, because its timeout must start an election.
+   */
+  #follows(peer: PeerId): boolean {
+    const { id, election } = this.#options
+    if (election.leader !== undefined || this.#voters.includes(id)) return peer === election.leader
+    return peer === this.#followed?.leader && election.term === this.#followed.term
   }
 
   /** The leader limits the time itself, so that replayed datagrams cannot keep a dead peer's session. */

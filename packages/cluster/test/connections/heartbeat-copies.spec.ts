@@ -32,15 +32,13 @@ function voter(id: string, timing = lanTiming) {
   const link = { answeredAt: 0, byPeer: {} }
   const linkAcknowledgedAt = (peer) => link.byPeer[peer] ?? link.answeredAt
   const linkSilentMs = (peer, now) => now - linkAcknowledgedAt(peer)
+  const leaderLease = id === 'a' ? { linkAcknowledgedAt, linkSilentMs } : undefined
+  const election = { term, leader: 'a', leaderLease }
   const copies = new HeartbeatCopies({
     id,
     bootCounter: 1,
     timing,
-    election: {
-      term,
-      leader: 'a',
-      leaderLease: id === 'a' ? { linkAcknowledgedAt, linkSilentMs } : undefined,
-    },
+    election,
     localStatus: { clusterId },
     inbox,
     context: {
@@ -59,7 +57,7 @@ function voter(id: string, timing = lanTiming) {
       assert.deepEqual(copies.divert(effects, now), effects, 'it also goes over the link')
       return sent.length > before
     })
-  return { copies, sent, inputs, marks, closed, link, copiedAt }
+  return { copies, election, sent, inputs, marks, closed, link, copiedAt }
 }
 
 function every(ms: number, count: number, from = 0): number[] {
@@ -198,6 +196,20 @@ describe('copies with a safety period', () => {
       for (const to of ['one', 'two']) assert.deepEqual(copiedAt(to, [now]), [])
       link.answeredAt = now
     }
+  })
+
+  it('return only a learner to its last leader, and only in the same term', () => {
+    const isAcceptedAfterTimeout = (id: string, from: string, currentTerm = term) => {
+      const { copies, election, inputs } = voter(id, datacenterTiming)
+      for (const leader of ['a', undefined]) copies.divert([{ type: 'leader', leader, term }], 0)
+      Object.assign(election, { leader: undefined, term: currentTerm })
+      copies.onDatagram(datagram(from, { ...beat(1), term: currentTerm }), 0)
+      return inputs.length > 0
+    }
+    assert.equal(isAcceptedAfterTimeout('learner', 'a'), true)
+    assert.equal(isAcceptedAfterTimeout('b', 'a'), false)
+    assert.equal(isAcceptedAfterTimeout('learner', 'c'), false)
+    assert.equal(isAcceptedAfterTimeout('learner', 'a', term + 1), false)
   })
 
   it('include keep-alives for one lease after a heartbeat came by datagram', () => {

@@ -70,6 +70,34 @@ export const sessionsOutlastStalledLink: Scenario = {
   },
 }
 
+/** The leader copies only the second unanswered heartbeat, which may come after the learner's timeout. */
+export const lateLeaderAndStalledLink: Scenario = {
+  name: "a learner's short session outlasts a link that stalls while the leader is late",
+  run: (begin) => {
+    const script = begin({ timing: datacenterTiming, linkBreakMs: 60_000 })
+    const { leader } = script.bootstrap()
+    const [learner] = script.startTwoLearners()
+    const handle = script.of(learner).state.session?.handle
+    const acknowledgedAt = () =>
+      script.of(leader).election.leaderLease?.linkAcknowledgedAt(learner.id)
+    for (const lateMs of [40, 80, 120]) {
+      const before = acknowledgedAt()
+      script.until('the learner answers a heartbeat', () => acknowledgedAt() !== before, 200)
+      script.run(70)
+      script.pause(leader)
+      stallLinks(script, learner, 'both')
+      script.run(20 + lateMs)
+      script.resume(leader)
+      script.run(lostThriceMs)
+      script.heal()
+      script.run(500)
+      const isSame = script.of(learner).state.session?.handle === handle
+      script.check(isSame, `the session lasts after a delay of ${lateMs} ms`)
+    }
+    script.conclude()
+  },
+}
+
 /** A holder without a link can neither write nor unlock, so datagrams must not keep its locks. */
 export const blockedHolderLosesLock: Scenario = {
   name: 'a holder whose links stay stalled loses its lock within a safety period',
