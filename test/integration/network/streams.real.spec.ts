@@ -10,11 +10,12 @@ import { until, within } from '@quorate/test-support/until'
 
 const kilobytes = 256
 const large = new Uint8Array(kilobytes * 1_024).fill(7)
-/** Several peers copy up to 25 MiB at once, which takes seconds over QUIC on a busy machine. */
-const copyMs = 30_000
 
 onEachTransport('streams under strain', function (transport) {
   this.timeout(120_000)
+  // Several peers copy up to 25 MiB at once, which takes seconds over QUIC on a busy machine. Over TCP,
+  // the limit is below the link timeout, so a leader that waits for a dead peer fails.
+  const copyMs = transport === 'quic' ? 30_000 : 8_000
   let processes: PeerProcess[] = []
 
   afterEach(async () => {
