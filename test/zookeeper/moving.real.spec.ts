@@ -16,8 +16,12 @@ const waitMs = 120_000
 const rowsPerBlock = 100
 
 /** Each look starts a process or makes a request, so it waits longer between looks than `until` does. */
-function eventually(what: string, holds: () => Promise<boolean>): Promise<unknown> {
-  return until(what, async () => (await holds()) || (await pause()), waitMs)
+function eventually(
+  what: string,
+  holds: () => Promise<boolean>,
+  withinMs = waitMs,
+): Promise<unknown> {
+  return until(what, async () => (await holds()) || (await pause()), withinMs)
 }
 
 const pause = () => new Promise<false>((resolve) => setTimeout(resolve, 250, false))
@@ -58,11 +62,18 @@ describe('Patroni and ClickHouse', function () {
     const expected = members
       .map((one) => `${one === primary ? 'Leader' : 'Replica'} running`)
       .join()
-    await eventually(`${primary.name} leads`, async () => {
-      const list = await primary.control('list', '-f', 'tsv')
-      const rows = [...list.matchAll(/\t(Leader|Replica)\t(\w+)/g)]
-      return rows.map(([, role, state]) => `${role} ${state}`).join() === expected
-    })
+    await eventually(
+      `${primary.name} leads`,
+      async () => (await rolesAt(primary)).join() === expected,
+    )
+  }
+
+  /** The role and the state of each member, as in `Leader running`. */
+  async function rolesAt(asked: Patroni): Promise<string[]> {
+    const list = await asked.control('list', '-f', 'tsv')
+    return [...list.matchAll(/\t(Leader|Replica)\t(\w+)/g)].map(
+      ([, role, state]) => `${role} ${state}`,
+    )
   }
 
   async function switchOver(from: Patroni, to: Patroni): Promise<void> {
@@ -75,8 +86,11 @@ describe('Patroni and ClickHouse', function () {
       '--force',
     )
     // Patroni reads the leader's key before the request's, which the new leader deletes. If it takes
-    // over between those reads, Patroni reports a failure. So the roles decide.
+    // over between those reads, Patroni reports a failure. In both cases the candidate has the key
+    // already. It must not get it only when the former leader's session expires.
     assert.match(output, /Successfully switched over|503, Switchover failed/)
+    const hasKey = async () => /^Leader/.test((await rolesAt(to))[members.indexOf(to)] ?? '')
+    await eventually(`${to.name} has the leader's key`, hasKey, 10_000)
     await hasRoles(to)
   }
 
