@@ -122,7 +122,8 @@ export class HeartbeatCopies {
 
   /**
    * A learner gets few heartbeats, so it may have timed out before the first copy from a late leader.
-   * It then returns to that leader. A voter does not, because its timeout must start an election.
+   * It then returns to that leader. A peer that is a voter in its own log does not, because its timeout
+   * must start an election.
    */
   #follows(peer: PeerId): boolean {
     const { id, election } = this.#options

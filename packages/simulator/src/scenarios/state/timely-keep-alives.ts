@@ -78,16 +78,8 @@ export const lateLeaderAndStalledLink: Scenario = {
     const { leader } = script.bootstrap()
     const [learner] = script.startTwoLearners()
     const handle = script.of(learner).state.session?.handle
-    const acknowledgedAt = () =>
-      script.of(leader).election.leaderLease?.linkAcknowledgedAt(learner.id)
     for (const lateMs of [40, 80, 120]) {
-      const before = acknowledgedAt()
-      script.until('the learner answers a heartbeat', () => acknowledgedAt() !== before, 200)
-      script.run(70)
-      script.pause(leader)
-      stallLinks(script, learner, 'both')
-      script.run(20 + lateMs)
-      script.resume(leader)
+      stallWhileLate(script, leader, learner, lateMs)
       script.run(lostThriceMs)
       script.heal()
       script.run(500)
@@ -118,6 +110,40 @@ export const blockedHolderLosesLock: Scenario = {
     replayed.drop()
     script.conclude()
   },
+}
+
+export const blockedLearnerLosesLock: Scenario = {
+  name: 'a learner that returned to its leader by a copy loses its lock if its links stay stalled',
+  run: (begin) => {
+    const script = begin({ timing: datacenterTiming, linkBreakMs: 60_000 })
+    const { leader } = script.bootstrap()
+    const [learner] = script.startTwoLearners()
+    script.done(script.lock(learner, '/e/lock'))
+    stallWhileLate(script, leader, learner, 80)
+    const isFree = () => !has(script, leader, '/e/lock')
+    const heldMs = script.until('the lock is free', isFree, safetyPeriodOf(datacenterTiming))
+    script.check(heldMs > lostThriceMs, 'copies have kept the lock for a while')
+    script.conclude()
+  },
+}
+
+/** Stalls a learner's links just before its next heartbeat, which the leader sends `lateMs` late. */
+function stallWhileLate(
+  script: Script,
+  leader: SimulatedPeer,
+  learner: SimulatedPeer,
+  lateMs: number,
+): void {
+  const acknowledgedAt = () =>
+    script.of(leader).election.leaderLease?.linkAcknowledgedAt(learner.id)
+  const before = acknowledgedAt()
+  script.until('the learner answers a heartbeat', () => acknowledgedAt() !== before, 200)
+  // A learner gets a heartbeat every 90 ms.
+  script.run(70)
+  script.pause(leader)
+  stallLinks(script, learner, 'both')
+  script.run(20 + lateMs)
+  script.resume(leader)
 }
 
 /** Stalls the peer's links to all others, so that no relay helps. */
