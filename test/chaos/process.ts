@@ -3,7 +3,6 @@
  * not told when it is stopped, killed or cut off.
  */
 import process from 'node:process'
-import { monotonicMs } from '@quorate/test-support/monotonic'
 import { createPeer } from '@quorate/test-support/peers'
 import type { Peer } from 'quorate'
 import type { Command, Phase, ProcessSettings, StatusMessage } from './commands.ts'
@@ -65,10 +64,9 @@ export async function runProcess<Reported>(
   process.channel?.unref()
 }
 
-/** Blocks the event loop. */
+/** Blocks the event loop. It does not spin, because other tests need the processor. */
 export function block(ms: number): void {
-  const end = monotonicMs() + ms
-  while (monotonicMs() < end);
+  Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, ms)
 }
 
 function wake(pid: number): void {
