@@ -1,7 +1,7 @@
 /** Two automatic clusters of one name meet, and their peers have disks. */
 import assert from 'node:assert/strict'
 import { once } from 'node:events'
-import { existsSync, mkdtempSync, readdirSync, rmSync } from 'node:fs'
+import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { onEachThread } from '@quorate/test-support/each-thread'
@@ -88,6 +88,21 @@ class Site {
   copiesOf({ name }: Peer): string[] {
     const folder = join(this.root, name, 'set-aside')
     return existsSync(folder) ? readdirSync(folder).map((copy) => join(folder, copy)) : []
+  }
+
+  /**
+   * Waits until the peer's files have all entries so far. No commit waits for a learner's disk, and
+   * `stop()` drops the writes that have not begun.
+   */
+  async untilStored(peer: Peer): Promise<void> {
+    const store = join(this.root, peer.name, 'store')
+    const marker = `stored by ${peer.id}`
+    const isStored = async () => {
+      await peer.state.set('/marker', bytes(marker))
+      const logs = readdirSync(store).filter((name) => /^journal|\.log$/.test(name))
+      return logs.some((name) => readFileSync(join(store, name)).includes(marker))
+    }
+    await until(`${peer.name} has stored its entries`, isStored, waitMs)
   }
 
   /** Starts a cluster of the voters a, b and c, and writes to it. */
@@ -362,6 +377,7 @@ describe('two clusters of one name', function () {
       await site.startAll('b', 'c')
       const [moved] = young.peers as [Peer]
       await joined(moved, old)
+      await site.untilStored(moved)
       await site.stop()
       const { createPeer: create } = await import(released.quorate())
       assert.equal(await site.readCopy(site.copiesOf(moved)[0] as string, create), 'young')
