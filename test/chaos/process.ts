@@ -11,6 +11,8 @@ export interface ProcessContext<Reported> {
   readonly peer: Peer
   readonly made: ProcessSettings
   readonly report: (reported: Reported) => void
+  /** Resolves when the report has left the process. If the runner is slow, reports queue here. */
+  readonly reportAndWait: (reported: Reported) => Promise<void>
   /** Each signal aborts when its phase begins. After `stop`, other peers may no longer answer. */
   readonly phases: Readonly<Record<Phase, AbortSignal>>
   readonly isToStay: () => boolean
@@ -23,6 +25,8 @@ export async function runProcess<Reported>(
   const made = JSON.parse(process.argv[2] ?? '{}') as ProcessSettings
   const report = (reported: Reported | StatusMessage) =>
     process.send?.(reported, undefined, undefined, () => {})
+  const reportAndWait = (reported: Reported) =>
+    new Promise<void>((resolve) => process.send?.(reported, undefined, undefined, () => resolve()))
   const ends = {
     rest: new AbortController(),
     sum: new AbortController(),
@@ -56,7 +60,8 @@ export async function runProcess<Reported>(
   report({ type: 'ready' })
   const { rest, sum, stop } = ends
   const signals = { rest: rest.signal, sum: sum.signal, stop: stop.signal }
-  await play({ peer, made, report, phases: signals, isToStay: () => isToStay }).catch((error) => {
+  const context = { peer, made, report, reportAndWait, phases: signals, isToStay: () => isToStay }
+  await play(context).catch((error) => {
     if (error !== stop.signal.reason) throw error
   })
   await peer.stop()

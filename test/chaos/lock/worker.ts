@@ -75,9 +75,10 @@ async function section(
     if (isLost || processContext.phases.stop.aborted) break
     firstAt ??= monotonicMs()
     // The signal may legitimately be late just after a stall.
-    if (by === 'isHeld' || lastAt - stalledAt > afterStallMs) {
-      const until = Math.max(lastAt, firstAt)
-      reported = { id, worker: made.name, token, by, firstAt, lastAt: until, isLost }
+    const isReliable = by === 'isHeld' || lastAt - stalledAt > afterStallMs
+    // The process may have been stopped since the first check. Only a second one proves a time.
+    if (isReliable && lastAt > firstAt) {
+      reported = { id, worker: made.name, token, by, firstAt, lastAt, isLost }
       if (lastAt - reportedAt > reportEveryMs) {
         reportedAt = lastAt
         report({ type: 'section', section: reported })

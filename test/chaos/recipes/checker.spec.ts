@@ -37,7 +37,8 @@ describe('recipe chaos', () => {
 
     const later = { firstAt: 10, lastAt: 20, token: 2n }
     const overlapping = { firstAt: 9, lastAt: 20, token: 2n }
-    const round = (id: string, value: string) => call('double-barrier', 'enter', id, { value })
+    const enter = (id: string, more: Partial<Call>) => call('double-barrier', 'enter', id, more)
+    const round = (id: string, value: string) => enter(id, { value })
     const lost = { outcome: 'unknown', to: Number.POSITIVE_INFINITY } as const
     const cases: [string, readonly Fact[], RegExp | ''][] = [
       [
@@ -70,16 +71,45 @@ describe('recipe chaos', () => {
       ['a round of three', ['a', 'b', 'c'].map((id) => round(id, 'r')), ''],
       [
         'a round of two and one that may have come',
-        [round('a', 'r'), round('b', 'r'), call('double-barrier', 'enter', 'c', lost)],
+        [round('a', 'r'), round('b', 'r'), enter('c', lost)],
+        '',
+      ],
+      [
+        'a round of two and one that was rejected, but whose key may remain',
+        [enter('c', { from: -9, to: -8, outcome: 'none' }), round('a', 'r'), round('b', 'r')],
+        '',
+      ],
+      [
+        'a round of two and one that left before the others saw it open',
+        [
+          enter('c', { to: 3, outcome: 'none' }),
+          enter('d', { worker: 'c', from: 5, to: 20, value: 's' }),
+          ...['a', 'b'].map((id) => round(id, 'r')),
+          ...['e', 'f'].map((id) => enter(id, { from: 12, to: 20, value: 's' })),
+        ],
         '',
       ],
       [
         'a round of two after one was lost',
         [
-          call('double-barrier', 'enter', 'c', lost),
-          call('double-barrier', 'enter', 'd', { worker: 'c', from: 2, to: 3, outcome: 'none' }),
+          enter('c', { ...lost, from: -9 }),
+          enter('d', { worker: 'c', from: -5, to: -4, value: 'q' }),
+          ...['e', 'f'].map((id) => enter(id, { from: -5, to: -4, value: 'q' })),
+          ...['a', 'b'].map((id) => round(id, 'r')),
+        ],
+        /^double-barrier: round r began with 2$/,
+      ],
+      [
+        'a round of two before a third came',
+        [round('a', 'r'), round('b', 'r'), enter('c', { ...lost, from: 11 })],
+        /round r began with 2/,
+      ],
+      [
+        'a round of one and two failed calls of one process',
+        [
           round('a', 'r'),
-          round('b', 'r'),
+          enter('c', { to: 3, outcome: 'none' }),
+          enter('d', { ...lost, worker: 'c', from: 5 }),
         ],
         /round r began with 2/,
       ],

@@ -99,20 +99,25 @@ function tooMany(holds: readonly Hold[]): string[] {
   })
 }
 
-/** Checks that rounds do not overlap, and that none begins with too few participants. */
+/**
+ * Checks that rounds do not overlap, and that none begins with too few participants.
+ *
+ * A round opens after the last of its calls began and before the first returned. A call without a
+ * round may be a participant too, even after it was rejected, because its key is deleted in the
+ * background or with its session. That key is gone when the same worker begins its next call.
+ */
 function rounds(holds: readonly Hold[], calls: readonly Call[]): string[] {
   const entered = calls.filter(({ outcome }) => outcome === 'done')
-  // A call has ended once the same process, or its next run, makes the next call.
-  const endOf = ({ worker, from, to }: Call) =>
-    Math.min(to, calls.find((next) => next.worker === worker && next.from > from)?.from ?? to)
-  const begins = new Map<string, number>()
-  for (const { value, to } of entered) begins.set(value, Math.min(begins.get(value) ?? to, to))
-  const tooFew = [...begins].flatMap(([round, at]) => {
-    const mayBeIn = calls.filter((call) => {
-      return call.outcome === 'done' ? call.value === round : call.from < at && endOf(call) > at
-    })
-    const { length } = mayBeIn
-    return length < participants ? [`round ${round} began with ${length}`] : []
+  const others = calls.filter(({ outcome }) => outcome !== 'done')
+  const keyGoneAt = ({ worker, from }: Call) =>
+    calls.find((next) => next.worker === worker && next.from > from)?.from ??
+    Number.POSITIVE_INFINITY
+  const tooFew = [...Map.groupBy(entered, ({ value }) => value)].flatMap(([round, own]) => {
+    const earliest = Math.max(...own.map(({ from }) => from))
+    const latest = Math.min(...own.map(({ to }) => to))
+    const mayBeIn = others.filter((call) => call.from < latest && keyGoneAt(call) > earliest)
+    const { size } = new Set([...own, ...mayBeIn].map(({ worker }) => worker))
+    return size < participants ? [`round ${round} began with ${size}`] : []
   })
   return [...tooFew, ...overlaps(holds, (a, b) => a.what !== b.what)]
 }

@@ -48,13 +48,26 @@ export async function meet(processContext: ProcessContext<Report>): Promise<void
   // The sabotage makes the barrier open too early.
   const count = processContext.made.sabotage === undefined ? participants : participants - 1
   const gate = doubleBarrier(job.peer, 'round', { count })
+  // The checker relies on each call beginning without a key of this worker or its previous run.
   await job.repeat(async () => {
-    const enter = () => gate.enter({ signal: job.rest })
+    await untilNoKeyBelow(job, '/recipes/double-barriers/round')
+    // Some calls time out, so that rounds open while a participant withdraws.
+    const patience = randomInt(4) === 0 ? [AbortSignal.timeout(randomInt(1, 100))] : []
+    const enter = () => gate.enter({ signal: AbortSignal.any([job.rest, ...patience]) })
     const one = await job.call('enter', enter, ({ round }) => round)
     if (one === undefined) return
     await job.hold(one, one.round)
     await one.leave({ signal: job.rest })
   })
+}
+
+/** Resolves when the peer owns no key in the folder, and its earlier writes are applied. */
+async function untilNoKeyBelow({ peer, rest }: Job, folder: string): Promise<void> {
+  for (;;) {
+    const { names } = await peer.state.children(folder, { signal: rest })
+    if (names.every((name) => peer.state.ownerOf(`${folder}/${name}`) !== peer.id)) return
+    await pause(5, 25)
+  }
 }
 
 /** Joins and leaves again and again, so that shards are moving when a fault begins. */

@@ -59,21 +59,15 @@ export class Job {
   /** Holds for a short time, or for as long as possible after a `stay` command. */
   async hold(holding: Holding, what: string, token = 0n): Promise<void> {
     const id = this.nextId()
+    const { worker } = this
+    const held = { type: 'hold', recipe: this.#recipe, id, worker, what, token } as const
     let firstAt: number | undefined
     for (let looks = randomInt(2, 12); looks > 0 || this.#processContext.isToStay(); looks--) {
       const lastAt = monotonicMs()
       if (!holding.isHeld) return
       firstAt ??= monotonicMs()
-      const at = { firstAt, lastAt: Math.max(firstAt, lastAt) }
-      this.report({
-        type: 'hold',
-        recipe: this.#recipe,
-        id,
-        worker: this.worker,
-        what,
-        token,
-        ...at,
-      })
+      // The process may have been stopped since the first check. Only a second one proves a time.
+      if (lastAt > firstAt) this.report({ ...held, firstAt, lastAt })
       await pause(5, 25)
     }
   }
@@ -89,7 +83,9 @@ export class Job {
     const { worker } = this
     const begun = { type: 'call', recipe: this.#recipe, id, worker, what, value } as const
     const from = monotonicMs()
-    this.report({ ...begun, from, to: Number.POSITIVE_INFINITY, outcome: 'unknown' })
+    // If the process is killed during the call, the checker must still know that it began.
+    const pending = { ...begun, from, to: Number.POSITIVE_INFINITY, outcome: 'unknown' } as const
+    await this.#processContext.reportAndWait(pending)
     try {
       const done = await make()
       this.report({ ...begun, from, to: monotonicMs(), outcome: 'done', value: resultOf(done) })
@@ -98,7 +94,7 @@ export class Job {
       if (!(error instanceof OperationAbandonedError && error.outcome !== 'not-applied')) {
         this.report({ ...begun, from, to: monotonicMs(), outcome: 'none' })
       }
-      if (error !== this.rest.reason && !isOfSessions(error)) throw error
+      if (error !== this.rest.reason && !isOfSessions(error) && !isTimeout(error)) throw error
       return undefined
     }
   }
@@ -113,4 +109,9 @@ function isOfSessions(error: unknown): boolean {
   if (error instanceof OperationAbandonedError) return true
   const codes = ['ERR_QUORATE_SESSION_OVER', 'ERR_QUORATE_ITEM_LOST', 'ERR_QUORATE_CONTENDED']
   return error instanceof QuorateError && codes.includes(error.code)
+}
+
+/** Whether the error is the reason of an `AbortSignal.timeout()`. */
+function isTimeout(error: unknown): boolean {
+  return error instanceof DOMException && error.name === 'TimeoutError'
 }

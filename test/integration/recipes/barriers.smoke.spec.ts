@@ -2,6 +2,7 @@
 import assert from 'node:assert/strict'
 import { setImmediate } from 'node:timers/promises'
 import { barrier, doubleBarrier, type Participation } from '@quorate/recipes'
+import { overlaid, withState } from '@quorate/test-support/overridden-peer'
 import { bytes } from '@quorate/test-support/peers'
 import { until, within } from '@quorate/test-support/until'
 import type { Peer } from 'quorate'
@@ -171,6 +172,28 @@ describe('barriers', function () {
       await other.stop()
       assert.equal(second.signal.aborted, true)
       await within('all have left', left.done)
+    })
+
+    it('does not wait for a member that is cancelled while the last one enters', async () => {
+      const controller = new AbortController()
+      const first = await entering(0, 2, controller.signal)
+      // One peer's operations are applied in order, so the round opens before the key is deleted.
+      const hasty = withState(peers[0], (state) => ({
+        transaction: () => {
+          const real = state.transaction()
+          const commit = () => {
+            const committed = real.commit()
+            controller.abort(new Error('enough'))
+            return committed
+          }
+          return overlaid(real, { commit })
+        },
+      }))
+      const entered = doubleBarrier(hasty, name, { count: 2 }).enter()
+      await assert.rejects(within('it is cancelled', first.done), /enough/)
+      const last = await within('the round opens', entered)
+      await within('the round ends', last.leave())
+      assert.equal(await members(), 0)
     })
 
     it('leaves no key when a call is cancelled at any moment', async () => {
