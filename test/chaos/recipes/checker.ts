@@ -108,14 +108,16 @@ function tooMany(holds: readonly Hold[]): string[] {
  */
 function rounds(holds: readonly Hold[], calls: readonly Call[]): string[] {
   const entered = calls.filter(({ outcome }) => outcome === 'done')
-  const others = calls.filter(({ outcome }) => outcome !== 'done')
-  const keyGoneAt = ({ worker, from }: Call) =>
-    calls.find((next) => next.worker === worker && next.from > from)?.from ??
-    Number.POSITIVE_INFINITY
+  const others = calls
+    .filter(({ outcome }) => outcome !== 'done')
+    .map(({ worker, from }) => {
+      const next = calls.find((call) => call.worker === worker && call.from > from)
+      return { worker, from, keyGoneAt: next?.from ?? Number.POSITIVE_INFINITY }
+    })
   const tooFew = [...Map.groupBy(entered, ({ value }) => value)].flatMap(([round, own]) => {
     const earliest = Math.max(...own.map(({ from }) => from))
     const latest = Math.min(...own.map(({ to }) => to))
-    const mayBeIn = others.filter((call) => call.from < latest && keyGoneAt(call) > earliest)
+    const mayBeIn = others.filter(({ from, keyGoneAt }) => from < latest && keyGoneAt > earliest)
     const { size } = new Set([...own, ...mayBeIn].map(({ worker }) => worker))
     return size < participants ? [`round ${round} began with ${size}`] : []
   })

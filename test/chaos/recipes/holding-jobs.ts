@@ -62,7 +62,9 @@ export async function meet(processContext: ProcessContext<Report>): Promise<void
 }
 
 /** Resolves when the peer owns no key in the folder, and its earlier writes are applied. */
-async function untilNoKeyBelow({ peer, rest }: Job, folder: string): Promise<void> {
+async function untilNoKeyBelow({ peer, rest, worker }: Job, folder: string): Promise<void> {
+  // A read may overtake a pending write, but another write does not.
+  await peer.state.set(`/flushes/${worker}`, new Uint8Array(), { signal: rest })
   for (;;) {
     const { names } = await peer.state.children(folder, { signal: rest })
     if (names.every((name) => peer.state.ownerOf(`${folder}/${name}`) !== peer.id)) return

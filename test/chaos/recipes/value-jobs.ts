@@ -64,7 +64,9 @@ export async function pass(processContext: ProcessContext<Report>): Promise<void
 export async function work(processContext: ProcessContext<Report>): Promise<void> {
   const job = new Job(processContext, 'queue')
   const items = queue(job.peer, 'work', queueOptions)
-  await Promise.all([produce(job, items), consume(job, items)])
+  const produced = new AbortController()
+  const producing = produce(job, items).then(() => produced.abort())
+  await Promise.all([producing, consume(job, items, produced.signal)])
 }
 
 async function produce(job: Job, items: Queue): Promise<void> {
@@ -75,13 +77,13 @@ async function produce(job: Job, items: Queue): Promise<void> {
   })
 }
 
-/** Consumes until the `rest` phase has begun and no item is waiting or taken. */
-async function consume(job: Job, items: Queue): Promise<void> {
+/** Consumes until this process has put its last item, and no item is waiting or taken. */
+async function consume(job: Job, items: Queue, produced: AbortSignal): Promise<void> {
   const isEmpty = async () => {
     const { waiting, taken } = await items.count()
     return waiting + taken === 0
   }
-  while (!job.rest.aborted || !(await isEmpty())) {
+  while (!produced.aborted || !(await isEmpty())) {
     const taken = await items.tryTake()
     if (taken !== undefined) {
       const item = new TextDecoder().decode(taken.value)
