@@ -7,7 +7,7 @@
 import { createSocket } from 'node:dgram'
 import { connect, isIP, type Socket } from 'node:net'
 import { type Address, parseAddress } from '@quorate/kernel'
-import { clearTimeout, setTimeout } from '../time/real-time.ts'
+import { clearTimeout, setImmediate, setTimeout } from '../time/real-time.ts'
 
 /** A refusal comes within milliseconds. A slower result proves nothing. */
 const probeTimeoutMs = 250
@@ -82,6 +82,9 @@ function probeTcp(host: string, port: number, report: Report): End {
     const dropped = () => {
       if (socket === asked) ask()
     }
+    const kept = () => {
+      if (socket === asked) answer(false)
+    }
     asked.on('error', (error) => {
       // The connection was accepted and reset. The reset can arrive before the `connect` event.
       if (isAccepted || isReset(error)) dropped()
@@ -90,7 +93,8 @@ function probeTcp(host: string, port: number, report: Report): End {
     asked.once('end', dropped)
     asked.once('connect', () => {
       isAccepted = true
-      keeping = setTimeout(answer, keptMs, false)
+      // After a stall, timers run before this process reads what has arrived meanwhile.
+      keeping = setTimeout(() => setImmediate(kept), keptMs)
       // A paused socket would not emit `end`.
       asked.resume()
     })

@@ -3,6 +3,7 @@ import { createSocket, Socket } from 'node:dgram'
 import { syncBuiltinESMExports } from 'node:module'
 import { createServer } from 'node:net'
 import os from 'node:os'
+import { isRefused } from '../../src/links/crash-probe.ts'
 import { processTimeoutMs, until } from '../support/until.ts'
 import { closeAll, link, type Recorded, record, spawn } from '../support/world.ts'
 
@@ -92,6 +93,21 @@ describe('verify', function () {
     assert.ok(accepted > 1 && accepted <= 8, `asked ${accepted} times`)
     server.once('connection', () => server.close())
     assert.equal(await verdict(a, b.ports.id, address), true, 'it is closed after the first one')
+  })
+
+  it('reads a drop that arrived while this process was stalled', async () => {
+    const b = await record()
+    const { address } = b.ports
+    await b.ports.close()
+    const server = createServer((socket) => {
+      socket.destroy()
+      server.close()
+      // Stall for longer than a live listener must keep the connection.
+      setImmediate(() => Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 50))
+    })
+    const port = Number(address.split(':')[1])
+    await new Promise<void>((resolve) => server.listen(port, '127.0.0.1', resolve))
+    assert.equal(await isRefused(address, { timeoutMs: processTimeoutMs }), true)
   })
 
   it('proves nothing for an invalid address', async () => {
