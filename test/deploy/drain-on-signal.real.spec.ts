@@ -6,6 +6,7 @@ import { createPeer, uniqueCluster } from '@quorate/test-support/peers'
 import { useRelease } from '@quorate/test-support/released'
 import { until } from '@quorate/test-support/until'
 import type { Peer, PeerOptions } from 'quorate'
+import { decodeTags } from 'quorate/cluster'
 import { lock } from 'quorate/recipes'
 import { type ExampleProcess, exampleStarter } from '../examples/example-process.ts'
 
@@ -55,9 +56,11 @@ describe('stopOnSignal with a job in progress', function () {
     witness = await createPeer({ cluster, bootstrap: { expect: 1 }, worker: mayBeWorker })
     await witness.ready()
     const app = await working({ voter: false, worker: mayBeWorker })
-    const announced = new Promise((resolve) => witness.once('member:update', resolve))
     app.signal('SIGTERM')
-    await Promise.all([announced, app.prints('refused')])
+    await app.prints('refused')
+    await until('the witness knows of the drain', () =>
+      witness.members.list().some(({ tags }) => decodeTags(tags).isDraining === true),
+    )
     await witness.drain()
     const stopped = witness.stop().then(() => 'stopped')
     assert.equal(await Promise.race([stopped, sleep(600, 'stays')]), 'stays')

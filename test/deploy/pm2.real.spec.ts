@@ -83,6 +83,7 @@ describe('pm2 in cluster mode', function () {
   it('refuses a second instance on one directory, also after restarting it', async () => {
     const settings = { instances: 2, listen_timeout: 100, kill_timeout: 100 }
     await start(settings, { EXPECT: 1, DIRECTORY: 'shared' })
+    await until('one process is ready', () => factsOf('ready').length > 0, 40_000)
     await until('two processes are refused', () => factsOf('refused').length >= 2, 40_000)
     for (const { code, problem } of factsOf('refused')) {
       assert.deepEqual([code, problem], ['ERR_QUORATE_STORAGE', 'in-use'])

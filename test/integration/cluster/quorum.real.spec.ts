@@ -13,6 +13,9 @@ import type { Inspection, KeyValue, Quorum } from 'quorate'
 
 const ids = (voters: Quorum['missing'] = []) => voters.map(({ id }) => id).sort()
 
+/** An election waits for two disk writes, and counts as a lost quorum after two election timeouts. */
+const timing = { stickinessMs: 1_000, sessionTimeoutMs: 10_000 }
+
 describe('quorum', function () {
   this.timeout(60_000)
 
@@ -31,7 +34,8 @@ describe('quorum', function () {
 
   async function start(cluster: string, name: string): Promise<PeerProcess> {
     const storage = { directory: join(directory, name) }
-    const peer = await PeerProcess.start({ cluster, name, bootstrap: { expect: 3 }, storage })
+    const bootstrap = { expect: 3 }
+    const peer = await PeerProcess.start({ cluster, name, bootstrap, storage, timing })
     peers.push(peer)
     return peer
   }
@@ -42,7 +46,7 @@ describe('quorum', function () {
     await within('they bootstrap a cluster', Promise.all(peers.map((peer) => peer.ask('ready'))))
     const { others, leader } = await leaderAmong(peers)
     const [left, follower] = others as [PeerProcess, PeerProcess]
-    const learner = await PeerProcess.start({ cluster, name: 'learner' })
+    const learner = await PeerProcess.start({ cluster, name: 'learner', timing })
     peers.push(learner)
     await within('the learner joins', learner.ask('ready'))
     await left.ask('state.set', '/a', bytes('kept'))

@@ -43,6 +43,8 @@ for (const algorithm of ['bully', 'ring'] as const) {
       peers = await bootstrapPeers(3, {
         cluster: uniqueCluster('transfer'),
         election: { algorithm },
+        // A step of a transfer fails after four rounds, which a busy machine can exceed by default.
+        timing: { roundMs: 100 },
       })
     })
 

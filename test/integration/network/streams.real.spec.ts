@@ -73,10 +73,11 @@ onEachTransport('streams under strain', function (transport) {
     }
     await leader.ask('state.set', '/last', bytes('done'))
     sleeper.signal('SIGCONT')
-    await until('the paused follower has caught up', async () => {
+    const hasCaughtUp = async () => {
       const entry = await sleeper.ask<{ value: Uint8Array } | undefined>('state.local.get', '/last')
       return text(entry?.value) === 'done'
-    })
+    }
+    await until('the paused follower has caught up', hasCaughtUp, copyMs)
     await Promise.all(processes.map((peer) => peer.stop()))
   })
 })

@@ -15,8 +15,8 @@ import { PeerProcess } from '@quorate/test-support/processes/peer-process'
 import { timeScale, until, within } from '@quorate/test-support/until'
 import { OperationAbandonedError, type Peer, type PeerOptions } from 'quorate'
 
-/** Timing with a short session timeout. */
-const timing = { ...lanTiming, sessionTimeoutMs: 2_000 }
+/** A short session timeout, and probes that outlast the delays of a busy machine but not `longMs`. */
+const timing = { ...lanTiming, sessionTimeoutMs: 2_000, probeIntervalMs: 400, probeTimeoutMs: 300 }
 const longMs = 2_500
 const afterStopMs = 500
 
