@@ -119,10 +119,14 @@ function linksOf({ address }: Peer): Place {
  * answers.
  */
 async function openingsTo(peers: readonly Peer[]): Promise<Uint8Array[]> {
-  const heard: Uint8Array[] = []
+  const heard = new Map<string, Uint8Array>()
   const recorder = createSocket('udp4').bind(0, '127.0.0.1')
   await once(recorder, 'listening')
-  recorder.on('message', (packet) => heard.push(Uint8Array.from(packet)))
+  // A connection's later packets, such as retransmissions and its close, open no new connection.
+  recorder.on('message', (packet) => {
+    const id = connectionIdOf(packet)
+    if (!heard.has(id)) heard.set(id, Uint8Array.from(packet))
+  })
   const ports = await openPorts({
     cluster: 'stranger',
     transport: 'quic',
@@ -132,8 +136,13 @@ async function openingsTo(peers: readonly Peer[]): Promise<Uint8Array[]> {
   ports.open(() => {})
   const address = `127.0.0.1:${recorder.address().port - 1}`
   for (const { id } of peers) ports.streams.connect(id, address)
-  await until('all dials have begun', () => heard.length >= peers.length)
+  await until('all dials have begun', () => heard.size >= peers.length)
   await ports.close()
   recorder.close()
-  return heard
+  return [...heard.values()]
+}
+
+/** The destination connection id in a QUIC long header, which follows its length at byte 5. */
+function connectionIdOf(packet: Buffer): string {
+  return packet.toString('hex', 6, 6 + packet.readUInt8(5))
 }
