@@ -11,7 +11,7 @@ export interface ProcessContext<Reported> {
   readonly peer: Peer
   readonly made: ProcessSettings
   readonly report: (reported: Reported) => void
-  /** Resolves when the report has left the process. If the runner is slow, reports queue here. */
+  /** Like `report`, but resolves once the report is sent, so that a later kill cannot lose it. */
   readonly reportAndWait: (reported: Reported) => Promise<void>
   /** Each signal aborts when its phase begins. After `stop`, other peers may no longer answer. */
   readonly phases: Readonly<Record<Phase, AbortSignal>>

@@ -76,7 +76,7 @@ async function section(
     firstAt ??= monotonicMs()
     // The signal may legitimately be late just after a stall.
     const isReliable = by === 'isHeld' || lastAt - stalledAt > afterStallMs
-    // The process may have been stopped since the first check. Only a second one proves a time.
+    // Report from the second check on: the process may be stopped before it reads `firstAt`.
     if (isReliable && lastAt > firstAt) {
       reported = { id, worker: made.name, token, by, firstAt, lastAt, isLost }
       if (lastAt - reportedAt > reportEveryMs) {

@@ -48,8 +48,8 @@ export async function meet(processContext: ProcessContext<Report>): Promise<void
   // The sabotage makes the barrier open too early.
   const count = processContext.made.sabotage === undefined ? participants : participants - 1
   const gate = doubleBarrier(job.peer, 'round', { count })
-  // The checker relies on each call beginning without a key of this worker or its previous run.
   await job.repeat(async () => {
+    // The checker assumes that a worker's previous key is gone when its next call begins.
     await untilNoKeyBelow(job, '/recipes/double-barriers/round')
     // Some calls time out, so that rounds open while a participant withdraws.
     const patience = randomInt(4) === 0 ? [AbortSignal.timeout(randomInt(1, 100))] : []

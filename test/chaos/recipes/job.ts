@@ -66,7 +66,7 @@ export class Job {
       const lastAt = monotonicMs()
       if (!holding.isHeld) return
       firstAt ??= monotonicMs()
-      // The process may have been stopped since the first check. Only a second one proves a time.
+      // Report from the second check on: the process may be stopped before it reads `firstAt`.
       if (lastAt > firstAt) this.report({ ...held, firstAt, lastAt })
       await pause(5, 25)
     }
