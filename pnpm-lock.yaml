@@ -55,6 +55,9 @@ importers:
 
   examples/demo:
     dependencies:
+      '@quorate/tools':
+        specifier: workspace:*
+        version: link:../../packages/tools
       quorate:
         specifier: workspace:../../packages/quorate
         version: link:../../packages/quorate
@@ -100,6 +103,9 @@ importers:
 
   examples/local-cluster:
     dependencies:
+      '@quorate/tools':
+        specifier: workspace:*
+        version: link:../../packages/tools
       quorate:
         specifier: workspace:../../packages/quorate
         version: link:../../packages/quorate
@@ -418,6 +424,9 @@ importers:
       '@quorate/kernel':
         specifier: workspace:*
         version: link:../kernel
+      '@quorate/replicated-state':
+        specifier: workspace:*
+        version: link:../replicated-state
       '@quorate/simulator':
         specifier: workspace:*
         version: link:../simulator

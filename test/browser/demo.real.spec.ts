@@ -20,9 +20,12 @@ describe('The demo', function () {
     for (const stream of [demo.stdout, demo.stderr]) stream?.on('data', (data) => (output += data))
     // Every process of the demo inherits its output, which closes only when the last one ends.
     const closed = once(demo, 'close')
-    const page = await open(
-      await until('an address', () => /http:\S+(?=\n)/.exec(output)?.[0], 30_000),
-    )
+    const address = await until('an address', () => /http:\S+(?=\n)/.exec(output)?.[0], 60_000)
+    const [url, token] = address.split('#token=')
+    const headers = { authorization: `Bearer ${token}` }
+    const overview = await (await fetch(`${url}?view=overview`, { headers })).json()
+    assert.ok((overview as { term: number }).term > 0, 'the address came before the cluster')
+    const page = await open(address)
     const node = (name: string) => page.getByRole('radio', { name })
     const press = async (label: string, name: string) => {
       await node(`${name},`).locator('.disc').click()

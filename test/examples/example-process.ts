@@ -51,8 +51,8 @@ export class ExampleProcess {
     })
   }
 
-  async ends(): Promise<{ code: number | null; signal: string | null }> {
-    return await until('the example ends', () => this.exit, 35_000)
+  async ends(limitMs = 35_000): Promise<{ code: number | null; signal: string | null }> {
+    return await until('the example ends', () => this.exit, limitMs)
   }
 
   async prints(text: string | RegExp): Promise<void> {
@@ -63,7 +63,7 @@ export class ExampleProcess {
           throw new Error('the example ended')
         return this.output.match(text) !== null
       },
-      30_000,
+      60_000,
     ).catch((cause: Error) => {
       throw new Error(`${cause.message}; it printed:\n${this.output}`, { cause })
     })

@@ -1,20 +1,20 @@
 import assert from 'node:assert/strict'
+import { setTimeout as delay } from 'node:timers/promises'
 import { until } from '@quorate/test-support/until'
 import { ExampleProcess } from './example-process.ts'
 
 const program = 'examples/local-cluster/src/main.ts'
+const hangMs = 120_000
 
 describe('examples/local-cluster', function () {
-  this.timeout(60_000)
+  this.timeout(180_000)
   let tour: ExampleProcess
 
   afterEach(() => tour.kill())
 
-  it('observes every step within 30 s and leaves no process', async () => {
-    const since = performance.now()
+  it('observes every step and leaves no process', async () => {
     tour = new ExampleProcess(program)
-    assert.deepEqual(await tour.ends(), { code: 0, signal: null }, tour.output)
-    assert.ok(performance.now() - since < 30_000)
+    assert.deepEqual(await tour.ends(hangMs), { code: 0, signal: null }, tour.output)
     const lines = [
       /^form .*"expect: 5"/m,
       /\d ms {2}from a cold start to a running cluster; each peer knows all five$/m,
@@ -43,9 +43,23 @@ describe('examples/local-cluster', function () {
     assert.equal(tour.hasProcesses, false)
   })
 
+  it('passes on a machine that stalls during the start, and for a whole session during the pause', async () => {
+    tour = new ExampleProcess(program)
+    await tour.prints(/^form /m)
+    tour.signalGroup('SIGSTOP')
+    await delay(13_000)
+    tour.signalGroup('SIGCONT')
+    await tour.prints(/^pause [\s\S]*reports the new leader/m)
+    tour.signal('SIGSTOP')
+    await delay(9_000)
+    tour.signal('SIGCONT')
+    assert.deepEqual(await tour.ends(hangMs), { code: 0, signal: null }, tour.output)
+    assert.equal(tour.hasProcesses, false)
+  })
+
   it('pauses and wakes the leader on a system without SIGSTOP', async () => {
     tour = ExampleProcess.withoutStopSignals(program)
-    assert.deepEqual(await tour.ends(), { code: 0, signal: null }, tour.output)
+    assert.deepEqual(await tour.ends(hangMs), { code: 0, signal: null }, tour.output)
     assert.match(tour.output, /^pause .*a blocking call/m)
     assert.match(tour.output, /never true after its lease expired$/m)
     assert.doesNotMatch(tour.output, /SIGSTOP|SIGCONT/)
@@ -58,7 +72,7 @@ describe('examples/local-cluster', function () {
   ] as const) {
     it(`fails and names the step "${step}" when it is sabotaged`, async () => {
       tour = new ExampleProcess(program, '--sabotage', step)
-      assert.deepEqual(await tour.ends(), { code: 1, signal: null }, tour.output)
+      assert.deepEqual(await tour.ends(hangMs), { code: 1, signal: null }, tour.output)
       assert.match(tour.output, new RegExp(`^Not observed in step "${step}": `, 'm'))
       assert.ok(what.test(tour.output), tour.output)
       assert.doesNotMatch(tour.output, /Every step was observed/)
@@ -70,7 +84,7 @@ describe('examples/local-cluster', function () {
     tour = new ExampleProcess(program)
     await tour.prints(/^crash /m)
     tour.signalGroup('SIGINT')
-    assert.deepEqual(await tour.ends(), { code: 130, signal: null }, tour.output)
+    assert.deepEqual(await tour.ends(hangMs), { code: 130, signal: null }, tour.output)
     assert.equal(tour.hasProcesses, false)
   })
 
@@ -78,7 +92,7 @@ describe('examples/local-cluster', function () {
     tour = new ExampleProcess(program)
     await tour.prints(/^form /m)
     tour.signal('SIGTERM')
-    assert.deepEqual(await tour.ends(), { code: 143, signal: null }, tour.output)
+    assert.deepEqual(await tour.ends(hangMs), { code: 143, signal: null }, tour.output)
     assert.equal(tour.hasProcesses, false)
   })
 
@@ -86,7 +100,7 @@ describe('examples/local-cluster', function () {
     tour = new ExampleProcess(program)
     await tour.prints(/^pause [\s\S]*reports the new leader/m)
     tour.signal('SIGKILL')
-    await tour.ends()
+    await tour.ends(hangMs)
     await until('all processes are gone', () => !tour.hasProcesses)
   })
 
@@ -99,20 +113,20 @@ describe('examples/local-cluster', function () {
     process.kill(victim, 'SIGKILL')
     await tour.prints(new RegExp(`worker-\\d+ +watch: delete /workers/worker-${victim}`))
     tour.signalGroup('SIGINT')
-    assert.deepEqual(await tour.ends(), { code: 0, signal: null }, tour.output)
+    assert.deepEqual(await tour.ends(hangMs), { code: 0, signal: null }, tour.output)
     assert.equal(tour.hasProcesses, false)
   })
 
   it('rejects an unknown argument with a message', async () => {
     tour = new ExampleProcess(program, '--kepe')
-    assert.deepEqual(await tour.ends(), { code: 2, signal: null })
+    assert.deepEqual(await tour.ends(hangMs), { code: 2, signal: null })
     assert.match(tour.output, /^Unknown argument "--kepe"\.$/m)
     assert.match(tour.output, /--keep +leave the cluster running/)
   })
 
   it('rejects an unknown step with a message that lists the steps', async () => {
     tour = new ExampleProcess(program, '--sabotage', 'lunch')
-    assert.deepEqual(await tour.ends(), { code: 2, signal: null })
+    assert.deepEqual(await tour.ends(hangMs), { code: 2, signal: null })
     assert.match(tour.output, /form, crash, join, pause, wake, leave\), got "lunch"\.$/m)
   })
 })

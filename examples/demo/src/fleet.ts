@@ -13,11 +13,13 @@ interface Worker {
 }
 
 export class Fleet {
+  readonly #program: string
   readonly #options: PeerOptions
   readonly #workers = new Map<string, Worker>()
   #started = 0
 
-  constructor(options: PeerOptions) {
+  constructor(program: string, options: PeerOptions) {
+    this.#program = program
     this.#options = options
   }
 
@@ -27,7 +29,7 @@ export class Fleet {
     }
     const name = `peer-${++this.#started}`
     const env = { ...process.env, PEER_OPTIONS: JSON.stringify({ ...this.#options, name }) }
-    const child = fork(join(import.meta.dirname, 'worker.ts'), { env })
+    const child = fork(this.#program, { env })
     this.#workers.set(name, { child })
     for (const event of ['exit', 'error']) child.on(event, () => this.kill(name))
   }

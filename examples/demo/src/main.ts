@@ -1,5 +1,6 @@
 /** Starts five peers in processes of their own, and serves the dashboard from an observer. */
 import { randomBytes } from 'node:crypto'
+import { bundledProgram } from '@quorate/tools/bundled-program'
 import { createPeer } from 'quorate'
 import { serveDashboard } from 'quorate/dashboard'
 import { Fleet } from './fleet.ts'
@@ -9,6 +10,10 @@ const size = 5
 const cluster = { cluster: 'demo', secret: randomBytes(32).toString('hex') }
 const token = randomBytes(16).toString('hex')
 
+for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP']) process.on(signal, () => process.exit(0))
+console.log(`Starting ${size} peers …`)
+const program = await bundledProgram(new URL('worker.ts', import.meta.url))
+
 const observer = await createPeer({
   ...cluster,
   name: 'dashboard',
@@ -17,9 +22,11 @@ const observer = await createPeer({
   logger: { debug() {}, info() {}, warn() {}, error: console.error },
   discovery: { lan: false },
 })
-const fleet = new Fleet({ ...cluster, discovery: { lan: false, seeds: [observer.address] } })
-process.on('exit', () => fleet.killAll())
-for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP']) process.on(signal, () => process.exit(0))
+const fleet = new Fleet(program, {
+  ...cluster,
+  discovery: { lan: false, seeds: [observer.address] },
+})
+process.prependListener('exit', () => fleet.killAll())
 
 const { url } = await serveDashboard(observer, {
   port: Number(process.env.PORT ?? 0),
@@ -45,5 +52,6 @@ const { url } = await serveDashboard(observer, {
 })
 
 for (let started = 0; started < size; started++) fleet.add()
-console.log(`Started ${size} peers. Open the dashboard, and press Ctrl+C here to end them all:\n`)
+await observer.ready()
+console.log('The cluster is running. Open the dashboard, and press Ctrl+C here to end all peers:\n')
 console.log(`  ${url}#token=${token}\n`)

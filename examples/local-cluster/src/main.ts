@@ -1,10 +1,11 @@
 /**
  * A tour of Quorate on one machine: five peer processes crash, join, pause and leave. Every printed
- * line reports an observation. The tour fails if an expected event does not occur in time.
+ * line reports an observation. The tour fails if an expected event never occurs.
  *
  * Exit code: 0 every step was observed · 1 a step was not · 2 bad arguments · 130, 143 interrupted.
  */
 import { randomBytes } from 'node:crypto'
+import { bundledProgram } from '@quorate/tools/bundled-program'
 import { monotonicMs } from './monotonic.ts'
 import { parseArguments, usage } from './tour/arguments.ts'
 import { Fleet } from './tour/fleet.ts'
@@ -13,14 +14,34 @@ import { NotObserved } from './tour/not-observed.ts'
 import { Screen } from './tour/screen.ts'
 import { Tour } from './tour/tour.ts'
 
-/** The tour and all its processes end within this time, even on failure. */
-const tourMs = 28_000
+/** Ends a tour that hangs. It is far more than a slow, busy machine needs. */
+const tourMs = 600_000
+
+/** An idle machine bundles in a third of this time. A slower one stalls processes for longer than a default lease. */
+const slowBundleMs = 8_000
 
 const screen = new Screen()
 const wanted = parseArguments(process.argv.slice(2))
 if (typeof wanted === 'string') {
   console.error(`${wanted}\n\n${usage}`)
   process.exit(2)
+}
+
+const exitCodes = [
+  ['SIGINT', 130],
+  ['SIGTERM', 143],
+] as const
+
+// Only an exit, and not a signal's default action, removes the bundle.
+for (const [signal, code] of exitCodes) process.on(signal, () => process.exit(code))
+screen.line('Bundling the program of the peers …')
+const bundlingSince = monotonicMs()
+const program = await bundledProgram(new URL('worker.ts', import.meta.url))
+if (monotonicMs() - bundlingSince > slowBundleMs) {
+  screen.line(
+    "This machine is slow or busy, so the peers use the longer timeouts of timing: 'wan'.",
+  )
+  process.env.SLOW_MACHINE = '1'
 }
 
 const end = new AbortController()
@@ -33,15 +54,14 @@ let exitCode = 0
 
 // Each run has its own cluster name, so concurrent tours stay separate.
 const fleet = new Fleet({
+  program,
   cluster: `tour-${process.pid}-${randomBytes(3).toString('hex')}`,
   signal: end.signal,
 })
 const tour = new Tour({ fleet, screen, ...wanted })
 
-for (const [signal, code] of [
-  ['SIGINT', 130],
-  ['SIGTERM', 143],
-] as const) {
+for (const [signal, code] of exitCodes) {
+  process.removeAllListeners(signal)
   process.on(signal, () => {
     // A second signal skips the graceful shutdown.
     if (exitCode === code) fleet.kill()
@@ -51,7 +71,7 @@ for (const [signal, code] of [
   })
 }
 // However this process exits, no worker may outlive it.
-process.once('exit', () => fleet.kill())
+process.prependOnceListener('exit', () => fleet.kill())
 
 const since = monotonicMs()
 screen.title(`Quorate: five peer processes and no server. Cluster ${fleet.cluster}.`)

@@ -22,7 +22,9 @@ export type WorkerEvent =
       readonly name: string
     }
   | { readonly type: 'session'; readonly change: 'open' | 'suspend' | 'resume' | 'expire' }
-  /** The peer cannot take part, or has stopped. */
+  /** The peer cannot take part for now. On a busy machine, it may be waiting for stalled peers. */
+  | { readonly type: 'refused'; readonly text: string }
+  /** The peer has stopped. */
   | { readonly type: 'problem'; readonly text: string }
 
 export type MemberChange = 'join' | 'suspect' | 'alive' | 'dead' | 'leave' | 'update'
@@ -37,8 +39,8 @@ export type Order =
   | { readonly type: 'rest' }
   /** Return the contents of the local replica, once it is up to date. */
   | { readonly type: 'view' }
-  /** Return the names of the members that this peer considers alive. */
-  | { readonly type: 'members' }
+  /** Answer once this peer considers exactly these members alive. The names are sorted. */
+  | { readonly type: 'members'; readonly names: readonly string[] }
   /** Record in a tight loop whether this peer claims to lead. */
   | { readonly type: 'note-claims' }
   /** Return the recorded claims. */
@@ -55,7 +57,7 @@ export interface Answers {
   readonly 'next-write': Write
   readonly rest: WriteTotals
   readonly view: View
-  readonly members: readonly string[]
+  readonly members: undefined
   readonly 'note-claims': undefined
   readonly claims: Claims
   readonly guard: undefined

@@ -16,6 +16,7 @@ const [cluster = 'my-cluster', expect] = process.argv.slice(2)
 const peer = await createPeer({
   cluster,
   name: `worker-${process.pid}`,
+  timing: process.env.SLOW_MACHINE ? 'wan' : 'lan',
   // The first processes bootstrap the cluster together; later ones only join.
   ...(expect === undefined ? {} : { bootstrap: { expect: Number(expect) } }),
 })

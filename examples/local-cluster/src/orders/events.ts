@@ -28,7 +28,7 @@ export function report(peer: Peer): void {
   for (const change of ['open', 'suspend', 'resume', 'expire'] as const) {
     peer.on(`session:${change}`, () => emitEvent({ type: 'session', change }))
   }
-  peer.on('refused', ({ reason }) => emitEvent({ type: 'problem', text: reason }))
+  peer.on('refused', ({ reason }) => emitEvent({ type: 'refused', text: reason }))
   peer.on('fatal', ({ error }) => emitEvent({ type: 'problem', text: String(error) }))
 
   const stop = () => void peer.stop().then(() => process.exit())

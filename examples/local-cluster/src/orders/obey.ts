@@ -1,5 +1,7 @@
 /** Runs the tour's commands in this worker. An ordinary peer needs none of this. */
 import { readSync } from 'node:fs'
+import { setTimeout as delay } from 'node:timers/promises'
+import { isDeepStrictEqual } from 'node:util'
 import type { Peer } from 'quorate'
 import { type Answers, type Asked, type Order, wakePipe } from '../messages.ts'
 import { monotonicMs } from '../monotonic.ts'
@@ -23,7 +25,7 @@ export function obey(peer: Peer): void {
       case 'view':
         return await view(peer)
       case 'members':
-        return peer.members.list().flatMap(({ name, status }) => (status === 'alive' ? name : []))
+        return await untilAlive(peer, order.names)
       case 'note-claims':
         return claims.start()
       case 'claims':
@@ -48,6 +50,13 @@ export function obey(peer: Peer): void {
     // Only the channel keeps this process alive now. It exits unless the peer leaked a handle.
     if (order.type === 'stop') process.channel?.unref()
   })
+}
+
+/** On a busy machine, a live member can be suspected for a moment. */
+async function untilAlive(peer: Peer, names: readonly string[]): Promise<undefined> {
+  const alive = (): string[] =>
+    peer.members.list().flatMap(({ name, status }) => (status === 'alive' ? name : []))
+  while (!isDeepStrictEqual(alive().sort(), names)) await delay(50)
 }
 
 /** Runs nothing, not even a timer, until a byte arrives or the tour's end closes the pipe. */

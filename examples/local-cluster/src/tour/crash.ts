@@ -1,14 +1,14 @@
 /** The leader is killed while another peer writes. */
 import { latest } from './fleet.ts'
-import { agreedLeader, currentLeadership } from './leaders.ts'
+import { agreedLeader } from './leaders.ts'
 import { NotObserved } from './not-observed.ts'
 import type { Stage } from './step.ts'
-import { checkNothingLost, startWriter } from './writes.ts'
+import { checkNothingLost, writeAtFollower } from './writes.ts'
 
 export async function crash(stage: Stage): Promise<void> {
   const { fleet, screen } = stage
-  const { leader, term, others: survivors } = await currentLeadership(fleet)
-  const writer = await startWriter(fleet, survivors)
+  const roles = await writeAtFollower(fleet, { recordsClaims: false })
+  const { leader, term, others: survivors, writer } = roles
   const reader = survivors.find((survivor) => survivor !== writer)
   if (reader === undefined) throw new NotObserved('a second peer survives')
   screen.step('crash', `Kill the leader, ${leader.name}, with kill -9 while ${writer.name} writes.`)

@@ -6,14 +6,14 @@ import type { WorkerEvent } from '../messages.ts'
 import { NotObserved } from './not-observed.ts'
 import { WorkerProcess } from './worker-process.ts'
 
-const usualLimitMs = 8_000
-
 interface Wait {
   readonly look: () => void
   readonly fail: (reason: unknown) => void
 }
 
 export interface FleetOptions {
+  /** The path of the workers' program. */
+  readonly program: string
   readonly cluster: string
   /** Aborts when the tour has to end early. */
   readonly signal: AbortSignal
@@ -23,12 +23,18 @@ export class Fleet {
   readonly cluster: string
   /** Called for every event that a worker reports. */
   onEvent: ((worker: WorkerProcess, at: number, event: WorkerEvent) => void) | undefined
+  /** How long each wait may take. It only catches a hang, so a slow machine must not reach it. */
+  limitMs = 120_000
+  readonly #program: string
   readonly #workers: WorkerProcess[] = []
   readonly #waits = new Set<Wait>()
   /** The failure that rejects all current and future waits. */
   #failure: { readonly reason: unknown } | undefined
+  /** The latest refusal that a worker reported, which may explain a timeout. */
+  #refusal = ''
 
-  constructor({ cluster, signal }: FleetOptions) {
+  constructor({ program, cluster, signal }: FleetOptions) {
+    this.#program = program
     this.cluster = cluster
     signal.addEventListener('abort', () => this.#fail(signal.reason), { once: true })
   }
@@ -41,13 +47,16 @@ export class Fleet {
   /** Starts one process. With `expect` it takes part in the bootstrap; otherwise it only joins. */
   start(expect?: number, cluster = this.cluster): WorkerProcess {
     const words = expect === undefined ? [cluster] : [cluster, String(expect)]
-    const worker = new WorkerProcess(words, (...reported) => this.#changed(...reported))
+    const worker = new WorkerProcess(this.#program, words, (...reported) =>
+      this.#changed(...reported),
+    )
     this.#workers.push(worker)
     return worker
   }
 
   /** Resolves with what `look` returns, as soon as that is not undefined. */
-  observe<T>(what: string, look: () => T | undefined, limitMs = usualLimitMs): Promise<T> {
+  observe<T>(what: string, look: () => T | undefined): Promise<T> {
+    const { limitMs } = this
     const { promise, resolve, reject } = Promise.withResolvers<T>()
     const settle = () => {
       clearTimeout(timer)
@@ -66,12 +75,7 @@ export class Fleet {
       },
     }
     const timer = setTimeout(() => {
-      wait.fail(
-        new NotObserved(
-          what,
-          `waited ${limitMs / 1000} s; if this machine is busy, try again later`,
-        ),
-      )
+      wait.fail(new NotObserved(what, `waited ${limitMs / 1000} s${this.#refusal}`))
     }, limitMs)
     this.#waits.add(wait)
     if (this.#failure === undefined) wait.look()
@@ -115,6 +119,7 @@ export class Fleet {
 
   #changed(worker: WorkerProcess, at: number, event: WorkerEvent | undefined): void {
     if (event !== undefined) this.onEvent?.(worker, at, event)
+    if (event?.type === 'refused') this.#refusal = `; ${worker.name} reported: ${event.text}`
     const problem = problemOf(worker, event)
     if (problem !== undefined) this.#fail(new NotObserved(problem))
     for (const wait of this.#waits) wait.look()

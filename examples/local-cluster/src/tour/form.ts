@@ -1,13 +1,9 @@
 /** Five processes find each other, bootstrap a cluster and elect a leader. */
-import { isDeepStrictEqual } from 'node:util'
 import { latest } from './fleet.ts'
 import { agreedLeader } from './leaders.ts'
 import type { Stage } from './step.ts'
 
 const peers = 5
-
-/** The first run compiles the sources in every process; later runs are much faster. */
-const firstLimitMs = 12_000
 
 export async function form({ fleet, screen, isSabotaged }: Stage): Promise<void> {
   screen.step(
@@ -18,18 +14,14 @@ export async function form({ fleet, screen, isSabotaged }: Stage): Promise<void>
   const workers = Array.from({ length: initialVoters }, () => fleet.start(peers))
   const since = workers[0]?.startedAt ?? 0
 
-  const formed = await fleet.observe(
-    `${peers} peers bootstrap a cluster`,
-    () => latest(workers.map(({ readyAt }) => readyAt)),
-    firstLimitMs,
+  const formed = await fleet.observe(`${peers} peers bootstrap a cluster`, () =>
+    latest(workers.map(({ readyAt }) => readyAt)),
   )
   const names = workers.map(({ name }) => name).sort()
-  for (const worker of workers) {
-    const seen = await fleet.answer('a list of members', worker.ask({ type: 'members' }))
-    if (!isDeepStrictEqual(seen.toSorted(), names)) {
-      throw new Error(`${worker.name} lists unexpected members: ${seen.join(', ')}`)
-    }
-  }
+  await fleet.answer(
+    'each peer knows all five',
+    Promise.all(workers.map((worker) => worker.ask({ type: 'members', names }))),
+  )
   screen.observed(
     formed - since,
     'from a cold start to a running cluster; each peer knows all five',

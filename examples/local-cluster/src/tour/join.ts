@@ -1,8 +1,10 @@
 /** A replacement peer joins and receives the whole state. */
 import { isDeepStrictEqual } from 'node:util'
-import { latest } from './fleet.ts'
+import type { View } from '../orders/view.ts'
+import { type Fleet, latest } from './fleet.ts'
 import { NotObserved } from './not-observed.ts'
 import type { Stage } from './step.ts'
+import type { WorkerProcess } from './worker-process.ts'
 import { count } from './writes.ts'
 
 export async function join({ fleet, screen, isSabotaged }: Stage): Promise<void> {
@@ -18,13 +20,19 @@ export async function join({ fleet, screen, isSabotaged }: Stage): Promise<void>
   )
   screen.observed(everywhere - since, "every peer's watch shows its key")
 
-  const [its, theirs] = await fleet.answer(
-    'two peers return their replicas',
-    Promise.all([newcomer, others[0] ?? newcomer].map((peer) => peer.ask({ type: 'view' }))),
-  )
+  const [its, theirs] = await viewsAtOneRevision(fleet, [newcomer, ...others.slice(0, 1)])
   if (!isDeepStrictEqual(its, theirs)) {
     throw new NotObserved("the replacement's replica equals a survivor's")
   }
   const size = `${count(its?.entries.length ?? 0)} keys at revision ${count(its?.revision ?? 0)}`
   screen.checked(`its replica is complete: ${size}, equal to a survivor's`)
+}
+
+/** A session that expires on a busy machine can change the keys between two answers. */
+async function viewsAtOneRevision(fleet: Fleet, peers: readonly WorkerProcess[]): Promise<View[]> {
+  for (;;) {
+    const asked = Promise.all(peers.map((peer) => peer.ask({ type: 'view' })))
+    const views = await fleet.answer('two peers return their replicas', asked)
+    if (views.every(({ revision }) => revision === views[0]?.revision)) return views
+  }
 }

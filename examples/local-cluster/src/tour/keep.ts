@@ -41,6 +41,7 @@ function described(event: WorkerEvent): string | undefined {
       return `watch: ${event.change} /workers/${event.name}`
     case 'session':
       return `session: ${event.change}`
+    case 'refused':
     case 'problem':
       return event.text
     case 'started':

@@ -6,11 +6,13 @@ import type { WorkerProcess } from './worker-process.ts'
 export interface Agreed {
   /** When the last worker reported this leader. */
   readonly at: number
+  /** When the leader reported itself, which it does as soon as it is elected. */
+  readonly electedAt: number
   readonly leader: string
   readonly term: number
 }
 
-/** The leader that all of these workers report, if its term is later than `afterTerm`. */
+/** The leader that all of these workers report, if it is one of them and its term is later than `afterTerm`. */
 export function agreedLeader(workers: readonly WorkerProcess[], afterTerm = 0): Agreed | undefined {
   const { leader, term } = workers[0]?.named ?? { leader: undefined, term: 0 }
   if (leader === undefined || term <= afterTerm) return undefined
@@ -18,7 +20,8 @@ export function agreedLeader(workers: readonly WorkerProcess[], afterTerm = 0): 
     named?.leader === leader && named.term === term ? named.at : undefined,
   )
   const at = latest(sights)
-  return at === undefined ? undefined : { at, leader, term }
+  const electedAt = workers.find(({ name }) => name === leader)?.named?.at
+  return at === undefined || electedAt === undefined ? undefined : { at, electedAt, leader, term }
 }
 
 export interface Leadership {

@@ -26,17 +26,15 @@ export async function leave(stage: Stage): Promise<void> {
 
   // Now stop all the others at once. Each of them keeps watching until it exits.
   const sinceAll = Math.min(...staying.map(stop))
-  const allGone = await fleet.observe('a watch reports each key deleted', () =>
-    latest(staying.map((peer) => firstSight(staying, peer))),
-  )
-  screen.observed(
-    allGone - sinceAll,
-    `the other ${staying.length} stop together; all keys are deleted`,
-  )
   await fleet.observe(
     'all processes exit on their own',
     () => fleet.running.length === 0 || undefined,
   )
+  // `stop()` limits its wait for the cluster, and a slow machine can reach that limit.
+  const allGone = latest(staying.map((peer) => firstSight(staying, peer)))
+  const together = `the other ${staying.length} stop together`
+  if (allGone === undefined) screen.checked(`${together}; the last keys end with the cluster`)
+  else screen.observed(allGone - sinceAll, `${together}; all keys are deleted`)
   const failed = [first, ...staying].filter(({ ended }) => ended?.code !== 0)
   if (failed.length > 0) {
     throw new NotObserved('all processes exit with code 0', failed.map(({ name }) => name).join())

@@ -1,11 +1,11 @@
 /** Pauses the leader, as a debugger or a suspended machine would. It is alive but unresponsive. */
 import { setTimeout as delay } from 'node:timers/promises'
 import { monotonicMs } from '../monotonic.ts'
-import { agreedLeader, currentLeadership } from './leaders.ts'
+import { agreedLeader } from './leaders.ts'
 import { NotObserved } from './not-observed.ts'
 import type { Stage } from './step.ts'
 import { pausesBySignal, type WorkerProcess } from './worker-process.ts'
-import { checkNothingLost, startWriter } from './writes.ts'
+import { checkNothingLost, writeAtFollower } from './writes.ts'
 
 /** The paused leader, which the next step resumes. */
 export interface Paused {
@@ -13,17 +13,16 @@ export interface Paused {
   readonly since: number
   /** The term in which it led. */
   readonly term: number
+  /** When its successor was elected. */
+  readonly electedAt: number
 }
 
-/** Much longer than a lease, and much shorter than a session. */
+/** The shortest pause. It also lasts until the others have a new leader. */
 const pauseMs = 1_500
 
 export async function pause(stage: Stage): Promise<Paused> {
   const { fleet, screen } = stage
-  const { leader, term, others } = await currentLeadership(fleet)
-  // The leader starts recording its claims well before it is paused.
-  await fleet.answer('the leader starts recording its claims', leader.ask({ type: 'note-claims' }))
-  const writer = await startWriter(fleet, others)
+  const { leader, term, others, writer } = await writeAtFollower(fleet, { recordsClaims: true })
   const guard = others.find((other) => other !== writer)
   if (guard === undefined) throw new NotObserved('two peers are running besides the leader')
   const how = pausesBySignal ? 'SIGSTOP' : 'a blocking call'
@@ -50,5 +49,5 @@ export async function pause(stage: Stage): Promise<Paused> {
   screen.observed(acknowledgedAt - since, 'the next write is acknowledged')
   await checkNothingLost(stage, writer, guard)
   await delay(Math.max(0, since + pauseMs - monotonicMs()))
-  return { worker: leader, since, term }
+  return { worker: leader, since, term, electedAt: agreed.electedAt }
 }

@@ -9,6 +9,9 @@ import type { Screen } from './screen.ts'
 import type { Stage, StepName } from './step.ts'
 import { wake } from './wake.ts'
 
+/** A sabotaged step waits for something that cannot happen, so it gives up early. */
+const sabotagedLimitMs = 8_000
+
 export interface TourOptions {
   readonly fleet: Fleet
   readonly screen: Screen
@@ -39,6 +42,7 @@ export class Tour {
   #run<T>(step: StepName, run: (stage: Stage) => Promise<T>): Promise<T> {
     this.step = step
     const { fleet, screen, sabotage } = this.#options
+    if (sabotage === step) fleet.limitMs = sabotagedLimitMs
     return run({ fleet, screen, isSabotaged: sabotage === step })
   }
 }

@@ -1,6 +1,7 @@
 /** The paused leader resumes and detects on its own that its lease has expired. */
 import { monotonicMs } from '../monotonic.ts'
 import type { Claims } from '../orders/claims.ts'
+import { latest } from './fleet.ts'
 import { agreedLeader } from './leaders.ts'
 import { NotObserved } from './not-observed.ts'
 import type { Paused } from './pause.ts'
@@ -10,15 +11,10 @@ import { count } from './writes.ts'
 
 export async function wake(
   stage: Stage,
-  { worker, since: stoppedAt, term }: Paused,
+  { worker, since: stoppedAt, term, electedAt }: Paused,
 ): Promise<void> {
   const { fleet, screen } = stage
   const others = fleet.running.filter((other) => other !== worker)
-  const next = agreedLeader(others, term)
-  const successor = others.find(({ name }) => name === next?.leader)
-  if (successor === undefined) throw new NotObserved('the other peers agree on the leader')
-  // The successor can claim to lead only once it is elected, and it reports itself at that moment.
-  const electedAt = successor.named?.at ?? 0
   const how = pausesBySignal ? 'SIGCONT' : 'a return from the call'
   screen.step(
     'wake',
@@ -27,11 +23,11 @@ export async function wake(
 
   const wokenAt = stage.isSabotaged ? monotonicMs() : worker.resume()
   const stepped = await fleet.observe(`${worker.name} reports the new leader`, () =>
-    worker.named?.leader === successor.name ? worker.named : undefined,
+    agreedLeader(fleet.running, term),
   )
   screen.observed(
     stepped.at - wokenAt,
-    `it has stepped down on its own and follows ${successor.name}`,
+    `it has stepped down on its own and follows ${stepped.leader}`,
   )
 
   const claims = await fleet.answer(
@@ -47,10 +43,15 @@ export async function wake(
   screen.checked(`${count(claims.looks)} samples of isLeader: never true after its lease expired`)
   screen.checked(`measured from ${pausesBySignal ? 'SIGSTOP' : 'the pause'}: ${times.join(', ')}`)
 
-  if (!others.every(({ here }) => here.has(worker.name))) {
-    throw new NotObserved('its session survived the pause: its key was never deleted')
-  }
-  screen.checked('its session survived the pause: its key under /workers was never deleted')
+  // On a slow machine, the pause can outlast the session. The worker then registers again.
+  const createdAt = await fleet.observe('every watch shows its key under /workers', () =>
+    latest(others.map(({ here }) => here.get(worker.name))),
+  )
+  screen.checked(
+    createdAt < stoppedAt
+      ? 'its session survived the pause: its key under /workers was never deleted'
+      : `its session expired in a pause of ${after(stoppedAt, wokenAt)}; it has created its key again`,
+  )
 }
 
 /** Checks a former leader's recorded claims. Throws if it ever claimed to lead too late. */

@@ -2,17 +2,10 @@
  * The tour's handle on a worker: its process, its last reported state, and a way to send commands.
  */
 import { type ChildProcess, fork } from 'node:child_process'
-import { tmpdir } from 'node:os'
-import { join } from 'node:path'
 import type { Writable } from 'node:stream'
 import type { Answers, Asked, Order, WorkerEvent, WorkerMessage } from '../messages.ts'
 import { wakePipe } from '../messages.ts'
 import { monotonicMs } from '../monotonic.ts'
-
-const program = new URL('../worker.ts', import.meta.url)
-
-/** Saves the five processes from each compiling the same TypeScript at every start. */
-const compileCache = join(tmpdir(), 'node-compile-cache')
 
 /** Windows has no SIGSTOP. There a worker is paused by a blocking read of a pipe. */
 export const pausesBySignal = process.platform !== 'win32'
@@ -46,13 +39,13 @@ export class WorkerProcess {
   #asked = 0
 
   constructor(
+    program: string,
     words: readonly string[],
     changed: (worker: WorkerProcess, at: number, event: WorkerEvent | undefined) => void,
   ) {
     this.#changed = changed
     // Workers do not inherit the tour's debugger or loader flags. Their errors are shown.
     this.#child = fork(program, words, {
-      env: { NODE_COMPILE_CACHE: compileCache, ...process.env },
       execArgv: [],
       serialization: 'advanced',
       stdio: ['ignore', 'inherit', 'inherit', 'ipc', 'pipe'],
@@ -63,7 +56,8 @@ export class WorkerProcess {
     this.#wakePipe = this.#child.stdio[wakePipe] as Writable
     this.#wakePipe.on('error', () => {})
     this.end = new Promise((resolve) => {
-      this.#child.once('exit', (code, signal) => {
+      // Unlike 'exit', 'close' follows the worker's last message.
+      this.#child.once('close', (code, signal) => {
         this.ended = { code, signal }
         this.#changed(this, monotonicMs(), undefined)
         resolve()

@@ -1,6 +1,7 @@
 /** Keeps a peer writing while the tour injects faults, and checks that no write was lost. */
 import { setTimeout as delay } from 'node:timers/promises'
 import type { Fleet } from './fleet.ts'
+import { agreedLeader, currentLeadership, type Leadership } from './leaders.ts'
 import { NotObserved } from './not-observed.ts'
 import type { Stage } from './step.ts'
 import type { WorkerProcess } from './worker-process.ts'
@@ -8,8 +9,28 @@ import type { WorkerProcess } from './worker-process.ts'
 /** How long the writer runs before the fault. */
 const undisturbedMs = 200
 
+/**
+ * Prepares a fault of the leader: a follower writes, and with `recordsClaims` the leader records its
+ * claims. A busy machine can cause an election meanwhile. The roles are then assigned again.
+ */
+export async function writeAtFollower(
+  fleet: Fleet,
+  { recordsClaims }: { readonly recordsClaims: boolean },
+): Promise<Leadership & { readonly writer: WorkerProcess }> {
+  for (;;) {
+    const { leader, term, others } = await currentLeadership(fleet)
+    if (recordsClaims) {
+      await fleet.answer('the leader records its claims', leader.ask({ type: 'note-claims' }))
+    }
+    const writer = await startWriter(fleet, others)
+    if (agreedLeader(fleet.running)?.term === term) return { leader, term, others, writer }
+    await fleet.answer('the writer stops', writer.ask({ type: 'rest' }))
+    await fleet.answer('the former leader stops recording', leader.ask({ type: 'claims' }))
+  }
+}
+
 /** Makes one of these peers write continuously. Resolves once it has been writing for a while. */
-export async function startWriter(
+async function startWriter(
   fleet: Fleet,
   candidates: readonly WorkerProcess[],
 ): Promise<WorkerProcess> {
