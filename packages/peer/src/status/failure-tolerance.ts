@@ -3,6 +3,14 @@
  * an old process for each new one that is ready. So when k new peers are ready, the voters of an
  * in-memory cluster must survive the loss of any k older ones. They do once they are the
  * `wantedVoters`, toward which the leader moves them.
+ *
+ * For example, a, b and c are the three voters, in memory, and d, e and f replace them. The new
+ * peers are newcomers: replicas that joined recently.
+ *
+ * 1. d joins as a learner. All three voters are up, so any one of them may go, and d is ready.
+ * 2. e joins before the orchestrator has killed a peer. If e were ready now, the orchestrator could
+ *    kill a and b together, and c alone is no majority. So e waits until d and e both vote.
+ * 3. f joins. It waits until e and f vote, because a second update may already be replacing d.
  */
 
 import {
@@ -14,7 +22,7 @@ import {
   wantedVoters,
 } from '@quorate/cluster'
 import { isClockEpoch, majority, type PeerId } from '@quorate/kernel'
-import { epochOf } from '@quorate/replicated-state'
+import { type Configuration, epochOf } from '@quorate/replicated-state'
 import type { ClusterView } from '../contract/view.ts'
 import type { CrashMargin } from '../jobs/job-hazards.ts'
 
@@ -32,41 +40,71 @@ const fewest = 3
 
 /**
  * Also returns true if waiting would not help, because this peer cannot vote or too few peers are
- * present. Voters with disks remain voters across a restart, so they need no spare. But an
- * automatic cluster begins with one voter, and depends on that disk until the voter set has grown.
+ * present.
  *
  * `hasJustJoined`: whether this peer may not have met all live members yet.
  */
 export function toleratesFailure(id: PeerId, cluster: Seen, hasJustJoined = false): boolean {
-  const { membership, clusterId, state } = cluster
-  const { configuration } = state
+  const { configuration } = cluster.state
   if (configuration === undefined) return true
   const hasDisks = votersHaveDisks(configuration.settings)
+  // With `expect`, all initial voters vote from the start, and their disks keep the votes.
   if (hasDisks && !isClockEpoch(epochOf(configuration))) return true
-  const { voters, seats: targetVoters } = configuration
-  const members = membership.members()
-  const tagged = members.map((member) => ({ ...member, ...decodeTags(member.tags) }))
-  // A suspected member may only be paused, so it counts.
-  const here = tagged.filter((one) => {
-    const isSeen = one.status === 'alive' || one.status === 'suspect'
-    return isSeen && one.clusterId === clusterId && mayVote(one, configuration)
-  })
-  const own = here.find((one) => one.id === id)
+  const eligible = eligibleMembers(cluster, configuration)
+  const own = eligible.find((one) => one.id === id)
   if (own === undefined) return true
   if (own.joinedAt !== undefined && mayOverlookNewcomer(cluster, hasJustJoined)) return false
-  const newcomers = newcomersOf(members, clusterId)
+  return hasDisks
+    ? toleratesWithDisks(configuration, eligible)
+    : toleratesInMemory(own, cluster, configuration, eligible)
+}
+
+type Eligible = ReturnType<typeof decodeTags> & { readonly id: PeerId }
+
+/** The members that vote or could vote. A suspected member may only be paused, so it counts. */
+function eligibleMembers(
+  { membership, clusterId }: Seen,
+  configuration: Configuration,
+): Eligible[] {
+  return membership
+    .members()
+    .filter(({ status }) => status === 'alive' || status === 'suspect')
+    .map(({ id, tags }) => ({ id, ...decodeTags(tags) }))
+    .filter((one) => one.clusterId === clusterId && mayVote(one, configuration))
+}
+
+/**
+ * Voters with disks remain voters across a restart, so no vote has to move. But an automatic cluster
+ * begins with one voter, and depends on that disk until the voter set has grown.
+ */
+function toleratesWithDisks(configuration: Configuration, eligible: readonly Eligible[]): boolean {
+  const { voters, seats: targetVoters } = configuration
+  const { size } = wantedVoters({ targetVoters, peerCount: eligible.length, newcomers: [] })
+  return size < fewest || voters.length >= size
+}
+
+/** A voter in memory loses its vote with its process, so the votes must move to the newcomers first. */
+function toleratesInMemory(
+  own: Eligible,
+  cluster: Seen,
+  configuration: Configuration,
+  eligible: readonly Eligible[],
+): boolean {
+  const { voters, seats: targetVoters } = configuration
+  const newcomers = newcomersOf(cluster.membership.members(), cluster.clusterId)
   // Later newcomers do the same check, so this peer does not wait for their votes.
   const upToOwn = newcomers.filter(({ joinedAt }) => joinedAt <= (own.joinedAt ?? 0))
-  const wanted = wantedVoters({ targetVoters, peerCount: here.length, newcomers: upToOwn })
+  const wanted = wantedVoters({ targetVoters, peerCount: eligible.length, newcomers: upToOwn })
   if (wanted.size < fewest) return true
-  if (hasDisks) return voters.length >= wanted.size
   const staying = stayingVoters(voters, cluster)
   // A voter has added a vote of its own. Learners would all count on the same spare voters.
   const isComplete = staying.length >= wanted.size && staying.length > majority(voters.length)
-  if (!voters.includes(id) && !isComplete) return false
+  if (!voters.includes(own.id) && !isComplete) return false
   const since = wanted.required.at(-1)?.joinedAt
   // A leader of 0.1.0 does not move votes.
-  const areCurrent = here.every((one) => !voters.includes(one.id) || one.featureBits !== undefined)
+  const areCurrent = eligible.every(
+    (one) => !voters.includes(one.id) || one.featureBits !== undefined,
+  )
   if (since === undefined || !areCurrent) return true
   // Votes may have moved on to later newcomers, which serve as well.
   const voting = newcomers.filter((one) => one.joinedAt >= since && staying.includes(one.id))

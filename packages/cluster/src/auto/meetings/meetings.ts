@@ -1,6 +1,19 @@
 /**
- * Notices other clusters of this name, polls them, and keeps the verdict on whether this peer stops
- * for one of them (rule 8). `Rivals` has the decision itself.
+ * Notices other clusters of this name, and polls them. A peer of such a cluster is a rival. The
+ * verdict says whether this peer stops working because of a rival, and whether it then joins the
+ * rival's cluster (rule 8 in docs/explanation/automatic-bootstrap.md). `Rivals` has the decision.
+ *
+ * For example, a and b have a cluster with data. c starts during a partition with a wrong list of
+ * replicas, and bootstraps an empty cluster. Then the partition ends:
+ *
+ * 1. Gossip shows each side a member with another cluster id (`onMembers`), and `work` polls it.
+ * 2. An empty cluster loses against one with data. So a and b get no verdict, and keep working.
+ *    c gets the verdict to join, and stops.
+ * 3. c keeps its log until a or b reports a leader and an epoch above c's (`mayLeaveFor`), so that
+ *    later fencing tokens exceed those that c gave out. Then c joins them.
+ *
+ * If both clusters had data, and the younger one had run for ten minutes, joining would drop writes
+ * that an application relies on. The losing side then only stops, and `#report` asks for an operator.
  */
 
 import {
