@@ -1,7 +1,7 @@
 /**
  * Coordination recipes: locks, semaphores and leader elections with fencing tokens, guards for the
  * resources they protect, services, configuration, counters, barriers, queues and schedulers. They
- * use only the public API of `quorate`.
+ * are built on the keys and watches of `quorate`.
  *
  * A lock alone does not protect a resource: a process can be paused between checking `isHeld` and
  * the next line. To be safe in that case, the resource must compare fencing tokens.

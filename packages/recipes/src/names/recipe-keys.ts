@@ -14,7 +14,7 @@ import { hashedSegmentOf, nameOfSegment, segmentOf } from './escaping.ts'
 const number = '0'.repeat(16)
 
 /** For each kind, the keys below a name's path without which the recipe cannot be used at all. */
-const suffixes = {
+export const suffixes = {
   barriers: '',
   counters: '',
   'double-barriers': `/member-${number}`,
