@@ -9,7 +9,12 @@ import { pathToFileURL } from 'node:url'
 import { bundleRelease } from '@quorate/tools/releases/bundle-release'
 import { hasCommit, unpackRelease } from '@quorate/tools/releases/unpack'
 
-export const commits = { '0.1.0': '2020659', '0.2.0': '82fcc3bd', '0.3.0': '44814967' } as const
+export const commits = {
+  '0.1.0': '2020659',
+  '0.2.0': '82fcc3bd',
+  '0.3.0': '44814967',
+  '0.4.0': 'd2d41de9',
+} as const
 export type Version = keyof typeof commits
 export const versions = Object.keys(commits) as Version[]
 

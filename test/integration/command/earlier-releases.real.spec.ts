@@ -1,4 +1,4 @@
-/** The reports of earlier releases do not suffice for `status`, so it copies their store. */
+/** The reports of releases before 0.4.0 do not suffice for `status`, so it copies their store. */
 import assert from 'node:assert/strict'
 import { bytes, uniqueCluster } from '@quorate/test-support/peers'
 import { useRelease, versions } from '@quorate/test-support/released'

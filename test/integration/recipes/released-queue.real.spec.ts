@@ -77,19 +77,30 @@ for (const version of versions) {
       assert.deepEqual(await oldTakeAll(), ['a', 'x', 'y', 'z', 'w'])
     })
 
-    it("'replace' is refused and changes nothing, while 'fail' and the other puts work", async () => {
-      await jobs.put('first', { id: 'a' })
-      const replacing = jobs.put('second', { id: 'a', ifExists: 'replace' })
-      const failing = jobs.put('third', { id: 'a', ifExists: 'fail' })
-      await Promise.all([
-        assert.rejects(replacing, { code: 'ERR_QUORATE_FEATURE_UNSUPPORTED', message: /upgrade/ }),
-        assert.rejects(failing, { code: 'ERR_QUORATE_ITEM_EXISTS' }),
-        jobs.put('other'),
-      ])
-      assert.deepEqual(await oldTakeAll(), ['first', 'other'])
-      await jobs.put('again', { id: 'a', ifExists: 'fail' })
-      assert.deepEqual(await oldTakeAll(), ['again'])
-    })
+    if (isBefore(version, '0.4.0')) {
+      it("'replace' is refused and changes nothing, while 'fail' and the other puts work", async () => {
+        await jobs.put('first', { id: 'a' })
+        const replacing = jobs.put('second', { id: 'a', ifExists: 'replace' })
+        const failing = jobs.put('third', { id: 'a', ifExists: 'fail' })
+        await Promise.all([
+          assert.rejects(replacing, {
+            code: 'ERR_QUORATE_FEATURE_UNSUPPORTED',
+            message: /upgrade/,
+          }),
+          assert.rejects(failing, { code: 'ERR_QUORATE_ITEM_EXISTS' }),
+          jobs.put('other'),
+        ])
+        assert.deepEqual(await oldTakeAll(), ['first', 'other'])
+        await jobs.put('again', { id: 'a', ifExists: 'fail' })
+        assert.deepEqual(await oldTakeAll(), ['again'])
+      })
+    } else {
+      it("the old take gets the value that 'replace' has put", async () => {
+        await jobs.put('first', { id: 'a' })
+        await jobs.put('second', { id: 'a', ifExists: 'replace' })
+        assert.deepEqual(await oldTakeAll(), ['second'])
+      })
+    }
 
     it('lists, trims and retries items that the old process has put', async () => {
       await oldPut('dropped', 'kept')
