@@ -1,20 +1,16 @@
 /**
  * Provides earlier releases from git history, for tests of upgrades. Each is bundled from its own
- * sources, with this checkout's third-party libraries.
+ * sources, with the libraries of its own lock file.
  */
 import { cpSync, existsSync, mkdtempSync, realpathSync, renameSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import { bundleRelease } from '@quorate/tools/releases/bundle-release'
-import { hasCommit, unpackRelease } from '@quorate/tools/releases/unpack'
+import { commits, hasCommit } from '@quorate/tools/releases/history'
+import { unpackRelease } from '@quorate/tools/releases/unpack'
 
-export const commits = {
-  '0.1.0': '2020659',
-  '0.2.0': '82fcc3bd',
-  '0.3.0': '44814967',
-  '0.4.0': 'd2d41de9',
-} as const
+export { commits }
 export type Version = keyof typeof commits
 export const versions = Object.keys(commits) as Version[]
 

@@ -34,11 +34,22 @@ export function installDependencies({ forTests }) {
   const fingerprint = fingerprintOfManifests()
   if (existsSync(stamp) && readFileSync(stamp, 'utf8') === fingerprint) return
   console.error('Installing dependencies …')
+  installFromLockFile(root, forTests ? [] : ['--filter', '.', '--filter', './packages/*'])
+  if (forTests) writeFileSync(stamp, fingerprint)
+}
+
+/**
+ * Runs `pnpm install` in a workspace. Exits the process if pnpm fails.
+ *
+ * @param {string} folder
+ * @param {readonly string[]} flags
+ */
+export function installFromLockFile(folder, flags) {
   const args = ['--yes', pnpm, 'install', '--frozen-lockfile', '--reporter', 'append-only']
-  if (!forTests) args.push('--filter', '.', '--filter', './packages/*')
+  args.push(...flags)
   /** @type {import('node:child_process').SpawnSyncOptionsWithStringEncoding} */
   const options = {
-    cwd: root,
+    cwd: folder,
     env: { ...withoutInstallFlags(process.env), QUORATE_INSTALLING: root },
     encoding: 'utf8',
     stdio: ['ignore', 'pipe', 'pipe'],
@@ -52,7 +63,6 @@ export function installDependencies({ forTests }) {
     process.stderr.write(`${run.stdout ?? ''}${run.stderr ?? ''}${run.error ?? ''}\n`)
     process.exit(run.status ?? 1)
   }
-  if (forTests) writeFileSync(stamp, fingerprint)
 }
 
 /**

@@ -62,7 +62,7 @@ function additions(surface: ReleaseRecord, earlier: readonly ReleaseRecord[]): R
 
 const version = versions.find((one) => one === process.argv[2])
 if (version === undefined) {
-  const fix = 'add a new release to packages/test-support/src/released.ts first'
+  const fix = 'add a new release to packages/tools/src/releases/history.ts first'
   throw new Error(`the version must be one of ${versions}, got ${process.argv[2]}; ${fix}`)
 }
 const folder = realpathSync(mkdtempSync(join(tmpdir(), 'quorate-record-')))

@@ -1,39 +1,28 @@
-/** Takes the sources of a release from the git history, and gives them this checkout's libraries. */
-import { execFileSync, spawnSync } from 'node:child_process'
-import { existsSync, mkdirSync, readdirSync, realpathSync, rmSync, symlinkSync } from 'node:fs'
+/** Takes the sources of a release from the git history, and gives them the libraries that it shipped with. */
+import { existsSync, mkdirSync, readdirSync, realpathSync, symlinkSync } from 'node:fs'
 import { basename, dirname, join } from 'node:path'
 import { root } from '../root.js'
 import { shippedPackages } from '../workspace.ts'
+import { extract } from './history.ts'
+import { installedLibraries } from './libraries.ts'
 
-/** Whether the git history has the commit. A shallow clone may lack it. */
-export function hasCommit(commit: string): boolean {
-  return spawnSync('git', ['cat-file', '-e', `${commit}^{commit}`], { cwd: root }).status === 0
-}
+/** Libraries that no release ships or installs, each with the package of this checkout that has it. */
+const borrowed = { '@chainsafe/libp2p-quic': 'runtime', esbuild: 'dashboard' }
 
 /** Writes the commit's shipped packages to `folder/packages`, where Node can run them. */
 export function unpackRelease(commit: string, folder: string): void {
   // An earlier release may lack some of them.
   const packages = shippedPackages().map(({ path }) => basename(path))
-  extract(commit, packages, folder)
-  linkLibraries(packages, folder)
-}
-
-function extract(commit: string, packages: readonly string[], folder: string): void {
-  const git = (...args: string[]) => execFileSync('git', args, { cwd: root, encoding: 'utf8' })
-  const wanted = packages.flatMap((name) => [
+  const paths = packages.flatMap((name) => [
     `packages/${name}/src`,
     `packages/${name}/package.json`,
   ])
-  const paths = git('ls-tree', '--name-only', commit, ...wanted)
-    .trim()
-    .split('\n')
-  git('archive', '-o', join(folder, 'release.tar'), commit, ...paths)
-  execFileSync('tar', ['-xf', 'release.tar'], { cwd: folder })
-  rmSync(join(folder, 'release.tar'))
+  extract(commit, paths, folder)
+  linkLibraries(packages, installedLibraries(commit), folder)
 }
 
-/** Links the released packages, and every library that one of their successors has installed. */
-function linkLibraries(packages: readonly string[], folder: string): void {
+/** Links the released packages, and every library that one of them has in the folder `libraries`. */
+function linkLibraries(packages: readonly string[], libraries: string, folder: string): void {
   const link = (name: string, target: string) => {
     const path = join(folder, 'node_modules', name)
     if (existsSync(path)) return
@@ -45,8 +34,11 @@ function linkLibraries(packages: readonly string[], folder: string): void {
     if (existsSync(released)) link(name === 'quorate' ? name : `@quorate/${name}`, released)
   }
   for (const name of packages) {
-    const installed = join(root, 'packages', name, 'node_modules')
+    const installed = join(libraries, 'packages', name, 'node_modules')
     for (const library of librariesIn(installed)) link(library, join(installed, library))
+  }
+  for (const [library, name] of Object.entries(borrowed)) {
+    link(library, join(root, 'packages', name, 'node_modules', library))
   }
 }
 

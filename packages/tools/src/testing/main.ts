@@ -10,6 +10,7 @@
 import { chmodSync, mkdtempSync, realpathSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
+import { installLibrariesFor } from '../releases/libraries.ts'
 import { isolationPrefix } from './isolation.ts'
 import type { Job } from './jobs.ts'
 import { kinds } from './kinds.ts'
@@ -25,6 +26,8 @@ console.log(`Testing on Node.js ${process.version}`)
 for (const file of plan.unchanged) {
   console.log(`Left out ${file}, which has passed with the same inputs; --everything runs it.`)
 }
+
+installLibrariesFor(plan.jobs.flatMap(({ files }) => files))
 
 // The name is short, because tests create Unix sockets below it.
 const directory = realpathSync(mkdtempSync(join(tmpdir(), 'quorate-')))

@@ -1,0 +1,35 @@
+/** Reads the releases from the git history. */
+import { execFileSync, spawnSync } from 'node:child_process'
+import { rmSync } from 'node:fs'
+import { join } from 'node:path'
+import { root } from '../root.js'
+
+/** The commit of each release, oldest first. */
+export const commits = {
+  '0.1.0': '2020659',
+  '0.2.0': '82fcc3bd',
+  '0.3.0': '44814967',
+  '0.4.0': 'd2d41de9',
+} as const
+
+/** Whether the git history has the commit. A shallow clone may lack it. */
+export function hasCommit(commit: string): boolean {
+  return spawnSync('git', ['cat-file', '-e', `${commit}^{commit}`], { cwd: root }).status === 0
+}
+
+export function filesOf(commit: string): string[] {
+  return git('ls-tree', '-r', '--name-only', commit)
+}
+
+/** Writes files and folders of the commit to the same paths in `folder`, and skips those that it lacks. */
+export function extract(commit: string, wanted: readonly string[], folder: string): void {
+  const paths = git('ls-tree', '--name-only', commit, ...wanted)
+  git('archive', '-o', join(folder, 'release.tar'), commit, ...paths)
+  execFileSync('tar', ['-xf', 'release.tar'], { cwd: folder })
+  rmSync(join(folder, 'release.tar'))
+}
+
+/** Returns the lines of the command's output. */
+function git(...args: string[]): string[] {
+  return execFileSync('git', args, { cwd: root, encoding: 'utf8' }).trim().split('\n')
+}
