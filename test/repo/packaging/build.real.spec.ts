@@ -141,7 +141,7 @@ describe('The built packages', function () {
     const licences = (name: string) =>
       readFileSync(join(directory, 'node_modules', name, 'THIRD-PARTY-LICENSES'), 'utf8')
     const text = licences('@quorate/runtime')
-    for (const library of ['libp2p', '@chainsafe/libp2p-noise', '@noble/hashes', 'multicast-dns']) {
+    for (const library of ['libp2p', '@libp2p/noise', '@noble/hashes', 'multicast-dns']) {
       assert.match(text, new RegExp(`^${library} \\d+\\.\\d+\\.\\d+ \\(.+\\)$`, 'm'))
     }
     assert.match(text, /Copyright \(c\) 2015 Mathias Buus/)

@@ -1,8 +1,8 @@
 /** The TCP transport, with Noise and yamux. */
 import type { ListenOptions } from 'node:net'
-import { noise } from '@chainsafe/libp2p-noise'
-import { yamux } from '@chainsafe/libp2p-yamux'
+import { noise } from '@libp2p/noise'
 import { type TCPSocketOptions, tcp } from '@libp2p/tcp'
+import { yamux } from '@libp2p/yamux'
 import { withGuardedListenAddresses } from './patches/guarded-listen-addresses.ts'
 import { withoutErrors } from './patches/noise-without-errors.ts'
 import { withWholeWrites } from './patches/whole-writes.ts'

@@ -13,7 +13,7 @@ import { dirname, join, relative, sep } from 'node:path'
 import { build, type Metafile, type Plugin } from 'esbuild'
 import { hiddenFromBundlers, loadableEverywhere } from './dynamic-imports.ts'
 import { embeddedPage } from './embedded-page.ts'
-import { editedLibraries, neverCalled } from './trimmed-libraries.ts'
+import { editedLibraries, neverCalled, requireAllTrimmed } from './trimmed-libraries.ts'
 
 const runtime = join(import.meta.dirname, '../../../runtime/src')
 
@@ -64,6 +64,7 @@ export async function bundle(bundling: Bundling): Promise<readonly string[]> {
     write: false,
     logLevel: 'warning',
   })
+  if (hasRuntime) requireAllTrimmed(metafile)
   for (const { path, text } of outputFiles) {
     mkdirSync(dirname(path), { recursive: true })
     writeFileSync(path, inAscii(loadableEverywhere(hiddenFromBundlers(text, optional))), {

@@ -4,7 +4,7 @@
  */
 import { readFile } from 'node:fs/promises'
 import { join } from 'node:path'
-import type { Plugin } from 'esbuild'
+import type { Metafile, Plugin } from 'esbuild'
 
 /** Modules that a library imports but never calls, as esbuild's `alias` option takes them. */
 export const neverCalled: Readonly<Record<string, string>> = Object.fromEntries(
@@ -27,12 +27,12 @@ interface Edit {
 }
 
 const edits: readonly Edit[] = [
-  {
-    // Any order suits the address book. The first `localeCompare` loads 3 MB of collation tables.
-    file: /@libp2p.peer-store.dist.src.utils.(dedupe-addresses|to-peer-pb)\.js$/,
+  // Any order suits the address book. The first `localeCompare` loads 3 MB of collation tables.
+  ...['dedupe-addresses', 'to-peer-pb'].map((name) => ({
+    file: new RegExp(`@libp2p.peer-store.dist.src.utils.${name}\\.js$`),
     find: /return (a[\w.()]*)\.localeCompare\((b[\w.()]*)\);/g,
     replacement: 'return $1 < $2 ? -1 : Number($1 > $2);',
-  },
+  })),
   {
     // The address book's locks stay within one thread. This file would open a channel to other
     // threads, and listen to the messages of the application's `node:cluster` workers.
@@ -42,7 +42,7 @@ const edits: readonly Edit[] = [
   },
   {
     // Noise gives larger messages to Node's ChaCha20-Poly1305, which Bun lacks.
-    file: /libp2p-noise.dist.src.crypto.index\.js$/,
+    file: /@libp2p.noise.dist.src.crypto.index\.js$/,
     find: /if \((\w+\.byteLength < 1200)\)/g,
     replacement: 'if ($1 || process.versions.bun !== undefined)',
   },
@@ -67,4 +67,19 @@ export const editedLibraries: Plugin = {
       })
     }
   },
+}
+
+/**
+ * Throws unless every edit and every stub took effect in a bundle that contains libp2p. A library
+ * that was renamed, or that moved a file, would otherwise lose its edit without an error.
+ */
+export function requireAllTrimmed({ inputs }: Pick<Metafile, 'inputs'>): void {
+  const paths = Object.keys(inputs)
+  const imports = Object.values(inputs).flatMap(({ imports }) => imports)
+  const unused = [
+    ...edits.map(({ file }) => file).filter((file) => !paths.some((path) => file.test(path))),
+    ...Object.keys(neverCalled).filter((name) => !imports.some((one) => one.original === name)),
+  ]
+  if (unused.length === 0) return
+  throw new Error(`no bundled module matches ${unused.join(', ')}; update trimmed-libraries.ts`)
 }

@@ -1,5 +1,4 @@
-/** libp2p and gossipsub leave timers and records behind, and have no public way to clear them. */
-import { clearTimeout } from '../../time/real-time.ts'
+/** libp2p and gossipsub leave a timer and records behind, and have no public way to clear them. */
 import { required } from './required.ts'
 
 export interface AddressManager {
@@ -13,23 +12,13 @@ export function stopAddressTimer({ _updatePeerStoreAddresses: update }: AddressM
 
 interface Gossipsub {
   readonly addEventListener: (type: 'gossipsub:heartbeat', listener: () => void) => void
-  stop: () => Promise<void>
-  readonly status?: { readonly heartbeatTimeout?: NodeJS.Timeout }
   readonly score?: { readonly deliveryRecords?: { readonly clear?: () => void } }
 }
 
-/** Makes gossipsub forget deliveries at each heartbeat, and clear that heartbeat's timer on `stop`. */
+/** Makes gossipsub forget deliveries at each heartbeat. */
 export function addGossipsubCleanup(gossipsub: Gossipsub): void {
   // For scoring, gossipsub would keep a record of each delivery for two minutes.
   const records = gossipsub.score?.deliveryRecords
   const clear = required(records?.clear, "gossipsub's deliveryRecords").bind(records)
   gossipsub.addEventListener('gossipsub:heartbeat', () => clear())
-  const stop = gossipsub.stop.bind(gossipsub)
-  gossipsub.stop = async () => {
-    try {
-      clearTimeout(required(gossipsub.status?.heartbeatTimeout, "gossipsub's heartbeatTimeout"))
-    } finally {
-      await stop()
-    }
-  }
 }

@@ -17,13 +17,12 @@ describe('a private member of libp2p that is gone', () => {
 
   const watch = (members: object) => () => watchedOf(members as Connection)
   const overTcp = { remoteAddr: '/ip4/127.0.0.1/tcp/1' }
-  const gossipsub = () => ({ addEventListener: () => {}, stop: async () => {} })
   const uses = {
     "a connection's maConn": watch({}),
     "a connection's socket": watch({ maConn: overTcp }),
     "yamux's ping": watch({ maConn: { ...overTcp, socket: { bytesRead: 0 } }, muxer: {} }),
     "the address manager's timer": () => stopAddressTimer({}),
-    "gossipsub's deliveryRecords": () => addGossipsubCleanup(gossipsub()),
+    "gossipsub's deliveryRecords": () => addGossipsubCleanup({ addEventListener: () => {} }),
   }
 
   for (const [name, use] of Object.entries(uses)) {
@@ -32,20 +31,6 @@ describe('a private member of libp2p that is gone', () => {
       assert.equal(warnings.length, 1)
     })
   }
-
-  it('still lets gossipsub stop, and then rejects', async () => {
-    let isStopped = false
-    const patched = {
-      ...gossipsub(),
-      score: { deliveryRecords: { clear: () => {} } },
-      stop: async () => {
-        isStopped = true
-      },
-    }
-    addGossipsubCleanup(patched)
-    await assert.rejects(patched.stop(), /heartbeatTimeout is missing/)
-    assert.ok(isStopped)
-  })
 
   it('is not expected over QUIC, which has no socket for a connection', () => {
     assert.equal(watch({ maConn: { remoteAddr: '/ip4/127.0.0.1/udp/1/quic-v1' } })(), undefined)
