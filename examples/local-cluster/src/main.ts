@@ -18,7 +18,7 @@ import { Tour } from './tour/tour.ts'
 const tourMs = 600_000
 
 /** An idle machine bundles in a third of this time. A slower one stalls processes for longer than a default lease. */
-const slowBundleMs = 8_000
+const slowBundleMs = 5_000
 
 const screen = new Screen()
 const wanted = parseArguments(process.argv.slice(2))
