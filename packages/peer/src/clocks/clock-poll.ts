@@ -2,10 +2,14 @@
 import type { PeerReport } from '@quorate/cluster'
 import type { PeerId } from '@quorate/kernel'
 
+export type ClockAnswer = Extract<PeerReport, { readonly clockOffsetMs: number }>
+
 /** Offsets from this peer's wall clock. A majority is at or above `minMs`, and one at or below `maxMs`. */
 export interface OffsetRange {
   readonly minMs: number
   readonly maxMs: number
+  /** The answers that set `minMs` and `maxMs`. */
+  readonly ends: readonly [ClockAnswer, ClockAnswer]
 }
 
 /** Why there is no range. `too-old`: a voter that could complete a majority runs a release before 0.3.0. */
@@ -47,9 +51,9 @@ function isTooOld(one: PeerReport): boolean {
 /** Each offset is known only to within half its round trip, which widens the range. */
 function rangeOf(reports: readonly PeerReport[], majority: number): OffsetRange | undefined {
   const answered = reports.filter((one) => one.report !== undefined)
-  const lows = answered.map((one) => one.clockOffsetMs - one.roundTripMs / 2)
-  const highs = answered.map((one) => one.clockOffsetMs + one.roundTripMs / 2)
-  const minMs = lows.sort((a, b) => b - a)[majority - 1]
-  const maxMs = highs.sort((a, b) => a - b)[majority - 1]
-  return minMs === undefined || maxMs === undefined ? undefined : { minMs, maxMs }
+  const lowOf = (one: ClockAnswer) => one.clockOffsetMs - one.roundTripMs / 2
+  const highOf = (one: ClockAnswer) => one.clockOffsetMs + one.roundTripMs / 2
+  const low = answered.sort((a, b) => lowOf(b) - lowOf(a))[majority - 1]
+  const high = answered.sort((a, b) => highOf(a) - highOf(b))[majority - 1]
+  return low && high && { minMs: lowOf(low), maxMs: highOf(high), ends: [low, high] }
 }

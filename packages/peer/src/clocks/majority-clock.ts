@@ -9,7 +9,7 @@
 import type { Clock, Instant } from '@quorate/kernel'
 import { detached } from '../async/async-context.ts'
 import type { RealTime } from '../async/real-time.ts'
-import type { OffsetRange, PollFailure } from './clock-poll.ts'
+import type { ClockAnswer, OffsetRange, PollFailure } from './clock-poll.ts'
 import type { DueClock } from './due-clock.ts'
 
 /** A wall clock this close to the majority's is used as it is. */
@@ -52,6 +52,7 @@ export class MajorityClock implements DueClock {
   #last: Comparison | undefined
   #comparing: Promise<void> | undefined
   #hasStopped = false
+  #isSplit = false
 
   constructor(ports: MajorityClockPorts) {
     this.time = ports.time
@@ -127,7 +128,10 @@ export class MajorityClock implements DueClock {
       const result = await poll()
       // The offsets refer to the wall clock as it was at each answer.
       if (hasJumped(leadMs, this.#leadMs())) continue
-      if (typeof result === 'object') return this.#record(leadMs, this.#offsetIn(result, leadMs))
+      if (typeof result === 'object') {
+        this.#record(leadMs, this.#offsetIn(result, leadMs))
+        return this.#warnIfSplit(result)
+      }
       if (result === 'too-old') return this.#record(leadMs, undefined)
       const readAt = clock.now()
       await untilQuorum().catch(() => {})
@@ -143,6 +147,15 @@ export class MajorityClock implements DueClock {
     return Math.abs(offsetMs) > toleranceMs ? offsetMs : 0
   }
 
+  /** Waiting for the slower clock instead would stop all jobs beside a clock that is set to 1970. */
+  #warnIfSplit({ minMs, maxMs, ends }: OffsetRange): void {
+    const wasSplit = this.#isSplit
+    // Slow answers widen the range too, but show no disagreement.
+    this.#isSplit = maxMs - minMs - ends[0].roundTripMs - ends[1].roundTripMs > toleranceMs
+    if (!this.#isSplit || wasSplit) return
+    this.#ports.warn(splitText(ends, this.#ports.clock.wall(), this.stamp()()))
+  }
+
   #record(leadMs: number, offsetMs: number | undefined): void {
     const wasWrong = this.isOwnWrong
     this.#last = { at: this.#ports.clock.now(), leadMs, offsetMs }
@@ -152,6 +165,16 @@ export class MajorityClock implements DueClock {
 
 function hasJumped(fromLeadMs: number, toLeadMs: number): boolean {
   return Math.abs(toLeadMs - fromLeadMs) > jumpMs
+}
+
+function splitText(ends: readonly ClockAnswer[], wallMs: number, usedMs: number): string {
+  const show = (ms: number) => new Date(ms).toJSON()
+  const clocks = ends.map((one) => `${one.peer.name} has ${show(wallMs + one.clockOffsetMs)}`)
+  return (
+    `the voters' wall clocks disagree, and no majority decides: ${clocks.join(' and ')}; this peer ` +
+    `uses ${show(usedMs)}, so delayed items and schedules may run early or late; synchronize the ` +
+    "hosts' clocks, and start any voter that is down"
+  )
 }
 
 function wrongClockText(offsetMs: number): string {

@@ -11,12 +11,18 @@ const dayMs = 86_400_000
 type Voter = number | 'too-old' | 'no-answer'
 
 function setUp(voters: Voter[]) {
-  const world = { now: 0, errorMs: 0, polls: 0, voters, quorum: Promise.resolve() }
+  const world = { now: 0, errorMs: 0, polls: 0, roundTripMs: 0, voters, quorum: Promise.resolve() }
   const warnings: string[] = []
   const ask = async (id: string) => {
     const voter = world.voters[Number(id)]
     if (typeof voter !== 'number') return { report: undefined, reason: voter } as PeerReport
-    return { report: {}, roundTripMs: 0, clockOffsetMs: voter - world.errorMs } as PeerReport
+    const { roundTripMs, errorMs } = world
+    return {
+      peer: { name: `p${id}` },
+      report: {},
+      roundTripMs,
+      clockOffsetMs: voter - errorMs,
+    } as PeerReport
   }
   const clock = new MajorityClock({
     time: realTime,
@@ -47,7 +53,6 @@ describe("the majority's clock", () => {
     [[-3_000, 4_000, dayMs], dayMs, 4_000],
     [[dayMs, dayMs, 0, 0, 0], dayMs, 0],
     [[0, 0, 'too-old'], dayMs, 0],
-    [[0, dayMs], dayMs, dayMs],
     [[0, 'too-old', 'too-old'], dayMs, dayMs],
     [[0, 'no-answer', 'no-answer'], dayMs, dayMs],
   ] as [Voter[], number, number][]) {
@@ -60,6 +65,37 @@ describe("the majority's clock", () => {
       assert.equal(warnings.length, Number(isWrong))
     })
   }
+
+  for (const voters of [
+    [0, dayMs],
+    [0, dayMs, 'no-answer'],
+  ] as Voter[][]) {
+    it(`keeps its own clock with voters at ${voters}, and warns with both clocks`, async () => {
+      const { world, clock, errorMs, warnings } = setUp(voters)
+      world.errorMs = dayMs
+      await clock.confirm()
+      assert.deepEqual([errorMs(), clock.isOwnWrong, warnings.length], [dayMs, false, 1])
+      assert.match(warnings.join(), /p0 has 1970-01-01T.* p1 has 1970-01-02T.* uses 1970-01-02T/)
+    })
+  }
+
+  it('warns again about two clocks only after a majority has agreed', async () => {
+    const { world, clock, warnings } = setUp([])
+    const counts = []
+    for (const third of ['no-answer', 'no-answer', 0, 'no-answer']) {
+      Object.assign(world, { now: world.now + 11_000, voters: [0, dayMs, third] })
+      await clock.confirm()
+      counts.push(warnings.length)
+    }
+    assert.deepEqual(counts, [1, 1, 1, 2])
+  })
+
+  it('does not take slow answers for a disagreement', async () => {
+    const { world, clock, warnings } = setUp([-700, 700, 'no-answer'])
+    world.roundTripMs = 900
+    await clock.confirm()
+    assert.deepEqual(warnings, [])
+  })
 
   it('ignores a jump at its first reading, and follows it once the voters agree', async () => {
     const { world, clock, errorMs } = setUp([0, 0, 0])

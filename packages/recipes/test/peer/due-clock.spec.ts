@@ -221,6 +221,17 @@ describe("due times by the majority's clock", function () {
     assert(trueNow() - startedAt < 200)
   })
 
+  it('come with a warning if a voter restarts with a wrong clock while another is down', async () => {
+    await found(3)
+    const [wrong, , down] = cluster.members
+    down?.crash()
+    wrong?.crash()
+    const restarted = wrong?.start(timeOf) ?? assert.fail()
+    step(restarted, jumps.ahead)
+    await put(restarted, 'tomorrow', dayMs)
+    assert.match(warnings.join(), /^p1: .* p2 has 2026-01-01T.* p1 has 2026-01-03T/)
+  })
+
   it('ignore a jump of one of two voters', async () => {
     const [a, b] = await found(2)
     const handled = work(a)
