@@ -1,12 +1,13 @@
 /**
  * Serves the calls of one limiter on one peer, one batch after another. It exists only while it has
- * calls or keys. `rate-limiter.ts` has the safety argument.
+ * calls or writes. `rate-limiter.ts` has the safety argument.
  */
-import { detached } from '@quorate/peer/internal'
+import { detached, maxTimerMs } from '@quorate/peer/internal'
 import type { Ticket } from '../ephemeral/ticket.ts'
 import { capacityRetryMs, isRefusal } from '../keys/outcomes.ts'
 import { refuseIfStopped } from '../peer/end-of-peer.ts'
 import type { KeyPeer } from '../peer/key-peer.ts'
+import { PeerCache } from '../peer/peer-cache.ts'
 import { pause } from '../waiting/pause.ts'
 import { Waiter } from '../waiting/waiter.ts'
 import { Batch } from './batch.ts'
@@ -15,6 +16,9 @@ import { Demand, pollMs } from './demand.ts'
 import { type BatchKey, type Limit, LimiterKeys } from './keys.ts'
 import { SpentKeys } from './spent-keys.ts'
 import { Timing } from './timing.ts'
+
+/** The estimates outlast an issuer, because a caller may work between its grants. */
+const demands = new PeerCache<Demand>()
 
 export class Issuer {
   readonly #peer: KeyPeer
@@ -28,7 +32,7 @@ export class Issuer {
   readonly #calls = new Calls(() => this.#waiter.wake())
   #openBatch: Batch | undefined
   #isRunning = false
-  /** The loop, and the keys that wait for their deletion. */
+  /** The loop, and the keys that are being merged. */
   #tasks = 0
 
   constructor(peer: KeyPeer, limit: Limit, onIdle: () => void) {
@@ -36,9 +40,9 @@ export class Issuer {
     this.#limit = limit
     this.#onIdle = onIdle
     this.#timing = new Timing(peer, limit.perMs)
-    this.#keys = new LimiterKeys(peer, limit)
+    this.#keys = new LimiterKeys(peer, limit, this.#timing)
     this.#spent = new SpentKeys(peer.state, this.#keys, this.#timing)
-    this.#demand = new Demand(limit, this.#timing)
+    this.#demand = demands.get(peer.state, limit.id, () => new Demand(limit, this.#timing))
     this.#waiter = new Waiter({ state: peer.state, time: this.#timing.time, isContinuous: true })
   }
 
@@ -202,9 +206,10 @@ export class Issuer {
     return this.#calls.size > 0 ? Number.POSITIVE_INFINITY : pollMs
   }
 
-  /** Waits for a change of these folders or of the calls, but at most `ms`. */
-  async #change(folders: readonly string[], ms: number): Promise<void> {
-    const afterMs = Number.isFinite(ms) ? Math.max(1, ms) : undefined
+  /** Waits for a change of these folders or of the calls, but at most `maxMs`. */
+  async #change(folders: readonly string[], maxMs: number): Promise<void> {
+    const ms = folders.length > 0 ? Math.min(maxMs, this.#keys.nextDropMs) : maxMs
+    const afterMs = Number.isFinite(ms) ? Math.min(Math.max(1, ms), maxTimerMs) : undefined
     await this.#waiter.wait({ paths: folders, afterMs })
     await refuseIfStopped(this.#peer, undefined)
   }

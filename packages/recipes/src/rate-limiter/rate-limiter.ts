@@ -13,7 +13,7 @@
  * 2. A key counts every grant of its batch for `perMs` of true time. Its peer closes the batch, waits
  *    that long by its monotonic clock plus the drift bound, and then deletes the key. Before that, it
  *    only subtracts what it did not grant, or moves the size to a key with a lower number. If the peer
- *    stops, crashes, pauses or is cut off, the TTL deletes the key, and never early. The TTL covers
+ *    sets no timer (`spent-keys.ts`), stops or fails, the TTL deletes the key, never early. It covers
  *    `perMs` plus the batch's validity. The validity starts before the write is sent, and each grant
  *    checks it (`batch.ts`). A batch is not ephemeral, because its grants must outlast the session.
  *
@@ -21,6 +21,10 @@
  * keys with lower numbers then counted all grants of the other batches in the window. By rule 1,
  * that batch issued no more than the rest. No peer compares its clock with another's, or needs the
  * age of a key. A leader change only delays a TTL.
+ *
+ * A changed limit: rule 1 leaves out a batch of a longer window once this peer has seen its key
+ * unchanged for the batch's validity plus its own `perMs`. All grants of that batch are then outside
+ * this peer's window. The key stays, so the peers with the longer window still count it.
  *
  * Fairness: a peer has one ticket or open batch at a time, and its next one goes to the back. So the
  * peers take turns, with batches of the same maximum size. While the rate is used up, each peer also
@@ -63,7 +67,7 @@ export interface RateLimiter {
 const maxCount = 1_000_000_000
 const maxPerMs = 366 * 24 * 3_600_000
 
-/** The issuers that have calls or keys. All handles of one limit on a peer share one. */
+/** The issuers that have calls or writes. All handles of one limit on a peer share one. */
 const issuersOf = peerTables<Issuer>()
 
 /**
@@ -90,7 +94,7 @@ export function rateLimiter(
   const issuers = issuersOf(peer.state)
   const id = `${count}/${perMs}${folder}`
   const issuer = (): Issuer => {
-    const limit = { name, folder, count, perMs }
+    const limit = { id, name, folder, count, perMs }
     const found = issuers.get(id) ?? new Issuer(peer, limit, () => issuers.delete(id))
     issuers.set(id, found)
     return found

@@ -7,7 +7,10 @@ import { jobsOf } from '../peer/jobs.ts'
 const spanShare = 0.025
 const maxOpenMs = 50
 const maxShortWindowMs = 2_000
+const maxTimedWindowMs = 300_000
 const minValidMs = 1_000
+/** The most that `validMs` returns. Peers with another limit rely on both bounds. */
+const maxValidMs = 15_000
 
 export class Timing {
   readonly time: RealTime
@@ -17,6 +20,8 @@ export class Timing {
   readonly openMs: number
   /** In a short window, the time of one more write would cost a noticeable part of the rate. */
   readonly isShortWindow: boolean
+  /** In a very long window, the extra second of a key's TTL is not worth a timer and a write. */
+  readonly isLeftToTtl: boolean
   readonly #peer: RecipePeer
   readonly #perMs: number
 
@@ -27,6 +32,7 @@ export class Timing {
     this.spanMs = Math.max(1, perMs * spanShare)
     this.openMs = Math.min(this.spanMs, maxOpenMs)
     this.isShortWindow = perMs <= maxShortWindowMs
+    this.isLeftToTtl = perMs > maxTimedWindowMs
   }
 
   /** The monotonic clock. */
@@ -49,6 +55,18 @@ export class Timing {
     const drift = this.#driftBound
     // Log time counts whole milliseconds.
     return Math.ceil((validMs / (1 - drift) + this.#perMs) * (1 + drift)) + 1
+  }
+
+  /**
+   * How long a batch of a longer window counts after this peer has seen its key: for the validity
+   * that its TTL shows, and then for this window.
+   */
+  countMs(ttlMs: number, longerPerMs: number): number {
+    const drift = this.#driftBound
+    const shownMs = ttlMs / (1 + drift) - longerPerMs
+    const mostMs = maxValidMs / (1 - drift)
+    // A result outside the bounds means that the writer had another drift bound.
+    return (shownMs < minValidMs ? mostMs : Math.min(shownMs, mostMs)) * (1 + drift) + this.keepMs
   }
 
   get #driftBound(): number {
