@@ -79,6 +79,20 @@ function testRecipesWith(version: Version): void {
     assert.deepEqual(outcomes, [true, true, false])
   })
 
+  if (isBefore('0.3.0', version)) {
+    it('a rate limiter counts the grants of both, and a shorter window takes effect', async () => {
+      const daily = { count: 30, perMs: 86_400_000 }
+      const open = ({ peer, recipes }: Side) => recipes.rateLimiter(peer, 'shared', daily)
+      for (let i = 0; i < 10; i++) await onAll((side) => open(side).acquire())
+      const shorter = current.rateLimiter(fresh.peer, 'shared', { count: 1, perMs: 100 })
+      await within('the shorter window grants', shorter.acquire(), 30_000)
+      const keys = () => old.peer.state.local.children('/recipes/rate-limiters/shared').names
+      await old.peer.state.sync()
+      await until('each peer has merged its keys', () => keys().length === sides.length)
+      assert.deepEqual(await onAll((side) => open(side).tryAcquire()), [false, false, false])
+    })
+  }
+
   it('a lock of several names excludes an old holder of one', async () => {
     const open = (side: Side) =>
       side === fresh ? current.lock(side.peer, ['x', 'y']) : side.recipes.lock(side.peer, 'y')
