@@ -82,12 +82,9 @@ importers:
 
   examples/gossip-membership:
     dependencies:
-      '@quorate/kernel':
-        specifier: workspace:*
-        version: link:../../packages/kernel
-      '@quorate/membership':
-        specifier: workspace:*
-        version: link:../../packages/membership
+      quorate:
+        specifier: workspace:../../packages/quorate
+        version: link:../../packages/quorate
 
   examples/lan-discovery:
     dependencies:

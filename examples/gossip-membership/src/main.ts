@@ -5,8 +5,8 @@
 import { randomInt, randomUUID } from 'node:crypto'
 import { createSocket } from 'node:dgram'
 import { once } from 'node:events'
-import { lanTiming, parseAddress, seededRandom } from '@quorate/kernel'
-import { Membership, type MembershipEffect, type MembershipInput } from '@quorate/membership'
+import { lanTiming, parseAddress, seededRandom } from 'quorate/kernel'
+import { Membership, type MembershipEffect, type MembershipInput } from 'quorate/membership'
 
 // Nothing here authenticates a datagram, so stay on loopback.
 const host = '127.0.0.1'

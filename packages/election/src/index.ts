@@ -5,8 +5,8 @@
  * It detects no failures (membership does) and replicates no data (replicated-state does).
  *
  * ```ts
- * import { Election } from '@quorate/election'
- * import { lanTiming, seededRandom } from '@quorate/kernel'
+ * import { Election } from 'quorate/election'
+ * import { lanTiming, seededRandom } from 'quorate/kernel'
  *
  * const random = seededRandom(1)
  * const election = new Election({ id: 'a', timing: lanTiming, random, hasRestarted: false, now: 0 })

@@ -7,7 +7,7 @@
  * ports and inputs. It contains no protocol.
  *
  * ```ts
- * import { majority, seededRandom, shuffled, tally } from '@quorate/kernel'
+ * import { majority, seededRandom, shuffled, tally } from 'quorate/kernel'
  *
  * const voters = shuffled(seededRandom(1), ['a', 'b', 'c'])
  * console.log(majority(voters.length), tally(new Map([['a', true], ['b', true]]), voters)) // 2 won

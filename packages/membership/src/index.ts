@@ -5,8 +5,8 @@
  * the views of two peers may differ.
  *
  * ```ts
- * import { lanTiming, seededRandom } from '@quorate/kernel'
- * import { Membership } from '@quorate/membership'
+ * import { lanTiming, seededRandom } from 'quorate/kernel'
+ * import { Membership } from 'quorate/membership'
  *
  * const identity = { cluster: 'orders', id: 'a', name: 'orders-a', address: '127.0.0.1:7401' }
  * const a = new Membership({ ...identity, timing: lanTiming, random: seededRandom(1), now: 0 })

@@ -83,11 +83,12 @@ function examplesOfKind(kind: string): Example[] {
 }
 
 /**
- * A package's example is written into that package, so it can import only its dependencies. The
- * recipes' examples are applications: they import `quorate`, which depends on the recipes.
+ * A package's example is written into that package, so it can import only its dependencies. An
+ * example that imports `quorate` is an application, and so is each example of the recipes.
  */
-function fileOf({ path, line }: Example): string {
-  const home = /^packages\/(?!recipes\/)[^/]+/.exec(path)?.[0] ?? 'test'
+function fileOf({ path, line, code }: Example): string {
+  const [own] = /^packages\/(?!recipes\/)[^/]+/.exec(path) ?? []
+  const home = own === undefined || code.includes("from 'quorate") ? 'test' : own
   const folder = folders.get(home) ?? mkdtempSync(join(home, '.examples-'))
   folders.set(home, folder)
   return join(folder, `${path.replaceAll(/[/.]/g, '-')}-${line}.ts`)

@@ -2,15 +2,11 @@
 import assert from 'node:assert/strict'
 import { posix } from 'node:path'
 import { parseDeclarationFile } from '@quorate/tools/signatures/declaration-file'
-import { entryPointsOf, publicPackages } from '@quorate/tools/workspace'
+import { specifiersWithPage } from '@quorate/tools/signatures/pages'
 import { read } from './markdown.ts'
 
 describe('the signatures', () => {
-  const specifiers = publicPackages()
-    .filter(({ manifest }) => manifest.name === 'quorate')
-    .flatMap((one) => entryPointsOf(one).map(([specifier]) => specifier))
-
-  for (const specifier of specifiers) {
+  for (const specifier of specifiersWithPage()) {
     it(`show exactly the values that ${specifier} exports`, async function () {
       this.timeout(60_000)
       const page = read(`docs/reference/signatures/${posix.basename(specifier)}.md`)

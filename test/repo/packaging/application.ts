@@ -8,6 +8,7 @@ import { promisify } from 'node:util'
 import { command } from '@quorate/tools/command'
 import { root } from '@quorate/tools/root.js'
 import { followReadme } from '../docs/terminals.ts'
+import { writeProtocolSamples } from './protocol-samples.ts'
 
 const run = promisify(execFile)
 
@@ -46,7 +47,7 @@ export class Application {
       types: ['node'],
       typeRoots: [join(root, 'node_modules/@types')],
     }
-    const files = [this.write('typed.ts', typedProgram)]
+    const files = [this.write('typed.ts', typedProgram), ...writeProtocolSamples(this.folder)]
     const project = this.write('tsconfig.json', JSON.stringify({ compilerOptions, files }))
     await run(...command('tsc', ['--project', project])).catch(({ stdout, message }) =>
       assert.fail(`${message}\n${stdout}`),

@@ -19,6 +19,7 @@ import { build } from '@quorate/tools/build'
 import { command } from '@quorate/tools/command'
 import { build as bundle } from 'esbuild'
 import { nodes } from './nodes.ts'
+import { assertRunsProtocolSamples, writeProtocolSamples } from './protocol-samples.ts'
 
 const run = promisify(execFile)
 const root = resolve(import.meta.dirname, '../../..')
@@ -176,6 +177,8 @@ describe('The built packages', function () {
     })
   }
 
+  it("run the samples of the protocols' READMEs", () => assertRunsProtocolSamples(directory))
+
   it('define each class and function once, whichever name imports it', async () => {
     const program = join(directory, 'same.js')
     writeFileSync(program, sameClasses)
@@ -234,7 +237,8 @@ describe('The built packages', function () {
       lib: ['es2025', 'esnext.disposable'],
     }
     const project = join(directory, 'tsconfig.json')
-    writeFileSync(project, JSON.stringify({ compilerOptions, files: ['application.ts'] }))
+    const files = ['application.ts', ...writeProtocolSamples(directory)]
+    writeFileSync(project, JSON.stringify({ compilerOptions, files }))
     await run(...command('tsc', ['--project', project]))
   })
 })

@@ -8,6 +8,7 @@ import { copySinglePackage } from '@quorate/tools/testing/shared-build'
 import { build as bundle } from 'esbuild'
 import { Application } from './application.ts'
 import { nodes } from './nodes.ts'
+import { assertRunsProtocolSamples } from './protocol-samples.ts'
 
 interface Sbom {
   readonly bomFormat: string
@@ -32,6 +33,9 @@ describe('The single package, without its optional dependencies', function () {
   after(() => application.remove())
 
   it('has types for every entry point', () => application.assertHasTypes())
+
+  it("runs the samples of the protocols' READMEs", () =>
+    assertRunsProtocolSamples(application.folder))
 
   it('lists every bundled library in its SBOM and in its licence file', () => {
     const sbom = JSON.parse(read('sbom.cdx.json')) as Sbom
@@ -76,6 +80,26 @@ describe('The single package, without its optional dependencies', function () {
 
     it('no tool and no network stack for the import of `quorate`', async () => {
       assert.deepEqual(await partsLoadedBy(), [])
+    })
+
+    it('few files for the import of `quorate`, however many entry points share its code', async () => {
+      const { metafile } = await bundle({
+        absWorkingDir: installed,
+        entryPoints: ['dist/single/index.js'],
+        bundle: true,
+        packages: 'external',
+        format: 'esm',
+        platform: 'node',
+        metafile: true,
+        write: false,
+      })
+      const files = new Set(['dist/single/index.js'])
+      for (const file of files) {
+        for (const { path, kind, external } of metafile.inputs[file]?.imports ?? []) {
+          if (kind === 'import-statement' && !external) files.add(path)
+        }
+      }
+      assert(files.size > 1 && files.size <= 10, [...files].join('\n'))
     })
 
     it('no network stack in the main thread of a peer with a worker', async () => {

@@ -125,9 +125,10 @@ export const importScopes: readonly ImportScope[] = [
   {
     name: 'quorate',
     folder: 'packages/quorate/src',
-    mayImport: 'cluster peer recipes testing gateway metrics dashboard cli cli/startup'
+    mayImport: 'kernel cluster peer recipes testing gateway metrics dashboard cli cli/startup'
       .split(' ')
-      .map((name) => `@quorate/${name}`),
+      .map((name) => `@quorate/${name}`)
+      .concat(protocols),
   },
   {
     name: 'recipes',

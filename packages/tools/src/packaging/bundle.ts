@@ -95,9 +95,10 @@ const importBuiltins: Plugin = {
   },
 }
 
-/** Entry points, each with a module that a process has loaded anyway when it uses the entry point. */
+/** Entry points, each with a module that it loads whole. Most processes have loaded that module anyway. */
 const loadedWith: readonly (readonly [entry: RegExp, specifier: string])[] = [
   [/packages.(cli|dashboard|gateway|metrics|testing).src.index\.ts$/, '@quorate/peer'],
+  [/quorate.src.(membership|election|replicated-state|kernel).index\.ts$/, '@quorate/cluster'],
   [/peer.src.host.gateway.server\.ts$/, '../../index.ts'],
   [/runtime.src.socket-ports\.ts$/, join(runtime, 'index.ts')],
   [/runtime.src.*\b(open-disk|pubsub|lan-discovery)\.ts$/, join(runtime, 'socket-ports.ts')],
@@ -111,6 +112,7 @@ const undivided: Plugin = {
   name: 'undivided',
   setup(build) {
     for (const [filter, specifier] of loadedWith) {
+      if (build.initialOptions.external?.includes(specifier)) continue
       build.onLoad({ filter }, ({ path }) => ({
         contents: `${readFileSync(path, 'utf8')}\nimport ${JSON.stringify(specifier)}`,
         loader: 'ts',

@@ -10,8 +10,7 @@ import { root } from '../root.js'
 
 const cache = process.env.QUORATE_TEST_CACHE
 const program = process.argv[1]
-/** `.examples-…` holds the examples of a package's README while they are tested. */
-const importer = /^(test|examples|packages\/(test-support|[^/]+\/\.examples-\w+))\//
+const importer = /^(test|examples|packages\/test-support)\//
 
 // An application that a test has installed elsewhere runs without any hook.
 if (cache !== undefined && (program === undefined || program.startsWith(root + sep))) {

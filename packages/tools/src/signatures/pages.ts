@@ -1,4 +1,4 @@
-/** Writes the signatures of each entry point of `quorate`, with their doc comments, as Markdown. */
+/** Writes the signatures of the entry points of `quorate`, with their doc comments, as Markdown. */
 import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { basename, join } from 'node:path'
@@ -10,6 +10,17 @@ export const signaturesFolder = 'docs/reference/signatures'
 
 /** Their types lead into the protocols' internals, which no application needs to read. */
 const lowLevel = new Set(['quorate/cluster', 'onPorts', 'Ports', 'PeerSettings', 'ClusterNotice'])
+
+/** The READMEs of their packages describe these entry points. */
+const withoutPage = /^quorate\/(membership|election|replicated-state|kernel)$/
+
+/** The entry points that have a page, such as `quorate/recipes`. */
+export function specifiersWithPage(): string[] {
+  return shippedPackages()
+    .filter(({ manifest }) => manifest.name === 'quorate')
+    .flatMap((one) => entryPointsOf(one).map(([specifier]) => specifier))
+    .filter((specifier) => !withoutPage.test(specifier))
+}
 
 type Exports = ReadonlyMap<string, Declaration>
 
@@ -23,11 +34,8 @@ export async function signaturePages(): Promise<Map<string, string>> {
       packages.map(({ path }) => join(path, 'src')),
     )
     const declarations = new Declarations(compiled, packages)
-    const specifiers = packages
-      .filter(({ manifest }) => manifest.name === 'quorate')
-      .flatMap((one) => entryPointsOf(one).map(([specifier]) => specifier))
     return new Map(
-      specifiers.map((specifier) => [
+      specifiersWithPage().map((specifier) => [
         join(signaturesFolder, `${basename(specifier)}.md`),
         pageOf(specifier, declarations),
       ]),

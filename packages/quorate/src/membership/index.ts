@@ -1,0 +1,2 @@
+/** The entry point `quorate/membership`: group membership and failure detection, as a pure state machine. */
+export * from '@quorate/membership'
