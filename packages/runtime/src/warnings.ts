@@ -19,13 +19,13 @@ export class OngoingWarning {
     return this.#reported
   }
 
-  is(error: Error): void {
+  raise(error: Error): void {
     if (error.message === this.#reported) return
     this.#reported = error.message
     this.#warn(error)
   }
 
-  isOver(): void {
+  clear(): void {
     this.#reported = undefined
   }
 }

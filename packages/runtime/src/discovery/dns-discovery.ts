@@ -69,12 +69,12 @@ export class DnsDiscovery {
       const addresses = await this.#addresses()
       if (!this.#poller.isOpen) return
       this.#last = addresses
-      this.#problem.isOver()
+      this.#problem.clear()
       found(addresses)
     } catch (error) {
       if (!this.#poller.isOpen) return
       counters.dnsFailures++
-      this.#problem.is(this.#explained(error))
+      this.#problem.raise(this.#explained(error))
     }
   }
 

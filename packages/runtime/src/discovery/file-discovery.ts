@@ -65,13 +65,13 @@ export class FileDiscovery {
       if (text === undefined || !this.#poller.isOpen) return
       const { addresses, wrong } = parseAddressFile(text, from)
       this.#last = addresses
-      if (wrong.length === 0) this.#problem.isOver()
-      else this.#problem.is(new Error(`discovery.file ${this.#path}: ${inWords(wrong)}`))
+      if (wrong.length === 0) this.#problem.clear()
+      else this.#problem.raise(new Error(`discovery.file ${this.#path}: ${inWords(wrong)}`))
       found(addresses)
     } catch (error) {
       // Treat the file as changed when it becomes readable again.
       this.#stamp = undefined
-      if (this.#poller.isOpen) this.#problem.is(this.#explained(error))
+      if (this.#poller.isOpen) this.#problem.raise(this.#explained(error))
     }
   }
 

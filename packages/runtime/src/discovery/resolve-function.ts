@@ -30,8 +30,8 @@ export function resolveFeed(
       (error: Error) => error,
     )
     if (!poller.isOpen) return
-    if (result instanceof Error) return problem.is(result)
-    problem.isOver()
+    if (result instanceof Error) return problem.raise(result)
+    problem.clear()
     found(result)
   }
   return {

@@ -67,7 +67,7 @@ export class PodDiscovery implements DiscoverySource {
     const failure = await pods
       .follow((current) => {
         // A list that succeeds does not show that the watch is allowed.
-        if (changes++ > 0) this.#problem.isOver()
+        if (changes++ > 0) this.#problem.clear()
         this.#changed(current)
       })
       .catch((error: Error) => error)
@@ -75,8 +75,8 @@ export class PodDiscovery implements DiscoverySource {
     this.#endFirstList()
     const hasLasted = clock.now() - startedAt > maxPauseMs
     // Proxies end long connections abruptly. If the server is down, the next list says so.
-    if (hasLasted || failure === undefined) this.#problem.isOver()
-    else this.#problem.is(failure)
+    if (hasLasted || failure === undefined) this.#problem.clear()
+    else this.#problem.raise(failure)
     this.#pauseMs = hasLasted ? minPauseMs : Math.min(2 * this.#pauseMs, maxPauseMs)
     this.#followAfter(this.#pauseMs * (0.5 + Math.random() / 2))
   }
@@ -87,8 +87,8 @@ export class PodDiscovery implements DiscoverySource {
     const addresses = pods.addressesOf(current)
     this.#summary = `${current.length} pods, ${addresses.length} addresses`
     const problem = problemOfPods(pods, current, clock.wall())
-    if (problem === undefined) this.#podProblem.isOver()
-    else this.#podProblem.is(new Error(`discovery.kubernetes: ${problem}`))
+    if (problem === undefined) this.#podProblem.clear()
+    else this.#podProblem.raise(new Error(`discovery.kubernetes: ${problem}`))
     found(addresses)
     this.#endFirstList()
   }

@@ -68,9 +68,11 @@ export class AdvertisedName {
       // A failed lookup does not show that the name has moved.
       const hosts = await this.#candidates().catch((): string[] => [])
       if (this.#endWatch === undefined || hosts.length === 0) return
-      if (hosts.some((host) => host === this.#host)) return warning.isOver()
+      if (hosts.some((host) => host === this.#host)) return warning.clear()
       const change = `now resolves to ${hosts.join(', ')}, but this peer advertises ${this.#host}`
-      warning.is(new Error(`advertise ${name.text} ${change}; restart it to use the new address`))
+      warning.raise(
+        new Error(`advertise ${name.text} ${change}; restart it to use the new address`),
+      )
     })
   }
 

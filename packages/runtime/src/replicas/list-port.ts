@@ -130,12 +130,12 @@ export class ListPort implements ReplicaList {
         this.#registry === undefined
           ? await withPods(pods, readExternalList({ ...external, onName }))
           : await this.#readHost(this.#registry)
-      this.#problem.isOver()
+      this.#problem.clear()
       this.#deliver({ type: 'listed', startedAt, ...listed, wallMs: dateNow() })
     } catch (cause) {
       if (this.#handle === undefined) return
       const text = `the list of replicas cannot be read (${(cause as Error).message}); a running cluster goes on while its replicas reach each other, but no new cluster can start, and a cluster in memory stops if a replica becomes silent too`
-      this.#problem.is(new Error(text, { cause }))
+      this.#problem.raise(new Error(text, { cause }))
     } finally {
       this.#readings--
     }

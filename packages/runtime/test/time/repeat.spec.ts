@@ -56,11 +56,11 @@ describe('an ongoing warning', () => {
   it('is emitted once, and again after it changes or has ended', () => {
     const reported: string[] = []
     const problem = new OngoingWarning(({ message }) => reported.push(message))
-    for (const message of ['a', 'a', 'b', 'b']) problem.is(new Error(message))
+    for (const message of ['a', 'a', 'b', 'b']) problem.raise(new Error(message))
     assert.equal(problem.now, 'b')
-    problem.isOver()
+    problem.clear()
     assert.equal(problem.now, undefined)
-    problem.is(new Error('b'))
+    problem.raise(new Error('b'))
     assert.deepEqual(reported, ['a', 'b', 'b'])
   })
 })

@@ -63,10 +63,10 @@ export class LanDiscovery {
       this.#opened.delete(name)
       void lan.close()
     }
-    for (const [name, reason] of unusable) this.#problem(name).is(this.#explained(name, reason))
+    for (const [name, reason] of unusable) this.#problem(name).raise(this.#explained(name, reason))
     for (const chosen of interfaces) if (!this.#opened.has(chosen.name)) this.#openOn(chosen)
     for (const [name, problem] of this.#problems) {
-      if (!unusable.has(name) && !this.#opened.has(name)) problem.isOver()
+      if (!unusable.has(name) && !this.#opened.has(name)) problem.clear()
     }
   }
 
@@ -77,11 +77,11 @@ export class LanDiscovery {
     const problem = this.#problem('any interface')
     try {
       const table = this.#options.table()
-      problem.isOver()
+      problem.clear()
       return table
     } catch (error) {
       const cause = error instanceof Error ? error : new Error(String(error))
-      problem.is(this.#explained('any interface', cause.message, cause))
+      problem.raise(this.#explained('any interface', cause.message, cause))
       return undefined
     }
   }
@@ -100,9 +100,9 @@ export class LanDiscovery {
           return this.#openOn(chosen, error)
         }
         const before = refusal === undefined ? '' : ` (bound to 0.0.0.0 after ${refusal.message})`
-        problem.is(this.#explained(`${name} (${address})`, `${error.message}${before}`, error))
+        problem.raise(this.#explained(`${name} (${address})`, `${error.message}${before}`, error))
       },
-      heard: () => problem.isOver(),
+      heard: () => problem.clear(),
     })
     this.#opened.set(name, lan)
   }
