@@ -1,7 +1,7 @@
 /** Validates the arguments of recipes before anything is sent. */
 
 import type { AbortOptions, Peer, Session, State } from '@quorate/peer'
-import { checkOptions as checkPeerOptions, isWhole, requireRule } from '@quorate/peer/internal'
+import { checkOptions as checkPeerOptions, isWhole, requireRule } from '@quorate/peer/stateless'
 import { warnOnce } from './warning.ts'
 
 /** The part of `peer.state` that a recipe uses. */

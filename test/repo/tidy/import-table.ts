@@ -55,6 +55,7 @@ export const peerLayers: readonly string[] = [
   'create-peer.ts',
   'shared-peer.ts',
   'index.ts',
+  'stateless.ts',
   'internal.ts',
 ]
 
@@ -137,7 +138,8 @@ export const importScopes: readonly ImportScope[] = [
     // unique names, configuration events, and the delays between health checks, jobs and retries on
     // a full store or disk. No safety property depends on these modules.
     mayImport: [
-      ...peer,
+      '@quorate/peer',
+      '@quorate/peer/stateless',
       'croner',
       'node:crypto',
       'node:diagnostics_channel',

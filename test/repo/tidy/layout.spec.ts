@@ -33,33 +33,11 @@ describe('tidy: layout', () => {
     )
     assert.deepEqual(wrong, [])
   })
-
-  it("the recipes import only the stateless helpers of the peer's internals", () => {
-    const internal = readFileSync('packages/peer/src/internal.ts', 'utf8')
-    const [, section = ''] = /^\/\/ Stateless helpers\..+?\n\n(.+?)\n\n/ms.exec(internal) ?? []
-    const stateless = namesIn(section, /\{([^}]*)\}/g)
-    assert.ok(stateless.includes('requireRule'))
-    const wrong = sources
-      .filter(({ path }) => path.startsWith('packages/recipes/src/'))
-      .flatMap(({ path, text }) =>
-        namesIn(text, /(\*|(?<=\{)[^{}]*)(?:\}| as \w+)? from '@quorate\/peer\/internal'/g)
-          .filter((name) => !stateless.includes(name))
-          .map((name) => `${path} imports ${name}`),
-      )
-    assert.deepEqual(wrong, [])
-  })
 })
 
 /** Returns `state` for `packages/peer/src/state/watch.ts`, and `peer.ts` for `packages/peer/src/peer.ts`. */
 function layerOf(path: string): string {
   return path.split('/')[3] ?? ''
-}
-
-/** The names in the lists that the pattern's first group matches, without `type` and aliases. */
-function namesIn(text: string, pattern: RegExp): string[] {
-  return [...text.matchAll(pattern)].flatMap(
-    ([, list = '']) => list.replaceAll(/\btype | as \w+/g, '').match(/[\w*]+/g) ?? [],
-  )
 }
 
 /** Manifests are enough, because `imports.spec.ts` checks that they declare every import. */

@@ -14,7 +14,7 @@
 
 import { randomUUID } from 'node:crypto'
 import { type AbortOptions, OperationAbandonedError } from '@quorate/peer'
-import { requireFields } from '@quorate/peer/internal'
+import { requireFields } from '@quorate/peer/stateless'
 import { checkName, checkOptions, checkPeer, requireWhole } from '../arguments.ts'
 import { setIfSame } from '../contention/compare-and-set.ts'
 import { runSerialized } from '../contention/serialize.ts'

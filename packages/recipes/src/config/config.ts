@@ -11,7 +11,7 @@
  */
 
 import type { AbortOptions, Json, KeyValue } from '@quorate/peer'
-import { requireRule } from '@quorate/peer/internal'
+import { requireRule } from '@quorate/peer/stateless'
 import { checkOptions, checkPeer, requireWhole } from '../arguments.ts'
 import { compareAndSet, setIfSame } from '../contention/compare-and-set.ts'
 import { asJson, decodeJson, encodeJson, isSameJson } from '../keys/json.ts'

@@ -11,7 +11,7 @@
  */
 
 import { type AbortOptions, OperationAbandonedError, type QuorateError } from '@quorate/peer'
-import { requireFields, requireRule } from '@quorate/peer/internal'
+import { requireFields, requireRule } from '@quorate/peer/stateless'
 import { checkOptions, checkPeer } from '../arguments.ts'
 import { compareAndSet, setIfSame } from '../contention/compare-and-set.ts'
 import { counterOverflowError, notACounterError } from '../errors.ts'

@@ -10,7 +10,7 @@
 
 import { link, open, readFile, rm, stat, writeFile } from 'node:fs/promises'
 import { dirname } from 'node:path'
-import { requireRule } from '@quorate/peer/internal'
+import { requireRule } from '@quorate/peer/stateless'
 import { staleTokenError } from '../errors.ts'
 import {
   draftOf,

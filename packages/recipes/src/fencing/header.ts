@@ -1,7 +1,7 @@
 /** Sends a fencing token in an HTTP request and checks it at the service that owns the resource. */
 
 import { QuorateError } from '@quorate/peer'
-import { requireRule } from '@quorate/peer/internal'
+import { requireRule } from '@quorate/peer/stateless'
 import { staleTokenError } from '../errors.ts'
 
 /** The header name, spelled as in Node's `request.headers`. */

@@ -2,7 +2,7 @@
  * An update fenced by a token column. One statement compares and writes, so it is atomic. It works
  * with any driver, because the result is only SQL text and values.
  */
-import { requireRule } from '@quorate/peer/internal'
+import { requireRule } from '@quorate/peer/stateless'
 import { isToken } from './header.ts'
 import { conditionName, sqlName } from './sql-names.ts'
 

@@ -1,7 +1,7 @@
 /** Encodes and decodes the JSON values that recipes store in keys. */
 
 import type { Json } from '@quorate/peer'
-import { jsonCodec, requireRule } from '@quorate/peer/internal'
+import { jsonCodec, requireRule } from '@quorate/peer/stateless'
 
 /**
  * The maximum nesting depth. Recursive readers (this package, `JSON.stringify`, applications) use

@@ -15,7 +15,7 @@
  */
 
 import type { AbortOptions } from '@quorate/peer'
-import { requireRule } from '@quorate/peer/internal'
+import { requireRule } from '@quorate/peer/stateless'
 import { checkNoMore, checkPeer, type RecipePeer } from '../arguments.ts'
 import type { Held } from '../ephemeral/held.ts'
 import type { KeyPeer } from '../peer/key-peer.ts'

@@ -1,7 +1,7 @@
 /** Runs a function while a resource is held, and releases the resource however the function ends. */
 
 import { type AbortOptions, type Jobs, realTime } from '@quorate/peer'
-import { requireRule } from '@quorate/peer/internal'
+import { requireRule } from '@quorate/peer/stateless'
 import { checkOptions, type RecipePeer } from '../arguments.ts'
 import type { Held } from '../ephemeral/held.ts'
 import { isRefusal } from '../keys/outcomes.ts'

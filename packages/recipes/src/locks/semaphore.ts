@@ -8,7 +8,7 @@
  * Tokens only order the holders by arrival. A guard that accepts only the highest token would
  * reject the other valid holders, so use a `lock` for a resource that needs fencing.
  */
-import { requireFields } from '@quorate/peer/internal'
+import { requireFields } from '@quorate/peer/stateless'
 import { checkNoMore, checkPeer, type RecipePeer, requireWhole } from '../arguments.ts'
 import { recipePath } from '../names/recipe-keys.ts'
 import { type Acquirable, acquirable, type Queued, queued } from './lock.ts'

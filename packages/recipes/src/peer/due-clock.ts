@@ -1,5 +1,5 @@
 /** The clock for due times: that of the majority of the voters, if the peer offers it. */
-import { type DueClock, dueClockKey } from '@quorate/peer/internal'
+import { type DueClock, dueClockKey } from '@quorate/peer/stateless'
 import type { RecipePeer } from '../arguments.ts'
 import { unlessAborted } from '../waiting/abort.ts'
 import { jobsOf } from './jobs.ts'

@@ -1,5 +1,5 @@
 import { type Jobs, realTime } from '@quorate/peer'
-import { type JobHazards, jobHazardsKey } from '@quorate/peer/internal'
+import { type JobHazards, jobHazardsKey } from '@quorate/peer/stateless'
 import type { RecipePeer } from '../arguments.ts'
 
 /** Returns `peer.jobs`. An application's wrapper of a peer may lack it, and then never drains. */

@@ -1,7 +1,7 @@
 /** How a queue turns its items into bytes and back. */
 
 import { type KeyValue, QuorateError, stringifyJson } from '@quorate/peer'
-import { type Codec, jsonCodec, textCodec } from '@quorate/peer/internal'
+import { type Codec, jsonCodec, textCodec } from '@quorate/peer/stateless'
 
 export interface Encoding<T> {
   /** @throws QuorateError ERR_QUORATE_VALUE; `path` names the queue */

@@ -5,7 +5,7 @@
  */
 
 import { randomInt } from 'node:crypto'
-import { requireRule } from '@quorate/peer/internal'
+import { requireRule } from '@quorate/peer/stateless'
 
 /** The folders that an item moves between. `items` has the waiting and the active ones. */
 export type Folder = 'items' | 'delayed' | 'failed'

@@ -1,5 +1,5 @@
 /** Reads items with their states from this replica, for `get`, `list` and the tools. */
-import { requireRule } from '@quorate/peer/internal'
+import { requireRule } from '@quorate/peer/stateless'
 import { requireWhole } from '../arguments.ts'
 import type { QueueKeys, StoredItem } from './keys.ts'
 import { labelOf, timeOf } from './labels.ts'

@@ -1,7 +1,7 @@
 /** `counts`, `get`, `list`, `failed`, `retry` and `remove`. They work on any peer, with or without a worker. */
 
 import { type AbortOptions, realTime } from '@quorate/peer'
-import { requireRule } from '@quorate/peer/internal'
+import { requireRule } from '@quorate/peer/stateless'
 import { checkOptions, requireWhole } from '../arguments.ts'
 import { confirmClock, dueClockOf } from '../peer/due-clock.ts'
 import type { KeyPeer, KeyState } from '../peer/key-peer.ts'

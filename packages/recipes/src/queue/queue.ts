@@ -29,7 +29,7 @@
  */
 
 import type { AbortOptions } from '@quorate/peer'
-import { requireFields } from '@quorate/peer/internal'
+import { requireFields } from '@quorate/peer/stateless'
 import { checkName, checkOptions, checkPeer, type RecipePeer, requireWhole } from '../arguments.ts'
 import { recipeKeys } from '../names/recipe-keys.ts'
 import type { KeyPeer } from '../peer/key-peer.ts'

@@ -1,5 +1,5 @@
 /** Read-only views of queues for tools. They read the local replica, and work on any peer. */
-import { requireFields } from '@quorate/peer/internal'
+import { requireFields } from '@quorate/peer/stateless'
 import { checkName, checkPeer, type RecipePeer } from '../arguments.ts'
 import { entriesIn } from '../ephemeral/entry.ts'
 import { peerLabelOf, recordIn, recordOf } from '../keys/json.ts'

@@ -2,7 +2,7 @@
  * Serves the calls of one limiter on one peer, one batch after another. It exists only while it has
  * calls or writes. `rate-limiter.ts` has the safety argument.
  */
-import { detached, maxTimerMs } from '@quorate/peer/internal'
+import { detached, maxTimerMs } from '@quorate/peer/stateless'
 import type { Ticket } from '../ephemeral/ticket.ts'
 import { capacityRetryMs, isRefusal } from '../keys/outcomes.ts'
 import { refuseIfStopped } from '../peer/end-of-peer.ts'

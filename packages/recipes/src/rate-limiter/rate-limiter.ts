@@ -32,7 +32,7 @@
  * turns until its batch fits (`demand.ts`). Both only delay a reservation, so rules 1 and 2 hold.
  */
 import type { AbortOptions } from '@quorate/peer'
-import { requireFields } from '@quorate/peer/internal'
+import { requireFields } from '@quorate/peer/stateless'
 import { checkNoMore, checkOptions, checkPeer, requireWhole } from '../arguments.ts'
 import { recipePath } from '../names/recipe-keys.ts'
 import type { KeyPeer } from '../peer/key-peer.ts'

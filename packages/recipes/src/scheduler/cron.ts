@@ -1,5 +1,5 @@
 /** Evaluates cron text with croner. Croner starts no timer here; it only computes times. */
-import { requireRule } from '@quorate/peer/internal'
+import { requireRule } from '@quorate/peer/stateless'
 import { Cron, type CronOptions } from 'croner'
 
 export type CronRule = { readonly cron: string; readonly timeZone: string }

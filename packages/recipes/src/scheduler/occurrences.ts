@@ -1,5 +1,5 @@
 /** Computes due times as a pure function of a schedule. Times are UTC, in ms since 1970. */
-import { requireRule } from '@quorate/peer/internal'
+import { requireRule } from '@quorate/peer/stateless'
 import { type CronRule, nextOfCron, previousOfCron } from './cron.ts'
 
 /** A fixed interval in milliseconds, counted from 1970, so all peers get the same instants. */

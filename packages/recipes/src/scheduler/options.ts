@@ -1,6 +1,6 @@
 /** The options of a scheduler, and their checks. */
 
-import { maxTimerMs, requireFields, requireRule } from '@quorate/peer/internal'
+import { maxTimerMs, requireFields, requireRule } from '@quorate/peer/stateless'
 import { requireWhole } from '../arguments.ts'
 import { policies } from '../jobs/policy.ts'
 import type { CatchUp, Schedule } from './occurrences.ts'

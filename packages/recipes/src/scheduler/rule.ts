@@ -1,7 +1,7 @@
 /** Converts each form of `schedule` to a rule: plain JSON, which a scheduler stores with its runs. */
 
 import type { Json } from '@quorate/peer'
-import { requireRule } from '@quorate/peer/internal'
+import { requireRule } from '@quorate/peer/stateless'
 import { recordOf } from '../keys/json.ts'
 import { type CronRule, checkCron, checkTimeZone, nextOfCron } from './cron.ts'
 import {

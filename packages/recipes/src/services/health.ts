@@ -4,7 +4,7 @@
  */
 
 import { realTime } from '@quorate/peer'
-import { maxTimerMs, requireFields, requireRule } from '@quorate/peer/internal'
+import { maxTimerMs, requireFields, requireRule } from '@quorate/peer/stateless'
 import { unlessAborted } from '../waiting/abort.ts'
 import { pause } from '../waiting/pause.ts'
 import { type LoggingPeer, warn } from '../warning.ts'

@@ -15,7 +15,7 @@
  */
 
 import type { AbortOptions, Json } from '@quorate/peer'
-import { requireFields, requireRule } from '@quorate/peer/internal'
+import { requireFields, requireRule } from '@quorate/peer/stateless'
 import { checkName, checkOptions, checkPeer } from '../arguments.ts'
 import { asJson } from '../keys/json.ts'
 import { PeerCache } from '../peer/peer-cache.ts'

@@ -1,7 +1,7 @@
 /** Maps keys to shards. Applications store data by this mapping, so it must never change. */
 
 import { createHash } from 'node:crypto'
-import { requireRule } from '@quorate/peer/internal'
+import { requireRule } from '@quorate/peer/stateless'
 
 /** The first four bytes of the key's SHA-256, big-endian, modulo `count`. Text is hashed as UTF-8. */
 export function shardOfKey(key: string | Uint8Array, count: number): number {

@@ -4,7 +4,7 @@
  */
 
 import type { AbortOptions } from '@quorate/peer'
-import { requireFields } from '@quorate/peer/internal'
+import { requireFields } from '@quorate/peer/stateless'
 import { checkNoMore, checkPeer, requireWhole } from '../arguments.ts'
 import { JobReporter } from '../jobs/reporter.ts'
 import { recipePath } from '../names/recipe-keys.ts'

@@ -2,7 +2,7 @@
 import { onAbort } from '@quorate/peer'
 import type { RecipeState } from '../arguments.ts'
 
-export { unlessAborted } from '@quorate/peer/internal'
+export { unlessAborted } from '@quorate/peer/stateless'
 
 /**
  * Runs `ask` with a signal that aborts when `signal` does, or when the current session expires. Use

@@ -1,6 +1,6 @@
 /** The options of `put`, and the item that a call makes of them. */
 import type { AbortOptions } from '@quorate/peer'
-import { requireRule } from '@quorate/peer/internal'
+import { requireRule } from '@quorate/peer/stateless'
 import { checkOptions } from '../../arguments.ts'
 import { dueClockOf } from '../../peer/due-clock.ts'
 import type { KeyPeer } from '../../peer/key-peer.ts'

@@ -9,7 +9,7 @@
  * moves an item that a consumer holds. A write whose outcome is unknown is not repeated, so no refund counts twice.
  */
 import { OperationAbandonedError, onAbort } from '@quorate/peer'
-import type { StallWatch } from '@quorate/peer/internal'
+import type { StallWatch } from '@quorate/peer/stateless'
 import { setIfSame } from '../../contention/compare-and-set.ts'
 import { eachName } from '../../keys/child-names.ts'
 import { confirmClock, dueClockOf } from '../../peer/due-clock.ts'

@@ -1,6 +1,6 @@
 /** The options of `process`, and the argument of its handler. */
 
-import { maxTimerMs, requireFields, requireRule } from '@quorate/peer/internal'
+import { maxTimerMs, requireFields, requireRule } from '@quorate/peer/stateless'
 import { requireWhole } from '../../arguments.ts'
 import { policies } from '../../jobs/policy.ts'
 

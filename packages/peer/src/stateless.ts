@@ -1,0 +1,16 @@
+/**
+ * The only internals of the peer that the recipes may import. The separate package `@quorate/recipes`
+ * bundles a copy of these helpers, and must accept a peer of an earlier release.
+ *
+ * A copy must work beside the original. `detached` needs one value for the whole process, and keeps it
+ * in `processWide`, where every copy finds the same one.
+ */
+export { checkedPath, checkOptions, noOptions } from './arguments/operation-arguments.ts'
+export { given, isWhole, requireBoolean, requireFields, requireRule } from './arguments/rules.ts'
+export { detached } from './async/async-context.ts'
+export { maxTimerMs } from './async/max-timer.ts'
+export { unlessAborted } from './async/unless-aborted.ts'
+export { within } from './async/within.ts'
+export { type DueClock, dueClockKey } from './clocks/due-clock.ts'
+export { type JobHazards, jobHazardsKey, type StallWatch } from './jobs/job-hazards.ts'
+export { type Codec, jsonCodec, textCodec } from './views/codecs.ts'
