@@ -7,6 +7,7 @@
 import assert from 'node:assert/strict'
 import { once } from 'node:events'
 import { Worker } from 'node:worker_threads'
+import { quickMutations, quickSeed } from './mutations/quick-runs.ts'
 import { run, type Search } from './mutations/search.ts'
 import { mutations } from './mutations/tables/all.ts'
 
@@ -19,6 +20,10 @@ describe('mutations: each invariant has a checker that alone detects its violati
       const [{ seed, misses }] = (await once(thread, 'message')) as [Search]
       await thread.terminate()
       assert.ok(seed !== undefined, `no run shows the bug; the reports were: ${misses.join(' ')}`)
+      if (quickMutations.includes(row)) {
+        const advice = 'auto-safety.spec.ts misses the bug; make its scenario show it on any seed'
+        assert.notEqual(misses[quickSeed - 1], 'none', advice)
+      }
       const failure = run(row, seed, [])
       assert.equal(failure, undefined, `seed ${seed} fails without the bug: ${failure?.text}`)
     }).timeout(0)

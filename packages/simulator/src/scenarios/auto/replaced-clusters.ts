@@ -2,6 +2,7 @@
 import { addressAt } from '../../auto/orchestrator.ts'
 import type { AutoPlan } from '../../auto/plan.ts'
 import { AutoRun } from '../../auto/run.ts'
+import { holds } from '../../checkers/auto/holders.ts'
 import type { SimulatedPeer } from '../../peer.ts'
 import type { Scenario } from '../scenario.ts'
 
@@ -53,3 +54,38 @@ export const unequalReplicasRecover: Scenario = {
     script.check(script.of(complete).clusterId !== clusterId, 'the replicas are in a new cluster')
   },
 }
+
+/** Guards `#maySessionsRemain` in cluster/src/auto/starter.ts. */
+function restartBesideStalledObserver(name: string, kind: AutoPlan['kind']): Scenario {
+  return {
+    name,
+    run: (begin) => {
+      const auto: AutoPlan = { ...calm, kind, replicas: 1, hasObserver: true }
+      const script = begin({ auto, store: 'memory' })
+      const run = new AutoRun(script.simulation, auto)
+      script.run(10_000)
+      const replica = script.settle()
+      const observer = script.peers.find((peer) => peer !== replica) as SimulatedPeer
+      script.check(holds(script.runOf(observer)), 'the observer has a session')
+      script.pause(observer)
+      script.crash(replica)
+      script.run(100)
+      replica.start()
+      script.until('the replica leads again', () => script.runOf(replica).host.isLeader, 15_000)
+      script.run(500)
+      script.resume(observer)
+      run.expectHealing()
+      script.run(1_000)
+    },
+  }
+}
+
+export const stalledObserverOfFixedList: Scenario = restartBesideStalledObserver(
+  'a restarted replica on a fixed list waits for the session of an observer that it cannot know',
+  'fixed',
+)
+
+export const stalledObserverOnHost: Scenario = restartBesideStalledObserver(
+  'a restarted replica on one host waits for the session of a stalled observer',
+  'host',
+)

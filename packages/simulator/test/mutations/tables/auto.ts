@@ -1,6 +1,6 @@
 /** Injected bugs in `bootstrap: 'auto'`. */
 
-import type { AutoFaultKind, AutoPlan } from '../../../src/auto/plan.ts'
+import type { AutoFaultKind } from '../../../src/auto/plan.ts'
 import type { Plan } from '../../../src/faults/plan.ts'
 import {
   disksReturnBesideDropped,
@@ -13,6 +13,8 @@ import {
 } from '../../../src/scenarios/auto/removed-replicas.ts'
 import {
   observerOfDelistedLeader,
+  stalledObserverOfFixedList,
+  stalledObserverOnHost,
   unequalReplicasRecover,
 } from '../../../src/scenarios/auto/replaced-clusters.ts'
 import {
@@ -34,12 +36,6 @@ function replicas(count: number, faultEveryMs: number, ...faults: AutoFaultKind[
   const list = { kind: 'external', lagMs: 500, ending: undefined } as const
   const auto = { ...list, replicas: count, hasObserver: false, faultEveryMs, faults }
   return { auto, store: 'memory', safetyMs: 20_000 }
-}
-
-/** One replica and an observer, which may be stalled or cut off when the replica is replaced. */
-function observed(kind: AutoPlan['kind'], fault: AutoFaultKind): Partial<Plan> {
-  const plan = replicas(1, 12_000, fault)
-  return { ...plan, auto: plan.auto && { ...plan.auto, kind, hasObserver: true } }
 }
 
 function withUselessList(): Partial<Plan> {
@@ -144,13 +140,13 @@ export const autoMutations: readonly Mutation[] = [
     invariant: 'A1',
     name: 'a replica that has seen no cluster bootstraps without waiting',
     edits: edit('starter', "!== 'host') return true", "!== 'host') return false"),
-    plan: observed('fixed', 'restart'),
+    scenario: stalledObserverOfFixedList,
   },
   {
     invariant: 'A1',
     name: 'a bootstrap on one host ignores a silent observer',
     edits: edit('starter', 'return joiners.some(', 'return [].some('),
-    plan: observed('host', 'restart'),
+    scenario: stalledObserverOnHost,
   },
   {
     invariant: 'A1',
