@@ -11,7 +11,7 @@ permissions:
   contents: read
 
 concurrency:
-  group: ${{ github.workflow }}-${{ github.ref }}
+  group: ${{ github.workflow }}-${{ github.event_name }}-${{ github.ref }}
   cancel-in-progress: ${{ github.event_name == 'pull_request' }}
 
 defaults:
@@ -57,7 +57,7 @@ jobs:
   full:
     name: All suites
     runs-on: ubuntu-latest
-    timeout-minutes: 90
+    timeout-minutes: 120
     container:
       # .ci/run installs Debian 12's packages as root.
       image: node:24-bookworm
@@ -73,4 +73,48 @@ jobs:
       - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
       # .ci/run installs Kubernetes with it, and fails without that suite.
       - uses: mamba-org/setup-micromamba@v2
+      # The author of a change writes this record, so it proves nothing to a reviewer.
+      - name: Forget which tests have passed
+        run: echo '{}' > test/passed-inputs.json
       - run: .ci/run ${{ github.event_name == 'schedule' && '--everything' || '' }}
+      - name: Keep failed seeds
+        if: failure()
+        uses: actions/upload-artifact@v4
+        with:
+          name: failed-seeds-${{ github.job }}-${{ github.run_attempt }}
+          path: packages/simulator/failed-seeds.json
+
+  seeds:
+    name: New simulator seeds
+    if: github.event_name == 'schedule'
+    runs-on: ubuntu-latest
+    timeout-minutes: 70
+    steps:
+      - uses: actions/checkout@v4
+      - uses: actions/setup-node@v4
+        with:
+          node-version: 24
+      - run: npm test -- packages/simulator/test/new-seeds.slow.spec.ts
+        env:
+          QUORATE_SEEDS: 400
+          # It differs each week, also without a new commit, and stays the same in a re-run.
+          QUORATE_SEED_SALT: ${{ github.run_id }}
+      - name: Keep failed seeds
+        if: failure()
+        uses: actions/upload-artifact@v4
+        with:
+          name: failed-seeds-${{ github.job }}-${{ github.run_attempt }}
+          path: packages/simulator/failed-seeds.json
+
+  audit:
+    name: Audit of the libraries
+    if: github.event_name == 'schedule'
+    runs-on: ubuntu-latest
+    timeout-minutes: 10
+    steps:
+      - uses: actions/checkout@v4
+      - uses: actions/setup-node@v4
+        with:
+          node-version: 24
+      # A user's own audit does not see the libraries that the package bundles.
+      - run: npx --yes pnpm@12.21.0 audit
