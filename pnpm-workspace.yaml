@@ -6,6 +6,9 @@ packages:
   - "!examples/next"
   - test
 
+# The tests of one package already use all cores, and some need the machine to themselves.
+workspaceConcurrency: 1
+
 # Which packages may run an install step. `node` unpacks the Node that every script here runs on;
 # `classic-level` brings its binaries along, and without an install step needs no compiler.
 allowBuilds:

@@ -1,6 +1,6 @@
 /**
  * Ends the peers and processes that a failed test leaves behind. Their sockets would otherwise keep
- * mocha running for ever. `.mocharc.json` loads these hooks for every run, serial or parallel.
+ * mocha running for ever. `.mocharc.cjs` loads these hooks for every run, serial or parallel.
  */
 import type { ChildProcess } from 'node:child_process'
 import { once } from 'node:events'

@@ -142,7 +142,8 @@ function remaining(parts: readonly Package[], packages: readonly Package[]) {
 
 /** The manifest as a package manager writes it when publishing from a workspace, without tests. */
 function publishedManifest(manifest: Manifest, packages: readonly Package[]): object {
-  const { publishConfig, dependencies, peerDependencies, devDependencies: _, ...rest } = manifest
+  const { devDependencies: _, scripts: __, ...withoutTests } = manifest
+  const { publishConfig, dependencies, peerDependencies, ...rest } = withoutTests
   const { access, ...fields } = publishConfig
   const versions = new Map(packages.map(({ manifest }) => [manifest.name, manifest.version]))
   const pinned = (ranges: Manifest['dependencies'] = {}) => {

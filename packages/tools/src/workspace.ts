@@ -20,6 +20,7 @@ export interface Manifest {
   readonly files: readonly string[]
   readonly exports?: Readonly<Record<string, string>>
   readonly imports?: Readonly<Record<string, string>>
+  readonly scripts?: Readonly<Record<string, string>>
   readonly dependencies?: Ranges
   readonly optionalDependencies?: Ranges
   readonly peerDependencies?: Ranges

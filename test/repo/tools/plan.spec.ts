@@ -1,7 +1,15 @@
 import assert from 'node:assert/strict'
-import { mkdirSync, mkdtempSync, renameSync, rmSync, writeFileSync } from 'node:fs'
+import {
+  mkdirSync,
+  mkdtempSync,
+  readdirSync,
+  readFileSync,
+  renameSync,
+  rmSync,
+  writeFileSync,
+} from 'node:fs'
 import { tmpdir } from 'node:os'
-import { join } from 'node:path'
+import { join, posix } from 'node:path'
 import { allTestFiles } from '@quorate/tools/testing/jobs'
 import { kindOf } from '@quorate/tools/testing/kinds'
 import { planOf } from '@quorate/tools/testing/plan'
@@ -27,6 +35,31 @@ describe('the plan of a test run', () => {
     assert.deepEqual(filesOf('./test/model/'), ['test/model/bootstrap.slow.spec.ts'])
   })
 
+  it('has only the quick kinds in a named folder on request', () => {
+    const quick = filesOf().filter((file) => file.startsWith('packages/simulator/'))
+    assert.deepEqual(filesOf('--quick', 'packages/simulator'), quick)
+  })
+
+  it("has all tests of a package if that package's script starts it", () => {
+    const all = allTestFiles()
+    for (const name of readdirSync('packages')) {
+      const folder = `packages/${name}`
+      const { scripts } = JSON.parse(readFileSync(`${folder}/package.json`, 'utf8'))
+      const [, path] = /\/testing\/main\.ts (\S+)$/.exec(scripts?.test) ?? []
+      assert.ok(path, `${folder} needs a test script, or pnpm passes without running a test`)
+      const tested = `${posix.join(folder, path)}/`
+      assert.ok(
+        all.some((file) => file.startsWith(tested)),
+        `${tested} has no test`,
+      )
+      const own = all.filter((file) => file.startsWith(`${folder}/`))
+      assert.deepEqual(
+        own.filter((file) => !file.startsWith(tested)),
+        [],
+      )
+    }
+  })
+
   it('refuses a path without tests, and a misspelt kind', () => {
     assert.throws(() => planOf(['test/mode']), /test\/mode has no test file/)
     assert.throws(() => kindOf('test/lock.raal.spec.ts'), /unknown kind "raal"/)
@@ -45,6 +78,13 @@ describe('a test whose inputs are recorded', () => {
     writeFileSync(pathOf('list.pml'), 'a rule')
   })
   afterEach(() => rmSync(repository, { recursive: true }))
+
+  it('is never the one that runs the seeds of the commit', () => {
+    const seeds = 'packages/simulator/test/new-seeds.slow.spec.ts'
+    recordPass(seeds, digestOf(seeds, repository), repository)
+    assert.equal(isUnchanged(seeds, repository), false)
+    assert.ok(filesOf('--long').includes(seeds))
+  })
 
   for (const [change, make] of Object.entries({
     edited: () => writeFileSync(pathOf('list.pml'), 'another rule'),

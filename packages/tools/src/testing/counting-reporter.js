@@ -1,8 +1,9 @@
 /**
  * Mocha's spec reporter, which also prints the wall time and processor time of each file, and writes
- * the results to the file in TEST_COUNTS.
+ * the results to the file in TEST_COUNTS and a `Summary` (see `run-job.ts`) to the file in TEST_SUMMARY.
  */
-import { existsSync, readFileSync } from 'node:fs'
+import { existsSync, readFileSync, writeFileSync } from 'node:fs'
+import { flushCompileCache } from 'node:module'
 import { relative } from 'node:path'
 import Mocha from 'mocha'
 import { Results } from './results.js'
@@ -18,8 +19,17 @@ export default class CountingReporter extends Mocha.reporters.Spec {
     runner.on('pass', () => results.passed++)
     runner.on('pending', (test) => results.skip(test.fullTitle()))
     runner.on('fail', (test, error) => results.fail(test.fullTitle(), describe(error)))
-    runner.once('end', () => results.write())
+    // This includes the tests that a filter leaves out, wherever that filter was set.
+    const defined = runner.suite.total()
+    runner.once('end', () => {
+      results.write()
+      const hasRunAll = defined > 0 && results.passed === defined && !options.dryRun
+      const summary = { hasRunAll, processorSeconds: processorSeconds() }
+      if (process.env.TEST_SUMMARY) writeFileSync(process.env.TEST_SUMMARY, JSON.stringify(summary))
+    })
     printTimes(runner)
+    // All files are loaded. Otherwise other jobs would compile them again until this one exits.
+    flushCompileCache()
   }
 }
 

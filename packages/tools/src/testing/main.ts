@@ -3,7 +3,7 @@
  *
  *     npm test                        the quick kinds of files; see `kinds.ts`
  *     npm run test:long               all other files, and the QUIC lane
- *     npm test -- PATH… [-g WORDS]    these files and folders, of any kind
+ *     npm test -- PATH… [-g WORDS]    these files and folders, of any kind, with their whole output
  *
  * If TEST_COUNTS names a file, the results are written to it.
  */
@@ -12,6 +12,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { installLibrariesFor } from '../releases/libraries.ts'
 import { isolationPrefix } from './isolation.ts'
+import { reportOf } from './job-report.ts'
 import type { Job } from './jobs.ts'
 import { kinds } from './kinds.ts'
 import { runInLanes } from './lanes.ts'
@@ -39,6 +40,8 @@ const interruption = new AbortController()
 for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP']) process.on(signal, () => interruption.abort())
 
 const total = new Results()
+let endedJobs = 0
+let processorSeconds = 0
 let building: Promise<void> | undefined
 try {
   await runInLanes(plan.jobs, { maxShared: plan.lanes, run })
@@ -47,7 +50,9 @@ try {
   rmSync(directory, { recursive: true, force: true })
 }
 if (total.passed + total.failed === 0) total.fail('the run, in which no test matched or could run')
-console.log(`Finished in ${Math.round(process.uptime())} s.`)
+console.log(
+  `Finished in ${Math.round(process.uptime())} s; the jobs took ${Math.round(processorSeconds)} s of CPU time.`,
+)
 total.finish()
 
 function readPlan(): Plan {
@@ -72,17 +77,17 @@ async function run(job: Job): Promise<void> {
     return
   }
   const digest = digestOf(job.name)
-  const { output, results } = await runJob(job, {
+  const outcome = await runJob(job, {
     directory,
     env: needsBuild ? { ...env, ...envOfBuild(cache) } : env,
     mochaArgs: plan.mochaArgs,
     isolation,
     signal,
   })
-  console.log(`${job.name}, after ${Math.round(process.uptime())} s\n${output.trimEnd()}\n`)
-  total.add(results)
-  const isWholePass = plan.mochaArgs.length === 0 && results.failed + results.skipped === 0
-  if (isWholePass && recordPass(job.name, digest)) {
+  console.log(`[${++endedJobs}/${plan.jobs.length}] ${reportOf(job.name, outcome, plan.isVerbose)}`)
+  total.add(outcome.results)
+  processorSeconds += outcome.processorSeconds ?? 0
+  if (outcome.isWholePass && recordPass(job.name, digest)) {
     console.log(`Recorded in ${recordFile} that ${job.name} has passed; commit that.`)
   }
 }

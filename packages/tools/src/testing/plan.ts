@@ -14,6 +14,8 @@ export interface Plan {
   /** The most jobs on real time that run at once. */
   readonly lanes: number
   readonly mochaArgs: readonly string[]
+  /** Whether to print the output of jobs that pass. */
+  readonly isVerbose: boolean
 }
 
 const options = {
@@ -23,6 +25,10 @@ const options = {
   everything: { type: 'boolean' },
   /** Runs the integration tests over QUIC, and nothing else. */
   quic: { type: 'boolean' },
+  /** Runs only the quick kinds of the named files and folders. */
+  quick: { type: 'boolean' },
+  /** Prints the output of jobs that pass, as naming a path does. */
+  verbose: { type: 'boolean', default: false },
   lanes: { type: 'string', default: String(availableParallelism() + 2) },
   grep: { type: 'string', short: 'g' },
 } as const
@@ -36,10 +42,11 @@ export function planOf(args: readonly string[]): Plan {
     unchanged: [],
     lanes: Number(values.lanes),
     mochaArgs: values.grep === undefined ? [] : ['--grep', values.grep],
+    isVerbose: values.verbose || paths.length > 0,
   }
   const files = paths.length > 0 ? [...new Set(paths.flatMap(filesAt))] : defaultFiles()
   if (values.quic) return { ...common, jobs: quicJobsOf(files) }
-  if (paths.length > 0) return { ...common, jobs: jobsOf(files) }
+  if (paths.length > 0 && !values.quick) return { ...common, jobs: jobsOf(files) }
   if (!values.long) return { ...common, jobs: jobsOf(files.filter((file) => kindOf(file).isQuick)) }
   const unchanged = values.everything ? [] : files.filter((file) => isUnchanged(file))
   const long = files.filter((file) => !kindOf(file).isQuick && !unchanged.includes(file))

@@ -32,6 +32,17 @@ export interface Setting {
 export interface Outcome {
   readonly output: string
   readonly results: Results
+  /** Whether the job's files define tests, and every one of them ran and passed. */
+  readonly isWholePass: boolean
+  readonly wallSeconds: number
+  /** Unknown if the job ended early. */
+  readonly processorSeconds: number | undefined
+}
+
+/** What the reporter writes when mocha ends. */
+interface Summary {
+  readonly hasRunAll: boolean
+  readonly processorSeconds: number
 }
 
 const reporter = join(import.meta.dirname, 'counting-reporter.js')
@@ -52,15 +63,18 @@ export async function runJob(job: Job, setting: Setting): Promise<Outcome> {
   const folder = mkdtempSync(join(setting.directory, 'j'))
   // Some tests start programs as another user.
   chmodSync(folder, 0o1777)
-  const [log, counts] = [`${folder}.log`, `${folder}.counts`]
+  const [log, counts, summary] = [`${folder}.log`, `${folder}.counts`, `${folder}.json`]
   const output = openSync(log, 'w')
   const [file = '', ...args] = commandOf(job, setting)
   const transport = job.transport && { QUORATE_TRANSPORT: job.transport }
+  // Mocha would add these options to ours, so a forgotten filter would leave tests out unnoticed.
+  const { MOCHA_OPTIONS: _, ...env } = setting.env
+  const startedAt = process.uptime()
   const child = spawn(file, args, {
     cwd: root,
     // A process group of its own. On Windows this would open a console.
     detached: process.platform !== 'win32',
-    env: { ...setting.env, ...transport, TEST_COUNTS: counts, TMPDIR: folder },
+    env: { ...env, ...transport, TEST_COUNTS: counts, TEST_SUMMARY: summary, TMPDIR: folder },
     stdio: ['ignore', output, output],
   })
   closeSync(output)
@@ -71,13 +85,26 @@ export async function runJob(job: Job, setting: Setting): Promise<Outcome> {
   if (cannotRun) results.skip(`${job.name}: ${readFileSync(log, 'utf8').trim()}`)
   else results.addRun(job.name, counts, status)
   rmSync(folder, { recursive: true, force: true, maxRetries: 3 })
-  return { output: readFileSync(log, 'utf8'), results }
+  const { hasRunAll = false, processorSeconds } = summaryIn(summary)
+  return {
+    output: readFileSync(log, 'utf8'),
+    results,
+    isWholePass: hasRunAll && results.failed === 0,
+    wallSeconds: process.uptime() - startedAt,
+    processorSeconds,
+  }
+}
+
+function summaryIn(file: string): Partial<Summary> {
+  const text = existsSync(file) ? readFileSync(file, 'utf8') : ''
+  return text === '' ? {} : JSON.parse(text)
 }
 
 function commandOf({ files, kind }: Job, { mochaArgs, isolation }: Setting): string[] {
   // On a shared processor, the duration of a computation proves nothing. The job's limit still holds.
   const timeout = kind.lanes === 'computing' ? ['--timeout', kind.hasLowPriority ? '0' : '2m'] : []
-  const args = [...files, ...timeout, ...mochaArgs, '--reporter', reporter]
+  // A filter may match nothing in this job. The runner fails if it matches nothing in any.
+  const args = [...files, ...timeout, ...mochaArgs, '--no-fail-zero', '--reporter', reporter]
   const folder = supervised.exec(files[0] ?? '')?.[0]
   const words =
     folder === undefined

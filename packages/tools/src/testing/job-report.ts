@@ -1,0 +1,23 @@
+/** What the runner prints when a job ends. */
+import type { Outcome } from './run-job.ts'
+
+/**
+ * One line with the job's counts and times. The job's whole output follows if it has failed, or with
+ * `isVerbose`. Otherwise only the lines follow that a test has started with `note: `.
+ */
+export function reportOf(name: string, outcome: Outcome, isVerbose: boolean): string {
+  const { output, results, wallSeconds, processorSeconds } = outcome
+  const { passed, failed, skipped } = results
+  const warnings = output.match(/^\(node:\d+\) .*Warning: /gm)?.length ?? 0
+  const facts = [
+    `${passed} ok`,
+    failed > 0 && `${failed} FAILED`,
+    skipped > 0 && `${skipped} skipped`,
+    warnings > 0 && `${warnings} ${warnings === 1 ? 'warning' : 'warnings'}`,
+    `${wallSeconds.toFixed(1)} s`,
+    processorSeconds !== undefined && `${processorSeconds.toFixed(1)} s CPU`,
+  ]
+  const line = `${name}: ${facts.filter(Boolean).join(', ')}`
+  if (isVerbose || failed > 0) return `${line}\n${output.trimEnd()}\n`
+  return [line, ...(output.match(/^note: .*/gm) ?? [])].join('\n')
+}

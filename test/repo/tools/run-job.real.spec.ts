@@ -1,0 +1,75 @@
+import assert from 'node:assert/strict'
+import { spawnSync } from 'node:child_process'
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { command } from '@quorate/tools/command'
+import { reportOf } from '@quorate/tools/testing/job-report'
+import { kinds } from '@quorate/tools/testing/kinds'
+import { runJob } from '@quorate/tools/testing/run-job'
+
+describe('a job', function () {
+  this.timeout(120_000)
+  const two = `it('first', () => {}); it('second', () => {})`
+  let directory = ''
+
+  beforeEach(() => {
+    directory = mkdtempSync(join(tmpdir(), 'quorate-job-'))
+  })
+  afterEach(() => rmSync(directory, { recursive: true, force: true }))
+
+  function run(source: string, mochaArgs: string[] = [], more: NodeJS.ProcessEnv = {}) {
+    const file = join(directory, 'one.cjs')
+    writeFileSync(file, source)
+    const env = { ...process.env, QUORATE_SKIPS: 'allow', ...more }
+    const { signal } = new AbortController()
+    const job = { name: 'one', kind: kinds.unit, files: [file] }
+    return runJob(job, { directory, env, mochaArgs, isolation: [], signal })
+  }
+
+  it('runs all of its tests although MOCHA_OPTIONS has a filter', async () => {
+    const { results, isWholePass } = await run(two, [], { MOCHA_OPTIONS: '--grep first' })
+    assert.deepEqual([results.passed, isWholePass], [2, true])
+  })
+
+  for (const [reason, start] of Object.entries({
+    'a filter leaves out a test': () => run(two, ['--grep', 'first']),
+    'it has no test': () => run(''),
+    'it skips a test': () => run(`${two}; it('third')`),
+    'it is a dry run': () => run(two, ['--dry-run']),
+  })) {
+    it(`is no whole pass if ${reason}`, async () => {
+      const { results, isWholePass } = await start()
+      assert.deepEqual([results.failed, isWholePass], [0, false])
+    })
+  }
+
+  it('is reported in one line and its notes if it passes', async () => {
+    const noise = `console.log('noise\\nnote: seed 7'); process.emitWarning('late')`
+    const outcome = await run(`${noise}; ${two}`)
+    const quiet = /^one: 2 ok, 1 warning, [\d.]+ s, [\d.]+ s CPU\nnote: seed 7$/
+    assert.match(reportOf('one', outcome, false), quiet)
+    assert.match(reportOf('one', outcome, true), /noise.*second/s)
+  })
+
+  it('is reported with its whole output if it fails, even after its last test', async () => {
+    const outcome = await run(`console.log('noise'); ${two}; after(() => { throw Error('leak') })`)
+    assert.match(reportOf('one', outcome, false), /^one: 2 ok, 1 FAILED.*noise.*Error: leak/s)
+    assert.equal(outcome.isWholePass, false)
+  })
+})
+
+describe('mocha in a subfolder', function () {
+  this.timeout(120_000)
+  const run = (...args: string[]) =>
+    spawnSync(...command('mocha', args), { cwd: import.meta.dirname, encoding: 'utf8' })
+
+  it('runs a test that names files from the root', () => {
+    const { status, stdout, stderr } = run('plan.spec.ts', '-g', 'any kind in a named folder')
+    assert.equal(status, 0, stdout + stderr)
+  })
+
+  it('fails if it finds no test', () => {
+    assert.equal(run('missing.spec.ts').status, 1)
+  })
+})
