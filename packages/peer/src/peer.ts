@@ -108,7 +108,8 @@ export class Peer extends PeerEmitter {
   async ready(options: AbortOptions = {}): Promise<void> {
     checkOptions(options)
     const { signal } = options
-    const { readiness, notReadyWarning } = this.#components
+    const { readiness, notReadyWarning, requests } = this.#components
+    requests.isClusterNeeded = true
     // Warn synchronously on abort: the process may exit because of it.
     const removeListener = signal && onAbort(signal, () => notReadyWarning.warnNow())
     await readiness.wait(signal).finally(removeListener)

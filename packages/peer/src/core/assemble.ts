@@ -19,6 +19,7 @@ import { hasDiskQuorum, lacksDiskSpace } from '../model/quorum.ts'
 import { Session } from '../model/session.ts'
 import { Requests } from '../operations/requests.ts'
 import { SessionOrder } from '../operations/session-order.ts'
+import { FirstCatchUp } from '../state/first-catch-up.ts'
 import { State } from '../state/state.ts'
 import { currentTiming } from '../status/current-timing.ts'
 import { crashMarginOf, toleratesFailure } from '../status/failure-tolerance.ts'
@@ -56,6 +57,7 @@ export function assemble(
   const lackingQuorum = () => (status.leader && hasDiskQuorum(cluster) ? undefined : status.quorum)
   const isFull = () => !quorumWatch.isAvailable && lacksDiskSpace(cluster)
   const requests = new Requests(host, session, lackingQuorum, isFull)
+  const catchUp = new FirstCatchUp(requests)
   const administration = assembleAdministration({ host, status, quorumWatch, requests }, settings)
   const { features } = administration
   const leases = new LeaseClient({ host, requests, session, features })
@@ -70,7 +72,8 @@ export function assemble(
     session,
     sessionOrder: new SessionOrder(clock, (notice) => onNoticeInOrder(components, notice)),
     requests,
-    state: new State(cluster, requests, session, clock, { features, leases }),
+    catchUp,
+    state: new State(cluster, requests, session, clock, { features, leases, catchUp }),
     leases,
     jobs: new RunningJobs(announcer.logger, time, (text) => announcer.warn(text), {
       isShared,
@@ -92,7 +95,7 @@ export function assemble(
     left: Promise.withResolvers<void>(),
     onEnded: settings.onEnded,
     ...administration,
-    ...assembleReadiness({ host, announcer, quorumWatch }, settings),
+    ...assembleReadiness(peer, { host, announcer, quorumWatch, requests }, settings),
   }
   registerInternals(peer, components)
   installDueClock(components, (text) => announcer.warn(text))
@@ -133,7 +136,10 @@ function assembleAdministration(
   const dispatch = (command: ClusterCommand) => host.dispatch(command)
   const isObserver = settings.voter === false
   const timing = currentTiming(cluster, settings.timing)
-  const admin = new AdminRequests(dispatch)
+  const admin = new AdminRequests((command) => {
+    if (command.type === 'change-settings') requests.isClusterNeeded = true
+    dispatch(command)
+  })
   const recoveries = new Recoveries({ host, status, quorumWatch, requests, admin, isObserver })
   return {
     isObserver,
@@ -149,7 +155,13 @@ function assembleAdministration(
 }
 
 function assembleReadiness(
-  { host, announcer, quorumWatch }: Pick<PeerComponents, 'host' | 'announcer' | 'quorumWatch'>,
+  peer: NamedEmitter,
+  {
+    host,
+    announcer,
+    quorumWatch,
+    requests,
+  }: Pick<PeerComponents, 'host' | 'announcer' | 'quorumWatch' | 'requests'>,
   { bootstrap, timing }: PeerSettings,
 ): Pick<PeerComponents, 'readiness' | 'notReadyWarning'> {
   const { id, cluster, clock } = host
@@ -160,8 +172,15 @@ function assembleReadiness(
     (hasJustJoined) => toleratesFailure(id, cluster, hasJustJoined),
   )
   const expect = bootstrap === 'auto' ? undefined : bootstrap?.expect
+  // A program that uses only the member list needs no cluster.
+  const awaitsCluster = () =>
+    bootstrap !== undefined ||
+    cluster.clusterId !== undefined ||
+    requests.isClusterNeeded ||
+    peer.listenerCount('session:open') + peer.listenerCount('leader:change') > 0
   const hasNoProblem = () =>
-    readiness.hasJoined && quorumWatch.isAvailable && cluster.waitReason === undefined
+    (readiness.hasJoined ? quorumWatch.isAvailable : !awaitsCluster()) &&
+    cluster.waitReason === undefined
   const notReadyWarning = new NotReadyWarning({
     clock,
     problem: () => (hasNoProblem() ? undefined : notReadyReason({ id, expect, cluster })),

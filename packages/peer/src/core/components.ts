@@ -12,6 +12,7 @@ import type { LeaseClient } from '../leases/leases.ts'
 import type { Session } from '../model/session.ts'
 import type { Requests } from '../operations/requests.ts'
 import type { SessionOrder } from '../operations/session-order.ts'
+import type { FirstCatchUp } from '../state/first-catch-up.ts'
 import type { State } from '../state/state.ts'
 import type { Members } from '../status/members.ts'
 import type { NotReadyWarning } from '../status/not-ready-warning.ts'
@@ -36,6 +37,7 @@ export interface PeerComponents {
   readonly session: Session
   readonly sessionOrder: SessionOrder
   readonly requests: Requests
+  readonly catchUp: FirstCatchUp
   readonly state: State
   readonly leases: LeaseClient
   readonly jobs: RunningJobs

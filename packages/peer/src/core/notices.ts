@@ -16,6 +16,8 @@ export function onNotice(peer: PeerComponents, notice: HostNotice): void {
     case 'lapsed':
       return peer.session.lapse()
     case 'readable':
+      peer.catchUp.reached()
+      return requests.onReadable(notice.id)
     case 'seats-set':
       return requests.onReadable(notice.id)
     case 'read-refused':
@@ -83,12 +85,15 @@ export function onNotice(peer: PeerComponents, notice: HostNotice): void {
 
 /** Takes the notices that `SessionOrder` has put in order. */
 export function onNoticeInOrder(
-  { announcer, readiness, requests, session }: PeerComponents,
+  { announcer, catchUp, readiness, requests, session }: PeerComponents,
   notice: Notice<'result' | 'session'>,
 ): void {
   if (notice.type === 'result') return requests.onResult(notice.id, notice.result, notice.session)
   session.on(notice)
-  if (notice.status === 'opened') readiness.joined()
+  if (notice.status === 'opened') {
+    catchUp.reached()
+    readiness.joined()
+  }
   announcer.session(session.id, notice)
 }
 

@@ -76,6 +76,8 @@ const ends: ReadonlySet<NotAppliedReason> = new Set([
 const answeredWithinMs = 100
 
 export class Requests {
+  /** Whether the application has made any call that only a cluster can answer. */
+  isClusterNeeded = false
   readonly #host: Pick<PeerHost, 'clock' | 'dispatch' | 'answered' | 'isFull'>
   readonly #session: Pick<Session, 'endOf'>
   readonly #lackingQuorum: () => Quorum | undefined
@@ -93,6 +95,7 @@ export class Requests {
   #gatheredBytes = 0
   #read: SharedRead | undefined
   #isGathering = false
+  #holdsOperations = false
   /**
    * A sole voter answers at once, so a caller's loop could starve the event loop without this
    * limit.
@@ -134,7 +137,7 @@ export class Requests {
       // Reject in the next iteration, or a tight retry loop would keep this peer from learning that
       // disk space is free again.
       if (full !== undefined) return this.#host.clock.soon(() => reject(diskFullError(full)))
-      const id = ++this.#lastId
+      const id = this.#nextId()
       const pending: PendingOperation = { operation, resolve, reject }
       if (writeChannel.hasSubscribers) Object.assign(pending, timedWrite(this.#host, pending))
       this.#operations.set(id, pending)
@@ -173,7 +176,7 @@ export class Requests {
       // instead.
       pending.reject = () => {}
       this.submit()
-      this.#host.dispatch({ type: 'withdraw', id })
+      this.#withdrawOperation(id)
       this.#onAnswered(() => {
         const known = outcome === 'not-applied' ? outcome : 'unknown'
         const quorum = this.#lackingQuorum()
@@ -183,6 +186,26 @@ export class Requests {
     pending.finished = onAbort(signal, () => this.#aborts.add(abandon))
   }
 
+  /** The machine does not know an operation that is held, so that one is answered here. */
+  #withdrawOperation(id: number): void {
+    for (const [at, batch] of this.#batches.entries()) {
+      const held = batch.find((submission) => submission.id === id)
+      if (held === undefined) continue
+      batch.splice(batch.indexOf(held), 1)
+      if (batch.length === 0) this.#batches.splice(at, 1)
+      this.#waiting.operations--
+      this.#waiting.bytes -= sizeOf(held.operation)
+      return this.onResult(id, { ok: false, notApplied: true, reason: 'withdrawn' })
+    }
+    this.#host.dispatch({ type: 'withdraw', id })
+  }
+
+  /** While held, operations wait here instead of in the machine, unless the peer is stopping. */
+  holdOperations(holds: boolean): void {
+    this.#holdsOperations = holds
+    if (!holds) this.#dispatchSoon()
+  }
+
   /**
    * Dispatches all gathered requests now. Call it before any command that must not overtake them.
    */
@@ -190,14 +213,15 @@ export class Requests {
     const read = this.#read
     this.#read = undefined
     this.#closeBatch()
-    const id = read === undefined || read.isEmpty ? undefined : ++this.#lastId
+    const id = read === undefined || read.isEmpty ? undefined : this.#nextId()
     if (read !== undefined && id !== undefined) {
       read.id = id
       this.#reads.set(id, read)
     }
-    this.#waiting = { operations: 0, bytes: 0 }
+    const holds = this.#holdsOperations && this.#session.endOf(undefined) !== 'session-closed'
+    if (!holds) this.#waiting = { operations: 0, bytes: 0 }
     // A callback may re-enter to submit or abort operations. The earlier batches must go first.
-    for (;;) {
+    while (!holds) {
       const operations = this.#batches.shift()
       if (operations === undefined) break
       this.#host.dispatch({ type: 'operate', operations })
@@ -210,6 +234,11 @@ export class Requests {
   get #isFull(): boolean {
     const { operations, bytes } = this.#waiting
     return operations >= maxOperationsQueued || bytes >= maxOperationBytesQueued
+  }
+
+  #nextId(): number {
+    this.isClusterNeeded = true
+    return ++this.#lastId
   }
 
   #closeBatch(): void {
@@ -273,7 +302,7 @@ export class Requests {
    * Resolves when a majority has confirmed this replica's contents. Never rejected for overload.
    */
   confirm(signal: AbortSignal | undefined): Promise<void> {
-    const id = ++this.#lastId
+    const id = this.#nextId()
     return this.#calls.wait(id, {
       signal,
       send: () => this.#host.dispatch({ type: 'read', id, isUnrefusable: true }),
@@ -283,7 +312,7 @@ export class Requests {
 
   /** Resolves when this replica has applied a configuration with this target number of voters. */
   setVoterCount(voters: number, signal: AbortSignal | undefined): Promise<void> {
-    const id = ++this.#lastId
+    const id = this.#nextId()
     return this.#calls.wait(id, {
       signal,
       send: () => this.#host.dispatch({ type: 'set-seats', id, seats: voters }),

@@ -47,6 +47,7 @@ import type { Committed, Requests } from '../operations/requests.ts'
 import { Transaction } from '../operations/transaction.ts'
 import { jsonCodec, textCodec } from '../views/codecs.ts'
 import { StateView } from '../views/state-view.ts'
+import type { FirstCatchUp } from './first-catch-up.ts'
 import { Watch } from './watch.ts'
 import { WatchScheduler } from './watch-scheduler.ts'
 
@@ -81,6 +82,7 @@ export class State {
   readonly #leases: LeaseClient
   readonly #watches = new Set<Watch>()
   readonly #scheduler: WatchScheduler
+  readonly #catchUp: FirstCatchUp
   #isStopped = false
 
   constructor(
@@ -88,11 +90,16 @@ export class State {
     requests: Requests,
     session: Session,
     clock: Clock,
-    { features, leases }: { features: Features; leases: LeaseClient },
+    {
+      features,
+      leases,
+      catchUp,
+    }: { features: Features; leases: LeaseClient; catchUp: FirstCatchUp },
   ) {
     this.features = features
     this.#leases = leases
     this.#cluster = cluster
+    this.#catchUp = catchUp
     this.#scheduler = new WatchScheduler(clock)
     this.#requests = requests
     this.session = session
@@ -270,15 +277,23 @@ export class State {
    * Yields each matching change once, in revision order, with one batch per revision. If the
    * requested history is gone or the consumer is too slow, it yields one `resync` with the current
    * entries instead. Ends when the peer stops, and rejects with the reason of `signal` on abort.
+   *
+   * Without a cursor, it starts once this peer has first caught up, which needs a quorum. If the
+   * watched keys changed in that catch-up, a watch from `'now'` also begins with a `resync`.
+   *
+   * Creating `/a/b/c` adds `b` to `children('/a')`, but only a `recursive` watch of `/a` reports it.
    */
   watch(path: string, options: WatchOptions = noOptions): AsyncIterableIterator<WatchBatch> {
     checkOptions(options, 'recursive', 'from')
     checkedPath(path, this.#cluster.limits, true)
     const { recursive = false, from = 'now', signal } = options
     const { watches, state } = this.#cluster
+    if (typeof from !== 'string' && from.cluster !== '') this.#requests.isClusterNeeded = true
     const watch = new Watch({
       open: () =>
         watches.watch({ path, recursive, from }, () => readForResync(state.tree, path, recursive)),
+      catchUp: typeof from === 'string' ? this.#catchUp : undefined,
+      isFromNow: from === 'now',
       signal,
       scheduler: this.#scheduler,
       ended: (ended) => this.#watches.delete(ended),

@@ -1,14 +1,19 @@
 /**
  * A watch, as an async iterator over the queue that the replica fills. It subscribes on creation
- * rather than on the first `next`, so it misses no change in between.
+ * rather than on the first `next`, so it misses no change in between. Without a cursor, it delivers
+ * nothing until the peer has first caught up.
  */
 import type { WatchBatch, WatchQueue } from '@quorate/replicated-state'
 import { onAbort } from '../async/on-abort.ts'
 import { copierOfLargeBatch, copyOfBatch } from '../model/copies.ts'
+import type { FirstCatchUp } from './first-catch-up.ts'
 import type { WatchScheduler } from './watch-scheduler.ts'
 
 export interface WatchRequest {
   readonly open: () => WatchQueue
+  /** What the watch waits for before it starts. Undefined for a watch from a cursor. */
+  readonly catchUp?: FirstCatchUp | undefined
+  readonly isFromNow?: boolean
   readonly signal: AbortSignal | undefined
   /** The scheduler that all watches of this peer share. */
   readonly scheduler: WatchScheduler
@@ -25,12 +30,17 @@ export class Watch implements AsyncIterableIterator<WatchBatch> {
   #ended: { readonly error?: unknown } | undefined
   /** Whether a large batch is being copied. Later batches wait for it. */
   #isCopying = false
+  /** Set while the watch waits for the peer to catch up. */
+  #cancelStart: (() => void) | undefined
+  /** The resync that precedes the queue's batches. */
+  #first: WatchBatch | undefined
 
   constructor(request: WatchRequest) {
     const { signal } = request
     signal?.throwIfAborted()
     this.#request = request
     this.#queue = request.open()
+    this.#cancelStart = request.catchUp?.wait(() => this.#start())
     this.#queue.onReady = () => request.scheduler.join(this.#serve)
     this.#ignoreSignal = signal && onAbort(signal, () => this.#finish({ error: signal.reason }))
   }
@@ -69,10 +79,27 @@ export class Watch implements AsyncIterableIterator<WatchBatch> {
     this.#finish({})
   }
 
+  /**
+   * Some of the changes so far may be newer than the watch, and nothing says which. So a resync
+   * replaces them. It is read at once, or it would also absorb the changes that follow.
+   */
+  #start(): void {
+    const queue = this.#queue
+    if (this.#request.isFromNow) this.#first = queue.take()
+    if (this.#first?.type === 'changes') {
+      queue.lose()
+      this.#first = queue.take()
+    }
+    this.#cancelStart = undefined
+    this.#request.scheduler.join(this.#serve)
+  }
+
   #finish(how: { readonly error?: unknown }): void {
     if (this.#ended !== undefined) return
     this.#ended = how
     this.#queue.close()
+    this.#first = undefined
+    this.#cancelStart?.()
     this.#ignoreSignal?.()
     this.#request.ended(this)
     const [first, ...others] = this.#waiting.splice(0)
@@ -85,8 +112,10 @@ export class Watch implements AsyncIterableIterator<WatchBatch> {
 
   /** Delivers queued batches to the pending `next` calls. */
   readonly #serve = (): void => {
+    if (this.#cancelStart !== undefined) return
     while (this.#waiting.length > 0 && !this.#isCopying) {
-      const batch = this.#queue.take()
+      const batch = this.#first ?? this.#queue.take()
+      this.#first = undefined
       if (batch === undefined) return
       const copier = copierOfLargeBatch(batch)
       if (copier === undefined) this.#deliver(copyOfBatch(batch))

@@ -12,7 +12,8 @@ export async function endOfPeer(
   { state }: RecipePeer,
   signal: AbortSignal | undefined,
 ): Promise<void> {
-  for await (const _ of state.watch('/recipes/end-of-peer', { signal }));
+  // With this peer's own cursor, the watch does not ask for a cluster. Gossip needs none.
+  for await (const _ of state.watch('/recipes/end-of-peer', { from: state.cursor, signal }));
 }
 
 /**
