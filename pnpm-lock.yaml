@@ -62,6 +62,12 @@ importers:
         specifier: workspace:../../packages/quorate
         version: link:../../packages/quorate
 
+  examples/elect-a-leader:
+    dependencies:
+      quorate:
+        specifier: workspace:../../packages/quorate
+        version: link:../../packages/quorate
+
   examples/fastify:
     dependencies:
       fastify:

@@ -20,7 +20,7 @@ describe('pages with several terminals', function () {
   it("the tutorial's watcher prints each change of the writer, in order", async () => {
     const page = 'docs/tutorial/keys-and-watches.md'
     const [watch = '', write = ''] = savePrograms(page, folder)
-    const [atStart = '', changes = ''] = blocksOf(page, /^text$/)
+    const [atStart = '', written = '', changes = ''] = blocksOf(page, /^text$/)
     await withTerminals(process.execPath, async (start) => {
       const watcher = start(watch)
       await untilPrinted(watcher, atStart)
@@ -28,6 +28,7 @@ describe('pages with several terminals', function () {
       await untilPrinted(watcher, changes)
       assert.equal(watcher.lines.join('\n'), `${atStart}\n${changes}`)
       assert.deepEqual(await writer.closed, [0, null])
+      assert.equal(writer.lines.join('\n'), written)
     })
   })
 })
