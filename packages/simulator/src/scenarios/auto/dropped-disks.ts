@@ -51,7 +51,12 @@ export const disksStartLongAfterListing: Scenario = {
     const { clusterId } = script.of(old)
     const dropped = replaceAndDrop(stage)
     stage.relist(old)
-    script.run(30_000)
+    script.run(15_000)
+    // Starting just after an attempt leaves the longest time until the next one.
+    const { datagrams } = script.simulation
+    const { sent } = datagrams
+    script.until('the dropped leader tries the address', () => datagrams.sent > sent, 6_000)
+    script.run(50)
     old.start()
     expectOneCluster(stage, dropped, clusterId)
   },
