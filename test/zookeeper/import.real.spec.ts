@@ -67,11 +67,11 @@ describe("quorate import zookeeper, from Debian's ZooKeeper", function () {
 
   it('refuses a private node, a hidden ACL and a source that keeps changing, and changes nothing', async () => {
     const before = await served(gateway())
-    const results = await Promise.all([
+    const refused = await Promise.all([
       run(`${server.address}/private`),
       run(`${server.address}/shared`),
     ])
-    results.push(await importWhileWriting(() => true))
+    const results = [...refused, await importWhileWriting(() => true)]
     assert.deepEqual(
       results.map(({ code }) => code),
       [5, 5, 5],

@@ -17,7 +17,7 @@ describe('The command, with input as people give it', function () {
   before(async () => {
     directory = mkdtempSync(join(tmpdir(), 'quorate-input-'))
     peers = await bootstrapPeers(1, { cluster: uniqueCluster('input') })
-    peer = peers[0]
+    peer = peers[0]!
   })
 
   after(async () => {
@@ -25,9 +25,10 @@ describe('The command, with input as people give it', function () {
     rmSync(directory, { recursive: true })
   })
 
-  const piped = (input, ...args) => start(envOf(peer), args, Buffer.from(input)).done
-  const text = async (path) => (await peer.state.text.get(path))?.value
-  const fileWith = (name, content) => {
+  const piped = (input: string | Uint8Array, ...args: string[]) =>
+    start(envOf(peer), args, Buffer.from(input)).done
+  const text = async (path: string) => (await peer.state.text.get(path))?.value
+  const fileWith = (name: string, content: string | Uint8Array) => {
     writeFileSync(join(directory, name), content)
     return join(directory, name)
   }
@@ -110,7 +111,7 @@ describe('The command, with input as people give it', function () {
     ['--secret=', 'correct horse battery'],
     ['--secret-file=', 'correct-horse-battery'],
     ['--timeout=', 'q0Zr7Lw2Xk9Vb4Nm6Ty1Hs8Jd3Fg5Ac='],
-  ]) {
+  ] as const) {
     it(`does not show a secret that follows ${flag}`, async () => {
       const { code, stderr } = await run(peer, 'status', flag + secret)
       assert.equal(code, 2)
@@ -119,10 +120,11 @@ describe('The command, with input as people give it', function () {
   }
 
   it('holds two secrets during a rotation, and encrypts with the first', async () => {
-    const [old, next] = ['old', 'next'].map((word) => word.padEnd(32, 'x'))
+    const [old, next] = ['old'.padEnd(32, 'x'), 'next'.padEnd(32, 'x')]
     const args = ['--secret-file', fileWith('old', old), '--secret-file', fileWith('next', next)]
-    for (const secret of [old, [next, old]]) {
+    for (const secret of [old, [next, old]] as const) {
       const [rotating] = await bootstrapPeers(1, { cluster: uniqueCluster('rotation'), secret })
+      assert.ok(rotating)
       const { code, stderr } = await run(rotating, 'set', '/key', 'value', ...args)
       await rotating.stop()
       assert.equal(code, 0, stderr)

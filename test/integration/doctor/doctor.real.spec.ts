@@ -86,7 +86,7 @@ describe('quorate doctor', function () {
       transport,
       voter: false,
       logger,
-    }
+    } as const
     peers.push(new Peer(onPorts(ports, options), options))
     await ready()
     for (let i = 0; i < 9; i++) await a.state.set(`/large/${i}`, new Uint8Array(100_000))

@@ -75,7 +75,7 @@ describe('a process whose stderr cannot be written', function () {
       timeout: 25_000,
     })
     child.stderr?.destroy()
-    const [stdout, [status]] = await Promise.all([text(child.stdout), once(child, 'exit')])
+    const [stdout, [status]] = await Promise.all([text(child.stdout!), once(child, 'exit')])
     assert.deepEqual({ stdout, status }, { stdout: 'listeners left: 0\n', status: 0 })
   }
 

@@ -19,7 +19,7 @@ describe('the page about patched libraries', () => {
   })
 
   it('gives the versions of the lock file', () => {
-    const locked = read('pnpm-lock.yaml').match(/(?<=^ {2}'?)[@\w][^\s']*@[\d.]+/gm) ?? []
+    const locked: string[] = read('pnpm-lock.yaml').match(/(?<=^ {2}'?)[@\w][^\s']*@[\d.]+/gm) ?? []
     const listed = tableRows(section(page, '## Versions'))
       .slice(2)
       .map(([name = '', version]) => `${codeSpans(name)[0]}@${version}`)

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict'
 import { type Address, lanTiming, type ProbeResult } from '@quorate/kernel'
 import type { Member, MemberStatus } from '@quorate/membership'
 import { BootstrapGuard } from '../../src/bootstrap/bootstrap-guard.ts'
-import { Census } from '../../src/census/census.ts'
+import { Census, type CensusOptions } from '../../src/census/census.ts'
 
 const own = '10.0.0.1:7400'
 const address = '10.0.0.2:7400'
@@ -16,19 +16,19 @@ function member(status: MemberStatus, at: Address = address): Member {
 
 /** A guard with its census. `update` and `suspend` are whole steps, and return their probe effects. */
 function newGuard() {
-  const effects = []
+  const effects: Parameters<CensusOptions['probe']>[0][] = []
   const poll = () => assert.fail('0.1.0 does not answer polls')
   const census = new Census({ timing: lanTiming, poll, probe: (effect) => effects.push(effect) })
   const guard = new BootstrapGuard({ address: own, cluster: 'test', timing: lanTiming, census })
-  const endStep = (now) => {
+  const endStep = (now: number) => {
     census.probe(guard.open, now)
     census.work(now)
     return effects.splice(0)
   }
   return {
-    add: (address, now) => guard.add(address, now),
-    onProbed: (probed, now) => census.onInput(probed, now),
-    update(members, now) {
+    add: (address: Address, now: number) => guard.add(address, now),
+    onProbed: census.onInput.bind(census),
+    update(members: Member[], now: number) {
       guard.update(members, now)
       return endStep(now)
     },

@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict'
 import { lanTiming } from '@quorate/kernel'
 import { Census } from '../../src/census/census.ts'
+import type { ReplicaStatus } from '../../src/census/status.ts'
 
 const address = '10.0.0.2:7400'
 const refused = { type: 'probed', address, result: 'absent', isRefused: true } as const
@@ -8,10 +9,10 @@ const { probeTimeoutMs } = lanTiming
 
 /** `step` examines the addresses, and returns the result with what the census sent. */
 function newCensus(addresses = [address]) {
-  const sent = []
+  const sent: string[] = []
   const poll = () => sent.push('poll')
   const census = new Census({ timing: lanTiming, poll, probe: ({ type }) => sent.push(type) })
-  const step = (now, wanted = addresses) => {
+  const step = (now: number, wanted = addresses) => {
     const result = census.examine(new Set(wanted), now)
     census.work(now)
     return { ...result, sent: sent.splice(0) }
@@ -30,14 +31,19 @@ function probing() {
 describe('Census', () => {
   it('only polls an address that answers', () => {
     const { census, step } = newCensus()
-    for (let now = 0; now < 10_000; now = census.deadline()) {
+    for (let now = 0; now < 10_000; now = census.deadline() ?? assert.fail()) {
       assert.deepEqual(step(now).sent, ['poll'])
-      census.onAnswer({ address, askedAt: now, status: { id: 'a' }, hasPromised: false })
+      census.onAnswer({
+        address,
+        askedAt: now,
+        status: { id: 'a' } as ReplicaStatus,
+        hasPromised: false,
+      })
       assert.deepEqual(step(now + 1).silent, [])
     }
   })
 
-  for (const result of ['silent', 'absent', 'foreign']) {
+  for (const result of ['silent', 'absent', 'foreign'] as const) {
     it(`does not take the result ${result} for a refusal`, () => {
       const { census, step } = probing()
       census.onInput({ type: 'probed', address, result }, 200)
@@ -49,7 +55,7 @@ describe('Census', () => {
     const { census, step } = probing()
     census.onInput({ ...refused, refusedAfterMs: 900 }, 2_000)
     const askedAt = probeTimeoutMs + 900
-    assert.equal(step(2_000).findings[0].askedAt, askedAt)
+    assert.equal(step(2_000).findings[0]?.askedAt, askedAt)
     assert.deepEqual(step(askedAt + census.validMs + 1).silent, [address])
   })
 

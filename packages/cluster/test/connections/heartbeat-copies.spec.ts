@@ -1,11 +1,19 @@
 import assert from 'node:assert/strict'
-import { type ElectionEffect, type ElectionMessage, encodeElectionMessage } from '@quorate/election'
+import {
+  type Election,
+  type ElectionEffect,
+  type ElectionMessage,
+  encodeElectionMessage,
+} from '@quorate/election'
 import { datacenterTiming, lanTiming, localTiming, wanTiming } from '@quorate/kernel'
 import { encode } from '@quorate/replicated-state'
 import { HeartbeatCopies } from '../../src/connections/heartbeat-copies.ts'
 import { Inbox } from '../../src/routing/inbox.ts'
 import { encodeFrame } from '../../src/wire/frame.ts'
 import { encodeHeartbeatCopy } from '../../src/wire/heartbeat-copy.ts'
+
+type Voter = ReturnType<typeof voter>
+type Message = Parameters<typeof encode>[0]
 
 const { beatMs } = lanTiming
 const clusterId = 'ab'.repeat(16)
@@ -24,15 +32,16 @@ function voter(id: string, timing = lanTiming) {
   const inbox = new Inbox()
   const bytes = encodeFrame({ clusterId, bootCounter: 1, parts: [] })
   for (const from of ['a', 'b', 'c']) inbox.read({ from, bytes }, clusterId)
-  const sent = []
-  const inputs = []
-  const marks = []
+  const sent: { to: string; bytes: Uint8Array }[] = []
+  const inputs: unknown[] = []
+  const marks: string[] = []
   const closed = new Set()
   /** The send time of the latest heartbeat that the links have acknowledged. */
-  const link = { answeredAt: 0, byPeer: {} }
-  const linkAcknowledgedAt = (peer) => link.byPeer[peer] ?? link.answeredAt
-  const linkSilentMs = (peer, now) => now - linkAcknowledgedAt(peer)
-  const leaderLease = id === 'a' ? { linkAcknowledgedAt, linkSilentMs } : undefined
+  const link = { answeredAt: 0, byPeer: {} as Record<string, number> }
+  const linkAcknowledgedAt = (peer: string) => link.byPeer[peer] ?? link.answeredAt
+  const linkSilentMs = (peer: string, now: number) => now - linkAcknowledgedAt(peer)
+  const leaderLease =
+    id === 'a' ? ({ linkAcknowledgedAt, linkSilentMs } as Election['leaderLease']) : undefined
   const election = { term, leader: 'a', leaderLease }
   const copies = new HeartbeatCopies({
     id,
@@ -42,7 +51,10 @@ function voter(id: string, timing = lanTiming) {
     localStatus: { clusterId },
     inbox,
     context: {
-      push: (effect) => (effect.type === 'mark' ? marks.push(effect.mark) : sent.push(effect)),
+      push: (effect) =>
+        effect.type === 'mark'
+          ? marks.push(effect.mark)
+          : sent.push(effect as (typeof sent)[number]),
       mark: (mark) => marks.push(mark),
       to: (_, input) => inputs.push(input),
     },
@@ -110,15 +122,15 @@ describe('copies of heartbeats', () => {
     const [leader, follower] = [voter('a'), voter('b')]
     leader.copiedAt('b', [100])
     const round = 101
-    assert.equal(leader.sent[0].to, 'b:7400')
-    follower.copies.onDatagram(leader.sent[0].bytes)
+    assert.equal(leader.sent[0]?.to, 'b:7400')
+    follower.copies.onDatagram(leader.sent[0]!.bytes, 0)
     assert.deepEqual(follower.inputs, [
       { type: 'message', from: 'a', message: beat(round), isCopy: true },
     ])
 
     const answer = [send('a', ack(round))]
     assert.deepEqual(follower.copies.divert(answer, 0), [])
-    leader.copies.onDatagram(follower.sent[0].bytes)
+    leader.copies.onDatagram(follower.sent[0]!.bytes, 0)
     assert.deepEqual(leader.inputs, [
       { type: 'message', from: 'b', message: ack(round), isCopy: true },
     ])
@@ -138,7 +150,7 @@ describe('copies of heartbeats', () => {
   })) {
     it(`are ignored and counted if they have ${what}`, () => {
       const { copies, inputs, marks } = voter('b')
-      copies.onDatagram(bytes)
+      copies.onDatagram(bytes, 0)
       assert.deepEqual([inputs, marks], [[], ['heartbeat-copy-ignored']])
     })
   }
@@ -146,7 +158,8 @@ describe('copies of heartbeats', () => {
   it('are dropped and counted if they are cut short', () => {
     const { copies, inputs, marks } = voter('b')
     const whole = datagram('a', beat(1))
-    for (let length = 1; length < whole.length; length++) copies.onDatagram(whole.slice(0, length))
+    for (let length = 1; length < whole.length; length++)
+      copies.onDatagram(whole.slice(0, length), 0)
     assert.deepEqual(inputs, [])
     assert.equal(marks.length, whole.length - 1)
     assert.deepEqual(new Set(marks), new Set(['datagram-dropped-malformed', 'frame-unreadable']))
@@ -154,8 +167,8 @@ describe('copies of heartbeats', () => {
 })
 
 describe('copies with a safety period', () => {
-  const keepAlive = { type: 'keep-alive', term, session: 7, id: 1 } as const
-  const answer = { type: 'keep-alive-ack', term, session: 7, id: 1 } as const
+  const keepAlive = { type: 'keep-alive', cluster: '', term, session: 7, id: 1 } as const
+  const answer = { type: 'keep-alive-ack', cluster: '', term, session: 7, id: 1 } as const
 
   /** The leader, whose link to voter c always answers. */
   function leader(timing = datacenterTiming) {
@@ -164,13 +177,18 @@ describe('copies with a safety period', () => {
     return peer
   }
 
-  function isCopied({ copies, sent }, to: string, message, now: number): boolean {
+  function isCopied({ copies, sent }: Voter, to: string, message: Message, now: number): boolean {
     const before = sent.length
     copies.onState({ type: 'send', to, message }, now)
     return sent.length > before
   }
 
-  function isAccepted({ copies, inputs }, from: string, message, now: number): boolean {
+  function isAccepted(
+    { copies, inputs }: Voter,
+    from: string,
+    message: Message,
+    now: number,
+  ): boolean {
     const parts = [{ kind: 'state', message: encode(message) }] as const
     const bytes = encodeFrame({ clusterId, bootCounter: 1, parts })
     const before = inputs.length
@@ -232,7 +250,10 @@ describe('copies with a safety period', () => {
     const copied = [30, 100, 4_001].map((now) => isCopied(leader(), 'b', answer, now))
     assert.deepEqual(copied, [false, true, false])
     assert.equal(isCopied(leader(lanTiming), 'b', answer, 100), false)
-    assert.equal(isCopied(leader(), 'b', { type: 'read-reply', term, id: 1, index: 1 }, 100), false)
+    assert.equal(
+      isCopied(leader(), 'b', { type: 'read-reply', cluster: '', term, id: 1, index: 1 }, 100),
+      false,
+    )
   })
 
   it('renew a session only in the current term, and not long after the link fell silent', () => {

@@ -118,8 +118,8 @@ describe('transfer: at the leader', () => {
 
   it('waits longer for a target that confirms the hand-over, but less than an election timeout', () => {
     const handedOver = () => quiescing().input({ type: 'quiesced', target: 'b' }).forget()
-    const waitMs = (bench) => bench.election.deadline() - bench.now
-    const confirmation = { type: 'prepared', term: 5, isReady: true }
+    const waitMs = (bench: ReturnType<typeof handedOver>) => bench.election.deadline()! - bench.now
+    const confirmation = { type: 'prepared', term: 5, isReady: true } as const
     assert.equal(waitMs(handedOver().receive('b', confirmation)), 0.75 * stickinessMs)
     assert.ok(waitMs(handedOver().receive('a', confirmation)) <= 3 * roundMs)
     assert.ok(waitMs(handedOver().receive('b', { ...confirmation, term: 4 })) <= 3 * roundMs)

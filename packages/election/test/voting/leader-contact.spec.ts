@@ -1,13 +1,20 @@
 /** From when a new leader may count the sessions of earlier leaders (S2). */
 import assert from 'node:assert/strict'
 import { lanTiming, seededRandom } from '@quorate/kernel'
-import { decodeElectionMessage, Election, encodeElectionMessage } from '../../src/index.ts'
+import {
+  decodeElectionMessage,
+  Election,
+  type ElectionEffect,
+  type ElectionInput,
+  type ElectionMessage,
+  encodeElectionMessage,
+} from '../../src/index.ts'
 
 describe('the last contact with a leader', () => {
   const last = { term: 1, index: 1 }
 
   /** Peer `e`, whose disk is instant. It hears the leader `a` at `heardAt`. */
-  function voter(voters, heardAt) {
+  function voter(voters: string[], heardAt?: number) {
     const random = seededRandom(1)
     const election = new Election({
       id: 'e',
@@ -16,15 +23,15 @@ describe('the last contact with a leader', () => {
       now: 0,
       hasRestarted: false,
     })
-    const effects = []
-    const step = (input, now) => {
+    const effects: ElectionEffect[] = []
+    const step = (input: ElectionInput, now: number) => {
       for (const effect of election.step(input, now)) {
         effects.push(effect)
         if (effect.type === 'persist') step({ type: 'persisted', token: effect.token }, now)
       }
     }
-    const receive = (from, sent, now) => {
-      const message = decodeElectionMessage(encodeElectionMessage(sent))
+    const receive = (from: string, sent: ElectionMessage, now: number) => {
+      const message = decodeElectionMessage(encodeElectionMessage(sent)) ?? assert.fail()
       step({ type: 'message', from, message }, now)
     }
     step({ type: 'position', last }, 0)
@@ -34,28 +41,37 @@ describe('the last contact with a leader', () => {
   }
 
   /** Elects `e` among five voters at 1,000 ms, with votes that report these ages. */
-  function elected(heardAt, ages) {
+  function elected(heardAt: number | undefined, ages: (number | undefined)[]) {
     const peer = voter(['a', 'b', 'c', 'd', 'e'], heardAt)
     const term = peer.election.term + 1
     for (const other of ['b', 'c']) peer.step({ type: 'connected', peer: other }, 1_000)
     for (const from of ['b', 'c'])
       peer.receive(from, { type: 'pre-vote', term, granted: true }, 1_000)
     for (const [i, from] of ['b', 'c'].entries()) {
-      peer.receive(from, { type: 'vote', term, granted: true, contactAgeMs: ages[i] }, 1_000)
+      const contactAgeMs = ages[i]
+      const age = contactAgeMs !== undefined && { contactAgeMs }
+      peer.receive(from, { type: 'vote', term, granted: true, ...age }, 1_000)
     }
     return peer
   }
 
-  function boundOf({ effects }) {
-    const won = effects.findLast(({ type, role }) => type === 'role' && role === 'leader')
+  function boundOf({ effects }: ReturnType<typeof voter>) {
+    const won = effects
+      .filter((one) => one.type === 'role')
+      .findLast(({ role }) => role === 'leader')
     assert.ok(won !== undefined)
     return won.formerContactAt
   }
 
-  function reportOf({ election, effects, receive }, now, request = {}) {
+  function reportOf(
+    { election, effects, receive }: ReturnType<typeof voter>,
+    now: number,
+    request = {},
+  ) {
     receive('b', { type: 'vote-request', term: election.term + 1, last, ...request }, now)
-    const { message } = effects.findLast(({ message }) => message?.type === 'vote')
-    assert.equal(message.granted, true)
+    const sent = effects.flatMap((one) => (one.type === 'send' ? one.message : []))
+    const message = sent.findLast((one) => one.type === 'vote')
+    assert.ok(message?.granted)
     return message.contactAgeMs
   }
 

@@ -254,7 +254,7 @@ describe('snapshot storage', () => {
               ? `${r.name}:${r.bytes.length}`
               : r.type === 'entry'
                 ? `e${r.index}`
-                : `compact${r.upTo}`,
+                : JSON.stringify(r),
           )
           .join(' '),
       )

@@ -78,8 +78,8 @@ describe('probing an address', function () {
     await once(socket.close(), 'close')
     assert.deepEqual(whileBound, { result: 'absent' })
     a.inputs.length = 0
-    const { result, isRefused } = await finalResult(a, address)
-    assert.deepEqual({ result, isRefused }, { result: 'absent', isRefused: true })
+    const probed = await finalResult(a, address)
+    assert.ok(probed.result === 'absent' && probed.isRefused === true, JSON.stringify(probed))
   })
 
   it('identifies a peer of this cluster', async () => {

@@ -78,7 +78,8 @@ describe('the list of a host that two projects share', function () {
     assert.equal(await lists(one, late.ports), true)
     late.ports.datagrams.send(one.ports.address, Uint8Array.of(1, 2))
     await one.nth('datagram', 1)
-    for (const secrets of [[mine, next], [next, mine], next]) one.ports.rotateSecret(secrets)
+    for (const secrets of [[mine, next], [next, mine], next] as const)
+      one.ports.rotateSecret(secrets)
     // Longer than the wait before the handshake with an address that was heard.
     const endsAt = performance.now() + 7_000
     await until('a handshake would be over', async () => {

@@ -185,7 +185,7 @@ describe('setting data aside', function () {
   /** Makes a call fail with this code, until `restoreSystem`. */
   const faults: Readonly<Record<string, (code: string) => void>> = {
     'creating the copy': (code) =>
-      replace(fs.promises, 'mkdir', () => Promise.reject(failure(code))),
+      replace(fs.promises, 'mkdir', () => Promise.reject<never>(failure(code))),
     'writing the copy': (code) => {
       const { batch } = ClassicLevel.prototype
       let count = 0

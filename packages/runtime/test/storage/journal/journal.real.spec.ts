@@ -241,7 +241,7 @@ describe('the journal', function () {
 
     function damageBlocks(...blocks: number[]): void {
       const damaged = Buffer.from(whole)
-      for (const block of blocks) damaged[block * blockBytes + 100] ^= 1
+      for (const block of blocks) damaged[block * blockBytes + 100]! ^= 1
       writeFileSync(journalOf(directory), damaged)
     }
 
@@ -261,7 +261,7 @@ describe('the journal', function () {
       const store = join(directory, 'store')
       const path = join(store, readdirSync(store).find((name) => name.endsWith('.log')) as string)
       const log = readFileSync(path)
-      log[log.length - 10] ^= 1
+      log[log.length - 10]! ^= 1
       writeFileSync(path, log)
       // The first attempt must not remove the evidence.
       for (const _ of [1, 2]) await assertDamaged(/journal has later writes than the database/)
