@@ -1,8 +1,9 @@
 import assert from 'node:assert/strict'
 import { lanTiming, longestLeaseMs } from '@quorate/kernel'
+import { sized } from '@quorate/kernel/test-size'
 import { Network, noFaults } from './support/network.ts'
 
-const seeds = 300
+const seeds = sized({ quick: 75, full: 300 })
 const five = ['a', 'b', 'c', 'd', 'e']
 /** The longest lease that the drift bound allows: the hardest case for E3. */
 const timing = { ...lanTiming, leaseMs: longestLeaseMs(400, lanTiming.driftBound) }

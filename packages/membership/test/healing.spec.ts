@@ -1,6 +1,7 @@
 /** Recovery from partitions, restarts, address changes and duplicate ids. */
 import assert from 'node:assert/strict'
 import { seededRandom } from '@quorate/kernel'
+import { sized } from '@quorate/kernel/test-size'
 import { type IdClaim, IdConflictResolver } from '../src/view/id-conflict.ts'
 import { decode, encode } from '../src/wire/wire.ts'
 import { Network, type Peer } from './support/network.ts'
@@ -16,7 +17,7 @@ describe('healing', function () {
   this.timeout(120_000)
 
   it('two halves merge on their own after a one-hour partition', () => {
-    for (let seed = 1; seed <= 3; seed++) {
+    for (let seed = 1; seed <= sized({ quick: 1, full: 3 }); seed++) {
       const network = Network.joined(6, { seed, loss: 0.05 })
       network.passes = oddAndEvenApart
       network.run(hourMs)

@@ -1,8 +1,9 @@
 /** The membership invariants, under seeded loss, duplication, delay, partitions and stalls. */
 import assert from 'node:assert/strict'
+import { sized } from '@quorate/kernel/test-size'
 import { Network, type Peer } from './support/network.ts'
 
-const seeds = 50
+const seeds = sized({ quick: 9, full: 50 })
 
 /** M3: no peer has a higher incarnation for a member than the member itself. */
 function assertOwnersLead(network: Network): void {
@@ -171,7 +172,7 @@ describe('membership invariants', function () {
   })
 
   it('M4: a partition heals by itself, without false deaths', () => {
-    for (let seed = 0; seed < 30; seed++) {
+    for (let seed = 0; seed < sized({ quick: 9, full: 30 }); seed++) {
       const network = Network.joined(2 + (seed % 9), { seed, loss: seed % 2 === 0 ? 0 : 0.05 })
       network.passes = oddAndEvenApart
       network.run(20_000)

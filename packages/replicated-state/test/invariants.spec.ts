@@ -1,9 +1,10 @@
 import assert from 'node:assert/strict'
+import { sized } from '@quorate/kernel/test-size'
 import { Checkers } from './support/checkers.ts'
 import { MiniNetwork, type Node, noFaults } from './support/network.ts'
 
 const { SEEDS, SEED, SHOW } = globalThis.process.env
-const seeds = Number(SEEDS ?? 12)
+const seeds = Number(SEEDS ?? sized({ quick: 4, full: 12 }))
 const firstSeed = Number(SEED ?? 1)
 
 /** Runs voters and learners under every kind of fault, and then without faults. */

@@ -17,7 +17,7 @@ import process from 'node:process'
 import { fileURLToPath } from 'node:url'
 import { build } from './build.ts'
 import { bundle } from './packaging/bundle.ts'
-import { buildSinglePackage } from './packaging/single-package.ts'
+import { type BuildOptions, buildSinglePackage } from './packaging/single-package.ts'
 import { root } from './root.js'
 import { manifestIn, optionalLibrariesOf } from './workspace.ts'
 
@@ -57,11 +57,14 @@ async function compileBeside(
 }
 
 /** Builds the single package in the directory's `node_modules`, and returns its name. */
-export async function installSinglePackage(directory: string): Promise<readonly string[]> {
+export async function installSinglePackage(
+  directory: string,
+  options?: BuildOptions,
+): Promise<readonly string[]> {
   const manifest = manifestIn(root)
   const { name } = manifest
   const modules = join(directory, 'node_modules')
-  await buildSinglePackage(join(modules, name))
+  await buildSinglePackage(join(modules, name), options)
   cpSync(join(root, 'package.json'), join(modules, name, 'package.json'))
   for (const library of optionalLibrariesOf(manifest)) {
     const installed = realpathSync(join(root, 'packages/runtime/node_modules', library))

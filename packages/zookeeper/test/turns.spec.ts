@@ -44,20 +44,20 @@ function framesOf({ received }: Socket): { xid: number; error: number; body: Jut
   return frames
 }
 
-/** `owner` holds 20,000 ephemeral children of `/big`. */
+/** `owner` holds 20,000 ephemeral children of `/big`. A test that never reads them asks for 0. */
 class LargeTree {
   readonly bench = new Bench({ maxConnections: 1_000 })
   readonly #sockets: Socket[] = []
   readonly owner = this.connect()
 
-  constructor() {
+  constructor(children = nodes) {
     this.owner.request(opcodes.create, create('/big'))
-    for (let at = 0; at < nodes; at += 4_000) {
+    for (let at = 0; at < children; at += 4_000) {
       const creates = names.slice(at, at + 4_000).map((path) => create(path, '', 1))
       this.owner.request(opcodes.multi, steps(opcodes.create, creates))
     }
     this.owner.errors()
-    assert.equal(this.bench.replica.tree.countBelow('/big'), nodes)
+    assert.equal(this.bench.replica.tree.countBelow('/big'), children)
   }
 
   connect(): Socket {
@@ -180,7 +180,7 @@ describe('a turn of the gateway on a large tree', function () {
   })
 
   it('submits one of many large multis', () => {
-    const tree = new LargeTree()
+    const tree = new LargeTree(0)
     const checks = steps(
       opcodes.check,
       Array(20_000).fill((out: Parameters<Writing>[0]) => out.text('/big').int(-1)),
@@ -220,7 +220,7 @@ describe('a turn of the gateway on a large tree', function () {
   })
 
   it('serves some of many connections, and all of them equally', () => {
-    const tree = new LargeTree()
+    const tree = new LargeTree(0)
     const readers = Array.from({ length: 300 }, () => tree.connect())
     const before = readers[0]?.receivedBytes ?? 0
     let spread = 0
@@ -270,7 +270,7 @@ describe('a turn of the gateway on a large tree', function () {
   })
 
   it('stops reading a socket whose requests outrun its share', () => {
-    const tree = new LargeTree()
+    const tree = new LargeTree(0)
     tree.measure(
       () => tree.owner.send(repeated(10_000, opcodes.exists, read('/big'))),
       (turn) => turn === 1 && assert.ok(tree.owner.isPaused),

@@ -60,6 +60,14 @@ describe('the plan of a test run', () => {
     }
   })
 
+  it('has smaller tests only in the plain quick run', () => {
+    const runs = [[], ['--full'], ['--long', '--everything'], ['packages/kernel']]
+    assert.deepEqual(
+      runs.map((args) => planOf(args).size),
+      ['quick', 'full', 'full', 'full'],
+    )
+  })
+
   it('refuses a path without tests, and a misspelt kind', () => {
     assert.throws(() => planOf(['test/mode']), /test\/mode has no test file/)
     assert.throws(() => kindOf('test/lock.raal.spec.ts'), /unknown kind "raal"/)

@@ -103,6 +103,10 @@ describe('the results of a test run', function () {
       ])
     })
 
+    it('come from the quick suite at its full size', () => {
+      assert.equal(runCi('[ $3 = test ] && echo $5; exit 0').lines[0], '--full')
+    })
+
     it('allow skips, and include unchanged tests, only on request', () => {
       const npm = '[ $3 = test:long ] && echo "$QUORATE_SKIPS" $5; exit 0'
       assert.equal(runCi(npm).lines[0], 'fail')

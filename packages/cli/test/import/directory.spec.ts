@@ -4,6 +4,7 @@ import { appendFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { gzipSync } from 'node:zlib'
 import { integerBelow, seededRandom } from '@quorate/kernel'
+import { sized } from '@quorate/kernel/test-size'
 import { type JuteWriter, opcodes } from '@quorate/zookeeper'
 import { readLog } from '../../src/import/files/log.ts'
 import { Replay } from '../../src/import/files/replay.ts'
@@ -30,7 +31,7 @@ describe("reading ZooKeeper's directory", function () {
   this.timeout(60_000)
 
   it('gives the exact tree from a snapshot that was taken during writes', async () => {
-    for (let seed = 1; seed <= 100; seed++) {
+    for (let seed = 1; seed <= sized({ quick: 20, full: 100 }); seed++) {
       const random = seededRandom(seed)
       const below = (limit: number) => integerBelow(random, limit)
       const [history, states] = [[] as Step[], [after([])]]

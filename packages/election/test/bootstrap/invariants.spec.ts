@@ -1,8 +1,9 @@
 import assert from 'node:assert/strict'
 import { majority, type PeerId } from '@quorate/kernel'
+import { sized } from '@quorate/kernel/test-size'
 import { World } from '../support/bootstrap-network.ts'
 
-const seeds = 600
+const seeds = sized({ quick: 200, full: 600 })
 
 describe('bootstrap: invariants', function () {
   this.timeout(60_000)

@@ -265,7 +265,7 @@ export class Network extends TestNetwork<Peer> {
     let leader: Peer | undefined
     for (const peer of this.peers.values()) {
       if (!this.isLeader(peer)) continue
-      assert.equal(leader, undefined, `E3: ${leader?.id} and ${peer.id} lead at ${this.now}`)
+      if (leader !== undefined) assert.fail(`E3: ${leader.id} and ${peer.id} lead at ${this.now}`)
       leader = peer
     }
   }

@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict'
 import { integerBelow, seededRandom } from '@quorate/kernel'
+import { sized } from '@quorate/kernel/test-size'
 import {
   decodeElectionMessage,
   decodeFoundingMessage,
@@ -150,7 +151,8 @@ describe('wire', () => {
       encodeVote({ term: 7, vote: 'a' }),
     ]
     let understood = 0
-    for (let i = 0; i < 30_000; i++) {
+    const tries = sized({ quick: 6_000, full: 30_000 })
+    for (let i = 0; i < tries; i++) {
       const source = written[integerBelow(random, written.length)] as Uint8Array
       const bytes = mutated(source, random)
       const message = decodeElectionMessage(bytes)
@@ -165,7 +167,7 @@ describe('wire', () => {
       decodeFoundingRecord(bytes)
       decodeVote(bytes)
     }
-    assert.ok(understood > 1_000, 'the fuzzer also makes messages that are well formed')
+    assert.ok(understood > tries / 30, 'the fuzzer also makes messages that are well formed')
   })
 
   it('deep nesting and huge lengths cost nothing', () => {

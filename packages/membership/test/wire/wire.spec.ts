@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict'
 import { integerBelow, type Random, seededRandom } from '@quorate/kernel'
+import { sized } from '@quorate/kernel/test-size'
 import { maxPacketBytes } from '../../src/limits.ts'
 import type { Member, Update } from '../../src/view/member.ts'
 import { Packet as WirePacket, Update as WireUpdate } from '../../src/wire/generated/wire.js'
@@ -117,7 +118,8 @@ describe('wire', () => {
   it('no bytes make decode throw, and what it returns is valid', () => {
     const random = seededRandom(13)
     let understood = 0
-    for (let n = 0; n < 20_000; n++) {
+    const packets = sized({ quick: 4_000, full: 20_000 })
+    for (let n = 0; n < packets; n++) {
       const bytes = encode(packet(random))
       const flips = 1 + integerBelow(random, 4)
       for (let flip = 0; flip < flips; flip++) {
@@ -136,7 +138,10 @@ describe('wire', () => {
       }
     }
     // The fuzzer must get past the first checks, or it proves nothing.
-    assert.ok(understood > 1_000 && understood < 19_000, `${understood} packets were understood`)
+    assert.ok(
+      understood > 0.05 * packets && understood < 0.95 * packets,
+      `${understood} packets were understood`,
+    )
   })
 
   it('rejects random bytes', () => {

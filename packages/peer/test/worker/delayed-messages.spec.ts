@@ -1,11 +1,12 @@
 import assert from 'node:assert/strict'
 import { seededRandom } from '@quorate/kernel'
+import { sized } from '@quorate/kernel/test-size'
 import type { Cursor, WatchBatch } from '@quorate/replicated-state'
 import { OperationAbandonedError, type Outcome } from '../../src/model/errors.ts'
 import type { Leadership } from '../../src/status/leadership.ts'
 import { Apart, settled } from './support/delayed-pair.ts'
 
-const seeds = 40
+const seeds = sized({ quick: 8, full: 40 })
 const steps = 200
 
 class Application {

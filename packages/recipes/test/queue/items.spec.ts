@@ -1,5 +1,6 @@
 /** Delays, ids, and the calls that manage a queue. */
 import assert from 'node:assert/strict'
+import { sized } from '@quorate/kernel/test-size'
 import type { ChildrenRange } from '@quorate/peer'
 import { queue, queueNames } from '@quorate/recipes'
 import { withState } from '../support/overridden-peer.ts'
@@ -123,9 +124,10 @@ describe('the items of a queue', function () {
     assert.equal((await q.at(0).counts()).waiting, 2)
   })
 
+  const maxThousands = sized({ quick: 5, full: 100 })
   for (const delayMs of [0, 3_600_000]) {
     const state = delayMs === 0 ? 'waiting' : 'delayed'
-    it(`the default store holds 100,000 ${state} items, and calls cost as much as with 1,000`, async () => {
+    it(`the default store holds ${maxThousands},000 ${state} items, and calls cost as much as with 1,000`, async () => {
       await using q = await Queues.start({ size: 1 })
       const value = 'x'.repeat(500)
       const add = async (thousands: number) => {
@@ -134,9 +136,9 @@ describe('the items of a queue', function () {
       }
       await add(1)
       const few = await costOfCalls(q)
-      await add(99)
+      await add(maxThousands - 1)
       const many = await costOfCalls(q)
-      assert.ok((await q.at(0).counts())[state] >= 100_000)
+      assert.ok((await q.at(0).counts())[state] >= maxThousands * 1_000)
       assert.ok(many.reads <= 1.1 * few.reads, `${few.reads} reads, then ${many.reads}`)
       assert.ok(many.writes <= 1.1 * few.writes, `${few.writes} writes, then ${many.writes}`)
     })

@@ -1,4 +1,5 @@
 import assert from 'node:assert/strict'
+import { sized } from '@quorate/kernel/test-size'
 import { decode, type StateEffect } from '../../src/index.ts'
 import { MiniNetwork, type Node, noFaults } from '../support/network.ts'
 
@@ -87,6 +88,10 @@ describe('what learners cost their leader', function () {
     const few = costOf(5, false)
     assert.equal(few.published, 0)
     assert.equal(few.entries, writes)
-    assert.deepEqual(costOf(50, false), few, 'among 50 the same for each')
+    assert.deepEqual(
+      costOf(sized({ quick: 10, full: 50 }), false),
+      few,
+      'among more learners the same for each',
+    )
   })
 })

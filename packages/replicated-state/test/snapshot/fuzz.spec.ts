@@ -1,6 +1,7 @@
 /** A replica restored from a snapshot behaves like the original, whatever was undone before. */
 import assert from 'node:assert/strict'
 import { seededRandom } from '@quorate/kernel'
+import { sized } from '@quorate/kernel/test-size'
 import type { Entry } from '../../src/index.ts'
 import type { KeyOperation, Operation } from '../../src/kv/operation.ts'
 import { Replica } from '../../src/kv/replica.ts'
@@ -11,12 +12,14 @@ import { encodeSnapshot } from '../../src/snapshot/snapshot.ts'
 import { SnapshotWriter } from '../../src/snapshot/writer.ts'
 import { configuration } from '../support/harness.ts'
 
+const seeds = sized({ quick: 50, full: 300 })
+
 describe('replicas and snapshots', () => {
-  it('agree on bytes, order, expiries and what follows, for 300 random histories', () => {
+  it(`agree on bytes, order, expiries and what follows, for ${seeds} random histories`, () => {
     const limitsOf = () => ({ ...defaultLimits, storeBytes: 9_000 })
     let failures = 0
     let full = 0
-    for (let seed = 1; seed <= 300; seed++) {
+    for (let seed = 1; seed <= seeds; seed++) {
       const random = seededRandom(seed)
       const int = (n: number) => Math.floor(random.next() * n)
       const path = () => `/${Array.from({ length: 1 + int(3) }, () => 'abc'[int(3)]).join('/')}`
@@ -118,6 +121,6 @@ describe('replicas and snapshots', () => {
       for (const copy of copies)
         assert.deepEqual(encodeSnapshot(copy), encodeSnapshot(one), `seed ${seed}`)
     }
-    assert.ok(failures > 1_000 && full > 100, `${failures} ${full}`)
+    assert.ok(failures > (10 * seeds) / 3 && full > seeds / 3, `${failures} ${full}`)
   })
 })

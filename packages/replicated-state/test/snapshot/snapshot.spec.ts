@@ -1,5 +1,6 @@
 /** Snapshots: compaction, catching up, restarts, and results that outlive their session. */
 import assert from 'node:assert/strict'
+import { sized } from '@quorate/kernel/test-size'
 import { equals } from 'uint8arrays/equals'
 import { fromString } from 'uint8arrays/from-string'
 import type { Entry, StateEffect } from '../../src/index.ts'
@@ -214,7 +215,7 @@ describe('snapshots', () => {
     }
     c.crash()
     write(10, 500_000)
-    write(300, 500_000)
+    write(sized({ quick: 60, full: 300 }), 500_000)
     net.faults = { ...net.faults, delayMs: [0.05, 20] }
     c.start()
     const isBegun = () => (net.marks.get('snapshot-sent') ?? 0) > 0
@@ -222,7 +223,7 @@ describe('snapshots', () => {
     net.run(60)
     c.crash()
     write(600, 50_000)
-    write(600, 500_000)
+    write(sized({ quick: 60, full: 600 }), 500_000)
     let sentBytes = 0
     net.onStep = (_node, effects) => {
       for (const { message } of sent(effects, 'snapshot-chunk')) sentBytes += message.chunk.length

@@ -24,10 +24,18 @@ import { copyTypes } from './types.ts'
 /** What `buildSinglePackage` writes. */
 export const generatedFiles = ['dist/single', 'sbom.cdx.json', 'THIRD-PARTY-LICENSES'] as const
 
+export interface BuildOptions {
+  /** Whether to write the declaration files. @default true */
+  readonly hasTypes?: boolean
+}
+
 if (import.meta.main) await buildSinglePackage(root)
 
 /** Writes the generated files that the root manifest names into `folder`. */
-export async function buildSinglePackage(folder: string): Promise<void> {
+export async function buildSinglePackage(
+  folder: string,
+  { hasTypes = true }: BuildOptions = {},
+): Promise<void> {
   const manifest = manifestIn(root)
   const packages = shippedPackages()
   const main = packages.find((one) => one.manifest.name === manifest.name)
@@ -42,7 +50,7 @@ export async function buildSinglePackage(folder: string): Promise<void> {
       external: [],
       optional: optionalLibrariesOf(manifest),
     }),
-    writeTypes(main, packages, output),
+    hasTypes && writeTypes(main, packages, output),
   ])
   writeNotices(folder, manifest, libraries)
   // Node.js resolves `#name` imports in the nearest manifest.

@@ -35,11 +35,17 @@ export function allTestFiles(): string[] {
     .sort()
 }
 
-/** The unit tests of a package share a job, because loading the package takes longer than most. */
+/** These files share a job, because loading and optimizing the code takes longer than most of them. */
+const sharedSmoke = 'test/integration/recipes/*.smoke.spec.ts'
+
+/** For the same reason, the unit tests of a package share a job. */
+function jobNameOf(file: string): string {
+  if (kindOf(file) === kinds.unit) return /^(packages\/)?[^/]+/.exec(file)?.[0] ?? file
+  return kindOf(file) === kinds.smoke && posix.matchesGlob(file, sharedSmoke) ? sharedSmoke : file
+}
+
 export function jobsOf(files: readonly string[]): Job[] {
-  const groups = Map.groupBy(files, (file) =>
-    kindOf(file) === kinds.unit ? (/^(packages\/)?[^/]+/.exec(file)?.[0] ?? file) : file,
-  )
+  const groups = Map.groupBy(files, jobNameOf)
   const jobs = Array.from(groups, ([name, files]) => ({
     name,
     files,

@@ -34,7 +34,12 @@ installLibrariesFor(plan.jobs.flatMap(({ files }) => files))
 const directory = realpathSync(mkdtempSync(join(tmpdir(), 'quorate-')))
 chmodSync(directory, 0o755)
 const cache = join(directory, 'cache')
-const env = { ...process.env, QUORATE_TEST_CACHE: cache, NODE_COMPILE_CACHE: join(cache, 'code') }
+const env = {
+  ...process.env,
+  QUORATE_TEST_CACHE: cache,
+  QUORATE_TEST_SIZE: plan.size,
+  NODE_COMPILE_CACHE: join(cache, 'code'),
+}
 const isolation = isolationPrefix()
 const interruption = new AbortController()
 for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP']) process.on(signal, () => interruption.abort())
@@ -68,7 +73,8 @@ async function run(job: Job): Promise<void> {
   // A package's own tests import its internals, so only the tests across packages use the build.
   const needsBuild = job.name.startsWith('test/') && job.kind !== kinds.unit
   if (needsBuild) {
-    building ??= buildShared(cache, env)
+    // Most of a build's time goes into its types, which only the long tests read.
+    building ??= buildShared(cache, env, { hasTypes: plan.jobs.some(({ kind }) => !kind.isQuick) })
     await building
   }
   const { signal } = interruption

@@ -16,6 +16,8 @@ export interface Plan {
   readonly mochaArgs: readonly string[]
   /** Whether to print the output of jobs that pass. */
   readonly isVerbose: boolean
+  /** Which of their two sizes the costly tests use; see `sized` in `@quorate/kernel/test-size`. */
+  readonly size: 'quick' | 'full'
 }
 
 const options = {
@@ -27,6 +29,8 @@ const options = {
   quic: { type: 'boolean' },
   /** Runs only the quick kinds of the named files and folders. */
   quick: { type: 'boolean' },
+  /** Runs the quick suite with all of its seeds and items, as every other run does. */
+  full: { type: 'boolean' },
   /** Prints the output of jobs that pass, as naming a path does. */
   verbose: { type: 'boolean', default: false },
   lanes: { type: 'string', default: String(availableParallelism() + 2) },
@@ -43,7 +47,8 @@ export function planOf(args: readonly string[]): Plan {
     lanes: Number(values.lanes),
     mochaArgs: values.grep === undefined ? [] : ['--grep', values.grep],
     isVerbose: values.verbose || paths.length > 0,
-  }
+    size: values.full || values.long || values.quic || paths.length > 0 ? 'full' : 'quick',
+  } as const
   const files = paths.length > 0 ? [...new Set(paths.flatMap(filesAt))] : defaultFiles()
   if (values.quic) return { ...common, jobs: quicJobsOf(files) }
   if (paths.length > 0 && !values.quick) return { ...common, jobs: jobsOf(files) }

@@ -5,7 +5,11 @@ import { join } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import { promisify } from 'node:util'
 import { installSinglePackage } from '../built-program.ts'
-import { buildSinglePackage, generatedFiles } from '../packaging/single-package.ts'
+import {
+  type BuildOptions,
+  buildSinglePackage,
+  generatedFiles,
+} from '../packaging/single-package.ts'
 
 /** The environment in which processes of the tests import the package that is built in `cache`. */
 export function envOfBuild(cache: string): NodeJS.ProcessEnv {
@@ -17,8 +21,12 @@ export function envOfBuild(cache: string): NodeJS.ProcessEnv {
 }
 
 /** Installs the package in `cache`, and fills the compile cache, which a killed process would not. */
-export async function buildShared(cache: string, env: NodeJS.ProcessEnv): Promise<void> {
-  await installSinglePackage(cache)
+export async function buildShared(
+  cache: string,
+  env: NodeJS.ProcessEnv,
+  options: BuildOptions,
+): Promise<void> {
+  await installSinglePackage(cache, options)
   const imports = ['index.js', 'recipes/index.js'].map(
     (file) => `--import=${pathToFileURL(join(packageIn(cache), 'dist/single', file))}`,
   )

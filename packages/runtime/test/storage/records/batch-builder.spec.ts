@@ -1,6 +1,7 @@
 /** Tests the store's records without a disk: what each write produces, and what loading finds. */
 import assert from 'node:assert/strict'
 import { integerBelow, type StorageRecord, seededRandom } from '@quorate/kernel'
+import { sized } from '@quorate/kernel/test-size'
 import { type Database, type Loaded, load } from '../../../src/storage/load.ts'
 import { BatchBuilder, type Operation } from '../../../src/storage/records/batch-builder.ts'
 import { metaKey, runKey } from '../../../src/storage/records/records.ts'
@@ -38,7 +39,7 @@ const content = (loaded: Loaded | undefined) => found({ stored: loaded })
 
 describe('the batch builder', () => {
   it('produces a store that loads intact after appends, truncations, compactions and restarts', async () => {
-    for (let seed = 0; seed < 150; seed++) {
+    for (let seed = 0; seed < sized({ quick: 30, full: 150 }); seed++) {
       const random = seededRandom(seed)
       const [records, model] = [new Records(), new Model()]
       let batchBuilder = BatchBuilder.empty('an-id')
