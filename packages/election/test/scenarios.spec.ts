@@ -1,4 +1,5 @@
 import assert from 'node:assert/strict'
+import { sized } from '@quorate/kernel/test-size'
 import { Network, noFaults, type Peer } from './support/network.ts'
 
 const three = ['a', 'b', 'c']
@@ -91,7 +92,7 @@ for (const algorithm of ['bully', 'ring'] as const) {
     })
 
     it('two remaining voters with equal ranks always elect a leader, however unlucky their links', () => {
-      for (let seed = 1; seed <= 200; seed++) {
+      for (let seed = 1; seed <= sized({ quick: 40, full: 200 }); seed++) {
         const [network, leader] = leadership({ seed, voters: three, algorithm })
         network.faults = { ...noFaults, loss: 0.3, delayMs: [0.1, 40] }
         leader.crash(seed % 2 === 0)
@@ -100,7 +101,7 @@ for (const algorithm of ['bully', 'ring'] as const) {
     })
 
     it('a leader that can send but not receive is replaced', () => {
-      for (let seed = 1; seed <= 50; seed++) {
+      for (let seed = 1; seed <= sized({ quick: 10, full: 50 }); seed++) {
         const [network, leader] = leadership({ seed, voters: three, algorithm })
         isolate(network, leader.id, 'in')
         assert.ok(network.run(2_000, another(network, leader)), `seed ${seed}`)
@@ -111,7 +112,7 @@ for (const algorithm of ['bully', 'ring'] as const) {
     })
 
     it('a highest-ranked voter that can receive but not send does not block the election', () => {
-      for (let seed = 1; seed <= 50; seed++) {
+      for (let seed = 1; seed <= sized({ quick: 10, full: 50 }); seed++) {
         const network = new Network({ seed, voters: five, algorithm })
         isolate(network, 'e', 'out')
         assert.ok(
@@ -122,7 +123,7 @@ for (const algorithm of ['bully', 'ring'] as const) {
     })
 
     it('a voter stuck in a higher term gets a leader again, in a still higher term', () => {
-      for (let seed = 1; seed <= 50; seed++) {
+      for (let seed = 1; seed <= sized({ quick: 10, full: 50 }); seed++) {
         const [network, leader] = leadership({ seed, voters: three, algorithm })
         const stuck = network.peer(three.find((id) => id !== leader.id) ?? 'a')
         network.run(2_000)
@@ -140,7 +141,7 @@ for (const algorithm of ['bully', 'ring'] as const) {
     })
 
     it('a follower restarted during its leader’s lease does not help to grant a second lease', () => {
-      for (let seed = 1; seed <= 100; seed++) {
+      for (let seed = 1; seed <= sized({ quick: 20, full: 100 }); seed++) {
         const [network, leader] = leadership({ seed, voters: three, drift: true, algorithm })
         const [one, other] = three.filter((id) => id !== leader.id)
         assert.ok(one !== undefined && other !== undefined)

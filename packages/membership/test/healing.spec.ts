@@ -7,7 +7,8 @@ import { decode, encode } from '../src/wire/wire.ts'
 import { Network, type Peer } from './support/network.ts'
 import { addressOf, member, SingleMachine, update } from './support/single-machine.ts'
 
-const hourMs = 3_600_000
+/** Even the quick size outlasts the tombstones, and lets the backoff reach its maximum. */
+const longMs = sized({ quick: 15, full: 60 }) * 60_000
 
 function oddAndEvenApart(from: string, to: string): boolean {
   return Number(from.split(':')[1]) % 2 === Number(to.split(':')[1]) % 2
@@ -16,11 +17,11 @@ function oddAndEvenApart(from: string, to: string): boolean {
 describe('healing', function () {
   this.timeout(120_000)
 
-  it('two halves merge on their own after a one-hour partition', () => {
+  it('two halves merge on their own after a long partition', () => {
     for (let seed = 1; seed <= sized({ quick: 1, full: 3 }); seed++) {
       const network = Network.joined(6, { seed, loss: 0.05 })
       network.passes = oddAndEvenApart
-      network.run(hourMs)
+      network.run(longMs)
       assert.equal(network.peer('p0').machine.get('p1'), undefined, 'reaped')
       network.passes = () => true
       const tookMs = network.runUntil(() => network.agrees(), 300_000)
@@ -31,7 +32,7 @@ describe('healing', function () {
   it('two single members merge within the maximum backoff', () => {
     const network = Network.joined(2, { seed: 5 })
     network.passes = () => false
-    network.run(hourMs)
+    network.run(longMs)
     network.passes = () => true
     assert.ok(network.runUntil(() => network.agrees(), 300_000) !== undefined)
   })
@@ -47,7 +48,7 @@ describe('healing', function () {
       if (to === leaver.address) asked++
       return false
     }
-    network.run(hourMs)
+    network.run(longMs)
     assert.equal(asked, 0)
   })
 

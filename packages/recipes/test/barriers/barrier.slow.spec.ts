@@ -1,6 +1,5 @@
 /** A barrier under faults: no waiter passes while it is closed, and all pass when it is open. */
 import assert from 'node:assert/strict'
-import { sized } from '@quorate/kernel/test-size'
 import { OperationAbandonedError, type Peer } from '@quorate/peer'
 import { barrier } from '@quorate/recipes'
 import { overlaid, withState } from '../support/overridden-peer.ts'
@@ -95,7 +94,7 @@ describe('barriers in the simulated world', function () {
   this.timeout(120_000)
 
   it('no waiter passes while it is closed, and all pass when it is open', async () => {
-    for (let seed = 1; seed <= sized({ quick: 1, full: 2 }); seed++) {
+    for (const seed of [1, 2]) {
       const gate = new Gate(seed, undefined)
       assert.deepEqual(await gate.run(), [], `seed ${seed}`)
       const { faults } = gate.troubles
