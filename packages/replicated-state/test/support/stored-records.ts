@@ -17,7 +17,8 @@ export function storedAfter(records: readonly StorageRecord[]): Stored {
     else if (record.type === 'entry') {
       const place = record.index - firstIndex
       assert.ok(place >= 0 && place <= entries.length, `entry ${record.index} leaves a gap`)
-      entries = [...entries.slice(0, place), record.bytes]
+      entries.length = place
+      entries.push(record.bytes)
     } else if (record.type === 'set-aside') {
       for (const name of values.keys()) if (!outlivesCluster(name)) values.delete(name)
       entries = []
