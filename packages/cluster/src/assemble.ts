@@ -79,6 +79,8 @@ export function assemble(ports: Ports, options: ClusterOptions): Assembly {
     isAuto,
     hasPermits: isAuto,
     awaitsDrains: true,
+    // Any other peer may be a script that exits in a moment.
+    claimsVote: options.bootstrap !== undefined,
   }
   const localStatus = new LocalStatus(
     id,

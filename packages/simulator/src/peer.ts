@@ -66,6 +66,10 @@ export class SimulatedPeer {
     return this.#id
   }
 
+  get priority(): number {
+    return this.#options.priority
+  }
+
   get runs(): number {
     return this.#runCount
   }

@@ -7,6 +7,7 @@ import { AutoRun } from './auto/run.ts'
 import { watchAll } from './checkers/all.ts'
 import type { Invariant } from './checkers/invariants.ts'
 import { Liveness, type Recovery } from './checkers/raft/liveness.ts'
+import { checkPriority } from './checkers/raft/priority.ts'
 import { checkSlowDisks } from './checkers/raft/slow-disks.ts'
 import { VoterSets } from './checkers/raft/voter-sets.ts'
 import { Faults } from './faults/faults.ts'
@@ -114,6 +115,7 @@ function runWithFaults(simulation: Simulation): Pick<Outcome, 'operations' | 're
   simulation.conclude()
   members.awaitDeaths()
   const { recovery } = liveness
+  checkPriority(simulation)
   // Each of these closing phases needs a healthy cluster, so a run has at most one.
   if (simulation.broken === undefined) {
     if (plan.scalesUpDuringStall) scaleUpDuringStall(simulation)

@@ -13,16 +13,20 @@ import type { Component } from '../routing/component.ts'
 import type { ClusterParts } from '../routing/parts.ts'
 import { votersHaveDisks } from '../settings.ts'
 import { decodeTags, type Tags } from '../wire/tags.ts'
+import { Claimants } from './claimants.ts'
+import { CrashLoops } from './crash-loops.ts'
 import { newcomersOf, notJoinedYet } from './newcomers.ts'
 import { Outlook } from './outlook.ts'
 import { type Fitness, TransferPolicy } from './transfer-policy.ts'
-import { type Voter, VoterPlanner } from './voter-planner.ts'
+import { type Electable, type Voter, VoterPlanner } from './voter-planner.ts'
 import { mayVote } from './wanted-voters.ts'
 
 export class Autopilot implements Component {
   readonly #parts: ClusterParts
   readonly #planner: VoterPlanner
   readonly #transferPolicy: TransferPolicy
+  readonly #claimants: Claimants
+  readonly #crashLoops: CrashLoops
   /** Voters that died or left. Membership forgets them long before the autopilot replaces them. */
   readonly #gone = new Map<PeerId, { readonly hasLeft: boolean; readonly since: Instant }>()
   /** A stopping peer transfers leadership through its shutdown instead. */
@@ -40,6 +44,8 @@ export class Autopilot implements Component {
     this.#isAuto = list !== undefined
     this.#outlook = list === 'external' ? new Outlook() : undefined
     this.#planner = new VoterPlanner(parts)
+    this.#claimants = new Claimants(parts)
+    this.#crashLoops = new CrashLoops(timing)
     this.#transferPolicy = new TransferPolicy({
       id,
       timing,
@@ -65,6 +71,9 @@ export class Autopilot implements Component {
   onElection(effects: readonly ElectionEffect[], now: Instant): void {
     const { election } = this.#parts
     this.#transferPolicy.onElection(effects, now)
+    for (const effect of effects) {
+      if (effect.type === 'leader' && effect.leader) this.#crashLoops.onLeader(effect.leader)
+    }
     this.#planner.onLeader(election.leader, now)
     this.#planner.onLeadership(election.role === 'leader' ? election.term : undefined, now)
     // The former leader may have handed over in order to retire.
@@ -76,6 +85,7 @@ export class Autopilot implements Component {
   /** Tracks a member's status. Followers do this too, because they may become the next leader. */
   onMember(member: Member, now: Instant): void {
     const { id, status } = member
+    this.#crashLoops.onMember(member, now)
     const voters = this.#parts.state.configuration?.voters ?? []
     if (isGone(member) && voters.includes(id)) {
       this.#gone.set(id, { hasLeft: status === 'left', since: this.#gone.get(id)?.since ?? now })
@@ -91,6 +101,7 @@ export class Autopilot implements Component {
    */
   onConfiguration({ voters }: Configuration, now: Instant): void {
     const { id, membership } = this.#parts
+    this.#claimants.onVoters(voters)
     for (const peer of this.#gone.keys()) if (!voters.includes(peer)) this.#gone.delete(peer)
     for (const peer of voters) {
       const member = membership.get(peer)
@@ -176,10 +187,41 @@ export class Autopilot implements Component {
     const members = this.#parts.membership.members().filter((one) => !this.#marked.has(one.id))
     const newcomers = newcomersOf(members, foundingId)
     const mayBePair = this.#mayBePair(voters)
-    return this.#planner.review(
-      { self: id, voters, targetVoters, learners, newcomers, commitIndex, isFree, mayBePair },
+    const claimants = this.#claimantsAmong(learners, voters, now)
+    const { isSwapping } = this.#claimants
+    const peers = { self: id, voters, learners, newcomers, claimants }
+    const view = { ...peers, targetVoters, commitIndex, isFree, mayBePair, isSwapping }
+    const next = this.#planner.review(view, now)
+    for (const added of claimants.filter((claimant) => next?.includes(claimant))) {
+      this.#claimants.onAdded(added)
+      this.#crashLoops.onLeader(added)
+    }
+    return next
+  }
+
+  #claimantsAmong(
+    learners: readonly Electable[],
+    voters: readonly Voter[],
+    now: Instant,
+  ): PeerId[] {
+    const rivals = voters.filter(
+      ({ id, isPresent }) =>
+        id === this.#parts.id || (isPresent && this.#crashLoops.isStable(id, now)),
+    )
+    const preferred = learners.map(({ id }) => id).filter((id) => this.#isPreferred(id, now))
+    return this.#claimants.review(
+      preferred,
+      Math.max(...rivals.map(({ priority = 0 }) => priority)),
       now,
     )
+  }
+
+  /** Whether this leader would transfer leadership to `peer` for its priority. */
+  #isPreferred(peer: PeerId, now: Instant): boolean {
+    const isHigher = this.#tagsOf(peer).priority > this.#tagsOf(this.#parts.id).priority
+    if (!isHigher || this.#isStopping || this.#parts.localStatus.stalled.includes(peer))
+      return false
+    return this.#transferPolicy.mayPrefer(peer, now)
   }
 
   /**
@@ -241,7 +283,7 @@ export class Autopilot implements Component {
   }
 
   #asVoter(peer: PeerId, now: Instant): Voter {
-    const { isDurable, isRetiring, isFull } = this.#tagsOf(peer)
+    const { isDurable, isRetiring, isFull, priority } = this.#tagsOf(peer)
     const gone = this.#gone.get(peer)
     return {
       id: peer,
@@ -257,6 +299,8 @@ export class Autopilot implements Component {
       goneSince: gone?.since ?? Number.POSITIVE_INFINITY,
       hasCrashed: this.#parts.connections.hasCrashed(peer),
       session: this.#parts.state.leading?.sessionOf(peer),
+      priority,
+      isPreferred: this.#isPreferred(peer, now),
     }
   }
 
@@ -269,7 +313,10 @@ export class Autopilot implements Component {
     const { isFull, slowSyncMs = 0 } = this.#tagsOf(peer)
     const isStaying = state.sessions.of(peer) !== undefined && !this.#isRetiring(peer) && !isFull
     const lag = state.leading?.isReady === true ? state.leading.lagOf(peer) : undefined
-    return { isReachable: isStaying && this.#isPresent(peer, now), lag, slowSyncMs }
+    const isStable = this.#crashLoops.isStable(peer, now)
+    const isPending = !(state.leading?.mayReconfigure && state.leading.isStoring(peer))
+    const isReachable = isStaying && this.#isPresent(peer, now)
+    return { isReachable, lag, slowSyncMs, isStable, isPending }
   }
 
   /**

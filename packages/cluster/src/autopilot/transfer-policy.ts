@@ -31,6 +31,10 @@ export interface Fitness {
   readonly lag: number | undefined
   /** About how long its disk writes take. @default 0, which means that they are not slow */
   readonly slowSyncMs?: number
+  /** False while it may be in a crash loop. @default true */
+  readonly isStable?: boolean
+  /** Whether the voter set is uncommitted, or this voter lacks it. @default false */
+  readonly isPending?: boolean
 }
 
 export interface TransferPolicyOptions {
@@ -114,8 +118,12 @@ export class TransferPolicy {
     this.#checkAt = isWanted ? Math.max(this.#checkAt ?? first, first) : undefined
     if (this.#checkAt === undefined || now < this.#checkAt) return undefined
     this.#checkAt = now + this.#checkEveryMs
-    const rested = wanted.filter(([peer]) => now >= (this.#failures.get(peer)?.until ?? now))
-    const due = toAnyVoter ? rested : rested.filter(([peer]) => this.#hasLedLongEnough(peer, now))
+    // A new voter refuses a transfer until it knows of its vote, which would count as a failure.
+    const due = wanted.filter(([peer]) =>
+      toAnyVoter
+        ? this.#isRested(peer, now)
+        : this.mayPrefer(peer, now) && !this.#fitnessOf(peer, now).isPending,
+    )
     return this.#best(due, now)
   }
 
@@ -129,8 +137,14 @@ export class TransferPolicy {
     return this.transferee(now)
   }
 
-  #hasLedLongEnough(target: PeerId, now: Instant): boolean {
-    const { slowSyncMs = 0 } = this.#fitnessOf(target, now)
+  #isRested(peer: PeerId, now: Instant): boolean {
+    return now >= (this.#failures.get(peer)?.until ?? now)
+  }
+
+  /** Whether a higher priority would make `target` the leader, once it votes and has caught up. */
+  mayPrefer(target: PeerId, now: Instant): boolean {
+    const { isReachable, isStable = true, slowSyncMs = 0 } = this.#fitnessOf(target, now)
+    if (!isReachable || !isStable || !this.#isRested(target, now)) return false
     return now >= (this.#leadingSince ?? now) + Math.min(steadySyncs * slowSyncMs, maxSlowWaitMs)
   }
 

@@ -14,6 +14,7 @@
  * - An automatic cluster in memory that stays at two peers returns to one voter, because two voters
  *   need each other.
  * - When many peers have just joined, a majority of the votes moves to them; see `Newcomer`.
+ * - Otherwise a learner with a higher priority than all voters replaces one; see `Claimants`.
  */
 import {
   type Instant,
@@ -25,7 +26,7 @@ import {
   type Timing,
 } from '@quorate/kernel'
 import type { Newcomer } from './newcomers.ts'
-import { isRequired, wantedVoters } from './wanted-voters.ts'
+import { isRequired, type WantedVoters, wantedVoters } from './wanted-voters.ts'
 
 export interface Voter {
   readonly id: PeerId
@@ -53,6 +54,10 @@ export interface Voter {
   readonly hasCrashed: boolean
   /** The log index that opens its latest session, applied or not; undefined if it has none. */
   readonly session?: number | undefined
+  /** @default 0 */
+  readonly priority?: number
+  /** Whether the leader would transfer leadership to it for its priority. @default false */
+  readonly isPreferred?: boolean
 }
 
 export interface Electable {
@@ -77,6 +82,10 @@ export interface VoterPlannerView {
   readonly isFree: boolean
   /** Whether the cluster should have one voter if only two peers are present. @default false */
   readonly mayBePair?: boolean
+  /** The learners that should vote because of their priority, the highest first. @default none */
+  readonly claimants?: readonly PeerId[]
+  /** Whether the latest change may have added a claimant. @default false */
+  readonly isSwapping?: boolean
 }
 
 interface Change {
@@ -321,7 +330,11 @@ export class VoterPlanner {
     const leaving = others.filter(({ isRetiring }) => isRetiring)
     // Remove an absent voter first: it cannot help to commit the removal of the others.
     const retiring = leaving.find(({ isPresent }) => !isPresent) ?? leaving[0]
-    const lost = leastNeeded(others.filter((voter) => this.#isLost(voter, now)))
+    const heedsPriority = !isSelfRetiring && wantedWithLearners(view).required.length === 0
+    const keepingUp = electable.map(({ id }) => id)
+    const claimant = view.claimants?.find((id) => heedsPriority && keepingUp.includes(id))
+    const isClaimed = claimant !== undefined
+    const lost = leastNeeded(others.filter((voter) => this.#isLost(voter, isClaimed, now)))
     // Without a replacement, removing a lost voter would leave an even set that tolerates no more
     // failures, and the voter could not help if it returned. A retiring voter changes that: once it
     // has left, the lost one might be needed for every majority.
@@ -332,7 +345,7 @@ export class VoterPlanner {
     // The next leader moves the votes. This one might remove the voter that it is transferring to.
     const moved = isSelfRetiring ? undefined : towardNewcomers(view, electable)
     if (moved !== undefined) return moved
-    const surplus = lost ?? leastNeeded(others)
+    const surplus = lost ?? (heedsPriority ? leastPreferred(others) : leastNeeded(others))
     const staysPair = now - (this.#pairSince ?? now) >= pairPeriods * this.#periodMs
     // A retiring leader needs a voter to transfer leadership to, even if the target is one voter.
     if ((ids.length > targetVoters || staysPair) && surplus !== undefined && !isSelfRetiring)
@@ -343,7 +356,13 @@ export class VoterPlanner {
       peerCount: ids.length + electable.length,
       newcomers,
     })
-    const added = electable.map(({ id }) => id)
+    // In a term's first review, a learner that could make the set odd is not known to keep up.
+    const isKnown = view.learners.length === 0 || this.#committedBefore !== undefined
+    if (view.isSwapping && heedsPriority && isKnown && ids.length > wanted.size)
+      return surplus && without(surplus.id)
+    if (isClaimed && ids.length === wanted.size)
+      return others.every(isHealthy) ? [...ids, claimant] : undefined
+    const added = isClaimed ? [...new Set([claimant, ...keepingUp])] : keepingUp
     if (ids.length > 1) return ids.length < wanted.size ? [...ids, ...added.slice(0, 1)] : undefined
     const taken = added.slice(0, wanted.size >= 3 ? 2 : isSelfRetiring ? 1 : 0)
     return taken.length > 0 ? [...ids, ...taken] : undefined
@@ -385,8 +404,10 @@ export class VoterPlanner {
    * counts, or a series of short terms would never replace any voter. But one period must fall in
    * the current term, because the voter may have just come back. A voter that opens a session is
    * back too, and `ready()` at other peers counts on it from then on.
+   *
+   * `isClaimed`: whether a claimant waits for a vote. The voter then gets one period at most.
    */
-  #isLost(voter: Voter, now: Instant): boolean {
+  #isLost(voter: Voter, isClaimed: boolean, now: Instant): boolean {
     if (voter.isPresent) {
       this.#missing.delete(voter.id)
       return false
@@ -399,7 +420,7 @@ export class VoterPlanner {
     const expectedMs = expectedPeriods(voter) * this.#periodMs
     if (now - since < Math.min(expectedMs, this.#periodMs)) return false
     const goneSince = Math.max(voter.goneSince, this.#inTouchSince)
-    return now - Math.min(since, goneSince) >= expectedMs
+    return isClaimed || now - Math.min(since, goneSince) >= expectedMs
   }
 }
 
@@ -409,16 +430,23 @@ function isPair({ voters, learners, mayBePair = false }: VoterPlannerView): bool
   return mayBePair && present.length === 2 && learners.length === 0
 }
 
+/** The voters that the cluster should have once all its learners keep up. */
+function wantedWithLearners(view: VoterPlannerView): WantedVoters {
+  const { voters, targetVoters, learners, newcomers = [] } = view
+  return wantedVoters({ targetVoters, peerCount: voters.length + learners.length, newcomers })
+}
+
 /**
  * The next step in moving votes to the newcomers that need them: first add one, then remove the
  * voter that joined earliest. It applies only to a complete set whose voters are all present and can write.
  */
 function towardNewcomers(
-  { self, voters, targetVoters, learners, newcomers = [] }: VoterPlannerView,
+  view: VoterPlannerView,
   electable: readonly Electable[],
 ): readonly PeerId[] | undefined {
+  const { self, voters, newcomers = [] } = view
   const ids = voters.map(({ id }) => id)
-  const wanted = wantedVoters({ targetVoters, peerCount: ids.length + learners.length, newcomers })
+  const wanted = wantedWithLearners(view)
   const areHealthy = voters.every(({ isPresent, isFull }) => isPresent && !isFull)
   if (wanted.required.length === 0 || ids.length < wanted.size || !areHealthy) return undefined
   if (ids.length === wanted.size) {
@@ -466,6 +494,21 @@ function leastNeeded(voters: readonly Voter[]): Voter | undefined {
   if (missing.length > 0) return lowest(missing, ({ goneSince }) => goneSince)
   const idle = voters.filter(({ isStoring }) => !isStoring)
   return lowest(idle.length > 0 ? idle : voters, ({ heardAt }) => heardAt)
+}
+
+/**
+ * Like `leastNeeded`, but among healthy voters the lowest priority goes first. Returns undefined if
+ * the choice is about to get the leadership. The next leader then chooses.
+ */
+function leastPreferred(voters: readonly Voter[]): Voter | undefined {
+  const least = Math.min(...voters.map(({ priority = 0 }) => priority))
+  const areHealthy = voters.every(isHealthy)
+  const choice = leastNeeded(voters.filter(({ priority = 0 }) => !areHealthy || priority === least))
+  return choice?.isPreferred ? undefined : choice
+}
+
+function isHealthy({ isPresent, isStoring, isFull }: Voter): boolean {
+  return isPresent && isStoring && !isFull
 }
 
 function lowest(voters: readonly Voter[], instantOf: (voter: Voter) => Instant): Voter | undefined {

@@ -24,6 +24,7 @@ type OwnTags = Pick<
   | 'isAuto'
   | 'hasPermits'
   | 'awaitsDrains'
+  | 'claimsVote'
 >
 
 type Admits = (peer: PeerId) => boolean

@@ -58,6 +58,8 @@ export interface Tags {
   readonly isDraining?: boolean
   /** Whether it stays for the drains of others when it stops. Those of 0.3.0 and earlier do not. */
   readonly awaitsDrains?: boolean
+  /** Whether it may take a live voter's place if its priority is the highest. */
+  readonly claimsVote?: boolean
 }
 
 /** Tags have at most 128 bytes, so they name only a few peers, and those by a short digest. */
@@ -103,6 +105,7 @@ export function encodeTags(tags: Tags): Uint8Array {
     stalled: encodeDigests(tags.stalled ?? []),
     draining: tags.isDraining === true,
     awaitsDrains: tags.awaitsDrains === true,
+    claimsVote: tags.claimsVote === true,
     reconfiguredTimeoutMs: Math.ceil(tags.reconfiguredTimeoutMs ?? 0),
   })
 }
@@ -146,6 +149,7 @@ function read(bytes: Uint8Array): Tags {
       ...(wire.stalled.length >= digestBytes && { stalled: decodeDigests(wire.stalled) }),
       ...(wire.draining && { isDraining: true }),
       ...(wire.awaitsDrains && { awaitsDrains: true }),
+      ...(wire.claimsVote && { claimsVote: true }),
       ...(wire.observer && { isObserver: true }),
       ...(wire.reconfiguredTimeoutMs > 0 && { reconfiguredTimeoutMs: wire.reconfiguredTimeoutMs }),
     }

@@ -6,6 +6,7 @@ import { Holders } from '../checkers/auto/holders.ts'
 import { Limits } from '../checkers/auto/limits.ts'
 import { Steadiness } from '../checkers/auto/steadiness.ts'
 import { LeaderLeases } from '../checkers/raft/leases.ts'
+import { checkPriority } from '../checkers/raft/priority.ts'
 import { dispatch, type ProcessRun } from '../process-run.ts'
 import type { Simulation } from '../simulation.ts'
 import { SimulatedList } from '../world/replica-list.ts'
@@ -56,6 +57,7 @@ export class AutoRun {
     world.runUntil(2 * plan.safetyMs)
     this.orchestrator.stop()
     this.expectHealing()
+    checkPriority(this.simulation)
     if (ending !== undefined && kind === 'external' && !world.isStopped) {
       this.simulation.count(`auto-${ending}`)
       runEnding(ending, this)

@@ -28,6 +28,7 @@ export const invariants = [
   'C1',
   'B1',
   'V1',
+  'V2',
   'A1',
   'A2',
   'A3',

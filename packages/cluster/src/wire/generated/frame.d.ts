@@ -73,6 +73,7 @@ export interface Tags {
     stalled: Uint8Array<ArrayBuffer>;
     draining: boolean;
     awaitsDrains: boolean;
+    claimsVote: boolean;
 }
 export declare namespace Tags {
     const codec: () => Codec<Tags, Partial<Tags>>;

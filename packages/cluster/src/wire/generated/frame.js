@@ -431,6 +431,10 @@ export var Tags;
                     w.uint32(256);
                     w.bool(obj.awaitsDrains);
                 }
+                if ((obj.claimsVote != null && obj.claimsVote !== false)) {
+                    w.uint32(264);
+                    w.bool(obj.claimsVote);
+                }
                 if (opts.lengthDelimited !== false) {
                     w.ldelim();
                 }
@@ -458,7 +462,8 @@ export var Tags;
                     bootstraps: false,
                     stalled: nothing,
                     draining: false,
-                    awaitsDrains: false
+                    awaitsDrains: false,
+                    claimsVote: false
                 };
                 const end = length == null ? reader.len : reader.pos + length;
                 while (reader.pos < end) {
@@ -554,6 +559,10 @@ export var Tags;
                         }
                         case 32: {
                             obj.awaitsDrains = reader.bool();
+                            break;
+                        }
+                        case 33: {
+                            obj.claimsVote = reader.bool();
                             break;
                         }
                         default: {

@@ -1,5 +1,5 @@
 /**
- * Further injected bugs in the election: safety (E1 to E5), liveness (V1) and leadership transfer.
+ * Further injected bugs in the election: safety (E1 to E5), liveness (V1, V2) and leadership transfer.
  * `all.ts` explains the rows.
  */
 
@@ -17,6 +17,7 @@ import {
   voterMissesHeartbeats,
 } from '../../../src/scenarios/election/lost-ballots.ts'
 import { preferredVoterLags } from '../../../src/scenarios/state/unequal-logs.ts'
+import { learnerOutranksVoters } from '../../../src/scenarios/voters/priorities.ts'
 import { faults, type Mutation, short, voters } from '../mutation.ts'
 
 const election = 'election/src/election.ts'
@@ -254,5 +255,17 @@ export const electionMutations: readonly Mutation[] = [
       },
     ],
     plan: { safetyMs: 3_000 },
+  },
+  {
+    invariant: 'V2',
+    name: 'the choice of voters ignores priority',
+    edits: [
+      {
+        file: 'cluster/src/autopilot/voter-planner.ts',
+        find: 'const isClaimed = claimant !== undefined',
+        replace: 'const isClaimed = false',
+      },
+    ],
+    scenario: learnerOutranksVoters,
   },
 ]
