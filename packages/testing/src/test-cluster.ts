@@ -90,7 +90,11 @@ export class TestCluster {
   /** Starts one more peer, and resolves when it is ready. That needs a quorum. */
   async addPeer(options: TestPeerOptions = {}): Promise<Peer> {
     requireFields(undefined, options, peerFields)
-    const peer = this.#startPeer(given(options))
+    // Only a peer with `bootstrap` gets a vote for its priority. It joins, and expects too many
+    // others to start a cluster of its own.
+    const isReplica = Boolean(options.priority) && options.voter !== false
+    const bootstrap = isReplica ? { expect: maxInitialVoters } : undefined
+    const peer = this.#startPeer({ ...given(options), bootstrap })
     await this.#untilReady([peer]).catch(async (error: unknown) => {
       await this.#find(peer).crash()
       throw error
