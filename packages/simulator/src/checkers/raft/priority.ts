@@ -2,7 +2,7 @@
  * V2: once the faults have stopped, within a bound no peer with `bootstrap` has a higher priority
  * than the leader. A cluster without a leader violates V1 or A4 instead.
  */
-import { safetyPeriodOf } from '@quorate/kernel'
+import { lanTiming, safetyPeriodOf } from '@quorate/kernel'
 import type { SimulatedPeer } from '../../peer.ts'
 import type { Simulation } from '../../simulation.ts'
 
@@ -17,8 +17,9 @@ export function checkPriority(simulation: Simulation, withinMs?: number): void {
   const first = simulation.leader()?.run
   if (first === undefined || simulation.broken !== undefined) return
   const { timing } = first.host.cluster.settings
-  const boundMs =
-    withinMs ?? backoffPeriods * safetyPeriodOf(timing) + backoffTimeouts * timing.stickinessMs
+  // A backoff may have begun before a reconfiguration shortened the times.
+  const timeoutMs = Math.max(timing.stickinessMs, lanTiming.stickinessMs)
+  const boundMs = withinMs ?? backoffPeriods * safetyPeriodOf(timing) + backoffTimeouts * timeoutMs
   const above = (leader: SimulatedPeer) =>
     peers.find(({ run, priority }) => run?.hasBootstrap && priority > leader.priority)
   const isLedByHighest = () => {
