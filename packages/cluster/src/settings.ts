@@ -76,8 +76,11 @@ function featuresOfTiming(timing: Timing | undefined): Feature[] {
 export function limitsOf(settings: Uint8Array): StoreLimits {
   const agreed = read(settings)
   if (agreed === undefined) return defaultLimits
-  const limits = currentLimitsOf(agreed)
-  return agreed.features.includes('reserve') ? { ...limits, hasReserve: true } : limits
+  return {
+    ...currentLimitsOf(agreed),
+    ...(agreed.features.includes('reserve') && { hasReserve: true }),
+    ...(agreed.features.includes('set-lifetime') && { hasSetLifetime: true }),
+  }
 }
 
 function currentLimitsOf(agreed: WireSettings): Limits {

@@ -52,6 +52,7 @@ export type { Ports, Secret, Secrets } from './ports/ports.ts'
 export type { ListReading, ReplicaList } from './ports/replica-list.ts'
 export {
   featuresValue,
+  fourthFeaturesValue,
   laterFeaturesValue,
   outlivesCluster,
   type Storage,

@@ -15,6 +15,7 @@ export const features = [
   'queue-replace',
   'reserve',
   'safety-period',
+  'set-lifetime',
 ] as const
 
 export type Feature = (typeof features)[number]

@@ -22,7 +22,7 @@ export interface ReplicatedStateOptions extends SessionTimeoutsOptions {
    * Derives the limits on operations from the cluster's settings. @default always `defaultLimits`
    */
   readonly limitsOf?: LimitsOf
-  /** Whether the host answers the effect `enable-reserve`. @default false */
+  /** Whether the host answers the effects `enable-reserve` and `enable-set-lifetime`. @default false */
   readonly enablesReserve?: boolean
   /** Whether the host has a pubsub port. @default false */
   readonly gossip?: boolean

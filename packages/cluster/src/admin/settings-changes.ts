@@ -4,7 +4,13 @@
  * configuration. So a late duplicate changes nothing, and the voters whose support was checked are
  * the ones that must store the entry. A request is repeated until this peer has applied the change.
  */
-import { earliest, type Instant, type PeerId, RepeatedRequests } from '@quorate/kernel'
+import {
+  earliest,
+  type Instant,
+  type PeerId,
+  RepeatedRequests,
+  safetyPeriodOf,
+} from '@quorate/kernel'
 import {
   epochOf,
   hasReached,
@@ -30,10 +36,13 @@ import type { SetSettings } from './generated/admin.js'
 
 type Applied = NonNullable<ReplicatedState['appliedConfiguration']>
 
-/** The id of a command, or this peer's own request when the store has filled. */
-type RequestId = number | 'reserve'
+/** The id of a command, or a feature that this peer's state machine has asked for. */
+type RequestId = number | 'reserve' | 'set-lifetime'
 
 const heartbeatsPerRetry = 4
+
+/** In this many safety periods, gossip brings a live peer, and the session of a dead one expires. */
+const unknownPeerPeriods = 2
 
 export class SettingsChanges implements Component {
   readonly #parts: ClusterParts
@@ -42,6 +51,8 @@ export class SettingsChanges implements Component {
   #askedAbove = 0
   /** At a leader: when the grants under the former session timeout of these settings have ended. */
   #former: { readonly term: number; readonly settings: Uint8Array; at: Instant } | undefined
+  /** Since when only peers of unknown release have kept `set-lifetime` from being enabled. */
+  #unknownSince: Instant | undefined
 
   constructor(parts: ClusterParts) {
     this.#parts = parts
@@ -54,14 +65,21 @@ export class SettingsChanges implements Component {
 
   onState({ type }: StateEffect): void {
     if (type === 'enable-reserve') this.#requests.add('reserve', { feature: 'reserve' })
-    // The store of the next cluster has not filled.
-    else if (type === 'abandoned') this.#answer('reserve', [])
+    else if (type === 'enable-set-lifetime') {
+      this.#requests.add('set-lifetime', { feature: 'set-lifetime' })
+    } else if (type === 'abandoned') {
+      // The next cluster may need neither feature.
+      this.#answer('reserve', [])
+      this.#answer('set-lifetime', [])
+      this.#unknownSince = undefined
+    }
   }
 
   #answer(id: RequestId, lacking: readonly PeerId[]): void {
     const { context } = this.#parts
     this.#requests.delete(id)
     if (id === 'reserve') context.to('state', { type: 'reserve-answered' })
+    else if (id === 'set-lifetime') context.to('state', { type: 'set-lifetime-answered', lacking })
     else context.push({ type: 'settings-answer', id, lacking })
   }
 
@@ -102,6 +120,7 @@ export class SettingsChanges implements Component {
     const lacking = [
       ...new Set(needed.flatMap((feature) => peersLacking(feature, membership, state))),
     ]
+    if (id === 'set-lifetime' && this.#awaitsUnknown(lacking, now)) return
     const { counters } = change
     const { revision, sequence } = state.tree
     const reached = { epoch: epochOf(applied.configuration), revision, sequence }
@@ -113,6 +132,18 @@ export class SettingsChanges implements Component {
     if (election.leader === self) this.#onRequest(setSettings)
     else if (election.leader !== undefined)
       connections.sendAdmin(election.leader, { setSettings }, now)
+  }
+
+  /**
+   * A process registers itself as soon as its session opens, when the log may name peers that gossip
+   * has not brought yet. The wait is bounded and not repeated, because it holds up later writes.
+   */
+  #awaitsUnknown(lacking: readonly PeerId[], now: Instant): boolean {
+    const { membership, timing } = this.#parts
+    const areUnknown = lacking.length > 0 && lacking.every((peer) => !membership.get(peer))
+    this.#unknownSince = areUnknown ? (this.#unknownSince ?? now) : undefined
+    if (this.#unknownSince === undefined) return false
+    return now < this.#unknownSince + unknownPeerPeriods * safetyPeriodOf(timing)
   }
 
   /**

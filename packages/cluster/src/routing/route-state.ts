@@ -44,6 +44,7 @@ export function routeState(
       // `StallWatch` words the warning.
       return
     case 'enable-reserve':
+    case 'enable-set-lifetime':
       // `SettingsChanges` acts on it.
       return
     default:

@@ -50,10 +50,14 @@ export const laterFeaturesValue = 'features-2'
 /** The name of the value that is stored once the log may hold entries that 0.3.0 cannot apply. */
 export const thirdFeaturesValue = 'features-3'
 
+/** The name of the value that is stored once the log may hold entries that 0.4.0 cannot read. */
+export const fourthFeaturesValue = 'features-4'
+
 /** The name of the value that holds the peer's term and vote. */
 export const voteValue = 'vote'
 
 /** Whether a value stays when the peer sets its data aside. A peer that lost its vote could vote twice. */
 export function outlivesCluster(name: string): boolean {
-  return [voteValue, featuresValue, laterFeaturesValue, thirdFeaturesValue].includes(name)
+  const marks = [featuresValue, laterFeaturesValue, thirdFeaturesValue, fourthFeaturesValue]
+  return name === voteValue || marks.includes(name)
 }

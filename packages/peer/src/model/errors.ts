@@ -147,7 +147,13 @@ function refusalError(
 }
 
 /** The operation was not applied and never will be. State is unchanged, and a retry is safe. */
-export function notAppliedError(reason: NotAppliedReason): QuorateError {
+export function notAppliedError(
+  reason: NotAppliedReason,
+  lacking?: readonly PeerId[],
+): QuorateError {
+  if (reason === 'unsupported') {
+    return featureUnsupportedError('set a key with ephemeral or ttlMs', lacking, 'set-lifetime')
+  }
   if (reason === 'overloaded') return overloadedError('operations')
   const cause = new QuorateError('ERR_QUORATE_SESSION_OVER', notAppliedTexts[reason], { reason })
   return new OperationAbandonedError('not-applied', Promise.resolve('not-applied'), cause)
@@ -186,7 +192,7 @@ const notAppliedTexts = {
   'session-expired': 'the session expired before the operation was applied',
   'session-closed': 'the session was closed before the operation was applied',
   'no-session': 'this peer has closed its session',
-} satisfies Record<Exclude<NotAppliedReason, 'overloaded'>, string>
+} satisfies Record<Exclude<NotAppliedReason, 'overloaded' | 'unsupported'>, string>
 
 /** Only the leader can transfer leadership. Nothing was sent or changed. */
 export function notLeaderError(leader: Leader | undefined): QuorateError {

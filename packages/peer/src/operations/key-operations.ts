@@ -29,6 +29,16 @@ export interface CreateOptions {
 
 export interface SetOptions {
   /**
+   * The key now belongs to this peer's session, and is deleted when that ends. A former owner is not
+   * told, so use `create` for exclusion. Not allowed with `ifVersion`. @default the key keeps its kind
+   */
+  readonly ephemeral?: boolean | undefined
+  /**
+   * The key now has this time to live, as in `create`, and no owner. Not allowed with `ephemeral` or
+   * `ifVersion`. @default the key keeps its kind
+   */
+  readonly ttlMs?: number | undefined
+  /**
    * The version that the key must have; 0 means that it must not exist. An explicit undefined is
    * rejected, so use `key?.version ?? 0` for a key that may be missing. @default any version, or a
    * missing key
@@ -71,9 +81,15 @@ export function setOf(
   options: SetOptions,
   limits: Limits,
 ): KeyOperation {
-  checkOptions(options, 'ifVersion')
-  const { ifVersion } = options
+  checkOptions(options, 'ifVersion', 'ephemeral', 'ttlMs')
+  const { ifVersion, ephemeral, ttlMs } = options
   const bytes = checkedValue(checkedPath(path, limits), value, limits)
+  const lifetime = ephemeral ? 'session' : ttlMs
+  if (lifetime !== undefined) {
+    const rule = 'left out with ephemeral or ttlMs (use create, or a transaction with a check)'
+    requireRule('ifVersion', ifVersion, ifVersion === undefined, rule)
+    return { type: 'put', path, value: bytes, lifetime }
+  }
   return ifVersion === undefined
     ? { type: 'set', path, value: bytes }
     : { type: 'set', path, value: bytes, ifVersion }

@@ -340,7 +340,8 @@ export class Requests {
     } else if (pending.settle !== undefined) {
       // An operation that was rejected when applied also changed nothing.
       pending.settle('not-applied')
-    } else if ('notApplied' in result) pending.reject(notAppliedError(result.reason))
+    } else if ('notApplied' in result)
+      pending.reject(notAppliedError(result.reason, result.lacking))
     else pending.reject(refusalOf(pending.operation, result.error))
   }
 

@@ -166,11 +166,12 @@ export class State {
   }
 
   /**
-   * Sets a key. A missing key is created as a persistent key, so pass `ifVersion` for a key that
-   * can be deleted automatically. `ifVersion: 0` means that the key must not exist. Setting a key
-   * with `ttlMs` restarts its TTL.
+   * Sets a key. With `ephemeral` or `ttlMs`, the key also gets that lifetime, whether or not it
+   * exists and whichever session owned it. Without them, a key keeps its kind and restarts its TTL,
+   * and a missing key is created as a persistent key. `ifVersion: 0` means that it must not exist.
    * @throws QuorateError ERR_QUORATE_VERSION_MISMATCH { expected, actual }, ERR_QUORATE_STORE_FULL,
-   * ERR_QUORATE_DISK_FULL
+   * ERR_QUORATE_DISK_FULL, ERR_QUORATE_EPHEMERAL_PARENT; with a lifetime,
+   * ERR_QUORATE_FEATURE_UNSUPPORTED { peers } while a peer of an earlier release is in the cluster
    */
   async set(
     path: string,

@@ -4,7 +4,7 @@
  * applied them. Each result is accurate: applied with this result, refused with this error, or,
  * once the session's end is in the log, not applied (invariant S3).
  */
-import type { Instant, Timing } from '@quorate/kernel'
+import type { Instant, PeerId, Timing } from '@quorate/kernel'
 import type { NotAppliedReason, Operation, OperationResult, Submission } from '../kv/operation.ts'
 import type { Replica } from '../kv/replica.ts'
 import {
@@ -20,7 +20,13 @@ import {
   targetRetryBytes,
 } from '../limits.ts'
 import type { SessionHandle } from '../log/entry.ts'
-import { operationProblem, resultOf, sizeOf, weightOf } from '../operations/queries.ts'
+import {
+  operationProblem,
+  resultOf,
+  setsLifetime,
+  sizeOf,
+  weightOf,
+} from '../operations/queries.ts'
 import type { Outbox } from '../outbox.ts'
 import { Queue } from '../queue.ts'
 import type { Session, Sessions } from '../sessions/sessions.ts'
@@ -51,7 +57,7 @@ export interface ClientOptions {
     readonly limits: Limits
     readonly replica: Replica
   }
-  /** Whether the host answers the effect `enable-reserve`. */
+  /** Whether the host answers the effects `enable-reserve` and `enable-set-lifetime`. */
   readonly enablesReserve: boolean
 }
 
@@ -77,6 +83,7 @@ export class Client {
   #progressAt: Instant = 0
   /** How many retries in a row made no progress. */
   #stalls = 0
+  #isEnablingSetLifetime = false
 
   constructor(options: ClientOptions) {
     this.#options = options
@@ -123,6 +130,19 @@ export class Client {
 
   onReserveAnswered(): void {
     this.#retries?.onAnswered()
+  }
+
+  onSetLifetimeAnswered(lacking: readonly PeerId[]): void {
+    this.#isEnablingSetLifetime = false
+    if (lacking.length === 0) return
+    const refusal = { ok: false, notApplied: true, reason: 'unsupported', lacking } as const
+    for (let left = this.#queue.length; left > 0; left--) {
+      const submitted = this.#queue.shift() as Submitted
+      if (this.#lacksFeature(submitted)) {
+        this.#queuedBytes -= submitted.size
+        this.#emitResult(submitted.id, refusal)
+      } else this.#queue.push(submitted)
+    }
   }
 
   /** Refuses all unsent operations, because the session is closed permanently. */
@@ -256,6 +276,8 @@ export class Client {
     if (this.#retries?.isEmpty === false) return this.#admitRetries(this.#retries, operations)
     const window = windowOf(this.#options.state.sessions.size)
     for (let next = this.#queue.first; next !== undefined; next = this.#queue.first) {
+      // Later operations wait behind this one, so that they apply in the order of their calls.
+      if (this.#lacksFeature(next)) return this.#enableSetLifetime()
       const weight = this.#inFlightWeight + next.weight
       if (operations.length > 0 && weight > window) return
       this.#queue.shift()
@@ -263,6 +285,17 @@ export class Client {
       this.#inFlightWeight = weight
       operations.push(next)
     }
+  }
+
+  /** Ask only when sending: a queued operation may move to a new cluster, which has no features. */
+  #lacksFeature({ operation }: Submitted): boolean {
+    const { enablesReserve, state } = this.#options
+    return enablesReserve && !state.replica.limits.hasSetLifetime && setsLifetime(operation)
+  }
+
+  #enableSetLifetime(): void {
+    if (!this.#isEnablingSetLifetime) this.#options.outbox.emit({ type: 'enable-set-lifetime' })
+    this.#isEnablingSetLifetime = true
   }
 
   /** They go first, once all later operations have a result. They fitted one window before. */

@@ -10,7 +10,7 @@
 import type { Operation, OperationResult } from '../kv/operation.ts'
 import type { Replica } from '../kv/replica.ts'
 import { shareOfKey } from '../kv/reserve.ts'
-import { stepsOf } from '../operations/queries.ts'
+import { isSessionKey, stepsOf } from '../operations/queries.ts'
 import { stepKindOf } from '../operations/step-kinds.ts'
 import type { Outbox } from '../outbox.ts'
 
@@ -115,8 +115,8 @@ function mayUseReserve(operation: Operation, { tree }: Replica): boolean {
   return stepsOf(operation).some((step) => {
     if (!stepKindOf(step.type).writesValue(step)) return false
     const isOwned =
-      step.type === 'create'
-        ? step.ephemeral || operation.type === 'lease'
+      step.type === 'create' || step.type === 'put'
+        ? isSessionKey(step) || operation.type === 'lease'
         : tree.get(step.path)?.owner !== undefined
     return shareOfKey(step.path, isOwned) > 0
   })

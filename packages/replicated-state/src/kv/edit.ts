@@ -44,7 +44,7 @@ export interface ChangeBatch {
 export type Owner = Pick<Session, 'handle' | 'keys'>
 
 /** A step that writes one key and deletes none. */
-export type Write = Of<'create' | 'set' | 'add'>
+export type Write = Of<'create' | 'set' | 'put' | 'add'>
 
 /** The state to edit, and the log time of the edit. */
 export interface Edited {
@@ -112,6 +112,8 @@ export class Edit {
         return this.#create(step, session)
       case 'set':
         return this.#set(step)
+      case 'put':
+        return this.#setWithLifetime(step, session)
       case 'add':
         return this.#sum(step)
     }
@@ -137,13 +139,14 @@ export class Edit {
   }
 
   #deleted(key: KeyValue): void {
-    if (key.owner !== undefined) this.#owner(key.owner)?.keys.delete(key.path)
+    this.#ownerOf(key)?.keys.delete(key.path)
     const { path, value, version } = key
     this.#note({ type: 'delete', path, value, version, revision: this.#revision }, key)
   }
 
-  #owner(handle: number): Owner | undefined {
-    return this.#sessions.get(handle) ?? this.#leases.get(handle)
+  #ownerOf(key: KeyValue | undefined): Owner | undefined {
+    if (key?.owner === undefined) return undefined
+    return this.#sessions.get(key.owner) ?? this.#leases.get(key.owner)
   }
 
   /** The error if the changes so far have grown the store beyond the space that they may use. */
@@ -198,15 +201,10 @@ export class Edit {
     for (let i = this.#changes.length - 1; i >= 0; i--) {
       const { path } = this.#changes[i] as Change
       const before = this.#before[i]
-      const { owner } = before ?? (this.#tree.get(path) as KeyValue)
-      const owned = owner === undefined ? undefined : this.#owner(owner)?.keys
-      if (before === undefined) {
-        this.#tree.remove(path)
-        owned?.delete(path)
-      } else {
-        this.#tree.put(before)
-        owned?.add(path)
-      }
+      this.#ownerOf(this.#tree.get(path))?.keys.delete(path)
+      this.#ownerOf(before)?.keys.add(path)
+      if (before === undefined) this.#tree.remove(path)
+      else this.#tree.put(before)
       yield 1
     }
     this.#tree.clean()
@@ -245,6 +243,23 @@ export class Edit {
     if (key === undefined) return this.#add(path, value, persistent)
     // Reuse the stored path string, so that the received copy is not retained as well.
     return this.#put(key.path, value, key, key)
+  }
+
+  #setWithLifetime({ path, value, lifetime }: Of<'put'>, session: Owner): StepOutcome | StepError {
+    const isEphemeral = lifetime === 'session'
+    if (isEphemeral && this.#tree.hasChildren(path)) return { code: 'ephemeral-parent' }
+    const kind = {
+      ...persistent,
+      ...(isEphemeral ? { owner: session.handle } : { ttlMs: lifetime }),
+    }
+    const key = this.#tree.get(path)
+    const done = key ? this.#put(key.path, value, kind, key) : this.#add(path, value, kind)
+    if ('code' in done) return done
+    this.#ownerOf(key)?.keys.delete(path)
+    if (isEphemeral) session.keys.add(key?.path ?? path)
+    // A ZooKeeper container or TTL node would otherwise still wait for its children.
+    this.records?.replace({ ...this.records.of(path), lingers: undefined })
+    return done
   }
 
   #sum({ path, delta, ttlMs }: Of<'add'>): StepOutcome | StepError {
@@ -326,7 +341,7 @@ export function appended<T>(items: T[], item: T): T[] {
   return items
 }
 
-/** The attributes that are fixed when a key is created. */
+/** The attributes that decide when a key is deleted. */
 type Kind = Pick<KeyValue, 'owner' | 'isContainer' | 'ttlMs'>
 
 const persistent: Kind = { owner: undefined, isContainer: false, ttlMs: undefined }

@@ -4,11 +4,12 @@
  * clock or follower clock affects it. The time between the last timestamped entry and this term is
  * not counted, so a leader change can lengthen a key's lifetime but never shorten it (within the
  * drift bound). While any key has a time to live, the leader logs the time at least once per
- * safety period, so no more than that is lost.
+ * safety period, so a crash loses no more than that. It also logs the time before a transfer and
+ * when a peer stops.
  *
- * Keys expire through a dedicated entry. At most one is in flight, and at most one is appended per
- * heartbeat unless the previous one left expired keys behind. Earlier log entries apply first, so a
- * key that was set in the meantime stays.
+ * Keys expire through a dedicated entry. Apart from those two cases, at most one is in flight, and
+ * at most one is appended per heartbeat unless the previous one left expired keys behind.
+ * Earlier log entries apply first, so a key that was set in the meantime stays.
  */
 import { type Instant, safetyPeriodOf, type Timing } from '@quorate/kernel'
 import { maxLogTime } from '../limits.ts'

@@ -2,6 +2,7 @@
  * Operations on the shared tree, and their results. An operation is applied at most once. Its
  * result is reported accurately, or as unknown when it can no longer be determined.
  */
+import type { PeerId } from '@quorate/kernel'
 import type { LeaseOperation, LeaseOutcome } from '../leases/operation.ts'
 import { maxTtlMs } from '../limits.ts'
 import type { RestoreOperation } from '../nodes/whole-nodes.ts'
@@ -31,6 +32,14 @@ export type KeyOperation =
       readonly path: string
       readonly value: Uint8Array
       readonly ifVersion?: number
+    }
+  /** Like `set`, but also replaces the key's lifetime, whichever session or lease owned it. */
+  | {
+      readonly type: 'put'
+      readonly path: string
+      readonly value: Uint8Array
+      /** The end of the submitter's session, or a time to live in milliseconds. */
+      readonly lifetime: 'session' | number
     }
   /** `recursive` also deletes all keys below the path. The key itself may then be missing. */
   | {
@@ -133,6 +142,7 @@ export type NotAppliedReason =
   | 'session-expired'
   | 'session-closed'
   | 'no-session'
+  | 'unsupported'
 
 /**
  * A step's key as reported to the submitter. It has no version if it was deleted or only checked.
@@ -153,7 +163,13 @@ export type OperationResult =
       readonly lease?: LeaseOutcome
     }
   | { readonly ok: false; readonly error: OperationError }
-  | { readonly ok: false; readonly notApplied: true; readonly reason: NotAppliedReason }
+  | {
+      readonly ok: false
+      readonly notApplied: true
+      readonly reason: NotAppliedReason
+      /** For the reason `unsupported`: the peers that lack the operation's feature. */
+      readonly lacking?: readonly PeerId[]
+    }
   /** The operation was sent, but the state that recorded its outcome is gone. Very rare. */
   | { readonly ok: false; readonly unknown: true }
 

@@ -312,7 +312,8 @@ export class Replica {
 type OperationEntry = Entry & { type: 'operation' }
 
 function isWrite(operation: Operation): operation is Write {
-  return operation.type === 'set' || operation.type === 'create' || operation.type === 'add'
+  const { type } = operation
+  return type === 'set' || type === 'create' || type === 'put' || type === 'add'
 }
 
 const noEvents: readonly never[] = []

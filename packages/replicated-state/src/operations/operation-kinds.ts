@@ -17,6 +17,7 @@ type Wire = WireOperation & WireStep
 const operationKinds: Kinds<Operation, Wire> = {
   create: stepKinds.create,
   set: stepKinds.set,
+  put: stepKinds.put,
   delete: stepKinds.delete,
   add: stepKinds.add,
   transaction: {
@@ -105,6 +106,8 @@ export function kindOf(type: Operation['type']): Kind<Operation, Wire> {
       return operationKinds.delete as Row
     case 'transaction':
       return operationKinds.transaction as Row
+    case 'put':
+      return operationKinds.put as Row
     case 'add':
       return operationKinds.add as Row
     case 'lease':

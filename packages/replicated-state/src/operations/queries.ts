@@ -61,13 +61,19 @@ export function mayAddData(operation: Operation): boolean {
   return kindOf(operation.type).mayAddData(operation)
 }
 
-/** Whether it creates a key that the session of its submitter owns. */
+/** Whether it creates or takes over a key for the session of its submitter. */
 export function createsSessionKey(operation: Operation): boolean {
   return stepsOf(operation).some(isSessionKey)
 }
 
-function isSessionKey(step: Step): boolean {
+export function isSessionKey(step: Step): boolean {
+  if (step.type === 'put') return step.lifetime === 'session'
   return step.type === 'create' && step.ephemeral
+}
+
+/** Whether it needs the feature `set-lifetime`. */
+export function setsLifetime(operation: Operation): boolean {
+  return stepsOf(operation).some(({ type }) => type === 'put')
 }
 
 /** The same operation, with each native value in a buffer of its own. */

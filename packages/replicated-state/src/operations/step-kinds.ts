@@ -7,6 +7,7 @@ import { type Limits, maxTtlMs } from '../limits.ts'
 import type {
   Create as WireCreate,
   Delete as WireDelete,
+  Put as WirePut,
   Set as WireSet,
   Step as WireStep,
 } from '../wire/generated/wire.js'
@@ -70,6 +71,25 @@ export const stepKinds: Kinds<Step, WireStep> = {
       if (ifVersion === undefined) return { type: 'set', path, value }
       return isNumber(ifVersion) ? { type: 'set', path, value, ifVersion } : undefined
     },
+  },
+  put: {
+    feature: 'set-lifetime',
+    problem: ({ path, value, lifetime }, limits) =>
+      valueProblem(value, limits) ??
+      (lifetime === 'session' ? undefined : ttlProblem(lifetime ?? 0)) ??
+      pathProblem(path, limits.pathBytes),
+    size: ({ path, value }) => path.length + value.length + stepBytes,
+    count: one,
+    steps: alone,
+    writesValue: always,
+    mayAddData: ({ lifetime }) => lifetime !== 'session',
+    withOwnValues: withOwnValue,
+    refused: itsKey,
+    encode: ({ path, value, lifetime }) => ({
+      put: { path, value, ttlMs: lifetime === 'session' ? 0 : lifetime } as WirePut,
+    }),
+    decode: ({ put: { path, value, ttlMs } }) =>
+      isNumber(ttlMs) ? { type: 'put', path, value, lifetime: ttlMs || 'session' } : undefined,
   },
   delete: {
     feature: undefined,
@@ -154,6 +174,8 @@ export function stepKindOf(type: Step['type']): Kind<Step, WireStep> {
       return stepKinds.create as Row
     case 'delete':
       return stepKinds.delete as Row
+    case 'put':
+      return stepKinds.put as Row
     case 'add':
       return stepKinds.add as Row
     case 'check':
@@ -172,7 +194,8 @@ export function stepTypeIn(wire: WireStep) {
   if (wire.delete !== undefined) return 'delete'
   if (wire.add !== undefined) return 'add'
   if (wire.revisionCheck !== undefined) return 'check-revision'
-  return wire.check === undefined ? undefined : 'check'
+  if (wire.check !== undefined) return 'check'
+  return wire.put === undefined ? undefined : 'put'
 }
 true satisfies FindsAll<Step['type'], typeof stepTypeIn>
 

@@ -243,3 +243,27 @@ describe('leases in a replica', () => {
     assert.deepEqual(outcomes(read), outcomes(expected))
   })
 })
+
+describe('a put on a ZooKeeper node', () => {
+  it('takes an ephemeral node from its lease as a change of data, also in a snapshot', () => {
+    const log = new Log()
+    log.write(create('/a', { ephemeral: true }))
+    const { events } = log.operate({ type: 'put', path: '/a', value, lifetime: 'session' })
+    assert.deepEqual(events, ['changed /a'])
+    for (const replica of [decodeSnapshot(encodeSnapshot(log.replica)), log.replica]) {
+      assert.ok(replica !== undefined)
+      replica.apply({ type: 'end-lease', term: 1, lease: by.lease })
+      assert.equal(replica.records.statOf(replica.records.of('/a')).owner, 2)
+      replica.apply({ type: 'end-session', term: 1, session: 2, isClosing: true })
+      assert.equal(replica.tree.has('/a'), false)
+    }
+  })
+
+  it('makes a container expire by its new TTL, although it never had a child', () => {
+    const log = new Log()
+    log.write(create('/a', { container: true }))
+    log.operate({ type: 'put', path: '/a', value, lifetime: 100 })
+    assert.deepEqual(log.expireAt(100), [])
+    assert.deepEqual(log.expireAt(101), ['/a'])
+  })
+})

@@ -20,7 +20,7 @@ const by = { epoch: 1, lease: 2, attachment: 3 }
 const node = { path, value, version: 1, isContainer: false, ttlMs: undefined }
 const add = { type: 'add', path, delta: '1' } as const
 
-/** A new kind does not compile without a sample. The bytes are those that 0.3.0 writes. */
+/** A new kind does not compile without a sample. The bytes are a stored format. */
 const samples: Record<Operation['type'], [Operation, hex: string, facts: unknown[]]> = {
   create: [
     { type: 'create', path, value, ephemeral: true },
@@ -28,6 +28,11 @@ const samples: Record<Operation['type'], [Operation, hex: string, facts: unknown
     [undefined, 36, true, false],
   ],
   set: [{ type: 'set', path, value }, '12080a022f6112020809', [undefined, 36, true, true]],
+  put: [
+    { type: 'put', path, value, lifetime: 'session' },
+    '4a080a022f6112020809',
+    ['set-lifetime', 36, true, false],
+  ],
   delete: [{ type: 'delete', path }, '1a040a022f61', [undefined, 34, false, false]],
   add: [add, '32070a022f61120131', ['recipes-2', 34, true, true]],
   transaction: [

@@ -5,7 +5,7 @@
 import type { Stored } from '@quorate/kernel'
 import type { ClassicLevel } from 'classic-level'
 import { databaseLocation } from './directory/directory.ts'
-import { isJournalFormat, laterJournalFormat } from './journal/journal.ts'
+import { isJournalFormat, thirdJournalFormat } from './journal/journal.ts'
 import { type JournalContent, journalName, readJournal } from './journal/journal-file.ts'
 import { BatchBuilder, type Put, storeFormat } from './records/batch-builder.ts'
 import {
@@ -145,8 +145,8 @@ class Scan {
   #addMeta(record: Uint8Array): void {
     const meta = readMeta(record)
     if (meta === undefined) throw this.#damaged('its meta record is garbled')
-    if (!(meta.format >= storeFormat && meta.format <= laterJournalFormat)) {
-      const what = `was written in format ${meta.format}, and this version knows ${storeFormat} to ${laterJournalFormat} only`
+    if (!(meta.format >= storeFormat && meta.format <= thirdJournalFormat)) {
+      const what = `was written in format ${meta.format}, and this version knows ${storeFormat} to ${thirdJournalFormat} only`
       throw storageError('other-format', this.#directory, what)
     }
     this.#meta = meta

@@ -46,6 +46,13 @@ export type DirectoryStep =
       readonly ifVersion: number | undefined
       readonly recursive: boolean
     }
+  /** The key becomes ephemeral, or else gets a time to live. */
+  | {
+      readonly type: 'put'
+      readonly path: string
+      readonly value: string
+      readonly ephemeral: boolean
+    }
   | { readonly type: 'add'; readonly path: string; readonly delta: string }
   | { readonly type: 'check'; readonly path: string; readonly ifVersion: number }
 
@@ -163,6 +170,17 @@ function perform(
   }
   const key = next.get(path)
   const version = (key?.version ?? 0) + 1
+  if (type === 'put') {
+    const { value, ephemeral } = step
+    next.set(path, {
+      value,
+      version,
+      isEphemeral: ephemeral,
+      isContainer: false,
+      isTimed: !ephemeral,
+    })
+    return version
+  }
   const isEphemeral = key?.isEphemeral ?? (type === 'create' && step.ephemeral)
   const isContainer = key?.isContainer ?? (type === 'create' && step.container)
   const isTimed = key?.isTimed ?? (type === 'create' && step.timed)
@@ -175,6 +193,7 @@ function refusalOf(directory: Directory, step: DirectoryStep): string | undefine
   const { type, path } = step
   const key = directory.get(path)
   if (type === 'create' && key !== undefined) return 'key-exists'
+  if (type === 'put' && step.ephemeral && hasChildren(directory, path)) return 'ephemeral-parent'
   const hasBelow = type === 'delete' && step.recursive && hasChildren(directory, path)
   if (type === 'delete' && key === undefined && !hasBelow) return 'key-missing'
   if (type === 'add') {

@@ -236,6 +236,9 @@ export class Oracle {
     const { type, path } = step
     const key = this.keys.get(path)
     if (type === 'create' && key !== undefined) return 'key-exists'
+    if (type === 'put' && step.lifetime === 'session' && this.#hasChildren(path)) {
+      return 'ephemeral-parent'
+    }
     const hasAny =
       key !== undefined || (type === 'delete' && step.recursive && this.#hasChildren(path))
     if (type === 'delete' && !hasAny) return 'key-missing'
@@ -273,12 +276,9 @@ export class Oracle {
           )
         : step.value
     if (key === undefined || value.length > key.value.length) grown.push(path)
-    const isOwned = type === 'create' && step.ephemeral
-    const owner = key === undefined ? (isOwned ? session : undefined) : key.owner
-    const isContainer = key?.isContainer ?? (type === 'create' && step.container === true)
+    const { owner, isContainer, ttlMs } = key && type !== 'put' ? key : kindFrom(step, session)
     const revision = this.revision + 1
     const version = (key?.version ?? 0) + 1
-    const ttlMs = key === undefined && type !== 'set' ? step.ttlMs : key?.ttlMs
     const expiresAt = ttlMs === undefined ? undefined : this.#time + ttlMs
     if (type === 'create' && step.sequential) this.#sequence = Number(path.slice(-16))
     const kind = { owner, isContainer, ttlMs, expiresAt }
@@ -368,6 +368,20 @@ export class Oracle {
 
   #hasChildren(path: string): boolean {
     return [...this.keys.keys()].some((other) => other.startsWith(`${path}/`))
+  }
+}
+
+/** The kind that a step gives to a new key. A put gives it to an existing key too. */
+function kindFrom(step: Step, session: number): Pick<OracleKey, 'owner' | 'isContainer' | 'ttlMs'> {
+  if (step.type === 'put') {
+    return step.lifetime === 'session'
+      ? { owner: session, isContainer: false, ttlMs: undefined }
+      : { owner: undefined, isContainer: false, ttlMs: step.lifetime }
+  }
+  return {
+    owner: step.type === 'create' && step.ephemeral ? session : undefined,
+    isContainer: step.type === 'create' && step.container === true,
+    ttlMs: 'ttlMs' in step ? step.ttlMs : undefined,
   }
 }
 

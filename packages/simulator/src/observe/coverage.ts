@@ -14,6 +14,7 @@ export const requiredMarks: readonly string[] = [
   'all-disks-slow',
   'app-add',
   'app-applied',
+  'app-put',
   'app-refused',
   'app-store-full',
   'reserve-enabled',

@@ -86,6 +86,7 @@ export class Application {
     write.returnedAt = this.#simulation.world.now
     write.result = result
     this.#simulation.count(result.ok ? 'app-applied' : outcomeOf(result))
+    if (result.ok && write.operation.type === 'put') this.#simulation.count('app-put')
   }
 
   #onReadable(id: number): void {

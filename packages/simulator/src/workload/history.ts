@@ -125,6 +125,7 @@ function describeStep(step: Step): string {
   if (type === 'check') return `check ${path} at v${step.version}`
   if (type === 'check-revision') return `check ${path} at r${step.revision}`
   if (type === 'add') return `add ${step.delta} to ${path}`
+  if (type === 'put') return `put ${path} = ${textOf(step.value)} for ${step.lifetime}`
   const value = type === 'delete' ? '' : ` = ${textOf(step.value)}`
   const condition =
     type !== 'create' && step.ifVersion !== undefined ? ` if v${step.ifVersion}` : ''

@@ -122,6 +122,7 @@ function drawOperation(world: World, run: ProcessRun): (value: Uint8Array) => Op
   if (special < 0.2) return drawContained(world)
   if (special < 0.25) return drawSequential(world)
   if (special < 0.33) return drawTimed(world, run)
+  if (special < 0.41) return drawPut(world)
   const group = world.random.next()
   if (group < 0.3) return drawEphemeral(world)
   const path = world.pick(group < 0.5 ? nested : plain)
@@ -206,6 +207,16 @@ function drawTimed(world: World, run: ProcessRun): (value: Uint8Array) => Operat
     })
   }
   return () => ({ type: 'delete', path })
+}
+
+/** Gives a key of any kind a new lifetime. Some of these transactions fail, and must undo that. */
+function drawPut(world: World): (value: Uint8Array) => Operation {
+  const keys = world.pick([ephemeral.slice(0, 4), nested, [container, ...contained], timed])
+  const path = world.pick(keys)
+  const lifetime = world.chance(0.6) ? 'session' : world.pick(timesToLiveMs)
+  if (world.chance(0.7)) return (value) => ({ type: 'put', path, value, lifetime })
+  const last: Step = { type: 'delete', path: world.pick(keys) }
+  return (value) => ({ type: 'transaction', steps: [{ type: 'put', path, value, lifetime }, last] })
 }
 
 function drawSequential(world: World): (value: Uint8Array) => Operation {

@@ -228,6 +228,7 @@ export interface Operation {
     lease?: LeaseAction;
     add?: Add;
     restore?: Restore;
+    put?: Put;
 }
 export declare namespace Operation {
     const codec: () => Codec<Operation, Partial<Operation>>;
@@ -249,6 +250,7 @@ export interface Step {
     check?: Check;
     revisionCheck?: RevisionCheck;
     add?: Add;
+    put?: Put;
 }
 export declare namespace Step {
     const codec: () => Codec<Step, Partial<Step>>;
@@ -295,6 +297,16 @@ export declare namespace Set {
     const codec: () => Codec<Set, Partial<Set>>;
     function encode(obj: Partial<Set>): Uint8Array<ArrayBuffer>;
     function decode(buf: Uint8Array, opts?: DecodeOptions<Set>): Set;
+}
+export interface Put {
+    path: string;
+    value: Uint8Array<ArrayBuffer>;
+    ttlMs: number;
+}
+export declare namespace Put {
+    const codec: () => Codec<Put, Partial<Put>>;
+    function encode(obj: Partial<Put>): Uint8Array<ArrayBuffer>;
+    function decode(buf: Uint8Array, opts?: DecodeOptions<Put>): Put;
 }
 export interface Delete {
     path: string;

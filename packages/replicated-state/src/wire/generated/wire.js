@@ -1569,6 +1569,10 @@ export var Operation;
                     w.uint32(66);
                     Restore.codec().encode(obj.restore, w);
                 }
+                if (obj.put != null) {
+                    w.uint32(74);
+                    Put.codec().encode(obj.put, w);
+                }
                 if (opts.lengthDelimited !== false) {
                     w.ldelim();
                 }
@@ -1617,6 +1621,12 @@ export var Operation;
                         case 8: {
                             obj.restore = Restore.codec().decode(reader, reader.uint32(), {
                                 limits: opts.limits?.restore
+                            });
+                            break;
+                        }
+                        case 9: {
+                            obj.put = Put.codec().decode(reader, reader.uint32(), {
+                                limits: opts.limits?.put
                             });
                             break;
                         }
@@ -1728,6 +1738,10 @@ export var Step;
                     w.uint32(50);
                     Add.codec().encode(obj.add, w);
                 }
+                if (obj.put != null) {
+                    w.uint32(74);
+                    Put.codec().encode(obj.put, w);
+                }
                 if (opts.lengthDelimited !== false) {
                     w.ldelim();
                 }
@@ -1770,6 +1784,12 @@ export var Step;
                         case 6: {
                             obj.add = Add.codec().decode(reader, reader.uint32(), {
                                 limits: opts.limits?.add
+                            });
+                            break;
+                        }
+                        case 9: {
+                            obj.put = Put.codec().decode(reader, reader.uint32(), {
+                                limits: opts.limits?.put
                             });
                             break;
                         }
@@ -2065,6 +2085,72 @@ export var Set;
     }
     Set.decode = decode;
 })(Set || (Set = {}));
+export var Put;
+(function (Put) {
+    let _codec;
+    Put.codec = () => {
+        if (_codec == null) {
+            _codec = message((obj, w, opts = {}) => {
+                if (opts.lengthDelimited !== false) {
+                    w.fork();
+                }
+                if ((obj.path != null && obj.path !== '')) {
+                    w.uint32(10);
+                    w.string(obj.path);
+                }
+                if ((obj.value != null && obj.value.byteLength > 0)) {
+                    w.uint32(18);
+                    w.bytes(obj.value);
+                }
+                if ((obj.ttlMs != null && obj.ttlMs !== 0)) {
+                    w.uint32(24);
+                    w.uint64Number(obj.ttlMs);
+                }
+                if (opts.lengthDelimited !== false) {
+                    w.ldelim();
+                }
+            }, (reader, length, opts = {}) => {
+                const obj = {
+                    path: '',
+                    value: nothing,
+                    ttlMs: 0
+                };
+                const end = length == null ? reader.len : reader.pos + length;
+                while (reader.pos < end) {
+                    const tag = reader.uint32();
+                    switch (tag >>> 3) {
+                        case 1: {
+                            obj.path = reader.string();
+                            break;
+                        }
+                        case 2: {
+                            obj.value = reader.bytes();
+                            break;
+                        }
+                        case 3: {
+                            obj.ttlMs = reader.uint64Number();
+                            break;
+                        }
+                        default: {
+                            reader.skipType(tag & 7);
+                            break;
+                        }
+                    }
+                }
+                return obj;
+            });
+        }
+        return _codec;
+    };
+    function encode(obj) {
+        return encodeMessage(obj, Put.codec());
+    }
+    Put.encode = encode;
+    function decode(buf, opts) {
+        return decodeMessage(buf, Put.codec(), opts);
+    }
+    Put.decode = decode;
+})(Put || (Put = {}));
 export var Delete;
 (function (Delete) {
     let _codec;

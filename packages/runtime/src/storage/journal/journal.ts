@@ -13,7 +13,12 @@
  * the database, which reports a disk that is full or broken.
  */
 import { assert } from '@quorate/kernel'
-import { type Operation, type Put, thirdFeaturesFormat } from '../records/batch-builder.ts'
+import {
+  fourthFeaturesFormat,
+  type Operation,
+  type Put,
+  thirdFeaturesFormat,
+} from '../records/batch-builder.ts'
 import { encodeMeta, type Meta, metaKey, readKey, readMeta } from '../records/records.ts'
 import { reasonOf } from '../storage-error.ts'
 import { blockCount, fitsInBlock, JournalFile, removeJournal } from './journal-file.ts'
@@ -24,8 +29,16 @@ export const journalFormat = 6
 /** The same for the records of `thirdFeaturesFormat`, because 0.3.0 opens `journalFormat`. */
 export const laterJournalFormat = 8
 
+/** The same for the records of `fourthFeaturesFormat`. */
+export const thirdJournalFormat = 10
+
+function journalFormatOf(format: number): number {
+  if (format >= fourthFeaturesFormat) return thirdJournalFormat
+  return format >= thirdFeaturesFormat ? laterJournalFormat : journalFormat
+}
+
 export function isJournalFormat(format: number | undefined): boolean {
-  return format === journalFormat || format === laterJournalFormat
+  return format === journalFormat || format === laterJournalFormat || format === thirdJournalFormat
 }
 
 export interface JournalOptions {
@@ -163,8 +176,7 @@ export class Journal {
   #mark(isMarked: boolean): Put {
     const meta = this.#meta
     assert(meta !== undefined, 'the first batch after opening has a meta record')
-    const marked = meta.format < thirdFeaturesFormat ? journalFormat : laterJournalFormat
-    const format = isMarked ? marked : meta.format
+    const format = isMarked ? journalFormatOf(meta.format) : meta.format
     return { type: 'put', key: metaKey, value: encodeMeta({ ...meta, format }) }
   }
 }

@@ -17,6 +17,7 @@
 import {
   assert,
   featuresValue,
+  fourthFeaturesValue,
   laterFeaturesValue,
   outlivesCluster,
   type StorageRecord,
@@ -46,6 +47,9 @@ export const laterFeaturesFormat = 5
 
 /** The same records, once the log may hold entries that 0.3.0 cannot apply. */
 export const thirdFeaturesFormat = 7
+
+/** The same records, once the log may hold entries that 0.4.0 cannot read. */
+export const fourthFeaturesFormat = 9
 
 /** A run ends at this size, so that loading can yield to the event loop between runs. */
 const runBytes = 64 * 1_024
@@ -152,6 +156,7 @@ export class BatchBuilder {
   }
 
   #format(): number {
+    if (this.#values.has(fourthFeaturesValue)) return fourthFeaturesFormat
     if (this.#values.has(thirdFeaturesValue)) return thirdFeaturesFormat
     if (this.#values.has(laterFeaturesValue)) return laterFeaturesFormat
     return this.#values.has(featuresValue) ? featuresFormat : storeFormat

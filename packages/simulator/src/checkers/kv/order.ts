@@ -180,6 +180,8 @@ function ofStep(step: Step, name: string | undefined): DirectoryStep | undefined
     }
     case 'set':
       return { type, path, value: textOf(step.value), ifVersion: step.ifVersion }
+    case 'put':
+      return { type, path, value: textOf(step.value), ephemeral: step.lifetime === 'session' }
     case 'delete':
       return { type, path, ifVersion: step.ifVersion, recursive: step.recursive === true }
     case 'add':

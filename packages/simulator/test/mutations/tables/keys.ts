@@ -1,10 +1,35 @@
-/** Further injected bugs in TTL keys and additions. `all.ts` explains the rows. */
+/** Further injected bugs in lifetimes, TTL keys and additions. `all.ts` explains the rows. */
+import { takenOverKey } from '../../../src/scenarios/state/lifetimes.ts'
 import { renewedKey } from '../../../src/scenarios/state/overwritten-keys.ts'
 import { faults, type Mutation } from '../mutation.ts'
 
 const keyExpiry = 'replicated-state/src/kv/key-expiry.ts'
 
 export const keyMutations: readonly Mutation[] = [
+  {
+    invariant: 'S1',
+    name: 'a put leaves the key in the session of its former owner',
+    edits: [
+      {
+        file: 'replicated-state/src/kv/edit.ts',
+        find: 'this.#ownerOf(key)?.keys.delete(path)',
+        replace: '',
+      },
+    ],
+    scenario: takenOverKey,
+  },
+  {
+    invariant: 'S1',
+    name: 'a put that is undone leaves the key in the session of its submitter',
+    edits: [
+      {
+        file: 'replicated-state/src/kv/edit.ts',
+        find: 'this.#ownerOf(this.#tree.get(path))?.keys.delete(path)',
+        replace: '',
+      },
+    ],
+    scenario: takenOverKey,
+  },
   {
     invariant: 'S6',
     name: 'a new leader adds its own clock reading to the log time',
