@@ -37,8 +37,8 @@ void repeat(1_000, async () => {
     if (peer.state.local.get(path) === undefined) await peer.state.create(path, json(value))
   }
   const own = `/workers/${peer.name}`
-  if (peer.state.local.get(own) !== undefined) return
-  await peer.state.create(own, json({ pid: process.pid }), { ephemeral: true })
+  if (peer.state.ownerOf(own) === peer.id) return
+  await peer.state.set(own, json({ pid: process.pid }), { ephemeral: true })
 })
 
 void repeat(200, () => counter(peer, 'orders').add(1n))

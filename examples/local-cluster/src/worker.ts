@@ -7,7 +7,7 @@
  *
  *     node examples/local-cluster/src/worker.ts my-cluster 3
  */
-import { createPeer, QuorateError } from 'quorate'
+import { createPeer, OperationAbandonedError } from 'quorate'
 import { emitEvent, report } from './orders/events.ts'
 import { obey } from './orders/obey.ts'
 
@@ -27,11 +27,10 @@ await peer.ready()
 async function announce(): Promise<void> {
   const value = new TextEncoder().encode(peer.address)
   try {
-    await peer.state.create(`/workers/${peer.name}`, value, { ephemeral: true })
+    await peer.state.set(`/workers/${peer.name}`, value, { ephemeral: true })
   } catch (error) {
-    // If the session ends during the call, this call or the next one creates the key in the new one.
-    const code = error instanceof QuorateError ? error.code : undefined
-    if (code !== 'ERR_QUORATE_SESSION_OVER' && code !== 'ERR_QUORATE_KEY_EXISTS') throw error
+    // If the session ends during the call, the next call sets the key in the new one.
+    if (!(error instanceof OperationAbandonedError)) throw error
   }
 }
 // A session ends when its peer is cut off for too long; a new one follows, and needs a new key.

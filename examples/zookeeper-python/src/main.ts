@@ -14,7 +14,7 @@ const { state } = peer
 await state.set('/config/greeting', Buffer.from('hello'))
 // Without this key, /members would be an implicit parent, which goes with its last child.
 await state.set('/members', new Uint8Array())
-const join = () => state.create('/members/node', new Uint8Array(), { ephemeral: true })
+const join = () => state.set('/members/node', new Uint8Array(), { ephemeral: true })
 await join()
 // A long pause ends the session, and with it the key.
 peer.on('session:open', join)

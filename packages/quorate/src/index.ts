@@ -9,7 +9,7 @@
  *
  * await using peer = await createPeer({ cluster: 'orders', bootstrap: 'auto' })
  * await peer.ready()
- * await peer.state.create('/workers/a', new Uint8Array([1]), { ephemeral: true })
+ * await peer.state.set('/workers/a', new Uint8Array([1]), { ephemeral: true })
  * ```
  *
  * @packageDocumentation
