@@ -51,6 +51,19 @@ describe('quorate backup and restore', function () {
     rmSync(folder, { recursive: true })
   })
 
+  it('saves a key with the lifetime that a set has given it', async () => {
+    const old = await cluster()
+    await old.state.create('/timed', bytes('1'), { ephemeral: true })
+    await old.state.set('/timed', bytes('2'), { ttlMs: 600_000 })
+    await old.state.create('/owned', bytes('1'))
+    await old.state.set('/owned', bytes('2'), { ephemeral: true })
+    await succeed(old, 'backup', file)
+    const fresh = await cluster()
+    await succeed(fresh, 'restore', file)
+    assert.equal(fresh.state.local.get('/timed')?.ttlMs, 600_000)
+    assert.equal(fresh.state.local.get('/owned'), undefined)
+  })
+
   it('carries keys, their kinds, sequence numbers and tokens into new clusters', async () => {
     const old = await cluster()
     await old.state.create('/box', bytes(''), { container: true })

@@ -1,13 +1,13 @@
 /** Upgrades a running cluster from the real code of 0.4.0, one process at a time. */
 import assert from 'node:assert/strict'
-import { mkdtempSync, rmSync } from 'node:fs'
+import { existsSync, mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { bytes, createPeer, text, uniqueCluster } from '@quorate/test-support/peers'
 import { PeerProcess } from '@quorate/test-support/processes/peer-process'
 import { useRelease } from '@quorate/test-support/released'
-import { within } from '@quorate/test-support/until'
+import { until, within } from '@quorate/test-support/until'
 import { envOf, run, startScript } from '../command/run.ts'
 import { testRollingUpgrades } from './rolling-upgrade-tests.ts'
 
@@ -45,7 +45,42 @@ describe('an upgrade from 0.4.0', function () {
         await peer.kill()
       }
     })
+
+    it(`makes 0.4.0 refuse a directory after a set with a lifetime and a ${end}`, async () => {
+      const cluster = uniqueCluster('lifetime')
+      const options = { cluster, bootstrap: { expect: 1 }, storage: { directory } }
+      const peer = await PeerProcess.start(options)
+      processes.push(peer)
+      for (let i = 0; i < 10; i++) await peer.ask('state.set', '/a', bytes('a'), { ttlMs: 600_000 })
+      if (end === 'stop') await peer.ask('stop')
+      await peer.kill()
+      // Without direct I/O there is no journal.
+      const format = existsSync(join(directory, 'store', 'journal')) ? 10 : 9
+      const old = new PeerProcess(options, [], release.program())
+      processes.push(old)
+      const { message } = await until('it is refused', () => old.refusal, 30_000)
+      assert.match(message, new RegExp(`format ${format}`))
+      await using again = await createPeer(options)
+      assert.equal((await again.state.get('/a'))?.version, 10)
+    })
   }
+
+  it('refuses a set with a lifetime until 0.4.0 has left', async () => {
+    const options = { cluster: uniqueCluster('lifetime'), voters: 1 }
+    await using peer = await createPeer({ ...options, bootstrap: { expect: 1 } })
+    const old = await PeerProcess.start(options, [], release.program())
+    processes.push(old)
+    await within('0.4.0 is ready', old.ask('ready'), 30_000)
+    const register = () => peer.state.text.set('/a', 'a', { ephemeral: true })
+    await assert.rejects(register(), {
+      code: 'ERR_QUORATE_FEATURE_UNSUPPORTED',
+      data: { feature: 'set-lifetime', peers: [old.id] },
+    })
+    assert.deepEqual(peer.inspect().features, [])
+    await old.ask('stop')
+    await until('it has left', () => peer.members.get(old.id)?.status === 'left')
+    assert.equal((await register()).version, 1)
+  })
 
   it('lets the command of each release restore a backup of the other', async () => {
     await using peer = await createPeer({
