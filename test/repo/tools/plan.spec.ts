@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict'
 import {
+  globSync,
   mkdirSync,
   mkdtempSync,
   readdirSync,
@@ -9,7 +10,7 @@ import {
   writeFileSync,
 } from 'node:fs'
 import { tmpdir } from 'node:os'
-import { join, posix } from 'node:path'
+import { basename, dirname, join, posix } from 'node:path'
 import { allTestFiles } from '@quorate/tools/testing/jobs'
 import { kindOf } from '@quorate/tools/testing/kinds'
 import { planOf } from '@quorate/tools/testing/plan'
@@ -66,6 +67,19 @@ describe('the plan of a test run', () => {
       runs.map((args) => planOf(args).size),
       ['quick', 'full', 'full', 'full'],
     )
+  })
+
+  it("has an example's test if that example's script starts it", () => {
+    const all = allTestFiles()
+    const workspace = readFileSync('pnpm-workspace.yaml', 'utf8')
+    for (const manifest of globSync('examples/*/package.json')) {
+      const folder = `examples/${basename(dirname(manifest))}`
+      if (workspace.includes(`"!${folder}"`)) continue
+      const { scripts } = JSON.parse(readFileSync(manifest, 'utf8'))
+      const [, path] = /\/testing\/main\.ts (\S+)$/.exec(scripts?.test) ?? []
+      assert.ok(path, `${folder} needs a test script, or pnpm passes without running a test`)
+      assert.ok(all.includes(posix.join(folder, path)), `${path} is no test file`)
+    }
   })
 
   it('refuses a path without tests, and a misspelt kind', () => {
