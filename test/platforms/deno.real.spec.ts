@@ -1,4 +1,5 @@
 import assert from 'node:assert/strict'
+import { describeTheLockCommand } from './lock-command.ts'
 import { deno } from './programs.ts'
 import { homeIn } from './project.ts'
 import {
@@ -27,4 +28,5 @@ describe('on Deno', function () {
   itRestartsFromDisk(platform)
   itUsesAWorker(platform)
   itJoinsNode(platform)
+  describeTheLockCommand(platform)
 })

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict'
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { lock } from '@quorate/recipes'
@@ -113,6 +113,58 @@ describe('quorate lock in scripts and services', function () {
     child.kill('SIGTERM')
     const { code, stdout } = await done
     assert.deepEqual([code, stdout], [0, 'up\nterm\ndrained\n'])
+  })
+
+  /** Runs a script in which `$QUORATE` is the id of `quorate`. */
+  const knowing = (name: string, script: string) =>
+    startScript(env, `QUORATE=$$ exec "$NODE" "$MAIN" lock ${name} -- sh -c '${script}'`)
+
+  // `done` waits for stdout to close, and so for the end of `sleep`.
+  it('leaves no program running if it is killed at the first instruction of that program', async () => {
+    const { code } = await knowing('j', 'kill -KILL $QUORATE; exec env -i sleep 90').done
+    assert.equal(code, null)
+  })
+
+  it('passes on a signal that arrives at the first instruction of the program', async () => {
+    assert.equal((await knowing('k', 'kill -TERM $QUORATE; exec sleep 90').done).code, 143)
+  })
+
+  for (const [when, first] of [
+    ['at the start', ''],
+    ['later', 'sleep 0.5;'],
+  ]) {
+    it(`kills the program if the watchdog dies ${when}`, async () => {
+      const script = `trap "" TERM; ${first} kill -KILL $PPID; sleep 90`
+      const { code, stderr } = await locked('l', '--kill-after', '1h', '--', 'sh', '-c', script)
+        .done
+      assert.equal(code, 76)
+      assert.match(stderr, /its watchdog process ended/)
+    })
+  }
+
+  it('replaces a watchdog that died during the wait for the lock', async () => {
+    const blocker = await lock(peer, 'm').acquire()
+    const { child, done } = locked('m', '--', 'echo', 'ran')
+    await until('it waits', async () => (await lock(peer, 'm').queue()).length === 2, 30_000)
+    const watchdog = treeOf(child.pid as number).at(-1) as number
+    process.kill(watchdog, 'SIGKILL')
+    await until('the watchdog is gone', () => !existsSync(`/proc/${watchdog}`))
+    await blocker.release()
+    const { code, stdout } = await done
+    assert.deepEqual([code, stdout], [0, 'ran\n'])
+  })
+
+  it('keeps its watchdog through the signals that a whole service may get', async () => {
+    const script = 'for one in HUP INT QUIT TERM USR1 USR2; do kill -$one $PPID; done; sleep 0.3'
+    const { code, stderr } = await locked('n', '--', 'sh', '-c', script).done
+    assert.deepEqual([code, stderr], [0, ''])
+  })
+
+  it('gives the program its input, and variables that a shell would drop', async () => {
+    const program = `console.log(fs.readFileSync(0, 'utf8'), process.env['a.b'], process.send)`
+    const args = ['lock', 'o', '--', process.execPath, '-e', program]
+    const { stdout } = await start({ ...env, 'a.b': 'c' }, args, Buffer.from('input')).done
+    assert.equal(stdout, 'input c undefined\n')
   })
 
   it('keeps the lock for --at-least after a short command, until a signal', async () => {

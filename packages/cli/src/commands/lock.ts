@@ -1,7 +1,7 @@
 /** `lock NAME -- COMMAND…`: runs a command while holding a lock. */
 
 import type { Peer } from '@quorate/peer'
-import { unlessAborted } from '@quorate/peer/internal'
+import { internalsOf, unlessAborted } from '@quorate/peer/internal'
 import { type Held, lock } from '@quorate/recipes'
 import { type Command, Option } from 'commander'
 import { parseDuration, parseTimeout } from '../arguments.ts'
@@ -86,8 +86,9 @@ async function runLocked(
   const relay = new SignalRelay(context.interrupts)
   const { QUORATE_SECRET: _, ...withoutSecret } = process.env
   const peer = await context.connect()
-  const watchdog = await Watchdog.start(withoutSecret)
+  let watchdog = await Watchdog.start(withoutSecret, descriptors)
   const held = await acquire(context, peer, name, flags)
+  if (!watchdog.isRunning) watchdog = await Watchdog.start(withoutSecret, descriptors)
   const holdUntil = performance.now() + (flags.atLeast ?? 0)
   context.signal.throwIfAborted()
   const env = {
@@ -96,19 +97,10 @@ async function runLocked(
     QUORATE_FENCING_TOKEN: `${held.fencingToken}`,
     QUORATE_LOCK_HOLDERS: [...enclosingHolders(), peer.id].join(','),
   }
-  let outcome: Outcome = { lostBecause: 'the session ended before the command started' }
-  if (held.isHeld) {
-    const group = await ProcessGroup.start(command, env, descriptors)
-    relay.start(group, watchdog)
-    const remainingMs = () => peer.state.session.deadline - performance.now()
-    const graceMs = flags.killAfter ?? defaultKillAfterMs
-    const endChildren = () =>
-      relay.stopSignal === undefined
-        ? group.end(graceMs)
-        : group.letFinish(relay.stopSignal, flags.killAfter ?? defaultFinishMs)
-    outcome = await supervise({ group, watchdog, held, remainingMs, graceMs, endChildren })
-    relay.stop()
-  }
+  const outcome = held.isHeld
+    ? await runWatched({ peer, held, watchdog, relay, command, env }, flags)
+    : { lostBecause: 'the session ended before the command started' }
+  relay.stop()
   watchdog.stop()
   if ('lostBecause' in outcome) {
     const text = `lost the lock ${name} and ended the command: ${outcome.lostBecause}`
@@ -117,6 +109,32 @@ async function runLocked(
   context.exitCode = outcome.exitCode
   // Stopping the peer releases the lock.
   if (relay.stopSignal === undefined) await keepUntil(context, name, held, holdUntil)
+}
+
+interface Run {
+  readonly peer: Peer
+  readonly held: Held
+  readonly watchdog: Watchdog
+  readonly relay: SignalRelay
+  readonly command: readonly string[]
+  readonly env: NodeJS.ProcessEnv
+}
+
+async function runWatched(run: Run, flags: Flags): Promise<Outcome> {
+  const { peer, held, watchdog, relay, command, env } = run
+  const remainingMs = () => peer.state.session.deadline - performance.now()
+  const starting = ProcessGroup.start(command, env, watchdog, Math.max(remainingMs(), 0))
+  relay.start(starting, watchdog)
+  const group = await starting
+  if (group === undefined) return { lostBecause: 'its watchdog process ended or did not answer' }
+  const sessionTimeoutMs = () =>
+    (internalsOf(peer)?.nodes.view ?? peer.inspect()).settings.timing.sessionTimeoutMs
+  const graceMs = flags.killAfter ?? defaultKillAfterMs
+  const endChildren = () =>
+    relay.stopSignal === undefined
+      ? group.end(graceMs)
+      : group.letFinish(relay.stopSignal, flags.killAfter ?? defaultFinishMs)
+  return supervise({ group, watchdog, held, remainingMs, sessionTimeoutMs, graceMs, endChildren })
 }
 
 /** Waits out `--at-least`. The command has run, so an early end does not change the exit code. */

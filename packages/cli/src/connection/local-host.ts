@@ -25,7 +25,10 @@ async function routeTo(target: string): Promise<string> {
     // Connecting a UDP socket sends nothing: it only makes the system choose a route.
     socket.connect(9, address)
     await once(socket, 'connect')
-    return socket.address().address
+    const local = socket.address().address
+    // Deno does not connect the socket in the kernel, and so reports the wildcard address.
+    const isUnrouted = local === '0.0.0.0' || local === '::'
+    return isUnrouted && /^(127\.|::1$)/.test(address) ? address : local
   } finally {
     socket.close()
   }

@@ -10,9 +10,7 @@ export interface GroupMember {
 
 /** Omits processes that have ended but are not reaped yet. Undefined if the system cannot tell. */
 export function groupMembers(group: number): GroupMember[] | undefined {
-  if (process.platform !== 'linux' || statOf('self') === undefined) return undefined
-  const pids = readdirSync('/proc').filter((name) => /^\d+$/.test(name))
-  return pids.flatMap((pid) => {
+  return processIds()?.flatMap((pid) => {
     const stat = statOf(pid)
     // proc_pid_stat(5) numbers the fields from 1, and `stat` begins with the third.
     const field = (number: number) => stat?.[number - 3]
@@ -24,11 +22,26 @@ export function groupMembers(group: number): GroupMember[] | undefined {
   })
 }
 
+/** The groups of the processes that started with this `NAME=value`; none if the system cannot tell. */
+export function groupsWith(variable: string): number[] {
+  const marked = processIds()?.filter((pid) => read(pid, 'environ')?.split('\0').includes(variable))
+  return (marked ?? []).map((pid) => Number(statOf(pid)?.[2])).filter((group) => group > 1)
+}
+
+function processIds(): string[] | undefined {
+  if (process.platform !== 'linux' || statOf('self') === undefined) return undefined
+  return readdirSync('/proc').filter((name) => /^\d+$/.test(name))
+}
+
 /** Returns the fields after the program's name, which may contain spaces and parentheses. */
 function statOf(pid: string): string[] | undefined {
+  const text = read(pid, 'stat')
+  return text?.slice(text.lastIndexOf(')') + 2).split(' ')
+}
+
+function read(pid: string, file: string): string | undefined {
   try {
-    const text = readFileSync(`/proc/${pid}/stat`, 'latin1')
-    return text.slice(text.lastIndexOf(')') + 2).split(' ')
+    return readFileSync(`/proc/${pid}/${file}`, 'latin1')
   } catch {
     return undefined
   }

@@ -1,9 +1,9 @@
 /** A command together with the processes that it starts. */
-import { type ChildProcess, spawn, spawnSync } from 'node:child_process'
-import { once } from 'node:events'
+import { spawnSync } from 'node:child_process'
 import { pause } from '../deadline.ts'
-import { exitCodeOfSignal, exitCodes, Failure, hasCode } from '../failure.ts'
-import { type GroupMember, groupMembers } from './group-members.ts'
+import { exitCodes, Failure, hasCode } from '../failure.ts'
+import { type GroupMember, groupMembers, groupsWith } from './group-members.ts'
+import { maxAnswerMs, type Started, type Watchdog } from './watchdog.ts'
 
 const isWindows = process.platform === 'win32'
 const pollMs = 10
@@ -12,28 +12,33 @@ const listingPollMs = 100
 
 export class ProcessGroup {
   readonly id: number
-  /** Resolves with the command's exit code, as a shell would report it. */
-  readonly exited: Promise<number>
+  readonly exited: Started['exited']
 
   /**
-   * Starts the command with the standard streams and these further `descriptors`.
+   * Starts the command under the watchdog, with its first deadline in `leftMs`. Resolves with
+   * undefined if the watchdog fails meanwhile.
    *
    * @throws Failure with the code of a shell, if the command cannot be started
    */
   static async start(
     command: readonly string[],
     env: NodeJS.ProcessEnv,
-    descriptors: readonly number[],
-  ): Promise<ProcessGroup> {
+    watchdog: Watchdog,
+    leftMs: number,
+  ): Promise<ProcessGroup | undefined> {
     const [file = '', ...args] = command
-    const stdio = Array.from({ length: Math.max(2, ...descriptors) + 1 }, (_, fd) =>
-      fd <= 2 || descriptors.includes(fd) ? fd : ('ignore' as const),
-    )
     try {
-      // `detached` is the only way to get a process group. On Windows it would open a console.
-      const child = spawn(file, args, { env, stdio, detached: !isWindows })
-      if (child.pid === undefined) await once(child, 'spawn')
-      return new ProcessGroup(child)
+      const started = await watchdog.run({ file, args, env }, leftMs)
+      if (started !== undefined) return new ProcessGroup(started)
+      // The command may run, although its id was never reported. This variable names our peer.
+      // It takes two looks, because a process shows no variables in the middle of an `exec`.
+      for (const waitMs of [0, listingPollMs]) {
+        await pause(waitMs)
+        for (const id of groupsWith(`QUORATE_LOCK_HOLDERS=${env.QUORATE_LOCK_HOLDERS}`)) {
+          new ProcessGroup({ id, exited: Promise.resolve(undefined) }).signal('SIGKILL')
+        }
+      }
+      return undefined
     } catch (error) {
       if (hasCode(error, 'ENOENT')) {
         throw new Failure(exitCodes.noSuchCommand, `command not found: ${file}`)
@@ -47,11 +52,9 @@ export class ProcessGroup {
     }
   }
 
-  private constructor(child: ChildProcess) {
-    this.id = child.pid as number
-    this.exited = new Promise((resolve) => {
-      child.once('exit', (code, signal) => resolve(code ?? exitCodeOfSignal(signal ?? 'SIGKILL')))
-    })
+  private constructor({ id, exited }: Started) {
+    this.id = id
+    this.exited = exited
   }
 
   /** Signals every process of the group. Returns whether there was one. */
@@ -103,6 +106,7 @@ export class ProcessGroup {
       isRunning = this.signal(0)
     }
     if (isRunning) this.signal('SIGKILL')
-    await this.exited
+    // A paused watchdog reports no exit.
+    await Promise.race([this.exited, pause(maxAnswerMs)])
   }
 }

@@ -14,7 +14,7 @@ export class SignalRelay {
    * only trace left is that no standard stream is a terminal.
    */
   readonly #mayBeNohup = process.platform === 'linux' && ![0, 1, 2].some((fd) => isatty(fd))
-  #group: ProcessGroup | undefined
+  #group: Promise<ProcessGroup | undefined> | undefined
   #stopSignal: NodeJS.Signals | undefined
 
   constructor(interrupts: Interrupts) {
@@ -27,11 +27,12 @@ export class SignalRelay {
     return this.#stopSignal
   }
 
-  start(group: ProcessGroup, watchdog: Watchdog): void {
-    this.#group = group
+  /** The command runs before its id is known. Signals that arrive meanwhile wait for it. */
+  start(starting: Promise<ProcessGroup | undefined>, watchdog: Watchdog): void {
+    this.#group = starting.catch(() => undefined)
     this.#interrupts.divert((signal) => void this.#relay(signal, watchdog))
     if (process.platform === 'win32') return
-    for (const signal of alsoForwarded) process.on(signal, () => this.#group?.signal(signal))
+    for (const signal of alsoForwarded) process.on(signal, () => void this.#send(signal))
     // Ctrl-Z would suspend only this process, and so lose the lock.
     process.on('SIGTSTP', () => {})
   }
@@ -45,12 +46,17 @@ export class SignalRelay {
   async #relay(signal: NodeJS.Signals, watchdog: Watchdog): Promise<void> {
     if (signal === 'SIGHUP') {
       // Without a terminal it means "reload" to a program that handles it, and nothing to others.
-      if (this.#mayBeNohup) this.#group?.signalEach(signal, (one) => one.handles(signal))
-      else this.#group?.signal(signal)
+      if (this.#mayBeNohup) (await this.#group)?.signalEach(signal, (one) => one.handles(signal))
+      else await this.#send(signal)
       return
     }
     this.#stopSignal = signal
     // systemd signals every process of a service. Many programs exit at once on a second signal.
-    if (!(await watchdog.alsoGot(signal))) this.#group?.signal(signal)
+    if (!(await watchdog.alsoGot(signal))) await this.#send(signal)
+  }
+
+  async #send(signal: NodeJS.Signals): Promise<void> {
+    const group = await this.#group
+    group?.signal(signal)
   }
 }
