@@ -28,6 +28,23 @@ describe('A backup', () => {
     assert.deepEqual([backup.header, backup.keys], [header, keys])
   })
 
+  it('reads the same with CRLF, a byte order mark or a blank last line', async () => {
+    const texts = [{ ...keys[0]!, value: Buffer.from('\ufeffone\r\ntwo\r') }]
+    const written = Buffer.concat([...encodeBackup(header, texts)])
+    const crlf = written.toString().replaceAll('\n', '\r\n')
+    for (const text of [crlf, `\ufeff${crlf}`, `${crlf}\r\n`]) {
+      const saved = Buffer.from(text)
+      for (const chunks of [[saved], [...saved].map((byte) => Buffer.of(byte))]) {
+        assert.deepEqual(await decodeBackup(chunks), await decodeBackup([written]))
+      }
+    }
+  })
+
+  it('is refused in UTF-16, with that cause', async () => {
+    const saved = Buffer.from(`\ufeff${file}`, 'utf16le')
+    await assert.rejects(decodeBackup([saved]), { exitCode: 6, message: /UTF-16.*convert it/ })
+  })
+
   it('is refused if any byte is changed, or it is cut anywhere or extended', async () => {
     for (const [i, byte] of file.entries()) {
       await assert.rejects(decodeBackup([Buffer.from(file.with(i, byte ^ 1))]), { exitCode: 6 })

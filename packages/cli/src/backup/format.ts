@@ -36,6 +36,8 @@ const format = 'quorate-backup'
 const versions = { keys: 1, nodes: 2 }
 const start = Buffer.from(`{"format":"${format}"`)
 const lineFeed = 0x0a
+const carriageReturn = 0x0d
+const byteOrderMark = Buffer.from('\ufeff')
 const targetChunkBytes = 256 * 1024
 /** More than the largest value in base64, with the longest ACL. */
 const maxLineBytes = 16 * 1024 * 1024
@@ -79,7 +81,7 @@ function checksumLine(sha256: string): string {
  * Reads and checks a whole backup. It is kept in memory, as every peer keeps the store, so the file
  * cannot change between the check and the restore.
  *
- * @throws Failure if the bytes are not exactly a backup
+ * @throws Failure if the bytes are not a backup
  */
 export function decodeBackup(chunks: AsyncIterable<Buffer> | Iterable<Buffer>): Promise<Backup> {
   return pipe(splitLines(chunks), collect)
@@ -89,26 +91,37 @@ function damaged(problem: string): Failure {
   return new Failure(exitCodes.damaged, `the backup is damaged: ${problem}; nothing has changed`)
 }
 
-/** Yields each line with its line feed. */
+/**
+ * Yields each line as it was written: with its line feed, and without the carriage return or byte order
+ * mark that Git or an editor may have added. JSON escapes a carriage return, so no value changes.
+ */
 async function* splitLines(chunks: AsyncIterable<Buffer> | Iterable<Buffer>) {
   let rest: Buffer = Buffer.alloc(0)
   let isFirstLine = true
   for await (const chunk of chunks) {
     rest = Buffer.concat([rest, chunk])
-    if (isFirstLine) requireStart(rest)
+    if (isFirstLine && rest.length >= byteOrderMark.length) rest = fromStart(rest)
     for (let end = rest.indexOf(lineFeed); end >= 0; end = rest.indexOf(lineFeed)) {
-      yield rest.subarray(0, end + 1)
+      yield rest[end - 1] === carriageReturn
+        ? Buffer.concat([rest.subarray(0, end - 1), Buffer.of(lineFeed)])
+        : rest.subarray(0, end + 1)
       rest = rest.subarray(end + 1)
       isFirstLine = false
     }
     if (rest.length > maxLineBytes) throw damaged('a line is too long')
   }
-  if (rest.length > 0) throw damaged('it ends in the middle of a line')
+  if (rest.length > 0) throw damaged('it ends in the middle of a line, or has lost a line feed')
 }
 
-function requireStart(bytes: Buffer): void {
+/** Drops a byte order mark, and refuses a file that does not begin like a backup. */
+function fromStart(file: Buffer): Buffer {
+  const bytes = file.subarray(file.indexOf(byteOrderMark) === 0 ? byteOrderMark.length : 0)
   const length = Math.min(bytes.length, start.length)
-  if (bytes.subarray(0, length).equals(start.subarray(0, length))) return
+  if (bytes.subarray(0, length).equals(start.subarray(0, length))) return bytes
+  if (['fffe', 'feff'].includes(bytes.toString('hex', 0, 2))) {
+    const text = 'the file is in UTF-16, as after `>` in PowerShell; convert it to UTF-8'
+    throw new Failure(exitCodes.damaged, text)
+  }
   const hint =
     bytes[0] === 0x1f ? '; if it is compressed, use: gunzip < FILE | quorate restore -' : ''
   throw new Failure(exitCodes.damaged, `the file is not a Quorate backup, or is damaged${hint}`)
@@ -120,6 +133,7 @@ async function collect(lines: AsyncIterable<Buffer>): Promise<Backup> {
   let header: Header | undefined
   let sha256: string | undefined
   for await (const line of lines) {
+    if (sha256 !== undefined && line.length === 1) continue
     if (sha256 !== undefined) throw damaged('there is data after its checksum')
     if (header === undefined) header = headerOf(recordOf(line, 1))
     else if (keys.length < linesIn(header)) keys.push(readKey(line, keys.length + 2, header))
