@@ -5,7 +5,7 @@ import {
   type QueueFacts,
   type QueueItemStatus,
   type ReplicaView,
-  viewOf,
+  retryFailedItems,
 } from '@quorate/inspect'
 import type { Peer } from '@quorate/peer'
 import { queue, queueNames } from '@quorate/recipes'
@@ -65,7 +65,7 @@ async function run(context: CommandContext, name: string | undefined, flags: Fla
   requireQueue(peer, name)
   if (retry !== undefined) return await change(context, peer, { name, id: retry, verb: 'retry' })
   if (remove !== undefined) return await change(context, peer, { name, id: remove, verb: 'remove' })
-  await retryEach(context, peer, name)
+  await retryFailed(context, peer, name)
 }
 
 function requireQueue(peer: Peer | ReplicaView, name: string): void {
@@ -173,14 +173,9 @@ async function change(
   await context.output.result(json, () => [line])
 }
 
-/** Retries the oldest first. It lists the items once, so that it ends even if they fail again at once. */
-async function retryEach(context: CommandContext, peer: Peer, name: string): Promise<void> {
-  const items = queue(peer, name)
-  const failed = itemsOf(viewOf(peer), name, { state: 'failed', limit: Number.MAX_SAFE_INTEGER })
-  const retried: string[] = []
-  for (const { id = '' } of failed.reverse()) {
-    if (await context.ask(peer, (options) => items.retry(id, options))) retried.push(id)
-  }
+/** `--timeout` limits each write, so that a long list does not run out of time. */
+async function retryFailed(context: CommandContext, peer: Peer, name: string): Promise<void> {
+  const retried = await retryFailedItems(peer, name, {}, (request) => context.ask(peer, request))
   await context.output.result({ name, retried }, () => [
     `Put ${counted(retried.length, 'item')} back in ${name}`,
   ])

@@ -44,9 +44,13 @@ export function requeue(
   })
 }
 
+/** Runs one request to the cluster, and chooses its signal. */
+type Ask = <T>(request: (options: AbortOptions) => Promise<T>) => Promise<T>
+
 /**
  * Does what `retry` does for every item that has failed so far, oldest first, and resolves with their
  * ids. It ends even if they fail again at once. After an error, the items before it stay retried.
+ * Pass `ask` in place of a signal, to limit each request instead of the whole call.
  *
  * @throws what `state.set` throws
  */
@@ -54,12 +58,13 @@ export async function retryFailedItems(
   peer: KeyPeer,
   name: string,
   options: AbortOptions = {},
+  ask: Ask = (request) => request(options),
 ): Promise<string[]> {
   checkPeer(peer)
   checkOptions(options)
   const { state } = peer
   const keys = new QueueKeys(state.local, checkName(name))
-  await state.sync(options)
+  await ask((each) => state.sync(each))
   const { names } = childNames(state.local, keys.failed, {})
   const ids: string[] = []
   let limit = maxMoves
@@ -71,7 +76,7 @@ export async function retryFailedItems(
       return items.filter((item) => item !== undefined)
     }
     try {
-      const moved = await requeue(state, keys, { choose, signal: options.signal })
+      const moved = await ask(({ signal }) => requeue(state, keys, { choose, signal }))
       for (const item of moved) ids.push(labelOf(item.name).id ?? item.name)
       from += count
     } catch (error) {

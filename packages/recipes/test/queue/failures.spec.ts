@@ -114,6 +114,21 @@ describe('failed items', function () {
     assert.deepEqual(seen, [...numbers(50), ...numbers(50)])
   })
 
+  it('are retried in batches, each with a signal of its own', async () => {
+    await using q = await Queues.start({ size: 1 })
+    await putAll(q, numbers(50))
+    const worker = q.at(0).process(fails, { attempts: 1 })
+    await q.untilCounts({ failed: 50 })
+    await worker.stop()
+    // The first request is a read.
+    const signals = [undefined, undefined, AbortSignal.abort(new Error('too late'))]
+    const retrying = retryFailedItems(q.peer(0), 'jobs', {}, (request) =>
+      request({ signal: signals.shift() }),
+    )
+    await assert.rejects(retrying, /too late/)
+    await q.untilCounts({ waiting: 21, failed: 29 })
+  })
+
   it('keepFailed needs a valid limit', async () => {
     await using q = await Queues.start({ size: 1 })
     for (const keepFailed of [100, true, null, {}, { age: 5 }, { count: -1 }, { ms: '5' }]) {
