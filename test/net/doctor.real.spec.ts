@@ -24,7 +24,7 @@ onTcpAlone('quorate doctor behind firewalls', 'QUIC itself uses datagrams', func
 
   after(async () => await hosts?.remove())
 
-  async function doctor(...flags: string[]) {
+  async function start(...args: string[]) {
     const [first] = hosts.peers
     assert.ok(first !== undefined)
     const env = {
@@ -32,8 +32,11 @@ onTcpAlone('quorate doctor behind firewalls', 'QUIC itself uses datagrams', func
       QUORATE_SEEDS: first.address,
       QUORATE_SECRET: secret,
     }
-    const args = ['doctor', '--json', '--skip', ofLoad, ...flags]
-    return await outcomeOf(startBehind(hosts.lan.enter(operator), env, args))
+    return startBehind(hosts.lan.enter(operator), env, args)
+  }
+
+  async function doctor(...flags: string[]) {
+    return await outcomeOf(await start('doctor', '--json', '--skip', ofLoad, ...flags))
   }
 
   it('does not call a peer fine that it cannot ask', async () => {
@@ -45,6 +48,17 @@ onTcpAlone('quorate doctor behind firewalls', 'QUIC itself uses datagrams', func
     const checks = ['quorum', 'clocks', 'udp', 'tcp', 'versions']
     assert.deepEqual(gap?.checks, checks, JSON.stringify(outcome))
     assert.deepEqual([code, problems], [8, []])
+  })
+
+  it('agrees with the other commands, which report no outage and force no recovery', async () => {
+    hosts.lan.blockTcp([operator], [1, 2, 3])
+    const lines = ['status', 'members', 'get /a', 'set /a 1', 'recover host1 --accept-data-loss']
+    for (const line of lines) {
+      const { code, stdout, stderr } = await (await start(...line.split(' '), '--timeout=5s')).done
+      assert.equal(code, line === 'members' ? 0 : 3, stderr)
+      assert.match(stderr, /unknown.*connect back to 10\.77\.0\.4:/s)
+      assert.doesNotMatch(stdout + stderr, /Quorum +lost|Leader +none|cluster has no|recover/)
+    }
   })
 
   it('finds UDP blocked between one pair and TCP between another', async () => {

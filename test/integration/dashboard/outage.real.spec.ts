@@ -64,6 +64,23 @@ describe('The dashboard in an outage', function () {
     assert.equal((await view(url, { view: 'locks' })).rows[0].queue[0].peer, 'peer-1')
   })
 
+  it('reports neither an outage nor an election when only its observer was cut off', async () => {
+    await using cluster = await createTestCluster()
+    const voters = [...cluster.peers]
+    const observer = await cluster.addPeer({ voter: false })
+    await using dashboard = await serveDashboard(observer)
+    cluster.partition(observer, voters)
+    await cluster.advance(40_000)
+    const { outage } = await overviewWith(dashboard.url, 'unknown')
+    assert.doesNotMatch(outage.steps.join(), /recover|restore|empty/)
+    cluster.heal()
+    await cluster.advance(20_000)
+    const { events } = await overviewWith(dashboard.url, undefined)
+    const texts = events.map(({ text }: { text: string }) => text).join()
+    assert.match(texts, /leads in term.*sees no leader.*leads in term/)
+    assert.doesNotMatch(texts, /was elected/)
+  })
+
   it('says that its peer has stopped', async () => {
     await using cluster = await createTestCluster({ size: 1 })
     await using dashboard = await serveDashboard(cluster.peers[0]!)

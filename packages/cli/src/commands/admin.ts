@@ -127,6 +127,10 @@ async function recover(
   if (only === undefined)
     throw new Failure(exitCodes.refused, 'no running peer has data to recover')
   const outage = await lookAtOutage(peer, context.signal)
+  // The request may get through where the answers do not.
+  if (outage.reachable.every(({ note }) => note === 'no answer')) {
+    throw noQuorumFailure(peer, outage)
+  }
   const { newest } = outage
   if (text === undefined && others.length > 0) {
     const names = candidates.map(({ id, name, role }) => {

@@ -60,7 +60,7 @@ async function keep(context: CommandContext, text: string, isConfirmed: boolean)
   const leader = (peer.state.session.isHeld ? peer.leader : overview?.leader) ?? null
   await output.result({ cluster: id, leader }, () => [
     `Kept the cluster ${id}. No running peer belongs to another one.`,
-    leader === null ? 'It has no leader yet; see quorate status.' : `${leader.name} leads it.`,
+    leader === null ? 'No leader answers yet; see quorate status.' : `${leader.name} leads it.`,
   ])
 }
 

@@ -141,12 +141,18 @@ function factsOf(now: Status): Row[] {
   const target = now.votersWanted ? ` (target ${now.votersWanted})` : ''
   const newest = outage?.reachable.find(({ store }) => store !== null)
   const stale = newest && ` (possibly stale, from ${newest.name})`
+  const unknown = outage?.cause === 'unknown' ? 'unknown' : undefined
   return [
     ['Cluster', cluster.name],
     ['Id', cluster.id],
     ['Epoch', cluster.epoch ?? 'unknown'],
-    ['Leader', leader === null ? 'none' : `${leader.name} (term ${leader.term})`],
-    ['Quorum', quorum.isAvailable ? 'available' : 'lost'],
+    ['Leader', leader === null ? (unknown ?? 'none') : `${leader.name} (term ${leader.term})`],
+    [
+      'Quorum',
+      quorum.isAvailable
+        ? 'available'
+        : (unknown ?? (outage?.cause === 'cut-off' ? 'out of reach' : 'lost')),
+    ],
     [
       'Voters',
       quorum.areVotersKnown ? names(quorum.voters) + target : atLeast(names(quorum.voters)),
@@ -231,6 +237,6 @@ async function membersIn(
       }),
     ]),
   )
-  output.note('quorate: warning: the cluster has no quorum')
+  output.note('quorate: warning: this command reaches no quorum')
   for (const line of adviceLines(outage)) output.note(line)
 }

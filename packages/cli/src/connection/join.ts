@@ -122,6 +122,7 @@ export function noClusterFailure(
     `looked at ${places.join('; ') || 'nothing'}, from ${peer.address}`,
     ...problems,
     'check the name and the secret; for peers on other hosts, pass --seeds, --dns or --listen',
+    "the peers must answer over UDP and connect back, so a forwarded TCP port (ssh -L, kubectl port-forward) cannot work; run the command on a peer's host instead (ssh, kubectl exec)",
   ]
   return new Failure(exitCodes.unavailable, lines.join('. '))
 }
@@ -130,17 +131,22 @@ export function noClusterFailure(
 export function noQuorumFailure(peer: Peer, outage?: Outage): Failure {
   const listed = (some: readonly { name: string }[]) => some.map(({ name }) => name).join(', ')
   const present = membersOf(peer).filter(isPresent)
-  const { missing, isAvailable } = peer.quorum
+  const { voters, missing, isAvailable } = peer.quorum
   const copy = copyProgressOf(peer)
   const late =
     copy === undefined
       ? 'the cluster did not answer in time; try a longer --timeout'
       : `the copy of the store has stalled at "${copyText(copy)}"; check the network to the leader, or try a longer --timeout`
+  // Without an outage, only the log shows that a peer has ever reached this one.
+  const isUnknown = outage === undefined ? voters.length === 0 : outage.cause === 'unknown'
+  const leaderless = isUnknown
+    ? `no leader has answered, and it is unknown whether there is one; NAT or a firewall may leave the peers unable to connect back to ${peer.address}`
+    : 'this command reaches no leader with a majority of the voters'
   const problem = isAvailable
     ? late
     : peer.leader !== undefined && missing.some(({ isFull }) => isFull)
       ? 'too few voters have disk space'
-      : 'the cluster has no leader with a majority of the voters'
+      : leaderless
   const missed = outage?.missing ?? missing
   const absent = missed.length > 0 ? `; missing: ${listed(missed)}` : ''
   const hint = outage === undefined && !isAvailable ? '; `quorate status` says what to do' : ''

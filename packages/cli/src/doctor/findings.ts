@@ -35,7 +35,7 @@ export function namesOf(peers: readonly Pick<Named, 'name'>[]): string {
 const reasons = {
   'too-old': 'a release before 0.3.0 cannot report; upgrade it',
   'no-answer':
-    'no answer; the process is stalled, or TCP is blocked between it and this command in either direction',
+    'no answer; the process is stalled, or TCP is blocked between it and this command in either direction, as by NAT or a firewall',
   unreadable:
     'the answer was not a report that this command can read; use a later release of the command',
 } as const

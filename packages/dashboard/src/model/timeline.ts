@@ -28,12 +28,18 @@ export class Timeline {
         if (!isCommand(member)) this.#add(tone, text, member.name)
       })
     }
+    let knownTerm = peer.term
     this.#on('leader:change', ({ leader, term }) => {
-      if (leader === undefined) this.#add('warning', `No leader in term ${term}`)
-      else this.#add('leader', `was elected in term ${term}`, leader.name)
+      if (leader === undefined) {
+        return this.#add('warning', `sees no leader in term ${term}`, peer.name)
+      }
+      // The event also comes when this peer first joins, and whenever it regains contact.
+      const isNew = knownTerm > 0 && term !== knownTerm
+      knownTerm = term
+      this.#add('leader', `${isNew ? 'was elected' : 'leads'} in term ${term}`, leader.name)
     })
-    this.#on('quorum:lost', () => this.#add('bad', 'Quorum lost; writes have stopped'))
-    this.#on('quorum:regained', () => this.#add('good', 'Quorum regained'))
+    this.#on('quorum:lost', () => this.#add('bad', 'sees no quorum, and cannot write', peer.name))
+    this.#on('quorum:regained', () => this.#add('good', 'sees a quorum again', peer.name))
     this.#on('storage:full', () => this.#add('bad', 'cannot write to its disk', peer.name))
     this.#on('storage:freed', () => this.#add('good', 'can write to its disk again', peer.name))
     // There is no listener for `fatal` or `refused`, because it would silence the peer's warning.

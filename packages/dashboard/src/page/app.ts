@@ -5,7 +5,7 @@ import { hasToken, type RequestError, setToken } from './api.ts'
 import { sentence } from './format.ts'
 import { ActionButton, Actions } from './parts/actions.ts'
 import { Icon } from './parts/icon.ts'
-import { OutagePanel, Staleness } from './parts/outage.ts'
+import { headlineOf, OutagePanel, Staleness } from './parts/outage.ts'
 import { useRoute } from './route.ts'
 import { recall, remember } from './storage.ts'
 import { useView } from './use-view.ts'
@@ -50,7 +50,7 @@ export function App() {
   const [tone, status] = error
     ? ['bad', 'Offline']
     : outage
-      ? ['bad', 'No quorum']
+      ? ['bad', headlineOf(outage)]
       : ['good', 'Live']
   // Some services are in gossip, which needs no keys.
   const isShown = isOfPeers || freshness !== 'unknown' || tab.id === 'services'

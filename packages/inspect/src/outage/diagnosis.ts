@@ -1,7 +1,7 @@
 /** Names the cause of an outage, and what the operator should do. It follows docs/how-to/recover.md. */
 import { majority } from '@quorate/kernel'
 import type { NamedPeer, Outage } from './outage.ts'
-import { named, newestOf, rowOf, type Seen, type Survey } from './survey.ts'
+import { isUnanswered, named, newestOf, rowOf, type Seen, type Survey } from './survey.ts'
 
 type Finding = Pick<Outage, 'cause' | 'summary' | 'steps'>
 
@@ -23,7 +23,8 @@ export function diagnose(facts: Survey): Outage {
 
 function findingOf(facts: Survey): Finding {
   const { clusterId, running, voters, missing, leader } = facts
-  if (clusterId === undefined) return running.length > 0 ? noCluster(facts) : nothingReached(facts)
+  if (clusterId === undefined && running.length > 0) return noCluster(facts)
+  if (isUnanswered(facts)) return unanswered(facts)
   const others = running.filter(({ tags }) => (tags.clusterId ?? clusterId) !== clusterId)
   if (others.length > 0) return severalClusters(facts, others)
   const full = missing.filter(({ status }) => status === 'disk full')
@@ -169,7 +170,7 @@ function unknownVoters(facts: Survey): Finding {
       ? 'no running peer has a log'
       : `${listed(silent)} ${isOld ? 'cannot be asked (an earlier release)' : 'did not answer'}`
   const known = missing.length > 0 ? ` At least these are missing: ${listed(missing)}.` : ''
-  const find = `Find the missing voters in the warning "waiting for the cluster" that ${listed(silent)} logs, or in \`peer.quorum.missing\` there. If none is missing, check the network to this peer.`
+  const find = `Find the missing voters in the warning "waiting for the cluster" that ${listed(silent)} logs, or in \`peer.quorum.missing\` there. If none is missing, the cluster needs no recovery: NAT or a firewall probably keeps the peers from connecting back to ${facts.self.address}.`
   const which = 'the missing voters'
   return {
     cause: 'unknown',
@@ -193,13 +194,22 @@ function severalClusters(facts: Survey, others: readonly Seen[]): Finding {
   return { cause, summary, steps: [isAuto && replicas.length > 0 ? keep : restart] }
 }
 
-function nothingReached({ self }: Survey): Finding {
+function unanswered({ self, running }: Survey): Finding {
+  const silent = running.filter(({ id }) => id !== self.id)
+  const [seen, step] =
+    silent.length === 0
+      ? [
+          `${self.name} reaches no running peer`,
+          `Check that the peers are running, that TCP and UDP pass both ways between them and ${self.address}, and that ${self.name} has their cluster name, secret and addresses.`,
+        ]
+      : [
+          `${self.name} found ${listed(silent)}, but got no answer`,
+          `The peers probably cannot connect back to ${self.address}, because of NAT or a firewall. Let TCP and UDP through to a fixed port (--listen), and behind NAT also name its outer address (--advertise).`,
+        ]
   return {
     cause: 'unknown',
-    summary: `${self.name} reaches no running peer, so the state of the cluster is unknown.`,
-    steps: [
-      `Check that the peers are running, that ${self.name} has their cluster name and secret, and that its discovery finds them.`,
-    ],
+    summary: `${seen}, so the state of the cluster is unknown. It may be healthy.`,
+    steps: [step, "Run `quorate status` on a peer's host, or in its container."],
   }
 }
 

@@ -76,6 +76,16 @@ export function newestOf({ candidates }: Survey): Seen | undefined {
   return candidates.length === 1 || candidates.every(hasLog) ? candidates[0] : undefined
 }
 
+/**
+ * Whether gossip is all that this peer has. Behind NAT or a firewall, a healthy cluster looks the same.
+ * Silence means nothing if every peer runs a release that cannot be asked.
+ */
+export function isUnanswered({ self, running }: Survey): boolean {
+  const asked = running.filter((one) => one.id !== self.id || hasLog(one))
+  if (asked.some(({ answer }) => answer !== undefined)) return false
+  return asked.length === 0 || asked.some(({ canAnswer }) => canAnswer)
+}
+
 export function rowOf(member: Seen, facts: Survey): ReachablePeer {
   const { answer, canAnswer } = member
   const row = { ...named(member), role: roleOf(member, facts) }

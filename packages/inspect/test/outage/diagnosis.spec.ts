@@ -57,6 +57,28 @@ describe('diagnose', () => {
     }
   })
 
+  it('suspects its own network, and advises nothing that loses data, if no peer has answered', () => {
+    const withLog = member('tool', tool.tags)
+    const newReplica = member('tool', { isVoter: false }, noLog)
+    const silent = (tags: Partial<Tags>) => ['a', 'b'].map((name) => member(name, tags, null))
+    const sights: Seen[][] = [
+      silent({}),
+      silent({ isDurable: false }),
+      [...silent({}), member('c', { clusterId: 'other' }, null)],
+      [...silent({}), { ...member('c', {}, null), canAnswer: false }],
+      silent({}).map((one) => ({ ...one, status: 'dead' })),
+    ]
+    for (const self of [tool, withLog, newReplica]) {
+      for (const members of sights) {
+        const { cause, summary, steps } = diagnose(survey(self, [self, ...members]))
+        assert.equal(cause, 'unknown')
+        assert.match(summary, /the state of the cluster is unknown/)
+        assert.match(steps[0]!, /TCP and UDP/)
+        assert.doesNotMatch(steps.join(), /recover|restore|restart|empty/)
+      }
+    }
+  })
+
   it('advises a restart before a forced recovery, if the voters have disks', () => {
     const { cause, missing, steps } = outageOf(member('c'))
     assert.equal(cause, 'voters-missing')

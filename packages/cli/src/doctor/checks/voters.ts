@@ -18,7 +18,8 @@ export function checkQuorum(examination: Examination): Finding[] {
     const gaps = unreported(peers)
     if (gaps.length > 0) return gaps
   }
-  const problem = withoutPeriod(`the cluster has no quorum. ${outage.summary}`)
+  const isLost = outage.cause !== 'unknown' && outage.cause !== 'cut-off'
+  const problem = withoutPeriod(`${isLost ? 'the cluster has no quorum. ' : ''}${outage.summary}`)
   return [{ peers: outage.missing ?? [], problem, remedy: withoutPeriod(outage.steps.join(' ')) }]
 }
 

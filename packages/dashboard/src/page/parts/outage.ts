@@ -7,11 +7,16 @@ import { Empty } from './list.ts'
 
 const maxReachable = 8
 
+/** Says "No quorum" only if a peer's report shows that. */
+export function headlineOf({ cause }: Outage): string {
+  return ['unknown', 'cut-off', 'stopped'].includes(cause) ? 'No contact' : 'No quorum'
+}
+
 /** The list of peers is folded on the pages that are about something else. */
 export function OutagePanel(props: { overview: Overview; outage: Outage; isOpen: boolean }) {
   const { overview, outage, isOpen } = props
   return html`<section class="banner bad outage" aria-label="Outage">
-    <p role="alert"><strong>No quorum.</strong> ${outage.summary}</p>
+    <p role="alert"><strong>${headlineOf(outage)}.</strong> ${outage.summary}</p>
     <div>
       <h2>What to do next</h2>
       <ul class="steps">${outage.steps.map((step) => html`<li>${withCode(step)}</li>`)}</ul>

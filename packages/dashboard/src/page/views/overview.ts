@@ -58,15 +58,18 @@ export function OverviewTab(props: { overview: Overview }) {
 function Tiles({ overview }: { overview: Overview }) {
   const leader = overview.peers.find(({ role }) => role === 'leader')
   return html`<dl class="tiles">
-    <${Tile} label="Leader" value=${leader?.name ?? 'None'} tone=${leader ? undefined : 'warning'}>Term ${termOf(overview)}<//>
+    <${Tile} label="Leader" value=${leader?.name ?? (overview.outage?.cause === 'unknown' ? 'Unknown' : 'None')} tone=${leader ? undefined : 'warning'}>Term ${termOf(overview)}<//>
     <${QuorumTile} overview=${overview} />
     <${PeersTile} overview=${overview} />
     <${StoreTile} overview=${overview} />
   </dl>`
 }
 
-function QuorumTile({ overview: { quorum } }: { overview: Overview }) {
+function QuorumTile({ overview: { quorum, outage } }: { overview: Overview }) {
   const { isAvailable, up, voters } = quorum
+  if (outage?.cause === 'unknown') {
+    return html`<${Tile} label="Quorum" value="Unknown" tone="warning">No voter has answered<//>`
+  }
   if (up === null || voters === null) {
     return html`<${Tile} label="Quorum" value="Voters unknown" tone="bad">Unavailable<//>`
   }
