@@ -15,6 +15,7 @@ export type Order =
 /**
  * Kills the group at the last deadline, or when the channel closes. The timer defers to
  * `setImmediate`, so that orders which arrived while the watchdog itself was stalled are read first.
+ * It also checks its parent, because Deno emits no `disconnect` if the parent left a message unread.
  * It sends events as `[name, ...values]`. `detached` is the only way to get a process group.
  *
  * It survives the signals that are sent to a whole service, and reports those of the last 2 s.
@@ -22,6 +23,7 @@ export type Order =
  */
 export const watchdogProgram = `
   process.title = 'lock-watchdog'
+  const parent = process.ppid
   let group, deadline = Infinity, timer
   const now = () => Number(process.hrtime.bigint() / 1000000n)
   const send = (...event) => process.send(event)
@@ -42,8 +44,8 @@ export const watchdogProgram = `
   }
   const check = () => {
     clearTimeout(timer)
-    if (now() >= deadline) kill()
-    timer = setTimeout(() => setImmediate(check), Math.min(deadline - now(), 1000))
+    if (now() >= deadline || process.ppid !== parent) kill()
+    timer = setTimeout(() => setImmediate(check), Math.min(deadline - now(), 10))
   }
   const start = ({ file, args, env, stdio }) => {
     const fail = ({ code, message }) => send('started', undefined, { code, message })
