@@ -4,8 +4,7 @@ import { noise } from '@libp2p/noise'
 import { type TCPSocketOptions, tcp } from '@libp2p/tcp'
 import { yamux } from '@libp2p/yamux'
 import { withGuardedListenAddresses } from './patches/guarded-listen-addresses.ts'
-import { withoutErrors } from './patches/noise-without-errors.ts'
-import { withWholeWrites } from './patches/whole-writes.ts'
+import { withKeyObjects } from './patches/noise-key-objects.ts'
 import { withBounds } from './patches/yamux-bounds.ts'
 import {
   hostMultiaddr,
@@ -32,7 +31,7 @@ export const tcpTransport: Transport = {
   portOffset: 0,
   libp2p: () => ({
     transports: [
-      withWholeWrites(
+      withGuardedListenAddresses(
         tcp({
           maxConnections: maxInboundConnections,
           listenOpts: ownPort,
@@ -40,8 +39,8 @@ export const tcpTransport: Transport = {
           outboundSocketInactivityTimeout: noInactivityTimeout,
         }),
       ),
-    ].map(withGuardedListenAddresses),
-    connectionEncrypters: [withoutErrors(noise())],
+    ],
+    connectionEncrypters: [withKeyObjects(noise())],
     streamMuxers: [
       withBounds(
         yamux({
