@@ -122,13 +122,23 @@ onEachTransport('inbound', (world) => {
   it('has 32 slots for unauthenticated connections from one host, and refuses more', async () => {
     const b = await record()
     const other = await outsider(b.ports.address)
-    const dials = Array.from({ length: 60 }, () => other.dial().catch(() => undefined))
-    await until('some are turned away', () => b.ports.counters.inboundTurnedAway > 0)
+    // Over TCP most clients stay silent. A busy machine needs longer for 33 Noise handshakes than a
+    // slot lasts, so the slots would never all be taken. QUIC has no connection without a handshake.
+    const silent = world.transport.name === 'tcp' ? 56 : 0
+    const dials = Array.from({ length: 60 - silent }, () => other.dial().catch(() => undefined))
     const connections = await Promise.all(dials)
+    const sockets = await Promise.all(
+      Array.from({ length: silent }, () => dialRaw(b.ports.address)),
+    )
+    await until('some are turned away', () => b.ports.counters.inboundTurnedAway > 0)
     await until('all are ended', () => connections.every((one) => one?.status !== 'open'))
+    await until('the silent ones are ended', () => sockets.every((one) => one.destroyed))
     const { inboundTurnedAway, inboundIdle } = b.ports.counters
     assert.ok(inboundTurnedAway <= 60 - 32, `${inboundTurnedAway} turned away`)
-    assert.ok(inboundIdle >= 32, `${inboundIdle} were accepted and stayed idle`)
+    assert.ok(
+      inboundIdle >= Math.min(32, dials.length),
+      `${inboundIdle} were accepted and stayed idle`,
+    )
     await other.stop()
   })
 
