@@ -17,7 +17,7 @@ import type {
 import { type Multiaddr, multiaddr } from '@multiformats/multiaddr'
 import { createLibp2p } from 'libp2p'
 import { maxHandshakeMs } from '../auth/handshake-timer.ts'
-import { setTimeout } from '../time/real-time.ts'
+import { setImmediate, setTimeout } from '../time/real-time.ts'
 import { onProgress } from './connection-progress.ts'
 import { withChangedUpgrader } from './patches/changed-upgrader.ts'
 import { type AddressManager, stopAddressTimer } from './patches/cleanup.ts'
@@ -126,6 +126,9 @@ export async function startNode(options: NodeOptions): Promise<Node> {
     stop: async () => {
       await libp2p.stop()
       stopAddressTimer(addressManager)
+      // libp2p's last step writes to its address book, whose locks then set timers of 1 ms. Those
+      // fire before this one, so that a stopped peer leaves no timer.
+      await new Promise<void>((resolve) => setImmediate(() => setTimeout(resolve, 1)))
     },
   }
 }
