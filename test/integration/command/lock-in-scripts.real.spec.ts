@@ -155,9 +155,23 @@ describe('quorate lock in scripts and services', function () {
   })
 
   it('keeps its watchdog through the signals that a whole service may get', async () => {
-    const script = 'for one in HUP INT QUIT TERM USR1 USR2; do kill -$one $PPID; done; sleep 0.3'
+    const script =
+      'for one in HUP INT QUIT TERM USR1 USR2; do trap "" $one; kill -$one $PPID; done; sleep 0.3'
     const { code, stderr } = await locked('n', '--', 'sh', '-c', script).done
     assert.deepEqual([code, stderr], [0, ''])
+  })
+
+  it('passes on a signal that the program sends to its parent', async () => {
+    assert.equal((await knowing('p', 'kill $PPID; exec sleep 90').done).code, 143)
+  })
+
+  it("does not pass on the watchdog's signal if it got that signal itself", async () => {
+    // SIGUSR2 takes the same way later, so a repeated SIGTERM would arrive before it.
+    const traps = 'trap "echo term" TERM; trap "exit 0" USR2'
+    const signals = 'kill $PPID $QUORATE $$; sleep 0.5; kill -USR2 $PPID'
+    const { code, stdout } = await knowing('q', `${traps}; ${signals}; while :; do sleep 1; done`)
+      .done
+    assert.deepEqual([code, stdout], [0, 'term\n'])
   })
 
   it('gives the program its input, and variables that a shell would drop', async () => {

@@ -1,11 +1,13 @@
 /** Passes signals on to a command, so that it gets each one as it would without `quorate lock`. */
 import { isatty } from 'node:tty'
+import { pause } from '../deadline.ts'
 import type { Interrupts } from '../interrupts.ts'
 import type { ProcessGroup } from './process-group.ts'
 import type { Watchdog } from './watchdog.ts'
+import { sameSignalMs } from './watchdog-program.ts'
 
 /** The command is outside the terminal's process group, so it gets these only from us. */
-const alsoForwarded = ['SIGQUIT', 'SIGUSR1', 'SIGUSR2', 'SIGWINCH'] as const
+const alsoForwarded: readonly NodeJS.Signals[] = ['SIGQUIT', 'SIGUSR1', 'SIGUSR2', 'SIGWINCH']
 
 export class SignalRelay {
   readonly #interrupts: Interrupts
@@ -14,6 +16,8 @@ export class SignalRelay {
    * only trace left is that no standard stream is a terminal.
    */
   readonly #mayBeNohup = process.platform === 'linux' && ![0, 1, 2].some((fd) => isatty(fd))
+  /** When this process last got each signal. */
+  readonly #gotAt = new Map<NodeJS.Signals, number>()
   #group: Promise<ProcessGroup | undefined> | undefined
   #stopSignal: NodeJS.Signals | undefined
 
@@ -30,9 +34,14 @@ export class SignalRelay {
   /** The command runs before its id is known. Signals that arrive meanwhile wait for it. */
   start(starting: Promise<ProcessGroup | undefined>, watchdog: Watchdog): void {
     this.#group = starting.catch(() => undefined)
-    this.#interrupts.divert((signal) => void this.#relay(signal, watchdog))
+    const onSignal = (signal: NodeJS.Signals) => {
+      this.#gotAt.set(signal, performance.now())
+      void this.#relay(signal, watchdog)
+    }
+    this.#interrupts.divert(onSignal)
     if (process.platform === 'win32') return
-    for (const signal of alsoForwarded) process.on(signal, () => void this.#send(signal))
+    for (const signal of alsoForwarded) process.on(signal, () => onSignal(signal))
+    watchdog.onSignal((signal) => void this.#relayFromWatchdog(signal))
     // Ctrl-Z would suspend only this process, and so lose the lock.
     process.on('SIGTSTP', () => {})
   }
@@ -43,7 +52,17 @@ export class SignalRelay {
     this.#interrupts.divert(undefined)
   }
 
-  async #relay(signal: NodeJS.Signals, watchdog: Watchdog): Promise<void> {
+  /** `kill $PPID` in the command, and `pkill -P` with our id, reach only the watchdog. */
+  async #relayFromWatchdog(signal: NodeJS.Signals): Promise<void> {
+    const since = performance.now() - sameSignalMs
+    await pause(sameSignalMs)
+    const isRelayed = (this.#gotAt.get(signal) ?? since) > since
+    if (!isRelayed && this.#group !== undefined) await this.#relay(signal)
+  }
+
+  /** With `watchdog`, it leaves out a stop signal that the watchdog got too. */
+  async #relay(signal: NodeJS.Signals, watchdog?: Watchdog): Promise<void> {
+    if (alsoForwarded.includes(signal)) return await this.#send(signal)
     if (signal === 'SIGHUP') {
       // Without a terminal it means "reload" to a program that handles it, and nothing to others.
       if (this.#mayBeNohup) (await this.#group)?.signalEach(signal, (one) => one.handles(signal))
@@ -52,7 +71,7 @@ export class SignalRelay {
     }
     this.#stopSignal = signal
     // systemd signals every process of a service. Many programs exit at once on a second signal.
-    if (!(await watchdog.alsoGot(signal))) await this.#send(signal)
+    if (!(await watchdog?.alsoGot(signal))) await this.#send(signal)
   }
 
   async #send(signal: NodeJS.Signals): Promise<void> {

@@ -12,13 +12,16 @@ export type Order =
   | { type: 'renew'; deadline: number; group: number }
   | { type: 'ask-signals' }
 
+/** Signals that reach the watchdog and its parent within this time were sent to all processes. */
+export const sameSignalMs = 2_000
+
 /**
  * Kills the group at the last deadline, or when the channel closes. The timer defers to
  * `setImmediate`, so that orders which arrived while the watchdog itself was stalled are read first.
  * It also checks its parent, because Deno emits no `disconnect` if the parent left a message unread.
  * It sends events as `[name, ...values]`. `detached` is the only way to get a process group.
  *
- * It survives the signals that are sent to a whole service, and reports those of the last 2 s.
+ * It survives the signals that are sent to a whole service, and reports them.
  * Its title keeps `pkill node` from signalling it, which would look like a signal to all processes.
  */
 export const watchdogProgram = `
@@ -29,10 +32,13 @@ export const watchdogProgram = `
   const send = (...event) => process.send(event)
   const got = new Map()
   for (const name of ['SIGTERM', 'SIGINT', 'SIGHUP', 'SIGQUIT', 'SIGUSR1', 'SIGUSR2']) {
-    process.on(name, () => got.set(name, now()))
+    process.on(name, () => {
+      got.set(name, now())
+      send('signal', name)
+    })
   }
   const answer = () => {
-    send('signals', [...got.keys()].filter((name) => now() - got.get(name) < 2000))
+    send('signals', [...got.keys()].filter((name) => now() - got.get(name) < ${sameSignalMs}))
     got.clear()
   }
   const kill = () => {

@@ -89,6 +89,11 @@ export class Watchdog {
     this.#send({ type: 'renew', group, deadline: deadlineIn(ms) })
   }
 
+  /** Calls the listener for each signal that the watchdog gets from now on. */
+  onSignal(listener: (signal: NodeJS.Signals) => void): void {
+    this.#events.on('signal', listener)
+  }
+
   /** Whether the watchdog has just got this signal too, which means that every process did. */
   async alsoGot(signal: NodeJS.Signals): Promise<boolean> {
     await pause(broadcastMs)
