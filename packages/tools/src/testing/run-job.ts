@@ -59,6 +59,9 @@ const limitMs = 20 * 60_000
 /** After SIGTERM, a job has this long to remove its namespaces and mounts. */
 const graceMs = 15_000
 
+/** Unit tests make much short-lived garbage and fill all cores, so parallel collection gains nothing. */
+const unitFlags = ['--single-threaded-gc', '--min-semi-space-size=32']
+
 export async function runJob(job: Job, setting: Setting): Promise<Outcome> {
   const folder = mkdtempSync(join(setting.directory, 'j'))
   // Some tests start programs as another user.
@@ -110,6 +113,7 @@ function commandOf({ files, kind }: Job, { mochaArgs, isolation }: Setting): str
     folder === undefined
       ? command('mocha', args).flat()
       : [process.execPath, join(root, folder, 'main.ts'), ...args]
+  if (kind.lanes === 'computing' && kind.isQuick) words.splice(1, 0, ...unitFlags)
   return kind.isIsolated ? [...isolation, ...words] : words
 }
 
