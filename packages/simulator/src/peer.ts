@@ -227,6 +227,7 @@ export class SimulatedPeer {
       boot: process.boot,
       address: process.address,
       isForwarded: plan.isForwarded,
+      isOnLan: plan.isOnLan,
       clock: process.clock,
       random: world.fork(),
       datagrams: datagrams.port(process),

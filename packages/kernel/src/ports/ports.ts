@@ -20,6 +20,8 @@ export interface Ports {
   readonly address: Address
   /** A forwarder answers at `address`, so a refused connection proves nothing. @default false */
   readonly isForwarded?: boolean
+  /** Whether the peer listens with `host: 'lan'`, so that its address may change. @default false */
+  readonly isOnLan?: boolean
   readonly clock: Clock
   readonly random: Random
   readonly datagrams: Datagrams

@@ -88,6 +88,8 @@ export interface Plan {
   readonly endsAtOnce: boolean
   /** Whether peers are behind gateways and declare it. Only scripted scenarios set this. */
   readonly isForwarded: boolean
+  /** Whether peers listen with `host: 'lan'`. */
+  readonly isOnLan: boolean
   /**
    * Whether the run ends by starting new peers while all others stall. True in a quarter of the
    * seeds.
@@ -151,6 +153,7 @@ const defaultPlan: Plan = {
   leftBehind: 0,
   endsAtOnce: false,
   isForwarded: false,
+  isOnLan: false,
   scalesUpDuringStall: false,
   algorithm: 'bully',
   priorities: [],
