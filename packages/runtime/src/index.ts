@@ -31,7 +31,7 @@ export { emitWarning } from './emit-warning.ts'
 export { runningPodAddresses } from './kubernetes/list-once.ts'
 export { isScaledAway } from './kubernetes/scale-down.ts'
 export { bindError } from './net/bind-error.ts'
-export { openPorts } from './open-ports.ts'
+export { awaitNetwork, openPorts } from './open-ports.ts'
 export type { PortsOptions, RuntimeWarning } from './options.ts'
 export type { RuntimePorts } from './socket-ports.ts'
 export {

@@ -5,21 +5,26 @@
  * A module that is loaded here must not keep an `Error` at its top level. That error's stack would
  * retain the functions of the first caller, and with them the data of its request.
  */
-import { withoutSecrets } from '@quorate/kernel'
+import { QuorateError, withoutSecrets } from '@quorate/kernel'
 import { requireFreeDescriptors } from './free-descriptors.ts'
 import { bindError } from './net/bind-error.ts'
+import { awaitLanAddress, lanPollMs } from './net/lan-wait.ts'
 import { type PortsOptions, resolveOptions } from './options.ts'
 import type { RuntimePorts } from './socket-ports.ts'
+import { delay } from './time/real-time.ts'
 
 /** Enough to load the built files, which Node may read at the same time. */
 const minFreeDescriptors = 3
+
+/** DHCP may replace an address while the storage opens, and a new one may not be usable at once. */
+const lanAttempts = 40
 
 let stack: typeof import('./socket-ports.ts') | undefined
 
 /**
  * Opens the storage, binds the sockets, and creates or loads the identity. No input is delivered
  * and discovery does not start before `open`. During `pm2 reload`, it first waits for the old
- * process to release the directory and the port.
+ * process to release the directory and the port. With the host `lan`, it waits for a network.
  *
  * On failure nothing is left open, so a retry is safe. Throws a `QuorateError` with one of these
  * codes:
@@ -38,9 +43,32 @@ export async function openPorts(options: PortsOptions): Promise<RuntimePorts> {
       await refuseWithoutDescriptors(checked)
       stack = await import('./socket-ports.ts')
     }
-    return await stack.openSocketPorts(checked)
+    const open = stack.openSocketPorts
+    return await (checked.onLan === undefined ? open(checked) : openOnLan(checked, open))
   } catch (error) {
     throw withoutSecrets(error, options?.secret)
+  }
+}
+
+/** With the host `lan`, does the waiting of `openPorts` in advance, so that a signal can end it. */
+export async function awaitNetwork(options: PortsOptions, signal?: AbortSignal): Promise<void> {
+  try {
+    if (options.listen.host === 'lan') await awaitLanAddress(resolveOptions(options), signal)
+  } catch (error) {
+    throw withoutSecrets(error, options.secret)
+  }
+}
+
+async function openOnLan(options: PortsOptions, open: typeof openPorts): Promise<RuntimePorts> {
+  for (let attempt = 1; ; attempt++) {
+    const listen = { ...options.listen, host: await awaitLanAddress(options) }
+    try {
+      return await open(resolveOptions({ ...options, listen }))
+    } catch (error) {
+      const isGone = error instanceof QuorateError && error.data.reason === 'EADDRNOTAVAIL'
+      if (!isGone || attempt >= lanAttempts) throw error
+    }
+    await delay(lanPollMs)
   }
 }
 

@@ -1,4 +1,5 @@
 /** The runtime's options, validated once. Every error names the given value. */
+import { isIPv4 } from 'node:net'
 import {
   type Address,
   type Clock,
@@ -8,6 +9,7 @@ import {
   type Secrets,
   type TransportName,
 } from '@quorate/kernel'
+import { lanInterfaces } from './discovery/lan/interfaces-option.ts'
 import type { ResolveFunction } from './discovery/resolve-function.ts'
 import type { KubernetesOptions } from './kubernetes/options.ts'
 import { canonicalIp, isLoopback, isPlainIp, loopbackHost } from './net/addresses.ts'
@@ -20,10 +22,12 @@ export interface PortsOptions {
   readonly cluster: string
   /**
    * Where to listen, with datagrams and streams on one port number. The host is an IP address of
-   * this machine or a wildcard (0.0.0.0, ::). Any host other than loopback requires a secret. Port
-   * 0 picks a free port. QUIC streams use the next port.
+   * this machine, a wildcard (0.0.0.0, ::) or `lan`. Any host other than loopback requires a secret.
+   * Port 0 picks a free port. QUIC streams use the next port.
    */
   readonly listen: { readonly host: string; readonly port: number }
+  /** `openPorts` sets this when it replaces the host `lan` with an address of these interfaces. */
+  readonly onLan?: { readonly interfaces: readonly string[] } | undefined
   /**
    * Where other peers reach this one, if that differs from `listen`: an IP address or host name,
    * and a port. It requires a fixed `listen.port`. A name is resolved when the ports are opened.
@@ -116,9 +120,14 @@ export function resolveOptions(options: PortsOptions): PortsOptions {
   if (typeof cluster !== 'string' || cluster === '') {
     throw optionError('cluster', cluster, 'a string of at least one character')
   }
+  if (listen.host === 'lan') return resolveOnLan(options)
   const named = loopbackHost(listen.host)
   if (!isPlainIp(named)) {
-    throw optionError('listen.host', listen.host, 'an IP address of this machine, or localhost')
+    throw optionError(
+      'listen.host',
+      listen.host,
+      "an IP address of this machine, or localhost, or 'lan'",
+    )
   }
   const host = canonicalIp(named)
   const { port } = listen
@@ -133,7 +142,7 @@ export function resolveOptions(options: PortsOptions): PortsOptions {
     )
   }
   if (options.secret === undefined && !isLoopback(host)) {
-    const rule = `given when listen.host (${host}) is not loopback: a string or bytes, at least 16 long`
+    const rule = `given when listen.host (${options.onLan ? 'lan' : host}) is not loopback: a string or bytes, at least 16 long`
     throw optionError('secret', undefined, rule)
   }
   const advertise = resolveAdvertise(options.advertise, host)
@@ -158,6 +167,24 @@ export function resolveOptions(options: PortsOptions): PortsOptions {
     trustedSubnets: mapEntries(options.trustedSubnets ?? [], resolveSubnet),
     discovery: { ...discovery, seeds },
   }
+}
+
+/** The wildcard stands in for the address until the machine has one. */
+function resolveOnLan({ advertise, ...options }: PortsOptions): PortsOptions {
+  const { port } = options.listen
+  if (options.list !== undefined) {
+    const rule = `{ expect: 1 } on the first device and left out on the others with listen.host 'lan', because no list of replicas stays complete while addresses change`
+    throw optionError('bootstrap', 'auto', rule)
+  }
+  const fixed = parseAddress(advertise ?? '')
+  const isBindable = fixed?.port === port && isIPv4(fixed.host) && !isLoopback(fixed.host)
+  if (advertise !== undefined && !isBindable) {
+    const rule = `left out with listen.host 'lan', or this machine's IPv4 address on the LAN with listen.port; for NAT or a host name, listen on 0.0.0.0`
+    throw optionError('advertise[0]', advertise, rule)
+  }
+  const listed = mapEntries(lanInterfaces(options.discovery.lan), (entry) => entry)
+  const onLan = { interfaces: fixed === undefined ? listed : [fixed.host] }
+  return resolveOptions({ ...options, onLan, listen: { host: '0.0.0.0', port } })
 }
 
 function resolveSubnet(text: string, index: number): string {

@@ -175,6 +175,7 @@ class SocketPorts implements RuntimePorts {
   readonly boot: Boot
   readonly address: string
   readonly isForwarded: boolean
+  readonly isOnLan: boolean
   readonly clock: Clock
   readonly random = seededRandom(randomBytes(4).readUInt32LE())
   readonly datagrams: BoundDatagrams
@@ -201,6 +202,7 @@ class SocketPorts implements RuntimePorts {
     this.id = node.libp2p.peerId.toString()
     this.address = setup.addressAt(datagrams.port)
     this.isForwarded = setup.isForwarded
+    this.isOnLan = options.onLan !== undefined
     this.clock = options.clock ?? realClock
     this.boot = { counter: disk?.boot ?? 1, nonce: randomBytes(16).toString('hex') }
     this.datagrams = datagrams

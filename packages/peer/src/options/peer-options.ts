@@ -45,6 +45,9 @@ export interface PeerOptions {
    * host is an IP address of this machine, or a wildcard (`0.0.0.0`, `::`), which requires
    * `advertise` unless the machine has one obvious address, or `discovery` lists exactly one of its
    * addresses. Any host other than loopback requires a `secret`.
+   *
+   * The host `'lan'` is this machine's IPv4 address on its LAN, whichever that is at the time.
+   * `createPeer` waits until there is one. `discovery.lan.interfaces` overrides the choice.
    * @default { host: '127.0.0.1', port: 0 }
    */
   readonly listen?:

@@ -113,7 +113,7 @@ function resolveListen(listen: PeerOptions['listen'] = {}): ResolvedOptions['lis
     'listen.host',
     host,
     typeof host === 'string' && host !== '',
-    'an IP address of this machine, or localhost',
+    "an IP address of this machine, or localhost, or 'lan'",
   )
   requireRule('listen.port', port, isWhole(port, 0, 65_535), 'a whole number from 0 to 65535')
   return { host: host.trim(), port }

@@ -6,6 +6,7 @@ import { type InterfaceTable, requireInterfaces } from '../net/interfaces.ts'
 import type { PortsOptions } from '../options.ts'
 import { mapEntries } from '../typed-list.ts'
 import { type DnsName, dnsNameRule, parseDnsName } from './dns-name.ts'
+import { lanInterfaces } from './lan/interfaces-option.ts'
 import type { ResolveFunction } from './resolve-function.ts'
 
 export interface DiscoverySources {
@@ -18,8 +19,6 @@ export interface DiscoverySources {
   readonly resolve?: ResolveFunction | undefined
   readonly kubernetes?: KubernetesSource | undefined
 }
-
-const lanRule = 'true, false, or an object with an array `interfaces` of names or addresses'
 
 /**
  * `table` is undefined if the system does not list its interfaces. Their names are not checked then.
@@ -47,13 +46,12 @@ export function resolveSources(
     ...(kubernetes !== undefined && { kubernetes: resolveKubernetes(kubernetes, peer) }),
   }
   if (typeof lan === 'boolean') return { lan: lan || undefined, ...lists }
-  const wanted = lan?.interfaces
-  if (!Array.isArray(wanted) || !wanted.every((one) => typeof one === 'string')) {
-    throw optionError('discovery.lan', lan, lanRule)
-  }
+  const wanted = lanInterfaces(lan)
+  const interfaces = mapEntries(wanted, (entry) => entry)
+  // The list has chosen the listen address, and its other interfaces may be down.
+  if (options.onLan !== undefined) return { lan: interfaces.length > 0 || undefined, ...lists }
   const host = parseAddress(options.advertise ?? '')?.host ?? options.listen.host
   if (table !== undefined) requireInterfaces(table, { host, wanted })
-  const interfaces = mapEntries(wanted, (entry) => entry)
   return { lan: interfaces.length === 0 ? undefined : interfaces, ...lists }
 }
 

@@ -13,7 +13,7 @@ import { isInSubnets } from './subnets.ts'
 const linkLocal = ['169.254.0.0/16', 'fe80::/10']
 
 /** The default names of bridges that lead only to this machine's containers and virtual machines. */
-const guestBridge =
+export const guestBridge =
   /^(?:(?:docker|podman|cni|virbr|lxcbr|lxdbr)\d+|docker_gwbridge|br-[\da-f]{12})$/
 
 interface Candidate {

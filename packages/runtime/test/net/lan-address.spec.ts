@@ -1,0 +1,134 @@
+import assert from 'node:assert/strict'
+import type { QuorateError } from '@quorate/kernel'
+import { resolveSources } from '../../src/discovery/options.ts'
+import type { InterfaceTable } from '../../src/net/interfaces.ts'
+import { chooseLanAddress, type LanChoice } from '../../src/net/lan-address.ts'
+import { noLanWarning } from '../../src/net/lan-wait.ts'
+import { type PortsOptions, resolveOptions } from '../../src/options.ts'
+
+/** Each interface is an address in CIDR notation, and optionally a hardware address. */
+function tableOf(interfaces: Record<string, string>): InterfaceTable {
+  const entries = Object.entries({ lo: '127.0.0.1/8', ...interfaces }).map(([name, text]) => {
+    const [cidr = '', mac = 'b8:27:eb:00:00:01'] = text.split(' ')
+    const [address] = cidr.split('/')
+    const family = cidr.includes(':') ? 'IPv6' : 'IPv4'
+    return [name, [{ address, cidr, mac, family, netmask: '', internal: name === 'lo' }]]
+  })
+  return Object.fromEntries(entries)
+}
+
+const choose = (interfaces: Record<string, string>, more?: LanChoice) =>
+  chooseLanAddress({ table: tableOf(interfaces), ...more })
+
+const systems = {
+  Linux: {
+    lans: ['eth0', 'enp3s0', 'end0', 'wlan0', 'wlp2s0', 'br0', 'br-lan', 'bond0', 'usb0'],
+    others: {
+      docker0: '172.17.0.1/16',
+      'br-0123456789ab': '172.18.0.1/16',
+      veth12ab: '169.254.3.3/16',
+      tailscale0: '100.64.0.5/32',
+      wg0: '10.88.0.2/24',
+      office: '10.89.0.2/24 00:00:00:00:00:00',
+      service: '10.90.0.2/32',
+      vboxnet0: '192.168.56.1/24',
+      virbr0: '192.168.122.1/24',
+      wwan0: '10.200.0.2/30',
+      eth9: 'fe80::1/64',
+    },
+  },
+  macOS: {
+    lans: ['en0', 'en7', 'bridge0'],
+    others: { utun3: '10.8.0.2/24', bridge100: '192.168.64.1/24', vmnet8: '172.16.5.1/24' },
+  },
+  Windows: {
+    lans: ['Ethernet', 'Wi-Fi', 'WLAN', 'イーサネット', 'vEthernet (External)'],
+    others: {
+      'vEthernet (WSL (Hyper-V firewall))': '172.20.0.1/20',
+      'vEthernet (Default Switch)': '172.21.0.1/20',
+      'Ethernet 2': '192.168.56.1/24 0a:00:27:00:00:05',
+      'VMware Network Adapter VMnet1': '192.168.5.1/24',
+      'Local Area Connection* 2': '192.168.137.1/24',
+      Tailscale: '169.254.83.107/16',
+    },
+  },
+}
+
+describe('the choice of an address on the LAN', () => {
+  for (const [system, { lans, others }] of Object.entries(systems)) {
+    it(`never takes a tunnel or a network of guests on ${system}`, () => {
+      assert.equal(choose(others), undefined)
+      for (const name of lans) {
+        for (const address of ['192.168.1.7', '169.254.1.7', '203.0.113.7']) {
+          assert.equal(choose({ ...others, [name]: `${address}/16` }), address, name)
+        }
+      }
+    })
+  }
+
+  const both = { wlan0: '192.168.1.8/24', eth0: '192.168.1.7/24' }
+
+  it('prefers Ethernet, but stays on Wi-Fi when a cable is plugged in', () => {
+    assert.equal(choose(both), '192.168.1.7')
+    assert.equal(choose(both, { current: '192.168.1.8' }), '192.168.1.8')
+    assert.equal(choose(both, { current: '192.168.1.9' }), '192.168.1.7')
+  })
+
+  it('leaves a link-local address, a public one or an unknown interface when DHCP answers', () => {
+    const fallbacks = { eth0: '169.254.1.7', eth1: '203.0.113.7', guests: '10.0.0.1' }
+    for (const [name, current] of Object.entries(fallbacks)) {
+      const before = { [name]: `${current}/16` }
+      assert.equal(choose(before, { current }), current)
+      assert.equal(choose({ ...before, wlan0: both.wlan0 }, { current }), '192.168.1.8')
+    }
+  })
+
+  it('takes the first listed interface that is up, of any kind, and no other', () => {
+    const all = { ...both, wg0: '10.88.0.2/32' }
+    assert.equal(choose(all, { interfaces: ['eth1', 'wg0', 'eth0'] }), '10.88.0.2')
+    assert.equal(choose(all, { interfaces: ['192.168.1.8'] }), '192.168.1.8')
+    assert.equal(choose(all, { interfaces: ['eth1'] }), undefined)
+  })
+
+  it('says what it waits for, and which addresses it has passed over', () => {
+    const { message } = noLanWarning(['eth0'], tableOf({ wg0: '10.88.0.2/32' }))
+    assert.match(message, /no IPv4 address on eth0;.*10\.88\.0\.2 on wg0, set discovery\.lan/)
+  })
+})
+
+describe("the options with the host 'lan'", () => {
+  const options: PortsOptions = {
+    cluster: 'shop',
+    secret: 'a secret of enough bytes',
+    listen: { host: 'lan', port: 7400 },
+    discovery: { lan: true, seeds: [] },
+  }
+
+  it('refuses what cannot work', () => {
+    const refused: [string, Partial<PortsOptions>][] = [
+      ['secret', { secret: undefined }],
+      ['bootstrap', { list: { lagMs: 0 } }],
+      ['advertise[0]', { advertise: 'till.example:7400' }],
+      ['advertise[0]', { advertise: '192.168.1.7:7401' }],
+      ['advertise[0]', { advertise: '127.0.0.1:7400' }],
+      ['discovery.lan', { discovery: { lan: { interfaces: 'eth0' as never }, seeds: [] } }],
+    ]
+    for (const [option, more] of refused) {
+      const isRight = ({ message }: QuorateError) =>
+        message.includes(`${option} must`) && /lan/.test(message)
+      assert.throws(() => resolveOptions({ ...options, ...more }), isRight)
+    }
+  })
+
+  it('lets `advertise` choose among the addresses of this machine', () => {
+    const { onLan, advertise } = resolveOptions({ ...options, advertise: '192.168.1.8:7400' })
+    assert.deepEqual([onLan, advertise], [{ interfaces: ['192.168.1.8'] }, undefined])
+  })
+
+  it('accepts a listed interface that is down, and multicasts only where it listens', () => {
+    const discovery = { lan: { interfaces: ['eth0', ' wlan0', ''] }, seeds: [] }
+    const resolved = resolveOptions({ ...options, discovery })
+    assert.deepEqual(resolved.onLan?.interfaces, ['eth0', 'wlan0'])
+    assert.equal(resolveSources(resolved, tableOf({ wlan0: '192.168.1.8/24' })).lan, true)
+  })
+})
