@@ -49,6 +49,15 @@ function describeReplica({ name, child, lastWrite }: Replica): string {
   return `${name} ${state}, and wrote ${Math.round(monotonicMs() - at)} ms ago to ${cluster}, with ${voters} voters`
 }
 
+/** Waits until exactly one of these replicas leads, and puts it first. */
+export async function leaderFirst(all: readonly Replica[]): Promise<Replica[]> {
+  const leader = await until('exactly one replica leads', () => {
+    const leaders = all.filter(({ lastWrite }) => lastWrite?.isLeader)
+    return leaders.length === 1 ? leaders[0] : undefined
+  })
+  return [leader, ...all.filter((one) => one !== leader)]
+}
+
 const currentProgram = new URL('replica-program.ts', import.meta.url)
 
 export class Replicas {

@@ -33,7 +33,8 @@ const options = {
   full: { type: 'boolean' },
   /** Prints the output of jobs that pass, as naming a path does. */
   verbose: { type: 'boolean', default: false },
-  lanes: { type: 'string', default: String(availableParallelism() + 2) },
+  /** With more lanes, a job that starts many peers can get too little of a slow core to keep a leader. */
+  lanes: { type: 'string', default: String(availableParallelism() + 1) },
   grep: { type: 'string', short: 'g' },
 } as const
 

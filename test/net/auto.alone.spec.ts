@@ -1,3 +1,4 @@
+/** Seven replicas that write need more than one slow core to keep a leader, so these tests run alone. */
 import assert from 'node:assert/strict'
 import { mkdtempSync, renameSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'

@@ -1,0 +1,68 @@
+/** The leader must see the end of three processes within its lease of 350 ms, so these tests run alone. */
+import assert from 'node:assert/strict'
+import { leaderFirst, type Replica, Replicas } from '@quorate/test-support/processes/replicas'
+import { useRelease } from '@quorate/test-support/released'
+import { until } from '@quorate/test-support/until'
+import type { PeerOptions } from 'quorate'
+
+describe("bootstrap 'auto' on one host", function () {
+  this.timeout(120_000)
+  let replicas: Replicas
+
+  beforeEach(() => {
+    replicas = new Replicas({ timing: { sessionTimeoutMs: 3_000 }, discovery: { lan: false } })
+  })
+  afterEach(() => replicas.kill())
+
+  for (const each of ['tcp', 'quic'] as const) {
+    it(`a leader that outlives three of five voters goes on without a recovery, over ${each}`, async () => {
+      await outliveThree(
+        [1, 2, 3, 4, 5].map(() => replicas.start({ transport: each })),
+        { transport: each },
+      )
+    })
+  }
+
+  describe('with replicas of 0.2.0', () => {
+    const release = useRelease('0.2.0')
+
+    it('a surviving one follows a leader that has made itself the only voter', async () => {
+      const current = replicas.start({ priority: 1 })
+      await replicas.held()
+      const program = release.replicaProgram()
+      const old = [1, 2, 3, 4].map(() => replicas.start({}, [], program))
+      // The start of four processes can cause an election, which a replica of 0.2.0 may win.
+      await allVote([current, ...old])
+      await until('the current release leads', () => current.lastWrite?.isLeader, 60_000)
+      await outliveThree([current, ...old])
+    })
+  })
+
+  async function allVote(all: readonly Replica[]): Promise<void> {
+    await replicas.writing()
+    await until('all five vote', () => all.every(({ lastWrite }) => lastWrite?.voters === 5))
+  }
+
+  /** Kills three followers of five voters, and then lets the voters grow again. */
+  async function outliveThree(
+    all: readonly Replica[],
+    options: Partial<PeerOptions> = {},
+  ): Promise<void> {
+    await allVote(all)
+    const ordered = await leaderFirst(all)
+    const survivors = ordered.slice(0, 2)
+    const identities = () =>
+      survivors.map(({ lastWrite: one }) => `${one?.cluster} ${one?.session}`)
+    const before = identities()
+    await replicas.kill(ordered.slice(2))
+    await replicas.writing()
+    await replicas.held()
+    assert.deepEqual(identities(), before)
+    for (const { lastWrite, recoveries } of survivors) {
+      assert.deepEqual([lastWrite?.voters, lastWrite?.names.length, recoveries], [1, 5, []])
+    }
+    const added = replicas.start(options)
+    await until('three replicas vote', () => added.lastWrite?.voters === 3, 60_000)
+    replicas.assertOneHolder()
+  }
+})
