@@ -22,6 +22,7 @@ import { Connections } from './connections/connections.ts'
 import { keepAliveCarrier } from './connections/keep-alive-carrier.ts'
 import { ProbeSavings } from './connections/probe-savings.ts'
 import type { ClusterOptions } from './contract.ts'
+import { ExitNotices } from './lifecycle/exit-notices.ts'
 import { LocalStatus } from './lifecycle/local-status.ts'
 import { ShutdownRunner } from './lifecycle/shutdown-runner.ts'
 import { StallWatch } from './lifecycle/stall-watch.ts'
@@ -133,6 +134,8 @@ export function assemble(ports: Ports, options: ClusterOptions): Assembly {
     connections,
     probeSavings,
     keepAliveCarrier(parts),
+    // A datagram proves that its sender has the secret, but not that it is on the list.
+    allow === undefined ? new ExitNotices(parts, inbox) : undefined,
     options.limitsPlan && new LimitsPlanner(parts, options.limitsPlan),
     new SettingsChanges(parts),
     new RemoteRecoveries(parts, boot.nonce),

@@ -6,6 +6,7 @@
  * considers them valid until its next step.
  */
 import {
+  assert,
   type Baseline,
   Driver,
   type Instant,
@@ -26,6 +27,7 @@ import type {
 import { featureMarks } from './routing/feature-marks.ts'
 import { valueRecord } from './routing/persistence.ts'
 import { decodeSettings } from './settings.ts'
+import { encodeExitNotice } from './wire/exit-notice.ts'
 
 /**
  * A snapshot of the lease state and the clock baseline, so that another thread can check them by
@@ -51,6 +53,7 @@ export class Host {
   #unwritten: { readonly number: number; readonly records: readonly StorageRecord[] }[] = []
   #isWriting = false
   #isStopped = false
+  #hasExited = false
   /** The values that storage does not have yet; see `#marked`. */
   #missingMarks: readonly string[]
 
@@ -93,6 +96,7 @@ export class Host {
    * lease.
    */
   get isLeader(): boolean {
+    if (this.#hasExited) return false
     // Lost time can only end a lease sooner, so this check can come first.
     if (!this.cluster.election.isLeader(this.#ports.clock.now())) return false
     const { unseenMs } = this
@@ -112,24 +116,24 @@ export class Host {
   get isSessionHeld(): boolean {
     const { unseenMs } = this
     const now = this.#ports.clock.now() + unseenMs
-    return this.cluster.state.session?.isAlive(now) ?? false
+    return this.#session?.isAlive(now) ?? false
   }
 
   /**
    * Until when the session is certainly valid, on this peer's clock; undefined without a session.
    */
   get sessionDeadline(): Instant | undefined {
-    const deadline = this.cluster.state.session?.deadline
+    const deadline = this.#session?.deadline
     return deadline === undefined ? undefined : deadline - this.unseenMs
   }
 
   /** The lease state as of the last step. */
   get holding(): Holding {
-    const { election, state } = this.cluster
-    const { session } = state
+    const { election } = this.cluster
+    const session = this.#session
     return {
-      term: election.role === 'leader' ? election.term : 0,
-      leaseUntil: this.#capped(election.leaseUntil),
+      term: election.role === 'leader' && !this.#hasExited ? election.term : 0,
+      leaseUntil: this.#hasExited ? Number.NEGATIVE_INFINITY : this.#capped(election.leaseUntil),
       session: session?.id.number ?? 0,
       sessionUntil: session?.deadline ?? Number.NEGATIVE_INFINITY,
       baseline: this.#driver.baseline,
@@ -151,6 +155,28 @@ export class Host {
   stop(): void {
     this.#isStopped = true
     this.#driver.stop()
+  }
+
+  /** Stops, and gives up the lease and the session for good. It may be called during a step. */
+  exit(): void {
+    this.#hasExited = true
+    this.stop()
+  }
+
+  /** After `exit`, tells the voters that they need not wait for the lease or the session to expire. */
+  announceExit(): void {
+    assert(this.#hasExited, 'a peer gives up its lease and session before it announces its exit')
+    const { id, boot, datagrams } = this.#ports
+    const { state, membership } = this.cluster
+    const notice = encodeExitNotice({ from: id, nonce: boot.nonce })
+    for (const voter of state.configuration?.voters ?? []) {
+      const address = membership.get(voter)?.address
+      if (voter !== id && address !== undefined) datagrams.send(address, notice)
+    }
+  }
+
+  get #session(): Cluster['state']['session'] {
+    return this.#hasExited ? undefined : this.cluster.state.session
   }
 
   /** A replica leads only for as long as it knows that no other cluster has replaced its own. */

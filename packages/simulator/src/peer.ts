@@ -102,6 +102,19 @@ export class SimulatedPeer {
     return run
   }
 
+  /**
+   * Runs the `exit` listener of `releaseOnExit`. The process stays in later listeners until `crash`,
+   * where it may still ask what it holds. Returns a function that replays its notices.
+   */
+  exit(): () => void {
+    if (this.#currentRun === undefined) throw new Error(`${this.name} is not running`)
+    const { host, process } = this.#currentRun
+    this.#simulation.trace.note(this.name, 'exit')
+    host.exit()
+    process.pause()
+    return this.#simulation.datagrams.record(() => host.announceExit())
+  }
+
   /** Kills the process at once. Its kernel keeps running unless the machine loses power. */
   crash({ losesPower = false, losesWrites = false } = {}): void {
     const run = this.#currentRun

@@ -2,6 +2,7 @@
 import { type PeerId, unreachable } from '@quorate/kernel'
 import type { ClusterInput } from '../contract.ts'
 import { isCensus } from '../wire/census.ts'
+import { isExitNotice } from '../wire/exit-notice.ts'
 import { isHeartbeatCopy } from '../wire/heartbeat-copy.ts'
 import type { Inbound } from './inbox.ts'
 import type { StepContext } from './step-context.ts'
@@ -22,7 +23,7 @@ export function routeInput(context: StepContext, input: ClusterInput): void {
       context.to('election', input)
       return context.to('state', input)
     case 'datagram':
-      if (isCensus(input.bytes) || isHeartbeatCopy(input.bytes)) return
+      if (isCensus(input.bytes) || isHeartbeatCopy(input.bytes) || isExitNotice(input.bytes)) return
       return context.to('membership', input)
     case 'discovered':
     case 'metadata':

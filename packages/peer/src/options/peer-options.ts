@@ -299,6 +299,14 @@ export interface PeerOptions {
         readonly delayExit?: boolean | undefined
       }
     | undefined
+  /**
+   * Frees this peer's locks and leadership at once when its process ends through `process.exit()`,
+   * an uncaught exception or an unhandled rejection. It needs no crash evidence. The usual timeouts
+   * apply if the application has file requests, child processes or threads at that moment. Other
+   * work in flight needs a fencing token, as after `stop()`. See docs/how-to/shut-down.md.
+   * @default false
+   */
+  readonly releaseOnExit?: boolean | undefined
   /** @default none; problems that need an operator become process warnings */
   readonly logger?: Logger | undefined
 }
@@ -333,6 +341,7 @@ export interface ResolvedOptions {
   readonly timing: Timing
   readonly worker: boolean
   readonly stopOnSignal?: PeerOptions['stopOnSignal']
+  readonly releaseOnExit?: boolean | undefined
   readonly logger: Logger | undefined
 }
 

@@ -73,6 +73,9 @@ const resolvers = {
   timing: ({ timing }) => ({ timing: resolveTiming(timing ?? 'lan') }),
   worker: (options) => ({ worker: resolveWorker(options) }),
   stopOnSignal: ({ stopOnSignal }) => ({ stopOnSignal: resolveStopOnSignal(stopOnSignal) }),
+  releaseOnExit: ({ releaseOnExit = false }) => ({
+    releaseOnExit: requireBoolean('releaseOnExit', releaseOnExit),
+  }),
   logger: ({ logger }) => ({ logger: resolveLogger(logger) }),
 } satisfies Record<keyof PeerOptions, Resolver>
 

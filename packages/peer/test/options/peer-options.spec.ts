@@ -30,6 +30,12 @@ const refused: [name: string, options: unknown, option: string, words: RegExp][]
     'crashEvidence',
     /'auto' or 'off'/,
   ],
+  [
+    'releaseOnExit as a number',
+    { cluster: 'a', releaseOnExit: 1 },
+    'releaseOnExit',
+    /true or false/,
+  ],
   ['gossip as a string', { cluster: 'a', gossip: 'no' }, 'gossip', /true or false, got "no"/],
   [
     'lan as a string',
@@ -206,6 +212,7 @@ describe('options', () => {
       timing: lanTiming,
       worker: false,
       stopOnSignal: false,
+      releaseOnExit: false,
       logger: undefined,
     })
   })

@@ -206,6 +206,7 @@ export class Orchestrator {
   }
 
   #kill(peer: SimulatedPeer, losesPower = false): void {
+    if (this.#simulation.plan.hasExits && !losesPower && peer.run?.process.isRunning) peer.exit()
     peer.crash({ losesPower })
     if (this.#plan.kind === 'host') this.#list.remove(addressAt(peer))
   }

@@ -18,7 +18,7 @@ export class Faults {
   readonly #workload: Workload
   readonly #tearing: Tearing
   #isOver = false
-  /** Process runs that were asked to leave. They exit soon afterwards. */
+  /** Process runs that are leaving or exiting. They end soon afterwards. */
   readonly #leaving = new Set<ProcessRun>()
   /** The last time at which a fault worse than light packet loss was active. */
   #lastSevereFaultAt = 0
@@ -93,6 +93,7 @@ export class Faults {
     isolate: () => this.#isolate(),
     partition: () => this.#partition(),
     crash: () => this.#crash(false),
+    exit: () => this.#atVictim((run, peer) => this.#exit(run, peer)),
     'power-off': () => this.#crash(true),
     several: () => this.#hitSeveral(),
     absence: () => this.#atVictim((run) => this.#absent(run)),
@@ -192,6 +193,24 @@ export class Faults {
     this.#noteSevereFault()
     const downMs = world.chance(0.4) ? world.between(1, 500) : world.between(500, 12_000)
     if (world.chance(0.9)) world.after(downMs, () => this.#return(peer))
+  }
+
+  /** Announces an exit. The process lingers, and its notices arrive again after its restart. */
+  #exit(run: ProcessRun, peer: SimulatedPeer): void {
+    const { world } = this.#simulation
+    if (!this.#mayLose(run)) return
+    this.#happened('exit', () => run.name)
+    this.#noteSevereFault()
+    this.#leaving.add(run)
+    const replay = peer.exit()
+    world.after(world.between(0, world.pick([5, 1_000])), () => {
+      if (peer.run !== run) return
+      peer.crash()
+      this.#noteSevereFault()
+      const downMs = world.between(1, world.pick([500, 8_000]))
+      world.after(downMs, () => this.#return(peer))
+      world.after(downMs + world.between(0, world.pick([50, 3_000])), replay)
+    })
   }
 
   /** Applies one fault to several peers at once, often all, as a rack, host or operator would. */

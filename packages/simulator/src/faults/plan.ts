@@ -18,6 +18,7 @@ export const faultKinds = [
   'isolate',
   'partition',
   'crash',
+  'exit',
   'power-off',
   'several',
   'pause',
@@ -50,6 +51,11 @@ export type RunKind = (typeof runKinds)[number]
 export function kindOf(seed: number): RunKind {
   if (seed % 4 === 3) return 'auto'
   return seed % 8 === 6 ? 'zookeeper' : 'classic'
+}
+
+/** Two seeds in five have exit notices. This draws nothing, so the rest of the plan stays. */
+export function hasExits(seed: number): boolean {
+  return seed % 5 >= 3
 }
 
 export interface Plan {
@@ -86,6 +92,8 @@ export interface Plan {
    * the seeds.
    */
   readonly endsAtOnce: boolean
+  /** Whether processes may announce their exit, as with `releaseOnExit`. See `hasExits`. */
+  readonly hasExits: boolean
   /** Whether peers are behind gateways and declare it. Only scripted scenarios set this. */
   readonly isForwarded: boolean
   /** Whether peers listen with `host: 'lan'`. */
@@ -152,6 +160,7 @@ const defaultPlan: Plan = {
   isMoving: false,
   leftBehind: 0,
   endsAtOnce: false,
+  hasExits: false,
   isForwarded: false,
   isOnLan: false,
   scalesUpDuringStall: false,
@@ -216,6 +225,10 @@ export function drawPlan(world: World, kind: RunKind, changes: Partial<Plan> = {
     const zookeeper = drawZooKeeperPlan(world)
     return { ...drawn, ...size, store: 'durable', storeBytes, zookeeper, ...changes }
   }
+  if (changes.hasExits && drawn.faultEveryMs.size > 0) {
+    const everyMs = world.between(...usualRate.everyMs)
+    drawn.faultEveryMs = new Map(drawn.faultEveryMs).set('exit', everyMs)
+  }
   const { faultEveryMs } = { ...drawn, ...changes }
   const isReplaced = faultEveryMs.has('disk-loss') || faultEveryMs.has('absence')
   return { ...drawn, ...(isReplaced && presets === 'lan' && soonReplaced), ...changes }
@@ -260,6 +273,7 @@ function drawFaults(world: World, store: DiskKind): Map<FaultKind, number> {
   for (const kind of faultKinds) {
     const { share, everyMs, needsDisk } = rates[kind] ?? usualRate
     if (needsDisk && store === 'memory') continue
+    if (kind === 'exit') continue
     if (world.chance(share)) faultEveryMs.set(kind, world.between(...everyMs))
   }
   return faultEveryMs

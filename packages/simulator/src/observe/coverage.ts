@@ -33,6 +33,8 @@ export const requiredMarks: readonly string[] = [
   'session-expired',
   'session-replaced',
   'crash-evidence',
+  'exit-notice',
+  'exit-notice-ignored',
   'election-started',
   'asked',
   'deferred',

@@ -25,6 +25,7 @@ export class DatagramNetwork {
   readonly #topology: Topology
   readonly #frames: DatagramFrames | undefined
   readonly #handles = new Map<SimulatedProcess, Handle>()
+  #recorded: (() => void)[] | undefined
   sent = 0
   lost = 0
   doubled = 0
@@ -47,11 +48,23 @@ export class DatagramNetwork {
     this.#handles.delete(process)
   }
 
+  /** Calls `send`, and returns a function that transmits its datagrams again, even the lost ones. */
+  record(send: () => void): () => void {
+    const recorded: (() => void)[] = []
+    this.#recorded = recorded
+    send()
+    this.#recorded = undefined
+    return () => {
+      for (const transmit of recorded) transmit()
+    }
+  }
+
   #send(from: SimulatedProcess, to: Address, bytes: Uint8Array): void {
     if (bytes.length > maxBytes) throw new Error(`a datagram of ${bytes.length} bytes`)
     if (!from.isAlive) return
     const frame = this.#frames?.read(bytes)
     if (frame !== undefined) this.#frames?.observe(from, frame)
+    this.#recorded?.push(() => this.#transmit(from, to, bytes))
     this.sent++
     if (this.#topology.isLost()) {
       this.lost++

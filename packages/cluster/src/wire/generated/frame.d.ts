@@ -49,6 +49,15 @@ export declare namespace HeartbeatCopy {
     function encode(obj: Partial<HeartbeatCopy>): Uint8Array<ArrayBuffer>;
     function decode(buf: Uint8Array, opts?: DecodeOptions<HeartbeatCopy>): HeartbeatCopy;
 }
+export interface ExitNotice {
+    from: string;
+    nonce: string;
+}
+export declare namespace ExitNotice {
+    const codec: () => Codec<ExitNotice, Partial<ExitNotice>>;
+    function encode(obj: Partial<ExitNotice>): Uint8Array<ArrayBuffer>;
+    function decode(buf: Uint8Array, opts?: DecodeOptions<ExitNotice>): ExitNotice;
+}
 export interface Tags {
     expect: number;
     cluster: Uint8Array<ArrayBuffer>;

@@ -330,6 +330,63 @@ export var HeartbeatCopy;
     }
     HeartbeatCopy.decode = decode;
 })(HeartbeatCopy || (HeartbeatCopy = {}));
+export var ExitNotice;
+(function (ExitNotice) {
+    let _codec;
+    ExitNotice.codec = () => {
+        if (_codec == null) {
+            _codec = message((obj, w, opts = {}) => {
+                if (opts.lengthDelimited !== false) {
+                    w.fork();
+                }
+                if ((obj.from != null && obj.from !== '')) {
+                    w.uint32(10);
+                    w.string(obj.from);
+                }
+                if ((obj.nonce != null && obj.nonce !== '')) {
+                    w.uint32(18);
+                    w.string(obj.nonce);
+                }
+                if (opts.lengthDelimited !== false) {
+                    w.ldelim();
+                }
+            }, (reader, length, opts = {}) => {
+                const obj = {
+                    from: '',
+                    nonce: ''
+                };
+                const end = length == null ? reader.len : reader.pos + length;
+                while (reader.pos < end) {
+                    const tag = reader.uint32();
+                    switch (tag >>> 3) {
+                        case 1: {
+                            obj.from = reader.string();
+                            break;
+                        }
+                        case 2: {
+                            obj.nonce = reader.string();
+                            break;
+                        }
+                        default: {
+                            reader.skipType(tag & 7);
+                            break;
+                        }
+                    }
+                }
+                return obj;
+            });
+        }
+        return _codec;
+    };
+    function encode(obj) {
+        return encodeMessage(obj, ExitNotice.codec());
+    }
+    ExitNotice.encode = encode;
+    function decode(buf, opts) {
+        return decodeMessage(buf, ExitNotice.codec(), opts);
+    }
+    ExitNotice.decode = decode;
+})(ExitNotice || (ExitNotice = {}));
 export var Tags;
 (function (Tags) {
     let _codec;

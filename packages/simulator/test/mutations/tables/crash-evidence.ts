@@ -1,4 +1,10 @@
-/** Injected bugs in crash evidence. `all.ts` explains the rows. */
+/** Injected bugs in crash evidence and exit notices. `all.ts` explains the rows. */
+import {
+  followerExits,
+  leaderExits,
+  noticeBeforeNewSession,
+  replayedNotice,
+} from '../../../src/scenarios/state/exit-notices.ts'
 import { crashSeenByRestartedVoter } from '../../../src/scenarios/state/silent-holders.ts'
 import type { Mutation } from '../mutation.ts'
 
@@ -14,5 +20,48 @@ export const evidenceMutations: readonly Mutation[] = [
       },
     ],
     scenario: crashSeenByRestartedVoter,
+  },
+  {
+    invariant: 'S2',
+    name: 'a process keeps its session after it has announced its exit',
+    edits: [{ file: 'cluster/src/host.ts', find: 'this.#hasExited ? undefined : ', replace: '' }],
+    scenario: followerExits,
+  },
+  {
+    invariant: 'E3',
+    name: 'a leader keeps its lease after it has announced its exit',
+    edits: [
+      { file: 'cluster/src/host.ts', find: 'if (this.#hasExited) return false', replace: '' },
+    ],
+    scenario: leaderExits,
+  },
+  {
+    invariant: 'S2',
+    name: 'an exit notice ends the session of a later run',
+    edits: [
+      {
+        file: 'cluster/src/lifecycle/exit-notices.ts',
+        find: 'boot?.nonce !== nonce',
+        replace: 'boot === undefined',
+      },
+      {
+        file: 'cluster/src/lifecycle/exit-notices.ts',
+        find: 'set(peer, nonce)',
+        replace: 'set(peer, boot.nonce)',
+      },
+    ],
+    scenario: replayedNotice,
+  },
+  {
+    invariant: 'E3',
+    name: 'an exit notice ends the lease of a later run',
+    edits: [
+      {
+        file: 'cluster/src/lifecycle/exit-notices.ts',
+        find: ' || this.#inbox.bootOf(peer) > boot.counter',
+        replace: '',
+      },
+    ],
+    scenario: noticeBeforeNewSession,
   },
 ]

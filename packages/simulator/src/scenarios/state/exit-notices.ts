@@ -1,0 +1,98 @@
+/** A process announces its exit, as with `releaseOnExit`. Gateways rule out crash evidence. */
+import type { SimulatedPeer } from '../../peer.ts'
+import type { Scenario } from '../scenario.ts'
+import type { Script } from '../script.ts'
+
+const path = '/lock'
+const maxTakeoverMs = 100
+
+function holderExits(role: 'leader' | 'follower' | 'learner'): Scenario {
+  return {
+    name: `the lock of a ${role} that announces its exit is free at once`,
+    run: (begin) => {
+      for (const store of ['durable', 'memory'] as const) {
+        const script = begin({ store, isForwarded: true })
+        const { leader, others } = script.bootstrap()
+        const [follower, next] = others
+        const holder =
+          role === 'learner' ? script.startTwoLearners()[0] : { leader, follower }[role]
+        takeLock(script, holder)
+        holder.exit()
+        script.until('the lock is free', () => !isLocked(script, next), maxTakeoverMs)
+        takeLock(script, next)
+        script.check(!script.of(next).hasCrashed(holder.id), 'the notice is no crash evidence')
+        script.check(next.voters?.length === 3, 'the voters have not shrunk')
+        script.crash(holder)
+        holder.start()
+        script.conclude()
+      }
+    },
+  }
+}
+
+export const leaderExits: Scenario = holderExits('leader')
+export const followerExits: Scenario = holderExits('follower')
+export const learnerExits: Scenario = holderExits('learner')
+
+export const replayedNotice: Scenario = {
+  name: 'a lost exit notice that arrives after a restart frees no lock',
+  run: (begin) => {
+    const script = begin({ isForwarded: true })
+    const { leader, others } = script.bootstrap()
+    const [holder] = others
+    takeLock(script, holder)
+    const replay = exitUnheard(script, holder)
+    script.check(isLocked(script, leader), 'the lock waits for its timeout')
+    holder.start()
+    script.settle()
+    takeLock(script, holder)
+    replay()
+    script.run(500)
+    script.check(script.marks('exit-notice-ignored') === 2, 'both voters ignore the notice')
+    script.check(isLocked(script, leader), 'the next run keeps its lock')
+    script.conclude()
+  },
+}
+
+/** The logs still have the session of the run that sent the notice, so its nonce matches (E3). */
+export const noticeBeforeNewSession: Scenario = {
+  name: 'a late exit notice does not end the lease of the next run',
+  run: (begin) => {
+    const script = begin({ isForwarded: true })
+    const { leader, others } = script.bootstrap()
+    const campaigns = others.map((from) => script.hold({ from, when: 'pre-vote-request' }))
+    const appends = script.hold({ when: 'append' })
+    const replay = exitUnheard(script, leader)
+    leader.start()
+    script.until('the next run leads', () => script.leader() === leader, 4_000)
+    for (const held of campaigns) held.drop()
+    replay()
+    script.run(200)
+    script.check(script.marks('exit-notice-ignored') === 2, 'both voters ignore the notice')
+    script.check(script.leader() === leader, 'the next run still leads')
+    appends.release()
+    script.conclude()
+  },
+}
+
+/** Ends a process whose notices are lost. Returns a function that delivers them after all. */
+function exitUnheard(script: Script, peer: SimulatedPeer): () => void {
+  script.isolate(peer)
+  const replay = peer.exit()
+  script.run(maxTakeoverMs)
+  script.heal()
+  script.crash(peer)
+  return replay
+}
+
+function takeLock(script: Script, peer: SimulatedPeer): void {
+  script.check(
+    script.done(script.lock(peer, path)).result?.ok === true,
+    `${peer.name} has the lock`,
+  )
+  script.run(200)
+}
+
+function isLocked(script: Script, seenBy: SimulatedPeer): boolean {
+  return script.of(seenBy).state.tree.get(path) !== undefined
+}
