@@ -87,6 +87,8 @@ export type ClusterCommand =
   | Extract<ElectionInput, { type: 'transfer' }>
   /** Tells the voters whether this peer is finishing its jobs, so that they do not stop before it. */
   | { readonly type: 'draining'; readonly isDraining: boolean }
+  /** Tells the members for how long the application's thread has been blocked; 0 once it runs again. */
+  | { readonly type: 'main-blocked'; readonly seconds: number }
   /**
    * Shuts down gracefully, ending in a `left` notice. `retires`: leave permanently, giving up the
    * vote first. `stayMs`: for how long at most a voter that the quorum needs waits for draining peers.

@@ -66,6 +66,8 @@ export class LocalStatus {
   isRetiring = false
   /** Whether this peer is finishing its jobs before it stops. */
   isDraining = false
+  /** For how long the main thread has not answered this peer's worker thread; 0 if it answers. */
+  mainBlockedSeconds = 0
   /** The peers that this one finds stalled, which may include itself; see `StallWatch`. */
   stalled: readonly PeerId[] = []
   /** Whether this peer is currently out of disk space. */
@@ -345,6 +347,7 @@ export class LocalStatus {
       isVoter: this.#voters?.includes(this.#id) ?? false,
       isRetiring: this.isRetiring,
       isDraining: this.isDraining,
+      mainBlockedSeconds: this.mainBlockedSeconds,
       stalled: this.stalled.map(digestOfId),
       isFull: this.isFull,
       isLost: this.isLost,

@@ -43,6 +43,7 @@ export function statusPublisher({ timing, localStatus, context }: ClusterParts):
       if (input.type === 'start') context.statusChanged()
       else if (input.type === 'storage') update({ isFull: !input.hasRoom })
       else if (input.type === 'draining') update({ isDraining: input.isDraining })
+      else if (input.type === 'main-blocked') update({ mainBlockedSeconds: input.seconds })
       else if (input.type === 'leave') update({ isRetiring: input.retires, isDraining: false })
       else if (input.type === 'persisted') syncTime.record(input.durationMs ?? 0, now)
       else if (input.type === 'tick') syncTime.update(now)

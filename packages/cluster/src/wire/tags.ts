@@ -60,6 +60,8 @@ export interface Tags {
   readonly awaitsDrains?: boolean
   /** Whether it may take a live voter's place if its priority is the highest. */
   readonly claimsVote?: boolean
+  /** For how long at least its main thread has not answered its worker thread; absent if it answers. */
+  readonly mainBlockedSeconds?: number
 }
 
 /** Tags have at most 128 bytes, so they name only a few peers, and those by a short digest. */
@@ -106,6 +108,7 @@ export function encodeTags(tags: Tags): Uint8Array {
     draining: tags.isDraining === true,
     awaitsDrains: tags.awaitsDrains === true,
     claimsVote: tags.claimsVote === true,
+    mainBlockedSeconds: tags.mainBlockedSeconds ?? 0,
     reconfiguredTimeoutMs: Math.ceil(tags.reconfiguredTimeoutMs ?? 0),
   })
 }
@@ -150,6 +153,7 @@ function read(bytes: Uint8Array): Tags {
       ...(wire.draining && { isDraining: true }),
       ...(wire.awaitsDrains && { awaitsDrains: true }),
       ...(wire.claimsVote && { claimsVote: true }),
+      ...(wire.mainBlockedSeconds > 0 && { mainBlockedSeconds: wire.mainBlockedSeconds }),
       ...(wire.observer && { isObserver: true }),
       ...(wire.reconfiguredTimeoutMs > 0 && { reconfiguredTimeoutMs: wire.reconfiguredTimeoutMs }),
     }

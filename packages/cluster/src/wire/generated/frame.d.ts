@@ -83,6 +83,7 @@ export interface Tags {
     draining: boolean;
     awaitsDrains: boolean;
     claimsVote: boolean;
+    mainBlockedSeconds: number;
 }
 export declare namespace Tags {
     const codec: () => Codec<Tags, Partial<Tags>>;

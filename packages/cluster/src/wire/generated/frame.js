@@ -492,6 +492,10 @@ export var Tags;
                     w.uint32(264);
                     w.bool(obj.claimsVote);
                 }
+                if ((obj.mainBlockedSeconds != null && obj.mainBlockedSeconds !== 0)) {
+                    w.uint32(320);
+                    w.uint32(obj.mainBlockedSeconds);
+                }
                 if (opts.lengthDelimited !== false) {
                     w.ldelim();
                 }
@@ -520,7 +524,8 @@ export var Tags;
                     stalled: nothing,
                     draining: false,
                     awaitsDrains: false,
-                    claimsVote: false
+                    claimsVote: false,
+                    mainBlockedSeconds: 0
                 };
                 const end = length == null ? reader.len : reader.pos + length;
                 while (reader.pos < end) {
@@ -620,6 +625,10 @@ export var Tags;
                         }
                         case 33: {
                             obj.claimsVote = reader.bool();
+                            break;
+                        }
+                        case 40: {
+                            obj.mainBlockedSeconds = reader.uint32();
                             break;
                         }
                         default: {

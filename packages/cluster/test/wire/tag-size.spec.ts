@@ -1,0 +1,27 @@
+import assert from 'node:assert/strict'
+import { decodeTags, encodeTags, type Tags } from '../../src/wire/tags.ts'
+
+describe('the tags of a peer', () => {
+  it('fit the 128 bytes that membership allows, when all are set to large values', () => {
+    const tags: Tags = {
+      expect: undefined,
+      clusterId: 'ab'.repeat(16),
+      transport: 'quic',
+      priority: -100,
+      epoch: 2 ** 48,
+      boot: 2 ** 27,
+      slowSyncMs: 600_000,
+      featureBits: 2 ** 20,
+      reconfiguredTimeoutMs: 3_600_000,
+      joinedAt: 2 ** 41,
+      stalled: [1, 2, 3, 4, 5, 6, 7, 8],
+      mainBlockedSeconds: 365 * 86_400,
+      ...{ isVoter: true, isRetiring: true, isDurable: true, isFull: true, isForwarded: true },
+      ...{ isLost: true, isAuto: true, hasPermits: true, hasBootstrap: true },
+      ...{ isDraining: true, awaitsDrains: true, claimsVote: true },
+    }
+    const bytes = encodeTags(tags)
+    assert.deepEqual(decodeTags(bytes), tags)
+    assert.ok(bytes.length <= 128, `${bytes.length} bytes`)
+  })
+})
