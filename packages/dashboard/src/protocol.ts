@@ -68,6 +68,8 @@ export interface PeerRow {
   readonly role: 'leader' | 'voter' | 'learner' | 'observer'
   /** `unreachable` is a voter that the quorum lacks although gossip does not suspect it. */
   readonly status: 'alive' | 'suspect' | 'dead' | 'left' | 'unreachable' | 'disk full' | 'stalled'
+  /** For how long at least the main thread of a live peer with `worker: true` has been blocked. */
+  readonly mainBlockedSeconds?: number
   readonly roundTripMs: number | undefined
   /** Set for a reachable peer while there is no quorum. */
   readonly position?: Pick<ReachablePeer, 'revision' | 'log' | 'note'> | undefined

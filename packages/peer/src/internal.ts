@@ -24,6 +24,7 @@ export {
 } from './reporting/diagnostics.ts'
 export { silentLogger } from './reporting/logger.ts'
 export * from './stateless.ts'
+export { blockedSecondsOf, blockRemedy, describeBlock } from './status/blocked-members.ts'
 export { clustersOf, type SeenCluster } from './status/clusters.ts'
 export {
   describeFolders,

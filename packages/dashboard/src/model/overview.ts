@@ -1,6 +1,7 @@
 /** The view of the cluster's status and peers. */
 import { isCommand, roleOf } from '@quorate/inspect'
 import { type Member, type Peer, realTime } from '@quorate/peer'
+import { blockedSecondsOf } from '@quorate/peer/internal'
 import type { DashboardOptions, PeerAction } from '../options.ts'
 import type { Outage, Overview, PeerRow } from '../protocol.ts'
 import type { Standing } from './outage-watch.ts'
@@ -59,12 +60,14 @@ function peersOf(peer: Peer, outage: Outage | undefined, options: DashboardOptio
     const absence = missing?.find(({ id }) => id === member.id)
     const one = reached.get(member.id)
     const role = roleOf(peer, member, outage)
+    const mainBlockedSeconds = blockedSecondsOf(member)
     return {
       id: member.id,
       name: member.name,
       address: member.address,
       role: role === 'waiting' ? 'learner' : role,
       status: member.status === 'alive' ? (absence?.status ?? 'alive') : member.status,
+      ...(mainBlockedSeconds !== undefined && { mainBlockedSeconds }),
       roundTripMs: peer.members.roundTripMs(member.id),
       position: one && { revision: one.revision, log: one.log, note: one.note },
       metadata: Object.keys(member.metadata).length === 0 ? '' : JSON.stringify(member.metadata),

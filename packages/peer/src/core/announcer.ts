@@ -31,8 +31,8 @@ export class Announcer {
     this.#cluster = cluster
   }
 
-  warn(text: string): void {
-    this.#log('warn', {}, text)
+  warn(text: string, fields: object = {}): void {
+    this.#log('warn', fields, text)
     this.#warnProcess(text)
   }
 

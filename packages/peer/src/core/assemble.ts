@@ -21,6 +21,7 @@ import { Requests } from '../operations/requests.ts'
 import { SessionOrder } from '../operations/session-order.ts'
 import { FirstCatchUp } from '../state/first-catch-up.ts'
 import { State } from '../state/state.ts'
+import { BlockedMembers } from '../status/blocked-members.ts'
 import { currentTiming } from '../status/current-timing.ts'
 import { crashMarginOf, toleratesFailure } from '../status/failure-tolerance.ts'
 import { Members } from '../status/members.ts'
@@ -88,10 +89,13 @@ export function assemble(
       isInWorker: settings.worker === true,
       warn: (fields, text) => announcer.stall(fields, text),
     }),
-    // An observer, such as the command's peer, has its own way to show the store.
+    // An observer, such as the command's peer, has its own way to show these two.
     storeWarning: administration.isObserver
       ? undefined
       : new StoreWarning(host, (fields, text) => announcer.storeUsage(fields, text)),
+    blockedMembers: administration.isObserver
+      ? undefined
+      : new BlockedMembers(host, (text, fields) => announcer.warn(text, fields)),
     left: Promise.withResolvers<void>(),
     onEnded: settings.onEnded,
     ...administration,

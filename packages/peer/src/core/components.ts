@@ -14,6 +14,7 @@ import type { Requests } from '../operations/requests.ts'
 import type { SessionOrder } from '../operations/session-order.ts'
 import type { FirstCatchUp } from '../state/first-catch-up.ts'
 import type { State } from '../state/state.ts'
+import type { BlockedMembers } from '../status/blocked-members.ts'
 import type { Members } from '../status/members.ts'
 import type { NotReadyWarning } from '../status/not-ready-warning.ts'
 import type { PeerStatus } from '../status/peer-status.ts'
@@ -33,6 +34,7 @@ export interface PeerComponents {
   readonly notReadyWarning: NotReadyWarning
   readonly stallWarning: StallWarning
   readonly storeWarning: StoreWarning | undefined
+  readonly blockedMembers: BlockedMembers | undefined
   readonly members: Members
   readonly session: Session
   readonly sessionOrder: SessionOrder

@@ -34,6 +34,7 @@ export function onNotice(peer: PeerComponents, notice: HostNotice): void {
       return announcer.settingsAdopted(notice.difference)
     case 'member':
       announcer.member(notice)
+      peer.blockedMembers?.onMember(notice.member)
       return quorumWatch.onDiskSpace(hasDiskQuorum(host.cluster))
     case 'configuration':
       return quorumWatch.onDiskSpace(hasDiskQuorum(host.cluster))

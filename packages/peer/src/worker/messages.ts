@@ -46,6 +46,7 @@ export type ToWorker =
   | { readonly type: 'rotate'; readonly secret: Secrets }
   /** Acknowledges this many bytes as processed. */
   | { readonly type: 'taken'; readonly size: number }
+  | { readonly type: 'pong' }
   | { readonly type: 'stop' }
 
 export type ToMain =
@@ -54,6 +55,8 @@ export type ToMain =
       readonly type: 'opened'
       readonly identity: Pick<PeerHost, 'id' | 'name' | 'address' | 'isDurable'>
     }
+  /** Asks for a `pong`, which shows that the main thread's event loop runs. */
+  | { readonly type: 'ping' }
   | SnapshotPart
   | Update
   | CallMessage

@@ -11,6 +11,7 @@ import { defaultName } from '../options/default-name.ts'
 import { expectsOthers } from '../options/peer-options.ts'
 import { hasOtherMembers } from '../status/members.ts'
 import { serializeError } from './error-transfer.ts'
+import { MainThreadWatch } from './main-thread-watch.ts'
 import type {
   MainFunctions,
   ToMain,
@@ -31,6 +32,7 @@ class Thread {
   readonly reporter: UpdateReporter
   readonly #host: PortsHost
   readonly #holding: SharedLeases
+  readonly #mainThread: MainThreadWatch
   readonly #gateways = new Map<number, OpenGateway>()
   #isStopped = false
 
@@ -41,6 +43,11 @@ class Thread {
     this.#host = new PortsHost(ports, { ...options, name }, (notice) => this.#onNotice(notice), {
       stepped: () => this.#onStepped(),
       synced: (durationMs) => this.reporter.synced(durationMs),
+    })
+    this.#mainThread = new MainThreadWatch({
+      clock,
+      ping: () => post({ type: 'ping' }),
+      report: (seconds) => this.#host.dispatch({ type: 'main-blocked', seconds }),
     })
     post({ type: 'opened', identity: { id, name, address, isDurable: storage.isDurable } })
     this.reporter = new UpdateReporter({ host: this.#host, post, clock, counters })
@@ -59,7 +66,10 @@ class Thread {
   on(message: ToWorker): void {
     switch (message.type) {
       case 'start':
+        this.#mainThread.start()
         return this.#host.start()
+      case 'pong':
+        return this.#mainThread.onAnswer()
       case 'commands':
         for (const command of message.commands) this.#host.dispatch(command)
         return
@@ -112,6 +122,7 @@ class Thread {
   #stop(): void {
     this.#isStopped = true
     this.#holding.close()
+    this.#mainThread.stop()
     this.#host.stop()
   }
 }

@@ -73,6 +73,7 @@ async function use(
     const [key, value, ms] = words as [string, Uint8Array, number]
     return await peer.state.set(key, value, { signal: AbortSignal.timeout(ms) })
   }
+  if (path === 'hang') return Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 180_000)
   if (path === 'block') {
     const [forMs, stops] = words as [number, boolean]
     return block(peer, forMs, stops)

@@ -1,5 +1,6 @@
 /** Checks for slow disks and stalled event loops. The limits leave room for a busy machine. */
 import type { Timing } from '@quorate/kernel'
+import { blockRemedy, describeBlock } from '@quorate/peer/internal'
 import { counted } from '../../terminal/text.ts'
 import type { Examination, Examined } from '../examination.ts'
 import { type Finding, unreported } from '../findings.ts'
@@ -24,7 +25,13 @@ export function checkStalls({ peers, answered, timing }: Examination): Finding[]
       'fix the code that blocks it or set worker: true; if the whole process pauses, give it more CPU and memory'
     return [{ peers: [peer], problem, remedy }]
   })
-  return [...problems, ...unreported(peers)]
+  return [...peers.flatMap(blockedMainThread), ...problems, ...unreported(peers)]
+}
+
+function blockedMainThread({ peer, tags: { mainBlockedSeconds } }: Examined): Finding[] {
+  if (mainBlockedSeconds === undefined) return []
+  const problem = describeBlock(peer.name, mainBlockedSeconds)
+  return [{ peers: [peer], problem, remedy: blockRemedy }]
 }
 
 function slowSyncs({ peer, report, tags }: Examined, timing: Timing): Finding[] {

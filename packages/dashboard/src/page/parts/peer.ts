@@ -3,8 +3,11 @@ import { html } from 'htm/preact'
 import type { PeerRow } from '../../protocol.ts'
 import { ActionButton } from './actions.ts'
 
-export function toneOf({ status }: PeerRow): 'good' | 'warning' | 'bad' | 'plain' {
-  if (status === 'alive') return 'good'
+export function toneOf({
+  status,
+  mainBlockedSeconds,
+}: PeerRow): 'good' | 'warning' | 'bad' | 'plain' {
+  if (status === 'alive') return mainBlockedSeconds ? 'warning' : 'good'
   if (status === 'left') return 'plain'
   return status === 'dead' ? 'bad' : 'warning'
 }
@@ -25,7 +28,9 @@ export function Role({ peer }: { peer: PeerRow }) {
 }
 
 export function Status({ peer }: { peer: PeerRow }) {
-  return html`<span class="status ${toneOf(peer)}">${peer.status}</span>`
+  const { status, mainBlockedSeconds: seconds } = peer
+  const text = seconds ? `${status}, main thread blocked for ${seconds} s` : status
+  return html`<span class="status ${toneOf(peer)}">${text}</span>`
 }
 
 /** Marks the holder or owner that it follows. */

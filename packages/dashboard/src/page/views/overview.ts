@@ -86,12 +86,14 @@ function PeersTile({ overview: { peers, quorum } }: { overview: Overview }) {
   const gone = peers.filter(isGone).length
   const failing = peers.length - alive - gone
   const isUnknown = quorum.voters === null
+  const blocked = peers.filter((peer) => peer.mainBlockedSeconds)
   const others = [
+    ...blocked.map((peer) => `${peer.name} blocked for ${peer.mainBlockedSeconds} s`),
     failing > 0 && `${failing} failing`,
     gone > 0 && `${gone} gone`,
     isUnknown && 'Others unknown',
   ].filter(Boolean)
-  return html`<${Tile} label="Peers" value="${count(alive)} alive" tone=${failing > 0 || isUnknown ? 'warning' : undefined}>
+  return html`<${Tile} label="Peers" value="${count(alive)} alive" tone=${failing + blocked.length > 0 || isUnknown ? 'warning' : undefined}>
     ${others.join(', ') || 'None failing'}
   <//>`
 }

@@ -10,14 +10,13 @@
  *   peers. So every read checks that it is running. Node knows of the exit before the sockets
  *   close.
  */
-import { Worker } from 'node:worker_threads'
+import type { Worker } from 'node:worker_threads'
 import type { ClusterCommand, Holding } from '@quorate/cluster'
 import {
   type Address,
   type Clock,
   type Instant,
   longestLeaseMs,
-  optionError,
   type PeerId,
   type Secrets,
   safetyPeriodOf,
@@ -53,6 +52,7 @@ import { ThreadCalls } from '../thread-calls.ts'
 import { LeaseTimer } from './lease-timer.ts'
 import { OperationLimit } from './operation-limit.ts'
 import { Receiver, type ReceiverOptions } from './receiver.ts'
+import { startThread } from './start-thread.ts'
 
 /**
  * How long to wait for a terminated thread. Its handles are closed at once, but it exits only when
@@ -323,6 +323,8 @@ class WorkerHost implements PeerHost {
         // running.
         if (measuresThreads) this.#worker.performance.eventLoopUtilization()
         return
+      case 'ping':
+        return this.#post({ type: 'pong' })
       case 'gateway-warning':
         return this.#gatewayWarnings.get(message.id)?.(deserializeError(message.error))
       case 'closing-warning':
@@ -372,39 +374,5 @@ async function callResolve(
     return await resolve({ signal })
   } catch (error) {
     throw error instanceof Error ? error : new Error('it threw something that is not an Error')
-  }
-}
-
-/**
- * Under sustained load, V8 grows a thread's young generation to its limit, by default 128 MB of
- * resident memory. This limit makes that 32 MB. The old generation keeps its default.
- */
-const resourceLimits = { maxYoungGenerationSizeMb: 48 }
-
-function startThread(workerData: WorkerSettings): Worker {
-  try {
-    // The application's Node flags, such as a preloaded agent or server, must not apply to this
-    // thread.
-    const env = { ...process.env, NODE_OPTIONS: '' }
-    return new Worker(program(), { workerData, name: 'quorate', execArgv: [], env, resourceLimits })
-  } catch (error) {
-    if (!(error instanceof DOMException) || error.name !== 'DataCloneError') throw error
-    throw optionError('worker', true, `false with options that cannot be cloned: ${error.message}`)
-  }
-}
-
-/**
- * Resolves the thread's entry point through package.json, which works for both the sources and the
- * build.
- */
-function program(): URL {
-  try {
-    return new URL(import.meta.resolve('#thread'))
-  } catch {
-    // A bundler has inlined this module without the thread's entry point.
-    const rule =
-      'false when quorate is bundled into the application, unless it is marked as an external package ' +
-      "(Next.js: serverExternalPackages: ['quorate'])"
-    throw optionError('worker', true, rule)
   }
 }
