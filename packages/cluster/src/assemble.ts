@@ -75,7 +75,9 @@ export function assemble(ports: Ports, options: ClusterOptions): Assembly {
     transport,
     isDurable,
     priority,
-    isForwarded,
+    // A process on a LAN outlives its address. Crash evidence from the old address would end the
+    // session or the lease that it has gained at the new one.
+    isForwarded: isForwarded || ports.isOnLan === true,
     isObserver,
     isAuto,
     hasPermits: isAuto,

@@ -62,7 +62,7 @@ export type ElectionInput =
   | { readonly type: 'confirm'; readonly id: number; readonly isPatient?: boolean }
   /** Makes the leader send its next heartbeat now, because a decision waits for the answers. */
   | { readonly type: 'heartbeat' }
-  /** The machine was suspended. Clocks cannot be trusted across a suspension, so the lease ends. */
+  /** Ends the lease: clocks cannot be trusted across a suspension. A change of address ends it too. */
   | { readonly type: 'resumed' }
   /**
    * Transfers leadership to the voter `to`. Ends in one `transfer` effect, shared by all requests

@@ -49,6 +49,8 @@ export type MembershipInput =
   | { readonly type: 'silent'; readonly peer: PeerId }
   /** The address of a seed, or one found by LAN discovery. */
   | { readonly type: 'discovered'; readonly address: Address }
+  /** This peer's own address has changed. */
+  | { readonly type: 'moved'; readonly address: Address }
   /** Sets this peer's tags, which the composing layer uses. At most 128 bytes. */
   | { readonly type: 'tags'; readonly tags: Uint8Array }
   /** The cluster's timing has changed. Running probes and suspicions keep their timeouts. */
@@ -250,6 +252,9 @@ export class Membership implements Machine<MembershipInput, MembershipEffect> {
       case 'discovered':
         this.#onDiscovered(input.address, now)
         break
+      case 'moved':
+        this.#onMoved(input.address, now)
+        break
       case 'tags':
         assert(input.tags.length <= maxTagsBytes, `tags have at most ${maxTagsBytes} bytes`)
         this.#restate({ tags: input.tags.slice() }, now)
@@ -423,9 +428,20 @@ export class Membership implements Machine<MembershipInput, MembershipEffect> {
   }
 
   #onDiscovered(address: Address, now: Instant): void {
-    if (address === this.#options.address || parseAddress(address) === undefined) return
+    if (address === this.#view.self.member.address || parseAddress(address) === undefined) return
     if (this.#leave !== undefined) return
     this.#joinManager.discover(address, now)
+  }
+
+  /** Tells every member directly, because its probes fail until it knows the new address. */
+  #onMoved(address: Address, now: Instant): void {
+    if (this.#leave !== undefined) return
+    this.#view.restate({ address }, now)
+    this.#pacer.moveTo(address)
+    for (const member of this.members()) {
+      if (member.status === 'left' || member.address === address) continue
+      this.#packetSender.send(member, { type: 'gossip' }, [this.#view.self])
+    }
   }
 
   #restate(change: Partial<Pick<Member, 'tags' | 'metadata'>>, now: Instant): void {

@@ -31,7 +31,7 @@ export type StateInput =
   | { readonly type: 'given-up' }
   /** While its log is deferred, a learner does not register, so no leader sends it the store. */
   | { readonly type: 'defer-log'; readonly isDeferred: boolean }
-  /** The cluster is permanently gone, and a replacement may give away what this peer holds. */
+  /** Ends the session here and asks for another: the cluster is gone, or this peer has moved. */
   | { readonly type: 'lost' }
   | {
       readonly type: 'role'

@@ -1,4 +1,4 @@
-import type { ClusterNotice } from '@quorate/cluster'
+import type { ClusterNotice, Holding } from '@quorate/cluster'
 import type { PeerId, StorageRecord } from '@quorate/kernel'
 import type { Plan } from './faults/plan.ts'
 import type { Trace } from './observe/trace.ts'
@@ -27,6 +27,7 @@ export interface Environment {
   began(run: ProcessRun): void
   ended(run: ProcessRun): void
   lostDisk(peer: PeerId): void
+  moved(run: ProcessRun, held: Holding): void
   stepped(run: ProcessRun): void
   recorded(run: ProcessRun, records: readonly StorageRecord[], isDurable: boolean): void
   noticed(run: ProcessRun, notice: ClusterNotice): void

@@ -4,7 +4,14 @@
  */
 
 import { type ClusterNotice, Host } from '@quorate/cluster'
-import { type Boot, type PeerId, type Ports, QuorateError, seededRandom } from '@quorate/kernel'
+import {
+  type Address,
+  type Boot,
+  type PeerId,
+  type Ports,
+  QuorateError,
+  seededRandom,
+} from '@quorate/kernel'
 import { defaultLimits, ReplicatedState } from '@quorate/replicated-state'
 import type { Environment } from './environment.ts'
 import { type PeerSetup, releases } from './faults/presets.ts'
@@ -35,6 +42,7 @@ export class SimulatedPeer {
   #port = 7_000
   #boots = 0
   #runCount = 0
+  #deliver: Handle = () => {}
   #currentRun: ProcessRun | undefined
   /** The current latency range of disk writes. */
   diskLatencyMs: readonly [number, number] = [0.05, 1]
@@ -158,6 +166,31 @@ export class SimulatedPeer {
     this.#port++
   }
 
+  /**
+   * Moves the running process to a new address, or to `to`, which another peer gives up. `isSilent`: the
+   * machine has lost the old address, so that it cannot close the links to it.
+   */
+  changeAddress({ to, isSilent = true }: { to?: Address; isSilent?: boolean } = {}): void {
+    const run = this.#currentRun
+    if (run === undefined) throw new Error(`${this.name} is down; use move() instead`)
+    const { topology, links, discovery, trace } = this.#simulation
+    const { process, host } = run
+    // A restart never returns to the old address, which may belong to another peer by then.
+    const unused = addressOf(this.machine, ++this.#port)
+    process.arrive('stream', () => {
+      const address = to ?? unused
+      const held = host.holding
+      trace.note(this.name, 'moved', () => address)
+      topology.unlisten(process)
+      process.address = address
+      topology.listen(process)
+      links.moved(process, isSilent)
+      this.#deliver({ type: 'moved', address })
+      discovery.moved(process, this.#deliver)
+      this.#simulation.moved(run, held)
+    })
+  }
+
   #resetIdentity(): void {
     this.#id = this.#newId()
     this.#boots = 0
@@ -238,7 +271,9 @@ export class SimulatedPeer {
     return {
       id: process.id,
       boot: process.boot,
-      address: process.address,
+      get address() {
+        return process.address
+      },
       isForwarded: plan.isForwarded,
       isOnLan: plan.isOnLan,
       clock: process.clock,
@@ -253,6 +288,7 @@ export class SimulatedPeer {
       stored: this.#disk.stored(),
       open: (handle) => {
         deliver = handle
+        this.#deliver = handle
         topology.listen(process)
         datagrams.open(process, handle)
         links.open(process, handle)

@@ -11,7 +11,7 @@ import { checkPriority } from './checkers/raft/priority.ts'
 import { checkSlowDisks } from './checkers/raft/slow-disks.ts'
 import { VoterSets } from './checkers/raft/voter-sets.ts'
 import { Faults } from './faults/faults.ts'
-import { drawPlan, hasExits, kindOf, type Plan, type RunKind } from './faults/plan.ts'
+import { drawPlan, hasExits, isOnLan, kindOf, type Plan, type RunKind } from './faults/plan.ts'
 import { presetsOf } from './faults/presets.ts'
 import { scaleUpDuringStall } from './faults/scale-up.ts'
 import type { Broken } from './observe/observer.ts'
@@ -56,6 +56,7 @@ export function runSeed(seed: number, options: RunOptions = {}): Outcome {
   const plan = drawPlan(world, kind, {
     presets: presetsOf(seed),
     hasExits: hasExits(seed),
+    isOnLan: kind === 'classic' && isOnLan(seed),
     ...options.plan,
   })
   const simulation = new Simulation({ world, plan, write: options.write, without: options.without })

@@ -3,7 +3,7 @@
  * it.
  */
 
-import type { ClusterNotice } from '@quorate/cluster'
+import type { ClusterNotice, Holding } from '@quorate/cluster'
 import type { PeerId, StorageRecord } from '@quorate/kernel'
 import { type Invariant, invariants } from './checkers/invariants.ts'
 import type { Plan } from './faults/plan.ts'
@@ -186,6 +186,10 @@ export class Simulation {
   ended(run: ProcessRun): void {
     this.#byProcess.delete(run.process)
     for (const observer of this.#observers) observer.onEnd?.(run)
+  }
+
+  moved(run: ProcessRun, held: Holding): void {
+    for (const observer of this.#observers) observer.onMoved?.(run, held)
   }
 
   lostDisk(peer: PeerId): void {

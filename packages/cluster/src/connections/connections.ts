@@ -103,6 +103,9 @@ export class Connections implements Component {
       case 'link-closed':
       case 'verified':
         return this.#onLink(input, now)
+      case 'moved':
+        for (const ending of this.#links.endings()) this.#onLink(ending, now)
+        return
       case 'datagram':
         return isHeartbeatCopy(input.bytes) ? this.#copies?.onDatagram(input.bytes, now) : undefined
       default:

@@ -6,6 +6,7 @@
  * connection and a datagram. A stopped or stalled process accepts or stays silent, so it never
  * produces this evidence. A local abort does not either, because the first part is missing. There
  * is never evidence for a peer behind a gateway, because the gateway may do both on its behalf.
+ * A peer with `host: 'lan'` has the same tag, because it may close its sockets and keep running.
  *
  * If a partition delays the close, or this process was stalled, the peer's next process run may be
  * heard first. A refusal at the old address does not prove that the new run crashed, because a peer
@@ -49,6 +50,8 @@ interface Link {
   status: 'closed' | 'dialling' | 'open'
   /** The address at which the peer was last dialled and authenticated. */
   authenticatedAt: Address | undefined
+  /** The boot counter in the latest member record with the dialled address. */
+  boot?: number
   attempts: number
   retryAt: Instant | undefined
   demandedUntil: Instant
@@ -142,6 +145,17 @@ export class Links {
     return this.tick(now)
   }
 
+  /** The inputs that report the end of every link and dial, for sockets that were replaced. */
+  endings(): Extract<NetworkInput, { peer: PeerId }>[] {
+    return [...this.#links]
+      .filter(([, { status }]) => status !== 'closed')
+      .map(([peer, { status }]) =>
+        status === 'open'
+          ? { type: 'link-closed', peer, by: 'local' }
+          : { type: 'link-failed', peer, address: this.#memberOf(peer)?.address ?? '' },
+      )
+  }
+
   on(input: Extract<NetworkInput, { peer: PeerId }>, now: Instant): LinkEffect[] {
     switch (input.type) {
       case 'link-opened':
@@ -193,15 +207,31 @@ export class Links {
       else if (link.status === 'closed' && link.verification === undefined) this.#links.delete(peer)
       return
     }
+    if (link.status === 'open' && this.#hasMoved(peer, link)) {
+      effects.push({ type: 'disconnect', peer })
+    }
     if (link.status !== 'closed' || link.retryAt === undefined || link.retryAt > now) return
-    const address = this.#memberOf(peer)?.address
-    if (address === undefined) {
+    const member = this.#memberOf(peer)
+    if (member === undefined) {
       link.retryAt = now + slowestRetryMs
       return
     }
     link.status = 'dialling'
+    link.boot = decodeTags(member.tags).boot
     link.retryAt = undefined
-    effects.push({ type: 'connect', peer, address })
+    effects.push({ type: 'connect', peer, address: member.address })
+  }
+
+  /**
+   * Whether the process at the other end has changed its address. Its machine cannot close the links
+   * to the old one, so they would only go silent. Another run at another address may be a clone.
+   */
+  #hasMoved(peer: PeerId, link: Link): boolean {
+    const member = this.#memberOf(peer)
+    if (member === undefined) return false
+    if (member.address !== link.authenticatedAt) return decodeTags(member.tags).boot === link.boot
+    link.boot = decodeTags(member.tags).boot
+    return false
   }
 
   #onOpened(peer: PeerId, address: Address): LinkEffect[] {

@@ -14,6 +14,11 @@ export function routeInput(context: StepContext, input: ClusterInput): void {
       context.mark('suspension-noticed')
       context.to('election', { type: 'resumed' })
       return context.to('state', input)
+    case 'moved':
+      // To other peers, closing sockets look like a crash, so the lease and the session end first.
+      context.to('election', { type: 'resumed' })
+      context.to('state', { type: 'lost' })
+      return context.to('membership', input)
     case 'persisted':
       return context.persisted(input.number)
     case 'storage':

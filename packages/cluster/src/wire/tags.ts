@@ -27,7 +27,8 @@ export interface Tags {
   /** Whether it is out of disk space, so that it currently neither votes nor leads. */
   readonly isFull: boolean
   /**
-   * Whether a gateway answers at its address, and may refuse connections while the peer is alive.
+   * Whether its address may refuse connections while the peer is alive: a gateway answers there, or
+   * the peer may move to another address.
    */
   readonly isForwarded: boolean
   /**

@@ -62,6 +62,11 @@ export type NetworkInput =
   | { readonly type: 'discovered'; readonly address: Address }
   /** The first lookup of a discovery name started or ended. Its results arrive before the end. */
   | { readonly type: 'looking-up'; readonly isOver: boolean }
+  /**
+   * This peer has new sockets at this address; only with `Ports.isOnLan`. Its links and dials have
+   * ended, and no input reports that. The old sockets close after this input has been handled.
+   */
+  | { readonly type: 'moved'; readonly address: Address }
   | ListReading
   | ({ readonly type: 'probed'; readonly address: Address } & ProbeResult)
   | { readonly type: 'frame'; readonly from: PeerId; readonly bytes: Uint8Array }

@@ -16,7 +16,7 @@ export type Secrets = Secret | readonly [seals: Secret, accepted: Secret]
 export interface Ports {
   readonly id: PeerId
   readonly boot: Boot
-  /** Where others reach this peer, by datagram and by stream. */
+  /** Where others reach this peer, by datagram and by stream. The input `moved` reports a change. */
   readonly address: Address
   /** A forwarder answers at `address`, so a refused connection proves nothing. @default false */
   readonly isForwarded?: boolean

@@ -27,7 +27,7 @@ interface HostQueue {
 }
 
 export class HostPacer {
-  readonly #ownHost: string
+  #ownHost: string
   readonly #members: () => readonly Member[]
   readonly #queues = new Map<string, HostQueue>()
 
@@ -35,6 +35,10 @@ export class HostPacer {
   constructor(ownAddress: Address, members: () => readonly Member[]) {
     this.#ownHost = hostOf(ownAddress)
     this.#members = members
+  }
+
+  moveTo(ownAddress: Address): void {
+    this.#ownHost = hostOf(ownAddress)
   }
 
   /** Calls `send` now, or from a later `flush` when it is the address's turn. */

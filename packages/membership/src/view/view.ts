@@ -71,6 +71,8 @@ export class View {
   readonly #pace: Pace
   readonly #emit: (event: ViewEvent) => void
   #self: Update
+  /** The first incarnation at the current address, if this process has had another; otherwise 0. */
+  #movedIn = 0
 
   constructor({ self, pace, random, now, emit }: ViewOptions) {
     this.table = new MemberTable(self.id, random)
@@ -91,8 +93,9 @@ export class View {
   }
 
   /** Changes this peer's record and raises its incarnation, so that the new record wins. */
-  restate(change: Partial<Pick<Member, 'tags' | 'metadata'>>, now: Instant): void {
+  restate(change: Partial<Pick<Member, 'address' | 'tags' | 'metadata'>>, now: Instant): void {
     const { member } = this.#self
+    if (change.address !== undefined) this.#movedIn = member.incarnation + 1
     this.#setSelf({ ...member, ...change, incarnation: member.incarnation + 1 }, now)
     this.#emit({ type: 'member', change: 'update', member: this.#self.member })
   }
@@ -107,7 +110,7 @@ export class View {
     const own = this.#self.member
     if (!isBelievable(said, own)) return 'wrong'
     if (this.isLeaving) return said.status === 'left' ? 'right' : 'wrong'
-    if (said.address !== own.address) {
+    if (said.address !== own.address && said.incarnation >= this.#movedIn) {
       this.#mark('identity-clash')
       if (isLive(said)) this.#emit({ type: 'clash', address: said.address })
     }

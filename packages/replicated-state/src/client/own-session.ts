@@ -133,7 +133,7 @@ export class OwnSession {
     this.checkDeadline(now)
   }
 
-  /** Ends the session locally because the cluster is permanently gone and cannot log its end. */
+  /** Ends the session locally and asks for another: the cluster is gone, or this peer has moved. */
   lost(): void {
     this.#endLocally(this.#isWanted)
   }

@@ -3,6 +3,7 @@
 import type { Simulation } from '../simulation.ts'
 import type { History } from '../workload/history.ts'
 import type { Workload } from '../workload/workload.ts'
+import { AddressChanges } from './address-changes.ts'
 import { Expiries } from './kv/expiries.ts'
 import { InheritedSessions } from './kv/inherited-sessions.ts'
 import { LocalReads } from './kv/local-reads.ts'
@@ -64,6 +65,7 @@ export function watchAll(simulation: Simulation, watched: Watched): { members: M
     new Operations(simulation, history, oracle),
     new Watches(simulation, oracle),
     members,
+    new AddressChanges(simulation),
     new LostDisks(simulation, oracle),
     liveness,
     new Order(simulation, history, oracle),

@@ -25,6 +25,7 @@ export const invariants = [
   'M2',
   'M3',
   'M4',
+  'N1',
   'C1',
   'B1',
   'V1',

@@ -112,6 +112,7 @@ export class Faults {
     'set-voters': () => this.#atVictim((run) => this.#setVoters(run)),
     transfer: () => this.#transfer(),
     reconfigure: () => this.#atVictim((run) => this.#reconfigure(run)),
+    'new-address': () => this.#atVictim((run, peer) => this.#changeAddresses(run, peer)),
   }
 
   /** Applies a fault that needs a running process. Nothing happens if the victim is down or paused. */
@@ -372,6 +373,27 @@ export class Faults {
     const by = world.pick(['remote', 'local'] as const)
     this.#happened('link-break', () => `${run.name} to ${to} by ${by}`)
     links.break(run.process, to, by)
+  }
+
+  /** Gives a new address to one peer or to all, or lets two peers swap theirs. */
+  #changeAddresses(run: ProcessRun, victim: SimulatedPeer): void {
+    const { world, peers } = this.#simulation
+    const what = world.pick(['one', 'one', 'all', 'swap'] as const)
+    const other = world.pick(peers)
+    this.#happened('new-address', () => `${what} ${victim.name}`)
+    this.#noteSevereFault()
+    if (what === 'all') {
+      for (const peer of peers) if (peer.run !== undefined) peer.changeAddress()
+    } else if (
+      what === 'swap' &&
+      other !== victim &&
+      run.process.isIdle &&
+      other.run?.process.isIdle
+    ) {
+      const { address } = run.process
+      victim.changeAddress({ to: other.run.process.address })
+      other.changeAddress({ to: address })
+    } else victim.changeAddress({ isSilent: world.chance(0.5) })
   }
 
   #leave(run: ProcessRun, peer: SimulatedPeer): void {

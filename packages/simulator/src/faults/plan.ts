@@ -37,6 +37,7 @@ export const faultKinds = [
   'set-voters',
   'transfer',
   'reconfigure',
+  'new-address',
 ] as const
 export type FaultKind = (typeof faultKinds)[number]
 
@@ -56,6 +57,11 @@ export function kindOf(seed: number): RunKind {
 /** Two seeds in five have exit notices. This draws nothing, so the rest of the plan stays. */
 export function hasExits(seed: number): boolean {
   return seed % 5 >= 3
+}
+
+/** Whether a classic run has `host: 'lan'`. It does not depend on the presets or the kind of run. */
+export function isOnLan(seed: number): boolean {
+  return seed % 5 === 0
 }
 
 export interface Plan {
@@ -96,7 +102,7 @@ export interface Plan {
   readonly hasExits: boolean
   /** Whether peers are behind gateways and declare it. Only scripted scenarios set this. */
   readonly isForwarded: boolean
-  /** Whether peers listen with `host: 'lan'`. */
+  /** Whether peers listen with `host: 'lan'`, which the fault `new-address` needs. */
   readonly isOnLan: boolean
   /**
    * Whether the run ends by starting new peers while all others stall. True in a quarter of the
@@ -229,6 +235,10 @@ export function drawPlan(world: World, kind: RunKind, changes: Partial<Plan> = {
     const everyMs = world.between(...usualRate.everyMs)
     drawn.faultEveryMs = new Map(drawn.faultEveryMs).set('exit', everyMs)
   }
+  if (changes.isOnLan === true) {
+    const everyMs = world.between(...usualRate.everyMs)
+    drawn.faultEveryMs = new Map(drawn.faultEveryMs).set('new-address', everyMs)
+  }
   const { faultEveryMs } = { ...drawn, ...changes }
   const isReplaced = faultEveryMs.has('disk-loss') || faultEveryMs.has('absence')
   return { ...drawn, ...(isReplaced && presets === 'lan' && soonReplaced), ...changes }
@@ -273,7 +283,7 @@ function drawFaults(world: World, store: DiskKind): Map<FaultKind, number> {
   for (const kind of faultKinds) {
     const { share, everyMs, needsDisk } = rates[kind] ?? usualRate
     if (needsDisk && store === 'memory') continue
-    if (kind === 'exit') continue
+    if (kind === 'exit' || kind === 'new-address') continue
     if (world.chance(share)) faultEveryMs.set(kind, world.between(...everyMs))
   }
   return faultEveryMs

@@ -3,7 +3,7 @@
  * after each event and cannot change it.
  */
 
-import type { ClusterNotice } from '@quorate/cluster'
+import type { ClusterNotice, Holding } from '@quorate/cluster'
 import type { PeerId, StorageRecord } from '@quorate/kernel'
 import type { Invariant } from '../checkers/invariants.ts'
 import type { ProcessRun } from '../process-run.ts'
@@ -24,6 +24,8 @@ export interface Observer {
   readonly onFrame?: (run: ProcessRun, to: PeerId | undefined, frame: Uint8Array) => void
   /** The process run has ended: it was killed, or it left. */
   readonly onEnd?: (run: ProcessRun) => void
+  /** The process has a new address, and its old sockets close now. `held` is from before the change. */
+  readonly onMoved?: (run: ProcessRun, held: Holding) => void
   /** This peer's disk is lost, so no process will start with its identity again. */
   readonly onDiskLost?: (peer: PeerId) => void
   /** The liveness phase has ended, so everything that should happen must have happened. */

@@ -79,6 +79,7 @@ export class DatagramNetwork {
   #transmit(from: SimulatedProcess, to: Address, bytes: Uint8Array): void {
     const target = this.#topology.at(to)
     if (target === undefined) return
+    const { address } = from
     this.#world.after(this.#topology.drawDelayMs(from.machine, target.machine), () => {
       const receiver = this.#topology.at(to)
       if (receiver === undefined) return
@@ -86,7 +87,7 @@ export class DatagramNetwork {
       const handle = this.#handles.get(receiver)
       if (handle === undefined) return
       const deliver = (): void =>
-        receiver.arrive('datagram', () => handle({ type: 'datagram', from: from.address, bytes }))
+        receiver.arrive('datagram', () => handle({ type: 'datagram', from: address, bytes }))
       const interfere = this.#frames?.interfere
       const frame = this.#frames?.read(bytes)
       if (interfere === undefined || frame === undefined) deliver()

@@ -29,6 +29,12 @@ export class Discovery {
     this.#repeat(process, handle)
   }
 
+  /** Starts again at a new address, with a query like the first. */
+  moved(process: SimulatedProcess, handle: Handle): void {
+    this.#everSeen.add(process.address)
+    this.#plan(process, handle, this.#world.between(1, 400))
+  }
+
   /** Gives the process a fixed list of addresses. */
   list(process: SimulatedProcess, addresses: readonly Address[]): void {
     for (const address of addresses) {

@@ -17,6 +17,9 @@ const dialTimeoutMs = 1_000
 const dialRetryMs = 20
 const verifyTimeoutMs = 250
 
+/** After this time, the runtime ends a link whose writes get no answer. */
+const maxSilentMs = 9_000
+
 /** How long a kernel retransmits unacknowledged data after the process has closed the link. */
 const leftBehindMs = 60_000
 
@@ -108,6 +111,24 @@ export class LinkNetwork {
     for (const link of this.#linksTo(process)) {
       link.isDead = true
       this.#world.after(this.#world.between(1, 8), () => this.#notifyRemoteClose(link))
+    }
+  }
+
+  /**
+   * Ends the links of a process that has moved; it gets no input about its own. If its machine has lost
+   * the old address, the links to it stay open and deliver nothing until they break.
+   */
+  moved(process: SimulatedProcess, isSilent: boolean): void {
+    for (const link of this.#outbound.get(process)?.values() ?? []) link.isDead = true
+    this.#outbound.set(process, new Map())
+    for (const link of this.#linksTo(process)) {
+      link.arrivesUntil = this.#world.now
+      if (isSilent) {
+        this.#world.after(maxSilentMs, () => this.#end(link, 'local'))
+      } else {
+        link.isDead = true
+        this.#world.after(this.#world.between(0, 2), () => this.#notifyRemoteClose(link))
+      }
     }
   }
 

@@ -41,7 +41,7 @@ export interface ProcessOptions {
 export class SimulatedProcess {
   readonly id: PeerId
   readonly boot: Boot
-  readonly address: Address
+  address: Address
   readonly machine: number
   readonly cluster: string
   readonly clock: SimulatedClock
@@ -84,6 +84,11 @@ export class SimulatedProcess {
   /** Whether the process is alive and not paused. */
   get isRunning(): boolean {
     return this.#isAlive && !this.#isPaused
+  }
+
+  /** Whether it would handle an input at once. */
+  get isIdle(): boolean {
+    return this.isRunning && !this.#isCatchingUp
   }
 
   /** Handles an input now, or queues it until the process resumes. */

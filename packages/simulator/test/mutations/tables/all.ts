@@ -22,6 +22,7 @@ import {
 } from '../../../src/scenarios/state/unequal-logs.ts'
 import { targetNotCommitted } from '../../../src/scenarios/voters/uncommitted-target.ts'
 import { faults, type Mutation, short, voters } from '../mutation.ts'
+import { addressMutations } from './address-changes.ts'
 import { autoMutations } from './auto.ts'
 import { bootstrapMutations } from './bootstrap.ts'
 import { callerCommitMutations } from './caller-commits.ts'
@@ -448,6 +449,7 @@ export const mutations: readonly Mutation[] = [
   ...reconfigurationMutations,
   ...deadMajorityMutations,
   ...diskMutations,
+  ...addressMutations,
   ...evidenceMutations,
   ...autoMutations,
   ...zookeeperMutations,
