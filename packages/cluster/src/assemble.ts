@@ -21,6 +21,7 @@ import { Census } from './census/census.ts'
 import { Connections } from './connections/connections.ts'
 import { keepAliveCarrier } from './connections/keep-alive-carrier.ts'
 import { ProbeSavings } from './connections/probe-savings.ts'
+import { VoterHints } from './connections/voter-hints.ts'
 import type { ClusterOptions } from './contract.ts'
 import { ExitNotices } from './lifecycle/exit-notices.ts'
 import { LocalStatus } from './lifecycle/local-status.ts'
@@ -42,6 +43,7 @@ export interface Assembly extends ClusterParts {
   readonly watchFeed: WatchFeed
   readonly auto: AutoMember
   readonly probeSavings: ProbeSavings
+  readonly hints: VoterHints
   /** Only with `bootstrap.expect`. */
   readonly expectBootstrap: ExpectBootstrap | undefined
   readonly components: readonly Component[]
@@ -118,6 +120,7 @@ export function assemble(ports: Ports, options: ClusterOptions): Assembly {
   const list = isAuto ? ports.list?.kind : undefined
   const autopilot = isObserver ? undefined : new Autopilot(parts, list)
   const probeSavings = new ProbeSavings(parts)
+  const hints = new VoterHints(parts, ports.storage.hints?.restored ?? [], isAuto)
   // The order matters: a peer chooses its cluster before it bootstraps, publishes tags or dials.
   // The census follows every rule that names addresses to it.
   const components = [
@@ -142,10 +145,21 @@ export function assemble(ports: Ports, options: ClusterOptions): Assembly {
     new SettingsChanges(parts),
     new RemoteRecoveries(parts, boot.nonce),
     new RemoteTransfers(parts),
-    ...reportComponents(parts, ports, auto),
+    hints,
+    ...reportComponents(parts, ports, auto, hints),
     new StateCopies(parts, boot.nonce),
     new ShutdownRunner(parts, autopilot),
   ].filter((component) => component !== undefined)
   const watchFeed = new WatchFeed(state)
-  return { ...parts, inbox, settings, watchFeed, auto, probeSavings, expectBootstrap, components }
+  return {
+    ...parts,
+    inbox,
+    settings,
+    watchFeed,
+    auto,
+    probeSavings,
+    hints,
+    expectBootstrap,
+    components,
+  }
 }

@@ -18,6 +18,7 @@ import {
   type PeerId,
   type Ports,
   unreachable,
+  type VoterHint,
 } from '@quorate/kernel'
 import type { Membership, MembershipEffect } from '@quorate/membership'
 import {
@@ -86,6 +87,11 @@ export class Cluster implements Machine<ClusterInput, ClusterEffect> {
   /** The voters in the local log that a write cannot count on, which may include this peer. */
   get missingVoters(): readonly PeerId[] {
     return missingVoters(this.#parts)
+  }
+
+  /** The last known names and addresses of the other voters. */
+  get voterHints(): readonly VoterHint[] {
+    return this.#parts.hints.all
   }
 
   /** The addresses that keep this peer from bootstrapping: they accept connections but have not answered. */

@@ -8,6 +8,7 @@ import type {
   StorageRecord,
   Timing,
   TransportName,
+  VoterHint,
 } from '@quorate/kernel'
 import type { MembershipEffect, MembershipInput } from '@quorate/membership'
 import type {
@@ -144,6 +145,7 @@ export type ClusterEffect =
   | Extract<LinkEffect, { type: 'connect' | 'disconnect' | 'verify' }>
   | ProbeEffect
   | { readonly type: 'register-joiner' }
+  | { readonly type: 'save-hints'; readonly hints: readonly VoterHint[] }
   | { readonly type: 'read-list'; readonly startedAt: Instant }
   | {
       readonly type: 'persist'

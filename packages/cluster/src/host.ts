@@ -205,6 +205,8 @@ export class Host {
         return this.#ports.list?.read(effect.startedAt)
       case 'register-joiner':
         return this.#ports.registerJoiner?.()
+      case 'save-hints':
+        return this.#ports.storage.hints?.save(effect.hints)
       case 'publish':
         return this.#ports.gossip?.publish(effect.bytes)
       case 'listen':

@@ -53,12 +53,14 @@ export type { ListReading, ReplicaList } from './ports/replica-list.ts'
 export {
   featuresValue,
   fourthFeaturesValue,
+  type HintStore,
   laterFeaturesValue,
   outlivesCluster,
   type Storage,
   type StorageRecord,
   type Stored,
   thirdFeaturesValue,
+  type VoterHint,
   voteValue,
 } from './ports/storage.ts'
 export type { Position } from './position.ts'

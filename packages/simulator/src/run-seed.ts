@@ -57,6 +57,7 @@ export function runSeed(seed: number, options: RunOptions = {}): Outcome {
     presets: presetsOf(seed),
     hasExits: hasExits(seed),
     isOnLan: kind === 'classic' && isOnLan(seed),
+    isSubnetTrusted: (seed + 1) % 5 > 1,
     ...options.plan,
   })
   const simulation = new Simulation({ world, plan, write: options.write, without: options.without })
@@ -139,7 +140,7 @@ function runWithFaults(simulation: Simulation): Pick<Outcome, 'operations' | 're
 }
 
 export function describePlan(plan: Plan): string {
-  return `${describeRun(plan)}; timing ${plan.presets}`
+  return `${describeRun(plan)}; timing ${plan.presets}${plan.isSubnetTrusted ? '' : '; untrusted subnet'}`
 }
 
 function describeRun(plan: Plan): string {

@@ -86,6 +86,8 @@ export class Simulation {
       topology: this.topology,
       breakAfterMs: () => plan.linkBreakMs,
       leftBehind: plan.leftBehind,
+      // The replicas of a host's registry share one machine.
+      trustsRefusals: plan.isSubnetTrusted || plan.auto?.kind === 'host',
       observe: (from, to, frame) => this.#framed(from, to, frame),
       interfere,
     })

@@ -1,8 +1,9 @@
 /** Builds this peer's report. */
-import type { Instant, PeerId, Ports } from '@quorate/kernel'
+import type { Instant, Ports } from '@quorate/kernel'
 import type { Member } from '@quorate/membership'
-import { type Configuration, epochOf } from '@quorate/replicated-state'
+import { epochOf } from '@quorate/replicated-state'
 import type { AutoMember } from '../auto/auto-member.ts'
+import type { VoterHints } from '../connections/voter-hints.ts'
 import { missingVoters } from '../lifecycle/missing-voters.ts'
 import type { Component } from '../routing/component.ts'
 import type { ClusterParts } from '../routing/parts.ts'
@@ -26,14 +27,13 @@ const restoreMarker = '/quorate/restore'
 export interface ReportSources extends ClusterParts {
   readonly ports: Pick<Ports, 'clock' | 'storage'>
   readonly auto: AutoMember
+  readonly hints: VoterHints
   readonly delays: Delays
   readonly linkProbes: LinkProbes
 }
 
 export class OwnReport implements Component {
   readonly #sources: ReportSources
-  /** The last record of each voter. Membership forgets a dead member, but an operator needs its name. */
-  #voters = new Map<PeerId, Member | undefined>()
   #startedAt: Instant | undefined
 
   constructor(sources: ReportSources) {
@@ -42,14 +42,6 @@ export class OwnReport implements Component {
 
   begin(now: Instant): void {
     this.#startedAt ??= now
-  }
-
-  onMember(member: Member): void {
-    if (this.#voters.has(member.id)) this.#voters.set(member.id, member)
-  }
-
-  onConfiguration({ voters }: Configuration): void {
-    this.#voters = new Map(voters.map((id) => [id, this.#recordOf(id)]))
   }
 
   build(now: Instant): Report {
@@ -87,14 +79,10 @@ export class OwnReport implements Component {
     }
   }
 
-  #recordOf(id: PeerId): Member | undefined {
-    return this.#sources.membership.get(id) ?? this.#voters.get(id)
-  }
-
   #reportedVoters(): ReportedVoter[] {
     const missing = missingVoters(this.#sources)
     return (this.#sources.state.configuration?.voters ?? []).map((id) => {
-      const { name, address } = this.#recordOf(id) ?? {}
+      const { name, address } = this.#sources.membership.get(id) ?? this.#sources.hints.of(id) ?? {}
       return { id, name, address, isMissing: missing.includes(id) }
     })
   }

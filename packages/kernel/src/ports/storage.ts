@@ -1,3 +1,5 @@
+import type { Address, PeerId } from '../ids.ts'
+
 /** What a peer must still know after a crash: a few named values, and the log. */
 export type StorageRecord =
   /** Replaces the named value. */
@@ -21,6 +23,20 @@ export interface Stored {
   readonly firstIndex: number
 }
 
+/** The name and the address that a voter last had. */
+export interface VoterHint {
+  readonly id: PeerId
+  readonly name: string
+  readonly address: Address
+}
+
+/** Keeps hints for the next process run. They may be lost or out of date, so nothing waits for them. */
+export interface HintStore {
+  readonly restored: readonly VoterHint[]
+  /** Replaces the hints in the background. Never throws. */
+  save: (hints: readonly VoterHint[]) => void
+}
+
 /**
  * Writes strictly in order: when a write is done, so are all earlier ones, and a crash keeps a
  * prefix. The host keeps one write in flight and batches waiting records into the next one.
@@ -28,6 +44,7 @@ export interface Stored {
 export interface Storage {
   /** False if the data is lost when the process exits. Such storage needs no snapshots. */
   readonly isDurable: boolean
+  readonly hints?: HintStore | undefined
   /**
    * If `done` gets no error, all the records survive a crash. If it gets an error, they may or may
    * not survive, nothing more is written, and the peer has to stop.

@@ -100,6 +100,11 @@ export interface Plan {
   readonly endsAtOnce: boolean
   /** Whether processes may announce their exit, as with `releaseOnExit`. See `hasExits`. */
   readonly hasExits: boolean
+  /**
+   * Whether the network is in the peers' `trustedSubnets`. Otherwise, as by default, only the census
+   * of `'auto'` believes another machine's refusals. False in two fifths of the seeds.
+   */
+  readonly isSubnetTrusted: boolean
   /** Whether peers are behind gateways and declare it. Only scripted scenarios set this. */
   readonly isForwarded: boolean
   /** Whether peers listen with `host: 'lan'`, which the fault `new-address` needs. */
@@ -167,6 +172,7 @@ const defaultPlan: Plan = {
   leftBehind: 0,
   endsAtOnce: false,
   hasExits: false,
+  isSubnetTrusted: true,
   isForwarded: false,
   isOnLan: false,
   scalesUpDuringStall: false,

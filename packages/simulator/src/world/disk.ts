@@ -3,7 +3,13 @@
  * every completed write and any prefix of the pending records, even half a write. On a memory disk,
  * writes complete at once and are lost with the process.
  */
-import { outlivesCluster, type Storage, type StorageRecord, type Stored } from '@quorate/kernel'
+import {
+  outlivesCluster,
+  type Storage,
+  type StorageRecord,
+  type Stored,
+  type VoterHint,
+} from '@quorate/kernel'
 import type { SimulatedProcess } from './process.ts'
 import type { World } from './world.ts'
 
@@ -39,6 +45,7 @@ export class SimulatedDisk {
   readonly #options: DiskOptions
   readonly #values = new Map<string, Uint8Array>()
   #entries: Uint8Array[] = []
+  #hints: readonly VoterHint[] = []
   #firstIndex = 1
   #isEmpty = true
   #writes: Write[] = []
@@ -54,8 +61,12 @@ export class SimulatedDisk {
   open(process: SimulatedProcess): Storage {
     const isDurable = this.#options.kind !== 'memory'
     let report = (_lack: Error | undefined) => {}
+    const save = (hints: readonly VoterHint[]) => {
+      if (!this.#isFull) this.#hints = hints
+    }
     return {
       isDurable,
+      hints: isDurable ? { restored: this.#hints, save } : undefined,
       write: (records, done) =>
         this.#write({ records, done, process, reportSpace: (lack) => report(lack) }),
       watch: (given) => {

@@ -57,6 +57,8 @@ export interface LinkOptions {
    * @default 0
    */
   readonly leftBehind?: number | undefined
+  /** Whether a refusal is crash evidence, as on one machine or in `trustedSubnets`. @default true */
+  readonly trustsRefusals?: boolean
   /** Called for every frame sent on an open link. */
   readonly observe?: (from: SimulatedProcess, to: PeerId, frame: Uint8Array) => void
   /** Decides whether and when a frame is delivered. By default it is delivered on arrival. */
@@ -355,6 +357,8 @@ export class LinkNetwork {
       from.arrive('stream', () => {
         this.#handles.get(from)?.({ type: 'verified', peer, address, refused })
       })
+    if (this.#options.trustsRefusals === false)
+      return void this.#world.after(0, () => answer(false))
     const isRefused = () => this.#topology.at(address) === undefined
     const rtt = () =>
       this.#topology.drawDelayMs(from.machine, machine) +

@@ -1,4 +1,5 @@
 /** Injected bugs in crash evidence and exit notices. `all.ts` explains the rows. */
+import { addressGivenAway } from '../../../src/scenarios/network/address-conflicts.ts'
 import {
   followerExits,
   leaderExits,
@@ -63,5 +64,17 @@ export const evidenceMutations: readonly Mutation[] = [
       },
     ],
     scenario: noticeBeforeNewSession,
+  },
+  {
+    invariant: 'S2',
+    name: 'a reset link is crash evidence without a trusted refusal',
+    edits: [
+      {
+        file: 'cluster/src/connections/links.ts',
+        find: 'if (refused && this.#isLatestRun(',
+        replace: 'if (this.#isLatestRun(',
+      },
+    ],
+    scenario: addressGivenAway,
   },
 ]
