@@ -21,6 +21,7 @@ import { Skips } from './runs/skips.ts'
 import { ScheduleStore } from './runs/store.ts'
 import { joinBalancer } from './spread/balancer.ts'
 import { handedOverAt, handOver, isPassingThrough } from './spread/handover.ts'
+import { isFromUnsetClock } from './unset-clock.ts'
 import { shouldGiveWay } from './wrong-clock.ts'
 
 /** How long a new leader may take to work off what fell due during the handover. */
@@ -104,6 +105,7 @@ export class ScheduleLeader {
       this.#mayGiveWay = false
     }
     this.#freeSince = (await this.#runner.resume()) ?? this.#freeSince ?? clock.now()
+    if (isFromUnsetClock(rule, this.#freeSince, clock.now())) this.#freeSince = clock.now()
     if (this.#signal.aborted) return undefined
     // An occurrence that the history counts as skipped must not run, even if another leader counted it.
     const { skippedUntil = this.#freeSince } = this.#store.readHistory()
@@ -195,7 +197,7 @@ export class ScheduleLeader {
 
   /** Waits until `at`. Returns false if there is something else to do first. */
   async #isDue(at: number, { revision }: Recorded): Promise<boolean> {
-    const { clock, dueClock, keys } = this.#context
+    const { rule, clock, dueClock, keys } = this.#context
     while (!this.#signal.aborted) {
       if (this.#store.revisionOf(keys.record) !== revision) {
         // An operator has fixed or deleted the record, so the schedule starts again from now.
@@ -209,7 +211,7 @@ export class ScheduleLeader {
         await this.#untilCompared(comparing)
         continue
       }
-      if (this.#givesWay) return false
+      if (this.#givesWay || isFromUnsetClock(rule, at - 1, clock.now())) return false
       if (ms <= 0) return true
       this.#backlogUntil = Number.NEGATIVE_INFINITY
       if (this.#target !== undefined || this.#store.revisionOf(keys.trigger) !== 0) return false

@@ -7,9 +7,10 @@ import { encodeJson, isSameJson, recordIn } from '../keys/json.ts'
 import type { ScheduleContext } from './context.ts'
 import { isInstant } from './keys.ts'
 import { type ScheduleRule, storedRule } from './rule.ts'
+import { isFromUnsetClock } from './unset-clock.ts'
 
 export interface Recorded {
-  /** Undefined if the record is missing or unreadable. */
+  /** Undefined if the record is missing, unreadable, or from before the clock was set. */
   readonly last: number | undefined
   /** The rule since then, if it is known: this scheduler's own object if it is the same. */
   readonly inForce: ScheduleRule | undefined
@@ -19,11 +20,13 @@ export interface Recorded {
   readonly revision: number
 }
 
-export function readRecord({ peer, keys, rule }: ScheduleContext): Recorded {
+export function readRecord({ peer, keys, rule, clock }: ScheduleContext): Recorded {
   const key = peer.state.local.get(keys.record)
   const { last, schedule } = recordIn(key?.value) ?? {}
   const revision = key?.revision ?? 0
-  if (!isInstant(last)) return { last: undefined, inForce: undefined, hasRule: false, revision }
+  if (!isInstant(last) || isFromUnsetClock(rule, last, clock.now())) {
+    return { last: undefined, inForce: undefined, hasRule: false, revision }
+  }
   return { last, inForce: ruleInForce(rule, schedule), hasRule: schedule !== undefined, revision }
 }
 
