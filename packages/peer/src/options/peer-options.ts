@@ -68,9 +68,9 @@ export interface PeerOptions {
    * only timeouts detect a crash. Set it on every peer if something between them can refuse
    * connections on a peer's behalf.
    *
-   * `auto` trusts loopback and the subnets of this machine's interfaces. `{ trustedSubnets }` also
-   * trusts these subnets, in CIDR notation: use it for pods whose interface has a /32 address. List
-   * a subnet only if no firewall, proxy or NAT there can refuse a connection to a running peer.
+   * `auto` accepts that proof only for peers on this machine. `{ trustedSubnets }` also accepts it in
+   * these subnets, in CIDR notation. List a subnet only if no other device there can get the address
+   * of a running peer, and no firewall, proxy or NAT can refuse a connection to it.
    * @default 'auto'
    */
   readonly crashEvidence?:

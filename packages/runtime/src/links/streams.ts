@@ -7,6 +7,7 @@ import {
   type Address,
   assert,
   type Clock,
+  forgetOldest,
   type NetworkInput,
   type PeerId,
   parseAddress,
@@ -14,7 +15,7 @@ import {
 } from '@quorate/kernel'
 import type { Authenticator } from '../auth/authenticator.ts'
 import { streamsAt, type Transport } from '../libp2p/transport.ts'
-import { isNear } from '../net/near.ts'
+import { isOnThisMachine, isTrusted } from '../net/near.ts'
 import type { GossipPort } from '../pubsub/pubsub.ts'
 import { queueMicrotask } from '../time/real-time.ts'
 import { isRefused } from './crash-probe.ts'
@@ -24,12 +25,15 @@ import { Link, type LinkEvents, type LinkOptions } from './link.ts'
 /** Maximum concurrent crash probes. Further requests are answered with "not refused". */
 const maxVerifications = 256
 
+/** How many peers on this machine are remembered. A forgotten one gives no crash evidence. */
+const maxLocalPeers = 1_024
+
 /** A link closed for renewal reopens within this time, unless its peer is gone. */
 const renewalMs = 1_000
 
 export interface OutboundOptions extends Pick<LinkOptions, 'protocol' | 'dial' | 'counters'> {
   readonly transport: Transport
-  /** Subnets whose refusals count as evidence, besides those of this machine's interfaces. */
+  /** Subnets whose refusals count as evidence, besides this machine's own addresses. */
   readonly trustedSubnets?: readonly string[] | undefined
   readonly authenticator: Authenticator
   readonly clock: Clock
@@ -43,6 +47,10 @@ export class OutboundStreams implements Streams {
   readonly #links = new Map<PeerId, Link>()
   /** Links that were closed locally and may still be writing. */
   readonly #ending = new Set<Promise<void>>()
+  /** Links to an address that this machine had when they were dialled. */
+  readonly #localLinks = new WeakSet<Link>()
+  /** The peers whose last authenticated link was one of those. */
+  readonly #localPeers = new Set<PeerId>()
   readonly #events: LinkEvents
   #isClosed = false
   #verifying = 0
@@ -54,7 +62,11 @@ export class OutboundStreams implements Streams {
     this.#options = options
     const { authenticator, handle, gossip } = options
     this.#events = {
-      opened: ({ peer, address, connection }) => {
+      opened: (link) => {
+        const { peer, address, connection } = link
+        this.#localPeers.delete(peer)
+        if (this.#localLinks.has(link)) this.#localPeers.add(peer)
+        forgetOldest(this.#localPeers, maxLocalPeers)
         if (connection !== undefined) gossip?.onLink(peer, connection)
         handle({ type: 'link-opened', peer, address })
         if (this.#renewing?.peer === peer) this.#renewNext()
@@ -86,6 +98,8 @@ export class OutboundStreams implements Streams {
     const soon = (write: () => void) => this.#afterStep(write)
     const link = new Link({ ...this.#options, peer, address, target, soon, events: this.#events })
     this.#links.set(peer, link)
+    const mayBeNeeded = transport.showsCrash && !isTrusted(address, this.#options.trustedSubnets)
+    if (mayBeNeeded && isOnThisMachine(address)) this.#localLinks.add(link)
     void link.dial()
   }
 
@@ -132,7 +146,7 @@ export class OutboundStreams implements Streams {
     }
     if (
       !transport.showsCrash ||
-      !isNear(address, this.#options.trustedSubnets) ||
+      !this.#believesRefusal(peer, address) ||
       this.#verifying >= maxVerifications
     ) {
       this.#options.clock.soon(() => report(false))
@@ -153,6 +167,16 @@ export class OutboundStreams implements Streams {
     this.#renewing?.disarm()
     for (const link of [...this.#links.values()]) link.end()
     await Promise.all(this.#ending)
+  }
+
+  /**
+   * Whether only the peer's own kernel can refuse at the address. A DHCP server may give the address
+   * of a running peer to another device, or to this machine. So an address of this machine counts
+   * only if it already was one when the link was dialled.
+   */
+  #believesRefusal(peer: PeerId, address: Address): boolean {
+    if (isTrusted(address, this.#options.trustedSubnets)) return true
+    return this.#localPeers.has(peer) && isOnThisMachine(address)
   }
 
   /**

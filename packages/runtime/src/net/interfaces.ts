@@ -2,7 +2,7 @@
  * Pure functions that choose, from the system's interface table, where to query by multicast and
  * where to announce. Multicast needs an explicit interface, because it does not follow routes. An
  * address is announced only where it is reachable: on the interface that has it. The same table
- * identifies hosts in local subnets, whose refusals count as evidence of a crash.
+ * identifies hosts in local subnets, whose refusals count for the census of `'auto'`.
  */
 import { BlockList, isIP } from 'node:net'
 import type { NetworkInterfaceInfo } from 'node:os'
