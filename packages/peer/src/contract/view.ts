@@ -17,6 +17,8 @@ const plainFields = [
 
 /** The part of a `ClusterView` that can be cloned and compared. */
 export interface PlainView extends Pick<Cluster, (typeof plainFields)[number]> {
+  /** An application's own host may lack this. */
+  readonly voterHints?: Cluster['voterHints']
   readonly election: Pick<Cluster['election'], 'term' | 'leader' | 'role'>
 }
 
@@ -30,9 +32,20 @@ export interface ClusterView extends PlainView, Pick<Cluster, 'watches'> {
     Partial<Pick<Cluster['state'], 'copyProgress'>>
 }
 
+/** The name of a member, or the last known name of a voter that is not one now. */
+export function knownName(
+  { membership, voterHints }: Pick<ClusterView, 'membership' | 'voterHints'>,
+  peer: string,
+): string | undefined {
+  return (membership.get(peer) ?? voterHints?.find(({ id }) => id === peer))?.name
+}
+
 export function plainViewOf(cluster: PlainView): PlainView {
   const { term, leader, role } = cluster.election
-  const view: Record<string, unknown> = { election: { term, leader, role } }
+  const view: Record<string, unknown> = {
+    election: { term, leader, role },
+    voterHints: cluster.voterHints,
+  }
   for (const field of plainFields) view[field] = cluster[field]
   return view as unknown as PlainView
 }

@@ -65,6 +65,7 @@ export function assemble(
   const { time = realTime, isShared } = settings
   const components: PeerComponents = {
     clusterName: settings.cluster,
+    isOnLan: settings.listen?.host === 'lan',
     host,
     announcer,
     status,

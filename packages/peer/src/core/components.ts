@@ -25,6 +25,8 @@ import type { Announcer } from './announcer.ts'
 
 export interface PeerComponents {
   readonly clusterName: string
+  /** Whether `listen.host` is `'lan'`. */
+  readonly isOnLan: boolean
   readonly isObserver: boolean
   readonly host: PeerHost
   readonly announcer: Announcer

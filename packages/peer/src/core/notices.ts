@@ -99,9 +99,17 @@ export function onNoticeInOrder(
 }
 
 function onNotAdmitted(
-  { announcer, readiness }: PeerComponents,
+  { announcer, readiness, host, isOnLan }: PeerComponents,
   { address, reason, text }: Notice<'not-admitted'>,
 ): void {
-  const isNew = readiness.refused(notAdmittedError(address, reason, text), reason === 'not-listed')
+  const error = notAdmittedError(address, reason, text)
+  // Only these two reasons prove that the other peer knows the secret. Any other may come from a
+  // neighbour with the same cluster name, while this peer's own cluster is still booting.
+  const mayBeNeighbour = reason !== 'not-listed' && reason !== 'other-transport'
+  const waits = isOnLan || (host.isDurable && host.cluster.state.configuration !== undefined)
+  const isNew =
+    mayBeNeighbour && waits
+      ? readiness.noted(error)
+      : readiness.refused(error, reason === 'not-listed')
   if (isNew) announcer.notAdmitted(address, text, readiness.hasJoined)
 }

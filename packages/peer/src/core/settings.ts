@@ -6,6 +6,7 @@ import type { Logger } from '../reporting/logger.ts'
 export type PeerSettings = Pick<ResolvedOptions, 'cluster' | 'timing' | 'voter'> & {
   readonly logger?: Logger | undefined
   readonly bootstrap?: ResolvedOptions['bootstrap']
+  readonly listen?: { readonly host?: string | undefined } | undefined
   readonly voter?: boolean | undefined
   /** Whether the host runs in a worker thread. @default false */
   readonly worker?: boolean | undefined

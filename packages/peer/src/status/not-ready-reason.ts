@@ -3,7 +3,7 @@
 import { decodeTags, stalledVoters } from '@quorate/cluster'
 import type { Member } from '@quorate/membership'
 import { maxLearners } from '@quorate/replicated-state'
-import type { ClusterView } from '../contract/view.ts'
+import { type ClusterView, knownName } from '../contract/view.ts'
 import { fullText, stalledText } from '../model/quorum.ts'
 
 export interface JoiningPeer {
@@ -12,7 +12,12 @@ export interface JoiningPeer {
   readonly expect: number | undefined
   readonly cluster: Pick<
     ClusterView,
-    'membership' | 'clusterId' | 'missingVoters' | 'unansweredAddresses' | 'waitReason'
+    | 'membership'
+    | 'clusterId'
+    | 'missingVoters'
+    | 'unansweredAddresses'
+    | 'waitReason'
+    | 'voterHints'
   > & {
     readonly state: Pick<ClusterView['state'], 'configuration'>
   }
@@ -49,7 +54,8 @@ function mainReason({ id, expect, cluster }: JoiningPeer): string {
       return `all ${length} voters are reachable but no leader is stable; check for packet loss or stalled processes`
     const stalled = stalledVoters(state.configuration.voters, membership)
     const missing = missingVoters.map((voter) => {
-      const { name = voter, tags } = membership.get(voter) ?? {}
+      const name = knownName(cluster, voter) ?? voter
+      const tags = membership.get(voter)?.tags
       if (tags !== undefined && decodeTags(tags).isFull) return `${name} (${fullText})`
       return stalled.includes(voter) ? `${name} (${stalledText})` : name
     })

@@ -3,6 +3,7 @@ import type { QuorumWatch } from '@quorate/cluster'
 import { type Instant, type PeerId, QuorateError, type Term } from '@quorate/kernel'
 import { epochOf, isAdvancing } from '@quorate/replicated-state'
 import type { PeerHost } from '../contract/peer-host.ts'
+import { knownName } from '../contract/view.ts'
 import type { Leader } from '../model/events.ts'
 import { type Quorum, votersOf } from '../model/quorum.ts'
 import { type Leadership, leadershipToken } from './leadership.ts'
@@ -92,7 +93,7 @@ export class PeerStatus {
 
   /** Returns the last six characters of the id if the name is unknown. */
   readonly nameOf = (id: PeerId): string => {
-    const member = id === this.#host.id ? this.#host : this.#host.cluster.membership.get(id)
-    return member?.name ?? id.slice(-6)
+    const name = id === this.#host.id ? this.#host.name : knownName(this.#host.cluster, id)
+    return name ?? id.slice(-6)
   }
 }

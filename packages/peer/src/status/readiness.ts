@@ -102,6 +102,11 @@ export class Readiness {
         if (isFinal || !this.#hasOtherMembers()) this.#waiting.reject('ready', error)
       })
     }
+    return this.noted(error)
+  }
+
+  /** Records a refusal that rejects no caller, and returns whether it is new. */
+  noted(error: Error): boolean {
     const isNew = !this.#reported.has(error.message) && this.#reported.size < maxReportedRefusals
     // Bounded, because any host on the network can cause refusals from ever new addresses.
     if (isNew) this.#reported.add(error.message)

@@ -24,6 +24,7 @@ const defaultHungMs = 5_000
 export interface DiskStorageOptions {
   readonly directory: string
   readonly builder: BatchBuilder
+  readonly hints?: Storage['hints']
   /** Resolves when the whole batch is on disk. Its buffers are reused afterwards. */
   readonly batch: (operations: readonly Operation[]) => Promise<void>
   /**
@@ -44,6 +45,7 @@ export interface DiskStorageOptions {
 
 export class DiskStorage implements Storage {
   readonly isDurable = true
+  readonly hints: Storage['hints']
   readonly #options: DiskStorageOptions
   readonly #closing = new AbortController()
   #last: Promise<void> = Promise.resolve()
@@ -52,6 +54,7 @@ export class DiskStorage implements Storage {
 
   constructor(options: DiskStorageOptions) {
     this.#options = options
+    this.hints = options.hints
   }
 
   watch(report: (lack: Error | undefined) => void): void {

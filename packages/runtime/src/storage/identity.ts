@@ -22,6 +22,8 @@ export interface Identity extends RecordedLocation {
   readonly privateKey: PrivateKey
   /** The number of starts, including this one. */
   readonly boot: number
+  /** Whether this start has accepted a copied or restored directory. It is not stored. */
+  readonly isCopy?: boolean
   /**
    * Fingerprints (see `placeOf`): the previous one, in case this start is interrupted, and the new
    * one.
@@ -59,7 +61,8 @@ export function nextBoot(stored: Identity, environment: Environment): Identity {
     const what = `belongs to the cluster '${stored.cluster}', but this peer's cluster is '${cluster}'`
     throw storageError('other-cluster', directory, what)
   }
-  if (!isSameLocation(stored, environment) && !adopt) {
+  const isCopy = !isSameLocation(stored, environment)
+  if (isCopy && !adopt) {
     const what = 'was copied here, or restored from a backup'
     const caveat =
       stored.stamp === undefined
@@ -67,7 +70,7 @@ export function nextBoot(stored: Identity, environment: Environment): Identity {
         : ' (this system reports no birth times, so chown or chmod of its files looks the same)'
     throw storageError('copied', directory, what + caveat)
   }
-  return { ...stored, places: [place, nextPlace], boot: stored.boot + 1 }
+  return { ...stored, places: [place, nextPlace], boot: stored.boot + 1, isCopy }
 }
 
 export function encodeIdentity({ cluster, privateKey, boot, places, stamp }: Identity): Uint8Array {

@@ -19,6 +19,7 @@ import {
   installHighWaterMark,
   readHighWaterMark,
 } from './directory/high-water-mark.ts'
+import { openHintFile } from './directory/hint-file.ts'
 import { createStamp, readLocation, removeOldStamps } from './directory/location.ts'
 import { DiskStorage } from './disk-storage.ts'
 import {
@@ -134,9 +135,11 @@ async function start(
     throw error
   })
   const stamp = environment.hasBirthTimes ? undefined : await createStamp(directory)
+  const hints = await openHintFile(directory, identity.isCopy === true)
   const follower = await HighWaterMark.open(draft, storeId)
   const storage = new DiskStorage({
     directory,
+    hints,
     builder: loaded?.builder ?? BatchBuilder.empty(storeId),
     batch: (operations) => store.batch(operations),
     reopen: (failed) => store.reopen(failed),
@@ -161,6 +164,7 @@ async function start(
     await follower.sync().catch(() => {})
     await follower.close().catch(() => {})
     await store.close().catch(() => {})
+    await hints.close()
     await release()
   }
   let closing: Promise<void> | undefined
