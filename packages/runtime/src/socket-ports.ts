@@ -277,6 +277,7 @@ class SocketPorts implements RuntimePorts {
       },
       lookingUp: (isOver) => handle({ type: 'looking-up', isOver }),
       hasList: options.list !== undefined,
+      hasSecret: keyring !== undefined,
       isAlone,
     })
   }

@@ -84,6 +84,48 @@ describe('a scheduler', function () {
     })
   }
 
+  describe('that has started before the clock was set', () => {
+    const noon = Date.UTC(2027, 2, 1, 12)
+    const nights = [noon + 14 * hourMs, noon + 38 * hourMs]
+
+    for (const [catchUp, year] of [
+      [undefined, 1970],
+      ['last', 2000],
+      ['all', 1970],
+      ['all', 2025],
+    ] as const) {
+      it(`neither runs nor skips the nights since ${year} (catchUp: ${catchUp})`, async () => {
+        offsetMs = Date.UTC(year, 0, 1, 1, 59, 50)
+        const scheduler = start('0 2 * * *', catchUp)
+        await cluster.run(500)
+        offsetMs = noon + 14 * hourMs - 20_000
+        await cluster.run(22_000)
+        await settled(cluster, scheduler.stop())
+        assert.deepEqual(runs, nights.slice(0, 1))
+        assert.doesNotMatch(warnings.join(), /skip/)
+      })
+    }
+
+    it('catches up only from its first true time, also after another boot in 1970', async () => {
+      for (const bootAt of [0, noon, 0, noon + 48 * hourMs]) {
+        offsetMs = bootAt
+        await runBriefly('0 2 * * *', 'all')
+      }
+      assert.deepEqual(runs, nights)
+    })
+
+    it('is told apart from an outage of years, and from a fake clock that enters 2026', async () => {
+      for (const year of [2025, 2026, 2029]) {
+        offsetMs = Date.UTC(year, 0, 2)
+        await runBriefly('0 0 1 1 *', 'all')
+      }
+      assert.deepEqual(
+        runs,
+        [2026, 2027, 2028, 2029].map((year) => Date.UTC(year, 0, 1)),
+      )
+    })
+  })
+
   it('catches up from the record of 0.1.0', async () => {
     const record = new TextEncoder().encode('{"last":0}')
     await settled(cluster, run.peer.state.set('/recipes/schedules/job', record))

@@ -31,6 +31,7 @@ export interface MakeDiscoveryOptions
   readonly lookingUp: (isOver: boolean) => void
   /** Whether the list of replicas is read elsewhere, and so already calls `resolve`. */
   readonly hasList?: boolean
+  readonly hasSecret?: boolean
   readonly isAlone: (() => boolean) | undefined
   readonly warn: (source: RuntimeWarning['source']) => (error: Error) => void
 }
@@ -49,7 +50,7 @@ export function makeDiscovery(options: MakeDiscoveryOptions): Discovery {
       const usesLan = sources.lan !== undefined
       const lostHost = isLost(options.listened) ? options.listened : undefined
       const alone = { cluster, address, lostHost, sources: tried, usesLan, counters }
-      warn('discovery')(noPeersWarning(alone))
+      warn('discovery')(noPeersWarning({ ...alone, hasSecret: options.hasSecret }))
     },
   })
   if (sources.lan !== undefined) {

@@ -3,6 +3,7 @@
  */
 import { type Address, parseAddress } from '@quorate/kernel'
 import type { Counters } from '../counters.ts'
+import { isLoopback } from '../net/addresses.ts'
 
 export interface NoPeersReport {
   readonly cluster: string
@@ -12,6 +13,7 @@ export interface NoPeersReport {
   /** A description of each enabled discovery source and its state. */
   readonly sources: readonly string[]
   readonly usesLan: boolean
+  readonly hasSecret?: boolean | undefined
   readonly counters: Counters
 }
 
@@ -23,7 +25,7 @@ export function noPeersWarning(alone: NoPeersReport): Error {
   const heard =
     `${lanPacketsIn} multicast DNS packets, including ${lanPacketsOtherClusters} from clusters with ` +
     `other names and ${lanPacketsMalformed} malformed`
-  const port = parseAddress(address)?.port
+  const { host = '', port } = parseAddress(address) ?? {}
   const advice = [
     `do the others use the cluster name ${JSON.stringify(cluster)}?`,
     `does the firewall allow UDP and TCP to port ${port} here, and to the ports of the others?`,
@@ -37,8 +39,13 @@ export function noPeersWarning(alone: NoPeersReport): Error {
       ? ''
       : `No interface of this machine has the address ${lostHost} at present, which this peer ` +
         'listens on: restore that address, or restart the peer on another one. '
+  // Peers on one machine need no secret, so this one probably expects other machines.
+  const loopback =
+    alone.hasSecret && isLoopback(host)
+      ? `The likely cause is listen.host: other machines cannot reach ${host}; set it to 'lan' or to this machine's address. `
+      : ''
   return new Error(
-    `no other peer of the cluster is here. ${lost}Tried: ${tried}. ` +
+    `no other peer of the cluster is here. ${lost}${loopback}Tried: ${tried}. ` +
       `${usesLan ? `Heard: ${heard}. ` : ''}Look: ${advice.join(' ')}`,
   )
 }

@@ -6,6 +6,7 @@ import {
   type ListReading,
   optionError,
   parseAddress,
+  QuorateError,
   type ReplicaList,
 } from '@quorate/kernel'
 import { parseHostName } from '../discovery/dns-name.ts'
@@ -43,6 +44,10 @@ export interface ListPortOptions {
   readonly warn: (error: Error) => void
 }
 
+const lanProgram = `On a LAN, run this on every device, and pass --first once, on one of them:
+  const bootstrap = process.argv.includes('--first') ? { expect: 1 } : undefined
+  const peer = await createPeer({ cluster: 'shop', secret, listen: { host: 'lan', port: 7400 }, storage: './data', bootstrap })`
+
 /**
  * Decides which authority knows the replicas of a peer that listens on `host`.
  *
@@ -55,7 +60,8 @@ export function listKind(host: string, sources: DiscoverySources): ReplicaList['
   if (isLoopback(host)) return 'host'
   if (seeds.length > 0) return seeds.some((seed) => parseHostName(seed)) ? 'external' : 'fixed'
   const rule = `{ expect } when peers find each other by multicast alone, which cannot tell a silent replica from none; to use 'auto' on several hosts, list all replicas in discovery.dns, file, seeds or resolve, or use discovery.kubernetes`
-  throw optionError('bootstrap', 'auto', rule)
+  const { message, data } = optionError('bootstrap', 'auto', rule)
+  throw new QuorateError('ERR_QUORATE_OPTION', `${message}. ${lanProgram}`, data)
 }
 
 export class ListPort implements ReplicaList {
