@@ -7,6 +7,8 @@ services:
       QUORATE_SECRET: ${QUORATE_SECRET:?set it to the output of openssl rand -base64 32}
       # The service's name resolves to the addresses of all its running containers.
       PEERS_DNS: orders:7400
+      # The network below. A refused connection in it proves a crash, so locks move on at once.
+      CRASH_EVIDENCE: 10.77.0.0/24
     ports:
       # Each replica gets a free port of the host. `docker compose ps` lists them.
       - 127.0.0.1::8080
@@ -21,3 +23,9 @@ services:
         - "fetch('http://127.0.0.1:8080/ready').then(({ ok }) => process.exit(ok ? 0 : 1))"
       interval: 5s
       start_period: 30s
+
+networks:
+  default:
+    ipam:
+      config:
+        - subnet: 10.77.0.0/24

@@ -52,7 +52,9 @@ export async function runProcess<Reported>(
     worker,
     bootstrap: { expect },
     storage: { directory },
-    ...(listen === undefined ? {} : { listen }),
+    ...(listen === undefined
+      ? {}
+      : { listen, crashEvidence: { trustedSubnets: [`${listen.host}/24`] } }),
     ...(secret === undefined ? {} : { secret }),
     ...(seeds === undefined ? {} : { discovery: { lan: false, seeds } }),
   })

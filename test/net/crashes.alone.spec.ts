@@ -27,7 +27,7 @@ describe('hosts that crash', function () {
   afterEach(async () => await hosts?.remove())
 
   it('kill -9 of the leader: all detect it, over TCP before a suspicion could end, and writes continue', async () => {
-    hosts = await Hosts.found(5)
+    hosts = await Hosts.found(5, { isTrusted: true })
     const { leader, term, others } = await leaderAmong(hosts.peers)
     const since = monotonicMs()
     leader.signal('SIGKILL')
@@ -57,7 +57,7 @@ describe('hosts that crash', function () {
   })
 
   it('a peer restarted on the same address is a new member, and the old one does not stay alive', async () => {
-    hosts = await Hosts.found(5)
+    hosts = await Hosts.found(5, { isTrusted: true })
     const victim = (await leaderAmong(hosts.peers)).others[0] as PeerProcess
     const others = hosts.peers.filter((peer) => peer !== victim)
     await victim.ask('state.create', '/held', bytes('x'), { ephemeral: true })

@@ -53,23 +53,30 @@ export const healedMs = 20_000
 /** A starting peer sends six multicast queries within 2.5 s. This allows twice that time. */
 export const joinedMs = 5_000
 
+interface HostsOptions extends LanOptions {
+  /** Whether the peers list the LAN in `trustedSubnets`. @default false */
+  readonly isTrusted?: boolean
+}
+
 export class Hosts {
   readonly lan: Lan
   readonly peers: PeerProcess[] = []
   readonly #cluster = uniqueCluster('hosts')
   readonly #isOneNetwork: boolean
+  readonly #isTrusted: boolean
   #written = 0
 
-  constructor(size: number, options: LanOptions = {}) {
+  constructor(size: number, options: HostsOptions = {}) {
     this.lan = new Lan(size, options)
     this.#isOneNetwork = options.isOneNetwork ?? true
+    this.#isTrusted = options.isTrusted ?? false
   }
 
   /**
    * Bootstraps a cluster of all hosts. They find each other by multicast, or by seeds if it is
    * unavailable.
    */
-  static async found(size: number, options: LanOptions = {}): Promise<Hosts> {
+  static async found(size: number, options: HostsOptions = {}): Promise<Hosts> {
     const hosts = new Hosts(size, options)
     await hosts.gather(hosts.lan.numbers.map((number) => hosts.start(number, size)))
     return hosts
@@ -86,8 +93,8 @@ export class Hosts {
   }
 
   /** Starts a peer on this host; without `expect` it only joins. */
-  async start(number: number, expect?: number): Promise<PeerProcess> {
-    const listen = { host: this.lan.addressOf(number), port }
+  async start(number: number, expect?: number, ownPort = port): Promise<PeerProcess> {
+    const listen = { host: this.lan.addressOf(number), port: ownPort }
     const discovery = this.#isOneNetwork ? {} : { lan: false, seeds: this.#seeds }
     const options = { name: `host${number}`, listen, discovery }
     return await PeerProcess.start(this.#options(options, expect), this.lan.enter(number))
@@ -158,6 +165,9 @@ export class Hosts {
     return {
       cluster: this.#cluster,
       secret,
+      ...(this.#isTrusted && {
+        crashEvidence: { trustedSubnets: [`${this.lan.addressOf(0)}/24`] },
+      }),
       ...(expect === undefined ? {} : { bootstrap: { expect } }),
       ...options,
     }

@@ -1,11 +1,12 @@
 /**
  * A firewall refuses connections to a running peer, which looks like a crash. A refusal from
- * outside a host's subnets is never taken for a crash. Within them, the affected peer believes it
+ * outside `trustedSubnets` is never taken for a crash. Within them, the affected peer believes it
  * until it is refuted, and no other peer accepts its report (docs/reference/guarantees.md).
  */
 import assert from 'node:assert/strict'
 import { onTcpAlone } from '@quorate/test-support/each-transport'
 import { monotonicMs } from '@quorate/test-support/monotonic'
+import { ip } from '@quorate/test-support/net/lan'
 import { leaderAmong, type PeerProcess } from '@quorate/test-support/processes/peer-process'
 import { until } from '@quorate/test-support/until'
 import {
@@ -26,7 +27,7 @@ onTcpAlone('hosts and a firewall that rejects', 'over QUIC nothing proves a cras
   afterEach(async () => await hosts?.remove())
 
   it('from one host to the leader: the others see no crash, and the leader stays', async () => {
-    hosts = await Hosts.found(5)
+    hosts = await Hosts.found(5, { isTrusted: true })
     const { leader, term, others } = await leaderAmong(hosts.peers)
     const deceived = others[0] as PeerProcess
     const rest = hosts.peers.filter((peer) => peer !== deceived)
@@ -52,6 +53,31 @@ onTcpAlone('hosts and a firewall that rejects', 'over QUIC nothing proves a cras
     // That peer may have campaigned in a higher term. Getting it to follow takes one more term.
     const after = await leaderAmong(hosts.peers)
     assert.ok(after.term <= term + 2, 'at most one election when that peer returns')
+  })
+
+  it('by default, only a peer on the same machine gives evidence, and not one whose address that machine gets', async () => {
+    hosts = await Hosts.found(3)
+    const { lan } = hosts
+    const { leader, others } = await leaderAmong(hosts.peers)
+    const [second, third] = others as [PeerProcess, PeerProcess]
+    const address = `${lan.addressOf(hosts.numberOf(leader))}/32`
+    // The leader loses its address to the third voter's machine, which refuses for it.
+    ip('-n', lan.namespaceOf(hosts.numberOf(third)), 'address', 'add', address, 'dev', 'eth0')
+    const via = lan.addressOf(hosts.numberOf(third))
+    ip('-n', lan.namespaceOf(hosts.numberOf(second)), 'route', 'add', address, 'via', via)
+    for (const peer of others) {
+      const hasChecked = async () => ((await inspected(peer)).network.verifications ?? 0) > 0
+      await until('its link is reset', hasChecked, longMs)
+      assert.equal(await evidence(peer), 0, `${peer.name} saw no crash`)
+    }
+
+    await leader.kill()
+    const beside = await hosts.start(hosts.numberOf(second), undefined, 7_500)
+    hosts.peers.push(beside)
+    await hosts.together([...others, beside])
+    await beside.kill()
+    await until('its machine has evidence', async () => (await evidence(second)) > 0, longMs)
+    assert.equal(await evidence(third), 0)
   })
 
   it('from all hosts to the leader, across a router: no peer sees a crash, and the timeouts decide', async () => {

@@ -20,7 +20,7 @@ export const peer = await createPeer({
   timing: TIMING === 'lan' ? 'lan' : 'datacenter',
   // The peer keeps answering while this thread is busy.
   worker: true,
-  // `auto`, `off`, or the subnet of the pods. The manual's deployment guide says which to use.
+  // `auto`, `off`, or the subnet of the replicas. The deployment guide says which to use.
   crashEvidence:
     CRASH_EVIDENCE === 'auto' || CRASH_EVIDENCE === 'off'
       ? CRASH_EVIDENCE

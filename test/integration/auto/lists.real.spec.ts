@@ -238,7 +238,7 @@ describe("bootstrap 'auto' without a list", () => {
     const options = { cluster: 'a', secret: 'sixteen or more bytes', advertise: ['192.0.2.1:7400'] }
     await assert.rejects(createPeer({ ...options, listen, bootstrap: 'auto' }), {
       code: 'ERR_QUORATE_OPTION',
-      message: /multicast alone.*discovery\.dns, file, seeds or resolve/,
+      message: /multicast alone.*discovery\.dns, file, seeds or resolve.*--first.*host: 'lan'/s,
     })
   })
 })

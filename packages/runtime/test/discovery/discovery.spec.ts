@@ -169,6 +169,17 @@ describe('a peer that finds no other peer', () => {
     assert.equal(alone.length, 3)
   })
 
+  it('names listen.host only if the peer has a secret and is on loopback', () => {
+    const alone = { cluster: 'shop', lostHost: undefined, sources: [], usesLan: true }
+    const text = (address: string, hasSecret: boolean) =>
+      noPeersWarning({ ...alone, counters: zeroCounters(), address, hasSecret }).message
+    for (const address of ['127.0.0.1:7400', '[::1]:7400']) {
+      assert.match(text(address, true), /likely cause is listen\.host.*'lan'/)
+      assert.doesNotMatch(text(address, false), /listen\.host/)
+    }
+    assert.doesNotMatch(text('10.0.0.7:7400', true), /listen\.host/)
+  })
+
   it('reports what it tried and heard, and what to try next', () => {
     const counters = { ...zeroCounters(), lanPacketsIn: 9, lanPacketsOtherClusters: 4 }
     const address = '127.0.0.1:7400'
