@@ -16,7 +16,7 @@ import type { Instant, PeerId, Timing } from '@quorate/kernel'
 import { Detour } from '../wire/generated/frame.js'
 
 export interface RelayOptions {
-  readonly timing: Pick<Timing, 'beatMs'>
+  readonly timing: Pick<Timing, 'beatMs' | 'sessionTimeoutMs'>
   readonly bootCounter: number
   /** This peer's direct links. */
   readonly links: {
@@ -75,6 +75,8 @@ export class Relay {
   /** The bytes sent to each relay since the last check. */
   readonly #carriedBytes = new Map<PeerId, number>()
   #lookAt: Instant = Number.NEGATIVE_INFINITY
+  /** How long a missed peer goes without a relay, and until when a session may depend on that. */
+  #patience = { ms: 0, until: Number.NEGATIVE_INFINITY }
 
   constructor(options: RelayOptions) {
     this.#options = options
@@ -144,6 +146,7 @@ export class Relay {
     if (now < this.#lookAt) return
     this.#lookAt = now + this.#lookEveryMs
     this.#carriedBytes.clear()
+    this.#updatePatience(now)
     for (const peer of new Set([...this.#options.links.wanted, ...this.#routes.keys()])) {
       this.#look(peer, now)
     }
@@ -158,6 +161,17 @@ export class Relay {
     if (this.#routes.size > 0) return this.#lookAt
     for (const peer of links.wanted) if (!links.isOpen(peer) && isAlive(peer)) return this.#lookAt
     return isLeading ? this.#lookAt + timing.beatMs : undefined
+  }
+
+  /**
+   * A relay starts within half a session timeout, of which the checks take up to seven heartbeats.
+   * A holder that is cut off during a change to a longer timeout still has the shorter one.
+   */
+  #updatePatience(now: Instant): void {
+    const { beatMs, sessionTimeoutMs } = this.#options.timing
+    const ms = Math.min(this.#renewalMs, Math.max(beatMs, sessionTimeoutMs / 2 - 7 * beatMs))
+    if (ms > this.#patience.ms && now < this.#patience.until) return
+    this.#patience = { ms, until: now + sessionTimeoutMs }
   }
 
   #look(peer: PeerId, now: Instant): void {
@@ -183,7 +197,7 @@ export class Relay {
       this.#retryNow(way, now)
     }
     // A peer that only stalled briefly, or is being redialled, needs no relay.
-    const isLost = now - (way.missedAt ?? now) >= this.#renewalMs
+    const isLost = now - (way.missedAt ?? now) >= this.#patience.ms
     if (now >= way.askAt && (isLost || way.via !== undefined)) this.#ask(peer, way, isLost, now)
   }
 
