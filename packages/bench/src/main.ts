@@ -15,6 +15,7 @@ const programs = new Map([
   ['recipes', './recipes/main.ts'],
   ['scale', '../../membership/bench/scale.ts'],
   ['snapshots', './overhead/snapshots.ts'],
+  ['survival', './survival/main.ts'],
   ['transfer', './failover/transfer.ts'],
   ['worker', './overhead/worker.ts'],
 ])

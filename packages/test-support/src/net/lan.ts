@@ -16,6 +16,7 @@ process.channel?.unref()
 const weather = `
 add table bridge weather
 add set bridge weather cut { type ifname . ifname; }
+add set bridge weather silent { type ifname; flags timeout; }
 add set bridge weather blocked { type ifname . ifname; }
 add set bridge weather blockedTcp { type ifname . ifname; }
 add chain bridge weather forward { type filter hook forward priority 0; }
@@ -23,6 +24,8 @@ add chain bridge weather loss
 add rule bridge weather forward iifname . oifname @cut drop
 add rule bridge weather forward iifname . oifname @blocked meta l4proto udp drop
 add rule bridge weather forward iifname . oifname @blockedTcp meta l4proto tcp drop
+add rule bridge weather forward iifname @silent drop
+add rule bridge weather forward oifname @silent drop
 add rule bridge weather forward jump loss
 `
 
@@ -102,6 +105,12 @@ export class Lan {
   cut(some: readonly number[], others: readonly number[]): void {
     this.cutOneWay(some, others)
     this.cutOneWay(others, some)
+  }
+
+  /** Drops all packets of these hosts. The kernel ends that after `ms`, also on a busy machine. */
+  silence(hosts: readonly number[], ms: number): void {
+    const ports = hosts.map((number) => `${port(number)} timeout ${Math.round(ms)}ms`).join(', ')
+    this.#rules(`flush set bridge weather silent\nadd element bridge weather silent { ${ports} }`)
   }
 
   heal(): void {

@@ -1,0 +1,75 @@
+/**
+ * What each timing preset survives: the longest silence of the whole network, and the longest pause
+ * of a holder, that cost no lock. The presets run at the same time, because a trial mostly waits.
+ */
+import { fork } from 'node:child_process'
+import { once } from 'node:events'
+import { loadavg } from 'node:os'
+import { parseArgs } from 'node:util'
+import { datacenterTiming, lanTiming, localTiming, wanTiming } from '@quorate/kernel'
+import { Lan } from '@quorate/test-support/net/lan'
+import { nameOfRun, unsupportedReason } from '@quorate/test-support/net/namespaces'
+import { installedProgram } from '@quorate/tools/built-program'
+import { machine } from '../harness/machine.ts'
+import { markdown } from '../harness/markdown.ts'
+import { isWhole, requireUsage } from '../harness/usage.ts'
+import { faults, Holders } from './holders.ts'
+import { longestPercent, maxPercent } from './search.ts'
+
+const presets = { datacenter: datacenterTiming, local: localTiming, lan: lanTiming, wan: wanTiming }
+type Preset = keyof typeof presets
+
+const all = Object.keys(presets).join()
+const { values } = parseArgs({
+  options: {
+    timing: { type: 'string', default: all },
+    trials: { type: 'string', default: '10' },
+    from: { type: 'string', default: String(maxPercent) },
+  },
+})
+const names = values.timing.split(',') as Preset[]
+const search = { trials: Number(values.trials), fromPercent: Number(values.from) }
+requireUsage(
+  names.every((name) => Object.hasOwn(presets, name)) &&
+    isWhole(search.trials, 1) &&
+    isWhole(search.fromPercent, 1, 100),
+  `survival [--timing ${all}] [--trials 10] [--from PERCENT]`,
+)
+const reason = unsupportedReason()
+if (reason !== undefined) {
+  console.error(`The benchmark cannot run here: ${reason}`)
+  process.exit(2)
+}
+
+const program = await installedProgram(new URL('holder.ts', import.meta.url))
+const cleaner = fork(new URL(import.meta.resolve('@quorate/test-support/net/cleanup')))
+await once(cleaner, 'message')
+const clusters = names.map((timing) => {
+  const lan = new Lan(3, { run: nameOfRun(cleaner.pid ?? 0) })
+  return { timing, holders: new Holders(program, lan, { timing, worker: timing === 'datacenter' }) }
+})
+await Promise.all(clusters.map(({ holders }) => holders.ready()))
+const rows = await Promise.all(clusters.map(({ timing, holders }) => measure(timing, holders)))
+console.log(`\n${machine}, ${search.trials} trials\n`)
+console.log(markdown(['`timing`', 'Session timeout', 'Silent network', 'Paused holder'], rows))
+cleaner.disconnect()
+
+async function measure(timing: Preset, holders: Holders): Promise<string[]> {
+  const { sessionTimeoutMs } = presets[timing]
+  const msOf = (percent: number) => (sessionTimeoutMs * percent) / 100
+  const describe = (percent: number) => `${msOf(percent) / 1_000} s (${percent}%)`
+  const row = [`\`'${timing}'\``, `${sessionTimeoutMs / 1_000} s`]
+  for (const fault of faults) {
+    const passes = async (percent: number, trial: number) => {
+      const pausesLeader = trial % 2 === 0
+      const ms = msOf(percent)
+      const isKept = await holders.survive({ fault, ms, sessionTimeoutMs, pausesLeader })
+      const outcome = `${isKept ? 'kept' : 'lost'}; load average ${loadavg()[0]?.toFixed(1)}`
+      console.log(`${timing}, ${fault} of ${describe(percent)}, trial ${trial + 1}: ${outcome}`)
+      return isKept
+    }
+    row.push(describe(await longestPercent(passes, search)))
+  }
+  await holders.kill()
+  return row
+}
