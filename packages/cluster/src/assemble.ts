@@ -20,6 +20,7 @@ import { lossDetector } from './bootstrap/loss-detector.ts'
 import { Census } from './census/census.ts'
 import { Connections } from './connections/connections.ts'
 import { keepAliveCarrier } from './connections/keep-alive-carrier.ts'
+import { pathWatch } from './connections/path-watch.ts'
 import { ProbeSavings } from './connections/probe-savings.ts'
 import { VoterHints } from './connections/voter-hints.ts'
 import type { ClusterOptions } from './contract.ts'
@@ -141,6 +142,7 @@ export function assemble(ports: Ports, options: ClusterOptions): Assembly {
     keepAliveCarrier(parts),
     // A datagram proves that its sender has the secret, but not that it is on the list.
     allow === undefined ? new ExitNotices(parts, inbox) : undefined,
+    pathWatch(parts),
     options.limitsPlan && new LimitsPlanner(parts, options.limitsPlan),
     new SettingsChanges(parts),
     new RemoteRecoveries(parts, boot.nonce),

@@ -507,9 +507,11 @@ export class Election implements Machine<ElectionInput, ElectionEffect> {
   }
 
   #onConnected(peer: PeerId, now: Instant): void {
+    const hadMajority = this.#voterSet.reachesMajority()
     this.#voterSet.connected(peer)
     if (this.#lease !== undefined) return this.#lease.sendFirstHeartbeat(peer)
     if (!this.#voterSet.isVoter(peer)) return
+    if (!hadMajority) this.#campaignPhase.endBackoff()
     this.#campaign.requestFrom(peer)
     this.#campaignIfLeaderless(now)
   }

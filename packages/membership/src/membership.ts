@@ -23,6 +23,7 @@ import { maxMetadataBytes, maxTagsBytes } from './limits.ts'
 import { type MembershipOptions, type Pace, resolvePace } from './options.ts'
 import { Detector, type DetectorMark } from './probe/detector.ts'
 import { HostPacer } from './probe/host-pacer.ts'
+import { PathTests } from './probe/path-tests.ts'
 import { IdConflictResolver } from './view/id-conflict.ts'
 import { isLive, isUpdated, type Member, type Update } from './view/member.ts'
 import { type MemberChange, View, type ViewEvent, type ViewMark } from './view/view.ts'
@@ -47,6 +48,8 @@ export type MembershipInput =
   | { readonly type: 'vouched'; readonly peer: PeerId }
   /** The member is probed out of turn, for example because it does not answer another protocol. */
   | { readonly type: 'silent'; readonly peer: PeerId }
+  /** Pings a linked member until it answers, for at most `forMs`. May end in `path-returned`. */
+  | { readonly type: 'test-path'; readonly peer: PeerId; readonly forMs: number }
   /** The address of a seed, or one found by LAN discovery. */
   | { readonly type: 'discovered'; readonly address: Address }
   /** This peer's own address has changed. */
@@ -72,6 +75,8 @@ export type MembershipMark =
   | DetectorMark
   | JoinerMark
   | 'crash-witnessed'
+  | 'path-tested'
+  | 'path-returned'
   | 'view-withheld'
   | 'views-differed'
   | 'tombstone-reaped'
@@ -83,7 +88,8 @@ export type MembershipEffect =
   /** A member changed in more than its incarnation. For this peer, only 'update' is emitted. */
   | { readonly type: 'member'; readonly change: MemberChange; readonly member: Member }
   | { readonly type: 'dropped'; readonly reason: DropReason }
-  | { readonly type: 'mark'; readonly mark: MembershipMark }
+  /** `path-returned` names the `peer` that datagrams reach again while its link is still silent. */
+  | { readonly type: 'mark'; readonly mark: MembershipMark; readonly peer?: PeerId }
   /** An older process at that address has the same id. The machine has stopped. */
   | { readonly type: 'cloned'; readonly address: Address }
   /** The leave has been gossiped. The machine has stopped. */
@@ -114,6 +120,7 @@ export class Membership implements Machine<MembershipInput, MembershipEffect> {
   readonly #idConflict: IdConflictResolver
   /** The members to which links are open. */
   readonly #links = new Set<PeerId>()
+  readonly #pathTests = new PathTests((peer, isByStream) => this.#testPath(peer, isByStream))
   #sequence: number
   #nextSyncAt: Instant
   readonly #gossipRounds: GossipRounds
@@ -242,6 +249,10 @@ export class Membership implements Machine<MembershipInput, MembershipEffect> {
       case 'link':
         if (input.isOpen) this.#links.add(input.peer)
         else this.#links.delete(input.peer)
+        this.#pathTests.end(input.peer)
+        break
+      case 'test-path':
+        if (this.#links.has(input.peer)) this.#pathTests.start(input.peer, input.forMs, now)
         break
       case 'vouched':
         this.#detector.onVouched(input.peer, now)
@@ -289,6 +300,9 @@ export class Membership implements Machine<MembershipInput, MembershipEffect> {
 
   #onTick(now: Instant): void {
     this.#detector.tick(now)
+    for (const peer of this.#pathTests.tick(now)) {
+      this.#effects.push({ type: 'mark', mark: 'path-returned', peer })
+    }
     this.#view.judgeAll(now)
     const { table } = this.#view
     if (table.liveOthers > 0 && now >= this.#nextSyncAt) {
@@ -391,6 +405,7 @@ export class Membership implements Machine<MembershipInput, MembershipEffect> {
       case 'ping':
         return this.#detector.onPing(message, from, needsCorrection, now)
       case 'ack':
+        this.#pathTests.onAck(from.id, message.sequence, now)
         if (!this.#detector.onAck(message, from, now)) {
           this.#joinManager.answered(message.sequence, message.target, now)
         }
@@ -420,6 +435,13 @@ export class Membership implements Machine<MembershipInput, MembershipEffect> {
       default:
         return unreachable(message)
     }
+  }
+
+  #testPath(id: PeerId, isByStream: boolean): number {
+    const address = this.get(id)?.address
+    if (isByStream) this.#mark('path-tested')
+    if (address) this.#packetSender.barePing({ id, address, isByStream }, this.#sequence)
+    return this.#sequence++
   }
 
   #sendView(to: Recipient, sequence: number, wantsYours: boolean, now: Instant): void {
@@ -563,6 +585,7 @@ export class Membership implements Machine<MembershipInput, MembershipEffect> {
       hasOthers && gossip.size > 0 ? this.#gossipRounds.deadline : undefined,
       deadAt === undefined ? undefined : deadAt + this.#pace.tombstoneMs,
       this.#detector.deadline(),
+      this.#pathTests.deadline(),
       this.#joinManager.deadline(),
       this.#pacer.deadline(),
       this.#view.deadline(),

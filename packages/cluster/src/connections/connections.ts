@@ -10,7 +10,7 @@ import {
   type PeerId,
   type Timing,
 } from '@quorate/kernel'
-import type { Member } from '@quorate/membership'
+import type { Member, MembershipEffect } from '@quorate/membership'
 import type { Configuration, StateEffect } from '@quorate/replicated-state'
 import { AdminMessage } from '../admin/generated/admin.js'
 import type { ClusterInput } from '../contract.ts'
@@ -134,6 +134,11 @@ export class Connections implements Component {
     if (status !== 'alive') return
     this.#boots.seenAlive(id)
     this.#route(this.#links.retryNow(id, now))
+  }
+
+  onMembership(effect: MembershipEffect): void {
+    if (effect.type !== 'mark' || effect.mark !== 'path-returned' || !effect.peer) return
+    this.#route(this.#links.replace(effect.peer))
   }
 
   onStatus(members: readonly Member[], now: Instant): void {

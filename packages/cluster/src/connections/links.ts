@@ -57,6 +57,8 @@ interface Link {
   demandedUntil: Instant
   /** Whether the peer was declared dead while the link was open. */
   needsRecheck: boolean
+  /** Whether the link is being closed, to be redialled at once. */
+  isReplaced?: boolean
   verification: Verification | undefined
 }
 
@@ -154,6 +156,15 @@ export class Links {
           ? { type: 'link-closed', peer, by: 'local' }
           : { type: 'link-failed', peer, address: this.#memberOf(peer)?.address ?? '' },
       )
+  }
+
+  /** Closes a stalled link whose path works again, and redials without delay. */
+  replace(peer: PeerId): LinkEffect[] {
+    const link = this.#links.get(peer)
+    if (link?.status !== 'open') return []
+    link.needsRecheck = false
+    link.isReplaced = true
+    return [{ type: 'disconnect', peer }]
   }
 
   on(input: Extract<NetworkInput, { peer: PeerId }>, now: Instant): LinkEffect[] {
@@ -255,6 +266,8 @@ export class Links {
     const link = this.#link(peer)
     if (link.status !== 'open') return []
     const dialAt = this.#scheduleRetry(link, now)
+    if (link.isReplaced) link.retryAt = now
+    link.isReplaced = false
     const member = this.#memberOf(peer)
     const isForwarded = member !== undefined && decodeTags(member.tags).isForwarded
     if (by === 'remote' && !isForwarded) {

@@ -59,6 +59,16 @@ describe('Links', () => {
     assert.deepEqual(types(links.tick(23)), ['connect'])
   })
 
+  it('redials a replaced link at once, and leaves the dial alone', () => {
+    const { links, opened, closed } = makeLinks()
+    opened(0)
+    assert.deepEqual(links.replace('b'), [{ type: 'disconnect', peer: 'b' }])
+    assert.deepEqual(types(closed('local', 3)), ['closed', 'connect'])
+    assert.deepEqual(links.replace('b'), [])
+    opened(4)
+    assert.deepEqual(types(closed('local', 5)), ['closed'])
+  })
+
   it('closes the link to a peer that is no longer wanted', () => {
     const { links, opened } = makeLinks()
     opened(0)

@@ -104,6 +104,12 @@ export class CampaignPhase {
     this.#hasEvidence = false
   }
 
+  /** Ballots that failed for lack of links say nothing about rivals or slow answers. */
+  endBackoff(): void {
+    this.#failures = 0
+    if (this.#phase.name === 'resting') this.#phase = idle
+  }
+
   /** Stops campaigning for now. */
   pause(): void {
     this.#phase = idle

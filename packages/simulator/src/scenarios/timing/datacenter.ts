@@ -13,7 +13,11 @@ const presets = { lan: lanTiming, datacenter: datacenterTiming } as const
 type Preset = keyof typeof presets
 
 /** Returns the peers that keep the change from being made. */
-function reconfigure(script: Script, peer: SimulatedPeer, timing: Timing): readonly string[] {
+export function reconfigure(
+  script: Script,
+  peer: SimulatedPeer,
+  timing: Timing,
+): readonly string[] {
   let lacking: readonly string[] | undefined
   script.simulation.watch({
     onNotice: (_, notice) => {

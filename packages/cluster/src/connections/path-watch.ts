@@ -1,0 +1,38 @@
+/**
+ * Has membership test the paths whose silence endangers a session: the leader's path to a silent
+ * peer, and all paths of a peer that has lost its leader. TCP doubles its wait after each loss, so a
+ * link can stay silent twice as long as the network. `Connections` redials it when its path returns.
+ */
+import { type Instant, isDue, type PeerId } from '@quorate/kernel'
+import type { Component } from '../routing/component.ts'
+import type { ClusterParts } from '../routing/parts.ts'
+
+export function pathWatch({ timing, election, connections, context }: ClusterParts): Component {
+  let leader: PeerId | undefined
+  let checkAt: Instant | undefined
+  let tested: readonly PeerId[] = []
+  return {
+    work(now) {
+      const { beatMs, stickinessMs, sessionTimeoutMs } = timing
+      // After a shorter silence, TCP recovers in time without the cost of a handshake.
+      const minSilentMs = Math.max(stickinessMs, sessionTimeoutMs / 4)
+      const lease = election.leaderLease
+      if (election.leader !== leader) {
+        leader = election.leader
+        tested = []
+        const isFollowing = leader !== undefined && lease === undefined
+        checkAt = isFollowing ? undefined : now + Math.max(beatMs, minSilentMs - stickinessMs)
+      }
+      if (!isDue(checkAt, now)) return
+      checkAt = lease && now + beatMs
+      const isSilent = (peer: PeerId) => !lease || lease.silentMs(peer, now) >= minSilentMs
+      const silent = [...connections.wanted].filter(isSilent)
+      for (const peer of silent.filter((one) => !tested.includes(one))) {
+        context.to('membership', { type: 'test-path', peer, forMs: sessionTimeoutMs - minSilentMs })
+      }
+      tested = silent
+    },
+    // Each heartbeat is a step of the leader.
+    deadline: () => (leader === undefined ? checkAt : undefined),
+  }
+}

@@ -1,0 +1,56 @@
+import assert from 'node:assert/strict'
+import { PathTests } from '../../src/probe/path-tests.ts'
+
+/** Tests the path to b, with a ping every 100 ms. A ping's sequence number is its index in `pings`. */
+function silentUntil(ms: number) {
+  const pings: string[] = []
+  const tests = new PathTests((_, isByStream) => pings.push(isByStream ? 'link' : 'datagram') - 1)
+  tests.start('b', 4_000, 0)
+  for (let now = 0; now <= ms; now += 10) assert.deepEqual(tests.tick(now), [])
+  return { tests, pings }
+}
+
+describe('a test of a path', () => {
+  it('reports the path once when only later pings are answered', () => {
+    const { tests, pings } = silentUntil(200)
+    assert.deepEqual(pings, ['link', 'datagram', 'datagram', 'datagram'])
+    tests.onAck('b', 3, 201)
+    assert.deepEqual(tests.tick(226), ['b'])
+    tests.onAck('b', 3, 230)
+    assert.equal(tests.deadline(), undefined)
+  })
+
+  for (const [what, sequences] of [
+    ['a paused member answers every ping', [1, 2, 3, 4]],
+    ['those answers overtake each other', [4, 3, 1]],
+    ['a single datagram was lost', [2, 3, 4]],
+    ['the link answers too', [4, 0]],
+  ] as const) {
+    it(`reports nothing if ${what}`, () => {
+      const { tests } = silentUntil(300)
+      for (const sequence of sequences) tests.onAck('b', sequence, 301)
+      assert.deepEqual(tests.tick(400), [])
+      assert.equal(tests.deadline(), undefined)
+    })
+  }
+
+  it('ignores the answers to other pings', () => {
+    const { tests } = silentUntil(300)
+    tests.onAck('b', 99, 301)
+    tests.onAck('c', 4, 301)
+    assert.deepEqual(tests.tick(400), [])
+    assert.equal(tests.deadline(), 500)
+  })
+
+  it('gives up on a member that stays silent', () => {
+    const { tests, pings } = silentUntil(10_000)
+    assert.equal(pings.length, 41)
+    assert.equal(tests.deadline(), undefined)
+  })
+
+  it('runs for at most 16 members at once', () => {
+    const { tests, pings } = silentUntil(0)
+    for (let i = 0; i < 100; i++) tests.start(`p${i}`, 4_000, 0)
+    assert.equal(pings.filter((way) => way === 'link').length, 16)
+  })
+})
