@@ -4,6 +4,7 @@
  * without multicast causes one warning and is retried. Interfaces that come up later are used too.
  */
 import { isDeepStrictEqual } from 'node:util'
+import { isLoopback } from '../../net/addresses.ts'
 import {
   type ChosenInterface,
   chooseInterfaces,
@@ -15,7 +16,8 @@ import { OngoingWarning } from '../../warnings.ts'
 import { LanInterface, type LanInterfaceOptions } from './lan-interface.ts'
 
 /** How often the system's interfaces are listed and broken ones are retried. */
-const pausesMs = [30_000]
+const lanPauseMs = 5_000
+const loopbackPauseMs = 30_000
 
 type EachInterface = Omit<LanInterfaceOptions, 'interface' | 'broken' | 'heard' | 'bindsWildcard'>
 
@@ -37,6 +39,7 @@ export class LanDiscovery {
   }
 
   open(): void {
+    const pausesMs = [isLoopback(this.#options.host) ? loopbackPauseMs : lanPauseMs]
     this.#end = repeat(this.#options.clock, pausesMs, () => this.#updateInterfaces())
     this.#updateInterfaces()
   }
@@ -59,7 +62,7 @@ export class LanDiscovery {
     const { interfaces, unusable } = chooseInterfaces(table, this.#options)
     for (const [name, lan] of this.#opened) {
       const isAsBefore = interfaces.some((now) => isDeepStrictEqual(now, lan.chosen))
-      if (isAsBefore && !lan.isBroken) continue
+      if (isAsBefore && !lan.isBroken && !lan.hasLostGroup()) continue
       this.#opened.delete(name)
       void lan.close()
     }

@@ -2,19 +2,32 @@
  * Multicast DNS (RFC 6762) on one interface. It queries for the cluster's peers, answers queries,
  * and withdraws its announcement on close. The first system error breaks it permanently; the owner
  * opens a new one later.
+ *
+ * On a LAN, a peer multicasts its records at most once a second (section 6). A starting peer cannot
+ * wait that long, so it also sends one-shot queries (5.1), which are answered at once by unicast.
+ * They come from a port of their own, because a unicast packet to 5353 reaches only one process.
  */
 
-import { createSocket, type Socket } from 'node:dgram'
-import { type Address, type Clock, integerBelow, type Random } from '@quorate/kernel'
+import { createSocket, type RemoteInfo, type Socket } from 'node:dgram'
+import { type Address, type Clock, integerBelow, parseAddress, type Random } from '@quorate/kernel'
 import multicastDns from 'multicast-dns'
 import type { Counters } from '../../counters.ts'
+import { isLoopback } from '../../net/addresses.ts'
 import { type ChosenInterface, isOnLink } from '../../net/interfaces.ts'
 import { TokenBucket } from '../../net/token-bucket.ts'
 import { clearTimeout, setTimeout } from '../../time/real-time.ts'
-import { announcedAddresses, announcement, asksFor, isOfOtherCluster } from './announcement.ts'
+import {
+  announcedAddresses,
+  announcement,
+  askedRecords,
+  asksFor,
+  isOfOtherCluster,
+  oneShotResponse,
+} from './announcement.ts'
 
 /** The multicast DNS group (RFC 6762). */
 const multicastGroup = '224.0.0.251'
+const multicastPort = 5353
 
 /**
  * Early queries are frequent because other peers may be starting too. Later ones back off, because
@@ -23,8 +36,9 @@ const multicastGroup = '224.0.0.251'
 const firstQueriesMs = [0, 50, 150, 400, 1_000, 2_500]
 const queryPausesMs = [5_000, 10_000, 20_000, 30_000]
 
-/** One multicast answer serves all queries within this time. */
+/** One multicast answer serves all queries within this time. Loopback has no neighbours to spare. */
 export const answerGapMs = 100
+const lanAnswerGapMs = 1_000
 
 /** Maximum time that `close` waits for the goodbye to be sent. */
 const goodbyeTimeoutMs = 100
@@ -36,7 +50,7 @@ const goodbyeTimeoutMs = 100
 const maxPacketBytes = 1_472
 const maxPacketsPerSecond = 500
 
-/** Quorate's packets have at most three. Each record can make the parser reread one long name. */
+/** Quorate's packets have at most six. Each record can make the parser reread one long name. */
 const maxRecords = 8
 
 export interface LanInterfaceOptions {
@@ -66,7 +80,11 @@ export class LanInterface {
   readonly chosen: ChosenInterface
   readonly #options: LanInterfaceOptions
   readonly #dns: multicastDns.MulticastDNS
+  readonly #socket = this.#guardedSocket()
   readonly #packets: TokenBucket
+  readonly #isLoopback: boolean
+  /** Open only during the first queries on a LAN. */
+  #oneShot: multicastDns.MulticastDNS | undefined
   #disarmQuery: (() => void) | undefined
   #disarmAnswer: (() => void) | undefined
   /** Whether a query has arrived since the last answer. */
@@ -81,8 +99,9 @@ export class LanInterface {
     this.#options = options
     this.#packets = new TokenBucket(options.clock, maxPacketsPerSecond)
     const { group = multicastGroup, interface: chosen } = options
+    this.#isLoopback = isLoopback(parseAddress(options.address)?.host ?? '')
     this.#dns = multicastDns({
-      socket: this.#guardedSocket(),
+      socket: this.#socket,
       interface: chosen.address,
       // The interface alone finds nothing on Linux: the socket must be bound to the group, or to
       // all addresses. The group is better, because it keeps unicast packets out.
@@ -92,20 +111,33 @@ export class LanInterface {
     this.#dns.on('error', (error: Error) => this.#onBroken(error))
     this.#dns.on('warning', (error: Error) => this.#onWarning(error))
     this.#dns.on('ready', () => this.#onReady())
-    this.#dns.on('query', ({ questions }, { address }) => this.#onQuery(questions, address))
-    this.#dns.on('response', ({ answers, additionals }, { address }) => {
-      this.#onResponse([answers, additionals], address)
-    })
+    this.#dns.on('query', (query, from) => this.#onQuery(query, from))
+    this.#dns.on('response', (response, from) => this.#onResponse(response, from))
   }
 
   get isBroken(): boolean {
     return this.#isBroken
   }
 
+  /**
+   * Whether the interface was replaced by one with the same name and address, as when an adapter is
+   * plugged in again. The system refuses a second join only while the first one lasts.
+   */
+  hasLostGroup(): boolean {
+    if (!this.#isReady || this.#isLoopback) return false
+    try {
+      this.#socket.addMembership(this.#options.group ?? multicastGroup, this.chosen.address)
+      return true
+    } catch {
+      return false
+    }
+  }
+
   /** Withdraws the announcement and closes. Resolves promptly and never rejects. */
   async close(): Promise<void> {
     if (this.#isClosed) return
     this.#isClosed = true
+    this.#closeOneShot()
     this.#disarmQuery?.()
     this.#disarmAnswer?.()
     if (this.#isReady && !this.#isBroken && this.chosen.announces) {
@@ -124,11 +156,11 @@ export class LanInterface {
    * Creates a socket that drops packets too costly to parse, and catches exceptions from the
    * library so that they do not escape the socket's callback.
    */
-  #guardedSocket(): Socket {
-    const socket = createSocket({ type: 'udp4', reuseAddr: true })
+  #guardedSocket(port = multicastPort): Socket {
+    const socket = createSocket({ type: 'udp4', reuseAddr: port !== 0 })
     // The workers of `node:cluster` would share one socket, and each packet would reach one of them.
     const bind = socket.bind.bind(socket)
-    const bindAlone = (port: number, address: string, bound: () => void) =>
+    const bindAlone = (_: number, address: string, bound: () => void) =>
       bind({ port, address, exclusive: true }, bound)
     socket.bind = bindAlone as Socket['bind']
     const emit = socket.emit.bind(socket) as (event: string | symbol, ...args: unknown[]) => boolean
@@ -147,6 +179,7 @@ export class LanInterface {
   #isWorthReading(packet: unknown): boolean {
     const { counters } = this.#options
     counters.lanPacketsIn++
+    if (packet instanceof Uint8Array) shortenQuery(packet)
     const isSmall =
       packet instanceof Uint8Array &&
       packet.byteLength <= maxPacketBytes &&
@@ -159,33 +192,65 @@ export class LanInterface {
   #onReady(): void {
     if (this.#isClosed || this.#isBroken) return
     this.#isReady = true
-    this.#announce(false)
+    if (!this.#isLoopback) this.#openOneShot()
+    this.#answer()
     this.#query()
   }
 
-  #onQuery(questions: unknown, from: string): void {
-    const { service, heard } = this.#options
-    if (!this.#isFromNeighbour(from) || this.#isOfOther(questions)) return
-    if (!asksFor(questions, service)) return
+  /** Its errors are ignored, because the multicast answers follow within a second. */
+  #openOneShot(): void {
+    const { address } = this.chosen
+    const ip = this.#options.group ?? multicastGroup
+    this.#oneShot = multicastDns({ socket: this.#guardedSocket(0), interface: address, ip })
+    this.#oneShot.on('error', () => this.#closeOneShot())
+    this.#oneShot.on('response', (response, from) => this.#onResponse(response, from))
+  }
+
+  #closeOneShot(): void {
+    this.#oneShot?.destroy()
+    this.#oneShot = undefined
+  }
+
+  #onQuery(query: multicastDns.QueryPacket, from: RemoteInfo): void {
+    const { service, heard, counters } = this.#options
+    if (this.#isBroken || !this.#isFromNeighbour(from.address)) return
+    const records = announcement({ ...this.#options, goodbye: false })
+    if (askedRecords(records, query).length === 0) return void this.#isOfOther(query.questions)
     heard()
+    // The multicast answer still follows, because the sender's firewall may drop this one.
+    if (from.port !== multicastPort && from.port !== 0 && this.chosen.announces) {
+      counters.lanPacketsOut++
+      // A sender that cannot be reached must not break the interface, so errors are ignored.
+      this.#dns.respond(oneShotResponse(records, query), from)
+    }
+    const asksAll = asksFor(query.questions, service) && query.answers?.length === 0
     // All peers hear the answers to this query, so postpone our own (RFC 6762, 7.3).
-    if (this.#queries >= firstQueriesMs.length) this.#armQuery()
+    if (asksAll && this.#queries >= firstQueriesMs.length) this.#armQuery()
     // The sender may have started after the last answer, so schedule another one.
     if (this.#disarmAnswer !== undefined) this.#isAsked = true
     else this.#answer()
   }
 
   #answer(): void {
-    const { clock } = this.#options
-    this.#announce(false)
     this.#isAsked = false
-    this.#disarmAnswer = clock.setTimer(clock.now() + answerGapMs, () => {
+    this.#armAnswer()
+    // A busy process sends late, so the gap on a LAN starts again when the packet has left.
+    this.#announce(false, this.#isLoopback ? undefined : () => this.#armAnswer())
+  }
+
+  #armAnswer(): void {
+    if (this.#isClosed || this.#isBroken) return
+    const { clock } = this.#options
+    const gapMs = this.#isLoopback ? answerGapMs : lanAnswerGapMs
+    this.#disarmAnswer?.()
+    this.#disarmAnswer = clock.setTimer(clock.now() + gapMs, () => {
       this.#disarmAnswer = undefined
       if (this.#isAsked) this.#answer()
     })
   }
 
-  #onResponse(sections: readonly unknown[], from: string): void {
+  #onResponse(response: multicastDns.ResponsePacket, { address: from }: RemoteInfo): void {
+    const sections = [response.answers, response.additionals]
     const { service, address: own, found, heard } = this.#options
     if (!this.#isFromNeighbour(from) || sections.some((records) => this.#isOfOther(records))) return
     for (const records of sections) {
@@ -215,8 +280,14 @@ export class LanInterface {
 
   #query(): void {
     if (this.#isClosed || this.#isBroken) return
-    this.#options.counters.lanPacketsOut++
-    this.#dns.query(this.#options.service, 'PTR', (error) => this.#onSent(error))
+    const { service, counters } = this.#options
+    if ((firstQueriesMs[this.#queries] ?? 0) >= lanAnswerGapMs) this.#closeOneShot()
+    if (this.#oneShot !== undefined) counters.lanPacketsOut++
+    this.#oneShot?.query(service, 'PTR')
+    if (this.#oneShot === undefined || this.#queries === 0) {
+      counters.lanPacketsOut++
+      this.#dns.query(service, 'PTR', (error) => this.#onSent(error))
+    }
     this.#queries++
     this.#armQuery()
   }
@@ -263,6 +334,19 @@ export class LanInterface {
     this.#disarmQuery?.()
     this.#disarmAnswer?.()
     this.#options.broken(error)
+  }
+}
+
+/**
+ * Lowers the counts in a query's header, so that the parser reads only its first records. A browser
+ * appends every answer that it knows, and would otherwise be ignored on a large LAN.
+ */
+function shortenQuery(packet: Uint8Array): void {
+  const header = new DataView(packet.buffer, packet.byteOffset, packet.byteLength)
+  if (packet.byteLength < 12 || header.getUint8(2) >= 0x80) return
+  for (let at = 4, left = maxRecords; at < 12; at += 2) {
+    header.setUint16(at, Math.min(header.getUint16(at), left))
+    left -= header.getUint16(at)
   }
 }
 

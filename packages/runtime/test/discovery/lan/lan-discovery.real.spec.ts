@@ -368,6 +368,80 @@ describe('LAN discovery on a failing interface', () => {
   })
 })
 
+describe('LAN discovery among neighbours', () => {
+  const closers: (() => Promise<void>)[] = []
+
+  afterEach(() => Promise.all(closers.splice(0).map((close) => close())))
+
+  /** Presents loopback as a LAN. */
+  function onLan(service: string, host: string) {
+    const { lo = [] } = networkInterfaces()
+    const table = () => ({ lo: lo.map((info) => ({ ...info, internal: false })) })
+    const one = lonely({ service, host, address: `${host}:7000`, listened: '0.0.0.0', table })
+    closers.push(() => one.discovery.close())
+    one.discovery.open()
+    return one
+  }
+
+  /** `settle` resolves when the peers have read all earlier packets, and their answers are counted. */
+  async function browser(service: string) {
+    const dns = multicastDns({ interface: '127.0.0.1', bind: '224.0.0.251' })
+    closers.push(() => new Promise((resolve) => dns.destroy(resolve)))
+    await once(dns, 'ready')
+    const seen = { answers: 0, marks: 0 }
+    dns.on('response', ({ answers }) => answers?.[0]?.name === service && seen.answers++)
+    dns.on('query', ({ questions }) => questions?.[0]?.name === `mark.${service}` && seen.marks++)
+    const settle = async () => {
+      for (const marks of [1, 2, 3].map((more) => seen.marks + more)) {
+        dns.query(`mark.${service}`, 'TXT')
+        await until('the mark is back', () => seen.marks === marks)
+      }
+      return seen.answers
+    }
+    return { dns, settle }
+  }
+
+  it('multicasts one answer a second, however many queries arrive', async () => {
+    const service = lanService(freshCluster())
+    const { dns, settle } = await browser(service)
+    const { clock } = onLan(service, '192.0.2.1')
+    for (let ms = 0; ms <= 2_000; ms += 250) {
+      dns.query(service, 'PTR')
+      assert.equal(await settle(), 1 + Math.floor(ms / 1_000))
+      await clock.advance(250)
+    }
+  })
+
+  it('is found within that second by a peer that starts', async () => {
+    const service = lanService(freshCluster())
+    const { settle } = await browser(service)
+    onLan(service, '192.0.2.1')
+    assert.equal(await settle(), 1)
+    const { addresses } = onLan(service, '192.0.2.2')
+    await until('it is found while the clocks stand', () => addresses.includes('192.0.2.1:7000'))
+  })
+
+  it('answers a browser that lists many known peers, unless it is the first of them', async () => {
+    const service = lanService(freshCluster())
+    const { dns, settle } = await browser(service)
+    const { clock } = onLan(service, '192.0.2.1')
+    for (let second = 0; second < 5; second++) await settle().then(() => clock.advance(1_000))
+    const before = await settle()
+    const ask = (known: string) => {
+      const answers = [...known].map((one) => ({
+        type: 'PTR' as const,
+        name: service,
+        ttl: 100,
+        data: `${one}.${service}`,
+      }))
+      dns.query({ questions: [{ type: 'PTR', name: service }], answers })
+      return settle()
+    }
+    assert.equal(await ask('xabcdefghijk'), before)
+    assert.equal(await ask('abcdefghijk'), before + 1)
+  })
+})
+
 describe('LAN discovery where a socket cannot be bound to the group', () => {
   const { bind, send } = Socket.prototype
 
