@@ -1,8 +1,8 @@
 /** What a command works with: its output, its interrupts, and a peer that is stopped afterwards. */
 
 import { commandMetadata } from '@quorate/inspect'
-import { createPeer, type Logger, type Peer, type PeerOptions } from '@quorate/peer'
-import { internalsOf, maxTimerMs, silentLogger } from '@quorate/peer/internal'
+import type { Logger, Peer, PeerOptions } from '@quorate/peer'
+import { internalsOf, maxTimerMs, silentLogger, startPeer } from '@quorate/peer/internal'
 import type { Command } from 'commander'
 import { observerFlags, peerOptionsOf, type SharedFlags } from './connection/flags.ts'
 import {
@@ -15,6 +15,7 @@ import {
 import type { Overview } from './connection/leader-watch.ts'
 import { isPresent, membersOf } from './connection/roles.ts'
 import { pause, withDeadline } from './deadline.ts'
+import { exitCodes, Failure } from './failure.ts'
 import { Interrupts } from './interrupts.ts'
 import { stderrLogger } from './terminal/logger.ts'
 import { Output } from './terminal/output.ts'
@@ -48,9 +49,9 @@ export class CommandContext {
     return this.interrupts.signal
   }
 
-  /** Starts a peer whose fatal error ends the command. */
-  async start(options: PeerOptions): Promise<Peer> {
-    const peer = await createPeer(options)
+  /** Starts a peer whose fatal error ends the command. `signal` ends its wait for a network. */
+  async start(options: PeerOptions, signal: AbortSignal = this.signal): Promise<Peer> {
+    const peer = await startPeer(options, { isShared: false, signal })
     peer.on('fatal', ({ error }) => this.interrupts.abort(error))
     return peer
   }
@@ -104,15 +105,20 @@ export class CommandContext {
   async #observe({ defersLog }: { defersLog: boolean }): Promise<Observer> {
     const flags = observerFlags(this.#program)
     const problems = new Map<string, string>()
+    let waiting = 'waiting for a network'
     const log = flags.verbose ? stderrLogger(this.output, 'debug') : silentLogger
     const warn: Logger['warn'] = (fields, message) => {
       const { source, err } = fields as { source?: string; err?: Error }
       if (source?.endsWith('-discovery') && err) problems.set(source, err.message)
+      if (source === 'discovery' && err) waiting = err.message
       log.warn(fields, message)
     }
     const options = await peerOptionsOf(flags)
     const logger = { ...log, warn }
-    const peer = await this.start({ ...options, voter: false, metadata: commandMetadata, logger })
+    const reason = () => new Failure(exitCodes.unavailable, `timed out ${waiting}`)
+    const peer = await withDeadline({ ms: flags.timeout, signal: this.signal, reason }, (signal) =>
+      this.start({ ...options, voter: false, metadata: commandMetadata, logger }, signal),
+    )
     this.#observer = peer
     if (defersLog) internalsOf(peer)?.observer?.deferLog(true)
     const requireFound = () => {

@@ -1,22 +1,30 @@
 /** Opens the real network, clock and storage ports, and starts a peer on them. */
-import { isScaledAway, openPorts } from '@quorate/runtime'
+import {
+  awaitNetwork,
+  isScaledAway,
+  lostAddressCheck,
+  openPorts,
+  type PortsOptions,
+} from '@quorate/runtime'
 import { detached } from './async/async-context.ts'
 import type { PeerSettings } from './core/settings.ts'
 import { onPorts } from './host/ports-host.ts'
+import { stoppedError } from './model/errors.ts'
 import { defaultName } from './options/default-name.ts'
 import { expectsOthers, type PeerOptions, type ResolvedOptions } from './options/peer-options.ts'
 import { resolveOptions } from './options/resolve.ts'
 import { Peer } from './peer.ts'
 import { drainThenStop } from './process/drain-then-stop.ts'
 import { registerPeer } from './process/second-peer.ts'
-import { stopOnSignal } from './process/stop-on-signal.ts'
+import { type SignalStop, stopOnSignal } from './process/stop-on-signal.ts'
 import { guardedLogger, processWarningLogger, warning } from './reporting/logger.ts'
 import { hasOtherMembers } from './status/members.ts'
 import { inWorker } from './worker/main/worker-host.ts'
 
 /**
  * Starts a peer, and resolves when its sockets are open. The peer then discovers the others in the
- * background; `await peer.ready()` waits until it has joined them.
+ * background; `await peer.ready()` waits until it has joined them. With `listen.host: 'lan'`, it
+ * first waits for a network; `stopOnSignal` ends that wait with ERR_QUORATE_STOPPED.
  *
  * @throws QuorateError ERR_QUORATE_OPTION (with the option's name, value and rule),
  * ERR_QUORATE_STORAGE (the directory is unusable; the error says why), ERR_QUORATE_ADDRESS_IN_USE,
@@ -27,16 +35,21 @@ export async function createPeer(options: PeerOptions): Promise<Peer> {
   return await startPeer(options, { isShared: false })
 }
 
+/** `signal` ends only the wait for a network. */
 export async function startPeer(
   options: PeerOptions,
-  { isShared }: { readonly isShared: boolean },
+  { isShared, signal }: { readonly isShared: boolean; readonly signal?: AbortSignal },
 ): Promise<Peer> {
   const resolved = resolveOptions(options)
   // The peer outlives the request that may have created it.
-  return await detached(() => create(resolved, isShared))
+  return await detached(() => create(resolved, isShared, signal))
 }
 
-async function create(options: ResolvedOptions, isShared: boolean): Promise<Peer> {
+async function create(
+  options: ResolvedOptions,
+  isShared: boolean,
+  signal?: AbortSignal,
+): Promise<Peer> {
   const signalStop = options.stopOnSignal ? stopOnSignal() : undefined
   const registration = registerPeer(options)
   const ended = Promise.withResolvers<void>()
@@ -46,9 +59,12 @@ async function create(options: ResolvedOptions, isShared: boolean): Promise<Peer
     ended.resolve()
   }
   try {
+    const { host } = options.listen
+    if (host === 'lan') await awaitLan(options, signalStop, signal)
+    const addressCheck = (address: string) => lostAddressCheck(host, address)
     const peer = options.worker
-      ? new Peer(await inWorker(options), { ...options, isShared, onEnded })
-      : await createHere(options, { isShared, onEnded })
+      ? new Peer(await inWorker(options), { ...options, isShared, addressCheck, onEnded })
+      : await createHere(options, { isShared, addressCheck, onEnded })
     const stopOptions = typeof options.stopOnSignal === 'object' ? options.stopOnSignal : {}
     registration.started(peer)
     const { kubernetes } = options.discovery
@@ -63,14 +79,29 @@ async function create(options: ResolvedOptions, isShared: boolean): Promise<Peer
   }
 }
 
+/** Waits in this thread even for a worker, because signals and the logger are here. */
+function awaitLan(
+  options: ResolvedOptions,
+  signalStop?: SignalStop,
+  signal?: AbortSignal,
+): Promise<void> {
+  const stopped = new AbortController()
+  signalStop?.started({ stop: async () => stopped.abort(stoppedError()) })
+  const either = AbortSignal.any([stopped.signal, ...(signal ? [signal] : [])])
+  return awaitNetwork({ ...options, warn: warnerOf(options) }, either)
+}
+
+function warnerOf({ cluster, logger }: PeerSettings): NonNullable<PortsOptions['warn']> {
+  const log = guardedLogger(logger ?? processWarningLogger(cluster))
+  return ({ source, error }) => log.warn({ source, err: error }, warning)
+}
+
 async function createHere(
   options: ResolvedOptions,
-  settings: Pick<PeerSettings, 'isShared' | 'onEnded'>,
+  settings: Pick<PeerSettings, 'isShared' | 'addressCheck' | 'onEnded'>,
 ): Promise<Peer> {
   // The peer itself never holds the secret: the ports keep it.
   const { secret, ...resolved } = options
-  const { cluster, logger } = resolved
-  const log = guardedLogger(logger ?? processWarningLogger(cluster))
   let peer: Peer | undefined
   const ports = await openPorts({
     ...resolved,
@@ -80,7 +111,7 @@ async function createHere(
       expectsOthers(resolved) &&
       peer !== undefined &&
       !hasOtherMembers(peer.members.list(), peer.id),
-    warn: ({ source, error }) => log.warn({ source, err: error }, warning),
+    warn: warnerOf(resolved),
   })
   const name = resolved.name ?? defaultName(ports.id)
   try {

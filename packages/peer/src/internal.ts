@@ -11,6 +11,7 @@ export {
   type ObserverAccess,
   type PeerInternals,
 } from './core/internals.ts'
+export { startPeer } from './create-peer.ts'
 export { Admission, ipOf } from './host/gateway/admission.ts'
 export { copyOfKey } from './model/copies.ts'
 export { stoppedError } from './model/errors.ts'

@@ -75,7 +75,7 @@ async function serve(context: CommandContext, flags: Flags): Promise<void> {
   // Refuse wrong options before the peer joins and becomes a voter.
   const gatewayPorts = await gatewayOptionsOf(flags)
   if (adopt && data === undefined) throw new Failure(exitCodes.usage, '--adopt needs --data')
-  const peer = await context.start({
+  const starting = context.start({
     ...(await peerOptionsOf(context.flags)),
     ...options,
     zookeeperLimits: gatewayPorts.length > 0,
@@ -83,6 +83,10 @@ async function serve(context: CommandContext, flags: Flags): Promise<void> {
     election: { algorithm: election },
     logger: stderrLogger(output, context.flags.verbose ? 'debug' : 'info'),
   })
+  const peer = await starting.catch((error) => {
+    if (!(error instanceof Interrupted)) throw error
+  })
+  if (peer === undefined) return
   const { id, name, address } = peer
   // A server keeps running when the reader of its output has gone.
   const announce = (event: string, text: string, more = {}) =>

@@ -1,7 +1,8 @@
 /** The flags that all commands share, and the peer options that they stand for. */
 
+import { parseAddress } from '@quorate/kernel'
 import type { PeerOptions } from '@quorate/peer'
-import { readAddressFile } from '@quorate/runtime'
+import { chooseLanAddress, readAddressFile } from '@quorate/runtime'
 import { type Command, Option } from 'commander'
 import { type Listen, parseInteger, parseList, parseListen, parseTimeout } from '../arguments.ts'
 import { pause } from '../deadline.ts'
@@ -50,7 +51,9 @@ export function addSharedFlags(program: Command): void {
       '--secret-file <file>',
       'the secret, or set QUORATE_SECRET; twice during a rotation',
     ).argParser((file, earlier: readonly string[] = []) => [...earlier, file]),
-    flag('--listen <host[:port]>', 'by default, the route to the peers').argParser(parseListen),
+    flag('--listen <host[:port]>', 'an IP or lan; by default, the route to the peers').argParser(
+      parseListen,
+    ),
     flag('--advertise <host:port>', 'where the peers reach this process, behind NAT'),
     flag('--transport <name>', "the cluster's transport").choices(['tcp', 'quic']),
     flag('--timeout <duration>', 'how long to wait for the cluster')
@@ -68,12 +71,15 @@ export function addSharedFlags(program: Command): void {
  */
 export function observerFlags(program: Command): SharedFlags {
   const flags = program.opts<SharedFlags>()
-  const { host = '127.0.0.1', port } = flags.listen ?? {}
+  const { host: given = '127.0.0.1', port } = flags.listen ?? {}
   if (program.getOptionValueSource('listen') !== 'env' || !port) return flags
   const { advertise, listen: _, ...rest } = flags
+  const host = given === 'lan' ? (parseAddress(advertise ?? '')?.host ?? chooseLanAddress()) : given
+  if (host === undefined) return { ...rest, listen: { host: given } }
   const isWildcard = host === '0.0.0.0' || host === '::'
   const own = isWildcard ? advertise : `${host.includes(':') ? `[${host}]` : host}:${port}`
   const seeds = [...(own === undefined ? [] : [own]), ...(flags.seeds ?? [])]
+  if (given === 'lan' && advertise === undefined) return { ...rest, seeds, listen: { host: given } }
   return { ...(flags.kubernetes !== undefined && { kubernetesPort: port }), ...rest, seeds }
 }
 

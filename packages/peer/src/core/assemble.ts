@@ -167,7 +167,7 @@ function assembleReadiness(
     quorumWatch,
     requests,
   }: Pick<PeerComponents, 'host' | 'announcer' | 'quorumWatch' | 'requests'>,
-  { bootstrap, timing }: PeerSettings,
+  { addressCheck, bootstrap, timing }: PeerSettings,
 ): Pick<PeerComponents, 'readiness' | 'notReadyWarning'> {
   const { id, cluster, clock } = host
   const readiness = new Readiness(
@@ -186,9 +186,11 @@ function assembleReadiness(
   const hasNoProblem = () =>
     (readiness.hasJoined ? quorumWatch.isAvailable : !awaitsCluster()) &&
     cluster.waitReason === undefined
+  const lostAddress = addressCheck?.(host.address)
   const notReadyWarning = new NotReadyWarning({
     clock,
-    problem: () => (hasNoProblem() ? undefined : notReadyReason({ id, expect, cluster })),
+    problem: () =>
+      lostAddress?.() ?? (hasNoProblem() ? undefined : notReadyReason({ id, expect, cluster })),
     warn: (reason) => announcer.notReady(reason),
   })
   return { readiness, notReadyWarning }

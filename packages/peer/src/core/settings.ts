@@ -14,6 +14,8 @@ export type PeerSettings = Pick<ResolvedOptions, 'cluster' | 'timing' | 'voter'>
   readonly time?: RealTime | undefined
   /** The value of `peer.jobs.isShared`. @default false */
   readonly isShared?: boolean | undefined
+  /** Given the peer's address, returns a function that says whether the machine has lost it. */
+  readonly addressCheck?: ((address: string) => () => string | undefined) | undefined
   /** Called when the peer has stopped, for any reason, and has closed its ports. */
   readonly onEnded?: (() => void) | undefined
 }

@@ -25,7 +25,7 @@ export async function awaitLanAddress(
     const address = chooseLanAddress({ ...onLan, table })
     if (address !== undefined) return address
     if (poll % pollsPerWarning === 0) {
-      warn?.({ source: 'lan-discovery', error: noLanWarning(onLan?.interfaces, table) })
+      warn?.({ source: 'discovery', error: noLanWarning(onLan?.interfaces, table) })
     }
     await delay(lanPollMs)
     signal?.throwIfAborted()
@@ -39,7 +39,9 @@ export function noLanWarning(
   const where = interfaces.join(' or ') || 'a LAN'
   const others = externalAddresses(table).map(({ name, address }) => `${address} on ${name}`)
   const override =
-    others.length === 0 ? '' : `; to use ${others.join(' or ')}, set discovery.lan.interfaces`
+    others.length === 0
+      ? ''
+      : `; to use ${others.join(' or ')}, set discovery.lan.interfaces or listen there`
   return new Error(
     `waiting for a network: this machine has no IPv4 address on ${where}; check the cable, the Wi-Fi and DHCP${override}`,
   )

@@ -4,6 +4,7 @@ import { resolveSources } from '../../src/discovery/options.ts'
 import type { InterfaceTable } from '../../src/net/interfaces.ts'
 import { chooseLanAddress, type LanChoice } from '../../src/net/lan-address.ts'
 import { noLanWarning } from '../../src/net/lan-wait.ts'
+import { lostAddressCheck } from '../../src/net/lost-address.ts'
 import { type PortsOptions, resolveOptions } from '../../src/options.ts'
 
 /** Each interface is an address in CIDR notation, and optionally a hardware address. */
@@ -93,6 +94,23 @@ describe('the choice of an address on the LAN', () => {
   it('says what it waits for, and which addresses it has passed over', () => {
     const { message } = noLanWarning(['eth0'], tableOf({ wg0: '10.88.0.2/32' }))
     assert.match(message, /no IPv4 address on eth0;.*10\.88\.0\.2 on wg0, set discovery\.lan/)
+  })
+})
+
+describe('a fixed address', () => {
+  it('is lost only if the machine had it, and until it is back', () => {
+    const before = tableOf({ eth0: '192.168.1.7/24' })
+    let table: InterfaceTable | undefined = before
+    const checks = [
+      lostAddressCheck('192.168.1.7', '203.0.113.7:1', () => table),
+      lostAddressCheck('0.0.0.0', '192.168.1.7:1', () => table),
+      lostAddressCheck('0.0.0.0', '203.0.113.7:1', () => table),
+      lostAddressCheck('lan', '192.168.1.7:1', () => table),
+    ]
+    const lost = () => checks.map((check) => check() !== undefined)
+    table = tableOf({ eth0: '192.168.1.8/24' })
+    assert.deepEqual(lost(), [true, true, false, false])
+    for (table of [before, undefined]) assert.ok(!lost().includes(true))
   })
 })
 

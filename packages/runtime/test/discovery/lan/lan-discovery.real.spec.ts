@@ -5,6 +5,7 @@ import { once } from 'node:events'
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { networkInterfaces, tmpdir } from 'node:os'
 import { join } from 'node:path'
+import { mock } from 'node:test'
 import { fileURLToPath } from 'node:url'
 import { integerBelow, seededRandom } from '@quorate/kernel'
 import multicastDns from 'multicast-dns'
@@ -419,6 +420,22 @@ describe('LAN discovery among neighbours', () => {
     assert.equal(await settle(), 1)
     const { addresses } = onLan(service, '192.0.2.2')
     await until('it is found while the clocks stand', () => addresses.includes('192.0.2.1:7000'))
+  })
+
+  it('opens a new socket when the system has ended its membership, and only then', async () => {
+    const service = lanService(freshCluster())
+    const { settle } = await browser(service)
+    const joins = mock.method(Socket.prototype, 'addMembership').mock
+    closers.push(async () => joins.restore())
+    const { clock } = onLan(service, '192.0.2.1')
+    const socketsAfter = async (ms: number) => {
+      await clock.advance(ms).then(settle)
+      return [...new Set(joins.calls.map((call) => call.this as Socket))]
+    }
+    const sockets = await socketsAfter(0)
+    assert.equal((await socketsAfter(5_000)).length, sockets.length)
+    sockets[0]?.dropMembership('224.0.0.251', '127.0.0.1')
+    assert.equal((await socketsAfter(5_000)).length, 2 * sockets.length)
   })
 
   it('answers a browser that lists many known peers, unless it is the first of them', async () => {
