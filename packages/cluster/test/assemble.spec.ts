@@ -6,9 +6,18 @@ import { Autopilot } from '../src/autopilot/autopilot.ts'
 import { NewcomerStatus } from '../src/autopilot/newcomers.ts'
 import { ExpectBootstrap } from '../src/bootstrap/expect-bootstrap.ts'
 import type { ClusterOptions } from '../src/contract.ts'
+import { ExitNotices } from '../src/lifecycle/exit-notices.ts'
 
 /** The optional parts that a peer with these options gets. */
-function optionalParts(options: Partial<ClusterOptions>) {
+function optionalParts(
+  options: Partial<ClusterOptions>,
+  types: readonly (new (...args: never[]) => object)[] = [
+    ExpectBootstrap,
+    Starter,
+    Autopilot,
+    NewcomerStatus,
+  ],
+) {
   const ports = {
     id: 'a',
     address: '127.0.0.1:7001',
@@ -24,7 +33,7 @@ function optionalParts(options: Partial<ClusterOptions>) {
     timing: lanTiming,
     ...options,
   })
-  const names = [ExpectBootstrap, Starter, Autopilot, NewcomerStatus]
+  const names = types
     .filter((type) => components.some((component) => component instanceof type))
     .map(({ name }) => name)
   return auto.census === undefined ? names : [...names, 'Census']
@@ -43,6 +52,11 @@ describe('the components of a peer', () => {
 
   it('start no cluster and claim no vote at a peer that only joins', () => {
     assert.deepEqual(optionalParts({}), ['Autopilot', 'Census'])
+  })
+
+  it('accept no exit notices with `allow`', () => {
+    assert.ok(optionalParts({}, [ExitNotices]).includes('ExitNotices'))
+    assert.ok(!optionalParts({ allow: ['b'] }, [ExitNotices]).includes('ExitNotices'))
   })
 
   it('manage no voters at an observer', () => {

@@ -7,6 +7,7 @@ import {
   type PortsOptions,
 } from '@quorate/runtime'
 import { detached } from './async/async-context.ts'
+import type { HostFactory } from './contract/peer-host.ts'
 import type { PeerSettings } from './core/settings.ts'
 import { onPorts } from './host/ports-host.ts'
 import { stoppedError } from './model/errors.ts'
@@ -15,6 +16,7 @@ import { expectsOthers, type PeerOptions, type ResolvedOptions } from './options
 import { resolveOptions } from './options/resolve.ts'
 import { Peer } from './peer.ts'
 import { drainThenStop } from './process/drain-then-stop.ts'
+import { releasedOnExit } from './process/release-on-exit.ts'
 import { registerPeer } from './process/second-peer.ts'
 import { type SignalStop, stopOnSignal } from './process/stop-on-signal.ts'
 import { guardedLogger, processWarningLogger, warning } from './reporting/logger.ts'
@@ -58,13 +60,20 @@ async function create(
     signalStop?.ended()
     ended.resolve()
   }
+  const withRelease = (host: HostFactory) =>
+    options.releaseOnExit ? releasedOnExit(host, options.logger, ended.promise) : host
   try {
     const { host } = options.listen
     if (host === 'lan') await awaitLan(options, signalStop, signal)
     const addressCheck = (address: string) => lostAddressCheck(host, address)
     const peer = options.worker
-      ? new Peer(await inWorker(options), { ...options, isShared, addressCheck, onEnded })
-      : await createHere(options, { isShared, addressCheck, onEnded })
+      ? new Peer(withRelease(await inWorker(options)), {
+          ...options,
+          isShared,
+          addressCheck,
+          onEnded,
+        })
+      : await createHere(options, { isShared, addressCheck, onEnded }, withRelease)
     const stopOptions = typeof options.stopOnSignal === 'object' ? options.stopOnSignal : {}
     registration.started(peer)
     const { kubernetes } = options.discovery
@@ -99,6 +108,7 @@ function warnerOf({ cluster, logger }: PeerSettings): NonNullable<PortsOptions['
 async function createHere(
   options: ResolvedOptions,
   settings: Pick<PeerSettings, 'isShared' | 'addressCheck' | 'onEnded'>,
+  withRelease: (host: HostFactory) => HostFactory,
 ): Promise<Peer> {
   // The peer itself never holds the secret: the ports keep it.
   const { secret, ...resolved } = options
@@ -115,7 +125,10 @@ async function createHere(
   })
   const name = resolved.name ?? defaultName(ports.id)
   try {
-    peer = new Peer(onPorts(ports, { ...resolved, name }), { ...resolved, ...settings })
+    peer = new Peer(withRelease(onPorts(ports, { ...resolved, name })), {
+      ...resolved,
+      ...settings,
+    })
     return peer
   } catch (error) {
     await ports.close()

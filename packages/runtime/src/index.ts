@@ -28,6 +28,12 @@ export { crc32 } from './crc32.ts'
 export { readAddressFile } from './discovery/file-discovery.ts'
 export type { ResolveFunction } from './discovery/resolve-function.ts'
 export { emitWarning } from './emit-warning.ts'
+export {
+  type PendingWork,
+  pendingWork,
+  skipLookupsInReports,
+  watchPendingWork,
+} from './exit/pending-work.ts'
 export { runningPodAddresses } from './kubernetes/list-once.ts'
 export { isScaledAway } from './kubernetes/scale-down.ts'
 export { bindError } from './net/bind-error.ts'

@@ -49,6 +49,10 @@ export interface PeerHost {
    * Stops at once, without notifying other peers. No notice follows, and nothing is held any more.
    */
   stop: () => void
+  /** Like `stop`, for a process that is exiting. It calls none of the application's code. */
+  exit: () => void
+  /** After `exit`, tells the voters. It needs no further iteration of this thread's event loop. */
+  announceExit: () => void
   /** Resolves when all resources are released. */
   close: () => Promise<void>
 }

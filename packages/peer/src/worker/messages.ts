@@ -48,6 +48,8 @@ export type ToWorker =
   | { readonly type: 'taken'; readonly size: number }
   | { readonly type: 'pong' }
   | { readonly type: 'stop' }
+  /** The worker sets the shared cell `sent` to 1 once the notices have left. */
+  | { readonly type: 'announce-exit'; readonly sent: Int32Array }
 
 export type ToMain =
   /** The sockets are open. */

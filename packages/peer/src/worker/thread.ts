@@ -4,7 +4,13 @@
  */
 import { parentPort, workerData } from 'node:worker_threads'
 import type { ClusterNotice } from '@quorate/cluster'
-import { clockFrom, openPorts, type ResolveFunction, type RuntimePorts } from '@quorate/runtime'
+import {
+  clockFrom,
+  openPorts,
+  type ResolveFunction,
+  type RuntimePorts,
+  skipLookupsInReports,
+} from '@quorate/runtime'
 import type { OpenGateway } from '../contract/gateway.ts'
 import { PortsHost } from '../host/ports-host.ts'
 import { defaultName } from '../options/default-name.ts'
@@ -81,6 +87,8 @@ class Thread {
         return this.reporter.taken(message.size)
       case 'stop':
         return this.#stop()
+      case 'announce-exit':
+        return this.#announceExit(message.sent)
       default:
         return calls.receive(message, this.#functions)
     }
@@ -119,6 +127,13 @@ class Thread {
     post({ type: 'fatal', error: serializeError(notice.error) })
   }
 
+  #announceExit(sent: Int32Array): void {
+    this.#host.exit()
+    this.#host.announceExit()
+    Atomics.store(sent, 0, 1)
+    Atomics.notify(sent, 0)
+  }
+
   #stop(): void {
     this.#isStopped = true
     this.#holding.close()
@@ -139,6 +154,7 @@ async function open(settings: WorkerSettings): Promise<void> {
   const holding = new SharedLeases(memory)
   // However this thread exits, this runs before its sockets close.
   process.once('exit', () => holding.close())
+  if (options.releaseOnExit) skipLookupsInReports()
   let thread: Thread | undefined
   const early: ThreadNotice[] = []
   const resolve: ResolveFunction = ({ signal }) => calls.call('resolve', undefined, signal)

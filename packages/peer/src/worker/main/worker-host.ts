@@ -51,6 +51,7 @@ import { SharedLeases } from '../shared-leases.ts'
 import { ThreadCalls } from '../thread-calls.ts'
 import { LeaseTimer } from './lease-timer.ts'
 import { OperationLimit } from './operation-limit.ts'
+import { addOwnThread } from './own-threads.ts'
 import { Receiver, type ReceiverOptions } from './receiver.ts'
 import { startThread } from './start-thread.ts'
 
@@ -59,6 +60,9 @@ import { startThread } from './start-thread.ts'
  * all its system calls return, and a hung disk or name server may never answer.
  */
 const endTimeoutMs = 2_000
+
+/** How long an exiting process waits for a stalled thread to send its notices. */
+const announceTimeoutMs = 1_000
 
 /**
  * A peer takes at most this many safety periods to give up its vote, plus a few seconds for the
@@ -152,6 +156,7 @@ class WorkerHost implements PeerHost {
       memory,
     }
     this.#worker = startThread(settings)
+    addOwnThread(this.#worker)
     this.#worker.on('message', (message: ToMain) => this.#onMessage(message))
     this.#worker.on('error', (error) => {
       this.#failure = error
@@ -241,6 +246,17 @@ class WorkerHost implements PeerHost {
     this.#receiver.stop()
     for (const number of this.#echoes.keys()) this.#echoes.resolve(number)
     this.#post({ type: 'stop' })
+  }
+
+  exit(): void {
+    this.stop()
+  }
+
+  announceExit(): void {
+    if (this.#isTerminated || this.#hasExited) return
+    const sent = new Int32Array(new SharedArrayBuffer(Int32Array.BYTES_PER_ELEMENT))
+    this.#post({ type: 'announce-exit', sent })
+    Atomics.wait(sent, 0, 0, announceTimeoutMs)
   }
 
   async close(): Promise<void> {

@@ -10,6 +10,7 @@
 import { constants } from 'node:fs'
 import { type FileHandle, open, readFile, rm } from 'node:fs/promises'
 import { join } from 'node:path'
+import { asOwnRequest } from '../../exit/own-requests.ts'
 import { syncDirectory } from '../directory/directory.ts'
 import type { Operation, Put } from '../records/batch-builder.ts'
 import { readKey, readRun, runKeyBytes } from '../records/records.ts'
@@ -134,7 +135,7 @@ function decodeBlock(block: Buffer): JournaledRun | undefined {
 }
 
 async function writeWhole(handle: FileHandle, bytes: Uint8Array, position: number): Promise<void> {
-  const { bytesWritten } = await handle.write(bytes, 0, bytes.length, position)
+  const { bytesWritten } = await asOwnRequest(() => handle.write(bytes, 0, bytes.length, position))
   if (bytesWritten !== bytes.length) throw new Error('the journal was written only in part')
 }
 

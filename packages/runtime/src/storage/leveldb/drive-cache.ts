@@ -6,6 +6,7 @@
  * device before (fcntl(2)). So one `sync()` of the database's directory completes LevelDB's own.
  */
 import { open } from 'node:fs/promises'
+import { asOwnRequest } from '../../exit/own-requests.ts'
 
 export interface DriveCache {
   /** Resolves when everything that LevelDB has synced so far would survive a power loss. */
@@ -17,5 +18,5 @@ export interface DriveCache {
 export async function openDriveCache(location: string): Promise<DriveCache | undefined> {
   if (process.platform !== 'darwin') return undefined
   const handle = await open(location, 'r')
-  return { flush: () => handle.sync(), close: () => handle.close() }
+  return { flush: () => asOwnRequest(() => handle.sync()), close: () => handle.close() }
 }

@@ -1,0 +1,57 @@
+import assert from 'node:assert/strict'
+import { execFileSync } from 'node:child_process'
+
+const source = (name: string) => JSON.stringify(import.meta.resolve(`../../src/exit/${name}.ts`))
+
+/** What an `exit` listener finds. `earlier` runs before the watch begins, and `last` just before the exit. */
+function foundAtExit(earlier: string, last: string): string {
+  const program = `
+    import { spawn } from 'node:child_process'
+    import { once } from 'node:events'
+    import fs from 'node:fs'
+    import { Worker } from 'node:worker_threads'
+    import { asOwnRequest } from ${source('own-requests')}
+    import { pendingWork, watchPendingWork } from ${source('pending-work')}
+    const own = new Set()
+    const thread = () => new Worker('setInterval(() => {}, 1000)', { eval: true })
+    const ownRequest = () => asOwnRequest(() => fs.promises.stat('.'))
+    ${earlier}
+    watchPendingWork()
+    await new Promise(setImmediate)
+    process.on('exit', () => fs.writeSync(1, pendingWork(own)))
+    ${last}
+    process.exit()`
+  return execFileSync(process.execPath, ['--input-type=module', '--eval', program], {
+    encoding: 'utf8',
+  })
+}
+
+describe('the work that is pending at an exit', () => {
+  const running = "const worker = thread(); await once(worker, 'online'); worker.unref()"
+  for (const [title, earlier, last, expected] of [
+    [
+      'includes a file request beside our own',
+      '',
+      "fs.stat('.', () => {}); ownRequest()",
+      'a file request',
+    ],
+    ['includes a child after unref()', "spawn('cat').unref()", '', 'a child process'],
+    ['includes an earlier thread after unref()', running, '', 'a thread'],
+    ['includes a thread that is still starting', '', 'thread()', 'a thread'],
+    [
+      'excludes our own requests and threads',
+      running,
+      'own.add(worker.threadId); ownRequest()',
+      'none',
+    ],
+    [
+      'excludes what has ended',
+      '',
+      "await thread().terminate(); await once(spawn('true'), 'exit')",
+      'none',
+    ],
+    ['is unknown on another runtime', "process.versions.bun = '1'", '', 'unknown'],
+  ] as const) {
+    it(title, () => assert.equal(foundAtExit(earlier, last), expected))
+  }
+})

@@ -1,0 +1,34 @@
+/** Holds a lock and a queue's item, and ends as its second argument says on SIGUSR2. */
+import { stat, writeSync } from 'node:fs'
+import { createPeer } from 'quorate'
+import { lock, queue } from 'quorate/recipes'
+
+const [options = '', ending = ''] = process.argv.slice(2)
+const peer = await createPeer(JSON.parse(options))
+const endings: Record<string, () => unknown> = {
+  throw: () => {
+    throw new Error('a bug')
+  },
+  reject: () => Promise.reject(new Error('a bug')),
+  exit: () => process.exit(7),
+  'exit-while-writing': async () => {
+    while (!process.getActiveResourcesInfo().includes('FSReqPromise')) {
+      void peer.state.set('/busy', new Uint8Array(1))
+      await new Promise(setImmediate)
+    }
+    process.exit(7)
+  },
+  'exit-with-request': () => {
+    stat('.', () => {})
+    process.exit(7)
+  },
+}
+
+await peer.ready()
+const held = await lock(peer, 'job').acquire()
+await new Promise((started) => {
+  queue(peer, 'items').json.process(() => new Promise(started))
+})
+process.on('exit', () => writeSync(1, `at exit: ${held.isHeld} ${peer.isLeader}\n`))
+process.on('SIGUSR2', () => void endings[ending]?.())
+console.log(`holds as ${peer.id}`)
