@@ -17,6 +17,7 @@ export const groups = [
   'handover',
   'datacenter',
   'lan',
+  'throws',
 ] as const
 export type Group = (typeof groups)[number]
 

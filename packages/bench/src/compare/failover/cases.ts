@@ -49,6 +49,22 @@ export const failures: readonly Failure[] = [
   },
 ]
 
+/** Uncaught exceptions. They have a setup of their own: no crash evidence, and `releaseOnExit`. */
+export const throwingHolders: readonly Failure[] = [
+  {
+    title: 'Holder throws → next holder',
+    label: 'the holder of a lock throws → the next one has it, no evidence',
+    fault: 'SIGUSR2',
+    holder: 'follower',
+  },
+  {
+    title: 'Leader with the lock throws → next holder',
+    label: 'a holder that leads throws → the next one has the lock, no evidence',
+    fault: 'SIGUSR2',
+    holder: 'leader',
+  },
+]
+
 /** Each failure in each setup. A frozen process gives no evidence, so `lan` covers that case. */
 export const cases = setups.flatMap((setup) =>
   failures

@@ -10,11 +10,16 @@ export interface HolderFailure {
   readonly fault: Fault
   /** Whether Quorate's holder is the leader. The holders of the other systems are clients. */
   readonly isLeader: boolean
-  readonly setup: Setup
+  readonly setup: Setup | 'throws'
 }
 
-/** A multiple of the intervals at which Quorate renews a session. Evidence waits for no timeout. */
-const peerCycleMs: Record<Setup, number> = { evidence: 0, datacenter: 300, lan: 500 }
+/** A multiple of the intervals at which Quorate renews a session. Evidence and notices wait for no timeout. */
+const peerCycleMs: Record<HolderFailure['setup'], number> = {
+  throws: 0,
+  evidence: 0,
+  datacenter: 300,
+  lan: 500,
+}
 /** A multiple of the intervals at which ZooKeeper and etcd renew sessions and look for expired ones. */
 const clientCycleMs = 4_000
 const clustersAtOnce = 5
@@ -34,7 +39,7 @@ function ofPeers(sampler: Sampler, { fault, isLeader, setup }: HolderFailure) {
   const atOnce = setup === 'lan' ? clustersAtOnce : 1
   return inNewClusters(sampler, { count, atOnce }, async (trial) => {
     const { cluster } = trial
-    if (setup === 'evidence') await warmUpLocks(trial)
+    if (setup === 'evidence' || setup === 'throws') await warmUpLocks(trial)
     const leader = await cluster.leader()
     const [next, follower] = cluster.clients.toSpliced(leader, 1) as [Program, Program]
     const holder = isLeader ? (cluster.clients[leader] as Program) : follower

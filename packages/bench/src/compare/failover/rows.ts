@@ -1,13 +1,22 @@
 /** The rows about a leader or a lock's holder that is killed or frozen. */
 import { milliseconds, type Row } from '../rows.ts'
 import type { Timing } from '../systems/system.ts'
-import { cases, type Failure, holderKilled, labelOf, leaderKilled, type Setup } from './cases.ts'
+import {
+  cases,
+  type Failure,
+  holderKilled,
+  labelOf,
+  leaderKilled,
+  type Setup,
+  throwingHolders,
+} from './cases.ts'
 import { nextHolders } from './next-holder.ts'
 import { nextWrite, nextWrites } from './next-write.ts'
 import type { Series } from './series.ts'
 
 export const failoverRows: readonly (Row | Series)[] = [
   ...cases.map(({ failure, setup }) => seriesOf(failure, setup, 'default')),
+  ...throwingHolders.map(holderThrows),
   seriesOf(leaderKilled, 'evidence', 'fast'),
   seriesOf(holderKilled, 'evidence', 'fast'),
   leaderStopped('default'),
@@ -29,6 +38,21 @@ function seriesOf(failure: Failure, setup: Setup, timing: Timing): Series {
       holder === undefined
         ? nextWrites(sampler, fault)
         : nextHolders(sampler, { fault, isLeader: holder === 'leader', setup }),
+  }
+}
+
+/** A client in C cannot throw. Its servers see the same after a kill: a closed socket, and an open session. */
+function holderThrows({ label, fault, holder }: Failure): Series {
+  const killed = seriesOf(holderKilled, 'lan', 'default')
+  return {
+    ...killed,
+    group: 'throws',
+    figures: [{ ...milliseconds(label), showsSlowest: true }],
+    variant: 'throws',
+    sample: (sampler) =>
+      sampler.system === 'quorate'
+        ? nextHolders(sampler, { fault, isLeader: holder === 'leader', setup: 'throws' })
+        : killed.sample(sampler),
   }
 }
 

@@ -1,6 +1,6 @@
 /** The figures that the documentation shows, and their tables. */
 import { headlineSystems, type SystemName } from '../arguments.ts'
-import { cases, failures, labelOf, type Setup, setups } from '../failover/cases.ts'
+import { cases, failures, labelOf, type Setup, setups, throwingHolders } from '../failover/cases.ts'
 import { type Measured, mediansOf, ratio } from './table.ts'
 
 export interface Headline {
@@ -70,6 +70,7 @@ export const headlines: readonly Headline[] = [
     label: labelOf(failure, setup),
     title: `${failure.title}, ${setupTitles[setup]}`,
   })),
+  ...throwingHolders.map(({ label, title }) => ({ label, title })),
   {
     label: 'three cold processes → first acknowledged write',
     title: 'Cold start → first write',

@@ -43,6 +43,10 @@ let isBeating = false
 let beats: { readonly submitted: number; readonly acknowledged: number }[] = []
 let beatsSince: number | undefined
 
+process.on('SIGUSR2', () => {
+  throw new Error('a bug in the application')
+})
+
 for await (const line of createInterface({ input: process.stdin })) {
   const [command = '', ...args] = line.split(' ')
   if (!Object.hasOwn(commands, command)) throw new Error(`unknown command: ${line}`)

@@ -23,10 +23,11 @@ let filledCache: Promise<string> | undefined
 const cluster = 'side-by-side'
 const servedNetwork = 4
 const presets = { default: 'lan', fast: 'local' } as const
-/** The options of the variants without crash evidence. The first are those of the deployment guides. */
+/** The options of the variants without crash evidence. The last are those of the deployment guides. */
 const withoutEvidence = {
   datacenter: { crashEvidence: 'off', timing: 'datacenter', worker: true },
   lan: { crashEvidence: 'off', timing: 'lan' },
+  throws: { crashEvidence: 'off', releaseOnExit: true },
 } as const
 
 const embedded: System = {
@@ -102,6 +103,7 @@ export const quorate: System = {
       layOut: (place) => embeddedLayout(place, withoutEvidence.datacenter),
     },
     lan: { ...embedded, layOut: (place) => embeddedLayout(place, withoutEvidence.lan) },
+    throws: { ...embedded, layOut: (place) => embeddedLayout(place, withoutEvidence.throws) },
   },
 }
 

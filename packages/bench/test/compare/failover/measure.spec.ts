@@ -29,15 +29,15 @@ async function run(systems: readonly System[]) {
 describe('comparison benchmark: failover rows', () => {
   it('measures Quorate again for each row, in the setup of that row', async () => {
     const { used } = await run([quorate])
-    const { datacenter, lan } = quorate.variants ?? {}
+    const { datacenter, lan, throws } = quorate.variants ?? {}
     const times = (system?: System) => used.filter((it) => it === system).length
-    assert.deepEqual([quorate, datacenter, lan].map(times), [3, 5, 5])
+    assert.deepEqual([quorate, datacenter, lan, throws].map(times), [3, 5, 5, 2])
   })
 
   it('measures another system once each for a killed leader, a killed holder and a frozen one', async () => {
     const { measured } = await run([etcd])
     const numbers = measured.flatMap(({ samples }) => samples.etcd)
-    assert.deepEqual(numbers, [1, 2, 2, 1, 2, 2, 3, 3, 1, 2, 2, 3, 3])
+    assert.deepEqual(numbers, [1, 2, 2, 1, 2, 2, 3, 3, 1, 2, 2, 3, 3, 2, 2])
   })
 
   it('leaves the gateway out of the rows without crash evidence', async () => {
