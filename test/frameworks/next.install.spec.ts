@@ -6,7 +6,7 @@ import { uniqueCluster } from '@quorate/test-support/peers'
 import { until } from '@quorate/test-support/until'
 import { exampleStarter } from '../examples/example-process.ts'
 import { freePort } from '../integration/kubernetes/free-port.ts'
-import { buildExample, installExample, run, withoutTelemetry } from './project.ts'
+import { installExample, run, withoutTelemetry } from './project.ts'
 import { count, stopDuringReport, visit } from './replicas.ts'
 
 describe('the Next.js example', function () {
@@ -18,7 +18,13 @@ describe('the Next.js example', function () {
 
   before(async () => {
     image = mkdtempSync(join(tmpdir(), 'quorate-image-'))
-    project = await buildExample('next')
+    project = await installExample('next', 'next')
+    // The thread's program must reach the standalone output too. The suite below has no worker.
+    const file = join(project, 'lib/peer.js')
+    const text = readFileSync(file, 'utf8').replace('sharedPeer({', '$& worker: true,')
+    assert.match(text, /worker: true/)
+    writeFileSync(file, text)
+    await run(project, 'run', 'build')
     cpSync(join(project, '.next/standalone'), image, { recursive: true, verbatimSymlinks: true })
   })
 
@@ -74,9 +80,6 @@ describe('a Next.js application that bundles the package', function () {
   before(async () => {
     project = await installExample('next', 'next-bundled')
     writeFileSync(join(project, 'next.config.js'), 'export default {}')
-    // A worker thread needs `serverExternalPackages`.
-    const file = join(project, 'lib/peer.js')
-    writeFileSync(file, readFileSync(file, 'utf8').replace('worker: true', 'worker: false'))
   })
 
   for (const bundler of ['turbopack', 'webpack']) {

@@ -24,17 +24,6 @@ export function controlPlaneForSuite(): ControlPlane {
   return plane
 }
 
-/**
- * Runs the case as the guide advises for pods that are short of CPU. A dozen pods with `datacenter`
- * timing need more than this suite's share of the machine, and lose sessions when they do not get it.
- */
-export function onLan(body: Case): Case {
-  return (service) => {
-    service.env.TIMING = 'lan'
-    return body(service)
-  }
-}
-
 /** Declares a test for each case. Up to `width` cases run at a time. */
 export function cases(plane: ControlPlane, width: number, all: Record<string, Case>): void {
   const results = new Map<Case, Promise<readonly string[]>>()

@@ -4,7 +4,7 @@ import { rmSync } from 'node:fs'
 import { join } from 'node:path'
 import { monotonicMs } from '@quorate/test-support/monotonic'
 import { until } from '@quorate/test-support/until'
-import { type Case, onLan } from './cases.ts'
+import type { Case } from './cases.ts'
 import type { Pod } from './pod.ts'
 import type { Service } from './service.ts'
 
@@ -39,16 +39,14 @@ async function startOnEmptyVolume(service: Service): Promise<Pod> {
 }
 
 export const faults: Record<string, Case> = {
-  'a pod with an empty volume waits for the Pending ones, and gets their data': onLan(
-    async (service) => {
-      await startOnEmptyVolume(service)
-      service.kubelet.maySchedule = () => true
-      await service.order(await service.ready(3))
-      await service.holder()
-    },
-  ),
+  'a pod with an empty volume waits for the Pending ones, and gets their data': async (service) => {
+    await startOnEmptyVolume(service)
+    service.kubelet.maySchedule = () => true
+    await service.order(await service.ready(3))
+    await service.holder()
+  },
 
-  'volumes that return behind a partition are the only ones to work': onLan(async (service) => {
+  'volumes that return behind a partition are the only ones to work': async (service) => {
     const empty = await startOnEmptyVolume(service)
     service.kubelet.beforeStart = (pod) => pod.cutFrom([empty])
     service.kubelet.maySchedule = () => true
@@ -58,24 +56,24 @@ export const faults: Record<string, Case> = {
     await service.throughout(faultMs, () => assertNotReady(empty))
     for (const pod of returned) await pod.heal()
     await service.order([empty])
-  }),
+  },
 
-  'a zone that is cut off and deleted by force never holds the lock beside its replacement': onLan(
-    async (service) => {
-      const pods = await service.deploy('deployment')
-      const holder = await service.holder()
-      const alone = pods.find((pod) => pod !== holder) as Pod
-      const zone = pods.filter((pod) => pod !== alone)
-      await isolate(zone, [alone])
-      service.kubelet.beforeStart = (pod) => pod.cutFrom(zone)
-      await service.deleteByForce(zone)
-      await service.order(await service.ready(3))
-      await service.holder()
-      for (const pod of service.kubelet.pods) await pod.heal()
-      await service.throughout(faultMs, () => service.assertOneHolder())
-      await service.order()
-    },
-  ),
+  'a zone that is cut off and deleted by force never holds the lock beside its replacement': async (
+    service,
+  ) => {
+    const pods = await service.deploy('deployment')
+    const holder = await service.holder()
+    const alone = pods.find((pod) => pod !== holder) as Pod
+    const zone = pods.filter((pod) => pod !== alone)
+    await isolate(zone, [alone])
+    service.kubelet.beforeStart = (pod) => pod.cutFrom(zone)
+    await service.deleteByForce(zone)
+    await service.order(await service.ready(3))
+    await service.holder()
+    for (const pod of service.kubelet.pods) await pod.heal()
+    await service.throughout(faultMs, () => service.assertOneHolder())
+    await service.order()
+  },
 
   'a vote that passes to a pod which the other replica never reaches gives one holder': async (
     service,
@@ -112,20 +110,20 @@ export const faults: Record<string, Case> = {
     await service.holder([sleeper])
   },
 
-  'a new pod whose connections are reset waits, and the others keep their lock': onLan(
-    async (service) => {
-      const old = await service.deploy('deployment')
-      const holds = service.holds.length
-      service.kubelet.beforeStart = (added) => Promise.all(old.map((pod) => pod.reject(added)))
-      await service.change({ replicas: 4 })
-      const added = (await service.started(4)).at(-1) as Pod
-      await service.throughout(faultMs, () => assertNotReady(added))
-      for (const pod of old) await pod.heal()
-      await service.order(await service.ready(4))
-      await service.holder()
-      assert.equal(service.holds.length, holds)
-    },
-  ),
+  'a new pod whose connections are reset waits, and the others keep their lock': async (
+    service,
+  ) => {
+    const old = await service.deploy('deployment')
+    const holds = service.holds.length
+    service.kubelet.beforeStart = (added) => Promise.all(old.map((pod) => pod.reject(added)))
+    await service.change({ replicas: 4 })
+    const added = (await service.started(4)).at(-1) as Pod
+    await service.throughout(faultMs, () => assertNotReady(added))
+    for (const pod of old) await pod.heal()
+    await service.order(await service.ready(4))
+    await service.holder()
+    assert.equal(service.holds.length, holds)
+  },
 
   'a pod that cannot reach the API server starts no cluster, and joins later': async (service) => {
     const [first] = await service.deploy('deployment', 1)

@@ -1,7 +1,7 @@
 /** What the API server and other pods do to the list of replicas. */
 import assert from 'node:assert/strict'
 import { until } from '@quorate/test-support/until'
-import { type Case, onLan } from './cases.ts'
+import type { Case } from './cases.ts'
 import { Front } from './front.ts'
 import { isRejected } from './operations.ts'
 import { manifestsIn, type Service } from './service.ts'
@@ -58,7 +58,7 @@ export const lists: Record<string, Case> = {
   },
 
   'a pod lists no failed pods, and keeps its lock but sends no list for as long as Retry-After says':
-    onLan(async (service) => {
+    async (service) => {
       using front = await Front.before(service)
       await service.deploy('deployment', 1)
       await assertFailedPodsUnlisted(service, front)
@@ -75,7 +75,7 @@ export const lists: Record<string, Case> = {
       assert.ok(sinceFirstMs().filter((ms) => ms < 4_000).length <= 2, sinceFirstMs().join())
       await service.holder()
       assert.equal(service.holds.length, holds)
-    }),
+    },
 
   "pods with two interfaces take their listed addresses, and start beside a Job's pod with the same labels":
     async (service) => {

@@ -3,7 +3,7 @@ import assert from 'node:assert/strict'
 import { setTimeout as delay } from 'node:timers/promises'
 import { until } from '@quorate/test-support/until'
 import { yaml } from '../examples/service-manifests.ts'
-import { type Case, onLan } from './cases.ts'
+import type { Case } from './cases.ts'
 import type { ApiError } from './control-plane.ts'
 import type { Pod } from './pod.ts'
 import { type Manifest, manifestsIn, type Service, type Workload } from './service.ts'
@@ -27,7 +27,7 @@ export async function firstDeployment(service: Service, workload: Workload): Pro
   assert.ok(afterCreateMs < 9_000, service.notes.join())
 }
 
-/** The service must run. */
+/** The service must run with `TIMING=datacenter`. */
 export async function blockedHolder(service: Service): Promise<void> {
   const holder = await service.holder()
   assert.match(holder.output, /the session timeout is 1000 ms/)
@@ -75,7 +75,7 @@ export async function isRejected(service: Service, token: string): Promise<boole
 
 export const operations: Record<string, Case> = {
   'a Deployment keeps its state in a rolling update, and two of its pods return to one voter':
-    onLan(async (service) => {
+    async (service) => {
       await rollingUpdate(service, 'deployment')
       await service.change({ replicas: 2 })
       const pods = await service.ready(2)
@@ -84,19 +84,19 @@ export const operations: Record<string, Case> = {
       await pods.find((pod) => pod !== leader)?.remove()
       await service.order([leader])
       service.assertNoRecovery()
-    }),
-
-  'a StatefulSet keeps its state in a rolling update, and when it is scaled down to one': onLan(
-    async (service) => {
-      await rollingUpdate(service, 'statefulset')
-      await service.change({ replicas: 1 })
-      await service.order(await service.ready(1))
-      await service.holder()
     },
-  ),
+
+  'a StatefulSet keeps its state in a rolling update, and when it is scaled down to one': async (
+    service,
+  ) => {
+    await rollingUpdate(service, 'statefulset')
+    await service.change({ replicas: 1 })
+    await service.order(await service.ready(1))
+    await service.holder()
+  },
 
   'scaling from three to five, one and two keeps the state, although proxies end before their pods':
-    onLan(async (service) => {
+    async (service) => {
       await service.deploy('deployment')
       await service.change({ replicas: 5 })
       const five = await service.ready(5)
@@ -124,7 +124,7 @@ export const operations: Record<string, Case> = {
       await service.order(await service.ready(2))
       await service.holder()
       service.assertNoRecovery()
-    }),
+    },
 
   'a pod reads the list with its new token after the old one has become invalid': async (
     service,

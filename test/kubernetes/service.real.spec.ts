@@ -11,14 +11,16 @@ describe('examples/service on Kubernetes', function () {
 
   describe('within a time limit', () => {
     cases(plane, 1, {
-      'a new StatefulSet forms a cluster after 5 s, and keeps a lock whose holder blocks for two session timeouts':
+      'a new StatefulSet with TIMING=datacenter forms a cluster after 5 s, and keeps a lock whose holder blocks for two session timeouts':
         async (service) => {
+          service.env.TIMING = 'datacenter'
           await firstDeployment(service, 'statefulset')
           await blockedHolder(service)
         },
       'a new Deployment forms one too, and writes within 15 s of the start of a lost majority’s replacements':
         async (service) => {
           await firstDeployment(service, 'deployment')
+          assert.match((await service.holder()).output, /the session timeout is 5000 ms/)
           await lostMajority(service)
         },
     })
@@ -38,8 +40,6 @@ describe('examples/service on Kubernetes', function () {
 
   async function outage(inMemory: Service, onVolumes: Service): Promise<void> {
     const services = [inMemory, onVolumes]
-    // Six pods must not lose a session in 45 s, whatever else the machine runs. See `onLan`.
-    for (const { env } of services) env.TIMING = 'lan'
     await Promise.all([inMemory.deploy('deployment'), onVolumes.deploy('statefulset')])
     const tokens = () => services.map(({ holds }) => holds.map(({ token }) => token))
     const before = tokens()

@@ -3,7 +3,12 @@ import { createPeer } from 'quorate'
 import { scheduler } from 'quorate/recipes'
 
 const cluster = process.env.CLUSTER ?? 'cron-job'
-const peer = await createPeer({ cluster, bootstrap: 'auto', stopOnSignal: true })
+const peer = await createPeer({
+  cluster,
+  bootstrap: 'auto',
+  releaseOnExit: true,
+  stopOnSignal: true,
+})
 await peer.ready()
 
 scheduler(peer, 'report', {

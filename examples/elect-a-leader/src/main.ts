@@ -7,6 +7,7 @@ const peer = await createPeer({
   cluster: process.env.CLUSTER ?? 'elect-a-leader',
   name: `replica-${priority}`,
   bootstrap: 'auto',
+  releaseOnExit: true,
   stopOnSignal: true,
   priority: Number(priority),
   // `createPeer` refuses any other value.

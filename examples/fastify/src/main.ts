@@ -5,7 +5,7 @@ import { healthChecks, prometheusMetrics } from 'quorate/metrics'
 
 const { CLUSTER = 'fastify-example', PORT = '0' } = process.env
 const app = Fastify()
-const peer = await createPeer({ cluster: CLUSTER, bootstrap: 'auto' })
+const peer = await createPeer({ cluster: CLUSTER, bootstrap: 'auto', releaseOnExit: true })
 const health = healthChecks(peer)
 const metrics = prometheusMetrics(peer)
 

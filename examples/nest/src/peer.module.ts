@@ -6,7 +6,10 @@ const { CLUSTER = 'nest-example' } = process.env
 
 @Module({
   providers: [
-    { provide: Peer, useFactory: () => createPeer({ cluster: CLUSTER, bootstrap: 'auto' }) },
+    {
+      provide: Peer,
+      useFactory: () => createPeer({ cluster: CLUSTER, bootstrap: 'auto', releaseOnExit: true }),
+    },
   ],
   exports: [Peer],
 })

@@ -7,8 +7,7 @@ export function getPeer() {
     cluster: CLUSTER,
     bootstrap: 'auto',
     storage: DATA ? { directory: DATA } : undefined,
-    // Rendering and compiling block the main thread.
-    worker: true,
+    releaseOnExit: true,
     stopOnSignal: true,
   })
 }

@@ -3,7 +3,12 @@ import { createPeer } from 'quorate'
 import { services } from 'quorate/recipes'
 
 const cluster = process.env.CLUSTER ?? 'service-registry'
-const peer = await createPeer({ cluster, bootstrap: 'auto', stopOnSignal: true })
+const peer = await createPeer({
+  cluster,
+  bootstrap: 'auto',
+  releaseOnExit: true,
+  stopOnSignal: true,
+})
 await peer.ready()
 const greeters = services(peer, 'greeter')
 

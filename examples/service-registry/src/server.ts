@@ -10,7 +10,12 @@ await once(server.listen(0, '127.0.0.1'), 'listening')
 const url = `http://127.0.0.1:${(server.address() as AddressInfo).port}`
 
 const cluster = process.env.CLUSTER ?? 'service-registry'
-const peer = await createPeer({ cluster, bootstrap: 'auto', stopOnSignal: true })
+const peer = await createPeer({
+  cluster,
+  bootstrap: 'auto',
+  releaseOnExit: true,
+  stopOnSignal: true,
+})
 await peer.ready()
 await services(peer, 'greeter').announce(url)
 console.log(`process ${process.pid} serves ${url}`)

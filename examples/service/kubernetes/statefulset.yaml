@@ -44,8 +44,9 @@ spec:
             - { name: quorate, containerPort: 7400, protocol: TCP }
             - { name: quorate-udp, containerPort: 7400, protocol: UDP }
           resources:
-            # No CPU limit: it throttles the worker thread too, which then misses heartbeats.
+            # No CPU limit: a throttled peer misses heartbeats.
             requests: { cpu: 250m, memory: 256Mi }
+            # Fits the program's storeBytes of 16 MiB. Raise both together.
             limits: { memory: 512Mi }
           securityContext:
             allowPrivilegeEscalation: false
@@ -67,7 +68,7 @@ spec:
           livenessProbe:
             httpGet: { path: /live, port: http }
             timeoutSeconds: 5
-            # A stuck main thread ignores SIGTERM, and the worker keeps its locks until the kill.
+            # A stuck main thread ignores SIGTERM.
             terminationGracePeriodSeconds: 10
           lifecycle:
             # Lets requests drain before SIGTERM stops the peer. Needs Kubernetes 1.30.

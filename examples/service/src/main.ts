@@ -16,16 +16,17 @@ export const peer = await createPeer({
     ? { lan: false, kubernetes: { selector: PEERS_SELECTOR } }
     : { lan: false, dns: PEERS_DNS, lagMs: Number(PEERS_LAG_MS ?? 5_000) },
   bootstrap: 'auto',
-  // A silent replica loses its locks after about a second, or with `lan` after 5 s.
-  timing: TIMING === 'lan' ? 'lan' : 'datacenter',
-  // The peer keeps answering while this thread is busy.
-  worker: true,
+  // A silent replica loses its locks after 5 s. The manual says what a shorter time costs.
+  ...(TIMING === 'datacenter' && { timing: 'datacenter', worker: true }),
+  // A full store and its reserve must fit the manifests' memory limit of 512 MiB. Raise both together.
+  limits: { storeBytes: 16 * 2 ** 20 },
   // `auto`, `off`, or the subnet of the replicas. The deployment guide says which to use.
   crashEvidence:
     CRASH_EVIDENCE === 'auto' || CRASH_EVIDENCE === 'off'
       ? CRASH_EVIDENCE
       : { trustedSubnets: [CRASH_EVIDENCE] },
   storage: DATA_DIRECTORY ? { directory: DATA_DIRECTORY } : undefined,
+  releaseOnExit: true,
   stopOnSignal: true,
   logger: { debug() {}, info: console.info, warn: console.warn, error: console.error },
 })
