@@ -1,6 +1,6 @@
 /** Builds the machines of one peer, and the components that its options need. */
 import { assert, type PeerId, type Ports, safetyPeriodOf } from '@quorate/kernel'
-import { defaultLimits, features } from '@quorate/replicated-state'
+import { defaultLimits, features, type SessionId } from '@quorate/replicated-state'
 import { CurrentSettings } from './admin/current-settings.ts'
 import { featureBits } from './admin/feature-support.ts'
 import { LimitsPlanner } from './admin/limits-planner.ts'
@@ -51,7 +51,7 @@ export interface Assembly extends ClusterParts {
 }
 
 export function assemble(ports: Ports, options: ClusterOptions): Assembly {
-  const { id, boot, isForwarded = false } = ports
+  const { id, boot, isForwarded = false, isOnLan = false } = ports
   const { isDurable } = ports.storage
   const { algorithm = 'bully', voters = 5, limits = defaultLimits, transport = 'tcp' } = options
   const { priority = 0, allow, features: supported = features } = options
@@ -66,11 +66,22 @@ export function assemble(ports: Ports, options: ClusterOptions): Assembly {
   const rules = { supported, alwaysAdopts: options.adoptsSettings ?? isAuto, isObserver }
   const settings = new CurrentSettings({ id, own, ...given, ...rules })
   const { timing } = settings
-  const machines = createMachines(ports, { ...options, timing }, own, {
-    maxGrantMs: (holder) => auto.maxGrantMs(holder),
-    maxHeldMs: () => auto.maxHeldMs(),
-    isLimited: () => auto.hasLimitedGrants,
-  })
+  // On a LAN, the next run may be a clone. A sole voter need not wait: its clone is a second cluster.
+  const mayReplaceSession = ({ peer, boot: former }: SessionId): boolean =>
+    !isOnLan ||
+    connections.runs.isReplaced(peer, former.counter) ||
+    (peer === id && state.configuration?.voters.length === 1)
+  const machines = createMachines(
+    ports,
+    { ...options, timing },
+    own,
+    {
+      maxGrantMs: (holder) => auto.maxGrantMs(holder),
+      maxHeldMs: () => auto.maxHeldMs(),
+      isLimited: () => auto.hasLimitedGrants,
+    },
+    mayReplaceSession,
+  )
   const { state, bootstrap } = machines
   settings.isRestored = state.configuration !== undefined
 
@@ -86,7 +97,7 @@ export function assemble(ports: Ports, options: ClusterOptions): Assembly {
     hasPermits: isAuto,
     awaitsDrains: true,
     // Any other peer may be a script that exits in a moment.
-    claimsVote: options.bootstrap !== undefined,
+    claimsVote: options.bootstrap !== undefined || (isOnLan && isDurable && !isObserver),
   }
   const localStatus = new LocalStatus(
     id,
@@ -94,13 +105,14 @@ export function assemble(ports: Ports, options: ClusterOptions): Assembly {
     { ...tags, boot: boot.counter, featureBits: featureBits(supported) },
     (peer: PeerId) => allow === undefined || allow.includes(peer),
   )
-  const inbox = new Inbox()
+  const inbox: Inbox = new Inbox((peer, counter) => connections.runs.admits(peer, counter))
   const base = { id, timing, ...machines, localStatus, context: new StepContext() }
   const connections = new Connections({
     ...base,
     inbox,
     bootCounter: boot.counter,
     hasAllowList: allow !== undefined,
+    isOnLan,
   })
   const parts: ClusterParts = { ...base, connections }
 

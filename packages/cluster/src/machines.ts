@@ -2,7 +2,7 @@
 import { Bootstrap, decodeVote, Election } from '@quorate/election'
 import { assert, type Ports, voteValue } from '@quorate/kernel'
 import { Membership } from '@quorate/membership'
-import { type GrantLimits, ReplicatedState } from '@quorate/replicated-state'
+import { type GrantLimits, ReplicatedState, type SessionId } from '@quorate/replicated-state'
 import type { ClusterOptions } from './contract.ts'
 import { decodeSettings, limitsOf } from './settings.ts'
 
@@ -21,6 +21,7 @@ export function createMachines(
   options: ClusterOptions,
   settings: Uint8Array,
   grantLimits: GrantLimits,
+  mayReplaceSession: (former: SessionId) => boolean,
 ): Machines {
   const { id, random, stored, boot, address, storage } = ports
   const { cluster, name, metadata, timing, algorithm, compaction, bootstrap } = options
@@ -50,6 +51,7 @@ export function createMachines(
       enablesReserve: true,
       settingsOf: decodeSettings,
       grantLimits,
+      mayReplaceSession,
       gossip: ports.gossip !== undefined,
       ...(compaction === undefined ? {} : { compaction }),
     }),

@@ -2,6 +2,7 @@
 import type { Boot, PeerId, Random, Stored } from '@quorate/kernel'
 import type { SessionTimeoutsOptions } from './client/session-timeouts.ts'
 import type { LimitsOf } from './limits.ts'
+import type { SessionId } from './log/entry.ts'
 import type { Compaction } from './log/store.ts'
 
 export interface ReplicatedStateOptions extends SessionTimeoutsOptions {
@@ -24,6 +25,11 @@ export interface ReplicatedStateOptions extends SessionTimeoutsOptions {
   readonly limitsOf?: LimitsOf
   /** Whether the host answers the effects `enable-reserve` and `enable-set-lifetime`. @default false */
   readonly enablesReserve?: boolean
+  /**
+   * Whether a leader lets a later run of a peer end this session. If not, that run waits until the
+   * session expires. @default always
+   */
+  readonly mayReplaceSession?: ((former: SessionId) => boolean) | undefined
   /** Whether the host has a pubsub port. @default false */
   readonly gossip?: boolean
   /** Ignored. Accepted for callers that pass it. */

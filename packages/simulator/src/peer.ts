@@ -152,6 +152,30 @@ export class SimulatedPeer {
     this.#simulation.lostDisk(lost)
   }
 
+  /**
+   * Returns a peer on another machine with a copy of this one's disk. The checkers see only its effect
+   * on other peers, because they assume one process for each identity. It exits if it finds the original.
+   */
+  clone(machine: number): SimulatedPeer {
+    const outer = this.#simulation
+    const ignore = () => {}
+    const noticed: Environment['noticed'] = (run, notice) => {
+      if (notice.type !== 'fatal') return
+      const { error } = notice
+      if (error instanceof QuorateError && error.code === 'ERR_QUORATE_IDENTITY') {
+        outer.world.after(0, () => clone.crash())
+      } else outer.noticed(run, notice)
+    }
+    const hooks = { began: ignore, ended: ignore, stepped: ignore, recorded: ignore, noticed }
+    const simulation: Environment = Object.assign(Object.create(outer), hooks)
+    const name = `${this.name}-clone`
+    const clone = new SimulatedPeer({ ...this.#options, simulation, name, machine })
+    clone.#id = this.#id
+    clone.#boots = this.#boots
+    clone.#disk.copyFrom(this.#disk)
+    return clone
+  }
+
   /** Makes the next process run start without the last entries that this one stored. */
   loseLastEntries(count: number): void {
     if (this.#currentRun !== undefined)
@@ -189,6 +213,11 @@ export class SimulatedPeer {
       discovery.moved(process, this.#deliver)
       this.#simulation.moved(run, held)
     })
+  }
+
+  /** Tells the running process that its machine has no network. */
+  reportOffline(): void {
+    this.#currentRun?.process.arrive('stream', () => this.#deliver({ type: 'offline' }))
   }
 
   #resetIdentity(): void {

@@ -1,7 +1,7 @@
 /** Each test produces real faults in a real cluster. Blocked paths are in test/net/doctor.real.spec.ts. */
 import assert from 'node:assert/strict'
 import { execFileSync } from 'node:child_process'
-import { closeSync, mkdtempSync, openSync, read, rmSync, writeSync } from 'node:fs'
+import { closeSync, mkdtempSync, openSync, read, renameSync, rmSync, writeSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { promisify } from 'node:util'
@@ -158,6 +158,30 @@ describe('quorate doctor', function () {
       /2 clusters have this name.*all but one/,
     )
     assert.equal(outcome.code, 7)
+  })
+
+  it('names a step that joins one cluster to another and keeps its old data', async () => {
+    const alone = { bootstrap: { expect: 1 }, discovery: { lan: false } }
+    const warnings = new Map<string, string>()
+    for (const name of ['a', 'b']) {
+      const peer = await add(name, { ...alone, ...onDisk(name) })
+      peer.on('refused', ({ reason }) => void warnings.set(name, reason))
+      await peer.state.set(`/${name}`, bytes(name))
+    }
+    const step = /rename their storage directories.*start them without the bootstrap option/
+    assert.match(problemOf(await doctor('--timeout', '2s'), 'clusters', ['a', 'b']), step)
+    await until('both warn', () => warnings.size === 2, waitMs)
+    for (const warning of warnings.values()) assert.match(warning, step)
+
+    await peers.pop()?.stop()
+    renameSync(join(root, 'b'), join(root, 'b.old'))
+    const joined = await add('b', onDisk('b'))
+    assert.ok(await joined.state.get('/a'))
+    assert.equal((await doctor()).checks.clusters, 'ok')
+
+    await stopAll(peers.splice(0))
+    const old = await add('old', onDisk('b.old'))
+    assert.ok(await old.state.get('/b'))
   })
 
   it('finds a full disk', async function () {

@@ -5,6 +5,7 @@
 import { type Bootstrap, type BootstrapInput, encodeBootstrapMessage } from '@quorate/election'
 import {
   type Address,
+  earliest,
   type Instant,
   isDue,
   type PeerId,
@@ -21,6 +22,7 @@ import { valueRecord } from '../routing/persistence.ts'
 import { bootstrapRefusal, initialVoterCount } from '../settings.ts'
 import { isCensus } from '../wire/census.ts'
 import { BootstrapGuard } from './bootstrap-guard.ts'
+import { LanSearch } from './lan-search.ts'
 import { RebootstrapGuard } from './rebootstrap-guard.ts'
 
 export class ExpectBootstrap implements Component {
@@ -31,14 +33,16 @@ export class ExpectBootstrap implements Component {
   readonly #settings: Uint8Array
   /** Both guards exist only until this peer has a log. */
   #rebootstrapGuard: RebootstrapGuard | undefined
-  /** Only at a peer that bootstraps with others. */
+  /** Only at a peer that bootstraps with others, or on a LAN. */
   #guard: BootstrapGuard | undefined
+  /** Only with `expect: 1` on a LAN. */
+  #search: LanSearch | undefined
 
   constructor(
     parts: ClusterParts,
     census: Census,
     machine: Bootstrap,
-    { address, prober }: Ports,
+    { address, prober, isOnLan = false }: Ports,
     { cluster, bootstrap, looksAround: searchesFirst = true }: ClusterOptions,
     settings: Uint8Array,
   ) {
@@ -47,7 +51,9 @@ export class ExpectBootstrap implements Component {
     this.#machine = machine
     this.#settings = settings
     this.#rebootstrapGuard = new RebootstrapGuard({ ...parts, searchesFirst })
-    if (prober !== undefined && typeof bootstrap === 'object' && bootstrap.expect > 1) {
+    const needsOthers = typeof bootstrap === 'object' && bootstrap.expect > 1
+    if (isOnLan && !needsOthers) this.#search = new LanSearch(parts.id, parts.timing)
+    if (prober !== undefined && (needsOthers || isOnLan)) {
       this.#guard = new BootstrapGuard({ address, cluster, timing: parts.timing, census })
     }
   }
@@ -57,7 +63,7 @@ export class ExpectBootstrap implements Component {
   }
 
   deadline(): Instant | undefined {
-    return this.#rebootstrapGuard?.deadline
+    return earliest(this.#rebootstrapGuard?.deadline, this.#search?.deadline)
   }
 
   work(now: Instant): void {
@@ -81,14 +87,17 @@ export class ExpectBootstrap implements Component {
     const guard = this.#guard
     if (localStatus.mayBootstrap) guard?.update(members, now)
     else guard?.suspend()
-    if (state.configuration !== undefined) this.#guard = this.#rebootstrapGuard = undefined
+    if (state.configuration !== undefined) {
+      this.#guard = this.#rebootstrapGuard = this.#search = undefined
+    }
     if (this.#rebootstrapGuard === undefined) return
     const mustWait = this.#rebootstrapGuard.mayHold(members, now) || guard?.isBlocking === true
     if (localStatus.clusterId !== undefined) return
     const { peers, unlike } = localStatus.candidates(members)
+    const chosen = this.#search?.choose(peers, members) ?? peers
     context.to('bootstrap', {
       type: 'candidates',
-      peers: mustWait ? [] : peers,
+      peers: mustWait ? [] : chosen,
       unlike,
       ended: this.#rebootstrapGuard.ended(members),
       slowSyncMs: localStatus.slowestSyncMs(members),
@@ -141,8 +150,15 @@ export class ExpectBootstrap implements Component {
   /** Passes an input to the guards. Returns true if their verdict may have changed. */
   #informGuards(input: ClusterInput, now: Instant): boolean {
     switch (input.type) {
+      case 'start':
+      case 'moved':
+      case 'offline':
+        this.#search?.restart(now)
+        return this.#search !== undefined
       case 'tick':
-        return isDue(this.deadline(), now)
+        if (!isDue(this.deadline(), now)) return false
+        this.#search?.tick(now)
+        return true
       case 'looking-up':
         this.#rebootstrapGuard?.lookUp(input.isOver, now)
         return true

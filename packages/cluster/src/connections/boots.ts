@@ -1,7 +1,7 @@
 /**
  * Tracks which process runs of peers have ended. Each frame carries its sender's boot counter: how
- * often it has started on its storage. A higher counter proves that the previous run has ended, and
- * frames with a lower counter are ignored.
+ * often it has started on its storage. Once `KnownRuns` admits a higher counter, the previous run
+ * counts as ended, and frames with a lower counter are ignored.
  *
  * Usually such a frame was in flight when its process ended. But an old directory may have been
  * restored, or a copy of it may have run. A live peer would then be ignored without knowing why, so
@@ -12,6 +12,7 @@ import type { Inbound, Inbox } from '../routing/inbox.ts'
 import type { StepContext } from '../routing/step-context.ts'
 import { overtakenRefusal } from '../settings.ts'
 import { Boot } from '../wire/generated/frame.js'
+import type { KnownRuns } from './known-runs.ts'
 import type { Links } from './links.ts'
 
 export interface BootsOptions {
@@ -21,6 +22,8 @@ export interface BootsOptions {
   readonly links: Pick<Links, 'isOpen'>
   readonly inbox: Inbox
   readonly latestBootOf: Links['latestBootOf']
+  readonly isOnLan: boolean
+  readonly runs: Pick<KnownRuns, 'isReplaced'>
 }
 
 export class Boots {
@@ -53,12 +56,16 @@ export class Boots {
   }
 
   on(peer: PeerId, inbound: Inbound): void {
-    const { context, links, inbox, bootCounter } = this.#options
+    const { context, links, inbox, bootCounter, isOnLan, runs } = this.#options
     switch (inbound.type) {
       case 'new-boot':
+        // A run at another address may be a clone, whose original is only cut off.
+        if (isOnLan && !runs.isReplaced(peer, inbound.former)) return
         context.to('election', { type: 'crashed', peer })
         // An open link may well lead to the new run, so the election must not ignore the peer.
         if (links.isOpen(peer)) context.to('election', { type: 'connected', peer })
+        // A report would cover all earlier runs, at any address. `mayReplaceSession` decides instead.
+        if (isOnLan) return
         return context.to('state', { type: 'crashed', peer, bootCounter: inbound.former })
       case 'earlier-boot': {
         context.mark('frame-of-earlier-boot')

@@ -23,8 +23,10 @@ import type { StepContext } from '../routing/step-context.ts'
 import { encodeFrame, type Part } from '../wire/frame.ts'
 import type { Detour } from '../wire/generated/frame.js'
 import { isHeartbeatCopy } from '../wire/heartbeat-copy.ts'
+import { isRunCheck } from '../wire/run-check.ts'
 import { Boots } from './boots.ts'
 import { HeartbeatCopies } from './heartbeat-copies.ts'
+import { KnownRuns } from './known-runs.ts'
 import { type LinkEffect, Links } from './links.ts'
 import { Relay, type RelayedFrame } from './relay.ts'
 
@@ -37,9 +39,11 @@ export interface ConnectionsOptions extends Pick<Machines, 'membership' | 'elect
   readonly inbox: Inbox
   /** Whether only listed peers may open links. A datagram does not prove which peer sent it. */
   readonly hasAllowList: boolean
+  readonly isOnLan: boolean
 }
 
 export class Connections implements Component {
+  readonly runs: KnownRuns
   readonly #options: ConnectionsOptions
   readonly #links: Links
   readonly #boots: Boots
@@ -49,13 +53,15 @@ export class Connections implements Component {
   constructor(options: ConnectionsOptions) {
     this.#options = options
     const { timing, bootCounter, context, inbox, membership, election } = options
+    const runs = new KnownRuns({ ...options, hasCrashed: (peer) => this.hasCrashed(peer) })
+    this.runs = runs
     const links = new Links({
-      memberOf: (peer) => membership.get(peer),
+      memberOf: (peer) => runs.memberOf(peer),
       bootOf: (peer) => inbox.bootOf(peer),
     })
     this.#links = links
     const latestBootOf = (peer: PeerId) => links.latestBootOf(peer)
-    this.#boots = new Boots({ bootCounter, context, links: this, inbox, latestBootOf })
+    this.#boots = new Boots({ ...options, links: this, runs, latestBootOf })
     this.#relay = new Relay({
       timing,
       bootCounter,
@@ -73,7 +79,7 @@ export class Connections implements Component {
     // Linux limits the rate of refusals. Copies to a closed port would use up those that crash
     // evidence needs.
     const addressOf = (peer: PeerId) =>
-      this.isOpen(peer) ? membership.get(peer)?.address : undefined
+      this.isOpen(peer) ? runs.memberOf(peer)?.address : undefined
     this.#copies = options.hasAllowList ? undefined : new HeartbeatCopies({ ...options, addressOf })
   }
 
@@ -96,6 +102,7 @@ export class Connections implements Component {
       case 'flush':
         return this.#flush(now)
       case 'tick':
+        for (const peer of this.runs.tick(now)) this.#route(this.#links.retryNow(peer, now))
         this.#route(this.#links.tick(now))
         return this.#relay.tick(now)
       case 'link-opened':
@@ -107,6 +114,7 @@ export class Connections implements Component {
         for (const ending of this.#links.endings()) this.#onLink(ending, now)
         return
       case 'datagram':
+        if (isRunCheck(input.bytes)) return this.runs.onDatagram(input.from, input.bytes)
         return isHeartbeatCopy(input.bytes) ? this.#copies?.onDatagram(input.bytes, now) : undefined
       default:
     }
@@ -129,7 +137,9 @@ export class Connections implements Component {
     this.#copies?.onVoters(voters)
   }
 
-  onMember({ id, status }: Member, now: Instant): void {
+  onMember(member: Member, now: Instant): void {
+    const { id, status } = member
+    this.runs.onMember(member)
     if (status === 'dead') this.#links.recheck(id)
     if (status !== 'alive') return
     this.#boots.seenAlive(id)
@@ -152,7 +162,7 @@ export class Connections implements Component {
 
   deadline(): Instant | undefined {
     const isLeading = this.#options.election.leaderLease !== undefined
-    return earliest(this.#links.deadline(), this.#relay.deadline(isLeading))
+    return earliest(this.runs.deadline(), this.#links.deadline(), this.#relay.deadline(isLeading))
   }
 
   /** Sends an administrative message if a link is open, and otherwise asks for a link. */

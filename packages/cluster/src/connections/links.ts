@@ -269,8 +269,8 @@ export class Links {
     if (link.isReplaced) link.retryAt = now
     link.isReplaced = false
     const member = this.#memberOf(peer)
-    const isForwarded = member !== undefined && decodeTags(member.tags).isForwarded
-    if (by === 'remote' && !isForwarded) {
+    const mayBeForwarded = member === undefined || decodeTags(member.tags).isForwarded
+    if (by === 'remote' && !mayBeForwarded) {
       link.verification = { askAt: now, asked: 0, boot: 0, dialAt }
       // Dialling a dying process wastes work just when this peer is busiest.
       link.retryAt = Math.max(dialAt, now + verifiedWithinMs)

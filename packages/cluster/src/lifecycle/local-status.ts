@@ -59,6 +59,10 @@ export interface Adoption {
 /** How many reported conflicts are remembered. */
 const maxReported = 1_024
 
+const joinAdvice =
+  'choose the one to keep, stop all peers of the other, rename their storage directories to keep ' +
+  'the old data, and start them without the bootstrap option'
+
 export class LocalStatus {
   /** Peers that follow the log without a vote, as far as this voter knows. */
   learners: readonly PeerId[] = []
@@ -210,7 +214,7 @@ export class LocalStatus {
   #conflictWith(clusterId: string, { name, epoch }: Found): string {
     const text = `${name} votes in another cluster of this name (${clusterId}`
     if (this.#voters === undefined || epoch === this.#epoch) {
-      return `${text}): clusters never merge`
+      return `${text}): clusters never merge; ${joinAdvice}`
     }
     const both = `${text}, epoch ${epoch}; this one has epoch ${this.#epoch}): clusters never merge`
     const [older, newer] = epoch > this.#epoch ? ['this peer', 'that one'] : [name, 'this one']

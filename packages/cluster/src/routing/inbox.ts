@@ -50,6 +50,12 @@ const maxBoots = 16_384
 
 export class Inbox {
   readonly #boots = new Map<PeerId, number>()
+  readonly #admits: (peer: PeerId, bootCounter: number) => boolean
+
+  /** `admits`: whether a higher boot counter may be recorded; see `KnownRuns`. @default always */
+  constructor(admits: (peer: PeerId, bootCounter: number) => boolean = () => true) {
+    this.#admits = admits
+  }
 
   /** The highest boot counter in the peer's frames; 0 if none was received. */
   bootOf(peer: PeerId): number {
@@ -65,7 +71,10 @@ export class Inbox {
       const isAnswer = frame.parts.every(({ kind }) => kind === 'boot')
       return isAnswer ? [] : [{ type: 'earlier-boot' }]
     }
-    if (frame.bootCounter > known) this.#note(from, frame.bootCounter)
+    if (frame.bootCounter > known) {
+      if (!this.#admits(from, frame.bootCounter)) return [mark('frame-of-unchecked-boot')]
+      this.#note(from, frame.bootCounter)
+    }
     const messages: Inbound[] = []
     if (known > 0 && frame.bootCounter > known) messages.push({ type: 'new-boot', former: known })
     if (frame.clusterId !== undefined && clusterId !== undefined && frame.clusterId !== clusterId) {

@@ -4,6 +4,7 @@ import type { ClusterInput } from '../contract.ts'
 import { isCensus } from '../wire/census.ts'
 import { isExitNotice } from '../wire/exit-notice.ts'
 import { isHeartbeatCopy } from '../wire/heartbeat-copy.ts'
+import { isRunCheck } from '../wire/run-check.ts'
 import type { Inbound } from './inbox.ts'
 import type { StepContext } from './step-context.ts'
 
@@ -29,6 +30,7 @@ export function routeInput(context: StepContext, input: ClusterInput): void {
       return context.to('state', input)
     case 'datagram':
       if (isCensus(input.bytes) || isHeartbeatCopy(input.bytes) || isExitNotice(input.bytes)) return
+      if (isRunCheck(input.bytes)) return
       return context.to('membership', input)
     case 'discovered':
     case 'metadata':

@@ -67,6 +67,8 @@ export type NetworkInput =
    * ended, and no input reports that. The old sockets close after this input has been handled.
    */
   | { readonly type: 'moved'; readonly address: Address }
+  /** The machine is on no LAN; only with `Ports.isOnLan`. It repeats twice a second while that lasts. */
+  | { readonly type: 'offline' }
   | ListReading
   | ({ readonly type: 'probed'; readonly address: Address } & ProbeResult)
   | { readonly type: 'frame'; readonly from: PeerId; readonly bytes: Uint8Array }

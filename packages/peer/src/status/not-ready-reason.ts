@@ -76,7 +76,10 @@ function mainReason({ id, expect, cluster }: JoiningPeer): string {
   )
   const unlike = initialVoters.filter((initialVoter) => initialVoter.expect !== expect)
   const left = tagged.filter((one) => one.clusterId !== undefined)
-  const here = `found ${initialVoters.length - unlike.length + 1} of ${expect} initial voters`
+  const here =
+    expect === 1
+      ? searchText
+      : `found ${initialVoters.length - unlike.length + 1} of ${expect} initial voters`
   return [
     here,
     ...(cluster.unansweredAddresses.length > 0
@@ -90,6 +93,10 @@ function mainReason({ id, expect, cluster }: JoiningPeer): string {
       : []),
   ].join('; ')
 }
+
+const searchText =
+  'this peer starts a cluster only after a search of a working network has found no member of one; ' +
+  'check the network, and start the voters of any earlier cluster'
 
 function unansweredText(addresses: readonly string[]): string {
   const problem = `it will not bootstrap a cluster while these addresses accept connections but do not answer${listed(addresses.toSorted())}`

@@ -15,6 +15,7 @@ import { SessionEnds } from './kv/sessions.ts'
 import { Watches } from './kv/watches.ts'
 import { Oracle, type OracleListener } from './oracle.ts'
 import { Bootstraps } from './raft/bootstraps.ts'
+import { Identities } from './raft/identities.ts'
 import { LeaderLeases } from './raft/leases.ts'
 import type { Liveness } from './raft/liveness.ts'
 import { LogChecker } from './raft/log.ts'
@@ -49,6 +50,7 @@ export function watchAll(simulation: Simulation, watched: Watched): { members: M
   const members = new Members(simulation, gentleForMs)
   simulation.watch(
     new Bootstraps(simulation),
+    new Identities(simulation),
     new Terms(simulation),
     new LeaderLeases(simulation),
     new VoterSets(simulation),

@@ -28,6 +28,7 @@ export const invariants = [
   'N1',
   'C1',
   'B1',
+  'I1',
   'V1',
   'V2',
   'A1',

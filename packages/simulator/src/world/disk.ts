@@ -89,6 +89,14 @@ export class SimulatedDisk {
     return this.#contents()
   }
 
+  /** Fills this empty disk with what another has stored. */
+  copyFrom(other: SimulatedDisk): void {
+    for (const [name, value] of other.#values) this.#values.set(name, value)
+    this.#entries = [...other.#entries]
+    this.#firstIndex = other.#firstIndex
+    this.#isEmpty = other.#isEmpty
+  }
+
   #contents(): Stored {
     return {
       values: new Map(this.#values),

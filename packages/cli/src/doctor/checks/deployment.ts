@@ -8,7 +8,7 @@ export function checkClusters({ clusters, peers }: Examination): Finding[] {
   const problem = `${clusters.length} clusters have this name, and their data is never merged: ${each.join(', ')}`
   const remedy = peers.some(({ tags }) => tags.isAuto === true)
     ? 'run quorate keep to compare them, and quorate keep ID to make all peers join one'
-    : 'stop the peers of all but one, and restart them on empty directories; bootstrap.expect must be more than half of the peers that set it'
+    : 'stop the peers of all but one, rename their storage directories to keep the old data, and start them without the bootstrap option; bootstrap.expect must be more than half of the peers that set it'
   return [{ peers: clusters.flatMap(({ members }) => members), problem, remedy }]
 }
 

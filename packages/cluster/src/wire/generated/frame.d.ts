@@ -58,6 +58,16 @@ export declare namespace ExitNotice {
     function encode(obj: Partial<ExitNotice>): Uint8Array<ArrayBuffer>;
     function decode(buf: Uint8Array, opts?: DecodeOptions<ExitNotice>): ExitNotice;
 }
+export interface RunCheck {
+    peer: string;
+    address: string;
+    boot: number;
+}
+export declare namespace RunCheck {
+    const codec: () => Codec<RunCheck, Partial<RunCheck>>;
+    function encode(obj: Partial<RunCheck>): Uint8Array<ArrayBuffer>;
+    function decode(buf: Uint8Array, opts?: DecodeOptions<RunCheck>): RunCheck;
+}
 export interface Tags {
     expect: number;
     cluster: Uint8Array<ArrayBuffer>;

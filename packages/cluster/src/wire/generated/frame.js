@@ -387,6 +387,72 @@ export var ExitNotice;
     }
     ExitNotice.decode = decode;
 })(ExitNotice || (ExitNotice = {}));
+export var RunCheck;
+(function (RunCheck) {
+    let _codec;
+    RunCheck.codec = () => {
+        if (_codec == null) {
+            _codec = message((obj, w, opts = {}) => {
+                if (opts.lengthDelimited !== false) {
+                    w.fork();
+                }
+                if ((obj.peer != null && obj.peer !== '')) {
+                    w.uint32(10);
+                    w.string(obj.peer);
+                }
+                if ((obj.address != null && obj.address !== '')) {
+                    w.uint32(18);
+                    w.string(obj.address);
+                }
+                if ((obj.boot != null && obj.boot !== 0)) {
+                    w.uint32(24);
+                    w.uint64Number(obj.boot);
+                }
+                if (opts.lengthDelimited !== false) {
+                    w.ldelim();
+                }
+            }, (reader, length, opts = {}) => {
+                const obj = {
+                    peer: '',
+                    address: '',
+                    boot: 0
+                };
+                const end = length == null ? reader.len : reader.pos + length;
+                while (reader.pos < end) {
+                    const tag = reader.uint32();
+                    switch (tag >>> 3) {
+                        case 1: {
+                            obj.peer = reader.string();
+                            break;
+                        }
+                        case 2: {
+                            obj.address = reader.string();
+                            break;
+                        }
+                        case 3: {
+                            obj.boot = reader.uint64Number();
+                            break;
+                        }
+                        default: {
+                            reader.skipType(tag & 7);
+                            break;
+                        }
+                    }
+                }
+                return obj;
+            });
+        }
+        return _codec;
+    };
+    function encode(obj) {
+        return encodeMessage(obj, RunCheck.codec());
+    }
+    RunCheck.encode = encode;
+    function decode(buf, opts) {
+        return decodeMessage(buf, RunCheck.codec(), opts);
+    }
+    RunCheck.decode = decode;
+})(RunCheck || (RunCheck = {}));
 export var Tags;
 (function (Tags) {
     let _codec;

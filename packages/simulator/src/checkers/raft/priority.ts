@@ -1,6 +1,6 @@
 /**
- * V2: once the faults have stopped, within a bound no peer with `bootstrap` has a higher priority
- * than the leader. A cluster without a leader violates V1 or A4 instead.
+ * V2: once the faults have stopped, within a bound no peer with `bootstrap`, or with a disk on a LAN,
+ * has a higher priority than the leader. A cluster without a leader violates V1 or A4 instead.
  */
 import { lanTiming, safetyPeriodOf } from '@quorate/kernel'
 import type { SimulatedPeer } from '../../peer.ts'
@@ -13,15 +13,18 @@ const backoffTimeouts = 10 * 256
 
 /** Runs until the highest priority leads. The default bound allows for any earlier faults. */
 export function checkPriority(simulation: Simulation, withinMs?: number): void {
-  const { world, peers } = simulation
+  const { world, peers, plan } = simulation
   const first = simulation.leader()?.run
   if (first === undefined || simulation.broken !== undefined) return
   const { timing } = first.host.cluster.settings
   // A backoff may have begun before a reconfiguration shortened the times.
   const timeoutMs = Math.max(timing.stickinessMs, lanTiming.stickinessMs)
   const boundMs = withinMs ?? backoffPeriods * safetyPeriodOf(timing) + backoffTimeouts * timeoutMs
+  const allClaim = plan.isOnLan && plan.store !== 'memory'
   const above = (leader: SimulatedPeer) =>
-    peers.find(({ run, priority }) => run?.hasBootstrap && priority > leader.priority)
+    peers.find(
+      ({ run, priority }) => run && (allClaim || run.hasBootstrap) && priority > leader.priority,
+    )
   const isLedByHighest = () => {
     const leader = simulation.leader()
     return leader !== undefined && above(leader) === undefined

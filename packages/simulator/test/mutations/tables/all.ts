@@ -30,6 +30,7 @@ import { evidenceMutations } from './crash-evidence.ts'
 import { deadMajorityMutations } from './dead-majority.ts'
 import { diskMutations } from './disks.ts'
 import { electionMutations } from './election.ts'
+import { identityMutations } from './identities.ts'
 import { keyMutations } from './keys.ts'
 import { leaderChangeMutations } from './leader-changes.ts'
 import { reconfigurationMutations } from './reconfiguration.ts'
@@ -451,6 +452,7 @@ export const mutations: readonly Mutation[] = [
   ...diskMutations,
   ...addressMutations,
   ...evidenceMutations,
+  ...identityMutations,
   ...autoMutations,
   ...zookeeperMutations,
 ]

@@ -1,0 +1,162 @@
+/**
+ * Decides which process has each identity. A process on a cloned disk looks like a restart at
+ * another address. If its boot counter were recorded, the original would be ignored from then on.
+ *
+ * So when a live member shows a higher counter or another address, this peer first asks the known
+ * address. Until that address has stayed silent, the new process gets no link, and frames with its
+ * higher counter are dropped. Meanwhile, membership stops the younger of two processes.
+ */
+import {
+  type Address,
+  earliest,
+  forgetOldest,
+  type Instant,
+  type PeerId,
+  type Timing,
+} from '@quorate/kernel'
+import type { Member, Membership } from '@quorate/membership'
+import { isGone } from '../lifecycle/local-status.ts'
+import type { StepContext } from '../routing/step-context.ts'
+import { decodeRunCheck, encodeRunCheck } from '../wire/run-check.ts'
+import { decodeTags } from '../wire/tags.ts'
+
+/** A check asks this often, a probe timeout apart. A stall of this peer thus cannot end it. */
+const questionsPerCheck = 5
+
+const maxRuns = 4_096
+
+export interface KnownRunsOptions {
+  readonly id: PeerId
+  readonly timing: Timing
+  readonly membership: Pick<Membership, 'get'>
+  readonly context: StepContext
+  readonly bootCounter: number
+  readonly hasCrashed: (peer: PeerId) => boolean
+}
+
+interface Run {
+  member: Member
+  boot: number
+  /** The first boot counter that is known to have run at this address and no other. */
+  readonly firstBoot: number
+}
+
+interface Check {
+  readonly address: Address
+  /** The boot counter that caused the check. */
+  readonly boot: number
+  asked: number
+  nextAt: Instant
+  isAnswered: boolean
+}
+
+export class KnownRuns {
+  readonly #options: KnownRunsOptions
+  readonly #runs = new Map<PeerId, Run>()
+  readonly #checks = new Map<PeerId, Check>()
+
+  constructor(options: KnownRunsOptions) {
+    this.#options = options
+  }
+
+  /** The record whose address to dial; undefined while that is undecided. */
+  memberOf(peer: PeerId): Member | undefined {
+    const latest = this.#options.membership.get(peer)
+    const known = this.#runs.get(peer)?.member
+    if (known === undefined || known.address === latest?.address) return latest
+    return this.#checks.get(peer)?.isAnswered === true ? known : undefined
+  }
+
+  /** Whether a later run has the address of this one, which proves that this one has ended. */
+  isReplaced(peer: PeerId, boot: number): boolean {
+    const run = this.#runs.get(peer)
+    return run !== undefined && run.firstBoot <= boot && boot < run.boot
+  }
+
+  /** Whether a frame's boot counter may be recorded. Starts a check if not. */
+  admits(peer: PeerId, boot: number): boolean {
+    const run = this.#runs.get(peer)
+    return run === undefined || boot <= run.boot || !this.#checkIfLive(run, boot)
+  }
+
+  onMember(member: Member): void {
+    const { boot } = decodeTags(member.tags)
+    const run = this.#runs.get(member.id)
+    if (run?.member.address === member.address) {
+      run.member = member
+      run.boot = Math.max(run.boot, boot)
+    } else if (run === undefined ? boot > 0 : !this.#checkIfLive(run, boot)) {
+      this.#accept(member, boot)
+    }
+  }
+
+  onDatagram(from: Address, bytes: Uint8Array): void {
+    const { id, membership, context, bootCounter } = this.#options
+    const message = decodeRunCheck(bytes)
+    if (message === undefined) return context.mark('datagram-dropped-malformed')
+    const { peer, address, boot } = message
+    if (boot === 0 && peer === id && address === membership.get(id)?.address) {
+      const answer = encodeRunCheck({ peer, address, boot: bootCounter })
+      return context.push({ type: 'datagram', to: from, bytes: answer })
+    }
+    const [run, check] = [this.#runs.get(peer), this.#checks.get(peer)]
+    if (boot === 0 || run === undefined || check?.address !== address) return
+    check.isAnswered = true
+    run.boot = Math.max(run.boot, boot)
+  }
+
+  /** Sends the questions that are due. Returns the peers whose check has ended. */
+  tick(now: Instant): PeerId[] {
+    const { context, timing } = this.#options
+    const ended: PeerId[] = []
+    for (const [peer, check] of this.#checks) {
+      if (now < check.nextAt) continue
+      check.nextAt = now + timing.probeTimeoutMs
+      const { address, isAnswered } = check
+      if (check.asked++ === questionsPerCheck) ended.push(peer)
+      else if (!isAnswered) {
+        const bytes = encodeRunCheck({ peer, address, boot: 0 })
+        context.push({ type: 'datagram', to: address, bytes })
+      }
+    }
+    for (const peer of ended) this.#conclude(peer)
+    return ended
+  }
+
+  deadline(): Instant | undefined {
+    let first: Instant | undefined
+    for (const { nextAt } of this.#checks.values()) first = earliest(first, nextAt)
+    return first
+  }
+
+  #conclude(peer: PeerId): void {
+    const check = this.#checks.get(peer)
+    this.#checks.delete(peer)
+    const latest = this.#options.membership.get(peer)
+    if (check === undefined || latest === undefined) return
+    if (check.isAnswered) this.onMember(latest)
+    else this.#accept(latest, check.boot)
+  }
+
+  #accept(member: Member, seenBoot: number): void {
+    const former = this.#runs.get(member.id)?.boot ?? 0
+    const own = decodeTags(member.tags).boot
+    const boot = Math.max(former, own, seenBoot)
+    // A counter that was in use before, or that only a frame has shown, may be in use elsewhere.
+    const firstBoot = own === boot && own > former ? boot : boot + 1
+    this.#checks.delete(member.id)
+    this.#runs.delete(member.id)
+    this.#runs.set(member.id, { member, boot, firstBoot })
+    forgetOldest(this.#runs, maxRuns)
+  }
+
+  /** Starts a check unless the run is known to be gone. Returns whether one is needed. */
+  #checkIfLive({ member }: Run, boot: number): boolean {
+    const { id, address } = member
+    if (isGone(member) || this.#options.hasCrashed(id)) return false
+    if (!this.#checks.has(id)) {
+      this.#checks.set(id, { address, boot, asked: 0, nextAt: 0, isAnswered: false })
+    }
+    return true
+  }
+}
