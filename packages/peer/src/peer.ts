@@ -54,7 +54,7 @@ export class Peer extends PeerEmitter {
     return this.#components.host.name
   }
 
-  /** Where others reach this peer, `host:port`. */
+  /** Where others reach this peer, `host:port`. With `listen.host: 'lan'`, it may change. */
   get address(): Address {
     return this.#components.host.address
   }

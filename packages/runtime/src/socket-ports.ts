@@ -5,7 +5,6 @@
  */
 
 import { randomBytes } from 'node:crypto'
-import type { PrivateKey } from '@libp2p/interface'
 import {
   type Boot,
   type Clock,
@@ -20,40 +19,35 @@ import {
   seededRandom,
 } from '@quorate/kernel'
 import { AuthProber } from './auth/auth-probe.ts'
-import { Authenticator } from './auth/authenticator.ts'
-import { MessageCipher } from './auth/encryption.ts'
+import type { Authenticator } from './auth/authenticator.ts'
 import { Keyring, noSecretError } from './auth/keyring.ts'
-import { PendingConnections } from './auth/pending-connections.ts'
 import { realClock } from './clock.ts'
 import { type Counters, zeroCounters } from './counters.ts'
-import { type BoundDatagrams, bindDatagrams, mismatchText } from './datagrams/datagrams.ts'
+import type { BoundDatagrams } from './datagrams/datagrams.ts'
 import type { Discovery } from './discovery/discovery.ts'
 import { parseHostName } from './discovery/dns-name.ts'
 import { makeDiscovery } from './discovery/make-discovery.ts'
 import { type DiscoverySources, resolveSources } from './discovery/options.ts'
 import { PodList } from './kubernetes/pod-list.ts'
-import { type Dialled, type Enter, type Node, startNode } from './libp2p/node.ts'
 import { quicTransport } from './libp2p/quic-transport.ts'
 import { tcpTransport } from './libp2p/tcp-transport.ts'
-import { streamsAt, type Transport } from './libp2p/transport.ts'
 import { AddressProber } from './links/address-prober.ts'
-import { InboundStreams } from './links/inbound.ts'
-import { OutboundStreams } from './links/streams.ts'
+import type { OutboundStreams } from './links/streams.ts'
 import { nameResolvers } from './names/name-resolver.ts'
 import { AdvertisedName } from './net/advertised-name.ts'
-import { bindError, isInUse } from './net/bind-error.ts'
-import { frameProtocol } from './net/cluster-tag.ts'
+import { followLan } from './net/follow-lan.ts'
 import type { InterfaceTable } from './net/interfaces.ts'
 import { isNear } from './net/near.ts'
 import { ambiguousHosts, ownHost } from './net/own-host.ts'
 import { isOwnHost, readInterfaces } from './net/system-interfaces.ts'
-import { loadOptionalParts, type OptionalParts } from './optional-parts.ts'
+import { loadOptionalParts } from './optional-parts.ts'
 import type { PortsOptions, RuntimeWarning } from './options.ts'
 import type { GossipPort } from './pubsub/pubsub.ts'
 import { ForeignPeers } from './replicas/foreign-peers.ts'
 import { type HostRegistry, registerJoiner } from './replicas/host-registry.ts'
 import { ListPort, listKind } from './replicas/list-port.ts'
 import { listedHosts } from './replicas/listed-hosts.ts'
+import { type BoundSockets, bind, Sockets, type SocketsSetup } from './sockets.ts'
 import { memoryStorage } from './storage/memory-storage.ts'
 import type { Disk } from './storage/open-disk.ts'
 import { takeOver, takeoverMs } from './takeover.ts'
@@ -71,9 +65,6 @@ export interface RuntimePorts extends Ports {
    */
   readonly rotateSecret: (secrets: Secrets) => void
 }
-
-/** A free datagram port may have its stream port taken, so port 0 can need several attempts. */
-const portAttempts = 20
 
 /** After this time, `close` stops waiting for a stuck socket. */
 const closeTimeoutMs = 800
@@ -109,7 +100,6 @@ export async function openSocketPorts(checked: PortsOptions): Promise<RuntimePor
     warn,
     keyring: secret === undefined ? undefined : new Keyring(cluster, secret),
     notices: new ThrottledWarnings(realClock.now, warn('admission')),
-    pendingConnections: new PendingConnections(counters),
   }
   const list = resolved.list && {
     ...resolved.list,
@@ -123,8 +113,8 @@ export async function openSocketPorts(checked: PortsOptions): Promise<RuntimePor
   if (disk?.cut !== undefined) warn('storage')(new Error(disk.cut))
   let ports: SocketPorts | undefined
   try {
-    const bound = await takeOver(() => bind(setup, disk?.privateKey), waitMs)
-    ports = new SocketPorts({ ...setup, disk, ...bound, isListedOnHost: list?.kind === 'host' })
+    const bound = await takeOver(() => bind(setup, resolved.listen.host, disk?.privateKey), waitMs)
+    ports = new SocketPorts({ ...setup, disk, isListedOnHost: list?.kind === 'host' }, bound)
     await ports.pods?.check()
     const listed = {
       pods: ports.pods,
@@ -143,28 +133,15 @@ export async function openSocketPorts(checked: PortsOptions): Promise<RuntimePor
 }
 
 /** What is known before any socket is bound. */
-interface NetworkSetup {
-  readonly parts: OptionalParts
-  readonly options: PortsOptions
-  readonly transport: Transport
+interface NetworkSetup extends SocketsSetup {
   readonly sources: DiscoverySources
   readonly advertisedName: AdvertisedName | undefined
   /** Where other peers reach this one, given the port that it has bound. */
   readonly addressAt: (port: number) => string
   readonly isForwarded: boolean
-  readonly counters: Counters
-  readonly warn: (source: RuntimeWarning['source']) => (error: Error) => void
-  readonly keyring: Keyring | undefined
-  readonly notices: ThrottledWarnings
-  readonly pendingConnections: PendingConnections
 }
 
-interface BoundSockets {
-  readonly datagrams: BoundDatagrams
-  readonly node: Node
-}
-
-interface SocketPortsOptions extends NetworkSetup, BoundSockets {
+interface SocketPortsOptions extends NetworkSetup {
   readonly disk: Disk | undefined
   /** Whether the list of replicas is this host's registry. */
   readonly isListedOnHost: boolean
@@ -173,113 +150,69 @@ interface SocketPortsOptions extends NetworkSetup, BoundSockets {
 class SocketPorts implements RuntimePorts {
   readonly id: PeerId
   readonly boot: Boot
-  readonly address: string
+  address: string
   readonly isForwarded: boolean
   readonly isOnLan: boolean
   readonly clock: Clock
   readonly random = seededRandom(randomBytes(4).readUInt32LE())
-  readonly datagrams: BoundDatagrams
-  readonly streams: OutboundStreams
   readonly prober: AddressProber | undefined
-  readonly gossip: GossipPort | undefined
   readonly storage: Storage
   readonly counters: Counters
   readonly pods: PodList | undefined
   readonly foreignPeers: ForeignPeers | undefined
   list: ListPort | undefined
   readonly #setup: SocketPortsOptions
-  readonly #protocol: string
-  readonly #inbound: InboundStreams
   readonly #authProber: AuthProber
-  readonly #discovery: Discovery
+  #sockets: Sockets
+  #discovery: Discovery
+  #stopFollowing: (() => Promise<void>) | undefined
   #handler: ((input: NetworkInput) => void) | undefined
   #joinerEntry: Promise<HostRegistry | undefined> | undefined
   #closing: Promise<void> | undefined
 
-  constructor(setup: SocketPortsOptions) {
-    const { options, transport, counters, datagrams, node, disk } = setup
-    const { cluster, listen, trustedSubnets, isAlone } = options
+  constructor(setup: SocketPortsOptions, bound: BoundSockets) {
+    const { options, transport, counters, sources, disk } = setup
+    const { datagrams, node } = bound
+    const { trustedSubnets } = options
     this.id = node.libp2p.peerId.toString()
     this.address = setup.addressAt(datagrams.port)
     this.isForwarded = setup.isForwarded
     this.isOnLan = options.onLan !== undefined
     this.clock = options.clock ?? realClock
     this.boot = { counter: disk?.boot ?? 1, nonce: randomBytes(16).toString('hex') }
-    this.datagrams = datagrams
     this.counters = counters
     this.storage = disk?.storage ?? memoryStorage
     this.#setup = setup
-    this.#protocol = frameProtocol(cluster)
     const handle = (input: NetworkInput) => this.#handle(input)
-    const { id: self, clock } = this
-    const { keyring, pendingConnections, notices, sources, warn } = setup
-    const { dial } = node
-    const protocol = this.#protocol
-    const allow = options.allow && new Set([self, ...options.allow])
-    const onAdmitted = (peer: PeerId) => this.foreignPeers?.onAdmitted(peer)
-    const authenticator = new Authenticator({
-      cluster,
-      keyring,
-      self,
-      allow,
-      protocol,
-      transport,
-      dial,
-      pendingConnections,
-      counters,
-      notices,
-      handle,
-      onAdmitted,
-    })
-    const onFrame = (from: PeerId, bytes: Uint8Array) => handle({ type: 'frame', from, bytes })
-    this.#inbound = new InboundStreams({ authenticator, pendingConnections, counters, onFrame })
-    this.gossip = this.#makeGossip(setup)
-    const { gossip } = this
-    this.streams = new OutboundStreams({
-      protocol,
-      dial,
-      counters,
-      transport,
-      trustedSubnets,
-      authenticator,
-      clock,
-      handle,
-      gossip,
-    })
-    const identify = (address: string) => authenticator.identify(address)
+    const { clock } = this
+    this.#sockets = this.#makeSockets(bound)
+    const identify = (address: string) => this.#sockets.authenticator.identify(address)
     const trustsRefusals = (address: string) =>
       options.list !== undefined && transport.showsCrash && isNear(address, trustedSubnets)
     const probing = { clock, identify, handle, trustsRefusals }
     this.prober = transport.name === 'tcp' ? new AddressProber(probing) : undefined
-    this.foreignPeers = setup.isListedOnHost ? this.#makeForeignPeers(authenticator) : undefined
+    this.foreignPeers = setup.isListedOnHost ? this.#makeForeignPeers() : undefined
     this.#authProber = new AuthProber({
       clock,
-      isHeard: (address) => address === this.address || datagrams.isHeard(address),
-      hasHeard: () => datagrams.hasHeard,
-      probe: (address) => this.#probeSecret(authenticator, address),
+      isHeard: (address) => address === this.address || this.datagrams.isHeard(address),
+      hasHeard: () => this.datagrams.hasHeard,
+      probe: (address) => this.#probeSecret(this.#sockets.authenticator, address),
     })
     const { kubernetes } = sources
     this.pods = kubernetes && new PodList(kubernetes, this.address, datagrams)
-    this.#discovery = makeDiscovery({
-      cluster,
-      sources,
-      counters,
-      warn,
-      pods: this.pods,
-      LanDiscovery: setup.parts.LanDiscovery,
-      instance: this.id.slice(-24).toLowerCase(),
-      listened: listen.host,
-      address: this.address,
-      random: this.random,
-      discovered: (address) => {
-        handle({ type: 'discovered', address })
-        this.#authProber.discovered(address)
-      },
-      lookingUp: (isOver) => handle({ type: 'looking-up', isOver }),
-      hasList: options.list !== undefined,
-      hasSecret: keyring !== undefined,
-      isAlone,
-    })
+    this.#discovery = this.#makeDiscovery(options.listen.host)
+  }
+
+  get datagrams(): BoundDatagrams {
+    return this.#sockets.datagrams
+  }
+
+  get streams(): OutboundStreams {
+    return this.#sockets.streams
+  }
+
+  get gossip(): GossipPort | undefined {
+    return this.#sockets.gossip
   }
 
   /** Available until `open`. The caller has read it by then, and it may be large. */
@@ -290,17 +223,26 @@ class SocketPorts implements RuntimePorts {
   open(handle: (input: NetworkInput) => void): void {
     if (this.#closing !== undefined || this.#handler !== undefined) return
     this.#handler = handle
-    const { disk, node, warn } = this.#setup
+    const { disk, options, warn } = this.#setup
     if (disk !== undefined) disk.stored = undefined
-    this.datagrams.open((input) => this.#handle(input))
-    this.#inbound.open(node.libp2p, this.#protocol).catch(warn('streams'))
-    this.gossip?.open().catch(warn('gossip'))
+    this.#sockets.open()
     this.#discovery.open()
     this.list?.start((reading) => {
       this.#discovery.updated('replicas', reading.addresses)
       this.#handle(reading)
     })
     this.#setup.advertisedName?.open()
+    this.#stopFollowing =
+      options.onLan &&
+      followLan({
+        ...options.onLan,
+        host: options.listen.host,
+        clock: realClock,
+        table: readInterfaces,
+        move: (host) => this.#move(host),
+        offline: () => this.#handle({ type: 'offline' }),
+        warn: warn('lan-discovery'),
+      })
   }
 
   registerJoiner(): void {
@@ -323,8 +265,7 @@ class SocketPorts implements RuntimePorts {
     keyring.rotate(secrets)
     this.foreignPeers?.onRotated()
     if (keyring.encryption !== encryption) this.streams.renew()
-    this.streams.expel()
-    this.#inbound.expel()
+    this.#sockets.expel()
   }
 
   close(): Promise<void> {
@@ -334,13 +275,7 @@ class SocketPorts implements RuntimePorts {
 
   async #close(): Promise<void> {
     this.#handler = undefined
-    const closed = this.#closeAll().catch(this.#setup.warn('streams'))
-    let timer: NodeJS.Timeout | undefined
-    const timeout = new Promise<void>((resolve) => {
-      timer = setTimeout(resolve, closeTimeoutMs)
-    })
-    await Promise.race([closed, timeout])
-    clearTimeout(timer)
+    await this.#awaitClose(this.#closeAll())
     await this.list?.close()
     this.pods?.close()
     await (await this.#joinerEntry)?.close()
@@ -352,12 +287,35 @@ class SocketPorts implements RuntimePorts {
     this.#authProber.close()
     this.foreignPeers?.close()
     this.prober?.close()
-    const gossip = this.gossip?.close().catch(this.#setup.warn('gossip'))
-    await Promise.all([this.#discovery.close(), this.datagrams.close(), this.streams.close()])
-    await gossip
-    this.#inbound.close()
-    this.#setup.pendingConnections.close()
-    await this.#setup.node.stop()
+    await Promise.all([this.#stopFollowing?.(), this.#discovery.close(), this.#sockets.close()])
+  }
+
+  async #awaitClose(closing: Promise<void>): Promise<void> {
+    let timer: NodeJS.Timeout | undefined
+    const timeout = new Promise<void>((resolve) => {
+      timer = setTimeout(resolve, closeTimeoutMs)
+    })
+    await Promise.race([closing.catch(this.#setup.warn('streams')), timeout])
+    clearTimeout(timer)
+  }
+
+  /** Replaces the sockets with new ones at `host`. If the bind fails, nothing has changed. */
+  async #move(host: string): Promise<void> {
+    const [former, formerDiscovery] = [this.#sockets, this.#discovery]
+    const sockets = this.#makeSockets(await bind(this.#setup, host, former.privateKey))
+    if (this.#closing !== undefined) return await sockets.close()
+    this.#sockets = sockets
+    this.address = formatAddress(host, sockets.datagrams.port)
+    this.#discovery = this.#makeDiscovery(host)
+    sockets.gossip?.listen(former.gossip?.isListening === true)
+    sockets.open()
+    // The session and the lease end during this call, so it comes before any socket closes.
+    this.#handle({ type: 'moved', address: this.address })
+    const closed = this.#awaitClose(former.close())
+    // Both announce the same name, so a later goodbye would withdraw the new address.
+    await this.#awaitClose(formerDiscovery.close())
+    if (this.#closing === undefined) this.#discovery.open()
+    await closed
   }
 
   async #probeSecret(authenticator: Authenticator, address: string): Promise<void> {
@@ -369,27 +327,51 @@ class SocketPorts implements RuntimePorts {
     if (mayRefuse) await authenticator.probe(address)
   }
 
-  #makeForeignPeers(authenticator: Authenticator): ForeignPeers {
+  #makeForeignPeers(): ForeignPeers {
     return new ForeignPeers({
       clock: this.clock,
       address: this.address,
       isHeard: (address) => this.datagrams.isHeard(address),
       forgetHeard: (address) => this.datagrams.forgetHeard(address),
       isStalled: (address) => this.prober?.isWaitingFor(address) === true,
-      compareSecrets: (address) => authenticator.compareSecrets(address),
+      compareSecrets: (address) => this.#sockets.authenticator.compareSecrets(address),
     })
   }
 
-  #makeGossip(setup: SocketPortsOptions): GossipPort | undefined {
-    const { parts, options, counters, keyring, node } = setup
-    if (parts.GossipPort === undefined) return undefined
-    return new parts.GossipPort({
-      node,
-      cluster: options.cluster,
-      cipher: cipherFor('gossip', options, keyring),
-      isAdmitted: (connection) => this.#inbound.isAdmitted(connection),
+  #makeSockets(bound: BoundSockets): Sockets {
+    const sockets: Sockets = new Sockets({
+      ...this.#setup,
+      ...bound,
+      clock: this.clock,
+      // The end of an old link must not be taken for the end of the link that has replaced it.
+      handle: (input) => (this.#sockets === sockets ? this.#handle(input) : undefined),
+      onAdmitted: (peer) => this.foreignPeers?.onAdmitted(peer),
+    })
+    return sockets
+  }
+
+  #makeDiscovery(listened: string): Discovery {
+    const { options, sources, counters, warn, parts, keyring } = this.#setup
+    const { cluster, isAlone } = options
+    return makeDiscovery({
+      cluster,
+      sources,
       counters,
-      handle: (from, bytes) => this.#handle({ type: 'gossip', from, bytes }),
+      warn,
+      pods: this.pods,
+      LanDiscovery: parts.LanDiscovery,
+      instance: this.id.slice(-24).toLowerCase(),
+      listened,
+      address: this.address,
+      random: this.random,
+      discovered: (address) => {
+        this.#handle({ type: 'discovered', address })
+        this.#authProber.discovered(address)
+      },
+      lookingUp: (isOver) => this.#handle({ type: 'looking-up', isOver }),
+      hasList: options.list !== undefined,
+      hasSecret: keyring !== undefined,
+      isAlone,
     })
   }
 
@@ -441,61 +423,4 @@ function isForwarded(
   const parsed = advertise === undefined ? undefined : parseAddress(advertise)
   if (parsed === undefined) return false
   return parsed.port !== listen.port || !isOwnHost(table, listen.host, parsed.host)
-}
-
-/** Returns undefined in a cluster without a secret, where nothing is encrypted. */
-function cipherFor(
-  purpose: 'datagrams' | 'gossip',
-  { cluster }: PortsOptions,
-  keyring: Keyring | undefined,
-): MessageCipher | undefined {
-  return keyring && new MessageCipher({ cluster, keyring, purpose, clock: realClock })
-}
-
-/** Binds the datagram port, then the stream port. With port 0, retries until both are free. */
-async function bind(setup: NetworkSetup, key: PrivateKey | undefined): Promise<BoundSockets> {
-  const { options, transport, pendingConnections } = setup
-  const { host, port } = options.listen
-  for (let attempt = 1; ; attempt++) {
-    const datagrams = await bindDatagramsOf(setup)
-    const streamPort = datagrams.port + transport.portOffset
-    try {
-      // Port 65535 has no next port for streams.
-      if (streamsAt(transport, { host, port: datagrams.port }) === undefined) {
-        throw new Error('EADDRINUSE')
-      }
-      const enter: Enter = (connection) => pendingConnections.enter(connection)
-      const dialled: Dialled = (connection) => pendingConnections.dialled(connection)
-      const node = await startNode({ transport, host, port: streamPort, enter, dialled, key })
-      pendingConnections.watch(node.libp2p)
-      return { datagrams, node }
-    } catch (error) {
-      await datagrams.close()
-      const { protocol } = transport
-      const refusal = bindError(error, { protocol, host, port: streamPort, use: useOf(transport) })
-      if (port !== 0 || !isInUse(refusal) || attempt >= portAttempts) throw refusal
-    }
-  }
-}
-
-function bindDatagramsOf(setup: NetworkSetup): Promise<BoundDatagrams> {
-  const { options, transport, counters, warn, keyring, notices } = setup
-  const { host, port } = options.listen
-  return bindDatagrams({
-    host,
-    port,
-    counters,
-    cipher: cipherFor('datagrams', options, keyring),
-    warn: warn('datagrams'),
-    mismatched: (mismatch, from) => {
-      const sender = parseAddress(from)?.host ?? from
-      notices.report(mismatch, sender, () => mismatchText(mismatch, from))
-    },
-  }).catch((error) => {
-    throw bindError(error, { protocol: 'UDP', host, port, use: useOf(transport) })
-  })
-}
-
-function useOf({ name }: Transport): string {
-  return name === 'tcp' ? 'both UDP and TCP' : 'datagrams and, on the next port, for QUIC'
 }

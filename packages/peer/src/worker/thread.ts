@@ -43,7 +43,7 @@ class Thread {
   #isStopped = false
 
   constructor(ports: RuntimePorts, { options }: WorkerSettings, holding: SharedLeases) {
-    const { id, address, clock, storage, counters } = ports
+    const { id, clock, storage, counters } = ports
     const name = options.name ?? defaultName(id)
     this.#holding = holding
     this.#host = new PortsHost(ports, { ...options, name }, (notice) => this.#onNotice(notice), {
@@ -55,7 +55,7 @@ class Thread {
       ping: () => post({ type: 'ping' }),
       report: (seconds) => this.#host.dispatch({ type: 'main-blocked', seconds }),
     })
-    post({ type: 'opened', identity: { id, name, address, isDurable: storage.isDurable } })
+    post({ type: 'opened', identity: { id, name, isDurable: storage.isDurable } })
     this.reporter = new UpdateReporter({ host: this.#host, post, clock, counters })
     this.reporter.flush()
   }

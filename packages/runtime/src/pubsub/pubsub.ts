@@ -78,6 +78,10 @@ export class GossipPort implements Gossip {
     return this.#isPublishing
   }
 
+  get isListening(): boolean {
+    return this.#isListening
+  }
+
   async open(): Promise<void> {
     addGossipsubCleanup(this.#gossipsub)
     await this.#gossipsub.start()

@@ -90,10 +90,9 @@ export async function inWorker(options: ResolvedOptions): Promise<HostFactory> {
 }
 
 class WorkerHost implements PeerHost {
-  // The worker reports these four when its sockets are open.
+  // The worker reports these three when its sockets are open.
   id: PeerId = ''
   name = ''
-  address: Address = ''
   isDurable = false
   readonly clock: Clock
   /** Rejects if the ports could not be opened. Nothing is left open in that case. */
@@ -162,6 +161,10 @@ class WorkerHost implements PeerHost {
       this.#failure = error
     })
     this.#worker.on('exit', () => this.#onExit())
+  }
+
+  get address(): Address {
+    return this.cluster.membership.get(this.id)?.address ?? ''
   }
 
   get cluster(): ClusterView {
