@@ -1,4 +1,7 @@
 import assert from 'node:assert/strict'
+import { execFile } from 'node:child_process'
+import { join } from 'node:path'
+import { promisify } from 'node:util'
 import { monotonicMs } from '@quorate/test-support/monotonic'
 import { ip } from '@quorate/test-support/net/lan'
 import { bytes, uniqueCluster } from '@quorate/test-support/peers'
@@ -88,10 +91,17 @@ describe("running peers with the host 'lan'", function () {
     await Promise.all(hosts.peers.map((peer) => peer.stop()))
   })
 
+  it('retry a failed bind, close the old sockets last, and can stop during a move', async () => {
+    hosts = new Hosts(1)
+    const program = join(import.meta.dirname, 'fixtures/moving-ports.ts')
+    const [command = '', ...words] = [...hosts.lan.enter(1), process.execPath, program]
+    await assert.doesNotReject(promisify(execFile)(command, words, { timeout: longMs }))
+  })
+
   describe('beside 0.4.0', () => {
     const released = useRelease('0.4.0')
 
-    it('is followed by the leader, and gets its pubsub again', async () => {
+    it('are followed by its leader, and get its pubsub again', async () => {
       hosts = new Hosts(2)
       const listen = { host: hosts.lan.addressOf(1), port }
       const shared = { voters: 1, gossip: true }
