@@ -51,10 +51,10 @@ export interface Assembly extends ClusterParts {
 }
 
 export function assemble(ports: Ports, options: ClusterOptions): Assembly {
-  const { id, boot, isForwarded = false, isOnLan = false } = ports
+  const { id, boot, isOnLan = false } = ports
   const { isDurable } = ports.storage
-  const { algorithm = 'bully', voters = 5, limits = defaultLimits, transport = 'tcp' } = options
-  const { priority = 0, allow, features: supported = features } = options
+  const { algorithm = 'bully', voters = 5, limits = defaultLimits } = options
+  const { allow, features: supported = features } = options
   const isAuto = options.bootstrap === 'auto'
   const expect = typeof options.bootstrap === 'object' ? options.bootstrap.expect : undefined
   const isObserver = options.voter === false
@@ -85,26 +85,7 @@ export function assemble(ports: Ports, options: ClusterOptions): Assembly {
   const { state, bootstrap } = machines
   settings.isRestored = state.configuration !== undefined
 
-  const tags = {
-    transport,
-    isDurable,
-    priority,
-    // A process on a LAN outlives its address. Crash evidence from the old address would end the
-    // session or the lease that it has gained at the new one.
-    isForwarded: isForwarded || ports.isOnLan === true,
-    isObserver,
-    isAuto,
-    hasPermits: isAuto,
-    awaitsDrains: true,
-    // Any other peer may be a script that exits in a moment.
-    claimsVote: options.bootstrap !== undefined || (isOnLan && isDurable && !isObserver),
-  }
-  const localStatus = new LocalStatus(
-    id,
-    expect,
-    { ...tags, boot: boot.counter, featureBits: featureBits(supported) },
-    (peer: PeerId) => allow === undefined || allow.includes(peer),
-  )
+  const localStatus = createLocalStatus(ports, options, expect)
   const inbox: Inbox = new Inbox((peer, counter) => connections.runs.admits(peer, counter))
   const base = { id, timing, ...machines, localStatus, context: new StepContext() }
   const connections = new Connections({
@@ -176,4 +157,36 @@ export function assemble(ports: Ports, options: ClusterOptions): Assembly {
     expectBootstrap,
     components,
   }
+}
+
+function createLocalStatus(
+  ports: Ports,
+  options: ClusterOptions,
+  expect: number | undefined,
+): LocalStatus {
+  const { id, boot, isForwarded = false, isOnLan = false } = ports
+  const { isDurable } = ports.storage
+  const { transport = 'tcp', priority = 0, allow, features: supported = features } = options
+  const isAuto = options.bootstrap === 'auto'
+  const isObserver = options.voter === false
+  const tags = {
+    transport,
+    isDurable,
+    priority,
+    // A process on a LAN outlives its address. Crash evidence from the old address would end the
+    // session or the lease that it has gained at the new one.
+    isForwarded: isForwarded || ports.isOnLan === true,
+    isObserver,
+    isAuto,
+    hasPermits: isAuto,
+    awaitsDrains: true,
+    // Any other peer may be a script that exits in a moment.
+    claimsVote: options.bootstrap !== undefined || (isOnLan && isDurable && !isObserver),
+  }
+  return new LocalStatus(
+    id,
+    expect,
+    { ...tags, boot: boot.counter, featureBits: featureBits(supported) },
+    (peer: PeerId) => allow === undefined || allow.includes(peer),
+  )
 }
