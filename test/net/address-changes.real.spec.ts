@@ -2,6 +2,7 @@ import assert from 'node:assert/strict'
 import { execFile } from 'node:child_process'
 import { join } from 'node:path'
 import { promisify } from 'node:util'
+import { transport } from '@quorate/test-support/each-transport'
 import { monotonicMs } from '@quorate/test-support/monotonic'
 import { ip } from '@quorate/test-support/net/lan'
 import { bytes, uniqueCluster } from '@quorate/test-support/peers'
@@ -64,7 +65,9 @@ describe("running peers with the host 'lan'", function () {
   it('follow new addresses with their data in memory, also in a worker thread', async () => {
     hosts = new Hosts(3)
     const bootstrap = { expect: 3 }
-    await hosts.gather([1, 2, 3].map((one) => start(one, { bootstrap, worker: one === 1 })))
+    await hosts.gather(
+      [1, 2, 3].map((one) => start(one, { bootstrap, worker: one === 1 && transport === 'tcp' })),
+    )
     const [first, second, third] = hosts.peers as [PeerProcess, PeerProcess, PeerProcess]
 
     await first.ask('state.create', '/lock', bytes(''), { ephemeral: true })

@@ -32,6 +32,8 @@ export interface BootstrapGuardOptions {
 export class BootstrapGuard {
   /** The addresses without a live member, as of the last `update`. The census must probe them. */
   open: readonly Address[] = []
+  /** This peer's current address, which is never probed. */
+  address: Address
   readonly #options: BootstrapGuardOptions
   /** When discovery or gossip last named each address. */
   readonly #namedAt = new Map<Address, Instant>()
@@ -40,6 +42,7 @@ export class BootstrapGuard {
 
   constructor(options: BootstrapGuardOptions) {
     this.#options = options
+    this.address = options.address
   }
 
   /** Whether an address is unanswered or has no probe result yet. */
@@ -56,7 +59,7 @@ export class BootstrapGuard {
   /** Notes an address. Returns true if it is new, in which case `update` is due. */
   add(address: Address, now: Instant): boolean {
     const isNew = !this.#namedAt.has(address)
-    if (isNew && (address === this.#options.address || !this.#makeSpace())) return false
+    if (isNew && (address === this.address || !this.#makeSpace())) return false
     this.#namedAt.set(address, now)
     return isNew
   }

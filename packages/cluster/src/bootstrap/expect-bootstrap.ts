@@ -149,6 +149,7 @@ export class ExpectBootstrap implements Component {
 
   /** Passes an input to the guards. Returns true if their verdict may have changed. */
   #informGuards(input: ClusterInput, now: Instant): boolean {
+    if (input.type === 'moved' && this.#guard !== undefined) this.#guard.address = input.address
     switch (input.type) {
       case 'start':
       case 'moved':

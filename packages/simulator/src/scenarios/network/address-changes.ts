@@ -82,3 +82,21 @@ export const oldAddressRefuses: Scenario = {
     script.conclude()
   },
 }
+
+/** The bootstrap guard skips the peer's own address, but must probe one that the peer has given up. */
+export const stalledAtFormerAddress: Scenario = {
+  name: 'a first start waits for a stalled device that has its former address',
+  run: (begin) => {
+    const script = begin({ isOnLan: true, expect: 1 })
+    const voter = script.start({ hasBootstrap: true })
+    script.settle(15_000)
+    const newcomer = script.start({ hasBootstrap: true })
+    const { address } = script.runOf(newcomer).process
+    newcomer.changeAddress()
+    voter.changeAddress({ to: address })
+    script.pause(voter)
+    script.run(15_000)
+    script.check(script.of(newcomer).clusterId === undefined, 'it has started no cluster')
+    script.conclude()
+  },
+}
