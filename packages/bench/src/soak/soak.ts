@@ -1,12 +1,12 @@
 /**
  * Runs the checks that are too long for the test suite: thousands of simulated seeds, the failover
  * benchmark, repeated tours, 200 `kill -9` trials under load, ten minutes of overload, twenty
- * minutes of sessions under packet loss, an hour of contention for one lock, and ten minutes of all
+ * minutes each of sessions under packet loss and of devices on a LAN, an hour of contention for one lock, and ten minutes of all
  * other recipes. Prints a report, which `--write` also saves as docs/results/soak.txt. Exits with 1
  * if anything failed.
  *
  * Options and their defaults: `--seeds 5000 --start 100000 --tours 20 --trials 50 --kills 200` and
- * `--overload-minutes 10 --session-minutes 20 --lock-seconds 3600 --recipe-seconds 600`.
+ * `--overload-minutes 10 --session-minutes 20 --lan-minutes 20 --lock-seconds 3600 --recipe-seconds 600`.
  */
 
 import { execFileSync, spawn } from 'node:child_process'
@@ -30,6 +30,7 @@ const { values } = parseArgs({
     kills: { type: 'string', default: '200' },
     'overload-minutes': { type: 'string', default: '10' },
     'session-minutes': { type: 'string', default: '20' },
+    'lan-minutes': { type: 'string', default: '20' },
     'lock-seconds': { type: 'string', default: '3600' },
     'recipe-seconds': { type: 'string', default: '600' },
     write: { type: 'boolean', default: false },
@@ -54,6 +55,7 @@ const runs: Run[] = [
   await run('Killed at random moments, on disk', `${soak}/kill.ts`, '--trials', values.kills),
   await run('Overload', `${soak}/overload.ts`, '--minutes', values['overload-minutes']),
   await run('Sessions', `${soak}/sessions/main.ts`, '--minutes', values['session-minutes']),
+  await run('Devices on a LAN', `${soak}/lan/main.ts`, '--minutes', values['lan-minutes']),
   await chaos('One lock', 'lock', values['lock-seconds']),
   await chaos('All other recipes', 'recipes', values['recipe-seconds']),
 ]

@@ -1,0 +1,100 @@
+/** One host of the soak's network, with the process that runs on it. */
+import { ip, rules } from '@quorate/test-support/net/lan'
+import type { PeerOptions } from 'quorate'
+import { Forked } from '../../harness/child.ts'
+import type { History } from './history.ts'
+import type { Message, Request } from './program.ts'
+
+export interface Setup {
+  readonly name: string
+  readonly namespace: string
+  readonly address: string
+  readonly program: string
+  readonly options: PeerOptions
+  readonly history: History
+  readonly log: (text: string) => void
+}
+
+export class Device {
+  readonly name: string
+  address: string
+  /** When its latest acknowledged write began. */
+  wroteAt = 0
+  readonly #setup: Setup
+  #child: Forked<Message, Request> | undefined
+
+  constructor(setup: Setup) {
+    this.#setup = setup
+    this.name = setup.name
+    this.address = setup.address
+    // Announce the address by ARP whenever the link comes up, as a DHCP client does.
+    ip('netns', 'exec', setup.namespace, 'sh', '-c', 'echo 1 > /proc/sys/net/ipv4/conf/eth0/arp_notify')
+  }
+
+  powerOn(): void {
+    const { name, namespace, program, options, history, log } = this.#setup
+    this.#setLink('up')
+    this.#child = new Forked(program, [JSON.stringify({ ...options, name })], {
+      execPath: 'ip',
+      execArgv: ['netns', 'exec', namespace, process.execPath],
+      serialization: 'advanced',
+    })
+    this.#child.process.on('message', (message: Message) => {
+      if (message.type === 'held') history.add(message.hold)
+      if (message.type === 'logged') log(`  ${name}: ${message.text}`)
+      if (message.type !== 'wrote') return
+      this.wroteAt = message.at
+      history.written.push(message.path)
+      history.voters = message.voters
+    })
+  }
+
+  /** The link goes first, so that no other device sees a connection close. */
+  async powerOff(): Promise<void> {
+    this.#setLink('down')
+    await this.#child?.kill()
+  }
+
+  sleep(): void {
+    this.#child?.signal('SIGSTOP')
+    this.#setLink('down')
+  }
+
+  wake(): void {
+    this.#child?.signal('SIGCONT')
+    this.#setLink('up')
+  }
+
+  /** Replaces the address, and announces the new one. */
+  lease(address: string): void {
+    const { namespace } = this.#setup
+    this.address = address
+    ip('-n', namespace, '-4', 'address', 'flush', 'dev', 'eth0')
+    ip('-n', namespace, 'address', 'add', `${address}/24`, 'dev', 'eth0')
+    this.announce()
+  }
+
+  /** Makes the neighbours send this address's packets here. Linux does so when a MAC address is set. */
+  announce(): void {
+    ip('netns', 'exec', this.#setup.namespace, 'sh', '-c', 'ip link set eth0 address $(cat /sys/class/net/eth0/address)')
+  }
+
+  /** Drops this share of the multicast packets that arrive. */
+  loseMulticast(percent: number): void {
+    rules(
+      this.#setup.namespace,
+      `add chain ip firewall lossy { type filter hook input priority 1; }
+      flush chain ip firewall lossy
+      add rule ip firewall lossy ip daddr 224.0.0.0/4 numgen random mod 100 < ${percent} drop`,
+    )
+  }
+
+  /** Returns those of the keys that the device's own copy lacks. */
+  async missing(paths: readonly string[]): Promise<readonly string[]> {
+    return (await this.#child?.ask(paths, 'missing'))?.paths ?? paths
+  }
+
+  #setLink(state: 'up' | 'down'): void {
+    ip('-n', this.#setup.namespace, 'link', 'set', 'eth0', state)
+  }
+}

@@ -1,0 +1,149 @@
+/**
+ * Runs five devices with `host: 'lan'` through power cuts, new addresses, address conflicts, sleep and
+ * lossy multicast: `npm run soak:lan [-- --minutes 20 --seed 1 --verbose]`.
+ *
+ * The seed fixes the order and the length of the faults. The run exits with 1 after two holders of one
+ * lock, a lost write, or 15 s without a write at a device that can reach a majority of the voters. It
+ * exits with 2 if it cannot run here.
+ */
+import { fork } from 'node:child_process'
+import { randomBytes } from 'node:crypto'
+import { once } from 'node:events'
+import { join } from 'node:path'
+import { setTimeout as delay } from 'node:timers/promises'
+import { parseArgs } from 'node:util'
+import { integerBelow, majority, seededRandom, shuffled } from '@quorate/kernel'
+import { monotonicMs } from '@quorate/test-support/monotonic'
+import { Lan } from '@quorate/test-support/net/lan'
+import { nameOfRun, unsupportedReason } from '@quorate/test-support/net/namespaces'
+import { until } from '@quorate/test-support/until'
+import { installedProgram } from '@quorate/tools/built-program'
+import { scratchDirectory } from '../../harness/child.ts'
+import { machine } from '../../harness/machine.ts'
+import { Device } from './device.ts'
+import { faults } from './faults.ts'
+import { History } from './history.ts'
+
+const maxWaitMs = 15_000
+/** After this long, the cluster is stuck, and further faults would show nothing. */
+const stuckMs = 90_000
+
+const { minutes, seed, isVerbose } = readArguments()
+const unsupported = unsupportedReason()
+if (unsupported !== undefined) refuse(`The soak cannot run here: ${unsupported}`)
+
+const startedAt = monotonicMs()
+const random = seededRandom(seed)
+const history = new History()
+const problems: string[] = []
+let [faultCount, longestWaitMs] = [0, 0]
+const [printer, ...devices] = (await createHosts()) as [Device, ...Device[]]
+
+console.log(`${machine}\nseed ${seed}, ${minutes} minutes`)
+await soak().catch((error: Error) => problems.push(error.message))
+problems.push(...history.problemsOfHolds())
+console.log(
+  `${faultCount} faults, ${history.written.length} writes, ${history.holds.length} holds; the longest wait for a write was ${seconds(longestWaitMs)}`,
+)
+for (const problem of problems) console.log(`FAILED: ${problem}`)
+if (problems.length === 0) console.log('the lock never had two holders, and no write was lost')
+process.exit(problems.length === 0 ? 0 : 1)
+
+async function soak(): Promise<void> {
+  for (const device of devices) device.powerOn()
+  await until('all devices vote', () => history.voters.length === devices.length, stuckMs)
+  const endAt = monotonicMs() + minutes * 60_000
+  while (monotonicMs() < endAt) {
+    for (const fault of shuffled(random, faults)) if (monotonicMs() < endAt) await endure(fault)
+  }
+  const written = [...history.written]
+  // A device that has written since then has applied all of these.
+  await writesAt(devices, 'at the end')
+  for (const device of devices) {
+    const { length } = await device.missing(written)
+    if (length > 0) problems.push(`${device.name} lacks ${length} acknowledged writes`)
+  }
+}
+
+async function endure(begin: (typeof faults)[number]): Promise<void> {
+  const lossPercent = 25 * integerBelow(random, 3)
+  for (const device of devices) device.loseMulticast(lossPercent)
+  const { text, absent, end } = await begin({ random, devices: victims(), printer })
+  const endAt = monotonicMs() + 1_000 + integerBelow(random, 15_000)
+  faultCount++
+  log(`${text}; ${lossPercent}% of multicast is lost`)
+  const present = devices.filter((device) => !absent.includes(device))
+  const voting = present.filter(({ name }) => history.voters.includes(name))
+  if (voting.length < majority(history.voters.length)) await delay(endAt - monotonicMs())
+  else while (monotonicMs() < endAt) await writesAt(present, `during "${text}"`)
+  end?.()
+  await writesAt(devices, `after "${text}"`)
+}
+
+/** The devices in random order. Half of the time, the lock's holder comes first. */
+function victims(): Device[] {
+  const first = integerBelow(random, 2) === 0 ? history.holds.at(-1)?.device : undefined
+  return shuffled(random, devices).sort((a, b) => Number(b.name === first) - Number(a.name === first))
+}
+
+/** Waits until each of these devices has begun and finished a write. */
+async function writesAt(some: readonly Device[], when: string): Promise<void> {
+  const since = monotonicMs()
+  await until(`writes ${when}`, () => some.every(({ wroteAt }) => wroteAt > since), stuckMs)
+  const waitedMs = monotonicMs() - since
+  longestWaitMs = Math.max(longestWaitMs, waitedMs)
+  if (waitedMs > 2_000) log(`all wrote after ${seconds(waitedMs)}`)
+  if (waitedMs > maxWaitMs) problems.push(`writes took ${seconds(waitedMs)} ${when}`)
+}
+
+/** Returns the printer and five devices. The first device gets `--first` at every start. */
+async function createHosts(): Promise<Device[]> {
+  const program = await installedProgram(new URL('program.ts', import.meta.url))
+  const cleaner = fork(new URL(import.meta.resolve('@quorate/test-support/net/cleanup')))
+  await once(cleaner, 'message')
+  const lan = new Lan(6, { run: nameOfRun(cleaner.pid as number) })
+  const [directory, secret] = [scratchDirectory(), randomBytes(32).toString('base64')]
+  return lan.numbers.map((host, i) => {
+    const name = i === 0 ? 'printer' : `d${i}`
+    const options = {
+      cluster: 'shop',
+      secret,
+      listen: { host: 'lan', port: 7_400 },
+      storage: join(directory, name),
+      bootstrap: i === 1 ? { expect: 1 } : undefined,
+    }
+    const place = { namespace: lan.namespaceOf(host), address: lan.addressOf(host) }
+    return new Device({ name, ...place, program, options, history, log: isVerbose ? log : () => {} })
+  })
+}
+
+function readArguments(): { minutes: number; seed: number; isVerbose: boolean } {
+  const usage = 'npm run soak:lan -- [--minutes 20] [--seed 1] [--verbose]'
+  try {
+    const { values } = parseArgs({
+      options: {
+        minutes: { type: 'string', default: '20' },
+        seed: { type: 'string', default: '1' },
+        verbose: { type: 'boolean', default: false },
+      },
+    })
+    if (!(Number(values.minutes) > 0)) throw new Error(`--minutes ${values.minutes}: expected a number above 0`)
+    if (!/^\d+$/.test(values.seed)) throw new Error(`--seed ${values.seed}: expected a whole number`)
+    return { minutes: Number(values.minutes), seed: Number(values.seed), isVerbose: values.verbose }
+  } catch (error) {
+    refuse(`${(error as Error).message}\n${usage}`)
+  }
+}
+
+function refuse(why: string): never {
+  console.error(why)
+  process.exit(2)
+}
+
+function log(text: string): void {
+  console.log(`${seconds(monotonicMs() - startedAt).padStart(8)}  ${text}`)
+}
+
+function seconds(ms: number): string {
+  return `${(ms / 1_000).toFixed(1)} s`
+}
