@@ -1,18 +1,30 @@
-/** Two hosts on one network find each other by multicast DNS. Neither is given an address. */
+/** The same program for every device of a LAN. The devices find each other without any address. */
 import { createPeer } from 'quorate'
 
+// Pass `--first` once, on one device. It starts the cluster, and the others join.
+const bootstrap = process.argv.includes('--first') ? { expect: 1 } : undefined
 const peer = await createPeer({
-  cluster: 'lan-discovery',
+  cluster: 'shop',
   secret: process.env.QUORATE_SECRET,
-  // The peer advertises the host's address, if the host has only one.
-  listen: { host: process.env.LISTEN_HOST ?? '0.0.0.0', port: 7400 },
-  // Multicast cannot prove that no other host exists, so state how many start the cluster.
-  bootstrap: { expect: 2 },
+  listen: { host: 'lan', port: 7400 },
+  storage: './data',
+  bootstrap,
   stopOnSignal: true,
+  releaseOnExit: true,
 })
-peer.on('member:join', ({ member }) => console.log(`found ${member.address}`))
-peer.on('member:leave', ({ member }) => console.log(`${member.address} left`))
-console.log(`listening on ${peer.address}`)
+const keys = peer.state.text
+console.log(`this is ${peer.name} at ${peer.address}`)
 
-await peer.ready()
-console.log(`ready; the leader is ${peer.leader?.name}`)
+peer.on('member:join', ({ member }) => console.log(`found ${member.name} at ${member.address}`))
+peer.on('member:leave', ({ member }) => console.log(`${member.name} left`))
+peer.on('member:dead', ({ member }) => console.log(`${member.name} died`))
+peer.on('leader:change', ({ leader }) => console.log(`leader: ${leader?.name ?? 'none'}`))
+
+// A new session opens after a sleep or a change of address, so the key always has the current address.
+peer.on('session:open', () => keys.set(`/online/${peer.name}`, peer.address, { ephemeral: true }))
+
+for await (const _change of keys.watch('/online', { from: 'snapshot' })) {
+  const { names } = keys.local.children('/online')
+  const addresses = names.map((name) => keys.local.get(`/online/${name}`)?.value)
+  console.log(`online: ${addresses.sort().join(', ')}`)
+}
