@@ -3,8 +3,8 @@ import { execFileSync } from 'node:child_process'
 import { mkdirSync, mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join, resolve } from 'node:path'
-import { until } from '@quorate/test-support/until'
 import { commandFile } from '@quorate/test-support/command-file'
+import { until } from '@quorate/test-support/until'
 import { type ExampleProcess, exampleStarter } from './example-process.ts'
 import { hostsForSuite } from './hosts.ts'
 
@@ -49,15 +49,24 @@ describe('examples/lan-discovery', function () {
   }
 
   const latest = ({ output }: ExampleProcess, label: string) =>
-    output.split('\n').findLast((line) => line.startsWith(label))?.slice(label.length)
+    output
+      .split('\n')
+      .findLast((line) => line.startsWith(label))
+      ?.slice(label.length)
   const nameOf = (device: ExampleProcess) => latest(device, 'this is ')?.split(' ')[0]
 
   /** Waits until the running devices list exactly each other, and returns the host that all call the leader. */
   function settled(subnet = '10.77.0') {
-    const online = [...running.keys()].sort().map((host) => `${subnet}.${host}:7400`).join(', ')
+    const online = [...running.keys()]
+      .sort()
+      .map((host) => `${subnet}.${host}:7400`)
+      .join(', ')
     const all = [...running.values()]
-    const allPrint = (label: string, text?: string) => all.every((one) => latest(one, label) === text)
-    const look = () => allPrint('online: ', online) && [...running].find(([, one]) => allPrint('leader: ', nameOf(one)))?.[0]
+    const allPrint = (label: string, text?: string) =>
+      all.every((one) => latest(one, label) === text)
+    const look = () =>
+      allPrint('online: ', online) &&
+      [...running].find(([, one]) => allPrint('leader: ', nameOf(one)))?.[0]
     return until(`all list ${online}`, look, 60_000).catch((cause) => {
       throw new Error(all.map(({ output }) => output).join('\n---\n'), { cause })
     })
@@ -80,7 +89,11 @@ describe('examples/lan-discovery', function () {
     await second.prints(/found \S+ at 10.77.0.1:7400/)
     powerOn(3, '--first')
     await settled()
-    await until('three devices vote', async () => (await status()).quorum.voters.length === 3, 60_000)
+    await until(
+      'three devices vote',
+      async () => (await status()).quorum.voters.length === 3,
+      60_000,
+    )
 
     const leader = await settled()
     await powerOff(leader)

@@ -28,7 +28,14 @@ export class Device {
     this.name = setup.name
     this.address = setup.address
     // Announce the address by ARP whenever the link comes up, as a DHCP client does.
-    ip('netns', 'exec', setup.namespace, 'sh', '-c', 'echo 1 > /proc/sys/net/ipv4/conf/eth0/arp_notify')
+    ip(
+      'netns',
+      'exec',
+      setup.namespace,
+      'sh',
+      '-c',
+      'echo 1 > /proc/sys/net/ipv4/conf/eth0/arp_notify',
+    )
   }
 
   powerOn(): void {
@@ -76,7 +83,14 @@ export class Device {
 
   /** Makes the neighbours send this address's packets here. Linux does so when a MAC address is set. */
   announce(): void {
-    ip('netns', 'exec', this.#setup.namespace, 'sh', '-c', 'ip link set eth0 address $(cat /sys/class/net/eth0/address)')
+    ip(
+      'netns',
+      'exec',
+      this.#setup.namespace,
+      'sh',
+      '-c',
+      'ip link set eth0 address $(cat /sys/class/net/eth0/address)',
+    )
   }
 
   /** Drops this share of the multicast packets that arrive. */

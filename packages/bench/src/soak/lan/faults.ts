@@ -53,7 +53,12 @@ function sleep(site: Site): Fault {
 }
 
 /** Half of the time, the devices return with other addresses. */
-function comeBack(site: Site, kind: string, absent: readonly Device[], resume: (device: Device) => void): Fault {
+function comeBack(
+  site: Site,
+  kind: string,
+  absent: readonly Device[],
+  resume: (device: Device) => void,
+): Fault {
   const isMoved = integerBelow(site.random, 2) === 0
   if (isMoved) for (const device of absent) move(site, device)
   const text = `${kind} of ${namesOf(absent)}${isMoved ? ', then new addresses' : ''}`

@@ -83,7 +83,9 @@ async function endure(begin: (typeof faults)[number]): Promise<void> {
 /** The devices in random order. Half of the time, the lock's holder comes first. */
 function victims(): Device[] {
   const first = integerBelow(random, 2) === 0 ? history.holds.at(-1)?.device : undefined
-  return shuffled(random, devices).sort((a, b) => Number(b.name === first) - Number(a.name === first))
+  return shuffled(random, devices).sort(
+    (a, b) => Number(b.name === first) - Number(a.name === first),
+  )
 }
 
 /** Waits until each of these devices has begun and finished a write. */
@@ -113,7 +115,14 @@ async function createHosts(): Promise<Device[]> {
       bootstrap: i === 1 ? { expect: 1 } : undefined,
     }
     const place = { namespace: lan.namespaceOf(host), address: lan.addressOf(host) }
-    return new Device({ name, ...place, program, options, history, log: isVerbose ? log : () => {} })
+    return new Device({
+      name,
+      ...place,
+      program,
+      options,
+      history,
+      log: isVerbose ? log : () => {},
+    })
   })
 }
 
@@ -127,8 +136,10 @@ function readArguments(): { minutes: number; seed: number; isVerbose: boolean } 
         verbose: { type: 'boolean', default: false },
       },
     })
-    if (!(Number(values.minutes) > 0)) throw new Error(`--minutes ${values.minutes}: expected a number above 0`)
-    if (!/^\d+$/.test(values.seed)) throw new Error(`--seed ${values.seed}: expected a whole number`)
+    if (!(Number(values.minutes) > 0))
+      throw new Error(`--minutes ${values.minutes}: expected a number above 0`)
+    if (!/^\d+$/.test(values.seed))
+      throw new Error(`--seed ${values.seed}: expected a whole number`)
     return { minutes: Number(values.minutes), seed: Number(values.seed), isVerbose: values.verbose }
   } catch (error) {
     refuse(`${(error as Error).message}\n${usage}`)

@@ -9,7 +9,12 @@ import type { Hold } from './history.ts'
 
 export type Message =
   /** `at`: when the write began. */
-  | { readonly type: 'wrote'; readonly at: number; readonly path: string; readonly voters: readonly string[] }
+  | {
+      readonly type: 'wrote'
+      readonly at: number
+      readonly path: string
+      readonly voters: readonly string[]
+    }
   | { readonly type: 'held'; readonly hold: Hold }
   | { readonly type: 'logged'; readonly text: string }
   | { readonly type: 'missing'; readonly paths: readonly string[] }
@@ -49,7 +54,10 @@ async function hold(): Promise<never> {
     const from = monotonicMs()
     // Read the clock before `isHeld`, so that a pause between the two cannot lengthen the hold.
     for (let to = from; held?.isHeld === true && to < from + holdMs; to = monotonicMs()) {
-      report<Message>({ type: 'held', hold: { device: peer.name, from, to, token: held.fencingToken } })
+      report<Message>({
+        type: 'held',
+        hold: { device: peer.name, from, to, token: held.fencingToken },
+      })
       await delay(50)
     }
     await held?.release().catch(ignore)

@@ -16,7 +16,9 @@ describe('the history of the soak on a LAN', () => {
   })
 
   it('finds a holder that goes on after the next has begun', () => {
-    assert.deepEqual(problemsOf(first, second, { ...first, to: 21 }), ['a and b both held the lock'])
+    assert.deepEqual(problemsOf(first, second, { ...first, to: 21 }), [
+      'a and b both held the lock',
+    ])
   })
 
   it('finds a fencing token that did not rise', () => {
