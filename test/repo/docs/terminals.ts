@@ -23,10 +23,10 @@ export function blocksOf(page: string, fence: RegExp): string[] {
     .map(([, , contents = '']) => contents)
 }
 
-/** Saves the page's programs as plain JavaScript, with a cluster that no other test uses. */
+/** Saves the page's runnable programs as plain JavaScript, with a cluster that no other test uses. */
 export function savePrograms(page: string, folder: string): string[] {
   const cluster = `page-${crypto.randomUUID()}`
-  return blocksOf(page, /^ts\b/).map((code, i) => {
+  return blocksOf(page, /^ts\b(?! compile-only)/).map((code, i) => {
     assert.match(code, /cluster: 'orders'/)
     const file = join(folder, `${cluster}-${i}.mjs`)
     writeFileSync(file, code.replace("cluster: 'orders'", `cluster: '${cluster}'`))
