@@ -87,6 +87,8 @@ export type ElectionInput =
   | { readonly type: 'long-lease'; readonly stickinessMs: number | undefined }
   /** The cluster's settings apply from now on, and the `timing` option has their values. */
   | { readonly type: 'settings'; readonly algorithm: 'bully' | 'ring' }
+  /** At a follower: each voter that has stored the current term answers with a `stale` message. */
+  | { readonly type: 'ask-terms' }
   /** A graceful stop: ends the lease, steps down, and never campaigns again. */
   | { readonly type: 'resign' }
 

@@ -247,6 +247,9 @@ export class Election implements Machine<ElectionInput, ElectionEffect> {
       case 'settings':
         this.#onSettings(input, now)
         break
+      case 'ask-terms':
+        if (this.#role === 'follower') this.#campaign.askForStoredTerms()
+        break
       case 'resign':
         this.#onResign(now)
         break

@@ -44,6 +44,8 @@ export type StateInput =
   | { readonly type: 'heartbeat' }
   /** Freezes the log for a leadership transfer to `target`. Undefined cancels the transfer. */
   | { readonly type: 'quiesce'; readonly target: PeerId | undefined }
+  /** Makes the leader append an empty entry, which shows how soon each voter stores it. */
+  | { readonly type: 'append-noop' }
   /** The leader, to which operations, reads and keep-alives are sent. */
   | { readonly type: 'leader'; readonly leader: PeerId | undefined; readonly term: Term }
   /**

@@ -46,6 +46,8 @@ export class SimulatedPeer {
   #currentRun: ProcessRun | undefined
   /** The current latency range of disk writes. */
   diskLatencyMs: readonly [number, number] = [0.05, 1]
+  /** A disk write that begins before this instant waits for it. */
+  diskStalledUntil = 0
   /** The options and the release of the next process run. */
   setup: PeerSetup
 
@@ -353,7 +355,8 @@ export class SimulatedPeer {
     return new SimulatedDisk({
       world,
       kind: plan.store,
-      latencyMs: () => world.between(...this.diskLatencyMs),
+      latencyMs: () =>
+        Math.max(0, this.diskStalledUntil - world.now) + world.between(...this.diskLatencyMs),
       observe: (records, isDurable) => {
         if (this.#currentRun !== undefined)
           this.#simulation.recorded(this.#currentRun, records, isDurable)

@@ -142,8 +142,8 @@ export class Autopilot implements Component {
    * The voter to transfer leadership to at shutdown; undefined if there is none or this peer is not
    * the leader.
    */
-  transferee(now: Instant): PeerId | undefined {
-    return this.#isLeading ? this.#transferPolicy.transferee(now) : undefined
+  transferee(now: Instant, isAllowed?: (voter: PeerId) => boolean): PeerId | undefined {
+    return this.#isLeading ? this.#transferPolicy.transferee(now, isAllowed) : undefined
   }
 
   /** Whether there is no other voter, and no peer that could become one. */

@@ -149,8 +149,9 @@ export class TransferPolicy {
   }
 
   /** The voter that should take over when this leader stops. */
-  transferee(now: Instant): PeerId | undefined {
-    return this.#best(this.#others, now)
+  transferee(now: Instant, isAllowed = (_voter: PeerId) => true): PeerId | undefined {
+    const allowed = this.#others.filter(([peer]) => isAllowed(peer))
+    return this.#best(allowed, now)
   }
 
   get #others(): readonly (readonly [PeerId, number])[] {

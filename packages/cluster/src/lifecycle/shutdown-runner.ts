@@ -6,10 +6,12 @@ import type { StateEffect } from '@quorate/replicated-state'
 import type { Autopilot } from '../autopilot/autopilot.ts'
 import type { ClusterInput } from '../contract.ts'
 import type { Component } from '../routing/component.ts'
+import type { Inbound } from '../routing/inbox.ts'
 import type { ClusterParts } from '../routing/parts.ts'
 import { decodeTags } from '../wire/tags.ts'
 import { DrainWait } from './drain-wait.ts'
 import { Shutdown } from './shutdown.ts'
+import { Succession } from './succession.ts'
 
 export class ShutdownRunner implements Component {
   readonly #parts: ClusterParts
@@ -17,6 +19,7 @@ export class ShutdownRunner implements Component {
   readonly #autopilot: Autopilot | undefined
   #shutdown: Shutdown | undefined
   #drainWait: DrainWait | undefined
+  #succession: Succession | undefined
 
   constructor(parts: ClusterParts, autopilot: Autopilot | undefined) {
     this.#parts = parts
@@ -31,6 +34,12 @@ export class ShutdownRunner implements Component {
     if (input.type !== 'leave') return
     this.#shutdown ??= new Shutdown(now, { timing: this.#parts.timing, retires: input.retires })
     this.#drainWait ??= new DrainWait(this.#parts, now + (input.stayMs ?? 0))
+    this.#succession ??= this.#autopilot && new Succession(this.#parts, this.#autopilot, now)
+  }
+
+  onMessage(from: PeerId, inbound: Inbound): void {
+    if (inbound.type !== 'election' || inbound.message.type !== 'stale') return
+    this.#succession?.onStoredTerm(from, inbound.message.term)
   }
 
   onMembership({ type }: MembershipEffect): void {
@@ -39,6 +48,7 @@ export class ShutdownRunner implements Component {
 
   onElection(effects: readonly ElectionEffect[], now: Instant): void {
     this.#shutdown?.onElection(effects, now)
+    this.#succession?.onElection(effects)
   }
 
   onState(effect: StateEffect, now: Instant): void {
@@ -49,6 +59,8 @@ export class ShutdownRunner implements Component {
   work(now: Instant): void {
     if (this.#shutdown === undefined) return
     const { id, state, election, context } = this.#parts
+    this.#succession?.work(now)
+    const successionUntil = this.#succession?.neededUntil(now)
     const step = this.#shutdown.tick(now, {
       id,
       voters: state.committedVoters,
@@ -56,8 +68,9 @@ export class ShutdownRunner implements Component {
       hasRetired: (peer) => this.#hasRetired(peer),
       leader: election.leader,
       configuration: state.configuration,
-      transferee: () => this.#autopilot?.transferee(now),
-      neededUntil: () => this.#drainWait?.neededUntil(now),
+      transferee: () => this.#succession?.transferee(now),
+      needsSuccessor: successionUntil !== undefined,
+      neededUntil: () => this.#drainWait?.neededUntil(now) ?? successionUntil,
       isAlone: () => this.#autopilot?.isAlone() === true,
     })
     if (step?.type === 'hand-over') context.to('election', { type: 'transfer', to: step.to })

@@ -1,6 +1,7 @@
 /**
  * Graceful shutdown. A leader first transfers leadership. The peer then closes its session through
- * the log, which releases everything it held immediately, and leaves.
+ * the log, which releases everything it held immediately, and leaves. If the transfer takes long, the
+ * leader closes its session meanwhile, and stays for as long as `Succession` needs it.
  *
  * A voter that leaves permanently first gives up its vote: it announces that it is retiring and
  * waits until the leader removes it. It waits longer than the leader counts on it (`VoterPlanner`), and
@@ -44,7 +45,7 @@ const maxRetirePeriods = 6
 
 const leaveMs = 300
 
-/** How often a retiring leader without a transfer target looks for one again. */
+/** How often a leader without a transfer target looks for one again. */
 const retryTransferMs = 100
 
 /** Time for the latest commit to reach the other peers before the links close. */
@@ -69,9 +70,11 @@ export interface ShutdownView {
    * The voter to transfer leadership to; undefined if there is none or this peer is not the leader.
    */
   readonly transferee: () => PeerId | undefined
+  /** Whether this peer has led, and no successor can do without it yet. @default false */
+  readonly needsSuccessor?: boolean
   /** Whether there is no other voter, and no peer that could become one. */
   readonly isAlone: () => boolean
-  /** Until when the drains of other peers need this peer's vote; undefined if they do not. */
+  /** Until when other peers need this peer's vote; undefined if they do not. */
   readonly neededUntil?: () => Instant | undefined
 }
 
@@ -101,8 +104,8 @@ export class Shutdown {
 
   constructor(now: Instant, { timing, retires }: ShutdownOptions) {
     this.#retires = retires
-    this.#phaseEndsAt = now
     this.#transferMs = transferRounds * timing.roundMs
+    this.#phaseEndsAt = now + this.#transferMs
     this.#retireMs = retirePeriods * safetyPeriodOf(timing)
     this.#maxRetireMs = maxRetirePeriods * safetyPeriodOf(timing)
     this.#retiresUntil = now
@@ -147,7 +150,7 @@ export class Shutdown {
 
   /** Returns the next step, if one is due. */
   tick(now: Instant, view: ShutdownView): ShutdownStep | undefined {
-    if (this.#phase === 'staying') return this.#transfer(now, view.transferee())
+    if (this.#phase === 'staying') return this.#transfer(now, view)
     if (this.#phase === 'transferring') {
       return now < this.#phaseEndsAt ? undefined : this.#close(now)
     }
@@ -158,8 +161,11 @@ export class Shutdown {
     return { type: 'gone' }
   }
 
-  #transfer(now: Instant, transferee: PeerId | undefined): ShutdownStep {
-    if (transferee === undefined) return this.#close(now)
+  #transfer(now: Instant, view: ShutdownView): ShutdownStep | undefined {
+    const transferee = view.transferee()
+    if (transferee === undefined) {
+      return view.needsSuccessor && now < this.#phaseEndsAt ? undefined : this.#close(now)
+    }
     this.#phase = 'transferring'
     this.#phaseEndsAt = now + this.#transferMs
     return { type: 'hand-over', to: transferee }
@@ -173,6 +179,7 @@ export class Shutdown {
 
   #linger(now: Instant, view: ShutdownView): ShutdownStep | undefined {
     if (this.#retires && this.#settledAt === undefined) this.#restartWait(now, view)
+    if (view.needsSuccessor) this.#retryAt ??= now + retryTransferMs
     const mayLeave = this.#retires ? mayRetire(view) : mayStop(view)
     this.#neededUntil = view.neededUntil?.()
     if (this.#neededUntil !== undefined) this.#settledAt = undefined
@@ -197,7 +204,7 @@ export class Shutdown {
     this.#phaseEndsAt = Math.min(endsAt, this.#retiresUntil)
   }
 
-  /** Retries the transfer, because only a leader's successor can remove it from the voters. */
+  /** Retries the transfer, because only a successor can renew sessions, or remove this voter. */
   #retryTransfer(now: Instant, { transferee }: ShutdownView): ShutdownStep | undefined {
     if (this.#retryAt === undefined || now < this.#retryAt) return undefined
     this.#retryAt = now + retryTransferMs

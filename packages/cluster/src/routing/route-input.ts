@@ -16,6 +16,7 @@ export function routeInput(context: StepContext, input: ClusterInput): void {
       context.to('election', { type: 'resumed' })
       return context.to('state', input)
     case 'moved':
+      context.mark('own-address-changed')
       // To other peers, closing sockets look like a crash, so the lease and the session end first.
       context.to('election', { type: 'resumed' })
       context.to('state', { type: 'lost' })

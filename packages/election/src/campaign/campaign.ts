@@ -142,6 +142,15 @@ export class Campaign {
     this.#count(answers, now)
   }
 
+  /**
+   * Requests pre-votes for the term that has already begun, which binds no peer. A voter of any
+   * release calls that request stale once it has stored the term.
+   */
+  askForStoredTerms(): void {
+    const { term } = this.#terms
+    this.#requestFromAll({ type: 'pre-vote-request', ...this.#voterSet.claim, term })
+  }
+
   onPreVote(from: PeerId, message: { term: Term; granted: boolean }, now: Instant): void {
     const { phase } = this.#campaignPhase
     if (phase.name !== 'pre-vote' || phase.term !== message.term) return

@@ -31,6 +31,7 @@ export const invariants = [
   'I1',
   'V1',
   'V2',
+  'V3',
   'A1',
   'A2',
   'A3',

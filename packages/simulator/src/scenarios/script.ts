@@ -213,6 +213,12 @@ export class Script {
     peer.diskLatencyMs = [writeMs, writeMs]
   }
 
+  /** Delays the writes that this peer begins within `forMs` until that time is over. */
+  stallDisk(peer: SimulatedPeer, forMs: number): void {
+    this.#note('stalled disk', () => `${peer.name}: ${forMs} ms`)
+    peer.diskStalledUntil = this.now + forMs
+  }
+
   /** Blocks writes to this peer's disk until `healDisk`. */
   fillDisk(peer: SimulatedPeer): void {
     this.#note('full disk', () => peer.name)

@@ -1,4 +1,8 @@
-/** Bugs in how a new leader counts the sessions that earlier leaders granted. */
+/** Bugs in how a new leader takes over the sessions that earlier leaders granted. */
+import {
+  stopWithSlowFollowers,
+  stopWithStalledDisk,
+} from '../../../src/scenarios/election/orderly-stops.ts'
 import {
   renewalsForgotten,
   renewalsThroughOthers,
@@ -6,6 +10,7 @@ import {
 import type { Mutation } from '../mutation.ts'
 
 const leaderContact = 'election/src/voting/leader-contact.ts'
+const succession = 'cluster/src/lifecycle/succession.ts'
 
 export const leaderChangeMutations: readonly Mutation[] = [
   {
@@ -25,5 +30,19 @@ export const leaderChangeMutations: readonly Mutation[] = [
       },
     ],
     scenario: renewalsForgotten,
+  },
+  {
+    invariant: 'V3',
+    name: 'a stopping leader transfers to a voter with a slow disk',
+    edits: [{ file: succession, find: 'quick.includes(voter)', replace: 'true' }],
+    scenario: stopWithSlowFollowers,
+  },
+  {
+    invariant: 'V3',
+    name: 'a stopping leader leaves before the other voters have stored the new term',
+    edits: [
+      { file: succession, find: 'this.#storedTerms.get(voter) === election.term', replace: 'true' },
+    ],
+    scenario: stopWithStalledDisk,
   },
 ]
