@@ -10,6 +10,7 @@ import { copyOfMember } from '../model/copies.ts'
 import type { Leader, PeerEmitter } from '../model/events.ts'
 import { inabilityOf, type Quorum } from '../model/quorum.ts'
 import { guardedLogger, type Logger, storageWarning } from '../reporting/logger.ts'
+import type { Expiry } from '../status/expiry-causes.ts'
 import type { StallWarningFields } from '../status/stall-warning.ts'
 import type { StoreWarningFields } from '../status/store-warning.ts'
 import type { PeerSettings } from './settings.ts'
@@ -129,7 +130,11 @@ export class Announcer {
     if (status === 'opened') this.#peer.emit('session:open', { id })
     else if (status === 'suspended') this.#peer.emit('session:suspend', { id, deadline })
     else if (status === 'connected') this.#peer.emit('session:resume', { id, deadline })
-    else if (status === 'expired') this.#peer.emit('session:expire', { id })
+  }
+
+  sessionExpired(id: string, { cause, text }: Expiry): void {
+    this.#log('warn', { session: id, status: 'expired', cause }, text)
+    if (!this.#peer.emit('session:expire', { id })) this.#warnProcess(text)
   }
 
   /** Calls `stop` between the log entry and the event, so that a listener finds the peer stopped. */

@@ -23,6 +23,7 @@ import { FirstCatchUp } from '../state/first-catch-up.ts'
 import { State } from '../state/state.ts'
 import { BlockedMembers } from '../status/blocked-members.ts'
 import { currentTiming } from '../status/current-timing.ts'
+import { ExpiryCauses } from '../status/expiry-causes.ts'
 import { crashMarginOf, toleratesFailure } from '../status/failure-tolerance.ts'
 import { Members } from '../status/members.ts'
 import { notReadyReason } from '../status/not-ready-reason.ts'
@@ -84,6 +85,7 @@ export function assemble(
         watchStalls: () => watchStalls({ clock, timing, hasEnded: () => status.hasEnded }),
       },
     }),
+    expiryCauses: new ExpiryCauses(clock, () => cluster.settings.timing),
     stallWarning: new StallWarning({
       clock,
       timing: () => cluster.settings.timing,

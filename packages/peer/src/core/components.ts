@@ -15,6 +15,7 @@ import type { SessionOrder } from '../operations/session-order.ts'
 import type { FirstCatchUp } from '../state/first-catch-up.ts'
 import type { State } from '../state/state.ts'
 import type { BlockedMembers } from '../status/blocked-members.ts'
+import type { ExpiryCauses } from '../status/expiry-causes.ts'
 import type { Members } from '../status/members.ts'
 import type { NotReadyWarning } from '../status/not-ready-warning.ts'
 import type { PeerStatus } from '../status/peer-status.ts'
@@ -34,6 +35,7 @@ export interface PeerComponents {
   readonly quorumWatch: QuorumWatch
   readonly readiness: Readiness
   readonly notReadyWarning: NotReadyWarning
+  readonly expiryCauses: ExpiryCauses
   readonly stallWarning: StallWarning
   readonly storeWarning: StoreWarning | undefined
   readonly blockedMembers: BlockedMembers | undefined

@@ -48,12 +48,13 @@ export function onNotice(peer: PeerComponents, notice: HostNotice): void {
       return status.onRole(notice.role === 'leader', notice.term)
     case 'mark':
       status.marks[notice.mark] = (status.marks[notice.mark] ?? 0) + (notice.times ?? 1)
-      return
+      return peer.expiryCauses.onMark(notice.mark)
     case 'refused':
       return announcer.refused(notice.reason)
     case 'replication-warning':
       return announcer.warn(notice.text)
     case 'stall':
+      peer.expiryCauses.onStall(notice.ms)
       // A peer that is starting or stopping holds nothing, and its own start-up blocks the loop.
       if (peer.readiness.hasJoined && status.stopping === undefined)
         peer.stallWarning.onStall(notice)
@@ -86,7 +87,7 @@ export function onNotice(peer: PeerComponents, notice: HostNotice): void {
 
 /** Takes the notices that `SessionOrder` has put in order. */
 export function onNoticeInOrder(
-  { announcer, catchUp, readiness, requests, session }: PeerComponents,
+  { announcer, catchUp, expiryCauses, readiness, requests, session, status }: PeerComponents,
   notice: Notice<'result' | 'session'>,
 ): void {
   if (notice.type === 'result') return requests.onResult(notice.id, notice.result, notice.session)
@@ -95,7 +96,9 @@ export function onNoticeInOrder(
     catchUp.reached()
     readiness.joined()
   }
-  announcer.session(session.id, notice)
+  if (notice.status !== 'expired') return announcer.session(session.id, notice)
+  const hasLeader = status.leader !== undefined
+  announcer.sessionExpired(session.id, expiryCauses.explain(notice.deadline, hasLeader))
 }
 
 function onNotAdmitted(
