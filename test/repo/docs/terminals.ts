@@ -23,13 +23,13 @@ export function blocksOf(page: string, fence: RegExp): string[] {
     .map(([, , contents = '']) => contents)
 }
 
-/** Saves the page's runnable programs as plain JavaScript, with a cluster that no other test uses. */
+/** Saves the page's programs as plain JavaScript, with a cluster that no other test uses. */
 export function savePrograms(page: string, folder: string): string[] {
   const cluster = `page-${crypto.randomUUID()}`
-  return blocksOf(page, /^ts\b(?! compile-only)/).map((code, i) => {
-    assert.match(code, /cluster: 'orders'/)
+  return blocksOf(page, /^ts\b/).map((code, i) => {
+    assert.match(code, /cluster: '\w+'/)
     const file = join(folder, `${cluster}-${i}.mjs`)
-    writeFileSync(file, code.replace("cluster: 'orders'", `cluster: '${cluster}'`))
+    writeFileSync(file, code.replace(/cluster: '\w+'/, `cluster: '${cluster}'`))
     return file
   })
 }
