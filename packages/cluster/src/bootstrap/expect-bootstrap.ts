@@ -35,7 +35,7 @@ export class ExpectBootstrap implements Component {
   #rebootstrapGuard: RebootstrapGuard | undefined
   /** Only at a peer that bootstraps with others, or on a LAN. */
   #guard: BootstrapGuard | undefined
-  /** Only with `expect: 1` on a LAN. */
+  /** Only on a LAN. */
   #search: LanSearch | undefined
 
   constructor(
@@ -52,7 +52,7 @@ export class ExpectBootstrap implements Component {
     this.#settings = settings
     this.#rebootstrapGuard = new RebootstrapGuard({ ...parts, searchesFirst })
     const needsOthers = typeof bootstrap === 'object' && bootstrap.expect > 1
-    if (isOnLan && !needsOthers) this.#search = new LanSearch(parts.id, parts.timing)
+    if (isOnLan) this.#search = new LanSearch(parts.id, parts.timing, needsOthers)
     if (prober !== undefined && (needsOthers || isOnLan)) {
       this.#guard = new BootstrapGuard({ address, cluster, timing: parts.timing, census })
     }

@@ -1,11 +1,17 @@
 /**
- * Keeps a peer with `expect: 1` on a LAN from starting a second cluster. It first searches for a
- * safety period. Any member shows that a cluster exists, even a learner whose voters are all down.
+ * Keeps a peer with `expect` on a LAN from starting a second cluster. It first searches for members.
+ * Any member shows that a cluster exists, even a learner whose voters are all down.
  */
 import { type Instant, isDue, type PeerId, safetyPeriodOf, type Timing } from '@quorate/kernel'
 import type { Member } from '@quorate/membership'
 import { isGone } from '../lifecycle/local-status.ts'
 import { decodeTags } from '../wire/tags.ts'
+
+/**
+ * The search with `expect` above 1. A member may hold back its multicast answer for a second. A longer
+ * search would let more devices gather, and twice `expect` of them refuse to bootstrap.
+ */
+const groupSearchMs = 1_200
 
 export class LanSearch {
   /** The end of the current interval; undefined once the search is over. */
@@ -14,11 +20,17 @@ export class LanSearch {
   readonly #timing: Timing
   /** The clusters that were seen on a disk, and so outlast a power cut. */
   readonly #stored = new Set<string>()
+  readonly #needsOthers: boolean
   #searchedMs = 0
 
-  constructor(id: PeerId, timing: Timing) {
+  constructor(id: PeerId, timing: Timing, needsOthers: boolean) {
     this.#id = id
     this.#timing = timing
+    this.#needsOthers = needsOthers
+  }
+
+  get #isOver(): boolean {
+    return this.#searchedMs >= (this.#needsOthers ? groupSearchMs : safetyPeriodOf(this.#timing))
   }
 
   restart(now: Instant): void {
@@ -31,12 +43,11 @@ export class LanSearch {
     if (!isDue(this.deadline, now)) return
     const { probeIntervalMs } = this.#timing
     this.#searchedMs += probeIntervalMs
-    const isOver = this.#searchedMs >= safetyPeriodOf(this.#timing)
-    this.deadline = isOver ? undefined : now + probeIntervalMs
+    this.deadline = this.#isOver ? undefined : now + probeIntervalMs
   }
 
-  /** Returns this peer if it may bootstrap. Of several that wait, the one with the lowest id does. */
-  choose(waiting: readonly PeerId[], members: readonly Member[]): PeerId[] {
+  /** Returns the peers that may bootstrap. With `expect: 1`, only the one with the lowest id may. */
+  choose(waiting: readonly PeerId[], members: readonly Member[]): readonly PeerId[] {
     let seesCluster = false
     for (const member of members) {
       const { clusterId, isDurable, isLost } = decodeTags(member.tags)
@@ -46,8 +57,8 @@ export class LanSearch {
       else if (isDurable) this.#stored.add(clusterId)
       else seesCluster = true
     }
-    const isAlone = this.#stored.size === 0 && !seesCluster
-    const isOver = this.#searchedMs >= safetyPeriodOf(this.#timing)
-    return isOver && isAlone && waiting.every((id) => id >= this.#id) ? [this.#id] : []
+    if (!this.#isOver || seesCluster || this.#stored.size > 0) return []
+    if (this.#needsOthers) return waiting
+    return waiting.every((id) => id >= this.#id) ? [this.#id] : []
   }
 }

@@ -95,6 +95,35 @@ export const firstBesideLearner: Scenario = {
   },
 }
 
+export const fleetBesideLearner: Scenario = {
+  name: 'three new devices that have met only a learner wait for the voters',
+  run: (begin) => {
+    const script = begin({ ...lan, expect: 3 })
+    const voters = script.startMany(3, first)
+    script.settle()
+    script.start(later)
+    script.settle()
+    for (const voter of voters) script.crash(voter)
+    script.startMany(3, first)
+    script.run(15_000)
+    script.check(script.leader() === undefined, 'they have started no cluster')
+    for (const voter of voters) voter.start()
+    script.checkWrite(script.settle(10_000))
+  },
+}
+
+export const fleetWithLateAnswer: Scenario = {
+  name: 'three new devices wait a second for an answer',
+  run: (begin) => {
+    const script = begin({ ...lan, expect: 3 })
+    const devices = script.startMany(3, first)
+    script.run(1_100)
+    script.check(script.marks('founding-proposed') === 0, 'they are still searching')
+    script.settle(1_500)
+    for (const device of devices) script.checkWrite(device)
+  },
+}
+
 export const interruptedSearches = (['a change of address', 'a stall', 'an outage'] as const).map(
   (fault): Scenario => ({
     name: `the search of a first start goes on after ${fault}`,
