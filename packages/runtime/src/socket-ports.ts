@@ -371,6 +371,7 @@ class SocketPorts implements RuntimePorts {
       lookingUp: (isOver) => this.#handle({ type: 'looking-up', isOver }),
       hasList: options.list !== undefined,
       hasSecret: keyring !== undefined,
+      isOnLan: this.isOnLan,
       isAlone,
     })
   }

@@ -32,6 +32,7 @@ export interface MakeDiscoveryOptions
   /** Whether the list of replicas is read elsewhere, and so already calls `resolve`. */
   readonly hasList?: boolean
   readonly hasSecret?: boolean
+  readonly isOnLan?: boolean
   readonly isAlone: (() => boolean) | undefined
   readonly warn: (source: RuntimeWarning['source']) => (error: Error) => void
 }
@@ -49,8 +50,7 @@ export function makeDiscovery(options: MakeDiscoveryOptions): Discovery {
     warnAlone: (tried) => {
       const usesLan = sources.lan !== undefined
       const lostHost = isLost(options.listened) ? options.listened : undefined
-      const alone = { cluster, address, lostHost, sources: tried, usesLan, counters }
-      warn('discovery')(noPeersWarning({ ...alone, hasSecret: options.hasSecret }))
+      warn('discovery')(noPeersWarning({ ...options, lostHost, sources: tried, usesLan }))
     },
   })
   if (sources.lan !== undefined) {

@@ -14,6 +14,7 @@ export interface NoPeersReport {
   readonly sources: readonly string[]
   readonly usesLan: boolean
   readonly hasSecret?: boolean | undefined
+  readonly isOnLan?: boolean | undefined
   readonly counters: Counters
 }
 
@@ -34,11 +35,14 @@ export function noPeersWarning(alone: NoPeersReport): Error {
         '.dns or .file; elsewhere allow UDP port 5353'
       : 'do the addresses and ports belong to running peers?',
   ]
+  const remedy = alone.isOnLan
+    ? 'connect the machine to the LAN'
+    : 'restore that address, or restart the peer on another one'
   const lost =
     lostHost === undefined
       ? ''
       : `No interface of this machine has the address ${lostHost} at present, which this peer ` +
-        'listens on: restore that address, or restart the peer on another one. '
+        `listens on: ${remedy}. `
   // Peers on one machine need no secret, so this one probably expects other machines.
   const loopback =
     alone.hasSecret && isLoopback(host)

@@ -204,5 +204,7 @@ describe('a peer that finds no other peer', () => {
     assert.doesNotMatch(none, /No interface/)
     const lost = noPeersWarning({ ...alone, lostHost: '10.0.0.7', sources, usesLan: true }).message
     assert.match(lost, /No interface of this machine has the address 10\.0\.0\.7 at present/)
+    const offline = { ...alone, lostHost: '10.0.0.7', sources, usesLan: true, isOnLan: true }
+    assert.doesNotMatch(noPeersWarning(offline).message, /restart/)
   })
 })
