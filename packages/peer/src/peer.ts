@@ -102,9 +102,11 @@ export class Peer extends PeerEmitter {
    * once; for the current state, use `quorum` and `state.session`.
    *
    * Rejects with ERR_QUORATE_NOT_ADMITTED if it found a peer with a different secret and heard from
-   * no other. The peer keeps trying, so you can call this again. A peer with a stored cluster or
-   * with `host: 'lan'` only warns of such a neighbour, and waits. If `signal` aborts, rejects with
-   * the signal's reason, and a warning says why the peer has not joined.
+   * no other. The peer keeps trying, so you can call this again. A peer with `host: 'lan'` only
+   * warns, and waits. So does a peer with a stored cluster, unless one of its voters refuses it.
+   *
+   * If `signal` aborts, rejects with the signal's reason, and a warning says why the peer has not
+   * joined.
    */
   async ready(options: AbortOptions = {}): Promise<void> {
     checkOptions(options)

@@ -85,6 +85,13 @@ describe('a peer that restarts on its directory', function () {
   })
 
   for (const worker of mayBeWorker ? [false, true] : [false]) {
+    it(`rejects ready() when its own voter refuses its secret (worker: ${worker})`, async () => {
+      const peer = await start('b', { ...via(running), secret: `not ${secret}`, worker })
+      await assert.rejects(peer.ready({ signal: AbortSignal.timeout(30_000) }), {
+        code: 'ERR_QUORATE_NOT_ADMITTED',
+      })
+    })
+
     it(`names its missing voter, and waits beside a neighbour with another secret (worker: ${worker})`, async () => {
       await running.stop()
       const neighbour = await start('c', { secret: `not ${secret}`, bootstrap: { expect: 1 } })

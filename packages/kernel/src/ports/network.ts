@@ -83,6 +83,8 @@ export type NetworkInput =
   | {
       readonly type: 'not-admitted'
       readonly address: Address
+      /** The identity that answered there, if the connection has shown it. */
+      readonly by?: PeerId | undefined
       readonly reason: string
       readonly text: string
     }

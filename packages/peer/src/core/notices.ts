@@ -103,13 +103,14 @@ export function onNoticeInOrder(
 
 function onNotAdmitted(
   { announcer, readiness, host, isOnLan }: PeerComponents,
-  { address, reason, text }: Notice<'not-admitted'>,
+  { address, by = '', reason, text }: Notice<'not-admitted'>,
 ): void {
   const error = notAdmittedError(address, reason, text)
   // Only these two reasons prove that the other peer knows the secret. Any other may come from a
   // neighbour with the same cluster name, while this peer's own cluster is still booting.
   const mayBeNeighbour = reason !== 'not-listed' && reason !== 'other-transport'
-  const waits = isOnLan || (host.isDurable && host.cluster.state.configuration !== undefined)
+  const storedVoters = host.isDurable ? host.cluster.state.configuration?.voters : undefined
+  const waits = isOnLan || (storedVoters !== undefined && !storedVoters.includes(by))
   const isNew =
     mayBeNeighbour && waits
       ? readiness.noted(error)

@@ -110,9 +110,9 @@ export class Authenticator {
     if (!(error instanceof HandshakeRefused)) return
     const { cluster, counters, handle } = this.#options
     counters.admissionsFailed++
-    const { reason } = error
+    const { reason, by } = error
     const text = refusalText(reason, `the peer at ${address}`, cluster)
-    handle({ type: 'not-admitted', address, reason, text })
+    handle({ type: 'not-admitted', address, by, reason, text })
   }
 
   /**
@@ -211,6 +211,9 @@ export class Authenticator {
     try {
       connection = await dial(parseMultiaddr(target), signal, timer.onProgress)
       return await use(await connection.newStream([protocol], { signal }), connection)
+    } catch (error) {
+      if (error instanceof HandshakeRefused) error.by = connection?.remotePeer.toString()
+      throw error
     } finally {
       timer.cancel()
       signal.removeEventListener('abort', giveUp)

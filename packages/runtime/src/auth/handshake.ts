@@ -62,6 +62,8 @@ export type RefusalReason =
 /** A handshake failure that an operator can fix. */
 export class HandshakeRefused extends Error {
   readonly reason: RefusalReason
+  /** The other end, if a probe was refused. */
+  by: PeerId | undefined
 
   constructor(reason: RefusalReason) {
     super(`not admitted: ${reason}`)
