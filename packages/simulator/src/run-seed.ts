@@ -53,10 +53,11 @@ const restartMs = 600
 export function runSeed(seed: number, options: RunOptions = {}): Outcome {
   const world = new World(seed)
   const { kind = kindOf(seed) } = options
+  const isLanRun = kind === 'classic' && isOnLan(seed)
   const plan = drawPlan(world, kind, {
     presets: presetsOf(seed),
-    hasExits: hasExits(seed),
-    isOnLan: kind === 'classic' && isOnLan(seed),
+    hasExits: hasExits(seed) || (isLanRun && seed % 2 === 0),
+    isOnLan: isLanRun,
     isSubnetTrusted: (seed + 1) % 5 > 1,
     ...options.plan,
   })
