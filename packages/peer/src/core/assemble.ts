@@ -85,7 +85,7 @@ export function assemble(
         watchStalls: () => watchStalls({ clock, timing, hasEnded: () => status.hasEnded }),
       },
     }),
-    expiryCauses: new ExpiryCauses(clock, () => cluster.settings.timing),
+    expiryCauses: new ExpiryCauses(clock, () => timing),
     stallWarning: new StallWarning({
       clock,
       timing: () => cluster.settings.timing,
