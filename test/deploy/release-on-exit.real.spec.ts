@@ -3,6 +3,7 @@ import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { stopAll, uniqueCluster } from '@quorate/test-support/peers'
+import { useRelease } from '@quorate/test-support/released'
 import { until } from '@quorate/test-support/until'
 import { createPeer, type Peer, type PeerOptions } from 'quorate'
 import { lock, queue } from 'quorate/recipes'
@@ -25,7 +26,12 @@ describe('releaseOnExit without crash evidence', function () {
   })
 
   /** Starts two voters here and the holder as the third, and resolves when the holder has ended. */
-  async function endHolder(ending: string, own: Partial<PeerOptions>, hasStorage = false) {
+  async function endHolder(
+    ending: string,
+    own: Partial<PeerOptions>,
+    hasStorage = false,
+    createVoter = createPeer,
+  ) {
     const cluster = uniqueCluster('release')
     const optionsOf = (name: string): PeerOptions => ({
       cluster,
@@ -36,7 +42,7 @@ describe('releaseOnExit without crash evidence', function () {
       discovery: { lan: false, seeds: peers.map(({ address }) => address) },
       ...(hasStorage && { storage: { directory: join(directory, name) } }),
     })
-    for (const name of ['a', 'b']) peers.push(await createPeer(optionsOf(name)))
+    for (const name of ['a', 'b']) peers.push(await createVoter(optionsOf(name)))
     const [next] = peers as [Peer]
     const options = { ...optionsOf('holder'), releaseOnExit: true, priority: -1, ...own }
     const holder = startProcess('test/deploy/release-program.ts', JSON.stringify(options), ending)
@@ -85,6 +91,29 @@ describe('releaseOnExit without crash evidence', function () {
     assert.match(output, /at exit: false false/)
     assert.match(output, /exits with a file request pending/)
     assert.equal(marks('exit-notice'), 0)
+  })
+
+  it('keeps the lock when a program emits the event without exiting', async () => {
+    const { output } = await endHolder('emit-then-exit', {})
+    assert.match(output, /at exit: true false\s+at exit: false false/)
+    assert.equal(marks('exit-notice'), 2, output)
+  })
+
+  it('aborts the signal of the lock if a later listener throws and the process goes on', async () => {
+    const { code, output } = await endHolder('exit-that-throws', {})
+    assert.equal(code, 8, output)
+    assert.match(output, /the process goes on/)
+  })
+
+  describe('beside voters of 0.4.0', () => {
+    const release = useRelease('0.4.0')
+
+    it('frees the lock after the timeout, because they drop the notice', async () => {
+      const released: { createPeer: typeof createPeer } = await import(release.quorate())
+      await endHolder('throw', {}, false, released.createPeer)
+      assert.equal(marks('datagram-dropped-malformed'), 2)
+      assert.equal(marks('crash-expired'), 0)
+    })
   })
 
   it('listens for the exit only while a peer with the option runs', async () => {

@@ -18,6 +18,23 @@ const endings: Record<string, () => unknown> = {
     }
     process.exit(7)
   },
+  'emit-then-exit': () => {
+    process.emit('exit', 0)
+    process.exit(7)
+  },
+  'exit-that-throws': () => {
+    // Reading `isHeld` would abort the signal too.
+    process.off('exit', report)
+    process.once('exit', () => {
+      throw new Error('a bug in a listener')
+    })
+    held.signal.addEventListener('abort', () => process.exit(8))
+    try {
+      process.exit(7)
+    } catch {
+      console.log('the process goes on')
+    }
+  },
   'exit-with-request': () => {
     stat('.', () => {})
     process.exit(7)
@@ -29,6 +46,7 @@ const held = await lock(peer, 'job').acquire()
 await new Promise((started) => {
   queue(peer, 'items').json.process(() => new Promise(started))
 })
-process.on('exit', () => writeSync(1, `at exit: ${held.isHeld} ${peer.isLeader}\n`))
+const report = () => writeSync(1, `at exit: ${held.isHeld} ${peer.isLeader}\n`)
+process.on('exit', report)
 process.on('SIGUSR2', () => void endings[ending]?.())
 console.log(`holds as ${peer.id}`)

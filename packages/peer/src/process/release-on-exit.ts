@@ -39,6 +39,8 @@ export function releasedOnExit(
 }
 
 function onExit(): void {
+  // After `process.emit('exit')`, the jobs go on. Only this undocumented flag of Node shows that.
+  if ((process as { _exiting?: boolean })._exiting === false) return
   for (const { host } of peers) host.exit()
   const work = pendingWork(ownThreads)
   for (const peer of peers) {

@@ -51,9 +51,9 @@ export function skipLookupsInReports(): void {
   if (hasUsableReport()) Object.assign(process.report, { excludeNetwork: true })
 }
 
-/** Bun and Deno only imitate these interfaces, and an earlier Node cannot skip the lookups. */
+/** Bun and Deno only imitate these interfaces, and Node skips the lookups since 22.12. */
 function hasUsableReport(): boolean {
   const { bun, deno, node } = process.versions
   const [major = 0, minor = 0] = node.split('.').map(Number)
-  return bun === undefined && deno === undefined && (major > 22 || minor >= 13)
+  return bun === undefined && deno === undefined && (major > 22 || minor >= 12)
 }
