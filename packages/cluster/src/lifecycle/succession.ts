@@ -12,6 +12,7 @@ import type { Autopilot } from '../autopilot/autopilot.ts'
 import type { ClusterParts } from '../routing/parts.ts'
 import { decodeTags } from '../wire/tags.ts'
 import { DiskProbe } from './disk-probe.ts'
+import { isGone } from './local-status.ts'
 
 /** After this many safety periods, a slow successor is better than none. It gets one more period. */
 const probingPeriods = 4
@@ -113,7 +114,9 @@ export class Succession {
     const { id, state, membership, connections } = this.#parts
     return (state.configuration?.voters ?? []).filter((voter) => {
       const member = membership.get(voter)
-      if (voter === id || member?.status !== 'alive' || !connections.isOpen(voter)) return false
+      // A suspect voter counts, because a machine whose disk stalls often pauses too.
+      if (member === undefined || isGone(member)) return false
+      if (voter === id || !connections.isOpen(voter)) return false
       return state.sessions.of(voter) !== undefined && !decodeTags(member.tags).isRetiring
     })
   }

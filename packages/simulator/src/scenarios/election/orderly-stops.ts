@@ -137,6 +137,20 @@ export const stopWithSlowFollowers: Scenario = {
   },
 }
 
+export const stopWithSuspectFollower: Scenario = {
+  name: 'a stopping leader waits for a successor although a follower is suspect for a moment',
+  run: (begin) => {
+    const cluster = expected(begin)
+    const { script, leader } = cluster
+    const [paused] = cluster.others as [SimulatedPeer]
+    script.pause(paused)
+    const isSuspect = () => script.of(leader).membership.get(paused.id)?.status === 'suspect'
+    script.until('the leader suspects the follower', isSuspect, 600)
+    script.world.after(100, () => script.resume(paused))
+    stopDuringStall(cluster, [paused], 0, false)
+  },
+}
+
 export const boundedStop: Scenario = {
   name: 'a stopping leader waits for hung disks no longer than six safety periods',
   run: (begin) => {
