@@ -29,6 +29,7 @@ import {
   decodeSettings,
   featuresOfChange,
   type SettingsChange,
+  votersHaveDisks,
   withoutFormerTimeout,
 } from '../settings.ts'
 import { peersLacking } from './feature-support.ts'
@@ -43,6 +44,8 @@ const heartbeatsPerRetry = 4
 
 /** In this many safety periods, gossip brings a live peer, and the session of a dead one expires. */
 const unknownPeerPeriods = 2
+/** Only gossip can help with a voter that has a disk and no session, because it keeps its vote for long. */
+const absentVoterPeriods = 0.5
 
 export class SettingsChanges implements Component {
   readonly #parts: ClusterParts
@@ -120,7 +123,7 @@ export class SettingsChanges implements Component {
     const lacking = [
       ...new Set(needed.flatMap((feature) => peersLacking(feature, membership, state))),
     ]
-    if (id === 'set-lifetime' && this.#awaitsUnknown(lacking, now)) return
+    if (id === 'set-lifetime' && this.#awaitsUnknown(lacking, before, now)) return
     const { counters } = change
     const { revision, sequence } = state.tree
     const reached = { epoch: epochOf(applied.configuration), revision, sequence }
@@ -138,12 +141,14 @@ export class SettingsChanges implements Component {
    * A process registers itself as soon as its session opens, when the log may name peers that gossip
    * has not brought yet. The wait is bounded and not repeated, because it holds up later writes.
    */
-  #awaitsUnknown(lacking: readonly PeerId[], now: Instant): boolean {
-    const { membership, timing } = this.#parts
+  #awaitsUnknown(lacking: readonly PeerId[], settings: Uint8Array, now: Instant): boolean {
+    const { membership, state, timing } = this.#parts
     const areUnknown = lacking.length > 0 && lacking.every((peer) => !membership.get(peer))
     this.#unknownSince = areUnknown ? (this.#unknownSince ?? now) : undefined
     if (this.#unknownSince === undefined) return false
-    return now < this.#unknownSince + unknownPeerPeriods * safetyPeriodOf(timing)
+    const isAbsent = votersHaveDisks(settings) && lacking.some((peer) => !state.sessions.of(peer))
+    const periods = isAbsent ? absentVoterPeriods : unknownPeerPeriods
+    return now < this.#unknownSince + periods * safetyPeriodOf(timing)
   }
 
   /**

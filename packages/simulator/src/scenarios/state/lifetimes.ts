@@ -60,6 +60,21 @@ export const putBesideEarlierRelease: Scenario = {
   },
 }
 
+export const writeBehindFirstPut: Scenario = {
+  name: 'a write behind the first put does not wait for an unknown voter whose session has ended',
+  run: (begin) => {
+    const script = begin()
+    const { leader: away, others } = script.bootstrap()
+    for (const peer of script.peers) script.crash(peer)
+    for (const peer of others) peer.start()
+    const { sessions } = script.of(script.settle(10_000)).state
+    script.until('its session ends', () => sessions.of(away.id) === undefined, 10_000)
+    const first = put(script, others[0])
+    script.checkWrite(others[0], '/a/1', 3_000)
+    script.check(lackingIn(first) === away.id, 'the refusal names the voter')
+  },
+}
+
 export const putBesideUnknownVoter: readonly Scenario[] = [true, false].map((returns) => ({
   name: `the first put waits for a voter of unknown release, which ${returns ? 'returns' : 'stays away'}`,
   run: (begin) => {
