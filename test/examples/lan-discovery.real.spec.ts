@@ -26,6 +26,22 @@ describe('examples/lan-discovery', function () {
     execFileSync(command, [...words, 'ip', ...line.split(' ')])
   }
 
+  /** Drops all packets except replies and those that the guide tells users to allow. */
+  function raiseFirewall(host: number) {
+    const [command = '', ...words] = network().enter(host)
+    const input = `table ip guide {
+      chain input {
+        type filter hook input priority 0; policy drop
+        iif lo accept
+        ct state established,related accept
+        tcp dport { 7400, 7401 } accept
+        udp dport { 7400, 7401, 5353 } accept
+        udp sport 5353 accept
+      }
+    }`
+    execFileSync(command, [...words, 'nft', '-f', '-'], { input })
+  }
+
   function powerOn(host: number, ...words: string[]) {
     const cwd = join(folder, String(host))
     mkdirSync(cwd, { recursive: true })
@@ -74,12 +90,13 @@ describe('examples/lan-discovery', function () {
 
   async function status() {
     const launch = { program: commandFile, env, prefix: network().enter(1) }
-    const command = start(launch, 'status', '--cluster', 'shop', '--listen', 'lan', '--json')
+    const command = start(launch, 'status', '--cluster', 'shop', '--listen', 'lan:7401', '--json')
     assert.equal((await command.ends()).code, 0, command.output)
     return JSON.parse(command.output)
   }
 
   it('forms one cluster, and goes on through power cuts, a new subnet and a stop', async () => {
+    for (const host of [1, 2, 3]) raiseFirewall(host)
     ip(2, 'link add tailscale0 type bridge')
     ip(2, 'address add 100.64.0.2/32 dev tailscale0')
     ip(2, 'link set tailscale0 up')
@@ -101,7 +118,7 @@ describe('examples/lan-discovery', function () {
     for (const device of running.values()) await device.prints(' died')
 
     for (const host of [...running.keys()]) await powerOff(host)
-    const [a, b] = [powerOn(1), powerOn(2), powerOn(3)]
+    const [a, b] = [powerOn(1, '--first'), powerOn(2), powerOn(3)]
     await settled()
 
     for (const host of running.keys()) {

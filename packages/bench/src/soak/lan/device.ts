@@ -45,6 +45,8 @@ export class Device {
       execPath: 'ip',
       execArgv: ['netns', 'exec', namespace, process.execPath],
       serialization: 'advanced',
+      // Linux divides a busy processor between sessions, so each device gets a share of its own.
+      detached: true,
     })
     this.#child.process.on('message', (message: Message) => {
       if (message.type === 'held') history.add(message.hold)
