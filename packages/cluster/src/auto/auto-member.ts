@@ -398,7 +398,9 @@ export class AutoMember implements Component {
     // a leader or with disks never promises, or one stray claimant could stop a working cluster.
     const mayPromise = !own.hasLeader && !own.isPinned
     // A replica that is about to become a candidate would have to wait out its promise before it claims.
-    const isStarting = this.#leadership?.awaitsFirstReading(this.#now) === true
+    const isStarting =
+      this.#leadership?.awaitsFirstReading(this.#now) === true ||
+      this.#resumesAbove(poll.status, own)
     const promises = yields && poll.status.isClaiming && mayPromise && !isStarting
     if (yields && !isStarting) this.#deferredUntil = this.#now + promiseMsOf(this.#parts.timing)
     if (promises) {
@@ -408,6 +410,16 @@ export class AutoMember implements Component {
     this.update()
     const promiseMs = promises ? poll.promiseMs : 0
     this.#send(from, { ...poll, isAnswer: true, promiseMs, kept: undefined, status: this.status() })
+  }
+
+  /**
+   * Whether this replica has a better log than the other, and has stopped only for a rival that has lost
+   * its leader and cannot recover. That verdict soon lapses.
+   */
+  #resumesAbove(other: ReplicaStatus, own: ReplicaStatus): boolean {
+    const rival = this.#meetings.verdict?.rival
+    if (rival === undefined || rival.hasLeader || rival.isCandidate) return false
+    return this.replica !== undefined && !this.#isOutrankedBy(other, own)
   }
 
   /** Sends this peer's status to an address, and asks for the status of the replica there. */
