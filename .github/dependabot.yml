@@ -7,7 +7,7 @@ updates:
     schedule:
       interval: weekly
     groups:
-      # These share interfaces, and some are patched: see docs/explanation/library-patches.md.
+      # These share interfaces, and some are patched: see docs/explanation/transports.md.
       libp2p:
         patterns: [libp2p, "@libp2p/*", "@chainsafe/*", "@multiformats/*"]
       protons:

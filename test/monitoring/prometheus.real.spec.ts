@@ -101,7 +101,7 @@ describe('Prometheus', function () {
   }
 
   it('has exactly the metrics that the manual lists', () => {
-    const rows = read('docs/reference/metrics.md').matchAll(/^\| (`.*?) \|/gm)
+    const rows = read('docs/how-to/monitor.md').matchAll(/^\| (`.*?) \|/gm)
     const listed = [...rows].flatMap(([, names = '']) => names.match(/\w+/g) ?? [])
     const exported = Array.from(output.matchAll(/^# TYPE quorate_(\w+)/gm), ([, name]) => name)
     assert.deepEqual(listed.sort(), exported.sort())

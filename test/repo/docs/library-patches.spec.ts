@@ -4,7 +4,7 @@ import { readdirSync } from 'node:fs'
 import { neverCalled } from '@quorate/tools/packaging/trimmed-libraries'
 import { codeSpans, read, section, tableRows } from './markdown.ts'
 
-const page = read('docs/explanation/library-patches.md')
+const page = read('docs/explanation/transports.md')
 
 describe('the page about patched libraries', () => {
   it('names every patch and every stub', () => {

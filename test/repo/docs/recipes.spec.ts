@@ -3,7 +3,10 @@ import assert from 'node:assert/strict'
 import * as recipes from 'quorate/recipes'
 import { readAll } from './markdown.ts'
 
-const recipePages = ['docs/reference/recipes.md', 'docs/reference/recipes/*.md']
+const recipePages = [
+  'docs/reference/recipes.md',
+  'docs/how-to/{use-locks,process-a-queue,run-a-job-once,split-work-into-shards,limit-a-rate,live-configuration}.md',
+]
 
 /** The code of the blocks that `examples.real.spec.ts` runs to their end. */
 function programsOf(pages: string[]): string {

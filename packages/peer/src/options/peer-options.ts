@@ -276,7 +276,7 @@ export interface PeerOptions {
    * member, keeps its sessions and can lead. The API is the same, and local reads stay synchronous.
    * It costs a second copy of the keys and some time per operation
    * (docs/explanation/performance.md). It also hides a hung application from the other peers; see
-   * docs/how-to/use-a-worker-thread.md. It cannot be combined with `transport: 'quic'`.
+   * docs/how-to/choose-the-timing.md. It cannot be combined with `transport: 'quic'`.
    * @default false
    */
   readonly worker?: boolean | undefined
