@@ -141,26 +141,26 @@ export type TransferOutcome =
 
 /** The names of the election's counters. */
 export type ElectionMark =
-  | 'election-started'
-  | 'asked'
-  | 'deferred'
-  | 'pre-vote-refused'
-  | 'pre-vote-lost'
-  | 'vote-refused'
-  | 'vote-split'
-  | 'won'
-  | 'step-down-lease'
-  | 'step-down-term'
-  | 'step-down-links'
-  | 'step-down-resign'
-  | 'step-down-transfer'
-  | 'token-passed'
-  | 'token-returned'
-  | 'transfer-ready'
-  | 'transfer-failed'
-  | 'hand-over-taken'
-  | 'hand-over-late'
-  | 'stickiness-released'
-  | 'stale-answered'
-  | 'evidence-used'
-  | 'term-not-believed'
+  | 'election-started' // This voter began a campaign.
+  | 'asked' // This peer asked higher-ranked voters whether they will campaign.
+  | 'deferred' // This peer waited for a higher-ranked voter.
+  | 'pre-vote-refused' // This peer refused a candidate in the pre-vote.
+  | 'pre-vote-lost' // This peer found no majority in the pre-vote.
+  | 'vote-refused' // This peer refused a candidate in the vote.
+  | 'vote-split' // This peer found no majority in the vote.
+  | 'won' // This peer became the leader.
+  | 'step-down-lease' // This peer stopped leading because its leader's lease expired.
+  | 'step-down-term' // This peer stopped leading because it saw a later term.
+  | 'step-down-links' // This peer stopped leading because it had no links to a majority.
+  | 'step-down-resign' // This peer stopped leading because it was shutting down.
+  | 'step-down-transfer' // This peer stopped leading in a leadership transfer.
+  | 'token-passed' // This peer forwarded the message of a ring election.
+  | 'token-returned' // This peer's own message came back round the ring.
+  | 'transfer-ready' // This peer agreed to take over the leadership.
+  | 'transfer-failed' // A leadership transfer that it began failed.
+  | 'hand-over-taken' // This peer campaigned because of a leadership transfer.
+  | 'hand-over-late' // This peer ignored a transfer message that came too late.
+  | 'stickiness-released' // A leadership transfer cut the election timeout short.
+  | 'stale-answered' // This peer told a peer with an old term the current one.
+  | 'evidence-used' // This peer skipped the election timeout because of crash evidence.
+  | 'term-not-believed' // This peer dropped a message with an impossibly high term.

@@ -74,12 +74,12 @@ export type MembershipMark =
   | ViewMark
   | DetectorMark
   | JoinerMark
-  | 'crash-witnessed'
-  | 'path-tested'
-  | 'path-returned'
-  | 'view-withheld'
-  | 'views-differed'
-  | 'tombstone-reaped'
+  | 'crash-witnessed' // This peer announced crash evidence.
+  | 'path-tested' // This peer began to ping a silent peer.
+  | 'path-returned' // This peer redialled a silent peer, because datagrams passed again.
+  | 'view-withheld' // This peer ignored a request for its member list, over the rate limit.
+  | 'views-differed' // Two peers exchanged their member lists, because they differed.
+  | 'tombstone-reaped' // This peer forgot a member that was dead or had left.
 
 export type MembershipEffect =
   | { readonly type: 'datagram'; readonly to: Address; readonly bytes: Uint8Array }

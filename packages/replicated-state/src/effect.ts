@@ -10,47 +10,47 @@ export type SessionStatus = 'opened' | 'connected' | 'suspended' | 'expired' | '
 
 /** Counter names: coverage in the simulator, metrics in production. */
 export type StateMark =
-  | 'append-rejected'
-  | 'append-resent'
-  | 'append-unwritten'
-  | 'caller-committed'
-  | 'commit-recalled'
-  | 'conflict-truncated'
-  | 'crash-expired'
-  | 'crash-reported'
-  | 'foreign-cluster'
-  | 'gossip-gap'
-  | 'gossip-known'
-  | 'gossip-not-taken'
-  | 'gossip-published'
-  | 'gossip-taken'
-  | 'gossip-too-large'
-  | 'learner-asked'
-  | 'learners-full'
-  | 'lease-expired'
-  | 'keep-alive-refused'
-  | 'keys-expired'
-  | 'log-compacted'
-  | 'log-lost'
-  | 'log-time-noted'
-  | 'operation-doubled'
-  | 'operation-gap'
-  | 'operations-dropped'
-  | 'operations-resent'
-  | 'other-term'
-  | 'outcome-unknown'
-  | 'persisted-void'
-  | 'read-retried'
-  | 'seats-changed'
-  | 'session-expired'
-  | 'session-opened'
-  | 'settings-changed'
-  | 'snapshot-installed'
-  | 'snapshot-malformed'
-  | 'snapshot-sent'
-  | 'voter-added'
-  | 'voter-removed'
-  | 'voters-shrunk'
+  | 'append-rejected' // The leader's entries did not match this peer's log.
+  | 'append-resent' // The leader retried a peer that was silent for three heartbeats.
+  | 'append-unwritten' // This peer refused entries because 32 MiB already wait for its disk.
+  | 'caller-committed' // This follower committed entries itself, after a commit offer.
+  | 'commit-recalled' // The leader took back a commit offer after a heartbeat without commits.
+  | 'conflict-truncated' // The leader's entries replaced uncommitted entries of this peer.
+  | 'crash-expired' // The leader ended a session by crash evidence.
+  | 'crash-reported' // This peer reported a crash to the leader.
+  | 'foreign-cluster' // This peer dropped a message of another cluster.
+  | 'gossip-gap' // The published entries were ahead of its log.
+  | 'gossip-known' // This peer already had the published entries.
+  | 'gossip-not-taken' // The published entries were not meant for this peer.
+  | 'gossip-published' // This voter published entries to the learners.
+  | 'gossip-taken' // This peer accepted published entries.
+  | 'gossip-too-large' // An entry was too large to publish, so learners get it over links.
+  | 'learner-asked' // The leader asked a learner for its position in the log.
+  | 'learners-full' // The leader refused a learner beyond 1,024.
+  | 'lease-expired' // The leader ended a lease by timeout.
+  | 'keep-alive-refused' // A keep-alive came after its session had ended.
+  | 'keys-expired' // The leader deleted expired TTL keys.
+  | 'log-compacted' // This peer dropped log entries that it had applied.
+  | 'log-lost' // The leader found that a restarted peer lacks entries that it acknowledged.
+  | 'log-time-noted' // The leader recorded the log time.
+  | 'operation-doubled' // The leader skipped an operation that it already had.
+  | 'operation-gap' // The leader skipped an operation that came out of order.
+  | 'operations-dropped' // The leader dropped operations beyond its limit.
+  | 'operations-resent' // This peer sent operations to the leader again.
+  | 'other-term' // This peer dropped a message of another term.
+  | 'outcome-unknown' // This peer was away too long to learn the outcome of an operation.
+  | 'persisted-void' // A disk write finished after it had been superseded.
+  | 'read-retried' // This peer sent a read to the leader again.
+  | 'seats-changed' // The leader changed the target number of voters.
+  | 'session-expired' // The leader ended a session by timeout.
+  | 'session-opened' // A session of any peer began.
+  | 'settings-changed' // The leader changed the settings, or enabled a feature.
+  | 'snapshot-installed' // This peer installed a snapshot.
+  | 'snapshot-malformed' // This peer could not read a snapshot.
+  | 'snapshot-sent' // The leader began to send a snapshot.
+  | 'voter-added' // The leader added a voter.
+  | 'voter-removed' // The leader removed a voter.
+  | 'voters-shrunk' // The leader made itself the only voter, because most voters had ended.
 
 export type StateEffect =
   | { readonly type: 'send'; readonly to: PeerId; readonly message: StateMessage }

@@ -14,7 +14,7 @@ const zeros = {
   datagramsReplayed: 0,
   /** Dropped by the rate limit for new senders and new addresses. */
   datagramsUntried: 0,
-  datagramSendErrors: 0,
+  datagramSendErrors: 0, // The system did not send them.
   framesIn: 0,
   framesOut: 0,
   frameBytesIn: 0,
@@ -32,10 +32,10 @@ const zeros = {
   gossipRefused: 0,
   /** Signed, but encrypted with an unknown secret, unencrypted, or replayed. */
   gossipUnopened: 0,
-  linksOpened: 0,
+  linksOpened: 0, // Outbound links.
   /** Ended by the other side. */
   linksClosedByRemote: 0,
-  linksClosedByLocal: 0,
+  linksClosedByLocal: 0, // With QUIC, every close counts here.
   /** Links closed because their write buffer exceeded its limit. */
   linksOverflowed: 0,
   /** Links closed because writes no longer reached the other side. */
@@ -45,7 +45,7 @@ const zeros = {
   admissionsFailed: 0,
   /** Authentication probes sent to silent addresses. */
   knocks: 0,
-  inboundStreams: 0,
+  inboundStreams: 0, // Inbound links that were accepted.
   /** Inbound streams aborted here: malformed, superseded, too many, or using a removed secret. */
   inboundAborted: 0,
   /** Inbound streams that failed authentication: no secret, or a different one. */
@@ -54,10 +54,10 @@ const zeros = {
   inboundIdle: 0,
   /** Inbound connections refused by the limits on unauthenticated connections. */
   inboundTurnedAway: 0,
-  verifications: 0,
-  refusals: 0,
-  discovered: 0,
-  lanPacketsIn: 0,
+  verifications: 0, // Crash probes.
+  refusals: 0, // Crash probes that found the address closed.
+  discovered: 0, // Addresses that discovery proposed.
+  lanPacketsIn: 0, // Multicast DNS.
   lanPacketsOut: 0,
   /** From another cluster, unreadable, from outside the subnet, or over the rate limit. */
   lanPacketsDropped: 0,
@@ -69,7 +69,7 @@ const zeros = {
   dnsFailures: 0,
   /** Discovered addresses dropped by the rate limit. */
   discoveredDropped: 0,
-  warnings: 0,
+  warnings: 0, // Sent to the logger.
 }
 
 type Zeros = typeof zeros

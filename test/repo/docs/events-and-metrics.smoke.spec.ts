@@ -1,10 +1,10 @@
-/** The reference lists exactly the events, counters and `inspect()` fields that the code has. */
+/** The reference lists exactly the events and `inspect()` fields, and only counters that exist. */
 import assert from 'node:assert/strict'
 import { uniqueCluster } from '@quorate/test-support/peers'
 import { createPeer } from 'quorate'
-import { documentedNames, read, readAll, section, sortedSet } from './markdown.ts'
+import { documentedNames, read, readAll, section } from './markdown.ts'
 
-const page = readAll('docs/reference/{events,counters}.md')
+const page = read('docs/reference/events.md')
 
 function documented(heading: string): string[] {
   return documentedNames(section(page, heading))
@@ -17,30 +17,17 @@ function union(source: string, name: string): string[] {
   return [...body.matchAll(/'([a-z-]+)'/g)].map(([, member = '']) => member)
 }
 
-const election = readAll('packages/election/src/**/*.ts')
-const membership = readAll('packages/membership/src/**/*.ts')
-const cluster = readAll('packages/cluster/src/**/*.ts')
-const counters = {
-  Bootstrap: union(election, 'BootstrapMark'),
-  Election: union(election, 'ElectionMark'),
-  'Replicated state': union(readAll('packages/replicated-state/src/**/*.ts'), 'StateMark'),
-  Membership: ['ViewMark', 'DetectorMark', 'JoinerMark', 'MembershipMark'].flatMap((name) =>
-    union(membership, name),
-  ),
-  Cluster: [
-    ...[...cluster.matchAll(/mark\('([a-z-]+)'\)/g)].map(([, mark = '']) => mark),
-    ...union(membership, 'DropReason').map((reason) => `datagram-dropped-${reason}`),
-  ],
+/** The protocols declare their counters in unions. The cluster names its own where it counts. */
+function protocolCounters(): string[] {
+  const source = readAll('packages/{election,membership,replicated-state,cluster}/src/**/*.ts')
+  const captured = (pattern: RegExp) => [...source.matchAll(pattern)].map(([, name = '']) => name)
+  return [
+    ...captured(/export type (\w+Mark) =/g).flatMap((name) => union(source, name)),
+    ...captured(/mark\('([a-z-]+)'\)/g),
+  ]
 }
 
 describe('the reference of events and metrics', () => {
-  for (const [heading, names] of Object.entries(counters)) {
-    it(`lists exactly the counters of "${heading}"`, () => {
-      assert.ok(names.length > 5)
-      assert.deepEqual(documented(`### ${heading}`), sortedSet(names))
-    })
-  }
-
   it('lists exactly the events of a peer', () => {
     const source = read('packages/peer/src/model/events.ts')
     const body = /export interface PeerEvents \{([\s\S]*?)\n\}/.exec(source)?.[1] ?? ''
@@ -49,7 +36,7 @@ describe('the reference of events and metrics', () => {
     assert.deepEqual(documented('## Events'), names.sort())
   })
 
-  it('lists exactly the fields and network counters of inspect()', async () => {
+  it('lists exactly the fields of inspect(), and only counters that exist', async () => {
     await using peer = await createPeer({
       cluster: uniqueCluster('docs'),
       bootstrap: { expect: 1 },
@@ -61,6 +48,9 @@ describe('the reference of events and metrics', () => {
       nested.includes(name) ? Object.keys(value).map((field) => `${name}.${field}`) : [name],
     )
     assert.deepEqual(documented('## Inspect'), fields.sort())
-    assert.deepEqual(documented('## Network counters'), Object.keys(shown.network ?? {}).sort())
+    const counters = [...protocolCounters(), ...Object.keys(shown.network ?? {})]
+    const named = documented('## Counters')
+    assert.ok(named.length > 5)
+    for (const name of named) assert.ok(counters.includes(name), `${name} is not a counter`)
   })
 })

@@ -337,6 +337,7 @@ export class AutoMember implements Component {
     if (mayHold === this.#mayHold) return
     this.#mayHold = mayHold
     if (!mayHold) {
+      // Another replica is starting a cluster, or another cluster has won against this one.
       if (this.#cluster !== undefined && isStopped) context.mark('auto-gave-up')
       return context.to('state', { type: 'give-up-session' })
     }
@@ -447,7 +448,7 @@ export class AutoMember implements Component {
     this.#cluster = undefined
     this.#hasDisks = false
     this.#meetings.clear()
-    context.mark('auto-rejoined')
+    context.mark('auto-rejoined') // Left its cluster to join another.
     localStatus.forgetCluster()
     context.to('election', { type: 'voters', voters: [] })
     context.to('election', { type: 'given-up' })

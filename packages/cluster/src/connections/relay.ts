@@ -102,7 +102,7 @@ export class Relay {
     this.#routes.delete(peer)
     if (via === undefined) return
     const { links, mark, onReachability } = this.#options
-    mark('detour-left')
+    mark('detour-left') // Stopped reaching the peer through a relay.
     if (!links.isOpen(peer)) onReachability(peer, false)
   }
 
@@ -267,7 +267,7 @@ export class Relay {
     if (!isAnswer) this.#give(via, { to: peer, isAnswer: true })
     if (!isNew) return
     this.#retryNow(way, now)
-    mark('detour-taken')
+    mark('detour-taken') // Began to reach the peer through a relay.
     if (!links.isOpen(peer)) onReachability(peer, true)
   }
 

@@ -20,7 +20,7 @@ export function clusterChooser({
       if (bootstrap?.isBound === true) return context.toAll(localStatus.bootstrapInputs(members))
       const { hasGivenUp, mayBootstrap, joined } = localStatus.adopt(members)
       if (hasGivenUp) {
-        context.mark('cluster-given-up')
+        context.mark('cluster-given-up') // Stopped joining a cluster that is gone.
         context.to('election', { type: 'given-up' })
         context.to('state', { type: 'given-up' })
       }

@@ -12,7 +12,7 @@ import type { StepContext } from './step-context.ts'
 export function routeInput(context: StepContext, input: ClusterInput): void {
   switch (input.type) {
     case 'resumed':
-      context.mark('suspension-noticed')
+      context.mark('suspension-noticed') // The machine slept, or its wall clock jumped forward.
       context.to('election', { type: 'resumed' })
       return context.to('state', input)
     case 'moved':

@@ -86,15 +86,15 @@ export type BootstrapEffect =
   | { readonly type: 'mark'; readonly mark: BootstrapMark }
 
 export type BootstrapMark =
-  | 'founding-proposed'
-  | 'founding-accepted'
-  | 'founding-refused'
-  | 'founding-ratified'
-  | 'founding-abandoned'
-  | 'founding-waiting'
-  | 'founding-freed'
-  | 'founding-installed'
-  | 'founding-installed-late'
+  | 'founding-proposed' // This peer proposed a set of initial voters.
+  | 'founding-accepted' // This peer accepted a proposal.
+  | 'founding-refused' // Too many peers would bootstrap, or their settings differ.
+  | 'founding-ratified' // All accepted the proposal, so this peer ratified it.
+  | 'founding-abandoned' // This peer abandoned a proposal.
+  | 'founding-waiting' // A proposal has waited 3 s for a silent member.
+  | 'founding-freed' // So many abandoned a proposal that this peer may accept another.
+  | 'founding-installed' // A majority ratified, so the cluster exists.
+  | 'founding-installed-late' // A proposal that this peer had abandoned succeeded anyway.
 
 /** A peer's state with respect to the last proposal it accepted. */
 export type BootstrapState = 'free' | 'accepted' | 'ratified' | 'abandoned' | 'installed'

@@ -24,7 +24,9 @@ import { AddressBook } from './address-book.ts'
 import { type Attempt, SeedList } from './seeds.ts'
 import { type UnverifiedPeer, UnverifiedPeers } from './unverified-peers.ts'
 
-export type JoinerMark = 'stranger-introduced' | 'stranger-silent'
+export type JoinerMark =
+  | 'stranger-introduced' // An unknown peer answered a probe, and joined.
+  | 'stranger-silent' // An unknown peer never answered.
 
 export interface JoinManagerOptions {
   readonly pace: Pace

@@ -20,13 +20,13 @@ import { type SwimProbe, SwimProber } from './probe.ts'
 import { RoundTrips } from './rtt.ts'
 
 export type DetectorMark =
-  | 'probe-indirect'
-  | 'probe-failed'
-  | 'probe-relayed'
-  | 'probe-nacked'
-  | 'ping-misdirected'
-  | 'stall-forgiven'
-  | 'datagrams-blocked'
+  | 'probe-indirect' // A direct probe timed out, so this peer asked others to probe.
+  | 'probe-failed' // Those indirect probes timed out too.
+  | 'probe-relayed' // This peer passed on the answer to an indirect probe.
+  | 'probe-nacked' // A peer that probed for this one got no answer either.
+  | 'ping-misdirected' // A probe came for the peer that had this address before.
+  | 'stall-forgiven' // This peer's event loop stalled, so it extended its timeouts.
+  | 'datagrams-blocked' // A member answered over a link, but not by UDP.
 
 export interface DetectorOptions {
   readonly pace: Pace

@@ -19,14 +19,14 @@ import { Suspicion, shortestSuspicionMs } from './suspicion.ts'
 export type MemberChange = 'join' | 'alive' | 'suspect' | 'dead' | 'leave' | 'update'
 
 export type ViewMark =
-  | 'suspicion-confirmed'
-  | 'suspicion-refuted'
-  | 'refuted-others'
-  | 'death-by-hearsay'
-  | 'dead-returned'
-  | 'identity-clash'
-  | 'address-changed'
-  | 'members-full'
+  | 'suspicion-confirmed' // Another peer suspects the same member.
+  | 'suspicion-refuted' // A suspect member proved to be alive.
+  | 'refuted-others' // This peer refuted a false report about itself.
+  | 'death-by-hearsay' // Another peer reported a death, which counts as a suspicion.
+  | 'dead-returned' // A dead member came back.
+  | 'identity-clash' // One identity is at two addresses.
+  | 'address-changed' // A member moved to another address.
+  | 'members-full' // This peer refused a member beyond 4,096.
 
 /** A report about this peer was correct, wrong but already superseded, or refuted just now. */
 export type Refutation = 'right' | 'wrong' | 'raised'

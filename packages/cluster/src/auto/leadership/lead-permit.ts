@@ -183,7 +183,7 @@ export class LeadPermit {
     const waitMs = waits ? this.#settleMs(this.#unopposedSince) : answerMs
     this.#deadline = this.#unopposedSince + waitMs
     if (now < this.#deadline) return
-    if (waits) parts.context.mark('auto-resumed')
+    if (waits) parts.context.mark('auto-resumed') // The cluster had stopped.
     if (isListed && !this.#seesWorkingRival(findings)) this.#anchor()
     if (!isCensusEvidence) return
     // A reading that is still to come may show a new replica that already counts this one as gone.
