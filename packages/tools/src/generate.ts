@@ -1,6 +1,5 @@
 /**
- * Compiles every `name.proto` below a package's `src` to `generated/name.js` and `generated/name.d.ts` beside it,
- * and writes the signatures of the public API to `docs/reference/signatures`.
+ * Compiles every `name.proto` below a package's `src` to `generated/name.js` and `generated/name.d.ts` beside it.
  *
  * The protobuf compiler writes TypeScript namespaces, which Node cannot strip; so its output is compiled once
  * more, and the result is committed. `--check` writes nothing and fails where the committed files differ.
@@ -19,17 +18,13 @@ import { tmpdir } from 'node:os'
 import { basename, dirname, join } from 'node:path'
 import { command } from './command.ts'
 import { repairAll } from './protons-repairs.ts'
-import { signaturePages, signaturesFolder } from './signatures/pages.ts'
 
 const protoFiles = 'packages/*/src/**/*.proto'
 const codecFiles = 'packages/*/src/**/generated/*'
 
 if (import.meta.main) {
   const checkOnly = process.argv.includes('--check')
-  // The signatures include types of the codecs, so the codecs are written first.
-  const areCodecsCurrent = update(codecFiles, generateCodecs(), checkOnly)
-  const arePagesCurrent = update(`${signaturesFolder}/*`, await signaturePages(), checkOnly)
-  process.exitCode = areCodecsCurrent && arePagesCurrent ? 0 : 1
+  process.exitCode = update(codecFiles, generateCodecs(), checkOnly) ? 0 : 1
 }
 
 /** Makes the files that match `pattern` equal to `wanted`. Returns false if a check finds a difference. */

@@ -95,6 +95,8 @@ export class ExportedNames implements Disposable {
     for (const exported of checker.getExportsOfModule(module)) {
       const { name, flags } = exported
       const symbol = flags & SymbolFlags.Alias ? checker.getAliasedSymbol(exported) : exported
+      // An `export { name } from` stays in a `.d.ts` file even if its target was left out.
+      if (symbol.declarations.length === 0) continue
       if (symbol.flags & SymbolFlags.Type) {
         exports.set(`type ${name}`, [checker.getDeclaredTypeOfSymbol(symbol)])
       }

@@ -1,24 +1,33 @@
 import assert from 'node:assert/strict'
-import { readFileSync } from 'node:fs'
-import { basename, join } from 'node:path'
+import { mkdtempSync, rmSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
 import { versions } from '@quorate/test-support/released'
 import { root } from '@quorate/tools/root.js'
 import { errorCodesIn } from './error-codes.ts'
 import { ExportedNames, entryPointsIn } from './exported-names.ts'
 import { recordOf } from './records.ts'
+import { writeShippedDeclarations } from './shipped-declarations.ts'
 
 describe('released names', function () {
   this.timeout(180_000)
   const entryPoints = entryPointsIn(root)
   let exported: ExportedNames
   let errorCodes: string[]
+  let folder: string
+  let shipped: Map<string, string>
 
-  before(() => {
-    exported = new ExportedNames([...entryPoints.values()])
+  before(async () => {
+    folder = mkdtempSync(join(tmpdir(), 'quorate-declarations-'))
+    shipped = await writeShippedDeclarations(folder)
+    exported = new ExportedNames([...entryPoints.values(), ...shipped.values()])
     errorCodes = errorCodesIn(root)
   })
 
-  after(() => exported?.[Symbol.dispose]())
+  after(() => {
+    exported?.[Symbol.dispose]()
+    rmSync(folder, { recursive: true })
+  })
 
   for (const version of versions) {
     const record = recordOf(version)
@@ -32,14 +41,12 @@ describe('released names', function () {
       })
     }
 
-    // The signatures are made from the shipped declarations, which leave out what is `@internal`.
     it(`the package still declares the exports that ${version} added`, () => {
       const missing = Object.entries(record.names).flatMap(([entryPoint, names]) => {
         if (!entryPoint.startsWith('quorate')) return []
-        const file = join(root, 'docs/reference/signatures', `${basename(entryPoint)}.md`)
-        const page = readFileSync(file, 'utf8')
-        const exports = names.flatMap((name) => /^(?:type|value) (\w+)$/.exec(name)?.[1] ?? [])
-        return exports.filter((name) => !page.includes(`\n### ${name}\n`))
+        const file = shipped.get(entryPoint)
+        assert.ok(file, `${entryPoint} has no declarations`)
+        return names.filter((name) => !name.includes('.') && !exported.has(file, name))
       })
       assert.deepEqual(missing, [])
     })

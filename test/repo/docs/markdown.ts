@@ -2,7 +2,6 @@
 import assert from 'node:assert/strict'
 import { globSync, readFileSync } from 'node:fs'
 
-/** Every page, including the generated signatures. */
 export const pages: readonly string[] = globSync([
   '*.md',
   'docs/**/*.md',

@@ -6,7 +6,7 @@ import { pages, read } from './markdown.ts'
 /** The pages that have an example with some syntax, and do not mention what that syntax needs. */
 function pagesSilentOn(need: string, hasSyntax: (code: string) => boolean): string[] {
   return pages
-    .filter((page) => page.startsWith('docs/') && !page.includes('/signatures/'))
+    .filter((page) => page.startsWith('docs/'))
     .filter((page) => {
       const text = read(page)
       const blocks = [...text.matchAll(/^```ts.*\n([\s\S]*?)^```$/gm)]

@@ -36,7 +36,7 @@ describe('tidy: files', () => {
     assert.deepEqual(callers, ['packages/runtime/src/emit-warning.ts'])
   })
 
-  it('the generated codecs and signatures match their sources', function () {
+  it('the generated codecs match their sources', function () {
     this.timeout(60_000)
     execFileSync(process.execPath, ['packages/tools/src/generate.ts', '--check'], { stdio: 'pipe' })
   })
