@@ -101,6 +101,7 @@ export function assemble(ports: Ports, options: ClusterOptions): Assembly {
     timing,
     poll: (address) => auto.poll(address),
     probe: (effect) => parts.context.push(effect),
+    onWanted: () => parts.context.noteNews(),
   })
   const auto: AutoMember = new AutoMember(parts, ports, {
     census,

@@ -26,7 +26,7 @@ import {
   claimsLeadership,
   type Limits,
   type ReplicatedState,
-  type StateEffect,
+  type StateInput,
   type WatchHub,
 } from '@quorate/replicated-state'
 import type { SettingsView } from './admin/current-settings.ts'
@@ -35,8 +35,10 @@ import type { ClusterEffect, ClusterInput, ClusterOptions, MachineInput } from '
 import type { LocalStatus } from './lifecycle/local-status.ts'
 import { missingVoters } from './lifecycle/missing-voters.ts'
 import { machineNames } from './machines.ts'
-import { type Listeners, listenersOf } from './routing/component.ts'
+import { Agenda } from './routing/agenda.ts'
+import type { Listeners } from './routing/component.ts'
 import type { Inbound, InboundState } from './routing/inbox.ts'
+import { isNews } from './routing/news.ts'
 import { routeElection } from './routing/route-election.ts'
 import { routeInput, routeMessage } from './routing/route-input.ts'
 import { routeMembership } from './routing/route-membership.ts'
@@ -52,6 +54,8 @@ export class Cluster implements Machine<ClusterInput, ClusterEffect> {
   /** Another name for `localStatus`. */
   readonly standing: LocalStatus
   readonly watches: WatchHub
+  /** @internal */
+  readonly agenda: Agenda
   readonly #parts: Assembly
   readonly #context: StepContext
   readonly #listeners: Listeners
@@ -67,7 +71,16 @@ export class Cluster implements Machine<ClusterInput, ClusterEffect> {
     this.watches = parts.watchFeed.hub
     this.#parts = parts
     this.#context = parts.context
-    this.#listeners = listenersOf(parts.components)
+    this.agenda = new Agenda(parts.components, parts.context)
+    this.#listeners = this.agenda.all
+  }
+
+  /**
+   * Rises in each step that handles more than heartbeats, probes, reads and writes.
+   * @internal
+   */
+  get newsCount(): number {
+    return this.#context.newsCount
   }
 
   /** The settings that this peer runs with: the cluster's, or its own until it has a log. */
@@ -142,8 +155,7 @@ export class Cluster implements Machine<ClusterInput, ClusterEffect> {
   deadline(): Instant | undefined {
     let first = this.#parts.settings.deadline
     for (const name of machineNames) first = earliest(first, this.#parts[name]?.deadline())
-    for (const component of this.#listeners.deadline) first = earliest(first, component.deadline())
-    return first
+    return earliest(first, this.agenda.deadline())
   }
 
   #onInput(input: ClusterInput, now: Instant): void {
@@ -165,7 +177,8 @@ export class Cluster implements Machine<ClusterInput, ClusterEffect> {
         break
       default:
     }
-    for (const component of this.#listeners.onInput) component.onInput(input, now)
+    const { onInput } = this.agenda.announce(isNews(input))
+    for (const component of onInput) component.onInput(input, now)
     routeInput(this.#context, input)
   }
 
@@ -173,11 +186,8 @@ export class Cluster implements Machine<ClusterInput, ClusterEffect> {
     const { configuration } = this.state
     const isUndecided = this.#parts.settings.deadline !== undefined
     if (isUndecided && configuration !== undefined) this.#onConfiguration(configuration, now)
-    for (const component of this.#listeners.work) {
-      this.#drain(now)
-      component.work(now)
-    }
     this.#drain(now)
+    for (const entry of this.agenda.entries) if (this.agenda.work(entry, now)) this.#drain(now)
   }
 
   /**
@@ -192,7 +202,9 @@ export class Cluster implements Machine<ClusterInput, ClusterEffect> {
         const frame = connections.onRelayed(from, inbound.message, now)
         if (frame) this.#onMessages(frame.from, inbox.readRelayed(frame, this.clusterId), now)
       } else {
-        for (const component of this.#listeners.onMessage) component.onMessage(from, inbound, now)
+        const event = inbound.type === 'election' ? inbound.message : inbound
+        const { onMessage } = this.agenda.announce(isNews(event))
+        for (const component of onMessage) component.onMessage(from, inbound, now)
         routeMessage(this.#context, from, inbound)
       }
       this.#drain(now)
@@ -239,13 +251,14 @@ export class Cluster implements Machine<ClusterInput, ClusterEffect> {
         return this.#parts.expectBootstrap?.step(next.input, now)
       case 'election': {
         const effects = this.election.step(next.input, now)
-        for (const component of this.#listeners.onElection) component.onElection(effects, now)
+        const { onElection } = this.agenda.announce(isNews(next.input) || effects.some(isNews))
+        for (const component of onElection) component.onElection(effects, now)
         const { auto, connections } = this.#parts
         const rest = connections.divert(effects, now)
         return routeElection(this.#context, rest, this.election.durableTerm, auto.withholds)
       }
       case 'state':
-        return this.#onState(this.state.step(next.input, now), now)
+        return this.#stepState(next.input, now)
       default:
         return unreachable(next)
     }
@@ -260,12 +273,20 @@ export class Cluster implements Machine<ClusterInput, ClusterEffect> {
     }
   }
 
-  #onState(effects: readonly StateEffect[], now: Instant): void {
+  #stepState(input: StateInput, now: Instant): void {
+    const { state } = this
+    const applied = state.appliedConfiguration
+    const wasReady = state.leading?.isReady
+    const effects = state.step(input, now)
+    // No effect reports these two changes.
+    if (state.appliedConfiguration !== applied) this.#context.noteNews()
+    if (state.leading?.isReady !== wasReady) this.#context.noteNews()
     this.#parts.watchFeed.onStep(effects)
     for (const effect of effects) {
       if (effect.type === 'configuration') this.#onConfiguration(effect.configuration, now)
       else routeState(this.#context, effect, this.election.durableTerm)
-      for (const component of this.#listeners.onState) component.onState(effect, now)
+      const { onState } = this.agenda.announce(isNews(effect))
+      for (const component of onState) component.onState(effect, now)
     }
   }
 

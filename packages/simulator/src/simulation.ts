@@ -6,6 +6,7 @@
 import type { ClusterNotice, Holding } from '@quorate/cluster'
 import type { PeerId, StorageRecord } from '@quorate/kernel'
 import { type Invariant, invariants } from './checkers/invariants.ts'
+import { checkSkippedCalls, makesSkippedCalls } from './checkers/missed-news.ts'
 import type { Plan } from './faults/plan.ts'
 import { setupOf } from './faults/presets.ts'
 import type { Broken, Observer } from './observe/observer.ts'
@@ -27,7 +28,7 @@ export interface SimulationOptions {
   readonly world: World
   readonly plan: Plan
   readonly write?: ((line: string) => void) | undefined
-  /** Ignores violations of these invariants. Their checkers still run, draw and count as usual. */
+  /** Ignores violations of these invariants. Their checkers, except P1's, still run, draw and count. */
   readonly without?: readonly Invariant[] | undefined
   readonly interfere?: Interfere | undefined
   /** Another cluster, whose network this one shares. */
@@ -181,6 +182,9 @@ export class Simulation {
   }
 
   began(run: ProcessRun): void {
+    if (makesSkippedCalls(this.world.seed) && !this.#without.has('P1')) {
+      checkSkippedCalls(run.host.cluster, (text) => this.report('P1', `at ${run.name}, ${text}`))
+    }
     this.#byProcess.set(run.process, run)
     for (const observer of this.#observers) observer.onStart?.(run)
   }

@@ -60,6 +60,7 @@ export interface ClusterSearch {
 const never = Number.NEGATIVE_INFINITY
 
 export class AutoMember implements Component {
+  readonly routine = ['onInput'] as const
   /** Undefined with `expect`: such a peer never leaves its cluster, so it polls no other. */
   readonly census: Census | undefined
   /** Only with `bootstrap: 'auto'`. */
@@ -194,6 +195,10 @@ export class AutoMember implements Component {
       isRecovering: this.#isIdle,
       silent: this.search?.silent ?? silent ?? [],
     })
+  }
+
+  dueAt(now: Instant): Instant | undefined {
+    return this.#meetings.hasMet ? now : this.#leadership?.dueAt(now)
   }
 
   deadline(): Instant | undefined {
@@ -370,6 +375,7 @@ export class AutoMember implements Component {
     const message = decodeCensus(this.#options.name, bytes)
     if (message === undefined) return context.mark('message-unreadable')
     const { address, nonce, askedAt, promiseMs, status } = message
+    context.noteNews()
     this.#sightings.onStatus(status)
     if (!message.isAnswer) {
       this.#onRival(membership.get(status.id)?.address ?? from, status)

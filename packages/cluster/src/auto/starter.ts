@@ -53,6 +53,10 @@ export class Starter implements Component {
     this.#settings = settings
   }
 
+  dueAt(): Instant | undefined {
+    return this.#leaderlessSince
+  }
+
   deadline(): Instant | undefined {
     return this.#deadline
   }

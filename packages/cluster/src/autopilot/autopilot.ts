@@ -60,6 +60,10 @@ export class Autopilot implements Component {
     return earliest(latestAt, this.#transferPolicy.deadline())
   }
 
+  dueAt(now: Instant): Instant | undefined {
+    return this.#planner.dueAt(now)
+  }
+
   onInput(input: ClusterInput, now: Instant): void {
     if (input.type === 'leave') this.#isStopping = true
     if (input.type !== 'listed' || this.#outlook === undefined) return

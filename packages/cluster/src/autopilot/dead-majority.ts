@@ -110,6 +110,17 @@ export class DeadMajority implements Component {
     if (input.type === 'listed' && input.startedAt >= this.#readAt) this.#onReading(input)
   }
 
+  /** When the first voter can count as silent. */
+  dueAt(now: Instant): Instant | undefined {
+    const { id, election, timing } = this.#parts
+    if (this.#hasUnread && this.#voters.includes(id)) return now
+    const lease = election.leaderLease
+    if (lease === undefined) return undefined
+    const heardAt = this.#voters.map((voter) => (voter === id ? now : lease.acknowledgedAt(voter)))
+    const areAnswering = this.#voters.every((voter) => this.#isAnswering(voter, now))
+    return areAnswering ? Math.min(...heardAt) + silentBeats * timing.beatMs : now
+  }
+
   work(now: Instant): void {
     if (!this.#isInMemory) return
     const { id, election, state, context } = this.#parts

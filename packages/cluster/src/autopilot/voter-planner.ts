@@ -17,7 +17,9 @@
  * - Otherwise a learner with a higher priority than all voters replaces one; see `Claimants`.
  */
 import {
+  earliest,
   type Instant,
+  isDue,
   majority,
   type PeerId,
   type PeriodTiming,
@@ -221,12 +223,16 @@ export class VoterPlanner {
     return this.#hurry !== undefined && now < this.#hurry.until
   }
 
+  /** The earliest time at which `isDue` can hold. */
+  dueAt(now: Instant): Instant | undefined {
+    if (this.#isUrgent || this.#asksSince !== undefined) return now
+    return earliest(this.#reviewAt, this.#isHurried(now) ? this.#hurry?.nextAt : undefined)
+  }
+
   /** Whether a review is due. `isFree`: whether the voter set may be changed right now. */
   isDue(now: Instant, isFree: boolean): boolean {
     if (this.#reviewAt === undefined) return false
-    const isExtraDue = this.#isHurried(now) && now >= (this.#hurry?.nextAt ?? now)
-    const isUnderWay = this.#isUrgent || this.#asksSince !== undefined || isExtraDue
-    return now >= this.#reviewAt || (isUnderWay && isFree)
+    return now >= this.#reviewAt || (isFree && isDue(this.dueAt(now), now))
   }
 
   /** Schedules the next review without reviewing now. */

@@ -26,6 +26,7 @@ import { LanSearch } from './lan-search.ts'
 import { RebootstrapGuard } from './rebootstrap-guard.ts'
 
 export class ExpectBootstrap implements Component {
+  readonly routine = ['onInput'] as const
   readonly #parts: ClusterParts
   readonly #census: Census
   readonly #machine: Bootstrap

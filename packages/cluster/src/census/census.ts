@@ -57,6 +57,8 @@ export interface CensusOptions {
   readonly timing: Pick<Timing, 'probeIntervalMs' | 'probeTimeoutMs' | 'driftBound'> & PeriodTiming
   readonly poll: (address: Address) => void
   readonly probe: (effect: ProbeEffect) => void
+  /** Makes the census work in this step, and every rule name its addresses again in the next. */
+  readonly onWanted?: () => void
 }
 
 /** How often a finding is renewed within the time that it stays valid. */
@@ -95,6 +97,10 @@ export class Census implements Component {
   /** When the next poll or probe is due. */
   deadline(): Instant | undefined {
     return this.#deadline
+  }
+
+  dueAt(now: Instant): Instant | undefined {
+    return this.#targets.size > 0 ? now : undefined
   }
 
   /** Discards all findings, and whatever is still under way. */
@@ -186,6 +192,7 @@ export class Census implements Component {
     const target = this.#targets.get(address) ?? unknown(now + this.#options.timing.probeTimeoutMs)
     this.#targets.set(address, target)
     target.isWanted = true
+    this.#options.onWanted?.()
     return target
   }
 

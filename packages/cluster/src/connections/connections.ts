@@ -43,6 +43,7 @@ export interface ConnectionsOptions extends Pick<Machines, 'membership' | 'elect
 }
 
 export class Connections implements Component {
+  readonly routine = ['onInput', 'onState'] as const
   readonly runs: KnownRuns
   readonly #options: ConnectionsOptions
   readonly #links: Links

@@ -9,6 +9,7 @@ import type { ClusterParts } from '../routing/parts.ts'
 
 export function keepAliveCarrier({ state, context }: ClusterParts): Component {
   return {
+    routine: ['onElection'],
     onElection(effects, now) {
       if (!effects.some(isHeartbeatOrAck) || !state.awaitsHeartbeat(now)) return
       context.to('state', { type: 'heartbeat' })

@@ -32,6 +32,7 @@ export function pathWatch({ timing, election, connections, context }: ClusterPar
       }
       tested = silent
     },
+    dueAt: () => checkAt,
     // Each heartbeat is a step of the leader.
     deadline: () => (leader === undefined ? checkAt : undefined),
   }

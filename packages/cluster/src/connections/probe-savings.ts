@@ -7,7 +7,7 @@
  * gossip makes every member probe the voter. Membership skips only so many probes of a member, so a
  * leader that fails to report delays the detection but cannot prevent it.
  */
-import type { Instant, PeerId } from '@quorate/kernel'
+import { type Instant, isDue, type PeerId } from '@quorate/kernel'
 import { supports } from '../admin/feature-support.ts'
 import type { Component } from '../routing/component.ts'
 import type { ClusterParts } from '../routing/parts.ts'
@@ -15,7 +15,7 @@ import type { ClusterParts } from '../routing/parts.ts'
 export class ProbeSavings implements Component {
   readonly #parts: ClusterParts
   /** When the leader next looks for silent voters. */
-  #checkAt: Instant = Number.NEGATIVE_INFINITY
+  #checkAt: Instant | undefined
 
   constructor(parts: ClusterParts) {
     this.#parts = parts
@@ -34,13 +34,17 @@ export class ProbeSavings implements Component {
     context.to('membership', { type: 'vouched', peer })
   }
 
+  dueAt(): Instant | undefined {
+    return this.#checkAt
+  }
+
   /** Needs no deadline: each heartbeat is a step of the leader. */
   work(now: Instant): void {
     const { id, timing, election, state, context } = this.#parts
     const lease = election.leaderLease
     // The voters get time to answer a new leader.
-    if (lease === undefined) this.#checkAt = now + this.#maxSilentMs
-    if (lease === undefined || now < this.#checkAt) return
+    this.#checkAt = lease && (this.#checkAt ?? now + this.#maxSilentMs)
+    if (lease === undefined || !isDue(this.#checkAt, now)) return
     this.#checkAt = now + timing.beatMs / 2
     for (const peer of state.configuration?.voters ?? []) {
       if (peer === id || lease.silentMs(peer, now) < this.#maxSilentMs) continue

@@ -5,7 +5,7 @@
  * A notice is not crash evidence: the process may still exist, with its sockets and its directory.
  * Membership, the autopilot and the bootstrap rules therefore never see it.
  */
-import type { PeerId } from '@quorate/kernel'
+import type { Instant, PeerId } from '@quorate/kernel'
 import type { ClusterInput } from '../contract.ts'
 import type { Component } from '../routing/component.ts'
 import type { Inbox } from '../routing/inbox.ts'
@@ -13,6 +13,7 @@ import type { ClusterParts } from '../routing/parts.ts'
 import { decodeExitNotice, isExitNotice } from '../wire/exit-notice.ts'
 
 export class ExitNotices implements Component {
+  readonly routine = ['onInput'] as const
   readonly #parts: ClusterParts
   readonly #inbox: Pick<Inbox, 'bootOf'>
   /** The nonces of the runs whose sessions this peer is reporting to the leader. */
@@ -38,6 +39,10 @@ export class ExitNotices implements Component {
     this.#reported.set(peer, nonce)
     if (election.leader === peer) context.to('election', { type: 'crashed', peer })
     context.to('state', { type: 'crashed', peer, bootCounter: boot.counter })
+  }
+
+  dueAt(now: Instant): Instant | undefined {
+    return this.#reported.size > 0 ? now : undefined
   }
 
   /** Withdraws a report once its session has ended, because a restored directory can repeat a boot counter. */

@@ -26,6 +26,10 @@ export class ShutdownRunner implements Component {
     this.#autopilot = autopilot
   }
 
+  dueAt(now: Instant): Instant | undefined {
+    return this.#shutdown && now
+  }
+
   deadline(): Instant | undefined {
     return this.#shutdown?.deadline()
   }

@@ -54,6 +54,10 @@ export class StallWatch implements Component {
     )
   }
 
+  dueAt(): Instant | undefined {
+    return this.#checkAt
+  }
+
   /** Needs no deadline of its own, because heartbeats and probes cause enough steps. */
   work(now: Instant): void {
     if (now < this.#checkAt) return

@@ -39,6 +39,7 @@ export function statusPublisher({ timing, localStatus, context }: ClusterParts):
     context.statusChanged()
   }
   return {
+    routine: ['onInput'],
     onInput(input, now) {
       if (input.type === 'start') context.statusChanged()
       else if (input.type === 'storage') update({ isFull: !input.hasRoom })

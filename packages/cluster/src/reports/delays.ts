@@ -22,6 +22,7 @@ interface Stall {
 type Parts = Pick<ClusterParts, 'id' | 'membership' | 'election' | 'state' | 'context'>
 
 export class Delays implements Component {
+  readonly routine = ['onInput'] as const
   readonly #parts: Parts
   readonly #syncsMs: number[] = []
   #syncedAt: Instant = Number.NEGATIVE_INFINITY

@@ -40,7 +40,7 @@ export class OwnReport implements Component {
     this.#sources = sources
   }
 
-  begin(now: Instant): void {
+  onInput(_: unknown, now: Instant): void {
     this.#startedAt ??= now
   }
 

@@ -2,7 +2,7 @@
  * Asks every live member for its report. It needs no leader and no log. A request is repeated until
  * the member answers or the time is up. Peers of earlier releases are sent nothing.
  */
-import { type Instant, type PeerId, RepeatedRequests } from '@quorate/kernel'
+import { earliest, type Instant, type PeerId, RepeatedRequests } from '@quorate/kernel'
 import type { Member } from '@quorate/membership'
 import type { ReportReply } from '../admin/generated/admin.js'
 import type { ClusterInput } from '../contract.ts'
@@ -65,6 +65,10 @@ export class ReportRequests implements Component {
 
   onMember(member: Member): void {
     if (isGone(member)) for (const { awaited } of this.#requests.values()) awaited.delete(member.id)
+  }
+
+  dueAt(): Instant | undefined {
+    return earliest(...[...this.#requests.values()].map(({ until }) => until))
   }
 
   deadline(): Instant | undefined {

@@ -12,6 +12,11 @@ import type { Inbound } from './inbox.ts'
  * changes them only by queueing inputs in the `StepContext`.
  */
 export interface Component {
+  /**
+   * Which of `onInput`, `onMessage`, `onElection` and `onState` are also called for routine events.
+   * The others are called only for news; see `isNews`.
+   */
+  readonly routine?: readonly Method[]
   /** Called before every input. The inputs that it queues are handled before that input. */
   begin?(now: Instant): void
   onInput?(input: ClusterInput, now: Instant): void
@@ -27,24 +32,34 @@ export interface Component {
   onConfiguration?(configuration: Configuration, now: Instant): void
   /** Called after `StepContext.statusChanged`, once the machines have handled their inputs. */
   onStatus?(members: readonly Member[], now: Instant): void
-  /** Called at the end of every step except a `flush`. */
+  /** Called at the end of a step if there has been news, or `deadline` or `dueAt` has passed. */
   work?(now: Instant): void
+  /**
+   * From when a step has to call `work` again, even without news. Unlike a deadline, it causes no
+   * wake-up. A component that is waiting for an acknowledgement or a log entry returns `now`.
+   */
+  dueAt?(now: Instant): Instant | undefined
   /** When the component needs a step; undefined while nothing is pending. */
   deadline?(): Instant | undefined
 }
 
+type Method = Exclude<keyof Component, 'routine' | 'dueAt'>
+
 /** For each method, the components that have it, in their order. */
 export type Listeners = {
-  readonly [Method in keyof Component]-?: readonly Required<Pick<Component, Method>>[]
+  readonly [M in Method]: readonly Required<Pick<Component, M>>[]
 }
 
 /**
  * Sorts the components by their methods. Most have only a few, and a step that asked every
  * component for every method would spend much of its time on that.
  */
-export function listenersOf(components: readonly Component[]): Listeners {
-  const having = <Method extends keyof Component>(method: Method) =>
-    components.filter((one) => one[method] !== undefined) as Required<Pick<Component, Method>>[]
+export function listenersOf(
+  components: readonly Component[],
+  isWanted = (_component: Component, _method: Method): boolean => true,
+): Listeners {
+  const having = <M extends Method>(method: M) =>
+    components.filter((one) => one[method] && isWanted(one, method)) as Required<Component>[]
   return {
     begin: having('begin'),
     onInput: having('onInput'),

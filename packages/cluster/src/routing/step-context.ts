@@ -5,11 +5,14 @@
 import type { PeerId, StorageRecord, Term } from '@quorate/kernel'
 import type { ClusterEffect, MachineInput } from '../contract.ts'
 import type { Part } from '../wire/frame.ts'
+import { isNews } from './news.ts'
 import { Outbox } from './outbox.ts'
 import { PendingSends } from './pending-sends.ts'
 import { Persistence } from './persistence.ts'
 
 export class StepContext {
+  /** Rises with every event that is not routine. */
+  newsCount = 0
   readonly #outbox = new Outbox()
   readonly #pendingSends = new PendingSends()
   readonly #persistence = new Persistence()
@@ -19,7 +22,13 @@ export class StepContext {
   #hasStatusChanged = false
 
   push(effect: ClusterEffect): void {
+    if (isNews(effect)) this.noteNews()
     this.#effects.push(effect)
+  }
+
+  /** Makes every component work once more. */
+  noteNews(): void {
+    this.newsCount++
   }
 
   mark(mark: string): void {
@@ -34,15 +43,17 @@ export class StepContext {
     machine: R,
     input: Extract<MachineInput, { machine: R }>['input'],
   ): void {
+    if (isNews(input)) this.noteNews()
     this.#queue.push({ machine, input } as MachineInput)
   }
 
   toAll(inputs: readonly MachineInput[]): void {
-    this.#queue.push(...inputs)
+    for (const { machine, input } of inputs) this.to(machine, input)
   }
 
   /** Records that the members or this peer's status changed, so that `onStatus` is called. */
   statusChanged(): void {
+    this.noteNews()
     this.#hasStatusChanged = true
   }
 

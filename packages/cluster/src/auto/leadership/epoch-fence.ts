@@ -30,6 +30,7 @@ interface Raise {
 export class EpochFence {
   readonly #replica: Replica
   #validUntil: Instant
+  #renewAt: Instant = never
   #raise: Raise | undefined
   #deadline: Instant | undefined
 
@@ -46,6 +47,11 @@ export class EpochFence {
 
   get deadline(): Instant | undefined {
     return this.#deadline
+  }
+
+  dueAt(now: Instant): Instant | undefined {
+    if (this.#replica.parts.election.role !== 'leader') return undefined
+    return this.#raise === undefined ? Math.min(this.#renewAt, this.#validUntil) : now
   }
 
   /** Records that this cluster is the only one until `until`. */
@@ -73,7 +79,10 @@ export class EpochFence {
     const { election, state } = parts
     this.#deadline = undefined
     if (election.role !== 'leader') return
-    if (now < this.#validUntil) this.confirm(now + listing.permitMs)
+    if (now >= this.#renewAt) {
+      this.#renewAt = now + parts.timing.beatMs
+      if (now < this.#validUntil) this.confirm(now + listing.permitMs)
+    }
     this.#pollIfDropped(now)
     const applied = state.appliedConfiguration?.configuration
     if (state.leading?.isReady !== true || applied === undefined) return

@@ -50,6 +50,12 @@ export class LeadPermit {
     return this.#deadline
   }
 
+  /** From when the latest reading is too old, so that a census has to renew the permit. */
+  get staleAt(): Instant {
+    if (this.#until === Number.POSITIVE_INFINITY) return this.#until
+    return this.#anchoredAt + staleIntervals * this.#replica.listing.intervalMs
+  }
+
   isAnchor(now: Instant): boolean {
     return now < Math.min(this.#until, this.#anchoredAt + this.#replica.listing.permitMs)
   }

@@ -5,7 +5,7 @@
  */
 
 import type { ElectionEffect } from '@quorate/election'
-import type { Address, Instant, PeerId } from '@quorate/kernel'
+import { type Address, earliest, type Instant, type PeerId } from '@quorate/kernel'
 import type { ReplicaStatus } from '../../census/status.ts'
 import { decodeTags } from '../../wire/tags.ts'
 import * as clause from '../clauses/index.ts'
@@ -128,6 +128,12 @@ export class LeadershipGuard {
     const isEarly = notice.leader === this.#replica.parts.id && now >= this.until
     this.#withheld = isEarly ? notice : undefined
     return isEarly
+  }
+
+  dueAt(now: Instant): Instant | undefined {
+    const staleAt = this.#needsPermit ? this.permit.staleAt : undefined
+    const servesAt = this.servedAt + this.#replica.parts.timing.beatMs
+    return earliest(servesAt, staleAt, this.#fence.dueAt(now))
   }
 
   deadline(now: Instant): Instant | undefined {

@@ -57,10 +57,11 @@ export class Meetings {
   readonly choice: OperatorChoice
   /** The rival for which this peer has stopped. */
   verdict: Verdict | undefined
+  /** Whether a meeting with another cluster is under way. */
+  hasMet = false
   readonly #options: MeetingsOptions
   /** A few live members of other clusters, voters first. */
   #foreign: readonly Address[] = []
-  #hasMet = false
   #reported: string | undefined
 
   constructor(options: MeetingsOptions) {
@@ -90,11 +91,11 @@ export class Meetings {
     const { election, state, timing } = parts
     const { rivals } = this
     if (rivals.isEmpty && this.#foreign.length === 0) {
-      if (this.#hasMet && state.session !== undefined) this.clear()
+      if (this.hasMet && state.session !== undefined) this.clear()
       this.verdict = undefined
       return
     }
-    this.#hasMet = true
+    this.hasMet = true
     const isMember = (at: Address) => liveMembers(parts).some(({ address }) => address === at)
     const mayRun = (at: Address) => listing?.addresses.has(at) === true || isMember(at)
     rivals.prune(now - safetyPeriodOf(timing), mayRun)
@@ -131,7 +132,7 @@ export class Meetings {
   clear(): void {
     this.verdict = undefined
     this.#foreign = []
-    this.#hasMet = false
+    this.hasMet = false
     this.#reported = undefined
     this.rivals.clear()
   }

@@ -33,6 +33,7 @@ import { electionMutations } from './election.ts'
 import { identityMutations } from './identities.ts'
 import { keyMutations } from './keys.ts'
 import { leaderChangeMutations } from './leader-changes.ts'
+import { newsMutations } from './missed-news.ts'
 import { reconfigurationMutations } from './reconfiguration.ts'
 import { stateMutations } from './state.ts'
 import { zookeeperMutations } from './zookeeper.ts'
@@ -451,6 +452,7 @@ export const mutations: readonly Mutation[] = [
   ...deadMajorityMutations,
   ...diskMutations,
   ...addressMutations,
+  ...newsMutations,
   ...evidenceMutations,
   ...identityMutations,
   ...autoMutations,

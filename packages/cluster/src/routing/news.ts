@@ -1,0 +1,23 @@
+/**
+ * Tells news from routine. Routine is what a healthy cluster does all the time: heartbeats, probes,
+ * reads and writes. Every type that is not listed here is news, so a new type is never overlooked.
+ */
+import type { ElectionMessage } from '@quorate/election'
+import type { StateEffect } from '@quorate/replicated-state'
+import type { ClusterEffect, ClusterInput, MachineInput } from '../contract.ts'
+import type { Inbound } from './inbox.ts'
+
+type Input = ClusterInput | MachineInput['input'] | Inbound | ElectionMessage
+export type EventType = (Input | ClusterEffect | StateEffect)['type']
+
+const groups: readonly (readonly EventType[])[] = [
+  ['tick', 'wake', 'flush', 'mark', 'send', 'frame', 'message', 'datagram', 'publish', 'gossip'],
+  ['beat', 'beat-ack', 'heartbeat', 'observe', 'vouched'],
+  ['operate', 'persist', 'persisted', 'position', 'applied', 'result'],
+  ['read', 'confirm', 'confirmed', 'readable'],
+]
+const routine: ReadonlySet<EventType> = new Set(groups.flat())
+
+export function isNews({ type }: { readonly type: EventType }): boolean {
+  return !routine.has(type)
+}

@@ -1,0 +1,66 @@
+/**
+ * P1: a component misses no news. This checker makes every call that the peer's `Agenda` skips, and
+ * requires that it has no output and moves no deadline.
+ *
+ * Such a call could still change private state. So some seeds run without the calls, and
+ * the test of determinism requires the same trace with and without them.
+ */
+import type { Cluster } from '@quorate/cluster'
+import { earliest, type Instant, isDue } from '@quorate/kernel'
+
+type Entry = Cluster['agenda']['entries'][number]
+type Component = Entry['component']
+type Call = (...args: unknown[]) => void
+
+const outputs = ['push', 'to', 'send', 'noteNews'] as const
+const handlers = ['onInput', 'onMessage', 'onElection', 'onState'] as const
+
+/** The modulus is one that no part of a plan depends on. */
+export function makesSkippedCalls(seed: number): boolean {
+  return seed % 13 < 9
+}
+
+export function checkSkippedCalls(cluster: Cluster, report: (text: string) => void): void {
+  const { agenda } = cluster
+  let output: string | undefined
+  for (const method of outputs) {
+    const original = agenda.context[method].bind(agenda.context) as Call
+    agenda.context[method] = (...args: unknown[]) => {
+      output ??= method
+      original(...args)
+    }
+  }
+
+  const fail = (component: Component, method: string, change: string): void =>
+    report(`a skipped call of ${component.constructor.name}.${method} ${change}`)
+
+  const callSkipped = (component: Component, method: keyof Component, args: unknown[]): void => {
+    const { holdsUntil } = cluster
+    const deadline = component.deadline?.()
+    output = undefined
+    Reflect.apply(component[method] as Call, component, args)
+    if (output !== undefined) fail(component, method, `has an output: ${output}`)
+    if (cluster.holdsUntil !== holdsUntil) fail(component, method, 'moves the end of the lease')
+    if (component.deadline?.() !== deadline) fail(component, method, 'moves its deadline')
+  }
+
+  for (const method of handlers) {
+    const called: readonly Component[] = agenda.routine[method]
+    const checked = (one: Component): Component => ({
+      [method]: (...args: unknown[]) => callSkipped(one, method, args),
+    })
+    const all = agenda.all[method].map((one) => (called.includes(one) ? one : checked(one)))
+    Object.assign(agenda.routine, { [method]: all })
+  }
+
+  const work = agenda.work.bind(agenda)
+  agenda.work = (entry: Entry, now: Instant): boolean => {
+    if (work(entry, now)) return true
+    const { component } = entry
+    const deadline = component.deadline?.()
+    if (deadline !== entry.deadline) fail(component, 'deadline', 'returns another time')
+    if (isDue(earliest(deadline, component.dueAt?.(now)), now)) fail(component, 'work', 'is due')
+    callSkipped(component, 'work', [now])
+    return false
+  }
+}
