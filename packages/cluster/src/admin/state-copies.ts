@@ -1,18 +1,22 @@
 /**
  * Carries a snapshot of one member's applied state to another, so that an operator's tool can show
- * keys while there is no leader. The requesting peer pulls one chunk at a time, and the asked peer
+ * keys without following the log. The requesting peer pulls one chunk at a time, and the asked peer
  * encodes only as much as that chunk needs.
+ *
+ * A plain copy needs no leader, and may be stale. A linearizable copy starts only after a read that
+ * the asked peer began once it had the request (invariant S4).
  *
  * The bytes go to the host in notices. They never enter the log or the replica of the requesting
  * peer, so they cannot affect a read, a lock or an election.
  */
 import { earliest, type Instant, type PeerId } from '@quorate/kernel'
-import { keysPerTurn, SnapshotWriter } from '@quorate/replicated-state'
+import { keysPerTurn, SnapshotWriter, type StateEffect } from '@quorate/replicated-state'
 import type { ClusterInput } from '../contract.ts'
 import type { Component } from '../routing/component.ts'
 import type { Inbound } from '../routing/inbox.ts'
 import type { ClusterParts } from '../routing/parts.ts'
 import type { CopyChunk, CopyRange } from './contract.ts'
+import { keysIn } from './copy-scope.ts'
 import { supports } from './feature-support.ts'
 import type { CopyReply, CopyRequest } from './generated/admin.js'
 
@@ -23,6 +27,12 @@ export const copyIdleMs = 5_000
 
 /** Each snapshot retains a list of all keys. A further request waits for one to end. */
 export const maxServedCopies = 4
+
+/** The same for linearizable copies, which are small. Those that wait for their read count too. */
+export const maxServedReads = 16
+
+/** The ids of these reads. The host counts its own up from 0, and its gateways count down. */
+export const copyReadsBelow = -(2 ** 52)
 
 export const maxCopyChunkBytes = 128 * 1024
 
@@ -37,7 +47,11 @@ interface Asked extends CopyRange {
 }
 
 interface Served {
-  readonly writer: SnapshotWriter
+  readonly to: PeerId
+  readonly request: CopyRequest
+  /** The id of a linearizable copy's read. There is no writer until that read is done. */
+  readonly read: number | undefined
+  writer?: SnapshotWriter
   /** The writer's latest part, and its offset in the snapshot. */
   part: Uint8Array
   start: number
@@ -48,7 +62,7 @@ interface CopyParts {
   readonly membership: Pick<ClusterParts['membership'], 'get'>
   readonly state: Pick<ClusterParts['state'], 'replica' | 'appliedIndex' | 'commitIndex'>
   readonly connections: Pick<ClusterParts['connections'], 'sendAdmin'>
-  readonly context: Pick<ClusterParts['context'], 'push'>
+  readonly context: Pick<ClusterParts['context'], 'push' | 'to'>
 }
 
 export class StateCopies implements Component {
@@ -57,6 +71,7 @@ export class StateCopies implements Component {
   readonly #nonce: string
   readonly #asked = new Map<number, Asked>()
   readonly #served = new Map<string, Served>()
+  #lastRead = copyReadsBelow
 
   constructor(parts: CopyParts, nonce: string) {
     this.#parts = parts
@@ -71,9 +86,17 @@ export class StateCopies implements Component {
 
   onMessage(from: PeerId, inbound: Inbound, now: Instant): void {
     if (inbound.type !== 'admin') return
-    const { copyRequest, copyReply } = inbound.message
-    if (copyRequest !== undefined) this.#onRequest(from, copyRequest, now)
+    const { copyRequest, readRequest, copyReply } = inbound.message
+    if (copyRequest !== undefined) this.#onRequest(from, copyRequest, false, now)
+    else if (readRequest !== undefined) this.#onRequest(from, readRequest, true, now)
     else if (copyReply !== undefined) this.#onReply(from, copyReply)
+  }
+
+  onState(effect: StateEffect, now: Instant): void {
+    if (effect.type !== 'readable') return
+    for (const served of this.#served.values()) {
+      if (served.read === effect.id) this.#start(served, now)
+    }
   }
 
   deadline(): Instant | undefined {
@@ -84,18 +107,26 @@ export class StateCopies implements Component {
   }
 
   work(now: Instant): void {
-    for (const [key, { until }] of this.#served) if (now >= until) this.#served.delete(key)
+    for (const [key, { until, read }] of this.#served) {
+      if (now < until) continue
+      this.#served.delete(key)
+      if (read !== undefined) this.#parts.context.to('state', { type: 'withdraw-read', id: read })
+    }
     for (const [id, asked] of this.#asked) if (now >= asked.sendAt) this.#send(id, asked, now)
   }
 
   #send(id: number, asked: Asked, now: Instant): void {
     const { membership, connections } = this.#parts
-    const { peer, offset, until } = asked
+    const { peer, offset, until, scope, isLinearizable } = asked
     // The release that introduced this feature also introduced these requests.
-    const canAnswer = supports(membership.get(peer), 'zookeeper-2')
+    const canAnswer = supports(
+      membership.get(peer),
+      isLinearizable ? 'set-lifetime' : 'zookeeper-2',
+    )
     if (!canAnswer || now >= until) return this.#finish(id, undefined)
     asked.sendAt = now + askEveryMs
-    connections.sendAdmin(peer, { copyRequest: { copy: this.#wireId(asked), offset } }, now)
+    const request = { copy: this.#wireId(asked), offset, ...(scope && { scope }) }
+    connections.sendAdmin(peer, { [isLinearizable ? 'readRequest' : 'copyRequest']: request }, now)
   }
 
   #onReply(from: PeerId, { copy, offset, ...chunk }: CopyReply): void {
@@ -109,27 +140,43 @@ export class StateCopies implements Component {
     }
   }
 
-  #onRequest(from: PeerId, { copy, offset }: CopyRequest, now: Instant): void {
-    const { state, connections } = this.#parts
-    const key = `${from}/${copy}`
-    let served = this.#served.get(key)
-    if (served === undefined && offset === 0 && state.appliedIndex > 0) {
-      // An entry may be half applied. The request is repeated.
-      if (state.appliedIndex < state.commitIndex || this.#served.size >= maxServedCopies) return
-      served = {
-        writer: new SnapshotWriter(state.replica, pace),
-        part: noBytes,
-        start: 0,
-        until: now,
-      }
-      this.#served.set(key, served)
-    }
-    const chunk = served && chunkAt(served, offset)
+  #onRequest(from: PeerId, request: CopyRequest, isRead: boolean, now: Instant): void {
+    const { state, context } = this.#parts
+    const key = `${from}/${request.copy}`
+    const known = this.#served.get(key)
+    if (known !== undefined && known.writer === undefined) return
+    if (known || request.offset > 0 || state.appliedIndex === 0)
+      return this.#reply(from, request, now)
+    const alike = [...this.#served.values()].filter(({ read }) => (read !== undefined) === isRead)
+    if (alike.length >= (isRead ? maxServedReads : maxServedCopies)) return
+    // An entry may be half applied, which the node records would show. The request is repeated.
+    if (!isRead && state.appliedIndex < state.commitIndex) return
+    const read = isRead ? --this.#lastRead : undefined
+    const served = { to: from, request, read, part: noBytes, start: 0, until: now + copyIdleMs }
+    this.#served.set(key, served)
+    if (read === undefined) this.#start(served, now)
+    else context.to('state', { type: 'read', id: read, isUnrefusable: true })
+  }
+
+  /** Refuses a linearizable copy of too many keys, because the leader can send its log instead. */
+  #start(served: Served, now: Instant): void {
+    const { replica } = this.#parts.state
+    const { to, request, read } = served
+    const keys = request.scope && keysIn(replica, request.scope)
+    if (keys === undefined && read !== undefined) this.#served.delete(`${to}/${request.copy}`)
+    else served.writer = new SnapshotWriter(replica, pace, keys)
+    this.#reply(to, request, now)
+  }
+
+  #reply(to: PeerId, { copy, offset }: CopyRequest, now: Instant): void {
+    const key = `${to}/${copy}`
+    const served = this.#served.get(key)
+    const chunk = served?.writer && chunkAt(served, served.writer, offset)
     if (served !== undefined && chunk !== undefined) served.until = now + copyIdleMs
     if (chunk?.isLast) this.#served.delete(key)
     const { index = 0, bytes = noBytes, isLast = false } = chunk ?? {}
     const copyReply = { copy, offset, index, bytes: bytes as Uint8Array<ArrayBuffer>, isLast }
-    connections.sendAdmin(from, { copyReply }, now)
+    this.#parts.connections.sendAdmin(to, { copyReply }, now)
   }
 
   #finish(id: number, chunk: CopyChunk | undefined): void {
@@ -143,8 +190,7 @@ export class StateCopies implements Component {
 }
 
 /** Returns undefined unless the offset is in the current part, or at the start of the next. */
-function chunkAt(served: Served, offset: number): CopyChunk | undefined {
-  const { writer } = served
+function chunkAt(served: Served, writer: SnapshotWriter, offset: number): CopyChunk | undefined {
   if (offset === served.start + served.part.length && !writer.isDone) {
     writer.work()
     served.start = offset

@@ -2,6 +2,7 @@
 import { type Term, unreachable } from '@quorate/kernel'
 import { encode, type StateEffect, speaksForTerm } from '@quorate/replicated-state'
 import type { Verdict } from '../admin/current-settings.ts'
+import { copyReadsBelow } from '../admin/state-copies.ts'
 import type { StepContext } from './step-context.ts'
 
 export function routeState(
@@ -32,7 +33,6 @@ export function routeState(
     case 'abandoned':
     case 'session':
     case 'result':
-    case 'readable':
     case 'read-refused':
     case 'seats-set':
     case 'lease':
@@ -40,6 +40,8 @@ export function routeState(
     case 'listen':
     case 'mark':
       return context.push(effect)
+    case 'readable':
+      return effect.id < copyReadsBelow ? undefined : context.push(effect)
     case 'log-lost':
       // `StallWatch` words the warning.
       return

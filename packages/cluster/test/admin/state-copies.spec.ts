@@ -1,13 +1,15 @@
 import assert from 'node:assert/strict'
 import type { Member } from '@quorate/membership'
 import { features, Replica, SnapshotReader } from '@quorate/replicated-state'
-import type { CopyChunk } from '../../src/admin/contract.ts'
+import type { CopyChunk, CopyRange } from '../../src/admin/contract.ts'
+import { maxScopeNodes } from '../../src/admin/copy-scope.ts'
 import { featureBits } from '../../src/admin/feature-support.ts'
 import { AdminMessage } from '../../src/admin/generated/admin.js'
 import {
   copyIdleMs,
   maxCopyChunkBytes,
   maxServedCopies,
+  maxServedReads,
   StateCopies,
 } from '../../src/admin/state-copies.ts'
 import { decodeTags, encodeTags } from '../../src/wire/tags.ts'
@@ -44,6 +46,7 @@ function filled() {
 function side(replica: Replica, supported = featureBits(features)) {
   const sent: AdminMessage[] = []
   const answers: (CopyChunk | undefined)[] = []
+  const reads = new Set<number>()
   const tags = encodeTags({ ...decodeTags(new Uint8Array()), featureBits: supported })
   const { index } = replica.last
   const copies = new StateCopies(
@@ -55,6 +58,11 @@ function side(replica: Replica, supported = featureBits(features)) {
           void sent.push(AdminMessage.decode(AdminMessage.encode(message))),
       },
       context: {
+        to: (_, input) => {
+          const { type, id } = input as { type: string; id: number }
+          if (type === 'read') reads.add(id)
+          else reads.delete(id)
+        },
         push: (notice) => void (notice.type === 'copy-answer' && answers.push(notice.chunk)),
       },
     },
@@ -63,12 +71,15 @@ function side(replica: Replica, supported = featureBits(features)) {
   const receive = (messages: readonly AdminMessage[], now = 0) => {
     for (const message of messages) copies.onMessage('other', { type: 'admin', message }, now)
   }
-  const ask = (offset: number, copy = 1) => {
-    copies.onInput({ type: 'ask-copy', id: copy, range: { peer: 'other', copy, offset } }, 0)
+  const ask = (offset: number, copy = 1, what: Partial<CopyRange> = {}) => {
+    copies.onInput(
+      { type: 'ask-copy', id: copy, range: { peer: 'other', copy, offset, ...what } },
+      0,
+    )
     copies.work(0)
     return sent.splice(0)
   }
-  return { copies, sent, answers, receive, ask }
+  return { copies, sent, answers, receive, ask, reads }
 }
 
 describe('StateCopies', () => {
@@ -130,5 +141,85 @@ describe('StateCopies', () => {
   it('sends nothing to an earlier release', () => {
     const { ask, answers } = side(new Replica(), featureBits(['reconfigure']))
     assert.deepEqual([ask(0), answers], [[], [undefined]])
+  })
+})
+
+describe('StateCopies, for some of the keys', () => {
+  const reading = (depth: 'key' | 'children' | 'subtree', ...paths: string[]) => ({
+    scope: { paths, depth },
+    isLinearizable: true,
+  })
+
+  /** The paths in the copy; undefined if it is refused. */
+  function copied(replica: Replica, what: Partial<CopyRange>, afterChunk = () => {}) {
+    const [asker, server] = [side(new Replica()), side(replica)]
+    const pieces: Uint8Array[] = []
+    for (let offset = 0; !asker.answers.at(-1)?.isLast; offset += pieces.at(-1)!.length) {
+      server.receive(asker.ask(offset, 1, what))
+      for (const id of server.reads) server.copies.onState({ type: 'readable', id }, 0)
+      server.reads.clear()
+      asker.receive(server.sent.splice(0))
+      assert.equal(asker.answers.length, pieces.length + 1)
+      const chunk = asker.answers.at(-1)
+      if (chunk === undefined) return undefined
+      pieces.push(chunk.bytes)
+      afterChunk()
+    }
+    const reader = new SnapshotReader(pieces, 10_000, undefined)
+    while (!reader.isDone) reader.work()
+    return reader.result!.tree.keys().map(({ path }) => path)
+  }
+
+  it('sends the scope and one placeholder for each parent, and never lists the other keys', () => {
+    const { replica, set } = filled()
+    for (const path of ['/a', '/a/b/c']) set(path, Uint8Array.of(1))
+    replica.tree.list = replica.records.list = () => assert.fail('it listed everything')
+    assert.deepEqual(copied(replica, reading('key', '/key/7')), ['/key/7'])
+    assert.deepEqual(copied(replica, reading('key', '/key')), ['/key/-'])
+    assert.deepEqual(copied(replica, reading('children', '/none', '', 'a//')), [])
+    assert.deepEqual(copied(replica, reading('children', '/')), ['/a', '/large', '/a/-', '/key/-'])
+    assert.deepEqual(copied(replica, reading('subtree', '/a', '/key/1')), [
+      '/a',
+      '/key/1',
+      '/a/b/c',
+    ])
+    assert.deepEqual(copied(replica, { scope: reading('key', '/key/7').scope }), ['/key/7'])
+  })
+
+  it('sends a folder of many chunks as it was at the start', () => {
+    const { replica } = filled()
+    const paths = copied(replica, reading('children', '/key'), () =>
+      replica.tree.remove('/key/999'),
+    )
+    assert.equal(new Set(paths).size, 2_000)
+  })
+
+  it('refuses a huge folder, but not the level above it', () => {
+    const { replica } = filled()
+    const key = replica.tree.get('/key/0')!
+    for (let i = 0; i <= maxScopeNodes; i++) replica.tree.put({ ...key, path: `/key/${i}` })
+    assert.equal(copied(replica, reading('children', '/key')), undefined)
+    assert.equal(copied(replica, reading('subtree', '/')), undefined)
+    assert.deepEqual(copied(replica, reading('children', '/')), ['/large', '/key/-'])
+  })
+
+  it('bounds and withdraws the reads that wait for a quorum, and sends stale copies meanwhile', () => {
+    const [asker, server] = [side(new Replica()), side(filled().replica)]
+    for (let copy = 1; copy <= 2 * maxServedReads; copy++) {
+      const requests = asker.ask(0, copy, reading('key', '/large'))
+      server.receive([...requests, ...requests])
+      assert.deepEqual([server.reads.size, server.sent], [Math.min(copy, maxServedReads), []])
+    }
+    server.receive(asker.ask(0, 100))
+    assert.ok(server.sent[0]?.copyReply?.index)
+    server.copies.work(copyIdleMs)
+    assert.deepEqual([server.reads.size, server.copies.deadline()], [0, undefined])
+  })
+
+  it('gives up at once on an earlier release, and sends nothing that one would answer', () => {
+    const earlier = side(new Replica(), featureBits(features.slice(0, 9)))
+    assert.deepEqual([earlier.ask(0, 1, reading('key', '/a')), earlier.answers], [[], [undefined]])
+    const requests = side(new Replica()).ask(0, 1, reading('key', '/a'))
+    assert.deepEqual(requests.flatMap(Object.keys), ['readRequest'])
   })
 })

@@ -140,7 +140,7 @@ export class Tree {
   ): { revision: number; entries: readonly KeyValue[]; list: KeyList } {
     const paths = [path]
     this.#collect(path, recursive, paths)
-    const list = this.#keys.select(paths, this.#shown?.keys)
+    const list = this.select(paths)
     let entries: readonly KeyValue[] | undefined
     return {
       revision: this.revision,
@@ -150,6 +150,11 @@ export class Tree {
         return entries
       },
     }
+  }
+
+  /** @internal The keys at these paths. It skips a path that is no key. */
+  select(paths: readonly string[]): KeyList {
+    return this.#keys.select(paths, this.#shown?.keys)
   }
 
   /** All current keys in canonical order, which is creation order. */

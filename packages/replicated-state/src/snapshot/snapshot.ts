@@ -71,8 +71,8 @@ export function encodeSnapshot(replica: Replica): Uint8Array {
   return concat([encodeHead(replica), ...items, encodeTail(replica)])
 }
 
-/** Encodes the fields before the keys. */
-export function encodeHead(replica: Replica): Uint8Array {
+/** Encodes the fields before the keys. A partial copy omits the results of operations. */
+export function encodeHead(replica: Replica, isPartial = false): Uint8Array {
   const { last, tree, sessions, configuration } = replica
   return Snapshot.encode({
     lastTerm: last.term,
@@ -80,9 +80,9 @@ export function encodeHead(replica: Replica): Uint8Array {
     revision: tree.revision,
     configuration: configuration && wireConfiguration(configuration.configuration),
     configurationIndex: configuration?.index ?? 0,
-    sessions: Array.from(sessions.alive(), wireSession),
-    ended: Array.from(sessions.allEnded(), wireSession),
-    openings: Array.from(sessions.openings(), wireSessionId),
+    sessions: Array.from(sessions.alive(), (one) => wireSession(one, isPartial)),
+    ended: isPartial ? [] : Array.from(sessions.allEnded(), (one) => wireSession(one)),
+    openings: isPartial ? [] : Array.from(sessions.openings(), wireSessionId),
     ...wireLeases(replica),
     overfullBytes: replica.reserve.overfullBytes,
     freedByQueues: replica.reserve.freedByQueues,
@@ -193,12 +193,12 @@ function readKey(wire: SnapshotKey): KeyValue | undefined {
   }
 }
 
-function wireSession(session: Session): WireSession {
+function wireSession(session: Session, isPartial = false): WireSession {
   return {
     handle: session.handle,
     id: wireSessionId(session.id),
     acknowledged: session.acknowledged,
-    results: Array.from(session.outcomes, wireOutcome),
+    results: isPartial ? [] : Array.from(session.outcomes, wireOutcome),
     isClosed: session.isClosed,
   }
 }

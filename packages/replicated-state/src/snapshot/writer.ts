@@ -35,15 +35,16 @@ export class SnapshotWriter {
   #isDone = false
   #releasedBytes = 0
 
-  constructor(replica: Replica, { keysPerTurn, partBytes }: SnapshotPace) {
+  /** With `only`, the snapshot serves to show those keys and their owners. No peer may install it. */
+  constructor(replica: Replica, { keysPerTurn, partBytes }: SnapshotPace, only?: KeyList) {
     this.last = replica.last
-    this.#keys = replica.tree.list()
-    this.#records = replica.records.list()
+    this.#keys = only ?? replica.tree.list()
+    this.#records = only === undefined ? replica.records.list() : []
     this.#tail = encodeTail(replica)
     this.#keysPerTurn = keysPerTurn
     this.#partBytes = partBytes
     // Encode the sessions now, because they change in place. They are few compared with the keys.
-    this.#pieces = [encodeHead(replica)]
+    this.#pieces = [encodeHead(replica, only !== undefined)]
   }
 
   get isDone(): boolean {

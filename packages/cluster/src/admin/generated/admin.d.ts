@@ -11,6 +11,7 @@ export interface AdminMessage {
     linkProbe?: LinkProbe;
     copyRequest?: CopyRequest;
     copyReply?: CopyReply;
+    readRequest?: CopyRequest;
 }
 export declare namespace AdminMessage {
     const codec: () => Codec<AdminMessage, Partial<AdminMessage>>;
@@ -59,11 +60,21 @@ export declare namespace TransferReply {
 export interface CopyRequest {
     copy: string;
     offset: number;
+    scope?: Scope;
 }
 export declare namespace CopyRequest {
     const codec: () => Codec<CopyRequest, Partial<CopyRequest>>;
     function encode(obj: Partial<CopyRequest>): Uint8Array<ArrayBuffer>;
     function decode(buf: Uint8Array, opts?: DecodeOptions<CopyRequest>): CopyRequest;
+}
+export interface Scope {
+    paths: string[];
+    depth: string;
+}
+export declare namespace Scope {
+    const codec: () => Codec<Scope, Partial<Scope>>;
+    function encode(obj: Partial<Scope>): Uint8Array<ArrayBuffer>;
+    function decode(buf: Uint8Array, opts?: DecodeOptions<Scope>): Scope;
 }
 export interface CopyReply {
     copy: string;

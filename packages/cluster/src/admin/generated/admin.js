@@ -1,6 +1,6 @@
 // Generated from ../admin.proto by `npm run generate`. Do not edit.
 import { decodeMessage, encodeMessage } from '@quorate/kernel';
-import { message } from 'protons-runtime';
+import { MaxLengthError, message } from 'protons-runtime';
 const nothing = new Uint8Array(0);
 export var AdminMessage;
 (function (AdminMessage) {
@@ -50,6 +50,10 @@ export var AdminMessage;
                 if (obj.copyReply != null) {
                     w.uint32(250);
                     CopyReply.codec().encode(obj.copyReply, w);
+                }
+                if (obj.readRequest != null) {
+                    w.uint32(258);
+                    CopyRequest.codec().encode(obj.readRequest, w);
                 }
                 if (opts.lengthDelimited !== false) {
                     w.ldelim();
@@ -117,6 +121,12 @@ export var AdminMessage;
                         case 31: {
                             obj.copyReply = CopyReply.codec().decode(reader, reader.uint32(), {
                                 limits: opts.limits?.copyReply
+                            });
+                            break;
+                        }
+                        case 32: {
+                            obj.readRequest = CopyRequest.codec().decode(reader, reader.uint32(), {
+                                limits: opts.limits?.readRequest
                             });
                             break;
                         }
@@ -413,6 +423,10 @@ export var CopyRequest;
                     w.uint32(16);
                     w.uint64Number(obj.offset);
                 }
+                if (obj.scope != null) {
+                    w.uint32(26);
+                    Scope.codec().encode(obj.scope, w);
+                }
                 if (opts.lengthDelimited !== false) {
                     w.ldelim();
                 }
@@ -431,6 +445,12 @@ export var CopyRequest;
                         }
                         case 2: {
                             obj.offset = reader.uint64Number();
+                            break;
+                        }
+                        case 3: {
+                            obj.scope = Scope.codec().decode(reader, reader.uint32(), {
+                                limits: opts.limits?.scope
+                            });
                             break;
                         }
                         default: {
@@ -453,6 +473,68 @@ export var CopyRequest;
     }
     CopyRequest.decode = decode;
 })(CopyRequest || (CopyRequest = {}));
+export var Scope;
+(function (Scope) {
+    let _codec;
+    Scope.codec = () => {
+        if (_codec == null) {
+            _codec = message((obj, w, opts = {}) => {
+                if (opts.lengthDelimited !== false) {
+                    w.fork();
+                }
+                if (obj.paths != null && obj.paths.length > 0) {
+                    for (const value of obj.paths) {
+                        w.uint32(10);
+                        w.string(value);
+                    }
+                }
+                if ((obj.depth != null && obj.depth !== '')) {
+                    w.uint32(18);
+                    w.string(obj.depth);
+                }
+                if (opts.lengthDelimited !== false) {
+                    w.ldelim();
+                }
+            }, (reader, length, opts = {}) => {
+                const obj = {
+                    paths: [],
+                    depth: ''
+                };
+                const end = length == null ? reader.len : reader.pos + length;
+                while (reader.pos < end) {
+                    const tag = reader.uint32();
+                    switch (tag >>> 3) {
+                        case 1: {
+                            if (opts.limits?.paths != null && obj.paths.length === opts.limits.paths) {
+                                throw new MaxLengthError('Decode error - repeated field "paths" had too many elements');
+                            }
+                            obj.paths.push(reader.string());
+                            break;
+                        }
+                        case 2: {
+                            obj.depth = reader.string();
+                            break;
+                        }
+                        default: {
+                            reader.skipType(tag & 7);
+                            break;
+                        }
+                    }
+                }
+                return obj;
+            });
+        }
+        return _codec;
+    };
+    function encode(obj) {
+        return encodeMessage(obj, Scope.codec());
+    }
+    Scope.encode = encode;
+    function decode(buf, opts) {
+        return decodeMessage(buf, Scope.codec(), opts);
+    }
+    Scope.decode = decode;
+})(Scope || (Scope = {}));
 export var CopyReply;
 (function (CopyReply) {
     let _codec;

@@ -26,6 +26,7 @@ import { addressMutations } from './address-changes.ts'
 import { autoMutations } from './auto.ts'
 import { bootstrapMutations } from './bootstrap.ts'
 import { callerCommitMutations } from './caller-commits.ts'
+import { copyMutations } from './copies.ts'
 import { evidenceMutations } from './crash-evidence.ts'
 import { deadMajorityMutations } from './dead-majority.ts'
 import { diskMutations } from './disks.ts'
@@ -448,6 +449,7 @@ export const mutations: readonly Mutation[] = [
   ...stateMutations,
   ...leaderChangeMutations,
   ...callerCommitMutations,
+  ...copyMutations,
   ...reconfigurationMutations,
   ...deadMajorityMutations,
   ...diskMutations,
