@@ -20,7 +20,7 @@ describe('the page about patched libraries', () => {
 
   it('gives the versions of the lock file', () => {
     const locked: string[] = read('pnpm-lock.yaml').match(/(?<=^ {2}'?)[@\w][^\s']*@[\d.]+/gm) ?? []
-    const listed = tableRows(section(page, '## Versions'))
+    const listed = tableRows(section(page, '### Versions'))
       .slice(2)
       .map(([name = '', version]) => `${codeSpans(name)[0]}@${version}`)
     assert.ok(listed.length > 10)
