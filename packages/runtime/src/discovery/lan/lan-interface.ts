@@ -6,6 +6,9 @@
  * On a LAN, a peer multicasts its records at most once a second (section 6). A starting peer cannot
  * wait that long, so it also sends one-shot queries (5.1), which are answered at once by unicast.
  * They come from a port of their own, because a unicast packet to 5353 reaches only one process.
+ *
+ * Unlike a full responder, a peer does not probe for its name, which comes from its id. It does not
+ * delay its answers at random, and it sends no negative answers.
  */
 
 import { createSocket, type RemoteInfo, type Socket } from 'node:dgram'
