@@ -13,6 +13,7 @@ const programs = new Map([
   ['membership', './membership/main.ts'],
   ['queue', './queue/main.ts'],
   ['recipes', './recipes/main.ts'],
+  ['release', './release/main.ts'],
   ['scale', '../../membership/bench/scale.ts'],
   ['snapshots', './overhead/snapshots.ts'],
   ['survival', './survival/main.ts'],

@@ -18,6 +18,7 @@ import { fileURLToPath } from 'node:url'
 import { build } from './build.ts'
 import { bundle } from './packaging/bundle.ts'
 import { type BuildOptions, buildSinglePackage } from './packaging/single-package.ts'
+import { installReleasedPackage } from './releases/released-package.ts'
 import { root } from './root.js'
 import { manifestIn, optionalLibrariesOf } from './workspace.ts'
 
@@ -33,7 +34,12 @@ export function builtProgram(source: URL): Promise<string> {
 
 /** Like `builtProgram`, but with the single package, as the README installs it. */
 export function installedProgram(source: URL): Promise<string> {
-  return compileBeside(installSinglePackage, source)
+  return compileBeside((directory) => installSinglePackage(directory, { hasTypes: false }), source)
+}
+
+/** Like `installedProgram`, with the package that the release at this commit shipped. */
+export function releasedProgram(source: URL, commit: string): Promise<string> {
+  return compileBeside(async (directory) => installReleasedPackage(commit, directory), source)
 }
 
 /** Like `builtProgram`, for a program that imports none of the published packages. */

@@ -80,7 +80,8 @@ export function readArguments(args: readonly string[]): Arguments {
   return { mode, isQuick, isHeadline, shouldWrite, repetitions, rows, systems }
 }
 
-function chosen<T extends string>(name: string, list: string, known: readonly T[]): Set<T> {
+/** Parses a list with commas. @throws Error if a word is not one of `known`. */
+export function chosen<T extends string>(name: string, list: string, known: readonly T[]): Set<T> {
   return new Set(
     list.split(',').map((word) => {
       const found = known.find((it) => it.toLowerCase() === word.toLowerCase())

@@ -23,43 +23,41 @@ import process from 'node:process'
 import { scratchDirectory } from '../harness/child.ts'
 import { hardware } from '../harness/machine.ts'
 import { markdown } from '../harness/markdown.ts'
+import { argumentsOrExit } from '../harness/usage.ts'
 import { type Arguments, readArguments, type SystemName, usage } from './arguments.ts'
 import { startDelayLine } from './delay/delay-line.ts'
 import { enterNamespace } from './delay/namespace.ts'
 import { delayRows, oneWayDelayMs } from './delay/rows.ts'
 import { SeriesRunner } from './failover/measure.ts'
 import { failoverRows } from './failover/rows.ts'
-import type { Sampler, Series } from './failover/series.ts'
+import type { Series } from './failover/series.ts'
 import { growth } from './growth.ts'
 import { lockRows } from './lock-rows.ts'
 import { isHeadline, ratioCells, ratioHead, resultsOf } from './report/headline.ts'
 import { pagesOf, saveFile } from './report/pages.ts'
 import { profile } from './report/profile.ts'
 import { type Measured, tableOf } from './report/table.ts'
-import { type Effort, type Row, rows, type Trial, warmUp } from './rows.ts'
+import { type Effort, type Row, rows } from './rows.ts'
 import { etcd } from './systems/etcd.ts'
 import { gateway } from './systems/gateway.ts'
 import { quorate } from './systems/quorate.ts'
-import { Cluster, type System, type Timing } from './systems/system.ts'
+import type { System } from './systems/system.ts'
 import { zookeeper } from './systems/zookeeper.ts'
+import { Trials, variantOf, workload } from './trials.ts'
 
-const size = 3
-const keys = 64
-const valueBytes = 100
 const thorough: Effort = { loadMs: 2_000, rounds: 50 }
 const brief: Effort = { loadMs: 1_500, rounds: 50 }
 const quick: Effort = { loadMs: 500, rounds: 10 }
 
-const given = argumentsOrExit()
+const given = argumentsOrExit(readArguments, usage)
 const effort = given.isQuick ? quick : given.isHeadline ? brief : thorough
 const wantsDelay = given.mode === 'compare' && given.rows.has('delay')
 const whyNoNamespace = wantsDelay ? enterNamespace() : undefined
 const directory = scratchDirectory()
 
 const notes: string[] = []
-/** The clusters that are reused across rows once they have started. */
-const kept = new Map<System, Cluster>()
 let clusters = 0
+const trials = new Trials({ effort, nextDirectory, note })
 
 console.log(`${hardware.cpu}, ${hardware.cores} cores, Linux ${release()}`)
 const benchContext = { nextDirectory, effort }
@@ -67,15 +65,6 @@ if (given.mode === 'growth') await growth(benchContext)
 else if (given.mode === 'profile') await profile(benchContext)
 else await compare(given)
 process.exit(notes.length > 0 && given.mode === 'compare' ? 1 : 0)
-
-function argumentsOrExit(): Arguments {
-  try {
-    return readArguments(process.argv.slice(2))
-  } catch (error) {
-    console.error(`${(error as Error).message}\n${usage}`)
-    process.exit(2)
-  }
-}
 
 async function compare({ repetitions, rows: wanted, systems: named }: Arguments): Promise<void> {
   // Fail before the run, not after it, if a page has lost its table.
@@ -87,12 +76,14 @@ async function compare({ repetitions, rows: wanted, systems: named }: Arguments)
   const measured: Measured[] = []
   const hasDelay = wantsDelay && canDelay()
   const all = [...rows, ...lockRows, ...(hasDelay ? delayRows : []), ...failoverRows]
-  const runner = new SeriesRunner(systems, samplerOf)
+  const runner = new SeriesRunner(systems, (series, system) =>
+    trials.samplerOf(series, system, repetitions),
+  )
   for (const row of all.filter(({ group }) => wanted.has(group))) {
     if (given.isHeadline && !row.figures.some(isHeadline)) continue
     if ('sample' in row) {
       // These rows come last and use new clusters. Idle ones would take CPU time.
-      for (const system of kept.keys()) await endKept(system)
+      await trials.endKept()
       measured.push(await runner.measure(row))
       for (const [name, all] of Object.entries(measured.at(-1)?.samples ?? {})) {
         showSamples(row, name, all)
@@ -108,9 +99,9 @@ async function compare({ repetitions, rows: wanted, systems: named }: Arguments)
     }))
     measured.push(...some)
     // No other row uses a variant's cluster, and its idle processes would take CPU time.
-    for (const system of kept.keys()) if (!systems.includes(system)) await endKept(system)
+    await trials.endKept((system) => !systems.includes(system))
   }
-  await Promise.all([...kept.values()].map((it) => it.end()))
+  await trials.endKept()
   const names = systems.map(({ name }) => name)
   console.log(`\n${tableOf(measured, names)}`)
   const results = resultsOf(measured)
@@ -139,7 +130,7 @@ async function samplesOf(row: Row, systems: readonly System[], repetitions: numb
   const samples = new Map<SystemName, (readonly number[])[]>(systems.map(({ name }) => [name, []]))
   for (let i = 0; i < repetitions; i++) {
     for (const system of systems) {
-      const numbers = await measure(row, (row.variant && system.variants?.[row.variant]) ?? system)
+      const numbers = await trials.measure(row, variantOf(system, row))
       if (numbers === undefined) continue
       samples.get(system.name)?.push(numbers)
       showSamples(row, system.name, numbers)
@@ -152,66 +143,9 @@ function showSamples({ figures }: Row | Series, system: string, numbers: readonl
   console.error(`${figures[0]?.label}: ${system} ${numbers.map((it) => it.toFixed(2)).join(' ')}`)
 }
 
-function samplerOf(series: Series, system: System): Sampler {
-  const note = noteOf(series, system)
-  const start = () => trialOf({ cluster: series.timing }, system, note)
-  return { system: system.name, repetitions: given.repetitions, start, note }
-}
-
-function noteOf({ figures }: Row | Series, system: System): Trial['note'] {
-  return (text) => {
-    notes.push(`${system.name}, ${figures[0]?.label}: ${text}`)
-    console.error(`! ${notes.at(-1)}`)
-  }
-}
-
-/** A measurement that fails is reported, and its row lacks that sample. */
-async function measure(row: Row, system: System): Promise<readonly number[] | undefined> {
-  const note = noteOf(row, system)
-  try {
-    const trial = await trialOf(row, system, note)
-    try {
-      return await row.measure(trial)
-    } finally {
-      if (row.cluster !== 'kept') await trial.cluster.end()
-    }
-  } catch (error) {
-    note(String(error))
-    if (row.cluster !== 'kept') return undefined
-    // The cluster's state is unknown after a failure, so the next row must not reuse it.
-    await endKept(system)
-    return undefined
-  }
-}
-
-async function endKept(system: System): Promise<void> {
-  await kept.get(system)?.end()
-  kept.delete(system)
-}
-
-async function trialOf(
-  row: Pick<Row, 'cluster'>,
-  system: System,
-  note: Trial['note'],
-): Promise<Trial> {
-  const running = row.cluster === 'kept' ? kept.get(system) : undefined
-  if (running !== undefined) return { cluster: running, startMs: Number.NaN, note, ...effort }
-  const timing: Timing = row.cluster === 'kept' ? 'default' : row.cluster
-  const { cluster, startMs } = await Cluster.start(system, {
-    size,
-    directory: nextDirectory(),
-    timing,
-  })
-  const trial = { cluster, startMs, note, ...effort }
-  try {
-    await cluster.prepare(keys, valueBytes)
-    if (row.cluster === 'kept') await warmUp(trial)
-  } catch (error) {
-    await cluster.end()
-    throw error
-  }
-  if (row.cluster === 'kept') kept.set(system, cluster)
-  return trial
+function note(text: string): void {
+  notes.push(text)
+  console.error(`! ${text}`)
 }
 
 function nextDirectory(): string {
@@ -236,9 +170,7 @@ function save(
   }))
   const run = {
     machine,
-    size,
-    keys,
-    valueBytes,
+    ...workload,
     repetitions,
     ...effort,
     configurations,

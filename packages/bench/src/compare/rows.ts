@@ -171,6 +171,7 @@ export function combined(answers: readonly Answer[], note: Trial['note']) {
   if (failed > 0) note(`${failed} operations failed`)
   const rates = answers.map(({ count, ms }) => (1_000 * Number(count)) / Number(ms))
   return {
+    count: numbers('count').reduce((sum, it) => sum + it, 0),
     perSecond: rates.reduce((sum, it) => sum + it, 0),
     p50: Math.max(...numbers('p50')),
     p99: Math.max(...numbers('p99')),

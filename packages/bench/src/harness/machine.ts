@@ -1,5 +1,5 @@
 /** Describes this machine, and reads what its processes use from Linux's /proc. */
-import { readFileSync } from 'node:fs'
+import { readdirSync, readFileSync } from 'node:fs'
 import { availableParallelism, cpus } from 'node:os'
 
 export const hardware = { cpu: cpus()[0]?.model.trim(), cores: availableParallelism() }
@@ -18,6 +18,17 @@ export function cpuSeconds(processes: Iterable<{ readonly pid?: number | undefin
     ticks += Number(fields[11]) + Number(fields[12])
   }
   return ticks / ticksPerSecond
+}
+
+/** The CPU time of a process's running threads. Unlike `cpuSeconds`, it is not rounded to ticks. */
+export function threadsCpuMs(pid: number | undefined): number {
+  let nanoseconds = 0
+  for (const thread of readdirSync(`/proc/${pid}/task`)) {
+    nanoseconds += Number(
+      readFileSync(`/proc/${pid}/task/${thread}/schedstat`, 'utf8').split(' ')[0],
+    )
+  }
+  return nanoseconds / 1e6
 }
 
 /** The part of the resident memory that no file backs, so that no other process can share it. */

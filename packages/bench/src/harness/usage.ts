@@ -10,3 +10,13 @@ export function requireUsage(isValid: boolean, usage: string): asserts isValid {
   console.error(`npm run bench -- ${usage}`)
   process.exit(2)
 }
+
+/** Parses the command line. If `read` throws, prints its message and `usage`, and exits. */
+export function argumentsOrExit<T>(read: (args: readonly string[]) => T, usage: string): T {
+  try {
+    return read(process.argv.slice(2))
+  } catch (error) {
+    console.error(`${(error as Error).message}\n${usage}`)
+    process.exit(2)
+  }
+}

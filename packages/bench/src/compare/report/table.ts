@@ -5,7 +5,7 @@ import type { SystemName } from '../arguments.ts'
 
 export interface Figure {
   readonly label: string
-  readonly unit: '/s' | 'ms' | 'MB'
+  readonly unit: '/s' | 'ms' | 'MB' | '%'
   readonly better: 'more' | 'less'
   /** Adds a row with the largest sample, for a duration whose median can hide a timeout. */
   readonly showsSlowest?: boolean

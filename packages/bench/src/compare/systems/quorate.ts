@@ -4,7 +4,7 @@
 import { readdirSync, readFileSync } from 'node:fs'
 import { basename, dirname, join } from 'node:path'
 import process from 'node:process'
-import { installedProgram } from '@quorate/tools/built-program'
+import { installedProgram, releasedProgram } from '@quorate/tools/built-program'
 import type { PeerOptions } from 'quorate'
 import type { Command } from './program.ts'
 import {
@@ -17,8 +17,8 @@ import {
   type Timing,
 } from './system.ts'
 
-let program: Promise<string> | undefined
-let filledCache: Promise<string> | undefined
+/** Returns the path of `quorate-peer.ts`, compiled beside an installed package. The first call builds both. */
+export type Build = () => Promise<string>
 
 const cluster = 'side-by-side'
 const servedNetwork = 4
@@ -30,89 +30,109 @@ const withoutEvidence = {
   throws: { crashEvidence: 'off', releaseOnExit: true },
 } as const
 
-const embedded: System = {
-  name: 'quorate',
-  prepare: () => undefined,
-  version: () => {
-    const manifest = new URL('../../../../quorate/package.json', import.meta.url)
-    const { version } = JSON.parse(readFileSync(manifest, 'utf8')) as { version: string }
-    return `quorate ${version}, Node ${process.version}`
-  },
-  describe: (timing: Timing) => ({
-    options: { timing: presets[timing], storage: 'a directory', bootstrap: { expect: 3 } },
-    ...(timing === 'default' && { withoutEvidence }),
-    client: 'quorate-peer.ts: the application is in the peer',
-  }),
-  layOut: (place) => embeddedLayout(place, {}),
+export const checkout = buildOf()
+export const quorate = quorateOf(checkout)
+
+/** The build of the release at this commit, or else of this checkout. */
+export function buildOf(commit?: string): Build {
+  const source = new URL('quorate-peer.ts', import.meta.url)
+  let program: Promise<string> | undefined
+  return () => {
+    program ??= commit === undefined ? installedProgram(source) : releasedProgram(source, commit)
+    return program
+  }
+}
+
+export function quorateOf(build: Build): System {
+  return {
+    ...embedded(build),
+    variants: {
+      cached: cached(build),
+      served: served(build),
+      datacenter: embedded(build, withoutEvidence.datacenter),
+      lan: embedded(build, withoutEvidence.lan),
+      throws: embedded(build, withoutEvidence.throws),
+    },
+  }
+}
+
+/** The path of the build's `quorate` command. */
+export async function commandOf(build: Build): Promise<string> {
+  return join(dirname(await build()), 'node_modules/quorate/dist/single/cli/main.js')
+}
+
+export function embedded(build: Build, overrides: Partial<PeerOptions> = {}): System {
+  return {
+    name: 'quorate',
+    prepare: () => undefined,
+    version: () => {
+      const manifest = new URL('../../../../quorate/package.json', import.meta.url)
+      const { version } = JSON.parse(readFileSync(manifest, 'utf8')) as { version: string }
+      return `quorate ${version}, Node ${process.version}`
+    },
+    describe: (timing: Timing) => ({
+      options: { timing: presets[timing], storage: 'a directory', bootstrap: { expect: 3 } },
+      ...(timing === 'default' && { withoutEvidence }),
+      client: 'quorate-peer.ts: the application is in the peer',
+    }),
+    layOut: async (place) => ({
+      ...(await commands(place, 0, overrides, build)),
+      client: undefined,
+      followerClient: undefined,
+      leads: async (_, peer) => (await peer.ask('leader', 'leader')).leader === true,
+    }),
+  }
 }
 
 /** The same processes, with a compile cache that an earlier cluster has filled. */
-const cached: System = {
-  ...embedded,
-  layOut: async (place) => {
-    filledCache ??= fillCache(place)
-    return await withCache(await filledCache, place)
-  },
+function cached(build: Build): System {
+  let filledCache: Promise<string> | undefined
+  return {
+    ...embedded(build),
+    layOut: async (place) => {
+      filledCache ??= fillCache(build, place)
+      return await withCache(build, await filledCache, place)
+    },
+  }
 }
 
 /** Three processes of `quorate serve`. Each client is an application whose peer does not vote. */
-const served: System = {
-  ...embedded,
-  layOut: async ({ size, directory, timing }) => {
-    const path = await peerProgram()
-    const main = join(dirname(path), 'node_modules/quorate/dist/single/cli/main.js')
-    const seeds = await freeAddresses(size, servedNetwork)
-    const peers = seeds.map(
-      (address, i): Command => [
-        process.execPath,
-        main,
-        'serve',
-        '--no-lan',
-        `--cluster=${cluster}`,
-        `--listen=${address}`,
-        `--seeds=${seeds.join()}`,
-        `--bootstrap=${size}`,
-        `--timing=${presets[timing]}`,
-        `--data=${join(directory, `p${i + 1}`)}`,
-      ],
-    )
-    const options: PeerOptions = {
-      cluster,
-      voter: false,
-      discovery: { lan: false, seeds },
-      timing: presets[timing],
-    }
-    return {
-      peers,
-      peerAddresses: seeds,
-      client: () => [process.execPath, path, JSON.stringify(options)],
-      followerClient: undefined,
-      // The clients belong to no particular server, so any may stand for the one at the leader.
-      leads: async (index) => index === 0,
-    }
-  },
-}
-
-export const quorate: System = {
-  ...embedded,
-  variants: {
-    cached,
-    served,
-    datacenter: {
-      ...embedded,
-      layOut: (place) => embeddedLayout(place, withoutEvidence.datacenter),
-    },
-    lan: { ...embedded, layOut: (place) => embeddedLayout(place, withoutEvidence.lan) },
-    throws: { ...embedded, layOut: (place) => embeddedLayout(place, withoutEvidence.throws) },
-  },
-}
-
-async function embeddedLayout(place: Place, overrides: Partial<PeerOptions>): Promise<Layout> {
+function served(build: Build): System {
   return {
-    ...(await commands(place, 0, overrides)),
-    client: undefined,
-    followerClient: undefined,
-    leads: async (_, peer) => (await peer.ask('leader', 'leader')).leader === true,
+    ...embedded(build),
+    layOut: async ({ size, directory, timing }) => {
+      const path = await build()
+      const main = await commandOf(build)
+      const seeds = await freeAddresses(size, servedNetwork)
+      const peers = seeds.map(
+        (address, i): Command => [
+          process.execPath,
+          main,
+          'serve',
+          '--no-lan',
+          `--cluster=${cluster}`,
+          `--listen=${address}`,
+          `--seeds=${seeds.join()}`,
+          `--bootstrap=${size}`,
+          `--timing=${presets[timing]}`,
+          `--data=${join(directory, `p${i + 1}`)}`,
+        ],
+      )
+      const options: PeerOptions = {
+        cluster,
+        voter: false,
+        discovery: { lan: false, seeds },
+        timing: presets[timing],
+      }
+      return {
+        peers,
+        peerAddresses: seeds,
+        client: () => [process.execPath, path, JSON.stringify(options)],
+        followerClient: undefined,
+        // The clients belong to no particular server, so any may stand for the one at the leader.
+        leads: async (index) => index === 0,
+      }
+    },
   }
 }
 
@@ -121,9 +141,10 @@ export async function commands(
   place: Place,
   network: number,
   overrides: Partial<PeerOptions> = {},
+  build = checkout,
 ) {
   const { size, directory, timing, nodeArguments = [] } = place
-  const path = await peerProgram()
+  const path = await build()
   const seeds = await freeAddresses(size, network)
   const peers = seeds.map((address, i): Command => {
     const [host, port] = address.split(':')
@@ -143,20 +164,15 @@ export async function commands(
   return { peers, peerAddresses: seeds }
 }
 
-function peerProgram(): Promise<string> {
-  program ??= installedProgram(new URL('quorate-peer.ts', import.meta.url))
-  return program
-}
-
 function freeAddresses(size: number, network: number): Promise<string[]> {
   const hosts = Array.from({ length: size }, (_, i) => addressOf(network, i))
   return Promise.all(hosts.map(async (host) => `${host}:${await freePorts(host, 1)}`))
 }
 
 /** Runs a cluster whose processes exit by themselves, because only then Node writes its cache. */
-async function fillCache(place: Place): Promise<string> {
-  const cache = join(dirname(await peerProgram()), 'compile-cache')
-  const filling: System = { ...embedded, layOut: (own) => withCache(cache, own) }
+async function fillCache(build: Build, place: Place): Promise<string> {
+  const cache = join(dirname(await build()), 'compile-cache')
+  const filling: System = { ...embedded(build), layOut: (own) => withCache(build, cache, own) }
   const started = await Cluster.start(filling, { ...place, directory: `${place.directory}-fill` })
   await started.cluster.finish()
   const files = readdirSync(cache, { recursive: true, withFileTypes: true })
@@ -164,8 +180,8 @@ async function fillCache(place: Place): Promise<string> {
   return cache
 }
 
-async function withCache(cache: string, place: Place): Promise<Layout> {
-  const layout = await embedded.layOut(place)
+async function withCache(build: Build, cache: string, place: Place): Promise<Layout> {
+  const layout = await embedded(build).layOut(place)
   const peers = layout.peers.map((peer): Command => ['env', `NODE_COMPILE_CACHE=${cache}`, ...peer])
   return { ...layout, peers }
 }

@@ -1,0 +1,138 @@
+/**
+ * Compares this checkout with an earlier release, both built as they ship. The two alternate within
+ * one run, because a machine's speed varies more between runs than most changes gain.
+ *
+ *     npm run bench -- release                    single operations, idle peers and `quorate get`
+ *     npm run bench -- release --rows headline    the rows of `--headline` that both can run
+ *     npm run bench -- release --rows kill,handover --rounds 9
+ */
+import { join } from 'node:path'
+import { commits, hasCommit } from '@quorate/tools/releases/history'
+import { releasedPackage } from '@quorate/tools/releases/released-package'
+import { startDelayLine } from '../compare/delay/delay-line.ts'
+import { enterNamespace } from '../compare/delay/namespace.ts'
+import { oneWayDelayMs } from '../compare/delay/rows.ts'
+import type { Series } from '../compare/failover/series.ts'
+import { isHeadline } from '../compare/report/headline.ts'
+import type { Row } from '../compare/rows.ts'
+import { type Build, buildOf, checkout, quorateOf } from '../compare/systems/quorate.ts'
+import { Trials, variantOf } from '../compare/trials.ts'
+import { scratchDirectory } from '../harness/child.ts'
+import { machine } from '../harness/machine.ts'
+import { markdown } from '../harness/markdown.ts'
+import { argumentsOrExit } from '../harness/usage.ts'
+import { readArguments, usage } from './arguments.ts'
+import type { Experiment } from './experiment.ts'
+import { getOneKey } from './get.ts'
+import { idleWithLan, idleWithWorker } from './idle.ts'
+import { alternate, type Paired, pairedCells, pairedHead } from './paired.ts'
+import { canRun, headlineRows, sharesCluster, singleRows, usualRoundsOf } from './rows.ts'
+
+const singleRounds = { unmeasured: 6, measured: 21 }
+
+const given = argumentsOrExit(readArguments, usage)
+const { version, rows: wanted, rounds, isQuick } = given
+const commit = commits[version]
+if (!hasCommit(commit)) {
+  console.error(`This clone lacks the commit of ${version}. Run "git fetch --unshallow".`)
+  process.exit(2)
+}
+// The first build needs the registry, which the namespace cannot reach.
+releasedPackage(commit)
+const whyNoNamespace = enterNamespace()
+
+const directory = scratchDirectory()
+const effort = isQuick ? { loadMs: 100, rounds: 5 } : { loadMs: 400, rounds: 20 }
+const released = buildOf(commit)
+const sides = [sideOf(version, released), sideOf('this checkout', checkout)]
+const results: Paired[] = []
+const notes: string[] = []
+let clusters = 0
+
+await Promise.all([released(), checkout()])
+if (wanted.has('single')) await measureSingles()
+await measureHeadlines()
+await endKept()
+if (wanted.has('idle')) await run(idleWithLan)
+if (wanted.has('idle') && canRun(version, 'datacenter')) await run(idleWithWorker)
+if (wanted.has('get')) await run(getOneKey)
+
+console.log(`\n${machine}`)
+console.log(
+  `The reference is ${version} and the subject is this checkout, unless a row names one of them.`,
+)
+console.log('A ratio is the median over the pairs. Below 1, the subject is better.\n')
+console.log(markdown(pairedHead, results.map(pairedCells)))
+for (const text of notes) console.log(`! ${text}`)
+process.exit(notes.length > 0 ? 1 : 0)
+
+function sideOf(name: string, build: Build) {
+  const trials = new Trials({ effort, nextDirectory, note: (text) => note(`${name}: ${text}`) })
+  return { system: quorateOf(build), trials }
+}
+
+async function measureSingles(): Promise<void> {
+  for (const row of singleRows) {
+    // V8 optimises the path of a lone operation later than that of the usual warm-up.
+    if (!isQuick) await measure(row, singleRounds.unmeasured)
+    record(await measure(row, rounds ?? singleRounds.measured))
+  }
+}
+
+async function measureHeadlines(): Promise<void> {
+  const impairment = { delayMs: oneWayDelayMs, lossPercent: 0 }
+  const line = wanted.has('delay') && (whyNoNamespace ?? startDelayLine(directory, impairment))
+  for (const row of headlineRows.filter(({ group }) => wanted.has(group))) {
+    const leaveOut = (why: string) => console.log(`"${row.figures[0]?.label}" is left out: ${why}`)
+    if (!canRun(version, row.variant)) leaveOut(`${version} lacks its options`)
+    else if (row.group === 'delay' && typeof line === 'string') leaveOut(line)
+    else {
+      if (!sharesCluster(row)) await endKept()
+      const all = await measure(row, rounds ?? usualRoundsOf(row))
+      record(all.filter(({ figure }) => isHeadline(figure)))
+    }
+  }
+}
+
+async function measure(row: Row | Series, count: number): Promise<Paired[]> {
+  const [reference = [], subject = []] = await alternate(sides, count, ({ system, trials }) => {
+    const variant = variantOf(system, row)
+    // With one repetition, a series takes one sample of its one figure.
+    return 'sample' in row
+      ? row.sample(trials.samplerOf(row, variant, 1))
+      : trials.measure(row, variant)
+  })
+  return row.figures.map((figure, i) => ({
+    figure,
+    reference: reference.map((numbers) => numbers?.[i]),
+    subject: subject.map((numbers) => numbers?.[i]),
+  }))
+}
+
+async function run(experiment: (context: Experiment) => Promise<Paired[]>): Promise<void> {
+  try {
+    record(await experiment({ ...given, released, checkout, nextDirectory }))
+  } catch (error) {
+    note(`${experiment.name}: ${error}`)
+  }
+}
+
+/** Prints each result at once, so that an interrupted run loses none. */
+function record(some: readonly Paired[]): void {
+  results.push(...some)
+  for (const paired of some) console.error(pairedCells(paired).join(' | '))
+}
+
+function note(text: string): void {
+  notes.push(text)
+  console.error(`! ${text}`)
+}
+
+async function endKept(): Promise<void> {
+  for (const { trials } of sides) await trials.endKept()
+}
+
+/** A cluster is named after its directory, and `bootstrap: 'auto'` must not find an earlier run's. */
+function nextDirectory(): string {
+  return join(directory, `${process.pid}-${++clusters}`)
+}

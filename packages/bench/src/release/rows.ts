@@ -1,0 +1,57 @@
+/** The rows that run on the clusters of the comparison with ZooKeeper and etcd. */
+import { delayRows } from '../compare/delay/rows.ts'
+import { failoverRows } from '../compare/failover/rows.ts'
+import type { Series } from '../compare/failover/series.ts'
+import { lockRows } from '../compare/lock-rows.ts'
+import { isHeadline } from '../compare/report/headline.ts'
+import { load, milliseconds, type Row, rows } from '../compare/rows.ts'
+import type { Variant } from '../compare/systems/system.ts'
+import { workload } from '../compare/trials.ts'
+import { threadsCpuMs } from '../harness/machine.ts'
+
+/** The first release that has a variant's options. */
+const firstVersions: Partial<Record<Variant, string>> = { datacenter: '0.4.0', throws: '0.5.0' }
+
+export const singleRows: readonly Row[] = [
+  single('one write at a follower', 'set'),
+  single('lock and unlock at a follower', 'lock'),
+]
+
+/** The rows that share a cluster come first, so that it can end before the others start. */
+export const headlineRows: readonly (Row | Series)[] = [
+  ...rows,
+  ...lockRows,
+  ...delayRows,
+  ...failoverRows,
+]
+  .filter(({ figures }) => figures.some(isHeadline))
+  .sort((a, b) => Number(sharesCluster(b)) - Number(sharesCluster(a)))
+
+export function sharesCluster(row: Row | Series): boolean {
+  return 'cluster' in row && row.cluster === 'kept' && row.variant === undefined
+}
+
+export function canRun(version: string, variant: Variant | undefined): boolean {
+  const first = variant && firstVersions[variant]
+  return first === undefined || version.localeCompare(first, 'en', { numeric: true }) >= 0
+}
+
+/** A row that starts a cluster for each sample gets fewer rounds, and a failover only one. */
+export function usualRoundsOf(row: Row | Series): number {
+  if ('sample' in row) return 1
+  return row.cluster === 'kept' ? 5 : 3
+}
+
+function single(label: string, kind: 'set' | 'lock'): Row {
+  return {
+    group: kind === 'set' ? 'writes' : 'locks',
+    figures: [milliseconds(`${label}, p50`), milliseconds(`${label}, processor time of all peers`)],
+    cluster: 'kept',
+    measure: async (trial) => {
+      const usedMs = () => workload.size * trial.cluster.average(threadsCpuMs)
+      const beforeMs = usedMs()
+      const { p50, count } = await load(trial, 'follower', kind, 1)
+      return [p50, (usedMs() - beforeMs) / count]
+    },
+  }
+}
