@@ -9,20 +9,24 @@ export interface Experiment extends Arguments {
   readonly nextDirectory: () => string
 }
 
-/** Starts a cluster of each system, one after the other, and ends them all after `use`. */
+/**
+ * Starts a cluster of each system, and ends them all after `use`. They start together, because a
+ * younger process spends more time on compiling.
+ */
 export async function withClusters<T>(
   { nextDirectory }: Experiment,
   { systems, size }: { readonly systems: readonly System[]; readonly size: number },
   use: (clusters: readonly Cluster[]) => Promise<T>,
 ): Promise<T> {
-  const clusters: Cluster[] = []
+  const starts = systems.map(async (system) => {
+    const place = { size, directory: nextDirectory(), timing: 'default' } as const
+    return (await Cluster.start(system, place)).cluster
+  })
   try {
-    for (const system of systems) {
-      const place = { size, directory: nextDirectory(), timing: 'default' } as const
-      clusters.push((await Cluster.start(system, place)).cluster)
-    }
-    return await use(clusters)
+    return await use(await Promise.all(starts))
   } finally {
-    await Promise.all(clusters.map((cluster) => cluster.end()))
+    for (const start of await Promise.allSettled(starts)) {
+      if (start.status === 'fulfilled') await start.value.end()
+    }
   }
 }

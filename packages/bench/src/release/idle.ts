@@ -8,9 +8,9 @@ import { type Experiment, withClusters } from './experiment.ts'
 import type { Paired, Samples } from './paired.ts'
 
 /** V8 compiles and frees what the start has left in this time. */
-const settleMs = 30_000
+const settleMs = 45_000
 const roundMs = 2_000
-const usualRounds = 11
+const usualRounds = 9
 /** The options of the host benchmark. */
 const automatic = {
   bootstrap: 'auto',

@@ -79,7 +79,10 @@ export class Program extends Child {
   }
 
   #error(why: string): Error {
-    const words = readFileSync(this.#log, 'utf8').trimEnd().split('\n').slice(-3)
+    const lines = readFileSync(this.#log, 'utf8').trimEnd().split('\n')
+    // Node prints an uncaught error's stack and fields after its message.
+    const thrown = lines.findLast((line) => /^\w*Error\b/.test(line))
+    const words = thrown === undefined ? lines.slice(-3) : [thrown]
     const lastOutput = words.join('') === '' ? '' : `; it last wrote: ${words.join(' / ')}`
     return new Error(`${this.#label}: ${why}${lastOutput}`)
   }
