@@ -13,13 +13,16 @@
  * with disks. A row is measured on all systems before the next row starts. The table shows medians,
  * and the slowest failovers. A system that is not installed is left out with a message. `--write`
  * replaces the samples and the chart in `docs/results`, and the tables of the README and the
- * performance page, so it needs all three systems.
+ * performance page, so it needs all three systems. Every run also saves its samples after each row,
+ * in a file for `write-pages.ts`.
  */
 
 import { execFileSync } from 'node:child_process'
+import { mkdirSync, writeFileSync } from 'node:fs'
 import { release, totalmem } from 'node:os'
-import { join } from 'node:path'
+import { dirname, join } from 'node:path'
 import process from 'node:process'
+import { root } from '@quorate/tools/root.js'
 import { scratchDirectory } from '../harness/child.ts'
 import { hardware } from '../harness/machine.ts'
 import { markdown } from '../harness/markdown.ts'
@@ -34,8 +37,9 @@ import type { Series } from './failover/series.ts'
 import { growth } from './growth.ts'
 import { lockRows } from './lock-rows.ts'
 import { isHeadline, ratioCells, ratioHead, resultsOf } from './report/headline.ts'
-import { pagesOf, saveFile } from './report/pages.ts'
+import { pagesOf, publish } from './report/pages.ts'
 import { profile } from './report/profile.ts'
+import { textOf } from './report/saved-run.ts'
 import { type Measured, tableOf } from './report/table.ts'
 import { type Effort, type Row, rows } from './rows.ts'
 import { etcd } from './systems/etcd.ts'
@@ -67,14 +71,28 @@ else await compare(given)
 process.exit(notes.length > 0 && given.mode === 'compare' ? 1 : 0)
 
 async function compare({ repetitions, rows: wanted, systems: named }: Arguments): Promise<void> {
-  // Fail before the run, not after it, if a page has lost its table.
-  if (given.shouldWrite) pagesOf([])
   const systems = [quorate, gateway, zookeeper, etcd]
     .filter(({ name }) => named.has(name))
     .filter(isInstalled)
   console.log(`${systems.map((it) => it.version()).join('; ')}\n`)
   const measured: Measured[] = []
   const hasDelay = wantsDelay && canDelay()
+  const run = { ...settingsOf(systems, repetitions), notes, measured }
+  if (given.shouldWrite) {
+    // Fail before the run, not after it, also if a page has lost its table.
+    pagesOf(run)
+    if (systems.length < named.size || !hasDelay) {
+      note('--write needs every system and the delay; provide what is left out above')
+      return
+    }
+  }
+  const file = join(root, 'node_modules/.bench', `comparison-${Date.now()}.json`)
+  mkdirSync(dirname(file), { recursive: true })
+  console.log(`The samples are saved after each row, in ${file}\n`)
+  const record = (...some: readonly Measured[]) => {
+    measured.push(...some)
+    writeFileSync(file, textOf(run))
+  }
   const all = [...rows, ...lockRows, ...(hasDelay ? delayRows : []), ...failoverRows]
   const runner = new SeriesRunner(systems, (series, system) =>
     trials.samplerOf(series, system, repetitions),
@@ -84,7 +102,7 @@ async function compare({ repetitions, rows: wanted, systems: named }: Arguments)
     if ('sample' in row) {
       // These rows come last and use new clusters. Idle ones would take CPU time.
       await trials.endKept()
-      measured.push(await runner.measure(row))
+      record(await runner.measure(row))
       for (const [name, all] of Object.entries(measured.at(-1)?.samples ?? {})) {
         showSamples(row, name, all)
       }
@@ -97,7 +115,7 @@ async function compare({ repetitions, rows: wanted, systems: named }: Arguments)
         [...samples].map(([name, all]) => [name, all.map((it) => it[i] as number)]),
       ),
     }))
-    measured.push(...some)
+    record(...some)
     // No other row uses a variant's cluster, and its idle processes would take CPU time.
     await trials.endKept((system) => !systems.includes(system))
   }
@@ -106,10 +124,8 @@ async function compare({ repetitions, rows: wanted, systems: named }: Arguments)
   console.log(`\n${tableOf(measured, names)}`)
   const results = resultsOf(measured)
   if (results.length > 0) console.log(`\n${markdown(ratioHead, results.map(ratioCells))}`)
-  for (const note of notes) console.log(`! ${note}`)
-  if (!given.shouldWrite) return
-  if (systems.length === named.size && hasDelay) save(systems, measured, repetitions)
-  else console.log('The samples were not saved, because a system or the delay is missing.')
+  for (const text of notes) console.log(`! ${text}`)
+  if (given.shouldWrite) publish(run)
 }
 
 function isInstalled(system: System): boolean {
@@ -152,13 +168,10 @@ function nextDirectory(): string {
   return join(directory, String(++clusters))
 }
 
-function save(
-  systems: readonly System[],
-  measured: readonly Measured[],
-  repetitions: number,
-): void {
+function settingsOf(systems: readonly System[], repetitions: number) {
   const machine = {
     ...hardware,
+    node: process.versions.node,
     memoryBytes: totalmem(),
     kernel: release(),
     disk: execFileSync('df', ['--output=fstype', directory], { encoding: 'utf8' }).split('\n')[1],
@@ -168,15 +181,5 @@ function save(
     default: system.describe('default'),
     fast: system.describe('fast'),
   }))
-  const run = {
-    machine,
-    ...workload,
-    repetitions,
-    ...effort,
-    configurations,
-    notes,
-    measured,
-  }
-  saveFile('docs/results/comparison.json', `${JSON.stringify(run, undefined, 1)}\n`)
-  for (const [path, text] of pagesOf(measured)) saveFile(path, text)
+  return { machine, ...workload, repetitions, ...effort, configurations }
 }

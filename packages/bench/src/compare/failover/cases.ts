@@ -26,15 +26,14 @@ export const holderKilled: Failure = {
   holder: 'follower',
 }
 
-export const failures: readonly Failure[] = [
-  leaderKilled,
-  holderKilled,
-  {
-    title: 'Leader with the lock killed → next holder',
-    label: 'kill -9 of a holder that leads → the next one has the lock',
-    fault: 'SIGKILL',
-    holder: 'leader',
-  },
+export const leadingHolderKilled: Failure = {
+  title: 'Leader with the lock killed → next holder',
+  label: 'kill -9 of a holder that leads → the next one has the lock',
+  fault: 'SIGKILL',
+  holder: 'leader',
+}
+
+export const frozenHolders: readonly Failure[] = [
   {
     title: 'Lock holder frozen → next holder',
     label: 'SIGSTOP of the holder of a lock → the next one has it',
@@ -49,10 +48,17 @@ export const failures: readonly Failure[] = [
   },
 ]
 
+export const failures: readonly Failure[] = [
+  leaderKilled,
+  holderKilled,
+  leadingHolderKilled,
+  ...frozenHolders,
+]
+
 /** Uncaught exceptions. They have a setup of their own: no crash evidence, and `releaseOnExit`. */
 export const throwingHolders: readonly Failure[] = [
   {
-    title: 'Holder throws → next holder',
+    title: 'Lock holder throws → next holder',
     label: 'the holder of a lock throws → the next one has it, no evidence',
     fault: 'SIGUSR2',
     holder: 'follower',

@@ -1,6 +1,17 @@
 /** The figures that the documentation shows, and their tables. */
 import { headlineSystems, type SystemName } from '../arguments.ts'
-import { cases, failures, labelOf, type Setup, setups, throwingHolders } from '../failover/cases.ts'
+import {
+  cases,
+  type Failure,
+  failures,
+  frozenHolders,
+  holderKilled,
+  labelOf,
+  leadingHolderKilled,
+  type Setup,
+  setups,
+  throwingHolders,
+} from '../failover/cases.ts'
 import { type Measured, mediansOf, ratio } from './table.ts'
 
 export interface Headline {
@@ -17,18 +28,20 @@ export interface HeadlineResult extends Headline {
 }
 
 const pipelined = 'writes, a client per peer, window 256'
+const write = 'writes, one client at a follower, window 1, p50'
 const lock = 'a lock acquired and released, p50'
 const idleMemory = 'memory of a peer, idle, on average'
+const others: readonly SystemName[] = ['ZooKeeper', 'etcd']
 const setupTitles: Record<Setup, string> = {
   evidence: 'crash evidence',
   datacenter: 'datacenter',
   lan: 'lan',
 }
 
-/** The rows of the performance page. */
-export const headlines: readonly Headline[] = [
+/** The rows of the performance page's first table. */
+export const operationHeadlines: readonly Headline[] = [
   {
-    label: 'writes, one client at a follower, window 1, p50',
+    label: write,
     title: 'One write at a follower, p50',
   },
   {
@@ -66,11 +79,6 @@ export const headlines: readonly Headline[] = [
     label: 'writes to servers, three clients, window 256',
     title: 'Writes to quorate serve, window 256',
   },
-  ...cases.map(({ failure, setup }) => ({
-    label: labelOf(failure, setup),
-    title: `${failure.title}, ${setupTitles[setup]}`,
-  })),
-  ...throwingHolders.map(({ label, title }) => ({ label, title })),
   {
     label: 'three cold processes → first acknowledged write',
     title: 'Cold start → first write',
@@ -93,10 +101,21 @@ export const headlines: readonly Headline[] = [
   { label: 'private memory of a peer, idle, on average', title: 'Idle private memory per process' },
 ]
 
+/** Every figure of the documentation, in the order of the chart. */
+export const headlines: readonly Headline[] = [
+  ...operationHeadlines,
+  ...cases.map(({ failure, setup }) => ({
+    label: labelOf(failure, setup),
+    title: `${failure.title}, ${setupTitles[setup]}`,
+  })),
+  ...throwingHolders.map(({ label, title }) => ({ label, title })),
+]
+
 /** The rows of the README's second table. Each is also one of `headlines`. */
 export const readmeHeadlines: readonly Headline[] = [
-  { label: pipelined, title: 'Pipelined writes per second' },
-  { label: lock, title: 'Lock and unlock, p50' },
+  { label: pipelined, title: 'Writes per second, many at once' },
+  { label: write, title: 'One write' },
+  { label: lock, title: 'Lock and unlock' },
   { label: idleMemory, title: 'Idle memory per process' },
 ]
 
@@ -131,14 +150,47 @@ export function readmeCells({ title, measured }: HeadlineResult): string[] {
   return [title, ...mediansOf(measured, headlineSystems).map((cell) => cell.replace(' /s', ''))]
 }
 
-/** The rows of the README's failover table: Quorate in each setup, and then the other systems. */
+/**
+ * The rows of the performance page's failover table: Quorate in each setup, and then the other
+ * systems. Their holders neither lead nor throw, so those rows would only repeat their samples.
+ */
 export function failoverCells(all: readonly Measured[]): string[][] {
-  return failures.map((failure) => {
-    const cellsOf = (setup: Setup, systems: readonly SystemName[]) => {
-      const measured = all.find(({ figure }) => figure.label === labelOf(failure, setup))
-      return measured === undefined ? systems.map(() => '–') : mediansOf(measured, systems)
-    }
-    const own = setups.flatMap((setup) => cellsOf(setup, ['quorate']))
-    return [failure.title, ...own, ...cellsOf('datacenter', ['ZooKeeper', 'etcd'])]
-  })
+  const signalled = failures.map((failure) => [
+    failure.title,
+    ...setups.flatMap((setup) => cellsOf(all, labelOf(failure, setup), ['quorate'])),
+    ...(failure.holder === 'leader' ? ['–', '–'] : cellsOf(all, labelOf(failure, 'lan'), others)),
+  ])
+  const thrown = throwingHolders.map(({ title, label }) => [
+    title,
+    '–',
+    '–',
+    ...cellsOf(all, label, ['quorate']),
+    '–',
+    '–',
+  ])
+  return [...signalled, ...thrown]
+}
+
+/** The rows of the README's failover table: a follower and a leader with the guides' options, and the others. */
+export function deathCells(all: readonly Measured[]): string[][] {
+  const withLan = (failure: Failure) => labelOf(failure, 'lan')
+  const deaths = {
+    'Threw an uncaught exception': throwingHolders.map(({ label }) => label),
+    'Was killed with `kill -9`': [holderKilled, leadingHolderKilled].map(withLan),
+    'Lost its machine (measured by freezing the process)': frozenHolders.map(withLan),
+  }
+  return Object.entries(deaths).map(([title, labels]) => [
+    title,
+    ...labels.flatMap((label) => cellsOf(all, label, ['quorate'])),
+    ...cellsOf(all, labels[0], others),
+  ])
+}
+
+function cellsOf(
+  all: readonly Measured[],
+  label: string | undefined,
+  systems: readonly SystemName[],
+): string[] {
+  const measured = all.find(({ figure }) => figure.label === label)
+  return measured === undefined ? systems.map(() => '–') : mediansOf(measured, systems)
 }

@@ -1,36 +1,76 @@
 /** Rewrites the documentation's tables and chart from measured samples. */
 import { readFileSync, writeFileSync } from 'node:fs'
 import { chartOf } from './chart.ts'
-import { failoverCells, ratioCells, readmeCells, readmeHeadlines, resultsOf } from './headline.ts'
-import type { Measured } from './table.ts'
+import {
+  deathCells,
+  failoverCells,
+  operationHeadlines,
+  ratioCells,
+  readmeCells,
+  readmeHeadlines,
+  resultsOf,
+} from './headline.ts'
+import { type SavedRun, textOf } from './saved-run.ts'
 
 type Rows = readonly (readonly string[])[]
 
 const root = new URL('../../../../../', import.meta.url)
+const hardwareStart = 'Measured on '
 
-/** Each file's new text, by its path in the repository. @throws Error if a page lacks its table. */
-export function pagesOf(measured: readonly Measured[]): Map<string, string> {
-  const results = resultsOf(measured)
-  const page = (path: string, heading: string, ...tables: readonly Rows[]) =>
-    [path, withTables(readFileSync(new URL(path, root), 'utf8'), heading, tables)] as const
+/** Writes the samples, and then the pages and the chart. */
+export function publish(run: SavedRun): void {
+  writeFileSync(new URL('docs/results/comparison.json', root), textOf(run))
+  for (const [path, text] of pagesOf(run)) writeFileSync(new URL(path, root), text)
+}
+
+/** Each file's new text, by its path in the repository. @throws Error if a page lacks a part. */
+export function pagesOf({
+  machine,
+  measured,
+}: Pick<SavedRun, 'machine' | 'measured'>): Map<string, string> {
+  const page = (path: string, sections: Readonly<Record<string, readonly Rows[]>>) => {
+    let text = readFileSync(new URL(path, root), 'utf8')
+    for (const [heading, tables] of Object.entries(sections)) {
+      text = withHardware(withTables(text, heading, tables), heading, machine)
+    }
+    return [path, text] as const
+  }
   return new Map([
-    page(
-      'README.md',
-      '## Headline figures',
-      failoverCells(measured),
-      resultsOf(measured, readmeHeadlines).map(readmeCells),
-    ),
-    page(
-      'docs/explanation/performance.md',
-      '## Compared with ZooKeeper and etcd',
-      results.map(ratioCells),
-    ),
-    ['docs/results/ratios.svg', chartOf(results)],
+    page('README.md', {
+      '## Headline figures': [
+        deathCells(measured),
+        resultsOf(measured, readmeHeadlines).map(readmeCells),
+      ],
+    }),
+    page('docs/explanation/performance.md', {
+      '## Compared with ZooKeeper and etcd': [
+        resultsOf(measured, operationHeadlines).map(ratioCells),
+      ],
+      '## Failover': [failoverCells(measured)],
+    }),
+    ['docs/results/ratios.svg', chartOf(resultsOf(measured))],
   ])
 }
 
-export function saveFile(path: string, text: string): void {
-  writeFileSync(new URL(path, root), text)
+/** Replaces the line that names the hardware in the section with this heading. */
+export function withHardware(page: string, heading: string, machine: SavedRun['machine']): string {
+  const lines = page.split('\n')
+  const section = lines.indexOf(heading)
+  const at = lines.findIndex(
+    (line, i) => i > section && (line.startsWith(hardwareStart) || line.startsWith('#')),
+  )
+  if (section < 0 || lines[at]?.startsWith(hardwareStart) !== true) {
+    throw new Error(
+      `no line under "${heading}" starts with "${hardwareStart}"; restore it before saving results`,
+    )
+  }
+  const cpu = machine.cpu?.replace(/\((R|TM)\)| Processor| CPU/g, '') ?? 'unknown processor'
+  return lines
+    .with(
+      at,
+      `${hardwareStart}one machine with ${machine.cores} cores (${cpu}) and Node ${machine.node}.`,
+    )
+    .join('\n')
 }
 
 /** Replaces the bodies of the first tables in the section with this heading, and keeps their heads. */

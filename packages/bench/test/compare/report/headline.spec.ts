@@ -6,6 +6,7 @@ import { failoverRows } from '../../../src/compare/failover/rows.ts'
 import { lockRows } from '../../../src/compare/lock-rows.ts'
 import { chartOf } from '../../../src/compare/report/chart.ts'
 import {
+  deathCells,
   failoverCells,
   headlines,
   isHeadline,
@@ -13,7 +14,7 @@ import {
   readmeHeadlines,
   resultsOf,
 } from '../../../src/compare/report/headline.ts'
-import { pagesOf, withTables } from '../../../src/compare/report/pages.ts'
+import { pagesOf, withHardware, withTables } from '../../../src/compare/report/pages.ts'
 import { rows } from '../../../src/compare/rows.ts'
 
 const figures = [...rows, ...lockRows, ...delayRows, ...failoverRows].flatMap((row) => row.figures)
@@ -21,6 +22,7 @@ const measured = figures.map((figure) => ({
   figure,
   samples: { quorate: [2], ZooKeeper: [3], etcd: [8] },
 }))
+const machine = { cpu: 'Intel(R) Xeon(R) Processor @ 2.00GHz', cores: 2, node: '24.21.0' }
 
 describe('comparison benchmark: headline figures', () => {
   it('names only figures that are measured', () => {
@@ -83,15 +85,44 @@ describe('comparison benchmark: headline figures', () => {
     ])
   })
 
-  it('leaves only the crash evidence of a frozen holder without a figure', () => {
-    const gaps = failoverCells(measured).filter((cells) => cells.includes('–'))
-    assert.deepEqual(
-      gaps.map((cells) => [cells[0], cells.lastIndexOf('–')]),
-      [
-        ['Lock holder frozen → next holder', 1],
-        ['Leader with the lock frozen → next holder', 1],
-      ],
+  it('shows each of the failover samples once, and leaves the other cells empty', () => {
+    const filled = failoverCells(measured).map(([title, ...cells]) => [
+      title,
+      cells.map((cell) => cell[0]).join(''),
+    ])
+    assert.deepEqual(filled, [
+      ['Leader killed → next write', '22238'],
+      ['Lock holder killed → next holder', '22238'],
+      ['Leader with the lock killed → next holder', '222––'],
+      ['Lock holder frozen → next holder', '–2238'],
+      ['Leader with the lock frozen → next holder', '–22––'],
+      ['Lock holder throws → next holder', '––2––'],
+      ['Leader with the lock throws → next holder', '––2––'],
+    ])
+  })
+
+  it("takes the README's failover from the rows with the options of the guides", () => {
+    const numbered = figures.map((figure, i) => ({ figure, samples: { quorate: [i] } }))
+    const labels = deathCells(numbered)
+      .flatMap((cells) => cells.slice(1, 3))
+      .map((cell) => figures[Number.parseFloat(cell)]?.label.replace(/ →[^,]*/, ''))
+    assert.deepEqual(labels, [
+      'the holder of a lock throws, no evidence',
+      'a holder that leads throws, no evidence',
+      'kill -9 of the holder of a lock, lan, no evidence',
+      'kill -9 of a holder that leads, lan, no evidence',
+      'SIGSTOP of the holder of a lock, lan, no evidence',
+      'SIGSTOP of a holder that leads, lan, no evidence',
+    ])
+  })
+
+  it('names the hardware only in the section that was measured', () => {
+    const page = (line: string) => `## A\nMeasured on a.\n## B\n${line}\n## C\nMeasured on c.`
+    assert.equal(
+      withHardware(page('Measured on b.'), '## B', machine),
+      page('Measured on one machine with 2 cores (Intel Xeon @ 2.00GHz) and Node 24.21.0.'),
     )
+    assert.throws(() => withHardware(page('Text'), '## B', machine), /no line under "## B"/)
   })
 
   it('has the rows in the documentation that a run would write', () => {
@@ -100,13 +131,14 @@ describe('comparison benchmark: headline figures', () => {
         .split('\n')
         .filter((line) => line.startsWith('|'))
         .map((line) => [line.split('|')[1], line.split('|').length])
-    for (const [path, text] of pagesOf(measured)) {
+    for (const [path, text] of pagesOf({ machine, measured })) {
       const saved = readFileSync(new URL(`../../../../../${path}`, import.meta.url), 'utf8')
       assert.deepEqual(shapeOf(saved), shapeOf(text), path)
     }
   })
 
   it('finds its tables in the documentation', () => {
-    for (const text of pagesOf(measured).values()) assert.match(text, /Lock and unlock, p50/)
+    for (const text of pagesOf({ machine, measured }).values())
+      assert.match(text, /Lock and unlock/)
   })
 })
