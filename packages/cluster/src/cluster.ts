@@ -149,6 +149,10 @@ export class Cluster implements Machine<ClusterInput, ClusterEffect> {
     this.#drain(now)
     // A third of all steps only send what the step before produced.
     if (input.type !== 'flush') this.#work(now)
+    if (this.#context.maySendAfter(input)) {
+      this.#parts.connections.onInput({ type: 'flush' }, now)
+      this.#drain(now)
+    }
     return this.#context.take()
   }
 

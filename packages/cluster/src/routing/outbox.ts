@@ -1,5 +1,5 @@
 /**
- * Collects outbound messages until the end of the event-loop iteration: one frame per peer, and one
+ * Collects outbound messages for at most one event-loop iteration: one frame per peer, and one
  * for all pubsub subscribers.
  *
  * It enforces one persistence rule for all state machines: a message that commits this peer to a

@@ -15,6 +15,10 @@ export class Persistence {
   readonly #inFlight: (Write & { readonly number: number })[] = []
   #number = 0
 
+  get isIdle(): boolean {
+    return this.#inFlight.length === 0
+  }
+
   /** Returns the number by which the host reports this write as done. */
   begin(write: Write): number {
     this.#number++

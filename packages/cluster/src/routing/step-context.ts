@@ -1,9 +1,9 @@
 /**
  * Collects the output of one step of the composed machine: effects for the host, inputs for other
- * state machines, and outbound messages that wait for the end of the event-loop iteration.
+ * state machines, and outbound messages that may wait for the end of the event-loop iteration.
  */
 import type { PeerId, StorageRecord, Term } from '@quorate/kernel'
-import type { ClusterEffect, MachineInput } from '../contract.ts'
+import type { ClusterEffect, ClusterInput, MachineInput } from '../contract.ts'
 import type { Part } from '../wire/frame.ts'
 import { isNews } from './news.ts'
 import { Outbox } from './outbox.ts'
@@ -105,7 +105,18 @@ export class StepContext {
     this.to(machine, { type: 'persisted', token })
   }
 
-  /** Returns the frames to send at the end of the event-loop iteration. */
+  /**
+   * Whether this step should send its messages itself, which saves a `flush` step. They wait if more
+   * are likely to share their frames: after a command, because others may follow; while a write is
+   * unfinished; and after a notice, which the application may answer.
+   */
+  maySendAfter({ type }: ClusterInput): boolean {
+    if (this.#outbox.isEmpty || this.#isAwake || !this.#persistence.isIdle) return false
+    if (type !== 'tick' && type !== 'frame' && type !== 'persisted') return false
+    return this.#effects.every((effect) => effect.type === 'mark' || effect.type === 'datagram')
+  }
+
+  /** Removes the waiting messages, and returns their frames. */
   flush(clusterId: string | undefined, bootCounter: number): ReturnType<Outbox['take']> {
     this.#isAwake = false
     return this.#outbox.take(clusterId, bootCounter)
