@@ -55,7 +55,8 @@ function clockOf(now: () => Instant): Clock {
     setTimer: (at, callback) => {
       let timer: NodeJS.Timeout | undefined
       const arm = () => {
-        const delayMs = Math.ceil(at - now())
+        // Node counts the delay from the start of the machine's current millisecond.
+        const delayMs = Math.ceil(at - now() + (machineMs() % 1))
         timer = setTimeout(onTimer, Math.min(Math.max(delayMs, 0), maxDelayMs))
       }
       const onTimer = () => {

@@ -1,4 +1,5 @@
 import assert from 'node:assert/strict'
+import { createHook } from 'node:async_hooks'
 import { Suspension } from '@quorate/kernel'
 import { clockFrom, performanceOrigin, realClock } from '../src/clock.ts'
 import { until } from './support/until.ts'
@@ -17,6 +18,23 @@ describe('clock', () => {
     }
     await until('all timers fired', () => fired === 200)
     assert.deepEqual(early, [])
+  })
+
+  it('asks Node for a delay that suffices when counted from a whole millisecond', () => {
+    const clock = clockFrom(0)
+    let delayMs = 0
+    const hook = createHook({
+      init: (_id, _type, _trigger, timer) => {
+        delayMs = Reflect.get(timer, '_idleTimeout')
+      },
+    }).enable()
+    const endsEarly = Array.from({ length: 200 }, (_, i) => {
+      const at = clock.now() + 50 + i * 0.37
+      clock.setTimer(at, () => {})()
+      return !(Math.floor(clock.now()) + delayMs >= at)
+    })
+    hook.disable()
+    assert.equal(endsEarly.filter(Boolean).length, 0)
   })
 
   it('reports wall time that advances with monotonic time', () => {
