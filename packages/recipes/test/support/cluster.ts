@@ -32,6 +32,8 @@ export class SimulatedCluster {
   readonly fatal: string[] = []
   /** The logger of the peers that start from now on. */
   logger: Logger | undefined
+  /** The timing of the peers that start from now on. */
+  timing = lanTiming
   readonly #datagrams: DatagramNetwork
   readonly #links: LinkNetwork
   readonly #discovery: Discovery
@@ -160,7 +162,7 @@ export class Member {
       ...(this.machine <= this.#size
         ? { bootstrap: { expect: this.#size } }
         : { voter: false as const }),
-      timing: lanTiming,
+      timing: this.#cluster.timing,
       time: timeOf?.(process),
       logger: this.#cluster.logger,
     }
