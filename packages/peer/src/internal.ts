@@ -5,6 +5,7 @@
 export { processWide } from './async/process-wide.ts'
 export type { ServerOptions, Subnet, TlsSettings } from './contract/gateway.ts'
 export type { HostFactory } from './contract/peer-host.ts'
+export { type PlainView, plainViewOf } from './contract/view.ts'
 export {
   internalsOf,
   type NodeAccess,
@@ -34,3 +35,4 @@ export {
   nearlyFullShare,
   storeBytesOf,
 } from './status/store-usage.ts'
+export { type ReporterOptions, UpdateReporter } from './worker/reporter.ts'

@@ -30,5 +30,5 @@ export {
   runKinds,
 } from './faults/plan.ts'
 export { Coverage, requiredMarks } from './observe/coverage.ts'
-export type { Broken } from './observe/observer.ts'
+export type { Broken, Observer } from './observe/observer.ts'
 export { describePlan, type Outcome, type RunOptions, runSeed } from './run-seed.ts'

@@ -14,7 +14,7 @@ import { Faults } from './faults/faults.ts'
 import { drawPlan, hasExits, isOnLan, kindOf, type Plan, type RunKind } from './faults/plan.ts'
 import { presetsOf } from './faults/presets.ts'
 import { scaleUpDuringStall } from './faults/scale-up.ts'
-import type { Broken } from './observe/observer.ts'
+import type { Broken, Observer } from './observe/observer.ts'
 import { Simulation } from './simulation.ts'
 import { History } from './workload/history.ts'
 import { Workload } from './workload/workload.ts'
@@ -45,6 +45,8 @@ export interface RunOptions {
   readonly plan?: Partial<Plan>
   /** Disables the checkers of these invariants without changing the run. */
   readonly without?: readonly Invariant[] | undefined
+  /** Watches the run beside the checkers. */
+  readonly observer?: Observer | undefined
 }
 
 /** Time after the faults for crashed peers to restart. */
@@ -62,6 +64,7 @@ export function runSeed(seed: number, options: RunOptions = {}): Outcome {
     ...options.plan,
   })
   const simulation = new Simulation({ world, plan, write: options.write, without: options.without })
+  if (options.observer !== undefined) simulation.watch(options.observer)
   simulation.count(`runs-${kind}`)
   simulation.count(`presets-${plan.presets}`)
   simulation.trace.note('world', 'plan', () => describePlan(plan))

@@ -18,6 +18,11 @@ export class EntryQueue {
     return this.#waiting.length === 0
   }
 
+  /** Whether `collect` would find newly applied entries. */
+  get isBehind(): boolean {
+    return this.#next <= this.#state.appliedIndex
+  }
+
   /** The index of the last entry that was taken, or that a snapshot covers. */
   get takenUpTo(): number {
     return this.#takenUpTo

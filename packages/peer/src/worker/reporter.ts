@@ -100,9 +100,10 @@ export class UpdateReporter {
     this.#difference = new ViewDifference(cluster)
   }
 
-  /** Called after each step of the state machine. */
+  /** Called after each step of the state machine. A heartbeat leaves nothing to send. */
   stepped(): void {
-    this.#schedule()
+    if (this.#isScheduled) return
+    if (this.#entries.isBehind || this.#difference.mayExist || this.#areStatsDue) this.#schedule()
   }
 
   /** Called with the duration of each write to disk. */
@@ -288,11 +289,14 @@ export class UpdateReporter {
     return { session: { id, status, deadline }, ...reported }
   }
 
+  get #areStatsDue(): boolean {
+    return this.#options.clock.now() >= this.#statsAt + statsIntervalMs
+  }
+
   #statsIfDue(): Stats | undefined {
+    if (!this.#areStatsDue) return undefined
     const { clock, counters, host } = this.#options
-    const now = clock.now()
-    if (now < this.#statsAt + statsIntervalMs) return undefined
-    this.#statsAt = now
+    this.#statsAt = clock.now()
     const { membership } = host.cluster
     const roundTrips = new Map<PeerId, number>()
     for (const { id } of membership.members()) {

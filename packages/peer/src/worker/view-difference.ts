@@ -13,6 +13,7 @@ import type { ChangedMembers } from './messages.ts'
 export class ViewDifference {
   readonly #cluster: Cluster
   #view: PlainView | undefined
+  #newsCount: number | undefined
   #configuration: Configuration | undefined
   #list: readonly Member[] | undefined
   #members: ReadonlyMap<PeerId, Member> = new Map()
@@ -21,7 +22,23 @@ export class ViewDifference {
     this.#cluster = cluster
   }
 
+  /** False if no method would return anything. It is cheap enough to ask after each step. */
+  get mayExist(): boolean {
+    const { state, membership } = this.#cluster
+    const isSame =
+      state.configuration === this.#configuration && membership.members() === this.#list
+    return !isSame || this.#hasNews
+  }
+
+  /** Only `waitReason` can change without news, because it depends on the time. */
+  get #hasNews(): boolean {
+    const cluster = this.#cluster
+    return cluster.newsCount !== this.#newsCount || cluster.waitReason !== this.#view?.waitReason
+  }
+
   takeView(): PlainView | undefined {
+    if (!this.#hasNews) return undefined
+    this.#newsCount = this.#cluster.newsCount
     const view = plainViewOf(this.#cluster)
     if (isDeepStrictEqual(view, this.#view)) return undefined
     this.#view = view

@@ -1,4 +1,5 @@
 import assert from 'node:assert/strict'
+import { mock } from 'node:test'
 import type { WatchBatch } from '@quorate/replicated-state'
 import type { HostNotice } from '../../src/contract/peer-host.ts'
 import { plainViewOf } from '../../src/contract/view.ts'
@@ -24,6 +25,22 @@ function watched(pair: Pair): WatchBatch[] {
 }
 
 describe('a reporter and its receiver', () => {
+  it('exchange only statistics while the peer is idle, and compare no view for writes', () => {
+    const pair = Pair.begun()
+    pair.pass(30_000)
+    pair.deliver()
+    const flushes = mock.method(pair.reporter, 'flush').mock
+    const views = mock.getter(pair.host.cluster, 'missingVoters').mock
+    pair.pass(3_500)
+    assert.ok(pair.sent.length >= 3)
+    assert.ok(pair.sent.every((sent) => sent.type === 'update' && sent.stats !== undefined))
+    assert.equal(flushes.callCount(), pair.sent.length)
+    const id = pair.set('/a')
+    pair.deliver()
+    assert.deepEqual(resultsIn(pair.delivered), [id])
+    assert.equal(views.callCount(), 0)
+  })
+
   it('give the main thread the same state, views and watches', () => {
     const pair = Pair.begun()
     const batches = watched(pair)
