@@ -421,11 +421,13 @@ export class AutoMember implements Component {
 
   /**
    * Whether this replica has a better log than the other, and has stopped only for a rival that has lost
-   * its leader and cannot recover. That verdict soon lapses.
+   * its leader and cannot recover. That verdict soon lapses, unless the rival falls silent.
    */
   #resumesAbove(other: ReplicaStatus, own: ReplicaStatus): boolean {
     const rival = this.#meetings.verdict?.rival
     if (rival === undefined || rival.hasLeader || rival.isCandidate) return false
+    const lapsesAt = this.#meetings.rivals.workingAt + 2 * promiseMsOf(this.#parts.timing)
+    if (this.#now >= lapsesAt) return false
     return this.replica !== undefined && !this.#isOutrankedBy(other, own)
   }
 
