@@ -41,7 +41,9 @@ export function checkSkippedCalls(cluster: Cluster, report: (text: string) => vo
     Reflect.apply(component[method] as Call, component, args)
     if (output !== undefined) fail(component, method, `has an output: ${output}`)
     if (cluster.holdsUntil !== holdsUntil) fail(component, method, 'moves the end of the lease')
-    if (component.deadline?.() !== deadline) fail(component, method, 'moves its deadline')
+    const moved = component.deadline?.()
+    if (moved !== deadline)
+      fail(component, method, `moves its deadline from ${deadline} to ${moved}`)
   }
 
   for (const method of handlers) {

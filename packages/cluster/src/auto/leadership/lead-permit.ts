@@ -86,15 +86,13 @@ export class LeadPermit {
   }
 
   work(now: Instant): void {
-    const { listing } = this.#replica
     this.#deadline = undefined
     if (this.#until === Number.POSITIVE_INFINITY) return
     this.#renewByListing(now)
-    const staleAt = this.#anchoredAt + staleIntervals * listing.intervalMs
-    const census = now >= staleAt ? this.#shareByCensus(now) : undefined
+    const census = now >= this.staleAt ? this.#shareByCensus(now) : undefined
     if (census !== undefined) this.#resume(census, now)
     else this.#unopposedSince = undefined
-    this.#deadline = nextAfter(now, this.#deadline, staleAt, this.#until)
+    this.#deadline = nextAfter(now, this.#deadline, this.staleAt, this.#until)
   }
 
   #renewByListing(now: Instant): void {

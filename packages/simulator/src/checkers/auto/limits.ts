@@ -1,5 +1,5 @@
 /**
- * Recognises the executions for which docs/reference/guarantees.md promises no single holder. The
+ * Recognises the executions for which docs/reference/automatic-clusters.md promises no single holder. The
  * faults do not avoid them, because the replicas must still heal and keep their data afterwards. This
  * uses only what the world has done and which replicas vote, never what one concludes from its list.
  */
