@@ -3,7 +3,7 @@ import { childOf, type KeyList, type KeyValue, type Replica } from '@quorate/rep
 import type { Scope } from './generated/admin.js'
 
 /** The keys are selected in one step, which must not hold up the leader's heartbeats. */
-export const maxScopeNodes = 50_000
+export const maxScopeNodes = 20_000
 
 /** Stands for all keys below the lowest level, so that implicit parents exist in the copy too. */
 const placeholder = { value: new Uint8Array(0), version: 1, revision: 0 }

@@ -4,6 +4,7 @@
  */
 import type { ElectionMessage } from '@quorate/election'
 import type { StateEffect } from '@quorate/replicated-state'
+import { copyReadsBelow } from '../admin/state-copies.ts'
 import type { ClusterEffect, ClusterInput, MachineInput } from '../contract.ts'
 import type { Inbound } from './inbox.ts'
 
@@ -18,6 +19,8 @@ const groups: readonly (readonly EventType[])[] = [
 ]
 const routine: ReadonlySet<EventType> = new Set(groups.flat())
 
-export function isNews({ type }: { readonly type: EventType }): boolean {
-  return !routine.has(type)
+export function isNews(event: { readonly type: EventType; readonly id?: unknown }): boolean {
+  // `StateCopies` waits for its own reads.
+  if (event.type === 'readable' && (event.id as number) < copyReadsBelow) return true
+  return !routine.has(event.type)
 }
