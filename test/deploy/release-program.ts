@@ -12,7 +12,7 @@ const endings: Record<string, () => unknown> = {
   reject: () => Promise.reject(new Error('a bug')),
   exit: () => process.exit(7),
   'exit-while-writing': async () => {
-    while (!process.getActiveResourcesInfo().includes('FSReqPromise')) {
+    while (!process.getActiveResourcesInfo().some((name) => name.startsWith('FSReq'))) {
       void peer.state.set('/busy', new Uint8Array(1))
       await new Promise(setImmediate)
     }

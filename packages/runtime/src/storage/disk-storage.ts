@@ -155,6 +155,8 @@ export class DiskStorage implements Storage {
       // If this process was stalled, the result may be ready. `setImmediate` lets it arrive first.
       timer = setTimeout(() => setImmediate(() => report(!hasProbeRun())), hungMs / 2)
     }, hungMs / 2)
+    // The write keeps the process alive. Node would rebuild its timer list for each referenced timer.
+    timer.unref()
     try {
       await write()
       if (isReported) this.#report?.(undefined)

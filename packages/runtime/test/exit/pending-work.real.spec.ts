@@ -14,7 +14,7 @@ function foundAtExit(earlier: string, last: string): string {
     import { pendingWork, watchPendingWork } from ${source('pending-work')}
     const own = new Set()
     const thread = () => new Worker('setInterval(() => {}, 1000)', { eval: true })
-    const ownRequest = () => asOwnRequest(() => fs.promises.stat('.'))
+    const ownRequest = () => asOwnRequest(() => [fs.promises.stat('.'), fs.stat('.', () => {})])
     ${earlier}
     watchPendingWork()
     await new Promise(setImmediate)

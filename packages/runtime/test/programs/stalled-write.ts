@@ -8,7 +8,8 @@ import { BatchBuilder } from '../../src/storage/records/batch-builder.ts'
 const storage = new DiskStorage({
   directory: '/data',
   builder: BatchBuilder.empty('an-id'),
-  batch: () => new Promise(() => {}),
+  // Like a real write, it keeps the process alive.
+  batch: () => new Promise(() => setTimeout(() => {}, 60_000)),
   reopen: () => Promise.resolve(),
   durable: () => {},
   hungMs: 600,

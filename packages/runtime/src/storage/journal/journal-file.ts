@@ -7,7 +7,7 @@
  * the number of its write; see `records.ts`. Each write has a block of its own, so a torn write
  * cannot damage an earlier one.
  */
-import { constants } from 'node:fs'
+import { constants, write } from 'node:fs'
 import { type FileHandle, open, readFile, rm } from 'node:fs/promises'
 import { join } from 'node:path'
 import { asOwnRequest } from '../../exit/own-requests.ts'
@@ -45,6 +45,7 @@ export function fitsInBlock(operation: Operation | undefined): operation is Put 
 export class JournalFile {
   readonly #handle: FileHandle
   readonly #block = alignedBuffer(blockBytes)
+  #lastWrite: Promise<void> | undefined
 
   private constructor(handle: FileHandle) {
     this.#handle = handle
@@ -93,11 +94,14 @@ export class JournalFile {
     bytes.writeUInt16BE(value.length, runKeyBytes)
     bytes.set(value, recordAt)
     bytes.fill(0, recordAt + value.length)
-    return writeWhole(this.#handle, bytes, block * blockBytes)
+    this.#lastWrite = writeWhole(this.#handle, bytes, block * blockBytes)
+    return this.#lastWrite
   }
 
-  close(): Promise<void> {
-    return this.#handle.close()
+  /** Waits for a write in progress, which could otherwise reach the next file with this descriptor. */
+  async close(): Promise<void> {
+    await this.#lastWrite?.catch(() => {})
+    await this.#handle.close()
   }
 }
 
@@ -134,9 +138,15 @@ function decodeBlock(block: Buffer): JournaledRun | undefined {
   return run && { type: 'put', key, value, sequence: run.sequence }
 }
 
-async function writeWhole(handle: FileHandle, bytes: Uint8Array, position: number): Promise<void> {
-  const { bytesWritten } = await asOwnRequest(() => handle.write(bytes, 0, bytes.length, position))
-  if (bytesWritten !== bytes.length) throw new Error('the journal was written only in part')
+/** Uses a callback, because `FileHandle.write` takes more processor time. */
+function writeWhole({ fd }: FileHandle, bytes: Uint8Array, position: number): Promise<void> {
+  return new Promise((resolve, reject) => {
+    const done = (error: Error | null, written: number): void => {
+      if (error === null && written === bytes.length) resolve()
+      else reject(error ?? new Error('the journal was written only in part'))
+    }
+    asOwnRequest(() => write(fd, bytes, 0, bytes.length, position, done))
+  })
 }
 
 /**

@@ -8,7 +8,7 @@ import { createInterface } from 'node:readline'
 import { fileURLToPath } from 'node:url'
 import { integerBelow, type QuorateError, seededRandom } from '@quorate/kernel'
 import { ClassicLevel } from 'classic-level'
-import { blockBytes, blockCount } from '../../../src/storage/journal/journal-file.ts'
+import { blockBytes, blockCount, JournalFile } from '../../../src/storage/journal/journal-file.ts'
 import type { Disk } from '../../../src/storage/open-disk.ts'
 import { metaKey, readMeta } from '../../../src/storage/records/records.ts'
 import { until } from '../../support/until.ts'
@@ -30,6 +30,7 @@ import {
   onFileSystem,
   replace,
   restoreSystem,
+  watchJournal,
   withoutDirectIo,
   withSectors,
 } from '../support/systems.ts'
@@ -67,21 +68,6 @@ function assertHolds(disk: Disk, count: number): void {
   assert.deepEqual(disk.stored?.entries, expected)
 }
 
-/** Calls `before` ahead of each write to a file that is later opened for direct I/O. */
-function watchJournal(before: (flags: number) => unknown): void {
-  const { open: openFile } = fs.promises
-  replace(fs.promises, 'open', async (path, flags, mode) => {
-    const handle = await openFile(path, flags, mode)
-    if (!String(path).endsWith('journal')) return handle
-    const original = handle.write
-    const watched = async (...call: unknown[]) => {
-      await before(Number(flags))
-      return await Reflect.apply(original, handle, call)
-    }
-    return Object.assign(handle, { write: watched })
-  })
-}
-
 function systemError(code: string, text: string): Error {
   return Object.assign(new Error(`${code}: ${text}`), { code })
 }
@@ -107,7 +93,9 @@ describe('the journal', function () {
   it('takes small appends with synchronous direct writes, and leaves the database alone', async () => {
     const seen: string[] = []
     const { O_DIRECT, O_DSYNC } = fs.constants
-    watchJournal((flags) => seen.push(flags & O_DIRECT && flags & O_DSYNC ? 'journal' : 'unsynced'))
+    watchJournal(({ flags }) =>
+      seen.push(flags & O_DIRECT && flags & O_DSYNC ? 'journal' : 'unsynced'),
+    )
     const disk = await open(freshDirectory())
     await append(disk, 1, 1)
     for (const name of ['put', 'batch'] as const) {
@@ -410,6 +398,22 @@ describe('the journal', function () {
     await assert.rejects(write(earlier, entry(1, 1)), { code: 'ERR_QUORATE_STORAGE' })
     await earlier.close()
     assertHolds(await open(crashed(directory), adopt), 10)
+  })
+
+  it('keeps its file open until a write in progress has ended', async () => {
+    let stall: PromiseWithResolvers<void> | undefined
+    watchJournal(() => stall?.promise)
+    const location = freshDirectory()
+    fs.mkdirSync(location, { recursive: true })
+    const file = (await JournalFile.create(location)) as JournalFile
+    stall = Promise.withResolvers()
+    const writing = file.write(0, { type: 'put', key: Uint8Array.of(7), value: Uint8Array.of(1) })
+    const closing = file.close()
+    const firstByte = async () => (await fs.promises.readFile(join(location, 'journal')))[0]
+    assert.equal(await firstByte(), 0)
+    stall.resolve()
+    await Promise.all([writing, closing])
+    assert.equal(await firstByte(), 7)
   })
 
   // From Node 25 on, a file handle that is left to the garbage collector ends the process.

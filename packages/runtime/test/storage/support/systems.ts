@@ -65,19 +65,38 @@ export function onFileSystem(type: number | undefined): void {
   replace(fs.promises, 'statfs', changed as typeof statfs)
 }
 
-/** Makes a direct write fail unless it covers whole sectors of this size, as write(2) describes. */
-export function withSectors(sectorBytes: number): void {
+interface JournalWrite {
+  /** The flags with which the file was opened. */
+  readonly flags: number
+  readonly length: number
+  readonly position: number
+}
+
+/** Awaits `before` ahead of each write to a journal that is opened later. Its error fails the write. */
+export function watchJournal(before: (write: JournalWrite) => unknown): void {
   const { open } = fs.promises
+  const { write } = fs
+  const journals: { handle: fs.promises.FileHandle; flags: number }[] = []
   replace(fs.promises, 'open', async (path, flags, mode) => {
     const handle = await open(path, flags, mode)
-    if (typeof flags !== 'number' || (flags & fs.constants.O_DIRECT) === 0) return handle
-    const original = handle.write.bind(handle)
-    const write = async (bytes: Uint8Array, offset: number, length: number, position: number) => {
-      if (length % sectorBytes !== 0 || position % sectorBytes !== 0) {
-        throw Object.assign(new Error('EINVAL: invalid argument'), { code: 'EINVAL' })
-      }
-      return await original(bytes, offset, length, position)
-    }
-    return Object.assign(handle, { write })
+    if (String(path).endsWith('journal')) journals.push({ handle, flags: Number(flags) })
+    return handle
+  })
+  const watched = (...call: [number, Uint8Array, number, number, number, () => void]): void => {
+    const [fd, , , length, position, done] = call
+    const journal = journals.find(({ handle }) => handle.fd === fd)
+    if (journal === undefined) return write(...call)
+    Promise.resolve({ flags: journal.flags, length, position })
+      .then(before)
+      .then(() => write(...call), done)
+  }
+  replace(fs, 'write', watched as typeof write)
+}
+
+/** Makes a direct write fail unless it covers whole sectors of this size, as write(2) describes. */
+export function withSectors(sectorBytes: number): void {
+  watchJournal(({ length, position }) => {
+    if (length % sectorBytes === 0 && position % sectorBytes === 0) return
+    throw Object.assign(new Error('EINVAL: invalid argument'), { code: 'EINVAL' })
   })
 }
