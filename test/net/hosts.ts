@@ -18,7 +18,7 @@ export const secret = 'known on every host of this test'
 export const longMs = 60_000
 
 /**
- * Timeouts detect a leader that is cut off in 430 ms at p50 (docs/explanation/election.md), and its
+ * Timeouts detect a leader that is cut off after 400 ms (docs/explanation/election.md), and its
  * own lease is shorter. The rest allows for failed elections and a busy machine.
  */
 export const replacedMs = 3_000

@@ -1,7 +1,8 @@
-/** Every relative link in the Markdown files leads to a file, and to a heading if it names one. */
+/** Every link in a Markdown file, and every page that a source file cites, leads to a file and heading. */
 import assert from 'node:assert/strict'
-import { existsSync } from 'node:fs'
+import { existsSync, globSync } from 'node:fs'
 import { posix } from 'node:path'
+import { sourceFiles } from '../tidy/sources.ts'
 import { pages, read, withoutCodeBlocks } from './markdown.ts'
 
 interface Link {
@@ -21,13 +22,28 @@ function linksOf(page: string): Link[] {
     })
 }
 
-/** The anchors that GitHub derives from a page's headings. */
+/** The pages that comments and messages name, also as `PAGE#anchor` or `"Heading" in PAGE`. */
+function citationsOf(file: string): Link[] {
+  // A comment, or a sum of strings, can break the line between a heading and its page.
+  const text = read(file).replaceAll(/\n\s*(?:\*|\/\/|#)|['`] \+\n\s*['`]/g, '')
+  const citation = /(?:"([^"\n]+)" in )?\b(docs\/[\w/-]+\.md)(?:#([\w-]+))?/g
+  return [...text.matchAll(citation)].map(([, heading, path = '', anchor]) => ({
+    path,
+    anchor: heading === undefined ? anchor : anchorOf(heading),
+  }))
+}
+
+/** The anchor that GitHub derives from a heading. */
+function anchorOf(heading: string): string {
+  return heading
+    .toLowerCase()
+    .replaceAll(/[^\p{L}\p{N} _-]/gu, '')
+    .replaceAll(' ', '-')
+}
+
 function anchorsOf(page: string): string[] {
   return [...withoutCodeBlocks(read(page)).matchAll(/^#+ (.+)$/gm)].map(([, heading = '']) =>
-    heading
-      .toLowerCase()
-      .replaceAll(/[^\p{L}\p{N} _-]/gu, '')
-      .replaceAll(' ', '-'),
+    anchorOf(heading),
   )
 }
 
@@ -47,5 +63,22 @@ describe('links in the documentation', () => {
     const linked = [index, ...linksOf(index).map(({ path }) => path)]
     const missing = pages.filter((page) => page.startsWith('docs/') && !linked.includes(page))
     assert.deepEqual(missing, [])
+  })
+})
+
+describe('pages that code and manifests cite', () => {
+  it('exist, with the cited headings', () => {
+    const files = [
+      ...sourceFiles().map(({ path }) => path),
+      ...globSync([
+        '.github/**/*.yml',
+        'examples/*/{*,kubernetes/*}.{yml,yaml,json}',
+        'test/model/promela/*.pml',
+      ]),
+    ]
+    const cited = files.flatMap((file) => citationsOf(file).map((link) => ({ file, ...link })))
+    assert.ok(cited.length > 30)
+    assert.ok(cited.some(({ anchor }) => anchor !== undefined))
+    assert.deepEqual(cited.filter(isBroken), [])
   })
 })
