@@ -2,10 +2,18 @@
 
 import { commandMetadata } from '@quorate/inspect'
 import type { Logger, Peer, PeerOptions } from '@quorate/peer'
-import { internalsOf, maxTimerMs, silentLogger, startPeer } from '@quorate/peer/internal'
+import {
+  type CopyScope,
+  internalsOf,
+  maxTimerMs,
+  silentLogger,
+  startPeer,
+} from '@quorate/peer/internal'
+import type { Replica } from '@quorate/replicated-state'
 import type { Command } from 'commander'
 import { observerFlags, peerOptionsOf, type SharedFlags } from './connection/flags.ts'
 import {
+  copyOrJoin,
   type JoinOptions,
   join,
   joinWithoutKeys,
@@ -95,6 +103,14 @@ export class CommandContext {
     const overview = await joinWithoutKeys(peer, options)
     if (overview === undefined && !peer.state.session.isHeld) requireFound()
     return { peer, overview }
+  }
+
+  /** Fetches a linearizable copy of some keys. Without one, the peer is as `find` leaves it. */
+  async findKeys(scope: CopyScope): Promise<{ peer: Peer; copy: Replica | undefined }> {
+    const { peer, requireFound } = await this.#observe({ defersLog: true })
+    const copy = await copyOrJoin(peer, scope, this.joinOptions)
+    if (copy === undefined && !peer.state.session.isHeld) requireFound()
+    return { peer, copy }
   }
 
   get joinOptions(): JoinOptions {

@@ -2,6 +2,8 @@
  * The peer's internals, for the packages that are always bundled with it. No application can import
  * them, so their names may change.
  */
+
+export type { CopyScope } from './admin/replica-access.ts'
 export { processWide } from './async/process-wide.ts'
 export type { ServerOptions, Subnet, TlsSettings } from './contract/gateway.ts'
 export type { HostFactory } from './contract/peer-host.ts'

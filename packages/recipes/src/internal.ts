@@ -20,3 +20,4 @@ export {
   queueItems,
   queueStatus,
 } from './queue/status.ts'
+export { scheduleFolders } from './scheduler/keys.ts'

@@ -9,7 +9,7 @@ for (const version of versions) {
     this.timeout(120_000)
     const release = useRelease(version)
 
-    it('shows the leader and the store', async () => {
+    it('shows the leader, the store and a key', async () => {
       const { createPeer } = await import(release.quorate())
       const cluster = uniqueCluster('earlier')
       const peer = await createPeer({ cluster, name: 'old', bootstrap: { expect: 1 } })
@@ -25,6 +25,9 @@ for (const version of versions) {
         assert.equal(code, 0, stderr)
         const { leader, quorum, store } = JSON.parse(stdout)
         assert.deepEqual([leader.name, quorum.isAvailable, store.keys], ['old', true, 1])
+        // A wait for a part of this timeout would outlast the test.
+        const get = await start(env, ['get', '/a', '--timeout', '10m']).done
+        assert.deepEqual([get.code, get.stdout], [0, '1'], get.stderr)
       } finally {
         await peer.stop()
       }

@@ -96,11 +96,25 @@ describe('The command, with a store that takes long to copy', function () {
     assert.equal(copiers.size, 0)
   })
 
+  it('reads a key, a folder and the locks without asking for the log', async () => {
+    assert.equal((await json('get', '/large/3')).size, 256 * 1_024)
+    assert.deepEqual(await json('ls'), [
+      { path: '/large', kind: 'folder' },
+      { path: '/quorate', kind: 'folder' },
+    ])
+    const { code, stderr } = await run(peer, 'get', '/large')
+    assert.equal(code, 4)
+    assert.match(stderr, /there is no key \/large; there are keys below it/)
+    assert.deepEqual(await json('locks'), [])
+    assert.equal(copiers.size, 0)
+  })
+
   it('shows the progress of a copy on stderr', async () => {
-    const ls = start(envOf(peer), ['ls', '/quorate'])
-    await ls.prints(/Copying the store: \d+ of \d+ log entries \(\d+%\)\n/)
+    const removal = start(envOf(peer), ['delete', '/large/0'])
+    await removal.prints(/Copying the store: \d+ of \d+ log entries \(\d+%\)\n/)
     isHeldBack = false
-    const { code, stdout } = await ls.done
-    assert.deepEqual({ code, stdout }, { code: 0, stdout: '/quorate/restore\n' })
+    const { code, stdout } = await removal.done
+    assert.equal(code, 0)
+    assert.match(stdout, /^Deleted \/large\/0 \(revision \d+\)\n$/)
   })
 })

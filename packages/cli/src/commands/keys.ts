@@ -2,7 +2,7 @@
 
 import type { ReplicaView } from '@quorate/inspect'
 import type { KeyValue, Peer } from '@quorate/peer'
-import { given, unlessAborted } from '@quorate/peer/internal'
+import { type CopyScope, given, unlessAborted } from '@quorate/peer/internal'
 import { type Command, Option } from 'commander'
 import { parseDuration, parseInteger, parsePath } from '../arguments.ts'
 import { type Keys, type StaleFlag, showKeys, staleOption } from '../connection/read.ts'
@@ -36,7 +36,8 @@ export function addKeyCommands(program: Command, context: CommandContext): void 
     .action((path: string, flags: Flags) => {
       // A pipeline or a command substitution would use a stale value, whatever the exit code.
       const needsFlag = !context.output.isTerminal
-      return showKeys(context, { ...flags, needsFlag }, (keys) => get(context, keys, path))
+      const scope: CopyScope = { paths: [path], depth: 'key' }
+      return showKeys(context, { ...flags, scope, needsFlag }, (keys) => get(context, keys, path))
     })
   program
     .command('set')
@@ -78,9 +79,10 @@ export function addKeyCommands(program: Command, context: CommandContext): void 
     .option('-l, --long', 'show kind, version, revision and size')
     .addOption(staleOption())
     .addHelpText('after', examples('quorate ls', 'quorate ls -rl /config'))
-    .action((path: string, flags: Flags) =>
-      showKeys(context, flags, (keys) => list(context, keys, path, flags)),
-    )
+    .action((path: string, flags: Flags) => {
+      const scope: CopyScope = { paths: [path], depth: flags.recursive ? 'subtree' : 'children' }
+      return showKeys(context, { ...flags, scope }, (keys) => list(context, keys, path, flags))
+    })
 }
 
 async function get({ output }: CommandContext, keys: Keys, path: string): Promise<void> {

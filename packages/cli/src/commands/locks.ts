@@ -1,6 +1,12 @@
 /** `locks` and `release`, for locks, read-write locks, semaphores and elections. */
 
-import { findContended, type LockKind, type ReplicaView, viewOf } from '@quorate/inspect'
+import {
+  findContended,
+  type LockKind,
+  type ReplicaView,
+  recipeScope,
+  viewOf,
+} from '@quorate/inspect'
 import { realTime } from '@quorate/peer'
 import type { QueueEntry } from '@quorate/recipes'
 import { type Command, Option } from 'commander'
@@ -40,9 +46,10 @@ export function addLockAdminCommands(program: Command, context: CommandContext):
     .addOption(kind())
     .addOption(staleOption())
     .addHelpText('after', examples('quorate locks', 'quorate locks migrate --json'))
-    .action((name: string | undefined, flags: Flags) =>
-      showKeys(context, flags, (keys) => list(context, keys, name, flags)),
-    )
+    .action((name: string | undefined, flags: Flags) => {
+      const scope = recipeScope(Object.keys(kinds) as LockKind[], name)
+      return showKeys(context, { ...flags, scope }, (keys) => list(context, keys, name, flags))
+    })
   program
     .command('release')
     .description('take a lock from its holder, without waiting for the holder to stop')

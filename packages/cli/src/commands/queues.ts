@@ -5,6 +5,7 @@ import {
   type QueueFacts,
   type QueueItemStatus,
   type ReplicaView,
+  recipeScope,
   retryFailedItems,
 } from '@quorate/inspect'
 import type { Peer } from '@quorate/peer'
@@ -54,7 +55,7 @@ function parseLimit(text: string): number {
 async function run(context: CommandContext, name: string | undefined, flags: Flags): Promise<void> {
   const { retry, retryAll, remove, limit } = flags
   if ((retry ?? remove ?? retryAll) === undefined) {
-    return await showKeys(context, flags, (keys) =>
+    return await showKeys(context, { ...flags, scope: recipeScope(['queues'], name) }, (keys) =>
       name === undefined ? list(context, keys) : show(context, keys, name, limit),
     )
   }
@@ -100,8 +101,9 @@ function faultLines(view: ReplicaView, queues: readonly QueueFacts[]): string[] 
   return warningLines(queues.flatMap((one) => warningsOf(one, view.jobs.time.dateNow())))
 }
 
-async function list({ output, signal }: CommandContext, { view, marked }: Keys): Promise<void> {
-  const queues = await watchQueues(view, queueNames(view), signal)
+async function list({ output, signal }: CommandContext, keys: Keys): Promise<void> {
+  const { view, marked, refresh } = keys
+  const queues = await watchQueues(view, queueNames(view), signal, refresh)
   await output.result(queues.map(summaryOf).map(marked), () => [
     ...countsTable(queues),
     ...faultLines(view, queues),
@@ -110,12 +112,12 @@ async function list({ output, signal }: CommandContext, { view, marked }: Keys):
 
 async function show(
   { output, signal }: CommandContext,
-  { view, marked }: Keys,
+  { view, marked, refresh }: Keys,
   name: string,
   limit: number,
 ): Promise<void> {
   requireQueue(view, name)
-  const [facts] = await watchQueues(view, [name], signal)
+  const [facts] = await watchQueues(view, [name], signal, refresh)
   if (facts === undefined) throw new Failure(exitCodes.usage, `${name} is too long for a queue`)
   const items = itemsOf(view, name, { state: 'failed', limit })
   const failedItems = items.map(({ id, error, attempts, failedAt, value }) => ({

@@ -1,6 +1,6 @@
 /** `schedules`: the last and next run of all schedules, the history of one, and running it now. */
 
-import { isTimed, noteOf, type ScheduleFacts, scheduleFacts } from '@quorate/inspect'
+import { isTimed, noteOf, recipeScope, type ScheduleFacts, scheduleFacts } from '@quorate/inspect'
 import { type RecipePeer, scheduleNames, triggerSchedule } from '@quorate/recipes'
 import type { Command } from 'commander'
 import { type Keys, type StaleFlag, showKeys, staleOption } from '../connection/read.ts'
@@ -30,7 +30,9 @@ export function addSchedulesCommand(program: Command, context: CommandContext): 
     .action((name: string | undefined, flags: StaleFlag & { runNow?: boolean }) =>
       flags.runNow
         ? runNow(context, name)
-        : showKeys(context, flags, (keys) => show(context, keys, name)),
+        : showKeys(context, { ...flags, scope: recipeScope(['schedules'], name) }, (keys) =>
+            show(context, keys, name),
+          ),
     )
 }
 

@@ -1,6 +1,6 @@
 /** `shards`: the sets of shards, and the owners of one set. */
 
-import { ranges, type ShardFacts, shardFacts, unownedShards } from '@quorate/inspect'
+import { ranges, recipeScope, type ShardFacts, shardFacts, unownedShards } from '@quorate/inspect'
 import { shardNames } from '@quorate/recipes'
 import type { Command } from 'commander'
 import { type Keys, type StaleFlag, showKeys, staleOption } from '../connection/read.ts'
@@ -17,7 +17,7 @@ export function addShardsCommand(program: Command, context: CommandContext): voi
     .addOption(staleOption())
     .addHelpText('after', examples('quorate shards', 'quorate shards tenants --json | jq .unowned'))
     .action((name: string | undefined, flags: StaleFlag) =>
-      showKeys(context, flags, (keys) =>
+      showKeys(context, { ...flags, scope: recipeScope(['shards'], name) }, (keys) =>
         name === undefined ? list(context, keys) : show(context, keys, name),
       ),
     )

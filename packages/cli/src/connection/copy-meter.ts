@@ -19,6 +19,15 @@ export function copyText({ phase, done, total }: CopyProgress): string {
   return `Copying the store: ${shownBytes(done)} of ${shownBytes(total)} (${share})`
 }
 
+/** Returns a function that shows how many bytes have arrived, for a copy of unknown size. */
+export function byteMeter(output: Output): (bytes: number) => void {
+  const shownFrom = performance.now() + noticeableMs
+  return (bytes) => {
+    if (performance.now() >= shownFrom)
+      output.progressLine(`Copying the store: ${shownBytes(bytes)}`)
+  }
+}
+
 export class CopyMeter {
   /** When the copy last got further. */
   advancedAt = Number.NEGATIVE_INFINITY

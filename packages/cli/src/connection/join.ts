@@ -1,12 +1,13 @@
 /** Waits for an observer to join, and explains why it could not. */
 
 import type { Outage } from '@quorate/inspect'
-import type { Peer } from '@quorate/peer'
-import { internalsOf } from '@quorate/peer/internal'
+import { type Peer, realTime } from '@quorate/peer'
+import { type CopyScope, internalsOf } from '@quorate/peer/internal'
+import type { Replica } from '@quorate/replicated-state'
 import { pause } from '../deadline.ts'
 import { exitCodes, Failure } from '../failure.ts'
 import type { Output } from '../terminal/output.ts'
-import { CopyMeter, copyProgressOf, copyText } from './copy-meter.ts'
+import { byteMeter, CopyMeter, copyProgressOf, copyText } from './copy-meter.ts'
 import { type SharedFlags, usesLan } from './flags.ts'
 import { LeaderWatch, type Overview } from './leader-watch.ts'
 import { isPresent, membersOf } from './roles.ts'
@@ -33,11 +34,14 @@ export interface JoinOptions {
  *
  * @throws QuorateError ERR_QUORATE_NOT_ADMITTED, and the signal's reason
  */
-export async function join(peer: Peer, options: JoinOptions): Promise<boolean> {
+export async function join(
+  peer: Peer,
+  options: JoinOptions,
+  start = performance.now(),
+): Promise<boolean> {
   const { timeoutMs, signal, output, isImpatient = false, isEnough } = options
   internalsOf(peer)?.observer?.deferLog(false)
   const meter = new CopyMeter(output)
-  const start = performance.now()
   const isOver = (now: number) => {
     if (peer.state.session.isHeld || isEnough?.(undefined)) return true
     const progress = copyProgressOf(peer)
@@ -79,6 +83,47 @@ export async function joinWithoutKeys(
   const { overview } = watch
   if (!isEnough(overview) && overview === undefined && mayBeLed()) await join(peer, options)
   return overview
+}
+
+/**
+ * Resolves with a linearizable copy of some keys, for a peer whose log is deferred. If the leader
+ * cannot send one, or has not begun within half of the timeout, the peer tries to join in the
+ * remaining time, and the result is undefined.
+ */
+export async function copyOrJoin(
+  peer: Peer,
+  scope: CopyScope,
+  options: JoinOptions,
+): Promise<Replica | undefined> {
+  const { timeoutMs, signal, output } = options
+  let advancedAt = performance.now()
+  const late = new AbortController()
+  const timer = realTime.setTimeout(() => late.abort(), timeoutMs / 2)
+  const limit = AbortSignal.any([signal, late.signal])
+  const watch = new LeaderWatch(peer)
+  let meter: ((bytes: number) => void) | undefined
+  const onProgress = (bytes: number) => {
+    realTime.clearTimeout(timer)
+    advancedAt = performance.now()
+    meter ??= byteMeter(output)
+    meter(bytes)
+  }
+  try {
+    await poll(peer, limit, () => peer.leader !== undefined || watch.hasMetOldVoter)
+    const { leader } = peer
+    const what = { scope, isLinearizable: true }
+    const copy =
+      leader && (await internalsOf(peer)?.replica.copyOf(leader.id, limit, onProgress, what))
+    if (copy !== undefined) return copy
+  } catch (error) {
+    if (error !== late.signal.reason) throw error
+  } finally {
+    realTime.clearTimeout(timer)
+    watch.stop()
+    output.clearProgress()
+  }
+  await join(peer, options, advancedAt)
+  return undefined
 }
 
 async function poll(

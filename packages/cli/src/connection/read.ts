@@ -12,12 +12,12 @@ import {
   viewOf,
 } from '@quorate/inspect'
 import type { Peer } from '@quorate/peer'
+import type { CopyScope } from '@quorate/peer/internal'
 import { Option } from 'commander'
 import type { CommandContext } from '../context.ts'
 import { exitCodes, Failure } from '../failure.ts'
-import { shownBytes } from '../terminal/text.ts'
-import { noticeableMs } from './copy-meter.ts'
-import { noQuorumFailure } from './join.ts'
+import { byteMeter } from './copy-meter.ts'
+import { copyOrJoin, noQuorumFailure } from './join.ts'
 import { adviceLines, staleText } from './outage-text.ts'
 
 export interface StaleFlag {
@@ -25,6 +25,8 @@ export interface StaleFlag {
 }
 
 interface ShowOptions extends StaleFlag {
+  /** All that the command reads. The view may lack any other key. */
+  readonly scope: CopyScope
   /** Whether the command shows stale keys only with `--stale`. It then copies none without it. */
   readonly needsFlag?: boolean
 }
@@ -34,6 +36,8 @@ export interface Keys {
   readonly isStale: boolean
   /** Adds `isStale` to a JSON result that is stale. */
   readonly marked: <T extends object>(result: T) => T
+  /** Updates a view that does not follow the log. Without a quorum, the view stays as it is. */
+  readonly refresh?: () => Promise<void>
 }
 
 export function staleOption(): Option {
@@ -43,17 +47,24 @@ export function staleOption(): Option {
 /** Calls `show` with keys that reflect every earlier write, or else with the newest that a peer has. */
 export async function showKeys(
   context: CommandContext,
-  { stale, needsFlag }: ShowOptions,
+  { scope, stale, needsFlag }: ShowOptions,
   show: (keys: Keys) => Promise<void>,
 ): Promise<void> {
-  const peer = await context.find()
-  if (await isSynced(context, peer)) {
-    return await show({ view: viewOf(peer), isStale: false, marked: (result) => result })
+  const { peer, copy } = await context.findKeys(scope)
+  const currentView = async (of: typeof copy) =>
+    of !== undefined || (await isSynced(context, peer)) ? viewOf(peer, undefined, of) : undefined
+  const current = await currentView(copy)
+  if (current !== undefined) {
+    const refresh = async () => {
+      if (copy === undefined) return
+      Object.assign(current, await currentView(await copyOrJoin(peer, scope, context.joinOptions)))
+    }
+    return await show({ view: current, isStale: false, marked: (result) => result, refresh })
   }
   const outage = await lookAtOutage(peer, context.signal)
   for (const line of adviceLines(outage)) context.output.note(line)
   if (needsFlag && !stale) throw staleFailure(peer, outage)
-  const view = await staleView(context, peer, outage)
+  const view = await staleView(context, peer, outage, scope)
   try {
     await show({ view, isStale: true, marked: (result) => ({ ...result, isStale: true }) })
   } catch (error) {
@@ -85,12 +96,9 @@ async function staleView(
   { output, signal }: CommandContext,
   peer: Peer,
   outage: Outage,
+  scope: CopyScope,
 ): Promise<ReplicaView> {
-  const shownFrom = performance.now() + noticeableMs
-  const state = await newestState(peer, outage, ownState(peer), signal, (bytes) => {
-    if (performance.now() >= shownFrom)
-      output.progressLine(`Copying the store: ${shownBytes(bytes)}`)
-  })
+  const state = await newestState(peer, outage, ownState(peer), signal, byteMeter(output), scope)
   if (state === undefined) {
     const { exitCode, message } = noQuorumFailure(peer, outage)
     throw new Failure(exitCode, `${message}; the keys are unknown, because no peer could send them`)

@@ -39,10 +39,9 @@ export interface StaleOptions {
   readonly names: readonly NamedPeer[]
 }
 
-/** Pass `stale` while there is no quorum. */
-export function viewOf(peer: Peer, stale?: StaleOptions): ReplicaView {
+/** Pass `stale` while there is no quorum, or else a linearizable `copy` if the peer has no log. */
+export function viewOf(peer: Peer, stale?: StaleOptions, copy = stale?.copy): ReplicaView {
   const { id, name, jobs, members } = peer
-  const copy = stale?.copy
   // A peer from an earlier release's copy of this package offers no access.
   const access = internalsOf(peer)?.replica
   const replica = () => copy ?? access?.own()

@@ -1,7 +1,7 @@
 /** Finds the newest state that can be read without a quorum. */
 import { decodeTags } from '@quorate/cluster'
 import type { Peer } from '@quorate/peer'
-import { internalsOf } from '@quorate/peer/internal'
+import { type CopyScope, internalsOf } from '@quorate/peer/internal'
 import type { Replica } from '@quorate/replicated-state'
 import { storeSizeOf } from '../cluster/store.ts'
 import type { Outage, StaleSource, StoreSize } from './outage.ts'
@@ -29,7 +29,8 @@ export function ownState(peer: Peer): StaleState | undefined {
 
 /**
  * Fetches a copy if a reachable peer of this cluster has applied more than `known`. Otherwise resolves
- * with `known`. `onProgress` gets the number of bytes that have arrived.
+ * with `known`. `onProgress` gets the number of bytes that have arrived. With `scope`, the copy and
+ * its `store` may lack all other keys.
  */
 export async function newestState(
   peer: Peer,
@@ -37,6 +38,7 @@ export async function newestState(
   known: StaleState | undefined,
   signal: AbortSignal,
   onProgress?: (bytes: number) => void,
+  scope?: CopyScope,
 ): Promise<StaleState | undefined> {
   const { id: clusterId } = peer.inspect().cluster
   const newer = reachable
@@ -46,7 +48,7 @@ export async function newestState(
     .filter(({ id }) => clusterId === undefined || clusterOf(peer, id) === clusterId)
     .sort((a, b) => (b.revision ?? 0) - (a.revision ?? 0))
   for (const { id, name } of newer.slice(0, maxAsked)) {
-    const copy = await internalsOf(peer)?.replica.copyOf(id, signal, onProgress)
+    const copy = await internalsOf(peer)?.replica.copyOf(id, signal, onProgress, { scope })
     if (copy === undefined) continue
     const { revision, size: keys, bytes } = copy.tree
     const store = { keys, bytes, maxBytes: copy.limits.storeBytes }

@@ -3,24 +3,27 @@
  * `Peer` has no public method for this, because applications must not act on such a copy.
  */
 import { performance } from 'node:perf_hooks'
-import { limitsOf } from '@quorate/cluster'
+import { type CopyRange, limitsOf } from '@quorate/cluster'
 import type { PeerId } from '@quorate/kernel'
 import { keysPerTurn, type Replica, SnapshotReader } from '@quorate/replicated-state'
 import { realTime } from '../async/real-time.ts'
 import type { ClusterView } from '../contract/view.ts'
 import type { AdminRequests } from './admin-requests.ts'
 
+export type CopyScope = NonNullable<CopyRange['scope']>
+
 export interface ReplicaAccess {
   readonly own: () => ClusterView['state']
   /**
-   * Fetches a member's applied state, which needs no leader. Resolves with undefined if the member has
-   * none, runs an earlier release, or is silent for 5 s. This peer's own replica does not change.
+   * Fetches a member's applied state, or a part of it. Resolves with undefined if the member has none,
+   * refuses, runs an earlier release, or is silent for 5 s. This peer's own replica does not change.
    * `onProgress` gets the number of bytes that have arrived.
    */
   readonly copyOf: (
     member: PeerId,
     signal?: AbortSignal,
     onProgress?: (bytes: number) => void,
+    what?: Pick<CopyRange, 'scope' | 'isLinearizable'>,
   ) => Promise<Replica | undefined>
 }
 
@@ -30,8 +33,13 @@ export function accessTo(cluster: ClusterView, admin: AdminRequests): ReplicaAcc
   let copies = 0
   return {
     own: () => cluster.state,
-    async copyOf(peer, signal, onProgress) {
-      const pieces = await fetchSnapshot(admin, { peer, copy: ++copies }, signal, onProgress)
+    async copyOf(peer, signal, onProgress, what) {
+      const pieces = await fetchSnapshot(
+        admin,
+        { ...what, peer, copy: ++copies },
+        signal,
+        onProgress,
+      )
       return pieces && (await decode(pieces, signal))
     },
   }
@@ -39,7 +47,7 @@ export function accessTo(cluster: ClusterView, admin: AdminRequests): ReplicaAcc
 
 async function fetchSnapshot(
   admin: AdminRequests,
-  source: { readonly peer: PeerId; readonly copy: number },
+  source: Omit<CopyRange, 'offset'>,
   signal: AbortSignal | undefined,
   onProgress: ((bytes: number) => void) | undefined,
 ): Promise<Uint8Array[] | undefined> {
@@ -51,9 +59,9 @@ async function fetchSnapshot(
     // A late repetition of the first request can make the member start a second snapshot.
     if (chunk === undefined || chunk.index !== index) return undefined
     pieces.push(chunk.bytes)
-    if (chunk.isLast) return pieces
     offset += chunk.bytes.length
     onProgress?.(offset)
+    if (chunk.isLast) return pieces
   }
 }
 

@@ -42,6 +42,13 @@ export function keysOf(name: string): ScheduleKeys {
   }
 }
 
+/** The subtrees that hold all keys of this schedule, or of every schedule. */
+export function scheduleFolders(name: string | undefined): string[] {
+  if (name) return Object.values(keysOf(name))
+  const plain = ['/recipes/schedules', '/recipes/schedule-runs', '/recipes/elections/schedules']
+  return [...plain, '/recipes/escaped/schedules', '/recipes/escaped/elections']
+}
+
 /** @throws QuorateError ERR_QUORATE_PATH: a key of the schedule exceeds `limits.pathBytes` */
 export function checkKeys(local: Local, keys: ScheduleKeys): void {
   for (const path of [longestKey('elections', keys.election), keys.record, keys.handover]) {
