@@ -14,6 +14,7 @@ import { keysPerTurn, SnapshotWriter, type StateEffect } from '@quorate/replicat
 import type { ClusterInput } from '../contract.ts'
 import type { Component } from '../routing/component.ts'
 import type { Inbound } from '../routing/inbox.ts'
+import { copyReadsBelow } from '../routing/news.ts'
 import type { ClusterParts } from '../routing/parts.ts'
 import type { CopyChunk, CopyRange } from './contract.ts'
 import { keysIn } from './copy-scope.ts'
@@ -30,9 +31,6 @@ export const maxServedCopies = 4
 
 /** The same for linearizable copies, which are small. Those that wait for their read count too. */
 export const maxServedReads = 16
-
-/** The ids of these reads. The host counts its own up from 0, and its gateways count down. */
-export const copyReadsBelow = -(2 ** 52)
 
 export const maxCopyChunkBytes = 128 * 1024
 

@@ -4,12 +4,14 @@
  */
 import type { ElectionMessage } from '@quorate/election'
 import type { StateEffect } from '@quorate/replicated-state'
-import { copyReadsBelow } from '../admin/state-copies.ts'
 import type { ClusterEffect, ClusterInput, MachineInput } from '../contract.ts'
 import type { Inbound } from './inbox.ts'
 
 type Input = ClusterInput | MachineInput['input'] | Inbound | ElectionMessage
 export type EventType = (Input | ClusterEffect | StateEffect)['type']
+
+/** The ids of the reads of `StateCopies`. The host counts up from 0, and its gateways count down. */
+export const copyReadsBelow = -(2 ** 52)
 
 const groups: readonly (readonly EventType[])[] = [
   ['tick', 'wake', 'flush', 'mark', 'send', 'frame', 'message', 'datagram', 'publish', 'gossip'],

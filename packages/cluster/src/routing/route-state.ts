@@ -2,7 +2,7 @@
 import { type Term, unreachable } from '@quorate/kernel'
 import { encode, type StateEffect, speaksForTerm } from '@quorate/replicated-state'
 import type { Verdict } from '../admin/current-settings.ts'
-import { copyReadsBelow } from '../admin/state-copies.ts'
+import { copyReadsBelow } from './news.ts'
 import type { StepContext } from './step-context.ts'
 
 export function routeState(
