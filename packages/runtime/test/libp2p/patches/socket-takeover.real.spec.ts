@@ -96,6 +96,25 @@ describe('a socket that is taken over', () => {
     assert.equal(messages, 0)
   })
 
+  it('keeps the order across a pause that fills the socket, and reports the end', async () => {
+    const { from, to } = await openStream()
+    const { seen, expect } = read(to)
+    const write = writer(from)
+    write(bytes(1))
+    await expect(bytes(1))
+    to.socket.pause()
+    const held = Array.from({ length: 8 }, (_, i) => new Uint8Array(30_000).fill(i))
+    held.forEach(write)
+    await until('it is full', () => to.socket.readableLength >= to.socket.readableHighWaterMark)
+    assert.equal(seen.bytes, 1)
+    to.socket.resume()
+    await expect(bytes(1), ...held)
+    write(bytes(2))
+    await expect(bytes(1), ...held, bytes(2))
+    from.socket.end()
+    await until('the end has arrived', () => to.socket.readableEnded)
+  })
+
   it('writes what libp2p reads, and reads what libp2p writes, over several windows', async () => {
     const sent = Array.from({ length: 100 }, (_, i) => new Uint8Array(30_000).fill(i))
     const first = await openStream()
