@@ -100,12 +100,16 @@ export const blockedHolderLosesLock: Scenario = {
     script.done(script.lock(holder, '/e/lock'))
     const replayed = script.hold({ from: holder, isDatagram: true, when: 'keep-alive' })
     stallLinks(script, holder, 'both')
+    // The leader measures the period, and its clock may be slow.
+    const { clock } = script.runOf(leader).process
+    const endsAt = clock.now() + safetyPeriodOf(datacenterTiming)
     script.run(500)
     // The first copies arrive late, one at a time, as if they were replayed.
     for (let ms = 500; ms < safetyPeriodOf(datacenterTiming); ms += 500) {
       replayed.deliverOne()
       script.run(500)
     }
+    script.run(Math.max(0, endsAt - clock.now()))
     script.check(!has(script, leader, '/e/lock'), 'the lock is free')
     replayed.drop()
     script.conclude()
