@@ -147,7 +147,7 @@ export class Cluster implements Machine<ClusterInput, ClusterEffect> {
     this.#drain(now)
     this.#onInput(input, now)
     this.#drain(now)
-    // A third of all steps only send what the step before produced.
+    // A flush only sends what the steps before it produced.
     if (input.type !== 'flush') this.#work(now)
     if (this.#context.maySendAfter(input)) {
       this.#parts.connections.onInput({ type: 'flush' }, now)

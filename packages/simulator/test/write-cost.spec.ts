@@ -86,6 +86,17 @@ describe('the cost of a write', function () {
     })
   }
 
+  it('includes no later probe, and no frame of its own to report the commit', () => {
+    const { script, leader, counts, messages } = quietCluster(3)
+    watchDelays(script, leader)
+    script.run(300)
+    assert.equal(messages.commit, 2)
+    assert.equal(script.marks('append-resent'), 0)
+    const idle = quietCluster(3)
+    idle.script.run(script.now - idle.script.now)
+    assert.equal(counts.frames - idle.counts.frames, 6)
+  })
+
   it('is shared by the writes of one event-loop iteration', () => {
     const { script, others, counts } = quietCluster(3)
     const writes = Array.from({ length: 50 }, () => script.set(others[0], '/a/1'))

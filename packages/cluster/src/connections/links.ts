@@ -1,7 +1,7 @@
 /**
  * Decides which outbound links to keep and when to redial, and derives crash evidence.
  *
- * Crash evidence (see membership in docs/explanation/architecture.md) has two parts: the remote
+ * Crash evidence (see docs/reference/guarantees.md) has two parts: the remote
  * side closed a link that this peer dialled and authenticated, and its address then refuses both a
  * connection and a datagram. A stopped or stalled process accepts or stays silent, so it never
  * produces this evidence. A local abort does not either, because the first part is missing. There
