@@ -22,12 +22,12 @@ export async function watchQueues(
   view: ReplicaView,
   names: readonly string[],
   signal: AbortSignal,
-  refresh?: () => Promise<void>,
+  refresh?: () => Promise<boolean>,
 ): Promise<QueueFacts[]> {
   const first = await readQueues(view, names, signal)
   if (!first.some(({ isUndecided }) => isUndecided)) return first
   await unlessAborted(pause(idleAfterMs + marginMs), signal)
-  await refresh?.()
+  if ((await refresh?.()) === false) return first
   return await readQueues(view, names, signal)
 }
 

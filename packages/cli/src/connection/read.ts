@@ -36,8 +36,8 @@ export interface Keys {
   readonly isStale: boolean
   /** Adds `isStale` to a JSON result that is stale. */
   readonly marked: <T extends object>(result: T) => T
-  /** Updates a view that does not follow the log. Without a quorum, the view stays as it is. */
-  readonly refresh?: () => Promise<void>
+  /** Updates a view that does not follow the log. Resolves to false if there is no quorum. */
+  readonly refresh?: () => Promise<boolean>
 }
 
 export function staleOption(): Option {
@@ -56,8 +56,10 @@ export async function showKeys(
   const current = await currentView(copy)
   if (current !== undefined) {
     const refresh = async () => {
-      if (copy === undefined) return
-      Object.assign(current, await currentView(await copyOrJoin(peer, scope, context.joinOptions)))
+      if (copy === undefined) return true
+      const next = await currentView(await copyOrJoin(peer, scope, context.joinOptions))
+      Object.assign(current, next)
+      return next !== undefined
     }
     return await show({ view: current, isStale: false, marked: (result) => result, refresh })
   }
