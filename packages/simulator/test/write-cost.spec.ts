@@ -1,5 +1,6 @@
 /** What a write costs in messages, steps and time, on a network with fixed delays. */
 import assert from 'node:assert/strict'
+import { lanTiming } from '@quorate/kernel'
 import { decode } from '@quorate/replicated-state'
 import type { SimulatedPeer } from '../src/peer.ts'
 import { cutFrame, stateComponent } from '../src/scenarios/frame-reader.ts'
@@ -142,6 +143,22 @@ describe('the cost of a write', function () {
 
 describe('an idle cluster', function () {
   this.timeout(60_000)
+
+  for (const [beatMs, marginMs] of [
+    [50, 300],
+    [100, 250],
+  ] as const) {
+    it(`keeps ${marginMs} ms of its lease with a heartbeat every ${beatMs} ms`, () => {
+      const script = new Script({ timing: { ...lanTiming, beatMs } })
+      const { host, process } = script.runOf(script.bootstrap().leader)
+      let leastMs = Number.POSITIVE_INFINITY
+      for (let ms = 0; ms < 3_000; ms++) {
+        script.run(1)
+        leastMs = Math.min(leastMs, host.holding.leaseUntil - process.clock.now())
+      }
+      assert.equal(Math.round(leastMs / 10) * 10, marginMs)
+    })
+  }
 
   it('sends heartbeats, keep-alives and their answers without a flush step', () => {
     const { script, counts, messages } = quietCluster(3)
