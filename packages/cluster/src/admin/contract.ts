@@ -14,9 +14,9 @@ export interface CopyRange {
   /** The same number for all requests of one snapshot. */
   readonly copy: number
   readonly offset: number
-  /** @internal The copy is valid only for these keys. No path may be below another. */
+  /** The copy is valid only for these keys. No path may be below another. */
   readonly scope?: { paths: string[]; depth: 'key' | 'children' | 'subtree' } | undefined
-  /** @internal Whether the copy must have every write that was acknowledged before the request. */
+  /** Whether the copy must have every write that was acknowledged before the request. */
   readonly isLinearizable?: boolean
 }
 

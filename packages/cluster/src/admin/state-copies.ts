@@ -58,7 +58,10 @@ interface Served {
 
 interface CopyParts {
   readonly membership: Pick<ClusterParts['membership'], 'get'>
-  readonly state: Pick<ClusterParts['state'], 'replica' | 'appliedIndex' | 'commitIndex'>
+  readonly state: Pick<
+    ClusterParts['state'],
+    'replica' | 'appliedIndex' | 'commitIndex' | 'session'
+  >
   readonly connections: Pick<ClusterParts['connections'], 'sendAdmin'>
   readonly context: Pick<ClusterParts['context'], 'push' | 'to'>
 }
@@ -156,12 +159,16 @@ export class StateCopies implements Component {
     else context.to('state', { type: 'read', id: read, isUnrefusable: true })
   }
 
-  /** Refuses a linearizable copy of too many keys, because the leader can send its log instead. */
+  /**
+   * Refuses a linearizable copy of too many keys, because the leader can send its log instead. Also
+   * refuses one without a session: until it grants sessions, a cluster may run beside its replacement.
+   */
   #start(served: Served, now: Instant): void {
-    const { replica } = this.#parts.state
+    const { replica, session } = this.#parts.state
     const { to, request, read } = served
     const keys = request.scope && keysIn(replica, request.scope)
-    if (keys === undefined && read !== undefined) this.#served.delete(`${to}/${request.copy}`)
+    const isRefused = read !== undefined && (keys === undefined || session?.isAlive(now) !== true)
+    if (isRefused) this.#served.delete(`${to}/${request.copy}`)
     else served.writer = new SnapshotWriter(replica, pace, keys)
     this.#reply(to, request, now)
   }

@@ -52,7 +52,7 @@ function side(replica: Replica, supported = featureBits(features)) {
   const copies = new StateCopies(
     {
       membership: { get: () => ({ tags }) as Member },
-      state: { replica, appliedIndex: index, commitIndex: index },
+      state: { session: { isAlive: () => true }, replica, appliedIndex: index, commitIndex: index },
       connections: {
         sendAdmin: (_, message) =>
           void sent.push(AdminMessage.decode(AdminMessage.encode(message))),

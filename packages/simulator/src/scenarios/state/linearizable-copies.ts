@@ -1,6 +1,7 @@
 /** Copies of one key, as `quorate get` asks for them, from peers whose replicas are out of date (S4). */
 import type { CopyChunk } from '@quorate/cluster'
 import { SnapshotReader } from '@quorate/replicated-state'
+import { Stage } from '../../auto/stage.ts'
 import type { SimulatedPeer } from '../../peer.ts'
 import { dispatch } from '../../process-run.ts'
 import type { Scenario } from '../scenario.ts'
@@ -84,5 +85,34 @@ export const copyAtLaggingVoter: Scenario = {
     appends.release()
     script.until('the second copy arrives', hasSecond, 1_000)
     script.conclude()
+  },
+}
+
+export const copyBesideReplacement: Scenario = {
+  name: 'a leader that returns beside its replacement sends no linearizable copy',
+  run: (begin) => {
+    const stage = new Stage(begin, { replicas: 2, store: 'durable' })
+    const { script, list, replicas } = stage
+    for (const peer of replicas) peer.crash({ losesPower: true })
+    stage.delist(...replicas)
+    const replacement = stage.run.orchestrator.add()
+    script.until('the replacement leads', () => stage.leads(replacement), 20_000)
+    stage.delist(replacement)
+    script.run(20_000)
+    stage.freeze([replacement], [])
+    script.world.after(2_000, () => list.wrongLists.clear())
+    stage.relist(...replicas)
+    for (const peer of replicas) peer.start()
+    const isElected = (peer: SimulatedPeer) => script.of(peer).state.leading?.isReady === true
+    script.until('a returned replica is elected', () => replicas.some(isElected), 5_000)
+    script.run(1_000)
+    const leader = replicas.find(isElected) as SimulatedPeer
+    const ask = copier(script, replicas.find((peer) => peer !== leader) as SimulatedPeer, leader)
+    const hasArrived = ask()
+    script.run(500)
+    script.check(stage.leads(replacement), 'the replacement still leads')
+    script.check(!hasArrived(), 'no copy arrives')
+    script.until('it has a session', () => script.runOf(leader).host.isSessionHeld, 30_000)
+    script.until('a later copy arrives', ask(), 1_000)
   },
 }
