@@ -143,7 +143,7 @@ export function assemble(ports: Ports, options: ClusterOptions): Assembly {
     new RemoteTransfers(parts),
     hints,
     ...reportComponents(parts, ports, auto, hints),
-    new StateCopies(parts, boot.nonce),
+    new StateCopies({ ...parts, auto }, boot.nonce),
     new ShutdownRunner(parts, autopilot),
   ].filter((component) => component !== undefined)
   const watchFeed = new WatchFeed(state)

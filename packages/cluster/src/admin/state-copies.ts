@@ -57,6 +57,7 @@ interface Served {
 }
 
 interface CopyParts {
+  readonly auto: { readonly holdsUntil: Instant }
   readonly membership: Pick<ClusterParts['membership'], 'get'>
   readonly state: Pick<
     ClusterParts['state'],
@@ -161,13 +162,14 @@ export class StateCopies implements Component {
 
   /**
    * Refuses a linearizable copy of too many keys, because the leader can send its log instead. Also
-   * refuses one without a session: until it grants sessions, a cluster may run beside its replacement.
+   * refuses one while this cluster may be running beside its replacement, and so grants no sessions.
    */
   #start(served: Served, now: Instant): void {
     const { replica, session } = this.#parts.state
     const { to, request, read } = served
     const keys = request.scope && keysIn(replica, request.scope)
-    const isRefused = read !== undefined && (keys === undefined || session?.isAlive(now) !== true)
+    const isCurrent = session?.isAlive(now) === true && now < this.#parts.auto.holdsUntil
+    const isRefused = read !== undefined && (keys === undefined || !isCurrent)
     if (isRefused) this.#served.delete(`${to}/${request.copy}`)
     else served.writer = new SnapshotWriter(replica, pace, keys)
     this.#reply(to, request, now)

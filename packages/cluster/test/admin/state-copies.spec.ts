@@ -43,7 +43,11 @@ function filled() {
   return { replica, set }
 }
 
-function side(replica: Replica, supported = featureBits(features)) {
+function side(
+  replica: Replica,
+  supported = featureBits(features),
+  holdsUntil = Number.POSITIVE_INFINITY,
+) {
   const sent: AdminMessage[] = []
   const answers: (CopyChunk | undefined)[] = []
   const reads = new Set<number>()
@@ -52,6 +56,7 @@ function side(replica: Replica, supported = featureBits(features)) {
   const copies = new StateCopies(
     {
       membership: { get: () => ({ tags }) as Member },
+      auto: { holdsUntil },
       state: { session: { isAlive: () => true }, replica, appliedIndex: index, commitIndex: index },
       connections: {
         sendAdmin: (_, message) =>
@@ -192,6 +197,16 @@ describe('StateCopies, for some of the keys', () => {
       replica.tree.remove('/key/999'),
     )
     assert.equal(new Set(paths).size, 2_000)
+  })
+
+  it('is refused once a replacement may be running, even if the session is alive', () => {
+    const server = side(filled().replica, undefined, 10)
+    const isServedAt = (now: number) => {
+      server.receive(side(new Replica()).ask(0, now, reading('key', '/key/0')))
+      server.copies.onState({ type: 'readable', id: [...server.reads].at(-1)! }, now)
+      return server.sent.at(-1)!.copyReply!.index > 0
+    }
+    assert.deepEqual([9, 10].map(isServedAt), [true, false])
   })
 
   it('refuses a huge folder, but not the level above it', () => {
