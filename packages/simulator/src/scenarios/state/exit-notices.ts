@@ -66,6 +66,8 @@ export const noticeBeforeNewSession: Scenario = {
     leader.start()
     script.until('the next run leads', () => script.leader() === leader, 4_000)
     for (const held of campaigns) held.drop()
+    // A vote request would make the leader step down, usually before a rival has its lease.
+    for (const peer of others) script.cut(peer, leader)
     replay()
     script.run(200)
     script.check(script.marks('exit-notice-ignored') === 2, 'both voters ignore the notice')
