@@ -186,6 +186,11 @@ export class Simulation {
       checkSkippedCalls(run.host.cluster, (text) => this.report('P1', `at ${run.name}, ${text}`))
     }
     this.#byProcess.set(run.process, run)
+    this.introduce(run)
+  }
+
+  /** Tells the observers of a process run. */
+  introduce(run: ProcessRun): void {
     for (const observer of this.#observers) observer.onStart?.(run)
   }
 

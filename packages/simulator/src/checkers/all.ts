@@ -34,8 +34,15 @@ export interface Watched {
   readonly gentleForMs: () => number
 }
 
+/** The checkers of what a process keeps when it moves on to another cluster. */
+export interface Lasting {
+  readonly members: Members
+  readonly terms: Terms
+  readonly watches: Watches
+}
+
 /** The order matters: the log checker must first record what the other checkers compare with. */
-export function watchAll(simulation: Simulation, watched: Watched): { members: Members } {
+export function watchAll(simulation: Simulation, watched: Watched, kept?: Lasting): Lasting {
   const { history, workload, liveness, gentleForMs } = watched
   const ends = new SessionEnds(simulation)
   const expiries = new Expiries(simulation, history, () => oracle)
@@ -47,11 +54,14 @@ export function watchAll(simulation: Simulation, watched: Watched): { members: M
   const logChecker = new LogChecker(simulation, (entry, index) =>
     oracle.apply(entry, index, simulation.world.now),
   )
-  const members = new Members(simulation, gentleForMs)
+  const members = kept?.members ?? new Members(simulation, gentleForMs)
+  const terms = kept?.terms ?? new Terms(simulation)
+  const watches = kept?.watches ?? new Watches(simulation, oracle)
+  watches.follow(oracle)
   simulation.watch(
     new Bootstraps(simulation),
     new Identities(simulation),
-    new Terms(simulation),
+    terms,
     new LeaderLeases(simulation),
     new VoterSets(simulation),
     logChecker,
@@ -65,12 +75,12 @@ export function watchAll(simulation: Simulation, watched: Watched): { members: M
     new LocalReads(simulation),
     workload,
     new Operations(simulation, history, oracle),
-    new Watches(simulation, oracle),
+    watches,
     members,
     new AddressChanges(simulation),
     new LostDisks(simulation, oracle),
     liveness,
     new Order(simulation, history, oracle),
   )
-  return { members }
+  return { members, terms, watches }
 }

@@ -3,8 +3,8 @@
  * step. Only delays and identities are random, decided by the seed. All checkers are active.
  */
 import type { Operation } from '@quorate/replicated-state'
-import { watchAll } from '../checkers/all.ts'
-import type { Invariant } from '../checkers/invariants.ts'
+import { type Lasting, watchAll } from '../checkers/all.ts'
+import { type Invariant, invariants } from '../checkers/invariants.ts'
 import { Liveness } from '../checkers/raft/liveness.ts'
 import { VoterSets } from '../checkers/raft/voter-sets.ts'
 import { bounds, type Plan, scriptedPlan } from '../faults/plan.ts'
@@ -36,8 +36,9 @@ export class Script {
   readonly world: World
   readonly simulation: Simulation
   readonly #rules: MessageRules
-  readonly #workload: Workload
-  readonly #liveness: Liveness
+  #workload!: Workload
+  #liveness!: Liveness
+  #lasting: Lasting | undefined
   readonly #cluster: string
 
   constructor(setting: Setting = {}) {
@@ -53,12 +54,32 @@ export class Script {
       interfere: this.#rules.interfere,
       neighbour: beside?.simulation,
     })
+    this.#startCheckers()
+  }
+
+  /** Gives the next cluster checkers of its own. No running peer may have the former cluster's log. */
+  restartCheckers(): void {
+    const runs = this.simulation.runs()
+    const areEmpty = runs.every(({ host }) => host.cluster.state.log.last.index === 0)
+    this.check(areEmpty, 'the former cluster is gone')
+    this.simulation.unwatchAll(invariants)
+    this.#startCheckers()
+    for (const run of runs) this.simulation.introduce(run)
+  }
+
+  #startCheckers(): void {
     const history = new History()
     this.#workload = new Workload(this.simulation, history)
     this.#liveness = new Liveness(this.simulation, this.#workload)
-    const watched = { history, workload: this.#workload, liveness: this.#liveness }
+    const watched = {
+      history,
+      workload: this.#workload,
+      liveness: this.#liveness,
+      gentleForMs: () => 0,
+    }
     // Automatic replicas have checkers of their own, in `AutoRun`.
-    if (setting.auto === undefined) watchAll(this.simulation, { ...watched, gentleForMs: () => 0 })
+    if (this.simulation.plan.auto === undefined)
+      this.#lasting = watchAll(this.simulation, watched, this.#lasting)
     else this.simulation.watch(new VoterSets(this.simulation))
     this.simulation.watch({
       onNotice: (run, { type }) => {

@@ -42,12 +42,17 @@ interface Bookmark {
 
 export class Watches implements Observer {
   readonly #simulation: Simulation
-  readonly #oracle: Oracle
+  #oracle: Oracle
   readonly #watchers = new Set<Watcher>()
   readonly #bookmarks = new Map<string, Bookmark[]>()
 
   constructor(simulation: Simulation, oracle: Oracle) {
     this.#simulation = simulation
+    this.#oracle = oracle
+  }
+
+  /** Compares all later changes with this cluster's history. */
+  follow(oracle: Oracle): void {
     this.#oracle = oracle
   }
 

@@ -77,6 +77,7 @@ export const restartedTooFast: Scenario = {
         script.run(1_000)
       }
     }
+    script.restartCheckers()
     script.until('they abandon the old cluster', () => script.marks('cluster-given-up') > 1, 30_000)
     script.settle()
     const [, , , first] = script.peers as SimulatedPeer[]
