@@ -1,7 +1,9 @@
 import assert from 'node:assert/strict'
 import { type ChildProcess, fork } from 'node:child_process'
+import { randomFillSync } from 'node:crypto'
 import { createSocket, type Socket } from 'node:dgram'
 import { once } from 'node:events'
+import { parseAddress } from '@quorate/kernel'
 import { onEachTransport } from '@quorate/test-support/each-transport'
 import { trackProcess } from '@quorate/test-support/leftovers'
 import {
@@ -59,6 +61,18 @@ onEachTransport('a process without the secret', function (transport) {
     return learned as Learned
   }
 
+  /** Sends a recorded datagram many times, each time with a new salt. */
+  async function sendAsNewSenders(address: string, count: number): Promise<void> {
+    const { host, port } = parseAddress(address) ?? assert.fail('an address')
+    const socket = createSocket('udp4')
+    const sent = Array.from({ length: count }, () => {
+      const packet = randomFillSync(Uint8Array.from(recorded[0]), 1, 16)
+      return new Promise((resolve) => socket.send(packet, port, host, resolve))
+    })
+    await Promise.all(sent)
+    socket.close()
+  }
+
   it('cannot join or harm the cluster with 1,000 connections and 100,000 datagrams', async () => {
     const { id, term } = await leaderOf(peers)
     const events: string[] = []
@@ -83,7 +97,6 @@ onEachTransport('a process without the secret', function (transport) {
       for (const counter of [
         'datagramsUnopened',
         'datagramsReplayed',
-        'datagramsUntried',
         'datagramsMismatched',
         'inboundRefused',
         // Raw connections do not get that far over QUIC; see the runtime's tests.
@@ -92,6 +105,13 @@ onEachTransport('a process without the secret', function (transport) {
         // Received packets may still be queued behind a large backlog.
         await until(`${peer.name}: ${counter}`, () => (counted()[counter] ?? 0) > 0)
       }
+      // A peer that is busy with the connections can read the flood more slowly than its rate
+      // limit allows. Without the connections, a burst exceeds the limit on a slow machine too.
+      const untried = counted().datagramsUntried
+      await until(`${peer.name} limits the rate of new senders`, async () => {
+        await sendAsNewSenders(peer.address, 2_000)
+        return counted().datagramsUntried > untried
+      })
     }
     // Its own ports found addresses, and were refused everywhere.
     assert.deepEqual(inputs, ['discovered', 'link-failed', 'not-admitted'])
