@@ -49,7 +49,8 @@ const [, ...ports] = await each(bare, async (one) => (await one.next('listening'
 bare[0]?.send({ type: 'lead', ports, beatMs: presets[timing].beatMs })
 
 const hosts = startThree(application)
-const awaitBefore = await awaitNs(false)
+// The loop's own memory must not count as the peer's.
+await each(hosts, (one) => awaitNs(one, false))
 const mebibytesBefore = mebibytes()
 const cluster = `bench-${process.pid}-${randomBytes(3).toString('hex')}`
 const options = { cluster, bootstrap: 'auto', timing, worker } as const
@@ -58,8 +59,7 @@ const starts = await each(hosts, (one) => one.ask({ type: 'start', options }, 's
 await delay(1_000 * settleSeconds)
 const [idle, bareIdle] = await Promise.all([idleUse(hosts), idleUse(bare)])
 const addedMebibytes = mebibytes() - mebibytesBefore
-const awaitAfter = await awaitNs(false)
-const awaitInJob = await awaitNs(true)
+const awaits = await quickestAwaits()
 
 console.log(`the mean of three peers, timing: '${timing}', worker: ${worker}`)
 console.log(`${hardware.cpu}, ${hardware.cores} cores, Node ${version}\n`)
@@ -67,8 +67,8 @@ console.log(
   markdown(
     ['', 'With a peer', 'Bare Node', 'Ratio'],
     [
-      row('One await after a job has ended, ns', 1, awaitAfter, awaitBefore),
-      row('One await while a job runs, ns', 1, awaitInJob, awaitBefore),
+      row('One await after a job has ended, ns', 1, awaits.afterJob, awaits.withoutPeer),
+      row('One await while a job runs, ns', 1, awaits.inJob, awaits.withoutPeer),
       row('Processor time to import, ms', 0, mean(starts.map(({ importMs }) => importMs))),
       row('Processor time until ready, ms', 0, mean(starts.map(({ readyMs }) => readyMs))),
       row('Idle processor time, % of a core', 2, idle.percent, bareIdle.percent),
@@ -79,21 +79,37 @@ console.log(
 )
 process.exit(0)
 
-/** The applications get no compile cache, because most have none. */
 function startThree(program: string): Process[] {
+  return [0, 1, 2].map(() => start(program))
+}
+
+/** The applications get no compile cache, because most have none. */
+function start(program: string): Process {
   const env = { ...process.env, NODE_COMPILE_CACHE: undefined }
-  return [0, 1, 2].map(() => new Forked(program, [], { execPath: node, execArgv: [], env }))
+  return new Forked(program, [], { execPath: node, execArgv: [], env })
 }
 
 function each<T>(processes: readonly Process[], ask: (one: Process) => Promise<T>): Promise<T[]> {
   return Promise.all(processes.map(ask))
 }
 
-/** Asks one application at a time, because two that share a core slow each other down. */
-async function awaitNs(isInJob: boolean): Promise<number> {
-  const samples: number[] = []
-  for (const one of hosts) samples.push((await one.ask({ type: 'await', isInJob }, 'awaited')).ns)
-  return mean(samples)
+/**
+ * Alternates with an application that has no peer, because the machine's speed changes within a
+ * run. Asks one application at a time, because two that share a core slow each other down.
+ */
+async function quickestAwaits(): Promise<Record<'withoutPeer' | 'afterJob' | 'inJob', number>> {
+  const reference = start(application)
+  const quickest = { withoutPeer: Infinity, afterJob: Infinity, inJob: Infinity }
+  for (const one of [...hosts, ...hosts, ...hosts]) {
+    quickest.withoutPeer = Math.min(quickest.withoutPeer, await awaitNs(reference, false))
+    quickest.afterJob = Math.min(quickest.afterJob, await awaitNs(one, false))
+    quickest.inJob = Math.min(quickest.inJob, await awaitNs(one, true))
+  }
+  return quickest
+}
+
+async function awaitNs(one: Process, isInJob: boolean): Promise<number> {
+  return (await one.ask({ type: 'await', isInJob }, 'awaited')).ns
 }
 
 async function idleUse(processes: readonly Process[]): Promise<IdleUse> {
