@@ -49,7 +49,7 @@ const [, ...ports] = await each(bare, async (one) => (await one.next('listening'
 bare[0]?.send({ type: 'lead', ports, beatMs: presets[timing].beatMs })
 
 const hosts = startThree(application)
-// The loop's own memory must not count as the peer's.
+// Measure `await` once beforehand, so that the memory for it does not count as the peer's.
 await each(hosts, (one) => awaitNs(one, false))
 const mebibytesBefore = mebibytes()
 const cluster = `bench-${process.pid}-${randomBytes(3).toString('hex')}`
