@@ -29,13 +29,16 @@ import {
   type StateInput,
   type WatchHub,
 } from '@quorate/replicated-state'
-import type { SettingsView } from './admin/current-settings.ts'
 import { type Assembly, assemble } from './assemble.ts'
-import type { ClusterEffect, ClusterInput, ClusterOptions, MachineInput } from './contract.ts'
-import type { LocalStatus } from './lifecycle/local-status.ts'
-import { missingVoters } from './lifecycle/missing-voters.ts'
+import type {
+  ClusterEffect,
+  ClusterInput,
+  ClusterOptions,
+  MachineInput,
+} from './contract/cluster.ts'
+import { missingVoters } from './health/missing-voters.ts'
+import { optionsFor } from './lan/rejoin.ts'
 import { machineNames } from './machines.ts'
-import { optionsFor } from './rejoin/rejoin.ts'
 import { Agenda } from './routing/agenda.ts'
 import type { Listeners } from './routing/component.ts'
 import type { Inbound, InboundState } from './routing/inbox.ts'
@@ -45,6 +48,8 @@ import { routeInput, routeMessage } from './routing/route-input.ts'
 import { routeMembership } from './routing/route-membership.ts'
 import { routeState, routeVerdict } from './routing/route-state.ts'
 import type { StepContext } from './routing/step-context.ts'
+import type { SettingsView } from './settings/current-settings.ts'
+import type { LocalStatus } from './status/local-status.ts'
 
 export class Cluster implements Machine<ClusterInput, ClusterEffect> {
   // A peer on a LAN that rejoins gets a new id and new machines, so keep no reference to these.

@@ -24,11 +24,11 @@ import type {
   ClusterInput,
   ClusterNotice,
   ClusterOptions,
-} from './contract.ts'
-import { OpenCommands } from './rejoin/open-commands.ts'
+} from './contract/cluster.ts'
+import { OpenCommands } from './lan/open-commands.ts'
 import { featureMarks } from './routing/feature-marks.ts'
 import { valueRecord } from './routing/persistence.ts'
-import { decodeSettings } from './settings.ts'
+import { decodeSettings } from './settings/settings.ts'
 import { datagramKinds } from './wire/datagram-kinds.ts'
 import { decodeTags } from './wire/tags.ts'
 

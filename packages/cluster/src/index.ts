@@ -7,47 +7,48 @@
  *
  * @packageDocumentation
  */
+
+export { newcomersOf, notJoinedYet } from './autopilot/newcomers.ts'
+export { attainableVoters, mayVote, neededVoters, wantedVoters } from './autopilot/wanted-voters.ts'
+export { Cluster } from './cluster.ts'
 export type {
   AdminCommand,
   AdminNotice,
   CopyChunk,
   CopyRange,
   RecoveryOutcome,
-} from './admin/contract.ts'
-export type { SettingsView } from './admin/current-settings.ts'
-export { newcomersOf, notJoinedYet } from './autopilot/newcomers.ts'
-export { attainableVoters, mayVote, neededVoters, wantedVoters } from './autopilot/wanted-voters.ts'
-export type { ReplacedNotice } from './census/status.ts'
-export { Cluster } from './cluster.ts'
+} from './contract/admin.ts'
 export type {
   ClusterCommand,
   ClusterEffect,
   ClusterInput,
   ClusterNotice,
   ClusterOptions,
-} from './contract.ts'
+} from './contract/cluster.ts'
+export type { DeliveryFailure, MessageBatch, MessagesNotice } from './contract/messages.ts'
+/** @internal */
+export { type MessageMark, releaseBytes } from './contract/messages.ts'
+export { QuorumWatch, type QuorumWatchOptions } from './health/quorum-watch.ts'
+/** @internal */
+export { findsStalled, stalledVoters } from './health/stalled-voters.ts'
 export { type Holding, Host } from './host.ts'
-/** @internal */
-export { maxLeaderWorkWaitMs } from './lifecycle/leader-work.ts'
-export { QuorumWatch, type QuorumWatchOptions } from './lifecycle/quorum-watch.ts'
-/** @internal */
-export { findsStalled, stalledVoters } from './lifecycle/stalled-voters.ts'
-export type { DeliveryFailure, MessageBatch, MessagesNotice } from './messages/contract.ts'
-/** @internal */
-export { type MessageMark, releaseBytes } from './messages/contract.ts'
-export type { RejoinCause } from './rejoin/rule.ts'
-export type {
-  PeerReport,
-  Report,
-  ReportedList,
-  ReportedPath,
-  ReportedVoter,
-} from './reports/report.ts'
+export type { RejoinCause } from './lan/rejoin-rule.ts'
+export type { SettingsView } from './settings/current-settings.ts'
 export {
   firstEpochOf,
   type LimitsPlan,
   limitsOf,
   type SettingsChange,
   votersHaveDisks as areOfDisks,
-} from './settings.ts'
+} from './settings/settings.ts'
+/** @internal */
+export { maxLeaderWorkWaitMs } from './shutdown/leader-work.ts'
+export type { ReplacedNotice } from './wire/replica-status.ts'
+export type {
+  PeerReport,
+  Report,
+  ReportedList,
+  ReportedPath,
+  ReportedVoter,
+} from './wire/report.ts'
 export { decodeTags, encodeTags, type Tags } from './wire/tags.ts'

@@ -3,8 +3,8 @@ import { Bootstrap, decodeVote, Election } from '@quorate/election'
 import { assert, type Ports, voteValue } from '@quorate/kernel'
 import { Membership } from '@quorate/membership'
 import { type GrantLimits, ReplicatedState, type SessionId } from '@quorate/replicated-state'
-import type { ClusterOptions } from './contract.ts'
-import { decodeSettings, limitsOf } from './settings.ts'
+import type { ClusterOptions } from './contract/cluster.ts'
+import { decodeSettings, limitsOf } from './settings/settings.ts'
 
 export const machineNames = ['membership', 'bootstrap', 'election', 'state'] as const
 

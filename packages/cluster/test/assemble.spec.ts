@@ -5,8 +5,8 @@ import { Starter } from '../src/auto/starter.ts'
 import { Autopilot } from '../src/autopilot/autopilot.ts'
 import { NewcomerStatus } from '../src/autopilot/newcomers.ts'
 import { ExpectBootstrap } from '../src/bootstrap/expect-bootstrap.ts'
-import type { ClusterOptions } from '../src/contract.ts'
-import { ExitNotices } from '../src/lifecycle/exit-notices.ts'
+import type { ClusterOptions } from '../src/contract/cluster.ts'
+import { ExitNotices } from '../src/shutdown/exit-notices.ts'
 
 /** The optional parts that a peer with these options gets. */
 function optionalParts(

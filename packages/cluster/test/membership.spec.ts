@@ -8,7 +8,7 @@ import {
   seededRandom,
 } from '@quorate/kernel'
 import { Cluster } from '../src/cluster.ts'
-import type { ClusterEffect, ClusterInput } from '../src/contract.ts'
+import type { ClusterEffect, ClusterInput } from '../src/contract/cluster.ts'
 
 const timing = lanTiming
 

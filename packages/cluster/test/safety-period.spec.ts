@@ -8,15 +8,15 @@ import {
   wanTiming,
 } from '@quorate/kernel'
 import { defaultLimits, features } from '@quorate/replicated-state'
-import { CurrentSettings } from '../src/admin/current-settings.ts'
 import { featureMarks } from '../src/routing/feature-marks.ts'
+import { CurrentSettings } from '../src/settings/current-settings.ts'
 import {
   changeSettings,
   decodeSettings,
   encodeSettings,
   optionsDifference,
   withoutFormerTimeout,
-} from '../src/settings.ts'
+} from '../src/settings/settings.ts'
 import { Settings } from '../src/wire/generated/frame.js'
 
 const encode = (timing: Timing) =>

@@ -8,9 +8,9 @@
 import { type Instant, isDue, type PeerId, type VoterHint } from '@quorate/kernel'
 import type { Feature } from '@quorate/replicated-state'
 import type { VoterHints } from '../connections/voter-hints.ts'
+import { featureBits } from '../members/feature-support.ts'
 import type { ClusterParts } from '../routing/parts.ts'
-import { featureBits } from './feature-support.ts'
-import type { AdminMessage } from './generated/admin.js'
+import type { AdminMessage } from '../wire/generated/admin.js'
 
 type Support = Pick<VoterHint, 'id' | 'boot' | 'featureBits'>
 

@@ -1,6 +1,6 @@
 /** Selects the keys of a partial copy, in time that does not depend on the other keys. */
 import { childOf, type KeyList, type KeyValue, type Replica } from '@quorate/replicated-state'
-import type { Scope } from './generated/admin.js'
+import type { Scope } from '../wire/generated/admin.js'
 
 /** The keys are selected in one step, which must not hold up the leader's heartbeats. */
 export const maxScopeNodes = 20_000

@@ -3,10 +3,10 @@
  * their own, because the initial voters must propose equal settings, and not all may have the plan.
  */
 import { type Instant, isDue } from '@quorate/kernel'
+import { peersLacking } from '../members/feature-support.ts'
 import type { Component } from '../routing/component.ts'
 import type { ClusterParts } from '../routing/parts.ts'
-import { type LimitsPlan, withPlan } from '../settings.ts'
-import { peersLacking } from './feature-support.ts'
+import { type LimitsPlan, withPlan } from '../settings/settings.ts'
 
 const heartbeatsPerRetry = 4
 

@@ -4,14 +4,14 @@
  * remembers each request, so a repetition never starts a second recovery.
  */
 import { forgetOldest, type Instant, type PeerId, RepeatedRequests } from '@quorate/kernel'
-import type { ClusterInput } from '../contract.ts'
-import { isGone } from '../lifecycle/local-status.ts'
+import type { RecoveryOutcome } from '../contract/admin.ts'
+import type { ClusterInput } from '../contract/cluster.ts'
+import { supports } from '../members/feature-support.ts'
+import { isGone } from '../members/is-gone.ts'
 import type { Component } from '../routing/component.ts'
 import type { Inbound } from '../routing/inbox.ts'
 import type { ClusterParts } from '../routing/parts.ts'
-import type { RecoveryOutcome } from './contract.ts'
-import { supports } from './feature-support.ts'
-import type { Recover, RecoveryReply } from './generated/admin.js'
+import type { Recover, RecoveryReply } from '../wire/generated/admin.js'
 
 const askEveryMs = 100
 const maxRemembered = 256

@@ -5,12 +5,12 @@
  */
 import type { ElectionEffect, TransferOutcome } from '@quorate/election'
 import { type Instant, type PeerId, RepeatedRequests, type Term } from '@quorate/kernel'
-import type { ClusterInput } from '../contract.ts'
+import type { ClusterInput } from '../contract/cluster.ts'
+import { supports } from '../members/feature-support.ts'
 import type { Component } from '../routing/component.ts'
 import type { Inbound } from '../routing/inbox.ts'
 import type { ClusterParts } from '../routing/parts.ts'
-import { supports } from './feature-support.ts'
-import type { Transfer, TransferReply } from './generated/admin.js'
+import type { Transfer, TransferReply } from '../wire/generated/admin.js'
 
 const askEveryMs = 100
 const maxAskers = 64

@@ -22,7 +22,8 @@ import {
 } from '@quorate/replicated-state'
 import { equals } from 'uint8arrays/equals'
 import type { VoterHints } from '../connections/voter-hints.ts'
-import type { ClusterInput } from '../contract.ts'
+import type { ClusterInput } from '../contract/cluster.ts'
+import { peersLacking } from '../members/feature-support.ts'
 import type { Component } from '../routing/component.ts'
 import type { Inbound } from '../routing/inbox.ts'
 import type { ClusterParts } from '../routing/parts.ts'
@@ -33,10 +34,9 @@ import {
   type SettingsChange,
   votersHaveDisks,
   withoutFormerTimeout,
-} from '../settings.ts'
+} from '../settings/settings.ts'
+import type { SetSettings } from '../wire/generated/admin.js'
 import { AbsentVoters } from './absent-voters.ts'
-import { peersLacking } from './feature-support.ts'
-import type { SetSettings } from './generated/admin.js'
 
 type Applied = NonNullable<ReplicatedState['appliedConfiguration']>
 

@@ -18,15 +18,15 @@ import {
   type Timing,
 } from '@quorate/kernel'
 import { keysPerTurn, SnapshotWriter, type StateEffect } from '@quorate/replicated-state'
-import type { ClusterInput } from '../contract.ts'
+import type { CopyChunk, CopyRange } from '../contract/admin.ts'
+import type { ClusterInput } from '../contract/cluster.ts'
+import { supports } from '../members/feature-support.ts'
 import type { Component } from '../routing/component.ts'
 import type { Inbound } from '../routing/inbox.ts'
 import { copyReadsBelow } from '../routing/news.ts'
 import type { ClusterParts } from '../routing/parts.ts'
-import type { CopyChunk, CopyRange } from './contract.ts'
+import type { CopyReply, CopyRequest } from '../wire/generated/admin.js'
 import { keysIn } from './copy-scope.ts'
-import { supports } from './feature-support.ts'
-import type { CopyReply, CopyRequest } from './generated/admin.js'
 
 const askEveryMs = 250
 

@@ -1,6 +1,6 @@
 /** This peer's promises to stay idle while another replica tries to start a cluster. */
 import type { Instant, PeerId } from '@quorate/kernel'
-import { type ClusterName, isNewer, type ReplicaStatus } from '../census/status.ts'
+import { type ClusterName, isNewer, type ReplicaStatus } from '../wire/replica-status.ts'
 
 export class IdlePromises {
   /** For each claimant, the end of the promise and the cluster that the claimant had then. */

@@ -15,9 +15,9 @@ import {
   safetyPeriodOf,
 } from '@quorate/kernel'
 import { type CensusResult, type Finding, fewAddresses } from '../census/census.ts'
-import type { ReplicaStatus } from '../census/status.ts'
 import type { Component } from '../routing/component.ts'
-import { changeSettings, initialVoterCount, withFirstEpoch } from '../settings.ts'
+import { changeSettings, initialVoterCount, withFirstEpoch } from '../settings/settings.ts'
+import type { ReplicaStatus } from '../wire/replica-status.ts'
 import { decodeTags } from '../wire/tags.ts'
 import type { AutoMember, ClusterSearch } from './auto-member.ts'
 import * as clause from './clauses/index.ts'

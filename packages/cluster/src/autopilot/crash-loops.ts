@@ -7,7 +7,7 @@
  */
 import { type Instant, type PeerId, type PeriodTiming, safetyPeriodOf } from '@quorate/kernel'
 import type { Member } from '@quorate/membership'
-import { isGone } from '../lifecycle/local-status.ts'
+import { isGone } from '../members/is-gone.ts'
 import { decodeTags } from '../wire/tags.ts'
 
 /** After this many safety periods without a crash, the earlier ones no longer count. */

@@ -17,10 +17,10 @@ import {
 } from '@quorate/kernel'
 import type { Member } from '@quorate/membership'
 import type { Configuration } from '@quorate/replicated-state'
-import type { ClusterInput } from '../contract.ts'
+import type { ClusterInput } from '../contract/cluster.ts'
 import type { Component } from '../routing/component.ts'
 import type { ClusterParts } from '../routing/parts.ts'
-import { votersHaveDisks } from '../settings.ts'
+import { votersHaveDisks } from '../settings/settings.ts'
 import { decodeTags } from '../wire/tags.ts'
 
 /** After this many unanswered heartbeats, the leader looks a voter up in the registry. */

@@ -9,10 +9,10 @@
 import { type Instant, isClockEpoch, isDue, type PeerId, safetyPeriodOf } from '@quorate/kernel'
 import type { Member } from '@quorate/membership'
 import { type Configuration, epochOf } from '@quorate/replicated-state'
-import { isGone } from '../lifecycle/local-status.ts'
+import { isGone } from '../members/is-gone.ts'
 import type { Component } from '../routing/component.ts'
 import type { ClusterParts } from '../routing/parts.ts'
-import { votersHaveDisks } from '../settings.ts'
+import { votersHaveDisks } from '../settings/settings.ts'
 import { decodeTags } from '../wire/tags.ts'
 
 /** For how long a replica counts as a late joiner. */

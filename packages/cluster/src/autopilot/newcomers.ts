@@ -12,7 +12,7 @@ import type { Member } from '@quorate/membership'
 import type { Configuration, StateEffect } from '@quorate/replicated-state'
 import type { Component } from '../routing/component.ts'
 import type { ClusterParts } from '../routing/parts.ts'
-import { votersHaveDisks } from '../settings.ts'
+import { votersHaveDisks } from '../settings/settings.ts'
 import { decodeTags } from '../wire/tags.ts'
 
 /** For how many safety periods a peer is a newcomer: 30 s on a LAN, Kubernetes' grace period. */

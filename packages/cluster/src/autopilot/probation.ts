@@ -9,9 +9,9 @@
  */
 
 import { type Instant, type PeerId, safetyPeriodOf } from '@quorate/kernel'
-import { supports } from '../admin/feature-support.ts'
+import { supports } from '../members/feature-support.ts'
 import type { ClusterParts } from '../routing/parts.ts'
-import { votersHaveDisks } from '../settings.ts'
+import { votersHaveDisks } from '../settings/settings.ts'
 import { decodeTags } from '../wire/tags.ts'
 import { maxStickinessMs } from './late-joiners.ts'
 

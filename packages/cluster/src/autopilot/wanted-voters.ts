@@ -4,7 +4,7 @@
  */
 import { isClockEpoch, majority, type PeerId } from '@quorate/kernel'
 import { type Configuration, epochOf } from '@quorate/replicated-state'
-import { votersHaveDisks } from '../settings.ts'
+import { votersHaveDisks } from '../settings/settings.ts'
 import type { Tags } from '../wire/tags.ts'
 import type { Newcomer } from './newcomers.ts'
 

@@ -1,8 +1,8 @@
 import type { AutoMember } from '../auto/auto-member.ts'
-import { termEndsOf } from '../rejoin/survivor.ts'
+import { termEndsOf } from '../lan/survivor.ts'
 import type { Component } from '../routing/component.ts'
 import type { ClusterParts } from '../routing/parts.ts'
-import { recoveredSettings } from '../settings.ts'
+import { recoveredSettings } from '../settings/settings.ts'
 
 /** Starts a new cluster from this peer's log when an operator asks for it. `own`: its options. */
 export function forcedRecovery(

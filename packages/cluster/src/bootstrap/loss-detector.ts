@@ -4,10 +4,10 @@
  * when it holds nothing, so that the `RebootstrapGuard` of their replacements need not wait for it.
  */
 import { majority, type PeerId } from '@quorate/kernel'
-import { isGone } from '../lifecycle/local-status.ts'
+import { isGone } from '../members/is-gone.ts'
 import type { Component } from '../routing/component.ts'
 import type { ClusterParts } from '../routing/parts.ts'
-import { votersHaveDisks } from '../settings.ts'
+import { votersHaveDisks } from '../settings/settings.ts'
 import { decodeTags } from '../wire/tags.ts'
 
 export function lossDetector(parts: ClusterParts): Component {

@@ -14,7 +14,7 @@
  */
 import { type Instant, type PeerId, safetyPeriodOf } from '@quorate/kernel'
 import type { Member } from '@quorate/membership'
-import { isGone } from '../lifecycle/local-status.ts'
+import { isGone } from '../members/is-gone.ts'
 import type { ClusterParts } from '../routing/parts.ts'
 import { decodeTags } from '../wire/tags.ts'
 

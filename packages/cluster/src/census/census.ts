@@ -18,9 +18,9 @@ import {
   safetyPeriodOf,
   type Timing,
 } from '@quorate/kernel'
-import type { ClusterInput, ProbeEffect } from '../contract.ts'
+import type { ClusterInput, ProbeEffect } from '../contract/cluster.ts'
 import type { Component } from '../routing/component.ts'
-import type { ReplicaStatus } from './status.ts'
+import type { ReplicaStatus } from '../wire/replica-status.ts'
 
 export interface Finding {
   readonly address: Address

@@ -15,7 +15,7 @@
 import type { PeerId } from '@quorate/kernel'
 import type { Inbound, Inbox } from '../routing/inbox.ts'
 import type { StepContext } from '../routing/step-context.ts'
-import { overtakenRefusal } from '../settings.ts'
+import { overtakenRefusal } from '../settings/settings.ts'
 import { Boot } from '../wire/generated/frame.js'
 import type { KnownRuns } from './known-runs.ts'
 import type { Links } from './links.ts'

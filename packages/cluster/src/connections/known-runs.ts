@@ -24,7 +24,7 @@ import {
   type Timing,
 } from '@quorate/kernel'
 import type { Member, Membership } from '@quorate/membership'
-import { isGone } from '../lifecycle/local-status.ts'
+import { isGone } from '../members/is-gone.ts'
 import type { StepContext } from '../routing/step-context.ts'
 import { datagramKinds } from '../wire/datagram-kinds.ts'
 import { decodeTags } from '../wire/tags.ts'

@@ -8,7 +8,7 @@
  * leader that fails to report delays the detection but cannot prevent it.
  */
 import { type Instant, isDue, type PeerId } from '@quorate/kernel'
-import { supports } from '../admin/feature-support.ts'
+import { supports } from '../members/feature-support.ts'
 import type { Component } from '../routing/component.ts'
 import type { ClusterParts } from '../routing/parts.ts'
 

@@ -1,8 +1,8 @@
 /** Queues this peer's broadcasts for their receivers, notes which were left out, and paces the sender. */
 import type { Instant } from '@quorate/kernel'
+import { type MessageBatch, messageBits, releaseBytes } from '../contract/messages.ts'
 import type { ClusterParts } from '../routing/parts.ts'
 import type { Channel } from './channel.ts'
-import { type MessageBatch, messageBits, releaseBytes } from './contract.ts'
 import { bitsOf } from './member-bits.ts'
 
 export class Broadcasts {

@@ -4,8 +4,8 @@
  * A batch is acknowledged only once the application has taken it. A slow or blocked application
  * therefore slows its senders, and no more than a window and a batch wait for it.
  */
-import { costOf, maxBatchBytes } from './contract.ts'
-import type { Ack, Piece } from './generated/messages.js'
+import { costOf, maxBatchBytes } from '../contract/messages.ts'
+import type { Ack, Piece } from '../wire/generated/messages.js'
 
 /** A sender that keeps to its window never gets near this. */
 const maxUntakenBytes = 8 * maxBatchBytes

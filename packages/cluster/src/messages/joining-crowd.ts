@@ -3,7 +3,7 @@
  * between every pair, and those handshakes would take the processor time that the joiners need.
  */
 import type { Instant } from '@quorate/kernel'
-import { isGone } from '../lifecycle/local-status.ts'
+import { isGone } from '../members/is-gone.ts'
 import type { ClusterParts } from '../routing/parts.ts'
 import { decodeTags } from '../wire/tags.ts'
 

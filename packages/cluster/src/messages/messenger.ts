@@ -11,23 +11,23 @@
  */
 import { type Instant, isDue, type PeerId, SendWindow } from '@quorate/kernel'
 import type { Member } from '@quorate/membership'
-import type { ClusterInput } from '../contract.ts'
-import { isGone } from '../lifecycle/local-status.ts'
-import type { Component } from '../routing/component.ts'
-import type { Inbound, Inbox } from '../routing/inbox.ts'
-import type { ClusterParts } from '../routing/parts.ts'
-import type { Part } from '../wire/frame.ts'
-import { decodeTags } from '../wire/tags.ts'
-import { Broadcasts } from './broadcasts.ts'
-import { Channel, minStallMs } from './channel.ts'
-import { CheckTimer } from './check-timer.ts'
+import type { ClusterInput } from '../contract/cluster.ts'
 import {
   type DeliveryFailure,
   type MessageBatch,
   type MessagesCommand,
   messageBits,
-} from './contract.ts'
-import { Packet, type Piece } from './generated/messages.js'
+} from '../contract/messages.ts'
+import { isGone } from '../members/is-gone.ts'
+import type { Component } from '../routing/component.ts'
+import type { Inbound, Inbox } from '../routing/inbox.ts'
+import type { ClusterParts } from '../routing/parts.ts'
+import type { Part } from '../wire/frame.ts'
+import { Packet, type Piece } from '../wire/generated/messages.js'
+import { decodeTags } from '../wire/tags.ts'
+import { Broadcasts } from './broadcasts.ts'
+import { Channel, minStallMs } from './channel.ts'
+import { CheckTimer } from './check-timer.ts'
 import { JoiningCrowd } from './joining-crowd.ts'
 import { bitsOf } from './member-bits.ts'
 import { Outflow } from './outflow.ts'

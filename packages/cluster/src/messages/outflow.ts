@@ -4,8 +4,8 @@
  */
 import type { Instant } from '@quorate/kernel'
 import { Queue } from '@quorate/replicated-state'
-import { costOf, type MessageBatch } from './contract.ts'
-import type { Ack, Piece } from './generated/messages.js'
+import { costOf, type MessageBatch } from '../contract/messages.ts'
+import type { Ack, Piece } from '../wire/generated/messages.js'
 import { minShareBytes, type StreamWindow } from './stream-window.ts'
 
 /** Stands in the queue for the broadcasts that were left out there. */

@@ -1,9 +1,9 @@
 /** Records how long this peer's disk writes took, and when its event loop stalled. Announces each stall. */
 import { earliest, type Instant } from '@quorate/kernel'
-import type { ClusterInput } from '../contract.ts'
+import type { ClusterInput } from '../contract/cluster.ts'
 import type { Component } from '../routing/component.ts'
 import type { ClusterParts } from '../routing/parts.ts'
-import { maxItems } from './report.ts'
+import { maxItems } from '../wire/report.ts'
 
 const keptSyncs = 9
 

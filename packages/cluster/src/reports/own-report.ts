@@ -4,14 +4,10 @@ import type { Member } from '@quorate/membership'
 import { epochOf } from '@quorate/replicated-state'
 import type { AutoMember } from '../auto/auto-member.ts'
 import type { VoterHints } from '../connections/voter-hints.ts'
-import { missingVoters } from '../lifecycle/missing-voters.ts'
+import { missingVoters } from '../health/missing-voters.ts'
 import type { Component } from '../routing/component.ts'
 import type { ClusterParts } from '../routing/parts.ts'
-import { votersHaveDisks } from '../settings.ts'
-import { decodeTags } from '../wire/tags.ts'
-import type { Delays } from './delays.ts'
-import type { LinkProbes } from './link-probes.ts'
-import { release } from './release.ts'
+import { votersHaveDisks } from '../settings/settings.ts'
 import {
   maxItems,
   maxReasonLength,
@@ -19,7 +15,11 @@ import {
   type ReportedList,
   type ReportedPath,
   type ReportedVoter,
-} from './report.ts'
+} from '../wire/report.ts'
+import { decodeTags } from '../wire/tags.ts'
+import type { Delays } from './delays.ts'
+import type { LinkProbes } from './link-probes.ts'
+import { release } from './release.ts'
 
 /** The key that the command keeps while it restores a backup. */
 const restoreMarker = '/quorate/restore'

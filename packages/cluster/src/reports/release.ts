@@ -1,6 +1,6 @@
 /** Which release a peer runs. */
 import type { Member } from '@quorate/membership'
-import { supports } from '../admin/feature-support.ts'
+import { supports } from '../members/feature-support.ts'
 
 /** The version in package.json, which a pure package cannot read. A test compares the two. */
 export const release = '0.7.0'

@@ -4,14 +4,14 @@
  */
 import { earliest, type Instant, type PeerId, RepeatedRequests } from '@quorate/kernel'
 import type { Member } from '@quorate/membership'
-import type { ReportReply } from '../admin/generated/admin.js'
-import type { ClusterInput } from '../contract.ts'
-import { isGone } from '../lifecycle/local-status.ts'
+import type { ClusterInput } from '../contract/cluster.ts'
+import { isGone } from '../members/is-gone.ts'
 import type { Component } from '../routing/component.ts'
 import type { Inbound } from '../routing/inbox.ts'
 import type { ClusterParts } from '../routing/parts.ts'
+import type { ReportReply } from '../wire/generated/admin.js'
+import { decodeReport, type PeerReport, type Report } from '../wire/report.ts'
 import { answersReports } from './release.ts'
-import { decodeReport, type PeerReport, type Report } from './report.ts'
 
 const askEveryMs = 100
 

@@ -3,7 +3,7 @@ import { forgetOldest, type Instant, type PeerId } from '@quorate/kernel'
 import type { Component } from '../routing/component.ts'
 import type { Inbound } from '../routing/inbox.ts'
 import type { ClusterParts } from '../routing/parts.ts'
-import { encodeReport, type Report } from './report.ts'
+import { encodeReport, type Report } from '../wire/report.ts'
 
 /** Each asking peer gets at most one answer per interval, and at most `maxAskers` get one. */
 const intervalMs = 50

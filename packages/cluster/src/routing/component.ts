@@ -3,7 +3,7 @@ import type { ElectionEffect } from '@quorate/election'
 import type { Instant, PeerId } from '@quorate/kernel'
 import type { Member, MembershipEffect } from '@quorate/membership'
 import type { Configuration, StateEffect } from '@quorate/replicated-state'
-import type { ClusterInput } from '../contract.ts'
+import type { ClusterInput } from '../contract/cluster.ts'
 import type { Inbound } from './inbox.ts'
 
 /**

@@ -10,10 +10,10 @@ import {
 } from '@quorate/election'
 import { forgetOldest, type PeerId, unreachable } from '@quorate/kernel'
 import { decode as decodeStateMessage, type StateMessage } from '@quorate/replicated-state'
-import { AdminMessage } from '../admin/generated/admin.js'
-import { Packet } from '../messages/generated/messages.js'
 import { decodeFrame, type Part } from '../wire/frame.ts'
+import { AdminMessage } from '../wire/generated/admin.js'
 import { Boot, Detour } from '../wire/generated/frame.js'
+import { Packet } from '../wire/generated/messages.js'
 
 export interface InboundState {
   readonly type: 'state'

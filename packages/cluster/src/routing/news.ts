@@ -4,7 +4,7 @@
  */
 import type { ElectionMessage } from '@quorate/election'
 import type { StateEffect } from '@quorate/replicated-state'
-import type { ClusterEffect, ClusterInput, MachineInput } from '../contract.ts'
+import type { ClusterEffect, ClusterInput, MachineInput } from '../contract/cluster.ts'
 import type { Inbound } from './inbox.ts'
 
 type Input = ClusterInput | MachineInput['input'] | Inbound | ElectionMessage

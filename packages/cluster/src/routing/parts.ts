@@ -1,7 +1,7 @@
 import type { PeerId, Timing } from '@quorate/kernel'
 import type { Connections } from '../connections/connections.ts'
-import type { LocalStatus } from '../lifecycle/local-status.ts'
 import type { Machines } from '../machines.ts'
+import type { LocalStatus } from '../status/local-status.ts'
 import type { StepContext } from './step-context.ts'
 
 /** What all components of one peer share. */

@@ -3,7 +3,7 @@
  * completed write proves that all earlier writes are complete too.
  */
 import { assert, type StorageRecord } from '@quorate/kernel'
-import type { MachineInput } from '../contract.ts'
+import type { MachineInput } from '../contract/cluster.ts'
 
 export interface Write {
   /** Undefined if no machine waits for the write. */

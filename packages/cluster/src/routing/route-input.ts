@@ -1,6 +1,6 @@
 /** Routes the host's inputs and other peers' messages to the state machines. */
 import { type PeerId, unreachable } from '@quorate/kernel'
-import type { ClusterInput } from '../contract.ts'
+import type { ClusterInput } from '../contract/cluster.ts'
 import { isForMembership } from '../wire/datagram-kinds.ts'
 import type { Inbound } from './inbox.ts'
 import type { StepContext } from './step-context.ts'

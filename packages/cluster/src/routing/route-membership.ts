@@ -1,8 +1,8 @@
 /** Routes the effects of membership. */
 import { type Instant, unreachable } from '@quorate/kernel'
 import type { MembershipEffect } from '@quorate/membership'
-import { isGone } from '../lifecycle/local-status.ts'
-import { identityError } from '../settings.ts'
+import { isGone } from '../members/is-gone.ts'
+import { identityError } from '../settings/settings.ts'
 import type { ClusterParts } from './parts.ts'
 
 export function routeMembership(parts: ClusterParts, effect: MembershipEffect, now: Instant): void {

@@ -1,7 +1,7 @@
 /** Routes the effects of replicated state. */
 import { type Term, unreachable } from '@quorate/kernel'
 import { encode, type StateEffect, speaksForTerm } from '@quorate/replicated-state'
-import type { Verdict } from '../admin/current-settings.ts'
+import type { Verdict } from '../settings/current-settings.ts'
 import { copyReadsBelow } from './news.ts'
 import type { StepContext } from './step-context.ts'
 

@@ -3,7 +3,7 @@
  * state machines, and outbound messages that may wait for the end of the event-loop iteration.
  */
 import type { PeerId, StorageRecord, Term } from '@quorate/kernel'
-import type { ClusterEffect, ClusterInput, MachineInput } from '../contract.ts'
+import type { ClusterEffect, ClusterInput, MachineInput } from '../contract/cluster.ts'
 import type { Part } from '../wire/frame.ts'
 import { isNews } from './news.ts'
 import { Outbox } from './outbox.ts'

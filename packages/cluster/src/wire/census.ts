@@ -1,9 +1,9 @@
 /** Encodes the datagrams of the census. An unreadable or implausible one decodes to `undefined`. */
 import type { Address, Instant } from '@quorate/kernel'
-import type { ClusterName, Contents, ReplicaStatus } from '../census/status.ts'
 import { datagramKinds } from './datagram-kinds.ts'
 import { decodeClusterId, encodeClusterId } from './frame.ts'
 import type { Census, Device } from './generated/frame.js'
+import type { ClusterName, Contents, ReplicaStatus } from './replica-status.ts'
 
 /** The upper limit of every timing option. */
 const maxDurationMs = 600_000

@@ -1,6 +1,7 @@
 /** Lists the kinds of datagram. Each is one byte that names the kind, and then a protobuf message. */
-import { LeaderCheck } from '../rejoin/generated/rejoin.js'
+
 import { Census, ExitNotice, HeartbeatCopy, RunCheck } from './generated/frame.js'
+import { LeaderCheck } from './generated/rejoin.js'
 
 /**
  * The first byte of a new kind must be free here, and below 8. Such a byte is no valid protobuf tag,

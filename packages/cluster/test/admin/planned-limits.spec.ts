@@ -9,7 +9,7 @@ import {
   limitsOf,
   optionsDifference,
   withPlan,
-} from '../../src/settings.ts'
+} from '../../src/settings/settings.ts'
 
 const plain = encodeSettings({ timing: lanTiming, algorithm: 'bully', voters: 5, isDurable: true })
 const plan = { pathBytes: 16_000, storeBytes: 640 * 2 ** 20 }

@@ -2,10 +2,7 @@ import assert from 'node:assert/strict'
 import { lanTiming } from '@quorate/kernel'
 import type { Member } from '@quorate/membership'
 import { features, Replica, SnapshotReader } from '@quorate/replicated-state'
-import type { CopyChunk, CopyRange } from '../../src/admin/contract.ts'
 import { maxScopeNodes } from '../../src/admin/copy-scope.ts'
-import { featureBits } from '../../src/admin/feature-support.ts'
-import { AdminMessage } from '../../src/admin/generated/admin.js'
 import {
   copyIdleMs,
   maxCopyChunkBytes,
@@ -13,6 +10,9 @@ import {
   maxServedReads,
   StateCopies,
 } from '../../src/admin/state-copies.ts'
+import type { CopyChunk, CopyRange } from '../../src/contract/admin.ts'
+import { featureBits } from '../../src/members/feature-support.ts'
+import { AdminMessage } from '../../src/wire/generated/admin.js'
 import { decodeTags, encodeTags } from '../../src/wire/tags.ts'
 
 /** Returns a replica, and a function that sets one of its keys. */

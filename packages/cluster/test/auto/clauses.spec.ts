@@ -2,7 +2,7 @@ import assert from 'node:assert/strict'
 import { globSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import * as clause from '../../src/auto/clauses/index.ts'
-import type { ReplicaStatus } from '../../src/census/status.ts'
+import type { ReplicaStatus } from '../../src/wire/replica-status.ts'
 
 type Clauses = typeof clause
 type FactsOf<Name extends keyof Clauses> = Parameters<Clauses[Name]>[0]

@@ -4,7 +4,7 @@ import type { Member } from '@quorate/membership'
 import { defaultLimits } from '@quorate/replicated-state'
 import { LateJoiners } from '../../src/autopilot/late-joiners.ts'
 import type { ClusterParts } from '../../src/routing/parts.ts'
-import { encodeSettings } from '../../src/settings.ts'
+import { encodeSettings } from '../../src/settings/settings.ts'
 import { decodeTags, encodeTags } from '../../src/wire/tags.ts'
 
 const tags = encodeTags({ ...decodeTags(new Uint8Array(0)), isAuto: true })

@@ -4,7 +4,7 @@ import { lossDetector } from '../../src/bootstrap/loss-detector.ts'
 import { RebootstrapGuard } from '../../src/bootstrap/rebootstrap-guard.ts'
 import type { ClusterParts } from '../../src/routing/parts.ts'
 import { StepContext } from '../../src/routing/step-context.ts'
-import { encodeSettings } from '../../src/settings.ts'
+import { encodeSettings } from '../../src/settings/settings.ts'
 import { decodeTags, encodeTags, type Tags } from '../../src/wire/tags.ts'
 
 export const clusterId = '00112233445566778899aabbccddeeff'

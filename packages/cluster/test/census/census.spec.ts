@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { lanTiming } from '@quorate/kernel'
 import { Census } from '../../src/census/census.ts'
-import type { ReplicaStatus } from '../../src/census/status.ts'
+import type { ReplicaStatus } from '../../src/wire/replica-status.ts'
 
 const address = '10.0.0.2:7400'
 const refused = { type: 'probed', address, result: 'absent', isRefused: true } as const

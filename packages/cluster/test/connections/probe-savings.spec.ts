@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict'
 import { lanTiming, type Timing, wanTiming } from '@quorate/kernel'
 import { type Feature, features } from '@quorate/replicated-state'
-import { featureBits } from '../../src/admin/feature-support.ts'
 import { ProbeSavings } from '../../src/connections/probe-savings.ts'
+import { featureBits } from '../../src/members/feature-support.ts'
 import type { ClusterParts } from '../../src/routing/parts.ts'
 import { decodeTags, encodeTags } from '../../src/wire/tags.ts'
 

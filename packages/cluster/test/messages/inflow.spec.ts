@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict'
-import { costOf, maxBatchBytes } from '../../src/messages/contract.ts'
+import { costOf, maxBatchBytes } from '../../src/contract/messages.ts'
 import { Inflow } from '../../src/messages/inflow.ts'
 
 /** A piece of `bytes` bytes that is a whole batch, unless `fields` say otherwise. */

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict'
-import type { ClusterInput } from '../../src/contract.ts'
+import type { ClusterInput } from '../../src/contract/cluster.ts'
 import { Delays } from '../../src/reports/delays.ts'
 import type { ClusterParts } from '../../src/routing/parts.ts'
 

@@ -18,9 +18,9 @@ import {
 } from '@quorate/kernel'
 import { openPorts } from '@quorate/runtime'
 import { Cluster } from '../../src/cluster.ts'
-import type { ClusterInput } from '../../src/contract.ts'
+import type { ClusterInput } from '../../src/contract/cluster.ts'
 import { valueRecord } from '../../src/routing/persistence.ts'
-import { encodeSettings } from '../../src/settings.ts'
+import { encodeSettings } from '../../src/settings/settings.ts'
 import { decodeFrame, encodeFrame } from '../../src/wire/frame.ts'
 
 const clusterId = '00112233445566778899aabbccddeeff'

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
-import type { ClusterNotice } from '@quorate/cluster/internal/contract.ts'
+import type { ClusterNotice } from '@quorate/cluster/internal/contract/cluster.ts'
 import { Host } from '@quorate/cluster/internal/host.ts'
-import { encodeSettings } from '@quorate/cluster/internal/settings.ts'
+import { encodeSettings } from '@quorate/cluster/internal/settings/settings.ts'
 import { decodeFrame, encodeFrame, type Part } from '@quorate/cluster/internal/wire/frame.ts'
 import {
   decodeElectionMessage,

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict'
-import { LocalStatus } from '@quorate/cluster/internal/lifecycle/local-status.ts'
+import { LocalStatus } from '@quorate/cluster/internal/status/local-status.ts'
 import type { Member, MemberStatus } from '@quorate/membership'
 import type { Configuration } from '@quorate/replicated-state'
 import { describeMissing, hasDiskQuorum, lacksDiskSpace, votersOf } from '../../src/model/quorum.ts'

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { notJoinedYet } from '@quorate/cluster'
-import { encodeSettings } from '@quorate/cluster/internal/settings.ts'
+import { encodeSettings } from '@quorate/cluster/internal/settings/settings.ts'
 import { encodeTags } from '@quorate/cluster/internal/wire/tags.ts'
 import { clockEpoch, isClockEpoch, lanTiming } from '@quorate/kernel'
 import type { Member } from '@quorate/membership'

@@ -1,6 +1,6 @@
 /** Rule 7: what a leader does before it grants, if another cluster may have run. */
 import type { Address, Instant } from '@quorate/kernel'
-import type { ClusterName } from '../../census/status.ts'
+import type { ClusterName } from '../../wire/replica-status.ts'
 
 /**
  * RAISING: whether there has been a gap, so that the leader must raise the epoch. A cluster that came

@@ -1,6 +1,6 @@
 /** Rule 8: what happens when two clusters of one name meet. */
 import { isClockEpoch } from '@quorate/kernel'
-import { type ClusterName, type Contents, isNewer } from '../../census/status.ts'
+import { type ClusterName, type Contents, isNewer } from '../../wire/replica-status.ts'
 
 /**
  * MEETING: whether this replica's cluster has lost, and so stops or joins the other. Otherwise both

@@ -6,9 +6,9 @@
 
 import { asClockEpoch, clockEpoch, type Instant, isClockEpoch, safeShareMs } from '@quorate/kernel'
 import { type Configuration, epochOf } from '@quorate/replicated-state'
-import { peersLacking } from '../../admin/feature-support.ts'
 import { promiseMsOf } from '../../census/census.ts'
-import { changeSettings } from '../../settings.ts'
+import { peersLacking } from '../../members/feature-support.ts'
+import { changeSettings } from '../../settings/settings.ts'
 import { decodeTags } from '../../wire/tags.ts'
 import * as clause from '../clauses/index.ts'
 import { knownAddresses, liveMembers, type Replica } from '../replica.ts'

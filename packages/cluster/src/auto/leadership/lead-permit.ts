@@ -9,7 +9,7 @@
 
 import { type Address, assert, type Instant, safeShareMs } from '@quorate/kernel'
 import type { CensusResult, Finding } from '../../census/census.ts'
-import { mayBeWorking } from '../../census/status.ts'
+import { mayBeWorking } from '../../wire/replica-status.ts'
 import { decodeTags } from '../../wire/tags.ts'
 import * as clause from '../clauses/index.ts'
 import { knownAddresses, liveMembers, type Replica } from '../replica.ts'

@@ -6,7 +6,7 @@
 
 import type { ElectionEffect } from '@quorate/election'
 import { type Address, earliest, type Instant, type PeerId } from '@quorate/kernel'
-import type { ReplicaStatus } from '../../census/status.ts'
+import type { ReplicaStatus } from '../../wire/replica-status.ts'
 import { decodeTags } from '../../wire/tags.ts'
 import * as clause from '../clauses/index.ts'
 import type { Replica } from '../replica.ts'

@@ -1,6 +1,6 @@
 /** Finds out whether this peer's cluster has data: keys that outlast the sessions of their owners. */
 import { type Entry, mayAddData, type ReplicatedState } from '@quorate/replicated-state'
-import type { Contents } from '../../census/status.ts'
+import type { Contents } from '../../wire/replica-status.ts'
 
 /** `isFollower`: whether another peer leads, so that this log may be far from complete. */
 export function contentsOf(state: ReplicatedState, isFollower: boolean): Contents {

@@ -1,6 +1,6 @@
 /** Decides which of two clusters of one name goes on, and which of two replicas has the better log. */
 
-import { isNewer, type ReplicaStatus } from '../../census/status.ts'
+import { isNewer, type ReplicaStatus } from '../../wire/replica-status.ts'
 import * as clause from '../clauses/index.ts'
 
 /** For this long after an empty bootstrap, a cluster counts as an accident if it meets older data. */

@@ -5,7 +5,7 @@
  */
 
 import { type Address, forgetOldest, type Instant, isClockEpoch } from '@quorate/kernel'
-import { isNewer, mayBeWorking, type ReplicaStatus } from '../../census/status.ts'
+import { isNewer, mayBeWorking, type ReplicaStatus } from '../../wire/replica-status.ts'
 import * as clause from '../clauses/index.ts'
 import { type Circumstances, ruling } from './precedence.ts'
 

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { probationMs } from '../../../src/auto/meetings/precedence.ts'
 import { type OwnSide, Rivals } from '../../../src/auto/meetings/rivals.ts'
-import type { ReplicaStatus } from '../../../src/census/status.ts'
+import type { ReplicaStatus } from '../../../src/wire/replica-status.ts'
 
 const wallMs = 1_800_000_000_000
 const [hourAgo, dayAgo, minuteAgo] = [wallMs - 3_600_000, wallMs - 86_400_000, wallMs - 60_000]

@@ -5,7 +5,7 @@
 import assert from 'node:assert/strict'
 import { isDeepStrictEqual } from 'node:util'
 import { type ClusterCommand, type ClusterNotice, type Holding, Host } from '@quorate/cluster'
-import { encodeSettings } from '@quorate/cluster/internal/settings.ts'
+import { encodeSettings } from '@quorate/cluster/internal/settings/settings.ts'
 import { encodeFoundingRecord } from '@quorate/election'
 import { lanTiming, type Ports, seededRandom, suspensionMs } from '@quorate/kernel'
 import type { KeyValue } from '@quorate/replicated-state'

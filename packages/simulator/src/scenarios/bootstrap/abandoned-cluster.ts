@@ -54,7 +54,7 @@ export const abandonedCluster: Scenario = {
 /**
  * All peers of a memory cluster restart in turn, faster than the new processes can become voters.
  * The new processes find a cluster without a majority, and then no cluster. Guards that they then
- * bootstrap one (cluster/src/lifecycle/local-status.ts) instead of waiting forever.
+ * bootstrap one (cluster/src/status/local-status.ts) instead of waiting forever.
  */
 export const restartedTooFast: Scenario = {
   name: 'all peers of a memory cluster restart faster than they can join',
@@ -89,7 +89,7 @@ export const restartedTooFast: Scenario = {
 /**
  * Two of three voters lose their disks. Their replacements are waiting for a majority when the
  * third voter restarts. Guards that they do not bootstrap an empty cluster beside its data
- * (cluster/src/lifecycle/local-status.ts). The third voter is then recovered, and they join it.
+ * (cluster/src/status/local-status.ts). The third voter is then recovered, and they join it.
  */
 export const survivorRestarts: Scenario = {
   name: 'the last voter with a disk restarts while others wait to join it',

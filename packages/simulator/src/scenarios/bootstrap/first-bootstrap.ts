@@ -139,7 +139,7 @@ export const othersReplaced: Scenario = {
  * Three peers are healthy, and a fourth crashes and restarts about every second without crash
  * evidence (V1). Until its earlier runs are declared dead, there seem to be six or more peers, most
  * of which never accept. Guards that silent peers are not counted when there are enough without
- * them (`candidates` in cluster/src/lifecycle/local-status.ts).
+ * them (`candidates` in cluster/src/status/local-status.ts).
  */
 export const crashesAgainAndAgain: Scenario = {
   name: 'one of four bootstrapping peers crashes repeatedly',
@@ -164,7 +164,7 @@ export const crashesAgainAndAgain: Scenario = {
 /**
  * An initial voter with a disk dies after ratifying, and returns after both others were replaced in
  * turn (V1). Guards that it learns from gossip that its bootstrap succeeded (`foundings` in
- * cluster/src/lifecycle/local-status.ts). No other initial voter is left to tell it, so it would
+ * cluster/src/status/local-status.ts). No other initial voter is left to tell it, so it would
  * stay bound forever.
  */
 export const othersReplacedSince: Scenario = {

@@ -1,4 +1,4 @@
-/** Clusters on a LAN that meet, and new devices between them. Guards `FirstDevice` (R2) and `ClusterChoice`. */
+/** Clusters on a LAN that meet, and new devices between them. Guards `FirstDevice` (R2) and `JoinChoice`. */
 import { Rejoins } from '../../checkers/rejoins.ts'
 import { Yields } from '../../checkers/yields.ts'
 import type { SimulatedPeer } from '../../peer.ts'

@@ -1,4 +1,4 @@
-/** The leader stops while disks stall. Guards cluster/src/lifecycle/succession.ts. */
+/** The leader stops while disks stall. Guards cluster/src/shutdown/succession.ts. */
 import {
   datacenterTiming,
   lanTiming,

@@ -42,7 +42,7 @@ export const holderRestarted: Scenario = {
 /**
  * All voters are asked to stop, one of them a little later. That voter still finds a majority to
  * close its session, so none of their keys remain afterwards (S1). Guards `mayGo` in
- * lifecycle/shutdown.ts.
+ * shutdown/shutdown.ts.
  */
 export const allLeave: Scenario = {
   name: 'all voters stop gracefully, and all their keys are deleted',

@@ -1,4 +1,4 @@
-/** Voters stop while another peer finishes a job. Guards cluster/src/lifecycle/drain-wait.ts. */
+/** Voters stop while another peer finishes a job. Guards cluster/src/shutdown/drain-wait.ts. */
 import { addressAt } from '../../auto/orchestrator.ts'
 import { drawAutoPlan } from '../../auto/plan.ts'
 import type { SimulatedPeer } from '../../peer.ts'

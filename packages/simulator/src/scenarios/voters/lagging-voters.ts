@@ -1,6 +1,6 @@
 /**
  * Voters that have lost the end of their log, or store nothing new. Guards `#onLogLost` in
- * replicated-state/src/replication/replication.ts, and cluster/src/lifecycle/stall-watch.ts.
+ * replicated-state/src/replication/replication.ts, and cluster/src/health/stall-watch.ts.
  */
 import type { SimulatedPeer } from '../../peer.ts'
 import type { Scenario } from '../scenario.ts'

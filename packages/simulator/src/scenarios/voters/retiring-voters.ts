@@ -30,7 +30,7 @@ export const leadersRetire: Scenario = {
  * One of three voters is cut off, and another retires at about the time when the first is removed.
  * In a random run, the change relied on the retiring voter, which then left, so the remaining pair
  * never had a majority. Guards that the retiring voter waits for the next change
- * (cluster/src/lifecycle/shutdown.ts), and that a leader relies on it for a shorter time
+ * (cluster/src/shutdown/shutdown.ts), and that a leader relies on it for a shorter time
  * (cluster/src/autopilot/voter-planner.ts).
  */
 export const lostWhileOneRetires: Scenario = {
@@ -85,7 +85,7 @@ export const killedWhileItRetires: Scenario = {
 /**
  * All voters retire at once, and only learners remain: their replacements, or a single peer. Guards
  * that the last voter passes its vote to a remaining peer before it leaves
- * (cluster/src/lifecycle/shutdown.ts and voter-count-requests.ts). Otherwise no write could succeed
+ * (cluster/src/shutdown/shutdown.ts and voter-count-requests.ts). Otherwise no write could succeed
  * again.
  */
 export const allVotersRetire: Scenario = {
@@ -147,7 +147,7 @@ export const comesAtTheEnd: Scenario = {
 
 /**
  * One of two voters restarts while the other retires. Guards that the retiring voter disregards
- * only peers that will never return (cluster/src/lifecycle/shutdown.ts). If it left at once, the
+ * only peers that will never return (cluster/src/shutdown/shutdown.ts). If it left at once, the
  * restarted voter would wait for it forever.
  */
 export const retiresDuringRestart: Scenario = {
@@ -174,7 +174,7 @@ export const retiresDuringRestart: Scenario = {
 /**
  * The sole voter of a durable cluster retires and promotes two peers, one of which was asked to
  * retire a moment earlier. Guards that this peer waits until it is removed
- * (cluster/src/lifecycle/shutdown.ts), and that a voter that has left is removed first
+ * (cluster/src/shutdown/shutdown.ts), and that a voter that has left is removed first
  * (voter-count-requests.ts). Otherwise it stays a voter, so both others are needed when one of them
  * leaves.
  */

@@ -43,12 +43,12 @@ export const evidenceMutations: readonly Mutation[] = [
     name: 'an exit notice ends the session of a later run',
     edits: [
       {
-        file: 'cluster/src/lifecycle/exit-notices.ts',
+        file: 'cluster/src/shutdown/exit-notices.ts',
         find: 'boot?.nonce !== nonce',
         replace: 'boot === undefined',
       },
       {
-        file: 'cluster/src/lifecycle/exit-notices.ts',
+        file: 'cluster/src/shutdown/exit-notices.ts',
         find: 'set(peer, nonce)',
         replace: 'set(peer, boot.nonce)',
       },
@@ -60,7 +60,7 @@ export const evidenceMutations: readonly Mutation[] = [
     name: 'an exit notice ends the lease of a later run',
     edits: [
       {
-        file: 'cluster/src/lifecycle/exit-notices.ts',
+        file: 'cluster/src/shutdown/exit-notices.ts',
         find: ' || this.#inbox.bootOf(peer) > boot.counter',
         replace: '',
       },

@@ -11,8 +11,8 @@ import {
 } from '../../../src/scenarios/bootstrap/old-images.ts'
 import type { Mutation } from '../mutation.ts'
 
-const firstDevice = 'cluster/src/devices/first-device.ts'
-const oldImage = 'cluster/src/devices/old-image.ts'
+const firstDevice = 'cluster/src/lan/first-device.ts'
+const oldImage = 'cluster/src/lan/old-image.ts'
 
 export const deviceMutations: readonly Mutation[] = [
   {

@@ -10,7 +10,7 @@ import {
 import type { Mutation } from '../mutation.ts'
 
 const leaderContact = 'election/src/voting/leader-contact.ts'
-const succession = 'cluster/src/lifecycle/succession.ts'
+const succession = 'cluster/src/shutdown/succession.ts'
 
 export const leaderChangeMutations: readonly Mutation[] = [
   {

@@ -6,7 +6,7 @@ import {
 } from '../../../src/scenarios/bootstrap/rejoins.ts'
 import type { Mutation } from '../mutation.ts'
 
-const survivor = 'cluster/src/rejoin/survivor.ts'
+const survivor = 'cluster/src/lan/survivor.ts'
 
 export const rejoinMutations: readonly Mutation[] = [
   {
@@ -28,7 +28,7 @@ export const rejoinMutations: readonly Mutation[] = [
     name: 'a voter without a majority answers as the leader',
     edits: [
       {
-        file: 'cluster/src/rejoin/rejoin.ts',
+        file: 'cluster/src/lan/rejoin.ts',
         find: ' || !election.isLeader(now) || !state.leading?.isReady',
         replace: '',
       },

@@ -1,0 +1,52 @@
+import { forgetOldest, unreachable } from '@quorate/kernel'
+import type { StepContext } from '../routing/step-context.ts'
+import type { Boots } from './boots.ts'
+import type { LinkEffect } from './links.ts'
+
+/**
+ * Beyond this many crashed peers, the oldest evidence is withdrawn. Most crashed peers never
+ * return.
+ */
+const maxCrashed = 1_024
+
+export function routeLinks(
+  context: StepContext,
+  effects: readonly LinkEffect[],
+  boots: Pick<Boots, 'crashed' | 'bootOf'>,
+): void {
+  const { crashed } = boots
+  for (const effect of effects) {
+    const { peer } = effect
+    switch (effect.type) {
+      case 'connect':
+      case 'disconnect':
+      case 'verify':
+        context.push(effect)
+        break
+      case 'opened':
+        context.to('election', { type: 'connected', peer })
+        if (crashed.delete(peer)) context.to('state', { type: 'not-crashed', peer })
+        context.to('state', { type: 'link', peer, isOpen: true })
+        context.to('membership', { type: 'link', peer, isOpen: true })
+        context.sendPending(peer)
+        break
+      case 'closed':
+        context.to('election', { type: 'disconnected', peer })
+        context.to('state', { type: 'link', peer, isOpen: false })
+        context.to('membership', { type: 'link', peer, isOpen: false })
+        break
+      case 'crashed': {
+        crashed.set(peer, false)
+        const oldest = forgetOldest(crashed, maxCrashed)
+        if (oldest !== undefined) context.to('state', { type: 'not-crashed', peer: oldest })
+        context.mark('crash-evidence')
+        context.to('election', { type: 'crashed', peer })
+        context.to('state', { type: 'crashed', peer, bootCounter: boots.bootOf(peer) })
+        context.to('membership', { type: 'crashed', peer })
+        break
+      }
+      default:
+        unreachable(effect)
+    }
+  }
+}

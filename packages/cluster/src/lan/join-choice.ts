@@ -1,0 +1,92 @@
+/**
+ * Chooses among several clusters for a peer without a log, by asking their voters. It picks the one
+ * with a leader, unless that one may yield: a second device would keep it apart for good.
+ */
+import { type Address, type Instant, isClockEpoch, type PeerId } from '@quorate/kernel'
+import type { Member } from '@quorate/membership'
+import { isGone } from '../members/is-gone.ts'
+import type { Component } from '../routing/component.ts'
+import type { ClusterParts } from '../routing/parts.ts'
+import type { CensusMessage } from '../wire/census.ts'
+import { decodeTags } from '../wire/tags.ts'
+import { MemberPolls } from './member-polls.ts'
+
+const maxPauseMs = 1_000
+
+const waitReason =
+  'there are several clusters of this name, and it is unclear which one to join; run `quorate doctor`, ' +
+  'and stop the devices of all clusters but one'
+
+const clusterOf = ({ tags }: Member): string | undefined => decodeTags(tags).clusterId
+
+export class JoinChoice implements Component {
+  waitReason: string | undefined
+  readonly #parts: ClusterParts
+  readonly #polls: MemberPolls
+  /** The latest answer of each voter that is polled. */
+  readonly #answers = new Map<PeerId, CensusMessage>()
+
+  constructor(parts: ClusterParts, poll: (address: Address) => void) {
+    this.#parts = parts
+    this.#polls = new MemberPolls(poll, maxPauseMs)
+  }
+
+  /** Returns the members whose clusters this peer may join. */
+  narrow(members: readonly Member[], now: Instant): readonly Member[] {
+    const voters = this.#rivalVoters(members)
+    this.#polls.set(voters, now)
+    for (const id of this.#answers.keys()) {
+      if (!voters.some((voter) => voter.id === id)) this.#answers.delete(id)
+    }
+    const chosen = voters.length === 0 ? undefined : this.#choose(voters)
+    this.waitReason = chosen?.length === 0 ? waitReason : undefined
+    return chosen ?? members
+  }
+
+  #choose(voters: readonly Member[]): readonly Member[] {
+    const isLed = (voter: Member) => this.#answerOf(voter)?.status.hasLeader === true
+    const led = new Set(voters.filter(isLed).map(clusterOf))
+    const isKnown = voters.every((voter) => led.has(clusterOf(voter)) || this.#answerOf(voter))
+    if (!isKnown || led.size > 1) return []
+    // A cluster without a leader sends no log, so the choice by epoch is still open then.
+    const chosen = voters.filter((voter) => led.size === 0 || led.has(clusterOf(voter)))
+    return chosen.some((voter) => this.#answerOf(voter)?.device?.mayYield) ? [] : chosen
+  }
+
+  onAnswer(answer: CensusMessage): void {
+    const { id } = answer.status
+    if (!this.#polls.members.some((voter) => voter.id === id)) return
+    this.#answers.set(id, answer)
+    this.#parts.context.statusChanged()
+  }
+
+  onConfiguration(_: unknown, now: Instant): void {
+    this.narrow([], now)
+  }
+
+  work(now: Instant): void {
+    this.#polls.work(now)
+  }
+
+  deadline(): Instant | undefined {
+    return this.#polls.deadline
+  }
+
+  /** The live voters, if there is a choice among their clusters. Automatic clusters settle it themselves. */
+  #rivalVoters(members: readonly Member[]): readonly Member[] {
+    const { localStatus } = this.#parts
+    const voters = members.filter(
+      (one) => !isGone(one) && decodeTags(one.tags).isVoter && localStatus.admits(one.id),
+    )
+    const isAutomatic = voters.some(({ tags }) => isClockEpoch(decodeTags(tags).epoch))
+    const clusters = new Set(voters.map(clusterOf))
+    return isAutomatic || clusters.size < 2 || clusters.has(localStatus.preferredCluster)
+      ? []
+      : voters
+  }
+
+  #answerOf(voter: Member): CensusMessage | undefined {
+    const answer = this.#answers.get(voter.id)
+    return answer?.status.cluster?.id === clusterOf(voter) ? answer : undefined
+  }
+}

@@ -1,0 +1,81 @@
+/**
+ * Decides when a survivor of a forced recovery joins the recovered cluster: by itself if that loses
+ * none of its entries, and otherwise when an operator runs `quorate keep`.
+ */
+import { type Instant, isClockEpoch } from '@quorate/kernel'
+import type { Member } from '@quorate/membership'
+import { epochOf, type ReplicatedState } from '@quorate/replicated-state'
+import type { RemoteRecoveries } from '../admin/remote-recoveries.ts'
+import type { AutoMember } from '../auto/auto-member.ts'
+import type { ClusterParts } from '../routing/parts.ts'
+import { inheritedOf, type TermEnd } from '../settings/settings.ts'
+import type { Tags } from '../wire/tags.ts'
+import type { LeaderAnswer, RejoinCause, RejoinRule } from './rejoin-rule.ts'
+
+/** A leader's answer must fit into a datagram. A survivor from an earlier term needs an operator. */
+const termsPerRecovery = 4
+const maxTermEnds = 12
+
+/**
+ * Where the last terms end in this log, the latest first, for a cluster that is recovered from it. The
+ * settings keep them, because the log may be compacted before a survivor is switched on again.
+ */
+export function termEndsOf({ log, configuration }: ReplicatedState): TermEnd[] {
+  if (configuration === undefined) return []
+  const ends: TermEnd[] = []
+  for (let { index } = log.last; index > 0 && ends.length < termsPerRecovery; index--) {
+    const term = log.term(index)
+    if (term === undefined) break
+    if (term !== ends.at(-1)?.term) ends.push({ cluster: configuration.foundingId, term, index })
+  }
+  return [...ends, ...inheritedOf(configuration.settings)].slice(0, maxTermEnds)
+}
+
+export class SurvivorRule implements RejoinRule {
+  readonly #parts: ClusterParts
+  readonly #auto: AutoMember
+  readonly #recoveries: RemoteRecoveries
+
+  constructor(parts: ClusterParts, auto: AutoMember, recoveries: RemoteRecoveries) {
+    this.#parts = parts
+    this.#auto = auto
+    this.#recoveries = recoveries
+  }
+
+  asks(_member: Member, { clusterId, epoch }: Tags): boolean {
+    return this.#mayBeRecovered(clusterId, epoch)
+  }
+
+  causeToJoin(leader: LeaderAnswer, now: Instant): RejoinCause | undefined {
+    const { state, election, localStatus } = this.#parts
+    // The outcome of that request is sent to the present identity.
+    if (!this.#mayBeRecovered(leader.cluster, leader.epoch) || this.#recoveries.isAsking) return
+    const inherited = inheritedOf(leader.settings)
+    const ends = inherited.filter(({ cluster }) => cluster === localStatus.clusterId)
+    // An earlier release records nothing, so only an operator can tell whose recovery that is.
+    if (ends.length === 0 && inherited.length > 0) return
+    // One leader wrote all entries of a term, so a log with a later one has the earlier ones too.
+    const { last } = state.log
+    const isContained = ends.some(({ term, index }) => term === last.term && index >= last.index)
+    if (isContained && election.leader === undefined) return 'recovered'
+    if (this.#auto.keptCluster(now) === leader.cluster) return 'kept'
+    this.#warn(leader)
+    return undefined
+  }
+
+  #mayBeRecovered(cluster: string | undefined, epoch: number): boolean {
+    const own = this.#parts.state.configuration
+    // An automatic cluster has a higher epoch after each bootstrap, and its own rules for meetings.
+    if (own === undefined || isClockEpoch(epoch)) return false
+    return cluster !== own.foundingId && epoch > epochOf(own)
+  }
+
+  #warn({ name, cluster }: LeaderAnswer): void {
+    if (this.#auto.awaitedRecovery === cluster) return
+    this.#auto.awaitedRecovery = cluster
+    const reason =
+      `${name} leads a cluster from a forced recovery, which may lack writes that this peer has; to ` +
+      `set this peer's data aside and join that cluster, run: quorate keep ${cluster}`
+    this.#parts.context.push({ type: 'refused', reason })
+  }
+}

@@ -1,0 +1,38 @@
+/** Determines from gossiped tags which peers support a feature. */
+import type { PeerId } from '@quorate/kernel'
+import type { Member, Membership } from '@quorate/membership'
+import { type Feature, features, type ReplicatedState } from '@quorate/replicated-state'
+import { decodeTags } from '../wire/tags.ts'
+import { isGone } from './is-gone.ts'
+
+/** Encodes features as one bit per position in their list. */
+export function featureBits(supported: readonly Feature[]): number {
+  return supported.reduce((bits, name) => bits | (1 << features.indexOf(name)), 0) >>> 0
+}
+
+/** False also for a peer that membership does not know. */
+export function supports(member: Member | undefined, feature: Feature): boolean {
+  if (member === undefined) return false
+  return ((decodeTags(member.tags).featureBits ?? 0) & featureBits([feature])) !== 0
+}
+
+/**
+ * The peers that keep a feature from being enabled. Voters and session holders count even while
+ * they are away, because the cluster expects them back. Other members count while they are alive
+ * and belong to this cluster or may still join it.
+ */
+export function peersLacking(
+  feature: Feature,
+  membership: Pick<Membership, 'members' | 'get'>,
+  state: Pick<ReplicatedState, 'configuration' | 'committedVoters' | 'sessions'>,
+): PeerId[] {
+  const { configuration, committedVoters, sessions } = state
+  const peers = new Set([...(configuration?.voters ?? []), ...committedVoters])
+  for (const { id } of sessions.alive()) peers.add(id.peer)
+  for (const member of membership.members()) {
+    const { clusterId } = decodeTags(member.tags)
+    const isOurs = clusterId === undefined || clusterId === configuration?.foundingId
+    if (isOurs && !isGone(member)) peers.add(member.id)
+  }
+  return [...peers].filter((peer) => !supports(membership.get(peer), feature))
+}

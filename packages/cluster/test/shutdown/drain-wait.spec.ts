@@ -1,0 +1,48 @@
+import assert from 'node:assert/strict'
+import type { ClusterParts } from '../../src/routing/parts.ts'
+import { DrainWait } from '../../src/shutdown/drain-wait.ts'
+import { decodeTags, encodeTags, type Tags } from '../../src/wire/tags.ts'
+
+/** The wait of voter a, while the voters b and c have sessions and these tags. */
+function waitBeside(others: Record<'b' | 'c', Partial<Tags>>): DrainWait {
+  const usual = { ...decodeTags(new Uint8Array()), clusterId: 'f'.repeat(32), awaitsDrains: true }
+  const members = Object.entries({ a: {}, ...others }).map(([id, tags]) => ({
+    id,
+    status: 'alive',
+    tags: encodeTags({ ...usual, ...tags }),
+  }))
+  const voters = ['a', 'b', 'c']
+  const parts = {
+    id: 'a',
+    localStatus: usual,
+    membership: { members: () => members, get: (id: string) => members[voters.indexOf(id)] },
+    connections: { isOpen: () => true },
+    state: {
+      committedVoters: voters,
+      configuration: { voters },
+      sessions: { of: (id: string) => (id === 'a' ? undefined : {}) },
+    },
+  }
+  return new DrainWait(parts as unknown as ClusterParts, 20_000)
+}
+
+describe('a stopping voter beside a draining one', () => {
+  const c = { isDraining: true }
+
+  it('leaves if the third voter stays', () => {
+    assert.equal(waitBeside({ b: {}, c }).neededUntil(0), undefined)
+  })
+
+  it('stays if the third voter cannot write, or is of a release that does not wait', () => {
+    for (const b of [{ isFull: true }, { awaitsDrains: false }]) {
+      assert.equal(waitBeside({ b, c }).neededUntil(0), 20_000)
+      assert.equal(waitBeside({ b, c }).neededUntil(20_000), undefined)
+      assert.equal(waitBeside({ b, c: {} }).neededUntil(0), undefined, 'no peer drains')
+    }
+  })
+
+  it('ignores a drain in another cluster of the same name', () => {
+    const other = { ...c, clusterId: 'e'.repeat(32) }
+    assert.equal(waitBeside({ b: { awaitsDrains: false }, c: other }).neededUntil(0), undefined)
+  })
+})
