@@ -1,4 +1,5 @@
 import assert from 'node:assert/strict'
+import { mayBeWorker } from '@quorate/test-support/each-thread'
 import { createPeer, uniqueCluster } from '@quorate/test-support/peers'
 import { useRelease } from '@quorate/test-support/released'
 import { until, within } from '@quorate/test-support/until'
@@ -24,7 +25,7 @@ describe('messages on real peers', function () {
   // With these timeouts, a busy machine declares no member dead, and counts no receiver as stalled.
   const timing = 'wan'
 
-  for (const worker of [false, true]) {
+  for (const worker of mayBeWorker ? [false, true] : [false]) {
     it(`work without a cluster, and lose nothing for a sender that awaits (worker: ${worker})`, async () => {
       const options = { cluster: uniqueCluster('messages'), timing, worker } as const
       await using a = await createPeer(options)
@@ -49,8 +50,8 @@ describe('messages on real peers', function () {
     })
   }
 
-  it("reach 'leader' with a worker, and end when the receiver stops", async () => {
-    const options = { cluster: uniqueCluster('messages'), timing, worker: true } as const
+  it(`reach 'leader', and end when the receiver stops (worker: ${mayBeWorker})`, async () => {
+    const options = { cluster: uniqueCluster('messages'), timing, worker: mayBeWorker } as const
     await using leader = await createPeer({ ...options, bootstrap: { expect: 1 } })
     await using other = await createPeer({ ...options, voter: false })
     leader.messages.json.handle('leads', () => leader.isLeader)

@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict'
 import { once } from 'node:events'
 import { setTimeout as sleep } from 'node:timers/promises'
+import { mayBeWorker } from '@quorate/test-support/each-thread'
 import { createPeer, uniqueCluster } from '@quorate/test-support/peers'
 import { until, within } from '@quorate/test-support/until'
 import type { Peer } from 'quorate'
@@ -8,7 +9,7 @@ import type { Peer } from 'quorate'
 describe('whileLeading on real peers', function () {
   this.timeout(120_000)
 
-  for (const worker of [false, true]) {
+  for (const worker of mayBeWorker ? [false, true] : [false]) {
     it(`ends before the next leader's call, after a transfer, a drain and a stop (worker: ${worker})`, async () => {
       const options = { cluster: uniqueCluster('leading'), bootstrap: { expect: 3 }, worker }
       // With these timeouts, a busy machine causes no election, which would not wait for the call.
