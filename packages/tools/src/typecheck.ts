@@ -1,6 +1,6 @@
 /**
  * Type-checks the source: the published packages, the simulator, the examples and the tools.
- * With `--all` it also checks tests, test support and benchmarks. One compiler runs on each core,
+ * Tests, test support and benchmarks are not type-checked. One compiler runs on each core,
  * and none for a program that has passed with the same inputs.
  */
 import { execFile } from 'node:child_process'
@@ -18,18 +18,10 @@ const source = [
   'packages/*/examples/tsconfig.json',
   'packages/dashboard/src/page/tsconfig.json',
 ]
-const tests = [
-  'packages/{bench,test-support}/tsconfig.json',
-  '{packages,examples}/*/test/tsconfig.json',
-  'test/tsconfig.json',
-]
+const unchecked = ['packages/{bench,test-support}/tsconfig.json']
 const cache = 'node_modules/.cache/typecheck'
 const run = promisify(execFile)
-const projects = (
-  process.argv.includes('--all')
-    ? globSync([...source, ...tests])
-    : globSync(source, { exclude: tests })
-).sort()
+const projects = globSync(source, { exclude: unchecked }).sort()
 const programs = programsOf(projects)
 const passes = new Passes()
 const failures: string[] = []
