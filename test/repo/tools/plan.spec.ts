@@ -11,13 +11,15 @@ import {
 } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { basename, dirname, join, posix } from 'node:path'
-import { allTestFiles } from '@quorate/tools/testing/jobs'
+import { allTestFiles, jobsOf, partsOf, sampleOf } from '@quorate/tools/testing/jobs'
 import { kindOf } from '@quorate/tools/testing/kinds'
 import { planOf } from '@quorate/tools/testing/plan'
-import { digestOf, isUnchanged, recordPass } from '@quorate/tools/testing/unchanged'
+import { digestOf, isUnchanged, PassedParts, recordPass } from '@quorate/tools/testing/unchanged'
 
 const filesOf = (...args: string[]) =>
-  planOf(args).jobs.flatMap(({ files, transport }) => (transport === undefined ? files : []))
+  planOf(args).jobs.flatMap(({ files, transport, part = 1 }) =>
+    transport === undefined && part === 1 ? files : [],
+  )
 
 describe('the plan of a test run', () => {
   it('has every file exactly once, in the check, the quick run or the long one', () => {
@@ -87,6 +89,45 @@ describe('the plan of a test run', () => {
     assert.throws(() => kindOf('test/lock.raal.spec.ts'), /unknown kind "raal"/)
   })
 })
+
+for (const name of ['mutations', 'scenarios']) {
+  describe(`the file of the ${name}`, () => {
+    const file = `packages/simulator/test/${name}.slow.spec.ts`
+    const [job] = jobsOf([file])
+    const all = [1, 2, 3, 4, 5, 6, 7, 8, 9, 10]
+    const planned = (args, hasPassed) =>
+      planOf(args, () => hasPassed).jobs.filter(({ files }) => files.includes(file))
+
+    it('runs in ten parts after a change, with --everything, and if it is named', () => {
+      for (const jobs of [
+        planned(['--long'], false),
+        planned(['--long', '--everything'], true),
+        planned([file], true),
+      ]) {
+        assert.deepEqual(
+          jobs.map(({ part }) => part),
+          all,
+        )
+        assert.ok(jobs.every(({ isSample }) => !isSample))
+      }
+    })
+
+    it('runs one part if it has passed, and the commits choose every part', () => {
+      const [sample, ...others] = planned(['--long'], true)
+      assert.deepEqual([sample.isSample, all.includes(sample.part), others], [true, true, []])
+      const chosen = () => Array.from({ length: 100 }, (_, i) => sampleOf(job, `${i}`).part)
+      assert.deepEqual(chosen(), chosen())
+      assert.deepEqual(new Set(chosen()), new Set(all))
+    })
+
+    it('has passed only once every part has, with the same inputs', () => {
+      const [last, ...others] = partsOf(job)
+      const passed = new PassedParts()
+      for (const part of [...others, ...others]) assert.equal(passed.add(part, 'a'), false)
+      assert.deepEqual([passed.add(last, 'b'), passed.add(last, 'a')], [false, true])
+    })
+  })
+}
 
 describe('a test whose inputs are recorded', () => {
   const file = 'test/model/bootstrap.slow.spec.ts'

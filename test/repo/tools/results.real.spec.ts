@@ -91,7 +91,7 @@ describe('the results of a test run', function () {
 
     it('end the output', () => {
       const { status, lines } = runCi(`case $3 in
-        test) printf '2 1 0\\nfailed: a lock is held\\n  two holders\\n' > "$TEST_COUNTS"; exit 1 ;;
+        test) printf '2 1 0 0\\nfailed: a lock is held\\n  two holders\\n' > "$TEST_COUNTS"; exit 1 ;;
         test:long) exit 9 ;;
       esac`)
       assert.equal(status, 1)
@@ -101,6 +101,14 @@ describe('the results of a test run', function () {
         'failed: npm run test:long, which ended with 9 after 0 tests passed',
         '2 passed, 2 failed',
       ])
+    })
+
+    it('count the tests that were left out in the last line', () => {
+      const { status, lines } = runCi(`case $3 in
+        test) echo 2 0 0 0 > "$TEST_COUNTS" ;;
+        test:long) echo 3 0 1 40 > "$TEST_COUNTS" ;;
+      esac`)
+      assert.deepEqual([status, lines.at(-1)], [0, '5 passed, 0 failed, 1 skipped, 40 left out'])
     })
 
     it('come from the quick suite at its full size', () => {

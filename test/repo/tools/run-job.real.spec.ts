@@ -18,12 +18,12 @@ describe('a job', function () {
   })
   afterEach(() => rmSync(directory, { recursive: true, force: true }))
 
-  function run(source: string, mochaArgs: string[] = [], more: NodeJS.ProcessEnv = {}) {
+  function run(source: string, mochaArgs: string[] = [], more: NodeJS.ProcessEnv = {}, ofJob = {}) {
     const file = join(directory, 'one.cjs')
     writeFileSync(file, source)
     const env = { ...process.env, QUORATE_SKIPS: 'allow', ...more }
     const { signal } = new AbortController()
-    const job = { name: 'one', kind: kinds.unit, files: [file] }
+    const job = { name: 'one', kind: kinds.unit, files: [file], ...ofJob }
     return runJob(job, { directory, env, mochaArgs, isolation: [], signal })
   }
 
@@ -49,6 +49,23 @@ describe('a job', function () {
       assert.deepEqual([results.failed, isWholePass], [0, false])
     })
   }
+
+  it('runs its part, and counts the other tests as left out only if it is a sample', async () => {
+    const source = `${two}; describe('more', () => { for (let i = 3; i <= 25; i++) it('t' + i, () => {}) })`
+    const part = await run(source, [], {}, { part: 10 })
+    assert.deepEqual([part.results.passed, part.results.leftOut, part.isWholePass], [2, 0, true])
+    const sample = await run(source, [], {}, { part: 1, isSample: true })
+    assert.match(reportOf('one', sample, true), /^one: 3 ok, 22 left out.*first.*t11.*t21/s)
+  })
+
+  it('counts the tests of a file that is left out, and runs none of its hooks', async () => {
+    const source = `describe('costly', () => { before(() => process.exit(1)); ${two} })`
+    const { results, isWholePass } = await run(source, [], {}, { part: 0, isSample: true })
+    assert.deepEqual(
+      [results.passed, results.failed, results.leftOut, isWholePass],
+      [0, 0, 2, false],
+    )
+  })
 
   it('is reported in one line and its notes if it passes', async () => {
     const noise = `console.log('noise\\nnote: seed 7'); process.emitWarning('late')`

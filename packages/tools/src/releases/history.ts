@@ -19,6 +19,13 @@ export function hasCommit(commit: string): boolean {
   return spawnSync('git', ['cat-file', '-e', `${commit}^{commit}`], { cwd: root }).status === 0
 }
 
+/** The commit that is checked out, or '' without git or its history. */
+export function currentCommit(): string {
+  return (
+    spawnSync('git', ['rev-parse', 'HEAD'], { cwd: root, encoding: 'utf8' }).stdout?.trim() ?? ''
+  )
+}
+
 export function filesOf(commit: string): string[] {
   return git('ls-tree', '-r', '--name-only', commit)
 }

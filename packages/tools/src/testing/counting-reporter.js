@@ -1,11 +1,13 @@
 /**
  * Mocha's spec reporter, which also prints the wall time and processor time of each file, and writes
  * the results to the file in TEST_COUNTS and a `Summary` (see `run-job.ts`) to the file in TEST_SUMMARY.
+ * It also selects the job's part of the tests, because it sees them all before the first one runs.
  */
 import { existsSync, readFileSync, writeFileSync } from 'node:fs'
 import { flushCompileCache } from 'node:module'
 import { relative } from 'node:path'
 import Mocha from 'mocha'
+import { keepPart } from './parts.js'
 import { Results } from './results.js'
 
 export default class CountingReporter extends Mocha.reporters.Spec {
@@ -19,12 +21,18 @@ export default class CountingReporter extends Mocha.reporters.Spec {
     runner.on('pass', () => results.passed++)
     runner.on('pending', (test) => results.skip(test.fullTitle()))
     runner.on('fail', (test, error) => results.fail(test.fullTitle(), describe(error)))
+    const inFiles = runner.suite.total()
+    if (process.env.TEST_PART) keepPart(runner.suite, Number(process.env.TEST_PART))
     // This includes the tests that a filter leaves out, wherever that filter was set.
     const defined = runner.suite.total()
     runner.once('end', () => {
       results.write()
       const hasRunAll = defined > 0 && results.passed === defined && !options.dryRun
-      const summary = { hasRunAll, processorSeconds: processorSeconds() }
+      const summary = {
+        hasRunAll,
+        outsidePart: inFiles - defined,
+        processorSeconds: processorSeconds(),
+      }
       if (process.env.TEST_SUMMARY) writeFileSync(process.env.TEST_SUMMARY, JSON.stringify(summary))
     })
     printTimes(runner)

@@ -7,12 +7,13 @@ import type { Outcome } from './run-job.ts'
  */
 export function reportOf(name: string, outcome: Outcome, isVerbose: boolean): string {
   const { output, results, wallSeconds, processorSeconds } = outcome
-  const { passed, failed, skipped } = results
+  const { passed, failed, skipped, leftOut } = results
   const warnings = output.match(/^\(node:\d+\) .*Warning: /gm)?.length ?? 0
   const facts = [
     `${passed} ok`,
     failed > 0 && `${failed} FAILED`,
     skipped > 0 && `${skipped} skipped`,
+    leftOut > 0 && `${leftOut} left out`,
     warnings > 0 && `${warnings} ${warnings === 1 ? 'warning' : 'warnings'}`,
     `${wallSeconds.toFixed(1)} s`,
     processorSeconds !== undefined && `${processorSeconds.toFixed(1)} s CPU`,

@@ -1,8 +1,10 @@
 /** Finds the test files, and divides them into jobs. A job is one run of mocha. */
+import { hash } from 'node:crypto'
 import { globSync } from 'node:fs'
 import { posix, sep } from 'node:path'
 import { root } from '../root.js'
 import { type Kind, kindOf, kinds } from './kinds.ts'
+import { partCount } from './parts.js'
 
 export interface Job {
   readonly name: string
@@ -13,6 +15,10 @@ export interface Job {
   readonly transport?: 'quic'
   /** Whether it needs so little of the processor that it may take the extra lane. */
   readonly mostlyWaits: boolean
+  /** The part of its file's tests that it runs; see `parts.js`. @default all tests */
+  readonly part?: number
+  /** Whether the run leaves out the tests that are not in `part`. */
+  readonly isSample?: true
 }
 
 /** The files that can run a second time, over QUIC. */
@@ -70,6 +76,26 @@ export function jobsOf(files: readonly string[]): Job[] {
   }))
   const isLong = ({ name }: Job) => longest.some((pattern) => posix.matchesGlob(name, pattern))
   return [...jobs.filter(isLong), ...jobs.filter((job) => !isLong(job))]
+}
+
+/** Each of these has hundreds of independent tests, and would take too long on one core. */
+const split = 'packages/simulator/test/{mutations,scenarios}.slow.spec.ts'
+
+/** Returns jobs that together run all tests of `job`. */
+export function partsOf(job: Job): Job[] {
+  if (!posix.matchesGlob(job.name, split)) return [job]
+  return Array.from({ length: partCount }, (_, i) => ({
+    ...job,
+    name: `${job.name}, part ${i + 1} of ${partCount}`,
+    part: i + 1,
+  }))
+}
+
+/** Returns the part that the commit chooses. For a file without parts, the job only counts the tests. */
+export function sampleOf(job: Job, commit: string): Job {
+  const parts = partsOf(job)
+  const chosen = parts[hash('sha256', commit, 'buffer').readUInt32BE() % parts.length] as Job
+  return { ...chosen, part: chosen.part ?? 0, isSample: true }
 }
 
 export function isInQuicLane(file: string): boolean {

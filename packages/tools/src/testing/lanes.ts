@@ -3,9 +3,10 @@
  * many as leave the processor room for their deadlines. One extra lane takes those that need almost
  * no processor time. Beside them, one computing job runs on each core.
  */
-import { availableParallelism, cpus } from 'node:os'
+import { availableParallelism } from 'node:os'
 import { setTimeout as delay } from 'node:timers/promises'
 import type { Job } from './jobs.ts'
+import { loadMeter } from './load.ts'
 
 export interface Lanes {
   /** The most jobs on real time that run at once, besides the extra lane. 1 has no extra lane. */
@@ -64,21 +65,8 @@ function nextJob(left: readonly Job[], running: readonly Job[], width: number): 
 }
 
 async function untilLoadIsLow(): Promise<void> {
-  for (;;) {
-    const before = processorTimes()
-    // The timer must not keep a finished run alive.
-    await delay(sampleMs, undefined, { ref: false })
-    const after = processorTimes()
-    if (after.busyMs - before.busyMs <= maxLoad * (after.totalMs - before.totalMs)) return
-  }
-}
-
-/** The system counts time at a low priority as `nice`, so such jobs do not add to `busyMs`. */
-function processorTimes(): { busyMs: number; totalMs: number } {
-  let [busyMs, totalMs] = [0, 0]
-  for (const { user, sys, irq, nice, idle } of cpus().map(({ times }) => times)) {
-    busyMs += user + sys + irq
-    totalMs += user + sys + irq + nice + idle
-  }
-  return { busyMs, totalMs }
+  const load = loadMeter()
+  // The timer must not keep a finished run alive.
+  do await delay(sampleMs, undefined, { ref: false })
+  while (load() > maxLoad)
 }

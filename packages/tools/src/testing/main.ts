@@ -20,13 +20,10 @@ import { type Plan, planOf } from './plan.ts'
 import { Results } from './results.js'
 import { runJob } from './run-job.ts'
 import { buildShared, envOfBuild } from './shared-build.ts'
-import { digestOf, recordFile, recordPass } from './unchanged.ts'
+import { digestOf, PassedParts, recordFile, recordPass } from './unchanged.ts'
 
 const plan = readPlan()
 console.log(`Testing on Node.js ${process.version}`)
-for (const file of plan.unchanged) {
-  console.log(`Left out ${file}, which has passed with the same inputs; --everything runs it.`)
-}
 
 installLibrariesFor(plan.jobs.flatMap(({ files }) => files))
 
@@ -45,6 +42,7 @@ const interruption = new AbortController()
 for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP']) process.on(signal, () => interruption.abort())
 
 const total = new Results()
+const passedParts = new PassedParts()
 let endedJobs = 0
 let processorSeconds = 0
 let building: Promise<void> | undefined
@@ -58,6 +56,9 @@ if (total.passed + total.failed === 0) total.fail('the run, in which no test mat
 console.log(
   `Finished in ${Math.round(process.uptime())} s; the jobs took ${Math.round(processorSeconds)} s of CPU time.`,
 )
+if (total.leftOut > 0) {
+  console.log(`${recordFile} says that the tests left out have passed; --everything runs them.`)
+}
 total.finish()
 
 function readPlan(): Plan {
@@ -82,7 +83,8 @@ async function run(job: Job): Promise<void> {
     if (total.failed === 0) total.fail('the run, which was interrupted')
     return
   }
-  const digest = digestOf(job.name)
+  const [file = ''] = job.files
+  const digest = digestOf(file)
   const outcome = await runJob(job, {
     directory,
     env: needsBuild ? { ...env, ...envOfBuild(cache) } : env,
@@ -93,7 +95,7 @@ async function run(job: Job): Promise<void> {
   console.log(`[${++endedJobs}/${plan.jobs.length}] ${reportOf(job.name, outcome, plan.isVerbose)}`)
   total.add(outcome.results)
   processorSeconds += outcome.processorSeconds ?? 0
-  if (outcome.isWholePass && recordPass(job.name, digest)) {
-    console.log(`Recorded in ${recordFile} that ${job.name} has passed; commit that.`)
+  if (outcome.isWholePass && passedParts.add(job, digest) && recordPass(file, digest)) {
+    console.log(`Recorded in ${recordFile} that ${file} has passed; commit that.`)
   }
 }

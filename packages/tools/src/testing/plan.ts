@@ -2,15 +2,22 @@
 import { availableParallelism } from 'node:os'
 import { relative, resolve, sep } from 'node:path'
 import { parseArgs } from 'node:util'
+import { currentCommit } from '../releases/history.ts'
 import { root } from '../root.js'
-import { allTestFiles, isInQuicLane, type Job, jobsOf, quicJobsOf } from './jobs.ts'
+import {
+  allTestFiles,
+  isInQuicLane,
+  type Job,
+  jobsOf,
+  partsOf,
+  quicJobsOf,
+  sampleOf,
+} from './jobs.ts'
 import { kindOf } from './kinds.ts'
 import { isUnchanged } from './unchanged.ts'
 
 export interface Plan {
   readonly jobs: readonly Job[]
-  /** The files that are left out, because they have passed with the same inputs. */
-  readonly unchanged: readonly string[]
   /** The most jobs on real time that run at once, besides one that mostly waits. */
   readonly lanes: number
   readonly mochaArgs: readonly string[]
@@ -38,13 +45,15 @@ const options = {
   grep: { type: 'string', short: 'g' },
 } as const
 
-export function planOf(args: readonly string[]): Plan {
+export function planOf(
+  args: readonly string[],
+  hasPassed: (file: string) => boolean = isUnchanged,
+): Plan {
   const { values, positionals: paths } = parseArgs({ args, options, allowPositionals: true })
   if (!/^[1-9]\d*$/.test(values.lanes)) {
     throw new Error(`--lanes is "${values.lanes}", but must be a positive whole number`)
   }
   const common = {
-    unchanged: [],
     lanes: Number(values.lanes),
     mochaArgs: values.grep === undefined ? [] : ['--grep', values.grep],
     isVerbose: values.verbose || paths.length > 0,
@@ -52,12 +61,15 @@ export function planOf(args: readonly string[]): Plan {
   } as const
   const files = paths.length > 0 ? [...new Set(paths.flatMap(filesAt))] : defaultFiles()
   if (values.quic) return { ...common, jobs: quicJobsOf(files) }
-  if (paths.length > 0 && !values.quick) return { ...common, jobs: jobsOf(files) }
+  // A filter leaves too few tests to split.
+  const whole = (job: Job) => (values.grep === undefined ? partsOf(job) : [job])
+  if (paths.length > 0 && !values.quick) return { ...common, jobs: jobsOf(files).flatMap(whole) }
   if (!values.long) return { ...common, jobs: jobsOf(files.filter((file) => kindOf(file).isQuick)) }
-  const unchanged = values.everything ? [] : files.filter((file) => isUnchanged(file))
-  const long = files.filter((file) => !kindOf(file).isQuick && !unchanged.includes(file))
+  const long = jobsOf(files.filter((file) => !kindOf(file).isQuick)).flatMap((job) =>
+    !values.everything && hasPassed(job.name) ? [sampleOf(job, currentCommit())] : whole(job),
+  )
   const overQuic = values.everything ? files : files.filter(isInQuicLane)
-  return { ...common, unchanged, jobs: [...jobsOf(long), ...quicJobsOf(overQuic)] }
+  return { ...common, jobs: [...long, ...quicJobsOf(overQuic)] }
 }
 
 /** `npm run check` runs the tests in `test/repo/tidy`. */

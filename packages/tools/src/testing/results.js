@@ -1,7 +1,7 @@
 /**
  * The file in TEST_COUNTS, through which a test run reports to the script that started it. The first
- * line has the numbers of passed, failed and skipped tests. The other lines describe the failures,
- * so that the script can repeat them at the end of a long log.
+ * line has the numbers of passed, failed, skipped and left-out tests. The other lines describe the
+ * failures, so that the script can repeat them at the end of a long log.
  */
 import { existsSync, readFileSync, writeFileSync } from 'node:fs'
 
@@ -14,6 +14,8 @@ export class Results {
   passed = 0
   failed = 0
   skipped = 0
+  /** The tests that did not run, because they have passed with the same inputs. */
+  leftOut = 0
   /** Whole lines: the title and the error of each failure. */
   failures = ''
 
@@ -42,6 +44,7 @@ export class Results {
     this.passed += other.passed
     this.failed += other.failed
     this.skipped += other.skipped
+    this.leftOut += other.leftOut
     this.failures += other.failures
   }
 
@@ -56,12 +59,13 @@ export class Results {
   addRun(name, file, status) {
     const text = existsSync(file) ? readFileSync(file, 'utf8') : ''
     const [numbers = '', ...failures] = text.split('\n')
-    if (!/^\d+ \d+ \d+$/.test(numbers))
+    if (!/^\d+ \d+ \d+ \d+$/.test(numbers))
       return this.fail(`${name}, which ended early with ${status}`)
-    const [passed = 0, failed = 0, skipped = 0] = numbers.split(' ').map(Number)
+    const [passed = 0, failed = 0, skipped = 0, leftOut = 0] = numbers.split(' ').map(Number)
     this.passed += passed
     this.failed += failed
     this.skipped += skipped
+    this.leftOut += leftOut
     this.failures += failures.join('\n')
     if (status !== 0 && failed === 0) this.fail(`${name}, which ended with ${status}`)
   }
@@ -70,13 +74,17 @@ export class Results {
   write() {
     const file = process.env.TEST_COUNTS
     if (file === undefined) return
-    writeFileSync(file, `${this.passed} ${this.failed} ${this.skipped}\n${this.failures}`)
+    writeFileSync(
+      file,
+      `${this.passed} ${this.failed} ${this.skipped} ${this.leftOut}\n${this.failures}`,
+    )
   }
 
   /** Ends a script's output with the failures and the counts, and sets its exit code. */
   finish() {
     const skipped = this.skipped > 0 ? `, ${this.skipped} skipped` : ''
-    console.log(`${this.failures}${this.passed} passed, ${this.failed} failed${skipped}`)
+    const leftOut = this.leftOut > 0 ? `, ${this.leftOut} left out` : ''
+    console.log(`${this.failures}${this.passed} passed, ${this.failed} failed${skipped}${leftOut}`)
     process.exitCode = this.failed > 0 ? 1 : 0
     this.write()
   }

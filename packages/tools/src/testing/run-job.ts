@@ -16,6 +16,7 @@ import { join } from 'node:path'
 import { command } from '../command.ts'
 import { root } from '../root.js'
 import type { Job } from './jobs.ts'
+import { afterFreeTime } from './load.ts'
 import { Results } from './results.js'
 
 export interface Setting {
@@ -32,7 +33,7 @@ export interface Setting {
 export interface Outcome {
   readonly output: string
   readonly results: Results
-  /** Whether the job's files define tests, and every one of them ran and passed. */
+  /** Whether the job has tests, and every one of them ran and passed. */
   readonly isWholePass: boolean
   readonly wallSeconds: number
   /** Unknown if the job ended early. */
@@ -42,6 +43,8 @@ export interface Outcome {
 /** What the reporter writes when mocha ends. */
 interface Summary {
   readonly hasRunAll: boolean
+  /** How many of the file's tests are not in the job's part. */
+  readonly outsidePart: number
   readonly processorSeconds: number
 }
 
@@ -55,6 +58,9 @@ const supervised = /^test\/(net|kubernetes)\//
 
 /** A job of normal priority that runs this long hangs, and is ended. */
 const limitMs = 20 * 60_000
+
+/** The same for a job of low priority, but only the time that other jobs leave to it counts. */
+const freeLimitMs = 60 * 60_000
 
 /** After SIGTERM, a job has this long to remove its namespaces and mounts. */
 const graceMs = 15_000
@@ -75,23 +81,25 @@ export async function runJob(job: Job, setting: Setting): Promise<Outcome> {
   const { MOCHA_OPTIONS: _, KUBERNETES_SERVICE_HOST: _pod, ...env } = setting.env
   // Windows reads TEMP, and every other system TMPDIR.
   const temporary = { TMPDIR: folder, TEMP: folder }
+  const forReporter = { TEST_COUNTS: counts, TEST_SUMMARY: summary, TEST_PART: `${job.part ?? ''}` }
   const startedAt = process.uptime()
   const child = spawn(file, args, {
     cwd: root,
     // A process group of its own. On Windows this would open a console.
     detached: process.platform !== 'win32',
-    env: { ...env, ...transport, TEST_COUNTS: counts, TEST_SUMMARY: summary, ...temporary },
+    env: { ...env, ...transport, ...forReporter, ...temporary },
     stdio: ['ignore', output, output],
   })
   closeSync(output)
   if (job.kind.hasLowPriority) lowerPriority(child)
-  const status = await ended(child, setting.signal, job.kind.hasLowPriority ? 3 * limitMs : limitMs)
+  const status = await ended(child, setting.signal, job)
   const results = new Results()
   const cannotRun = status === 2 && supervised.test(job.name) && !existsSync(counts)
   if (cannotRun) results.skip(`${job.name}: ${readFileSync(log, 'utf8').trim()}`)
   else results.addRun(job.name, counts, status)
   rmSync(folder, { recursive: true, force: true, maxRetries: 3 })
-  const { hasRunAll = false, processorSeconds } = summaryIn(summary)
+  const { hasRunAll = false, outsidePart = 0, processorSeconds } = summaryIn(summary)
+  if (job.isSample) results.leftOut += outsidePart
   return {
     output: readFileSync(log, 'utf8'),
     results,
@@ -132,14 +140,14 @@ function lowerPriority({ pid }: ChildProcess): void {
 async function ended(
   child: ChildProcess,
   signal: AbortSignal,
-  withinMs: number,
+  { kind }: Job,
 ): Promise<number | string> {
   const stop = () => {
     signalGroup(child, 'SIGTERM')
     setTimeout(() => signalGroup(child, 'SIGKILL'), graceMs).unref()
   }
   signal.addEventListener('abort', stop)
-  const limit = setTimeout(stop, withinMs)
+  const limit = kind.hasLowPriority ? afterFreeTime(stop, freeLimitMs) : setTimeout(stop, limitMs)
   const [code, killedBy] = (await once(child, 'exit')) as [number, null] | [null, string]
   clearTimeout(limit)
   signal.removeEventListener('abort', stop)

@@ -7,6 +7,8 @@ import { createHash } from 'node:crypto'
 import { globSync, readFileSync, statSync, writeFileSync } from 'node:fs'
 import { join, sep } from 'node:path'
 import { root } from '../root.js'
+import type { Job } from './jobs.ts'
+import { partCount } from './parts.js'
 
 /**
  * The simulator is deterministic, and `test/repo/tidy` checks that it imports only these packages.
@@ -44,6 +46,20 @@ export function recordPass(file: string, digest: string, repository: string = ro
   const record = { ...before, [file]: digest }
   writeFileSync(join(repository, recordFile), `${JSON.stringify(record, undefined, 2)}\n`)
   return true
+}
+
+/** Collects the jobs that pass in a run, because a file has passed only once all of its parts have. */
+export class PassedParts {
+  readonly #parts = new Map<string, Set<number>>()
+
+  /** Returns whether all tests of the job's file have now passed with this digest. */
+  add({ files, part }: Job, digest: string): boolean {
+    if (part === undefined) return true
+    const key = `${files} ${digest}`
+    const parts = (this.#parts.get(key) ?? new Set<number>()).add(part)
+    this.#parts.set(key, parts)
+    return parts.size === partCount
+  }
 }
 
 function recordIn(repository: string): Readonly<Record<string, string>> {
