@@ -53,18 +53,21 @@ export type { Ports, Secret, Secrets } from './ports/ports.ts'
 export type { RejoinRequest } from './ports/rejoin.ts'
 export type { ListReading, ReplicaList } from './ports/replica-list.ts'
 export {
-  featuresValue,
-  fourthFeaturesValue,
   type HintStore,
-  laterFeaturesValue,
   outlivesCluster,
   type Storage,
   type StorageRecord,
   type Stored,
-  thirdFeaturesValue,
   type VoterHint,
   voteValue,
 } from './ports/storage.ts'
+export {
+  featuresValue,
+  fourthFeaturesValue,
+  laterFeaturesValue,
+  storageFormats,
+  thirdFeaturesValue,
+} from './ports/storage-formats.ts'
 export type { Position } from './position.ts'
 export { majority, majorityValue, type Tally, tally } from './quorum.ts'
 export { integerBelow, type Random, seededRandom, shuffled } from './random.ts'

@@ -1,4 +1,5 @@
 import type { Address, PeerId } from '../ids.ts'
+import { storageFormats } from './storage-formats.ts'
 
 /** What a peer must still know after a crash: a few named values, and the log. */
 export type StorageRecord =
@@ -64,23 +65,10 @@ export interface Storage {
   watch?: (report: (lack: Error | undefined) => void) => void
 }
 
-/** The name of the value that is stored once the log may hold entries that need a feature. */
-export const featuresValue = 'features'
-
-/** The name of the value that is stored once the log may hold entries that 0.2.0 cannot read. */
-export const laterFeaturesValue = 'features-2'
-
-/** The name of the value that is stored once the log may hold entries that 0.3.0 cannot apply. */
-export const thirdFeaturesValue = 'features-3'
-
-/** The name of the value that is stored once the log may hold entries that 0.4.0 cannot read. */
-export const fourthFeaturesValue = 'features-4'
-
 /** The name of the value that holds the peer's term and vote. */
 export const voteValue = 'vote'
 
 /** Whether a value stays when the peer sets its data aside. A peer that lost its vote could vote twice. */
 export function outlivesCluster(name: string): boolean {
-  const marks = [featuresValue, laterFeaturesValue, thirdFeaturesValue, fourthFeaturesValue]
-  return name === voteValue || marks.includes(name)
+  return name === voteValue || storageFormats.some(({ mark }) => mark === name)
 }

@@ -5,9 +5,9 @@
 import type { Stored } from '@quorate/kernel'
 import type { ClassicLevel } from 'classic-level'
 import { databaseLocation } from './directory/directory.ts'
-import { isJournalFormat, thirdJournalFormat } from './journal/journal.ts'
 import { type JournalContent, journalName, readJournal } from './journal/journal-file.ts'
-import { BatchBuilder, type Put, storeFormat } from './records/batch-builder.ts'
+import { BatchBuilder, type Put } from './records/batch-builder.ts'
+import { isJournalFormat, newestFormat, oldestFormat } from './records/formats.ts'
 import {
   checksumOf,
   type Meta,
@@ -145,8 +145,8 @@ class Scan {
   #addMeta(record: Uint8Array): void {
     const meta = readMeta(record)
     if (meta === undefined) throw this.#damaged('its meta record is garbled')
-    if (!(meta.format >= storeFormat && meta.format <= thirdJournalFormat)) {
-      const what = `was written in format ${meta.format}, and this version knows ${storeFormat} to ${thirdJournalFormat} only`
+    if (!(meta.format >= oldestFormat && meta.format <= newestFormat)) {
+      const what = `was written in format ${meta.format}, and this version knows ${oldestFormat} to ${newestFormat} only`
       throw storageError('other-format', this.#directory, what)
     }
     this.#meta = meta

@@ -13,33 +13,11 @@
  * the database, which reports a disk that is full or broken.
  */
 import { assert } from '@quorate/kernel'
-import {
-  fourthFeaturesFormat,
-  type Operation,
-  type Put,
-  thirdFeaturesFormat,
-} from '../records/batch-builder.ts'
+import type { Operation, Put } from '../records/batch-builder.ts'
+import { journalFormatOf } from '../records/formats.ts'
 import { encodeMeta, type Meta, metaKey, readKey, readMeta } from '../records/records.ts'
 import { reasonOf } from '../storage-error.ts'
 import { blockCount, fitsInBlock, JournalFile, removeJournal } from './journal-file.ts'
-
-/** The records of any earlier format, and a journal that may hold later writes. */
-export const journalFormat = 6
-
-/** The same for the records of `thirdFeaturesFormat`, because 0.3.0 opens `journalFormat`. */
-export const laterJournalFormat = 8
-
-/** The same for the records of `fourthFeaturesFormat`. */
-export const thirdJournalFormat = 10
-
-function journalFormatOf(format: number): number {
-  if (format >= fourthFeaturesFormat) return thirdJournalFormat
-  return format >= thirdFeaturesFormat ? laterJournalFormat : journalFormat
-}
-
-export function isJournalFormat(format: number | undefined): boolean {
-  return format === journalFormat || format === laterJournalFormat || format === thirdJournalFormat
-}
 
 export interface JournalOptions {
   /** The folder of the database. */

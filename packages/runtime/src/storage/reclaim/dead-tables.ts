@@ -8,7 +8,6 @@
 import { readdir, readFile, rm } from 'node:fs/promises'
 import { join } from 'node:path'
 import { isDeepStrictEqual } from 'node:util'
-import { thirdJournalFormat } from '../journal/journal.ts'
 import { ByteReader } from '../leveldb/byte-reader.ts'
 import { changesIn } from '../leveldb/log-content.ts'
 import { recordsOf } from '../leveldb/log-file.ts'
@@ -19,6 +18,7 @@ import {
   type Table,
   tablesOf,
 } from '../leveldb/manifest.ts'
+import { newestFormat } from '../records/formats.ts'
 import { metaKey, readMeta, runKey } from '../records/records.ts'
 
 /** `isFree` says whether no process has the database open. */
@@ -88,5 +88,5 @@ async function oldestRunInLogs(location: string): Promise<number> {
 /** Returns 0, which keeps every table, for a garbled record or a later format. */
 function oldestRunOf(record: Uint8Array): number {
   const meta = readMeta(record)
-  return meta !== undefined && meta.format <= thirdJournalFormat ? meta.oldestRun : 0
+  return meta !== undefined && meta.format <= newestFormat ? meta.oldestRun : 0
 }

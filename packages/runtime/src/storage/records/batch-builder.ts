@@ -14,16 +14,9 @@
  * run holds at least one entry of the log, and no index is missing from the log's first to its
  * last.
  */
-import {
-  assert,
-  featuresValue,
-  fourthFeaturesValue,
-  laterFeaturesValue,
-  outlivesCluster,
-  type StorageRecord,
-  thirdFeaturesValue,
-} from '@quorate/kernel'
+import { assert, outlivesCluster, type StorageRecord } from '@quorate/kernel'
 import { identityName } from '../identity.ts'
+import { formatOf } from './formats.ts'
 import { RecordBuffers } from './record-buffers.ts'
 import {
   checksumOf,
@@ -35,21 +28,6 @@ import {
   runKey,
   valueKey,
 } from './records.ts'
-
-/** The format that this version writes until a feature is enabled. */
-export const storeFormat = 3
-
-/** The same records, once the log may hold entries that 0.1.0 cannot read. */
-export const featuresFormat = 4
-
-/** The same records, once the log may hold entries that 0.2.0 cannot read. */
-export const laterFeaturesFormat = 5
-
-/** The same records, once the log may hold entries that 0.3.0 cannot apply. */
-export const thirdFeaturesFormat = 7
-
-/** The same records, once the log may hold entries that 0.4.0 cannot read. */
-export const fourthFeaturesFormat = 9
 
 /** A run ends at this size, so that loading can yield to the event loop between runs. */
 const runBytes = 64 * 1_024
@@ -155,16 +133,9 @@ export class BatchBuilder {
     for (const each of operations) if (each.type === 'put') this.#buffers.release(each.value)
   }
 
-  #format(): number {
-    if (this.#values.has(fourthFeaturesValue)) return fourthFeaturesFormat
-    if (this.#values.has(thirdFeaturesValue)) return thirdFeaturesFormat
-    if (this.#values.has(laterFeaturesValue)) return laterFeaturesFormat
-    return this.#values.has(featuresValue) ? featuresFormat : storeFormat
-  }
-
   #meta(): Meta {
     return {
-      format: this.#format(),
+      format: formatOf(this.#values),
       storeId: this.#storeId,
       sequence: this.#sequence,
       first: this.#first,
