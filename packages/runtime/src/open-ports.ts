@@ -19,7 +19,7 @@ const minFreeDescriptors = 3
 /** DHCP may replace an address while the storage opens, and a new one may not be usable at once. */
 const lanAttempts = 40
 
-let stack: typeof import('./socket-ports.ts') | undefined
+let stack: typeof import('./open-socket-ports.ts') | undefined
 
 /**
  * Opens the storage, binds the sockets, and creates or loads the identity. No input is delivered
@@ -41,7 +41,7 @@ export async function openPorts(options: PortsOptions): Promise<RuntimePorts> {
     const checked = resolveOptions(options)
     if (stack === undefined) {
       await refuseWithoutDescriptors(checked)
-      stack = await import('./socket-ports.ts')
+      stack = await import('./open-socket-ports.ts')
     }
     const open = stack.openSocketPorts
     return await (checked.onLan === undefined ? open(checked) : openOnLan(checked, open))

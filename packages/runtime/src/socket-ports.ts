@@ -1,7 +1,6 @@
 /**
- * Binds the datagram and stream ports, creates an identity, and assembles this package into the
- * kernel's `Ports`. All input passes through one guarded function, so a handler's exception never
- * reaches a socket callback.
+ * The kernel's `Ports` on bound sockets, which a move or a rejoin replaces. All input passes through
+ * one guarded function, so a handler's exception never reaches a socket callback.
  */
 
 import { randomBytes } from 'node:crypto'
@@ -19,43 +18,31 @@ import {
   type Stored,
   seededRandom,
 } from '@quorate/kernel'
-import { AuthProber } from './auth/auth-probe.ts'
-import type { Authenticator } from './auth/authenticator.ts'
-import { Keyring, noSecretError } from './auth/keyring.ts'
+import { noSecretError } from './auth/keyring.ts'
 import { realClock } from './clock.ts'
-import { type Counters, zeroCounters } from './counters.ts'
+import type { Counters } from './counters.ts'
 import type { BoundDatagrams } from './datagrams/datagrams.ts'
 import type { Discovery } from './discovery/discovery.ts'
 import { parseHostName } from './discovery/dns-name.ts'
 import { NetworkSearch } from './discovery/lan/network-search.ts'
 import { makeDiscovery } from './discovery/make-discovery.ts'
-import { type DiscoverySources, resolveSources } from './discovery/options.ts'
 import { PodList } from './kubernetes/pod-list.ts'
-import { quicTransport } from './libp2p/quic-transport.ts'
-import { tcpTransport } from './libp2p/tcp-transport.ts'
-import { AddressProber } from './links/address-prober.ts'
+import type { AddressProber } from './links/address-prober.ts'
 import type { OutboundStreams } from './links/streams.ts'
-import { nameResolvers } from './names/name-resolver.ts'
-import { AdvertisedName } from './net/advertised-name.ts'
 import { followLan } from './net/follow-lan.ts'
-import type { InterfaceTable } from './net/interfaces.ts'
-import { isNear } from './net/near.ts'
-import { ambiguousHosts, ownHost } from './net/own-host.ts'
-import { isOwnHost, readInterfaces } from './net/system-interfaces.ts'
-import { loadOptionalParts } from './optional-parts.ts'
-import type { PortsOptions, RuntimeWarning } from './options.ts'
+import { readInterfaces } from './net/system-interfaces.ts'
+import type { NetworkSetup } from './network-setup.ts'
+import type { PortsOptions } from './options.ts'
+import { makeProbes, type Probes } from './probes.ts'
 import type { GossipPort } from './pubsub/pubsub.ts'
-import { ForeignPeers } from './replicas/foreign-peers.ts'
 import { type HostRegistry, registerJoiner } from './replicas/host-registry.ts'
-import { ListPort, listKind } from './replicas/list-port.ts'
-import { listedHosts } from './replicas/listed-hosts.ts'
-import { type BoundSockets, bind, Sockets, type SocketsSetup } from './sockets.ts'
+import type { ListPort } from './replicas/list-port.ts'
+import { type BoundSockets, bind, Sockets } from './sockets.ts'
 import { memoryStorage } from './storage/memory-storage.ts'
 import type { Disk } from './storage/open-disk.ts'
-import { isDamage, rejoinWarning } from './storage/storage-error.ts'
-import { takeOver, takeoverMs } from './takeover.ts'
+import { rejoinWarning } from './storage/storage-error.ts'
+import { takeOver } from './takeover.ts'
 import { clearTimeout, setTimeout } from './time/real-time.ts'
-import { ThrottledWarnings } from './warnings.ts'
 
 /** The ports, plus the runtime's counters and secret rotation. */
 export interface RuntimePorts extends Ports {
@@ -75,86 +62,6 @@ const closeTimeoutMs = 800
 /** How long a peer that rejoins waits for its own old sockets to free the port. */
 const rebindMs = 10_000
 
-/** Does the work of `openPorts`, with options that it has checked. */
-export async function openSocketPorts(checked: PortsOptions): Promise<RuntimePorts> {
-  const counters = zeroCounters()
-  const warn = (source: RuntimeWarning['source']) => (error: Error) => {
-    counters.warnings++
-    try {
-      checked.warn?.({ source, error })
-    } catch {
-      // An exception in the warning listener must not affect the network.
-    }
-  }
-  const advertisedName = advertisedNameOf(checked, warn('discovery'))
-  const resolved = { ...checked, advertise: (await advertisedName?.resolve()) ?? checked.advertise }
-  const interfaces = readInterfaces()
-  const { cluster, secret } = resolved
-  const transport = resolved.transport === 'quic' ? await quicTransport() : tcpTransport
-  const showsCrash = transport.showsCrash && resolved.crashEvidence !== false
-  const sources = resolveSources(resolved, interfaces)
-  const parts = await loadOptionalParts(resolved, sources)
-  const setup: NetworkSetup = {
-    parts,
-    options: resolved,
-    transport: { ...transport, showsCrash },
-    sources,
-    advertisedName,
-    addressAt: await addressAt(resolved, interfaces, sources),
-    isForwarded: isForwarded(resolved, interfaces),
-    counters,
-    warn,
-    keyring: secret === undefined ? undefined : new Keyring(cluster, secret),
-    notices: new ThrottledWarnings(realClock.now, warn('admission')),
-  }
-  const list = resolved.list && {
-    ...resolved.list,
-    kind: listKind(resolved.listen.host, setup.sources),
-  }
-  const { storage } = resolved
-  const waitMs = takeoverMs(process.env)
-  const diskOptions = storage && { ...storage, cluster, warn: warn('storage') }
-  const openDisk = async (rejoin?: RejoinRequest) =>
-    diskOptions && (await parts.openDisk?.(diskOptions, rejoin))
-  let damage: Error | undefined
-  const disk = await takeOver(openDisk, waitMs).catch((error: unknown) => {
-    if (!resolved.toleratesDamage || !mayRejoin(resolved) || !isDamage(error)) throw error
-    damage = error
-    return undefined
-  })
-  if (disk?.cut !== undefined) warn('storage')(new Error(disk.cut))
-  let ports: SocketPorts | undefined
-  try {
-    const bound = await takeOver(() => bind(setup, resolved.listen.host, disk?.privateKey), waitMs)
-    const isListedOnHost = list?.kind === 'host'
-    ports = new SocketPorts({ ...setup, disk, openDisk, isListedOnHost }, bound)
-    ports.damage = damage
-    await ports.pods?.check()
-    const listed = {
-      pods: ports.pods,
-      cluster,
-      address: ports.address,
-      sources: setup.sources,
-      foreignPeers: ports.foreignPeers,
-      warn: warn('discovery'),
-    }
-    ports.list = list && (await ListPort.open({ ...list, ...listed }))
-    return ports
-  } catch (error) {
-    await (ports ?? disk)?.close()
-    throw error
-  }
-}
-
-/** What is known before any socket is bound. */
-interface NetworkSetup extends SocketsSetup {
-  readonly sources: DiscoverySources
-  readonly advertisedName: AdvertisedName | undefined
-  /** Where other peers reach this one, given the port that it has bound. */
-  readonly addressAt: (port: number) => string
-  readonly isForwarded: boolean
-}
-
 interface SocketPortsOptions extends NetworkSetup {
   disk: Disk | undefined
   /** Resolves with undefined for a peer in memory. */
@@ -163,7 +70,7 @@ interface SocketPortsOptions extends NetworkSetup {
   readonly isListedOnHost: boolean
 }
 
-class SocketPorts implements RuntimePorts {
+export class SocketPorts implements RuntimePorts {
   id: PeerId
   boot: Boot
   address: string
@@ -178,10 +85,9 @@ class SocketPorts implements RuntimePorts {
   damage: Error | undefined
   readonly counters: Counters
   readonly pods: PodList | undefined
-  readonly foreignPeers: ForeignPeers | undefined
+  readonly probes: Probes
   list: ListPort | undefined
   readonly #setup: SocketPortsOptions
-  readonly #authProber: AuthProber
   #sockets: Sockets
   #discovery: Discovery
   #stopFollowing: (() => Promise<void>) | undefined
@@ -191,9 +97,8 @@ class SocketPorts implements RuntimePorts {
   #closing: Promise<void> | undefined
 
   constructor(setup: SocketPortsOptions, bound: BoundSockets) {
-    const { options, transport, counters, sources, disk } = setup
+    const { options, counters, sources, disk } = setup
     const { datagrams, node } = bound
-    const { trustedSubnets } = options
     this.id = node.libp2p.peerId.toString()
     this.address = setup.addressAt(datagrams.port)
     this.isForwarded = setup.isForwarded
@@ -206,21 +111,10 @@ class SocketPorts implements RuntimePorts {
     }
     this.rejoin = mayRejoin(options) ? rejoin : undefined
     this.#setup = setup
-    const handle = (input: NetworkInput) => this.#handle(input)
-    const { clock } = this
     this.#sockets = this.#makeSockets(bound)
-    const identify = (address: string) => this.#sockets.authenticator.identify(address)
-    const trustsRefusals = (address: string) =>
-      options.list !== undefined && transport.showsCrash && isNear(address, trustedSubnets)
-    const probing = { clock, identify, handle, trustsRefusals }
-    this.prober = transport.name === 'tcp' ? new AddressProber(probing) : undefined
-    this.foreignPeers = setup.isListedOnHost ? this.#makeForeignPeers() : undefined
-    this.#authProber = new AuthProber({
-      clock,
-      isHeard: (address) => address === this.address || this.datagrams.isHeard(address),
-      hasHeard: () => this.datagrams.hasHeard,
-      probe: (address) => this.#probeSecret(this.#sockets.authenticator, address),
-    })
+    const authenticator = () => this.#sockets.authenticator
+    this.probes = makeProbes(setup, this, authenticator, (input) => this.#handle(input))
+    this.prober = this.probes.prober
     const { kubernetes } = sources
     this.pods = kubernetes && new PodList(kubernetes, this.address, datagrams)
     this.#discovery = this.#makeDiscovery(options.listen.host)
@@ -292,7 +186,7 @@ class SocketPorts implements RuntimePorts {
     if (keyring === undefined) throw noSecretError()
     const { encryption } = keyring
     keyring.rotate(secrets)
-    this.foreignPeers?.onRotated()
+    this.probes.foreignPeers?.onRotated()
     if (keyring.encryption !== encryption) this.streams.renew()
     this.#sockets.expel()
   }
@@ -315,8 +209,8 @@ class SocketPorts implements RuntimePorts {
 
   async #closeAll(): Promise<void> {
     this.#setup.advertisedName?.close()
-    this.#authProber.close()
-    this.foreignPeers?.close()
+    this.probes.authProber.close()
+    this.probes.foreignPeers?.close()
     this.prober?.close()
     const following = [this.#stopFollowing?.(), this.lan?.stop()]
     await Promise.all([...following, this.#discovery.close(), this.#sockets.close()])
@@ -377,26 +271,6 @@ class SocketPorts implements RuntimePorts {
     this.damage = undefined
   }
 
-  async #probeSecret(authenticator: Authenticator, address: string): Promise<void> {
-    // Every authentication probe of a stalled process would stay in its accept backlog.
-    if (this.prober?.isWaitingFor(address) === true) return
-    // The replicas of a host need no peer of another project, so its refusal is only a warning.
-    const mayRefuse =
-      !this.#setup.isListedOnHost || (await authenticator.compareSecrets(address)) === 'not-foreign'
-    if (mayRefuse) await authenticator.probe(address)
-  }
-
-  #makeForeignPeers(): ForeignPeers {
-    return new ForeignPeers({
-      clock: this.clock,
-      address: this.address,
-      isHeard: (address) => this.datagrams.isHeard(address),
-      forgetHeard: (address) => this.datagrams.forgetHeard(address),
-      isStalled: (address) => this.prober?.isWaitingFor(address) === true,
-      compareSecrets: (address) => this.#sockets.authenticator.compareSecrets(address),
-    })
-  }
-
   #makeNetworkSearch(): NetworkSearch | undefined {
     const { options, sources, parts, keyring, counters } = this.#setup
     if (options.onLan === undefined || keyring === undefined) return undefined
@@ -421,7 +295,7 @@ class SocketPorts implements RuntimePorts {
       clock: this.clock,
       // The end of an old link must not be taken for the end of the link that has replaced it.
       handle: (input) => (this.#sockets === sockets ? this.#handle(input) : undefined),
-      onAdmitted: (peer) => this.foreignPeers?.onAdmitted(peer),
+      onAdmitted: (peer) => this.probes.foreignPeers?.onAdmitted(peer),
     })
     return sockets
   }
@@ -442,7 +316,7 @@ class SocketPorts implements RuntimePorts {
       random: this.random,
       discovered: (address) => {
         this.#handle({ type: 'discovered', address })
-        this.#authProber.discovered(address)
+        this.probes.authProber.discovered(address)
       },
       lookingUp: (isOver) => this.#handle({ type: 'looking-up', isOver }),
       hasList: options.list !== undefined,
@@ -466,47 +340,6 @@ function bootOf(disk: Disk | undefined): Boot {
 }
 
 /** The other peers' `allow` lists would not have the new id. */
-function mayRejoin({ onLan, allow }: PortsOptions): boolean {
+export function mayRejoin({ onLan, allow }: PortsOptions): boolean {
   return onLan !== undefined && allow === undefined
-}
-
-async function addressAt(
-  { advertise, listen }: PortsOptions,
-  table: InterfaceTable | undefined,
-  sources: DiscoverySources,
-): Promise<NetworkSetup['addressAt']> {
-  if (advertise !== undefined) return () => advertise
-  const hosts = ambiguousHosts(listen.host, table)
-  const host = ownHost(listen.host, table, await listedHosts({ hosts, port: listen.port, sources }))
-  return (port) => formatAddress(host, port)
-}
-
-/** Undefined unless `advertise` has a host name. */
-function advertisedNameOf(
-  { advertise, listen }: PortsOptions,
-  warn: (error: Error) => void,
-): AdvertisedName | undefined {
-  const name = parseHostName(advertise)
-  if (name === undefined) return undefined
-  return new AdvertisedName({
-    name,
-    listened: listen.host,
-    table: readInterfaces,
-    resolver: nameResolvers({ from: listen.host })(),
-    clock: realClock,
-    warn,
-  })
-}
-
-/**
- * Whether the advertised address may lead to another host or port. If unsure, it returns true, so
- * that a refusal there is never taken as evidence of a crash.
- */
-function isForwarded(
-  { advertise, listen }: PortsOptions,
-  table: InterfaceTable | undefined,
-): boolean {
-  const parsed = advertise === undefined ? undefined : parseAddress(advertise)
-  if (parsed === undefined) return false
-  return parsed.port !== listen.port || !isOwnHost(table, listen.host, parsed.host)
 }

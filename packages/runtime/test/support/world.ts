@@ -3,7 +3,7 @@ import { type ChildProcess, fork } from 'node:child_process'
 import type { Address, NetworkInput, PeerId, Ports } from '@quorate/kernel'
 import { openPorts, type PortsOptions } from '../../src/index.ts'
 // Loading the sources takes seconds, which must not count against the first test's timeout.
-import '../../src/socket-ports.ts'
+import '../../src/open-socket-ports.ts'
 import '../../src/pubsub/pubsub.ts'
 import { until } from './until.ts'
 

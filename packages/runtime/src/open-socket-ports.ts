@@ -1,0 +1,47 @@
+/** Opens the disk, the sockets and the list of replicas, and closes them if a later step fails. */
+import type { RejoinRequest } from '@quorate/kernel'
+import { networkSetup } from './network-setup.ts'
+import type { PortsOptions } from './options.ts'
+import { ListPort, listKind } from './replicas/list-port.ts'
+import { mayRejoin, type RuntimePorts, SocketPorts } from './socket-ports.ts'
+import { bind } from './sockets.ts'
+import { isDamage } from './storage/storage-error.ts'
+import { takeOver, takeoverMs } from './takeover.ts'
+
+/** Does the work of `openPorts`, with options that it has checked. */
+export async function openSocketPorts(checked: PortsOptions): Promise<RuntimePorts> {
+  const setup = await networkSetup(checked)
+  const { options, sources, warn } = setup
+  const list = options.list && {
+    ...options.list,
+    kind: listKind(options.listen.host, sources),
+  }
+  const { cluster, storage } = options
+  const waitMs = takeoverMs(process.env)
+  const diskOptions = storage && { ...storage, cluster, warn: warn('storage') }
+  const openDisk = async (rejoin?: RejoinRequest) =>
+    diskOptions && (await setup.parts.openDisk?.(diskOptions, rejoin))
+  let damage: Error | undefined
+  const disk = await takeOver(openDisk, waitMs).catch((error: unknown) => {
+    if (!options.toleratesDamage || !mayRejoin(options) || !isDamage(error)) throw error
+    damage = error
+    return undefined
+  })
+  if (disk?.cut !== undefined) warn('storage')(new Error(disk.cut))
+  let ports: SocketPorts | undefined
+  try {
+    const bound = await takeOver(() => bind(setup, options.listen.host, disk?.privateKey), waitMs)
+    const isListedOnHost = list?.kind === 'host'
+    ports = new SocketPorts({ ...setup, disk, openDisk, isListedOnHost }, bound)
+    ports.damage = damage
+    await ports.pods?.check()
+    const { pods, address } = ports
+    const { foreignPeers } = ports.probes
+    const listed = { pods, cluster, address, sources, foreignPeers, warn: warn('discovery') }
+    ports.list = list && (await ListPort.open({ ...list, ...listed }))
+    return ports
+  } catch (error) {
+    await (ports ?? disk)?.close()
+    throw error
+  }
+}

@@ -1,0 +1,53 @@
+/** Builds the probes that ask whether a peer listens at an address, and whether it has our secret. */
+import type { NetworkInput, Ports } from '@quorate/kernel'
+import { AuthProber } from './auth/auth-probe.ts'
+import type { Authenticator } from './auth/authenticator.ts'
+import type { BoundDatagrams } from './datagrams/datagrams.ts'
+import { AddressProber } from './links/address-prober.ts'
+import { isNear } from './net/near.ts'
+import { ForeignPeers } from './replicas/foreign-peers.ts'
+import type { SocketsSetup } from './sockets.ts'
+
+export interface Probes {
+  readonly prober: AddressProber | undefined
+  readonly foreignPeers: ForeignPeers | undefined
+  readonly authProber: AuthProber
+}
+
+export function makeProbes(
+  { options, transport, isListedOnHost }: SocketsSetup & { readonly isListedOnHost: boolean },
+  ports: Pick<Ports, 'clock' | 'address'> & { readonly datagrams: BoundDatagrams },
+  currentAuthenticator: () => Authenticator,
+  handle: (input: NetworkInput) => void,
+): Probes {
+  const { clock } = ports
+  const identify = (address: string) => currentAuthenticator().identify(address)
+  const trustsRefusals = (address: string) =>
+    options.list !== undefined && transport.showsCrash && isNear(address, options.trustedSubnets)
+  const probing = { clock, identify, handle, trustsRefusals }
+  const prober = transport.name === 'tcp' ? new AddressProber(probing) : undefined
+  const foreignPeers = isListedOnHost
+    ? new ForeignPeers({
+        clock,
+        address: ports.address,
+        isHeard: (address) => ports.datagrams.isHeard(address),
+        forgetHeard: (address) => ports.datagrams.forgetHeard(address),
+        isStalled: (address) => prober?.isWaitingFor(address) === true,
+        compareSecrets: (address) => currentAuthenticator().compareSecrets(address),
+      })
+    : undefined
+  const authProber = new AuthProber({
+    clock,
+    isHeard: (address) => address === ports.address || ports.datagrams.isHeard(address),
+    hasHeard: () => ports.datagrams.hasHeard,
+    probe: async (address) => {
+      // Every authentication probe of a stalled process would stay in its accept backlog.
+      if (prober?.isWaitingFor(address) === true) return
+      const authenticator = currentAuthenticator()
+      // The replicas of a host need no peer of another project, so its refusal is only a warning.
+      if (isListedOnHost && (await authenticator.compareSecrets(address)) !== 'not-foreign') return
+      await authenticator.probe(address)
+    },
+  })
+  return { prober, foreignPeers, authProber }
+}
