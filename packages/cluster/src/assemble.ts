@@ -17,7 +17,6 @@ import { Autopilot } from './autopilot/autopilot.ts'
 import { DeadMajority } from './autopilot/dead-majority.ts'
 import { LateJoiners } from './autopilot/late-joiners.ts'
 import { NewcomerStatus } from './autopilot/newcomers.ts'
-import { UnmetVoters } from './autopilot/successors.ts'
 import { ExpectBootstrap } from './bootstrap/expect-bootstrap.ts'
 import { forcedRecovery } from './bootstrap/forced-recovery.ts'
 import { lossDetector } from './bootstrap/loss-detector.ts'
@@ -30,10 +29,12 @@ import { VoterHints } from './connections/voter-hints.ts'
 import type { ClusterOptions } from './contract/cluster.ts'
 import { StallWatch } from './health/stall-watch.ts'
 import { Devices } from './lan/devices.ts'
+import { fleetRules } from './lan/fleet.ts'
 import { NetworkChoice } from './lan/network-choice.ts'
 import { Rejoin } from './lan/rejoin.ts'
 import { damagedRule } from './lan/rejoin-rule.ts'
 import { RunningTime } from './lan/running-time.ts'
+import { UnmetVoters } from './lan/substitutes.ts'
 import { SurvivorRule } from './lan/survivor.ts'
 import { createMachines } from './machines.ts'
 import { featureBits } from './members/feature-support.ts'
@@ -135,7 +136,7 @@ export function assemble(ports: Ports, options: ClusterOptions, former?: Assembl
   const list = isAuto ? ports.list?.kind : undefined
   const leaderWork = new LeaderWork(parts)
   const avoids = (voter: PeerId) => leaderWork.avoids(voter)
-  const fleet = runningTime && { runningTime, hints }
+  const fleet = runningTime && fleetRules(parts, runningTime, hints)
   const autopilot = isObserver ? undefined : new Autopilot(parts, list, avoids, fleet)
   const probeSavings = new ProbeSavings(parts)
   const messenger = new Messenger(parts, inbox, boot.nonce, former?.messenger)

@@ -1,10 +1,9 @@
 import assert from 'node:assert/strict'
 import { lanTiming } from '@quorate/kernel'
-import {
-  type Voter,
-  VoterPlanner,
-  type VoterPlannerView,
-} from '../../src/autopilot/voter-planner.ts'
+import { VoterPlanner } from '../../src/autopilot/voter-planner.ts'
+import type { Voter, VoterPlannerView } from '../../src/autopilot/voter-view.ts'
+import { fleetRules } from '../../src/lan/fleet.ts'
+import { decodeTags, digestOfId, encodeTags } from '../../src/wire/tags.ts'
 
 const reviewMs = 4 * lanTiming.beatMs
 const { sessionTimeoutMs } = lanTiming
@@ -31,8 +30,8 @@ interface Shown {
   readonly hanging?: string
   /** The voters that have been missing for a day. */
   readonly overdue?: string
-  /** For each learner, the voters that it may succeed. */
-  readonly succeeds?: Readonly<Record<string, string>>
+  /** For each learner, the voters that it has never met. */
+  readonly unmet?: Readonly<Record<string, string>>
   readonly targetVoters?: number
   readonly learners?: string
   /** How far the learners' logs reach; the commit index is 10. */
@@ -68,7 +67,6 @@ function view(shown: Shown): VoterPlannerView {
     goneSince: shown.gone?.[id] ?? Number.POSITIVE_INFINITY,
     hasCrashed: crashed.includes(id),
     session: shown.sessions?.[id],
-    isOverdue: shown.overdue?.includes(id) === true,
   })
   const stored = shown.stored ?? 10
   return {
@@ -79,16 +77,30 @@ function view(shown: Shown): VoterPlannerView {
       id,
       stored,
       heardAt: asVoter(id).heardAt,
-      succeeds: [...(shown.succeeds?.[id] ?? '')],
     })),
     commitIndex: 10,
     isFree: shown.isFree ?? true,
   }
 }
 
+/** The LAN's rules, for devices that all have one IP address. */
+function fleet({ overdue = '', unmet = {} }: Shown) {
+  const device = (id: string) => {
+    const unmetVoters = [...(unmet[id] ?? '')].map(digestOfId)
+    const tags = encodeTags({ ...decodeTags(new Uint8Array(0)), unmetVoters })
+    return { id, name: id, address: '10.0.0.1:7400', tags }
+  }
+  const time = { isOverdue: (id: string) => overdue.includes(id) }
+  return fleetRules(
+    { membership: { get: device } } as never,
+    time as never,
+    { of: device } as never,
+  )
+}
+
 /** A planner that has led since time 0 and has reviewed once. */
 function leading(shown: Shown): VoterPlanner {
-  const targetVoters = new VoterPlanner({ timing: lanTiming })
+  const targetVoters = new VoterPlanner({ timing: lanTiming }, fleet(shown))
   targetVoters.onLeadership(1, 0)
   targetVoters.review(view(shown), reviewMs)
   return targetVoters
@@ -122,14 +134,14 @@ describe('voter planner', () => {
     assert.equal(next({ ...shown, voters: 'abcd', missing: '' }, at), undefined, 'it is back')
   })
 
-  it('gives a successor the vote of one voter after a safety period, once it keeps up', () => {
+  it('gives a substitute the vote of one voter after a safety period, once it keeps up', () => {
     const at = reviewMs + sessionTimeoutMs
     const shown = {
       voters: 'abcde',
       disks: 'abcde',
       left: 'de',
       learners: 'xy',
-      succeeds: { y: 'de' },
+      unmet: { y: 'de' },
     }
     assert.equal(next(shown, at - 1), undefined)
     assert.equal(next({ ...shown, stored: 9 }, at), undefined)
@@ -152,24 +164,28 @@ describe('voter planner', () => {
   it('in a hurry, makes each change as soon as all voters have stored the one before', () => {
     const planner = new VoterPlanner({ timing: lanTiming })
     planner.onLeadership(1, 0)
-    assert.equal(planner.isDue(1, true), false)
-    planner.hurry(1)
-    assert.equal(planner.isDue(1, false), false)
-    assert.equal(planner.isDue(1, true), true)
+    assert.equal(planner.schedule.isDue(1, true), false)
+    planner.schedule.hurry(1)
+    assert.equal(planner.schedule.isDue(1, false), false)
+    assert.equal(planner.schedule.isDue(1, true), true)
     assert.equal(next({ voters: 'abc', learners: 'xy', stored: 9 }, 1, planner), undefined)
-    assert.equal(planner.isDue(2, true), false, 'extra reviews are paced')
+    assert.equal(planner.schedule.isDue(2, true), false, 'extra reviews are paced')
     assert.equal(next({ voters: 'abc', learners: 'xy' }, 10, planner), 'abcx')
     assert.equal(next({ voters: 'abcx', learners: 'y', hanging: 'x' }, 20, planner), undefined)
     assert.equal(next({ voters: 'abcx', learners: 'y' }, 30, planner), 'abcxy')
-    assert.equal(planner.deadline, 30 + reviewMs, 'the regular review waits for the last change')
+    assert.equal(
+      planner.schedule.deadline,
+      30 + reviewMs,
+      'the regular review waits for the last change',
+    )
     assert.equal(next({ voters: 'abcxy' }, 30 + reviewMs, planner), undefined)
-    assert.equal(planner.isDue(reviewMs + 50, true), false, 'the hurry is over')
+    assert.equal(planner.schedule.isDue(reviewMs + 50, true), false, 'the hurry is over')
   })
 
   it('in a hurry, does not remove a voter that has not answered the new leader yet', () => {
     const planner = new VoterPlanner({ timing: lanTiming })
     planner.onLeadership(1, 0)
-    planner.hurry(1)
+    planner.schedule.hurry(1)
     const shown = { voters: 'abcd', missing: 'd', targetVoters: 3 }
     assert.equal(next(shown, 2, planner), undefined)
     assert.equal(next({ ...shown, gone: { d: 0 } }, 10, planner), 'abc')
@@ -178,7 +194,7 @@ describe('voter planner', () => {
   it('in a hurry, keeps its tolerance if the replacement is absent when the answers arrive', () => {
     const planner = leading({ voters: 'abc' })
     const shown = { voters: 'abc', retiring: 'c' }
-    planner.hurry(reviewMs + 10)
+    planner.schedule.hurry(reviewMs + 10)
     assert.equal(next({ ...shown, learners: 'x', heardAt: 0 }, reviewMs + 10, planner), undefined)
     assert.equal(next(shown, reviewMs + 11, planner), undefined)
   })
@@ -186,17 +202,17 @@ describe('voter planner', () => {
   it('in a hurry, still waits for new acknowledgements from the voters that remain', () => {
     const planner = leading({ voters: 'abcd' })
     const shown = { voters: 'abcd', retiring: 'd' }
-    planner.hurry(reviewMs + 10)
+    planner.schedule.hurry(reviewMs + 10)
     assert.equal(next({ ...shown, heardAt: reviewMs }, reviewMs + 10, planner), undefined)
-    assert.equal(planner.needsHeartbeat(reviewMs + 10), true)
-    assert.equal(planner.needsHeartbeat(reviewMs + 11), false, 'one heartbeat is enough')
+    assert.equal(planner.schedule.needsHeartbeat(reviewMs + 10), true)
+    assert.equal(planner.schedule.needsHeartbeat(reviewMs + 11), false, 'one heartbeat is enough')
     assert.equal(next({ ...shown, heardAt: reviewMs + 20 }, reviewMs + 21, planner), 'abc')
   })
 
   it('in a hurry, leaves a change that costs failure tolerance to the regular review', () => {
     const shown = { voters: 'abc', retiring: 'c' }
     const planner = leading({ voters: 'abc' })
-    planner.hurry(reviewMs + 10)
+    planner.schedule.hurry(reviewMs + 10)
     assert.equal(next(shown, reviewMs + 10, planner), undefined)
     assert.equal(next(shown, 2 * reviewMs, planner), 'ab')
   })
@@ -272,7 +288,7 @@ describe('voter planner', () => {
     }
     assert.equal(next({ ...goes, heardAt: at + 140 }, at + 460, targetVoters), 'ax')
     assert.equal(next(alone, at + 1_000, inconclusive), undefined)
-    assert.equal(inconclusive.isDue(at + 1_001, true), false)
+    assert.equal(inconclusive.schedule.isDue(at + 1_001, true), false)
   })
 
   it('replaces a voter with crash evidence immediately, unless it has a disk', () => {
@@ -325,15 +341,15 @@ describe('voter planner', () => {
     const at = reviewMs + sessionTimeoutMs
     const targetVoters = leading(shown)
     assert.equal(next({ ...shown, heardAt: at - 1 }, at, targetVoters), undefined)
-    assert.equal(targetVoters.isDue(at + 1, false), false)
+    assert.equal(targetVoters.schedule.isDue(at + 1, false), false)
     assert.equal(
-      targetVoters.isDue(at + 1, true),
+      targetVoters.schedule.isDue(at + 1, true),
       true,
       'due as soon as an answer may have arrived',
     )
     assert.equal(next({ ...shown, heardAt: at - 1 }, at + 1, targetVoters), undefined)
     assert.equal(next({ ...shown, heardAt: at }, at + 2, targetVoters), 'abcd')
-    assert.equal(targetVoters.isDue(at + 3, true), false)
+    assert.equal(targetVoters.schedule.isDue(at + 3, true), false)
     assert.equal(next({ ...shown, heardAt: at - 1 }, at + reviewMs, targetVoters), undefined)
     const later = at + 4 * reviewMs
     const late = { ...shown, heardAt: at + reviewMs }
@@ -347,7 +363,7 @@ describe('voter planner', () => {
     const roundTripMs = reviewMs + lanTiming.beatMs
     const changes: string[] = []
     for (let at = begin; at < begin + 4 * reviewMs; at += lanTiming.beatMs) {
-      if (!targetVoters.isDue(at, true)) continue
+      if (!targetVoters.schedule.isDue(at, true)) continue
       const change = next({ ...shown, heardAt: at - roundTripMs }, at, targetVoters)
       if (change !== undefined) changes.push(change)
     }
@@ -359,11 +375,15 @@ describe('voter planner', () => {
     const at = reviewMs + sessionTimeoutMs
     const targetVoters = leading({ voters: 'abcd', missing: 'cd' })
     assert.equal(next({ ...shown, voters: 'abc', missing: 'c' }, at, targetVoters), 'ab')
-    assert.equal(targetVoters.isDue(at, false), false, 'the change is not committed yet')
-    assert.equal(targetVoters.isDue(at, true), true)
+    assert.equal(targetVoters.schedule.isDue(at, false), false, 'the change is not committed yet')
+    assert.equal(targetVoters.schedule.isDue(at, true), true)
     assert.equal(next({ voters: 'ab', retiring: 'b' }, at, targetVoters), 'a')
-    assert.equal(targetVoters.isDue(at, true), false, 'the change depends on no retiring voter')
-    assert.equal(targetVoters.isDue(at + reviewMs, false), true)
+    assert.equal(
+      targetVoters.schedule.isDue(at, true),
+      false,
+      'the change depends on no retiring voter',
+    )
+    assert.equal(targetVoters.schedule.isDue(at + reviewMs, false), true)
   })
 
   it('promotes any remaining peer when the sole voter retires', () => {
@@ -438,14 +458,14 @@ describe('voter planner', () => {
 
   it('reviews only at the leader, and starts over in each term', () => {
     const targetVoters = new VoterPlanner({ timing: lanTiming })
-    assert.equal(targetVoters.deadline, undefined)
+    assert.equal(targetVoters.schedule.deadline, undefined)
     targetVoters.onLeadership(3, 100)
-    assert.equal(targetVoters.deadline, 100 + reviewMs)
+    assert.equal(targetVoters.schedule.deadline, 100 + reviewMs)
     targetVoters.onLeadership(3, 200)
-    assert.equal(targetVoters.deadline, 100 + reviewMs)
+    assert.equal(targetVoters.schedule.deadline, 100 + reviewMs)
     targetVoters.onLeadership(4, 300)
-    assert.equal(targetVoters.deadline, 300 + reviewMs)
+    assert.equal(targetVoters.schedule.deadline, 300 + reviewMs)
     targetVoters.onLeadership(undefined, 400)
-    assert.equal(targetVoters.deadline, undefined)
+    assert.equal(targetVoters.schedule.deadline, undefined)
   })
 })

@@ -30,7 +30,7 @@ export const fleetEvents: readonly ((shop: Shop) => Promise<void>)[] = [
 /** How long the operator gives a survivor to join the recovered cluster by itself. */
 const operatorMs = 10_000
 
-/** The leader waits this long for a voter that has no successor. */
+/** The leader waits this long for a voter that has no substitute. */
 const replacementMs = 30_000
 
 /** Waits until exactly these devices vote, each with the identity that it has now. */
@@ -55,7 +55,7 @@ async function takesOwnPlace(shop: Shop, device: Device, id: string, when: strin
   const since = performance.now()
   await untilVoting(shop, shop.devices)
   if (performance.now() - since > replacementMs / 2)
-    throw new Error(`${device.name} did not succeed its old identity ${when}`)
+    throw new Error(`${device.name} did not replace its old identity ${when}`)
 }
 
 async function flashedCard(shop: Shop): Promise<void> {

@@ -1,4 +1,4 @@
-/** The list marks replicas for deletion some time before they stop (cluster/src/autopilot/autopilot.ts). */
+/** The list marks replicas for deletion some time before they stop (cluster/src/autopilot/peer-facts.ts). */
 import { addressAt } from '../../auto/orchestrator.ts'
 import { Stage } from '../../auto/stage.ts'
 import type { SimulatedPeer } from '../../peer.ts'

@@ -1,4 +1,4 @@
-/** Devices on a LAN are flashed, lent and lost. Guards the cluster's successors.ts and running-time.ts. */
+/** Devices on a LAN are flashed, lent and lost. Guards the cluster's lan/fleet.ts. */
 import { lanTiming, type Timing } from '@quorate/kernel'
 import type { SimulatedPeer } from '../../peer.ts'
 import { awaitRejoin, openFleet, powerOff } from '../fleet.ts'
@@ -15,12 +15,12 @@ function stop(script: Script, peer: SimulatedPeer): void {
 }
 
 /** Waits until the leader has committed a voter set with the new identity in place of the old one. */
-function awaitSuccession(script: Script, former: string, peer: SimulatedPeer): void {
-  const hasSucceeded = () => {
+function awaitSubstitution(script: Script, former: string, peer: SimulatedPeer): void {
+  const hasVote = () => {
     const voters = script.leader()?.run?.host.cluster.state.committedVoters ?? []
     return voters.includes(peer.id) && !voters.includes(former)
   }
-  script.until(`${peer.name} has the vote of ${former}`, hasSucceeded, 8_000)
+  script.until(`${peer.name} has the vote of ${former}`, hasVote, 8_000)
 }
 
 export const flashedOneByOne = (['stopped', 'unplugged'] as const).map(
@@ -29,7 +29,7 @@ export const flashedOneByOne = (['stopped', 'unplugged'] as const).map(
     run: (begin) => {
       const script = begin(lan)
       const { leader, others } = script.bootstrap()
-      // It has caught up long before, and must not get the vote in the successor's stead.
+      // It has caught up long before, and must not get the vote in the substitute's stead.
       const spare = script.start(later)
       script.checkWrite(script.settle())
       for (const peer of [leader, ...others]) {
@@ -40,14 +40,14 @@ export const flashedOneByOne = (['stopped', 'unplugged'] as const).map(
         peer.start()
         script.run(4_500)
         script.check(spare.voters?.includes(former) === true, 'the vote stays for a safety period')
-        awaitSuccession(script, former, peer)
+        awaitSubstitution(script, former, peer)
       }
       script.checkWrite(script.settle())
     },
   }),
 )
 
-export const successorAfterRestarts: Scenario = {
+export const substituteAfterRestarts: Scenario = {
   name: 'a flashed device gets its vote although all devices restart meanwhile',
   run: (begin) => {
     const script = begin(lan)
@@ -60,11 +60,11 @@ export const successorAfterRestarts: Scenario = {
     powerOff(...script.peers)
     for (const peer of script.peers) peer.start()
     script.settle(8_000)
-    awaitSuccession(script, former, flashed)
+    awaitSubstitution(script, former, flashed)
   },
 }
 
-export const successorAfterRejoin: Scenario = {
+export const substituteAfterRejoin: Scenario = {
   name: 'a device that has set its damaged data aside takes over its old vote',
   run: (begin) => {
     const script = begin({ ...lan, expect: 1 })
@@ -74,11 +74,11 @@ export const successorAfterRejoin: Scenario = {
     damaged.damageDisk()
     damaged.start()
     awaitRejoin(script, damaged, 'damaged')
-    awaitSuccession(script, former, damaged)
+    awaitSubstitution(script, former, damaged)
   },
 }
 
-export const noSuccessors: Scenario = {
+export const noSubstitutes: Scenario = {
   name: 'a stopped voter keeps its vote from a stranger and from a namesake that has met it',
   run: (begin) => {
     const script = begin(lan)

@@ -20,7 +20,11 @@ export const diskMutations: readonly Mutation[] = [
         replace: 'left.filter(({ heardAt }) => heardAt >= since || heardAt < since)',
       },
       // If a replacement is added first, the missing voter rarely matters.
-      { file: seats, find: 'const isOdd = ids.length % 2 === 1', replace: 'const isOdd = false' },
+      {
+        file: 'cluster/src/autopilot/voter-rules.ts',
+        find: 'const isOdd = ids.length % 2 === 1',
+        replace: 'const isOdd = false',
+      },
     ],
     // No leader remains, so no operation completes and no session ends.
     alsoSeenBy: ['V1', 'S1'],

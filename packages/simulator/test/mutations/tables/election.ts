@@ -262,8 +262,8 @@ export const electionMutations: readonly Mutation[] = [
     edits: [
       {
         file: 'cluster/src/autopilot/voter-planner.ts',
-        find: 'const isClaimed = claimant !== undefined',
-        replace: 'const isClaimed = false',
+        find: 'heedsPriority ? view.claimants?.find(keepsUp) : undefined',
+        replace: 'undefined',
       },
     ],
     scenario: learnerOutranksVoters,

@@ -22,7 +22,7 @@ export const newsMutations: readonly Mutation[] = [
     edits: [
       {
         file: 'cluster/src/autopilot/autopilot.ts',
-        find: 'return this.#planner.dueAt(now)',
+        find: 'return this.#planner.schedule.dueAt(now)',
         replace: 'return undefined',
       },
     ],

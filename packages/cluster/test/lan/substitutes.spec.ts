@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict'
-import { isSuccessor } from '../../src/autopilot/successors.ts'
+import { isSubstitute } from '../../src/lan/substitutes.ts'
 import { decodeTags, digestOfId, encodeTags } from '../../src/wire/tags.ts'
 
-describe('a successor', () => {
+describe('a substitute', () => {
   const voter = { id: 'old', name: 'desk', address: '10.0.0.1:7400', hostDigest: digestOfId('pi') }
   const device = ({ name = 'other', host = 'other', address = '10.0.0.2:7400', unmet = 'old' }) => {
     const own = { hostDigest: digestOfId(host), unmetVoters: [digestOfId(unmet)] }
@@ -15,18 +15,18 @@ describe('a successor', () => {
   const likenesses = [{ name: 'desk' }, { host: 'pi' }, { address: '10.0.0.1:51234' }]
 
   it("has the voter's name, host name or IP address", () => {
-    for (const alike of likenesses) assert.equal(isSuccessor(device(alike), voter), true)
-    assert.equal(isSuccessor(device({}), voter), false)
+    for (const alike of likenesses) assert.equal(isSubstitute(device(alike), voter), true)
+    assert.equal(isSubstitute(device({}), voter), false)
   })
 
   it('has never met the voter', () => {
     for (const alike of likenesses)
-      assert.equal(isSuccessor(device({ ...alike, unmet: 'third' }), voter), false)
+      assert.equal(isSubstitute(device({ ...alike, unmet: 'third' }), voter), false)
   })
 
   it('finds the host name of an earlier release in its default name', () => {
     const earlier = { id: 'old', name: 'till-1-Anqvh6', address: voter.address }
-    assert.equal(isSuccessor(device({ host: 'till-1' }), earlier), true)
-    assert.equal(isSuccessor(device({ host: 'till-2' }), earlier), false)
+    assert.equal(isSubstitute(device({ host: 'till-1' }), earlier), true)
+    assert.equal(isSubstitute(device({ host: 'till-2' }), earlier), false)
   })
 })

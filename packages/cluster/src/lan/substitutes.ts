@@ -1,6 +1,6 @@
 /**
  * On a LAN, a device that was flashed, or has set its data aside, returns with a new identity. It is
- * the successor of a voter if it first joined after that voter had gone, and has its name, its host
+ * the substitute of a voter if it first joined after that voter had gone, and has its name, its host
  * name or its IP address. That voter is unlikely to come back, so the leader does not wait long for it.
  *
  * Only the new device knows when it first joined, and the leader may change meanwhile. So the device
@@ -16,7 +16,7 @@ import { decodeTags, digestOfId } from '../wire/tags.ts'
 
 const valueName = 'unmet-voters'
 
-export function isSuccessor({ name, address, tags }: Member, voter: VoterHint): boolean {
+export function isSubstitute({ name, address, tags }: Member, voter: VoterHint): boolean {
   const { unmetVoters = [], hostDigest } = decodeTags(tags)
   if (!unmetVoters.includes(digestOfId(voter.id))) return false
   // A voter of an earlier release gossips no host name, but its default name has one.

@@ -1,0 +1,101 @@
+/** Gives the `VoterPlanner` its view whenever a review is due, and proposes the change to the log. */
+import type { Instant, PeerId } from '@quorate/kernel'
+import type { Member } from '@quorate/membership'
+import { isGone } from '../members/is-gone.ts'
+import type { ClusterParts } from '../routing/parts.ts'
+import { Claimants } from './claimants.ts'
+import { JoinWave } from './join-wave.ts'
+import { newcomersOf } from './newcomers.ts'
+import type { PeerFacts } from './peer-facts.ts'
+import { Probation } from './probation.ts'
+import type { TransferPolicy } from './transfer-policy.ts'
+import type { VoterPlanner } from './voter-planner.ts'
+import type { Electable, Voter } from './voter-view.ts'
+
+export class VoterChanges {
+  readonly claimants: Claimants
+  readonly probation: Probation
+  readonly #parts: ClusterParts
+  readonly #peers: PeerFacts
+  readonly #transferPolicy: TransferPolicy
+  readonly #joinWave: JoinWave
+
+  constructor(parts: ClusterParts, peers: PeerFacts, transferPolicy: TransferPolicy) {
+    this.#parts = parts
+    this.#peers = peers
+    this.#transferPolicy = transferPolicy
+    this.claimants = new Claimants(parts)
+    this.#joinWave = new JoinWave(parts.timing)
+    this.probation = new Probation(parts)
+  }
+
+  work(planner: VoterPlanner, now: Instant): void {
+    const { context } = this.#parts
+    this.probation.work(this.claimants.isSwapping, now)
+    const wasAsking = planner.schedule.needsHeartbeat(now)
+    const voters = this.#review(planner, now)
+    if (voters !== undefined) context.to('state', { type: 'reconfigure', voters })
+    if (!wasAsking && planner.schedule.needsHeartbeat(now))
+      context.to('election', { type: 'heartbeat' })
+  }
+
+  #review(planner: VoterPlanner, now: Instant): readonly PeerId[] | undefined {
+    const { id, state, localStatus, membership } = this.#parts
+    const { configuration, commitIndex, leading } = state
+    const isFree = leading?.mayReconfigure === true && !localStatus.isFull
+    if (!planner.schedule.isDue(now, isFree)) return undefined
+    const voters = (configuration?.voters ?? []).map((voter) => ({
+      ...this.#peers.asVoter(voter, now),
+      isPreferred: this.#isPreferred(voter, now),
+    }))
+    if (configuration === undefined || leading === undefined || this.#awaitsJoins(voters, now)) {
+      planner.schedule.postpone(now)
+      return undefined
+    }
+    const learners = localStatus.learners
+      .filter((one) => this.#peers.isPresent(one, now) && this.#peers.mayVote(one))
+      .map((one) => ({ id: one, stored: leading.stored(one), heardAt: this.#peers.heardAt(one) }))
+    const { seats, foundingId } = configuration
+    const targetVoters = this.probation.isRunning ? Math.max(seats, 2) : seats
+    const members = membership.members().filter((one) => !this.#peers.marked.has(one.id))
+    const newcomers = newcomersOf(members, foundingId)
+    const mayBePair = this.#peers.mayBePair(voters)
+    const claimants = this.#claimantsAmong(learners, voters, now)
+    const isSwapping = this.claimants.isSwapping && !this.probation.isRunning
+    const peers = { self: id, voters, learners, newcomers, claimants }
+    const view = { ...peers, targetVoters, commitIndex, isFree, mayBePair, isSwapping }
+    const next = planner.review(view, now)
+    for (const added of claimants.filter((claimant) => next?.includes(claimant))) {
+      this.claimants.onAdded(added)
+      this.#peers.crashLoops.onLeader(added)
+    }
+    return next
+  }
+
+  /** Whether many members are joining, and no voter needs to be replaced meanwhile. */
+  #awaitsJoins(voters: readonly Voter[], now: Instant): boolean {
+    const { membership, state } = this.#parts
+    const isWaiting = (one: Member) => !isGone(one) && state.sessions.of(one.id) === undefined
+    const isRunning = this.#joinWave.isRunning(membership.members().filter(isWaiting).length, now)
+    const isLeaving = ({ id, isRetiring }: Voter) => isRetiring || this.#peers.gone.has(id)
+    return isRunning && !this.#peers.isStopping && !voters.some(isLeaving)
+  }
+
+  #claimantsAmong(learners: Electable[], voters: Voter[], now: Instant): PeerId[] {
+    const rivals = voters.filter(
+      ({ id, isPresent }) =>
+        id === this.#parts.id || (isPresent && this.#peers.crashLoops.isStable(id, now)),
+    )
+    const preferred = learners.map(({ id }) => id).filter((id) => this.#isPreferred(id, now))
+    const highest = Math.max(...rivals.map(({ priority = 0 }) => priority))
+    return this.claimants.review(preferred, highest, now)
+  }
+
+  /** Whether this leader would transfer leadership to `peer` for its priority. */
+  #isPreferred(peer: PeerId, now: Instant): boolean {
+    const { id, localStatus } = this.#parts
+    const isHigher = this.#peers.tagsOf(peer).priority > this.#peers.tagsOf(id).priority
+    if (!isHigher || this.#peers.isStopping || localStatus.stalled.includes(peer)) return false
+    return this.#transferPolicy.mayPrefer(peer, now)
+  }
+}
