@@ -1,5 +1,5 @@
 /** Builds the machines of one peer, and the components that its options need. */
-import { type Address, assert, type PeerId, type Ports, safetyPeriodOf } from '@quorate/kernel'
+import { assert, type PeerId, type Ports, safetyPeriodOf } from '@quorate/kernel'
 import {
   defaultLimits,
   features,
@@ -13,6 +13,7 @@ import { SettingsChanges } from './admin/settings-changes.ts'
 import { StateCopies } from './admin/state-copies.ts'
 import { AutoMember } from './auto/auto-member.ts'
 import { Starter } from './auto/starter.ts'
+import { autoWaitReason } from './auto/wait-reason.ts'
 import { Autopilot } from './autopilot/autopilot.ts'
 import { DeadMajority } from './autopilot/dead-majority.ts'
 import { LateJoiners } from './autopilot/late-joiners.ts'
@@ -21,6 +22,7 @@ import { ExpectBootstrap } from './bootstrap/expect-bootstrap.ts'
 import { forcedRecovery } from './bootstrap/forced-recovery.ts'
 import { lossDetector } from './bootstrap/loss-detector.ts'
 import { Census } from './census/census.ts'
+import { Polls } from './census/polls.ts'
 import { Connections } from './connections/connections.ts'
 import { keepAliveCarrier } from './connections/keep-alive-carrier.ts'
 import { pathWatch } from './connections/path-watch.ts'
@@ -28,14 +30,7 @@ import { ProbeSavings } from './connections/probe-savings.ts'
 import { VoterHints } from './connections/voter-hints.ts'
 import type { ClusterOptions } from './contract/cluster.ts'
 import { StallWatch } from './health/stall-watch.ts'
-import { Devices } from './lan/devices.ts'
-import { fleetRules } from './lan/fleet.ts'
-import { NetworkChoice } from './lan/network-choice.ts'
-import { Rejoin } from './lan/rejoin.ts'
-import { damagedRule } from './lan/rejoin-rule.ts'
-import { RunningTime } from './lan/running-time.ts'
-import { UnmetVoters } from './lan/substitutes.ts'
-import { SurvivorRule } from './lan/survivor.ts'
+import { lanRules, lanTags } from './lan/assemble.ts'
 import { createMachines } from './machines.ts'
 import { featureBits } from './members/feature-support.ts'
 import { Messenger } from './messages/messenger.ts'
@@ -52,7 +47,6 @@ import { LeaderWork } from './shutdown/leader-work.ts'
 import { ShutdownRunner } from './shutdown/shutdown-runner.ts'
 import { LocalStatus } from './status/local-status.ts'
 import { clusterChooser, statusPublisher } from './status/status-updates.ts'
-import { digestOfId } from './wire/tags.ts'
 
 export interface Assembly extends ClusterParts {
   readonly inbox: Inbox
@@ -65,6 +59,8 @@ export interface Assembly extends ClusterParts {
   readonly messenger: Messenger
   /** Only with `bootstrap.expect`. */
   readonly expectBootstrap: ExpectBootstrap | undefined
+  /** Why this peer takes no part in a cluster, if a rule explains it. */
+  readonly waitReason: () => string | undefined
   readonly components: readonly Component[]
 }
 
@@ -81,18 +77,13 @@ export function assemble(ports: Ports, options: ClusterOptions, former?: Assembl
 
   const { own, settings } = createSettings(ports, options)
   const { timing } = settings
-  // On a LAN, the next run may be a clone. A sole voter need not wait: its clone is a second cluster.
-  const mayReplaceSession = ({ peer, boot: former }: SessionId): boolean =>
-    !isOnLan ||
-    connections.runs.isReplaced(peer, former.counter) ||
-    (peer === id && state.configuration?.voters.length === 1)
-  const machines = createMachines(
-    ports,
-    { ...options, timing },
-    own,
-    grantLimitsOf(() => auto),
-    mayReplaceSession,
-  )
+  const limits: GrantLimits = {
+    maxGrantMs: (holder) => auto.leadership?.maxGrantMs(holder, auto.now),
+    maxHeldMs: () => auto.leadership?.maxHeldMs(auto.now) ?? Number.POSITIVE_INFINITY,
+    isLimited: () => auto.hasLimitedGrants,
+  }
+  const mayReplaceSession = (former: SessionId): boolean => lan?.mayReplaceSession(former) ?? true
+  const machines = createMachines(ports, { ...options, timing }, own, limits, mayReplaceSession)
   const { state, bootstrap } = machines
   if (former !== undefined) state.continueFrom(former.state)
   settings.isRestored = state.configuration !== undefined
@@ -109,52 +100,54 @@ export function assemble(ports: Ports, options: ClusterOptions, former?: Assembl
   })
   const parts: ClusterParts = { ...base, connections }
   const hints = new VoterHints(parts, ports.storage.hints?.restored ?? [], isAuto)
-  const runningTime =
-    isOnLan && !isObserver ? new RunningTime(parts, hints, ports.stored) : undefined
 
-  const poll = (address: Address): void => auto.poll(address)
-  const devices =
-    isOnLan && !isAuto ? new Devices(parts, ports, { inbox, runningTime, poll }) : undefined
-
+  const polls: Polls = new Polls({
+    ...parts,
+    cluster: options.cluster,
+    nonce: boot.nonce,
+    describe: (poll) => ({ status: auto.status(), device: lan?.describe?.(poll) }),
+  })
   const census = new Census({
     timing,
-    poll,
+    poll: polls.poll,
     probe: (effect) => parts.context.push(effect),
     onWanted: () => parts.context.noteNews(),
   })
   const auto: AutoMember = new AutoMember(parts, ports, {
     census,
-    name: options.cluster,
+    poll: polls.poll,
     mode: isAuto ? 'auto' : expect === undefined ? 'join' : 'expect',
     ownTimeoutMs: safetyPeriodOf(options.timing),
     maxTimeoutMs: () => settings.maxSafetyPeriodMs,
-    devices,
+    isBarredFrom: (cluster) => cluster === lan?.survivor.awaitedRecovery,
   })
-  const networks = ports.lan && new NetworkChoice(parts, ports, options, hints, devices?.first)
+  const recoveries = new RemoteRecoveries(parts, boot.nonce)
+  const forLan = { ...parts, inbox, hints, polls, recoveries, operatorChoice: auto.meetings.choice }
+  const lan = isOnLan ? lanRules(forLan, ports, options) : undefined
+  polls.listeners.push(auto)
+  const waitReason = () => (auto.isServed ? undefined : (lan?.waitReason() ?? autoWaitReason(auto)))
+  const guarded = { ...parts, lanGuards: lan?.guards ?? [] }
   const expectBootstrap =
-    bootstrap && new ExpectBootstrap({ ...parts, networks }, census, bootstrap, ports, options, own)
+    bootstrap && new ExpectBootstrap(guarded, census, bootstrap, ports, options, own)
   const list = isAuto ? ports.list?.kind : undefined
   const leaderWork = new LeaderWork(parts)
   const avoids = (voter: PeerId) => leaderWork.avoids(voter)
-  const fleet = runningTime && fleetRules(parts, runningTime, hints)
-  const autopilot = isObserver ? undefined : new Autopilot(parts, list, avoids, fleet)
+  const autopilot = isObserver ? undefined : new Autopilot(parts, list, avoids, lan?.fleet)
   const probeSavings = new ProbeSavings(parts)
   const messenger = new Messenger(parts, inbox, boot.nonce, former?.messenger)
-  const recoveries = new RemoteRecoveries(parts, boot.nonce)
-  const survivorRule = new SurvivorRule(parts, auto, recoveries)
   // The order matters: a peer chooses its cluster before it bootstraps, publishes tags or dials.
   // The census follows every rule that names addresses to it.
   const components = [
-    clusterChooser(parts, devices?.choice),
+    clusterChooser(parts, lan?.choice),
     expectBootstrap,
     isAuto ? new Starter(auto, ports, own) : undefined,
     auto,
+    polls,
     census,
-    forcedRecovery(parts, auto, own, isOnLan),
-    ...(isOnLan ? lanComponents(parts, ports, survivorRule, devices) : []),
+    forcedRecovery(parts, auto, own, lan?.termEnds),
+    ...(lan?.dataComponents ?? []),
     ...(list === 'host' && !isDurable ? [new DeadMajority(parts), new LateJoiners(parts)] : []),
-    runningTime,
-    fleet && new UnmetVoters(parts, ports.stored),
+    ...(lan?.voterComponents ?? []),
     autopilot,
     leaderWork,
     options.bootstrap === undefined ? undefined : new NewcomerStatus(parts),
@@ -174,38 +167,15 @@ export function assemble(ports: Ports, options: ClusterOptions, former?: Assembl
     recoveries,
     new RemoteTransfers(parts),
     hints,
-    networks,
-    ...reportComponents(parts, ports, auto, hints),
+    lan?.networks,
+    ...reportComponents({ ...parts, ports, auto, hints, waitReason }),
     new StateCopies({ ...parts, auto }, boot.nonce),
     messenger,
     new ShutdownRunner(parts, autopilot, messenger),
   ].filter((component) => component !== undefined)
   const named = { inbox, settings, auto, probeSavings, hints, leaderWork, expectBootstrap }
   const watchFeed = new WatchFeed(state, former?.watchFeed.hub)
-  return { ...parts, ...named, messenger, watchFeed, components }
-}
-
-function grantLimitsOf(auto: () => AutoMember): GrantLimits {
-  return {
-    maxGrantMs: (holder) => auto().maxGrantMs(holder),
-    maxHeldMs: () => auto().maxHeldMs(),
-    isLimited: () => auto().hasLimitedGrants,
-  }
-}
-
-function lanComponents(
-  parts: ClusterParts,
-  ports: Ports,
-  survivorRule: SurvivorRule,
-  devices: Devices | undefined,
-): (Component | undefined)[] {
-  const own = [devices?.oldImage, devices?.first].filter((rule) => rule !== undefined)
-  const rules = ports.damage ? [damagedRule] : [...own, survivorRule]
-  return [
-    devices?.choice,
-    ...own,
-    new Rejoin(parts, ports, ports.rejoin ? rules : [], devices?.first),
-  ]
+  return { ...parts, ...named, messenger, watchFeed, waitReason, components }
 }
 
 /** `own`: the encoded settings of this peer's options. */
@@ -225,7 +195,7 @@ function createLocalStatus(
   options: ClusterOptions,
   expect: number | undefined,
 ): LocalStatus {
-  const { id, boot, isForwarded = false, isOnLan = false } = ports
+  const { id, boot, isForwarded = false } = ports
   const { isDurable } = ports.storage
   const { transport = 'tcp', priority = 0, allow, features: supported = features } = options
   const isAuto = options.bootstrap === 'auto'
@@ -234,17 +204,15 @@ function createLocalStatus(
     transport,
     isDurable,
     priority,
-    // A process on a LAN outlives its address. Crash evidence from the old address would end the
-    // session or the lease that it has gained at the new one.
-    isForwarded: isForwarded || ports.isOnLan === true,
+    isForwarded,
     isObserver,
     isAuto,
     hasPermits: isAuto,
     awaitsDrains: true,
-    ...(isOnLan && { hostDigest: digestOfId(options.hostName ?? options.name) }),
     readsLastFrames: transport === 'tcp' && !isForwarded,
     // Any other peer may be a script that exits in a moment.
-    claimsVote: options.bootstrap !== undefined || (isOnLan && isDurable && !isObserver),
+    claimsVote: options.bootstrap !== undefined,
+    ...(ports.isOnLan && lanTags(ports, options)),
   }
   const status = new LocalStatus(
     id,

@@ -136,12 +136,12 @@ export class Cluster implements Machine<ClusterInput, ClusterEffect> {
 
   /** What `bootstrap: 'auto'` is waiting for; undefined if nothing. */
   get waitReason(): string | undefined {
-    return this.#parts.auto.waitReason
+    return this.#parts.waitReason()
   }
 
   /** Whether this peer has stopped for another automatic cluster of its name. */
   get isSuperseded(): boolean {
-    return this.#parts.auto.isSuperseded
+    return this.#parts.auto.meetings.verdict !== undefined
   }
 
   /** Whether there is a live member that this peer could open a link to. */

@@ -24,6 +24,7 @@ export type {
   ClusterInput,
   ClusterNotice,
   ClusterOptions,
+  RejoinCause,
 } from './contract/cluster.ts'
 export type { DeliveryFailure, MessageBatch, MessagesNotice } from './contract/messages.ts'
 /** @internal */
@@ -32,7 +33,6 @@ export { QuorumWatch, type QuorumWatchOptions } from './health/quorum-watch.ts'
 /** @internal */
 export { findsStalled, stalledVoters } from './health/stalled-voters.ts'
 export { type Holding, Host } from './host.ts'
-export type { RejoinCause } from './lan/rejoin-rule.ts'
 export type { SettingsView } from './settings/current-settings.ts'
 export {
   firstEpochOf,

@@ -31,6 +31,32 @@ const peer = ['@quorate/peer', '@quorate/peer/internal']
 const recipes = '@quorate/recipes'
 const inspect = '@quorate/inspect'
 
+/** The folders and files in `packages/cluster/src`. Each may import only from those before it. */
+export const clusterLayers: readonly string[] = [
+  'wire',
+  'members',
+  'settings',
+  'contract',
+  'machines.ts',
+  'routing',
+  'status',
+  'connections',
+  'health',
+  'census',
+  'auto',
+  'bootstrap',
+  'messages',
+  'admin',
+  'reports',
+  'autopilot',
+  'shutdown',
+  'lan',
+  'assemble.ts',
+  'cluster.ts',
+  'host.ts',
+  'index.ts',
+]
+
 /** The folders and files in `packages/peer/src`. Each may import only from those before it. */
 export const peerLayers: readonly string[] = [
   'async',

@@ -2,14 +2,16 @@
 import assert from 'node:assert/strict'
 import { globSync, readFileSync } from 'node:fs'
 import { posix } from 'node:path'
-import { peerLayers } from './import-table.ts'
+import { clusterLayers, peerLayers } from './import-table.ts'
 import { importsOf, sourceFiles } from './sources.ts'
 
 /** The names of the packages that each package depends on. */
 type Graph = ReadonlyMap<string, readonly string[]>
 
 const sources = sourceFiles()
-const peerFiles = sources.filter(({ path }) => path.startsWith('packages/peer/src/'))
+
+/** The one file that may import from later folders, and only types. */
+const sharedTypes = 'packages/cluster/src/routing/parts.ts'
 
 describe('tidy: layout', () => {
   it('no package depends on itself, not even through its tests', () => {
@@ -18,20 +20,29 @@ describe('tidy: layout', () => {
     assert.deepEqual(packagesInCycles(graph), [])
   })
 
-  it('every folder and file at the top of the peer has a place in its order', () => {
-    const found = new Set(peerFiles.map(({ path }) => layerOf(path)))
-    assert.deepEqual([...found].sort(), peerLayers.toSorted())
-  })
+  for (const [name, layers] of Object.entries({ peer: peerLayers, cluster: clusterLayers })) {
+    const files = sources.filter(({ path }) => path.startsWith(`packages/${name}/src/`))
 
-  it('no file of the peer imports from a later folder, not even a type', () => {
-    const rankOf = (path: string) => peerLayers.indexOf(layerOf(path))
-    const wrong = peerFiles.flatMap(({ path, text }) =>
-      importsOf(text)
-        .filter((specifier) => specifier.startsWith('.'))
-        .filter((specifier) => rankOf(posix.join(posix.dirname(path), specifier)) > rankOf(path))
-        .map((specifier) => `${path} imports ${specifier}`),
-    )
-    assert.deepEqual(wrong, [])
+    it(`every folder and file at the top of the ${name} has a place in its order`, () => {
+      const found = new Set(files.map(({ path }) => layerOf(path)))
+      assert.deepEqual([...found].sort(), layers.toSorted())
+    })
+
+    it(`no file of the ${name} imports from a later folder, not even a type`, () => {
+      const rankOf = (path: string) => layers.indexOf(layerOf(path))
+      const wrong = files.flatMap(({ path, text }) =>
+        importsOf(path === sharedTypes ? text.replace(/^import type .*/gm, '') : text)
+          .filter((specifier) => specifier.startsWith('.'))
+          .filter((specifier) => rankOf(posix.join(posix.dirname(path), specifier)) > rankOf(path))
+          .map((specifier) => `${path} imports ${specifier}`),
+      )
+      assert.deepEqual(wrong, [])
+    })
+  }
+
+  it("the cluster's README shows its order", () => {
+    const readme = readFileSync('packages/cluster/README.md', 'utf8')
+    assert.deepEqual(readme.match(/(?<=^\| `)[^`]+/gm), clusterLayers)
   })
 })
 

@@ -1,35 +1,28 @@
 /**
- * What every peer does for `bootstrap: 'auto'`, with or without the option: it answers polls, holds
+ * What every peer does for `bootstrap: 'auto'`, with or without the option: it promises to hold
  * nothing while another replica starts a cluster, and stops or leaves for a cluster that wins against
  * its own. Only a replica has a list, a `LeadPermit`, an `EpochFence` and a `Starter`. The numbered rules
  * and the safety argument are in docs/explanation/automatic-bootstrap.md.
  */
 
 import type { ElectionEffect } from '@quorate/election'
-import {
-  type Address,
-  assert,
-  type Instant,
-  isClockEpoch,
-  type PeerId,
-  type Ports,
-} from '@quorate/kernel'
+import { type Address, assert, type Instant, isClockEpoch, type Ports } from '@quorate/kernel'
 import type { Member } from '@quorate/membership'
 import { type Configuration, epochOf, type StateEffect } from '@quorate/replicated-state'
 import { type Census, promiseMsOf } from '../census/census.ts'
+import type { PollListener, Polls } from '../census/polls.ts'
 import type { ClusterInput } from '../contract/cluster.ts'
-import type { Devices } from '../lan/devices.ts'
 import { isGone } from '../members/is-gone.ts'
 import type { Component } from '../routing/component.ts'
 import type { ClusterParts } from '../routing/parts.ts'
 import { firstEpochOf, votersHaveDisks } from '../settings/settings.ts'
-import { type CensusMessage, decodeCensus, encodeCensus } from '../wire/census.ts'
-import { datagramKinds } from '../wire/datagram-kinds.ts'
-import type { ClusterName, ReplacedNotice, ReplicaStatus } from '../wire/replica-status.ts'
+import type { CensusMessage } from '../wire/census.ts'
+import type { ClusterName, ReplicaStatus } from '../wire/replica-status.ts'
 import { decodeTags } from '../wire/tags.ts'
 import * as clause from './clauses/index.ts'
 import { IdlePromises } from './idle-promises.ts'
 import { LeadershipGuard } from './leadership/leadership-guard.ts'
+import { Lineage } from './lineage.ts'
 import { Listing } from './listing.ts'
 import { contentsOf } from './meetings/contents.ts'
 import { Meetings } from './meetings/meetings.ts'
@@ -37,21 +30,19 @@ import { outranks } from './meetings/precedence.ts'
 import { liveMembers, type Replica } from './replica.ts'
 import { Sightings } from './sightings.ts'
 import type { StartClaim } from './start-claim.ts'
-import { conflictReason, waitReason } from './wait-reason.ts'
 import { nextAfter } from './wake-up.ts'
 
 export interface AutoMemberOptions {
   readonly census: Census
-  /** The name of the cluster. */
-  readonly name: string
+  readonly poll: Polls['poll']
   /** `auto`, `expect`, or neither for a peer that only joins. */
   readonly mode: 'auto' | 'expect' | 'join'
   /** The safety period in this peer's options. */
   readonly ownTimeoutMs: number
   /** The longest safety period under which this cluster's permits or grants may still be running. */
   readonly maxTimeoutMs: () => number
-  /** Only on a LAN. */
-  readonly devices?: Devices | undefined
+  /** Whether this peer must not drop its log to join the cluster with this id. */
+  readonly isBarredFrom: (cluster: string | undefined) => boolean
 }
 
 /** The state of a replica that is taking a census, because it has no working cluster. */
@@ -65,8 +56,7 @@ export interface ClusterSearch {
 
 const never = Number.NEGATIVE_INFINITY
 
-export class AutoMember implements Component {
-  readonly routine = ['onInput'] as const
+export class AutoMember implements Component, PollListener {
   /** Undefined with `expect`: such a peer never leaves its cluster, so it polls no other. */
   readonly census: Census | undefined
   /** Only with `bootstrap: 'auto'`. */
@@ -74,23 +64,22 @@ export class AutoMember implements Component {
   readonly promises = new IdlePromises()
   /** Set by the `Starter` while it uses the census. */
   search: ClusterSearch | undefined
-  /** A recovered cluster on a LAN, which this peer joins only with a new identity; see `SurvivorRule`. */
-  awaitedRecovery: string | undefined
+  readonly meetings: Meetings
+  readonly leadership: LeadershipGuard | undefined
+  /** The cluster that this peer's log belongs to. */
+  cluster: ClusterName | undefined
+  /** Until when a better replica is known to be polling, so that this one need not. */
+  deferredUntil: Instant = never
+  now: Instant = never
+  readonly #lineage = new Lineage()
   readonly #parts: ClusterParts
   readonly #ports: Ports
   readonly #options: AutoMemberOptions
   readonly #sightings: Sightings
-  readonly #meetings: Meetings
-  readonly #leadership: LeadershipGuard | undefined
-  #cluster: ClusterName | undefined
   #hasDisks = false
-  #origin: ReplicaStatus['origin']
-  #replaced: ReplacedNotice | undefined
-  #deferredUntil: Instant = never
   #mayHold = true
   #isStopping = false
   #isRegistered = false
-  #now: Instant = never
   #deadline: Instant | undefined
 
   constructor(parts: ClusterParts, ports: Ports, options: AutoMemberOptions) {
@@ -109,40 +98,25 @@ export class AutoMember implements Component {
       ? new Listing({ ...options, list, address, timing, maxTimeoutMs })
       : undefined
     const status = () => this.status()
-    const workedAt = () => (this.#leadership?.servedAt ?? never) - maxTimeoutMs()
-    this.#meetings = new Meetings({ parts, ports, census, listing, status, workedAt })
+    const workedAt = () => (this.leadership?.servedAt ?? never) - maxTimeoutMs()
+    this.meetings = new Meetings({ parts, ports, census, listing, status, workedAt })
     if (listing === undefined || census === undefined) return
-    const { rivals } = this.#meetings
+    const { rivals } = this.meetings
     const hasDisks = () => this.#hasDisks
     const isOutrankedBy = (other: ReplicaStatus) => this.#isOutrankedBy(other, status())
     this.replica = { parts, address, listing, census, sightings, rivals, hasDisks, isOutrankedBy }
-    this.#leadership = new LeadershipGuard(this.replica, options.ownTimeoutMs)
-  }
-
-  /** The cluster that this peer's log belongs to. */
-  get cluster(): ClusterName | undefined {
-    return this.#cluster
-  }
-
-  /** Until when a better replica is known to be polling, so that this one need not. */
-  get deferredUntil(): Instant {
-    return this.#deferredUntil
+    this.leadership = new LeadershipGuard(this.replica, options.ownTimeoutMs)
   }
 
   /** Whether an operator has just chosen this peer's cluster over the others of its name. */
   get isChosen(): boolean {
-    return this.#cluster !== undefined && this.keptCluster(this.#now) === this.#cluster.id
-  }
-
-  /** The id of the cluster that an operator has just chosen, if any. */
-  keptCluster(now: Instant): string | undefined {
-    return this.#meetings.choice.kept(now)
+    return this.cluster !== undefined && this.meetings.choice.kept(this.now) === this.cluster.id
   }
 
   /** Whether this replica may start a cluster. */
   get isCandidate(): boolean {
-    const isListed = this.replica?.listing.isListed(this.#now) ?? false
-    return isListed && !this.#isStopping && this.#meetings.verdict === undefined
+    const isListed = this.replica?.listing.isListed(this.now) ?? false
+    return isListed && !this.#isStopping && this.meetings.verdict === undefined
   }
 
   get wantsSession(): boolean {
@@ -151,7 +125,7 @@ export class AutoMember implements Component {
 
   /** When this peer's leadership ends at the latest. */
   get holdsUntil(): Instant {
-    return this.#leadership?.until ?? Number.POSITIVE_INFINITY
+    return this.leadership?.until ?? Number.POSITIVE_INFINITY
   }
 
   /** Whether this peer's leader may grant it less than the session timeout. */
@@ -161,23 +135,9 @@ export class AutoMember implements Component {
     return latest !== undefined || hasSeenReplica
   }
 
-  maxGrantMs(holder: PeerId): number | undefined {
-    return this.#leadership?.maxGrantMs(holder, this.#now)
-  }
-
-  /** The most that this peer, as a holder, may count on from its leader's next grant. */
-  maxHeldMs(): number {
-    return this.#leadership?.maxHeldMs(this.#now) ?? Number.POSITIVE_INFINITY
-  }
-
   /** Whether the application must not hear of this leader yet. */
   readonly withholds = (notice: Extract<ElectionEffect, { type: 'leader' }>): boolean =>
-    this.#leadership?.withholds(notice, this.#now) ?? false
-
-  /** Whether this peer has stopped for another cluster of its name, and so may hold nothing. */
-  get isSuperseded(): boolean {
-    return this.#meetings.verdict !== undefined
-  }
+    this.leadership?.withholds(notice, this.now) ?? false
 
   /** Whether this peer rules out an automatic replacement of its cluster. */
   get isPinned(): boolean {
@@ -190,31 +150,13 @@ export class AutoMember implements Component {
     return mode === 'join' && !isClockEpoch(epochOf(configuration))
   }
 
-  /** Why this peer takes no part in a cluster, as far as the list and the census explain it. */
-  get waitReason(): string | undefined {
-    const own = this.#cluster?.id
-    if (this.#mayHold && this.#parts.election.leader !== undefined) return undefined
-    const { devices } = this.#options
-    if (devices?.waitReason !== undefined) return devices.waitReason
-    const rival = this.#meetings.rivals.any
-    const verdict =
-      this.#meetings.verdict ?? (rival?.hasLeader ? { rival, joins: false } : undefined)
-    if (own !== undefined && verdict !== undefined) return conflictReason(own, verdict)
-    if (this.replica === undefined) return undefined
-    const silent = own === undefined ? undefined : this.#leadership?.blockers(this.#now)
-    return waitReason({
-      ...this.replica,
-      now: this.#now,
-      hasLog: own !== undefined,
-      lacksPermit: silent !== undefined,
-      isRecovering: this.#isIdle,
-      silent: this.search?.silent ?? silent ?? [],
-      ahead: this.search?.ahead,
-    })
+  /** Whether this peer has a leader, and may hold what that leader grants. */
+  get isServed(): boolean {
+    return this.#mayHold && this.#parts.election.leader !== undefined
   }
 
   dueAt(now: Instant): Instant | undefined {
-    return this.#meetings.hasMet ? now : this.#leadership?.dueAt(now)
+    return this.meetings.hasMet ? now : this.leadership?.dueAt(now)
   }
 
   deadline(): Instant | undefined {
@@ -223,8 +165,8 @@ export class AutoMember implements Component {
 
   /** Runs before every input, so that no late evidence can hide a lapse. */
   begin(now: Instant): void {
-    this.#now = now
-    this.#leadership?.begin(now)
+    this.now = now
+    this.leadership?.begin(now)
     this.update()
   }
 
@@ -236,7 +178,7 @@ export class AutoMember implements Component {
       case 'resumed':
         // Findings and promises from before a suspension are older than the clock shows.
         this.replica?.listing.resumed(input.lostMs, now)
-        this.#leadership?.onStalled(input.lostMs, input.lostMs)
+        this.leadership?.onStalled(input.lostMs, input.lostMs)
         this.#dropClaim()
         this.census?.restart(now)
         return this.update()
@@ -246,10 +188,7 @@ export class AutoMember implements Component {
         if (input.result === 'absent' && input.isRefused) this.#onRival(input.address, undefined)
         return
       case 'keep-cluster':
-        return this.#meetings.choice.choose(input.cluster, now)
-      case 'datagram':
-        if (!datagramKinds.census.matches(input.bytes)) return
-        return this.#onDatagram(input.from, input.bytes)
+        return this.meetings.choice.choose(input.cluster, now)
       default:
     }
   }
@@ -266,47 +205,44 @@ export class AutoMember implements Component {
   }
 
   onStatus(members: readonly Member[]): void {
-    this.#meetings.onMembers(members, this.#cluster)
+    this.meetings.onMembers(members, this.cluster)
   }
 
   onConfiguration(configuration: Configuration): void {
-    this.#cluster = { id: configuration.foundingId, epoch: epochOf(configuration) }
+    this.cluster = { id: configuration.foundingId, epoch: epochOf(configuration) }
     this.#hasDisks = votersHaveDisks(configuration.settings)
-    this.#sightings.onCluster(this.#cluster)
-    this.promises.release(this.#cluster, configuration.voters)
+    this.#sightings.onCluster(this.cluster)
+    this.promises.release(this.cluster, configuration.voters)
     this.#sightings.onVoters(configuration.voters, (peer) => this.#parts.membership.get(peer))
     this.update()
   }
 
   /** Called when an operator has forced a recovery at this peer. */
   onForcedRecovery(): void {
-    const { id } = this.#cluster ?? {}
-    if (id !== undefined) this.#origin = { id, revision: this.#parts.state.tree.revision }
-    this.#leadership?.permit.grant(this.#now)
+    this.#lineage.onRecovered(this.cluster, this.#parts.state.tree.revision)
+    this.leadership?.permit.grant(this.now)
   }
 
   onState(effect: StateEffect): void {
     if (effect.type !== 'session') return
-    this.#leadership?.onSession(this.#now)
-    if (effect.status !== 'opened') return
-    if (this.#replaced !== undefined) this.#parts.context.push(this.#replaced)
-    this.#replaced = undefined
+    this.leadership?.onSession(this.now)
+    if (effect.status === 'opened') this.#lineage.report(this.#parts.context)
   }
 
   work(now: Instant): void {
-    this.#meetings.work(now)
+    this.meetings.work(now)
     this.update()
-    if (this.#cluster !== undefined && this.#mayHold) this.#leadership?.work(now)
+    if (this.cluster !== undefined && this.#mayHold) this.leadership?.work(now)
     this.update()
     this.#registerIfNeeded()
-    const kept = this.#meetings.choice.takeAnnouncement(now)
+    const kept = this.meetings.choice.takeAnnouncement(now)
     if (kept !== undefined)
-      for (const { address } of liveMembers(this.#parts)) this.poll(address, kept)
+      for (const { address } of liveMembers(this.#parts)) this.#options.poll(address, kept)
     this.#deadline = nextAfter(
       now,
       this.promises.until,
-      this.#meetings.choice.deadline(now),
-      this.#leadership?.deadline(now),
+      this.meetings.choice.deadline(now),
+      this.leadership?.deadline(now),
     )
   }
 
@@ -314,17 +250,15 @@ export class AutoMember implements Component {
   onStarted(cluster: ClusterName): void {
     const { state, context } = this.#parts
     assert(this.search?.claim !== undefined, 'only a claim starts a cluster')
-    if (this.#cluster !== undefined) {
-      this.#origin = { id: this.#cluster.id, revision: state.tree.revision }
-      this.#noteReplaced(this.#cluster)
-    }
+    this.#lineage.onRecovered(this.cluster, state.tree.revision)
+    this.#lineage.onReplaced(this.cluster, state.tree.revision)
     context.to('election', { type: 'given-up' })
     // The old voter set must not let this peer campaign before the new one arrives.
     context.to('election', { type: 'voters', voters: [] })
-    this.#cluster = cluster
+    this.cluster = cluster
     this.#sightings.onCluster(cluster)
     this.search = undefined
-    this.#leadership?.onStarted(this.#now)
+    this.leadership?.onStarted(this.now)
     this.update()
   }
 
@@ -333,10 +267,10 @@ export class AutoMember implements Component {
     const { configuration } = state
     return {
       id,
-      cluster: this.#cluster,
+      cluster: this.cluster,
       last: state.log.last,
       latest: this.#sightings.latest,
-      origin: this.#origin,
+      origin: this.#lineage.origin,
       hasLeader: election.leader !== undefined,
       isCandidate: this.isCandidate,
       isClaiming: this.search?.claim !== undefined,
@@ -344,68 +278,59 @@ export class AutoMember implements Component {
       sessionTimeoutMs: this.#options.maxTimeoutMs(),
       firstEpoch: configuration === undefined ? 0 : firstEpochOf(configuration.settings),
       contents: contentsOf(state, (election.leader ?? id) !== id),
-      ...(this.#leadership?.status(this.#now) ?? { permitMs: 0, isAnchor: false, epochValidMs: 0 }),
+      ...(this.leadership?.status(this.now) ?? { permitMs: 0, isAnchor: false, epochValidMs: 0 }),
     }
   }
 
   /** Tells the state machines whether this peer may hold a session and whether it may lead. */
   update(): void {
     const { context } = this.#parts
-    const now = this.#now
-    const isStopped = this.#isIdle || this.#meetings.verdict !== undefined
-    if (isStopped) this.#leadership?.revoke()
-    const mayHold = !isStopped && this.#leadership?.awaitsListing(now) !== true
-    this.#leadership?.updateEligibility(mayHold, now)
+    const now = this.now
+    const isStopped = this.isIdle || this.meetings.verdict !== undefined
+    if (isStopped) this.leadership?.revoke()
+    const mayHold = !isStopped && this.leadership?.awaitsListing(now) !== true
+    this.leadership?.updateEligibility(mayHold, now)
     if (mayHold === this.#mayHold) return
     this.#mayHold = mayHold
     if (!mayHold) {
       // Another replica is starting a cluster, or another cluster has won against this one.
-      if (this.#cluster !== undefined && isStopped) context.mark('auto-gave-up')
+      if (this.cluster !== undefined && isStopped) context.mark('auto-gave-up')
       return context.to('state', { type: 'give-up-session' })
     }
     this.census?.restart(now)
-    if (this.#cluster !== undefined && !this.#isStopping)
+    if (this.cluster !== undefined && !this.#isStopping)
       context.to('state', { type: 'open-session' })
   }
 
   /** Whether this peer is starting a cluster, or has promised another replica to hold nothing. */
-  get #isIdle(): boolean {
+  get isIdle(): boolean {
     const isClaiming = this.search?.claim !== undefined
     return clause.doubtAfterPromise({
       isClaiming,
-      now: this.#now,
+      now: this.now,
       promisedUntil: this.promises.until,
     })
   }
 
   #isOutrankedBy(other: ReplicaStatus, own: ReplicaStatus): boolean {
-    return outranks(other, own, this.#meetings.circumstances(this.#now))
+    return outranks(other, own, this.meetings.circumstances(this.now))
   }
 
   #onRival(address: Address, status: ReplicaStatus | undefined): void {
-    if (this.#cluster === undefined || this.census === undefined) return
-    this.#meetings.rivals.onStatus(address, status, this.#cluster.id, this.#now)
+    if (this.cluster === undefined || this.census === undefined) return
+    this.meetings.rivals.onStatus(address, status, this.cluster.id, this.now)
   }
 
-  #onDatagram(from: Address, bytes: Uint8Array): void {
-    const { context, membership, timing } = this.#parts
-    const message = decodeCensus(this.#options.name, bytes)
-    if (message === undefined) return context.mark('message-unreadable')
-    const { address, nonce, askedAt, promiseMs, status } = message
-    context.noteNews()
+  onHeard(status: ReplicaStatus): void {
     this.#sightings.onStatus(status)
-    if (!message.isAnswer) {
-      this.#onRival(membership.get(status.id)?.address ?? from, status)
-      return this.#onPoll(from, message)
-    }
-    // An answer to an earlier process run carries an instant from another clock.
-    if (nonce !== this.#ports.boot.nonce || askedAt > this.#now) return
-    this.#options.devices?.onAnswer(message, this.#now)
+  }
+
+  onAnswer({ address, askedAt, promiseMs, status }: CensusMessage): void {
     this.#onRival(address, status)
-    const hasPromised = promiseMs >= promiseMsOf(timing)
-    this.census?.onAnswer({ address, askedAt, status, hasPromised }, this.#now)
-    if (status.cluster?.id === this.awaitedRecovery) return
-    if (this.#meetings.mayLeaveFor(status, this.#cluster)) this.#abandon(status)
+    const hasPromised = promiseMs >= promiseMsOf(this.#parts.timing)
+    this.census?.onAnswer({ address, askedAt, status, hasPromised }, this.now)
+    if (this.#options.isBarredFrom(status.cluster?.id)) return
+    if (this.meetings.mayLeaveFor(status, this.cluster)) this.#abandon(status)
   }
 
   /** A limited session opens a round trip after this, so the host lists its holder by then. */
@@ -415,8 +340,9 @@ export class AutoMember implements Component {
     this.#parts.context.push({ type: 'register-joiner' })
   }
 
-  #onPoll(from: Address, poll: CensusMessage): void {
-    if (poll.kept !== undefined) this.#meetings.choice.obey(poll.kept, this.#now)
+  onPoll(from: Address, poll: CensusMessage): boolean {
+    this.#onRival(this.#parts.membership.get(poll.status.id)?.address ?? from, poll.status)
+    if (poll.kept !== undefined) this.meetings.choice.obey(poll.kept, this.now)
     const own = this.status()
     const yields =
       poll.status.isCandidate && (!own.isCandidate || this.#isOutrankedBy(poll.status, own))
@@ -425,26 +351,20 @@ export class AutoMember implements Component {
     const mayPromise = !own.hasLeader && !own.isPinned
     // A replica that is about to become a candidate would have to wait out its promise before it claims.
     const isStarting =
-      this.#leadership?.awaitsFirstReading(this.#now) === true ||
-      this.#resumesAbove(poll.status, own)
+      this.leadership?.awaitsFirstReading(this.now) === true || this.#resumesAbove(poll.status, own)
     const promises = yields && poll.status.isClaiming && mayPromise && !isStarting
     // Under overload the next poll comes late. If all replicas then polled, it would come later still.
     // A better replica must not wait longer, because the other cannot claim once this one is a candidate.
     const isWorse = this.#isOutrankedBy(poll.status, own)
-    const factor = isWorse ? this.#parts.membership.loadFactor(this.#now) : 1
+    const factor = isWorse ? this.#parts.membership.loadFactor(this.now) : 1
     const deferMs = factor * promiseMsOf(this.#parts.timing)
-    if (yields && !isStarting) this.#deferredUntil = this.#now + deferMs
+    if (yields && !isStarting) this.deferredUntil = this.now + deferMs
     if (promises) {
       this.#dropClaim()
-      this.promises.give(poll.status, this.#now, poll.promiseMs)
+      this.promises.give(poll.status, this.now, poll.promiseMs)
     }
     this.update()
-    const promiseMs = promises ? poll.promiseMs : 0
-    this.#send(
-      from,
-      { ...poll, isAnswer: true, promiseMs, kept: undefined, status: this.status() },
-      poll,
-    )
+    return promises
   }
 
   /**
@@ -453,25 +373,11 @@ export class AutoMember implements Component {
    * then gets the promise, but claims only if the two logs are equal.
    */
   #resumesAbove(other: ReplicaStatus, own: ReplicaStatus): boolean {
-    const rival = this.#meetings.verdict?.rival
+    const rival = this.meetings.verdict?.rival
     if (rival === undefined || rival.hasLeader || rival.isCandidate) return false
-    const lapsesAt = this.#meetings.rivals.workingAt + 2 * promiseMsOf(this.#parts.timing)
-    if (this.#now >= lapsesAt) return false
+    const lapsesAt = this.meetings.rivals.workingAt + 2 * promiseMsOf(this.#parts.timing)
+    if (this.now >= lapsesAt) return false
     return this.replica !== undefined && !this.#isOutrankedBy(other, own)
-  }
-
-  /** Sends this peer's status to an address, and asks for the status of the replica there. */
-  poll(address: Address, kept?: string): void {
-    const { nonce } = this.#ports.boot
-    const promiseMs = promiseMsOf(this.#parts.timing)
-    const [askedAt, status] = [this.#now, this.status()]
-    this.#send(address, { isAnswer: false, address, nonce, askedAt, promiseMs, kept, status })
-  }
-
-  #send(to: Address, message: CensusMessage, answered?: CensusMessage): void {
-    const { name, devices } = this.#options
-    const bytes = encodeCensus(name, { ...message, device: devices?.describe(answered) })
-    this.#parts.context.push({ type: 'datagram', to, bytes })
   }
 
   #dropClaim(): void {
@@ -480,27 +386,16 @@ export class AutoMember implements Component {
 
   /** Gives up the log, so that this peer joins the other cluster as a new peer would. */
   #abandon({ origin }: ReplicaStatus): void {
-    const { context, localStatus } = this.#parts
-    this.#origin = origin
-    if (this.#cluster !== undefined) this.#noteReplaced(this.#cluster)
-    this.#cluster = undefined
+    const { context, localStatus, state } = this.#parts
+    this.#lineage.origin = origin
+    this.#lineage.onReplaced(this.cluster, state.tree.revision)
+    this.cluster = undefined
     this.#hasDisks = false
-    this.#meetings.clear()
+    this.meetings.clear()
     context.mark('auto-rejoined') // Left its cluster to join another.
     localStatus.forgetCluster()
     context.to('election', { type: 'voters', voters: [] })
     context.to('election', { type: 'given-up' })
     context.to('state', { type: 'abandon-cluster' })
-  }
-
-  /** If a second replacement comes before the first was reported, the report covers both. */
-  #noteReplaced({ id, epoch }: ClusterName): void {
-    const keptRevision = this.#origin?.id === id ? this.#origin.revision : 0
-    const { revision } = this.#parts.state.tree
-    this.#replaced = {
-      type: 'replaced',
-      previous: this.#replaced?.previous ?? { cluster: id, epoch, revision },
-      keptRevision: Math.min(keptRevision, this.#replaced?.keptRevision ?? keptRevision),
-    }
   }
 }

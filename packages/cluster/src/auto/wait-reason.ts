@@ -1,38 +1,33 @@
 /** Explains to an operator what keeps a peer from taking part in an automatic cluster. */
-import type { Address, Instant } from '@quorate/kernel'
+import type { Address } from '@quorate/kernel'
+import type { AutoMember } from './auto-member.ts'
 import type { Listing } from './listing.ts'
-import type { Verdict } from './meetings/rivals.ts'
+import { conflictReason } from './meetings/meetings.ts'
+import type { Replica } from './replica.ts'
 
 const maxNamed = 5
 
-export interface WaitView {
-  readonly address: Address
-  readonly listing: Listing
-  readonly now: Instant
-  readonly hasLog: boolean
-  readonly hasDisks: () => boolean
-  /** Whether this replica has a log but may not lead. */
-  readonly lacksPermit: boolean
-  readonly isRecovering: boolean
-  readonly silent: readonly Address[]
-  /** A listed replica that has a better log, but cannot recover the cluster now. */
-  readonly ahead: Address | undefined
-}
-
-export function conflictReason(own: string, { rival, joins }: Verdict): string {
-  const other = rival.cluster?.id
-  if (joins) return `this peer is leaving its cluster (${own}) for another of this name (${other})`
-  return `two clusters of this name have data, this peer's (${own}) and another (${other}), so this peer holds nothing and changes nothing; choose one with \`quorate keep CLUSTER_ID\`, or stop the replicas of the other`
-}
-
 /** Undefined if neither the list nor the census is the cause. */
-export function waitReason(view: WaitView): string | undefined {
-  const { address, listing, now, silent } = view
-  const needsList = view.lacksPermit || !view.hasLog || !(listing.wasListed || view.hasDisks())
+export function autoWaitReason(member: AutoMember): string | undefined {
+  const { cluster, meetings, replica } = member
+  const rival = meetings.rivals.any
+  const verdict = meetings.verdict ?? (rival?.hasLeader ? { rival, joins: false } : undefined)
+  if (cluster !== undefined && verdict !== undefined) return conflictReason(cluster.id, verdict)
+  return replica && replicaReason(member, replica)
+}
+
+function replicaReason(member: AutoMember, replica: Replica): string | undefined {
+  const { cluster, search, now } = member
+  const { address, listing, hasDisks } = replica
+  const hasLog = cluster !== undefined
+  const blockers = cluster && member.leadership?.blockers(now)
+  const lacksPermit = blockers !== undefined
+  const silent = search?.silent ?? blockers ?? []
+  const needsList = lacksPermit || !hasLog || !(listing.wasListed || hasDisks())
   if (needsList && !listing.isListed(now)) {
     const stops =
       silent.length > 0 ? `cannot lead while ${named(silent)} is silent` : 'cannot lead yet'
-    const effect = view.hasLog ? stops : 'cannot start a cluster'
+    const effect = hasLog ? stops : 'cannot start a cluster'
     if (listing.isRemoved && listing.wasListed && listing.isFailing(now)) {
       return `the list of replicas has dropped this replica (${address}) and now cannot be read, so a replacement may be running; stop this process if it was removed on purpose, or else check the source in \`discovery\``
     }
@@ -44,12 +39,12 @@ export function waitReason(view: WaitView): string | undefined {
     return `this replica's address ${address} is not in the list of replicas (${listing.addresses.size === 0 ? 'empty' : named([...listing.addresses])}), so it ${effect}; the list must name every running replica, ready or not (in Kubernetes, use discovery.kubernetes or set publishNotReadyAddresses)`
   }
   if (silent.length > 0) return silenceReason(silent, listing)
-  if (view.ahead !== undefined)
-    return `the majority is lost, and the replica at ${view.ahead} has newer data than this one but cannot recover the cluster; fix what that replica warns about, or stop it and remove it from the list to give up the writes that only it has`
-  if (view.hasLog && view.isRecovering)
+  if (search?.ahead !== undefined)
+    return `the majority is lost, and the replica at ${search.ahead} has newer data than this one but cannot recover the cluster; fix what that replica warns about, or stop it and remove it from the list to give up the writes that only it has`
+  if (hasLog && member.isIdle)
     return 'a new cluster will start when all earlier sessions have ended'
-  if (view.lacksPermit) return 'the cluster will resume once no replacement can be running'
-  if (view.hasLog) return undefined
+  if (lacksPermit) return 'the cluster will resume once no replacement can be running'
+  if (hasLog) return undefined
   return 'this replica has not joined a cluster yet; it starts one only when the list of replicas has stopped changing, all earlier sessions have ended and no other replica has data; with storage, a majority of all replicas must be running, and a cluster that it has seen on disks must come back'
 }
 

@@ -14,7 +14,10 @@ import {
 } from '@quorate/kernel'
 import { type Member, type MembershipInput, reportedMembers } from '@quorate/membership'
 import type { Census } from '../census/census.ts'
+import type { ClusterInput } from '../contract/cluster.ts'
+import { datagramKinds } from '../wire/datagram-kinds.ts'
 import { decodeTags } from '../wire/tags.ts'
+import type { Guard } from './guard.ts'
 
 /** Discovery and gossip can name any number of addresses. */
 const maxAddresses = 4_096
@@ -29,7 +32,7 @@ export interface BootstrapGuardOptions {
   readonly census: Census
 }
 
-export class BootstrapGuard {
+export class BootstrapGuard implements Guard {
   /** The addresses without a live member, as of the last `update`. The census must probe them. */
   open: readonly Address[] = []
   /** This peer's current address, which is never probed. */
@@ -54,6 +57,17 @@ export class BootstrapGuard {
   get unanswered(): readonly Address[] {
     const { census } = this.#options
     return this.open.filter((at) => census.resultAt(at) !== undefined && !this.#isClear(at))
+  }
+
+  onInput(input: ClusterInput, now: Instant): boolean {
+    if (input.type === 'moved') this.address = input.address
+    if (input.type === 'discovered') return this.add(input.address, now)
+    if (input.type !== 'datagram') return input.type === 'probed'
+    return !datagramKinds.census.matches(input.bytes) && this.addReported(input, now)
+  }
+
+  choose(waiting: readonly PeerId[]): readonly PeerId[] {
+    return this.isBlocking ? [] : waiting
   }
 
   /** Notes an address. Returns true if it is new, in which case `update` is due. */

@@ -1,6 +1,6 @@
 /**
  * `bootstrap: { expect }`: runs the bootstrap agreement, and withholds the candidates from it while
- * one of the two guards finds that an earlier cluster may still be running.
+ * one of its guards finds that an earlier cluster may still be running.
  */
 import { type Bootstrap, type BootstrapInput, encodeBootstrapMessage } from '@quorate/election'
 import {
@@ -15,15 +15,13 @@ import {
 import type { Member } from '@quorate/membership'
 import type { Census } from '../census/census.ts'
 import type { ClusterInput, ClusterOptions } from '../contract/cluster.ts'
-import { LanSearch } from '../lan/lan-search.ts'
-import type { NetworkChoice } from '../lan/network-choice.ts'
 import type { Component } from '../routing/component.ts'
 import type { Inbound } from '../routing/inbox.ts'
 import type { ClusterParts } from '../routing/parts.ts'
 import { valueRecord } from '../routing/persistence.ts'
 import { bootstrapRefusal, initialVoterCount } from '../settings/settings.ts'
-import { datagramKinds } from '../wire/datagram-kinds.ts'
 import { BootstrapGuard } from './bootstrap-guard.ts'
+import type { Guard } from './guard.ts'
 import { RebootstrapGuard } from './rebootstrap-guard.ts'
 
 export class ExpectBootstrap implements Component {
@@ -33,33 +31,30 @@ export class ExpectBootstrap implements Component {
   readonly #machine: Bootstrap
   /** This peer's options, encoded. */
   readonly #settings: Uint8Array
-  /** Both guards exist only until this peer has a log. */
-  #rebootstrapGuard: RebootstrapGuard | undefined
+  /** Empty once this peer has a log. */
+  #guards: readonly Guard[]
+  readonly #rebootstrapGuard: RebootstrapGuard
   /** Only at a peer that bootstraps with others, or on a LAN. */
   #guard: BootstrapGuard | undefined
-  /** Only on a LAN. */
-  #search: LanSearch | undefined
-  readonly #networks: NetworkChoice | undefined
 
   constructor(
-    parts: ClusterParts & { readonly networks?: NetworkChoice | undefined },
+    parts: ClusterParts & { readonly lanGuards: readonly Guard[] },
     census: Census,
     machine: Bootstrap,
-    { address, prober, isOnLan = false }: Ports,
+    { address, prober }: Ports,
     { cluster, bootstrap, looksAround: searchesFirst = true }: ClusterOptions,
     settings: Uint8Array,
   ) {
     this.#parts = parts
-    this.#networks = parts.networks
     this.#census = census
     this.#machine = machine
     this.#settings = settings
     this.#rebootstrapGuard = new RebootstrapGuard({ ...parts, searchesFirst })
     const needsOthers = typeof bootstrap === 'object' && bootstrap.expect > 1
-    if (isOnLan) this.#search = new LanSearch(parts.id, parts.timing, needsOthers, address)
-    if (prober !== undefined && (needsOthers || isOnLan)) {
+    if (prober !== undefined && (needsOthers || parts.lanGuards.length > 0)) {
       this.#guard = new BootstrapGuard({ address, cluster, timing: parts.timing, census })
     }
+    this.#guards = [this.#rebootstrapGuard, this.#guard ?? [], parts.lanGuards].flat()
   }
 
   get unanswered(): readonly Address[] {
@@ -67,7 +62,10 @@ export class ExpectBootstrap implements Component {
   }
 
   deadline(): Instant | undefined {
-    return earliest(this.#rebootstrapGuard?.deadline, this.#search?.deadline)
+    return this.#guards.reduce<Instant | undefined>(
+      (at, one) => earliest(at, one.deadline),
+      undefined,
+    )
   }
 
   work(now: Instant): void {
@@ -75,8 +73,9 @@ export class ExpectBootstrap implements Component {
   }
 
   onInput(input: ClusterInput, now: Instant): void {
-    if (this.#rebootstrapGuard !== undefined && this.#informGuards(input, now)) {
-      this.#parts.context.statusChanged()
+    for (const guard of this.#guards) {
+      const isOver = input.type === 'tick' && isDue(guard.deadline, now)
+      if (guard.onInput?.(input, now) || isOver) this.#parts.context.statusChanged()
     }
   }
 
@@ -88,20 +87,17 @@ export class ExpectBootstrap implements Component {
 
   onStatus(members: readonly Member[], now: Instant): void {
     const { state, localStatus, context } = this.#parts
-    const guard = this.#guard
-    if (localStatus.mayBootstrap) guard?.update(members, now)
-    else guard?.suspend()
-    if (state.configuration !== undefined) {
-      this.#guard = this.#rebootstrapGuard = this.#search = undefined
-    }
-    if (this.#rebootstrapGuard === undefined) return
-    const mustWait = this.#rebootstrapGuard.mayHold(members, now) || guard?.isBlocking === true
-    if (localStatus.clusterId !== undefined) return
+    if (localStatus.mayBootstrap) this.#guard?.update(members, now)
+    else this.#guard?.suspend()
+    if (state.configuration !== undefined) [this.#guards, this.#guard] = [[], undefined]
+    if (this.#guards.length === 0) return
+    const isJoining = localStatus.clusterId !== undefined
     const { peers, unlike } = localStatus.candidates(members)
-    const chosen = this.#search?.choose(peers, members) ?? peers
+    const choices = this.#guards.map((guard) => guard.choose(isJoining ? [] : peers, members, now))
+    if (isJoining) return
     context.to('bootstrap', {
       type: 'candidates',
-      peers: mustWait || this.#networks?.isUndecided === true ? [] : chosen,
+      peers: peers.filter((peer) => choices.every((chosen) => chosen.includes(peer))),
       unlike,
       ended: this.#rebootstrapGuard.ended(members),
       slowSyncMs: localStatus.slowestSyncMs(members),
@@ -148,35 +144,6 @@ export class ExpectBootstrap implements Component {
         default:
           unreachable(effect)
       }
-    }
-  }
-
-  /** Passes an input to the guards. Returns true if their verdict may have changed. */
-  #informGuards(input: ClusterInput, now: Instant): boolean {
-    if (input.type === 'moved' && this.#guard !== undefined) this.#guard.address = input.address
-    if (input.type === 'moved' && this.#search !== undefined) this.#search.address = input.address
-    switch (input.type) {
-      case 'start':
-      case 'moved':
-      case 'offline':
-        this.#search?.restart(now)
-        return this.#search !== undefined
-      case 'tick':
-        if (!isDue(this.deadline(), now)) return false
-        this.#search?.tick(now)
-        return true
-      case 'looking-up':
-        this.#rebootstrapGuard?.lookUp(input.isOver, now)
-        return true
-      case 'probed':
-        return true
-      case 'discovered':
-        return this.#guard?.add(input.address, now) === true
-      case 'datagram':
-        if (datagramKinds.census.matches(input.bytes)) return false
-        return this.#guard?.addReported(input, now) === true
-      default:
-        return false
     }
   }
 }

@@ -1,15 +1,14 @@
 import type { AutoMember } from '../auto/auto-member.ts'
-import { termEndsOf } from '../lan/survivor.ts'
 import type { Component } from '../routing/component.ts'
 import type { ClusterParts } from '../routing/parts.ts'
-import { recoveredSettings } from '../settings/settings.ts'
+import { recoveredSettings, type TermEnd } from '../settings/settings.ts'
 
 /** Starts a new cluster from this peer's log when an operator asks for it. `own`: its options. */
 export function forcedRecovery(
   parts: ClusterParts,
   auto: AutoMember,
   own: Uint8Array,
-  isOnLan: boolean,
+  termEnds?: () => TermEnd[],
 ): Component {
   const { election, state, context } = parts
   return {
@@ -18,8 +17,7 @@ export function forcedRecovery(
       // A leader that was heard since the request has a majority, and would be a second leader.
       if (election.leader !== undefined || state.configuration === undefined) return
       context.mark('cluster-recovered')
-      const inherited = isOnLan ? termEndsOf(state) : []
-      const settings = recoveredSettings(own, state.configuration.settings, inherited)
+      const settings = recoveredSettings(own, state.configuration.settings, termEnds?.() ?? [])
       context.to('state', { type: 'recover', foundingId: input.clusterId, settings })
       auto.onForcedRecovery()
     },

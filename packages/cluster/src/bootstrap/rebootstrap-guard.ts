@@ -14,9 +14,11 @@
  */
 import { type Instant, type PeerId, safetyPeriodOf } from '@quorate/kernel'
 import type { Member } from '@quorate/membership'
+import type { ClusterInput } from '../contract/cluster.ts'
 import { isGone } from '../members/is-gone.ts'
 import type { ClusterParts } from '../routing/parts.ts'
 import { decodeTags } from '../wire/tags.ts'
+import type { Guard } from './guard.ts'
 
 /**
  * How many probe intervals the search lasts. Each peer probes another once per interval, so the
@@ -37,11 +39,12 @@ export interface RebootstrapGuardOptions
   readonly searchesFirst: boolean
 }
 
-export class RebootstrapGuard {
+export class RebootstrapGuard implements Guard {
+  /** When to check the members again. */
+  deadline: Instant | undefined
   readonly #options: RebootstrapGuardOptions
   /** For each cluster without a live voter, until when its members may hold something. */
   readonly #until = new Map<string, Instant>()
-  #deadline: Instant | undefined
   /** The current search. Addresses contacted after `latest` are not waited for. */
   #search: { until: Instant; latest: Instant } | undefined
   /** Until when to wait for a discovery name to resolve. */
@@ -51,9 +54,13 @@ export class RebootstrapGuard {
     this.#options = options
   }
 
-  /** When to check the members again. */
-  get deadline(): Instant | undefined {
-    return this.#deadline
+  onInput(input: ClusterInput, now: Instant): boolean {
+    if (input.type === 'looking-up') this.lookUp(input.isOver, now)
+    return input.type === 'looking-up'
+  }
+
+  choose(waiting: readonly PeerId[], members: readonly Member[], now: Instant): readonly PeerId[] {
+    return this.mayHold(members, now) ? [] : waiting
   }
 
   /**
@@ -77,8 +84,8 @@ export class RebootstrapGuard {
       this.#until.set(clusterId, now + this.#waitMs(clusterId, members))
     }
     const until = Math.max(this.#searchesUntil(members, now), ...this.#until.values())
-    this.#deadline = now < until ? until : undefined
-    return this.#deadline !== undefined
+    this.deadline = now < until ? until : undefined
+    return this.deadline !== undefined
   }
 
   /** A reconfigured cluster may have a session timeout above the period in this peer's options. */

@@ -22,6 +22,7 @@ import {
   type PeerId,
 } from '@quorate/kernel'
 import type { Member } from '@quorate/membership'
+import type { DialEffect } from '../contract/cluster.ts'
 import { decodeTags } from '../wire/tags.ts'
 import { DialPacer, type Urgency } from './dial-pacer.ts'
 
@@ -44,9 +45,7 @@ const demandMs = 10_000
 const keptMs = 300_000
 
 export type LinkEffect =
-  | { readonly type: 'connect'; readonly peer: PeerId; readonly address: Address }
-  | { readonly type: 'disconnect'; readonly peer: PeerId }
-  | { readonly type: 'verify'; readonly peer: PeerId; readonly address: Address }
+  | DialEffect
   | { readonly type: 'opened'; readonly peer: PeerId }
   | { readonly type: 'closed'; readonly peer: PeerId }
   | { readonly type: 'crashed'; readonly peer: PeerId }

@@ -5,6 +5,7 @@ import type {
   Instant,
   NetworkInput,
   PeerId,
+  RejoinRequest,
   StorageRecord,
   Timing,
   TransportName,
@@ -18,8 +19,6 @@ import type {
   StateEffect,
   StateInput,
 } from '@quorate/replicated-state'
-import type { LinkEffect } from '../connections/links.ts'
-import type { RejoiningNotice } from '../lan/rejoin-rule.ts'
 import type { LimitsPlan } from '../settings/settings.ts'
 import type { ReplacedNotice } from '../wire/replica-status.ts'
 import type { AdminCommand, AdminNotice } from './admin.ts'
@@ -122,6 +121,15 @@ export type ClusterInput =
   | NetworkInput
   | ClusterCommand
 
+export type RejoinCause = 'damaged' | 'old-image' | 'recovered' | 'kept' | 'mistaken-first'
+
+/** This peer holds nothing any more, and its ports are about to set its data aside. */
+export interface RejoiningNotice {
+  readonly type: 'rejoining'
+  readonly cause: RejoinCause
+  readonly request: RejoinRequest
+}
+
 /** The notifications for the application, the metrics and the checkers. */
 export type ClusterNotice =
   | AdminNotice
@@ -151,6 +159,11 @@ export type ClusterNotice =
   | { readonly type: 'left' }
   | { readonly type: 'fatal'; readonly error: unknown }
 
+export type DialEffect =
+  | { readonly type: 'connect'; readonly peer: PeerId; readonly address: Address }
+  | { readonly type: 'disconnect'; readonly peer: PeerId }
+  | { readonly type: 'verify'; readonly peer: PeerId; readonly address: Address }
+
 export type ProbeEffect =
   | { readonly type: 'probe'; readonly address: Address; readonly connectTimeoutMs: number }
   | { readonly type: 'end-probe'; readonly address: Address }
@@ -161,7 +174,7 @@ export type ClusterEffect =
   | { readonly type: 'frame'; readonly to: PeerId; readonly bytes: Uint8Array }
   | { readonly type: 'publish'; readonly bytes: Uint8Array }
   | Extract<StateEffect, { type: 'listen' }>
-  | Extract<LinkEffect, { type: 'connect' | 'disconnect' | 'verify' }>
+  | DialEffect
   | ProbeEffect
   | {
       readonly type: 'search-lan'

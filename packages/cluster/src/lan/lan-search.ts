@@ -11,6 +11,8 @@ import {
   type Timing,
 } from '@quorate/kernel'
 import type { Member } from '@quorate/membership'
+import type { Guard } from '../bootstrap/guard.ts'
+import type { ClusterInput } from '../contract/cluster.ts'
 import { isGone } from '../members/is-gone.ts'
 import { decodeTags } from '../wire/tags.ts'
 
@@ -20,7 +22,7 @@ export const answerTimeMs = 1_200
 /** A device takes such an address while it waits for its lease, and hears no member from there. */
 const linkLocal = { prefix: '169.254.', searchMs: 60_000 }
 
-export class LanSearch {
+export class LanSearch implements Guard {
   /** The end of the current interval; undefined once the search is over. */
   deadline: Instant | undefined
   /** This peer's current address. */
@@ -46,6 +48,14 @@ export class LanSearch {
     return this.#searchedMs >= Math.max(leastMs, safetyPeriodOf(this.#timing))
   }
 
+  onInput(input: ClusterInput, now: Instant): boolean {
+    if (input.type === 'tick') this.tick(now)
+    if (input.type === 'moved') this.address = input.address
+    const restarts = input.type === 'start' || input.type === 'moved' || input.type === 'offline'
+    if (restarts) this.restart(now)
+    return restarts
+  }
+
   restart(now: Instant): void {
     this.#searchedMs = 0
     this.deadline = now + this.#timing.probeIntervalMs
@@ -61,6 +71,7 @@ export class LanSearch {
 
   /** Returns the peers that may bootstrap. With `expect: 1`, only the one with the lowest id may. */
   choose(waiting: readonly PeerId[], members: readonly Member[]): readonly PeerId[] {
+    if (waiting.length === 0) return []
     let seesCluster = false
     for (const member of members) {
       const { clusterId, isDurable, isLost } = decodeTags(member.tags)

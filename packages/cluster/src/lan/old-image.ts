@@ -13,7 +13,7 @@ import {
 } from '@quorate/kernel'
 import type { Member } from '@quorate/membership'
 import type { StateEffect } from '@quorate/replicated-state'
-import type { ClusterInput } from '../contract/cluster.ts'
+import type { ClusterInput, RejoinCause } from '../contract/cluster.ts'
 import { isGone } from '../members/is-gone.ts'
 import type { Component } from '../routing/component.ts'
 import type { Inbound, Inbox } from '../routing/inbox.ts'
@@ -22,7 +22,7 @@ import type { CensusMessage } from '../wire/census.ts'
 import { decodeTags, type Tags } from '../wire/tags.ts'
 import { answerTimeMs } from './lan-search.ts'
 import { MemberPolls } from './member-polls.ts'
-import type { LeaderAnswer, RejoinCause, RejoinRule } from './rejoin-rule.ts'
+import type { LeaderAnswer, RejoinRule } from './rejoin-rule.ts'
 
 const listeningStepMs = 100
 const maxPauseMs = 30_000

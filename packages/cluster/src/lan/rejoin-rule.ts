@@ -1,16 +1,8 @@
 /** The rules that decide when a peer's data is useless. `Rejoin` does the rest. */
-import type { Instant, RejoinRequest } from '@quorate/kernel'
+import type { Instant } from '@quorate/kernel'
 import type { Member } from '@quorate/membership'
+import type { RejoinCause } from '../contract/cluster.ts'
 import type { Tags } from '../wire/tags.ts'
-
-export type RejoinCause = 'damaged' | 'old-image' | 'recovered' | 'kept' | 'mistaken-first'
-
-/** This peer holds nothing any more, and its ports are about to set its data aside. */
-export interface RejoiningNotice {
-  readonly type: 'rejoining'
-  readonly cause: RejoinCause
-  readonly request: RejoinRequest
-}
 
 /** What a leader said of itself while it held its lease and had committed an entry of its term. */
 export interface LeaderAnswer {

@@ -8,7 +8,12 @@
  */
 import { type Address, type Instant, isDue, type Ports } from '@quorate/kernel'
 import { epochOf, type StateEffect } from '@quorate/replicated-state'
-import type { ClusterInput, ClusterOptions } from '../contract/cluster.ts'
+import type {
+  ClusterInput,
+  ClusterOptions,
+  RejoinCause,
+  RejoiningNotice,
+} from '../contract/cluster.ts'
 import { isGone } from '../members/is-gone.ts'
 import type { Component } from '../routing/component.ts'
 import type { ClusterParts } from '../routing/parts.ts'
@@ -16,7 +21,7 @@ import { datagramKinds } from '../wire/datagram-kinds.ts'
 import type { Leader, LeaderCheck } from '../wire/generated/rejoin.js'
 import { decodeTags } from '../wire/tags.ts'
 import type { FirstDevice } from './first-device.ts'
-import type { LeaderAnswer, RejoinCause, RejoiningNotice, RejoinRule } from './rejoin-rule.ts'
+import type { LeaderAnswer, RejoinRule } from './rejoin-rule.ts'
 
 const reasons: Record<Exclude<RejoinCause, 'damaged'>, string> = {
   'old-image': 'this peer has started from an old image of its storage',

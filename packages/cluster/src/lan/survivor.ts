@@ -6,11 +6,12 @@ import { type Instant, isClockEpoch } from '@quorate/kernel'
 import type { Member } from '@quorate/membership'
 import { epochOf, type ReplicatedState } from '@quorate/replicated-state'
 import type { RemoteRecoveries } from '../admin/remote-recoveries.ts'
-import type { AutoMember } from '../auto/auto-member.ts'
+import type { OperatorChoice } from '../auto/meetings/operator-choice.ts'
+import type { RejoinCause } from '../contract/cluster.ts'
 import type { ClusterParts } from '../routing/parts.ts'
 import { inheritedOf, type TermEnd } from '../settings/settings.ts'
 import type { Tags } from '../wire/tags.ts'
-import type { LeaderAnswer, RejoinCause, RejoinRule } from './rejoin-rule.ts'
+import type { LeaderAnswer, RejoinRule } from './rejoin-rule.ts'
 
 /** A leader's answer must fit into a datagram. A survivor from an earlier term needs an operator. */
 const termsPerRecovery = 4
@@ -32,13 +33,15 @@ export function termEndsOf({ log, configuration }: ReplicatedState): TermEnd[] {
 }
 
 export class SurvivorRule implements RejoinRule {
+  /** A recovered cluster, which this peer joins only with a new identity. */
+  awaitedRecovery: string | undefined
   readonly #parts: ClusterParts
-  readonly #auto: AutoMember
+  readonly #choice: OperatorChoice
   readonly #recoveries: RemoteRecoveries
 
-  constructor(parts: ClusterParts, auto: AutoMember, recoveries: RemoteRecoveries) {
+  constructor(parts: ClusterParts, choice: OperatorChoice, recoveries: RemoteRecoveries) {
     this.#parts = parts
-    this.#auto = auto
+    this.#choice = choice
     this.#recoveries = recoveries
   }
 
@@ -58,7 +61,7 @@ export class SurvivorRule implements RejoinRule {
     const { last } = state.log
     const isContained = ends.some(({ term, index }) => term === last.term && index >= last.index)
     if (isContained && election.leader === undefined) return 'recovered'
-    if (this.#auto.keptCluster(now) === leader.cluster) return 'kept'
+    if (this.#choice.kept(now) === leader.cluster) return 'kept'
     this.#warn(leader)
     return undefined
   }
@@ -71,8 +74,8 @@ export class SurvivorRule implements RejoinRule {
   }
 
   #warn({ name, cluster }: LeaderAnswer): void {
-    if (this.#auto.awaitedRecovery === cluster) return
-    this.#auto.awaitedRecovery = cluster
+    if (this.awaitedRecovery === cluster) return
+    this.awaitedRecovery = cluster
     const reason =
       `${name} leads a cluster from a forced recovery, which may lack writes that this peer has; to ` +
       `set this peer's data aside and join that cluster, run: quorate keep ${cluster}`

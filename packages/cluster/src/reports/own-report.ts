@@ -27,6 +27,7 @@ const restoreMarker = '/quorate/restore'
 export interface ReportSources extends ClusterParts {
   readonly ports: Pick<Ports, 'clock' | 'storage'>
   readonly auto: AutoMember
+  readonly waitReason: () => string | undefined
   readonly hints: VoterHints
   readonly delays: Delays
   readonly linkProbes: LinkProbes
@@ -45,7 +46,7 @@ export class OwnReport implements Component {
   }
 
   build(now: Instant): Report {
-    const { election, state, localStatus, ports, auto, delays } = this.#sources
+    const { election, state, localStatus, ports, waitReason, delays } = this.#sources
     const { configuration, tree } = state
     const disk = localStatus.isFull ? 'disk-full' : 'disk'
     return {
@@ -69,7 +70,7 @@ export class OwnReport implements Component {
       },
       hasSession: state.session?.isAlive(now) ?? false,
       isRestoring: tree.get(restoreMarker) !== undefined,
-      waitReason: auto.waitReason?.slice(0, maxReasonLength),
+      waitReason: waitReason()?.slice(0, maxReasonLength),
       uptimeMs: Math.round(now - (this.#startedAt ?? now)),
       wallMs: Math.max(0, Math.round(ports.clock.wall())),
       syncsMs: delays.syncsMs,

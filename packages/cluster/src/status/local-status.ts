@@ -1,54 +1,27 @@
 /**
  * This peer's status: outside any cluster, waiting to bootstrap, or a voter or learner in a
  * cluster. The status determines the tags that it gossips and the peers it keeps links to.
+ * `Cluster.localStatus` is public, so it keeps the methods that other files of this folder implement.
  */
-import { forgetOldest, isClockEpoch, type NetworkInput, type PeerId } from '@quorate/kernel'
+import type { PeerId } from '@quorate/kernel'
 import type { Member } from '@quorate/membership'
 import { type Configuration, epochOf } from '@quorate/replicated-state'
 import { equals } from 'uint8arrays/equals'
 import type { MachineInput } from '../contract/cluster.ts'
 import { messageBits } from '../contract/messages.ts'
 import { isGone } from '../members/is-gone.ts'
-import { decodeTags, digestOfId, encodeTags, type Tags } from '../wire/tags.ts'
-
-type NotAdmitted = Extract<NetworkInput, { type: 'not-admitted' }>
-
-/** The tags that never change. */
-type OwnTags = Pick<
-  Tags,
-  | 'transport'
-  | 'isDurable'
-  | 'priority'
-  | 'isForwarded'
-  | 'boot'
-  | 'featureBits'
-  | 'isObserver'
-  | 'isAuto'
-  | 'hasPermits'
-  | 'awaitsDrains'
-  | 'claimsVote'
-  | 'readsLastFrames'
-  | 'hostDigest'
->
-
-type Admits = (peer: PeerId) => boolean
-
-/** A cluster in which another member is a voter. */
-interface Found {
-  /** The name of one of its voters. */
-  readonly name: string
-  readonly epoch: number
-  /** Whether its voters can come back from a crash with their state. */
-  readonly isDurable: boolean
-}
-
-/** The peers that are waiting to bootstrap, according to membership. */
-export interface BootstrapCandidates {
-  /** This peer, and the admitted peers with the same `expect`. */
-  readonly peers: readonly PeerId[]
-  /** How many other peers are waiting, with a different `expect` or not admitted. */
-  readonly unlike: number
-}
+import { decodeTags, digestOfId, encodeTags } from '../wire/tags.ts'
+import {
+  type Admits,
+  type Affiliation,
+  clustersOf,
+  type Found,
+  isForeign,
+  type OwnTags,
+} from './affiliation.ts'
+import { type BootstrapCandidates, candidates, waitingPeers } from './candidates.ts'
+import { Conflicts, type NotAdmitted } from './conflicts.ts'
+import { wantedLinks } from './wanted-links.ts'
 
 /** What a peer without a log decided after it examined the members. */
 export interface Adoption {
@@ -59,13 +32,6 @@ export interface Adoption {
   /** The cluster that it starts to join; undefined if none or unchanged. */
   readonly joined: string | undefined
 }
-
-/** How many reported conflicts are remembered. */
-const maxReported = 1_024
-
-const joinAdvice =
-  'choose the one to keep, stop all peers of the other, rename their storage directories to keep ' +
-  'the old data, and start them without the bootstrap option'
 
 export class LocalStatus {
   /** Peers that follow the log without a vote, as far as this voter knows. */
@@ -101,44 +67,25 @@ export class LocalStatus {
   mayRejoin = false
   /** The cluster to join as long as it has a live voter, whatever other clusters there are. */
   preferredCluster: string | undefined
-  readonly #id: PeerId
-  readonly #own: OwnTags
-  readonly #admits: Admits
-  readonly #bootstrap: number | undefined
-  /** The `expect` value, set while this peer may bootstrap a cluster. */
-  #expect: number | undefined
-  #clusterId: string | undefined
-  /** The cluster's epoch according to the local log. */
-  #epoch = 1
-  /**
-   * Whether the voters of the cluster being joined can come back. Used until this peer has a log.
-   */
+  readonly #self: Affiliation
+  readonly #conflicts = new Conflicts()
+  /** Whether the voters of the cluster being joined can come back. Used until this peer has a log. */
   #mayReturn = false
-  #voters: readonly PeerId[] | undefined
-  /** The voters before the latest configuration. */
-  #formerVoters: readonly PeerId[] = []
   #publishedTags: Uint8Array = new Uint8Array(0)
-  readonly #reported = new Set<string>()
-  /** The members with another transport that have been reported. */
-  #foreign: ReadonlySet<PeerId> = new Set()
 
   /** `admits`: whether a link to a peer is allowed. @default all peers */
   constructor(id: PeerId, expect: number | undefined, own: OwnTags, admits: Admits = () => true) {
-    this.#id = id
-    this.#own = own
-    this.#admits = admits
-    this.#bootstrap = expect
-    this.#expect = expect
+    this.#self = { id, own, admits, bootstrap: expect, expect, epoch: 1, formerVoters: [] }
   }
 
   /** The bootstrap id of the cluster that this peer belongs to or is joining. */
   get clusterId(): string | undefined {
-    return this.#clusterId
+    return this.#self.clusterId
   }
 
   /** Whether this peer has no cluster and may still bootstrap one. */
   get mayBootstrap(): boolean {
-    return this.#clusterId === undefined && this.#expect !== undefined
+    return this.#self.clusterId === undefined && this.#self.expect !== undefined
   }
 
   /**
@@ -150,21 +97,21 @@ export class LocalStatus {
   adopt(members: readonly Member[]): Adoption {
     const found = this.#clustersToJoin(members)
     const latest = Math.max(...Array.from(found.values(), ({ epoch }) => epoch))
-    const own = this.#clusterId
+    const own = this.#self.clusterId
     const hasGivenUp = own !== undefined && found.get(own)?.epoch !== latest
     if (hasGivenUp) {
-      this.#clusterId = undefined
-      if (!this.#mayReturn) this.#expect = this.#bootstrap
+      this.#self.clusterId = undefined
+      if (!this.#mayReturn) this.#self.expect = this.#self.bootstrap
     }
     const candidates = [...found].filter(([, { epoch }]) => epoch === latest)
     const [first] = candidates
-    if (this.#clusterId !== undefined || first === undefined || candidates.length > 1) {
-      const mayBootstrap = hasGivenUp && this.#expect !== undefined
+    if (this.#self.clusterId !== undefined || first === undefined || candidates.length > 1) {
+      const mayBootstrap = hasGivenUp && this.#self.expect !== undefined
       return { hasGivenUp, mayBootstrap, joined: undefined }
     }
-    this.#clusterId = first[0]
+    this.#self.clusterId = first[0]
     this.#mayReturn = first[1].isDurable
-    this.#expect = undefined
+    this.#self.expect = undefined
     return { hasGivenUp, mayBootstrap: false, joined: first[0] }
   }
 
@@ -174,7 +121,7 @@ export class LocalStatus {
    * one.
    */
   bootstrapInputs(members: readonly Member[]): MachineInput[] {
-    const foundingIds = [...this.#clustersOf(members).keys()]
+    const foundingIds = [...clustersOf(this.#self, members).keys()]
     return foundingIds.map((foundingId) => ({
       machine: 'bootstrap',
       input: { type: 'heard-founded', foundingId },
@@ -185,61 +132,21 @@ export class LocalStatus {
   foundings(
     members: readonly Member[],
   ): { room: 'founding'; input: { type: 'heard-founded'; foundingId: string } }[] {
-    return [...this.#clustersOf(members).keys()].map((foundingId) => ({
+    return [...clustersOf(this.#self, members).keys()].map((foundingId) => ({
       room: 'founding',
       input: { type: 'heard-founded', foundingId },
     }))
   }
 
-  /**
-   * Returns a warning if another cluster has the same name (clusters never merge), or if a peer has
-   * a different `expect`. Each conflict is reported once.
-   */
   conflict(members: readonly Member[]): string | undefined {
-    const unlike = this.#waitingPeers(members).find((one) => this.#isUnlike(one))
-    if (unlike !== undefined && !this.#reported.has(unlike.id)) {
-      this.#report(unlike.id)
-      return `${unlike.name} expects another number of initial voters; set the same bootstrap.expect on all of them`
-    }
-    const found = this.#clustersOf(members)
-    const own = this.#clusterId
-    // The peers of automatic clusters settle this themselves, or say how an operator can.
-    const epochs = [this.#epoch, ...Array.from(found.values(), ({ epoch }) => epoch)]
-    const isAutomatic = this.#bootstrap === undefined && epochs.some(isClockEpoch)
-    if (isAutomatic && (this.#own.isAuto === true || !this.#own.isDurable)) return undefined
-    if (own === undefined && found.size < 2) return undefined
-    for (const [clusterId, other] of found) {
-      if (clusterId === own || this.#reported.has(clusterId)) continue
-      this.#report(clusterId)
-      return this.#conflictWith(clusterId, other)
-    }
-    return undefined
-  }
-
-  /**
-   * Bounds the set, because a peer that keeps restarting may bootstrap a cluster with a new id each
-   * time.
-   */
-  #report(id: string): void {
-    this.#reported.add(id)
-    forgetOldest(this.#reported, maxReported)
-  }
-
-  #conflictWith(clusterId: string, { name, epoch }: Found): string {
-    const text = `${name} votes in another cluster of this name (${clusterId}`
-    if (this.#voters === undefined || epoch === this.#epoch) {
-      return `${text}): clusters never merge; ${joinAdvice}`
-    }
-    const both = `${text}, epoch ${epoch}; this one has epoch ${this.#epoch}): clusters never merge`
-    const [older, newer] = epoch > this.#epoch ? ['this peer', 'that one'] : [name, 'this one']
-    const advice = `${both}; ${older} joins ${newer} only after a restart with an empty directory`
-    const recovered = 'unless it is a survivor of the same forced recovery'
-    return this.mayRejoin ? `${advice}, ${recovered} (see quorate keep)` : advice
+    return this.#conflicts.next(this.#self, members, this.mayRejoin)
   }
 
   /** Whether there is a live member that this peer could open a link to. */
   hasReachableMember(members: readonly Member[]): boolean {
-    return members.some((one) => one.id !== this.#id && !isGone(one) && !this.#isForeign(one))
+    return members.some(
+      (one) => one.id !== this.#self.id && !isGone(one) && !isForeign(this.#self, one),
+    )
   }
 
   /** Another name for `hasReachableMember`. */
@@ -247,35 +154,17 @@ export class LocalStatus {
     return this.hasReachableMember(members)
   }
 
-  /**
-   * Reports members that use another transport, once each while they are present. No link to them
-   * can open. They still count when deciding whether to bootstrap, because two clusters would be
-   * worse than none.
-   */
   newForeign(members: readonly Member[]): NotAdmitted[] {
-    const foreign = members.filter((member) => !isGone(member) && this.#isForeign(member))
-    const reported = this.#foreign
-    this.#foreign = new Set(foreign.map(({ id }) => id))
-    return foreign.filter(({ id }) => !reported.has(id)).map((member) => this.#refusalOf(member))
-  }
-
-  #refusalOf({ name, address }: Member): NotAdmitted {
-    const [own, other] = this.#own.transport === 'tcp' ? ['TCP', 'QUIC'] : ['QUIC', 'TCP']
-    const text = `${name} at ${address} has its links over ${other}, and this peer over ${own}: use the same transport on all peers of a cluster`
-    return { type: 'not-admitted', address, reason: 'other-transport', text }
+    return this.#conflicts.newForeign(this.#self, members)
   }
 
   /** Whether this peer may open a link to the member, and shares its transport. */
   canLinkTo(member: Member): boolean {
-    return this.admits(member.id) && !this.#isForeign(member)
+    return this.admits(member.id) && !isForeign(this.#self, member)
   }
 
   admits(peer: PeerId): boolean {
-    return this.#admits(peer)
-  }
-
-  #isForeign({ id, tags }: Member): boolean {
-    return id !== this.#id && decodeTags(tags).transport !== this.#own.transport
+    return this.#self.admits(peer)
   }
 
   /**
@@ -283,77 +172,43 @@ export class LocalStatus {
    * that this peer waits for them: a second cluster would be worse.
    */
   #clustersToJoin(members: readonly Member[]): Map<string, Found> {
-    const found = this.#clustersOf(members.filter(({ id }) => this.#admits(id)))
+    const found = clustersOf(
+      this.#self,
+      members.filter(({ id }) => this.#self.admits(id)),
+    )
     const preferred = [...found].filter(([id]) => id === this.preferredCluster)
     if (preferred.length > 0) return new Map(preferred)
-    return found.size > 0 ? found : this.#clustersOf(members)
-  }
-
-  /** The clusters that have a live voter. */
-  #clustersOf(members: readonly Member[]): Map<string, Found> {
-    const found = new Map<string, Found>()
-    for (const member of members) {
-      if (member.id === this.#id || isGone(member)) continue
-      const { clusterId, isVoter, epoch, isDurable } = decodeTags(member.tags)
-      if (clusterId === undefined || !isVoter) continue
-      found.set(clusterId, { name: member.name, epoch, isDurable })
-    }
-    return found
+    return found.size > 0 ? found : clustersOf(this.#self, members)
   }
 
   configure(configuration: Pick<Configuration, 'foundingId' | 'epoch' | 'voters'>): void {
-    this.#clusterId = configuration.foundingId
-    this.#epoch = epochOf(configuration)
-    if (configuration.voters !== this.#voters) this.#formerVoters = this.#voters ?? []
-    this.#voters = configuration.voters
+    this.#self.clusterId = configuration.foundingId
+    this.#self.epoch = epochOf(configuration)
+    if (configuration.voters !== this.#self.voters)
+      this.#self.formerVoters = this.#self.voters ?? []
+    this.#self.voters = configuration.voters
   }
 
   /** Called when the log is discarded. */
   forgetCluster(): void {
-    this.#clusterId = undefined
-    this.#epoch = 1
-    this.#voters = undefined
+    this.#self.clusterId = undefined
+    this.#self.epoch = 1
+    this.#self.voters = undefined
   }
 
-  /**
-   * Returns the bootstrap candidates. Suspected members count only if they are needed, because a
-   * peer that keeps crashing and restarting appears as several members until its earlier runs are
-   * declared dead.
-   */
   candidates(members: readonly Member[]): BootstrapCandidates {
-    const present = this.#candidatesAmong(members.filter(({ status }) => status === 'alive'))
-    const areEnough = present.peers.length >= (this.#expect ?? 1)
-    return areEnough ? present : this.#candidatesAmong(members)
-  }
-
-  #candidatesAmong(members: readonly Member[]): BootstrapCandidates {
-    const others = this.#waitingPeers(members)
-    const alike = others.filter((member) => !this.#isUnlike(member) && this.#admits(member.id))
-    const peers = [this.#id, ...alike.map(({ id }) => id)]
-    return { peers, unlike: others.length - alike.length }
+    return candidates(this.#self, members)
   }
 
   /** Whether this peer expects other peers, and enough of them are waiting to bootstrap. */
   hasBootstrapPeers(members: readonly Member[]): boolean {
-    const expect = this.#expect ?? 1
+    const expect = this.#self.expect ?? 1
     return expect > 1 && this.candidates(members).peers.length >= expect
   }
 
   /** @deprecated Use `hasBootstrapPeers`. This is its name in 0.1.0. */
   hasFounders(members: readonly Member[]): boolean {
     return this.hasBootstrapPeers(members)
-  }
-
-  #waitingPeers(members: readonly Member[]): Member[] {
-    return members.filter((member) => {
-      if (member.id === this.#id || isGone(member)) return false
-      const tags = decodeTags(member.tags)
-      return tags.expect !== undefined && tags.clusterId === undefined
-    })
-  }
-
-  #isUnlike({ tags }: Member): boolean {
-    return this.#expect !== undefined && decodeTags(tags).expect !== this.#expect
   }
 
   /** The priorities that the voters gossip; 0 for voters that membership does not know. */
@@ -363,9 +218,9 @@ export class LocalStatus {
   ): Map<PeerId, number> {
     const priorities = new Map<PeerId, number>()
     for (const voter of voters) {
-      const member = voter === this.#id ? undefined : memberOf(voter)
+      const member = voter === this.#self.id ? undefined : memberOf(voter)
       const gossiped = member === undefined ? 0 : decodeTags(member.tags).priority
-      priorities.set(voter, voter === this.#id ? this.#own.priority : gossiped)
+      priorities.set(voter, voter === this.#self.id ? this.#self.own.priority : gossiped)
     }
     return priorities
   }
@@ -373,25 +228,17 @@ export class LocalStatus {
   /** The new tags to gossip; undefined if they have not changed. */
   tagsIfChanged(): Uint8Array | undefined {
     const tags = encodeTags({
-      expect: this.#clusterId === undefined ? this.#expect : undefined,
-      clusterId: this.#clusterId,
-      isVoter: this.#voters?.includes(this.#id) ?? false,
-      isRetiring: this.isRetiring,
-      isDraining: this.isDraining,
-      declinesLeadership: this.declinesLeadership,
-      mainBlockedSeconds: this.mainBlockedSeconds,
+      // Most public fields are tags of the same name.
+      ...this,
+      expect: this.#self.clusterId === undefined ? this.#self.expect : undefined,
+      clusterId: this.#self.clusterId,
+      isVoter: this.#self.voters?.includes(this.#self.id) ?? false,
       stalled: this.stalled.map(digestOfId),
       unmetVoters: this.unmetVoters.map(digestOfId),
-      isFull: this.isFull,
-      isLost: this.isLost,
-      slowSyncMs: this.slowSyncMs,
-      reconfiguredTimeoutMs: this.reconfiguredTimeoutMs,
-      joinedAt: this.joinedAt,
-      messageBits: this.messageBits,
       // Only a peer with a `bootstrap` option becomes a newcomer.
       hasBootstrap: this.joinedAt > 0,
-      epoch: this.#epoch,
-      ...this.#own,
+      epoch: this.#self.epoch,
+      ...this.#self.own,
     })
     if (equals(tags, this.#publishedTags)) return undefined
     this.#publishedTags = tags
@@ -400,38 +247,13 @@ export class LocalStatus {
 
   /** The longest sync time that this peer or another bootstrap candidate reports. */
   slowestSyncMs(members: readonly Member[]): number {
-    const times = this.#waitingPeers(members).map(({ tags }) => decodeTags(tags).slowSyncMs ?? 0)
+    const times = waitingPeers(this.#self, members).map(
+      ({ tags }) => decodeTags(tags).slowSyncMs ?? 0,
+    )
     return Math.max(this.slowSyncMs, ...times)
   }
 
-  /** The peers to keep links to. */
   wantedLinks(members: readonly Member[]): ReadonlySet<PeerId> {
-    const voters = this.#voters ?? []
-    const wanted = new Set<PeerId>(voters)
-    const isVoter = wanted.has(this.#id)
-    if (isVoter) for (const learner of this.learners) wanted.add(learner)
-    for (const { id, status } of members) {
-      // A learner that has left stays registered for a while, and need not be dialled.
-      if (status === 'left' && !voters.includes(id)) wanted.delete(id)
-      // A removed voter would lose its link before it registers as a learner.
-      if (status === 'alive' && isVoter && this.#formerVoters.includes(id)) wanted.add(id)
-    }
-    // The local voter set may be missing or outdated, so also link to members tagged as voters.
-    for (const member of members) {
-      if (!isGone(member) && this.#isWorthLinking(member)) wanted.add(member.id)
-    }
-    wanted.delete(this.#id)
-    return wanted
-  }
-
-  /**
-   * Whether to link to a member: a voter of this peer's cluster or, without a cluster, a fellow
-   * candidate.
-   */
-  #isWorthLinking(member: Member): boolean {
-    if (this.#isForeign(member)) return false
-    const tags = decodeTags(member.tags)
-    if (this.#clusterId !== undefined) return tags.isVoter && tags.clusterId === this.#clusterId
-    return this.#expect !== undefined && tags.expect === this.#expect
+    return wantedLinks(this.#self, members, this.learners)
   }
 }

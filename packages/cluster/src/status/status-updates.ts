@@ -1,6 +1,7 @@
 /** The components that keep `LocalStatus` current, and tell the other members about it. */
 
-import type { JoinChoice } from '../lan/join-choice.ts'
+import type { Instant } from '@quorate/kernel'
+import type { Member } from '@quorate/membership'
 import type { Component } from '../routing/component.ts'
 import type { ClusterParts } from '../routing/parts.ts'
 import { isReconfigured } from '../settings/current-settings.ts'
@@ -10,7 +11,7 @@ import { SyncTime } from './sync-time.ts'
 /** Decides which cluster this peer belongs to: that of its log, or else one that it can join. */
 export function clusterChooser(
   { state, bootstrap, localStatus, context }: ClusterParts,
-  choice?: JoinChoice,
+  choice?: { narrow(members: readonly Member[], now: Instant): readonly Member[] },
 ): Component {
   return {
     onStatus(members, now) {

@@ -5,11 +5,11 @@
 import { lookup } from 'node:dns/promises'
 import { isIP } from 'node:net'
 import { type Answer, lookupError, recordsOf } from './answer.ts'
+import { ConcurrencyLimit } from './concurrency-limit.ts'
 import { HostLookup } from './host-lookup.ts'
 import { type Channel, NameServers, openChannel, type Query } from './name-servers.ts'
 import { candidatesOf } from './search-list.ts'
 import { SystemConfig } from './system-config.ts'
-import { Turns } from './turns.ts'
 
 export interface NameResolver {
   /**
@@ -54,15 +54,15 @@ export function nameResolvers(options: ResolverOptions): () => NameResolver {
     openChannel,
     askSystem: async (host) => (await lookup(host, { all: true })).map(({ address }) => address),
     ...options,
-    systemCalls: new Turns(maxSystemCalls),
-    searches: new Turns(maxSearches),
+    systemCalls: new ConcurrencyLimit(maxSystemCalls),
+    searches: new ConcurrencyLimit(maxSearches),
   }
   return () => new LayeredResolver(shared)
 }
 
 interface Shared extends Required<ResolverOptions> {
-  readonly systemCalls: Turns
-  readonly searches: Turns
+  readonly systemCalls: ConcurrencyLimit
+  readonly searches: ConcurrencyLimit
 }
 
 class LayeredResolver implements NameResolver {

@@ -32,7 +32,6 @@ import { decodeTags } from '../../wire/tags.ts'
 import * as clause from '../clauses/index.ts'
 import type { Listing } from '../listing.ts'
 import { isObserver, liveMembers } from '../replica.ts'
-import { conflictReason } from '../wait-reason.ts'
 import { OperatorChoice } from './operator-choice.ts'
 import type { Circumstances } from './precedence.ts'
 import { Rivals, type Verdict } from './rivals.ts'
@@ -144,4 +143,10 @@ export class Meetings {
     this.#reported = undefined
     this.rivals.clear()
   }
+}
+
+export function conflictReason(own: string, { rival, joins }: Verdict): string {
+  const other = rival.cluster?.id
+  if (joins) return `this peer is leaving its cluster (${own}) for another of this name (${other})`
+  return `two clusters of this name have data, this peer's (${own}) and another (${other}), so this peer holds nothing and changes nothing; choose one with \`quorate keep CLUSTER_ID\`, or stop the replicas of the other`
 }

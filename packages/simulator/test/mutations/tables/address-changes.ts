@@ -27,9 +27,9 @@ export const addressMutations: readonly Mutation[] = [
     name: 'a refusal at the former address of a peer counts as its crash',
     edits: [
       {
-        file: 'cluster/src/assemble.ts',
-        find: 'isForwarded || ports.isOnLan === true',
-        replace: 'isForwarded',
+        file: 'cluster/src/lan/assemble.ts',
+        find: 'isForwarded: true,',
+        replace: '',
       },
     ],
     scenario: oldAddressRefuses,

@@ -1,5 +1,5 @@
 /** Limits how many tasks run at once. The others wait in order. */
-export class Turns {
+export class ConcurrencyLimit {
   readonly #waiting: (() => void)[] = []
   #free: number
 

@@ -1,0 +1,96 @@
+/** Builds the rules that apply only with `host: 'lan'`. */
+import type { Ports } from '@quorate/kernel'
+import type { SessionId } from '@quorate/replicated-state'
+import type { RemoteRecoveries } from '../admin/remote-recoveries.ts'
+import type { OperatorChoice } from '../auto/meetings/operator-choice.ts'
+import type { Guard } from '../bootstrap/guard.ts'
+import type { Polls } from '../census/polls.ts'
+import type { VoterHints } from '../connections/voter-hints.ts'
+import type { ClusterOptions } from '../contract/cluster.ts'
+import type { Inbox } from '../routing/inbox.ts'
+import type { ClusterParts } from '../routing/parts.ts'
+import type { CensusMessage } from '../wire/census.ts'
+import type { Device } from '../wire/generated/frame.js'
+import { digestOfId, type Tags } from '../wire/tags.ts'
+import { FirstDevice } from './first-device.ts'
+import { fleetRules } from './fleet.ts'
+import { JoinChoice } from './join-choice.ts'
+import { LanSearch } from './lan-search.ts'
+import { NetworkChoice } from './network-choice.ts'
+import { OldImage } from './old-image.ts'
+import { isOvertaken } from './overtaken-runs.ts'
+import { Rejoin } from './rejoin.ts'
+import { damagedRule } from './rejoin-rule.ts'
+import { RunningTime } from './running-time.ts'
+import { UnmetVoters } from './substitutes.ts'
+import { SurvivorRule, termEndsOf } from './survivor.ts'
+
+export interface LanParts extends ClusterParts {
+  readonly inbox: Inbox
+  readonly hints: VoterHints
+  readonly polls: Polls
+  readonly operatorChoice: OperatorChoice
+  readonly recoveries: RemoteRecoveries
+}
+
+export function lanRules(parts: LanParts, ports: Ports, options: ClusterOptions) {
+  const { id, state, timing, hints, connections } = parts
+  const { bootstrap, voter = true } = options
+  const runningTime = voter ? new RunningTime(parts, hints, ports.stored) : undefined
+  const devices = bootstrap === 'auto' ? undefined : deviceRules(parts, ports, runningTime)
+  const { choice, oldImage, first } = devices ?? {}
+  const networks = ports.lan && new NetworkChoice(parts, ports, options, hints, first)
+  const survivor = new SurvivorRule(parts, parts.operatorChoice, parts.recoveries)
+  // The first rule that names a cause wins.
+  const rules = ports.damage ? [damagedRule] : [oldImage ?? [], first ?? [], survivor].flat()
+  const rejoin = new Rejoin(parts, ports, ports.rejoin ? rules : [], first)
+  const guards: Guard[] = [
+    new LanSearch(id, timing, typeof bootstrap === 'object' && bootstrap.expect > 1, ports.address),
+    { choose: (waiting) => (networks?.isUndecided ? [] : waiting) },
+  ]
+  return {
+    ...devices,
+    networks,
+    survivor,
+    guards,
+    dataComponents: [choice, oldImage, first, rejoin],
+    voterComponents: runningTime ? [runningTime, new UnmetVoters(parts, ports.stored)] : [],
+    fleet: runningTime && fleetRules(parts, runningTime, hints),
+    waitReason: () => oldImage?.waitReason ?? choice?.waitReason,
+    termEnds: () => termEndsOf(state),
+    // The next run may be a clone. A sole voter need not wait: its clone is a second cluster.
+    mayReplaceSession: ({ peer, boot }: SessionId): boolean =>
+      connections.runs.isReplaced(peer, boot.counter) ||
+      (peer === id && state.configuration?.voters.length === 1),
+  }
+}
+
+/** The rules that keep a device to one cluster. An automatic cluster has its own. */
+function deviceRules(parts: LanParts, ports: Ports, runningTime: RunningTime | undefined) {
+  const { state, inbox, polls } = parts
+  const boot = ports.boot.counter
+  const choice = new JoinChoice(parts, polls.poll)
+  const oldImage = new OldImage(parts, { inbox, poll: polls.poll, bootCounter: boot })
+  const first = runningTime && new FirstDevice(parts, runningTime, ports)
+  // The image may be from before the second device came.
+  const onAnswer = () => oldImage.waitReason !== undefined && first?.onSeveral()
+  polls.listeners.push(choice, oldImage, { onAnswer })
+  const describe = (poll?: CensusMessage): Device => ({
+    boot,
+    configurationIndex: state.log.configurationIndex,
+    isOvertaken: poll !== undefined && isOvertaken(state, poll),
+    mayYield: first?.mayYield ?? false,
+  })
+  return { choice, oldImage, first, describe }
+}
+
+/** The tags in which a device differs from other peers. */
+export function lanTags({ storage }: Ports, options: ClusterOptions): Partial<Tags> {
+  return {
+    // A process on a LAN outlives its address. Crash evidence from the old address would end the
+    // session or the lease that it has gained at the new one.
+    isForwarded: true,
+    hostDigest: digestOfId(options.hostName ?? options.name),
+    ...(storage.isDurable && options.voter !== false && { claimsVote: true }),
+  }
+}
