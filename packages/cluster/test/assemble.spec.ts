@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict'
-import { lanTiming, type Ports, seededRandom } from '@quorate/kernel'
+import { lanTiming } from '@quorate/kernel'
 import { assemble } from '../src/assemble.ts'
 import { Starter } from '../src/auto/starter.ts'
 import { Autopilot } from '../src/autopilot/autopilot.ts'
@@ -7,6 +7,7 @@ import { NewcomerStatus } from '../src/autopilot/newcomers.ts'
 import { ExpectBootstrap } from '../src/bootstrap/expect-bootstrap.ts'
 import type { ClusterOptions } from '../src/contract/cluster.ts'
 import { ExitNotices } from '../src/shutdown/exit-notices.ts'
+import { portsWith } from './builder.ts'
 
 /** The optional parts that a peer with these options gets. */
 function optionalParts(
@@ -18,15 +19,7 @@ function optionalParts(
     NewcomerStatus,
   ],
 ) {
-  const ports = {
-    id: 'a',
-    address: '127.0.0.1:7001',
-    boot: { counter: 1, nonce: 'n' },
-    random: seededRandom(1),
-    clock: { now: () => 0 },
-    storage: { isDurable: false },
-    list: { kind: 'host', lagMs: 0 },
-  } as unknown as Ports
+  const ports = portsWith({ list: { kind: 'host', lagMs: 0 } })
   const { components, auto } = assemble(ports, {
     cluster: 'c',
     name: 'a',

@@ -1,14 +1,8 @@
 import assert from 'node:assert/strict'
-import {
-  earliest,
-  lanTiming,
-  type PeerId,
-  type Ports,
-  QuorateError,
-  seededRandom,
-} from '@quorate/kernel'
+import { earliest, lanTiming, type PeerId, QuorateError, seededRandom } from '@quorate/kernel'
 import { Cluster } from '../src/cluster.ts'
 import type { ClusterEffect, ClusterInput } from '../src/contract/cluster.ts'
+import { portsWith } from './builder.ts'
 
 const timing = lanTiming
 
@@ -70,15 +64,12 @@ class Pair {
   }
 
   #make(name: string, id: PeerId): Cluster {
-    const ports = {
+    const ports = portsWith({
       id,
       boot: { counter: 1, nonce: name },
       address: this.#addresses[name],
-      clock: { now: () => 0 },
       random: seededRandom(name.charCodeAt(0)),
-      storage: { isDurable: false },
-      stored: undefined,
-    } as unknown as Ports
+    })
     return new Cluster(ports, { cluster: 'x', name, timing })
   }
 }

@@ -5,7 +5,7 @@ import {
   encodeBootstrapRecord,
   encodeElectionMessage,
 } from '@quorate/election'
-import { lanTiming, type PeerId, type Ports, seededRandom, type Term } from '@quorate/kernel'
+import { lanTiming, type PeerId, type Term } from '@quorate/kernel'
 import { decode, encode, type StateMessage } from '@quorate/replicated-state'
 import fc from 'fast-check'
 import { Cluster } from '../src/cluster.ts'
@@ -14,6 +14,7 @@ import { encodeSettings } from '../src/settings/settings.ts'
 import { datagramKinds } from '../src/wire/datagram-kinds.ts'
 import { decodeFrame, encodeFrame, type Part } from '../src/wire/frame.ts'
 import { Boot, Detour } from '../src/wire/generated/frame.js'
+import { portsWith } from './builder.ts'
 
 const clusterId = '00112233445566778899aabbccddeeff'
 const voters = ['a', 'b', 'c']
@@ -34,15 +35,13 @@ class Bench {
     const settings = encodeSettings({ timing: lanTiming, ...bootstrapOnly })
     const proposal = { id: clusterId, voters, settings }
     const founding = encodeBootstrapRecord({ state: 'installed', proposal, abandoned: [] })
-    const ports = {
-      id: 'a',
+    const ports = portsWith({
       boot: { counter: 2, nonce: 'n' },
       address,
       clock: { now: () => this.now },
-      random: seededRandom(1),
       storage: { isDurable: true },
       stored: { values: new Map([['founding', founding]]), entries: [], firstIndex: 1 },
-    } as unknown as Ports
+    })
     const bootstrap = { expect: 3 }
     this.cluster = new Cluster(ports, {
       cluster: 'x',

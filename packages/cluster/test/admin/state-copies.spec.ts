@@ -1,6 +1,5 @@
 import assert from 'node:assert/strict'
 import { lanTiming } from '@quorate/kernel'
-import type { Member } from '@quorate/membership'
 import { features, Replica, SnapshotReader } from '@quorate/replicated-state'
 import { maxScopeNodes } from '../../src/admin/copy-scope.ts'
 import {
@@ -13,7 +12,7 @@ import {
 import type { CopyChunk, CopyRange } from '../../src/contract/admin.ts'
 import { featureBits } from '../../src/members/feature-support.ts'
 import { AdminMessage } from '../../src/wire/generated/admin.js'
-import { decodeTags, encodeTags } from '../../src/wire/tags.ts'
+import { memberWith } from '../builder.ts'
 
 /** Returns a replica, and a function that sets one of its keys. */
 function filled() {
@@ -52,12 +51,11 @@ function side(
   const sent: AdminMessage[] = []
   const answers: (CopyChunk | undefined)[] = []
   const reads = new Set<number>()
-  const tags = encodeTags({ ...decodeTags(new Uint8Array()), featureBits: supported })
   const { index } = replica.last
   const copies = new StateCopies(
     {
       timing: lanTiming,
-      membership: { get: () => ({ tags }) as Member },
+      membership: { get: () => memberWith('b', { featureBits: supported }) },
       auto: { holdsUntil },
       state: { session: { isAlive: () => true }, replica, appliedIndex: index, commitIndex: index },
       connections: {

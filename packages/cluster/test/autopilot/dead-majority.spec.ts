@@ -1,11 +1,8 @@
 import assert from 'node:assert/strict'
-import { lanTiming } from '@quorate/kernel'
-import type { Member } from '@quorate/membership'
-import type { Configuration } from '@quorate/replicated-state'
 import { DeadMajority, isMajorityDead } from '../../src/autopilot/dead-majority.ts'
-import type { ClusterParts } from '../../src/routing/parts.ts'
 import { StepContext } from '../../src/routing/step-context.ts'
-import { decodeTags, encodeTags, type Tags } from '../../src/wire/tags.ts'
+import type { Tags } from '../../src/wire/tags.ts'
+import { memberWith, partsWith } from '../builder.ts'
 
 interface Shown {
   /** The voter sets that count, the latest first. @default one of a, b and c */
@@ -25,29 +22,29 @@ interface Shown {
 /** Whether the leader `a` decides to go on alone. */
 function continuesAlone(shown: Shown): boolean {
   const { sets = ['abc'], crashed = '', answering = '', hasLease = true, isReady = true } = shown
-  const tags = encodeTags({ ...decodeTags(Uint8Array.of()), boot: 1, isAuto: true, ...shown.tags })
+  const tags = { boot: 1, isAuto: true, ...shown.tags }
   const context = new StepContext()
-  const component = new DeadMajority({
-    id: 'a',
-    timing: lanTiming,
-    context,
-    membership: { get: (id: string) => ({ id, address: id, tags }) as Member },
-    state: { leading: { isReady, voterSets: sets.map((set) => [...set]) } },
-    election: {
-      isLeader: () => hasLease,
-      leaderLease: {
-        acknowledgedAt: () => 0,
-        silentMs: () => 0,
-        promisedUntil: (id: string) => (shown.silent?.includes(id) ? 0 : 350),
+  const component = new DeadMajority(
+    partsWith({
+      context,
+      membership: { get: (id: string) => memberWith(id, tags, { address: id }) },
+      state: { leading: { isReady, voterSets: sets.map((set) => [...set]) } },
+      election: {
+        isLeader: () => hasLease,
+        leaderLease: {
+          acknowledgedAt: () => 0,
+          silentMs: () => 0,
+          promisedUntil: (id: string) => (shown.silent?.includes(id) ? 0 : 350),
+        },
       },
-    },
-    connections: {
-      isOpen: (id: string) => answering.includes(id),
-      hasCrashed: (id: string) => crashed.includes(id),
-    },
-  } as unknown as ClusterParts)
+      connections: {
+        isOpen: (id: string) => answering.includes(id),
+        hasCrashed: (id: string) => crashed.includes(id),
+      },
+    }),
+  )
   for (const set of sets.toReversed()) {
-    component.onConfiguration({ voters: [...set], settings: {} } as unknown as Configuration, 0)
+    component.onConfiguration({ voters: [...set], settings: {} }, 0)
   }
   for (const [i, listed] of (shown.readings ?? []).entries()) {
     component.onInput({ type: 'listed', startedAt: i + 1, addresses: [...listed], wallMs: 0 })

@@ -1,14 +1,11 @@
 import assert from 'node:assert/strict'
 import { clockEpoch, lanTiming } from '@quorate/kernel'
-import type { Member } from '@quorate/membership'
 import { defaultLimits } from '@quorate/replicated-state'
 import { LateJoiners } from '../../src/autopilot/late-joiners.ts'
-import type { ClusterParts } from '../../src/routing/parts.ts'
 import { encodeSettings } from '../../src/settings/settings.ts'
-import { decodeTags, encodeTags } from '../../src/wire/tags.ts'
+import { memberWith, partsWith } from '../builder.ts'
 
-const tags = encodeTags({ ...decodeTags(new Uint8Array(0)), isAuto: true })
-const replicas = ['b', 'c'].map((id) => ({ id, status: 'alive', tags }) as Member)
+const replicas = ['b', 'c'].map((id) => memberWith(id, { isAuto: true }))
 const automatic = clockEpoch(1_800_000_000_000, 0)
 
 /** What the election is told when two replicas join at this time. */
@@ -18,8 +15,8 @@ function inputsAfterJoining(joinedAt: number, epoch: number, isDurable = false):
   const configuration = { voters: ['a'], epoch, settings: encodeSettings(own) }
   const inputs: unknown[] = []
   const context = { to: (_: string, input: unknown) => inputs.push(input) }
-  const parts = { id: 'a', timing, state: { configuration }, context }
-  const lateJoiners = new LateJoiners(parts as unknown as ClusterParts)
+  const parts = { state: { configuration }, context }
+  const lateJoiners = new LateJoiners(partsWith(parts))
   lateJoiners.onStatus([], 0)
   lateJoiners.onStatus(replicas, joinedAt)
   return inputs

@@ -3,7 +3,8 @@ import { lanTiming } from '@quorate/kernel'
 import { VoterPlanner } from '../../src/autopilot/voter-planner.ts'
 import type { Voter, VoterPlannerView } from '../../src/autopilot/voter-view.ts'
 import { fleetRules } from '../../src/lan/fleet.ts'
-import { decodeTags, digestOfId, encodeTags } from '../../src/wire/tags.ts'
+import { digestOfId } from '../../src/wire/tags.ts'
+import { memberWith, partsWith } from '../builder.ts'
 
 const reviewMs = 4 * lanTiming.beatMs
 const { sessionTimeoutMs } = lanTiming
@@ -85,17 +86,9 @@ function view(shown: Shown): VoterPlannerView {
 
 /** The LAN's rules, for devices that all have one IP address. */
 function fleet({ overdue = '', unmet = {} }: Shown) {
-  const device = (id: string) => {
-    const unmetVoters = [...(unmet[id] ?? '')].map(digestOfId)
-    const tags = encodeTags({ ...decodeTags(new Uint8Array(0)), unmetVoters })
-    return { id, name: id, address: '10.0.0.1:7400', tags }
-  }
+  const device = (id) => memberWith(id, { unmetVoters: [...(unmet[id] ?? '')].map(digestOfId) })
   const time = { isOverdue: (id: string) => overdue.includes(id) }
-  return fleetRules(
-    { membership: { get: device } } as never,
-    time as never,
-    { of: device } as never,
-  )
+  return fleetRules(partsWith({ membership: { get: device } }), time, { of: device })
 }
 
 /** A planner that has led since time 0 and has reviewed once. */

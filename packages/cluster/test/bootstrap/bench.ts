@@ -3,9 +3,9 @@ import type { Member, MemberStatus } from '@quorate/membership'
 import { lossDetector } from '../../src/bootstrap/loss-detector.ts'
 import { RebootstrapGuard } from '../../src/bootstrap/rebootstrap-guard.ts'
 import type { ClusterParts } from '../../src/routing/parts.ts'
-import { StepContext } from '../../src/routing/step-context.ts'
 import { encodeSettings } from '../../src/settings/settings.ts'
-import { decodeTags, encodeTags, type Tags } from '../../src/wire/tags.ts'
+import type { Tags } from '../../src/wire/tags.ts'
+import { memberWith, partsWith } from '../builder.ts'
 
 export const clusterId = '00112233445566778899aabbccddeeff'
 
@@ -14,9 +14,7 @@ export function member(
   changes: Partial<Tags> = {},
   status: MemberStatus = 'alive',
 ): Member {
-  const tags = encodeTags({ ...decodeTags(new Uint8Array(0)), clusterId, ...changes })
-  const metadata = new Uint8Array(0)
-  return { id, name: id, address: '127.0.0.1:1', incarnation: 1, status, tags, metadata }
+  return memberWith(id, { clusterId, ...changes }, { status })
 }
 
 /** A member of a cluster with three other voters, and its view of them. */
@@ -40,9 +38,8 @@ export class Bench {
     const { election, state, localStatus } = this
     const hasCrashed = (peer: PeerId) => this.crashed.has(peer)
     const membership = { members: () => this.members, isAsking: () => this.isAsking }
-    const shared = { id: 'me', timing: lanTiming, membership, election, state, localStatus }
-    const context = new StepContext()
-    this.#parts = { ...shared, context, connections: { hasCrashed } } as unknown as ClusterParts
+    const connections = { hasCrashed }
+    this.#parts = partsWith({ id: 'me', membership, election, state, localStatus, connections })
     this.guard = new RebootstrapGuard({ ...this.#parts, searchesFirst })
   }
 

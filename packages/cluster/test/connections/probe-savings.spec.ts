@@ -3,8 +3,7 @@ import { lanTiming, type Timing, wanTiming } from '@quorate/kernel'
 import { type Feature, features } from '@quorate/replicated-state'
 import { ProbeSavings } from '../../src/connections/probe-savings.ts'
 import { featureBits } from '../../src/members/feature-support.ts'
-import type { ClusterParts } from '../../src/routing/parts.ts'
-import { decodeTags, encodeTags } from '../../src/wire/tags.ts'
+import { memberWith, partsWith } from '../builder.ts'
 
 const configuration = { voters: ['a', 'b', 'c'] }
 
@@ -12,8 +11,8 @@ const configuration = { voters: ['a', 'b', 'c'] }
 function savingsOf(parts: object, timing: Timing = lanTiming) {
   const inputs: unknown[] = []
   const context = { to: (_: string, input: unknown) => inputs.push(input) }
-  const all = { id: 'a', timing, state: { configuration }, context, ...parts }
-  return { savings: new ProbeSavings(all as unknown as ClusterParts), inputs }
+  const all = { timing, state: { configuration }, context, ...parts }
+  return { savings: new ProbeSavings(partsWith(all)), inputs }
 }
 
 /** Whether a frame replaces the probe of `next`, at a follower of `b`. */
@@ -22,11 +21,10 @@ function vouches(
   next: string,
   { missed = 0, supported = features as readonly Feature[] } = {},
 ): boolean {
-  const tags = encodeTags({ ...decodeTags(new Uint8Array(0)), featureBits: featureBits(supported) })
   const membership = {
     skippableProbe: () => next,
     missedDatagramProbes: () => missed,
-    get: () => ({ tags }),
+    get: (id) => memberWith(id, { featureBits: featureBits(supported) }),
   }
   const { savings, inputs } = savingsOf({ membership, election: { leader: 'b' } })
   savings.onFrame(from, 0)

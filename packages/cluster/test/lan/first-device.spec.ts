@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { FirstDevice } from '../../src/lan/first-device.ts'
-import { decodeTags, encodeTags } from '../../src/wire/tags.ts'
+import { memberWith, partsWith, portsWith } from '../builder.ts'
 
 const clusterId = 'c0'.repeat(16)
 const alone = { foundingId: clusterId, voters: ['a'] }
@@ -9,7 +9,6 @@ const alone = { foundingId: clusterId, voters: ['a'] }
 function run(values = new Map(), term?: number, isDurable = true) {
   const members = new Map()
   const parts = {
-    id: 'a',
     election: { term: term ?? 0 },
     state: { configuration: term === undefined ? undefined : alone },
     localStatus: { clusterId, mayRejoin: true, learners: ['b'] },
@@ -17,21 +16,20 @@ function run(values = new Map(), term?: number, isDurable = true) {
     context: { store: (name, bytes) => values.set(name, bytes) },
   }
   const ports = { stored: { values }, storage: { isDurable } }
-  const first = new FirstDevice(parts as never, { isYoung: true } as never, ports as never)
+  const first = new FirstDevice(partsWith(parts), { isYoung: true }, portsWith(ports))
   parts.state.configuration = alone
-  first.onConfiguration(alone as never)
+  first.onConfiguration(alone)
   parts.election.term++
   first.onElection()
   return { first, values, members }
 }
 
 function learner(tags: object, metadata = {}) {
-  const all = { ...decodeTags(new Uint8Array(0)), clusterId, ...tags }
-  return {
-    id: 'b',
-    tags: encodeTags(all),
-    metadata: Buffer.from(JSON.stringify(metadata)),
-  } as never
+  return memberWith(
+    'b',
+    { clusterId, ...tags },
+    { metadata: Buffer.from(JSON.stringify(metadata)) },
+  )
 }
 
 describe('the first device of a cluster', () => {
@@ -54,7 +52,7 @@ describe('the first device of a cluster', () => {
 
   it('never yields a recovered cluster', () => {
     const { first, values } = run()
-    first.onConfiguration({ ...alone, epoch: 2 } as never)
+    first.onConfiguration({ ...alone, epoch: 2 })
     assert.equal(first.mayYield, false)
     assert.equal(run(values, 1).first.mayYield, false)
   })
@@ -65,7 +63,7 @@ describe('the first device of a cluster', () => {
 
   it('waits until gossip has listed a learner, which may be a second device', () => {
     const { first, members } = run()
-    const leader = { cluster: 'other', hasHadSeveral: true } as never
+    const leader = { cluster: 'other', hasHadSeveral: true }
     assert.equal(first.causeToJoin(leader), undefined)
     members.set('b', learner({ isObserver: true }, { 'quorate.command': true }))
     assert.equal(first.causeToJoin(leader), 'mistaken-first')

@@ -1,24 +1,17 @@
 import assert from 'node:assert/strict'
 import { JoinChoice } from '../../src/lan/join-choice.ts'
-import { decodeTags, encodeTags } from '../../src/wire/tags.ts'
+import { memberWith, partsWith } from '../builder.ts'
 
 /** The voters that a new peer may join. Each has a cluster of its own, and answers unless it is undefined. */
 function eligible(answers: Record<string, object | undefined>, epoch = 1) {
-  const parts = { localStatus: { admits: () => true }, context: { statusChanged: () => {} } }
-  const choice = new JoinChoice(parts as never, () => {})
-  const members = Object.keys(answers).map((id) => {
-    const tags = {
-      ...decodeTags(new Uint8Array(0)),
-      clusterId: id.repeat(32),
-      isVoter: true,
-      epoch,
-    }
-    return { id, address: id, status: 'alive', tags: encodeTags(tags) } as never
-  })
+  const choice = new JoinChoice(partsWith(), () => {})
+  const members = Object.keys(answers).map((id) =>
+    memberWith(id, { clusterId: id.repeat(32), isVoter: true, epoch }, { address: id }),
+  )
   choice.narrow(members, 0)
   for (const [id, said] of Object.entries(answers)) {
     const status = { id, cluster: { id: id.repeat(32) }, ...said }
-    if (said !== undefined) choice.onAnswer({ status, device: said } as never)
+    if (said !== undefined) choice.onAnswer({ status, device: said })
   }
   return choice
     .narrow(members, 0)

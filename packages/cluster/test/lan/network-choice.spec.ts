@@ -4,6 +4,7 @@ import { NetworkChoice } from '../../src/lan/network-choice.ts'
 import { StepContext } from '../../src/routing/step-context.ts'
 import { datagramKinds } from '../../src/wire/datagram-kinds.ts'
 import { encodeClusterId } from '../../src/wire/frame.ts'
+import { partsWith, portsWith } from '../builder.ts'
 
 const { census } = datagramKinds
 const clusterId = 'ab'.repeat(16)
@@ -12,16 +13,9 @@ const clusterId = 'ab'.repeat(16)
 function voter() {
   const context = new StepContext()
   const election = { leader: undefined as string | undefined }
-  const parts = {
-    id: 'a',
-    context,
-    election,
-    timing: lanTiming,
-    membership: { members: () => [] },
-    state: { configuration: { foundingId: clusterId, voters: ['a', 'b', 'c'] } },
-  }
-  const given = [parts, { boot: { nonce: 'boot' } }, { cluster: 'shop' }, { all: [] }]
-  const choice = new NetworkChoice(...(given as [never, never, never, never]))
+  const state = { configuration: { foundingId: clusterId, voters: ['a', 'b', 'c'] } }
+  const parts = partsWith({ context, election, state })
+  const choice = new NetworkChoice(parts, portsWith(), { cluster: 'shop' }, parts.hints)
   const clock = { now: 0 }
   choice.work(0)
   assert.equal(choice.deadline(), undefined, 'the ports are not open before the start')

@@ -1,7 +1,6 @@
 import assert from 'node:assert/strict'
-import { lanTiming } from '@quorate/kernel'
 import { OldImage } from '../../src/lan/old-image.ts'
-import { decodeTags, encodeTags } from '../../src/wire/tags.ts'
+import { memberWith, partsWith } from '../builder.ts'
 
 const clusterId = 'c0'.repeat(16)
 
@@ -9,23 +8,13 @@ const clusterId = 'c0'.repeat(16)
 function soleVoter(tags = {}) {
   const inbox = { isMuted: false }
   const configuration = { foundingId: clusterId, voters: ['a'] }
-  const ignore = () => {}
   const parts = {
-    id: 'a',
-    timing: lanTiming,
     election: { term: 5 },
     state: { configuration, log: { configurationIndex: 95, first: 1, term: () => 4 } },
-    localStatus: { admits: () => true },
-    membership: { get: ignore },
-    context: { to: ignore, push: ignore, mark: ignore, statusChanged: ignore },
   }
   let polls = 0
-  const image = new OldImage(
-    parts as never,
-    { inbox, bootCounter: 2, poll: () => polls++ } as never,
-  )
-  const all = { ...decodeTags(new Uint8Array(0)), clusterId, ...tags }
-  const members = [{ id: 'b', address: 'b:1', status: 'alive', tags: encodeTags(all) }] as never
+  const image = new OldImage(partsWith(parts), { inbox, bootCounter: 2, poll: () => polls++ })
+  const members = [memberWith('b', { clusterId, ...tags })]
   image.onInput({ type: 'start' }, 0)
   image.onStatus(members, 0)
   return {
@@ -33,7 +22,7 @@ function soleVoter(tags = {}) {
     polls: () => polls,
     answer(term: number, device?: object) {
       const status = { id: 'b', cluster: { id: clusterId }, last: { term } }
-      image.onAnswer({ status, device } as never, 0)
+      image.onAnswer({ status, device }, 0)
       image.onStatus(members, 0)
       return this
     },

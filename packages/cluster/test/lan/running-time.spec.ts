@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict'
 import { RunningTime } from '../../src/lan/running-time.ts'
+import { partsWith } from '../builder.ts'
 
 const minuteMs = 60_000
 const hourMs = 60 * minuteMs
@@ -9,7 +10,6 @@ function device(voters: string, missing = '') {
   const values = new Map()
   const facts = { missing, hasSession: true, sessionNumber: 1, writes: 0, warnings: [] as string[] }
   const parts = {
-    localStatus: { isFull: false },
     state: {
       configuration: { voters: [...voters] },
       session: { isAlive: () => facts.hasSession },
@@ -30,9 +30,9 @@ function device(voters: string, missing = '') {
   const hints = { of: (id) => ({ name: `till-${id}` }) }
   let now = 0
   const start = () => {
-    const started = new RunningTime(parts as never, hints as never, { values } as never)
+    const started = new RunningTime(partsWith(parts), hints, { values })
     now = 0
-    started.onState({ type: 'session' } as never, now)
+    started.onState({ type: 'session' }, now)
     return started
   }
   const self = Object.assign(facts, {

@@ -1,16 +1,13 @@
 import assert from 'node:assert/strict'
 import { isSubstitute } from '../../src/lan/substitutes.ts'
-import { decodeTags, digestOfId, encodeTags } from '../../src/wire/tags.ts'
+import { digestOfId } from '../../src/wire/tags.ts'
+import { memberWith } from '../builder.ts'
 
 describe('a substitute', () => {
   const voter = { id: 'old', name: 'desk', address: '10.0.0.1:7400', hostDigest: digestOfId('pi') }
   const device = ({ name = 'other', host = 'other', address = '10.0.0.2:7400', unmet = 'old' }) => {
     const own = { hostDigest: digestOfId(host), unmetVoters: [digestOfId(unmet)] }
-    return {
-      name,
-      address,
-      tags: encodeTags({ ...decodeTags(new Uint8Array(0)), ...own }),
-    } as never
+    return memberWith('new', own, { name, address })
   }
   const likenesses = [{ name: 'desk' }, { host: 'pi' }, { address: '10.0.0.1:51234' }]
 

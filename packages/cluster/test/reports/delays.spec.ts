@@ -1,19 +1,20 @@
 import assert from 'node:assert/strict'
 import type { ClusterInput } from '../../src/contract/cluster.ts'
 import { Delays } from '../../src/reports/delays.ts'
-import type { ClusterParts } from '../../src/routing/parts.ts'
+import { partsWith } from '../builder.ts'
 
 /** A peer whose machines always want their next step 50 ms after the last one. */
 class Bench {
   now = 0
   readonly #election = { leader: undefined as string | undefined, deadline: () => undefined }
   #dueAt = 50
-  readonly delays = new Delays({
-    election: this.#election,
-    state: { deadline: () => undefined },
-    context: { push: () => {} },
-    membership: { deadline: () => this.#dueAt },
-  } as unknown as ClusterParts)
+  readonly delays = new Delays(
+    partsWith({
+      election: this.#election,
+      state: { deadline: () => undefined },
+      membership: { deadline: () => this.#dueAt },
+    }),
+  )
 
   constructor() {
     this.delays.begin(0)

@@ -1,4 +1,5 @@
 /** One vote per term, even across restarts: the composed machine on a real disk. */
+
 import assert from 'node:assert/strict'
 import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
@@ -9,19 +10,14 @@ import {
   encodeBootstrapRecord,
   encodeElectionMessage,
 } from '@quorate/election'
-import {
-  lanTiming,
-  type PeerId,
-  type Ports,
-  type StorageRecord,
-  seededRandom,
-} from '@quorate/kernel'
+import { lanTiming, type PeerId, type Ports, type StorageRecord } from '@quorate/kernel'
 import { openPorts } from '@quorate/runtime'
 import { Cluster } from '../../src/cluster.ts'
 import type { ClusterInput } from '../../src/contract/cluster.ts'
 import { valueRecord } from '../../src/routing/persistence.ts'
 import { encodeSettings } from '../../src/settings/settings.ts'
 import { decodeFrame, encodeFrame } from '../../src/wire/frame.ts'
+import { portsWith } from '../builder.ts'
 
 const clusterId = '00112233445566778899aabbccddeeff'
 const address = '127.0.0.1:7000'
@@ -53,9 +49,9 @@ class Run {
     this.#ports = ports
     const clock = { now: () => this.#now }
     const { id, boot, storage, stored } = ports
-    const own = { id, boot, address, clock, random: seededRandom(1), storage, stored }
+    const own = { id, boot, address, clock, storage, stored }
     const options = { cluster: 'x', name: 'a', timing: lanTiming, bootstrap: { expect: 3 } }
-    this.#cluster = new Cluster(own as unknown as Ports, options)
+    this.#cluster = new Cluster(portsWith(own), options)
   }
 
   static async begin(directory: string): Promise<Run> {

@@ -1,19 +1,16 @@
 import assert from 'node:assert/strict'
-import type { ClusterParts } from '../../src/routing/parts.ts'
 import { DrainWait } from '../../src/shutdown/drain-wait.ts'
-import { decodeTags, encodeTags, type Tags } from '../../src/wire/tags.ts'
+import type { Tags } from '../../src/wire/tags.ts'
+import { memberWith, partsWith } from '../builder.ts'
 
 /** The wait of voter a, while the voters b and c have sessions and these tags. */
 function waitBeside(others: Record<'b' | 'c', Partial<Tags>>): DrainWait {
-  const usual = { ...decodeTags(new Uint8Array()), clusterId: 'f'.repeat(32), awaitsDrains: true }
-  const members = Object.entries({ a: {}, ...others }).map(([id, tags]) => ({
-    id,
-    status: 'alive',
-    tags: encodeTags({ ...usual, ...tags }),
-  }))
+  const usual = { clusterId: 'f'.repeat(32), awaitsDrains: true }
+  const members = Object.entries({ a: {}, ...others }).map(([id, tags]) =>
+    memberWith(id, { ...usual, ...tags }),
+  )
   const voters = ['a', 'b', 'c']
   const parts = {
-    id: 'a',
     localStatus: usual,
     membership: { members: () => members, get: (id: string) => members[voters.indexOf(id)] },
     connections: { isOpen: () => true },
@@ -23,7 +20,7 @@ function waitBeside(others: Record<'b' | 'c', Partial<Tags>>): DrainWait {
       sessions: { of: (id: string) => (id === 'a' ? undefined : {}) },
     },
   }
-  return new DrainWait(parts as unknown as ClusterParts, 20_000)
+  return new DrainWait(partsWith(parts), 20_000)
 }
 
 describe('a stopping voter beside a draining one', () => {
