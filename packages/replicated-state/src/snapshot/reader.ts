@@ -86,10 +86,11 @@ export class SnapshotReader {
     const end = at + (maxCount === Number.POSITIVE_INFINITY ? maxCount : targetSliceBytes)
     for (let count = 0; count < maxCount && at < Math.min(end, this.#bytes.length); count++) {
       const key = this.#bytes.byte(at) as number
-      // Field numbers below 16 have a one-byte tag, whose low three bits are the wire type.
+      // The low three bits are the wire type. From field 16 on, the tag has a second byte.
       if (!isWanted(key >> 3)) return at
-      if ((key & 7) === 1) at += 9
-      else at = (key & 7) === 2 ? this.#afterBytes(at + 1) : this.#afterNumber(at + 1)
+      at = this.#afterNumber(at)
+      if ((key & 7) === 1) at += 8
+      else at = (key & 7) === 2 ? this.#afterBytes(at) : this.#afterNumber(at)
       if (at > this.#bytes.length) throw new RangeError('cut off')
     }
     return at
