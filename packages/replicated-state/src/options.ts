@@ -30,6 +30,11 @@ export interface ReplicatedStateOptions extends SessionTimeoutsOptions {
    * session expires. @default always
    */
   readonly mayReplaceSession?: ((former: SessionId) => boolean) | undefined
+  /**
+   * The identity of the terms that this process run leads: a random integer above 0.
+   * @internal
+   */
+  readonly termId?: number | undefined
   /** Whether the host has a pubsub port. @default false */
   readonly gossip?: boolean
   /** Ignored. Accepted for callers that pass it. */

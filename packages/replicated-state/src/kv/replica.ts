@@ -24,6 +24,7 @@ import type {
   SessionId,
 } from '../log/entry.ts'
 import { epochOf, nowhere } from '../log/entry.ts'
+import { TermHistory } from '../log/term-history.ts'
 import { postponeExpiry } from '../nodes/lingering.ts'
 import { NodeRecords } from '../nodes/records.ts'
 import { applyRestore } from '../nodes/restoring.ts'
@@ -47,6 +48,8 @@ export class Replica {
   readonly leases = new Leases()
   readonly records = new NodeRecords(this.tree)
   readonly reserve = new Reserve()
+  /** @internal */
+  readonly terms = new TermHistory()
   readonly #leaseActions = new LeaseActions(this, (event) => this.#leaseEvents.push(event))
   readonly #leaseEvents: LeaseEvent[] = []
   #last: Position = nowhere
@@ -150,6 +153,7 @@ export class Replica {
 
   #pass(entry: Entry, batch: ChangeBatch | undefined, bytesBefore: number): void {
     this.#last = { term: entry.term as Term, index: this.#last.index + 1 }
+    this.terms.add(entry, this.#last.index)
     if (entry.type === 'operation' && batch !== undefined)
       this.reserve.onOperation(batch.changes, this.#limits, bytesBefore, this.bytes)
     if (this.reserve.overfullBytes > 0) this.reserve.onSize(this.#limits, this.bytes)

@@ -43,7 +43,7 @@ export type LogTime = number
 
 export type Entry =
   /** The first entry of a leader's term. Committing it commits all earlier entries. */
-  | { readonly type: 'noop'; readonly term: Term }
+  | { readonly type: 'noop'; readonly term: Term; readonly termId?: number }
   | {
       readonly type: 'configuration'
       readonly term: Term

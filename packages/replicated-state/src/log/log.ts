@@ -10,6 +10,7 @@ import type { Encoded } from '../message.ts'
 import { encodeEntry } from '../wire/entry-codec.ts'
 import { type Configuration, type Entry, nowhere, type Position } from './entry.ts'
 import { EntryList } from './entry-list.ts'
+import { TermHistory } from './term-history.ts'
 
 interface ConfigurationAt {
   readonly index: number
@@ -17,6 +18,9 @@ interface ConfigurationAt {
 }
 
 export class Log {
+  terms = new TermHistory()
+  /** The highest commit index that the restored entries record. A restart applies fewer of them. */
+  restoredCommit = 0
   #base: Position = nowhere
   #entries = new EntryList()
   #last: Position = nowhere
@@ -117,6 +121,7 @@ export class Log {
     const index = this.#last.index + 1
     const encoded = { entry, bytes }
     this.#entries.push(encoded)
+    this.terms.add(entry, index)
     this.#last = { term: entry.term, index }
     if (entry.type === 'configuration') {
       this.#configurations.push({ index, configuration: entry.configuration })
@@ -128,7 +133,9 @@ export class Log {
   truncate(from: number): void {
     assert(from > this.#base.index, 'compacted entries are never truncated')
     this.#entries.truncate(from - this.first)
+    this.terms.truncate(from)
     const index = Math.min(this.#last.index, from - 1)
+    this.restoredCommit = Math.min(this.restoredCommit, index)
     this.#last = { term: this.term(index) as Term, index }
     while ((this.#configurations.at(-1)?.index ?? 0) >= from) this.#configurations.pop()
   }
@@ -143,7 +150,9 @@ export class Log {
   }
 
   /** Empties the log and restarts it after a snapshot. */
-  reset(base: Position, configuration: ConfigurationAt | undefined): void {
+  reset(base: Position, configuration: ConfigurationAt | undefined, terms?: TermHistory): void {
+    this.terms = new TermHistory(terms?.starts)
+    this.restoredCommit = 0
     this.#base = base
     this.#entries = new EntryList()
     this.#last = base

@@ -321,7 +321,7 @@ export class Store {
     if (isContinued) log.compact(last.index)
     else {
       persistence.truncated(Math.min(log.base.index, last.index) + 1)
-      log.reset(last, replica.configuration)
+      log.reset(last, replica.configuration, replica.terms)
     }
     this.#replica = replica
     this.#sliced = undefined
@@ -439,7 +439,7 @@ export class Store {
       this.#commitIndex = replica.last.index
       this.#storedSnapshotBytes = new Rope(parts).length
     }
-    this.log.reset(this.#replica.last, this.#replica.configuration)
+    this.log.reset(this.#replica.last, this.#replica.configuration, this.#replica.terms)
     this.#restoreEntries(entries, firstIndex)
   }
 
@@ -471,7 +471,9 @@ export class Store {
       }
       assert(index === this.log.last.index + 1, 'stored entries are consecutive')
       this.log.append(encoded.entry, encoded.bytes)
-      if (encoded.commit < index) this.#replayTo(Math.min(encoded.commit, lastSilentIndex))
+      if (encoded.commit >= index) continue
+      this.log.restoredCommit = Math.max(this.log.restoredCommit, encoded.commit)
+      this.#replayTo(Math.min(encoded.commit, lastSilentIndex))
     }
   }
 

@@ -20,6 +20,7 @@ import {
   maxSessions,
 } from '../limits.ts'
 import type { Position } from '../log/entry.ts'
+import { maxTermStarts } from '../log/term-history.ts'
 import type { NodeRecord } from '../nodes/records.ts'
 import { Session } from '../sessions/sessions.ts'
 import {
@@ -49,7 +50,7 @@ import {
 /** The number of the field that holds the keys. The fields before and after it are small. */
 export const keysField = 9
 
-/** Whether a field comes before the keys. Later releases added those above 11. */
+/** Whether a field continues the head. Later releases added those above 11. */
 export function isHeadField(field: number): boolean {
   return field < keysField || field > 11
 }
@@ -101,8 +102,10 @@ export function encodeRecords(records: readonly NodeRecord[]): Uint8Array {
 }
 
 /** Encodes the fields after the keys. */
-export function encodeTail({ tree, time }: Replica): Uint8Array {
-  return Snapshot.encode({ sequence: tree.sequence, time })
+export function encodeTail({ tree: { sequence }, time, terms }: Replica): Uint8Array {
+  // Even a sequence of 0 precedes the terms, or a snapshot without keys would have them in its head.
+  const hasSequence = sequence > 0 || terms.starts.length > 0
+  return Snapshot.encode({ ...(hasSequence && { sequence }), time, terms: terms.starts })
 }
 
 /** Decodes a state without its keys; undefined if the bytes are invalid. May throw. */
@@ -124,8 +127,11 @@ export function readHead(bytes: Uint8Array, limitsOf: LimitsOf | undefined): Rep
 
 /** Decodes the fields after the keys. Returns false if they are invalid. May throw. */
 export function readTail(bytes: Uint8Array, replica: Replica): boolean {
-  const { sequence, time, keys } = Snapshot.decode(bytes, { limits: { keys: 0 } })
+  const limits = { keys: 0, terms: maxTermStarts }
+  const { sequence = 0, time, keys, terms } = Snapshot.decode(bytes, { limits })
   if (!isNumber(sequence) || !isLogTime(time) || keys.length > 0) return false
+  if (!terms.every(({ term, index, id }) => [term, index, id].every(isNumber))) return false
+  replica.terms.starts.push(...terms)
   replica.tree.sequence = sequence
   replica.advance(time)
   return true

@@ -49,7 +49,7 @@ export function encodeEntry(entry: Entry, commit = 0): Uint8Array {
   const { term } = entry
   switch (entry.type) {
     case 'noop':
-      return encodeWire({ term, commit, noop: {} })
+      return encodeWire({ term, commit, noop: { termId: entry.termId ?? 0 } })
     case 'configuration':
       return encodeWire({
         term,
@@ -166,7 +166,10 @@ function readEntry(wire: LogEntry): Entry | undefined {
     const { lease } = wire.endLease
     return isNumber(lease) ? { type: 'end-lease', term, lease } : undefined
   }
-  if (wire.noop !== undefined) return { type: 'noop', term }
+  if (wire.noop !== undefined) {
+    const { termId } = wire.noop
+    return isNumber(termId) ? { type: 'noop', term, ...(termId > 0 && { termId }) } : undefined
+  }
   if (wire.openSession !== undefined) {
     const session = readSessionId(wire.openSession)
     return session === undefined ? undefined : { type: 'open-session', term, session }

@@ -347,6 +347,7 @@ export declare namespace LogEntry {
     function decode(buf: Uint8Array, opts?: DecodeOptions<LogEntry>): LogEntry;
 }
 export interface Noop {
+    termId: number;
 }
 export declare namespace Noop {
     const codec: () => Codec<Noop, Partial<Noop>>;
@@ -417,18 +418,29 @@ export interface Snapshot {
     ended: SnapshotSession[];
     openings: SessionOpening[];
     keys: SnapshotKey[];
-    sequence: number;
+    sequence?: number;
     time: number;
     leases: SnapshotLease[];
     epochs: EpochStart[];
     wallOffsetMs: number;
     overfullBytes: number;
     freedByQueues: number;
+    terms: TermStart[];
 }
 export declare namespace Snapshot {
     const codec: () => Codec<Snapshot, Partial<Snapshot>>;
     function encode(obj: Partial<Snapshot>): Uint8Array<ArrayBuffer>;
     function decode(buf: Uint8Array, opts?: DecodeOptions<Snapshot>): Snapshot;
+}
+export interface TermStart {
+    term: number;
+    index: number;
+    id: number;
+}
+export declare namespace TermStart {
+    const codec: () => Codec<TermStart, Partial<TermStart>>;
+    function encode(obj: Partial<TermStart>): Uint8Array<ArrayBuffer>;
+    function decode(buf: Uint8Array, opts?: DecodeOptions<TermStart>): TermStart;
 }
 export interface SnapshotSession {
     handle: number;

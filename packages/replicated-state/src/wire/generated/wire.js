@@ -2436,15 +2436,25 @@ export var Noop;
                 if (opts.lengthDelimited !== false) {
                     w.fork();
                 }
+                if ((obj.termId != null && obj.termId !== 0)) {
+                    w.uint32(8);
+                    w.uint64Number(obj.termId);
+                }
                 if (opts.lengthDelimited !== false) {
                     w.ldelim();
                 }
             }, (reader, length, opts = {}) => {
-                const obj = {};
+                const obj = {
+                    termId: 0
+                };
                 const end = length == null ? reader.len : reader.pos + length;
                 while (reader.pos < end) {
                     const tag = reader.uint32();
                     switch (tag >>> 3) {
+                        case 1: {
+                            obj.termId = reader.uint64Number();
+                            break;
+                        }
                         default: {
                             reader.skipType(tag & 7);
                             break;
@@ -2890,7 +2900,7 @@ export var Snapshot;
                         SnapshotKey.codec().encode(value, w);
                     }
                 }
-                if ((obj.sequence != null && obj.sequence !== 0)) {
+                if (obj.sequence != null) {
                     w.uint32(80);
                     w.uint64Number(obj.sequence);
                 }
@@ -2922,6 +2932,12 @@ export var Snapshot;
                     w.uint32(128);
                     w.uint32(obj.freedByQueues);
                 }
+                if (obj.terms != null && obj.terms.length > 0) {
+                    for (const value of obj.terms) {
+                        w.uint32(138);
+                        TermStart.codec().encode(value, w);
+                    }
+                }
                 if (opts.lengthDelimited !== false) {
                     w.ldelim();
                 }
@@ -2935,13 +2951,13 @@ export var Snapshot;
                     ended: [],
                     openings: [],
                     keys: [],
-                    sequence: 0,
                     time: 0,
                     leases: [],
                     epochs: [],
                     wallOffsetMs: 0,
                     overfullBytes: 0,
-                    freedByQueues: 0
+                    freedByQueues: 0,
+                    terms: []
                 };
                 const end = length == null ? reader.len : reader.pos + length;
                 while (reader.pos < end) {
@@ -3043,6 +3059,15 @@ export var Snapshot;
                             obj.freedByQueues = reader.uint32();
                             break;
                         }
+                        case 17: {
+                            if (opts.limits?.terms != null && obj.terms.length === opts.limits.terms) {
+                                throw new MaxLengthError('Decode error - repeated field "terms" had too many elements');
+                            }
+                            obj.terms.push(TermStart.codec().decode(reader, reader.uint32(), {
+                                limits: opts.limits?.terms$
+                            }));
+                            break;
+                        }
                         default: {
                             reader.skipType(tag & 7);
                             break;
@@ -3063,6 +3088,72 @@ export var Snapshot;
     }
     Snapshot.decode = decode;
 })(Snapshot || (Snapshot = {}));
+export var TermStart;
+(function (TermStart) {
+    let _codec;
+    TermStart.codec = () => {
+        if (_codec == null) {
+            _codec = message((obj, w, opts = {}) => {
+                if (opts.lengthDelimited !== false) {
+                    w.fork();
+                }
+                if ((obj.term != null && obj.term !== 0)) {
+                    w.uint32(8);
+                    w.uint64Number(obj.term);
+                }
+                if ((obj.index != null && obj.index !== 0)) {
+                    w.uint32(16);
+                    w.uint64Number(obj.index);
+                }
+                if ((obj.id != null && obj.id !== 0)) {
+                    w.uint32(24);
+                    w.uint64Number(obj.id);
+                }
+                if (opts.lengthDelimited !== false) {
+                    w.ldelim();
+                }
+            }, (reader, length, opts = {}) => {
+                const obj = {
+                    term: 0,
+                    index: 0,
+                    id: 0
+                };
+                const end = length == null ? reader.len : reader.pos + length;
+                while (reader.pos < end) {
+                    const tag = reader.uint32();
+                    switch (tag >>> 3) {
+                        case 1: {
+                            obj.term = reader.uint64Number();
+                            break;
+                        }
+                        case 2: {
+                            obj.index = reader.uint64Number();
+                            break;
+                        }
+                        case 3: {
+                            obj.id = reader.uint64Number();
+                            break;
+                        }
+                        default: {
+                            reader.skipType(tag & 7);
+                            break;
+                        }
+                    }
+                }
+                return obj;
+            });
+        }
+        return _codec;
+    };
+    function encode(obj) {
+        return encodeMessage(obj, TermStart.codec());
+    }
+    TermStart.encode = encode;
+    function decode(buf, opts) {
+        return decodeMessage(buf, TermStart.codec(), opts);
+    }
+    TermStart.decode = decode;
+})(TermStart || (TermStart = {}));
 export var SnapshotSession;
 (function (SnapshotSession) {
     let _codec;
