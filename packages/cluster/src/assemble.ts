@@ -30,6 +30,8 @@ import { ProbeSavings } from './connections/probe-savings.ts'
 import { VoterHints } from './connections/voter-hints.ts'
 import type { ClusterOptions } from './contract/cluster.ts'
 import { StallWatch } from './health/stall-watch.ts'
+import { divergence, stopForLeader } from './history/divergence.ts'
+import { HistoryExchange } from './history/history-exchange.ts'
 import { lanRules, lanTags } from './lan/assemble.ts'
 import { createMachines } from './machines.ts'
 import { featureBits } from './members/feature-support.ts'
@@ -89,15 +91,8 @@ export function assemble(ports: Ports, options: ClusterOptions, former?: Assembl
   settings.isRestored = state.configuration !== undefined
 
   const localStatus = createLocalStatus(ports, options, expect)
-  const inbox: Inbox = new Inbox((peer, counter) => connections.runs.admits(peer, counter))
   const base = { id, timing, ...machines, localStatus, context: new StepContext() }
-  const connections = new Connections({
-    ...base,
-    inbox,
-    bootCounter: boot.counter,
-    hasAllowList: allow !== undefined,
-    isOnLan,
-  })
+  const { histories, inbox, connections } = createLinks(base, ports, options)
   const parts: ClusterParts = { ...base, connections }
   const hints = new VoterHints(parts, ports.storage.hints?.restored ?? [], isAuto)
 
@@ -153,6 +148,8 @@ export function assemble(ports: Ports, options: ClusterOptions, former?: Assembl
     options.bootstrap === undefined ? undefined : new NewcomerStatus(parts),
     lossDetector(parts),
     new StallWatch(parts),
+    histories,
+    divergence(parts, lan?.onContradiction ?? stopForLeader(parts, isDurable)),
     statusPublisher(parts),
     connections,
     probeSavings,
@@ -176,6 +173,28 @@ export function assemble(ports: Ports, options: ClusterOptions, former?: Assembl
   const named = { inbox, settings, auto, probeSavings, hints, leaderWork, expectBootstrap }
   const watchFeed = new WatchFeed(state, former?.watchFeed.hub)
   return { ...parts, ...named, messenger, watchFeed, waitReason, components }
+}
+
+/** The parts through which every frame passes. */
+function createLinks(
+  base: Omit<ClusterParts, 'connections'>,
+  ports: Ports,
+  options: ClusterOptions,
+): { histories: HistoryExchange; inbox: Inbox; connections: Connections } {
+  const histories = new HistoryExchange(base)
+  const inbox: Inbox = new Inbox(
+    (peer, counter) => connections.runs.admits(peer, counter),
+    (peer, history) => histories.compare(peer, history),
+  )
+  const connections = new Connections({
+    ...base,
+    inbox,
+    historyFor: (to, now) => histories.summaryFor(to, now),
+    bootCounter: ports.boot.counter,
+    hasAllowList: options.allow !== undefined,
+    isOnLan: ports.isOnLan === true,
+  })
+  return { histories, inbox, connections }
 }
 
 /** `own`: the encoded settings of this peer's options. */

@@ -5,6 +5,7 @@ import { Membership } from '@quorate/membership'
 import { type GrantLimits, ReplicatedState, type SessionId } from '@quorate/replicated-state'
 import type { ClusterOptions } from './contract/cluster.ts'
 import { decodeSettings, limitsOf } from './settings/settings.ts'
+import { digestOfId } from './wire/tags.ts'
 
 export const machineNames = ['membership', 'bootstrap', 'election', 'state'] as const
 
@@ -52,6 +53,8 @@ export function createMachines(
       settingsOf: decodeSettings,
       grantLimits,
       mayReplaceSession,
+      // The nonce is random for each process run, and a run leads a term only once.
+      termId: 1 + digestOfId(boot.nonce) * 2 ** 24 + digestOfId(id + boot.nonce),
       gossip: ports.gossip !== undefined,
       ...(compaction === undefined ? {} : { compaction }),
     }),

@@ -68,6 +68,8 @@ export class SimulatedPeer {
   isDamaged = false
   /** Whether its disk was restored from an image. */
   isOldImage = false
+  /** Whether one of its disks has ever gone back, lost synced writes or been cloned. */
+  hasUnsoundDisk = false
   /** The identities whose data it has set aside, oldest first. */
   readonly setAside: { readonly id: PeerId; readonly cause: RejoinCause }[] = []
   /** The current latency range of disk writes. */
@@ -194,6 +196,7 @@ export class SimulatedPeer {
     const simulation: Environment = Object.assign(Object.create(outer), hooks)
     const name = `${this.name}-clone`
     const clone = new SimulatedPeer({ ...this.#options, simulation, name, machine })
+    this.hasUnsoundDisk = true
     clone.#id = this.#id
     clone.#boots = this.#boots
     clone.#disk.copyFrom(this.#disk)
@@ -205,6 +208,7 @@ export class SimulatedPeer {
     if (this.#currentRun !== undefined)
       throw new Error(`${this.name} is still running; crash it before damaging its disk`)
     this.#disk.loseLastEntries(count)
+    this.hasUnsoundDisk = true
   }
 
   /** Corrupts its data. Each later run has a temporary identity, until one has set the data aside. */
@@ -226,7 +230,7 @@ export class SimulatedPeer {
     this.#id = id
     this.#boots = boots
     this.#disk = disk
-    this.isOldImage = true
+    this.isOldImage = this.hasUnsoundDisk = true
   }
 
   /** Makes the next process run listen on another port, like a peer without a fixed port. */
@@ -362,6 +366,7 @@ export class SimulatedPeer {
           this.#simulation.began(run)
         }
         if (release !== undefined && isRefusedOutsider(run, notice)) this.#upgrade(run)
+        else if (hasDiverged(notice)) this.#stop(run)
         else this.#simulation.noticed(run, notice)
       },
     )
@@ -376,6 +381,14 @@ export class SimulatedPeer {
       hasBootstrap,
     }
     return run
+  }
+
+  /** Ends a peer that has met a leader of another history. L6 judges whether it had a cause. */
+  #stop(run: ProcessRun): void {
+    this.#simulation.count('diverged-peer-stopped')
+    this.#simulation.world.after(0, () => {
+      if (this.#currentRun === run) this.crash()
+    })
   }
 
   /** Restarts a peer that has stopped for lack of a feature, as its operator would. */
@@ -470,6 +483,11 @@ export class SimulatedPeer {
     const digits = Math.floor(this.#simulation.world.between(0, 0x10000))
     return `${digits.toString(16).padStart(4, '0')}-${this.name}.${this.#runCount + 1}`
   }
+}
+
+function hasDiverged(notice: ClusterNotice): boolean {
+  if (notice.type !== 'fatal' || !(notice.error instanceof QuorateError)) return false
+  return notice.error.code === 'ERR_QUORATE_DIVERGED'
 }
 
 /** Whether the peer stops for the cluster's settings, and is no voter. A voter must never be refused. */

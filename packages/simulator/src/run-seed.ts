@@ -13,6 +13,7 @@ import { VoterSets } from './checkers/raft/voter-sets.ts'
 import { Faults } from './faults/faults.ts'
 import { drawPlan, hasExits, isOnLan, kindOf, type Plan, type RunKind } from './faults/plan.ts'
 import { presetsOf } from './faults/presets.ts'
+import { restoreDisks } from './faults/restored-disks.ts'
 import { scaleUpDuringStall } from './faults/scale-up.ts'
 import { UselessData } from './faults/useless-data.ts'
 import type { Broken, Observer } from './observe/observer.ts'
@@ -146,7 +147,10 @@ function runWithFaults(simulation: Simulation): Pick<Outcome, 'operations' | 're
     if (plan.scalesUpDuringStall) scaleUpDuringStall(simulation)
     else if (plan.store === 'durable' && plan.slowSyncMs !== undefined) {
       checkSlowDisks(simulation, workload, plan.slowSyncMs)
-    } else uselessData?.run()
+    } else if (plan.store === 'durable') {
+      uselessData?.run()
+      if (simulation.broken === undefined && plan.restoresDisks !== false) restoreDisks(simulation)
+    }
   }
   if (severeEvents.every((mark) => simulation.marks.has(mark)))
     simulation.count('all-severe-events')

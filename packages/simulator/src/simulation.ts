@@ -7,6 +7,7 @@ import type { ClusterNotice, Holding } from '@quorate/cluster'
 import type { PeerId, StorageRecord } from '@quorate/kernel'
 import { type Invariant, invariants } from './checkers/invariants.ts'
 import { checkSkippedCalls, makesSkippedCalls } from './checkers/missed-news.ts'
+import { falseAlarms } from './checkers/raft/false-alarms.ts'
 import type { Plan } from './faults/plan.ts'
 import { setupOf } from './faults/presets.ts'
 import type { Broken, Observer } from './observe/observer.ts'
@@ -67,6 +68,7 @@ export class Simulation {
     this.plan = plan
     this.trace = new Trace(world, write)
     this.#without = new Set(without)
+    this.watch(falseAlarms(this))
     this.#firstMachine = 1 + (neighbour?.peers.length ?? 0)
     if (neighbour !== undefined) {
       neighbour.#next = this

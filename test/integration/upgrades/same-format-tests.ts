@@ -32,6 +32,10 @@ export function testSameFormats(release: Released): void {
         for (let i = 0; i < 10; i++) {
           await peer.ask('state.set', `/keys/${round}-${i}`, bytes('a'), { ttlMs: 3_600_000 })
         }
+        // The earlier release must also read a snapshot of this one.
+        for (let i = 0; program === undefined && i < 40; i++) {
+          await peer.ask('state.set', '/large', new Uint8Array(1_000_000))
+        }
         const { names } = await peer.ask<{ names: string[] }>('state.children', '/keys')
         assert.deepEqual([peer.id, names.length], [processes[0]?.id, 10 * (round + 1)])
         if (end === 'stop') await peer.ask('stop')

@@ -42,6 +42,7 @@ export const clusterLayers: readonly string[] = [
   'status',
   'connections',
   'health',
+  'history',
   'census',
   'auto',
   'bootstrap',

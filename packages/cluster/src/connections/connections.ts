@@ -22,7 +22,7 @@ import type { LocalStatus } from '../status/local-status.ts'
 import { datagramKinds } from '../wire/datagram-kinds.ts'
 import { encodeFrame, type Part } from '../wire/frame.ts'
 import { AdminMessage } from '../wire/generated/admin.js'
-import type { Detour } from '../wire/generated/frame.js'
+import type { Detour, History } from '../wire/generated/frame.js'
 import { Boots } from './boots.ts'
 import type { Urgency } from './dial-pacer.ts'
 import { HeartbeatCopies } from './heartbeat-copies.ts'
@@ -41,6 +41,7 @@ export interface ConnectionsOptions extends Pick<Machines, 'membership' | 'elect
   readonly localStatus: LocalStatus
   readonly bootCounter: number
   readonly inbox: Inbox
+  readonly historyFor: (to: PeerId | undefined, now: Instant) => History
   /** Whether only listed peers may open links. A datagram does not prove which peer sent it. */
   readonly hasAllowList: boolean
   readonly isOnLan: boolean
@@ -258,8 +259,9 @@ export class Connections implements Component {
    * without a route is dropped, and a link is requested for later frames.
    */
   #flush(now: Instant): void {
-    const { context, localStatus, bootCounter } = this.#options
-    for (const { to, bytes } of context.flush(localStatus.clusterId, bootCounter)) {
+    const { context, localStatus, bootCounter, historyFor } = this.#options
+    const frames = context.flush(localStatus.clusterId, bootCounter, (to) => historyFor(to, now))
+    for (const { to, bytes } of frames) {
       if (to === undefined) context.push({ type: 'publish', bytes })
       else if (this.#relay.carry(to, bytes)) continue
       else if (this.#links.isOpen(to)) context.push({ type: 'frame', to, bytes })

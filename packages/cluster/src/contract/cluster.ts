@@ -121,7 +121,13 @@ export type ClusterInput =
   | NetworkInput
   | ClusterCommand
 
-export type RejoinCause = 'damaged' | 'old-image' | 'recovered' | 'kept' | 'mistaken-first'
+export type RejoinCause =
+  | 'damaged'
+  | 'old-image'
+  | 'recovered'
+  | 'kept'
+  | 'mistaken-first'
+  | 'diverged'
 
 /** This peer holds nothing any more, and its ports are about to set its data aside. */
 export interface RejoiningNotice {

@@ -12,6 +12,7 @@ import type { ClusterParts } from '../routing/parts.ts'
 import type { CensusMessage } from '../wire/census.ts'
 import type { Device } from '../wire/generated/frame.js'
 import { digestOfId, type Tags } from '../wire/tags.ts'
+import { Diverged } from './diverged.ts'
 import { FirstDevice } from './first-device.ts'
 import { fleetRules } from './fleet.ts'
 import { JoinChoice } from './join-choice.ts'
@@ -41,8 +42,11 @@ export function lanRules(parts: LanParts, ports: Ports, options: ClusterOptions)
   const { choice, oldImage, first } = devices ?? {}
   const networks = ports.lan && new NetworkChoice(parts, ports, options, hints, first)
   const survivor = new SurvivorRule(parts, parts.operatorChoice, parts.recoveries)
+  const diverged = new Diverged(parts, parts.inbox)
   // The first rule that names a cause wins.
-  const rules = ports.damage ? [damagedRule] : [oldImage ?? [], first ?? [], survivor].flat()
+  const rules = ports.damage
+    ? [damagedRule]
+    : [oldImage ?? [], first ?? [], survivor, diverged].flat()
   const rejoin = new Rejoin(parts, ports, ports.rejoin ? rules : [], first)
   const guards: Guard[] = [
     new LanSearch(id, timing, typeof bootstrap === 'object' && bootstrap.expect > 1, ports.address),
@@ -53,10 +57,11 @@ export function lanRules(parts: LanParts, ports: Ports, options: ClusterOptions)
     networks,
     survivor,
     guards,
-    dataComponents: [choice, oldImage, first, rejoin],
+    dataComponents: [choice, oldImage, first, diverged, rejoin],
     voterComponents: runningTime ? [runningTime, new UnmetVoters(parts, ports.stored)] : [],
     fleet: runningTime && fleetRules(parts, runningTime, hints),
-    waitReason: () => oldImage?.waitReason ?? choice?.waitReason,
+    waitReason: () => oldImage?.waitReason ?? diverged.waitReason ?? choice?.waitReason,
+    onContradiction: diverged.onContradiction,
     termEnds: () => termEndsOf(state),
     // The next run may be a clone. A sole voter need not wait: its clone is a second cluster.
     mayReplaceSession: ({ peer, boot }: SessionId): boolean =>

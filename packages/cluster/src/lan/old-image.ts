@@ -20,6 +20,7 @@ import type { Inbound, Inbox } from '../routing/inbox.ts'
 import type { ClusterParts } from '../routing/parts.ts'
 import type { CensusMessage } from '../wire/census.ts'
 import { decodeTags, type Tags } from '../wire/tags.ts'
+import { holdBack } from './hold-back.ts'
 import { answerTimeMs } from './lan-search.ts'
 import { MemberPolls } from './member-polls.ts'
 import type { LeaderAnswer, RejoinRule } from './rejoin-rule.ts'
@@ -163,7 +164,6 @@ export class OldImage implements Component, RejoinRule {
   }
 
   #holdBack(isHeldBack: boolean): void {
-    this.#options.inbox.isMuted = isHeldBack
-    this.#parts.context.to('election', { type: 'eligible', isEligible: !isHeldBack })
+    holdBack(this, isHeldBack, this.#parts.context, this.#options.inbox)
   }
 }

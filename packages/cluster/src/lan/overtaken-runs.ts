@@ -14,7 +14,7 @@ export function isOvertaken(
 }
 
 /** After a restart, the log is not applied until there is a leader. */
-function lastSessionOf(state: ReplicatedState, peer: PeerId): SessionId | undefined {
+export function lastSessionOf(state: ReplicatedState, peer: PeerId): SessionId | undefined {
   for (let { index } = state.log.last; index > state.appliedIndex; index--) {
     const entry = state.log.entry(index)
     if (entry?.type === 'open-session' && entry.session.peer === peer) return entry.session

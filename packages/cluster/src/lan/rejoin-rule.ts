@@ -6,6 +6,7 @@ import type { Tags } from '../wire/tags.ts'
 
 /** What a leader said of itself while it held its lease and had committed an entry of its term. */
 export interface LeaderAnswer {
+  readonly id: string
   readonly name: string
   readonly cluster: string
   readonly epoch: number

@@ -28,6 +28,8 @@ const reasons: Record<Exclude<RejoinCause, 'damaged'>, string> = {
   recovered:
     "this peer's cluster has been replaced by a forced recovery, which has all of its writes",
   kept: "an operator has chosen a recovered cluster over this peer's, which may have other writes",
+  diverged:
+    "this peer's log contradicts that of most voters, because a disk went back in time; it may have acknowledged writes that they lack",
   'mistaken-first': 'this peer has started a cluster of its own, although one of this name exists',
 }
 

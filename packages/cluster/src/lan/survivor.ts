@@ -21,13 +21,15 @@ const maxTermEnds = 12
  * Where the last terms end in this log, the latest first, for a cluster that is recovered from it. The
  * settings keep them, because the log may be compacted before a survivor is switched on again.
  */
-export function termEndsOf({ log, configuration }: ReplicatedState): TermEnd[] {
+export function termEndsOf({ log, configuration, history }: ReplicatedState): TermEnd[] {
   if (configuration === undefined) return []
   const ends: TermEnd[] = []
   for (let { index } = log.last; index > 0 && ends.length < termsPerRecovery; index--) {
     const term = log.term(index)
     if (term === undefined) break
-    if (term !== ends.at(-1)?.term) ends.push({ cluster: configuration.foundingId, term, index })
+    if (term === ends.at(-1)?.term) continue
+    const id = history.starts.findLast((start) => start.term === term)?.id
+    ends.push({ cluster: configuration.foundingId, term, index, ...(id && { id }) })
   }
   return [...ends, ...inheritedOf(configuration.settings)].slice(0, maxTermEnds)
 }
@@ -59,7 +61,11 @@ export class SurvivorRule implements RejoinRule {
     if (ends.length === 0 && inherited.length > 0) return
     // One leader wrote all entries of a term, so a log with a later one has the earlier ones too.
     const { last } = state.log
-    const isContained = ends.some(({ term, index }) => term === last.term && index >= last.index)
+    const ownId = state.history.starts.at(-1)?.id
+    const isContained = ends.some(
+      ({ term, index, id }) =>
+        term === last.term && index >= last.index && (!id || !ownId || id === ownId),
+    )
     if (isContained && election.leader === undefined) return 'recovered'
     if (this.#choice.kept(now) === leader.cluster) return 'kept'
     this.#warn(leader)

@@ -1,6 +1,6 @@
 /**
- * Decodes inbound frames and filters them by the sender's cluster and process run. Frames from
- * another cluster, or from a run that has ended, are ignored.
+ * Decodes inbound frames and filters them by the sender's cluster, process run and history. Frames
+ * from another cluster, or from a run that has ended, are ignored.
  */
 import {
   type BootstrapMessage,
@@ -10,9 +10,9 @@ import {
 } from '@quorate/election'
 import { forgetOldest, type PeerId, unreachable } from '@quorate/kernel'
 import { decode as decodeStateMessage, type StateMessage } from '@quorate/replicated-state'
-import { decodeFrame, type Part } from '../wire/frame.ts'
+import { decodeFrame, type Frame, isConsensus, type Part } from '../wire/frame.ts'
 import { AdminMessage } from '../wire/generated/admin.js'
-import { Boot, Detour } from '../wire/generated/frame.js'
+import { Boot, Detour, type History } from '../wire/generated/frame.js'
 import { Packet } from '../wire/generated/messages.js'
 
 export interface InboundState {
@@ -22,7 +22,23 @@ export interface InboundState {
   readonly isGossip: boolean
 }
 
+/**
+ * How another peer's history relates to this one's. It also `agrees` where either history is unknown.
+ * `incomplete`: its summary lacks the term that would decide.
+ */
+export type Comparison = 'agrees' | 'contradicts' | 'incomplete'
+type Compare = (from: PeerId | undefined, history: History) => Comparison
+
+/** The sender's history does not agree. `needsAnswer`: messages were dropped for that. */
+interface InboundHistory {
+  readonly type: 'history'
+  readonly result: Comparison
+  readonly history: History
+  readonly needsAnswer: boolean
+}
+
 export type Inbound =
+  | InboundHistory
   | { readonly type: 'bootstrap'; readonly message: BootstrapMessage }
   | { readonly type: 'election'; readonly message: ElectionMessage }
   | InboundState
@@ -51,14 +67,24 @@ interface Sent {
 const maxBoots = 16_384
 
 export class Inbox {
-  /** Whether the messages of election and replication are dropped; see `OldImage`. */
-  isMuted = false
+  /** The rules that hold this peer back; see `holdBack`. */
+  readonly mutedBy = new Set<object>()
+  readonly #compare: Compare
   readonly #boots = new Map<PeerId, number>()
   readonly #admits: (peer: PeerId, bootCounter: number) => boolean
 
   /** `admits`: whether a higher boot counter may be recorded; see `KnownRuns`. @default always */
-  constructor(admits: (peer: PeerId, bootCounter: number) => boolean = () => true) {
+  constructor(
+    admits: (peer: PeerId, bootCounter: number) => boolean = () => true,
+    compare: Compare = () => 'agrees',
+  ) {
     this.#admits = admits
+    this.#compare = compare
+  }
+
+  /** Whether the messages of election and replication are dropped. */
+  get isMuted(): boolean {
+    return this.mutedBy.size > 0
   }
 
   /** The highest boot counter in the peer's frames; 0 if none was received. */
@@ -73,7 +99,10 @@ export class Inbox {
     if (frame.bootCounter < known) {
       // Two peers that each consider the other outdated must not reply to each other forever.
       const isAnswer = frame.parts.every(({ kind }) => kind === 'boot')
-      return isAnswer ? [] : [{ type: 'earlier-boot' }]
+      // A disk that went back has an earlier boot counter too, and its peer may lead.
+      return isAnswer
+        ? []
+        : [{ type: 'earlier-boot' }, ...this.#disagreement(from, frame, clusterId)]
     }
     if (frame.bootCounter > known) {
       if (!this.#admits(from, frame.bootCounter)) return [mark('frame-of-unchecked-boot')]
@@ -95,11 +124,25 @@ export class Inbox {
     }
     // All other kinds are accepted from any peer, even before there is a cluster.
     const isShared = frame.clusterId !== undefined && frame.clusterId === clusterId && !this.isMuted
+    const [disagreement] = this.#disagreement(from, frame, clusterId)
+    if (disagreement !== undefined) messages.push(disagreement)
     for (const part of frame.parts) {
-      const needsCluster = part.kind === 'state' || part.kind === 'election'
-      messages.push(needsCluster && !isShared ? mark('frame-before-joining') : readPart(part))
+      if (isConsensus(part) && disagreement !== undefined) continue
+      messages.push(isConsensus(part) && !isShared ? mark('frame-before-joining') : readPart(part))
     }
     return messages
+  }
+
+  #disagreement(
+    from: PeerId | undefined,
+    frame: Frame,
+    clusterId: string | undefined,
+  ): InboundHistory[] {
+    const { history, parts } = frame
+    if (history === undefined || clusterId === undefined || frame.clusterId !== clusterId) return []
+    const result = this.#compare(from, history)
+    if (result === 'agrees') return []
+    return [{ type: 'history', result, history, needsAnswer: parts.some(isConsensus) }]
   }
 
   /**
@@ -119,6 +162,8 @@ export class Inbox {
     if (frame === undefined) return [mark('frame-unreadable')]
     if (frame.bootCounter < this.bootOf(from)) return [mark('frame-of-earlier-boot')]
     if (clusterId === undefined || frame.clusterId !== clusterId) return [mark('gossip-ignored')]
+    if (this.isMuted || this.#disagreement(undefined, frame, clusterId).length > 0)
+      return [mark('gossip-ignored')]
     return frame.parts.map(({ kind, message: bytes }) => {
       const message = kind === 'state' ? decodeStateMessage(bytes) : undefined
       return message?.type === 'append'
@@ -189,6 +234,8 @@ function decodePart(kind: Part['kind'], bytes: Uint8Array): Inbound | undefined 
       return { type: kind, packet: Packet.decode(bytes) }
     case 'relay':
       return { type: kind, message: Detour.decode(bytes) }
+    case 'history':
+      return mark('history-received') // A peer sent a frame only for the summary of its log.
     case 'boot':
       return { type: 'known-boot', latest: Boot.decode(bytes).latest }
     default:

@@ -7,7 +7,8 @@
  * it twice.
  */
 import { assert, type PeerId, type Term } from '@quorate/kernel'
-import { encodeFrame, maxFrameBytes, type Part } from '../wire/frame.ts'
+import { encodeFrame, isConsensus, maxFrameBytes, type Part } from '../wire/frame.ts'
+import type { History } from '../wire/generated/frame.js'
 
 /** Undefined means all pubsub subscribers. */
 type Recipient = PeerId | undefined
@@ -51,12 +52,18 @@ export class Outbox {
   }
 
   /** Removes all sendable messages and returns them in order, as frames of bounded size. */
-  take(clusterId: string | undefined, bootCounter: number): { to: Recipient; bytes: Uint8Array }[] {
+  take(
+    clusterId: string | undefined,
+    bootCounter: number,
+    historyFor?: (to: Recipient) => History,
+  ): { to: Recipient; bytes: Uint8Array }[] {
     const frames: { to: Recipient; bytes: Uint8Array }[] = []
     for (const [to, parts] of this.#parts) {
       const maxBytes = to === undefined ? maxPublishedBytes : maxFrameBytes
+      const hasHistory = parts.some((part) => isConsensus(part) || part.kind === 'history')
+      const history = hasHistory ? historyFor?.(to) : undefined
       for (const batch of batches(parts, maxBytes)) {
-        frames.push({ to, bytes: encodeFrame({ clusterId, bootCounter, parts: batch }) })
+        frames.push({ to, bytes: encodeFrame({ clusterId, bootCounter, parts: batch, history }) })
       }
     }
     this.#parts.clear()

@@ -70,6 +70,7 @@ export function routeMessage(
     case 'mark':
       return context.push(inbound)
     case 'admin':
+    case 'history':
     case 'messages':
     case 'new-boot':
     case 'earlier-boot':

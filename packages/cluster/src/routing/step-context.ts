@@ -17,6 +17,7 @@ export class StepContext {
   readonly #pendingSends = new PendingSends()
   readonly #persistence = new Persistence()
   readonly #queue: MachineInput[] = []
+  readonly #ineligibleBy = new Set<object>()
   #effects: ClusterEffect[] = []
   #isAwake = false
   #hasStatusChanged = false
@@ -49,6 +50,13 @@ export class StepContext {
 
   toAll(inputs: readonly MachineInput[]): void {
     for (const { machine, input } of inputs) this.to(machine, input)
+  }
+
+  /** Records whether a rule lets this peer lead. It is eligible only while all rules do. */
+  setEligible(rule: object, isEligible: boolean): void {
+    if (isEligible) this.#ineligibleBy.delete(rule)
+    else this.#ineligibleBy.add(rule)
+    this.to('election', { type: 'eligible', isEligible: this.#ineligibleBy.size === 0 })
   }
 
   /** Records that the members or this peer's status changed, so that `onStatus` is called. */
@@ -118,9 +126,9 @@ export class StepContext {
   }
 
   /** Removes the waiting messages, and returns their frames. */
-  flush(clusterId: string | undefined, bootCounter: number): ReturnType<Outbox['take']> {
+  flush(...envelope: Parameters<Outbox['take']>): ReturnType<Outbox['take']> {
     this.#isAwake = false
-    return this.#outbox.take(clusterId, bootCounter)
+    return this.#outbox.take(...envelope)
   }
 
   /** Ends the step. */

@@ -236,6 +236,8 @@ export function recoveredSettings(
 
 /** The last entry that a log had from one term of a cluster. */
 export interface TermEnd extends Position {
+  /** The identity of that term, if it has one. */
+  readonly id?: number
   readonly cluster: string
 }
 

@@ -6,14 +6,14 @@
 import { equals } from 'uint8arrays/equals'
 import { fromString } from 'uint8arrays/from-string'
 import { toString as asText } from 'uint8arrays/to-string'
-import { Frame as WireFrame } from './generated/frame.js'
+import { type History, Frame as WireFrame } from './generated/frame.js'
 
 const version = 1
 
 /** A frame larger than this is split. */
 export const maxFrameBytes = 1_048_576
 
-const maxParts = 65_536
+const decodeOptions = { limits: { parts: 65_536, history: { terms: 64, followers: 64 } } }
 
 /**
  * Membership messages are small but expensive: tens of thousands fit into one frame and would block
@@ -34,6 +34,7 @@ export const kindNumbers = {
   relay: 6,
   admin: 7,
   messages: 8,
+  history: 9,
 } as const
 export type MessageKind = keyof typeof kindNumbers
 
@@ -51,6 +52,12 @@ export interface Frame {
   readonly clusterId: string | undefined
   readonly bootCounter: number
   readonly parts: readonly Part[]
+  readonly history?: History | undefined
+}
+
+/** Whether a message may pass only between peers of one cluster and one history. */
+export function isConsensus({ kind }: Part): boolean {
+  return kind === 'state' || kind === 'election'
 }
 
 export function encodeFrame(frame: Frame): Uint8Array {
@@ -58,6 +65,7 @@ export function encodeFrame(frame: Frame): Uint8Array {
     version,
     cluster: encodeClusterId(frame.clusterId),
     boot: frame.bootCounter,
+    history: frame.history as History,
     parts: frame.parts.map(({ kind, message }) => ({
       room: kindNumbers[kind],
       message: message as Uint8Array<ArrayBuffer>,
@@ -68,7 +76,7 @@ export function encodeFrame(frame: Frame): Uint8Array {
 export function decodeFrame(bytes: Uint8Array): Frame | undefined {
   let wire: WireFrame
   try {
-    wire = WireFrame.decode(bytes, { limits: { parts: maxParts } })
+    wire = WireFrame.decode(bytes, decodeOptions)
   } catch {
     return undefined
   }
@@ -85,7 +93,9 @@ export function decodeFrame(bytes: Uint8Array): Frame | undefined {
     if (kind === 'relay' && ++relayParts > 1) continue
     if (kind !== undefined) parts.push({ kind, message })
   }
-  return { clusterId: decodeClusterId(wire.cluster), bootCounter: wire.boot, parts }
+  const { boot: bootCounter, history } = wire
+  const clusterId = decodeClusterId(wire.cluster)
+  return history ? { clusterId, bootCounter, parts, history } : { clusterId, bootCounter, parts }
 }
 
 /** Caches the last decoded id, because nearly every frame has the same one. */

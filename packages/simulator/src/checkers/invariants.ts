@@ -11,6 +11,8 @@ export const invariants = [
   'L2',
   'L3',
   'L4',
+  'L5',
+  'L6',
   'S1',
   'S2',
   'S3',

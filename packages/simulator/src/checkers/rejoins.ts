@@ -80,6 +80,8 @@ export class Rejoins implements Observer {
         return recovery !== undefined && this.#simulation.keptClusters.has(joins)
       case 'old-image':
         return peer.isOldImage
+      case 'diverged':
+        return this.#simulation.peers.some((one) => one.hasUnsoundDisk)
       default:
         // `Yields` judges a mistaken first start.
         return true

@@ -73,6 +73,9 @@ export const requiredMarks: readonly string[] = [
   'caller-committed',
   'commit-recalled',
   'scale-up-during-stall',
+  'disks-restored',
+  'disks-restored-on-lan',
+  'diverged-peer-stopped',
 ]
 
 /** The minimum number of seeds for which a missing counter is a failure. */

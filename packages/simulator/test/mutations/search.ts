@@ -60,7 +60,12 @@ export function run(
     if (row.scenario !== undefined) return runScript(row.scenario, seed, without)
     // Most checkers are off during the closing phases, so only a row that asks for one gets it.
     // The rows' fault rates are chosen for the times of `lan`.
-    const usual = { scalesUpDuringStall: false, slowSyncMs: undefined, presets: 'lan' } as const
+    const usual = {
+      scalesUpDuringStall: false,
+      slowSyncMs: undefined,
+      restoresDisks: false,
+      presets: 'lan',
+    } as const
     const plan = { ...voters(3), ...usual, hasExits: false, isOnLan: false, ...row.plan }
     const kind = plan.auto ? 'auto' : plan.zookeeper ? 'zookeeper' : 'classic'
     const { broken } = runSeed(seed, { kind, plan, without })

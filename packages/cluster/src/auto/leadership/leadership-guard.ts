@@ -202,6 +202,6 @@ export class LeadershipGuard {
     if (!isEligible) this.#isLeading = false
     if (isEligible === this.#isEligible) return
     this.#isEligible = isEligible
-    this.#replica.parts.context.to('election', { type: 'eligible', isEligible })
+    this.#replica.parts.context.setEligible(this, isEligible)
   }
 }

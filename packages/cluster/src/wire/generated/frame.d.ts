@@ -5,11 +5,35 @@ export interface Frame {
     cluster: Uint8Array<ArrayBuffer>;
     boot: number;
     parts: Part[];
+    history?: History;
 }
 export declare namespace Frame {
     const codec: () => Codec<Frame, Partial<Frame>>;
     function encode(obj: Partial<Frame>): Uint8Array<ArrayBuffer>;
     function decode(buf: Uint8Array, opts?: DecodeOptions<Frame>): Frame;
+}
+export interface History {
+    commit: number;
+    knownFrom: number;
+    terms: TermSpan[];
+    voters: number;
+    followers: string[];
+}
+export declare namespace History {
+    const codec: () => Codec<History, Partial<History>>;
+    function encode(obj: Partial<History>): Uint8Array<ArrayBuffer>;
+    function decode(buf: Uint8Array, opts?: DecodeOptions<History>): History;
+}
+export interface TermSpan {
+    term: number;
+    id: number;
+    first: number;
+    last: number;
+}
+export declare namespace TermSpan {
+    const codec: () => Codec<TermSpan, Partial<TermSpan>>;
+    function encode(obj: Partial<TermSpan>): Uint8Array<ArrayBuffer>;
+    function decode(buf: Uint8Array, opts?: DecodeOptions<TermSpan>): TermSpan;
 }
 export interface Part {
     room: number;
@@ -139,6 +163,7 @@ export interface TermEnd {
     cluster: string;
     term: number;
     index: number;
+    id?: number;
 }
 export declare namespace TermEnd {
     const codec: () => Codec<TermEnd, Partial<TermEnd>>;

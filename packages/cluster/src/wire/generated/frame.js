@@ -29,6 +29,10 @@ export var Frame;
                         Part.codec().encode(value, w);
                     }
                 }
+                if (obj.history != null) {
+                    w.uint32(50);
+                    History.codec().encode(obj.history, w);
+                }
                 if (opts.lengthDelimited !== false) {
                     w.ldelim();
                 }
@@ -64,6 +68,12 @@ export var Frame;
                             }));
                             break;
                         }
+                        case 6: {
+                            obj.history = History.codec().decode(reader, reader.uint32(), {
+                                limits: opts.limits?.history
+                            });
+                            break;
+                        }
                         default: {
                             reader.skipType(tag & 7);
                             break;
@@ -84,6 +94,177 @@ export var Frame;
     }
     Frame.decode = decode;
 })(Frame || (Frame = {}));
+export var History;
+(function (History) {
+    let _codec;
+    History.codec = () => {
+        if (_codec == null) {
+            _codec = message((obj, w, opts = {}) => {
+                if (opts.lengthDelimited !== false) {
+                    w.fork();
+                }
+                if ((obj.commit != null && obj.commit !== 0)) {
+                    w.uint32(8);
+                    w.uint64Number(obj.commit);
+                }
+                if ((obj.knownFrom != null && obj.knownFrom !== 0)) {
+                    w.uint32(16);
+                    w.uint64Number(obj.knownFrom);
+                }
+                if (obj.terms != null && obj.terms.length > 0) {
+                    for (const value of obj.terms) {
+                        w.uint32(26);
+                        TermSpan.codec().encode(value, w);
+                    }
+                }
+                if ((obj.voters != null && obj.voters !== 0)) {
+                    w.uint32(32);
+                    w.uint32(obj.voters);
+                }
+                if (obj.followers != null && obj.followers.length > 0) {
+                    for (const value of obj.followers) {
+                        w.uint32(42);
+                        w.string(value);
+                    }
+                }
+                if (opts.lengthDelimited !== false) {
+                    w.ldelim();
+                }
+            }, (reader, length, opts = {}) => {
+                const obj = {
+                    commit: 0,
+                    knownFrom: 0,
+                    terms: [],
+                    voters: 0,
+                    followers: []
+                };
+                const end = length == null ? reader.len : reader.pos + length;
+                while (reader.pos < end) {
+                    const tag = reader.uint32();
+                    switch (tag >>> 3) {
+                        case 1: {
+                            obj.commit = reader.uint64Number();
+                            break;
+                        }
+                        case 2: {
+                            obj.knownFrom = reader.uint64Number();
+                            break;
+                        }
+                        case 3: {
+                            if (opts.limits?.terms != null && obj.terms.length === opts.limits.terms) {
+                                throw new MaxLengthError('Decode error - repeated field "terms" had too many elements');
+                            }
+                            obj.terms.push(TermSpan.codec().decode(reader, reader.uint32(), {
+                                limits: opts.limits?.terms$
+                            }));
+                            break;
+                        }
+                        case 4: {
+                            obj.voters = reader.uint32();
+                            break;
+                        }
+                        case 5: {
+                            if (opts.limits?.followers != null && obj.followers.length === opts.limits.followers) {
+                                throw new MaxLengthError('Decode error - repeated field "followers" had too many elements');
+                            }
+                            obj.followers.push(reader.string());
+                            break;
+                        }
+                        default: {
+                            reader.skipType(tag & 7);
+                            break;
+                        }
+                    }
+                }
+                return obj;
+            });
+        }
+        return _codec;
+    };
+    function encode(obj) {
+        return encodeMessage(obj, History.codec());
+    }
+    History.encode = encode;
+    function decode(buf, opts) {
+        return decodeMessage(buf, History.codec(), opts);
+    }
+    History.decode = decode;
+})(History || (History = {}));
+export var TermSpan;
+(function (TermSpan) {
+    let _codec;
+    TermSpan.codec = () => {
+        if (_codec == null) {
+            _codec = message((obj, w, opts = {}) => {
+                if (opts.lengthDelimited !== false) {
+                    w.fork();
+                }
+                if ((obj.term != null && obj.term !== 0)) {
+                    w.uint32(8);
+                    w.uint64Number(obj.term);
+                }
+                if ((obj.id != null && obj.id !== 0)) {
+                    w.uint32(16);
+                    w.uint64Number(obj.id);
+                }
+                if ((obj.first != null && obj.first !== 0)) {
+                    w.uint32(24);
+                    w.uint64Number(obj.first);
+                }
+                if ((obj.last != null && obj.last !== 0)) {
+                    w.uint32(32);
+                    w.uint64Number(obj.last);
+                }
+                if (opts.lengthDelimited !== false) {
+                    w.ldelim();
+                }
+            }, (reader, length, opts = {}) => {
+                const obj = {
+                    term: 0,
+                    id: 0,
+                    first: 0,
+                    last: 0
+                };
+                const end = length == null ? reader.len : reader.pos + length;
+                while (reader.pos < end) {
+                    const tag = reader.uint32();
+                    switch (tag >>> 3) {
+                        case 1: {
+                            obj.term = reader.uint64Number();
+                            break;
+                        }
+                        case 2: {
+                            obj.id = reader.uint64Number();
+                            break;
+                        }
+                        case 3: {
+                            obj.first = reader.uint64Number();
+                            break;
+                        }
+                        case 4: {
+                            obj.last = reader.uint64Number();
+                            break;
+                        }
+                        default: {
+                            reader.skipType(tag & 7);
+                            break;
+                        }
+                    }
+                }
+                return obj;
+            });
+        }
+        return _codec;
+    };
+    function encode(obj) {
+        return encodeMessage(obj, TermSpan.codec());
+    }
+    TermSpan.encode = encode;
+    function decode(buf, opts) {
+        return decodeMessage(buf, TermSpan.codec(), opts);
+    }
+    TermSpan.decode = decode;
+})(TermSpan || (TermSpan = {}));
 export var Part;
 (function (Part) {
     let _codec;
@@ -1041,6 +1222,10 @@ export var TermEnd;
                     w.uint32(24);
                     w.uint64Number(obj.index);
                 }
+                if (obj.id != null) {
+                    w.uint32(32);
+                    w.uint64Number(obj.id);
+                }
                 if (opts.lengthDelimited !== false) {
                     w.ldelim();
                 }
@@ -1064,6 +1249,10 @@ export var TermEnd;
                         }
                         case 3: {
                             obj.index = reader.uint64Number();
+                            break;
+                        }
+                        case 4: {
+                            obj.id = reader.uint64Number();
                             break;
                         }
                         default: {

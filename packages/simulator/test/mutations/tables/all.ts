@@ -32,6 +32,7 @@ import { deadMajorityMutations } from './dead-majority.ts'
 import { deviceMutations } from './devices.ts'
 import { diskMutations } from './disks.ts'
 import { electionMutations } from './election.ts'
+import { historyMutations } from './histories.ts'
 import { identityMutations } from './identities.ts'
 import { keyMutations } from './keys.ts'
 import { leaderChangeMutations } from './leader-changes.ts'
@@ -159,7 +160,7 @@ const invariantMutations: readonly Mutation[] = [
     edits: [
       {
         file: 'replicated-state/src/replication/leader.ts',
-        find: "this.#append({ type: 'noop', term })",
+        find: "this.#append({ type: 'noop', term, ...(termId && { termId }) })",
         replace: "this.#append({ type: 'noop', term: store.log.last.term as Term })",
       },
     ],
@@ -461,6 +462,7 @@ export const mutations: readonly Mutation[] = [
   ...messageMutations,
   ...evidenceMutations,
   ...identityMutations,
+  ...historyMutations,
   ...rejoinMutations,
   ...deviceMutations,
   ...autoMutations,

@@ -60,7 +60,7 @@ export const deviceMutations: readonly Mutation[] = [
     invariant: 'E4',
     name: 'an old image goes on voting',
     edits: [
-      { file: oldImage, find: 'inbox.isMuted = isHeldBack', replace: 'inbox.isMuted = false' },
+      { file: 'cluster/src/lan/hold-back.ts', find: 'inbox.mutedBy.add(rule)', replace: '{}' },
     ],
     scenario: imageAsMajority,
     // The new leader overwrites the entry that it lacks.

@@ -1,0 +1,61 @@
+/**
+ * Compares two logs of one cluster by the identities of their terms. An identity is random, so logs
+ * that agree at one entry agree at all earlier ones.
+ *
+ * For example, a disk goes back to entry 40 of term 1, and its peer is elected again:
+ *
+ *     the restored peer   1–40 in term 1, 41–50 in term 2 with identity x
+ *     another peer        1–90 in term 1, 91–99 in term 2 with identity y
+ *
+ * Both have committed entry 50, in different terms. They also know term 2 by different identities.
+ * Raft allows neither, however old the news of the other log is.
+ */
+import type { Term } from '@quorate/kernel'
+import type { LogHistory, TermStart } from '@quorate/replicated-state'
+import type { Comparison } from '../routing/inbox.ts'
+import type { History, TermSpan } from '../wire/generated/frame.js'
+
+/** A summary has at most this many terms from the receiver's position, and this many from the end. */
+const termsFromReceiver = 8
+const latestTerms = 3
+
+/**
+ * The part of a history that a peer needs for `compare`, if its commit index is about
+ * `receiverCommit`. For a peer that keeps up, that is one term.
+ */
+export function summarize({ starts, last, commit }: LogHistory, receiverCommit?: number): History {
+  const placeOf = (index: number) => starts.findLastIndex((start) => start.index <= index)
+  const own = placeOf(commit)
+  const latest = starts.length - latestTerms
+  const receiver = receiverCommit === undefined ? latest : placeOf(receiverCommit)
+  const terms: TermSpan[] = []
+  for (let i = Math.max(0, Math.min(own, receiver)); i < starts.length; i++) {
+    const isAtReceiver = i >= receiver && i < receiver + termsFromReceiver
+    if (i !== own && !isAtReceiver && i < latest) continue
+    const { term, id, index } = starts[i] as TermStart
+    terms.push({ term, id, first: index, last: (starts[i + 1]?.index ?? last + 1) - 1 })
+  }
+  return { commit, knownFrom: starts[0]?.index ?? 0, terms, voters: 0, followers: [] }
+}
+
+/** Compares this peer's log with the summary of another. `term` is this peer's current term. */
+export function compare(own: LogHistory, other: History, term: Term): Comparison {
+  const end = other.terms.at(-1)
+  if (end === undefined) return 'agrees'
+  // Uncommitted entries count here, because log matching would take them for the leader's.
+  for (const span of other.terms) {
+    const start = own.starts.findLast((one) => one.term <= span.term)
+    if (start?.term === span.term && !isSameTerm(start, span)) return 'contradicts'
+  }
+  // A replaced leader's uncommitted entries may differ from committed ones. A current leader's may not.
+  const index = Math.min(own.commit, end.term >= term ? end.last : other.commit)
+  const start = own.starts.findLast((one) => one.index <= index)
+  if (start === undefined || index < other.knownFrom) return 'agrees'
+  const span = other.terms.find(({ first, last }) => first <= index && index <= last)
+  if (span === undefined) return 'incomplete'
+  return isSameTerm(start, span) ? 'agrees' : 'contradicts'
+}
+
+function isSameTerm(start: TermStart, span: TermSpan): boolean {
+  return start.term === span.term && (start.id === span.id || start.id === 0 || span.id === 0)
+}

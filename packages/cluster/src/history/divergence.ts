@@ -1,0 +1,73 @@
+/** Reports a peer whose history contradicts this one's, and decides which of the two has to stop. */
+import { forgetOldest, type Instant, type PeerId, QuorateError } from '@quorate/kernel'
+import type { Component } from '../routing/component.ts'
+import type { Inbound } from '../routing/inbox.ts'
+import type { ClusterParts } from '../routing/parts.ts'
+import type { History } from '../wire/generated/frame.js'
+
+const maxWarned = 1_024
+
+export interface Contradiction {
+  readonly peer: PeerId
+  readonly name: string
+  /** Says what was found, and its likely cause. */
+  readonly text: string
+  /** Whether that peer is a working leader, for which this one has to stop. */
+  readonly prevails: boolean
+  /** The voters that follow that leader, including itself. */
+  readonly followers: readonly PeerId[]
+}
+
+export type OnContradiction = (contradiction: Contradiction, now: Instant) => void
+
+/** Warns once of each such peer, and passes every finding to `react`. */
+export function divergence(parts: ClusterParts, react: OnContradiction): Component {
+  const { context, membership } = parts
+  const warned = new Set<PeerId>()
+  return {
+    onMessage(peer: PeerId, inbound: Inbound, now: Instant): void {
+      if (inbound.type !== 'history' || inbound.result !== 'contradicts') return
+      const name = membership.get(peer)?.name ?? peer
+      const text = `the log of ${name} contradicts this peer's, probably because a disk was restored from a snapshot or an old image, or was cloned`
+      if (!warned.has(peer)) {
+        warned.add(peer)
+        forgetOldest(warned, maxWarned)
+        context.mark('history-contradicted') // Met a peer whose log has another history.
+        context.push({
+          type: 'replication-warning',
+          text: `${text}; acknowledged writes may be lost, and fencing tokens may have repeated; keep both storage directories until you have chosen the data to keep (see "A disk went back in time" in the recovery guide)`,
+        })
+      }
+      const { followers } = inbound.history
+      react({ peer, name, text, followers, prevails: prevails(parts, peer, inbound.history) }, now)
+    },
+  }
+}
+
+/** Ends this peer, with its data unchanged. */
+export function stopForLeader(parts: ClusterParts, isDurable: boolean): OnContradiction {
+  let hasStopped = false
+  return ({ peer, name, text, prevails }) => {
+    if (!prevails || hasStopped) return
+    hasStopped = true
+    const advice = isDurable
+      ? `to keep the data of ${name}, rename this peer's storage directory and start it again; to keep this peer's data, stop the others, start this one, run \`quorate recover\` for it, and start the others on empty directories`
+      : `this peer has no storage, so restart it to get the data of ${name}`
+    const message = `${text}; ${name} leads, so this peer has stopped; ${advice}`
+    const error = new QuorateError('ERR_QUORATE_DIVERGED', message, { leader: peer })
+    parts.context.push({ type: 'fatal', error })
+  }
+}
+
+/**
+ * Both histories can have a leader, for example after an image from when there was one voter. Exactly
+ * one side must stop then: the one with fewer voters, or else with the lower term or leader's id.
+ */
+function prevails({ election, state }: ClusterParts, peer: PeerId, other: History): boolean {
+  if (other.voters === 0) return false
+  const { leader, term } = election
+  if (leader === undefined || leader === peer) return true
+  const voters = state.configuration?.voters.length ?? 0
+  const lead = other.voters - voters || (other.terms.at(-1)?.term ?? 0) - term
+  return lead > 0 || (lead === 0 && peer > leader)
+}
