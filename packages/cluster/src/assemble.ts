@@ -63,6 +63,7 @@ export interface Assembly extends ClusterParts {
   readonly expectBootstrap: ExpectBootstrap | undefined
   /** Why this peer takes no part in a cluster, if a rule explains it. */
   readonly waitReason: () => string | undefined
+  readonly lan: ReturnType<typeof lanRules> | undefined
   readonly components: readonly Component[]
 }
 
@@ -149,7 +150,7 @@ export function assemble(ports: Ports, options: ClusterOptions, former?: Assembl
     lossDetector(parts),
     new StallWatch(parts),
     histories,
-    divergence(parts, lan?.onContradiction ?? stopForLeader(parts, isDurable)),
+    divergence(parts, isDurable, lan?.diverged.onContradiction ?? stopForLeader(parts)),
     statusPublisher(parts),
     connections,
     probeSavings,
@@ -172,7 +173,7 @@ export function assemble(ports: Ports, options: ClusterOptions, former?: Assembl
   ].filter((component) => component !== undefined)
   const named = { inbox, settings, auto, probeSavings, hints, leaderWork, expectBootstrap }
   const watchFeed = new WatchFeed(state, former?.watchFeed.hub)
-  return { ...parts, ...named, messenger, watchFeed, waitReason, components }
+  return { ...parts, ...named, messenger, watchFeed, waitReason, components, lan }
 }
 
 /** The parts through which every frame passes. */

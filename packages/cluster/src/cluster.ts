@@ -139,9 +139,12 @@ export class Cluster implements Machine<ClusterInput, ClusterEffect> {
     return this.#parts.waitReason()
   }
 
-  /** Whether this peer has stopped for another automatic cluster of its name. */
+  /** Whether this peer has stopped for another automatic cluster of its name, or a leader of another history. */
   get isSuperseded(): boolean {
-    return this.#parts.auto.meetings.verdict !== undefined
+    return (
+      this.#parts.auto.meetings.verdict !== undefined ||
+      this.#parts.lan?.diverged.hasOtherLeader === true
+    )
   }
 
   /** Whether there is a live member that this peer could open a link to. */

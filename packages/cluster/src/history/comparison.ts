@@ -49,13 +49,30 @@ export function compare(own: LogHistory, other: History, term: Term): Comparison
   }
   // A replaced leader's uncommitted entries may differ from committed ones. A current leader's may not.
   const index = Math.min(own.commit, end.term >= term ? end.last : other.commit)
-  const start = own.starts.findLast((one) => one.index <= index)
-  if (start === undefined || index < other.knownFrom) return 'agrees'
-  const span = other.terms.find(({ first, last }) => first <= index && index <= last)
+  const start = startAt(own, index)
+  if (start === undefined || index < other.knownFrom) return compareCommits(own, other)
+  const span = spanAt(other, index)
   if (span === undefined) return 'incomplete'
   return isSameTerm(start, span) ? 'agrees' : 'contradicts'
 }
 
+/** Even where one history is forgotten, a later committed entry never has an earlier term. */
+function compareCommits(own: LogHistory, other: History): Comparison {
+  const [start, span] = [startAt(own, own.commit), spanAt(other, other.commit)]
+  const isReversed = start && span && (own.commit - other.commit) * (start.term - span.term) < 0
+  return isReversed ? 'contradicts' : 'agrees'
+}
+
+function startAt({ starts }: LogHistory, index: number): TermStart | undefined {
+  return starts.findLast((start) => start.index <= index)
+}
+
+function spanAt({ terms }: History, index: number): TermSpan | undefined {
+  return terms.find(({ first, last }) => first <= index && index <= last)
+}
+
 function isSameTerm(start: TermStart, span: TermSpan): boolean {
-  return start.term === span.term && (start.id === span.id || start.id === 0 || span.id === 0)
+  if (start.term !== span.term) return false
+  // A machine that is restored with its memory draws the same identity again, so the index counts too.
+  return start.id === 0 || span.id === 0 || (start.id === span.id && start.index === span.first)
 }

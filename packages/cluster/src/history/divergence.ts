@@ -12,6 +12,8 @@ export interface Contradiction {
   readonly name: string
   /** Says what was found, and its likely cause. */
   readonly text: string
+  /** How to keep either side, if that peer leads. */
+  readonly advice: string
   /** Whether that peer is a working leader, for which this one has to stop. */
   readonly prevails: boolean
   /** The voters that follow that leader, including itself. */
@@ -21,7 +23,11 @@ export interface Contradiction {
 export type OnContradiction = (contradiction: Contradiction, now: Instant) => void
 
 /** Warns once of each such peer, and passes every finding to `react`. */
-export function divergence(parts: ClusterParts, react: OnContradiction): Component {
+export function divergence(
+  parts: ClusterParts,
+  isDurable: boolean,
+  react: OnContradiction,
+): Component {
   const { context, membership } = parts
   const warned = new Set<PeerId>()
   return {
@@ -39,20 +45,21 @@ export function divergence(parts: ClusterParts, react: OnContradiction): Compone
         })
       }
       const { followers } = inbound.history
-      react({ peer, name, text, followers, prevails: prevails(parts, peer, inbound.history) }, now)
+      const advice = adviceFor(name, isDurable)
+      react(
+        { peer, name, text, advice, followers, prevails: prevails(parts, peer, inbound.history) },
+        now,
+      )
     },
   }
 }
 
 /** Ends this peer, with its data unchanged. */
-export function stopForLeader(parts: ClusterParts, isDurable: boolean): OnContradiction {
+export function stopForLeader(parts: ClusterParts): OnContradiction {
   let hasStopped = false
-  return ({ peer, name, text, prevails }) => {
+  return ({ peer, name, text, advice, prevails }) => {
     if (!prevails || hasStopped) return
     hasStopped = true
-    const advice = isDurable
-      ? `to keep the data of ${name}, rename this peer's storage directory and start it again; to keep this peer's data, stop the others, start this one, run \`quorate recover\` for it, and start the others on empty directories`
-      : `this peer has no storage, so restart it to get the data of ${name}`
     const message = `${text}; ${name} leads, so this peer has stopped; ${advice}`
     const error = new QuorateError('ERR_QUORATE_DIVERGED', message, { leader: peer })
     parts.context.push({ type: 'fatal', error })
@@ -70,4 +77,13 @@ function prevails({ election, state }: ClusterParts, peer: PeerId, other: Histor
   const voters = state.configuration?.voters.length ?? 0
   const lead = other.voters - voters || (other.terms.at(-1)?.term ?? 0) - term
   return lead > 0 || (lead === 0 && peer > leader)
+}
+
+function adviceFor(leader: string, isDurable: boolean): string {
+  if (!isDurable) return `this peer has no storage, so restart it to get the data of ${leader}`
+  return (
+    `to keep the data of ${leader}, rename this peer's storage directory and start it again; to keep ` +
+    `this peer's data, stop ${leader} and its followers, start this peer again, and run ` +
+    '`quorate recover` for it if no leader is elected'
+  )
 }

@@ -61,7 +61,7 @@ export function lanRules(parts: LanParts, ports: Ports, options: ClusterOptions)
     voterComponents: runningTime ? [runningTime, new UnmetVoters(parts, ports.stored)] : [],
     fleet: runningTime && fleetRules(parts, runningTime, hints),
     waitReason: () => oldImage?.waitReason ?? diverged.waitReason ?? choice?.waitReason,
-    onContradiction: diverged.onContradiction,
+    diverged,
     termEnds: () => termEndsOf(state),
     // The next run may be a clone. A sole voter need not wait: its clone is a second cluster.
     mayReplaceSession: ({ peer, boot }: SessionId): boolean =>

@@ -18,26 +18,31 @@ export class Diverged implements Component, RejoinRule {
   waitReason: string | undefined
   readonly #parts: ClusterParts
   readonly #inbox: Inbox
-  /** Why this peer holds back, and in which cluster. A sole voter does so without an end. */
-  #hold: (Contradiction & { cluster: string | undefined; until: Instant | undefined }) | undefined
+  /** Why this peer holds back, and in which cluster. */
+  #hold: (Contradiction & { readonly cluster: string | undefined }) | undefined
+  /** Until when a leader of the other history, or one of its sessions, may last. */
+  #ledUntil: Instant | undefined
 
   constructor(parts: ClusterParts, inbox: Inbox) {
     this.#parts = parts
     this.#inbox = inbox
   }
 
+  /** Whether a forced recovery would start a second working cluster. */
+  get hasOtherLeader(): boolean {
+    return this.#ledUntil !== undefined
+  }
+
   readonly onContradiction = (found: Contradiction, now: Instant): void => {
-    const { id, state, timing, localStatus, context } = this.#parts
-    const isSole = state.configuration?.voters.join() === id
-    if (!found.prevails && !(isSole && this.#isKnownDevice(found))) return
-    // The leader may be the image, and stop in a moment. Its sessions have ended after this time.
-    const until = isSole ? undefined : now + safetyPeriodOf(timing)
-    this.#hold = { ...found, cluster: localStatus.clusterId, until }
+    const { timing, localStatus, context } = this.#parts
+    if (found.prevails) this.#ledUntil = now + safetyPeriodOf(timing)
+    else if (!this.#isSole || !this.#isKnownDevice(found)) return
+    this.#hold = { ...found, cluster: localStatus.clusterId }
     if (this.waitReason !== undefined) return
-    this.waitReason =
-      `${found.text}; this peer takes no part; if no device leads, run \`quorate recover\` for the one ` +
-      'with the right data; otherwise restart this peer with its storage directory renamed, or keep ' +
-      'its data by stopping the others and running `quorate recover` for it'
+    const advice = found.prevails
+      ? found.advice
+      : `run \`quorate recover\` for the device with the right data, which is probably ${found.name}`
+    this.waitReason = `${found.text}; this peer takes no part; ${advice}`
     holdBack(this, true, context, this.#inbox)
     context.to('state', { type: 'lost' })
     context.push({ type: 'refused', reason: this.waitReason })
@@ -59,18 +64,28 @@ export class Diverged implements Component, RejoinRule {
 
   work(now: Instant): void {
     const { localStatus, context } = this.#parts
+    if (isDue(this.#ledUntil, now)) {
+      this.#ledUntil = undefined
+      context.noteNews()
+    }
     if (this.#hold === undefined) return
-    // A forced recovery from this data changes the cluster's id.
-    if (this.#hold.cluster === localStatus.clusterId && !isDue(this.#hold.until, now)) return
+    // If that leader was the image and has stopped, several voters can go on. A sole voter waits for a
+    // forced recovery, which changes the cluster's id.
+    if (this.#hold.cluster === localStatus.clusterId && (this.hasOtherLeader || this.#isSole))
+      return
     this.#hold = this.waitReason = undefined
     holdBack(this, false, context, this.#inbox)
   }
 
   deadline(): Instant | undefined {
-    return this.#hold?.until
+    return this.#ledUntil
   }
 
-  /** Any other member may have its log from a clone on a bench, and must not stop the cluster. */
+  get #isSole(): boolean {
+    return this.#parts.state.configuration?.voters.join() === this.#parts.id
+  }
+
+  /** Any other member may have its log from a clone on a bench. */
   #isKnownDevice({ peer }: Contradiction): boolean {
     const { membership, state } = this.#parts
     const member = membership.get(peer)

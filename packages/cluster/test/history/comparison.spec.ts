@@ -43,6 +43,17 @@ describe('comparing histories', () => {
     for (const other of unknown) assert.equal(results(own, other), 'agrees,agrees')
   })
 
+  it('finds a term that a restored process began again at another index', () => {
+    const [a, b] = [41, 91].map((index) => log(99, 99, first, [2, index, 11]))
+    assert.equal(results(a, b), 'contradicts,contradicts')
+  })
+
+  it('finds an image from an earlier release by the terms alone', () => {
+    const restored = log(60, 60, [1, 30, 0], [5, 41, 22])
+    for (const other of [log(99, 99, [1, 30, 0], [9, 90, 33]), log(999, 999, [4, 900, 33])])
+      assert.equal(results(restored, other), 'contradicts,contradicts')
+  })
+
   it('waits for a summary that has the deciding term', () => {
     const [behind, ahead] = [log(5, 5, first), log(999, 999, ...manyTerms(100))]
     assert.equal(compare(behind, summarize(ahead), 1), 'incomplete')

@@ -1,12 +1,13 @@
 import assert from 'node:assert/strict'
 import { OldImage } from '../../src/lan/old-image.ts'
+import { Inbox } from '../../src/routing/inbox.ts'
 import { memberWith, partsWith } from '../builder.ts'
 
 const clusterId = 'c0'.repeat(16)
 
 /** `a` has been the sole voter since entry 95 of term 4, is in term 5, and has just met `b`. */
 function soleVoter(tags = {}) {
-  const inbox = { isMuted: false }
+  const inbox = new Inbox()
   const configuration = { foundingId: clusterId, voters: ['a'] }
   const parts = {
     election: { term: 5 },

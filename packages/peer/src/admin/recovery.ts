@@ -74,7 +74,7 @@ function refuseIfSuperseded({ cluster }: RecoveryPorts): void {
   if (!cluster.isSuperseded) return
   const text =
     'this peer has stopped for another cluster of this name, so it cannot lead; to keep its data, ' +
-    'choose its cluster with `quorate keep CLUSTER_ID`, or stop the replicas of the other'
+    "stop the peers of the other and try again in a few seconds, or with bootstrap 'auto' run `quorate keep CLUSTER_ID`"
   throw recoveryRefusedError('superseded', text)
 }
 

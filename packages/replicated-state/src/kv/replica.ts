@@ -153,7 +153,8 @@ export class Replica {
 
   #pass(entry: Entry, batch: ChangeBatch | undefined, bytesBefore: number): void {
     this.#last = { term: entry.term as Term, index: this.#last.index + 1 }
-    this.terms.add(entry, this.#last.index)
+    // Begins with the first identity, so that the entries of earlier releases give the same snapshot.
+    if (this.terms.starts.length > 0 || 'termId' in entry) this.terms.add(entry, this.#last.index)
     if (entry.type === 'operation' && batch !== undefined)
       this.reserve.onOperation(batch.changes, this.#limits, bytesBefore, this.bytes)
     if (this.reserve.overfullBytes > 0) this.reserve.onSize(this.#limits, this.bytes)

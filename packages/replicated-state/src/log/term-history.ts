@@ -11,7 +11,7 @@ export const maxTermStarts = 1_024
 
 export interface TermStart {
   readonly term: Term
-  /** The index of the term's first entry. */
+  /** The index of the term's first entry. Without an identity, the term may have begun earlier. */
   readonly index: number
   /** 0 if the term has no identity, as under a leader of 0.6.0 or earlier. */
   readonly id: number
@@ -24,7 +24,7 @@ export interface LogHistory {
 }
 
 export class TermHistory {
-  /** In log order, without gaps. The history begins with the first term that has an identity. */
+  /** In log order, without gaps. */
   readonly starts: TermStart[]
 
   constructor(starts: readonly TermStart[] = []) {
@@ -35,7 +35,7 @@ export class TermHistory {
     const { starts } = this
     if (entry.term === starts.at(-1)?.term) return
     const id = entry.type === 'noop' ? (entry.termId ?? 0) : 0
-    if (id !== 0 || starts.length > 0) starts.push({ term: entry.term, index, id })
+    starts.push({ term: entry.term, index, id })
     if (starts.length > maxTermStarts) starts.shift()
   }
 

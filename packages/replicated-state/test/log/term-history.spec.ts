@@ -15,9 +15,11 @@ function follower(entries, commit, options = {}) {
 }
 
 describe('the history of terms', () => {
-  it('begins with the first identity, and then has every term', () => {
+  it('has every term, with or without an identity', () => {
     const { state } = follower([noop(1), start(2), noop(2), noop(3)], 1)
     assert.deepEqual(state.history.starts, [
+      { term: 0, index: 1, id: 0 },
+      { term: 1, index: 2, id: 0 },
       { term: 2, index: 3, id: 102 },
       { term: 3, index: 5, id: 0 },
     ])
@@ -29,7 +31,7 @@ describe('the history of terms', () => {
     bench.append('c', 2, 1, [start(3)], 2)
     assert.deepEqual(
       bench.state.history.starts.map(({ id }) => id),
-      [101, 103],
+      [0, 101, 103],
     )
   })
 
@@ -39,7 +41,7 @@ describe('the history of terms', () => {
     const { state } = new Bench('a', storedAfter(recordsOf(bench)))
     assert.equal(state.log.first, 32)
     assert.equal(state.history.starts.length, 30)
-    assert.deepEqual(state.history, bench.state.history)
+    assert.deepEqual(state.history.starts, bench.state.history.starts.slice(1))
   })
 
   it('keeps the latest terms of ten times its bound', () => {

@@ -120,10 +120,11 @@ function twoOfThree(log: 'shorter' | 'longer' | 'compacted', terms: number): Sce
 }
 
 export const restoredLongerLog = twoOfThree('longer', 1)
-export const restoredCompactedLog = twoOfThree('compacted', 0)
+export const restoredInOneTerm = twoOfThree('longer', 0)
 export const restoredMajorities = [
   twoOfThree('shorter', 0),
   twoOfThree('shorter', 20),
+  twoOfThree('compacted', 0),
   twoOfThree('compacted', 20),
 ]
 
@@ -191,6 +192,27 @@ export const twoLeaders: Scenario = {
     restore.startImages()
     awaitStop(script, first)
     for (const peer of others) restore.write(peer, 1)
+  },
+}
+
+export const imageLeadsFirst: Scenario = {
+  name: 'voters that stopped for an image of a sole voter go on once that image is off',
+  run: (begin) => {
+    const script = begin({ expect: 1, voters: 3 })
+    const first = startFirst(script)
+    const restore = new Restore(script, first)
+    const others = script.startMany(2, { hasBootstrap: false })
+    script.until('three vote', () => first.voters?.length === 3, 20_000)
+    const path = restore.write(first, 5)
+    powerOff(...others)
+    restore.startImages()
+    for (const peer of others) {
+      peer.start()
+      awaitStop(script, peer)
+    }
+    powerOff(first)
+    for (const peer of others) peer.start()
+    script.check(has(script, script.settle(), path), 'they have their data')
   },
 }
 
@@ -269,6 +291,9 @@ function deviceFromBench(devices: 1 | 3): Scenario {
       script.check(/quorate recover/.test(script.of(blank).waitReason ?? ''), 'it says what to do')
       script.check(first.voters?.includes(blank.id) === false, 'it has no vote')
       restore.write(first, 1)
+      script.check(script.of(blank).isSuperseded, 'it would refuse a recovery')
+      powerOff(...script.peers.filter((peer) => peer !== blank))
+      script.until('it would accept one', () => !script.of(blank).isSuperseded, 6_000)
     },
   }
 }

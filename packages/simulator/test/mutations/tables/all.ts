@@ -76,6 +76,12 @@ const invariantMutations: readonly Mutation[] = [
         find: "if (granted >= needed) return 'won'",
         replace: "if (2 * granted >= voters.length) return 'won'",
       },
+      // Otherwise the first entries of the two leaders would differ, which L1 sees too.
+      {
+        file: 'replicated-state/src/replication/leader.ts',
+        find: '...(termId && { termId })',
+        replace: '',
+      },
     ],
     scenario: fourSplitInHalves,
   },

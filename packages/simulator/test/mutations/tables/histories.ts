@@ -1,7 +1,7 @@
 /** Bugs in the comparison of histories. */
 import {
   longAbsence,
-  restoredCompactedLog,
+  restoredInOneTerm,
   restoredLongerLog,
 } from '../../../src/scenarios/state/restored-disks.ts'
 import type { Mutation } from '../mutation.ts'
@@ -12,7 +12,13 @@ export const historyMutations: readonly Mutation[] = [
   {
     invariant: 'L5',
     name: 'terms are compared without their identities',
-    edits: [{ file: comparison, find: 'start.id === span.id', replace: 'true' }],
+    edits: [
+      {
+        file: comparison,
+        find: 'start.id === span.id && start.index === span.first',
+        replace: 'true',
+      },
+    ],
     scenario: restoredLongerLog,
   },
   {
@@ -25,7 +31,7 @@ export const historyMutations: readonly Mutation[] = [
         replace: 'commitIndex',
       },
     ],
-    scenario: restoredCompactedLog,
+    scenario: restoredInOneTerm,
   },
   {
     invariant: 'L6',

@@ -116,6 +116,8 @@ export const stateMutations: readonly Mutation[] = [
         replace: '',
       },
     ],
+    // The peer has committed other entries than the leader, and reports that.
+    alsoSeenBy: ['L6'],
     scenario: leaderReturnsWithLostEntries,
   },
   {
