@@ -168,7 +168,7 @@ export function noClusterFailure(
     ...problems,
     /^(127\.|\[::1\])/.test(peer.address)
       ? 'if the peers are on other machines, the likely cause is that this command listens on loopback (listen.host); on a LAN, pass --listen lan'
-      : "if the peers run, the likely cause is their listen.host, which is loopback by default; on a LAN, set it to 'lan'",
+      : "if the peers run, the likely cause is their listen.host, which is loopback by default; on a LAN, set it to 'lan', and run this command on the network that they use",
     'check the name and the secret; for peers on other hosts, pass --seeds, --dns or --listen',
     "the peers must answer over UDP and connect back, so a forwarded TCP port (ssh -L, kubectl port-forward) cannot work; run the command on a peer's host instead (ssh, kubectl exec)",
   ]

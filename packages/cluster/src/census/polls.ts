@@ -1,12 +1,16 @@
 /** Sends the polls of the census, answers those of other peers, and passes fresh answers on. */
 import type { Address, Instant } from '@quorate/kernel'
 import type { ClusterInput } from '../contract/cluster.ts'
+import { isCommand } from '../members/is-command.ts'
 import type { Component } from '../routing/component.ts'
 import type { ClusterParts } from '../routing/parts.ts'
 import { type CensusMessage, decodeCensus, encodeCensus } from '../wire/census.ts'
 import { datagramKinds } from '../wire/datagram-kinds.ts'
 import type { ReplicaStatus } from '../wire/replica-status.ts'
 import { promiseMsOf } from './census.ts'
+
+/** The id in the poll of a device that searches its networks. */
+export const searchId = 'search'
 
 export interface PollListener {
   /** Called for every poll and answer, however old. */
@@ -58,6 +62,9 @@ export class Polls implements Component {
   }
 
   #answer(to: Address, poll: CensusMessage): void {
+    const self = this.#parts.membership.get(this.#parts.id)
+    // The device would move to the command's network, and lose its session.
+    if (poll.status.id === searchId && self !== undefined && isCommand(self)) return
     const promises = this.listeners.map((listener) => listener.onPoll?.(to, poll)).includes(true)
     const answer = { isAnswer: true, promiseMs: promises ? poll.promiseMs : 0, kept: undefined }
     this.#send(to, { ...poll, ...answer, ...this.#parts.describe(poll) })

@@ -1,4 +1,4 @@
-/** Builds the rules that apply only with `host: 'lan'`. */
+/** Builds the rules that apply only with `host: 'lan'`; see docs/explanation/lan.md. */
 import type { Ports } from '@quorate/kernel'
 import type { SessionId } from '@quorate/replicated-state'
 import type { RemoteRecoveries } from '../admin/remote-recoveries.ts'
@@ -37,19 +37,23 @@ export interface LanParts extends ClusterParts {
 export function lanRules(parts: LanParts, ports: Ports, options: ClusterOptions) {
   const { id, state, timing, hints, connections } = parts
   const { bootstrap, voter = true } = options
+  const expect = typeof bootstrap === 'object' ? bootstrap.expect : 0
   const runningTime = voter ? new RunningTime(parts, hints, ports.stored) : undefined
-  const devices = bootstrap === 'auto' ? undefined : deviceRules(parts, ports, runningTime)
+  const devices = bootstrap === 'auto' ? undefined : deviceRules(parts, ports, expect, runningTime)
   const { choice, oldImage, first } = devices ?? {}
   const networks = ports.lan && new NetworkChoice(parts, ports, options, hints, first)
-  const survivor = new SurvivorRule(parts, parts.operatorChoice, parts.recoveries)
   const diverged = new Diverged(parts, parts.inbox)
+  const restoredIndex = state.log.last.index
+  const isIdleImage = () =>
+    !!oldImage?.waitReason && !diverged.waitReason && state.log.last.index === restoredIndex
+  const survivor = new SurvivorRule(parts, parts.operatorChoice, parts.recoveries, isIdleImage)
   // The first rule that names a cause wins.
   const rules = ports.damage
-    ? [damagedRule]
+    ? [damagedRule(choice)]
     : [oldImage ?? [], first ?? [], survivor, diverged].flat()
   const rejoin = new Rejoin(parts, ports, ports.rejoin ? rules : [], first)
   const guards: Guard[] = [
-    new LanSearch(id, timing, typeof bootstrap === 'object' && bootstrap.expect > 1, ports.address),
+    new LanSearch(id, timing, expect > 1, ports.address),
     { choose: (waiting) => (networks?.isUndecided ? [] : waiting) },
   ]
   return {
@@ -71,12 +75,12 @@ export function lanRules(parts: LanParts, ports: Ports, options: ClusterOptions)
 }
 
 /** The rules that keep a device to one cluster. An automatic cluster has its own. */
-function deviceRules(parts: LanParts, ports: Ports, runningTime: RunningTime | undefined) {
+function deviceRules(parts: LanParts, ports: Ports, expect: number, runningTime?: RunningTime) {
   const { state, inbox, polls } = parts
   const boot = ports.boot.counter
-  const choice = new JoinChoice(parts, polls.poll)
+  const choice = new JoinChoice(parts, polls.poll, (ports.damage ?? ports.rejoined) !== undefined)
   const oldImage = new OldImage(parts, { inbox, poll: polls.poll, bootCounter: boot })
-  const first = runningTime && new FirstDevice(parts, runningTime, ports)
+  const first = runningTime && new FirstDevice(parts, runningTime, ports, expect)
   // The image may be from before the second device came.
   const onAnswer = () => oldImage.waitReason !== undefined && first?.onSeveral()
   polls.listeners.push(choice, oldImage, { onAnswer })

@@ -5,8 +5,8 @@
 import type { Ports, Term } from '@quorate/kernel'
 import type { Member } from '@quorate/membership'
 import { type Configuration, epochOf } from '@quorate/replicated-state'
-import { toString as asText } from 'uint8arrays/to-string'
 import type { RejoinCause } from '../contract/cluster.ts'
+import { isCommand } from '../members/is-command.ts'
 import type { Component } from '../routing/component.ts'
 import type { ClusterParts } from '../routing/parts.ts'
 import { StoredDevices } from '../wire/generated/stored.js'
@@ -16,6 +16,11 @@ import type { RunningTime } from './running-time.ts'
 
 const valueName = 'devices'
 
+const joinedWarning =
+  'this peer has `bootstrap: { expect: 1 }`, but started no cluster: it joined a running one of this ' +
+  'name, which may come to need its vote; if you meant to start another, call peer.leave() on each ' +
+  'new device in turn, delete their storage directories, and use another cluster name or secret'
+
 export class FirstDevice implements Component, RejoinRule {
   hasHadSeveral: boolean
   readonly #parts: ClusterParts
@@ -23,8 +28,15 @@ export class FirstDevice implements Component, RejoinRule {
   /** The latest term, if this peer has started its cluster and has been alone in it ever since. */
   #aloneIn: Term | undefined
   #mayFound: boolean
+  readonly #isMeantAsFirst: boolean
 
-  constructor(parts: ClusterParts, runningTime: RunningTime, { stored, storage }: Ports) {
+  constructor(
+    parts: ClusterParts,
+    runningTime: RunningTime,
+    { stored, storage }: Ports,
+    expect?: number,
+  ) {
+    this.#isMeantAsFirst = expect === 1
     this.#parts = parts
     this.#runningTime = runningTime
     const known = StoredDevices.decode(stored?.values.get(valueName) ?? new Uint8Array(0))
@@ -58,6 +70,8 @@ export class FirstDevice implements Component, RejoinRule {
     if (configuration.voters.join() !== this.#parts.id) this.onSeveral()
     else if (epochOf(configuration) > 1) this.#setAlone(undefined)
     else if (isFounded) this.#setAlone(this.#parts.election.term)
+    if (isFounded && this.#isMeantAsFirst && this.hasHadSeveral)
+      this.#parts.context.push({ type: 'replication-warning', text: joinedWarning })
   }
 
   /** Runs before the election's own write, so the stored term never gets ahead. */
@@ -91,9 +105,4 @@ export class FirstDevice implements Component, RejoinRule {
     const stored = term === undefined ? {} : { aloneIn: term }
     this.#parts.context.store(valueName, StoredDevices.encode(stored))
   }
-}
-
-/** The `quorate` command of every release has this key in its metadata. */
-function isCommand({ tags, metadata }: Member): boolean {
-  return decodeTags(tags).isObserver === true && asText(metadata).includes('quorate.command')
 }

@@ -1,6 +1,7 @@
 /**
  * Chooses among several clusters for a peer without a log, by asking their voters. It picks the one
  * with a leader, unless that one may yield: a second device would keep it apart for good.
+ * A former member cannot have come from such a cluster, so it asks even if it sees only one.
  */
 import { type Address, type Instant, isClockEpoch, type PeerId } from '@quorate/kernel'
 import type { Member } from '@quorate/membership'
@@ -13,9 +14,13 @@ import { MemberPolls } from './member-polls.ts'
 
 const maxPauseMs = 1_000
 
-const waitReason =
+const severalReason =
   'there are several clusters of this name, and it is unclear which one to join; run `quorate doctor`, ' +
   'and stop the devices of all clusters but one'
+
+const formerMemberReason =
+  'this peer has set its data aside, and the cluster in reach may have been started by mistake; ' +
+  'switch on the other devices of its former cluster'
 
 const clusterOf = ({ tags }: Member): string | undefined => decodeTags(tags).clusterId
 
@@ -23,10 +28,12 @@ export class JoinChoice implements Component {
   waitReason: string | undefined
   readonly #parts: ClusterParts
   readonly #polls: MemberPolls
+  readonly #wasMember: boolean
   /** The latest answer of each voter that is polled. */
   readonly #answers = new Map<PeerId, CensusMessage>()
 
-  constructor(parts: ClusterParts, poll: (address: Address) => void) {
+  constructor(parts: ClusterParts, poll: (address: Address) => void, wasMember = false) {
+    this.#wasMember = wasMember
     this.#parts = parts
     this.#polls = new MemberPolls(poll, maxPauseMs)
   }
@@ -39,8 +46,15 @@ export class JoinChoice implements Component {
       if (!voters.some((voter) => voter.id === id)) this.#answers.delete(id)
     }
     const chosen = voters.length === 0 ? undefined : this.#choose(voters)
-    this.waitReason = chosen?.length === 0 ? waitReason : undefined
+    const reason = new Set(voters.map(clusterOf)).size > 1 ? severalReason : formerMemberReason
+    this.waitReason = chosen?.length === 0 ? reason : undefined
     return chosen ?? members
+  }
+
+  /** Whether a voter of this cluster has answered that it will never yield. */
+  isLasting(cluster: string): boolean {
+    const answers = [...this.#answers.values()]
+    return answers.some(({ status, device }) => status.cluster?.id === cluster && !device?.mayYield)
   }
 
   #choose(voters: readonly Member[]): readonly Member[] {
@@ -80,9 +94,8 @@ export class JoinChoice implements Component {
     )
     const isAutomatic = voters.some(({ tags }) => isClockEpoch(decodeTags(tags).epoch))
     const clusters = new Set(voters.map(clusterOf))
-    return isAutomatic || clusters.size < 2 || clusters.has(localStatus.preferredCluster)
-      ? []
-      : voters
+    const mustAsk = this.#wasMember || (clusters.size > 1 && !isAutomatic)
+    return mustAsk && !clusters.has(localStatus.preferredCluster) ? voters : []
   }
 
   #answerOf(voter: Member): CensusMessage | undefined {

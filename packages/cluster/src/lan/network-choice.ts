@@ -3,9 +3,10 @@
  * other member, and moves the peer where `nextNetwork` says.
  *
  * The question is a poll of the census with a blank status. Every release since 0.2.0 answers it,
- * and remembers nothing of it.
+ * and remembers nothing of it. The `quorate` command does not answer.
  */
 import { type Instant, isDue, type Ports, type SearchedNetwork } from '@quorate/kernel'
+import { searchId } from '../census/polls.ts'
 import type { VoterHints } from '../connections/voter-hints.ts'
 import type { ClusterInput, ClusterOptions } from '../contract/cluster.ts'
 import type { Component } from '../routing/component.ts'
@@ -71,7 +72,7 @@ export class NetworkChoice implements Component {
     if (!isDue(this.#series.nextAt, now)) return
     this.#series.nextAt = undefined
     this.#searches++
-    const poll = { name: this.#name, id: 'search', nonce: this.#boot, askedAt: this.#searches }
+    const poll = { name: this.#name, id: searchId, nonce: this.#boot, askedAt: this.#searches }
     const others = [...this.#hints.all, ...membership.members()].filter((one) => one.id !== id)
     const known = others.map(({ address }) => address)
     context.push({ type: 'search-lan', question: datagramKinds.census.encode(poll), known })

@@ -3,6 +3,7 @@ import type { Instant } from '@quorate/kernel'
 import type { Member } from '@quorate/membership'
 import type { RejoinCause } from '../contract/cluster.ts'
 import type { Tags } from '../wire/tags.ts'
+import type { JoinChoice } from './join-choice.ts'
 
 /** What a leader said of itself while it held its lease and had committed an entry of its term. */
 export interface LeaderAnswer {
@@ -22,5 +23,10 @@ export interface RejoinRule {
   causeToJoin(leader: LeaderAnswer, now: Instant): RejoinCause | undefined
 }
 
-/** Any working cluster is better than data that cannot be read. */
-export const damagedRule: RejoinRule = { asks: () => true, causeToJoin: () => 'damaged' }
+/** Any working cluster is better than data that cannot be read, except one that may yield. */
+export function damagedRule(choice: JoinChoice | undefined): RejoinRule {
+  return {
+    asks: () => true,
+    causeToJoin: ({ cluster }) => (choice?.isLasting(cluster) ? 'damaged' : undefined),
+  }
+}

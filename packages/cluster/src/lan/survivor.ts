@@ -1,6 +1,6 @@
 /**
  * Decides when a survivor of a forced recovery joins the recovered cluster: by itself if that loses
- * none of its entries, and otherwise when an operator runs `quorate keep`.
+ * none of its entries or it is an old image, and otherwise when an operator runs `quorate keep`.
  */
 import { type Instant, isClockEpoch } from '@quorate/kernel'
 import type { Member } from '@quorate/membership'
@@ -40,8 +40,16 @@ export class SurvivorRule implements RejoinRule {
   readonly #parts: ClusterParts
   readonly #choice: OperatorChoice
   readonly #recoveries: RemoteRecoveries
+  readonly #isIdleImage: () => boolean
 
-  constructor(parts: ClusterParts, choice: OperatorChoice, recoveries: RemoteRecoveries) {
+  /** `isIdleImage`: whether this peer holds back as an old image, and has written no entry as one. */
+  constructor(
+    parts: ClusterParts,
+    choice: OperatorChoice,
+    recoveries: RemoteRecoveries,
+    isIdleImage: () => boolean,
+  ) {
+    this.#isIdleImage = isIdleImage
     this.#parts = parts
     this.#choice = choice
     this.#recoveries = recoveries
@@ -68,6 +76,8 @@ export class SurvivorRule implements RejoinRule {
     )
     if (isContained && election.leader === undefined) return 'recovered'
     if (this.#choice.kept(now) === leader.cluster) return 'kept'
+    const isBeforeAll = ends.length > 0 && ends.every(({ term }) => term > last.term)
+    if (isBeforeAll && this.#isIdleImage()) return 'old-image'
     this.#warn(leader)
     return undefined
   }

@@ -134,7 +134,7 @@ function votersStalled(stalled: readonly NamedPeer[], { missing }: Survey): Find
 }
 
 function freeSpace(full: readonly NamedPeer[]): string {
-  return `Free disk space on ${listed(full)}, without deleting anything in the storage directory. Writes resume within 5 s, and nothing is lost. If there is space, check for a hung disk or too few file descriptors.`
+  return `Free disk space on ${listed(full)}, without deleting anything in the storage directory but old copies in its folder set-aside. Writes resume within 5 s, and nothing is lost. If there is space, check for a hung disk or too few file descriptors.`
 }
 
 function cutOff(leader: NamedPeer, { self }: Survey): Finding {
@@ -148,7 +148,22 @@ function cutOff(leader: NamedPeer, { self }: Survey): Finding {
 }
 
 function noLeader(facts: Survey, count: number): Finding {
-  const { missing } = facts
+  const { missing, running, voters } = facts
+  // A device that holds back, as an old image does, says so only in these words.
+  const heldBack = running.filter(
+    ({ id, answer }) =>
+      answer?.waitReason?.includes('`quorate recover`') && voters?.some((one) => one.id === id),
+  )
+  if (count - missing.length - heldBack.length < majority(count)) {
+    return {
+      cause: 'no-leader',
+      summary: `The cluster cannot elect a leader without ${listed(heldBack)}, whose data is in doubt.`,
+      steps: [
+        ...(missing.length > 0 ? [`First bring back ${listed(missing)}.`] : []),
+        ...waitReasons({ ...facts, running: heldBack }),
+      ],
+    }
+  }
   return {
     cause: 'no-leader',
     summary: `${count - missing.length} of ${count} voters are running, which is enough, but they have no leader.`,

@@ -47,6 +47,25 @@ function outageOf(...members: Seen[]) {
 }
 
 describe('diagnose', () => {
+  it('follows the advice of voters that hold back, unless the others can elect a leader', () => {
+    const waitReason = 'this peer has started from an old copy; run `quorate recover`'
+    const sole = { voters: votersNamed('a') }
+    const pair = outageOf(
+      member('a', {}, { ...sole, waitReason }),
+      member('b', { isVoter: false }, sole),
+    )
+    assert.match(pair.summary, /cannot elect a leader without a,/)
+    assert.equal(pair.advice, `a reports: ${waitReason}.`)
+    const two = [member('a', {}, { waitReason }), member('b')]
+    assert.match(outageOf(...two).advice, /^First bring back c\.\na reports/)
+    assert.match(outageOf(...two, member('c')).advice, /Do not force a recovery/)
+  })
+
+  it('names the data that was set aside as a way to free a disk', () => {
+    const full = ['a', 'b'].map((name) => member(name, { isFull: true }))
+    assert.match(outageOf(...full, member('c')).advice, /set-aside/)
+  })
+
   it('does not claim that there is no cluster, if an observer has reached no peer', () => {
     const lost = { ...tool, tags: { ...tool.tags, clusterId: undefined } }
     const dead: Seen = { ...member('a', {}, null), status: 'dead' }

@@ -31,7 +31,7 @@ const advice = {
   'other-format': `start it with the version that wrote it; or ${startEmpty}`,
   unusable: 'nothing was changed there: fix the cause and start again',
   'no-space':
-    'free some disk space: pending writes then complete, and meanwhile the peer reads and does not vote',
+    'free some disk space: pending writes then complete, and meanwhile the peer reads and does not vote; if the directory has a folder set-aside, delete the copies there that you no longer need',
   'no-answer': 'check that disk: meanwhile the peer reads and does not vote',
   'write-failed': 'the peer has stopped: fix the cause and start it again on the same directory',
 } satisfies Record<StorageProblem, string>

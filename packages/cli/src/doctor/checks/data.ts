@@ -24,7 +24,7 @@ export function checkDisks({ peers }: Examination): Finding[] {
       peers: [peer],
       problem: `the disk of ${peer.name} is full or stalled, so that peer stores nothing and cannot vote`,
       remedy:
-        'free at least 4 MiB more than its pending writes need, without deleting anything in its directory; it resumes by itself',
+        'free at least 4 MiB more than its pending writes need, without deleting anything in its directory but old copies in set-aside; it resumes by itself',
     }))
 }
 

@@ -203,3 +203,47 @@ export const lentDevice: Scenario = {
     checkStays(script, lent)
   },
 }
+
+export const damagedBesideFirst: Scenario = {
+  name: 'a damaged device joins no cluster that may yield, before or after it sets its data aside',
+  run: (begin) => {
+    const script = beginWithSeveral(begin)
+    const [damaged, ...shop] = openApart(script, 3)
+    powerOff(damaged, ...shop)
+    const [flashed] = openApart(script, 1)
+    script.heal()
+    damaged.damageDisk()
+    damaged.start()
+    checkStays(script, damaged)
+    for (const device of shop) script.cutBothWays(device, flashed)
+    for (const device of shop) device.start()
+    script.until('it sets its data aside', () => damaged.setAside.length > 0, 10_000)
+    powerOff(...shop)
+    script.run(5_000)
+    script.check(damaged.voters === undefined, 'its new identity waits too')
+    script.heal()
+    for (const device of shop) device.start()
+    awaitRejoin(script, flashed, 'mistaken-first')
+    awaitSession(script, damaged, shop[0] as SimulatedPeer)
+  },
+}
+
+export const firstBesideShop: Scenario = {
+  name: 'a first start that joins a running cluster warns once',
+  run: (begin) => {
+    const script = beginWithSeveral(begin)
+    const warned: string[] = []
+    script.simulation.watch({
+      onNotice: ({ name }, notice) => {
+        if (notice.type === 'replication-warning' && /started no cluster/.test(notice.text))
+          warned.push(name)
+      },
+    })
+    const [shop] = openApart(script, 2)
+    const added = script.start({ hasBootstrap: true })
+    awaitSession(script, added, shop)
+    restart(script, added)
+    script.check(warned.length === 1, `one start warns, not: ${warned}`)
+    script.check(warned.join().startsWith(added.name), 'the added device warns')
+  },
+}

@@ -121,6 +121,35 @@ export const imageBesideLearner: Scenario = {
   },
 }
 
+export const imageBeforeRecordedTerms: Scenario = {
+  name: 'an image that is five terms old joins a recovery by itself, unless it has led since',
+  run: (begin) => {
+    for (const hasLed of [false, true]) {
+      const script = begin(setting)
+      const first = startFirst(script)
+      const image = first.takeImage()
+      const learner = script.start({ hasBootstrap: false })
+      script.settle()
+      for (let i = 0; i < 5; i++) restart(script, first)
+      script.checkWrite(learner, '/a/2')
+      restore(first, image)
+      if (hasLed) {
+        // An image that leads repeats a term, which the other checkers would report.
+        script.simulation.unwatchAll([])
+        script.isolate(first)
+      }
+      first.start()
+      if (hasLed) script.until('it leads', () => script.leader() === first, 10_000)
+      script.heal()
+      checkStays(script, first)
+      script.recover(learner, '5ec0'.repeat(8))
+      if (hasLed) checkStays(script, first)
+      else awaitRejoin(script, first, 'old-image')
+      script.check(has(script, first, '/a/2') !== hasLed, 'it has the later write if it rejoined')
+    }
+  },
+}
+
 /** The image and the second device lack a write, and would be a majority (E4). */
 export const imageAsMajority: Scenario = {
   name: 'an image of a voter casts no vote after a power cut',
