@@ -52,7 +52,7 @@ export async function keepLogs(location: string): Promise<readonly string[]> {
 
 /**
  * Removes the second names, after the database was opened and before anything is written.
- * Throws if LevelDB has skipped one of the logs.
+ * Throws if LevelDB has skipped one of the logs, or a part of one.
  */
 export async function releaseLogs(database: Database, logs: readonly string[]): Promise<void> {
   if (logs.length === 0) return
@@ -61,6 +61,9 @@ export async function releaseLogs(database: Database, logs: readonly string[]): 
     if (error.code === 'ENOENT') return ''
     throw error
   })
+  // After a failed read, LevelDB drops the rest of that log (db/log_reader.cc).
+  const failedRead = /dropping \d+ bytes; (IO error.*)/.exec(infoLog)?.[1]
+  if (failedRead !== undefined) throw new Error(`a log was not read to its end: ${failedRead}`)
   // Lines end with CR LF on Windows.
   const isConfirmed = (log: string) =>
     new RegExp(`Recovering log #${numberIn(log)}\\r?\\n`).test(infoLog)
