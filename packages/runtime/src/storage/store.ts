@@ -64,7 +64,9 @@ export class DiskStore {
     this.#journal = new Journal({
       location: database.location,
       writeDatabase: (operations) =>
-        this.#reclaimer.write(operations, () => this.#write(operations)),
+        this.#reclaimer.write(operations, (sync) =>
+          this.#write(operations, sync ? synced : encoding),
+        ),
       warn,
     })
   }
@@ -127,12 +129,12 @@ export class DiskStore {
     this.#checksum = lastChecksumOf(operations)
   }
 
-  async #write(operations: readonly Operation[]): Promise<void> {
+  async #write(operations: readonly Operation[], options: typeof encoding): Promise<void> {
     const [first] = operations
     if (operations.length === 1 && first?.type === 'put') {
-      await this.#database.put(first.key, first.value, synced)
+      await this.#database.put(first.key, first.value, options)
     } else {
-      await this.#database.batch([...operations], synced)
+      await this.#database.batch([...operations], options)
     }
     if (this.#cache !== undefined) await this.#cache.flush()
   }

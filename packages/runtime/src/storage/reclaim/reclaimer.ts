@@ -5,7 +5,7 @@
  * A pass compacts the keys before the log, just after the log was compacted, when there is least to
  * copy. It works in steps, because a step occupies a thread of libuv's pool, and `close` must wait for it.
  */
-import { stat, statfs } from 'node:fs/promises'
+import { readdir, stat, statfs } from 'node:fs/promises'
 import { join } from 'node:path'
 import type { Stored } from '@quorate/kernel'
 import { metaOf } from '../journal/journal.ts'
@@ -13,6 +13,7 @@ import { currentManifest, type Table, tablesOf } from '../leveldb/manifest.ts'
 import type { Database } from '../load.ts'
 import type { Operation } from '../records/batch-builder.ts'
 import { metaKey, runKey } from '../records/records.ts'
+import { Step, type Write } from './step.ts'
 
 const mebibyte = 1_024 * 1_024
 
@@ -21,13 +22,6 @@ const minPassBytes = 8 * mebibyte
 
 /** The size of the tables that one step covers, unless the writes are very large. */
 const minStepBytes = 16 * mebibyte
-
-/**
- * Further writes wait for the step. So they cannot outrun a pass, and they cannot fill LevelDB's
- * write buffer of 4 MiB. If storing that buffer failed during a step, as on a full disk, LevelDB
- * would follow a null pointer (db/db_impl.cc: `TEST_CompactRange` clears `manual_compaction_`).
- */
-const maxBytesDuringStep = 2.5 * mebibyte
 
 /** More than LevelDB's write buffer needs for a run's key and its own data. */
 const overheadBytes = 64
@@ -48,10 +42,10 @@ export class Reclaimer {
   #isRestartDue = false
   #isStopped = false
   #pass: AbortController | undefined
-  #step: Promise<void> | undefined
-  #bytesDuringStep = 0
-  /** The size of the write in progress. */
-  #writingBytes = 0
+  /** The last step of the pass in progress. */
+  #step: Step | undefined
+  /** Resolves when the last task of `#inOrder` has ended. */
+  #idle: Promise<unknown> = Promise.resolve()
 
   constructor(database: Database, restartDatabase: () => Promise<void>) {
     this.#database = database
@@ -73,29 +67,35 @@ export class Reclaimer {
 
   /** The step that the next write must wait for, if any. Never rejects. */
   get blockingStep(): Promise<void> | undefined {
-    return this.#bytesDuringStep > maxBytesDuringStep ? this.#step?.catch(() => {}) : undefined
+    return this.#step?.isFull ? this.#step.ended : undefined
   }
 
   /** Runs a write to the database, and starts a pass after it if one is due. One write at a time. */
-  async write(operations: readonly Operation[], write: () => Promise<void>): Promise<void> {
-    if (this.blockingStep !== undefined) await this.blockingStep
+  write(operations: readonly Operation[], write: Write): Promise<void> {
+    return this.#inOrder(() => this.#write(operations, write))
+  }
+
+  /** Keeps a step from starting or closing during a write. */
+  #inOrder<T>(task: () => Promise<T>): Promise<T> {
+    const done = this.#idle.then(task)
+    this.#idle = done.catch(() => {})
+    return done
+  }
+
+  async #write(operations: readonly Operation[], write: Write): Promise<void> {
     let bytes = overheadBytes * operations.length
     for (const each of operations) if (each.type === 'put') bytes += each.value.length
-    this.#writingBytes = bytes
-    this.#bytesDuringStep += bytes
     this.#uncompactedBytes += bytes
     try {
       if (this.#isRestartDue && !this.#isStopped) {
         this.#isRestartDue = false
         await this.#restartDatabase()
       }
-      await write()
+      await (this.#step?.write(bytes, write) ?? write(true))
     } catch (error) {
       // The database must be reopened before anything else changes it.
       this.#pass?.abort()
       throw error
-    } finally {
-      this.#writingBytes = 0
     }
     this.#noteCompaction(operations)
     if (this.#pass !== undefined || this.#isStopped) return
@@ -127,15 +127,18 @@ export class Reclaimer {
     this.#dueUpTo = undefined
     this.#isRestartDue = false
     this.#uncompactedBytes = 0
-    this.#bytesDuringStep = 0
     try {
       const isHistoryLong = (await historyBytes(database.location)) > maxHistoryBytes
       let from: Uint8Array = metaKey
       for (const to of this.#stepEnds(await tablesOf(database.location), upTo)) {
-        signal.throwIfAborted()
-        this.#bytesDuringStep = this.#writingBytes
-        this.#step = database.compactRange(from, to)
-        await this.#step
+        const step = await this.#inOrder(async () => {
+          const files = await readdir(database.location)
+          signal.throwIfAborted()
+          this.#step = new Step(database, files, from, to)
+          return this.#step
+        })
+        await step.ended
+        await this.#inOrder(() => step.close())
         from = to
       }
       // The write buffer is nearly empty now, so opening is quick.
@@ -154,7 +157,7 @@ export class Reclaimer {
     let covered = 0
     for (const { bytes, lastKey } of earlier.sort((a, b) => a.lastKey.compare(b.lastKey))) {
       covered += bytes
-      if (covered < Math.max(minStepBytes, 4 * this.#bytesDuringStep)) continue
+      if (covered < Math.max(minStepBytes, 4 * (this.#step?.writtenBytes ?? 0))) continue
       covered = 0
       yield lastKey
     }

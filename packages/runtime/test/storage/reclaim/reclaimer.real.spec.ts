@@ -1,11 +1,12 @@
 import assert from 'node:assert/strict'
-import { readdirSync, readFileSync, statSync, truncateSync } from 'node:fs'
+import fs, { readdirSync, readFileSync, statSync, truncateSync } from 'node:fs'
 import { join } from 'node:path'
 import { setTimeout as delay } from 'node:timers/promises'
 import type { StorageRecord } from '@quorate/kernel'
 import { ClassicLevel } from 'classic-level'
 import type { Disk } from '../../../src/storage/open-disk.ts'
 import { closeDisk, freshDirectory, open, removeAll, write } from '../support/directories.ts'
+import { replace, restoreSystem } from '../support/systems.ts'
 
 const mebibyte = 2 ** 20
 
@@ -63,6 +64,7 @@ describe('the disk space of obsolete data', function () {
   })
 
   afterEach(async () => {
+    restoreSystem()
     ClassicLevel.prototype.compactRange = compactRange
     for (const begin of heldSteps) begin()
     await removeAll()
@@ -72,6 +74,14 @@ describe('the disk space of obsolete data', function () {
     ClassicLevel.prototype.compactRange = async function (start, end) {
       await new Promise<void>((resolve) => heldSteps.push(resolve))
       if (this.status === 'open') await compactRange.call(this, start, end, {})
+    }
+  }
+
+  /** Lets each step start its new log, and holds its end. */
+  function holdEndsOfSteps(): void {
+    ClassicLevel.prototype.compactRange = async function (start, end) {
+      await compactRange.call(this, start, end, {})
+      await new Promise<void>((resolve) => heldSteps.push(resolve))
     }
   }
 
@@ -111,7 +121,7 @@ describe('the disk space of obsolete data', function () {
   })
 
   it("lets writes continue during a step, until they could fill LevelDB's write buffer", async () => {
-    holdSteps()
+    holdEndsOfSteps()
     await log.append(9)
     await log.compact(1_000)
     await until(() => heldSteps.length > 0)
@@ -122,6 +132,35 @@ describe('the disk space of obsolete data', function () {
     assert.ok(log.last - before <= 16)
     heldSteps[0]?.()
     await more
+  })
+
+  it('holds writes back during a step that has not started a new write buffer', async () => {
+    holdSteps()
+    await log.append(9)
+    await log.compact(1_000)
+    await until(() => heldSteps.length > 0)
+    const more = log.append(0.1)
+    assert.equal(await Promise.race([more, delay(200, 'waits')]), 'waits')
+    heldSteps[0]?.()
+    await more
+  })
+
+  it('syncs the log that holds a write during a step, and fails the write if that fails', async () => {
+    const text = 'written during the step'
+    const openFile = fs.promises.open
+    replace(fs.promises, 'open', async (path, ...rest) => {
+      const file = await openFile(path, ...rest)
+      const datasync = async () => {
+        if (readFileSync(path).includes(text)) throw new Error('the sync has failed')
+      }
+      return Object.assign(file, { datasync })
+    })
+    holdEndsOfSteps()
+    await log.append(9)
+    await log.compact(1_000)
+    await until(() => heldSteps.length > 0)
+    const written = write(log.disk, { type: 'value', name: 'vote', bytes: Buffer.from(text) })
+    await assert.rejects(written, /the sync has failed/)
   })
 
   it('starts no further step once the store closes', async () => {
