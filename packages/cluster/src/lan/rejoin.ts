@@ -153,5 +153,5 @@ export class Rejoin implements Component {
 
 /** Drops the advice to the operator, which this peer is about to follow by itself. */
 function damageText(damage: Error | undefined): string {
-  return damage?.message.replace(/; [^;]*$/, '') ?? ''
+  return damage?.message.replace(/; (if the original [^;]*; )?[^;]*$/, '') ?? ''
 }

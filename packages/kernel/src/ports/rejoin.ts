@@ -18,6 +18,6 @@ export interface RejoinPorts {
   readonly rejoin?: ((request: RejoinRequest, done: (error?: unknown) => void) => void) | undefined
   /** The request to which this identity owes its existence. */
   readonly rejoined?: RejoinRequest | undefined
-  /** Why the stored data cannot be read. The ports then have a temporary identity, and no disk. */
+  /** Why the stored data cannot be used. The ports then have a temporary identity, and no disk. */
   readonly damage?: Error | undefined
 }

@@ -90,9 +90,10 @@ export function openError(directory: string, error: unknown): QuorateError {
   return storageError('unusable', directory, `cannot be used (${reason})`, error)
 }
 
-/** Whether the directory was refused for its corrupt contents, and for no other problem. */
+/** Whether the directory was refused as corrupt, or as a copy. Either may lack its identity's votes. */
 export function isDamage(error: unknown): error is QuorateError {
-  return error instanceof QuorateError && error.data.problem === 'damaged'
+  const problem = error instanceof QuorateError && error.data.problem
+  return problem === 'damaged' || problem === 'copied'
 }
 
 /** Whether the database reported corruption. */

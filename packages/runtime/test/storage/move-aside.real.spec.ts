@@ -114,6 +114,19 @@ describe('moving the files aside', function () {
     assert.deepEqual(copiesIn(directory), ['1-abc', '10-damaged', '11-damaged', '9-damaged'])
   })
 
+  it('treats a directory that was copied file by file as damaged, unless it is adopted', async () => {
+    const [original, directory, adopted] = [freshDirectory(), freshDirectory(), freshDirectory()]
+    const voter = await voterIn(original)
+    for (const copy of [directory, adopted]) fs.cpSync(original, copy, { recursive: true })
+    const fresh = await rejoin(directory, damaged)
+    assert.ok(!fresh.privateKey.equals(voter.privateKey) && fresh.stored === undefined)
+    const kept = await open(join(directory, 'set-aside/1-damaged'), { adopt: true })
+    assert.deepEqual(found(kept), old)
+    const same = await openDisk({ directory: adopted, cluster: 'test', adopt: true }, damaged)
+    await same.close()
+    assert.ok(same.privateKey.equals(voter.privateKey))
+  })
+
   it('leaves a directory alone that is no longer damaged, or has another problem', async () => {
     const directory = freshDirectory()
     const voter = await voterIn(directory)
