@@ -72,6 +72,8 @@ export class SimulatedPeer {
   hasUnsoundDisk = false
   /** The identities whose data it has set aside, oldest first. */
   readonly setAside: { readonly id: PeerId; readonly cause: RejoinCause }[] = []
+  /** The host name of its next process run. @default its name */
+  hostName: string | undefined
   /** The current latency range of disk writes. */
   diskLatencyMs: readonly [number, number] = [0.05, 1]
   /** A disk write that begins before this instant waits for it. */
@@ -211,6 +213,11 @@ export class SimulatedPeer {
     this.hasUnsoundDisk = true
   }
 
+  /** Changes a stored value for the next process run. */
+  editValue(name: string, edit: (bytes: Uint8Array) => Uint8Array): void {
+    this.#disk.editValue(name, edit)
+  }
+
   /** Corrupts its data. Each later run has a temporary identity, until one has set the data aside. */
   damageDisk(): void {
     this.loseDisk()
@@ -340,6 +347,7 @@ export class SimulatedPeer {
       {
         cluster: this.#options.cluster,
         name: this.name,
+        hostName: this.hostName,
         timing,
         // Either preset may start the next automatic cluster, and an observer adopts it too.
         ...(list !== undefined && plan.presets === 'mixed' && { adoptsSettings: true }),

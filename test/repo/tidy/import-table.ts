@@ -187,6 +187,7 @@ export const importScopes: readonly ImportScope[] = [
       '@quorate/kernel/testing',
       ...protocols,
       '@quorate/cluster',
+      '@quorate/cluster/internal/wire/generated/stored.js',
       '@quorate/zookeeper',
       ...['assert', 'crypto', 'fs', 'path', 'process', 'util', 'worker_threads', 'os', 'url'].map(
         (name) => `node:${name}`,

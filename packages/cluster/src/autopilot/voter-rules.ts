@@ -123,7 +123,7 @@ function addClaimant({ ids, size, others, claimant }: Review): Proposal {
  * The set grows in pairs, because an even set tolerates no more failures than the odd set below it. A sole
  * voter adds both at once, because a set of two needs both. If it retires, one is enough to take over.
  */
-function grow({ ids, size, electable, firstToAdd, isSelfRetiring }: Review): Proposal {
+export function grow({ ids, size, electable, firstToAdd, isSelfRetiring }: Review): Proposal {
   const keepingUp = electable.map(({ id }) => id)
   const added = firstToAdd === undefined ? keepingUp : [...new Set([firstToAdd, ...keepingUp])]
   if (ids.length > 1) return ids.length < size ? [...ids, ...added.slice(0, 1)] : undefined

@@ -17,7 +17,8 @@ const valueName = 'running-time'
 const intervalMs = 10_000
 const youngMs = 600_000
 const warningMs = 3_600_000
-const overdueMs = 24 * 3_600_000
+/** Longer than a weekend or a holiday, after which any majority of the devices must be able to open. */
+const overdueMs = 14 * 24 * 3_600_000
 
 /** An absence is stored this rarely, because an SD card wears out. A complete cluster stores nothing. */
 const absenceWriteMs = 300_000
@@ -42,7 +43,7 @@ export class RunningTime implements Component {
     return this.#counted.ms < youngMs
   }
 
-  /** Whether the voter has been missing for a day. */
+  /** Whether the voter has been missing for two weeks. */
   isOverdue(voter: PeerId): boolean {
     const absence = this.#counted.absences.find((one) => one.voter === voter)
     return absence?.ms === overdueMs && absence.lastSession === this.#lastSessionOf(voter)

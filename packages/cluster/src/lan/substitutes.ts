@@ -16,13 +16,30 @@ import { decodeTags, digestOfId } from '../wire/tags.ts'
 
 const valueName = 'unmet-voters'
 
-export function isSubstitute({ name, address, tags }: Member, voter: VoterHint): boolean {
-  const { unmetVoters = [], hostDigest } = decodeTags(tags)
-  if (!unmetVoters.includes(digestOfId(voter.id))) return false
-  // A voter of an earlier release gossips no host name, but its default name has one.
-  const voterHost = voter.hostDigest ?? digestOfId(voter.name.replace(/-\w{6}$/, ''))
-  const hasAddress = parseAddress(address)?.host === parseAddress(voter.address)?.host
-  return name === voter.name || hostDigest === voterHost || hasAddress
+type Device = Pick<VoterHint, 'id' | 'name' | 'hostDigest'>
+
+/** A name or host name that another voter has proves nothing: all new Raspberry Pis have the same. */
+export function isSubstitute(
+  learner: Member,
+  voter: VoterHint,
+  voters: readonly Device[],
+): boolean {
+  if (!decodeTags(learner.tags).unmetVoters?.includes(digestOfId(voter.id))) return false
+  const identifies = (labelOf: (device: Device) => string | number) =>
+    labelOf(deviceOf(learner)) === labelOf(voter) &&
+    voters.every((other) => other.id === voter.id || labelOf(other) !== labelOf(voter))
+  const hasAddress = parseAddress(learner.address)?.host === parseAddress(voter.address)?.host
+  return hasAddress || identifies(({ name }) => name) || identifies(hostOf)
+}
+
+export function deviceOf({ id, name, tags }: Member): Device {
+  const { hostDigest } = decodeTags(tags)
+  return { id, name, ...(hostDigest && { hostDigest }) }
+}
+
+/** A voter of an earlier release gossips no host name, but its default name has one. */
+function hostOf({ name, hostDigest }: Device): number {
+  return hostDigest ?? digestOfId(name.replace(/-\w{6}$/, ''))
 }
 
 /** Tracks the voters at this identity's first session to which it has had no link since. */

@@ -29,7 +29,7 @@ interface Shown {
   /** The voters whose disks are full, and those whose disks hang. */
   readonly full?: string
   readonly hanging?: string
-  /** The voters that have been missing for a day. */
+  /** The voters that have been missing for two weeks. */
   readonly overdue?: string
   /** For each learner, the voters that it has never met. */
   readonly unmet?: Readonly<Record<string, string>>
@@ -88,12 +88,13 @@ function view(shown: Shown): VoterPlannerView {
 function fleet({ overdue = '', unmet = {} }: Shown) {
   const device = (id) => memberWith(id, { unmetVoters: [...(unmet[id] ?? '')].map(digestOfId) })
   const time = { isOverdue: (id: string) => overdue.includes(id) }
-  return fleetRules(partsWith({ membership: { get: device } }), time, { of: device })
+  return fleetRules(partsWith({ membership: { get: device } }), time, { of: device, all: [] })
 }
 
 /** A planner that has led since time 0 and has reviewed once. */
 function leading(shown: Shown): VoterPlanner {
-  const targetVoters = new VoterPlanner({ timing: lanTiming }, fleet(shown))
+  const isOnLan = 'overdue' in shown || 'unmet' in shown
+  const targetVoters = new VoterPlanner({ timing: lanTiming }, isOnLan ? fleet(shown) : undefined)
   targetVoters.onLeadership(1, 0)
   targetVoters.review(view(shown), reviewMs)
   return targetVoters
@@ -118,13 +119,26 @@ describe('voter planner', () => {
     )
   })
 
-  it('removes a voter that has been missing for a day, down to three', () => {
+  it('removes a voter that has been missing for two weeks, down to three', () => {
     const at = reviewMs + sessionTimeoutMs
     const shown = { disks: 'abcde', missing: 'c', overdue: 'c' }
     assert.equal(next({ ...shown, voters: 'abcde', missing: 'ce' }, at), 'abde')
     assert.equal(next({ ...shown, voters: 'abcd' }, at), 'abd')
     assert.equal(next({ ...shown, voters: 'abc' }, afterAll), undefined)
     assert.equal(next({ ...shown, voters: 'abcd', missing: '' }, at), undefined, 'it is back')
+  })
+
+  it('keeps an overdue voter if the target exceeds five, unless a learner replaces it', () => {
+    const shown = { voters: 'abcde', disks: 'abcde', missing: 'c', overdue: 'c', targetVoters: 7 }
+    assert.equal(next(shown, afterAll), undefined)
+    assert.equal(next({ ...shown, learners: 'x' }, afterAll), 'abde')
+  })
+
+  it('on a LAN, fills a vacant vote before it removes another voter that may return', () => {
+    const shown = { voters: 'abce', disks: 'abce', missing: 'e', learners: 'x', overdue: '' }
+    assert.equal(next(shown, afterAll), 'abcex')
+    for (const other of [{ disks: '' }, { targetVoters: 3 }, { retiring: 'b' }])
+      assert.equal(next({ ...shown, ...other }, afterAll, leading(shown)), 'abc')
   })
 
   it('gives a substitute the vote of one voter after a safety period, once it keeps up', () => {

@@ -4,6 +4,7 @@ import { partsWith } from '../builder.ts'
 
 const minuteMs = 60_000
 const hourMs = 60 * minuteMs
+const dayMs = 24 * hourMs
 
 /** The device `a`, whose stored values outlast `restart`. The voters in `missing` have no session. */
 function device(voters: string, missing = '') {
@@ -76,18 +77,18 @@ describe('the running time', () => {
     assert.equal(one.time.isYoung, true)
   })
 
-  it('is stored 60 times in a complete cluster, and 288 times more for a voter that never returns', () => {
+  it('is stored 60 times in a complete cluster, and 4,032 times more for a voter that never returns', () => {
     const one = device('abc')
     one.run(2 * hourMs)
     assert.equal(one.writes, 60)
     one.missing = 'c'
-    one.run(48 * hourMs)
-    assert.equal(one.writes, 60 + 288)
+    one.run(15 * dayMs)
+    assert.equal(one.writes, 60 + 4_032)
   })
 
-  it('finds a voter overdue after a day, unless it was back while this device was off', () => {
+  it('finds a voter overdue after two weeks, unless it was back while this device was off', () => {
     const one = device('abcde', 'e')
-    one.run(23 * hourMs)
+    one.run(14 * dayMs - hourMs)
     one.restart()
     assert.equal(one.time.isOverdue('e'), false)
     one.run(hourMs + 6 * minuteMs)

@@ -124,6 +124,12 @@ export class SimulatedDisk {
     this.#entries.splice(-count)
   }
 
+  editValue(name: string, edit: (bytes: Uint8Array) => Uint8Array): void {
+    const bytes = this.#values.get(name)
+    if (bytes === undefined) throw new Error(`the disk has no value ${name}`)
+    this.#values.set(name, edit(bytes))
+  }
+
   #write(write: Write): void {
     // A dead process's promises may still run, but its writes must not reach the disk.
     if (!write.process.isAlive) return

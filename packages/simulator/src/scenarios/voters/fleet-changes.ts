@@ -1,4 +1,5 @@
 /** Devices on a LAN are flashed, lent and lost. Guards the cluster's lan/fleet.ts. */
+import { StoredRunningTime } from '@quorate/cluster/internal/wire/generated/stored.js'
 import { lanTiming, type Timing } from '@quorate/kernel'
 import type { SimulatedPeer } from '../../peer.ts'
 import { awaitRejoin, openFleet, powerOff } from '../fleet.ts'
@@ -8,6 +9,7 @@ import type { Script, Setting } from '../script.ts'
 const lan = { isOnLan: true, expect: 3, voters: 3 } as const
 const later = { hasBootstrap: false }
 const hourMs = 3_600_000
+const dayMs = 24 * hourMs
 
 function stop(script: Script, peer: SimulatedPeer): void {
   script.leave(peer)
@@ -100,6 +102,34 @@ export const noSubstitutes: Scenario = {
   },
 }
 
+function startPi(script: Script, hasBootstrap: boolean): SimulatedPeer {
+  const peer = script.add({ hasBootstrap })
+  peer.hostName = 'raspberrypi'
+  peer.start()
+  return peer
+}
+
+export const sharedHostName: Scenario = {
+  name: 'a shared host name gives a visitor no vote, and a flashed device still gets its own',
+  run: (begin) => {
+    const script = begin(lan)
+    const tills = [startPi(script, true), startPi(script, true), startPi(script, true)] as const
+    const [broken, other, off] = tills
+    script.checkWrite(script.settle())
+    stop(script, off)
+    const visitor = startPi(script, false)
+    script.run(10_000)
+    script.check(other.voters?.includes(off.id) === true, 'the stopped device keeps its vote')
+    powerOff(visitor, broken, other)
+    for (const peer of [other, off]) peer.start()
+    script.checkWrite(script.settle(8_000))
+    const former = broken.id
+    broken.loseDisk()
+    broken.start()
+    awaitSubstitution(script, former, broken)
+  },
+}
+
 /** A cluster that is 300 times slower, so that a day has as few heartbeats as five minutes. */
 const slowness = 300
 const slowTiming = Object.fromEntries(
@@ -107,8 +137,8 @@ const slowTiming = Object.fromEntries(
 ) as unknown as Timing
 
 /** Returns five voters, and the warnings about missing ones. */
-function openSlowShop(begin: (setting: Setting) => Script): [Script, string[]] {
-  const script = begin({ ...lan, expect: 5, voters: 5, timing: slowTiming })
+function openSlowShop(begin: (setting: Setting) => Script, voters = 5): [Script, string[]] {
+  const script = begin({ ...lan, expect: 5, voters, timing: slowTiming })
   const warnings: string[] = []
   script.simulation.watch({
     onNotice: ({ name }, notice) => {
@@ -133,8 +163,63 @@ function switchOn(script: Script, devices: readonly SimulatedPeer[]): void {
   for (const process of processes) script.simulation.discovery.list(process, addresses)
 }
 
+/** Switches the devices off, as if they had missed each absent voter for this much running time. */
+function closeAfterAbsence(devices: readonly SimulatedPeer[], ms: number): void {
+  powerOff(...devices)
+  for (const peer of devices) {
+    peer.editValue('running-time', (bytes) => {
+      const counted = StoredRunningTime.decode(bytes)
+      for (const absence of counted.absences) absence.ms = ms
+      return StoredRunningTime.encode(counted)
+    })
+  }
+}
+
+export const partTimeDevices = [
+  { absence: 'a weekend', days: 3, target: 5 },
+  { absence: 'two weeks with a target of seven', days: 14, target: 7 },
+].map(
+  ({ absence, days, target }): Scenario => ({
+    name: `part-time devices open the shop after ${absence}`,
+    run: (begin) => {
+      const [script] = openSlowShop(begin, target)
+      const fullTime = script.peers.slice(0, 3)
+      powerOff(...script.peers.slice(3))
+      script.run(hourMs)
+      closeAfterAbsence(fullTime, days * dayMs)
+      switchOn(script, fullTime)
+      script.run(1.5 * hourMs)
+      powerOff(...fullTime)
+      const morning = script.peers.slice(2)
+      switchOn(script, morning)
+      script.run(hourMs)
+      const isOpen = morning.every(({ run }) => run?.host.isSessionHeld)
+      script.check(isOpen, 'three of five devices have sessions')
+    },
+  }),
+)
+
+export const oneSpareOneVote: Scenario = {
+  name: 'part-time devices lose only one vote to one spare device',
+  run: (begin) => {
+    const [script] = openSlowShop(begin)
+    const partTime = script.peers.slice(3)
+    powerOff(...partTime)
+    script.run(3 * hourMs)
+    const spare = script.add(later)
+    switchOn(script, [spare])
+    script.run(hourMs / 2)
+    const voters = script.leader()?.voters ?? []
+    script.check(voters.includes(spare.id), 'the spare device votes')
+    script.check(
+      partTime.filter(({ id }) => voters.includes(id)).length === 1,
+      'one keeps its vote',
+    )
+  },
+}
+
 export const visitorsLoseVotes: Scenario = {
-  name: 'voters that are missing for a day of running time are removed',
+  name: 'voters that are missing for two weeks of running time are removed',
   run: (begin) => {
     const [script, warnings] = openSlowShop(begin)
     const [own, visitors] = [script.peers.slice(0, 3), script.peers.slice(3)]
@@ -145,15 +230,13 @@ export const visitorsLoseVotes: Scenario = {
     script.run(hourMs)
     const isNaming = (text: string) => /one more failure.*: (p4, p5|p5, p4);/.test(text)
     script.check(warnings.length === 3 && warnings.every(isNaming), 'each device warns once')
-    // The nights add two days on the wall clock, and nothing to the running time.
-    for (const openHours of [11, 11]) {
-      powerOff(...own)
-      script.run(24 * hourMs)
-      switchOn(script, own)
-      script.run(openHours * hourMs)
-      script.check(hasVoters(5), 'the visitors keep their votes for a day')
-    }
-    script.run(3 * hourMs)
+    closeAfterAbsence(own, 14 * dayMs - 2 * hourMs)
+    // A closed day adds nothing to the running time.
+    script.run(dayMs)
+    switchOn(script, own)
+    script.run(1.5 * hourMs)
+    script.check(hasVoters(5), 'the visitors keep their votes for two weeks')
+    script.run(1.5 * hourMs)
     script.check(hasVoters(3), 'the visitors have lost their votes')
     powerOff(...own.splice(0, 1))
     script.run(2 * hourMs)
