@@ -1,5 +1,4 @@
 /** Puts the recipes' wall clock and timers on simulated time, so that a run depends only on its seed. */
-import { mock } from 'node:test'
 import { type RealTime, realTime } from '@quorate/peer'
 import type { World } from '@quorate/simulator/world'
 
@@ -11,19 +10,21 @@ export const unslicedTime: RealTime = Object.create(realTime)
 /** The clock and the timers are real again once the result is disposed. */
 export function useWorldTime(world: World): Disposable {
   const running = new Set<unknown>()
-  const methods = [
-    mock.method(realTime, 'dateNow', () => startMs + Math.floor(world.now)),
-    mock.method(realTime, 'setTimeout', (callback: () => void, ms: number) => {
+  const { dateNow, setTimeout, clearTimeout } = realTime
+  // A mock of `node:test` would keep every call and its stack, and with them the whole world.
+  Object.assign(realTime, {
+    dateNow: () => startMs + Math.floor(world.now),
+    setTimeout: (callback: () => void, ms: number) => {
       const timer = { unref: () => timer }
       running.add(timer)
       world.after(ms, () => running.delete(timer) && callback())
       return timer
-    }),
-    mock.method(realTime, 'clearTimeout', (timer: unknown) => void running.delete(timer)),
-  ]
+    },
+    clearTimeout: (timer: unknown) => void running.delete(timer),
+  })
   return {
     [Symbol.dispose]() {
-      for (const method of methods) method.mock.restore()
+      Object.assign(realTime, { dateNow, setTimeout, clearTimeout })
     },
   }
 }
