@@ -77,8 +77,9 @@ describe('the results of a test run', function () {
       if (process.platform === 'win32') this.skip()
     })
 
+    beforeEach(() => void write('.ci/install-programs', '#!/bin/sh\n'))
+
     function runCi(npm: string, ...args: string[]) {
-      write('.ci/install-programs', '#!/bin/sh\n')
       write('packages/tools/src/run.js', '')
       write('bin/npm', `#!/bin/sh\n${npm}`)
       cpSync('.ci/run', join(directory, '.ci/run'))
@@ -109,6 +110,11 @@ describe('the results of a test run', function () {
         test:long) echo 3 0 1 40 > "$TEST_COUNTS" ;;
       esac`)
       assert.deepEqual([status, lines.at(-1)], [0, '5 passed, 0 failed, 1 skipped, 40 left out'])
+    })
+
+    it('are a failure, without any test, if a program cannot be installed', () => {
+      write('.ci/install-programs', '#!/bin/sh\nexit 1')
+      assert.deepEqual(runCi('echo $3'), { status: 1, lines: ['check'] })
     })
 
     it('come from the quick suite at its full size', () => {
