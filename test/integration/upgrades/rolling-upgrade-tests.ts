@@ -1,10 +1,15 @@
 /** The rolling upgrades that every release from 0.2.0 on must pass. */
 import assert from 'node:assert/strict'
+import { onTcpAlone } from '@quorate/test-support/each-transport'
 import type { Released } from '@quorate/test-support/released'
 import type { Peer } from 'quorate'
 import { RollingUpgrade, stores } from './rolling-upgrade.ts'
 
 export function testRollingUpgrades(release: Released): void {
+  onTcpAlone('with a rolling restart', 'its peers always use TCP', () => defineTests(release))
+}
+
+function defineTests(release: Released): void {
   it("in memory with 'auto' and a list of replicas keeps every write and a held lock", async () => {
     const setup = { store: 'in memory', bootstrap: 'auto', hasList: true } as const
     await using cluster = await RollingUpgrade.start(release, setup)

@@ -18,7 +18,7 @@ import { digestOf, isUnchanged, PassedParts, recordPass } from '@quorate/tools/t
 
 const filesOf = (...args: string[]) =>
   planOf(args).jobs.flatMap(({ files, transport, part = 1 }) =>
-    transport === undefined && part === 1 ? files : [],
+    transport !== 'quic' && part === 1 ? files : [],
   )
 
 describe('the plan of a test run', () => {
@@ -32,6 +32,16 @@ describe('the plan of a test run', () => {
       planOf(args).jobs.filter((job) => job.transport === 'quic')
     assert.ok(overQuic('--long').some(({ name }) => name.includes('auto/one-host')))
     assert.deepEqual(overQuic('--long', '--everything'), planOf(['--quic']).jobs)
+  })
+
+  it('limits a job to TCP only if its file also has a job over QUIC', () => {
+    const { jobs } = planOf(['--long'], () => false)
+    const transportsOf = (name) =>
+      jobs
+        .filter((job) => job.name.startsWith(`test/integration/${name}.`))
+        .map((job) => job.transport)
+    assert.deepEqual(transportsOf('operations/stopping'), ['tcp', 'quic'])
+    assert.deepEqual(transportsOf('network/streams'), [undefined])
   })
 
   it('has the files of any kind in a named folder, whether or not their inputs have changed', () => {

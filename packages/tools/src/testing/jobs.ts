@@ -12,7 +12,7 @@ export interface Job {
   /** Relative to the repository, with forward slashes. */
   readonly files: readonly string[]
   /** Overrides the transport of the peers that the tests create. */
-  readonly transport?: 'quic'
+  readonly transport?: 'tcp' | 'quic'
   /** Whether it needs so little of the processor that it may take the extra lane. */
   readonly mostlyWaits: boolean
   /** The part of its file's tests that it runs; see `parts.js`. @default all tests */
@@ -23,6 +23,12 @@ export interface Job {
 
 /** The files that can run a second time, over QUIC. */
 const overQuic = 'test/integration/**/*.{smoke,real,alone}.spec.ts'
+
+/** Those of them that choose TCP for every peer, so a second run would only repeat the first. */
+const alwaysTcp = [
+  'test/integration/upgrades/{absent-voter,mixed-commits,mixed-priorities,mixed-recipes}.*',
+  'test/integration/recipes/released-queue.*',
+]
 
 /** Those of them whose subject is the traffic between peers, or how peers start, fail and stop. */
 const quicLane = [
@@ -57,13 +63,17 @@ export function allTestFiles(): string[] {
     .sort()
 }
 
-/** These files share a job, because loading and optimizing the code takes longer than most of them. */
-const sharedSmoke = 'test/integration/recipes/*.smoke.spec.ts'
+/** The files of each pattern share a job, because each process must load and optimize the code again. */
+const shared = [
+  'test/integration/recipes/*.smoke.spec.ts',
+  'packages/recipes/test/{barriers,config,keys,locks,services}/*.slow.spec.ts',
+  'packages/recipes/test/{queue,rate-limiter,scheduler}/*.slow.spec.ts',
+]
 
 /** For the same reason, the unit tests of a package share a job. */
 function jobNameOf(file: string): string {
   if (kindOf(file) === kinds.unit) return /^(packages\/)?[^/]+/.exec(file)?.[0] ?? file
-  return kindOf(file) === kinds.smoke && posix.matchesGlob(file, sharedSmoke) ? sharedSmoke : file
+  return shared.find((pattern) => posix.matchesGlob(file, pattern)) ?? file
 }
 
 export function jobsOf(files: readonly string[]): Job[] {
@@ -103,7 +113,10 @@ export function isInQuicLane(file: string): boolean {
 }
 
 export function quicJobsOf(files: readonly string[]): Job[] {
-  return jobsOf(files.filter((file) => posix.matchesGlob(file, overQuic))).map((job) => ({
+  const differs = (file: string) =>
+    posix.matchesGlob(file, overQuic) &&
+    !alwaysTcp.some((pattern) => posix.matchesGlob(file, pattern))
+  return jobsOf(files.filter(differs)).map((job) => ({
     ...job,
     name: `${job.name} over QUIC`,
     transport: 'quic',

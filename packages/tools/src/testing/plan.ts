@@ -68,8 +68,11 @@ export function planOf(
   const long = jobsOf(files.filter((file) => !kindOf(file).isQuick)).flatMap((job) =>
     !values.everything && hasPassed(job.name) ? [sampleOf(job, currentCommit())] : whole(job),
   )
-  const overQuic = values.everything ? files : files.filter(isInQuicLane)
-  return { ...common, jobs: [...long, ...quicJobsOf(overQuic)] }
+  const overQuic = quicJobsOf(values.everything ? files : files.filter(isInQuicLane))
+  // Without a transport, a suite of `onEachTransport` would run over QUIC in both of its jobs.
+  const twice = new Set(overQuic.flatMap((job) => job.files))
+  const first = long.map((job): Job => (twice.has(job.name) ? { ...job, transport: 'tcp' } : job))
+  return { ...common, jobs: [...first, ...overQuic] }
 }
 
 /** `npm run check` runs the tests in `test/repo/tidy`. */
