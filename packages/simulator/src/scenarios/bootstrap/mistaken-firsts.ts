@@ -209,6 +209,7 @@ export const damagedBesideFirst: Scenario = {
   run: (begin) => {
     const script = beginWithSeveral(begin)
     const [damaged, ...shop] = openApart(script, 3)
+    script.run(1_000) // The set of three voters reaches all disks.
     powerOff(damaged, ...shop)
     const [flashed] = openApart(script, 1)
     script.heal()
@@ -242,6 +243,7 @@ export const firstBesideShop: Scenario = {
     const [shop] = openApart(script, 2)
     const added = script.start({ hasBootstrap: true })
     awaitSession(script, added, shop)
+    script.run(1_000) // Its log reaches the disk.
     restart(script, added)
     script.check(warned.length === 1, `one start warns, not: ${warned}`)
     script.check(warned.join().startsWith(added.name), 'the added device warns')
