@@ -233,7 +233,7 @@ describe('quorate doctor', function () {
         /0\.1\.0 \(old1\), 0\.2\.0 \(old2\), [\d.]+ \(current\).*upgrade old1, old2/,
       )
       const gap = rest.unchecked.find(({ reason }) => reason.includes('before 0.3.0'))
-      assert.deepEqual(gap?.checks, ['clocks', 'udp', 'tcp'])
+      assert.deepEqual(gap?.checks, ['clocks', 'udp', 'tcp', 'keys'])
       assert.deepEqual([rest.code, rest.problems, rest.checks.tolerance], [8, [], 'ok'])
       for (const old of processes) {
         await within('a write', old.ask('state.set', '/key', bytes(old.name)), waitMs)

@@ -3,6 +3,7 @@ import { checkClocks } from './checks/clocks.ts'
 import { checkDisks, checkRestore, checkStore } from './checks/data.ts'
 import { checkStalls, checkSyncs } from './checks/delays.ts'
 import { checkClusters, checkList, checkVersions } from './checks/deployment.ts'
+import { checkKeys } from './checks/keys.ts'
 import { checkTcp, checkUdp } from './checks/paths.ts'
 import { checkQuorum, checkTolerance } from './checks/voters.ts'
 import type { Examination } from './examination.ts'
@@ -20,6 +21,7 @@ const checks = {
   tcp: checkTcp,
   list: checkList,
   versions: checkVersions,
+  keys: checkKeys,
   store: checkStore,
   restore: checkRestore,
 } as const satisfies Record<string, Check>

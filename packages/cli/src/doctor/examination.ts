@@ -1,13 +1,18 @@
 /** Everything that the checks look at: one round of reports, and what the command's own peer knows. */
 import { decodeTags, type PeerReport, type Report, type Tags } from '@quorate/cluster'
-import type { Outage } from '@quorate/inspect'
-import type { PeerId, Timing } from '@quorate/kernel'
+import { isCommand, type Outage } from '@quorate/inspect'
+import { assert, type Timing } from '@quorate/kernel'
 import type { Peer } from '@quorate/peer'
-import { clustersOf, type FolderUsage, type SeenCluster } from '@quorate/peer/internal'
+import { clustersOf, type FolderUsage, internalsOf, type SeenCluster } from '@quorate/peer/internal'
 import { restoreMarker, restoreOwner } from '../backup/markers.ts'
 
 /** A live member other than the command's own peer. */
-export type Examined = PeerReport & { readonly tags: Tags }
+export type Examined = PeerReport & {
+  readonly tags: Tags
+  readonly isCommand: boolean
+  /** Its report in the round before. */
+  readonly earlier: Report | undefined
+}
 export type Answered = Extract<Examined, { report: Report }>
 
 export interface Examination {
@@ -32,19 +37,27 @@ export interface Examination {
 const minTimeoutMs = 2_000
 const maxTimeoutMs = 10_000
 
-export async function examine(peer: Peer, signal: AbortSignal): Promise<Examination> {
+export async function examine(
+  peer: Peer,
+  before: Examination | undefined,
+  hashIndex: number | undefined,
+  signal: AbortSignal,
+): Promise<Examination> {
   const { timing } = peer.inspect().settings
   const neededMs = Math.ceil(5 * timing.probeTimeoutMs)
   const timeoutMs = Math.min(maxTimeoutMs, Math.max(minTimeoutMs, neededMs))
-  const all = await peer.reports({ timeoutMs, probesLinks: true, signal })
+  const ask = internalsOf(peer)?.observer?.reports
+  assert(ask !== undefined, "the command's peer is of the command's release")
+  const all = await ask({ timeoutMs, probesLinks: true, hashIndex }, signal)
   const members = peer.members
     .list()
     .filter(({ id, status }) => id !== peer.id && (status === 'alive' || status === 'suspect'))
-  const tagsById = new Map<PeerId, Tags>(members.map(({ id, tags }) => [id, decodeTags(tags)]))
   const peers = all
     .flatMap((one) => {
-      const tags = tagsById.get(one.peer.id)
-      return tags === undefined ? [] : [{ ...one, tags }]
+      const member = members.find(({ id }) => id === one.peer.id)
+      if (member === undefined) return []
+      const earlier = before?.peers.find(({ peer }) => peer.id === member.id)?.report
+      return [{ ...one, tags: decodeTags(member.tags), isCommand: isCommand(member), earlier }]
     })
     .sort((a, b) => a.peer.name.localeCompare(b.peer.name))
   const answered = peers.filter((one) => one.report !== undefined)

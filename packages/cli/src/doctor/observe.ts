@@ -7,9 +7,10 @@ import { LargestFolders, lookAtOutage } from '@quorate/inspect'
 import type { Peer } from '@quorate/peer'
 import { unlessAborted } from '@quorate/peer/internal'
 import { pause } from '../deadline.ts'
+import { nextHashIndex } from './checks/keys.ts'
 import { hasQuorum } from './checks/voters.ts'
 import { type CheckName, type Diagnosis, diagnose } from './diagnosis.ts'
-import { examine } from './examination.ts'
+import { type Examination, examine } from './examination.ts'
 
 /** Longer than a peer's least time between two probes of its links. */
 const pauseMs = 600
@@ -29,8 +30,11 @@ export async function observe(
   const folders = new LargestFolders(peer)
   let previous = ''
   let agreeing = 0
+  let examination: Examination | undefined
+  let hashIndex = skipped.includes('keys') ? undefined : peer.inspect().log.appliedIndex || 1
   for (let round = 1; ; round++) {
-    const examination = await examine(peer, signal)
+    examination = await examine(peer, examination, hashIndex, signal)
+    hashIndex &&= nextHashIndex(examination, hashIndex)
     const outage = hasQuorum(examination) ? undefined : await lookAtOutage(peer, signal)
     const largestFolders = await folders.find()
     const diagnosis = diagnose({ ...examination, outage, largestFolders }, skipped)

@@ -45,6 +45,8 @@ export type AdminCommand =
       readonly probesLinks: boolean
       /** @internal Asks only this member. */
       readonly only?: PeerId | undefined
+      /** @internal Also asks for the hash of the keys at this log index. One such request at a time. */
+      readonly hashIndex?: number | undefined
     }
   /**
    * Keeps a new observer from asking for the log, or lets it ask again. Meanwhile it gets no

@@ -4,6 +4,7 @@ import type { Component } from '../routing/component.ts'
 import type { Report } from '../wire/report.ts'
 import { Delays } from './delays.ts'
 import { LinkProbes } from './link-probes.ts'
+import { OwnHash } from './own-hash.ts'
 import { OwnReport, type ReportSources } from './own-report.ts'
 import { ReportRequests } from './report-requests.ts'
 import { ReportServer } from './report-server.ts'
@@ -16,7 +17,8 @@ export function reportComponents(parts: Omit<ReportSources, 'delays' | 'linkProb
     if (probesLinks) linkProbes.probe(now)
     return own.build(now)
   }
-  const server = new ReportServer(parts.connections, report)
+  const hash = new OwnHash(parts.state)
+  const server = new ReportServer(parts.connections, report, hash)
   const requests = new ReportRequests(parts, report, () => parts.ports.clock.wall())
-  return [delays, linkProbes, own, server, requests]
+  return [delays, linkProbes, own, hash, server, requests]
 }

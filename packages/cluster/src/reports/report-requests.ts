@@ -19,6 +19,7 @@ interface Request {
   readonly startedAt: Instant
   readonly until: Instant
   readonly probesLinks: boolean
+  readonly hashIndex: number | undefined
   readonly outcomes: Map<PeerId, PeerReport>
   readonly awaited: Set<PeerId>
 }
@@ -42,14 +43,14 @@ export class ReportRequests implements Component {
   onInput(input: ClusterInput, now: Instant): void {
     if (input.type === 'withdraw-request') this.#requests.delete(input.id)
     if (input.type !== 'ask-reports') return
-    const { id, timeoutMs, probesLinks, only } = input
+    const { id, timeoutMs, probesLinks, only, hashIndex } = input
     const isWanted = (member: Member) => !isGone(member) && member.id === (only ?? member.id)
     const members = this.#parts.membership.members().filter(isWanted)
     const outcomes = new Map(members.map((one) => [one.id, this.#unasked(one, probesLinks, now)]))
     const asked = members.filter((one) => one.id !== this.#parts.id && answersReports(one))
     const awaited = new Set(asked.map((one) => one.id))
     const until = now + timeoutMs
-    this.#requests.add(id, { startedAt: now, until, probesLinks, outcomes, awaited })
+    this.#requests.add(id, { startedAt: now, until, probesLinks, hashIndex, outcomes, awaited })
   }
 
   onMessage(from: PeerId, inbound: Inbound, now: Instant): void {
@@ -85,7 +86,9 @@ export class ReportRequests implements Component {
     }
     // One message serves all requests that wait for a peer.
     const due = this.#requests.takeDue(now, askEveryMs).map(([, request]) => request)
-    const askReport = { askedAt: now, probesLinks: due.some((one) => one.probesLinks) }
+    const { hashIndex } = [...this.#requests.values()].find((one) => one.hashIndex) ?? {}
+    const probesLinks = due.some((one) => one.probesLinks)
+    const askReport = { askedAt: now, probesLinks, ...(hashIndex && { hashIndex }) }
     for (const peer of new Set(due.flatMap(({ awaited }) => [...awaited]))) {
       connections.sendAdmin(peer, { askReport }, now)
     }
@@ -117,6 +120,6 @@ export class ReportRequests implements Component {
     this.#noteLeader(peer.id, report)
     const roundTripMs = now - reply.askedAt
     const clockOffsetMs = report.wallMs - (this.#wallMs() - roundTripMs / 2)
-    return { peer, report, roundTripMs, clockOffsetMs }
+    return { peer, report, roundTripMs, clockOffsetMs, ...(reply.keys && { keys: reply.keys }) }
   }
 }

@@ -4,6 +4,7 @@ import type { Component } from '../routing/component.ts'
 import type { Inbound } from '../routing/inbox.ts'
 import type { ClusterParts } from '../routing/parts.ts'
 import { encodeReport, type Report } from '../wire/report.ts'
+import type { OwnHash } from './own-hash.ts'
 
 /** Each asking peer gets at most one answer per interval, and at most `maxAskers` get one. */
 const intervalMs = 50
@@ -12,23 +13,27 @@ const maxAskers = 8
 export class ReportServer implements Component {
   readonly #connections: Pick<ClusterParts['connections'], 'sendAdmin'>
   readonly #report: (probesLinks: boolean, now: Instant) => Report
+  readonly #hash: OwnHash
   /** When each peer was last answered, oldest first. */
   readonly #answeredAt = new Map<PeerId, Instant>()
 
   constructor(
     connections: Pick<ClusterParts['connections'], 'sendAdmin'>,
     report: (probesLinks: boolean, now: Instant) => Report,
+    hash: OwnHash,
   ) {
     this.#connections = connections
     this.#report = report
+    this.#hash = hash
   }
 
   onMessage(from: PeerId, inbound: Inbound, now: Instant): void {
     const request = inbound.type === 'admin' ? inbound.message.askReport : undefined
     if (request === undefined || !this.#admits(from, now)) return
     const report = encodeReport(this.#report(request.probesLinks, now))
-    const { askedAt } = request
-    this.#connections.sendAdmin(from, { reportReply: { askedAt, report } }, now)
+    const { askedAt, hashIndex } = request
+    const hashed = hashIndex !== undefined && { keys: this.#hash.answer(hashIndex, now) }
+    this.#connections.sendAdmin(from, { reportReply: { askedAt, report, ...hashed } }, now)
   }
 
   #admits(from: PeerId, now: Instant): boolean {

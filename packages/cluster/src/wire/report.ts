@@ -11,6 +11,8 @@ export type PeerReport = { readonly peer: Pick<Member, 'id' | 'name' | 'address'
       readonly roundTripMs: number
       /** How far its wall clock is ahead of this peer's, give or take half the round trip. */
       readonly clockOffsetMs: number
+      /** @internal The answer to `hashIndex`. */
+      readonly keys?: { index: number; hash?: number; firstIndex: number; isScanning: boolean }
     }
   | {
       readonly report: undefined

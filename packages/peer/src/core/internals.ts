@@ -22,6 +22,8 @@ export interface ObserverAccess {
   readonly deferLog: (isDeferred: boolean) => void
   /** Asks one member for its report. Resolves with undefined if that member is gone. */
   readonly reportOf: (member: PeerId, timeoutMs: number) => Promise<PeerReport | undefined>
+  /** Like `peer.reports`, with the internal options. Undefined for a peer before 0.7.0. */
+  readonly reports?: PeerComponents['admin']['askReports']
 }
 
 /** Lets the command read and write whole nodes. */
@@ -75,6 +77,7 @@ export function registerInternals(
   replicaAccess.set(peer, accessTo(host.cluster, admin))
   observerAccess.set(peer, {
     deferLog: (isDeferred) => host.dispatch({ type: 'defer-log', isDeferred }),
+    reports: (request, signal) => admin.askReports(request, signal),
     reportOf: async (only, timeoutMs) =>
       (await admin.askReports({ only, timeoutMs, probesLinks: false }))[0],
   })

@@ -56,6 +56,8 @@ const cleanedPages = 4
 const maxWaitingPages = 2
 
 export class KeyTable {
+  /** Gets each version of a key when it is added (1) and when it is removed or replaced (-1). */
+  observer: ((key: KeyValue, sign: 1 | -1) => void) | undefined
   readonly #places = new Map<string, Place>()
   readonly #pages: (Page | undefined)[] = [new Page(columns)]
   /** For each page, the weight of its current rows. */
@@ -118,6 +120,7 @@ export class KeyTable {
     const place = value.length > maxPagedValueBytes ? withOwnValue(key) : this.#write(key, kept)
     this.#places.set(path, place)
     this.#valueBytes += value.length
+    this.observer?.(keyAt(this.#pages, place), 1)
     if (typeof place !== 'number') return place.value
     return pageAt(this.#pages, place).value(rowOf(place))
   }
@@ -186,6 +189,7 @@ export class KeyTable {
   }
 
   #release(place: Place): void {
+    this.observer?.(keyAt(this.#pages, place), -1)
     if (typeof place !== 'number') {
       this.#valueBytes -= place.value.length
       return

@@ -50,6 +50,8 @@ export class Replica {
   readonly reserve = new Reserve()
   /** @internal */
   readonly terms = new TermHistory()
+  /** @internal Called after each applied entry. */
+  onEntry: (() => void) | undefined
   readonly #leaseActions = new LeaseActions(this, (event) => this.#leaseEvents.push(event))
   readonly #leaseEvents: LeaseEvent[] = []
   #last: Position = nowhere
@@ -155,6 +157,7 @@ export class Replica {
     this.#last = { term: entry.term as Term, index: this.#last.index + 1 }
     // Begins with the first identity, so that the entries of earlier releases give the same snapshot.
     if (this.terms.starts.length > 0 || 'termId' in entry) this.terms.add(entry, this.#last.index)
+    this.onEntry?.()
     if (entry.type === 'operation' && batch !== undefined)
       this.reserve.onOperation(batch.changes, this.#limits, bytesBefore, this.bytes)
     if (this.reserve.overfullBytes > 0) this.reserve.onSize(this.#limits, this.bytes)

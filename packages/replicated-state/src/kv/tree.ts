@@ -192,6 +192,11 @@ export class Tree {
     }
   }
 
+  /** @internal */
+  observe(observer: KeyTable['observer']): void {
+    this.#keys.observer = observer
+  }
+
   /** Stores the key and returns its stored value. */
   put(key: KeyValue): Uint8Array {
     const { path, expiresAt } = key

@@ -139,6 +139,7 @@ export declare namespace RecoveryReply {
 export interface AskReport {
     askedAt: number;
     probesLinks: boolean;
+    hashIndex?: number;
 }
 export declare namespace AskReport {
     const codec: () => Codec<AskReport, Partial<AskReport>>;
@@ -148,11 +149,23 @@ export declare namespace AskReport {
 export interface ReportReply {
     askedAt: number;
     report: Uint8Array<ArrayBuffer>;
+    keys?: HashReply;
 }
 export declare namespace ReportReply {
     const codec: () => Codec<ReportReply, Partial<ReportReply>>;
     function encode(obj: Partial<ReportReply>): Uint8Array<ArrayBuffer>;
     function decode(buf: Uint8Array, opts?: DecodeOptions<ReportReply>): ReportReply;
+}
+export interface HashReply {
+    index: number;
+    hash?: number;
+    firstIndex: number;
+    isScanning: boolean;
+}
+export declare namespace HashReply {
+    const codec: () => Codec<HashReply, Partial<HashReply>>;
+    function encode(obj: Partial<HashReply>): Uint8Array<ArrayBuffer>;
+    function decode(buf: Uint8Array, opts?: DecodeOptions<HashReply>): HashReply;
 }
 export interface LinkProbe {
     isAnswer: boolean;

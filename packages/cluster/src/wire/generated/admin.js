@@ -956,6 +956,10 @@ export var AskReport;
                     w.uint32(16);
                     w.bool(obj.probesLinks);
                 }
+                if (obj.hashIndex != null) {
+                    w.uint32(24);
+                    w.uint64Number(obj.hashIndex);
+                }
                 if (opts.lengthDelimited !== false) {
                     w.ldelim();
                 }
@@ -974,6 +978,10 @@ export var AskReport;
                         }
                         case 2: {
                             obj.probesLinks = reader.bool();
+                            break;
+                        }
+                        case 3: {
+                            obj.hashIndex = reader.uint64Number();
                             break;
                         }
                         default: {
@@ -1013,6 +1021,10 @@ export var ReportReply;
                     w.uint32(18);
                     w.bytes(obj.report);
                 }
+                if (obj.keys != null) {
+                    w.uint32(26);
+                    HashReply.codec().encode(obj.keys, w);
+                }
                 if (opts.lengthDelimited !== false) {
                     w.ldelim();
                 }
@@ -1031,6 +1043,12 @@ export var ReportReply;
                         }
                         case 2: {
                             obj.report = reader.bytes();
+                            break;
+                        }
+                        case 3: {
+                            obj.keys = HashReply.codec().decode(reader, reader.uint32(), {
+                                limits: opts.limits?.keys
+                            });
                             break;
                         }
                         default: {
@@ -1053,6 +1071,80 @@ export var ReportReply;
     }
     ReportReply.decode = decode;
 })(ReportReply || (ReportReply = {}));
+export var HashReply;
+(function (HashReply) {
+    let _codec;
+    HashReply.codec = () => {
+        if (_codec == null) {
+            _codec = message((obj, w, opts = {}) => {
+                if (opts.lengthDelimited !== false) {
+                    w.fork();
+                }
+                if ((obj.index != null && obj.index !== 0)) {
+                    w.uint32(8);
+                    w.uint64Number(obj.index);
+                }
+                if (obj.hash != null) {
+                    w.uint32(16);
+                    w.uint64Number(obj.hash);
+                }
+                if ((obj.firstIndex != null && obj.firstIndex !== 0)) {
+                    w.uint32(24);
+                    w.uint64Number(obj.firstIndex);
+                }
+                if ((obj.isScanning != null && obj.isScanning !== false)) {
+                    w.uint32(32);
+                    w.bool(obj.isScanning);
+                }
+                if (opts.lengthDelimited !== false) {
+                    w.ldelim();
+                }
+            }, (reader, length, opts = {}) => {
+                const obj = {
+                    index: 0,
+                    firstIndex: 0,
+                    isScanning: false
+                };
+                const end = length == null ? reader.len : reader.pos + length;
+                while (reader.pos < end) {
+                    const tag = reader.uint32();
+                    switch (tag >>> 3) {
+                        case 1: {
+                            obj.index = reader.uint64Number();
+                            break;
+                        }
+                        case 2: {
+                            obj.hash = reader.uint64Number();
+                            break;
+                        }
+                        case 3: {
+                            obj.firstIndex = reader.uint64Number();
+                            break;
+                        }
+                        case 4: {
+                            obj.isScanning = reader.bool();
+                            break;
+                        }
+                        default: {
+                            reader.skipType(tag & 7);
+                            break;
+                        }
+                    }
+                }
+                return obj;
+            });
+        }
+        return _codec;
+    };
+    function encode(obj) {
+        return encodeMessage(obj, HashReply.codec());
+    }
+    HashReply.encode = encode;
+    function decode(buf, opts) {
+        return decodeMessage(buf, HashReply.codec(), opts);
+    }
+    HashReply.decode = decode;
+})(HashReply || (HashReply = {}));
 export var LinkProbe;
 (function (LinkProbe) {
     let _codec;
