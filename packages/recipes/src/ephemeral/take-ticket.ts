@@ -40,6 +40,7 @@ export async function takeTicket(
   const { state } = peer
   await refuseIfStopped(peer, signal)
   const attempt = randomUUID()
+  const { id } = peer
   const bytes = value(attempt)
   let ticket: Ticket
   try {
@@ -58,7 +59,8 @@ export async function takeTicket(
     await throwUnlessExpired(peer, error, signal)
     return undefined
   }
-  if (ticket.status === 'valid') return ticket
+  // A write that waits for a session survives a rejoin, and its value then names the former id.
+  if (ticket.status === 'valid' && peer.id === id) return ticket
   ticket.abandon()
   return undefined
 }

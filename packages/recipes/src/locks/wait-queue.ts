@@ -148,14 +148,14 @@ export class WaitQueue {
 
   /** Adds this peer's key to each queue. Returns undefined if the session ended meanwhile. */
   async #enqueue({ folders, mode, signal }: Call): Promise<Ticket | undefined> {
-    const { id, name, state } = this.#peer
+    const { name, state } = this.#peer
     const { modes, permits, protocol, checkBefore, checkAfter } = this.#rule
     await checkBefore?.(signal)
     const { time } = jobsOf(this.#peer)
     const value = (attempt: string) =>
       encodeTag({
         attempt,
-        peer: { id, name },
+        peer: { id: this.#peer.id, name },
         since: time.dateNow(),
         waitedMs: 0,
         permits,

@@ -96,6 +96,8 @@ async function takeFirst<T>(
   let isStoreFull = false
   for (;;) {
     await refuseIfStopped(peer, signal)
+    // Wait for the cluster first, because a rejoin changes the id that the consumer's key records.
+    if (!peer.state.session.isHeld) await peer.state.sync({ signal })
     if (keys.first() === undefined) return undefined
     await turn.wait(() => keys.first() !== undefined)
     try {

@@ -75,13 +75,13 @@ async function untilOpen(context: ShardsContext, { signal, isFirst }: JoinOption
   await untilTrue(peer, folder, { signal, holds: () => isOpen(context) })
 }
 
-/** Returns undefined if the folder changed or the session ended meanwhile. */
+/** Returns undefined if the folder or the peer's id changed, or the session ended meanwhile. */
 async function createMember(
   context: ShardsContext,
   signal: AbortSignal,
 ): Promise<Ticket | undefined> {
   const { peer, folder, count } = context
-  const { state } = peer
+  const { id, state } = peer
   if (!isOpen(context)) return undefined
   const attempt = randomUUID()
   const transaction = state.transaction()
@@ -94,7 +94,7 @@ async function createMember(
     const { keys, revision } = await transaction.commit({ signal })
     const paths = keys.slice(1).map(({ path }) => path)
     const ticket = new Ticket(peer, paths, revision)
-    if (ticket.status === 'valid') return ticket
+    if (ticket.status === 'valid' && peer.id === id) return ticket
     ticket.abandon()
     return undefined
   } catch (error) {
