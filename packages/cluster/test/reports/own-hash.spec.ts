@@ -9,15 +9,19 @@ function setUp() {
 }
 
 describe("a peer's own hash", () => {
-  it('scans once and at its own pace, however many requests arrive', () => {
+  it('scans once and one slice per tick, however many other inputs arrive', () => {
     const { state, own } = setUp()
     const at = mock.fn(() => ({ path: '/a', value: new Uint8Array(2 ** 20) }))
     Object.assign(state.replica.tree, { list: () => ({ length: 3, at }) })
     for (let now = 1; now <= 10; now++) {
-      for (let index = 0; index < 100; index++) own.answer(index, now)
+      own.onInput({ type: 'tick' }, 100 * now)
+      for (let i = 0; i < 100; i++) {
+        own.answer(i, 100 * now + i)
+        own.onInput({ type: 'flush' }, 100 * now + i)
+      }
       assert.equal(at.mock.callCount(), Math.min(now, 3))
     }
-    assert.ok(own.answer(5, 10).hash)
+    assert.ok(own.answer(5, 2_000).hash)
   })
 
   it('follows no write and sets no timer unless it was asked lately', () => {
@@ -26,7 +30,7 @@ describe("a peer's own hash", () => {
     assert.equal(activity(), 0)
     own.answer(5, 0)
     assert.equal(activity(), 2)
-    own.work(12_000)
+    own.onInput({ type: 'tick' }, 12_000)
     assert.equal(activity(), 0)
   })
 
