@@ -90,6 +90,12 @@ onTcpAlone('the keys check of quorate doctor', 'one transport is enough', () => 
     }).timeout(timeoutMs)
   }
 
+  it('does not fail a cluster of an earlier release for the keys that it cannot compare', async () => {
+    await write(await addOld('old', { bootstrap: { expect: 1 } }), 'sales', 1)
+    const outcome = await outcomeOf(command('doctor', '--json', '--skip', 'tolerance,syncs,stalls'))
+    assert.deepEqual([outcome.code, outcome.checks.keys], [0, 'unknown'], JSON.stringify(outcome))
+  }).timeout(timeoutMs)
+
   it('lists an earlier release, and passes for two commands under writes once it is upgraded', async () => {
     const a = await add('a', { bootstrap: { expect: 1 } })
     const old = await addOld('old', { voter: false })

@@ -37,7 +37,9 @@ export interface Diagnosis {
   readonly checks: Readonly<Record<CheckName, Status | 'skipped'>>
   readonly problems: readonly (Problem & { readonly check: CheckName })[]
   /** One reason may affect several checks. */
-  readonly unchecked: readonly (Required<Gap> & { readonly checks: readonly CheckName[] })[]
+  readonly unchecked: readonly (Required<Omit<Gap, 'isExpected'>> & {
+    readonly checks: readonly CheckName[]
+  })[]
 }
 
 export function diagnose(examination: Examination, skipped: readonly CheckName[] = []): Diagnosis {
@@ -56,7 +58,8 @@ export function diagnose(examination: Examination, skipped: readonly CheckName[]
     reason,
     isPending: same.some(({ isPending }) => isPending),
   }))
-  return { status: worstOf(findings), checks: statuses as Diagnosis['checks'], problems, unchecked }
+  const status = worstOf([...problems, ...gaps.filter(({ isExpected }) => !isExpected)])
+  return { status, checks: statuses as Diagnosis['checks'], problems, unchecked }
 }
 
 function worstOf(findings: readonly (Problem | Gap)[]): Status {

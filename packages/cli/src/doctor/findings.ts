@@ -19,6 +19,8 @@ export interface Gap {
   readonly reason: string
   /** Whether a few more seconds may settle it. */
   readonly isPending?: boolean
+  /** Whether it leaves the overall status as it is. */
+  readonly isExpected?: boolean
 }
 
 export type Finding = Problem | Gap

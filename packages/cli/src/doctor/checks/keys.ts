@@ -38,7 +38,11 @@ export function checkKeys(examination: Examination): Finding[] {
     ...unreported(peers.filter(({ isCommand }) => !isCommand)),
     ...gap(empty, 'no copy of the keys yet', false),
     ...gap(foreign, 'the keys are those of another cluster', false),
-    ...gap(old, 'a release before 0.7.0 cannot hash its keys; upgrade it', false),
+    // A monitor that passed for such a cluster must still pass.
+    ...gap(old, 'a release before 0.7.0 cannot hash its keys; upgrade it', false).map((one) => ({
+      ...one,
+      isExpected: true,
+    })),
     ...gap(busy, 'still hashing the keys; run this again at once', true),
     ...gap(behind, 'not at the log index where the keys were compared', hasLeader),
   ]
