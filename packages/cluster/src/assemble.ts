@@ -23,6 +23,7 @@ import { forcedRecovery } from './bootstrap/forced-recovery.ts'
 import { lossDetector } from './bootstrap/loss-detector.ts'
 import { Census } from './census/census.ts'
 import { Polls } from './census/polls.ts'
+import type { BootsOptions } from './connections/boots.ts'
 import { Connections } from './connections/connections.ts'
 import { keepAliveCarrier } from './connections/keep-alive-carrier.ts'
 import { pathWatch } from './connections/path-watch.ts'
@@ -93,7 +94,8 @@ export function assemble(ports: Ports, options: ClusterOptions, former?: Assembl
 
   const localStatus = createLocalStatus(ports, options, expect)
   const base = { id, timing, ...machines, localStatus, context: new StepContext() }
-  const { histories, inbox, connections } = createLinks(base, ports, options)
+  const ends: BootsOptions['newRunEnds'] = (...run) => lan?.newRunEnds(...run) ?? 'everything'
+  const { histories, inbox, connections } = createLinks(base, ports, options, ends)
   const parts: ClusterParts = { ...base, connections }
   const hints = new VoterHints(parts, ports.storage.hints?.restored ?? [], isAuto)
 
@@ -181,6 +183,7 @@ function createLinks(
   base: Omit<ClusterParts, 'connections'>,
   ports: Ports,
   options: ClusterOptions,
+  newRunEnds: BootsOptions['newRunEnds'],
 ): { histories: HistoryExchange; inbox: Inbox; connections: Connections } {
   const histories = new HistoryExchange(base)
   const inbox: Inbox = new Inbox(
@@ -193,7 +196,7 @@ function createLinks(
     historyFor: (to, now) => histories.summaryFor(to, now),
     bootCounter: ports.boot.counter,
     hasAllowList: options.allow !== undefined,
-    isOnLan: ports.isOnLan === true,
+    newRunEnds,
   })
   return { histories, inbox, connections }
 }

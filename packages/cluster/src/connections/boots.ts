@@ -17,7 +17,6 @@ import type { Inbound, Inbox } from '../routing/inbox.ts'
 import type { StepContext } from '../routing/step-context.ts'
 import { overtakenRefusal } from '../settings/settings.ts'
 import { Boot } from '../wire/generated/frame.js'
-import type { KnownRuns } from './known-runs.ts'
 import type { Links } from './links.ts'
 
 export interface BootsOptions {
@@ -27,8 +26,8 @@ export interface BootsOptions {
   readonly links: Pick<Links, 'isOpen'>
   readonly inbox: Inbox
   readonly latestBootOf: Links['latestBootOf']
-  readonly isOnLan: boolean
-  readonly runs: Pick<KnownRuns, 'isReplaced'>
+  /** What a peer's new run ends of its run with the boot counter `former`. */
+  readonly newRunEnds: (peer: PeerId, former: number) => 'nothing' | 'lease' | 'everything'
 }
 
 export class Boots {
@@ -61,17 +60,17 @@ export class Boots {
   }
 
   on(peer: PeerId, inbound: Inbound): void {
-    const { context, links, inbox, bootCounter, isOnLan, runs } = this.#options
+    const { context, links, inbox, bootCounter, newRunEnds } = this.#options
     switch (inbound.type) {
-      case 'new-boot':
-        // A run at another address may be a clone, whose original is only cut off.
-        if (isOnLan && !runs.isReplaced(peer, inbound.former)) return
+      case 'new-boot': {
+        const ended = newRunEnds(peer, inbound.former)
+        if (ended === 'nothing') return
         context.to('election', { type: 'crashed', peer })
         // An open link may well lead to the new run, so the election must not ignore the peer.
         if (links.isOpen(peer)) context.to('election', { type: 'connected', peer })
-        // A report would cover all earlier runs, at any address. `mayReplaceSession` decides instead.
-        if (isOnLan) return
+        if (ended === 'lease') return
         return context.to('state', { type: 'crashed', peer, bootCounter: inbound.former })
+      }
       case 'earlier-boot': {
         context.mark('frame-of-earlier-boot')
         const message = Boot.encode({ latest: inbox.bootOf(peer) })

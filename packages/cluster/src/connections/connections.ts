@@ -23,7 +23,7 @@ import { datagramKinds } from '../wire/datagram-kinds.ts'
 import { encodeFrame, type Part } from '../wire/frame.ts'
 import { AdminMessage } from '../wire/generated/admin.js'
 import type { Detour, History } from '../wire/generated/frame.js'
-import { Boots } from './boots.ts'
+import { Boots, type BootsOptions } from './boots.ts'
 import type { Urgency } from './dial-pacer.ts'
 import { HeartbeatCopies } from './heartbeat-copies.ts'
 import { KnownRuns } from './known-runs.ts'
@@ -44,7 +44,7 @@ export interface ConnectionsOptions extends Pick<Machines, 'membership' | 'elect
   readonly historyFor: (to: PeerId | undefined, now: Instant) => History
   /** Whether only listed peers may open links. A datagram does not prove which peer sent it. */
   readonly hasAllowList: boolean
-  readonly isOnLan: boolean
+  readonly newRunEnds: BootsOptions['newRunEnds']
 }
 
 export class Connections implements Component {
@@ -70,7 +70,7 @@ export class Connections implements Component {
     })
     this.#links = links
     const latestBootOf = (peer: PeerId) => links.latestBootOf(peer)
-    this.#boots = new Boots({ ...options, links: this, runs, latestBootOf })
+    this.#boots = new Boots({ ...options, links: this, latestBootOf })
     this.#relay = new Relay({
       timing,
       bootCounter,

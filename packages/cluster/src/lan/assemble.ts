@@ -1,5 +1,5 @@
 /** Builds the rules that apply only with `host: 'lan'`; see docs/explanation/lan.md. */
-import type { Ports } from '@quorate/kernel'
+import type { PeerId, Ports } from '@quorate/kernel'
 import type { SessionId } from '@quorate/replicated-state'
 import type { RemoteRecoveries } from '../admin/remote-recoveries.ts'
 import type { OperatorChoice } from '../auto/meetings/operator-choice.ts'
@@ -67,6 +67,10 @@ export function lanRules(parts: LanParts, ports: Ports, options: ClusterOptions)
     waitReason: () => oldImage?.waitReason ?? diverged.waitReason ?? choice?.waitReason,
     diverged,
     termEnds: () => termEndsOf(state),
+    // A run at another address may be a clone, whose original is only cut off. A report of a crash would
+    // cover all earlier runs, at any address, so `mayReplaceSession` decides about the session.
+    newRunEnds: (peer: PeerId, former: number): 'lease' | 'nothing' =>
+      connections.runs.isReplaced(peer, former) ? 'lease' : 'nothing',
     // The next run may be a clone. A sole voter need not wait: its clone is a second cluster.
     mayReplaceSession: ({ peer, boot }: SessionId): boolean =>
       connections.runs.isReplaced(peer, boot.counter) ||
