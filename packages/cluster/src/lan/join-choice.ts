@@ -19,7 +19,7 @@ const severalReason =
   'and stop the devices of all clusters but one'
 
 const formerMemberReason =
-  'this peer has set its data aside, and the cluster in reach may have been started by mistake; ' +
+  'this peer was a member before, and the cluster in reach may have been started by mistake; ' +
   'switch on the other devices of its former cluster'
 
 const clusterOf = ({ tags }: Member): string | undefined => decodeTags(tags).clusterId

@@ -18,7 +18,10 @@ export async function openSoundPorts(options: Options): Promise<RuntimePorts> {
   const { promise, resolve, reject } = Promise.withResolvers<void>()
   const until = clock.now() + searchPeriods * safetyPeriodOf(timing)
   const cancelTimer = clock.setTimer(until, () => {
+    const { waitReason } = observer.cluster
     observer.stop()
+    // With an empty directory, this peer would join the cluster that it has just refused.
+    if (waitReason !== undefined) damage.message += `; but first note that ${waitReason}`
     reject(damage)
   })
   const observer: Host = new Host(ports, { cluster, name, timing, transport }, (notice) => {
