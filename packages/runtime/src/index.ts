@@ -42,7 +42,7 @@ export { chooseLanAddress } from './net/lan-address.ts'
 export { lostAddressCheck } from './net/lost-address.ts'
 export { awaitNetwork, openPorts } from './open-ports.ts'
 export type { PortsOptions, RuntimeWarning } from './options.ts'
-export type { RuntimePorts } from './socket-ports.ts'
+export type { RuntimePorts } from './runtime-ports.ts'
 export {
   clearTimeout,
   dateNow,

@@ -10,7 +10,7 @@ import { requireFreeDescriptors } from './free-descriptors.ts'
 import { bindError } from './net/bind-error.ts'
 import { awaitLanAddress, lanPollMs } from './net/lan-wait.ts'
 import { type PortsOptions, resolveOptions } from './options.ts'
-import type { RuntimePorts } from './socket-ports.ts'
+import type { RuntimePorts } from './runtime-ports.ts'
 import { delay } from './time/real-time.ts'
 
 /** Enough to load the built files, which Node may read at the same time. */

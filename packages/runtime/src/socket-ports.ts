@@ -37,24 +37,13 @@ import { makeProbes, type Probes } from './probes.ts'
 import type { GossipPort } from './pubsub/pubsub.ts'
 import { type HostRegistry, registerJoiner } from './replicas/host-registry.ts'
 import type { ListPort } from './replicas/list-port.ts'
+import type { RuntimePorts } from './runtime-ports.ts'
 import { type BoundSockets, bind, Sockets } from './sockets.ts'
 import { memoryStorage } from './storage/memory-storage.ts'
 import type { Disk } from './storage/open-disk.ts'
 import { rejoinWarning } from './storage/storage-error.ts'
 import { takeOver } from './takeover.ts'
 import { clearTimeout, setTimeout } from './time/real-time.ts'
-
-/** The ports, plus the runtime's counters and secret rotation. */
-export interface RuntimePorts extends Ports {
-  readonly counters: Readonly<Counters>
-  /**
-   * Sets the secret to encrypt with, and optionally another one to accept. Links are reopened when
-   * the first secret changes. Inbound and outbound links that used a removed secret are closed.
-   *
-   * @throws QuorateError ERR_QUORATE_OPTION; nothing has changed then.
-   */
-  readonly rotateSecret: (secrets: Secrets) => void
-}
 
 /** After this time, `close` stops waiting for a stuck socket. */
 const closeTimeoutMs = 800
