@@ -4,6 +4,7 @@ import type { Component } from '../routing/component.ts'
 import type { Inbound } from '../routing/inbox.ts'
 import type { ClusterParts } from '../routing/parts.ts'
 import type { History } from '../wire/generated/frame.js'
+import { compare } from './comparison.ts'
 
 const maxWarned = 1_024
 
@@ -16,6 +17,8 @@ export interface Contradiction {
   readonly advice: string
   /** Whether that peer is a working leader, for which this one has to stop. */
   readonly prevails: boolean
+  /** Whether this peer is a sole voter whose log only lacks entries of that peer's. */
+  readonly isOnlyShorter: boolean
   /** The voters that follow that leader, including itself. */
   readonly followers: readonly PeerId[]
 }
@@ -28,7 +31,7 @@ export function divergence(
   isDurable: boolean,
   react: OnContradiction,
 ): Component {
-  const { context, membership } = parts
+  const { context, membership, state, election } = parts
   const warned = new Set<PeerId>()
   return {
     onMessage(peer: PeerId, inbound: Inbound, now: Instant): void {
@@ -45,9 +48,18 @@ export function divergence(
         })
       }
       const { followers } = inbound.history
+      const isOnlyShorter = compare(state.history, inbound.history, election.term) === 'agrees'
       const advice = adviceFor(name, isDurable)
       react(
-        { peer, name, text, advice, followers, prevails: prevails(parts, peer, inbound.history) },
+        {
+          peer,
+          name,
+          text,
+          advice,
+          followers,
+          isOnlyShorter,
+          prevails: prevails(parts, peer, inbound.history),
+        },
         now,
       )
     },

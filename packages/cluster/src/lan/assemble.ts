@@ -45,7 +45,7 @@ export function lanRules(parts: LanParts, ports: Ports, options: ClusterOptions)
   const diverged = new Diverged(parts, parts.inbox)
   const restoredIndex = state.log.last.index
   const isIdleImage = () =>
-    !!oldImage?.waitReason && !diverged.waitReason && state.log.last.index === restoredIndex
+    !!oldImage?.waitReason && !diverged.mayHaveOwnWrites && state.log.last.index === restoredIndex
   const survivor = new SurvivorRule(parts, parts.operatorChoice, parts.recoveries, isIdleImage)
   // The first rule that names a cause wins.
   const rules = ports.damage

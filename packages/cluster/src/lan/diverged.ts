@@ -33,6 +33,11 @@ export class Diverged implements Component, RejoinRule {
     return this.#ledUntil !== undefined
   }
 
+  /** Whether this peer may have committed entries that the contradicting peer lacks. */
+  get mayHaveOwnWrites(): boolean {
+    return this.#hold?.isOnlyShorter === false
+  }
+
   readonly onContradiction = (found: Contradiction, now: Instant): void => {
     const { timing, localStatus, context } = this.#parts
     if (found.prevails) this.#ledUntil = now + safetyPeriodOf(timing)

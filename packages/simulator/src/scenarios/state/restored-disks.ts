@@ -251,6 +251,37 @@ function shopOfTwo(second: 'stays on' | 'starts late'): Scenario {
 
 export const shopsOfTwo = [shopOfTwo('stays on'), shopOfTwo('starts late')]
 
+export const imageBeforeRecovery: Scenario = {
+  name: 'an image that knows the recovered device joins it, unless an earlier run of it has written',
+  run: (begin) => {
+    for (const hasWritten of [false, true]) {
+      const script = begin(lan)
+      const first = startFirst(script)
+      const learner = script.start({ hasBootstrap: false })
+      script.settle()
+      const restore = new Restore(script, first)
+      for (let i = 0; i < 7; i++) {
+        first.crash()
+        first.start()
+        restore.write(first, 3)
+        script.settle(15_000)
+      }
+      if (hasWritten) script.isolate(first)
+      restore.startImages()
+      if (hasWritten) {
+        restore.write(first, 2)
+        first.crash()
+        script.heal()
+        first.start()
+      }
+      checkHoldsBack(script, first)
+      script.recover(learner, recovered)
+      if (hasWritten) checkHoldsBack(script, first)
+      else awaitRejoin(script, first, 'old-image')
+    }
+  },
+}
+
 export const outvotedDevice: Scenario = {
   name: 'a device sets its data aside once most of its voters follow another history',
   run: (begin) => {
