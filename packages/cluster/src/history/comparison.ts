@@ -56,6 +56,12 @@ export function compare(own: LogHistory, other: History, term: Term): Comparison
   return isSameTerm(start, span) ? 'agrees' : 'contradicts'
 }
 
+/** Whether the summary proves that the other log has every entry of this one. */
+export function isContainedIn(own: LogHistory, other: History): boolean {
+  const [start, span] = [own.starts.at(-1), spanAt(other, own.last)]
+  return !!start?.id && !!span?.id && isSameTerm(start, span)
+}
+
 /** Even where one history is forgotten, a later committed entry never has an earlier term. */
 function compareCommits(own: LogHistory, other: History): Comparison {
   const [start, span] = [startAt(own, own.commit), spanAt(other, other.commit)]

@@ -4,7 +4,7 @@ import type { Component } from '../routing/component.ts'
 import type { Inbound } from '../routing/inbox.ts'
 import type { ClusterParts } from '../routing/parts.ts'
 import type { History } from '../wire/generated/frame.js'
-import { compare } from './comparison.ts'
+import { isContainedIn } from './comparison.ts'
 
 const maxWarned = 1_024
 
@@ -31,7 +31,7 @@ export function divergence(
   isDurable: boolean,
   react: OnContradiction,
 ): Component {
-  const { context, membership, state, election } = parts
+  const { context, membership, state } = parts
   const warned = new Set<PeerId>()
   return {
     onMessage(peer: PeerId, inbound: Inbound, now: Instant): void {
@@ -48,7 +48,7 @@ export function divergence(
         })
       }
       const { followers } = inbound.history
-      const isOnlyShorter = compare(state.history, inbound.history, election.term) === 'agrees'
+      const isOnlyShorter = isContainedIn(state.history, inbound.history)
       const advice = adviceFor(name, isDurable)
       react(
         {

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict'
-import { compare, summarize } from '../../src/history/comparison.ts'
+import { compare, isContainedIn, summarize } from '../../src/history/comparison.ts'
 
 /** Each start is a term, its first index and its identity. */
 function log(commit, last, ...starts) {
@@ -52,6 +52,14 @@ describe('comparing histories', () => {
     const restored = log(60, 60, [1, 30, 0], [5, 41, 22])
     for (const other of [log(99, 99, [1, 30, 0], [9, 90, 33]), log(999, 999, [4, 900, 33])])
       assert.equal(results(restored, other), 'contradicts,contradicts')
+  })
+
+  it('takes a log for a part of another only with proof of its last entry', () => {
+    const isIn = (...starts) => isContainedIn(log(30, 40, first), summarize(log(90, 90, ...starts)))
+    assert.equal(isIn(first, [2, 41, 22]), true)
+    assert.equal(isIn(first, [2, 40, 22]), false)
+    assert.equal(isIn([1, 2, 0]), false)
+    assert.equal(isIn([2, 41, 22]), false)
   })
 
   it('waits for a summary that has the deciding term', () => {
