@@ -28,7 +28,7 @@ export type {
 } from './contract/cluster.ts'
 export type { DeliveryFailure, MessageBatch, MessagesNotice } from './contract/messages.ts'
 /** @internal */
-export { type MessageMark, releaseBytes } from './contract/messages.ts'
+export { type MessageMark, messageBits, releaseBytes } from './contract/messages.ts'
 export { QuorumWatch, type QuorumWatchOptions } from './health/quorum-watch.ts'
 /** @internal */
 export { findsStalled, stalledVoters } from './health/stalled-voters.ts'

@@ -5,6 +5,8 @@ import type { Instant, PeerId } from '@quorate/kernel'
 export interface MessageBatch {
   /** Undefined for a broadcast. */
   readonly to: PeerId | undefined
+  /** Whether it is like a broadcast to `to` alone: it paces its sender, and its loss is reported. */
+  readonly isOneWay?: boolean
   /** At least one byte, and at most `maxBatchBytes`. They must not change. */
   readonly bytes: Uint8Array
   /** The ids of the requests among the messages. They rise from batch to batch. */
@@ -29,7 +31,7 @@ export type DeliveryFailure = 'gone' | 'lost' | 'unreachable' | 'unsupported' | 
 export type MessagesNotice =
   /** A batch. Its sender sends only a window's worth more until it is `taken`. */
   | { readonly type: 'messages'; readonly from: PeerId; readonly bytes: Uint8Array }
-  /** Of all broadcasts so far, this many bytes no longer wait for a healthy receiver. */
+  /** Of all broadcasts and one-way batches so far, this many bytes no longer wait for a healthy receiver. */
   | { readonly type: 'broadcasts-released'; readonly bytes: number }
   /** Messages from this member may have been lost. */
   | { readonly type: 'messages-lost'; readonly from: PeerId }

@@ -10,12 +10,22 @@ export class Broadcasts {
   readonly receivers = new Set<Channel>()
   count = 0
   readonly #parts: Pick<ClusterParts, 'context' | 'membership' | 'timing'>
+  readonly #active: ReadonlySet<Channel>
   #lastAt: Instant = 0
   #bytes = 0
   #releasedBytes = 0
 
-  constructor(parts: Pick<ClusterParts, 'context' | 'membership' | 'timing'>) {
+  constructor(
+    parts: Pick<ClusterParts, 'context' | 'membership' | 'timing'>,
+    active: ReadonlySet<Channel>,
+  ) {
+    this.#active = active
     this.#parts = parts
+  }
+
+  /** Whether there has been a broadcast or a one-way batch. */
+  get hasSent(): boolean {
+    return this.#bytes > 0
   }
 
   /** The application counts its bytes from its start, also across a change of its identity. */
@@ -37,6 +47,11 @@ export class Broadcasts {
     }
   }
 
+  countOneWay(channel: Channel, { bytes }: MessageBatch): void {
+    this.#bytes += bytes.length
+    channel.hasOneWay = true
+  }
+
   setReceiver(channel: Channel, isReceiver: boolean): void {
     const { count } = this
     if (isReceiver === this.receivers.has(channel)) return
@@ -53,7 +68,7 @@ export class Broadcasts {
   release(): void {
     if (this.#bytes - this.#releasedBytes < releaseBytes) return
     let waiting = 0
-    for (const channel of this.receivers) {
+    for (const channel of this.#active) {
       if (!channel.isStalled(this.#parts.timing))
         waiting = Math.max(waiting, channel.outflow.broadcastBytes)
     }
@@ -68,6 +83,7 @@ export class Broadcasts {
     const { peer, outflow, broadcastsSeen } = channel
     if (this.receivers.has(channel)) return outflow.isSettled
     const member = this.#parts.membership.get(peer)
+    if (channel.hasOneWay && member?.status !== 'left' && !outflow.isSettled) return false
     if (member?.status !== 'dead' || !(bitsOf(member) & messageBits.takesBroadcasts)) return true
     return outflow.isSettled && broadcastsSeen === this.count
   }

@@ -23,6 +23,8 @@ export class Channel {
   boot = 0
   /** How many broadcasts there had been when the member last stopped getting them. */
   broadcastsSeen = 0
+  /** Whether this peer has sent the member a one-way batch. */
+  hasOneWay = false
   /** Whether this run of the member is known to broadcast, and whether a piece has shown that. */
   isBroadcaster = false
   hasHeardBroadcast = false

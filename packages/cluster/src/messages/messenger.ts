@@ -67,7 +67,7 @@ export class Messenger implements Component {
     this.#parts = parts
     this.#inbox = inbox
     this.#run = run
-    this.#broadcasts = new Broadcasts(parts)
+    this.#broadcasts = new Broadcasts(parts, this.#active)
     if (former !== undefined) this.#broadcasts.countFrom(former.#broadcasts)
     this.#crowd = new JoiningCrowd(parts)
     this.#window = new SendWindow(parts.timing)
@@ -193,7 +193,12 @@ export class Messenger implements Component {
     touched.add(channel)
     if (channel.hasRoom(this.#parts.timing)) channel.outflow.add(batch)
     else if (unsent.length > 0) refuse('overloaded')
+    else if (batch.isOneWay) channel.outflow.skip(now)
     else channel.outflow.leaveGap()
+    if (!batch.isOneWay) return
+    this.#broadcasts.countOneWay(channel, batch)
+    this.#isSettled = false
+    if (this.#lingersUntil !== undefined) this.#publishBits()
   }
 
   #onPiece(channel: Channel, piece: Piece, now: Instant): void {
@@ -336,7 +341,7 @@ export class Messenger implements Component {
     const { localStatus, context } = this.#parts
     const hasBroadcast = this.#broadcasts.count > 0
     this.#isSettled ||=
-      hasBroadcast &&
+      this.#broadcasts.hasSent &&
       this.#lingersUntil !== undefined &&
       [...this.#channels.values()].every((channel) => this.#broadcasts.haveReached(channel))
     const bits =

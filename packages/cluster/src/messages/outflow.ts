@@ -24,7 +24,7 @@ const askEveryBytes = 2_048
 export class Outflow {
   /** The memory that the queue takes. */
   queuedBytes = 0
-  /** The bytes of broadcasts that have not left. */
+  /** The bytes of broadcasts and one-way batches that have not left. */
   broadcastBytes = 0
   /** The queued batches that are for this receiver alone. */
   directBatches = 0
@@ -66,8 +66,8 @@ export class Outflow {
   add(batch: MessageBatch): void {
     this.#queue.push(batch)
     this.queuedBytes += batch.bytes.length + batchOverhead
-    if (batch.to === undefined) this.broadcastBytes += batch.bytes.length
-    else this.directBatches++
+    if (batch.to === undefined || batch.isOneWay) this.broadcastBytes += batch.bytes.length
+    if (batch.to !== undefined) this.directBatches++
   }
 
   /** Tells the receiver that a broadcast at this time left it out. */
@@ -142,13 +142,13 @@ export class Outflow {
     return { ...this.#id, offset, isBroadcast: true, skippedMs: now - skippedAt + 1 }
   }
 
-  #takePiece({ to, bytes, requests }: MessageBatch, room: number): Partial<Piece> {
+  #takePiece({ to, isOneWay, bytes, requests }: MessageBatch, room: number): Partial<Piece> {
     const { run, stream } = this.#id
     const offset = this.#offset
     const position = this.#position
     const isWhole = position === 0 && bytes.length <= room
     const data = (isWhole ? bytes : bytes.subarray(position, position + room)) as Piece['data']
-    const isBroadcast = to === undefined
+    const isBroadcast = to === undefined || isOneWay === true
     this.#offset += costOf(data.length)
     this.#position += data.length
     this.sentRequest = requests.at(-1) ?? this.sentRequest
@@ -157,7 +157,7 @@ export class Outflow {
       this.#queue.shift()
       this.#position = 0
       this.queuedBytes -= bytes.length + batchOverhead
-      if (!isBroadcast) this.directBatches--
+      if (to !== undefined) this.directBatches--
     }
     const batchBytes = position === 0 ? bytes.length : 0
     return { run, stream, offset, data, batchBytes, isBroadcast, wantsAck: false }

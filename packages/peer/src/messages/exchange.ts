@@ -23,6 +23,7 @@ import { type Handler, Handlers } from './handlers.ts'
 import type { HandleOptions, MessageHandler, Messages, MessagesView } from './messages.ts'
 import { Pacing } from './pacing.ts'
 import { Receiver } from './receiver.ts'
+import { Recipients } from './recipients.ts'
 import { kinds, type MessageRecord } from './records.ts'
 import { requestError } from './request-errors.ts'
 import { Sender } from './sender.ts'
@@ -47,6 +48,7 @@ export class Exchange {
   readonly #handlers: Handlers
   readonly #pacing: Pacing
   readonly #receiver: Receiver
+  readonly #recipients: Recipients
   #isStopping = false
 
   constructor({ host, status, jobs, warn }: ExchangeOptions) {
@@ -55,6 +57,7 @@ export class Exchange {
     this.#host = host
     this.#status = status
     this.#sender = sender
+    this.#recipients = new Recipients(host)
     this.#calls = new Calls(host, sender, () => this.#count('request-failed'))
     const count = (mark: MessageMark) => this.#count(mark)
     const onRoom = () => this.#pacing.onRoom()
@@ -84,8 +87,10 @@ export class Exchange {
   }
 
   onNotice(notice: MessagesNotice): void {
-    if (notice.type === 'messages') this.#receiver.add(notice.from, notice.bytes)
-    else if (notice.type === 'messages-lost') this.#receiver.add(notice.from, 'loss')
+    if (notice.type === 'messages') {
+      this.#recipients.onHeard(notice.from)
+      this.#receiver.add(notice.from, notice.bytes)
+    } else if (notice.type === 'messages-lost') this.#receiver.add(notice.from, 'loss')
     else if (notice.type === 'broadcasts-released') this.#sender.onReleased(notice.bytes)
     else this.#calls.onFailed(notice)
   }
@@ -163,13 +168,16 @@ export class Exchange {
     return { stop, [Symbol.dispose]: stop }
   }
 
-  #broadcast(format: Format, topic: string, value: unknown): Promise<void> {
+  /** With `to`, only that member gets it. */
+  #broadcast(format: Format, topic: string, value: unknown, to?: PeerId): Promise<void> {
     checkTopic(topic)
     const payload = format.encode(topic, value)
     const size = checkedSize(topic, payload)
     if (this.#isStopping) throw stoppedError()
+    const refusal = to && this.#recipients.refusalOf(to)
+    if (refusal) throw requestError({ to, topic }, refusal, 'not-applied')
     this.#count('broadcast-sent')
-    return this.#sender.broadcast(topic, payload, size)
+    return this.#sender.broadcast(topic, payload, size, to)
   }
 
   #request(

@@ -20,7 +20,9 @@ export class Sender {
   readonly #toSelf: (bytes: Uint8Array) => void
   readonly #writer = new BatchWriter()
   readonly #timeSlice: TimeSlice
-  #open: { readonly to: PeerId | undefined; readonly requests: number[] } | undefined
+  #open:
+    | { readonly to: PeerId | undefined; readonly isOneWay: boolean; readonly requests: number[] }
+    | undefined
   #batches: MessageBatch[] = []
   #batchedBytes = 0
   readonly #taken = new Map<PeerId, number>()
@@ -43,8 +45,8 @@ export class Sender {
   }
 
   /** Resolves when the caller may send more. A loop of such calls leaves time for heartbeats. */
-  broadcast(topic: string, value: Payload, valueBytes: number): Promise<void> {
-    this.#add(undefined, { kind: kinds.broadcast, id: 0, topic, value }, valueBytes)
+  broadcast(topic: string, value: Payload, valueBytes: number, to?: PeerId): Promise<void> {
+    this.#add(to, { kind: kinds.broadcast, id: 0, topic, value }, valueBytes)
     if (!this.#timeSlice.isOver() && !this.#isFull) return resolved
     this.#paced ??= Promise.withResolvers()
     return this.#paced.promise
@@ -100,27 +102,29 @@ export class Sender {
 
   #add(to: PeerId | undefined, record: MessageRecord<Payload>, valueBytes: number): void {
     const isRequest = record.kind === kinds.request || record.kind === kinds.leaderRequest
+    const isOneWay = record.kind === kinds.broadcast
     // The host may refuse a batch of requests, and must not drop a reply with it.
     const open = this.#open
-    const fits = open !== undefined && open.to === to && open.requests.length > 0 === isRequest
+    const fits =
+      open?.isOneWay === isOneWay && open.to === to && open.requests.length > 0 === isRequest
     if (!fits || !this.#writer.add(record, valueBytes)) {
       this.#close()
-      this.#open = { to, requests: [] }
+      this.#open = { to, isOneWay, requests: [] }
       this.#writer.add(record, valueBytes)
     }
     if (isRequest) this.#open?.requests.push(record.id)
     // The host bounds what waits. A caller that never yields must not pile batches up before it.
     const isLarge = valueBytes >= releaseBytes
-    if (to === undefined && (isLarge || this.#batchedBytes >= releaseBytes)) this.flush()
+    if (isOneWay && (isLarge || this.#batchedBytes >= releaseBytes)) this.flush()
   }
 
   #close(): void {
     if (this.#open === undefined) return
-    const { to, requests } = this.#open
+    const { to, isOneWay, requests } = this.#open
     const bytes = this.#writer.finish()
     this.#open = undefined
-    this.#batches.push({ to, bytes, requests })
+    this.#batches.push({ to, isOneWay, bytes, requests })
     this.#batchedBytes += bytes.length
-    if (to === undefined) this.#broadcastBytes += bytes.length
+    if (isOneWay && to !== this.#host.id) this.#broadcastBytes += bytes.length
   }
 }

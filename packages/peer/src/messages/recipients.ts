@@ -1,0 +1,46 @@
+/** Tells from the member list which members a message can go to. */
+import { decodeTags, messageBits } from '@quorate/cluster'
+import { forgetOldest, type Instant, type PeerId } from '@quorate/kernel'
+import type { PeerHost } from '../contract/peer-host.ts'
+
+/** A new member's message may arrive this long before its record. */
+const maxUnlistedMs = 5_000
+const maxUnlisted = 1_024
+
+export class Recipients {
+  readonly #host: Pick<PeerHost, 'id' | 'cluster' | 'clock'>
+  /** When each sender that gossip had not listed was last heard. */
+  readonly #unlisted = new Map<PeerId, Instant>()
+
+  constructor(host: Pick<PeerHost, 'id' | 'cluster' | 'clock'>) {
+    this.#host = host
+  }
+
+  onHeard(from: PeerId): void {
+    if (this.#host.cluster.membership.get(from) !== undefined) return
+    this.#unlisted.set(from, this.#host.clock.now())
+    forgetOldest(this.#unlisted, maxUnlisted)
+  }
+
+  /** Why nothing can be sent to this id; undefined if something can. */
+  refusalOf(to: PeerId): 'gone' | 'unsupported' | undefined {
+    const { id, cluster, clock } = this.#host
+    if (to === id) return undefined
+    const member = cluster.membership.get(to)
+    if (member === undefined)
+      return clock.now() < (this.#unlisted.get(to) ?? -Infinity) + maxUnlistedMs
+        ? undefined
+        : 'gone'
+    if (member.status === 'dead' || member.status === 'left') return 'gone'
+    return decodeTags(member.tags).messageBits === undefined ? 'unsupported' : undefined
+  }
+
+  /** The members that take requests, with this peer. Gossip is late to announce a first handler. */
+  list(): { readonly id: PeerId; readonly hasHandlers: boolean }[] {
+    return this.#host.cluster.membership.members().flatMap(({ id, tags }) => {
+      const { isDraining, messageBits: bits = 0 } = decodeTags(tags)
+      if (isDraining || this.refusalOf(id) !== undefined) return []
+      return { id, hasHandlers: (bits & messageBits.takesBroadcasts) !== 0 }
+    })
+  }
+}
