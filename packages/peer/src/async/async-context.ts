@@ -28,3 +28,8 @@ export function detached<T>(work: () => T): T {
   // On Node 22, `enterWith` writes its store to the current resource, so `work` must not run in `root`.
   return root.runInAsyncScope(newScope).runInAsyncScope(work)
 }
+
+/** Calls `work` at once, in a copy of the caller's context, so that its `enterWith` ends with it. */
+export function scoped<T>(work: () => T): T {
+  return newScope().runInAsyncScope(work)
+}

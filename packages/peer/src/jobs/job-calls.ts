@@ -9,6 +9,7 @@
  * part of that job. Async stack traces are no substitute, because they end at timers and listeners.
  */
 import { AsyncLocalStorage } from 'node:async_hooks'
+import { scoped } from '../async/async-context.ts'
 import { processWide } from '../async/process-wide.ts'
 import type { JobCall } from './jobs.ts'
 
@@ -60,7 +61,7 @@ export async function callJob<Result>(
 ): Promise<Awaited<Result>> {
   const call = { holds, isRunning: true }
   try {
-    return await storage.run([...enclosingCalls(), call], fn)
+    return await scoped(() => storage.run([...enclosingCalls(), call], fn))
   } finally {
     call.isRunning = false
     storage.end?.(call)

@@ -46,6 +46,7 @@ interface Call extends PromiseWithResolvers<unknown> {
   /** The current attempt; undefined while the call waits for a leader. */
   attempt: { readonly id: number; readonly peer: PeerId } | undefined
   retryMs: number
+  cause?: string
   readonly removeListener: (() => void) | undefined
 }
 
@@ -125,9 +126,13 @@ export class Calls {
     const { topic, format } = call.request
     const text = () => Buffer.from(value).toString()
     if (kind === kinds.refusal) return this.#fail(call, text() as RequestFailure, 'not-applied')
+    if (kind === kinds.cause) {
+      call.cause = text()
+      return
+    }
     this.#end(call)
     try {
-      if (kind === kinds.failure) throw handlerError(topic, code, text())
+      if (kind === kinds.failure) throw handlerError(topic, code, text(), call.cause)
       call.resolve(format.decode(topic, value))
     } catch (error) {
       call.reject(error)

@@ -211,7 +211,7 @@ export class Exchange {
       this.#count('request-received')
       this.#handlers.onRequest(from, record)
     } else if (kind === kinds.cancel) this.#handlers.cancel(from, record.id)
-    else if (kind >= kinds.reply && kind <= kinds.refusal) this.#calls.onAnswer(from, record)
+    else if (kind >= kinds.reply && kind <= kinds.cause) this.#calls.onAnswer(from, record)
   }
 
   #count(mark: MessageMark): void {

@@ -2,18 +2,21 @@
 import { types } from 'node:util'
 import type { MessageMark } from '@quorate/cluster'
 import { type PeerId, QuorateError } from '@quorate/kernel'
+import { detached } from '../async/async-context.ts'
 import { onAbort } from '../async/on-abort.ts'
 import type { Jobs } from '../jobs/jobs.ts'
 import type { PeerStatus } from '../status/peer-status.ts'
 import { checkedSize, type Format } from './formats.ts'
-import type { MessageContext } from './messages.ts'
+import type { MessageContext, TopicSchema } from './messages.ts'
 import { kinds, type MessageRecord, type Payload } from './records.ts'
-import { describeThrown, type Refusal } from './request-errors.ts'
+import { causeOf, describeThrown, isCausedBy, type Refusal, Refused } from './request-errors.ts'
+import { validating } from './schema.ts'
 import type { Sender } from './sender.ts'
 
 export interface Handler {
   readonly fn: (value: unknown, context: MessageContext) => unknown
   readonly format: Format
+  readonly schema?: TopicSchema | undefined
   readonly onLoss: ((from: PeerId) => unknown) | undefined
 }
 
@@ -22,6 +25,8 @@ interface Entry extends Handler {
   isAsync: boolean
   /** The time of the last warning. */
   warnedAt: number
+  /** Whether a handler of this topic has been replaced, which warns only once. */
+  readonly hasReplaced: boolean
 }
 
 export interface HandlersOptions {
@@ -50,6 +55,8 @@ export class Handlers {
   readonly #ending = new AbortController()
   /** The requests being handled, by their id, which is unique with near certainty. */
   readonly #requests = new Map<number, RunningRequest>()
+  /** The last error that was sent, in case its caller has aborted meanwhile. */
+  #lastFailure: { readonly id: number; readonly warn: () => void } | undefined
   #broadcastLoad = 0
   #running = 0
   #runningBytes = 0
@@ -78,8 +85,14 @@ export class Handlers {
       const text = `this peer already handles the topic ${JSON.stringify(topic)}; stop that handler first`
       throw new QuorateError('ERR_QUORATE_TOPIC_TAKEN', text, { topic })
     }
+    const replaced = this.#entries.get(topic)
+    if (replaced?.hasReplaced === false) {
+      const text = `a new handler replaces the one of the topic ${JSON.stringify(topic)}; unless its module was reloaded, give each module its own topic`
+      this.#options.warn(text, { topic })
+    }
     const isAsync = types.isAsyncFunction(handler.fn)
-    const entry = { ...handler, isAsync, warnedAt: Number.NEGATIVE_INFINITY }
+    const fn = this.#withSchema(handler)
+    const entry = { ...handler, fn, isAsync, warnedAt: -Infinity, hasReplaced: !!replaced }
     this.#entries.set(topic, entry)
     onAbort(jobs.drainDeadline, this.#onDrainDeadline)
     return () => {
@@ -92,17 +105,22 @@ export class Handlers {
     if (entry === undefined) return
     if (this.isFull) return this.onLoss(from)
     const { fn, format, isAsync } = entry
+    let value: unknown
     try {
-      const value = format.decode(topic, bytes)
+      value = format.decode(topic, bytes)
+    } catch (error) {
+      if (entry.schema !== undefined) this.#callOnLoss(topic, entry, from)
+      return this.#onError(topic, entry, error)
+    }
+    try {
       const context = { from, signal: this.#ending.signal }
-      const result = isAsync
-        ? this.#options.jobs.call(() => fn(value, context))
-        : fn(value, context)
+      const call = () => fn(value, context)
+      const result = detached(isAsync ? () => this.#options.jobs.call(call) : call)
       if (!isThenable(result)) return
       entry.isAsync = true
-      void this.#awaitBroadcast(topic, entry, result, bytes.length)
+      void this.#awaitBroadcast(from, topic, entry, result, bytes.length)
     } catch (error) {
-      this.#onError(topic, entry, error)
+      this.#onError(topic, entry, error, from)
     }
   }
 
@@ -124,9 +142,11 @@ export class Handlers {
 
   /** Aborts the signal of one request of this member, or of all. */
   cancel(from: PeerId, id?: number): void {
+    if (this.#lastFailure?.id === id) this.#lastFailure?.warn()
     const requests = id === undefined ? this.#requests.values() : [this.#requests.get(id)]
     for (const request of requests) {
       if (request?.from !== from) continue
+      request.isAwaited = false
       const text = 'the caller no longer waits for the reply'
       request.abort(new QuorateError('ERR_QUORATE_REQUEST_FAILED', text, { reason: 'aborted' }))
     }
@@ -134,11 +154,7 @@ export class Handlers {
 
   onLoss(from: PeerId): void {
     this.#options.count('messages-lost')
-    for (const [topic, entry] of [...this.#entries]) {
-      const { onLoss } = entry
-      const call = async () => await onLoss?.(from)
-      call().catch((error: unknown) => this.#onError(topic, entry, error))
-    }
+    for (const [topic, entry] of [...this.#entries]) this.#callOnLoss(topic, entry, from)
   }
 
   /** Aborts the signals of all calls, now and later. */
@@ -148,6 +164,22 @@ export class Handlers {
   }
 
   readonly #onDrainDeadline = (): void => this.abort(this.#options.jobs.drainDeadline.reason)
+
+  #callOnLoss(topic: string, entry: Entry, from: PeerId): void {
+    const { onLoss } = entry
+    detached(async () => await onLoss?.(from)).catch((error) => this.#onError(topic, entry, error))
+  }
+
+  #withSchema({ fn, schema }: Handler): Handler['fn'] {
+    if (schema === undefined) return fn
+    return validating(schema, (value, context) => {
+      // Validating takes time, so the lease is checked again.
+      const leading = context instanceof RunningRequest ? context.leading : undefined
+      if (leading && (!this.#options.status.isLeader || leading.aborted))
+        throw new Refused('not-leader')
+      return fn(value, context)
+    })
+  }
 
   #refusalOf({ kind }: MessageRecord): Refusal | undefined {
     const { status, jobs } = this.#options
@@ -161,21 +193,19 @@ export class Handlers {
     const { kind, id, topic } = record
     const { fn, format } = entry
     const leading = kind === kinds.leaderRequest ? status.leadership?.signal : undefined
-    const request = new RunningRequest(from)
+    const request = new RunningRequest(from, leading)
     const removeListener = leading && onAbort(leading, () => request.abort(leading.reason))
     const end = this.#begin(topic, record.value.length)
     this.#requests.set(id, request)
     try {
-      const result = await jobs.call(() => fn(value, request))
+      const result = await detached(() => jobs.call(() => fn(value, request)))
       this.#answer(
         from,
         { kind: kinds.reply, id, topic: '', value: format.encode(topic, result) },
         topic,
       )
     } catch (error) {
-      const { code, message } = describeThrown(error)
-      this.#options.count('message-handler-failed')
-      this.#answer(from, { kind: kinds.failure, id, topic: code, value: message })
+      this.#fail(request, record, entry, error)
     } finally {
       this.#requests.delete(id)
       removeListener?.()
@@ -183,7 +213,24 @@ export class Handlers {
     }
   }
 
+  #fail(request: RunningRequest, { id, topic }: MessageRecord, entry: Entry, error: unknown): void {
+    const { from, signal } = request
+    if (error instanceof Refused)
+      return this.#answer(from, { kind: kinds.refusal, id, topic: '', value: error.refusal })
+    const { code, message } = describeThrown(error)
+    const cause = causeOf(error)
+    this.#options.count('message-handler-failed')
+    this.#answer(from, { kind: kinds.cause, id, topic: '', value: JSON.stringify(cause) })
+    this.#answer(from, { kind: kinds.failure, id, topic: code, value: message })
+    if (signal.aborted && isCausedBy(error, signal.reason)) return
+    const warn = () =>
+      this.#warn(topic, entry, error, `; its caller no longer waits\n${cause.stack}`)
+    if (request.isAwaited && !this.#options.status.isStopping) this.#lastFailure = { id, warn }
+    else warn()
+  }
+
   async #awaitBroadcast(
+    from: PeerId,
     topic: string,
     entry: Entry,
     result: PromiseLike<unknown>,
@@ -195,7 +242,7 @@ export class Handlers {
     try {
       await result
     } catch (error) {
-      this.#onError(topic, entry, error)
+      this.#onError(topic, entry, error, from)
     }
     const wasBusy = this.isBusy
     this.#broadcastLoad -= weight
@@ -220,12 +267,17 @@ export class Handlers {
     this.#options.sender.send(to, record, checkedSize(topic, record.value))
   }
 
-  #onError(topic: string, entry: Entry, err: unknown): void {
-    const { now, warn } = this.#options
+  #onError(topic: string, entry: Entry, error: unknown, from?: PeerId): void {
     this.#options.count('message-handler-failed')
+    if (from !== undefined && error instanceof Refused) this.#callOnLoss(topic, entry, from)
+    this.#warn(topic, entry, error)
+  }
+
+  #warn(topic: string, entry: Entry, err: unknown, detail = ''): void {
+    const { now, warn } = this.#options
     if (now() - entry.warnedAt < warnEveryMs) return
     entry.warnedAt = now()
-    const { message } = describeThrown(err)
+    const message = describeThrown(err).message + detail
     warn(`the handler of the topic ${JSON.stringify(topic)} failed: ${message}`, { topic, err })
   }
 }
@@ -233,9 +285,13 @@ export class Handlers {
 /** Most handlers never read their signal, so it is created on demand. */
 class RunningRequest implements MessageContext {
   readonly from: PeerId
+  /** The signal of the leadership, for a request to `'leader'`. */
+  readonly leading: AbortSignal | undefined
+  isAwaited = true
   #controller: AbortController | undefined
 
-  constructor(from: PeerId) {
+  constructor(from: PeerId, leading: AbortSignal | undefined) {
+    this.leading = leading
     this.from = from
   }
 

@@ -65,3 +65,15 @@ export interface Messages extends MessagesView<Uint8Array> {
   readonly json: MessagesView<unknown>
   readonly text: MessagesView<string>
 }
+
+/** A Standard Schema (standardschema.dev), such as one of Zod, Valibot or ArkType. */
+export interface TopicSchema<Input = unknown, Output = unknown> {
+  readonly '~standard': {
+    readonly validate: (value: unknown) => Validated<Output> | Promise<Validated<Output>>
+    readonly types?: { readonly input: Input; readonly output: Output } | undefined
+  }
+}
+
+type Validated<Output> =
+  | { readonly value: Output; readonly issues?: undefined }
+  | { readonly issues: readonly { readonly message: string }[] }

@@ -17,6 +17,8 @@ export const kinds = {
   failure: 6,
   /** The handler did not run. The value is the reason. */
   refusal: 7,
+  /** Precedes a `failure`, with the error's name, code and stack as JSON. */
+  cause: 8,
 } as const
 
 /** A string stands for its UTF-8, which is written straight into the batch. */

@@ -5,6 +5,16 @@ import { QuorateError } from '@quorate/kernel'
 /** Why a receiver did not start the handler. */
 export type Refusal = 'no-handler' | 'not-leader' | 'draining' | 'overloaded' | 'undecodable'
 
+/** Thrown in place of a call of the application's handler. */
+export class Refused extends Error {
+  readonly refusal: Refusal
+
+  constructor(refusal: Refusal, message?: string) {
+    super(message)
+    this.refusal = refusal
+  }
+}
+
 export type RequestFailure = DeliveryFailure | Refusal | 'aborted' | 'stopped'
 
 /** A request that got no answer from a handler. `data.reason` says why. */
@@ -18,7 +28,7 @@ const texts: Readonly<Record<RequestFailure, string>> = {
   'not-leader': 'it is not the leader',
   draining: 'it is draining or stopping',
   overloaded: 'too many messages are pending; retry after a pause',
-  undecodable: 'its handler takes another format; use json, text or bytes on both peers',
+  undecodable: 'its handler takes another format or schema; use the same on both peers',
   gone: "it is not a live member, or has restarted; pass a member's id or 'leader'",
   lost: 'a link lost messages, or more than 32 MiB of replies waited at once',
   unreachable: 'no link reaches it; check the network, and the options allow and transport',
@@ -58,9 +68,30 @@ export const handlerFailedCode = 'ERR_QUORATE_HANDLER_FAILED'
  * What the handler threw, with its message and its own code. One of Quorate's codes goes into `data`,
  * because the caller would take it for the fate of its own request.
  */
-export function handlerError(topic: string, code: string, message: string): Error {
-  if (!code.startsWith('ERR_QUORATE_')) return Object.assign(new Error(message), { code })
-  return new QuorateError(handlerFailedCode, message, { topic, code })
+export function handlerError(topic: string, code: string, message: string, json?: string): Error {
+  const options = json ? { cause: Object.assign(new Error(message), JSON.parse(json)) } : undefined
+  const error = code.startsWith('ERR_QUORATE_')
+    ? new QuorateError(handlerFailedCode, message, { topic, code }, options)
+    : Object.assign(new Error(message, options), { code })
+  if (options?.cause.stack) error.stack += `\nThe handler threw: ${options.cause.stack}`
+  return error
+}
+
+/** The fields of the caller's `error.cause`. Never throws. */
+export function causeOf(thrown: unknown): { name?: unknown; code?: unknown; stack: string } {
+  const short = (text: unknown) => (typeof text === 'string' ? text.slice(0, 128) : undefined)
+  try {
+    const { name, code, stack = '' } = Object(thrown)
+    // The frames follow the message, which can be long.
+    const frames = String(stack).slice(-16_384)
+    return {
+      name: short(name) ?? 'Error',
+      code: Number.isFinite(code) ? code : short(code),
+      stack: frames,
+    }
+  } catch {
+    return { stack: '' }
+  }
 }
 
 /** Describes anything that a handler can throw. Never throws. */
@@ -72,4 +103,9 @@ export function describeThrown(thrown: unknown): { code: string; message: string
   } catch {
     return { code: handlerFailedCode, message: 'the handler threw a value that cannot be shown' }
   }
+}
+
+/** Node's calls wrap the reason of a signal as their error's `cause`. Runs no getter, which could throw. */
+export function isCausedBy(thrown: unknown, reason: unknown): boolean {
+  return [thrown, Object.getOwnPropertyDescriptor(Object(thrown), 'cause')?.value].includes(reason)
 }
