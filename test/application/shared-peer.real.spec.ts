@@ -44,6 +44,19 @@ describe('sharedPeer', function () {
     assert.deepEqual(warnings, [])
   })
 
+  it('warns once for each topic whose handler is replaced', async () => {
+    const { json } = peer.messages
+    json.handle('stopped', () => {}).stop()
+    json.handle('stopped', () => {})
+    for (const version of [1, 2, 3])
+      for (const topic of ['a', 'b']) json.handle(topic, () => version)
+    assert.equal(await json.request(peer.id, 'a', null), 3)
+    assert.deepEqual(
+      warnings.map((text) => /replaces .* "(.+)"/.exec(text)?.[1]),
+      ['a', 'b'],
+    )
+  })
+
   it('tries again after a failed start', async () => {
     const cluster = uniqueCluster('failed')
     const listen = { port: Number(peer.address.split(':')[1]) }

@@ -8,6 +8,8 @@
 export class QuorateError extends Error {
   readonly code: `ERR_QUORATE_${string}`
   readonly data: Readonly<Record<string, unknown>>
+  /** Whether an abandoned write or a failed request took effect. Other errors have none. */
+  declare readonly outcome?: 'applied' | 'not-applied' | 'unknown'
 
   constructor(
     code: `ERR_QUORATE_${string}`,

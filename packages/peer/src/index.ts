@@ -40,10 +40,12 @@ export type { Lease } from './leases/lease.ts'
 export type { LeaseOptions } from './leases/leases.ts'
 export type {
   HandleOptions,
+  MemberAnswer,
   MessageContext,
   MessageHandler,
   Messages,
   MessagesView,
+  Topic,
 } from './messages/messages.ts'
 export type { RequestError } from './messages/request-errors.ts'
 export type { Member } from './model/copies.ts'

@@ -23,12 +23,12 @@ export function blocksOf(page: string, fence: RegExp): string[] {
     .map(([, , contents = '']) => contents)
 }
 
-/** Saves the page's programs as plain JavaScript, with a cluster that no other test uses. */
+/** Saves the page's programs as plain JavaScript, unless they say otherwise, with a cluster that no other test uses. */
 export function savePrograms(page: string, folder: string): string[] {
   const cluster = `page-${crypto.randomUUID()}`
   return blocksOf(page, /^ts\b/).map((code, i) => {
     assert.match(code, /cluster: '\w+'/)
-    const file = join(folder, `${cluster}-${i}.mjs`)
+    const file = join(folder, `${cluster}-${i}.${code.startsWith('// TypeScript') ? 'mts' : 'mjs'}`)
     writeFileSync(file, code.replace(/cluster: '\w+'/, `cluster: '${cluster}'`))
     return file
   })

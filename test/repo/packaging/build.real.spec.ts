@@ -359,8 +359,8 @@ await Promise.all(peers.map((peer) => peer.stop()))
 `
 
 const typedApplication = `
-import { lock } from '@quorate/recipes'
-import { createPeer, type Peer } from 'quorate'
+import { lock, type StandardSchema } from '@quorate/recipes'
+import { createPeer, type Peer, QuorateError } from 'quorate'
 const { SECRET: secret, PEER: name } = process.env
 const peer = await createPeer({ cluster: 'published', secret, name })
 // An application can export these types, because the package names them.
@@ -373,4 +373,34 @@ await peer.state.set('/a', 'text')
 const missing = await peer.state.get('/b')
 // @ts-expect-error: an undefined version would make the write unconditional
 await peer.state.set('/b', new Uint8Array(), { ifVersion: missing?.version })
+
+interface Order { readonly count: number }
+export const orders = peer.messages.json.topic<Order, string>('orders')
+orders.handle(async ({ count }, { from }) => from.repeat(count))
+export const receipt: string = await orders.request('leader', { count: 1 })
+export const all: (string | undefined)[] = (await orders.requestAll({ count: 1 })).map((answer) =>
+  answer.status === 'fulfilled' ? answer.value : answer.reason.outcome)
+// @ts-expect-error: a count is a number
+await orders.broadcast({ count: '1' })
+// @ts-expect-error: an order has a count
+await orders.send(peer.id, {})
+// @ts-expect-error: the reply is a string
+orders.handle(() => 1)
+// @ts-expect-error: without type arguments, the reply is unknown
+export const untyped: string = await peer.messages.json.topic('t').request('leader', 1)
+declare const schema: StandardSchema<string, Date>
+const dates = peer.messages.json.topic('dates', { schema })
+dates.handle((date) => date.getTime())
+await dates.broadcast('2030-01-01')
+// @ts-expect-error: senders pass the schema's input
+await dates.broadcast(new Date())
+export const canRetry = (error: unknown) => error instanceof QuorateError && error.outcome === 'not-applied'
+
+interface Details { zone?: string; orders: Order[] }
+declare const metadata: Details
+await createPeer({ cluster: 'published', metadata })
+await peer.members.setMetadata(metadata)
+await peer.members.setMetadataField('details', metadata)
+// @ts-expect-error: metadata is an object
+await peer.members.setMetadata('text')
 `

@@ -10,6 +10,7 @@ import type { PeerHost } from '../contract/peer-host.ts'
 import type { Jobs } from '../jobs/jobs.ts'
 import { stoppedError } from '../model/errors.ts'
 import type { PeerStatus } from '../status/peer-status.ts'
+import { askAll } from './ask-all.ts'
 import { Calls } from './calls.ts'
 import {
   bytesFormat,
@@ -20,7 +21,14 @@ import {
   textFormat,
 } from './formats.ts'
 import { type Handler, Handlers } from './handlers.ts'
-import type { HandleOptions, MessageHandler, Messages, MessagesView } from './messages.ts'
+import type {
+  HandleOptions,
+  MessageHandler,
+  Messages,
+  MessagesView,
+  Topic,
+  TopicSchema,
+} from './messages.ts'
 import { Pacing } from './pacing.ts'
 import { Receiver } from './receiver.ts'
 import { Recipients } from './recipients.ts'
@@ -38,7 +46,10 @@ export interface ExchangeOptions {
 export class Exchange {
   readonly messages: Messages = {
     ...this.#view(bytesFormat),
-    json: this.#view(jsonFormat),
+    json: {
+      ...this.#view(jsonFormat),
+      topic: (name, options) => this.#topic(name, options) as never,
+    },
     text: this.#view(textFormat),
   }
   readonly #host: PeerHost
@@ -130,6 +141,21 @@ export class Exchange {
           return Promise.reject(error)
         }
       },
+      send: async (to, topic, value) => {
+        const isId = typeof to === 'string' && to !== '' && to !== 'leader'
+        requireRule('to', to, isId, "a member's id; only request takes 'leader'")
+        await this.#broadcast(format, topic, value, to)
+      },
+      requestAll: async (topic, given, options = noOptions) => {
+        checkTopic(topic)
+        checkOptions(options)
+        const value = format.encode(topic, given)
+        checkedSize(topic, value)
+        if (this.#isStopping) throw stoppedError()
+        const encoded = { ...format, encode: () => value }
+        const ask = async (to: PeerId) => await this.#request(encoded, to, topic, given, options)
+        return (await askAll(this.#recipients, this.#host.clock, ask)) as never
+      },
       request: (to, topic, value, options = noOptions) => {
         try {
           return this.#request(format, to, topic, value, options) as Promise<never>
@@ -140,11 +166,28 @@ export class Exchange {
     }
   }
 
+  #topic(name: string, options: { readonly schema?: TopicSchema | undefined } = {}): Topic {
+    checkTopic(name)
+    requireFields(undefined, options, ['schema'])
+    const { schema } = options
+    const isSchema = schema === undefined || typeof schema?.['~standard']?.validate === 'function'
+    requireRule('schema', schema, isSchema, 'a Standard Schema')
+    const { json } = this.messages
+    return {
+      handle: (fn, options) => this.#handle(jsonFormat, name, fn, options, schema),
+      broadcast: (value) => json.broadcast(name, value),
+      send: (to, value) => json.send(to, name, value),
+      request: (to, value, options) => json.request(to, name, value, options),
+      requestAll: (value, options) => json.requestAll(name, value, options),
+    }
+  }
+
   #handle(
     format: Format,
     topic: string,
     fn: Handler['fn'],
     options: HandleOptions = {},
+    schema?: TopicSchema,
   ): MessageHandler {
     checkTopic(topic)
     requireRule('fn', fn, typeof fn === 'function', 'a function')
@@ -158,7 +201,7 @@ export class Exchange {
     )
     if (this.#isStopping) throw stoppedError()
     const isFirst = this.#handlers.size === 0
-    const remove = this.#handlers.add(topic, { fn, format, onLoss })
+    const remove = this.#handlers.add(topic, { fn, format, onLoss, schema })
     if (isFirst) this.#host.dispatch({ type: 'take-broadcasts', since: this.#host.clock.now() })
     const stop = () => {
       remove()

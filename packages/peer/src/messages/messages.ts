@@ -1,6 +1,7 @@
 /** The types of `peer.messages`. */
 import type { PeerId } from '@quorate/kernel'
 import type { AbortOptions } from '../arguments/operation-arguments.ts'
+import type { RequestError } from './request-errors.ts'
 
 /** The second argument of a handler. */
 export interface MessageContext {
@@ -46,6 +47,12 @@ export interface MessagesView<Base> {
    */
   readonly broadcast: (topic: string, value: Base) => Promise<void>
   /**
+   * Like `broadcast`, and in order with broadcasts, but only to the member with this id.
+   *
+   * @throws a `RequestError` if that member is gone or its release has no messages; or as `broadcast`.
+   */
+  readonly send: (to: PeerId, topic: string, value: Base) => Promise<void>
+  /**
    * Resolves with the result of the handler at the member with this id. With `'leader'`, it waits for
    * a leader, and the handler starts only while `isLeader` is true there.
    *
@@ -58,11 +65,48 @@ export interface MessagesView<Base> {
     value: Base,
     options?: AbortOptions,
   ) => Promise<Reply>
+  /**
+   * Asks every live member that handles the topic and does not drain, including this peer. After an
+   * abort, it resolves at once, and lists the unanswered members as rejected.
+   *
+   * @throws as `broadcast`
+   */
+  readonly requestAll: <Reply extends Base = Base>(
+    topic: string,
+    value: Base,
+    options?: AbortOptions,
+  ) => Promise<MemberAnswer<Reply>[]>
+}
+
+/** One member's part of `requestAll`. `reason` is what `request` would reject with. */
+export type MemberAnswer<Reply = unknown> = { readonly member: PeerId } & (
+  | { readonly status: 'fulfilled'; readonly value: Reply }
+  | { readonly status: 'rejected'; readonly reason: Failure }
+)
+
+type Failure = Error & { readonly code: string } & Partial<Pick<RequestError, 'outcome' | 'data'>>
+
+/** The calls of `messages.json` for one topic. Senders pass a `Value`, and the handler gets an `Output`. */
+export interface Topic<Value = unknown, Reply = unknown, Output = Value> {
+  readonly handle: (
+    fn: (value: Output, context: MessageContext) => Reply | PromiseLike<Reply>,
+    options?: HandleOptions,
+  ) => MessageHandler
+  readonly broadcast: (value: Value) => Promise<void>
+  readonly send: (to: PeerId, value: Value) => Promise<void>
+  readonly request: (to: PeerId | 'leader', value: Value, options?: AbortOptions) => Promise<Reply>
+  readonly requestAll: (value: Value, options?: AbortOptions) => Promise<MemberAnswer<Reply>[]>
 }
 
 /** Messages between members, as bytes. They need no disk, leader or majority. */
 export interface Messages extends MessagesView<Uint8Array> {
-  readonly json: MessagesView<unknown>
+  readonly json: MessagesView<unknown> & {
+    /** Gives a topic its types. With a `schema`, the receiver validates each message before its handler. */
+    readonly topic: <Value = unknown, Reply = unknown, Output = Value>(
+      name: string,
+      options?: { readonly schema?: TopicSchema<Value, Output> | undefined },
+    ) => Topic<Value, Reply, Output>
+  }
   readonly text: MessagesView<string>
 }
 

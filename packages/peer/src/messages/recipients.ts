@@ -35,12 +35,18 @@ export class Recipients {
     return decodeTags(member.tags).messageBits === undefined ? 'unsupported' : undefined
   }
 
-  /** The members that take requests, with this peer. Gossip is late to announce a first handler. */
-  list(): { readonly id: PeerId; readonly hasHandlers: boolean }[] {
-    return this.#host.cluster.membership.members().flatMap(({ id, tags }) => {
-      const { isDraining, messageBits: bits = 0 } = decodeTags(tags)
-      if (isDraining || this.refusalOf(id) !== undefined) return []
-      return { id, hasHandlers: (bits & messageBits.takesBroadcasts) !== 0 }
-    })
+  /** The members that take requests, with this peer. */
+  list(): PeerId[] {
+    const { id: self, cluster } = this.#host
+    const members = cluster.membership.members()
+    const others = members.filter(
+      ({ id, tags }) => !this.refusalOf(id) && !decodeTags(tags).isDraining,
+    )
+    return [...new Set([self, ...others.map(({ id }) => id)])]
+  }
+
+  hasHandlers(id: PeerId): boolean {
+    const tags = this.#host.cluster.membership.get(id)?.tags
+    return (((tags && decodeTags(tags).messageBits) ?? 0) & messageBits.takesBroadcasts) !== 0
   }
 }

@@ -28,7 +28,7 @@ export type Outcome = 'applied' | 'not-applied'
  * The key is or will be deleted with that session. The operation's other changes remain.
  */
 export class OperationAbandonedError extends QuorateError {
-  readonly outcome: Outcome | 'unknown'
+  override readonly outcome: Outcome | 'unknown'
   /**
    * Never rejects. Stays pending if this peer can no longer learn the outcome; see
    * docs/reference/errors.md.

@@ -19,6 +19,10 @@ export type Json =
 /** At most 512 bytes as JSON. */
 export type Metadata = { readonly [key: string]: Json }
 
+/** Metadata as a program passes it. Its values are checked at run time. */
+// biome-ignore lint/suspicious/noExplicitAny: no other index signature accepts an interface
+export type GivenMetadata = { readonly [key: string]: any }
+
 const rule = `a plain object of JSON values, of at most ${maxMetadataBytes} bytes as JSON`
 const none: Metadata = Object.freeze({})
 

@@ -5,7 +5,7 @@ import type { Algorithm } from '@quorate/election'
 import type { Address, PeerId, Secrets, Timing, TransportName } from '@quorate/kernel'
 import type { Limits } from '@quorate/replicated-state'
 import type { PortsOptions, ResolveFunction } from '@quorate/runtime'
-import type { Metadata } from '../model/metadata.ts'
+import type { GivenMetadata } from '../model/metadata.ts'
 import type { Logger } from '../reporting/logger.ts'
 
 /** Individual timing values, in milliseconds. Omitted values come from the preset `lan`. */
@@ -202,7 +202,7 @@ export interface PeerOptions {
    * Data that this peer publishes to all members, such as `{ role: 'api' }`: a plain object of at
    * most 512 bytes as JSON. `peer.members.setMetadata` changes it. @default {}
    */
-  readonly metadata?: Metadata | undefined
+  readonly metadata?: GivenMetadata | undefined
   /**
    * How the voters decide which of them campaigns first when the leader is gone. It does not affect
    * which voters can win. With `bully`, each voter asks all higher-ranked voters at once, which

@@ -2,7 +2,13 @@
 import type { PeerId } from '@quorate/kernel'
 import type { Member as MemberRecord, Membership } from '@quorate/membership'
 import { copyOfMember, type Member } from '../model/copies.ts'
-import { decodeMetadata, encodeMetadata, type Json, type Metadata } from '../model/metadata.ts'
+import {
+  decodeMetadata,
+  encodeMetadata,
+  type GivenMetadata,
+  type Json,
+  type Metadata,
+} from '../model/metadata.ts'
 
 export class Members {
   readonly #membership: Pick<Membership, 'members' | 'get' | 'roundTripMs'>
@@ -56,7 +62,7 @@ export class Members {
    * @throws QuorateError ERR_QUORATE_OPTION (not a plain JSON object, or more than 512 bytes
    * including the preserved fields; nothing has changed), ERR_QUORATE_STOPPED.
    */
-  async setMetadata(metadata: Metadata): Promise<void> {
+  async setMetadata(metadata: GivenMetadata): Promise<void> {
     await this.#publish(metadata, this.#fields)
   }
 
@@ -67,7 +73,7 @@ export class Members {
    *
    * @throws QuorateError as `setMetadata`
    */
-  async setMetadataField(field: string, value: Json | undefined): Promise<void> {
+  async setMetadataField(field: string, value: Json | GivenMetadata | undefined): Promise<void> {
     const { [field]: _, ...fields } = this.#fields
     const { [field]: __, ...others } = this.get(this.#self())?.metadata ?? {}
     await this.#publish(others, value === undefined ? fields : { ...fields, [field]: value })
