@@ -237,6 +237,11 @@ export class Membership implements Machine<MembershipInput, MembershipEffect> {
     return this.#joinManager.isAsking(now)
   }
 
+  /** Whether a reported peer has yet to answer, and so to become a member. */
+  get isVerifying(): boolean {
+    return this.#joinManager.isVerifying
+  }
+
   deadline(): Instant | undefined {
     return this.#deadline
   }

@@ -33,7 +33,7 @@ export type MessagesNotice =
   | { readonly type: 'messages'; readonly from: PeerId; readonly bytes: Uint8Array }
   /** Of all broadcasts and one-way batches so far, this many bytes no longer wait for a healthy receiver. */
   | { readonly type: 'broadcasts-released'; readonly bytes: number }
-  /** Messages from this member may have been lost. */
+  /** Messages from this member may have been lost. This peer's own id stands for any member. */
   | { readonly type: 'messages-lost'; readonly from: PeerId }
   /** The requests to `to` with ids up to `sentUpTo` may get no reply. Those in `unsent` never left. */
   | {
@@ -68,6 +68,8 @@ export const messageBits = {
   hasBroadcast: 4,
   /** It is leaving, and all receivers that it knows have acknowledged its messages. */
   isSettled: 8,
+  /** Its release drops the kept broadcasts from before its first handler. */
+  readsKept: 16,
 } as const
 
 /** How far a piece moves its stream's offset. A skip has no data, but its loss must show too. */

@@ -1,9 +1,19 @@
-/** Queues this peer's broadcasts for their receivers, notes which were left out, and paces the sender. */
+/**
+ * Queues this peer's broadcasts for their receivers, and paces the sender. It keeps the latest ones,
+ * because gossip is late to announce a new member or its first handler.
+ */
 import type { Instant } from '@quorate/kernel'
+import { Queue } from '@quorate/replicated-state'
 import { type MessageBatch, messageBits, releaseBytes } from '../contract/messages.ts'
 import type { ClusterParts } from '../routing/parts.ts'
 import type { Channel } from './channel.ts'
 import { bitsOf } from './member-bits.ts'
+import { batchOverhead } from './outflow.ts'
+
+type KeptBatch = MessageBatch & { readonly keptAt: Instant }
+
+const maxKeptBytes = 4 * 2 ** 20
+const minKeptMs = 5_000
 
 export class Broadcasts {
   /** The channels to the live members that take broadcasts. */
@@ -11,7 +21,13 @@ export class Broadcasts {
   count = 0
   readonly #parts: Pick<ClusterParts, 'context' | 'membership' | 'timing'>
   readonly #active: ReadonlySet<Channel>
-  #lastAt: Instant = 0
+  readonly #kept = new Queue<KeptBatch>()
+  #keptBytes = 0
+  /** The time of the latest broadcast that is no longer kept. */
+  #forgottenAt: Instant = 0
+  #lastAt: Instant = Number.NEGATIVE_INFINITY
+  /** When this peer first heard of another member. */
+  metAt: Instant | undefined
   #bytes = 0
   #releasedBytes = 0
 
@@ -38,7 +54,11 @@ export class Broadcasts {
     this.#lastAt = now
     this.#bytes += batch.bytes.length
     this.count++
+    this.#kept.push({ to: undefined, bytes: batch.bytes, requests: batch.requests, keptAt: now })
+    this.#keptBytes += batch.bytes.length + batchOverhead
+    this.#forget(now)
     for (const channel of this.receivers) {
+      channel.broadcastsSeen = channel.broadcastsPassed = this.count
       if (channel.hasRoom(this.#parts.timing)) channel.outflow.add(batch)
       else {
         this.#parts.context.mark('broadcast-skipped') // Broadcasts left out a receiver with a full queue.
@@ -52,16 +72,33 @@ export class Broadcasts {
     channel.hasOneWay = true
   }
 
-  setReceiver(channel: Channel, isReceiver: boolean): void {
+  /** Queues the broadcasts that have left the member out, or a notice of those that it cannot get. */
+  catchUp(channel: Channel, now: Instant): void {
     const { count } = this
-    if (isReceiver === this.receivers.has(channel)) return
-    if (isReceiver) {
-      this.receivers.add(channel)
-      if (count > channel.broadcastsSeen) channel.outflow.skip(this.#lastAt)
-    } else {
-      this.receivers.delete(channel)
-      channel.broadcastsSeen = count
+    const { peer, outflow, broadcastsSeen, broadcastsPassed } = channel
+    if (broadcastsSeen === count) return
+    this.#forget(now)
+    const member = this.#parts.membership.get(peer)
+    const readsKept = member ? (bitsOf(member) & messageBits.readsKept) !== 0 : channel.hasHandler
+    const forgotten = count - this.#kept.length
+    if (broadcastsSeen < forgotten) outflow.skip(this.#forgottenAt)
+    for (let seen = Math.max(broadcastsSeen, forgotten); seen < count; seen++) {
+      const batch = this.#kept.at(seen - forgotten) as KeptBatch
+      const mayGet = readsKept && !channel.isGone && seen >= broadcastsPassed
+      if (mayGet && channel.hasRoom(this.#parts.timing)) outflow.add(batch)
+      else outflow.skip(batch.keptAt)
     }
+    channel.broadcastsSeen = channel.broadcastsPassed = count
+    channel.hasOneWay = true
+  }
+
+  /** Until when this peer may still hear of a member or a handler that its last broadcast is for. */
+  awaitsReceiversUntil(): Instant {
+    const { membership, timing } = this.#parts
+    const keptUntil = this.#lastAt + this.#keptMs
+    if (this.metAt === undefined || membership.isVerifying) return keptUntil
+    // That is ten rounds of gossip.
+    return Math.min(keptUntil, Math.max(this.#lastAt, this.metAt) + 2 * timing.probeIntervalMs)
   }
 
   /** Lets the application broadcast more, as far as the slowest healthy receiver allows. */
@@ -83,8 +120,23 @@ export class Broadcasts {
     const { peer, outflow, broadcastsSeen } = channel
     if (this.receivers.has(channel)) return outflow.isSettled
     const member = this.#parts.membership.get(peer)
-    if (channel.hasOneWay && member?.status !== 'left' && !outflow.isSettled) return false
-    if (member?.status !== 'dead' || !(bitsOf(member) & messageBits.takesBroadcasts)) return true
-    return outflow.isSettled && broadcastsSeen === this.count
+    if (member?.status === 'left') return true
+    const isMissed = member?.status === 'dead' && bitsOf(member) & messageBits.takesBroadcasts
+    if (isMissed || (channel.hasHandler && channel.hasOneWay))
+      return outflow.isSettled && broadcastsSeen === this.count
+    return outflow.isSettled || !channel.hasOneWay
+  }
+
+  get #keptMs(): number {
+    return Math.max(minKeptMs, 4 * this.#parts.timing.probeIntervalMs)
+  }
+
+  #forget(now: Instant): void {
+    for (let batch = this.#kept.first; batch !== undefined; batch = this.#kept.first) {
+      if (this.#keptBytes <= maxKeptBytes && now <= batch.keptAt + this.#keptMs) return
+      this.#kept.shift()
+      this.#keptBytes -= batch.bytes.length + batchOverhead
+      this.#forgottenAt = batch.keptAt
+    }
   }
 }

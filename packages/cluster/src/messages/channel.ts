@@ -21,9 +21,15 @@ export class Channel {
   outflow: Outflow
   /** The boot counter of the member's latest known run; 0 if there is none. */
   boot = 0
-  /** How many broadcasts there had been when the member last stopped getting them. */
+  /** Of how many broadcasts this run of the member knows, or will know from its queue. */
   broadcastsSeen = 0
-  /** Whether this peer has sent the member a one-way batch. */
+  /** These many broadcasts can only be reported as lost: an earlier run may have got them. */
+  broadcastsPassed = 0
+  /** Whether this run of the member was last known to be dead or to have left. */
+  isGone = false
+  /** Whether the member's latest packet says that it has a handler. */
+  hasHandler = false
+  /** Whether this peer has sent the member a one-way batch or a kept broadcast. */
   hasOneWay = false
   /** Whether this run of the member is known to broadcast, and whether a piece has shown that. */
   isBroadcaster = false

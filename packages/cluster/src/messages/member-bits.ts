@@ -1,7 +1,13 @@
 import type { Member } from '@quorate/membership'
+import { messageBits } from '../contract/messages.ts'
 import { decodeTags } from '../wire/tags.ts'
 
 /** The `messageBits` that a member has published; 0 for a release without messages. */
 export function bitsOf(member: Member): number {
   return decodeTags(member.tags).messageBits ?? 0
+}
+
+/** Whether a member with these bits sends or takes broadcasts. */
+export function hasPart(bits: number): boolean {
+  return (bits & (messageBits.takesBroadcasts | messageBits.hasBroadcast)) !== 0
 }

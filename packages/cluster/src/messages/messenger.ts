@@ -6,11 +6,13 @@
  *
  * - A piece that a link lost shows as a gap in the offsets. The sender repeats its offset until it is
  *   acknowledged, so a gap at the end shows too.
- * - A sender that left a member out says how long ago that was, as soon as it sends to it again.
+ * - A sender that left a member out sends it the broadcasts that it has kept, and the age of the
+ *   others. The receiver ignores what is older than its first handler.
  * - A sender that ends may take either with it, so its end counts as a loss unless it had settled.
+ * - A receiver that was cut off may never hear of a sender, so its own return counts as a loss.
  */
-import { type Instant, isDue, type PeerId, SendWindow } from '@quorate/kernel'
-import type { Member } from '@quorate/membership'
+import { earliest, type Instant, isDue, type PeerId, SendWindow } from '@quorate/kernel'
+import type { Member, MembershipEffect } from '@quorate/membership'
 import type { ClusterInput } from '../contract/cluster.ts'
 import {
   type DeliveryFailure,
@@ -25,11 +27,12 @@ import type { ClusterParts } from '../routing/parts.ts'
 import type { Part } from '../wire/frame.ts'
 import { Packet, type Piece } from '../wire/generated/messages.js'
 import { decodeTags } from '../wire/tags.ts'
+import { Absence } from './absence.ts'
 import { Broadcasts } from './broadcasts.ts'
 import { Channel, minStallMs } from './channel.ts'
 import { CheckTimer } from './check-timer.ts'
 import { JoiningCrowd } from './joining-crowd.ts'
-import { bitsOf } from './member-bits.ts'
+import { bitsOf, hasPart } from './member-bits.ts'
 import { Outflow } from './outflow.ts'
 import { StreamWindow } from './stream-window.ts'
 
@@ -55,6 +58,7 @@ export class Messenger implements Component {
   readonly #window: SendWindow
   readonly #crowd: JoiningCrowd
   readonly #broadcasts: Broadcasts
+  readonly #absence: Absence
   #streams = 0
   #takesSince: Instant | undefined
   readonly #timer = new CheckTimer()
@@ -70,21 +74,27 @@ export class Messenger implements Component {
     this.#broadcasts = new Broadcasts(parts, this.#active)
     if (former !== undefined) this.#broadcasts.countFrom(former.#broadcasts)
     this.#crowd = new JoiningCrowd(parts)
+    this.#absence = new Absence(parts)
     this.#window = new SendWindow(parts.timing)
   }
 
   deadline(): Instant | undefined {
-    return this.#timer.at
+    return this.#takesSince === undefined
+      ? this.#timer.at
+      : earliest(this.#timer.at, this.#absence.reportAt)
   }
 
   /** Until when a stopping peer stays, so that its last messages arrive; undefined if they have. */
   neededUntil(now: Instant): Instant | undefined {
     if (this.#lingersUntil === undefined || now >= this.#lingersUntil) return undefined
     const isAwaited = (one: Channel) => !one.outflow.isSettled && !one.isStalled(this.#parts.timing)
-    return [...this.#active].some(isAwaited) ? this.#lingersUntil : undefined
+    if ([...this.#active].some(isAwaited)) return this.#lingersUntil
+    const until = Math.min(this.#lingersUntil, this.#broadcasts.awaitsReceiversUntil())
+    return now < until ? until : undefined
   }
 
   onInput(input: ClusterInput, now: Instant): void {
+    if (this.#absence.isOver(input, now)) this.#reportLoss({ peer: this.#parts.id })
     switch (input.type) {
       case 'send-messages':
         return this.#onSend(input, now)
@@ -126,6 +136,7 @@ export class Messenger implements Component {
     channel.silentChecks = 0
     if (ack !== undefined) channel.unansweredChecks = 0
     channel.heardAt = now
+    channel.hasHandler = inbound.packet.takesBroadcasts
     channel.boot ||= this.#inbox.bootOf(from)
     const outcome = ack && channel.outflow.onAck(ack, now)
     if (outcome !== undefined) channel.onProgress()
@@ -136,7 +147,12 @@ export class Messenger implements Component {
     if (this.#lingersUntil !== undefined) this.#publishBits()
   }
 
+  onMembership(effect: MembershipEffect, now: Instant): void {
+    if (effect.type === 'member') this.#absence.onMember(effect, now)
+  }
+
   onMember(member: Member, now: Instant): void {
+    this.#broadcasts.metAt ??= now
     this.#update(member.id, now)
     if (!isGone(member)) return
     // Membership forgets a member without a notice.
@@ -191,6 +207,10 @@ export class Messenger implements Component {
     }
     const channel = this.#channelTo(to)
     touched.add(channel)
+    // No kept broadcast may follow this batch. A caller without a handler needs none before its reply.
+    if (unsent.length > 0 || batch.isOneWay || channel.hasHandler)
+      this.#broadcasts.catchUp(channel, now)
+    else channel.broadcastsPassed = this.#broadcasts.count
     if (channel.hasRoom(this.#parts.timing)) channel.outflow.add(batch)
     else if (unsent.length > 0) refuse('overloaded')
     else if (batch.isOneWay) channel.outflow.skip(now)
@@ -202,31 +222,37 @@ export class Messenger implements Component {
   }
 
   #onPiece(channel: Channel, piece: Piece, now: Instant): void {
-    const { context, timing } = this.#parts
     const arrival = channel.inflow.onPiece(piece)
     if (arrival === undefined) return
     if (piece.isBroadcast) channel.isBroadcaster = channel.hasHeardBroadcast = true
     if (arrival.hasGap) this.#failRequests(channel, 'lost')
-    // The time on the way only makes the broadcast seem later than it was.
-    const skippedBy = now - (piece.skippedMs - 1) * (1 - 2 * timing.driftBound)
-    const isMissed = piece.skippedMs > 0 && skippedBy >= (this.#takesSince ?? now)
+    const isMissed = piece.skippedMs > 0 && this.#wasTaking(piece.skippedMs, now)
     if (arrival.hasGap || isMissed) this.#reportLoss(channel)
     const { batch: bytes } = arrival
-    if (bytes !== undefined) context.push({ type: 'messages', from: channel.peer, bytes })
+    if (bytes === undefined) return
+    if (piece.keptMs > 0 && !this.#wasTaking(piece.keptMs, now))
+      channel.inflow.onTaken(bytes.length)
+    else this.#parts.context.push({ type: 'messages', from: channel.peer, bytes })
+  }
+
+  /** Whether there was a handler at a piece's age. The time on the way only makes it seem younger. */
+  #wasTaking(ageMs: number, now: Instant): boolean {
+    const sentBy = now - (ageMs - 1) * (1 - 2 * this.#parts.timing.driftBound)
+    return sentBy >= (this.#takesSince ?? Number.POSITIVE_INFINITY)
   }
 
   /** Follows a change of a member's record, or of its process run. */
   #update(peer: PeerId, now: Instant): void {
     const member = this.#parts.membership.get(peer)
     const bits = member === undefined ? 0 : bitsOf(member)
-    if (bits <= messageBits.isSupported && !this.#channels.has(peer)) return
+    if (!hasPart(bits) && !this.#channels.has(peer)) return
     const channel = this.#channelTo(peer)
     const boot = this.#bootOf(peer)
     if (boot > channel.boot && channel.boot > 0) {
       this.#onEnded(channel, channel.isBroadcaster)
       channel.outflow = this.#newOutflow()
       channel.broadcastsSeen = 0
-      channel.hasHeardBroadcast = false
+      channel.hasHeardBroadcast = channel.hasHandler = channel.isGone = false
     }
     channel.boot = boot
     if (member === undefined) return
@@ -235,11 +261,18 @@ export class Messenger implements Component {
       // A sender that never sent this peer a broadcast has not heard that it takes them.
       const isSettled = (bits & messageBits.isSettled) !== 0 && channel.hasHeardBroadcast
       this.#onEnded(channel, (channel.isBroadcaster || hasBroadcast) && !isSettled)
+      channel.isGone = decodeTags(member.tags).boot === boot
     } else {
       channel.isBroadcaster ||= hasBroadcast
       const takes = (bits & messageBits.takesBroadcasts) !== 0
-      this.#broadcasts.setReceiver(channel, takes && this.#parts.localStatus.canLinkTo(member))
+      if (takes && this.#parts.localStatus.canLinkTo(member)) {
+        if (channel.broadcastsSeen < this.#broadcasts.count) this.#isSettled = false
+        this.#broadcasts.catchUp(channel, now)
+        this.#broadcasts.receivers.add(channel)
+      } else this.#broadcasts.receivers.delete(channel)
+      channel.isGone = false
     }
+    if (this.#lingersUntil !== undefined) this.#publishBits()
     this.#pump(channel, now)
     this.#broadcasts.release()
   }
@@ -250,7 +283,7 @@ export class Messenger implements Component {
     channel.onProgress()
     channel.silentChecks = channel.unansweredChecks = 0
     channel.outflow.window.release()
-    this.#broadcasts.setReceiver(channel, false)
+    this.#broadcasts.receivers.delete(channel)
     this.#failRequests(channel, 'gone', channel.outflow.drop())
   }
 
@@ -276,6 +309,8 @@ export class Messenger implements Component {
   /** While a crowd joins, broadcasts flow only over open links between peers that have joined. */
   #yieldsToJoiners({ peer, outflow }: Channel, now: Instant): boolean {
     const { id, connections, state } = this.#parts
+    // A stopping peer opens no session, and has little time.
+    if (this.#lingersUntil !== undefined) return false
     if (outflow.directBatches > 0 || !this.#crowd.exists(now)) return false
     return !(connections.isOpen(peer) && state.sessions.of(peer) && state.sessions.of(id))
   }
@@ -304,7 +339,12 @@ export class Messenger implements Component {
     const isHeld = this.#yieldsToJoiners(channel, now)
     if (isHeld && !inflow.isAckDue) return
     if (!connections.isOpen(peer)) {
-      return connections.demandInTurn(peer, outflow.directBatches > 0 ? 'needed' : 'spare', now)
+      const urgency = outflow.directBatches > 0 ? 'needed' : 'spare'
+      return connections.demandInTurn(
+        peer,
+        this.#lingersUntil === undefined ? urgency : 'urgent',
+        now,
+      )
     }
     const isSmall = outflow.directBatches === 0 && outflow.broadcastBytes < bulkBytes
     const waitsForCheck = isSmall && !isCheck && this.#timer.isOverloaded
@@ -312,8 +352,9 @@ export class Messenger implements Component {
     const pieces = maySend ? outflow.take(this.#active.size, now) : []
     if (needsProbe && pieces.length === 0) pieces.push(outflow.probe())
     const sendsAck = inflow.isAckDue || (inflow.owesAck && (isCheck || pieces.length > 0))
-    const packets = pieces.map((piece) => ({ piece }) as Packet)
-    if (sendsAck) packets[0] = { ...packets[0], ack: inflow.takeAck() }
+    const takesBroadcasts = this.#takesSince !== undefined
+    const packets = pieces.map((piece) => ({ piece, takesBroadcasts }) as Packet)
+    if (sendsAck) packets[0] = { ...packets[0], ack: inflow.takeAck(), takesBroadcasts }
     if (packets.length === 0) return
     const parts = packets.map((one): Part => ({ kind: 'messages', message: Packet.encode(one) }))
     connections.sendNow(peer, parts, now)
@@ -332,7 +373,7 @@ export class Messenger implements Component {
     })
   }
 
-  #reportLoss({ peer }: Channel): void {
+  #reportLoss({ peer }: Pick<Channel, 'peer'>): void {
     if (this.#takesSince !== undefined)
       this.#parts.context.push({ type: 'messages-lost', from: peer })
   }
@@ -346,6 +387,7 @@ export class Messenger implements Component {
       [...this.#channels.values()].every((channel) => this.#broadcasts.haveReached(channel))
     const bits =
       messageBits.isSupported |
+      messageBits.readsKept |
       (this.#takesSince === undefined ? 0 : messageBits.takesBroadcasts) |
       (hasBroadcast ? messageBits.hasBroadcast : 0) |
       (this.#isSettled ? messageBits.isSettled : 0)

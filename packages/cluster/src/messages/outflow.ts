@@ -13,8 +13,13 @@ interface Skip {
   skippedAt: Instant
 }
 
+export interface QueuedBatch extends MessageBatch {
+  /** The time of a broadcast that was kept until this peer heard of the receiver. */
+  readonly keptAt?: Instant
+}
+
 /** The memory that a queued batch takes beside its bytes. */
-const batchOverhead = 256
+export const batchOverhead = 256
 /**
  * Less than this is outside the window, and needs no acknowledgement of its own. The reply or the
  * next check carries one.
@@ -32,7 +37,7 @@ export class Outflow {
   sentRequest = 0
   readonly window: StreamWindow
   readonly #id: Pick<Piece, 'run' | 'stream'>
-  readonly #queue = new Queue<MessageBatch | Skip>()
+  readonly #queue = new Queue<QueuedBatch | Skip>()
   /** The queued items that a gap follows. */
   readonly #beforeGap = new WeakSet<MessageBatch | Skip>()
   /** How much of the first batch has left. */
@@ -63,7 +68,7 @@ export class Outflow {
     this.#expectsAck ||= this.isSettled
   }
 
-  add(batch: MessageBatch): void {
+  add(batch: QueuedBatch): void {
     this.#queue.push(batch)
     this.queuedBytes += batch.bytes.length + batchOverhead
     if (batch.to === undefined || batch.isOneWay) this.broadcastBytes += batch.bytes.length
@@ -104,7 +109,9 @@ export class Outflow {
     for (let item = this.#queue.first; item !== undefined; item = this.#queue.first) {
       const room = end - this.#offset
       if (room < minShareBytes) break
-      pieces.push('skippedAt' in item ? this.#takeSkip(item, now) : this.#takePiece(item, room))
+      pieces.push(
+        'skippedAt' in item ? this.#takeSkip(item, now) : this.#takePiece(item, room, now),
+      )
       if (item !== this.#queue.first && this.#beforeGap.delete(item)) this.#offset++
     }
     const last = pieces.at(-1)
@@ -142,7 +149,11 @@ export class Outflow {
     return { ...this.#id, offset, isBroadcast: true, skippedMs: now - skippedAt + 1 }
   }
 
-  #takePiece({ to, isOneWay, bytes, requests }: MessageBatch, room: number): Partial<Piece> {
+  #takePiece(
+    { to, isOneWay, bytes, requests, keptAt }: QueuedBatch,
+    room: number,
+    now: Instant,
+  ): Partial<Piece> {
     const { run, stream } = this.#id
     const offset = this.#offset
     const position = this.#position
@@ -160,6 +171,7 @@ export class Outflow {
       if (to !== undefined) this.directBatches--
     }
     const batchBytes = position === 0 ? bytes.length : 0
-    return { run, stream, offset, data, batchBytes, isBroadcast, wantsAck: false }
+    const keptMs = keptAt === undefined ? 0 : now - keptAt + 1
+    return { run, stream, offset, data, batchBytes, isBroadcast, keptMs, wantsAck: false }
   }
 }

@@ -62,7 +62,7 @@ export class LocalStatus {
   /** The log index at which this peer joined; 0 unless it is a newcomer or `notJoinedYet`. */
   joinedAt = 0
   /** This peer's part in broadcasts. */
-  messageBits: number = messageBits.isSupported
+  messageBits: number = messageBits.isSupported | messageBits.readsKept
   /** Whether the survivors of a forced recovery can join it without a restart, as on a LAN. */
   mayRejoin = false
   /** The cluster to join as long as it has a live voter, whatever other clusters there are. */

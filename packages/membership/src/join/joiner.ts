@@ -107,6 +107,10 @@ export class JoinManager {
     return this.#seeds.hasFresh(now)
   }
 
+  get isVerifying(): boolean {
+    return this.#unverified.size > 0
+  }
+
   /** Stops contacting a peer that has become a member. */
   entered({ id, address }: Member): void {
     if (this.#unverified.delete(id)) this.#options.mark('stranger-introduced')

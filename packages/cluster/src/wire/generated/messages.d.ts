@@ -3,6 +3,7 @@ import type { Codec, DecodeOptions } from 'protons-runtime';
 export interface Packet {
     piece?: Piece;
     ack?: Ack;
+    takesBroadcasts: boolean;
 }
 export declare namespace Packet {
     const codec: () => Codec<Packet, Partial<Packet>>;
@@ -18,6 +19,7 @@ export interface Piece {
     isBroadcast: boolean;
     wantsAck: boolean;
     skippedMs: number;
+    keptMs: number;
 }
 export declare namespace Piece {
     const codec: () => Codec<Piece, Partial<Piece>>;

@@ -19,11 +19,17 @@ export var Packet;
                     w.uint32(18);
                     Ack.codec().encode(obj.ack, w);
                 }
+                if ((obj.takesBroadcasts != null && obj.takesBroadcasts !== false)) {
+                    w.uint32(24);
+                    w.bool(obj.takesBroadcasts);
+                }
                 if (opts.lengthDelimited !== false) {
                     w.ldelim();
                 }
             }, (reader, length, opts = {}) => {
-                const obj = {};
+                const obj = {
+                    takesBroadcasts: false
+                };
                 const end = length == null ? reader.len : reader.pos + length;
                 while (reader.pos < end) {
                     const tag = reader.uint32();
@@ -38,6 +44,10 @@ export var Packet;
                             obj.ack = Ack.codec().decode(reader, reader.uint32(), {
                                 limits: opts.limits?.ack
                             });
+                            break;
+                        }
+                        case 3: {
+                            obj.takesBroadcasts = reader.bool();
                             break;
                         }
                         default: {
@@ -101,6 +111,10 @@ export var Piece;
                     w.uint32(65);
                     w.double(obj.skippedMs);
                 }
+                if ((obj.keptMs != null && obj.keptMs !== 0)) {
+                    w.uint32(73);
+                    w.double(obj.keptMs);
+                }
                 if (opts.lengthDelimited !== false) {
                     w.ldelim();
                 }
@@ -113,7 +127,8 @@ export var Piece;
                     batchBytes: 0,
                     isBroadcast: false,
                     wantsAck: false,
-                    skippedMs: 0
+                    skippedMs: 0,
+                    keptMs: 0
                 };
                 const end = length == null ? reader.len : reader.pos + length;
                 while (reader.pos < end) {
@@ -149,6 +164,10 @@ export var Piece;
                         }
                         case 8: {
                             obj.skippedMs = reader.double();
+                            break;
+                        }
+                        case 9: {
+                            obj.keptMs = reader.double();
                             break;
                         }
                         default: {
