@@ -29,7 +29,6 @@ import type {
   Topic,
   TopicSchema,
 } from './messages.ts'
-import { Pacing } from './pacing.ts'
 import { Receiver } from './receiver.ts'
 import { Recipients } from './recipients.ts'
 import { kinds, type MessageRecord } from './records.ts'
@@ -57,7 +56,6 @@ export class Exchange {
   readonly #sender: Sender
   readonly #calls: Calls
   readonly #handlers: Handlers
-  readonly #pacing: Pacing
   readonly #receiver: Receiver
   readonly #recipients: Recipients
   #isStopping = false
@@ -71,25 +69,17 @@ export class Exchange {
     this.#recipients = new Recipients(host)
     this.#calls = new Calls(host, sender, () => this.#count('request-failed'))
     const count = (mark: MessageMark) => this.#count(mark)
-    const onRoom = () => this.#pacing.onRoom()
     this.#handlers = new Handlers({
       jobs,
       status,
       sender,
       warn,
-      onRoom,
+      pacing: { clock, calls: this.#calls, resume: () => this.#receiver.run() },
       count,
       now: () => clock.now(),
     })
-    this.#pacing = new Pacing({
-      clock,
-      calls: this.#calls,
-      handlers: this.#handlers,
-      resume: () => this.#receiver.run(),
-    })
     this.#receiver = new Receiver({
       clock,
-      isPaused: (from) => this.#pacing.isPaused(from),
       onRecord: (from, record) => this.#onRecord(from, record),
       onLoss: (from) => this.#handlers.onLoss(from),
       onTaken: (from, bytes) => sender.taken(from, bytes),
@@ -125,7 +115,7 @@ export class Exchange {
     this.#isStopping = true
     this.#handlers.abort(reason)
     this.#receiver.stop()
-    this.#pacing.stop()
+    this.#handlers.stop()
     this.#calls.stop()
     this.#sender.stop()
   }
@@ -240,21 +230,22 @@ export class Exchange {
     const value = to === 'leader' && typeof payload !== 'string' ? new Uint8Array(payload) : payload
     this.#count('request-sent')
     // The reply may be behind paused broadcasts.
-    if (this.#handlers.isBusy) detached(() => queueMicrotask(() => this.#receiver.run()))
+    if (!this.#receiver.isEmpty) detached(() => queueMicrotask(() => this.#receiver.run()))
     return this.#calls.start({ to, topic, value, valueBytes, format, signal: options.signal })
   }
 
   /** A later release may send other kinds, which are skipped. */
-  #onRecord(from: PeerId, record: MessageRecord): void {
+  #onRecord(from: PeerId, record: MessageRecord): boolean {
     const { kind } = record
     if (kind === kinds.broadcast) {
+      if (!this.#handlers.onBroadcast(from, record)) return false
       this.#count('broadcast-received')
-      this.#handlers.onBroadcast(from, record)
     } else if (kind === kinds.request || kind === kinds.leaderRequest) {
       this.#count('request-received')
       this.#handlers.onRequest(from, record)
     } else if (kind === kinds.cancel) this.#handlers.cancel(from, record.id)
     else if (kind >= kinds.reply && kind <= kinds.cause) this.#calls.onAnswer(from, record)
+    return true
   }
 
   #count(mark: MessageMark): void {

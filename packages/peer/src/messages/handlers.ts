@@ -8,6 +8,7 @@ import type { Jobs } from '../jobs/jobs.ts'
 import type { PeerStatus } from '../status/peer-status.ts'
 import { checkedSize, type Format } from './formats.ts'
 import type { MessageContext, TopicSchema } from './messages.ts'
+import { maxRunning, maxRunningBytes, Pacing, type PacingOptions } from './pacing.ts'
 import { kinds, type MessageRecord, type Payload } from './records.ts'
 import { causeOf, describeThrown, isCausedBy, type Refusal, Refused } from './request-errors.ts'
 import { validating } from './schema.ts'
@@ -27,6 +28,10 @@ interface Entry extends Handler {
   warnedAt: number
   /** Whether a handler of this topic has been replaced, which warns only once. */
   readonly hasReplaced: boolean
+  readonly pacing: Pacing
+  /** The running calls for requests. */
+  requests: number
+  requestBytes: number
 }
 
 export interface HandlersOptions {
@@ -36,16 +41,8 @@ export interface HandlersOptions {
   readonly sender: Sender
   readonly now: () => number
   readonly warn: (text: string, fields: object) => void
-  /** Called when a call ends while `isBusy`. */
-  readonly onRoom: () => void
+  readonly pacing: Pick<PacingOptions, 'clock' | 'calls' | 'resume'>
 }
-
-/** From this load on, broadcasts wait. A call weighs the size of its value, and at least 16 KiB. */
-const busyLoad = 16 * 2 ** 20
-const minWeight = 16_384
-/** Beyond these, requests are refused and broadcasts are lost. */
-const maxRunning = 65_536
-const maxRunningBytes = 128 * 2 ** 20
 
 const warnEveryMs = 10_000
 
@@ -57,9 +54,6 @@ export class Handlers {
   readonly #requests = new Map<number, RunningRequest>()
   /** The last error that was sent, in case its caller has aborted meanwhile. */
   #lastFailure: { readonly id: number; readonly warn: () => void } | undefined
-  #broadcastLoad = 0
-  #running = 0
-  #runningBytes = 0
 
   constructor(options: HandlersOptions) {
     this.#options = options
@@ -67,14 +61,6 @@ export class Handlers {
 
   get size(): number {
     return this.#entries.size
-  }
-
-  get isBusy(): boolean {
-    return this.#broadcastLoad >= busyLoad
-  }
-
-  get isFull(): boolean {
-    return this.#running >= maxRunning || this.#runningBytes >= maxRunningBytes
   }
 
   /** Returns a function that removes the handler. */
@@ -92,18 +78,52 @@ export class Handlers {
     }
     const isAsync = types.isAsyncFunction(handler.fn)
     const fn = this.#withSchema(handler)
-    const entry = { ...handler, fn, isAsync, warnedAt: -Infinity, hasReplaced: !!replaced }
+    const load = {
+      pacing: replaced?.pacing ?? this.#newPacing(topic),
+      requests: 0,
+      requestBytes: 0,
+    }
+    const entry = { ...handler, ...load, fn, isAsync, warnedAt: -Infinity, hasReplaced: !!replaced }
     this.#entries.set(topic, entry)
     onAbort(jobs.drainDeadline, this.#onDrainDeadline)
     return () => {
-      if (this.#entries.get(topic) === entry) this.#entries.delete(topic)
+      if (this.#entries.get(topic) !== entry) return
+      this.#entries.delete(topic)
+      entry.pacing.stop()
     }
   }
 
-  onBroadcast(from: PeerId, { topic, value: bytes }: MessageRecord): void {
-    const entry = this.#entries.get(topic)
-    if (entry === undefined) return
-    if (this.isFull) return this.onLoss(from)
+  /** Returns false if the broadcast must stay in its sender's stream. */
+  onBroadcast(from: PeerId, { topic, value }: MessageRecord): boolean {
+    return this.#entries.get(topic)?.pacing.offer(from, value) ?? true
+  }
+
+  stop(): void {
+    for (const { pacing } of this.#entries.values()) pacing.stop()
+  }
+
+  #newPacing(topic: string): Pacing {
+    const { pacing, now, warn, count } = this.#options
+    let warnedAt = Number.NEGATIVE_INFINITY
+    return new Pacing({
+      ...pacing,
+      start: (from, value) => this.#startBroadcast(from, topic, value),
+      onLoss: (from) => {
+        const entry = this.#entries.get(topic)
+        count('messages-lost')
+        if (entry !== undefined) this.#callOnLoss(topic, entry, from)
+      },
+      onStuck: (running) => {
+        if (now() - warnedAt < warnEveryMs) return
+        warnedAt = now()
+        const text = `the topic ${JSON.stringify(topic)} is stuck: none of its ${running} running handlers has ended for a second, so its broadcasts wait and may be lost; give the handler's work a timeout`
+        warn(text, { topic, running })
+      },
+    })
+  }
+
+  #startBroadcast(from: PeerId, topic: string, bytes: Uint8Array): void {
+    const entry = this.#entries.get(topic) as Entry
     const { fn, format, isAsync } = entry
     let value: unknown
     try {
@@ -135,7 +155,7 @@ export class Handlers {
       refusal = 'undecodable'
     }
     // Decoding takes time, so the lease is checked after it.
-    refusal ??= this.#refusalOf(record)
+    refusal ??= this.#refusalOf(record, entry)
     if (entry !== undefined && refusal === undefined) void this.#serve(from, record, entry, value)
     else this.#answer(from, { kind: kinds.refusal, id, topic: '', value: refusal ?? 'no-handler' })
   }
@@ -154,7 +174,10 @@ export class Handlers {
 
   onLoss(from: PeerId): void {
     this.#options.count('messages-lost')
-    for (const [topic, entry] of [...this.#entries]) this.#callOnLoss(topic, entry, from)
+    for (const [topic, entry] of [...this.#entries]) {
+      entry.pacing.noteLoss(from)
+      this.#callOnLoss(topic, entry, from)
+    }
   }
 
   /** Aborts the signals of all calls, now and later. */
@@ -181,11 +204,12 @@ export class Handlers {
     })
   }
 
-  #refusalOf({ kind }: MessageRecord): Refusal | undefined {
+  #refusalOf({ kind }: MessageRecord, entry: Entry | undefined): Refusal | undefined {
     const { status, jobs } = this.#options
     if (kind === kinds.leaderRequest && !status.isLeader) return 'not-leader'
     if (jobs.draining.aborted || status.isStopping) return 'draining'
-    return this.isFull ? 'overloaded' : undefined
+    const isFull = entry && (entry.requests >= maxRunning || entry.requestBytes >= maxRunningBytes)
+    return isFull ? 'overloaded' : undefined
   }
 
   async #serve(from: PeerId, record: MessageRecord, entry: Entry, value: unknown): Promise<void> {
@@ -195,7 +219,9 @@ export class Handlers {
     const leading = kind === kinds.leaderRequest ? status.leadership?.signal : undefined
     const request = new RunningRequest(from, leading)
     const removeListener = leading && onAbort(leading, () => request.abort(leading.reason))
-    const end = this.#begin(topic, record.value.length)
+    const end = this.#begin(topic)
+    entry.requests++
+    entry.requestBytes += record.value.length
     this.#requests.set(id, request)
     try {
       const result = await detached(() => jobs.call(() => fn(value, request)))
@@ -209,7 +235,9 @@ export class Handlers {
     } finally {
       this.#requests.delete(id)
       removeListener?.()
-      end()
+      entry.requests--
+      entry.requestBytes -= record.value.length
+      end?.()
     }
   }
 
@@ -236,31 +264,21 @@ export class Handlers {
     result: PromiseLike<unknown>,
     bytes: number,
   ): Promise<void> {
-    const end = this.#begin(topic, bytes)
-    const weight = Math.max(bytes, minWeight)
-    this.#broadcastLoad += weight
+    const end = this.#begin(topic)
+    entry.pacing.onBegin(bytes)
     try {
       await result
     } catch (error) {
       this.#onError(topic, entry, error, from)
     }
-    const wasBusy = this.isBusy
-    this.#broadcastLoad -= weight
-    end()
-    if (wasBusy) this.#options.onRoom()
+    end?.()
+    entry.pacing.onEnd(bytes)
   }
 
   /** Broadcasts go on during a drain. If it waited for those too, it might never end. */
-  #begin(topic: string, bytes: number): () => void {
+  #begin(topic: string): (() => void) | undefined {
     const { jobs } = this.#options
-    const endJob = jobs.draining.aborted ? undefined : jobs.begin(`message "${topic}"`)
-    this.#running++
-    this.#runningBytes += bytes
-    return () => {
-      this.#running--
-      this.#runningBytes -= bytes
-      endJob?.()
-    }
+    return jobs.draining.aborted ? undefined : jobs.begin(`message "${topic}"`)
   }
 
   #answer(to: PeerId, record: MessageRecord<Payload>, topic = ''): void {

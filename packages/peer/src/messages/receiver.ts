@@ -1,6 +1,6 @@
 /**
  * Reads the batches of each sender in order, in time slices, and takes turns between the senders. It
- * pauses before a broadcast while many of their handlers run, which slows the sender.
+ * pauses before a broadcast while many calls of its handler run, which slows the sender.
  */
 import type { Clock, PeerId } from '@quorate/kernel'
 import { Queue } from '@quorate/replicated-state'
@@ -9,8 +9,8 @@ import { BatchReader, type MessageRecord } from './records.ts'
 
 export interface ReceiverOptions {
   readonly clock: Pick<Clock, 'now' | 'soon'>
-  readonly isPaused: (from: PeerId) => boolean
-  readonly onRecord: (from: PeerId, record: MessageRecord) => void
+  /** Returns false if the record must wait. The next `run` offers it again. */
+  readonly onRecord: (from: PeerId, record: MessageRecord) => boolean
   readonly onLoss: (from: PeerId) => void
   readonly onTaken: (from: PeerId, bytes: number) => void
   /** Called at the end of an event-loop iteration in which something was read. */
@@ -23,13 +23,19 @@ export class Receiver {
   /** A loss keeps its place among the batches. The sender that has waited longest is first. */
   readonly #queues = new Map<PeerId, Queue<BatchReader | 'loss'>>()
   #isRunning = false
+  /** Whether the time slice has ended the last run. Waiting records alone must cause no further one. */
+  #isCutShort = false
 
   constructor(options: ReceiverOptions) {
     this.#options = options
     this.#timeSlice = new TimeSlice(options.clock, () => {
       options.afterSlice()
-      this.run()
+      if (this.#isCutShort) this.run()
     })
+  }
+
+  get isEmpty(): boolean {
+    return this.#queues.size === 0
   }
 
   add(from: PeerId, item: Uint8Array | 'loss'): void {
@@ -46,6 +52,7 @@ export class Receiver {
     try {
       for (const [from, queue] of this.#queues) {
         const hasTimeLeft = this.#read(from, queue)
+        this.#isCutShort = !hasTimeLeft
         if (queue.length === 0 || !hasTimeLeft) this.#queues.delete(from)
         if (hasTimeLeft) continue
         if (queue.length > 0) this.#queues.set(from, queue)
@@ -62,22 +69,26 @@ export class Receiver {
 
   /** Returns false if the time slice is over. */
   #read(from: PeerId, queue: Queue<BatchReader | 'loss'>): boolean {
-    const { isPaused, onRecord, onLoss, onTaken } = this.#options
+    const { onRecord, onLoss, onTaken } = this.#options
     let takenBytes = 0
     let hasTimeLeft = true
     for (let item = queue.first; item !== undefined; item = queue.first) {
-      if (item !== 'loss' && item.isAtBroadcast && isPaused(from)) break
       hasTimeLeft = !this.#timeSlice.isOver()
       if (!hasTimeLeft) break
-      let record: MessageRecord | undefined
-      if (item !== 'loss') {
-        takenBytes += item.leftBytes
-        record = item.next()
-        takenBytes -= item.leftBytes
+      if (item === 'loss') {
+        queue.shift()
+        onLoss(from)
+        continue
       }
-      if (item === 'loss' || item.leftBytes === 0) queue.shift()
+      const { leftBytes } = item
+      const record = item.next()
       if (record === undefined) onLoss(from)
-      else onRecord(from, record)
+      else if (!onRecord(from, record)) {
+        item.rewind(leftBytes)
+        break
+      }
+      takenBytes += leftBytes - item.leftBytes
+      if (item.leftBytes === 0) queue.shift()
     }
     if (takenBytes > 0) onTaken(from, takenBytes)
     return hasTimeLeft

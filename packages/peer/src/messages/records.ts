@@ -93,8 +93,9 @@ export class BatchReader {
     return this.#buffer.length - this.#at
   }
 
-  get isAtBroadcast(): boolean {
-    return this.#buffer[this.#at] === kinds.broadcast
+  /** Goes back to before the last record, where this many bytes were left. */
+  rewind(leftBytes: number): void {
+    this.#at = this.#buffer.length - leftBytes
   }
 
   /** Returns undefined, and skips the rest, if the bytes are no record. The value is not copied. */

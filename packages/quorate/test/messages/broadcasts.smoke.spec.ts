@@ -86,7 +86,7 @@ describe('broadcasts', () => {
     assert.deepEqual([values, losses], [[2], [a.id]])
   })
 
-  it('report one that skipped a new handler, but none from before it', async () => {
+  it('reach a handler that gossip has yet to announce, but no later one', async () => {
     await using cluster = await createTestCluster()
     const [a, b, c] = cluster.peers
     const early = listen(b)
@@ -94,7 +94,7 @@ describe('broadcasts', () => {
     await cluster.advance(3_000)
     const late = listen(c)
     await cluster.advance(3_000)
-    assert.deepEqual([early.values, early.losses, late.losses], [[], [a.id], []])
+    assert.deepEqual([early.values, early.losses, late.values, late.losses], [[1], [], [], []])
   })
 
   it('report the crash of a sender as a loss, but not its orderly stop', async () => {
