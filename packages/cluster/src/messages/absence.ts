@@ -30,22 +30,29 @@ export class Absence {
     this.#parts = parts
   }
 
-  /** Takes every input. Returns true once for each return. A stopping sender outwaits a shorter absence. */
-  isOver(input: ClusterInput, now: Instant): boolean {
-    const { membership, timing } = this.#parts
-    const lateMs = now - Math.max(this.#steppedAt, membership.deadline() ?? now)
-    if ((input.type === 'resumed' ? input.lostMs : lateMs) >= minStallMs) this.#onReturn(now)
+  /** Called before every step. A stopping sender outwaits a shorter pause. */
+  begin(now: Instant): void {
+    const dueAt = Math.max(this.#steppedAt, this.#parts.membership.deadline() ?? now)
+    if (now - dueAt >= minStallMs) this.#onReturn(now)
     this.#steppedAt = now
-    if (input.type === 'datagram' || input.type === 'frame') {
-      const wasSilent = now - this.#heardAt >= Math.max(minStallMs, 3 * timing.probeIntervalMs)
-      if (wasSilent && this.#others().some((one) => one.status !== 'dead' && isReplica(one)))
-        this.#onReturn(now)
-      this.#heardAt = now
-    }
+  }
+
+  /** Returns true once for each return. */
+  isOver(input: ClusterInput, now: Instant): boolean {
+    if (input.type === 'resumed' && input.lostMs >= minStallMs) this.#onReturn(now)
+    if (input.type === 'datagram') this.onHeard(now)
     if (input.type === 'identity-ended') return this.#awaitsAny || this.reportAt !== undefined
     if (!isDue(this.reportAt, now)) return false
     this.reportAt = undefined
     return true
+  }
+
+  onHeard(now: Instant): void {
+    const wasSilent =
+      now - this.#heardAt >= Math.max(minStallMs, 3 * this.#parts.timing.probeIntervalMs)
+    if (wasSilent && this.#others().some((one) => one.status !== 'dead' && isReplica(one)))
+      this.#onReturn(now)
+    this.#heardAt = now
   }
 
   onMember({ change, member }: Extract<MembershipEffect, { type: 'member' }>, now: Instant): void {

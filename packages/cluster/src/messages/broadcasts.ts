@@ -67,7 +67,8 @@ export class Broadcasts {
     }
   }
 
-  countOneWay(channel: Channel, { bytes }: MessageBatch): void {
+  countOneWay(channel: Channel, { bytes }: MessageBatch, now: Instant): void {
+    channel.oneWayAt = now
     this.#bytes += bytes.length
     channel.hasOneWay = true
   }

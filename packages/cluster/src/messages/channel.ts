@@ -31,6 +31,8 @@ export class Channel {
   hasHandler = false
   /** Whether this peer has sent the member a one-way batch or a kept broadcast. */
   hasOneWay = false
+  /** The time of the latest one-way batch. The member may have restarted before it. */
+  oneWayAt: Instant | undefined
   /** Whether this run of the member is known to broadcast, and whether a piece has shown that. */
   isBroadcaster = false
   hasHeardBroadcast = false

@@ -93,6 +93,10 @@ export class Messenger implements Component {
     return now < until ? until : undefined
   }
 
+  begin(now: Instant): void {
+    this.#absence.begin(now)
+  }
+
   onInput(input: ClusterInput, now: Instant): void {
     if (this.#absence.isOver(input, now)) this.#reportLoss({ peer: this.#parts.id })
     switch (input.type) {
@@ -128,6 +132,7 @@ export class Messenger implements Component {
   }
 
   onMessage(from: PeerId, inbound: Inbound, now: Instant): void {
+    this.#absence.onHeard(now)
     if (inbound.type === 'new-boot') return this.#update(from, now)
     // A relay may admit a peer that this one does not.
     if (inbound.type !== 'messages' || !this.#parts.localStatus.admits(from)) return
@@ -216,7 +221,7 @@ export class Messenger implements Component {
     else if (batch.isOneWay) channel.outflow.skip(now)
     else channel.outflow.leaveGap()
     if (!batch.isOneWay) return
-    this.#broadcasts.countOneWay(channel, batch)
+    this.#broadcasts.countOneWay(channel, batch, now)
     this.#isSettled = false
     if (this.#lingersUntil !== undefined) this.#publishBits()
   }
@@ -251,6 +256,7 @@ export class Messenger implements Component {
     if (boot > channel.boot && channel.boot > 0) {
       this.#onEnded(channel, channel.isBroadcaster)
       channel.outflow = this.#newOutflow()
+      if (channel.oneWayAt !== undefined) channel.outflow.skip(channel.oneWayAt)
       channel.broadcastsSeen = 0
       channel.hasHeardBroadcast = channel.hasHandler = channel.isGone = false
     }

@@ -78,7 +78,7 @@ export class Outflow {
   /** Tells the receiver that a broadcast at this time left it out. */
   skip(at: Instant): void {
     const last = this.#queue.at(this.#queue.length - 1)
-    if (last !== undefined && 'skippedAt' in last) last.skippedAt = at
+    if (last !== undefined && 'skippedAt' in last) last.skippedAt = Math.max(last.skippedAt, at)
     else this.#queue.push({ skippedAt: at })
   }
 

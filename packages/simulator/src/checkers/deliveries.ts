@@ -1,10 +1,12 @@
 /**
- * D1: a message arrives whole, at most once and in order. A receiver that misses a broadcast is told
- * so before the next one, or by the end of the run. A request arrives or fails, and one that failed as
+ * D1: a message arrives whole, at most once and in order. A receiver that misses a broadcast or a one-way
+ * message is told so before the next one, or by the end of the run. A request arrives or fails, and one that failed as
  * unsent never arrives.
  *
  * A sender that has ended cannot say what it skipped. For that one, any notice of a loss since its
  * start is enough, and none is due to a receiver that never got a broadcast from it.
+ *
+ * More is promised under some faults, which a scenario names in `faults`.
  */
 import type { ClusterNotice } from '@quorate/cluster'
 import type { PeerId } from '@quorate/kernel'
@@ -18,6 +20,7 @@ export interface Sent {
   readonly from: ProcessRun
   /** Undefined for a broadcast. */
   readonly to: PeerId | undefined
+  readonly isRequest: boolean
   readonly bytes: Uint8Array
   readonly at: number
   readonly receivers: Set<PeerId>
@@ -34,7 +37,15 @@ interface Receiver {
   readonly checked: Map<ProcessRun, number>
 }
 
+/** A kept broadcast seems younger by its time on the way. */
+const maxTransitMs = 100
+
 export class Deliveries implements Observer {
+  /**
+   * - `none`: nothing is lost or reported as lost, and no broadcast from before a handler arrives.
+   * - `absence`: only receivers are paused or cut off, for long. They learn of every loss afterwards.
+   */
+  faults: 'any' | 'none' | 'absence' = 'any'
   readonly #simulation: Simulation
   readonly #sent: Sent[] = []
   readonly #broadcasts = new Map<ProcessRun, Sent[]>()
@@ -45,15 +56,15 @@ export class Deliveries implements Observer {
   }
 
   /** Records a message of at least four bytes, and returns it. */
-  add(from: ProcessRun, to: PeerId | undefined, size: number): Sent {
+  add(from: ProcessRun, to: PeerId | undefined, size: number, isRequest = to !== undefined): Sent {
     const number = this.#sent.length + 1
     const bytes = new Uint8Array(size)
     for (let at = 0; at < size; at += 97) bytes[at] = number + at
     new DataView(bytes.buffer).setUint32(0, number)
     const at = this.#simulation.world.now
-    const sent: Sent = { number, from, to, bytes, at, receivers: new Set() }
+    const sent: Sent = { number, from, to, isRequest, bytes, at, receivers: new Set() }
     this.#sent.push(sent)
-    if (to !== undefined) return sent
+    if (isRequest) return sent
     if (!this.#broadcasts.has(from)) this.#broadcasts.set(from, [])
     this.#broadcasts.get(from)?.push(sent)
     return sent
@@ -66,10 +77,11 @@ export class Deliveries implements Observer {
   readonly onNotice = (run: ProcessRun, notice: ClusterNotice): void => {
     if (notice.type === 'messages') this.#onArrived(run, notice.from, notice.bytes)
     else if (notice.type === 'messages-lost') {
+      if (this.faults === 'none') this.#report(run, 'is told of a loss without a fault')
       this.#receiverOf(run).lossAt.set(notice.from, this.#simulation.world.now)
     } else if (notice.type === 'requests-failed') {
       for (const sent of this.#sent.slice(0, notice.sentUpTo)) {
-        if (sent.from === run && sent.to === notice.to) sent.failure ??= 'unknown'
+        if (sent.isRequest && sent.from === run && sent.to === notice.to) sent.failure ??= 'unknown'
       }
       for (const number of notice.unsent) {
         const sent = this.#sent[number - 1] as Sent
@@ -87,8 +99,8 @@ export class Deliveries implements Observer {
         if (sender.id !== run.id) this.#checkBroadcasts(run, sender, Number.POSITIVE_INFINITY)
       }
     }
-    for (const { number, from, to, receivers, failure } of this.#sent) {
-      const isOpen = to !== undefined && receivers.size === 0 && failure === undefined
+    for (const { number, from, isRequest, receivers, failure } of this.#sent) {
+      const isOpen = isRequest && receivers.size === 0 && failure === undefined
       if (isOpen && runs.includes(from)) this.#report(from, `still waits for request ${number}`)
     }
   }
@@ -101,7 +113,9 @@ export class Deliveries implements Observer {
     if (!isWhole || sent.from.id !== from || (sent.to ?? run.id) !== run.id) {
       return this.#report(run, `gets a message that ${from} did not send it`)
     }
-    const { latest } = this.#receiverOf(run)
+    const { latest, takesSince } = this.#receiverOf(run)
+    if (this.faults === 'none' && sent.to === undefined && sent.at < takesSince - maxTransitMs)
+      this.#report(run, `gets ${number}, which is older than its handler`)
     if (sent.receivers.has(run.id)) this.#report(run, `gets ${number} twice`)
     if (number < (latest.get(from) ?? 0))
       this.#report(run, `gets ${number} after ${latest.get(from)}`)
@@ -109,20 +123,22 @@ export class Deliveries implements Observer {
     latest.set(from, number)
     sent.receivers.add(run.id)
     this.#simulation.count('app-message')
-    if (sent.to === undefined) this.#checkBroadcasts(run, sent.from, number)
+    if (!sent.isRequest) this.#checkBroadcasts(run, sent.from, number)
   }
 
   #checkBroadcasts(run: ProcessRun, sender: ProcessRun, upTo: number): void {
     const { takesSince, lossAt, checked } = this.#receiverOf(run)
     const broadcasts = this.#broadcasts.get(sender) ?? []
-    const isLenient = upTo === Number.POSITIVE_INFINITY && !sender.process.isAlive
+    const hasEnded = upTo === Number.POSITIVE_INFINITY && !sender.process.isAlive
+    const isLenient = hasEnded && this.faults === 'any'
+    const toldBy = hasEnded && this.faults === 'absence' ? run.id : sender.id
     if (isLenient && !checked.has(sender)) return
     let count = checked.get(sender) ?? 0
     for (; count < broadcasts.length; count++) {
-      const { number, at, receivers } = broadcasts[count] as Sent
+      const { number, to = run.id, at, receivers } = broadcasts[count] as Sent
       if (number > upTo) break
-      if (at <= takesSince || receivers.has(run.id)) continue
-      const isTold = (lossAt.get(sender.id) ?? -1) >= (isLenient ? sender.startedAt : at)
+      if (to !== run.id || at <= takesSince || receivers.has(run.id)) continue
+      const isTold = (lossAt.get(toldBy) ?? -1) >= (isLenient ? sender.startedAt : at)
       if (isTold) this.#simulation.count('app-message-lost')
       else this.#report(run, `misses broadcast ${number} of ${sender.name}, and is not told`)
     }

@@ -1,4 +1,4 @@
-/** The applications' messages: broadcasts and requests of many sizes, which `Deliveries` checks. */
+/** The applications' messages: broadcasts, one-way messages and requests of many sizes, which `Deliveries` checks. */
 import type { ClusterNotice } from '@quorate/cluster'
 import type { PeerId } from '@quorate/kernel'
 import { Deliveries, type Sent } from '../checkers/deliveries.ts'
@@ -23,9 +23,10 @@ export class Messaging implements Observer {
   readonly #floods = new Map<ProcessRun, (releasedBytes: number) => void>()
   #isOver = false
 
-  constructor(simulation: Simulation) {
+  constructor(simulation: Simulation, faults: Deliveries['faults'] = 'any') {
     this.#simulation = simulation
     this.#deliveries = new Deliveries(simulation)
+    this.#deliveries.faults = faults
     simulation.watch(this.#deliveries, this)
   }
 
@@ -56,12 +57,20 @@ export class Messaging implements Observer {
     })
   }
 
-  /** Sends a request, or a broadcast if `to` is undefined. */
-  send(run: ProcessRun, to: PeerId | undefined, size = 200): void {
+  /** Sends a request or a one-way message, or a broadcast if `to` is undefined. */
+  send(run: ProcessRun, to: PeerId | undefined, size = 200, isOneWay = false): void {
     run.process.arrive('stream', () => {
       if (run.host.cluster.membership.get(run.id)?.status === 'left') return
-      const sent = this.#deliveries.add(run, to, size)
-      const batch = { to, bytes: sent.bytes, requests: to === undefined ? [] : [sent.number] }
+      // The peer rejects a one-way message to a member that is gone.
+      const status = to && run.host.cluster.membership.get(to)?.status
+      if (isOneWay && status !== 'alive' && status !== 'suspect') return
+      const sent = this.#deliveries.add(run, to, size, to !== undefined && !isOneWay)
+      const batch = {
+        to,
+        isOneWay,
+        bytes: sent.bytes,
+        requests: sent.isRequest ? [sent.number] : [],
+      }
       this.sent.push(sent)
       run.host.dispatch({ type: 'send-messages', batches: [batch], taken: [] })
     })
@@ -96,7 +105,7 @@ export class Messaging implements Observer {
     for (let burst = world.chance(0.1) ? 5 : 1; burst > 0; burst--) {
       const to = world.chance(0.6) ? undefined : world.pick(peers).id
       const size = Math.floor(world.between(4, world.chance(0.03) ? 100_000 : 1_000))
-      if (to !== run.id) this.send(run, to, size)
+      if (to !== run.id) this.send(run, to, size, to !== undefined && size % 2 === 0)
     }
   }
 }

@@ -1,12 +1,17 @@
 /** The application's broadcasts and requests (D1), and what they may cost the cluster. */
+import type { Deliveries } from '../../checkers/deliveries.ts'
 import type { SimulatedPeer } from '../../peer.ts'
 import { Messaging } from '../../workload/messaging.ts'
 import type { Scenario } from '../scenario.ts'
 import type { Script } from '../script.ts'
 
 /** Gives these peers a handler, and lets gossip spread that. */
-function listen(script: Script, peers: readonly SimulatedPeer[] = script.peers): Messaging {
-  const messaging = new Messaging(script.simulation)
+function listen(
+  script: Script,
+  peers: readonly SimulatedPeer[] = script.peers,
+  faults?: Deliveries['faults'],
+): Messaging {
+  const messaging = new Messaging(script.simulation, faults)
   for (const peer of peers) messaging.take(script.runOf(peer))
   script.run(2_000)
   return messaging
@@ -27,16 +32,16 @@ export const lostLastBroadcast: Scenario = {
 }
 
 export const skippedNewHandler: Scenario = {
-  name: 'a new receiver learns of a broadcast that skipped it',
+  name: 'a new receiver learns of the broadcasts that were too many to keep',
   run: (begin) => {
     const script = begin()
     const [sender, receiver] = script.bootstrap().others
     const messaging = listen(script, [])
     messaging.take(script.runOf(receiver))
     script.run(0.01)
-    messaging.send(script.runOf(sender), undefined)
+    for (let i = 0; i < 40; i++) messaging.send(script.runOf(sender), undefined, 1e6)
     script.conclude()
-    script.check(script.marks('app-message-lost') === 1, 'the broadcast has skipped it')
+    script.check(script.marks('app-message-lost') === 36, 'the last 4 MiB were kept')
   },
 }
 
@@ -230,5 +235,123 @@ export const unlistedBroadcaster: Scenario = {
     script.run(6_000)
     script.conclude()
     script.check(script.marks('app-message-lost') === 1, 'the second broadcast was lost')
+  },
+}
+
+export const keptBroadcasts: Scenario = {
+  name: 'a new handler gets the broadcasts since it exists, in order with other messages',
+  run: (begin) => {
+    const script = begin()
+    const { leader, others } = script.bootstrap()
+    const messaging = new Messaging(script.simulation, 'none')
+    const run = script.runOf(leader)
+    messaging.send(run, undefined)
+    script.run(6_000)
+    messaging.send(run, undefined, 100_000)
+    script.run(500)
+    for (const peer of others) messaging.take(script.runOf(peer))
+    script.run(0.01)
+    for (const isOneWay of [true, false]) {
+      messaging.send(run, undefined)
+      messaging.send(run, others[0].id, 200, isOneWay)
+    }
+    script.run(1_000)
+    script.conclude()
+  },
+}
+
+/** Starts a peer that broadcasts and stops before it knows a member. */
+function runScript(script: Script, messaging: Messaging, prepare = (_: SimulatedPeer) => {}): void {
+  const sender = script.start({ hasBootstrap: false })
+  prepare(sender)
+  script.until('the script runs', () => sender.run !== undefined, 1_000)
+  messaging.send(script.runOf(sender), undefined)
+  script.leave(sender)
+  script.until('the script has stopped', () => sender.run === undefined, 2_500)
+}
+
+export const broadcastingScript: Scenario = {
+  name: 'a script that broadcasts and stops at once reaches twelve members',
+  run: (begin) => {
+    const script = begin()
+    script.bootstrap()
+    script.startMany(9, { hasBootstrap: false })
+    script.settle(15_000)
+    runScript(script, listen(script, script.peers, 'none'))
+    script.run(1_000)
+    script.conclude()
+  },
+}
+
+/** `hide` takes the readers away from all other peers. It runs again for the script. */
+function absence(
+  name: string,
+  { count, forMs }: { count: number; forMs: number },
+  hide: (script: Script, readers: SimulatedPeer[]) => void,
+): Scenario {
+  return {
+    name: `${name} while a script broadcasts is told once, and no other peer is`,
+    run: (begin) => {
+      const script = begin()
+      script.bootstrap()
+      const readers = script.startTwoLearners().slice(0, count)
+      const messaging = listen(script, script.peers, 'absence')
+      const told: string[] = []
+      script.simulation.watch({
+        onNotice: ({ id }, notice) => {
+          if (notice.type === 'messages-lost' && notice.from === id) told.push(id)
+        },
+      })
+      hide(script, readers)
+      script.run(forMs)
+      runScript(script, messaging, () => hide(script, readers))
+      script.heal()
+      for (const reader of readers) script.resume(reader)
+      script.run(8_000)
+      script.conclude()
+      const ids = readers.map(({ id }) => id)
+      script.check(`${told.sort()}` === `${ids.sort()}`, `each reader is told once (${told})`)
+    },
+  }
+}
+
+function cutOff(script: Script, readers: SimulatedPeer[]): void {
+  for (const other of script.peers.filter((peer) => !readers.includes(peer)))
+    for (const reader of readers) script.cutBothWays(reader, other)
+}
+
+export const pausedReader = absence(
+  'a reader that is paused',
+  { count: 1, forMs: 6_000 },
+  (script, readers) => {
+    for (const reader of readers) script.pause(reader)
+  },
+)
+export const brieflyCutReader = absence(
+  'a reader that is briefly cut off',
+  { count: 1, forMs: 300 },
+  cutOff,
+)
+export const longCutReader = absence(
+  'a reader that is cut off for long',
+  { count: 1, forMs: 20_000 },
+  cutOff,
+)
+export const minorityReaders = absence(
+  'each reader of a minority',
+  { count: 2, forMs: 12_000 },
+  cutOff,
+)
+
+export const lostOneWay: Scenario = {
+  name: 'a receiver learns of the one-way messages that its queue had no space for',
+  run: (begin) => {
+    const script = begin()
+    const [sender, receiver] = script.bootstrap().others
+    const messaging = listen(script)
+    for (let i = 0; i < 40; i++) messaging.send(script.runOf(sender), receiver.id, 1e6, true)
+    script.run(3_000)
+    script.conclude()
+    script.check(script.marks('app-message-lost') === 6, 'the queue has held 32 MiB')
   },
 }

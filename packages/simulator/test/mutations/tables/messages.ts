@@ -1,7 +1,12 @@
 /** Bugs in the delivery of an application's messages. */
 import {
+  brieflyCutReader,
+  broadcastingScript,
   crashedBroadcaster,
+  keptBroadcasts,
   lostLastBroadcast,
+  lostOneWay,
+  minorityReaders,
   overtakenMessages,
   skippedNewHandler,
 } from '../../../src/scenarios/network/application-messages.ts'
@@ -9,6 +14,7 @@ import type { Mutation } from '../mutation.ts'
 
 const messenger = 'cluster/src/messages/messenger.ts'
 const broadcasts = 'cluster/src/messages/broadcasts.ts'
+const absence = 'cluster/src/messages/absence.ts'
 const inflow = 'cluster/src/messages/inflow.ts'
 
 export const messageMutations: readonly Mutation[] = [
@@ -21,7 +27,7 @@ export const messageMutations: readonly Mutation[] = [
   {
     invariant: 'D1',
     name: 'a new receiver is not told of the broadcasts that skipped it',
-    edits: [{ file: broadcasts, find: 'count > channel.broadcastsSeen', replace: 'false' }],
+    edits: [{ file: broadcasts, find: 'broadcastsSeen < forgotten', replace: 'false' }],
     scenario: skippedNewHandler,
   },
   {
@@ -35,5 +41,59 @@ export const messageMutations: readonly Mutation[] = [
     name: 'a piece that was overtaken is delivered',
     edits: [{ file: inflow, find: ' || piece.offset < this.#expected', replace: '' }],
     scenario: overtakenMessages,
+  },
+  {
+    invariant: 'D1',
+    name: 'no broadcast is kept',
+    edits: [{ file: broadcasts, find: 'if (mayGet &&', replace: 'if (false &&' }],
+    scenario: keptBroadcasts,
+  },
+  {
+    invariant: 'D1',
+    name: 'a broadcast from before the first handler is delivered',
+    edits: [{ file: messenger, find: 'piece.keptMs > 0', replace: 'false' }],
+    scenario: keptBroadcasts,
+  },
+  {
+    invariant: 'D1',
+    name: 'a direct message overtakes the kept broadcasts',
+    edits: [
+      {
+        file: messenger,
+        find: 'unsent.length > 0 || batch.isOneWay || channel.hasHandler',
+        replace: 'false',
+      },
+    ],
+    scenario: keptBroadcasts,
+  },
+  {
+    invariant: 'D1',
+    name: 'a stopping sender waits for no member',
+    edits: [{ file: messenger, find: 'this.#broadcasts.awaitsReceiversUntil()', replace: 'now' }],
+    scenario: broadcastingScript,
+  },
+  {
+    invariant: 'D1',
+    name: 'silence is no sign of a cut',
+    edits: [{ file: absence, find: 'if (wasSilent &&', replace: 'if (false &&' }],
+    scenario: brieflyCutReader,
+  },
+  {
+    invariant: 'D1',
+    name: 'a dead majority is no sign of a cut',
+    edits: [{ file: absence, find: '2 * missing.length <= others.length', replace: 'true' }],
+    scenario: minorityReaders,
+  },
+  {
+    invariant: 'D1',
+    name: 'a full queue drops a one-way message in silence',
+    edits: [
+      {
+        file: messenger,
+        find: '(batch.isOneWay) channel.outflow.skip(now)',
+        replace: '(batch.isOneWay) {}',
+      },
+    ],
+    scenario: lostOneWay,
   },
 ]
