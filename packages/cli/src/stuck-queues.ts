@@ -5,8 +5,9 @@ import { pause } from './deadline.ts'
 import { hasCode } from './failure.ts'
 import { counted, shortened, shownDuration } from './terminal/text.ts'
 
-export interface QueueWarning {
-  readonly queue: string
+export type QueueWarning = Warning & { readonly queue: string }
+
+export interface Warning {
   readonly warning: string
   readonly remedy: string
 }
@@ -81,7 +82,7 @@ function hungHandlers({ name, overdue }: QueueFacts, nowMs: number): QueueWarnin
   }
 }
 
-export function warningLines(warnings: readonly QueueWarning[]): string[] {
+export function warningLines(warnings: readonly Warning[]): string[] {
   const more = warnings.length - maxShownWarnings
   return [
     ...warnings

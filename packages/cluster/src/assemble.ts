@@ -48,6 +48,7 @@ import { encodeSettings } from './settings/settings.ts'
 import { ExitNotices, LastFrames } from './shutdown/exit-notices.ts'
 import { LeaderWork } from './shutdown/leader-work.ts'
 import { ShutdownRunner } from './shutdown/shutdown-runner.ts'
+import { strandedWork } from './shutdown/stranded-work.ts'
 import { LocalStatus } from './status/local-status.ts'
 import { clusterChooser, statusPublisher } from './status/status-updates.ts'
 
@@ -148,6 +149,7 @@ export function assemble(ports: Ports, options: ClusterOptions, former?: Assembl
     ...(lan?.voterComponents ?? []),
     autopilot,
     leaderWork,
+    isObserver ? undefined : strandedWork(parts),
     options.bootstrap === undefined ? undefined : new NewcomerStatus(parts),
     lossDetector(parts),
     new StallWatch(parts),

@@ -42,7 +42,9 @@ export {
   votersHaveDisks as areOfDisks,
 } from './settings/settings.ts'
 /** @internal */
-export { maxLeaderWorkWaitMs } from './shutdown/leader-work.ts'
+export { maxLeaderRequestWaitMs, maxLeaderWorkWaitMs } from './shutdown/leader-work.ts'
+/** @internal */
+export { strandedWarning } from './shutdown/stranded-work.ts'
 export type { ReplacedNotice } from './wire/replica-status.ts'
 export type {
   PeerReport,

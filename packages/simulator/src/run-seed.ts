@@ -19,6 +19,7 @@ import { UselessData } from './faults/useless-data.ts'
 import type { Broken, Observer } from './observe/observer.ts'
 import { Simulation } from './simulation.ts'
 import { History } from './workload/history.ts'
+import { randomLeaderWork } from './workload/leader-work.ts'
 import { Messaging, sendsMessages } from './workload/messaging.ts'
 import { Workload } from './workload/workload.ts'
 import { Processor, processorOf } from './world/processor.ts'
@@ -119,6 +120,7 @@ function runWithFaults(simulation: Simulation): Pick<Outcome, 'operations' | 're
   const { members } = watchAll(simulation, { history, workload, liveness, gentleForMs })
   const messaging = sendsMessages(world.seed) ? new Messaging(simulation) : undefined
   messaging?.start()
+  const leaderWork = randomLeaderWork(simulation)
 
   for (let i = 1; i <= plan.peers; i++) {
     const peer = simulation.addPeer(`p${i}`, i <= plan.candidates)
@@ -142,6 +144,7 @@ function runWithFaults(simulation: Simulation): Pick<Outcome, 'operations' | 're
   members.awaitDeaths()
   const { recovery } = liveness
   checkPriority(simulation)
+  leaderWork?.check()
   // Each of these closing phases needs a healthy cluster, so a run has at most one.
   if (simulation.broken === undefined) {
     if (plan.scalesUpDuringStall) scaleUpDuringStall(simulation)

@@ -4,7 +4,7 @@ import type { CommandContext } from '../context.ts'
 import { checkNames, type Diagnosis } from '../doctor/diagnosis.ts'
 import { linesOf } from '../doctor/lines.ts'
 import { observe } from '../doctor/observe.ts'
-import { findWarnings } from '../doctor/warnings.ts'
+import { findWarnings, leaderWarnings } from '../doctor/warnings.ts'
 import { exitCodes } from '../failure.ts'
 import { examples } from '../help.ts'
 import { OutputClosed } from '../terminal/output.ts'
@@ -18,7 +18,7 @@ Checks:
   ${checkNames.join(', ')}
 
 Warnings, which do not change the exit code:
-  queues
+  queues, and a whileLeading that runs nowhere
 
 Exit codes:
   0 all is well, 3 no cluster or no quorum, 7 another problem,
@@ -45,10 +45,11 @@ async function doctor(context: CommandContext, skipped: readonly Skippable[]): P
   // A leader that cannot open a session is a finding, so the wait for it is short.
   const peer = await context.find({ isImpatient: true })
   const skippedChecks = skipped.filter((name) => name !== 'queues')
-  const [diagnosis, warnings] = await Promise.all([
+  const [diagnosis, ofQueues] = await Promise.all([
     observe(peer, skippedChecks, context.signal),
     skipped.includes('queues') ? [] : findWarnings(peer, context.signal),
   ])
+  const warnings = [...leaderWarnings(peer), ...ofQueues]
   context.exitCode = exitCodeOf(diagnosis)
   await context.output
     .result({ ...diagnosis, warnings }, () => linesOf(diagnosis, warnings))

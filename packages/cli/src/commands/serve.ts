@@ -2,6 +2,7 @@
 import { aborted } from 'node:util'
 import { openGateway } from '@quorate/gateway'
 import type { PeerOptions } from '@quorate/peer'
+import { internalsOf } from '@quorate/peer/internal'
 import type { Command } from 'commander'
 import {
   parseBootstrap,
@@ -87,6 +88,7 @@ async function serve(context: CommandContext, flags: Flags): Promise<void> {
     if (!(error instanceof Interrupted)) throw error
   })
   if (peer === undefined) return
+  internalsOf(peer)?.observer?.markPlain?.()
   const { name, address } = peer
   // A server keeps running when the reader of its output has gone.
   const announce = (event: string, text: string, more = {}) =>

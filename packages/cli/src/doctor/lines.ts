@@ -1,11 +1,11 @@
 /** Writes a diagnosis for people. */
-import { type QueueWarning, warningLines } from '../stuck-queues.ts'
+import { type Warning, warningLines } from '../stuck-queues.ts'
 import { counted } from '../terminal/text.ts'
 import { type CheckName, checkNames, type Diagnosis } from './diagnosis.ts'
 
 const labels = { ok: 'ok', problem: 'PROBLEM', unknown: 'unknown', skipped: 'skipped' } as const
 
-export function linesOf(diagnosis: Diagnosis, warnings: readonly QueueWarning[]): string[] {
+export function linesOf(diagnosis: Diagnosis, warnings: readonly Warning[]): string[] {
   const { checks, problems, unchecked } = diagnosis
   const statusRows = Object.entries(labels).flatMap(([status, label]) => {
     const names: CheckName[] = checkNames.filter((name) => checks[name] === status)

@@ -12,6 +12,7 @@ import { isGone } from '../members/is-gone.ts'
 import type { Component } from '../routing/component.ts'
 import type { ClusterParts } from '../routing/parts.ts'
 import { decodeTags } from '../wire/tags.ts'
+import { IdleLeader, workRankOf } from './idle-leader.ts'
 import { notJoinedYet } from './newcomers.ts'
 import { PeerFacts } from './peer-facts.ts'
 import { TransferPolicy } from './transfer-policy.ts'
@@ -25,6 +26,7 @@ export class Autopilot implements Component {
   readonly #transferPolicy: TransferPolicy
   readonly #peers: PeerFacts
   readonly #changes: VoterChanges
+  readonly #idle = new IdleLeader()
 
   /**
    * `list`: the kind of this peer's list of replicas; undefined without `bootstrap: 'auto'`.
@@ -53,10 +55,11 @@ export class Autopilot implements Component {
 
   dueAt(now: Instant): Instant | undefined {
     if (this.#changes.probation.isRunning) return now
-    return this.#planner.schedule.dueAt(now)
+    return earliest(this.#planner.schedule.dueAt(now), this.#idle.dueAt(now))
   }
 
   onInput(input: ClusterInput, now: Instant): void {
+    if (input.type === 'leader-work') this.#idle.status = input.status
     if (input.type === 'leave') this.#peers.isStopping = true
     if (input.type !== 'listed' || this.#peers.outlook === undefined) return
     const isNews = this.#peers.outlook.onReading(input)
@@ -107,10 +110,15 @@ export class Autopilot implements Component {
     const { id, localStatus, context } = this.#parts
     this.#changes.work(this.#planner, now)
     const mayTransfer = this.#isLeading && !this.#peers.isStopping
+    const rank = this.#idle.rankToBeat(mayTransfer, now)
+    const isBusier =
+      rank === undefined
+        ? undefined
+        : (voter: PeerId) => workRankOf(this.#peers.tagsOf(voter)) > rank
     const to =
       mayTransfer && (this.#peers.marked.has(id) || localStatus.declinesLeadership)
         ? this.#transferPolicy.nextBeforeEnd(now)
-        : this.#transferPolicy.next(now, mayTransfer, localStatus.isFull)
+        : this.#transferPolicy.next(now, mayTransfer, localStatus.isFull, isBusier)
     if (to !== undefined) context.to('election', { type: 'transfer', to })
   }
 

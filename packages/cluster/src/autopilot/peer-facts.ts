@@ -6,6 +6,7 @@ import type { ClusterParts } from '../routing/parts.ts'
 import { votersHaveDisks } from '../settings/settings.ts'
 import { decodeTags, type Tags } from '../wire/tags.ts'
 import { CrashLoops } from './crash-loops.ts'
+import { workRankOf } from './idle-leader.ts'
 import { Outlook } from './outlook.ts'
 import type { Fitness } from './transfer-policy.ts'
 import type { Voter } from './voter-view.ts'
@@ -131,7 +132,8 @@ export class PeerFacts {
     const isStable = this.crashLoops.isStable(peer, now)
     const isPending = !(state.leading?.mayReconfigure && state.leading.isStoring(peer))
     const isReachable = isStaying && !isAvoided && this.isPresent(peer, now)
-    return { isReachable, lag, slowSyncMs, isStable, isPending }
+    const workRank = workRankOf(this.tagsOf(peer))
+    return { isReachable, lag, slowSyncMs, isStable, isPending, workRank }
   }
 
   /**

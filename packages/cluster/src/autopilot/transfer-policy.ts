@@ -1,7 +1,7 @@
 /**
  * Chooses the target of an automatic leadership transfer: a voter with strictly higher priority, or
- * any fit voter if the leader is stopping or cannot write. A voter never displaces one of equal
- * priority. A voter that loses leadership soon after gaining it, or fails to take over, is skipped
+ * any fit voter if the leader is stopping or cannot write. At equal priority, a voter displaces only an
+ * `IdleLeader`. A voter that loses leadership soon after gaining it, or fails to take over, is skipped
  * with exponential backoff, so that leadership does not flap.
  *
  * This class only proposes. The transfer itself checks that the target reaches a majority.
@@ -35,6 +35,8 @@ export interface Fitness {
   readonly isStable?: boolean
   /** Whether the voter set is uncommitted, or this voter lacks it. @default false */
   readonly isPending?: boolean
+  /** See `workRankOf`. @default 0 */
+  readonly workRank?: number
 }
 
 export interface TransferPolicyOptions {
@@ -107,11 +109,16 @@ export class TransferPolicy {
    * Returns the voter to transfer leadership to now, if any. Checks periodically, and only at the
    * leader. `toAnyVoter`: this peer has no free disk space and should not lead. Other voters may be
    * running out of space at the same moment, in which case no leader could be elected, so they
-   * first get time to report it.
+   * first get time to report it. `isBusier`: whether a voter should lead even at equal priority.
    */
-  next(now: Instant, isLeading: boolean, toAnyVoter = false): PeerId | undefined {
+  next(
+    now: Instant,
+    isLeading: boolean,
+    toAnyVoter = false,
+    isBusier?: (voter: PeerId) => boolean,
+  ): PeerId | undefined {
     this.#leadingSince = isLeading ? (this.#leadingSince ?? now) : undefined
-    const wanted = toAnyVoter ? this.#others : this.#better
+    const wanted = toAnyVoter ? this.#others : this.#preferred(isBusier)
     this.#unfitSince = toAnyVoter ? (this.#unfitSince ?? now) : undefined
     const first = this.#unfitSince === undefined ? now : this.#unfitSince + this.#checkEveryMs
     const isWanted = isLeading && wanted.length > 0
@@ -135,6 +142,12 @@ export class TransferPolicy {
     if (now < (this.#checkAt ?? now)) return undefined
     this.#checkAt = now + this.#checkEveryMs
     return this.transferee(now)
+  }
+
+  #preferred(isBusier?: (voter: PeerId) => boolean): readonly (readonly [PeerId, number])[] {
+    if (isBusier === undefined) return this.#better
+    const own = this.#priorities.get(this.#id) ?? 0
+    return this.#others.filter(([peer, its]) => its > own || (its === own && isBusier(peer)))
   }
 
   #isRested(peer: PeerId, now: Instant): boolean {
@@ -189,13 +202,15 @@ export class TransferPolicy {
     this.#failures.set(peer, { count, until: now + this.#steadyMs * 2 ** count })
   }
 
-  /** The fit voter with the highest priority. Ties go to the smallest lag. */
+  /** The fit voter with the highest priority. Ties go to the most work, then the smallest lag. */
   #best(voters: readonly (readonly [PeerId, number])[], now: Instant): PeerId | undefined {
     const fit = voters.flatMap(([peer, priority]) => {
-      const { isReachable, lag } = this.#fitnessOf(peer, now)
-      return isReachable && lag !== undefined && lag <= maxLag ? [{ peer, priority, lag }] : []
+      const { isReachable, lag, workRank: rank = 0 } = this.#fitnessOf(peer, now)
+      return isReachable && lag !== undefined && lag <= maxLag
+        ? [{ peer, priority, rank, lag }]
+        : []
     })
-    fit.sort((a, b) => b.priority - a.priority || a.lag - b.lag)
+    fit.sort((a, b) => b.priority - a.priority || b.rank - a.rank || a.lag - b.lag)
     return fit[0]?.peer
   }
 }

@@ -91,11 +91,8 @@ export type ClusterCommand =
   | Extract<ElectionInput, { type: 'transfer' }>
   /** Tells the voters whether this peer is finishing its jobs, so that they do not stop before it. */
   | { readonly type: 'draining'; readonly isDraining: boolean }
-  /**
-   * Says whether the application has work for the leader. If so, a transfer begins with a
-   * `pause-leader-work` notice. `draining`: the work ends for good, so another voter should lead.
-   */
-  | { readonly type: 'leader-work'; readonly status: 'none' | 'active' | 'draining' }
+  /** Says what the application does as the leader. */
+  | { readonly type: 'leader-work'; readonly status: LeaderWorkStatus }
   /** Answers the `pause-leader-work` notice with this number. */
   | { readonly type: 'leader-work-paused'; readonly number: number }
   /** Tells the members for how long the application's thread has been blocked; 0 once it runs again. */
@@ -209,3 +206,10 @@ export type MachineInput =
   | { readonly machine: 'bootstrap'; readonly input: BootstrapInput }
   | { readonly machine: 'election'; readonly input: ElectionInput }
   | { readonly machine: 'state'; readonly input: StateInput }
+
+/**
+ * `active`: the application has work for the leader. `draining`: that work ends for good, so another
+ * voter should lead. `handlers`: it only answers requests. With these three, a transfer begins with a
+ * `pause-leader-work` notice. `never`: the peer has no application.
+ */
+export type LeaderWorkStatus = 'none' | 'active' | 'draining' | 'handlers' | 'never'

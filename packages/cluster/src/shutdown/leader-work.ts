@@ -1,6 +1,6 @@
 /**
  * Coordinates leadership transfers with the work that the application does as the leader
- * (`peer.whileLeading`). It does nothing at a peer whose application has no such work.
+ * (`peer.whileLeading`, and handlers of requests). It does nothing at a peer that has neither.
  *
  * A transfer first asks the application to pause that work, and waits for it. So the work of two
  * leaders does not overlap. A draining peer starts no work, so it hands over and is no target.
@@ -15,6 +15,9 @@ import { decodeTags } from '../wire/tags.ts'
 
 /** The longest time that a transfer waits for the leader's work to end. */
 export const maxLeaderWorkWaitMs = 10_000
+/** Before that, it waits this long for the handlers of requests to the leader. */
+export const maxLeaderRequestWaitMs = 3_000
+export const maxPauseMs: number = maxLeaderRequestWaitMs + maxLeaderWorkWaitMs
 
 /**
  * How long a draining leader lets its tags spread before it hands over. Otherwise its successor
@@ -33,6 +36,7 @@ interface Pause {
 export class LeaderWork implements Component {
   readonly #parts: ClusterParts
   #hasWork = false
+  #hasOnlyHandlers = false
   #isStopping = false
   #announcedAt: Instant = Number.NEGATIVE_INFINITY
   #pause: Pause | undefined
@@ -46,7 +50,8 @@ export class LeaderWork implements Component {
     const { localStatus, context } = this.#parts
     if (input.type === 'leave') this.#isStopping = true
     else if (input.type === 'leader-work') {
-      this.#hasWork = input.status !== 'none'
+      this.#hasWork = input.status === 'active' || input.status === 'draining'
+      this.#hasOnlyHandlers = input.status === 'handlers'
       if (input.status !== 'draining' || localStatus.declinesLeadership) return
       localStatus.declinesLeadership = true
       this.#announcedAt = now + announceMs
@@ -74,9 +79,10 @@ export class LeaderWork implements Component {
     if (election.role !== 'leader' || !isValid) return undefined
     if (this.avoids(target)) return [{ type: 'transfer', target, outcome: 'unreachable' }]
     if (this.#pause === undefined) {
-      if (!this.#hasWork) return undefined
+      if (!this.#hasWork && (!this.#hasOnlyHandlers || this.#isStopping)) return undefined
+      const waitMs = this.#hasWork ? maxPauseMs : maxLeaderRequestWaitMs
       const number = ++this.#pauses
-      this.#pause = { number, targets: new Set(), until: now + maxLeaderWorkWaitMs }
+      this.#pause = { number, targets: new Set(), until: now + waitMs }
       context.push({ type: 'pause-leader-work', number })
     }
     this.#pause.targets.add(target)

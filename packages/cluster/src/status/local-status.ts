@@ -10,7 +10,7 @@ import { equals } from 'uint8arrays/equals'
 import type { MachineInput } from '../contract/cluster.ts'
 import { messageBits } from '../contract/messages.ts'
 import { isGone } from '../members/is-gone.ts'
-import { decodeTags, digestOfId, encodeTags } from '../wire/tags.ts'
+import { decodeTags, digestOfId, encodeTags, type Tags } from '../wire/tags.ts'
 import {
   type Admits,
   type Affiliation,
@@ -42,6 +42,7 @@ export class LocalStatus {
   isDraining = false
   /** Whether this peer has work for the leader, but has begun a drain and so does no more of it. */
   declinesLeadership = false
+  leaderWork: Tags['leaderWork'] = 'none'
   /** For how long the main thread has not answered this peer's worker thread; 0 if it answers. */
   mainBlockedSeconds = 0
   /** The peers that this one finds stalled, which may include itself; see `StallWatch`. */

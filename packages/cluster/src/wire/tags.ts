@@ -61,6 +61,8 @@ export interface Tags {
   readonly isDraining?: boolean
   /** Whether its drain has ended its work for the leader, so that another voter should lead. */
   readonly declinesLeadership?: boolean
+  /** Its work for the leader, which is `stranded` if it runs nowhere. Absent before 0.7.0. */
+  readonly leaderWork?: (typeof leaderWorks)[number]
   /** Whether it stays for the drains of others when it stops. Those of 0.3.0 and earlier do not. */
   readonly awaitsDrains?: boolean
   /** Whether it may take a live voter's place if its priority is the highest. */
@@ -74,6 +76,8 @@ export interface Tags {
   /** The `digestOfId` of the voters that it may succeed; absent if there are none. */
   readonly unmetVoters?: readonly number[]
 }
+
+const leaderWorks = [undefined, 'none', 'active', 'stranded'] as const
 
 /** Membership allows this much, so tags name only a few peers, and those by a short digest. */
 const maxBytes = 128
@@ -123,6 +127,7 @@ export function encodeTags(tags: Tags): Uint8Array {
     stalled: encodeDigests(stalled),
     draining: tags.isDraining === true,
     declinesLeadership: tags.declinesLeadership === true,
+    leaderWork: leaderWorks.indexOf(tags.leaderWork),
     awaitsDrains: tags.awaitsDrains === true,
     claimsVote: tags.claimsVote === true,
     mainBlockedSeconds: tags.mainBlockedSeconds ?? 0,
@@ -175,6 +180,7 @@ function read(bytes: Uint8Array): Tags {
       ...(wire.stalled.length >= digestBytes && { stalled: decodeDigests(wire.stalled) }),
       ...(wire.draining && { isDraining: true }),
       ...(wire.declinesLeadership && { declinesLeadership: true }),
+      ...(wire.leaderWork > 0 && { leaderWork: leaderWorks[wire.leaderWork] }),
       ...(wire.awaitsDrains && { awaitsDrains: true }),
       ...(wire.claimsVote && { claimsVote: true }),
       ...(wire.mainBlockedSeconds > 0 && { mainBlockedSeconds: wire.mainBlockedSeconds }),

@@ -26,6 +26,7 @@ describe('the tags of a peer', () => {
     assert.ok(bytes.length <= 128, `${bytes.length} bytes`)
 
     const onLan = { hostDigest: 2 ** 24 - 1, unmetVoters: [1, 2, 3, 4], declinesLeadership: true }
+    Object.assign(onLan, { leaderWork: 'stranded' })
     const crowded = encodeTags({ ...tags, ...onLan })
     assert.ok(crowded.length <= 128, `${crowded.length} bytes on a LAN`)
     assert.deepEqual({ ...decodeTags(crowded), stalled: tags.stalled }, { ...tags, ...onLan })

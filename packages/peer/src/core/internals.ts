@@ -20,6 +20,8 @@ export interface PeerInternals {
 export interface ObserverAccess {
   /** Keeps a peer that has just been created from asking for the log, or lets it ask again. */
   readonly deferLog: (isDeferred: boolean) => void
+  /** Says that the peer has no application, so it should not lead. Undefined before 0.7.0. */
+  readonly markPlain?: () => void
   /** Asks one member for its report. Resolves with undefined if that member is gone. */
   readonly reportOf: (member: PeerId, timeoutMs: number) => Promise<PeerReport | undefined>
   /** Like `peer.reports`, with the internal options. Undefined for a peer before 0.7.0. */
@@ -77,6 +79,7 @@ export function registerInternals(
   replicaAccess.set(peer, accessTo(host.cluster, admin))
   observerAccess.set(peer, {
     deferLog: (isDeferred) => host.dispatch({ type: 'defer-log', isDeferred }),
+    markPlain: () => host.dispatch({ type: 'leader-work', status: 'never' }),
     reports: (request, signal) => admin.askReports(request, signal),
     reportOf: async (only, timeoutMs) =>
       (await admin.askReports({ only, timeoutMs, probesLinks: false }))[0],

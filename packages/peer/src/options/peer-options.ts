@@ -214,8 +214,8 @@ export interface PeerOptions {
   readonly election?: { readonly algorithm?: Algorithm | undefined } | undefined
   /**
    * This peer's preference for leadership, an integer from −100 to 100. A leader transfers
-   * leadership to a reachable, up-to-date voter of strictly higher priority, never to one of equal
-   * priority. A peer with a negative priority therefore leads only while no other can. Priority
+   * leadership to a reachable, up-to-date voter of strictly higher priority, and to one of equal
+   * priority only for its `whileLeading`. A peer with a negative priority therefore leads only while no other can. Priority
    * never overrides a longer log. A peer with a higher priority than all voters takes the place of
    * one, once it has been healthy for a safety period. For that it needs `bootstrap`, or `storage`
    * with `listen.host: 'lan'`.

@@ -121,6 +121,7 @@ export interface Tags {
     mainBlockedSeconds: number;
     readsLastFrames: boolean;
     declinesLeadership: boolean;
+    leaderWork: number;
     hostDigest: number;
     unmetVoters: Uint8Array<ArrayBuffer>;
 }

@@ -755,6 +755,10 @@ export var Tags;
                     w.uint32(392);
                     w.bool(obj.declinesLeadership);
                 }
+                if ((obj.leaderWork != null && obj.leaderWork !== 0)) {
+                    w.uint32(400);
+                    w.uint32(obj.leaderWork);
+                }
                 if ((obj.hostDigest != null && obj.hostDigest !== 0)) {
                     w.uint32(720);
                     w.uint32(obj.hostDigest);
@@ -796,6 +800,7 @@ export var Tags;
                     mainBlockedSeconds: 0,
                     readsLastFrames: false,
                     declinesLeadership: false,
+                    leaderWork: 0,
                     hostDigest: 0,
                     unmetVoters: nothing
                 };
@@ -913,6 +918,10 @@ export var Tags;
                         }
                         case 49: {
                             obj.declinesLeadership = reader.bool();
+                            break;
+                        }
+                        case 50: {
+                            obj.leaderWork = reader.uint32();
                             break;
                         }
                         case 90: {

@@ -2,7 +2,7 @@
  * V2: once the faults have stopped, within a bound no peer with `bootstrap`, or with a disk on a LAN,
  * has a higher priority than the leader. A cluster without a leader violates V1 or A4 instead.
  */
-import { lanTiming, safetyPeriodOf } from '@quorate/kernel'
+import { lanTiming, safetyPeriodOf, type Timing } from '@quorate/kernel'
 import type { SimulatedPeer } from '../../peer.ts'
 import type { Simulation } from '../../simulation.ts'
 
@@ -11,15 +11,19 @@ const backoffPeriods = 64 + 64 + 8
 /** The longest backoff after failed transfers, in election timeouts. */
 const backoffTimeouts = 10 * 256
 
+export function backoffBoundMs(timing: Timing): number {
+  // A backoff may have begun before a reconfiguration shortened the times.
+  const timeoutMs = Math.max(timing.stickinessMs, lanTiming.stickinessMs)
+  return backoffPeriods * safetyPeriodOf(timing) + backoffTimeouts * timeoutMs
+}
+
 /** Runs until the highest priority leads. The default bound allows for any earlier faults. */
 export function checkPriority(simulation: Simulation, withinMs?: number): void {
   const { world, peers, plan } = simulation
   const first = simulation.leader()?.run
   if (first === undefined || simulation.broken !== undefined) return
   const { timing } = first.host.cluster.settings
-  // A backoff may have begun before a reconfiguration shortened the times.
-  const timeoutMs = Math.max(timing.stickinessMs, lanTiming.stickinessMs)
-  const boundMs = withinMs ?? backoffPeriods * safetyPeriodOf(timing) + backoffTimeouts * timeoutMs
+  const boundMs = withinMs ?? backoffBoundMs(timing)
   const allClaim = plan.isOnLan && plan.store !== 'memory'
   const above = (leader: SimulatedPeer) =>
     peers.find(

@@ -3,6 +3,7 @@
  * `all.ts` explains the rows.
  */
 
+import { idleLeaderGivesWay } from '../../../src/scenarios/election/idle-leaders.ts'
 import {
   followerCrashesDuringLease,
   lateAcknowledgements,
@@ -267,5 +268,17 @@ export const electionMutations: readonly Mutation[] = [
       },
     ],
     scenario: learnerOutranksVoters,
+  },
+  {
+    invariant: 'V2',
+    name: 'a leader without work stays',
+    edits: [
+      {
+        file: 'cluster/src/autopilot/transfer-policy.ts',
+        find: 'its === own && isBusier(peer)',
+        replace: 'false',
+      },
+    ],
+    scenario: idleLeaderGivesWay,
   },
 ]

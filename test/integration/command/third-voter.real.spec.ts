@@ -1,0 +1,61 @@
+import assert from 'node:assert/strict'
+import { setTimeout as sleep } from 'node:timers/promises'
+import { mayBeWorker } from '@quorate/test-support/each-thread'
+import { createPeer, uniqueCluster } from '@quorate/test-support/peers'
+import { useRelease } from '@quorate/test-support/released'
+import { until } from '@quorate/test-support/until'
+import { envOf, run, start } from './run.ts'
+
+describe("a leader that runs none of the application's work", function () {
+  this.timeout(120_000)
+  const release = useRelease('0.6.0')
+
+  /** Starts a peer with `whileLeading`, which records its warnings about it. */
+  async function worker(options, warnings) {
+    const warn = (_, text) => text.includes('whileLeading') && warnings.push(text)
+    const logger = { debug() {}, info() {}, warn, error() {} }
+    const peer = await createPeer({ ...options, logger })
+    void peer.whileLeading(() => {})
+    await peer.ready()
+    return peer
+  }
+
+  it('gives way to a voter with handlers, if it is `serve`', async () => {
+    const options = { cluster: uniqueCluster('third'), bootstrap: { expect: 3 } }
+    await using a = await createPeer(options)
+    await using b = await createPeer({ ...options, priority: -1 })
+    const third = start(envOf(a), ['serve', '--bootstrap', '3', '--name', 'third'])
+    await Promise.all([a.ready(), b.ready(), third.prints(/is ready/)])
+    await run(a, 'transfer', 'third')
+    await until('the third voter leads', () => a.leader?.name === 'third', 30_000)
+    a.messages.json.handle('job', () => 'resize')
+    await until('the replica leads', () => a.isLeader, 60_000)
+    assert.equal(await b.messages.json.request('leader', 'job', null), 'resize')
+    third.child.kill()
+    await third.done
+  })
+
+  it('causes a warning at a learner and in `doctor`, but not for an observer', async () => {
+    const options = { cluster: uniqueCluster('stranded'), voters: 1 }
+    const warnings = []
+    await using leader = await createPeer({ ...options, name: 'idle', bootstrap: { expect: 1 } })
+    await using _observer = await worker({ ...options, voter: false }, warnings)
+    await using _learner = await worker({ ...options, worker: mayBeWorker }, warnings)
+    const doctor = async () => (await run(leader, 'doctor')).stdout
+    await until('the learner warns', () => warnings.length > 0, 30_000)
+    assert.match(await doctor(), /Warning: .*whileLeading runs nowhere, because the leader idle/)
+    void leader.whileLeading(() => {})
+    assert.doesNotMatch(await doctor(), /whileLeading/)
+    assert.equal(warnings.length, 1)
+  })
+
+  it('causes no warning if its release does not say what it runs', async () => {
+    const earlier = await import(release.quorate())
+    const options = { cluster: uniqueCluster('stranded'), voters: 1, transport: 'tcp' }
+    const warnings = []
+    await using _leader = await earlier.createPeer({ ...options, bootstrap: { expect: 1 } })
+    await using _learner = await worker(options, warnings)
+    await sleep(7_000)
+    assert.deepEqual(warnings, [])
+  })
+})
