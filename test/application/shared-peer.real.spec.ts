@@ -84,6 +84,43 @@ describe('sharedPeer', function () {
     }
   })
 
+  it('replaces a named whileLeading once it has returned, and leaves its promise pending', async () => {
+    const events = []
+    const gate = Promise.withResolvers<void>()
+    const load = (edit, name = 'work') => {
+      const work = async ({ signal }) => {
+        events.push(`start ${edit}`)
+        await aborted(signal)
+        await gate.promise
+        events.push(`end ${edit}`)
+      }
+      return peer.whileLeading(work, { name }).catch(({ code }) => events.push(code) && code)
+    }
+    const calls = [load(1)]
+    await until('the first runs', () => events.length === 1)
+    calls.push(load(2), load(3), load('other', 'other'))
+    await until('the other name runs', () => events.length > 1)
+    gate.resolve()
+    await until('the latest runs', () => events.includes('start 3'))
+    assert.deepEqual([events, warnings], [['start 1', 'start other', 'end 1', 'start 3'], []])
+    await peer.stop()
+    assert.deepEqual(await Promise.all(calls), Array(4).fill('ERR_QUORATE_STOPPED'))
+  })
+
+  it('keeps a whileLeading that is unnamed or inside a job, and warns of the former once', async () => {
+    const signals = []
+    const load = (more?) => void peer.whileLeading(({ signal }) => signals.push(signal), more)
+    await peer.jobs.call(() => [load({ name: 'a' }), load({ name: 'a' }), load()])
+    load()
+    assert.deepEqual(warnings, [])
+    load()
+    load()
+    await until('all run', () => signals.length === 6)
+    assert.ok(signals.every((signal) => !signal.aborted))
+    assert.equal(warnings.length, 1)
+    assert.match(warnings[0], /second whileLeading without a name/)
+  })
+
   it('lets a scheduled run finish, and then runs only the latest scheduler', async () => {
     const runs: string[] = []
     const finish = Promise.withResolvers<void>()

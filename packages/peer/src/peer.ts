@@ -105,14 +105,17 @@ export class Peer extends PeerEmitter {
    *
    * The signal that `fn` gets aborts when the leadership ends. A drain, a stop or a transfer aborts it
    * first, and the leadership moves once `fn` has ended, or after 10 s. If that transfer fails, `fn`
-   * is called again.
+   * is called again. A drain or a transfer first gives the handlers of requests to `'leader'` 3 s.
+   *
+   * On a peer from `sharedPeer`, the call aborts an earlier one with the same `name`, and waits for
+   * its function. The promise of the earlier call stays pending.
    *
    * When `signal` aborts or the peer stops, the call waits for `fn`. It then rejects with the signal's
    * reason or ERR_QUORATE_STOPPED. These two rejections never count as unhandled.
    */
   whileLeading(
     fn: (leadership: Leadership) => unknown,
-    options: AbortOptions = {},
+    options: AbortOptions & { readonly name?: string | undefined } = {},
   ): Promise<never> {
     this.#components.requests.isClusterNeeded = true
     return this.#components.leaderCalls.run(fn, options)

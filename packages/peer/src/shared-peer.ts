@@ -22,7 +22,7 @@ const byCluster = processWide('sharedPeers', () => new Map<string, Shared>())
  * Returns this process's peer of `options.cluster`, and starts it like `createPeer` if there is
  * none. Use it where a framework reloads modules or bundles them more than once.
  *
- * On this peer, a scheduler, a queue worker, or the `run` of an election or of shards replaces an
+ * On this peer, a scheduler, a queue worker, `whileLeading`, or the `run` of an election or of shards replaces an
  * earlier one of the same name. The peer keeps the options of the first call, and a call with other
  * options causes a warning. After a failed start or a stop, the next call starts a new peer, unless
  * `stopOnSignal` stopped it. See docs/how-to/use-a-framework.md.

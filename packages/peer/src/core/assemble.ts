@@ -74,6 +74,8 @@ export function assemble(
       watchStalls: () => watchStalls({ clock, timing, hasEnded: () => status.hasEnded }),
     },
   })
+  const warn = (text: string, fields?: object) => announcer.warn(text, fields)
+  const leaderCalls = new LeaderCalls({ host, status, jobs, warn })
   const components: PeerComponents = {
     clusterName: settings.cluster,
     isOnLan: settings.listen?.host === 'lan',
@@ -89,8 +91,8 @@ export function assemble(
     state: new State(cluster, requests, session, clock, { features, leases, catchUp }),
     leases,
     jobs,
-    leaderCalls: new LeaderCalls({ host, status, jobs, warn: (...all) => announcer.warn(...all) }),
-    exchange: new Exchange({ host, status, jobs, warn: (...all) => announcer.warn(...all) }),
+    leaderCalls,
+    exchange: new Exchange({ host, status, jobs, leaderCalls, warn }),
     expiryCauses: new ExpiryCauses(clock, () => timing),
     stallWarning: new StallWarning({
       clock,

@@ -65,6 +65,10 @@ export class LeaderLoop {
     throw signal.reason
   }
 
+  get isEnding(): boolean {
+    return this.#ending.signal.aborted
+  }
+
   wake(): void {
     this.#woken.resolve()
   }

@@ -8,6 +8,7 @@ import { requireFields, requireRule } from '../arguments/rules.ts'
 import { detached } from '../async/async-context.ts'
 import type { PeerHost } from '../contract/peer-host.ts'
 import type { Jobs } from '../jobs/jobs.ts'
+import type { LeaderCalls } from '../leading/leader-calls.ts'
 import { stoppedError } from '../model/errors.ts'
 import type { PeerStatus } from '../status/peer-status.ts'
 import { askAll } from './ask-all.ts'
@@ -39,6 +40,7 @@ export interface ExchangeOptions {
   readonly host: PeerHost
   readonly status: PeerStatus
   readonly jobs: Jobs
+  readonly leaderCalls: LeaderCalls
   readonly warn: (text: string, fields: object) => void
 }
 
@@ -60,7 +62,7 @@ export class Exchange {
   readonly #recipients: Recipients
   #isStopping = false
 
-  constructor({ host, status, jobs, warn }: ExchangeOptions) {
+  constructor({ host, status, jobs, leaderCalls, warn }: ExchangeOptions) {
     const { clock } = host
     const sender = new Sender(host, (bytes) => this.#receiver.add(host.id, bytes))
     this.#host = host
@@ -70,6 +72,7 @@ export class Exchange {
     this.#calls = new Calls(host, sender, () => this.#count('request-failed'))
     const count = (mark: MessageMark) => this.#count(mark)
     this.#handlers = new Handlers({
+      leaderCalls,
       jobs,
       status,
       sender,

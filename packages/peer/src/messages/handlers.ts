@@ -5,6 +5,7 @@ import { type PeerId, QuorateError } from '@quorate/kernel'
 import { detached } from '../async/async-context.ts'
 import { onAbort } from '../async/on-abort.ts'
 import type { Jobs } from '../jobs/jobs.ts'
+import type { LeaderCalls } from '../leading/leader-calls.ts'
 import type { PeerStatus } from '../status/peer-status.ts'
 import { checkedSize, type Format } from './formats.ts'
 import type { MessageContext, TopicSchema } from './messages.ts'
@@ -36,6 +37,7 @@ interface Entry extends Handler {
 
 export interface HandlersOptions {
   readonly jobs: Jobs
+  readonly leaderCalls: Pick<LeaderCalls, 'isPaused' | 'onHandler' | 'requests'>
   readonly status: Pick<PeerStatus, 'isLeader' | 'leadership' | 'isStopping'>
   readonly count: (mark: MessageMark) => void
   readonly sender: Sender
@@ -43,6 +45,8 @@ export interface HandlersOptions {
   readonly warn: (text: string, fields: object) => void
   readonly pacing: Pick<PacingOptions, 'clock' | 'calls' | 'resume'>
 }
+
+const isOfShards = (topic: string) => topic.startsWith('quorate/shards')
 
 const warnEveryMs = 10_000
 
@@ -85,6 +89,7 @@ export class Handlers {
     }
     const entry = { ...handler, ...load, fn, isAsync, warnedAt: -Infinity, hasReplaced: !!replaced }
     this.#entries.set(topic, entry)
+    if (!isOfShards(topic)) this.#options.leaderCalls.onHandler()
     onAbort(jobs.drainDeadline, this.#onDrainDeadline)
     return () => {
       if (this.#entries.get(topic) !== entry) return
@@ -198,22 +203,25 @@ export class Handlers {
     return validating(schema, (value, context) => {
       // Validating takes time, so the lease is checked again.
       const leading = context instanceof RunningRequest ? context.leading : undefined
-      if (leading && (!this.#options.status.isLeader || leading.aborted))
+      if (leading && (!this.#options.status.isLeader || context.signal.aborted))
         throw new Refused('not-leader')
       return fn(value, context)
     })
   }
 
-  #refusalOf({ kind }: MessageRecord, entry: Entry | undefined): Refusal | undefined {
-    const { status, jobs } = this.#options
-    if (kind === kinds.leaderRequest && !status.isLeader) return 'not-leader'
-    if (jobs.draining.aborted || status.isStopping) return 'draining'
+  #refusalOf({ kind, topic }: MessageRecord, entry: Entry | undefined): Refusal | undefined {
+    const { status, jobs, leaderCalls } = this.#options
+    if (kind === kinds.leaderRequest && (!status.isLeader || leaderCalls.isPaused))
+      return 'not-leader'
     const isFull = entry && (entry.requests >= maxRunning || entry.requestBytes >= maxRunningBytes)
+    // The recipe decides, because the handlers that a drain waits for may need their shards.
+    const isExempt = isOfShards(topic) && entry !== undefined && !isFull
+    if ((jobs.draining.aborted && !isExempt) || status.isStopping) return 'draining'
     return isFull ? 'overloaded' : undefined
   }
 
   async #serve(from: PeerId, record: MessageRecord, entry: Entry, value: unknown): Promise<void> {
-    const { jobs, status } = this.#options
+    const { jobs, status, leaderCalls } = this.#options
     const { kind, id, topic } = record
     const { fn, format } = entry
     const leading = kind === kinds.leaderRequest ? status.leadership?.signal : undefined
@@ -223,6 +231,7 @@ export class Handlers {
     entry.requests++
     entry.requestBytes += record.value.length
     this.#requests.set(id, request)
+    if (kind === kinds.leaderRequest) leaderCalls.requests.add(request)
     try {
       const result = await detached(() => jobs.call(() => fn(value, request)))
       this.#answer(
@@ -234,6 +243,7 @@ export class Handlers {
       this.#fail(request, record, entry, error)
     } finally {
       this.#requests.delete(id)
+      leaderCalls.requests.delete(request)
       removeListener?.()
       entry.requests--
       entry.requestBytes -= record.value.length

@@ -15,7 +15,7 @@ export class Refused extends Error {
   }
 }
 
-export type RequestFailure = DeliveryFailure | Refusal | 'aborted' | 'stopped'
+export type RequestFailure = DeliveryFailure | Refusal | 'aborted' | 'stopped' | 'moving'
 
 /** A request that got no answer from a handler. `data.reason` says why. */
 export interface RequestError extends QuorateError {
@@ -33,6 +33,7 @@ const texts: Readonly<Record<RequestFailure, string>> = {
   lost: 'a link lost messages, or more than 32 MiB of replies waited at once',
   unreachable: 'no link reaches it; check the network, and the options allow and transport',
   unsupported: 'it runs a release without messages; upgrade it',
+  moving: 'a move of a shard has waited too long for its handlers; shorten them',
   aborted: 'the signal aborted',
   stopped: 'this peer has stopped',
 }

@@ -107,7 +107,7 @@ describe('whileLeading', () => {
 
   it('refuses arguments of the wrong kind', async () => {
     await using cluster = await createTestCluster({ size: 1 })
-    for (const args of [['work'], [() => {}, { timeoutMs: 1 }]]) {
+    for (const args of [['work'], [() => {}, { name: 1 }], [() => {}, { timeoutMs: 1 }]]) {
       await assert.rejects(cluster.peers[0].whileLeading(...args), { code: 'ERR_QUORATE_OPTION' })
     }
   })
@@ -231,5 +231,128 @@ describe('whileLeading', () => {
     await leader.drain()
     await cluster.advance(2_000)
     assert.equal(leader.isLeader, true)
+  })
+})
+
+describe('a leader without whileLeading', () => {
+  it('gives way after 2 s, unless it gets a function meanwhile', async () => {
+    const { warnings, logger } = warningsLogger()
+    await using cluster = await createTestCluster({ logger })
+    const leader = await cluster.leader()
+    const other = otherThan(cluster, leader)
+    const { calls, start } = track(cluster)
+    const controller = new AbortController()
+    start(leader, { signal: controller.signal })
+    start(other)
+    await cluster.advance(5_000)
+    controller.abort()
+    await cluster.advance(1_500)
+    const second = new AbortController()
+    start(leader, { signal: second.signal })
+    await cluster.advance(5_000)
+    assert.ok(leader.isLeader)
+    second.abort()
+    await cluster.advance(3_000)
+    assert.ok(calls.length === 3 && calls[2].peer === other)
+    await cluster.advance(10_000)
+    assert.deepEqual([other.isLeader, warnings], [true, []])
+  })
+})
+
+describe("the handlers of requests to 'leader'", () => {
+  /** Starts a request whose handler runs until `finish`. Later requests return the leader's id. */
+  async function begin(cluster, { cleanupMs = 0, hasWork = true } = {}) {
+    const leader = await cluster.leader()
+    const other = otherThan(cluster, leader)
+    const work = track(cluster, cleanupMs)
+    const { promise, resolve: finish } = Promise.withResolvers()
+    const signals = []
+    for (const peer of cluster.peers) {
+      if (hasWork) work.start(peer)
+      peer.messages.json.handle('t', (_, { signal }) =>
+        signals.push(signal) > 1 ? peer.id : promise,
+      )
+    }
+    const ask = (to = 'leader') => other.messages.json.request(to, 't', null)
+    const reply = ask().catch((error) => error)
+    await cluster.until(() => signals.length === 1)
+    const aborted = () => [signals[0].aborted, work.calls[0]?.leadership.signal.aborted]
+    return { ...work, leader, other, finish, ask, reply, aborted }
+  }
+  const transfer = ({ leader, other }) => leader.transferLeadership(other.id).catch(() => {})
+  const drain = ({ leader }) => leader.drain()
+
+  for (const [name, handOver] of Object.entries({ transfer, drain })) {
+    it(`end before the function at a ${name}, while new requests wait for the next leader`, async () => {
+      await using cluster = await createTestCluster()
+      const run = await begin(cluster)
+      void handOver(run)
+      const later = run.ask()
+      await cluster.advance(1_500)
+      assert.deepEqual(run.aborted(), [false, false])
+      run.finish('done')
+      await cluster.advance(700)
+      assert.deepEqual([await run.reply, run.aborted()], ['done', [false, true]])
+      assert.equal(await settled(cluster, later), run.calls[1].peer.id)
+    })
+
+    it(`abort 3 s into a ${name}, and leave the function its 10 s`, async () => {
+      await using cluster = await createTestCluster()
+      const run = await begin(cluster, { cleanupMs: 9_500 })
+      void handOver(run)
+      await cluster.advance(2_500)
+      assert.deepEqual(run.aborted(), [false, false])
+      await cluster.advance(600)
+      assert.deepEqual(run.aborted(), [true, true])
+      await cluster.until(() => run.calls.length === 2)
+      run.assertHandedOver()
+      run.finish()
+      await settled(cluster, Promise.all(cluster.peers.map((peer) => peer.drain())))
+    })
+  }
+
+  for (const [name, end] of Object.entries({
+    'a stop': (_, leader) => void leader.stop(),
+    'a lost lease': (cluster, leader) => cluster.partition(leader),
+    "a drain's deadline": (_, leader) => void leader.drain({ timeoutMs: 10 }),
+  })) {
+    it(`abort with the function at ${name}, also during a transfer`, async () => {
+      await using cluster = await createTestCluster()
+      const run = await begin(cluster, { cleanupMs: 1_500 })
+      void transfer(run)
+      end(cluster, run.leader)
+      await cluster.advance(1_000)
+      assert.deepEqual(run.aborted(), [true, true])
+      run.finish()
+    })
+  }
+
+  it('delay a transfer without whileLeading too, which refuses no request to an id', async () => {
+    await using cluster = await createTestCluster()
+    const run = await begin(cluster, { hasWork: false })
+    void transfer(run)
+    assert.equal(await settled(cluster, run.ask(run.leader.id)), run.leader.id)
+    await cluster.advance(2_000)
+    assert.equal(run.aborted()[0], false)
+    await cluster.advance(1_500)
+    assert.deepEqual([run.aborted()[0], run.other.isLeader], [true, true])
+  })
+
+  it('keep the whole time of a drain that moves no leadership', async () => {
+    await using cluster = await createTestCluster()
+    const run = await begin(cluster, { hasWork: false })
+    void drain(run)
+    await cluster.advance(10_000)
+    assert.equal(run.aborted()[0], false)
+    run.finish()
+  })
+
+  it('start again after a failed transfer', async () => {
+    await using cluster = await createTestCluster()
+    const { leader, other, ask } = await begin(cluster)
+    const paused = otherThan(cluster, leader, other)
+    cluster.pause(paused)
+    void transfer({ leader, other: paused })
+    assert.equal(await settled(cluster, ask()), leader.id)
   })
 })
