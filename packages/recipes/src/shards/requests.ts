@@ -22,13 +22,15 @@ import {
 } from '@quorate/peer/stateless'
 import { checkOptions } from '../arguments.ts'
 import { backoffAfter } from '../jobs/backoff.ts'
+import { policies } from '../jobs/policy.ts'
+import { jobsOf } from '../peer/jobs.ts'
 import { PeerCache } from '../peer/peer-cache.ts'
 import { eitherSignal } from '../waiting/either-signal.ts'
 import { Waiter } from '../waiting/waiter.ts'
 import type { OwnedShard, ShardsContext } from './context.ts'
 import { shardOfKey } from './hash.ts'
 import { countAt, decodeOwner, shardPath } from './keys.ts'
-import { taskOf } from './task.ts'
+import { type Nesting, taskOf } from './task.ts'
 
 /** The second argument of the handler of a shard's requests. */
 export interface ShardRequest extends OwnedShard, MessageContext {
@@ -46,17 +48,23 @@ interface Envelope {
   readonly shard: number
   readonly count: number
   readonly key: string | { readonly base64: string }
+  readonly nesting?: Nesting | undefined
   readonly value?: unknown
 }
 
-/** Null if the receiver does not own the shard. */
-type Reply = { readonly value?: unknown } | null
+/** Null if the receiver does not own the shard. Only a nested request gets `isOverdue`. */
+type Reply = { readonly value?: unknown; readonly isOverdue?: true } | null
 
 /** The pauses between attempts while the shard's key does not change. */
 const backoff = { firstMs: 10, maxMs: 500 }
+const { graceMs } = policies.shards
 
 /** The requests of each peer that wait for an owner or its reply. */
 const pendingOf = new PeerCache<{ requests: number; bytes: number }>('shardRequests')
+
+/** For each call of a handler, tells the nesting of the requests that it makes. */
+const nestings = new PeerCache<WeakMap<object, () => Nesting>>('shardNestings')
+const nestingsOf = ({ peer }: Settings) => nestings.get(peer.state, '', () => new WeakMap())
 
 export function handleRequests(
   settings: Settings,
@@ -64,11 +72,15 @@ export function handleRequests(
 ): MessageHandler {
   const { peer, name, folder } = settings
   requireRule('fn', fn, typeof fn === 'function', 'a function')
+  const calls = nestingsOf(settings)
   return messagesOf(settings).json.handle<Envelope>(topicOf(name), async (envelope, context) => {
-    const { shard, count, key, value } = envelope
+    const { shard, count, key, value, nesting } = envelope
     const task = taskOf(peer, folder, shard)
-    const end = task?.count === count ? task.beginRequest() : undefined
+    if (nesting && task?.isOverdue) return { isOverdue: true } satisfies Reply
+    const end = task?.count === count ? task.beginRequest(nesting) : undefined
     if (task === undefined || end === undefined) return null
+    const [call] = jobsOf(peer).enclosing()
+    if (call) calls.set(call, () => (task.isStopping ? 'blocking' : (nesting ?? 'nested')))
     let either: ReturnType<typeof eitherSignal> | undefined
     let hasEnded = false
     const request: ShardRequest = {
@@ -129,8 +141,15 @@ async function sendToOwner(
   const { state } = peer
   const { signal } = options
   const { text } = messagesOf(settings)
-  const waiter = new Waiter({ state, signal })
+  const { time, enclosing } = jobsOf(peer)
+  const [call] = enclosing()
+  const nestingNow = call && nestingsOf(settings).get(call)
+  const waiter = new Waiter({ state, signal, ...(nestingNow && { time }) })
+  // A blocking request may keep a lost shard, or one at an earlier release, from getting an owner.
+  let lateAt = Infinity
   for (let attempts = 1; ; attempts++) {
+    const nesting = call?.isRunning ? nestingNow?.() : undefined
+    lateAt = nesting === 'blocking' ? Math.min(lateAt, time.dateNow() + graceMs) : Infinity
     const count = countAt(state.local, folder) ?? settings.count
     const shard = shardOfKey(key, count)
     const path = shardPath(folder, shard)
@@ -139,14 +158,17 @@ async function sendToOwner(
     if (owner !== undefined || signal?.aborted || waiter.hasPeerStopped) {
       const sentKey =
         typeof key === 'string' ? key : { base64: Buffer.from(key).toString('base64') }
-      const address = JSON.stringify({ shard, count, key: sentKey } satisfies Envelope)
+      const address = JSON.stringify({ shard, count, key: sentKey, nesting } satisfies Envelope)
       const reply = await text
         .request(owner ?? peer.id, topic, `${address.slice(0, -1)}${valueField}}`, options)
         .then((json): Reply => JSON.parse(json), nullIfMoving)
+      if (reply?.isOverdue) break
       if (reply !== null) return reply.value
     }
+    if (time.dateNow() >= lateAt) break
     await waiter.wait({ paths: [path], afterMs: backoffAfter(attempts, backoff) })
   }
+  throw requestError({ topic, to: "the shard's owner" }, 'moving', 'not-applied')
 }
 
 function nullIfMoving(error: Partial<RequestError>): null {

@@ -21,6 +21,12 @@ export interface ShardGrant {
   readonly revision: number
 }
 
+/**
+ * Marks a request that is made inside a shard's handler. It is `blocking` if that handler's shard is
+ * moving, or if that handler's own request is `blocking`.
+ */
+export type Nesting = 'nested' | 'blocking'
+
 /** The tasks of each peer by their shard's key, for the handlers of requests. */
 const tasksOf = peerTables<ShardTask>('shardTasks')
 
@@ -42,6 +48,8 @@ export class ShardTask {
   /** The handlers of requests that are running, and what waits for the last of them. */
   #requests = 0
   #onIdle: (() => void) | undefined
+  /** How many of them began before the stop. */
+  #earlyRequests = 0
   /** Aborts the function's signal. Set once a stop waits for the handlers. */
   #finishStop: (() => void) | undefined
 
@@ -62,6 +70,11 @@ export class ShardTask {
 
   get isStopping(): boolean {
     return this.#stop.signal.aborted || this.#finishStop !== undefined
+  }
+
+  /** Whether only handlers that have outlasted their time keep the shard from moving. */
+  get isOverdue(): boolean {
+    return this.#stop.signal.aborted && this.#requests > 0 && this.check()
   }
 
   /** Returns whether the shard is still held, and stops the function if it is not. */
@@ -103,11 +116,21 @@ export class ShardTask {
     })
   }
 
-  /** Keeps the shard until the result is called. Returns undefined if it is lost or about to move. */
-  beginRequest(): (() => void) | undefined {
-    if (!this.#shouldRun()) return undefined
+  /**
+   * Keeps the shard until the result is called. Returns undefined if it is lost or about to move.
+   *
+   * A move waits for handlers, so it must serve the requests that those wait for. An early handler may
+   * wait for any nested one, and a later handler only for `blocking` ones. The others go to the next
+   * owner, because a steady stream of them would never let the shard go.
+   */
+  beginRequest(nesting: Nesting | undefined): (() => void) | undefined {
+    const isEarly = !this.isStopping
+    const isAwaited = nesting === 'blocking' || (nesting === 'nested' && this.#earlyRequests > 0)
+    if (!(isEarly || isAwaited) || this.#stop.signal.aborted || !this.check()) return undefined
     this.#requests++
+    if (isEarly) this.#earlyRequests++
     return () => {
+      if (isEarly) this.#earlyRequests--
       if (--this.#requests > 0) return
       this.#finishStop?.()
       this.#onIdle?.()
@@ -116,13 +139,17 @@ export class ShardTask {
 
   /** Resolves when the task was stopped, and its function and requests have ended. Never rejects. */
   async run(): Promise<void> {
-    const { peer, folder, time } = this.#context
+    const { peer, folder } = this.#context
     const tasks = tasksOf(peer.state)
     const path = shardPath(folder, this.#grant.shard)
     tasks.set(path, this)
     await this.#keepCalling()
+    if (this.#requests > 0) await this.#untilIdle()
     if (tasks.get(path) === this) tasks.delete(path)
-    if (this.#requests === 0) return
+  }
+
+  async #untilIdle(): Promise<void> {
+    const { time } = this.#context
     const warn = () => this.#warnOfSlowStop('a request', "the shard's function ended")
     const timer = time.setTimeout(warn, graceMs)
     timer.unref()

@@ -1,5 +1,6 @@
 /** Requests to the owner of a key's shard. */
 import assert from 'node:assert/strict'
+import { once } from 'node:events'
 import { shards } from '@quorate/recipes'
 import { Fleet } from './fleet.ts'
 
@@ -180,5 +181,92 @@ describe('requests to shards', function () {
       code: 'ERR_QUORATE_STOPPED',
       outcome: 'not-applied',
     })
+  })
+})
+
+describe("requests inside a shard's handler", function () {
+  this.timeout(60_000)
+
+  /** Each handler waits for its step's time, and then asks the shard of the next step. */
+  async function begin(fleet) {
+    const { cluster } = fleet
+    const leader = await cluster.leader()
+    const [a, b] = fleet.peers.filter((peer) => peer !== leader)
+    const of = (peer, name) => shards(peer, name, { count: 1 })
+    const ask = (peer, steps) => of(peer, steps[0][0]).request('key', steps)
+    const failure = ({ outcome, data }) => [`${data.reason} ${outcome}`]
+    for (const [label, peer] of Object.entries({ a, b })) {
+      for (const name of ['work', 'other']) {
+        of(peer, name).handle(async ([[, ms = 0], ...rest], request) => {
+          await new Promise((resolve) => peer.jobs.time.setTimeout(resolve, ms))
+          const later = rest.length > 0 ? await ask(peer, rest).catch(failure) : []
+          return [request.isHeld ? label : 'lost', ...later]
+        })
+      }
+    }
+    const run = fleet.start(a)
+    void of(b, 'other').run(({ signal }) => once(signal, 'abort'))
+    await settled(fleet, ask(leader, [['work'], ['other']]))
+    return { a, b, run, cluster, ask: (...steps) => ask(leader, steps) }
+  }
+
+  for (const [name, move] of Object.entries({
+    moves: ({ run }) => run.stop(),
+    drains: ({ a }) => a.drain(),
+    'drains together with the next in a cycle': ({ a, b }) => [a.drain(), b.drain()],
+  })) {
+    it(`are served by an owner that ${name}`, async () => {
+      await using fleet = await Fleet.create(1)
+      const { ask, cluster, ...rest } = await begin(fleet)
+      const replies = Promise.all([
+        ask(['work', 1_000], ['work']),
+        ask(['work'], ['other', 1_000], ['work']),
+        // Its last step comes when the handlers from before the move have ended.
+        ask(['other', 800], ['work', 1_000], ['other'], ['work']),
+      ])
+      await cluster.advance(300)
+      move(rest)
+      await cluster.advance(1_000)
+      assert.equal(fleet.calls[0].owned.signal.aborted, false)
+      assert.equal((await settled(fleet, replies)).join(' '), 'a,a a,b,a b,a,b,a')
+      await cluster.until(() => fleet.active(rest.a).length === 0)
+      assert.deepEqual(fleet.warnings, [])
+    })
+  }
+
+  it('are not applied 10 s into a move, which still waits for the handler', async () => {
+    await using fleet = await Fleet.create(1)
+    const { ask, cluster, run, b } = await begin(fleet)
+    fleet.start(b)
+    const reply = ask(['work'], ['other', 11_000], ['work'])
+    await cluster.advance(300)
+    run.stop()
+    assert.deepEqual(await settled(fleet, reply), ['a', 'b', 'moving not-applied'])
+    assert.deepEqual(await settled(fleet, ask(['work'])), ['b'])
+  })
+
+  it('are not applied after 10 s if their handler keeps the only peer from a lost shard', async () => {
+    await using fleet = await Fleet.create(1)
+    const { ask, cluster, a } = await begin(fleet)
+    const reply = ask(['work', 10_000], ['work'])
+    await cluster.advance(300)
+    await cluster.expireSession(a)
+    assert.deepEqual(await settled(fleet, reply), ['lost', 'moving not-applied'])
+    assert.deepEqual(await settled(fleet, ask(['work'])), ['a'])
+  })
+
+  it('do not hold up a move by coming from other shards without a pause', async () => {
+    await using fleet = await Fleet.create(1)
+    const { ask, cluster, run, b } = await begin(fleet)
+    fleet.start(b)
+    const replies = []
+    for (let i = 0; i < 30; i++) {
+      if (i === 5) run.stop()
+      replies.push(ask(['other'], ['work', 500]))
+      await cluster.advance(100)
+    }
+    assert.equal(fleet.active(b).length, 1)
+    const owners = (await settled(fleet, Promise.all(replies))).map(([, owner]) => owner)
+    assert.match(owners.join(''), /^a+b+$/)
   })
 })
