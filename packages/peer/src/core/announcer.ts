@@ -8,7 +8,7 @@ import type { Cursor } from '@quorate/replicated-state'
 import { emitWarning } from '@quorate/runtime'
 import { copyOfMember } from '../model/copies.ts'
 import type { Leader, PeerEmitter } from '../model/events.ts'
-import { inabilityOf, type Quorum } from '../model/quorum.ts'
+import { inabilityOf, type Quorum, unstableText } from '../model/quorum.ts'
 import { guardedLogger, type Logger, storageWarning } from '../reporting/logger.ts'
 import type { Expiry } from '../status/expiry-causes.ts'
 import type { StallWarningFields } from '../status/stall-warning.ts'
@@ -121,7 +121,8 @@ export class Announcer {
   quorum(isAvailable: boolean, { voters, missing }: Quorum): void {
     const names = missing.map((one) => [one.name, inabilityOf(one) ?? []].flat().join(': '))
     if (isAvailable) this.#log('info', { missing: names }, 'quorum regained')
-    else this.#log('warn', { missing: names }, 'quorum lost')
+    else if (names.length > 0) this.#log('warn', { missing: names }, 'quorum lost')
+    else this.#log('warn', { missing: names }, `quorum lost: ${unstableText(voters.length)}`)
     this.#peer.emit(isAvailable ? 'quorum:regained' : 'quorum:lost', { voters, missing })
   }
 

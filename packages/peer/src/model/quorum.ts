@@ -95,6 +95,12 @@ export function inabilityOf({ isFull, isStalled }: QuorumVoter): string | undefi
   return isStalled ? stalledText : undefined
 }
 
+/** Why there is no quorum although no voter is missing. */
+export function unstableText(voters: number): string {
+  if (voters === 0) return 'this peer has no log yet, and has lost contact with the leader'
+  return `all ${voters} voters are reachable but no leader is stable; check for packet loss or stalled processes`
+}
+
 /** Describes, for an error message, why writes are blocked and which voters are missing. */
 export function describeMissing({ voters, missing }: Pick<Quorum, 'voters' | 'missing'>): string {
   if (voters.length === 0) return 'the leader and the voters are unknown'

@@ -4,7 +4,7 @@ import { decodeTags, stalledVoters } from '@quorate/cluster'
 import type { Member } from '@quorate/membership'
 import { maxLearners } from '@quorate/replicated-state'
 import { type ClusterView, knownName } from '../contract/view.ts'
-import { fullText, stalledText } from '../model/quorum.ts'
+import { fullText, stalledText, unstableText } from '../model/quorum.ts'
 
 export interface JoiningPeer {
   readonly id: string
@@ -50,8 +50,7 @@ function mainReason({ id, expect, cluster }: JoiningPeer): string {
   }
   if (state.configuration !== undefined) {
     const { length } = state.configuration.voters
-    if (missingVoters.length === 0)
-      return `all ${length} voters are reachable but no leader is stable; check for packet loss or stalled processes`
+    if (missingVoters.length === 0) return unstableText(length)
     const stalled = stalledVoters(state.configuration.voters, membership)
     const missing = missingVoters.map((voter) => {
       const name = knownName(cluster, voter) ?? voter
