@@ -8,6 +8,7 @@
  * @packageDocumentation
  */
 
+export { crashMarginOf, toleratesFailure } from './autopilot/failure-tolerance.ts'
 export { newcomersOf, notJoinedYet } from './autopilot/newcomers.ts'
 export { attainableVoters, mayVote, neededVoters, wantedVoters } from './autopilot/wanted-voters.ts'
 export { Cluster } from './cluster.ts'

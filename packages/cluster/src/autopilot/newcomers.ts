@@ -10,6 +10,7 @@
 import { type Instant, isDue, type PeerId, safetyPeriodOf } from '@quorate/kernel'
 import type { Member } from '@quorate/membership'
 import type { Configuration, StateEffect } from '@quorate/replicated-state'
+import { isGone } from '../members/is-gone.ts'
 import type { Component } from '../routing/component.ts'
 import type { ClusterParts } from '../routing/parts.ts'
 import { votersHaveDisks } from '../settings/settings.ts'
@@ -30,14 +31,17 @@ export interface Newcomer {
   readonly joinedAt: number
 }
 
-/** The newcomers of a cluster that are alive and may vote, the latest first. */
+/**
+ * The newcomers of a cluster that may vote, the latest first. A suspected one counts: it may only be
+ * slow, and once it is ready, the orchestrator kills an older peer for it too.
+ */
 export function newcomersOf(members: readonly Member[], cluster: string | undefined): Newcomer[] {
   const newcomers: Newcomer[] = []
   for (const { id, status, tags } of members) {
     const { joinedAt, clusterId, isRetiring, hasBootstrap, isAuto } = decodeTags(tags)
     // Every peer of 0.2.0 sets `joinedAt`, and its tags do not tell `expect` from no option.
     const isReplica = hasBootstrap === true || isAuto === true
-    const isCounted = isReplica && status === 'alive' && clusterId === cluster && !isRetiring
+    const isCounted = isReplica && !isGone({ status }) && clusterId === cluster && !isRetiring
     if (isCounted && joinedAt !== undefined && joinedAt !== notJoinedYet) {
       newcomers.push({ id, joinedAt })
     }

@@ -1,7 +1,7 @@
 /** Creates the components of a peer, connects them, and starts its host. */
 
 import type { ClusterCommand } from '@quorate/cluster'
-import { QuorumWatch } from '@quorate/cluster'
+import { crashMarginOf, QuorumWatch, toleratesFailure } from '@quorate/cluster'
 import { AdminRequests } from '../admin/admin-requests.ts'
 import { ClusterChoice } from '../admin/cluster-choice.ts'
 import { Features } from '../admin/features.ts'
@@ -27,7 +27,6 @@ import { State } from '../state/state.ts'
 import { BlockedMembers } from '../status/blocked-members.ts'
 import { currentTiming } from '../status/current-timing.ts'
 import { ExpiryCauses } from '../status/expiry-causes.ts'
-import { crashMarginOf, toleratesFailure } from '../status/failure-tolerance.ts'
 import { Members } from '../status/members.ts'
 import { notReadyReason } from '../status/not-ready-reason.ts'
 import { NotReadyWarning } from '../status/not-ready-warning.ts'
@@ -194,6 +193,7 @@ function assembleReadiness(
     currentTiming(cluster, timing),
     () => cluster.canMeetAnybody,
     (hasJustJoined) => toleratesFailure(host.id, cluster, hasJustJoined),
+    (text) => announcer.warn(text),
   )
   const expect = bootstrap === 'auto' ? undefined : bootstrap?.expect
   // A program that uses only the member list needs no cluster.

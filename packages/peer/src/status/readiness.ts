@@ -33,11 +33,16 @@ const meetingBeats = 8
 /** The maximum number of distinct refusals to report. */
 const maxReportedRefusals = 64
 
+const intolerantText =
+  'ready() has stopped waiting for the votes to move, so killing older peers now may leave no majority; ' +
+  'end them one at a time with stop(), and check `quorate status` for missing or overloaded voters'
+
 export class Readiness {
   readonly #clock: Clock
   readonly #timing: Pick<Timing, 'beatMs'> & PeriodTiming
   readonly #hasOtherMembers: () => boolean
   readonly #toleratesFailure: (hasJustJoined: boolean) => boolean
+  readonly #warn: (text: string) => void
   readonly #waiting = new PendingCalls<void, 'ready'>()
   readonly #reported = new Set<string>()
   #phase: 'joining' | 'joined' | 'ready' | 'stopped' = 'joining'
@@ -49,11 +54,13 @@ export class Readiness {
     timing: Pick<Timing, 'beatMs'> & PeriodTiming,
     hasOtherMembers: () => boolean,
     toleratesFailure: (hasJustJoined: boolean) => boolean,
+    warn: (text: string) => void,
   ) {
     this.#clock = clock
     this.#timing = timing
     this.#hasOtherMembers = hasOtherMembers
     this.#toleratesFailure = toleratesFailure
+    this.#warn = warn
   }
 
   get hasJoined(): boolean {
@@ -76,8 +83,10 @@ export class Readiness {
   #check(until: Instant, againMs: number): void {
     const now = this.#clock.now()
     this.#disarm = undefined
-    if (now >= until || this.#toleratesFailure(now < this.#meetsMembersUntil)) {
+    const isTolerant = this.#toleratesFailure(now < this.#meetsMembersUntil)
+    if (isTolerant || now >= until) {
       this.#phase = 'ready'
+      if (!isTolerant) this.#warn(intolerantText)
       return this.#waiting.resolve('ready')
     }
     const laterMs = Math.min(2 * againMs, Math.max(checkIntervalMs, this.#timing.beatMs / 4))

@@ -27,11 +27,13 @@ function setUp() {
       timer.callback()
     }
   }
+  const warnings = []
   const readiness = new Readiness(
     clock,
     lanTiming,
     () => hasOtherMembers,
     () => toleratesFailure,
+    (text) => warnings.push(text),
   )
   const meet = () => {
     hasOtherMembers = true
@@ -39,7 +41,7 @@ function setUp() {
   const setTolerance = (can: boolean) => {
     toleratesFailure = can
   }
-  return { readiness, pass, meet, setTolerance, timers }
+  return { readiness, pass, meet, setTolerance, timers, warnings }
 }
 
 const refusal = new Error('refused by a')
@@ -124,6 +126,20 @@ describe('readiness', () => {
     ended.readiness.stop(new Error('stopped'))
     await assert.rejects(stopped, /stopped/)
     assert.equal(ended.timers.size, 0)
+  })
+
+  it('warns once if it gives up the wait for the votes, but not if they move at the last moment', async () => {
+    for (const haveMoved of [false, true]) {
+      const { readiness, pass, setTolerance, warnings } = setUp()
+      setTolerance(false)
+      readiness.joined()
+      setTolerance(haveMoved)
+      pass(2 * lanTiming.sessionTimeoutMs)
+      await readiness.wait(undefined)
+      pass(2 * lanTiming.sessionTimeoutMs)
+      assert.equal(warnings.length, haveMoved ? 0 : 1)
+      if (!haveMoved) assert.match(warnings[0], /may leave no majority; end them one at a time/)
+    }
   })
 
   it('rejects with the reason of the signal, or the reason the peer stopped', async () => {

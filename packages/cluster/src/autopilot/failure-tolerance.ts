@@ -13,21 +13,21 @@
  * 3. f joins. It waits until e and f vote, because a second update may already be replacing d.
  */
 
-import {
-  decodeTags,
-  mayVote,
-  newcomersOf,
-  notJoinedYet,
-  areOfDisks as votersHaveDisks,
-  wantedVoters,
-} from '@quorate/cluster'
 import { isClockEpoch, majority, type PeerId } from '@quorate/kernel'
+import type { Membership } from '@quorate/membership'
 import { type Configuration, epochOf } from '@quorate/replicated-state'
-import type { ClusterView } from '../contract/view.ts'
-import type { CrashMargin } from '../jobs/job-hazards.ts'
+import { isGone } from '../members/is-gone.ts'
+import { votersHaveDisks } from '../settings/settings.ts'
+import { decodeTags } from '../wire/tags.ts'
+import { newcomersOf, notJoinedYet } from './newcomers.ts'
+import { attainableVoters, mayVote, neededVoters, wantedVoters } from './wanted-voters.ts'
 
-type Seen = Pick<ClusterView, 'membership' | 'clusterId' | 'missingVoters'> & {
-  readonly state: Pick<ClusterView['state'], 'configuration'> & {
+interface Seen {
+  readonly membership: Pick<Membership, 'members' | 'get'>
+  readonly clusterId: string | undefined
+  readonly missingVoters: readonly PeerId[]
+  readonly state: {
+    readonly configuration: Configuration | undefined
     readonly sessions: {
       readonly of: (peer: PeerId) => unknown
       readonly alive: () => Iterable<{ readonly id: { readonly peer: PeerId } }>
@@ -68,7 +68,7 @@ function eligibleMembers(
 ): Eligible[] {
   return membership
     .members()
-    .filter(({ status }) => status === 'alive' || status === 'suspect')
+    .filter((member) => !isGone(member))
     .map(({ id, tags }) => ({ id, ...decodeTags(tags) }))
     .filter((one) => one.clusterId === clusterId && mayVote(one, configuration))
 }
@@ -100,7 +100,11 @@ function toleratesInMemory(
   // A voter has added a vote of its own. Learners would all count on the same spare voters.
   const isComplete = staying.length >= wanted.size && staying.length > majority(voters.length)
   if (!voters.includes(own.id) && !isComplete) return false
-  const since = wanted.required.at(-1)?.joinedAt
+  // A stalled newcomer cannot be met. Beside only two others, an unmet peer is the one that this one replaces.
+  const unmet = upToOwn.length > 0 && eligible.length > fewest ? unmetPeers(cluster) : []
+  const possible = [...upToOwn, ...unmet.map((id) => ({ id, joinedAt: 0 }))]
+  const size = attainableVoters(targetVoters, eligible.length + unmet.length)
+  const since = (wanted.required.at(-1) ?? neededVoters(possible, size).at(-1))?.joinedAt
   // A leader of 0.1.0 does not move votes.
   const areCurrent = eligible.every(
     (one) => !voters.includes(one.id) || one.featureBits !== undefined,
@@ -112,7 +116,7 @@ function toleratesInMemory(
 }
 
 /** Whether the data would survive the crash of any one voter, and if not, whether waiting helps. */
-export function crashMarginOf(cluster: Seen): CrashMargin {
+export function crashMarginOf(cluster: Seen): 'safe' | 'reduced' | 'none' {
   const { membership, state } = cluster
   const { configuration } = state
   if (configuration === undefined) return 'none'
@@ -124,13 +128,13 @@ export function crashMarginOf(cluster: Seen): CrashMargin {
     .members()
     .filter(({ status, tags }) => status !== 'left' && mayVote(decodeTags(tags), configuration))
   // A peer that has just joined may not have met the others yet.
-  const unmet = [...state.sessions.alive()].filter(({ id }) => !membership.get(id.peer))
-  const ids = new Set([
-    ...voters,
-    ...replicas.map(({ id }) => id),
-    ...unmet.map(({ id }) => id.peer),
-  ])
+  const ids = new Set([...voters, ...replicas.map(({ id }) => id), ...unmetPeers(cluster)])
   return Math.min(targetVoters, ids.size) >= fewest ? 'reduced' : 'none'
+}
+
+/** The peers that have a session, but are not known as members. */
+function unmetPeers({ membership, state }: Seen): PeerId[] {
+  return [...state.sessions.alive()].map(({ id }) => id.peer).filter((id) => !membership.get(id))
 }
 
 /** A voter without a session may have only just come back, and the leader may be replacing it. */
@@ -151,6 +155,6 @@ function mayOverlookNewcomer({ membership, state }: Seen, hasJustJoined: boolean
   return [...state.sessions.alive()].some(({ id }) => {
     const member = membership.get(id.peer)
     if (member === undefined) return hasJustJoined
-    return member.status === 'alive' && decodeTags(member.tags).joinedAt === notJoinedYet
+    return !isGone(member) && decodeTags(member.tags).joinedAt === notJoinedYet
   })
 }

@@ -1,11 +1,11 @@
 import assert from 'node:assert/strict'
-import { notJoinedYet } from '@quorate/cluster'
-import { encodeSettings } from '@quorate/cluster/internal/settings/settings.ts'
-import { encodeTags } from '@quorate/cluster/internal/wire/tags.ts'
 import { clockEpoch, isClockEpoch, lanTiming } from '@quorate/kernel'
 import type { Member } from '@quorate/membership'
 import { defaultLimits } from '@quorate/replicated-state'
-import { toleratesFailure } from '../../src/status/failure-tolerance.ts'
+import { toleratesFailure } from '../../src/autopilot/failure-tolerance.ts'
+import { notJoinedYet } from '../../src/autopilot/newcomers.ts'
+import { encodeSettings } from '../../src/settings/settings.ts'
+import { encodeTags } from '../../src/wire/tags.ts'
 
 const clusterId = '00112233445566778899aabbccddeeff'
 
@@ -133,6 +133,30 @@ describe('failure tolerance', () => {
     assert.equal(find({ ...shown, voters: 'abx', learners: 'cy' }), false)
     assert.equal(find({ ...shown, voters: 'axy', learners: 'bc' }), true)
     assert.equal(find({ ...shown, voters: 'abc', learners: 'xy', joiners: 'y' }), true)
+  })
+
+  it('counts a suspected newcomer, so three of six votes are not enough', () => {
+    const shown = { voters: 'abcdex', learners: '', silent: 'd' }
+    assert.equal(find({ ...shown, joined: { d: 7, e: 8, x: 9 } }), false)
+    assert.equal(find({ ...shown, joined: { d: notJoinedYet, e: 8, x: 9 } }), false)
+  })
+
+  it('waits for an unmet peer with a session only if that could complete a majority of newcomers', () => {
+    const pair = { voters: 'abcex', learners: '', joined: { e: 8, x: 9 } }
+    assert.equal(find(pair), true)
+    assert.equal(find({ ...pair, unknown: 'd' }), false)
+    assert.equal(find({ ...pair, unknown: 'd', joined: { c: 7, e: 8, x: 9 } }), true)
+    const alone = { voters: 'abc', joined: { x: 9 } }
+    assert.equal(find({ ...alone, unknown: 'de' }), false)
+    assert.equal(find({ ...alone, unknown: 'd' }), true)
+    assert.equal(find({ ...alone, voters: 'abx', learners: '', unknown: 'c' }), true, 'a restart')
+    assert.equal(find({ voters: 'abc', unknown: 'def' }), true, 'x replaces no peer')
+  })
+
+  it('does not wait for a newcomer that has died', () => {
+    const shown = { voters: 'abcex', learners: 'd', missing: 'd' }
+    assert.equal(find({ ...shown, joined: { d: 7, e: 8, x: 9 } }), true)
+    assert.equal(find({ ...shown, joined: { d: notJoinedYet, e: 8, x: 9 } }), true)
   })
 
   it('does not wait for peers that the leader never promotes', () => {
