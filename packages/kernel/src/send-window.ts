@@ -4,7 +4,8 @@
  *
  * Each acknowledgement shows that the path delivered a number of bytes in a round trip. The window
  * is what that rate delivers in the target time: up to a quarter of the lease, plus the round trip of the
- * empty path (compare FAST TCP, Wei et al. 2006).
+ * empty path (compare FAST TCP, Wei et al. 2006). With a lease of 400 ms on a short path, 64 KiB that
+ * are answered in 50 ms allow 128 KiB, and an answer in 200 ms allows 32 KiB.
  */
 import { BaseRoundTrip } from './base-round-trip.ts'
 import type { Instant } from './machine/machine.ts'

@@ -76,3 +76,89 @@ describe('a send window', () => {
     assert.deepEqual([window.bytesInFlight, shared.bytesInFlight], [0, 0])
   })
 })
+
+/** A window with a lease of 400 ms, whose messages are answered when the test says. */
+function scripted({ baseMs = 0, isSmall = false } = {}) {
+  const window = new SendWindow({ leaseMs: 400 })
+  if (isSmall) window.initialShare = 0
+  let [now, mark] = [0, 0]
+  /** Sends `count` messages, which are answered together. Returns the size afterwards, in KiB. */
+  const round = (count, eachKib, ms) => {
+    for (let i = 0; i < count; i++) window.onSent(++mark, eachKib * kib, now)
+    now += ms
+    window.onAcknowledged(mark, now)
+    return window.size(now) / kib
+  }
+  /** Fills the window, and returns how many messages that took. */
+  const fill = (eachKib) => {
+    while (window.room(now) > 0) window.onSent(++mark, eachKib * kib, now)
+    return window.messagesInFlight
+  }
+  round(1, 1, baseMs)
+  return { round, fill }
+}
+
+describe('the rules of a send window', () => {
+  it('adds no second large message where small ones may still grow', () => {
+    const [large, small] = [scripted(), scripted()]
+    large.round(1, 64, 60)
+    assert.equal(large.fill(64), 1, 'two would queue for 120 ms')
+    small.round(8, 8, 60)
+    assert.equal(small.fill(8), 13, 'they queue for a quarter of the lease')
+  })
+
+  it('falls from two large messages to one after an answer that is only slightly late', () => {
+    const { round, fill } = scripted()
+    assert.equal(round(1, 64, 40), 128)
+    round(2, 64, 90)
+    assert.equal(fill(64), 1)
+  })
+
+  it('shrinks when answers take longer than the lease, even if the empty path is nearly as long', () => {
+    const { round } = scripted({ baseMs: 380 })
+    assert.ok(round(6, 8, 440) < 48)
+  })
+
+  it('doubles in each round trip of a long path while nothing queues', () => {
+    const { round } = scripted({ baseMs: 250 })
+    assert.deepEqual([round(4, 16, 255), round(8, 16, 255)], [128, 256])
+  })
+
+  it('tries two messages after steady late answers to one, but only once in eight leases', () => {
+    const { round } = scripted()
+    const sizes = Array.from({ length: 20 }, () => round(1, 64, 200))
+    assert.deepEqual(
+      sizes.flatMap((size, i) => (size === 128 ? [i] : [])),
+      [1, 17],
+    )
+  })
+
+  it('starts with its share of the assumed rate, and always has room for a small message', () => {
+    assert.equal(scripted().fill(4), 15)
+    assert.equal(scripted({ isSmall: true }).fill(4), 4)
+    assert.equal(scripted().round(4, 16, 10_000), 16)
+  })
+
+  it('does not keep a large size alive with small messages', () => {
+    const { round } = scripted()
+    assert.equal(round(4, 64, 1), 1_024)
+    assert.ok(Array.from({ length: 50 }, () => round(1, 1, 20)).at(-1) < 64)
+  })
+
+  it('does not take a message that overtook others as proof of their speed', () => {
+    const shared = new SendWindow(lanTiming)
+    const [slow, fast] = [0, 1].map(() => new SendWindow(lanTiming, shared))
+    slow.onSent(1, 64 * kib, 0)
+    fast.onSent(1, kib, 0)
+    fast.onAcknowledged(1, 1)
+    assert.equal(shared.size(1), 68 * kib)
+  })
+
+  it('does not take an answer that queued behind later messages for the empty path', () => {
+    const window = new SendWindow(lanTiming)
+    window.onSent(1, kib, 0)
+    window.onSent(2, 256 * kib, 0)
+    window.onAcknowledged(1, 200)
+    assert.equal(window.isPrompt, false)
+  })
+})

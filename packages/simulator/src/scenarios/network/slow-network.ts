@@ -149,6 +149,31 @@ export const joiners: Scenario[] = [
   joining('a slow network carries the log to ten joiners', 8_192),
 ]
 
+/** Starts `count` copies. The result tells whether all have arrived. */
+function copyStore(
+  script: Script,
+  from: SimulatedPeer,
+  to: SimulatedPeer,
+  count: number,
+): () => boolean {
+  const offsets = Array.from({ length: count }, () => 0)
+  const ask = (copy: number): void => {
+    const range = { peer: from.id, copy, offset: offsets[copy] as number }
+    dispatch(script.runOf(to), { type: 'ask-copy', id: copy, range })
+  }
+  let done = 0
+  script.simulation.watch({
+    onNotice: (_, notice) => {
+      if (notice.type !== 'copy-answer' || notice.chunk === undefined) return
+      offsets[notice.id] = (offsets[notice.id] as number) + notice.chunk.bytes.length
+      if (notice.chunk.isLast) done++
+      else script.world.after(0.01, () => ask(notice.id))
+    },
+  })
+  for (const copy of offsets.keys()) ask(copy)
+  return () => done === count
+}
+
 /** Guards the chunk size in state-copies.ts. */
 export const copies: Scenario = {
   name: 'a slow network carries four copies of the store',
@@ -159,24 +184,38 @@ export const copies: Scenario = {
     writeValues(script, leader, keys, bytes)
     script.until('the voters have the values', haveAll(script, keys), 1_000)
     script.simulation.topology.limitBandwidth(slowMbit)
-    const offsets = [0, 0, 0, 0]
-    const ask = (copy: number): void => {
-      const range = { peer: leader.id, copy, offset: offsets[copy] as number }
-      dispatch(script.runOf(others[0]), { type: 'ask-copy', id: copy, range })
-    }
-    let done = 0
-    script.simulation.watch({
-      onNotice: (_, notice) => {
-        if (notice.type !== 'copy-answer' || notice.chunk === undefined) return
-        offsets[notice.id] = (offsets[notice.id] as number) + notice.chunk.bytes.length
-        if (notice.chunk.isLast) done++
-        else script.world.after(0.01, () => ask(notice.id))
-      },
-    })
-    const neededBytes = offsets.length * keys * bytes
+    const neededBytes = 4 * keys * bytes
     checkUndisturbed(script, neededBytes, () => {
-      for (const copy of offsets.keys()) ask(copy)
-      script.until('all copies arrive', () => done === offsets.length, allowedMs(neededBytes))
+      script.until(
+        'all copies arrive',
+        copyStore(script, leader, others[0], 4),
+        allowedMs(neededBytes),
+      )
+    })
+  },
+}
+
+/** A copy has a window of its own, so the documented bandwidth adds half for it. */
+export const copyBesideWriters: Scenario = {
+  name: 'a slow network carries a copy of the store beside three writers at 15 Mbit/s',
+  run: (begin) => {
+    const script = begin()
+    const { leader, others } = script.bootstrap()
+    const [stored, valuesEach, mbit] = [16, 8, 1.5 * slowMbit]
+    for (let i = 0; i < stored; i++) {
+      const path = `/stored/${i}`
+      script.write(leader, (value) => ({ type: 'set', path, value: padded(value, valueBytes) }))
+    }
+    script.run(1_000)
+    script.simulation.topology.limitBandwidth(mbit)
+    const keys = script.peers.length * valuesEach
+    const neededBytes = (stored + 3 * keys) * valueBytes
+    checkUndisturbed(script, neededBytes, () => {
+      const isCopied = copyStore(script, script.world.pick([leader, others[1]]), others[0], 1)
+      script.run(script.world.between(0, 300))
+      for (const peer of script.peers) writeValues(script, peer, valuesEach)
+      const isDone = () => isCopied() && haveAll(script, keys)()
+      script.until('the copy and the values arrive', isDone, allowedMs(neededBytes, mbit))
     })
   },
 }
