@@ -63,27 +63,40 @@ export function checkKeys(local: Local, keys: ScheduleKeys): void {
 export function storedNames(local: Local): string[] {
   const plain = keysBelow(local, '/recipes/schedules')
   const escaped = escapedNames(local, '/recipes/escaped/schedules')
-  return usable(local, [...plain, ...escaped, ...activeNames(local)])
+  const names = new Set([...plain, ...escaped].filter((name) => isUsable(local, name)))
+  visitActive(local, (name) => names.add(name))
+  return [...names].sort()
 }
 
-/** Like `storedNames`, but only those with a candidate. Each past `Date` leaves a record behind. */
-export function activeNames(local: Local): string[] {
-  const plain = [...keysBelow(local, '/recipes/elections/schedules')].flatMap(
-    (key) => /^(.+)\/candidate-\d{16}$/s.exec(key)?.[1] ?? [],
-  )
-  const escaped = escapedNames(local, '/recipes/escaped/elections').flatMap(
-    (election) => /^schedules\/(.+)$/s.exec(election)?.[1] ?? [],
-  )
-  return usable(local, [...plain, ...escaped])
+/**
+ * Visits the `storedNames` that have a candidate. Each past `Date` leaves a record behind.
+ * `run` gets one task for each folder, and may delay it.
+ */
+export function visitActive(
+  local: Local,
+  visit: (name: string) => void,
+  run = (task: () => void): void => task(),
+): void {
+  const offer = (election: string) => {
+    const name = /^schedules\/(.+)$/s.exec(election)?.[1]
+    if (name !== undefined && isUsable(local, name)) visit(name)
+  }
+  const namesIn = (election: string) => local.children(`/recipes/elections/${election}`).names
+  const search = (election: string) => {
+    const below = namesIn(election).map((name) => `${election}/${name}`)
+    const folders = below.filter(
+      (one) => !/\/candidate-\d{16}$/.test(one) || namesIn(one).length > 0,
+    )
+    if (folders.length < below.length) offer(election)
+    for (const folder of folders) run(() => search(folder))
+  }
+  search('schedules')
+  for (const name of escapedNames(local, '/recipes/escaped/elections')) run(() => offer(name))
 }
 
 function escapedNames(local: Local, folder: string): string[] {
   const all = local.children(folder).names.map(nameOfSegment)
   return all.filter(({ isTruncated }) => !isTruncated).map(({ name }) => name)
-}
-
-function usable(local: Local, names: readonly string[]): string[] {
-  return [...new Set(names)].filter((name) => isUsable(local, name)).sort()
 }
 
 function isUsable(local: Local, name: string): boolean {
