@@ -196,6 +196,11 @@ export class Connections implements Component {
     this.#sendDirectly(to, { kind: 'admin', message: AdminMessage.encode(message) })
   }
 
+  /** The relay for the frames to `peer`; undefined if they take a direct link. */
+  relayOf(peer: PeerId): PeerId | undefined {
+    return this.#relay.via(peer)
+  }
+
   /** Whether bulk data may be sent. A relay that is given too much drops heartbeats too. */
   hasRoom(peer: PeerId): boolean {
     return this.#relay.hasRoom(peer)

@@ -153,8 +153,9 @@ export class Relay {
     const { to, from, frame, isAnswer, boot } = message
     const { links, isAlive, send } = this.#options
     if (to !== '') {
-      // Forward only over a direct link, so that messages cannot loop.
-      const isWay = this.via(to) === undefined && isAlive(to)
+      // Forward only over a direct link, so that messages cannot loop. A doubtful link still gets
+      // the frames, because it may be only slow, but no probes, so that their route ends.
+      const isWay = (frame.length > 0 || this.via(to) === undefined) && isAlive(to)
       if (isWay) this.#keep(to, now)
       if (isWay && links.isOpen(to))
         send(to, Detour.encode({ from: sender, frame, isAnswer, boot }))

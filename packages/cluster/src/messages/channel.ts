@@ -48,6 +48,8 @@ export class Channel {
   unansweredChecks = 0
   heardAt: Instant = Number.NEGATIVE_INFINITY
   hasDialFailed = false
+  /** The relay of the latest piece. */
+  #relay: PeerId | undefined
   #probeAt = firstProbeChecks
 
   constructor(peer: PeerId, outflow: Outflow) {
@@ -61,6 +63,15 @@ export class Channel {
 
   hasRoom(timing: Timing): boolean {
     return this.outflow.queuedBytes < (this.isStalled(timing) ? maxStalledBytes : maxQueuedBytes)
+  }
+
+  /**
+   * Whether pieces may leave through this relay, or directly. On a new route, they would overtake those
+   * in flight, which the receiver would then drop. So they wait, unless the old route seems broken.
+   */
+  takeRoute(relay: PeerId | undefined): boolean {
+    if (!this.outflow.isInFlight || this.quietChecks * checkMs >= minStallMs) this.#relay = relay
+    return this.#relay === relay
   }
 
   onProgress(): void {

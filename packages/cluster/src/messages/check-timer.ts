@@ -15,6 +15,10 @@ export class CheckTimer {
   #lagMs = 0
   #periodMs = checkMs
 
+  get lagMs(): number {
+    return this.#lagMs
+  }
+
   get isOverloaded(): boolean {
     return this.#periodMs > checkMs
   }

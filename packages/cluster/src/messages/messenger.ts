@@ -139,7 +139,10 @@ export class Messenger implements Component {
     const { piece, ack } = inbound.packet
     const channel = this.#channelTo(from)
     channel.silentChecks = 0
-    if (ack !== undefined) channel.unansweredChecks = 0
+    if (ack !== undefined) {
+      channel.unansweredChecks = 0
+      channel.outflow.window.lagMs = Math.max(inbound.packet.lagMs, this.#timer.lagMs)
+    }
     channel.heardAt = now
     channel.hasHandler = inbound.packet.takesBroadcasts
     channel.boot ||= this.#inbox.bootOf(from)
@@ -354,13 +357,16 @@ export class Messenger implements Component {
     }
     const isSmall = outflow.directBatches === 0 && outflow.broadcastBytes < bulkBytes
     const waitsForCheck = isSmall && !isCheck && this.#timer.isOverloaded
-    const maySend = !outflow.isEmpty && !isHeld && !waitsForCheck && connections.hasRoom(peer)
+    const hasRoute = channel.takeRoute(connections.relayOf(peer))
+    const maySend =
+      hasRoute && !outflow.isEmpty && !isHeld && !waitsForCheck && connections.hasRoom(peer)
     const pieces = maySend ? outflow.take(this.#active.size, now) : []
-    if (needsProbe && pieces.length === 0) pieces.push(outflow.probe())
+    if (hasRoute && needsProbe && pieces.length === 0) pieces.push(outflow.probe())
     const sendsAck = inflow.isAckDue || (inflow.owesAck && (isCheck || pieces.length > 0))
+    const lagMs = Math.floor(this.#timer.lagMs)
     const takesBroadcasts = this.#takesSince !== undefined
     const packets = pieces.map((piece) => ({ piece, takesBroadcasts }) as Packet)
-    if (sendsAck) packets[0] = { ...packets[0], ack: inflow.takeAck(), takesBroadcasts }
+    if (sendsAck) packets[0] = { ...packets[0], ack: inflow.takeAck(), takesBroadcasts, lagMs }
     if (packets.length === 0) return
     const parts = packets.map((one): Part => ({ kind: 'messages', message: Packet.encode(one) }))
     connections.sendNow(peer, parts, now)

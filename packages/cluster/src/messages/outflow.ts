@@ -58,6 +58,10 @@ export class Outflow {
     return this.#queue.length === 0
   }
 
+  get isInFlight(): boolean {
+    return this.#acknowledged < this.#offset
+  }
+
   /** Whether the receiver has acknowledged everything. */
   get isSettled(): boolean {
     return this.isEmpty && this.#acknowledged === this.#offset && !this.#expectsAck
@@ -105,7 +109,7 @@ export class Outflow {
     const { window } = this
     const pieces: Partial<Piece>[] = []
     const share = window.share(streams, now)
-    const end = this.#offset + window.room(share, now)
+    const end = this.#offset + window.room(share, streams, now)
     for (let item = this.#queue.first; item !== undefined; item = this.#queue.first) {
       const room = end - this.#offset
       if (room < minShareBytes) break

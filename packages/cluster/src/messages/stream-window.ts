@@ -4,7 +4,7 @@
  * Only the leader sends much of the log, but all peers may send messages at once. So a byte counts
  * several times in these windows. They start and end that much smaller, and grow as usual.
  */
-import { type Instant, SendWindow, type Timing } from '@quorate/kernel'
+import { assumedBytesPerMs, type Instant, SendWindow, type Timing } from '@quorate/kernel'
 
 const weight = 8
 
@@ -14,7 +14,15 @@ export const minShareBytes = 512
 /** The most that a receiver has to hold, however fast the path is. */
 const maxFlightBytes = 2 ** 20
 
+/** The most that a stream may have in flight only because a processor is busy. */
+const maxLagBytes = 32 * 1_024
+
 export class StreamWindow {
+  /**
+   * How late the timers of the sender or the receiver are. The windows take that delay for a slow path,
+   * and shrink to 2 KiB. But the path is idle meanwhile, and small pieces cost more processor time.
+   */
+  lagMs = 0
   readonly #own: SendWindow
   readonly #shared: SendWindow
 
@@ -29,10 +37,12 @@ export class StreamWindow {
   }
 
   /** The bytes that may be sent now. A stream may always fill its share, so none starves. */
-  room(share: number, now: Instant): number {
+  room(share: number, streams: number, now: Instant): number {
     const flight = this.#own.bytesInFlight / weight
     const sharedRoom = Math.max(this.#shared.room(now) / weight, share - flight)
-    return Math.floor(Math.min(sharedRoom, this.#own.room(now) / weight, maxFlightBytes - flight))
+    const room = Math.min(sharedRoom, this.#own.room(now) / weight, maxFlightBytes - flight)
+    const lagBytes = Math.min(maxLagBytes, (assumedBytesPerMs * this.lagMs) / streams)
+    return Math.floor(Math.max(room, lagBytes - flight))
   }
 
   onSent(offset: number, bytes: number, now: Instant): void {

@@ -4,6 +4,7 @@ export interface Packet {
     piece?: Piece;
     ack?: Ack;
     takesBroadcasts: boolean;
+    lagMs: number;
 }
 export declare namespace Packet {
     const codec: () => Codec<Packet, Partial<Packet>>;

@@ -23,12 +23,17 @@ export var Packet;
                     w.uint32(24);
                     w.bool(obj.takesBroadcasts);
                 }
+                if ((obj.lagMs != null && obj.lagMs !== 0)) {
+                    w.uint32(32);
+                    w.uint32(obj.lagMs);
+                }
                 if (opts.lengthDelimited !== false) {
                     w.ldelim();
                 }
             }, (reader, length, opts = {}) => {
                 const obj = {
-                    takesBroadcasts: false
+                    takesBroadcasts: false,
+                    lagMs: 0
                 };
                 const end = length == null ? reader.len : reader.pos + length;
                 while (reader.pos < end) {
@@ -48,6 +53,10 @@ export var Packet;
                         }
                         case 3: {
                             obj.takesBroadcasts = reader.bool();
+                            break;
+                        }
+                        case 4: {
+                            obj.lagMs = reader.uint32();
                             break;
                         }
                         default: {

@@ -90,7 +90,7 @@ export const overtakenMessages: Scenario = {
     send()
     script.until('a relay is used', () => script.marks('detour-taken') > 1, 5_000)
     send()
-    script.run(500)
+    script.run(2_000)
     script.conclude()
     const arrived = messaging.sent.map(({ receivers }) => receivers.size)
     script.check(`${arrived}` === '0,1', `only the second has arrived (${arrived})`)
@@ -353,5 +353,59 @@ export const lostOneWay: Scenario = {
     script.run(3_000)
     script.conclude()
     script.check(script.marks('app-message-lost') === 6, 'the queue has held 32 MiB')
+  },
+}
+
+export const busyCallers: Scenario = {
+  name: 'five peers on a busy machine lose no request, and none waits for seconds',
+  run: (begin) => {
+    const script = begin()
+    const { world, peers } = script
+    script.bootstrap()
+    script.startTwoLearners()
+    const messaging = listen(script, peers, 'none')
+    const starve = (peer: SimulatedPeer) => {
+      const { process } = script.runOf(peer)
+      process.pause()
+      world.after(world.between(0, 160), () => {
+        process.resume()
+        world.after(3, () => starve(peer))
+      })
+    }
+    peers.forEach(starve)
+    for (let round = 0; round < 200; round++) {
+      for (const from of peers) {
+        for (const to of peers.filter((peer) => peer !== from))
+          messaging.send(script.runOf(from), to.id, world.chance(0.02) ? 100_000 : 50)
+      }
+      script.run(50)
+    }
+    script.run(3_000)
+    const waiting = messaging.sent.filter(({ receivers }) => receivers.size === 0)
+    script.check(waiting.length === 0, `all requests have arrived (${waiting.length} wait)`)
+  },
+}
+
+export const changingRoutes: Scenario = {
+  name: 'no message is lost when a relay begins or ends',
+  run: (begin) => {
+    const script = begin({ linkBreakMs: 60_000 })
+    const { leader, others } = script.bootstrap()
+    const messaging = listen(script, script.peers, 'none')
+    const sendWhile = (holds: () => boolean) => {
+      for (let i = 0; i < 5_000 && holds(); i++) {
+        messaging.send(script.runOf(leader), others[0].id, 4)
+        script.run(1)
+      }
+    }
+    script.stallLinks(leader, others[0])
+    script.run(700)
+    sendWhile(() => script.marks('detour-taken') < 2)
+    const healAt = script.world.now + 600
+    sendWhile(() => script.world.now < healAt)
+    script.heal()
+    sendWhile(() => script.marks('detour-left') < 2)
+    script.check(script.marks('detour-left') > 0, 'a relay has begun and ended')
+    script.conclude()
   },
 }

@@ -2,6 +2,7 @@
 import {
   brieflyCutReader,
   broadcastingScript,
+  changingRoutes,
   crashedBroadcaster,
   keptBroadcasts,
   lostLastBroadcast,
@@ -95,5 +96,11 @@ export const messageMutations: readonly Mutation[] = [
       },
     ],
     scenario: lostOneWay,
+  },
+  {
+    invariant: 'D1',
+    name: 'pieces on a new route overtake those in flight',
+    edits: [{ file: messenger, find: 'connections.relayOf(peer)', replace: 'undefined' }],
+    scenario: changingRoutes,
   },
 ]
