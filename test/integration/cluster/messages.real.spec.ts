@@ -20,6 +20,14 @@ async function untilHeard(sender, receiver) {
   await sender.messages.text.request(receiver.id, 'hello', '')
 }
 
+function listen(peer) {
+  const events = []
+  peer.messages.json.handle('news', (value, { from }) => void events.push([from, value]), {
+    onLoss: (from) => events.push([from, 'loss']),
+  })
+  return { from: ({ id }) => events.filter(([from]) => from === id).map(([, value]) => value) }
+}
+
 describe('messages on real peers', function () {
   this.timeout(120_000)
   // With these timeouts, a busy machine declares no member dead, and counts no receiver as stalled.
@@ -49,6 +57,48 @@ describe('messages on real peers', function () {
       assert.deepEqual([seen.at(-1), losses], ['last', []])
     })
   }
+
+  for (const worker of mayBeWorker ? [false, true] : [false]) {
+    it(`reach a replica from a script that broadcasts and stops at once (worker: ${worker})`, async () => {
+      const options = { cluster: uniqueCluster('messages'), timing, worker } as const
+      await using replica = await createPeer(options)
+      const events = listen(replica)
+      await using script = await createPeer({ ...options, voter: false })
+      await script.messages.json.broadcast('news', 'tea')
+      await script.stop()
+      await until('the script has left', () => replica.members.get(script.id)?.status === 'left')
+      assert.deepEqual(events.from(script), ['tea'])
+    })
+  }
+
+  describe('beside 0.6.0', () => {
+    const release = useRelease('0.6.0')
+
+    it('keep their order in both directions, and none is older than its receiver', async () => {
+      const earlier = await import(release.quorate())
+      const options = { cluster: uniqueCluster('messages'), transport: 'tcp', timing } as const
+      await using peer = await createPeer({ ...options, worker: mayBeWorker })
+      const { json } = peer.messages
+      const own = listen(peer)
+      await json.broadcast('news', 'early')
+      await using old = await earlier.createPeer(options)
+      const events = listen(old)
+      await untilAllMeet([old, peer])
+      await untilHeard(peer, old)
+      await untilHeard(old, peer)
+      await json.broadcast('news', 1)
+      await json.send(old.id, 'news', 2)
+      await json.broadcast('news', 3)
+      await json.request(old.id, 'news', 4)
+      await old.messages.json.broadcast('news', 5)
+      await old.messages.json.request(peer.id, 'news', 6)
+      assert.ok(!events.from(peer).includes('early'))
+      assert.deepEqual(
+        [...events.from(peer).slice(-4), ...own.from(old).slice(-2)],
+        [1, 2, 3, 4, 5, 6],
+      )
+    })
+  })
 
   it(`reach 'leader', and end when the receiver stops (worker: ${mayBeWorker})`, async () => {
     const options = { cluster: uniqueCluster('messages'), timing, worker: mayBeWorker } as const

@@ -97,6 +97,63 @@ describe('broadcasts', () => {
     assert.deepEqual([early.values, early.losses, late.values, late.losses], [[1], [], [], []])
   })
 
+  it('reach a new handler before a later reply, and from a sender that stops at once', async () => {
+    await using cluster = await createTestCluster()
+    const [a, b, c] = cluster.peers
+    a.messages.json.handle('ping', () => 'pong')
+    const first = listen(b)
+    await a.messages.json.broadcast('news', 1)
+    const reply = b.messages.json.request(a.id, 'ping', null)
+    assert.deepEqual(
+      await settled(
+        cluster,
+        reply.then(() => [...first.values]),
+      ),
+      [1],
+    )
+    await cluster.advance(1_000)
+    const second = listen(c)
+    await a.messages.json.broadcast('news', 2)
+    await settled(cluster, a.stop())
+    await cluster.advance(1_000)
+    assert.deepEqual([second.values, first.losses, second.losses], [[2], [], []])
+  })
+
+  for (const forMs of [3_000, 15_000]) {
+    it(`report one loss to a peer that was cut off or paused for ${forMs} ms`, async () => {
+      await using cluster = await createTestCluster()
+      const heard = cluster.peers.map((peer) => listen(peer))
+      const [a, b] = cluster.peers
+      await cluster.advance(1_000)
+      cluster.partition(a)
+      await cluster.advance(forMs)
+      cluster.heal()
+      await cluster.advance(10_000)
+      cluster.pause(b)
+      await cluster.advance(forMs)
+      cluster.resume(b)
+      await cluster.advance(10_000)
+      assert.deepEqual(
+        heard.map(({ losses }) => losses),
+        [[a.id], [b.id], []],
+      )
+    })
+  }
+
+  it('report no loss to a lone peer when scripts come and go', async () => {
+    await using cluster = await createTestCluster({ size: 1 })
+    const { values, losses } = listen(cluster.peers[0])
+    for (const options of [{ voter: false }, {}, { voter: false }]) {
+      const script = await cluster.addPeer(options)
+      await script.messages.json.broadcast('news', 1)
+      await settled(cluster, script.stop())
+      await cluster.advance(5_000)
+      await cluster.crash(await cluster.addPeer(options))
+      await cluster.advance(10_000)
+    }
+    assert.deepEqual([values, losses], [[1, 1, 1], []])
+  })
+
   it('report the crash of a sender as a loss, but not its orderly stop', async () => {
     await using cluster = await createTestCluster({ size: 5 })
     const [a, b, c, d] = cluster.peers

@@ -277,7 +277,11 @@ export const broadcastingScript: Scenario = {
     script.bootstrap()
     script.startMany(9, { hasBootstrap: false })
     script.settle(15_000)
-    runScript(script, listen(script, script.peers, 'none'))
+    runScript(script, listen(script, script.peers, 'none'), (sender) => {
+      // Discovery takes its time.
+      script.isolate(sender)
+      script.world.after(500, () => script.heal())
+    })
     script.run(1_000)
     script.conclude()
   },
@@ -367,7 +371,7 @@ export const busyCallers: Scenario = {
     const starve = (peer: SimulatedPeer) => {
       const { process } = script.runOf(peer)
       process.pause()
-      world.after(world.between(0, 160), () => {
+      world.after(world.between(40, 200), () => {
         process.resume()
         world.after(3, () => starve(peer))
       })
