@@ -54,6 +54,8 @@ interface Route {
   via: PeerId | undefined
   /** When a probe or a reply last arrived through the relay. */
   confirmedAt: Instant
+  /** When the route got its relay. */
+  takenAt?: Instant
   missedAt: Instant | undefined
   wasAskedDirectly: boolean
   /** How many relays have been tried so far. */
@@ -153,11 +155,15 @@ export class Relay {
     const { to, from, frame, isAnswer, boot } = message
     const { links, isAlive, send } = this.#options
     if (to !== '') {
-      // Forward only over a direct link, so that messages cannot loop. A doubtful link still gets
-      // the frames, because it may be only slow, but no probes, so that their route ends.
-      const isWay = (frame.length > 0 || this.via(to) === undefined) && isAlive(to)
+      // Forward only over a direct link, so that messages cannot loop. A link that has just been
+      // given up may be only slow. It still gets frames, but no probes, so that their route ends.
+      const mayBeSlow = now < (this.#routes.get(to)?.takenAt ?? now) + this.#renewalMs
+      const isWay = ((frame.length > 0 && mayBeSlow) || this.via(to) === undefined) && isAlive(to)
       if (isWay) this.#keep(to, now)
-      if (isWay && links.isOpen(to))
+      // The target of a probe uses this relay at once, so its frames need a link back.
+      const lacksWayBack = frame.length === 0 && !isAnswer && !links.isOpen(sender)
+      if (isWay && lacksWayBack) this.#keep(sender, now)
+      else if (isWay && links.isOpen(to))
         send(to, Detour.encode({ from: sender, frame, isAnswer, boot }))
     } else if (from === '') this.#onDirect(sender, isAnswer)
     else if (!isAlive(from, boot)) return undefined
@@ -303,6 +309,7 @@ export class Relay {
     way.confirmedAt = now
     if (!isAnswer) this.#give(via, { to: peer, isAnswer: true })
     if (!isNew) return
+    way.takenAt = now
     this.#retryNow(way, now)
     mark('detour-taken') // Began to reach the peer through a relay.
     if (!links.isOpen(peer)) onReachability(peer, true)

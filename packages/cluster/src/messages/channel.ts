@@ -50,6 +50,7 @@ export class Channel {
   hasDialFailed = false
   /** The relay of the latest piece. */
   #relay: PeerId | undefined
+  #quietSince: Instant = 0
   #probeAt = firstProbeChecks
 
   constructor(peer: PeerId, outflow: Outflow) {
@@ -69,8 +70,9 @@ export class Channel {
    * Whether pieces may leave through this relay, or directly. On a new route, they would overtake those
    * in flight, which the receiver would then drop. So they wait, unless the old route seems broken.
    */
-  takeRoute(relay: PeerId | undefined): boolean {
-    if (!this.outflow.isInFlight || this.quietChecks * checkMs >= minStallMs) this.#relay = relay
+  takeRoute(relay: PeerId | undefined, now: Instant): boolean {
+    const isBroken = this.quietChecks >= firstProbeChecks && now >= this.#quietSince + minStallMs
+    if (!this.outflow.isInFlight || isBroken) this.#relay = relay
     return this.#relay === relay
   }
 
@@ -80,8 +82,9 @@ export class Channel {
   }
 
   /** Counts one check. Returns whether a probe is due; the pauses between probes grow. */
-  check(): boolean {
+  check(now: Instant): boolean {
     if (this.outflow.isSettled) return false
+    if (this.quietChecks === 0) this.#quietSince = now - checkMs
     this.silentChecks++
     this.unansweredChecks++
     if (++this.quietChecks < this.#probeAt) return false

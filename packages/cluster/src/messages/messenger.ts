@@ -299,7 +299,7 @@ export class Messenger implements Component {
   #check(now: Instant): void {
     this.#timer.onDue(this.#broadcasts.receivers.size, now)
     for (const channel of this.#active) {
-      const needsProbe = !this.#holdsBack(channel, now) && channel.check()
+      const needsProbe = !this.#holdsBack(channel, now) && channel.check(now)
       if (needsProbe) channel.outflow.window.release()
       this.#checkSilence(channel, now)
       this.#pump(channel, now, true, needsProbe)
@@ -357,7 +357,7 @@ export class Messenger implements Component {
     }
     const isSmall = outflow.directBatches === 0 && outflow.broadcastBytes < bulkBytes
     const waitsForCheck = isSmall && !isCheck && this.#timer.isOverloaded
-    const hasRoute = channel.takeRoute(connections.relayOf(peer))
+    const hasRoute = channel.takeRoute(connections.relayOf(peer), now)
     const maySend =
       hasRoute && !outflow.isEmpty && !isHeld && !waitsForCheck && connections.hasRoom(peer)
     const pieces = maySend ? outflow.take(this.#active.size, now) : []

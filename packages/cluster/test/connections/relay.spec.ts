@@ -220,6 +220,26 @@ describe('relay', () => {
     assert.equal(bench.arrived.length, 5)
   })
 
+  it('forwards frames over a link that was only slow', () => {
+    const bench = new Bench()
+    bench.cutBothWays('a', 'b')
+    while (bench.of('a').via('b') === undefined) bench.run(10)
+    bench.cut.clear()
+    bench.of('a').on('c', Detour.decode(Detour.encode({ to: 'b', frame })), bench.now)
+    assert.deepEqual(bench.arrived, ['b from c'])
+  })
+
+  it('becomes no relay before it has a link back', () => {
+    const bench = new Bench()
+    const probe = () => bench.of('c').on('a', Detour.decode(Detour.encode({ to: 'b' })), 0)
+    bench.closed.add('c a')
+    probe()
+    assert.equal(bench.of('b').via('a'), undefined)
+    bench.closed.clear()
+    probe()
+    assert.equal(bench.of('b').via('a'), 'c')
+  })
+
   it('uses one intermediate peer, never two', () => {
     const bench = new Bench()
     bench.cutBothWays('a', 'b')

@@ -13,7 +13,7 @@ describe('the tags of a peer', () => {
       slowSyncMs: 600_000,
       featureBits: 2 ** 20,
       reconfiguredTimeoutMs: 3_600_000,
-      messageBits: 15,
+      messageBits: 31,
       joinedAt: 2 ** 41,
       stalled: [1, 2, 3, 4, 5, 6, 7, 8],
       mainBlockedSeconds: 365 * 86_400,
