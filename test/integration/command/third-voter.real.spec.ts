@@ -21,13 +21,21 @@ describe("a leader that runs none of the application's work", function () {
   }
 
   it('gives way to a voter with handlers, if it is `serve`', async () => {
-    const options = { cluster: uniqueCluster('third'), bootstrap: { expect: 3 } }
+    // With these timeouts, a busy machine causes no election.
+    const options = { cluster: uniqueCluster('third'), timing: 'wan' }
     await using a = await createPeer(options)
-    await using b = await createPeer({ ...options, priority: -1 })
-    const third = start(envOf(a), ['serve', '--bootstrap', '3', '--name', 'third'])
-    await Promise.all([a.ready(), b.ready(), third.prints(/is ready/)])
-    await run(a, 'transfer', 'third')
-    await until('the third voter leads', () => a.leader?.name === 'third', 30_000)
+    await using b = await createPeer(options)
+    const third = start(envOf(a), [
+      'serve',
+      '--bootstrap',
+      '1',
+      '--timing',
+      'wan',
+      '--name',
+      'third',
+    ])
+    await until('all three vote', () => a.quorum.voters.length === 3, 60_000)
+    assert.equal(a.leader?.name, 'third')
     a.messages.json.handle('job', () => 'resize')
     await until('the replica leads', () => a.isLeader, 60_000)
     assert.equal(await b.messages.json.request('leader', 'job', null), 'resize')
