@@ -22,8 +22,8 @@ export const newsMutations: readonly Mutation[] = [
     edits: [
       {
         file: 'cluster/src/autopilot/autopilot.ts',
-        find: 'return this.#planner.schedule.dueAt(now)',
-        replace: 'return undefined',
+        find: 'this.#planner.schedule.dueAt(now)',
+        replace: 'undefined',
       },
     ],
     plan: calm,
