@@ -38,6 +38,9 @@ describe('pages with several terminals', function () {
         await until('the news arrives', () => second.lines.some((line) => line.endsWith(' leads')))
       }))
 
+    it('the first broadcast', () =>
+      runTwice(guide, '.broadcast(', (first) => untilPrinted(first, 'the price of tea is stale')))
+
     it('the request to the leader', () =>
       runTwice(guide, '.request(', (_, second) => untilPrinted(second, '{ accepted: true }')))
 

@@ -16,7 +16,6 @@ describe('a topic', () => {
     const [atB, atC] = [[], []]
     b.messages.json.handle('t', (value) => atB.push(value))
     c.messages.json.topic('t').handle((value) => atC.push(value))
-    await cluster.advance(1_000)
     const topic = a.messages.json.topic('t')
     void topic.broadcast(1)
     void topic.send(b.id, 2)
