@@ -32,7 +32,7 @@ export type Open = (url: string, options?: BrowserContextOptions) => Promise<Pag
  * Call it inside `describe`. A test fails if its page throws, breaks the content security policy,
  * opens an alert or requests anything from another origin.
  */
-export function useBrowser(): Open {
+export function useBrowser(expectedError?: RegExp): Open {
   let browser: Browser | undefined
   const problems: string[] = []
   before(async () => {
@@ -53,6 +53,7 @@ export function useBrowser(): Open {
     page.on('pageerror', (error) => problems.push(String(error)))
     page.on('dialog', (dialog) => problems.push(`alert: ${dialog.message()}`))
     page.on('console', (message) => {
+      if (expectedError?.test(message.text())) return
       // Tests provoke refusals, which Chromium logs.
       const isRefusal = message.text().startsWith('Failed to load resource')
       if (message.type() === 'error' && !isRefusal) problems.push(message.text())

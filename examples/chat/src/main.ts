@@ -3,8 +3,8 @@ import { readFileSync } from 'node:fs'
 import { createServer } from 'node:http'
 import type { AddressInfo } from 'node:net'
 import { createPeer } from 'quorate'
+import { createAdapter } from 'quorate/socket.io'
 import { Server } from 'socket.io'
-import { quorateAdapter } from './adapter.ts'
 
 const { CLUSTER = 'chat-example', PORT = '0' } = process.env
 const maxLineLength = 1_000
@@ -18,14 +18,15 @@ const page = readFileSync(new URL('page.html', import.meta.url))
 const server = createServer((_request, response) => {
   response.writeHead(200, { 'content-type': 'text/html; charset=utf-8' }).end(page)
 })
-const io = new Server(server, { adapter: quorateAdapter(peer) })
+const io = new Server(server, { adapter: createAdapter(peer) })
 
 io.on('connection', (socket) => {
+  socket.emit('replica', peer.name)
   socket.on('line', (line: unknown) => {
     if (typeof line === 'string' && line.length <= maxLineLength) io.emit('line', line)
   })
   socket.on('count', async (answer: unknown) => {
-    // This asks every replica. It times out while one that has just died still counts.
+    // This asks every replica. It times out while one is frozen, until that one is declared dead.
     const sockets = await io.fetchSockets().catch(() => undefined)
     if (typeof answer === 'function') answer(sockets?.length)
   })
@@ -42,5 +43,7 @@ peer.on('fatal', ({ error }) => {
 })
 
 server.listen(Number(PORT), '127.0.0.1', () => {
-  console.log(`Listening on http://127.0.0.1:${(server.address() as AddressInfo).port}`)
+  const { port } = server.address() as AddressInfo
+  console.log(`Listening on http://127.0.0.1:${port}`)
+  console.log(`This is the replica ${peer.name}`)
 })

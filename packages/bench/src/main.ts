@@ -17,6 +17,7 @@ const programs = new Map([
   ['queue', './queue/main.ts'],
   ['recipes', './recipes/main.ts'],
   ['release', './release/main.ts'],
+  ['socket.io', './socket-io/main.ts'],
   ['scale', '../../membership/bench/scale.ts'],
   ['snapshots', './overhead/snapshots.ts'],
   ['survival', './survival/main.ts'],

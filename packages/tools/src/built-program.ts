@@ -73,7 +73,8 @@ export async function installSinglePackage(
   await buildSinglePackage(join(modules, name), options)
   cpSync(join(root, 'package.json'), join(modules, name, 'package.json'))
   for (const library of optionalLibrariesOf(manifest)) {
-    const installed = realpathSync(join(root, 'packages/runtime/node_modules', library))
+    const user = library === 'socket.io-adapter' ? 'socket-io' : 'runtime'
+    const installed = realpathSync(join(root, 'packages', user, 'node_modules', library))
     mkdirSync(dirname(join(modules, library)), { recursive: true })
     symlinkSync(installed, join(modules, library), 'junction')
   }

@@ -112,7 +112,7 @@ function sourceOfImport(name: string, one: Package): string {
   throw new Error(`${one.path} publishes the import ${name}, but no package in it has its source`)
 }
 
-/** The libraries that may be missing at run time. They have binaries and are loaded on demand. */
+/** The libraries that may be missing at run time. They are loaded on demand, or by one entry point. */
 export function optionalLibrariesOf(manifest: Manifest): string[] {
   const peers = Object.entries(manifest.peerDependenciesMeta ?? {})
   return [

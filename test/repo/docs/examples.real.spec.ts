@@ -36,7 +36,7 @@ interface Worker {
 
 /** Private packages. Applications use their code, if at all, through `quorate`. */
 const withoutExample =
-  /^packages\/(tools|bench|test-support|peer|inspect|cli|dashboard|metrics|gateway|testing)\//
+  /^packages\/(tools|bench|test-support|peer|inspect|cli|dashboard|metrics|gateway|socket-io|testing)\//
 
 /** The temporary folder of each package. */
 const folders = new Map<string, string>()

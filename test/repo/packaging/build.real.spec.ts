@@ -29,7 +29,7 @@ const root = resolve(import.meta.dirname, '../../..')
 const maxModules = 12
 
 /** Libraries that have native binaries or that only some applications need. */
-const binaries = ['classic-level', '@chainsafe/libp2p-quic']
+const binaries = ['classic-level', '@chainsafe/libp2p-quic', 'socket.io-adapter']
 
 /**
  * What the recipes' bundle may copy: errors, limits, checks, codecs and small helpers. A copy of the

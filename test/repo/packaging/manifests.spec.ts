@@ -35,7 +35,8 @@ describe('The manifests', () => {
         [...new Set(libraries.map(([name]) => name))].sort(),
       )
       for (const [name, range] of libraries) {
-        assert.match(range, /^\d+\.\d+\.\d+$/, name)
+        // The application's Socket.IO chooses the version of its adapter.
+        if (name !== 'socket.io-adapter') assert.match(range, /^\d+\.\d+\.\d+$/, name)
         assert.equal(single[field][name], range, name)
       }
     }

@@ -151,14 +151,20 @@ export const importScopes: readonly ImportScope[] = [
     folder: `packages/${name}/src`,
     mayImport: [...belowPeer, ...peer, ...own],
   })),
+  {
+    name: 'socket-io',
+    folder: 'packages/socket-io/src',
+    mayImport: ['@quorate/peer', 'socket.io-adapter', 'node:*'],
+  },
   // The facade has only the entry files.
   {
     name: 'quorate',
     folder: 'packages/quorate/src',
-    mayImport: 'kernel cluster peer recipes testing gateway metrics dashboard cli cli/startup'
-      .split(' ')
-      .map((name) => `@quorate/${name}`)
-      .concat(protocols),
+    mayImport:
+      'kernel cluster peer recipes testing gateway socket-io metrics dashboard cli cli/startup'
+        .split(' ')
+        .map((name) => `@quorate/${name}`)
+        .concat(protocols),
   },
   {
     name: 'recipes',

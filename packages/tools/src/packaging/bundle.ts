@@ -97,7 +97,7 @@ const importBuiltins: Plugin = {
 
 /** Entry points, each with a module that it loads whole. Most processes have loaded that module anyway. */
 const loadedWith: readonly (readonly [entry: RegExp, specifier: string])[] = [
-  [/packages.(cli|dashboard|gateway|metrics|testing).src.index\.ts$/, '@quorate/peer'],
+  [/packages.(cli|dashboard|gateway|metrics|socket-io|testing).src.index\.ts$/, '@quorate/peer'],
   [/quorate.src.(membership|election|replicated-state|kernel).index\.ts$/, '@quorate/cluster'],
   [/peer.src.host.gateway.server\.ts$/, '../../index.ts'],
   [/runtime.src.open-socket-ports\.ts$/, join(runtime, 'index.ts')],

@@ -1,0 +1,261 @@
+/** Real servers and clients, on the peers of a test cluster. */
+import assert from 'node:assert/strict'
+import { randomBytes } from 'node:crypto'
+import { EventEmitter, once } from 'node:events'
+import { createServer } from 'node:http'
+import { deserialize, serialize } from 'node:v8'
+import { createTestCluster } from '@quorate/testing'
+import { Server } from 'socket.io'
+import { io as connectTo } from 'socket.io-client'
+import { createAdapter } from '../src/index.ts'
+
+describe('the Socket.IO adapter', function () {
+  this.timeout(30_000)
+  const [servers, clients, warnings] = [[], [], []]
+  let cluster: Awaited<ReturnType<typeof createTestCluster>>
+  const next = (client, event) => new Promise((resolve) => client.once(event, resolve))
+
+  async function serve(peer, options) {
+    const io = new Server(createServer(), { adapter: createAdapter(peer), ...options })
+    servers.push(io)
+    await once(io.httpServer.listen(0, '127.0.0.1'), 'listening')
+    return io
+  }
+
+  /** The fourth member has no server. */
+  async function start(options) {
+    const warn = (fields, text) => 'topic' in fields && warnings.push(text)
+    const logger = { debug() {}, info() {}, warn, error() {} }
+    cluster = await createTestCluster({ size: 4, voters: 3, logger })
+    for (const peer of cluster.peers.slice(0, 3)) await serve(peer, options)
+    await cluster.advance(1_000)
+    return servers
+  }
+
+  async function connect(io, { nsp = '', ...options } = {}) {
+    const url = `http://127.0.0.1:${io.httpServer.address().port}${nsp}`
+    const client = connectTo(url, {
+      transports: ['websocket'],
+      forceNew: true,
+      reconnection: false,
+      ...options,
+    })
+    clients.push(client)
+    client.got = []
+    client.onAny((...args) => client.got.push(args))
+    await next(client, 'connect')
+    return client
+  }
+
+  /** Resolves when all earlier events of this server have reached the clients. */
+  async function flush(io) {
+    io.emit('end')
+    await Promise.all(clients.map((client) => next(client, 'end')))
+    for (const { got } of clients) got.pop()
+  }
+
+  afterEach(async () => {
+    for (const client of clients.splice(0)) client.close()
+    const unexpected = warnings.splice(0)
+    await cluster.dispose()
+    for (const io of servers.splice(0)) await io.close()
+    warnings.length = 0
+    assert.deepEqual(unexpected, [])
+  })
+
+  const assertWarned = (pattern) => assert.match(warnings.splice(0).join('\n'), pattern)
+
+  it('gives the clients of another replica exactly what local clients get', async () => {
+    const [a, b] = await start()
+    const [near, far] = [await connect(a), await connect(b)]
+    const values = [
+      { passwordHash: 'secret', toJSON: () => ({ name: 'ada' }) },
+      { toJSON: () => ({ file: Buffer.from('a') }) },
+      [new URL('https://example.org/'), new Date(0), new Map([[1, 2]]), Number.NaN, undefined],
+      [new Uint16Array([1, 2, 3]).subarray(1), new ArrayBuffer(2), Buffer.alloc(0)],
+      { type: 'Buffer', data: [1], save() {}, text: '\0é\ud800' },
+    ]
+    for (const value of values) {
+      a.emit('alone', value)
+      a.emit('beside bytes', value, Buffer.from([0, 1]))
+    }
+    await flush(a)
+    assert.deepEqual([far.got.length, far.got[0]], [10, ['alone', { name: 'ada' }]])
+    assert.deepEqual(far.got, near.got)
+  })
+
+  it('keeps what a custom parser keeps', async () => {
+    class Encoder {
+      encode = (packet) => [serialize(packet)]
+    }
+    class Decoder extends EventEmitter {
+      add = (bytes) => this.emit('decoded', deserialize(Buffer.from(bytes)))
+      destroy() {}
+    }
+    const parser = { Encoder, Decoder }
+    const [a, b] = await start({ parser })
+    const far = await connect(b, { parser })
+    const value = new Map([[1n, new Date(0)]])
+    a.emit('value', value)
+    assert.deepEqual(await next(far, 'value'), value)
+  })
+
+  it('joins, leaves, emits to rooms and disconnects, in order', async () => {
+    const [a, b, c] = await start()
+    const [x, y] = [await connect(b), await connect(c)]
+    a.in(x.id).socketsJoin('room')
+    a.to('room').emit('inside')
+    a.except('room').emit('outside')
+    a.local.emit('local')
+    a.socketsLeave('room')
+    a.to('room').emit('late')
+    a.disconnectSockets()
+    await Promise.all([next(x, 'disconnect'), next(y, 'disconnect')])
+    assert.deepEqual([x.got, y.got], [[['inside']], [['outside']]])
+  })
+
+  it('gathers acknowledgements, and forgets those that never come', async () => {
+    const [a, b] = await start()
+    const answers = ['near', Buffer.from('far'), undefined]
+    for (const [i, io] of [a, b, b].entries()) {
+      const client = await connect(io)
+      client.on('ask', (ack) => (answers[i] ? ack(answers[i]) : ack()))
+    }
+    assert.deepEqual(new Set(await a.timeout(9_000).emitWithAck('ask')), new Set(answers))
+    assert.deepEqual(await a.local.timeout(9_000).emitWithAck('ask'), ['near'])
+    await assert.rejects(a.timeout(50).emitWithAck('ignored'), /timed out/)
+    await flush(a)
+    await cluster.until(() => b.sockets.sockets.get(clients[1].id).acks.size === 0)
+  })
+
+  it('answers only the replica that asked, also during a drain', async () => {
+    const [a, b, c] = await start()
+    const far = await connect(b)
+    b.sockets.sockets.get(far.id).data = { user: 7 }
+    await cluster.peers[1].drain()
+    const [{ id, data, rooms }] = await a.fetchSockets()
+    assert.deepEqual([id, data, rooms], [far.id, { user: 7 }, new Set([far.id])])
+    for (const io of [b, c]) io.on('double', (n, ack) => ack(2 * n))
+    assert.deepEqual(await a.serverSideEmitWithAck('double', 2), [4, 4])
+    a.serverSideEmit('news', 1)
+    assert.equal(await next(c.sockets, 'news'), 1)
+    assert.equal(cluster.peers[2].inspect().marks['broadcast-received'], 3)
+  })
+
+  it('serves dynamic namespaces that only some replicas have, even as one closes', async () => {
+    const [a, b] = await start({ cleanupEmptyChildNamespaces: true })
+    for (const io of servers)
+      io.of(/^\/team/).on('connection', (one) => one.on('disconnect', () => one.nsp.emit('left')))
+    const nsp = `/team-${'x'.repeat(200)}`
+    const far = await connect(b, { nsp })
+    for (let round = 0; round < 2; round++) {
+      const near = await connect(a, { nsp })
+      assert.equal((await b.of(nsp).fetchSockets()).length, 2)
+      near.close()
+      await next(far, 'left')
+    }
+  })
+
+  it('counts a new replica within a second, and one that opens its server again', async () => {
+    const [a] = await start()
+    const peer = await cluster.addPeer()
+    for (let round = 0; round < 2; round++) {
+      const added = await serve(peer)
+      await cluster.advance(1_000)
+      for (const io of [a, added]) assert.equal(await io.sockets.adapter.serverCount(), 4)
+      await added.close()
+    }
+  })
+
+  const endings = {
+    dies: (peer) => cluster.crash(peer),
+    leaves: (peer) => peer.stop(),
+    closes: (_, io) => io.close(),
+  }
+  for (const [ending, end] of Object.entries(endings)) {
+    it(`stops waiting for a replica that ${ending}`, async () => {
+      const [a, b, c] = await start()
+      const [answering, silent] = [await connect(b), await connect(c)]
+      for (const one of [answering, b]) one.on('ask', (ack) => ack('b'))
+      const calls = [a.serverSideEmitWithAck('ask'), a.timeout(20_000).emitWithAck('ask')]
+      await next(silent, 'ask')
+      await end(cluster.peers[2], c)
+      assert.deepEqual(await Promise.all(calls), [['b'], ['b']])
+      assert.equal((await a.fetchSockets()).length, 1)
+      assertWarned(/replica that is gone/)
+    })
+  }
+
+  it('times out in a partition, warns of the loss, and counts the replica again', async () => {
+    const [a, b] = await start()
+    await connect(b)
+    cluster.partition(cluster.peers[1])
+    await assert.rejects(a.timeout(20).fetchSockets(), /timeout reached/)
+    await cluster.advance(30_000)
+    assert.equal((await a.fetchSockets()).length, 0)
+    cluster.heal()
+    await cluster.advance(30_000)
+    assert.equal((await a.fetchSockets()).length, 1)
+    assertWarned(/may have missed events/)
+  })
+
+  it('delivers a burst of events of 16 MiB in order', async () => {
+    const [a, b] = await start()
+    const far = await connect(b)
+    const sent = [randomBytes(2 ** 24), 'small', 'é'.repeat(2 ** 23), Buffer.alloc(2 ** 24)]
+    for (const value of sent) a.emit('file', value)
+    await flush(a)
+    assert.ok(sent.every((value, i) => Buffer.from(value).equals(Buffer.from(far.got[i][1]))))
+  })
+
+  it('fetches 20,000 sockets with large cookies', async () => {
+    const [a, b] = await start()
+    const handshake = { headers: { cookie: 'c'.repeat(2_000) } }
+    const { sockets, adapter } = b.sockets
+    // Real clients would need more file descriptors than most systems allow.
+    for (let id = 0; id < 20_000; id++) {
+      sockets.set(id, { id, handshake, rooms: new Set([id]) })
+      adapter.addAll(id, [id])
+    }
+    const fetched = await a
+      .timeout(25_000)
+      .fetchSockets()
+      .finally(() => sockets.clear())
+    assert.equal(new Set(fetched.map(({ id }) => id)).size, 20_000)
+  })
+
+  it('warns about what it cannot send, and still serves its own clients', async () => {
+    const [a] = await start()
+    const near = await connect(a)
+    a.serverSideEmit('large', Buffer.alloc(2 ** 25))
+    assertWarned(/over 32 MiB/)
+    a.serverSideEmit('number', 1n)
+    assertWarned(/cannot encode.*BigInt/)
+    await cluster.peers[0].stop()
+    a.emit('still')
+    await next(near, 'still')
+    assertWarned(/cannot reach.*stopped/)
+  })
+
+  it('recovers a connection on the same replica, with the events of the others', async () => {
+    const [a, b] = await start({ connectionStateRecovery: {} })
+    const far = await connect(b)
+    await flush(a)
+    far.io.engine.close()
+    await next(b.sockets.sockets.values().next().value, 'disconnect')
+    a.emit('missed', 1)
+    await a.fetchSockets()
+    assert.equal(await next(far.connect(), 'missed'), 1)
+  })
+
+  it('refuses a promise and a second server, and warns if the metadata is full', async () => {
+    await start()
+    const [peer, , , spare] = cluster.peers
+    assert.throws(() => createAdapter(Promise.resolve(peer)), /await createPeer/)
+    await assert.rejects(serve(peer), { code: 'ERR_QUORATE_TOPIC_TAKEN' })
+    await spare.members.setMetadata({ a: 'x'.repeat(500) })
+    await serve(spare)
+    await cluster.until(() => warnings.length > 0)
+    assertWarned(/shorten the metadata/)
+  })
+})
