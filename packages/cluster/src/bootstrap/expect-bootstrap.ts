@@ -36,6 +36,8 @@ export class ExpectBootstrap implements Component {
   readonly #rebootstrapGuard: RebootstrapGuard
   /** Only at a peer that bootstraps with others, or on a LAN. */
   #guard: BootstrapGuard | undefined
+  /** A command can come before `start`, which would make the state of a new leader a follower. */
+  #hasStarted = false
 
   constructor(
     parts: ClusterParts & { readonly lanGuards: readonly Guard[] },
@@ -73,6 +75,7 @@ export class ExpectBootstrap implements Component {
   }
 
   onInput(input: ClusterInput, now: Instant): void {
+    this.#hasStarted ||= input.type === 'start'
     for (const guard of this.#guards) {
       const isOver = input.type === 'tick' && isDue(guard.deadline, now)
       if (guard.onInput?.(input, now) || isOver) this.#parts.context.statusChanged()
@@ -86,6 +89,7 @@ export class ExpectBootstrap implements Component {
   }
 
   onStatus(members: readonly Member[], now: Instant): void {
+    if (!this.#hasStarted) return
     const { state, localStatus, context } = this.#parts
     if (localStatus.mayBootstrap) this.#guard?.update(members, now)
     else this.#guard?.suspend()
