@@ -68,6 +68,19 @@ describe('schedules on several peers', function () {
     assert(paths.length > 0 && !paths.includes(finished))
   })
 
+  it("spread if their names are nested, or look like a candidate's key", async () => {
+    await using logged = await loggedCluster()
+    const { cluster, peers } = logged
+    const names = ['a', 'a/b', `c/candidate-${'0'.repeat(16)}`]
+    for (const peer of peers) {
+      for (const name of names) scheduler(peer, name, { schedule: { every: 100 }, run() {} })
+      await cluster.advance(200)
+    }
+    await cluster.advance(2_000)
+    const leaders = names.map((name) => scheduleStatus(peers[0], name).history[0]?.peer)
+    assert.deepEqual(leaders.sort(), ['peer-1', 'peer-2', 'peer-3'])
+  })
+
   it('lose and double no occurrence that falls due in a handover, without catchUp', async () => {
     const [cluster] = await startCluster(3)
     const every = 20
