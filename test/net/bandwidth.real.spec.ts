@@ -1,6 +1,6 @@
 /**
  * Three peers share 10 Mbit/s with a deep queue, as on Wi-Fi. They use the timing of a WAN, whose lease
- * a busy machine does not use up. The values need three such leases on the link.
+ * a busy machine does not use up. The values need eight such leases on the link.
  */
 import assert from 'node:assert/strict'
 import { execFileSync } from 'node:child_process'
@@ -12,7 +12,7 @@ import { within } from '@quorate/test-support/until'
 import { eventOf, Hosts, longMs } from './hosts.ts'
 
 const value = new Uint8Array(64 * 1_024)
-const valuesEach = 16
+const valuesEach = 40
 
 describe('peers on a link with limited bandwidth', function () {
   this.timeout(3 * longMs)
