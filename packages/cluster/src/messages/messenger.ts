@@ -60,6 +60,8 @@ export class Messenger implements Component {
   readonly #broadcasts: Broadcasts
   readonly #absence: Absence
   #streams = 0
+  /** The time of the latest one-way batch that a forgotten member may have missed. It may return. */
+  #forgottenAt: Instant | undefined
   #takesSince: Instant | undefined
   readonly #timer = new CheckTimer()
   /** Until when a shutdown waits for acknowledgements; undefined before one. */
@@ -166,7 +168,10 @@ export class Messenger implements Component {
     // Membership forgets a member without a notice.
     for (const [peer, channel] of this.#channels) {
       const isKnown = this.#active.has(channel) || this.#parts.membership.get(peer) !== undefined
-      if (!isKnown) this.#channels.delete(peer)
+      if (isKnown) continue
+      this.#channels.delete(peer)
+      if (channel.oneWayAt !== undefined && !channel.outflow.isSettled)
+        this.#forgottenAt = Math.max(channel.oneWayAt, this.#forgottenAt ?? channel.oneWayAt)
     }
   }
 
@@ -438,6 +443,7 @@ export class Messenger implements Component {
     if (channel === undefined) {
       channel = new Channel(peer, this.#newOutflow())
       channel.boot = this.#bootOf(peer)
+      if (this.#forgottenAt !== undefined) channel.outflow.skip(this.#forgottenAt)
       this.#channels.set(peer, channel)
     }
     return channel

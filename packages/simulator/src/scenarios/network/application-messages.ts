@@ -413,3 +413,26 @@ export const changingRoutes: Scenario = {
     script.conclude()
   },
 }
+
+export const forgottenReceiver: Scenario = {
+  name: 'a receiver learns of a lost one-way message after its sender had forgotten it',
+  run: (begin) => {
+    const script = begin()
+    script.bootstrap()
+    const [sender, receiver] = script.startTwoLearners()
+    const messaging = listen(script, [receiver])
+    const isListed = () => script.of(sender).membership.get(receiver.id) !== undefined
+    script.isolate(receiver)
+    messaging.send(script.runOf(sender), receiver.id, 200, true)
+    script.until('the sender forgets the receiver', () => !isListed(), 90_000)
+    // The end of any member makes the sender drop what it has kept for forgotten ones.
+    const visitor = script.start({ hasBootstrap: false })
+    script.isolate(receiver)
+    script.run(1_000)
+    script.leave(visitor)
+    script.run(1_000)
+    script.heal()
+    script.until('the receiver is back', isListed, 90_000)
+    script.conclude()
+  },
+}
