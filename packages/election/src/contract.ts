@@ -92,6 +92,11 @@ export type ElectionInput =
    * lease grows with it. Undefined ends that. It needs `isReconfigurable`.
    */
   | { readonly type: 'long-lease'; readonly stickinessMs: number | undefined }
+  /**
+   * This peer is overloaded. It asks for this stickiness if it leads after a live leader has lost its
+   * lease. Without a value, the overload is over. It needs `isReconfigurable`.
+   */
+  | { readonly type: 'overload'; readonly stickinessMs?: number }
   /** The cluster's settings apply from now on, and the `timing` option has their values. */
   | { readonly type: 'settings'; readonly algorithm: 'bully' | 'ring' }
   /** At a follower: each voter that has stored the current term answers with a `stale` message. */
@@ -157,6 +162,7 @@ export type ElectionMark =
   | 'vote-split' // This peer found no majority in the vote.
   | 'won' // This peer became the leader.
   | 'step-down-lease' // This peer stopped leading because its leader's lease expired.
+  | 'lease-lengthened' // This leader began to ask for a longer election timeout, because of overload.
   | 'step-down-term' // This peer stopped leading because it saw a later term.
   | 'step-down-links' // This peer stopped leading because it had no links to a majority.
   | 'step-down-resign' // This peer stopped leading because it was shutting down.

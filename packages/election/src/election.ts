@@ -14,6 +14,7 @@
 import {
   earliest,
   type Instant,
+  isDue,
   longestLeaseMs,
   type Machine,
   type PeerId,
@@ -25,6 +26,7 @@ import { Campaign, record } from './campaign/campaign.ts'
 import { CampaignPhase } from './campaign/campaign-phase.ts'
 import type { ElectionEffect, ElectionInput, ElectionMark, Role } from './contract.ts'
 import { LeaderLease, type Periods } from './leader/leader-lease.ts'
+import { LostLeases } from './leader/lost-leases.ts'
 import { LeadershipTransfer } from './leader/transfer.ts'
 import { type ElectionMessage, type StrategyMessage, termIn } from './message.ts'
 import { checkTiming, type ElectionOptions } from './options.ts'
@@ -50,6 +52,7 @@ export class Election implements Machine<ElectionInput, ElectionEffect> {
   readonly #transfer: LeadershipTransfer
   readonly #contact = new LeaderContact()
   readonly #outbox = new Outbox()
+  readonly #lostLeases = new LostLeases(this.#outbox)
   #role: Role = 'follower'
   #lease: LeaderLease | undefined
   /** The leader, as far as known. Undefined once an election timeout passes without a heartbeat. */
@@ -259,6 +262,9 @@ export class Election implements Machine<ElectionInput, ElectionEffect> {
       case 'long-lease':
         this.#longStickinessMs = input.stickinessMs
         break
+      case 'overload':
+        this.#lostLeases.onOverload(input.stickinessMs)
+        break
       case 'settings':
         this.#onSettings(input, now)
         break
@@ -279,6 +285,7 @@ export class Election implements Machine<ElectionInput, ElectionEffect> {
   #onMessage(input: Extract<ElectionInput, { type: 'message' }>, now: Instant): void {
     const { from, message, isCopy = false } = input
     if (!this.#terms.believes(termIn(message))) return
+    this.#lostLeases.onMessage(from, message, now)
     switch (message.type) {
       case 'beat':
         return this.#onHeartbeat(from, message, now)
@@ -352,7 +359,9 @@ export class Election implements Machine<ElectionInput, ElectionEffect> {
       this.#stickiness.promise(now + stickinessMs)
       this.#terms.promise(stickinessMs)
     }
-    this.#terms.sendWhenDurable(from, { type: 'beat-ack', term, round })
+    const isLong = stickinessMs !== undefined && stickinessMs > this.#timing.stickinessMs
+    const ack = { type: 'beat-ack', term, round, ...(isLong && { stickinessMs }) } as const
+    this.#terms.sendWhenDurable(from, ack)
   }
 
   /**
@@ -374,6 +383,7 @@ export class Election implements Machine<ElectionInput, ElectionEffect> {
     this.#stickiness.heard(leader, term, now)
     this.#campaign.reset()
     this.#voter.onLeader()
+    this.#lostLeases.onLeader(leader, term)
     this.#setLeader(leader)
     return true
   }
@@ -463,12 +473,12 @@ export class Election implements Machine<ElectionInput, ElectionEffect> {
 
   #onHeartbeatAck(
     from: PeerId,
-    { term, round }: MessageOf<'beat-ack'>,
+    { term, round, stickinessMs }: MessageOf<'beat-ack'>,
     isCopy: boolean,
     now: Instant,
   ): void {
     if (term > this.term) this.#onHigherTerm(from, term, now)
-    else if (term === this.term) this.#lease?.onAck(from, round, now, isCopy)
+    else if (term === this.term) this.#lease?.onAck(from, round, now, isCopy, stickinessMs)
   }
 
   /** Completes a transfer. Leadership and the lease end before the target is told to campaign. */
@@ -510,6 +520,7 @@ export class Election implements Machine<ElectionInput, ElectionEffect> {
 
   #onCrashed(peer: PeerId, now: Instant): void {
     this.#voterSet.crashed(peer)
+    this.#lostLeases.onGone(peer)
     if (this.#stickiness.release(peer)) {
       this.#outbox.mark('evidence-used')
       this.#campaignPhase.expectEvidence(this.#forget(peer))
@@ -538,6 +549,7 @@ export class Election implements Machine<ElectionInput, ElectionEffect> {
 
   #onDisconnected(peer: PeerId, now: Instant): void {
     this.#voterSet.disconnected(peer)
+    this.#lostLeases.onGone(peer)
     this.#campaign.stopAwaiting(peer, now)
     if (this.#lease === undefined || this.#outlastsLinks || !this.#voterSet.isVoter(peer)) return
     if (!this.#voterSet.reachesMajority()) this.#stepDown('step-down-links', now)
@@ -576,6 +588,7 @@ export class Election implements Machine<ElectionInput, ElectionEffect> {
     this.#role = 'follower'
     this.#lease = undefined
     lease?.end()
+    if (isDue(lease?.endsAt, this.#now)) this.#lostLeases.onLost(this.#now)
     if (lease !== undefined) this.#contact.note(this.#now)
     if (lease !== undefined) this.#transfer.onLeadershipEnded()
     if (term !== this.term) this.#transfer.stopProving()
@@ -621,9 +634,10 @@ export class Election implements Machine<ElectionInput, ElectionEffect> {
 
   #longPeriods(): Periods | undefined {
     const { stickinessMs: usualMs, driftBound } = this.#timing
-    const stickinessMs = this.#longStickinessMs ?? 0
+    const stickinessMs = this.#longStickinessMs ?? this.#lostLeases.stickinessMs(this.#now) ?? 0
     if (!this.#isReconfigurable || stickinessMs <= usualMs) return undefined
-    return { stickinessMs, leaseMs: longestLeaseMs(stickinessMs, driftBound) }
+    const needsEcho = this.#longStickinessMs === undefined
+    return { stickinessMs, leaseMs: longestLeaseMs(stickinessMs, driftBound), needsEcho }
   }
 
   #setLeader(leader: PeerId | undefined): void {

@@ -74,7 +74,13 @@ export type ElectionMessage =
       /** The stickiness on which the leader bases this round's lease. Earlier releases omit it. */
       readonly stickinessMs?: number
     }
-  | { readonly type: 'beat-ack'; readonly term: Term; readonly round: number }
+  | {
+      readonly type: 'beat-ack'
+      readonly term: Term
+      readonly round: number
+      /** Repeats the heartbeat's value if it exceeds the usual one. Earlier releases omit it. */
+      readonly stickinessMs?: number
+    }
   /** The receiver used a stale term. `term` is the sender's. */
   | { readonly type: 'stale'; readonly term: Term }
 

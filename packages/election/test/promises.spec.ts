@@ -46,6 +46,36 @@ describe('the promise of a voter whose timing differs from the leader’s', () =
     assert.equal(votesAt(election, 2_600), true)
   })
 
+  for (const [answer, stickinessMs, isLong] of [
+    ['repeats it', 1_000, true],
+    ['does not repeat it, as in earlier releases', undefined, false],
+  ]) {
+    it(`${isLong ? 'lengthens' : 'does not lengthen'} an overloaded leader’s lease if the voter ${answer}`, () => {
+      const leader = voter(0)
+      const step = (input, now) => {
+        for (const { token } of writes(leader.step(input, now)))
+          step({ type: 'persisted', token }, now)
+      }
+      const hear = (message, now) => step({ type: 'message', from: 'a', message }, now)
+      step({ type: 'connected', peer: 'a' }, 0)
+      step({ type: 'overload', stickinessMs: 1_000 }, 0)
+      // The first term ends without a lease.
+      for (const [term, now] of [
+        [1, 0],
+        [2, 500],
+      ]) {
+        step({ type: 'tick' }, now)
+        hear({ type: 'pre-vote', term, granted: true }, now)
+        hear({ type: 'vote', term, granted: true }, now)
+      }
+      hear({ type: 'beat-ack', term: 2, round: 1, stickinessMs }, 500)
+      assert.deepEqual(
+        [550, 1_400, 1_450].map((now) => leader.isLeader(now)),
+        [true, isLong, false],
+      )
+    })
+  }
+
   it('is stored before it is acknowledged, and survives a restart', () => {
     const election = voter(0)
     const [first] = writes(heartbeat(election, 1, 120))

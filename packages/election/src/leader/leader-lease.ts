@@ -26,6 +26,8 @@ interface Acknowledged {
 export interface Periods {
   readonly stickinessMs: number
   readonly leaseMs: number
+  /** Whether a voter may be of 0.1.0, which promises only the usual timeout and repeats none. */
+  readonly needsEcho?: boolean
 }
 
 export interface LeaderLeaseOptions {
@@ -54,6 +56,8 @@ export class LeaderLease {
   readonly #sentAt = new Float64Array(windowRounds)
   /** The lease of each round, because the timing may change between rounds. */
   readonly #roundLeaseMs = new Float64Array(windowRounds)
+  /** The same, for an acknowledgement that repeats the promise. */
+  readonly #echoedLeaseMs = new Float64Array(windowRounds)
   /** The heartbeat of the latest round. */
   #heartbeat: ElectionMessage
   readonly #acknowledged = new Map<PeerId, Acknowledged>()
@@ -108,7 +112,7 @@ export class LeaderLease {
   resetCount(now: Instant, isOfOthers = true): void {
     const { voters } = this.#voterSet
     this.#needed = majority(voters.length) - (this.#voterSet.votes ? 1 : 0)
-    if (isOfOthers) this.#graceUntil = now + this.#leaseMs
+    if (isOfOthers) this.#graceUntil = now + (this.#longPeriods?.()?.leaseMs ?? this.#leaseMs)
     this.#leaseUntil = Number.NEGATIVE_INFINITY
     this.#confirmedRound = 0
     this.forgetRemovedPeers()
@@ -235,9 +239,9 @@ export class LeaderLease {
   }
 
   /** `isCopy`: the heartbeat and its acknowledgement bypassed the links. */
-  onAck(from: PeerId, round: number, now: Instant, isCopy = false): void {
+  onAck(from: PeerId, round: number, now: Instant, isCopy = false, echoedMs?: number): void {
     if (!isCopy) this.#onLinkAck(from, round)
-    if (!this.#voterSet.follows(from) || !this.#acknowledge(from, round)) return
+    if (!this.#voterSet.follows(from) || !this.#acknowledge(from, round, echoedMs)) return
     this.#emitConfirmed()
     this.#startIfUrgent(now)
   }
@@ -278,7 +282,9 @@ export class LeaderLease {
     this.#round++
     this.#sentAt[this.#round % windowRounds] = now
     const long = this.#longPeriods?.()
-    this.#roundLeaseMs[this.#round % windowRounds] = long?.leaseMs ?? this.#leaseMs
+    const leaseMs = long?.leaseMs ?? this.#leaseMs
+    this.#echoedLeaseMs[this.#round % windowRounds] = leaseMs
+    this.#roundLeaseMs[this.#round % windowRounds] = long?.needsEcho ? this.#leaseMs : leaseMs
     const stickinessMs = long?.stickinessMs ?? this.#stickinessMs?.()
     const plain = { type: 'beat', term: this.#term, round: this.#round } as const
     const heartbeat = stickinessMs === undefined ? plain : { ...plain, stickinessMs }
@@ -296,10 +302,11 @@ export class LeaderLease {
   }
 
   /** Records an acknowledgement. Returns true if a majority has now acknowledged a newer round. */
-  #acknowledge(from: PeerId, round: number): boolean {
+  #acknowledge(from: PeerId, round: number, echoedMs: number | undefined): boolean {
     if (!this.#isRemembered(round)) return false
     const sentAt = this.#sentAt[round % windowRounds] as number
-    const leaseUntil = sentAt + (this.#roundLeaseMs[round % windowRounds] as number)
+    const leases = echoedMs === undefined ? this.#roundLeaseMs : this.#echoedLeaseMs
+    const leaseUntil = sentAt + (leases[round % windowRounds] as number)
     const known = this.#acknowledged.get(from)
     if (known === undefined) this.#acknowledged.set(from, { round, sentAt, leaseUntil })
     else if (known.round >= round) return false
