@@ -34,6 +34,7 @@ import { StallWatch } from './health/stall-watch.ts'
 import { divergence, stopForLeader } from './history/divergence.ts'
 import { HistoryExchange } from './history/history-exchange.ts'
 import { lanRules, lanTags } from './lan/assemble.ts'
+import { Load } from './load/load.ts'
 import { createMachines } from './machines.ts'
 import { featureBits } from './members/feature-support.ts'
 import { Messenger } from './messages/messenger.ts'
@@ -96,8 +97,8 @@ export function assemble(ports: Ports, options: ClusterOptions, former?: Assembl
   const localStatus = createLocalStatus(ports, options, expect)
   const base = { id, timing, ...machines, localStatus, context: new StepContext() }
   const ends: BootsOptions['newRunEnds'] = (...run) => lan?.newRunEnds(...run) ?? 'everything'
-  const { histories, inbox, connections } = createLinks(base, ports, options, ends)
-  const parts: ClusterParts = { ...base, connections }
+  const { histories, inbox, connections, load } = createLinks(base, ports, options, ends)
+  const parts: ClusterParts = { ...base, connections, load }
   const hints = new VoterHints(parts, ports.storage.hints?.restored ?? [], isAuto)
 
   const polls: Polls = new Polls({
@@ -137,6 +138,7 @@ export function assemble(ports: Ports, options: ClusterOptions, former?: Assembl
   // The order matters: a peer chooses its cluster before it bootstraps, publishes tags or dials.
   // The census follows every rule that names addresses to it.
   const components = [
+    load,
     clusterChooser(parts, lan?.choice),
     expectBootstrap,
     isAuto ? new Starter(auto, ports, own) : undefined,
@@ -182,11 +184,12 @@ export function assemble(ports: Ports, options: ClusterOptions, former?: Assembl
 
 /** The parts through which every frame passes. */
 function createLinks(
-  base: Omit<ClusterParts, 'connections'>,
+  base: Omit<ClusterParts, 'connections' | 'load'>,
   ports: Ports,
   options: ClusterOptions,
   newRunEnds: BootsOptions['newRunEnds'],
-): { histories: HistoryExchange; inbox: Inbox; connections: Connections } {
+): { histories: HistoryExchange; inbox: Inbox; connections: Connections; load: Load } {
+  const load: Load = new Load({ ...base, hasLink: (peer) => connections.isOpen(peer) })
   const histories = new HistoryExchange(base)
   const inbox: Inbox = new Inbox(
     (peer, counter) => connections.runs.admits(peer, counter),
@@ -194,13 +197,14 @@ function createLinks(
   )
   const connections = new Connections({
     ...base,
+    load,
     inbox,
     historyFor: (to, now) => histories.summaryFor(to, now),
     bootCounter: ports.boot.counter,
     hasAllowList: options.allow !== undefined,
     newRunEnds,
   })
-  return { histories, inbox, connections }
+  return { histories, inbox, connections, load }
 }
 
 /** `own`: the encoded settings of this peer's options. */

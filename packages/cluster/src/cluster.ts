@@ -147,6 +147,14 @@ export class Cluster implements Machine<ClusterInput, ClusterEffect> {
     )
   }
 
+  /**
+   * Whether this replica is one of many that start together, and they are not prepared for a failover yet.
+   * @internal
+   */
+  get isSettling(): boolean {
+    return this.#options.bootstrap !== undefined && this.#parts.load.isSettling
+  }
+
   /** Whether there is a live member that this peer could open a link to. */
   get hasReachableMember(): boolean {
     return this.localStatus.hasReachableMember(this.membership.members())

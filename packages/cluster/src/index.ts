@@ -9,7 +9,7 @@
  */
 
 export { crashMarginOf, toleratesFailure } from './autopilot/failure-tolerance.ts'
-export { newcomersOf, notJoinedYet } from './autopilot/newcomers.ts'
+export { newcomersOf } from './autopilot/newcomers.ts'
 export { attainableVoters, mayVote, neededVoters, wantedVoters } from './autopilot/wanted-voters.ts'
 export { Cluster } from './cluster.ts'
 export type {
@@ -54,4 +54,4 @@ export type {
   ReportedPath,
   ReportedVoter,
 } from './wire/report.ts'
-export { decodeTags, encodeTags, type Tags } from './wire/tags.ts'
+export { decodeTags, encodeTags, notJoinedYet, type Tags } from './wire/tags.ts'

@@ -29,8 +29,9 @@ export function createMachines(
   const now = ports.clock.now()
   const restored = stored?.values.get('founding')
   const { roundMs } = timing
+  const membership = new Membership({ cluster, id, address, name, metadata, timing, random, now })
   return {
-    membership: new Membership({ cluster, id, address, name, metadata, timing, random, now }),
+    membership,
     election: new Election({
       id,
       timing,
@@ -55,6 +56,7 @@ export function createMachines(
       mayReplaceSession,
       // The nonce is random for each process run, and a run leads a term only once.
       termId: 1 + digestOfId(boot.nonce) * 2 ** 24 + digestOfId(id + boot.nonce),
+      groupSize: () => membership.liveCount,
       gossip: ports.gossip !== undefined,
       ...(compaction === undefined ? {} : { compaction }),
     }),

@@ -26,6 +26,7 @@ export {
 } from './epoch.ts'
 export { assert, InvariantError, matchAcrossCopies, QuorateError, unreachable } from './errors.ts'
 export { forgetOldest } from './forget-oldest.ts'
+export { isLargeGroup, retryFactorOf } from './group-size.ts'
 export {
   type Address,
   type Boot,

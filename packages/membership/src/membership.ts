@@ -11,6 +11,7 @@ import {
   earliest,
   type Instant,
   integerBelow,
+  isLargeGroup,
   type Machine,
   type PeerId,
   parseAddress,
@@ -60,8 +61,8 @@ export type MembershipInput =
   | { readonly type: 'timing'; readonly timing: MembershipOptions['timing'] }
   /** Sets this peer's application metadata. At most 512 bytes. */
   | { readonly type: 'metadata'; readonly metadata: Uint8Array }
-  /** First-hand evidence that `peer` has crashed. */
-  | { readonly type: 'crashed'; readonly peer: PeerId }
+  /** First-hand evidence that `peer` has crashed. `isCommon`: many members have it, so it is not urgent. */
+  | { readonly type: 'crashed'; readonly peer: PeerId; readonly isCommon?: boolean }
   | { readonly type: 'leave' }
 
 /**
@@ -107,6 +108,9 @@ const leaveRounds = 3
  * seconds.
  */
 const maxViewsPerInterval = 16
+
+/** About how many datagrams all members together send in rounds for one update, as nine members do. */
+const maxGossipDatagrams = 108
 
 export class Membership implements Machine<MembershipInput, MembershipEffect> {
   readonly #options: MembershipOptions
@@ -202,6 +206,22 @@ export class Membership implements Machine<MembershipInput, MembershipEffect> {
     return this.#detector.loadFactor(now)
   }
 
+  /**
+   * Whether this peer keeps stalling, or members keep answering late. Lost packets are no sign of that.
+   * @internal
+   */
+  isOverloaded(now: Instant): boolean {
+    return this.#detector.isOverloaded(now)
+  }
+
+  /**
+   * How many members are alive or suspect, including this peer.
+   * @internal
+   */
+  get liveCount(): number {
+    return this.#view.table.liveOthers + 1
+  }
+
   /** Returns all known members, including this peer and unexpired tombstones. */
   members(): readonly Member[] {
     return this.#view.table.members()
@@ -293,7 +313,7 @@ export class Membership implements Machine<MembershipInput, MembershipEffect> {
         this.#restate({ metadata: input.metadata.slice() }, now)
         break
       case 'crashed':
-        this.#onCrashed(input.peer, now)
+        this.#onCrashed(input, now)
         break
       case 'leave':
         this.#onLeave(now)
@@ -489,11 +509,15 @@ export class Membership implements Machine<MembershipInput, MembershipEffect> {
     }
   }
 
-  #onCrashed(peer: PeerId, now: Instant): void {
+  #onCrashed(
+    { peer, isCommon }: Extract<MembershipInput, { type: 'crashed' }>,
+    now: Instant,
+  ): void {
     const member = this.get(peer)
     if (peer === this.#options.id || member === undefined || !isLive(member)) return
     this.#mark('crash-witnessed')
     this.#view.suspectMember(member, { accuser: this.#options.id, isCrash: true }, now)
+    if (isCommon) return
     for (const { member: other } of this.#view.table.sample(this.#pace.crashFanout, peer)) {
       this.#packetSender.send(other, { type: 'gossip' })
     }
@@ -550,6 +574,18 @@ export class Membership implements Machine<MembershipInput, MembershipEffect> {
     this.#detector.late(now - Math.max(this.#deadline, this.#now), now)
   }
 
+  /**
+   * How many updates need a round of gossip. In a large group, the first rounds reach nearly all
+   * members. Probes then carry the update to the rest, which costs no datagram.
+   */
+  get #urgentUpdates(): number {
+    const { gossip } = this.#view
+    if (!isLargeGroup(this.liveCount)) return gossip.size
+    return gossip.sentLessThan(
+      Math.max(this.#pace.gossipFanout, maxGossipDatagrams / this.liveCount),
+    )
+  }
+
   /** Sends the joins, verification pings and gossip that are due. */
   #flush(now: Instant): void {
     this.#joinManager.flush(now)
@@ -557,7 +593,7 @@ export class Membership implements Machine<MembershipInput, MembershipEffect> {
     const { gossip, table } = this.#view
     // With no other members, drop the gossip. A peer that joins later gets the full view.
     if (table.liveOthers === 0) gossip.clear()
-    if (!this.#gossipRounds.start(gossip.size, now, this.loadFactor(now))) return
+    if (!this.#gossipRounds.start(this.#urgentUpdates, now, this.loadFactor(now))) return
     // Also gossip to a dead member, so that it can refute a false death at once.
     const dead = table.randomDead(now - this.#pace.gossipToDeadMs)
     for (const { member } of table.sample(this.#pace.gossipFanout)) {
@@ -596,12 +632,12 @@ export class Membership implements Machine<MembershipInput, MembershipEffect> {
   }
 
   #earliestDeadline(now: Instant): Instant | undefined {
-    const { table, gossip } = this.#view
+    const { table } = this.#view
     const hasOthers = table.liveOthers > 0
     const deadAt = table.oldestTombstone
     const deadline = earliest(
       hasOthers ? this.#nextSyncAt : undefined,
-      hasOthers && gossip.size > 0 ? this.#gossipRounds.deadline : undefined,
+      hasOthers && this.#urgentUpdates > 0 ? this.#gossipRounds.deadline : undefined,
       deadAt === undefined ? undefined : deadAt + this.#pace.tombstoneMs,
       this.#detector.deadline(),
       this.#pathTests.deadline(),

@@ -35,6 +35,11 @@ export interface ReplicatedStateOptions extends SessionTimeoutsOptions {
    * @internal
    */
   readonly termId?: number | undefined
+  /**
+   * How many members are alive, including this peer.
+   * @internal
+   */
+  readonly groupSize?: () => number
   /** Whether the host has a pubsub port. @default false */
   readonly gossip?: boolean
   /** Ignored. Accepted for callers that pass it. */

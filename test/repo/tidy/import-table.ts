@@ -39,6 +39,7 @@ export const clusterLayers: readonly string[] = [
   'contract',
   'machines.ts',
   'routing',
+  'load',
   'status',
   'connections',
   'health',

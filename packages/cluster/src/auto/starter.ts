@@ -14,7 +14,7 @@ import {
   type Ports,
   safetyPeriodOf,
 } from '@quorate/kernel'
-import { type CensusResult, type Finding, fewAddresses } from '../census/census.ts'
+import type { CensusResult, Finding } from '../census/census.ts'
 import type { Component } from '../routing/component.ts'
 import { changeSettings, initialVoterCount, withFirstEpoch } from '../settings/settings.ts'
 import type { ReplicaStatus } from '../wire/replica-status.ts'
@@ -115,8 +115,8 @@ export class Starter implements Component {
   #turnMs(): number {
     if (this.#member.cluster !== undefined) return 0
     const { parts } = this.#replica
+    if (!parts.load.isLarge) return 0
     const members = liveMembers(parts)
-    if (members.length <= fewAddresses) return 0
     const better = members.filter(({ id, tags }) => id < parts.id && decodeTags(tags).isAuto)
     return better.length * parts.timing.probeIntervalMs
   }

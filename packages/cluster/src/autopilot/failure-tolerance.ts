@@ -18,8 +18,8 @@ import type { Membership } from '@quorate/membership'
 import { type Configuration, epochOf } from '@quorate/replicated-state'
 import { isGone } from '../members/is-gone.ts'
 import { votersHaveDisks } from '../settings/settings.ts'
-import { decodeTags } from '../wire/tags.ts'
-import { newcomersOf, notJoinedYet } from './newcomers.ts'
+import { decodeTags, notJoinedYet } from '../wire/tags.ts'
+import { newcomersOf } from './newcomers.ts'
 import { attainableVoters, mayVote, neededVoters, wantedVoters } from './wanted-voters.ts'
 
 interface Seen {

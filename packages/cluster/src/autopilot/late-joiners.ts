@@ -9,6 +9,7 @@
 import { type Instant, isClockEpoch, isDue, type PeerId, safetyPeriodOf } from '@quorate/kernel'
 import type { Member } from '@quorate/membership'
 import { type Configuration, epochOf } from '@quorate/replicated-state'
+import { maxStickinessMs } from '../load/load.ts'
 import { isGone } from '../members/is-gone.ts'
 import type { Component } from '../routing/component.ts'
 import type { ClusterParts } from '../routing/parts.ts'
@@ -17,9 +18,6 @@ import { decodeTags } from '../wire/tags.ts'
 
 /** For how long a replica counts as a late joiner. */
 const lateMs = 120_000
-
-/** The longest wait for the replacement of a leader that hangs, however long sessions last. */
-export const maxStickinessMs = 5_000
 
 /** A single replica is never a majority of the voters. */
 const fewest = 2

@@ -14,16 +14,10 @@ import { isGone } from '../members/is-gone.ts'
 import type { Component } from '../routing/component.ts'
 import type { ClusterParts } from '../routing/parts.ts'
 import { votersHaveDisks } from '../settings/settings.ts'
-import { decodeTags } from '../wire/tags.ts'
+import { decodeTags, notJoinedYet } from '../wire/tags.ts'
 
 /** For how many safety periods a peer is a newcomer: 30 s on a LAN, Kubernetes' grace period. */
 const newcomerPeriods = 6
-
-/**
- * The `joinedAt` tag of a peer that may become a newcomer. Other peers may find its session in the
- * log before they hear its new tag. No session has this index, which is that of the bootstrap.
- */
-export const notJoinedYet = 1
 
 export interface Newcomer {
   readonly id: PeerId

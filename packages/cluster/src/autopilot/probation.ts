@@ -9,11 +9,11 @@
  */
 
 import { type Instant, type PeerId, safetyPeriodOf } from '@quorate/kernel'
+import { maxStickinessMs } from '../load/load.ts'
 import { supports } from '../members/feature-support.ts'
 import type { ClusterParts } from '../routing/parts.ts'
 import { votersHaveDisks } from '../settings/settings.ts'
 import { decodeTags } from '../wire/tags.ts'
-import { maxStickinessMs } from './late-joiners.ts'
 
 /** For how many safety periods a leader must lead before it becomes the only voter. */
 const probationPeriods = 6

@@ -1,10 +1,7 @@
 /** Gives the `VoterPlanner` its view whenever a review is due, and proposes the change to the log. */
 import type { Instant, PeerId } from '@quorate/kernel'
-import type { Member } from '@quorate/membership'
-import { isGone } from '../members/is-gone.ts'
 import type { ClusterParts } from '../routing/parts.ts'
 import { Claimants } from './claimants.ts'
-import { JoinWave } from './join-wave.ts'
 import { newcomersOf } from './newcomers.ts'
 import type { PeerFacts } from './peer-facts.ts'
 import { Probation } from './probation.ts'
@@ -18,14 +15,12 @@ export class VoterChanges {
   readonly #parts: ClusterParts
   readonly #peers: PeerFacts
   readonly #transferPolicy: TransferPolicy
-  readonly #joinWave: JoinWave
 
   constructor(parts: ClusterParts, peers: PeerFacts, transferPolicy: TransferPolicy) {
     this.#parts = parts
     this.#peers = peers
     this.#transferPolicy = transferPolicy
     this.claimants = new Claimants(parts)
-    this.#joinWave = new JoinWave(parts.timing)
     this.probation = new Probation(parts)
   }
 
@@ -48,7 +43,7 @@ export class VoterChanges {
       ...this.#peers.asVoter(voter, now),
       isPreferred: this.#isPreferred(voter, now),
     }))
-    if (configuration === undefined || leading === undefined || this.#awaitsJoins(voters, now)) {
+    if (configuration === undefined || leading === undefined || this.#awaitsJoins(voters)) {
       planner.schedule.postpone(now)
       return undefined
     }
@@ -72,13 +67,13 @@ export class VoterChanges {
     return next
   }
 
-  /** Whether many members are joining, and no voter needs to be replaced meanwhile. */
-  #awaitsJoins(voters: readonly Voter[], now: Instant): boolean {
-    const { membership, state } = this.#parts
-    const isWaiting = (one: Member) => !isGone(one) && state.sessions.of(one.id) === undefined
-    const isRunning = this.#joinWave.isRunning(membership.members().filter(isWaiting).length, now)
+  /**
+   * Whether many members are joining, and no voter needs to be replaced meanwhile. Each later group of
+   * newcomers would move the votes again. The wait is safe, because their `ready()` waits for the votes.
+   */
+  #awaitsJoins(voters: readonly Voter[]): boolean {
     const isLeaving = ({ id, isRetiring }: Voter) => isRetiring || this.#peers.gone.has(id)
-    return isRunning && !this.#peers.isStopping && !voters.some(isLeaving)
+    return this.#parts.load.isJoining && !this.#peers.isStopping && !voters.some(isLeaving)
   }
 
   #claimantsAmong(learners: Electable[], voters: Voter[], now: Instant): PeerId[] {

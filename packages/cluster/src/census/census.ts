@@ -12,6 +12,7 @@ import {
   type Address,
   earliest,
   type Instant,
+  isLargeGroup,
   type PeriodTiming,
   type ProbeResult,
   safeShareMs,
@@ -65,9 +66,6 @@ export interface CensusOptions {
 
 /** How often a finding is renewed within the time that it stays valid. */
 const renewals = 8
-
-/** With more addresses than this, polls that are repeated too soon add noticeably to an overload. */
-export const fewAddresses = 8
 
 /** Each probe holds a socket. */
 const maxProbes = 256
@@ -218,7 +216,7 @@ export class Census implements Component {
    * One slow address has only a small effect on the others, whose findings must not lapse.
    */
   #slowPauseMs({ answerMs = 0, unanswered }: Target): number {
-    if (this.#targets.size <= fewAddresses) return 0
+    if (!isLargeGroup(this.#targets.size + 1)) return 0
     const promiseMs = promiseMsOf(this.#options.timing)
     const othersMs = Math.min(this.#answerMs, promiseMs / renewals)
     const backoffMs = (unanswered - 1) * (promiseMs / renewals)

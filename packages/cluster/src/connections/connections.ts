@@ -13,8 +13,8 @@ import {
 import type { Member, MembershipEffect } from '@quorate/membership'
 import type { Configuration, StateEffect } from '@quorate/replicated-state'
 import type { ClusterInput } from '../contract/cluster.ts'
+import type { Load } from '../load/load.ts'
 import type { Machines } from '../machines.ts'
-import { isGone } from '../members/is-gone.ts'
 import type { Component } from '../routing/component.ts'
 import type { Inbound, Inbox } from '../routing/inbox.ts'
 import type { StepContext } from '../routing/step-context.ts'
@@ -31,14 +31,12 @@ import { type LinkEffect, Links } from './links.ts'
 import { Relay, type RelayedFrame } from './relay.ts'
 import { routeLinks } from './route-links.ts'
 
-/** In a group up to this size, all links together are too few to overload a peer. */
-const maxUnpacedMembers = 8
-
 export interface ConnectionsOptions extends Pick<Machines, 'membership' | 'election'> {
   readonly id: PeerId
   readonly timing: Timing
   readonly context: StepContext
   readonly localStatus: LocalStatus
+  readonly load: Load
   readonly bootCounter: number
   readonly inbox: Inbox
   readonly historyFor: (to: PeerId | undefined, now: Instant) => History
@@ -56,17 +54,17 @@ export class Connections implements Component {
   readonly #relay: Relay
   readonly #copies: HeartbeatCopies | undefined
   #voters: readonly PeerId[] = []
-  #isLarge = false
 
   constructor(options: ConnectionsOptions) {
     this.#options = options
-    const { timing, bootCounter, context, inbox, membership, election } = options
+    const { timing, bootCounter, context, inbox, membership, election, load } = options
     const runs = new KnownRuns({ ...options, hasCrashed: (peer) => this.hasCrashed(peer) })
     this.runs = runs
     const links = new Links({
       memberOf: (peer) => runs.memberOf(peer),
       bootOf: (peer) => inbox.bootOf(peer),
       urgencyOf: (peer) => this.#urgencyOf(peer),
+      isBusy: () => load.isBusy,
     })
     this.#links = links
     const latestBootOf = (peer: PeerId) => links.latestBootOf(peer)
@@ -78,10 +76,10 @@ export class Connections implements Component {
       isAlive: (peer, boot) => this.#isAlive(peer, boot),
       isSilent: (peer, now) =>
         (election.leaderLease?.linkSilentMs(peer, now) ?? 0) >= 3 * timing.beatMs,
-      isPending: (peer) => this.#isLarge && links.isUntried(peer),
+      isPending: (peer) => load.isLarge && links.isUntried(peer),
       others: () => membership.members().map(({ id }) => id),
       // A peer that is only slow is missed too, and the search for a relay must not slow it further.
-      demand: (peer, now) => this.demandInTurn(peer, this.#isLarge ? 'spare' : 'urgent', now),
+      demand: (peer, now) => this.demandInTurn(peer, load.isLarge ? 'spare' : 'urgent', now),
       send: (to, message) => this.#sendDirectly(to, { kind: 'relay', message }),
       mark: (mark) => context.mark(mark),
       onReachability: (peer, isReached) =>
@@ -169,7 +167,6 @@ export class Connections implements Component {
   }
 
   onStatus(members: readonly Member[], now: Instant): void {
-    this.#isLarge = members.filter((member) => !isGone(member)).length > maxUnpacedMembers
     this.#route(this.#links.want(this.#options.localStatus.wantedLinks(members), now))
   }
 
@@ -240,10 +237,10 @@ export class Connections implements Component {
   }
 
   #urgencyOf(peer: PeerId): Urgency {
-    const { id, election, membership } = this.#options
+    const { id, election, membership, load } = this.#options
     const { leader } = election
     const isVoter = this.#voters.includes(id)
-    if (!this.#isLarge || peer === leader || (isVoter && this.#voters.includes(peer)))
+    if (!load.isLarge || peer === leader || (isVoter && this.#voters.includes(peer)))
       return 'urgent'
     // A dial to a host that is gone costs no handshake, but would hold up the others.
     if (membership.get(peer)?.status === 'dead' || this.hasCrashed(peer)) return 'urgent'
@@ -251,8 +248,10 @@ export class Connections implements Component {
   }
 
   #onLink(input: Extract<NetworkInput, { peer: PeerId }>, now: Instant): void {
+    const { election, load } = this.#options
     for (const effect of this.#links.on(input, now)) {
       const { type, peer } = effect
+      if (type === 'crashed' && peer === election.leader) load.onFailover(now)
       if (type === 'opened' || type === 'crashed') this.#relay.end(peer)
       else if (type === 'closed') this.#relay.closed(peer)
       if (type !== 'closed' || !this.isOpen(peer)) this.#route([effect])
@@ -292,6 +291,7 @@ export class Connections implements Component {
   }
 
   #route(effects: readonly LinkEffect[]): void {
-    routeLinks(this.#options.context, effects, this.#boots)
+    const { context, load } = this.#options
+    routeLinks(context, effects, this.#boots, (peer) => load.isLarge && this.#voters.includes(peer))
   }
 }

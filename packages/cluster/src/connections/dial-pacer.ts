@@ -17,7 +17,7 @@ export type Urgency = 'urgent' | 'needed' | 'spare'
 const maxNeeded = 4
 
 /** The pause after a paced handshake, before a spare one, as a multiple of its duration. */
-const restFactor = 4
+const restFactor = 2
 const maxRestMs = 5_000
 
 /** A dial that takes longer no longer holds up the others: its host may be gone. */

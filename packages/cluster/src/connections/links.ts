@@ -86,6 +86,8 @@ export interface LinksOptions {
   readonly bootOf: (peer: PeerId) => number
   /** How soon a wanted link is needed. @default all are urgent */
   readonly urgencyOf?: (peer: PeerId) => Urgency
+  /** Whether spare dials must wait. @default never */
+  readonly isBusy?: () => boolean
 }
 
 export class Links {
@@ -93,10 +95,12 @@ export class Links {
   readonly #memberOf: LinksOptions['memberOf']
   readonly #bootOf: LinksOptions['bootOf']
   readonly #urgencyOf: (peer: PeerId) => Urgency
+  readonly #isBusy: LinksOptions['isBusy']
   readonly pacer: DialPacer = new DialPacer()
   #wanted: ReadonlySet<PeerId> = new Set()
 
-  constructor({ memberOf, bootOf, urgencyOf = () => 'urgent' }: LinksOptions) {
+  constructor({ memberOf, bootOf, urgencyOf = () => 'urgent', isBusy }: LinksOptions) {
+    this.#isBusy = isBusy
     this.#urgencyOf = (peer) =>
       this.#wanted.has(peer) ? urgencyOf(peer) : (this.#links.get(peer)?.demandedAs ?? 'urgent')
     this.#memberOf = memberOf
@@ -141,7 +145,8 @@ export class Links {
     link.demandedAs = urgency
     if (link.status !== 'closed') return []
     link.retryAt ??= now
-    return this.tick(now)
+    // Each broadcast repeats its demand for every member, and a tick reads all links.
+    return isDue(this.#nextDial(peer, link), now) ? this.tick(now) : []
   }
 
   /** Keeps an open link for a long time. */
@@ -242,7 +247,9 @@ export class Links {
 
   #nextDial(peer: PeerId, { status, retryAt }: Link): Instant | undefined {
     if (status !== 'closed' || retryAt === undefined) return undefined
-    return Math.max(retryAt, this.pacer.freeAt(this.#urgencyOf(peer)))
+    const urgency = this.#urgencyOf(peer)
+    if (urgency === 'spare' && this.#isBusy?.()) return undefined
+    return Math.max(retryAt, this.pacer.freeAt(urgency))
   }
 
   #keep(peer: PeerId, link: Link, now: Instant, effects: LinkEffect[]): void {
@@ -329,6 +336,7 @@ export class Links {
       link.verification = undefined
       // The process is gone, and the remaining voters have an election to run.
       if (link.status === 'closed') link.retryAt = now + slowestRetryMs
+      link.attempts = Math.ceil(Math.log2(slowestRetryMs / firstRetryMs))
       return [{ type: 'crashed', peer }]
     }
     if (link.retryAt !== undefined) link.retryAt = Math.min(link.retryAt, verification.dialAt)

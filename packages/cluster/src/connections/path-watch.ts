@@ -7,7 +7,8 @@ import { type Instant, isDue, type PeerId } from '@quorate/kernel'
 import type { Component } from '../routing/component.ts'
 import type { ClusterParts } from '../routing/parts.ts'
 
-export function pathWatch({ timing, election, connections, context }: ClusterParts): Component {
+export function pathWatch(parts: ClusterParts): Component {
+  const { timing, election, connections, context } = parts
   let leader: PeerId | undefined
   let checkAt: Instant | undefined
   let tested: readonly PeerId[] = []
@@ -18,10 +19,16 @@ export function pathWatch({ timing, election, connections, context }: ClusterPar
       const minSilentMs = Math.max(stickinessMs, sessionTimeoutMs / 4)
       const lease = election.leaderLease
       if (election.leader !== leader) {
+        // A crash explains the silence, and a slow election must not get more work.
+        const hasCrashed =
+          leader !== undefined && parts.load.isLarge && connections.hasCrashed(leader)
         leader = election.leader
         tested = []
         const isFollowing = leader !== undefined && lease === undefined
-        checkAt = isFollowing ? undefined : now + Math.max(beatMs, minSilentMs - stickinessMs)
+        checkAt =
+          isFollowing || (hasCrashed && lease === undefined)
+            ? undefined
+            : now + Math.max(beatMs, minSilentMs - stickinessMs)
       }
       if (!isDue(checkAt, now)) return
       checkAt = lease && now + beatMs

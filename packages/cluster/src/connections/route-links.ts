@@ -1,4 +1,4 @@
-import { forgetOldest, unreachable } from '@quorate/kernel'
+import { forgetOldest, type PeerId, unreachable } from '@quorate/kernel'
 import type { StepContext } from '../routing/step-context.ts'
 import type { Boots } from './boots.ts'
 import type { LinkEffect } from './links.ts'
@@ -13,6 +13,7 @@ export function routeLinks(
   context: StepContext,
   effects: readonly LinkEffect[],
   boots: Pick<Boots, 'crashed' | 'bootOf'>,
+  isLinkedByMany: (peer: PeerId) => boolean = () => false,
 ): void {
   const { crashed } = boots
   for (const effect of effects) {
@@ -42,7 +43,7 @@ export function routeLinks(
         context.mark('crash-evidence')
         context.to('election', { type: 'crashed', peer })
         context.to('state', { type: 'crashed', peer, bootCounter: boots.bootOf(peer) })
-        context.to('membership', { type: 'crashed', peer })
+        context.to('membership', { type: 'crashed', peer, isCommon: isLinkedByMany(peer) })
         break
       }
       default:

@@ -16,7 +16,7 @@ import { compare, summarize } from './comparison.ts'
 /** A forgotten peer costs one more exchange. */
 const maxPeers = 4_096
 
-type Parts = Omit<ClusterParts, 'connections'>
+type Parts = Omit<ClusterParts, 'connections' | 'load'>
 
 export class HistoryExchange implements Component {
   readonly #parts: Parts

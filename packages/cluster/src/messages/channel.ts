@@ -58,6 +58,11 @@ export class Channel {
     this.outflow = outflow
   }
 
+  /** Whether an acknowledgement is overdue. A healthy receiver sends one at each of its checks. */
+  get isLate(): boolean {
+    return this.quietChecks > 2 && this.outflow.isInFlight
+  }
+
   isStalled({ stickinessMs }: Timing): boolean {
     return this.quietChecks * checkMs >= Math.max(minStallMs, 2 * stickinessMs)
   }

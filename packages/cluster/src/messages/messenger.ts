@@ -31,7 +31,6 @@ import { Absence } from './absence.ts'
 import { Broadcasts } from './broadcasts.ts'
 import { Channel, minStallMs } from './channel.ts'
 import { CheckTimer } from './check-timer.ts'
-import { JoiningCrowd } from './joining-crowd.ts'
 import { bitsOf, hasPart } from './member-bits.ts'
 import { Outflow } from './outflow.ts'
 import { StreamWindow } from './stream-window.ts'
@@ -56,7 +55,6 @@ export class Messenger implements Component {
   readonly #active = new Set<Channel>()
   /** All streams leave through this peer's one network interface. */
   readonly #window: SendWindow
-  readonly #crowd: JoiningCrowd
   readonly #broadcasts: Broadcasts
   readonly #absence: Absence
   #streams = 0
@@ -75,7 +73,6 @@ export class Messenger implements Component {
     this.#run = run
     this.#broadcasts = new Broadcasts(parts, this.#active)
     if (former !== undefined) this.#broadcasts.countFrom(former.#broadcasts)
-    this.#crowd = new JoiningCrowd(parts)
     this.#absence = new Absence(parts)
     this.#window = new SendWindow(parts.timing)
   }
@@ -304,7 +301,7 @@ export class Messenger implements Component {
   #check(now: Instant): void {
     this.#timer.onDue(this.#broadcasts.receivers.size, now)
     for (const channel of this.#active) {
-      const needsProbe = !this.#holdsBack(channel, now) && channel.check(now)
+      const needsProbe = !this.#holdsBack(channel) && channel.check(now)
       if (needsProbe) channel.outflow.window.release()
       this.#checkSilence(channel, now)
       this.#pump(channel, now, true, needsProbe)
@@ -314,19 +311,9 @@ export class Messenger implements Component {
   }
 
   /** Whether this peer holds back what it has for the receiver, which is then not to blame for its silence. */
-  #holdsBack(channel: Channel, now: Instant): boolean {
+  #holdsBack(channel: Channel): boolean {
     const { connections } = this.#parts
-    if (this.#yieldsToJoiners(channel, now)) return true
     return !connections.isOpen(channel.peer) && connections.awaitsTurn(channel.peer)
-  }
-
-  /** While a crowd joins, broadcasts flow only over open links between peers that have joined. */
-  #yieldsToJoiners({ peer, outflow }: Channel, now: Instant): boolean {
-    const { id, connections, state } = this.#parts
-    // A stopping peer opens no session, and has little time.
-    if (this.#lingersUntil !== undefined) return false
-    if (outflow.directBatches > 0 || !this.#crowd.exists(now)) return false
-    return !(connections.isOpen(peer) && state.sessions.of(peer) && state.sessions.of(id))
   }
 
   #checkSilence(channel: Channel, now: Instant): void {
@@ -344,16 +331,16 @@ export class Messenger implements Component {
 
   /** Sends what the window allows, with an acknowledgement if one is due or can share the frame. */
   #pump(channel: Channel, now: Instant, isCheck = false, needsProbe = false): void {
-    const { connections } = this.#parts
+    const { connections, load } = this.#parts
     const { peer, inflow, outflow } = channel
     if (!this.#isBusy(channel)) return
     this.#active.add(channel)
     this.#timer.start(now)
     if (!this.#isLive(peer)) return
-    const isHeld = this.#yieldsToJoiners(channel, now)
-    if (isHeld && !inflow.isAckDue) return
     if (!connections.isOpen(peer)) {
-      const urgency = outflow.directBatches > 0 ? 'needed' : 'spare'
+      // A sender that waited for all joiners would take the missing acknowledgement for silence.
+      const isAwaited = outflow.directBatches > 0 || (inflow.isAckDue && load.isBusy)
+      const urgency = isAwaited ? 'needed' : 'spare'
       return connections.demandInTurn(
         peer,
         this.#lingersUntil === undefined ? urgency : 'urgent',
@@ -361,10 +348,11 @@ export class Messenger implements Component {
       )
     }
     const isSmall = outflow.directBatches === 0 && outflow.broadcastBytes < bulkBytes
-    const waitsForCheck = isSmall && !isCheck && this.#timer.isOverloaded
+    // Small broadcasts share frames if this peer is slow, or a receiver that may have many senders.
+    const isSlow = (!isCheck && this.#timer.isOverloaded) || (channel.isLate && load.isLarge)
     const hasRoute = channel.takeRoute(connections.relayOf(peer), now)
     const maySend =
-      hasRoute && !outflow.isEmpty && !isHeld && !waitsForCheck && connections.hasRoom(peer)
+      hasRoute && !outflow.isEmpty && !(isSmall && isSlow) && connections.hasRoom(peer)
     const pieces = maySend ? outflow.take(this.#active.size, now) : []
     if (hasRoute && needsProbe && pieces.length === 0) pieces.push(outflow.probe())
     const sendsAck = inflow.isAckDue || (inflow.owesAck && (isCheck || pieces.length > 0))

@@ -1,5 +1,6 @@
 import type { PeerId, Timing } from '@quorate/kernel'
 import type { Connections } from '../connections/connections.ts'
+import type { Load } from '../load/load.ts'
 import type { Machines } from '../machines.ts'
 import type { LocalStatus } from '../status/local-status.ts'
 import type { StepContext } from './step-context.ts'
@@ -11,5 +12,6 @@ export interface ClusterParts extends Machines {
   readonly timing: Timing
   readonly context: StepContext
   readonly localStatus: LocalStatus
+  readonly load: Load
   readonly connections: Connections
 }

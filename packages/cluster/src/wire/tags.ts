@@ -79,6 +79,12 @@ export interface Tags {
 
 const leaderWorks = [undefined, 'none', 'active', 'stranded'] as const
 
+/**
+ * The `joinedAt` tag of a peer that may become a newcomer. Other peers may find its session in the
+ * log before they hear its new tag. No session has this index, which is that of the bootstrap.
+ */
+export const notJoinedYet = 1
+
 /** Membership allows this much, so tags name only a few peers, and those by a short digest. */
 const maxBytes = 128
 const maxStalled = 8

@@ -23,7 +23,7 @@ describe('DialPacer', () => {
     }
     assert.deepEqual(
       [restMs(10), restMs(500), restMs(9_000), restMs(500, false)],
-      [40, 2_000, 5_000, 0],
+      [20, 1_000, 5_000, 0],
     )
   })
 })

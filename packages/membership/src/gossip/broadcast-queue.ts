@@ -31,6 +31,11 @@ export class BroadcastQueue {
     return this.#size
   }
 
+  /** Counts the updates that have been sent less often than `times`. */
+  sentLessThan(times: number): number {
+    return this.#rounds.slice(0, times).reduce((sum, { length }) => sum + length, 0)
+  }
+
   /** Queues an update and drops those that it supersedes. */
   add(update: Update): void {
     const { id, incarnation, status } = update.member

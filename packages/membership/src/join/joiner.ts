@@ -141,14 +141,15 @@ export class JoinManager {
   /** Sends the joins and pings that are due. */
   flush(now: Instant): void {
     const { sender, pacer, detector, mark } = this.#options
-    for (const join of this.#seeds.due(now, this.#hasView ? 1 : joinsAtOnce)) {
+    const patience = detector.patience(now, this.#unverified.size)
+    for (const join of this.#seeds.due(now, this.#hasView ? 1 : joinsAtOnce, patience)) {
       if (this.#seeds.attemptsAt(join.address) <= unpacedJoins) this.#sendJoin(join)
       else pacer.submit(join.address, () => this.#sendJoin(join), now)
     }
     for (const join of this.#book.due(now)) {
       pacer.submit(join.address, () => this.#sendJoin(join), now)
     }
-    const { ask, silent } = this.#unverified.due(now)
+    const { ask, silent } = this.#unverified.due(now, patience)
     for (const { id, address, sequence, isIndirect } of ask) {
       sender.ping({ id, address }, sequence, true)
       if (isIndirect) detector.askOthers({ type: 'ping-request', sequence, target: id, address })

@@ -36,7 +36,8 @@ export class SeedList {
   readonly #options: SeedListOptions
   /** Ordered with the least recently contacted first. */
   readonly #candidates = new Map<Address, Candidate>()
-  readonly #limit = new WindowLimit(1, () => this.#options.retryMs)
+  readonly #limit = new WindowLimit(1, () => this.#options.retryMs * this.#patience)
+  #patience = 1
 
   constructor(options: SeedListOptions) {
     this.#options = options
@@ -93,9 +94,10 @@ export class SeedList {
 
   /**
    * Returns the joins to send now. Each is retried until it is answered. At most `maxAsked` are
-   * sent per `retryMs`, because every answer is a full view.
+   * sent per `retryMs` times `patience`, because every answer is a full view.
    */
-  due(now: Instant, maxAsked: number): Attempt[] {
+  due(now: Instant, maxAsked: number, patience = 1): Attempt[] {
+    this.#patience = patience
     this.#limit.perPeriod = maxAsked
     const attempts: Attempt[] = []
     for (const [address, candidate] of [...this.#candidates]) {

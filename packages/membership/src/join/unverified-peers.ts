@@ -80,7 +80,7 @@ export class UnverifiedPeers {
   }
 
   /** Returns the peers to ping now, and those dropped because they never answered. */
-  due(now: Instant): { ask: VerificationPing[]; silent: PeerId[] } {
+  due(now: Instant, patience = 1): { ask: VerificationPing[]; silent: PeerId[] } {
     const ask: VerificationPing[] = []
     const silent: PeerId[] = []
     for (const [id, unknownPeer] of this.#dueFirst(now)) {
@@ -99,7 +99,7 @@ export class UnverifiedPeers {
       this.#limit.take(now)
       // Back off, because more pings do not speed up an overloaded peer.
       const doublings = Math.max(0, unknownPeer.attempts++ - 1)
-      unknownPeer.nextAt = now + this.#pace.probeTimeoutMs * 2 ** doublings
+      unknownPeer.nextAt = now + this.#pace.probeTimeoutMs * patience * 2 ** doublings
       const { address, sequence, member } = unknownPeer
       ask.push({ id, address, sequence, member, isIndirect: unknownPeer.attempts >= indirectFrom })
     }

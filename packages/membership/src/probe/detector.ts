@@ -6,7 +6,7 @@
  * most if the host goes on vouching for it. Time during which this peer was stalled does not count
  * against other members (M2).
  */
-import { earliest, type Instant, type PeerId, type Random } from '@quorate/kernel'
+import { earliest, type Instant, isLargeGroup, type PeerId, type Random } from '@quorate/kernel'
 import type { PacketSender, Recipient } from '../gossip/packet-sender.ts'
 import type { Pace } from '../options.ts'
 import { isLive, type Member } from '../view/member.ts'
@@ -45,9 +45,11 @@ export interface DetectorOptions {
 /** The sequence of a ping whose ack matters only for the updates that it carries. */
 const untracked = 0
 
-/** The gossip of a group up to this size is too little to overload it. */
-const maxSmallGroup = 8
 const maxLoadFactor = 4
+const maxPatience = 16
+
+/** One or two signs of slowness may come from a single pause. */
+const minOverloadSigns = 3
 
 export class Detector {
   readonly #options: DetectorOptions
@@ -89,8 +91,20 @@ export class Detector {
 
   /** From 1 to 4. Above 1 only while a large group shows signs of overload. */
   loadFactor(now: Instant): number {
-    const isLarge = this.#options.view.table.size > maxSmallGroup
-    return isLarge && this.#fallback.isPaused(now) ? Math.min(this.multiplier, maxLoadFactor) : 1
+    return Math.min(this.patience(now), maxLoadFactor)
+  }
+
+  /**
+   * The factor for each wait for an answer. It doubles with each sign of overload in a large group,
+   * which includes the `unverified` peers. Local health would not do: prompt members restore it at once.
+   */
+  patience(now: Instant, unverified = 0): number {
+    const isLarge = isLargeGroup(this.#options.view.table.liveOthers + 1 + unverified)
+    return isLarge ? Math.min(2 ** this.#fallback.signs(now), maxPatience) : 1
+  }
+
+  isOverloaded(now: Instant): boolean {
+    return this.#fallback.signs(now) >= minOverloadSigns
   }
 
   /** Returns the smoothed probe round-trip time to a member, or undefined if unmeasured. */
@@ -287,7 +301,7 @@ export class Detector {
   #probeLiving(now: Instant): void {
     const { pace, view } = this.#options
     if (view.table.liveOthers === 0 || now < this.#nextProbeAt) return
-    const intervalMs = pace.probeIntervalMs * this.#health.multiplier
+    const intervalMs = pace.probeIntervalMs * Math.max(this.multiplier, this.loadFactor(now))
     this.#nextProbeAt = nextTickAt(this.#nextProbeAt, intervalMs, now)
     const entry = view.table.nextToProbe()
     if (entry !== undefined) this.#probe(entry.member, now)
@@ -303,7 +317,7 @@ export class Detector {
     const { probeIntervalMs } = pace
     // Bring at most one probe forward, so that a burst of pings cannot delay other probes.
     const isEarly = this.#nextProbeAt - now > probeIntervalMs
-    if (isEarly || this.#health.multiplier > 1) return undefined
+    if (isEarly || this.multiplier > 1 || this.loadFactor(now) > 1) return undefined
     // An ack over a link or from another address would not test the advertised address.
     if (isByStream === true || this.#member(id)?.address !== address) return undefined
     if (!view.table.takeFromRound(id)) return undefined
@@ -325,7 +339,7 @@ export class Detector {
   #probe(member: Member, now: Instant): void {
     const { sender, nextSequence } = this.#options
     const sequence = nextSequence()
-    const { multiplier } = this.#health
+    const multiplier = Math.max(this.multiplier, this.patience(now))
     if (!this.#prober.start(member.id, sequence, now, multiplier)) return
     sender.ping(member, sequence, false)
   }

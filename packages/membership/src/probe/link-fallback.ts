@@ -15,12 +15,14 @@ import type { Pace } from '../options.ts'
 const maxLateProbes = 64
 
 export class LinkFallback {
-  readonly #pace: Pick<Pace, 'dialPauseMs'>
+  readonly #pace: Pick<Pace, 'dialPauseMs' | 'stallMs'>
   /** The sequences of late probes, and whether the target has answered one ping by datagram. */
   readonly #lateProbes = new Map<number, boolean>()
   #pausedUntil: Instant = Number.NEGATIVE_INFINITY
+  #signs = 0
+  #countedAt: Instant = Number.NEGATIVE_INFINITY
 
-  constructor(pace: Pick<Pace, 'dialPauseMs'>) {
+  constructor(pace: Pick<Pace, 'dialPauseMs' | 'stallMs'>) {
     this.#pace = pace
   }
 
@@ -28,7 +30,18 @@ export class LinkFallback {
     return now < this.#pausedUntil
   }
 
+  /** How many stalls and late answers have followed each other until now. */
+  signs(now: Instant): number {
+    return this.isPaused(now) ? this.#signs : 0
+  }
+
   pause(now: Instant): void {
+    if (!this.isPaused(now)) this.#signs = 0
+    // A member that resumes answers all its probes at once.
+    if (now >= this.#countedAt + this.#pace.stallMs) {
+      this.#signs++
+      this.#countedAt = now
+    }
     this.#pausedUntil = now + this.#pace.dialPauseMs
   }
 

@@ -91,8 +91,8 @@ describe('a peer that keeps stalling', () => {
     const start = solo.now
     for (const by of ['m2', 'm3', 'm4']) {
       solo.hear(2, { type: 'gossip' }, [update(member(1, { status: 'suspect' }), by)])
+      solo.run(50)
     }
-    solo.run(150)
     const packets = solo.sentOf('gossip').length
     while (solo.status(1) === 'suspect' && solo.now < start + 60_000) solo.runAnswering(50)
     return { seconds: Math.round((solo.now - start) / 1_000), packets }

@@ -21,6 +21,8 @@ export interface PlainView extends Pick<Cluster, (typeof plainFields)[number]> {
   readonly voterHints?: Cluster['voterHints']
   /** Likewise. It changes when the peer rejoins. */
   readonly id?: Cluster['id']
+  /** @internal */
+  readonly isSettling?: boolean
   readonly election: Pick<Cluster['election'], 'term' | 'leader' | 'role'>
 }
 
@@ -57,6 +59,7 @@ export function plainViewOf(cluster: PlainView): PlainView {
     election: { term, leader, role },
     voterHints: cluster.voterHints,
     id: cluster.id,
+    isSettling: cluster.isSettling,
   }
   for (const field of plainFields) view[field] = cluster[field]
   return view as unknown as PlainView

@@ -192,7 +192,8 @@ function assembleReadiness(
     clock,
     currentTiming(cluster, timing),
     () => cluster.canMeetAnybody,
-    (hasJustJoined) => toleratesFailure(host.id, cluster, hasJustJoined),
+    (hasJustJoined) =>
+      cluster.isSettling ? 'later' : toleratesFailure(host.id, cluster, hasJustJoined),
     (text) => announcer.warn(text),
   )
   const expect = bootstrap === 'auto' ? undefined : bootstrap?.expect

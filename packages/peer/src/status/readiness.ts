@@ -24,8 +24,11 @@ const graceMs = 400
  */
 const tolerancePeriods = 2
 
-/** The first interval between failure tolerance checks. It doubles up to a quarter heartbeat. */
-const checkIntervalMs = 5
+/**
+ * Each interval between failure tolerance checks is longer than the last. A check reads every member,
+ * so thirty peers that checked often would slow the changes that they wait for.
+ */
+const checkInterval = { firstMs: 5, growth: 1.04, maxBeats: 4 }
 
 /** How many heartbeats after joining this peer may still need to meet all live members. */
 const meetingBeats = 8
@@ -37,11 +40,14 @@ const intolerantText =
   'ready() has stopped waiting for the votes to move, so killing older peers now may leave no majority; ' +
   'end them one at a time with stop(), and check `quorate status` for missing or overloaded voters'
 
+/** Returns `'later'` while many replicas join, which the leader lets finish first. That has its own limit. */
+type ToleranceCheck = (hasJustJoined: boolean) => boolean | 'later'
+
 export class Readiness {
   readonly #clock: Clock
   readonly #timing: Pick<Timing, 'beatMs'> & PeriodTiming
   readonly #hasOtherMembers: () => boolean
-  readonly #toleratesFailure: (hasJustJoined: boolean) => boolean
+  readonly #toleratesFailure: ToleranceCheck
   readonly #warn: (text: string) => void
   readonly #waiting = new PendingCalls<void, 'ready'>()
   readonly #reported = new Set<string>()
@@ -53,7 +59,7 @@ export class Readiness {
     clock: Clock,
     timing: Pick<Timing, 'beatMs'> & PeriodTiming,
     hasOtherMembers: () => boolean,
-    toleratesFailure: (hasJustJoined: boolean) => boolean,
+    toleratesFailure: ToleranceCheck,
     warn: (text: string) => void,
   ) {
     this.#clock = clock
@@ -74,23 +80,24 @@ export class Readiness {
     // A refusal after joining is a new problem, so report it again.
     this.#reported.clear()
     this.#meetsMembersUntil = this.#clock.now() + meetingBeats * this.#timing.beatMs
-    this.#check(
-      this.#clock.now() + tolerancePeriods * safetyPeriodOf(this.#timing),
-      checkIntervalMs,
-    )
+    this.#check(this.#clock.now(), checkInterval.firstMs)
   }
 
-  #check(until: Instant, againMs: number): void {
+  #check(waitedSince: Instant, againMs: number): void {
     const now = this.#clock.now()
     this.#disarm = undefined
-    const isTolerant = this.#toleratesFailure(now < this.#meetsMembersUntil)
-    if (isTolerant || now >= until) {
+    const verdict = this.#toleratesFailure(now < this.#meetsMembersUntil)
+    const since = verdict === 'later' ? now : waitedSince
+    const until = since + tolerancePeriods * safetyPeriodOf(this.#timing)
+    if (verdict === true || now >= until) {
       this.#phase = 'ready'
-      if (!isTolerant) this.#warn(intolerantText)
+      if (!verdict) this.#warn(intolerantText)
       return this.#waiting.resolve('ready')
     }
-    const laterMs = Math.min(2 * againMs, Math.max(checkIntervalMs, this.#timing.beatMs / 4))
-    this.#disarm = this.#clock.setTimer(now + againMs, () => this.#check(until, laterMs))
+    const { growth, maxBeats } = checkInterval
+    const laterMs = Math.min(growth * againMs, maxBeats * this.#timing.beatMs)
+    const checkAt = Math.min(now + againMs, until)
+    this.#disarm = this.#clock.setTimer(checkAt, () => this.#check(since, laterMs))
   }
 
   /** Rejects current and future waits, because the peer has stopped. */

@@ -47,6 +47,26 @@ function setUp() {
 const refusal = new Error('refused by a')
 
 describe('readiness', () => {
+  it('does not give up while many replicas join, and checks less often the longer it waits', () => {
+    const { readiness, pass, setTolerance, timers, warnings } = setUp()
+    const armed = new Set()
+    const wait = (seconds) => {
+      for (let n = 0; n < 100 * seconds; n++) {
+        pass(10)
+        for (const timer of timers) armed.add(timer)
+      }
+    }
+    setTolerance('later')
+    readiness.joined()
+    wait(20)
+    setTolerance(false)
+    wait(9)
+    assert.deepEqual(warnings, [])
+    wait(1)
+    assert.equal(warnings.length, 1)
+    assert.ok(armed.size < 250, `${armed.size} checks`)
+  })
+
   it('rejects if the peer is refused and hears from no other; a later wait can succeed', async () => {
     const { readiness, pass } = setUp()
     const waiting = readiness.wait(undefined)

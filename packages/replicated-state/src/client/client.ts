@@ -401,7 +401,8 @@ export class Client {
   #retryTimeoutMs(): number {
     const { size = 0 } = this.#current?.operations.first ?? {}
     const { beatMs } = this.#options.timing
-    const onceMs = 4 * beatMs + Math.floor(size / operationBytesPerMs)
+    const onceMs =
+      4 * beatMs * this.#options.route.retryFactor + Math.floor(size / operationBytesPerMs)
     // While the log moves, the operations probably wait behind others. Only a few are cheap to send again.
     const isMoving = this.#appliedAt > this.#progressAt || this.#settledAt === this.#progressAt
     const isQueued = isMoving && this.#window.bytesInFlight > targetRetryBytes

@@ -3,7 +3,7 @@
  * for answers watch `generation`. When it changes, earlier messages may be lost and must be sent
  * again.
  */
-import type { PeerId, Term } from '@quorate/kernel'
+import { type PeerId, retryFactorOf, type Term } from '@quorate/kernel'
 import type { StateBody } from '../message.ts'
 import type { Outbox } from '../outbox.ts'
 
@@ -11,6 +11,7 @@ export interface LeaderRouteOptions {
   readonly id: PeerId
   readonly outbox: Outbox
   readonly links: ReadonlySet<PeerId>
+  readonly groupSize?: () => number
   /** Delivers a message locally when this peer is the leader. */
   readonly deliver: (body: StateBody) => void
 }
@@ -36,6 +37,11 @@ export class LeaderRoute {
   /** Whether this peer leads, so that messages cross no network. */
   get isLocal(): boolean {
     return this.#isLeading
+  }
+
+  /** The factor for every wait before a request is repeated on the same route. */
+  get retryFactor(): number {
+    return retryFactorOf(this.#options.groupSize?.() ?? 1)
   }
 
   get isLeaderKnown(): boolean {

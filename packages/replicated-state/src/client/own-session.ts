@@ -367,7 +367,7 @@ export class OwnSession {
     const { beatMs } = this.#options.timing
     const isUrgent = this.#phase !== 'open' || this.#isSuspended
     const usualMs = Math.min(this.#intervalMs(), this.#quietMs ?? Number.POSITIVE_INFINITY)
-    return isUrgent ? Math.min(4 * beatMs, usualMs) : usualMs
+    return isUrgent ? Math.min(4 * beatMs * this.#options.route.retryFactor, usualMs) : usualMs
   }
 
   #intervalMs(): number {

@@ -5,26 +5,27 @@
  * entries are missing, pubsub has failed, so the leader streams from the gap and keeps streaming
  * for a while.
  */
-import { assert, type Instant, minWindowBytes, type PeerId, type Timing } from '@quorate/kernel'
+import {
+  assert,
+  type Instant,
+  minWindowBytes,
+  type PeerId,
+  retryFactorOf,
+  type Timing,
+} from '@quorate/kernel'
 import type { Store } from '../log/store.ts'
 import type { Outbox } from '../outbox.ts'
 import type { Progress } from '../replication/progress.ts'
 import type { Learners } from './learners.ts'
 import type { Publication } from './publication.ts'
-import type { Publisher } from './publisher.ts'
 
 export interface LearnerFeedOptions {
   readonly store: Store
   readonly outbox: Outbox
   readonly timing: Timing
   readonly learners: Learners
-  readonly publisher: Pick<Publisher, 'follower'>
   readonly publication: Publication
 }
-
-/** While a follower publishes, each such group of learners adds two heartbeats between probes. */
-const learnersPerProbeInterval = 20
-const maxProbeIntervals = 5
 
 /** For how many heartbeats a joining peer stays on the stream. */
 const joiningBeats = 10
@@ -101,11 +102,9 @@ export class LearnerFeed {
     if (progress.feed === 'pubsub') progress.streamedUntil = now + 20 * this.#options.timing.beatMs
   }
 
-  /** Once a follower publishes, probes are most of what a learner costs the leader. */
+  /** Probes are most of what a learner costs the leader. */
   get #probeIntervalMs(): number {
-    const { timing, learners, publisher } = this.#options
-    if (publisher.follower === undefined) return 2 * timing.beatMs
-    const groups = Math.ceil(learners.listeners / learnersPerProbeInterval)
-    return 2 * timing.beatMs * Math.min(groups, maxProbeIntervals)
+    const { timing, learners } = this.#options
+    return 2 * timing.beatMs * retryFactorOf(learners.listeners)
   }
 }

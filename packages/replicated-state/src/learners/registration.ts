@@ -58,7 +58,8 @@ export class LearnerRegistration {
   #dueAt(isLearner: boolean): Instant | undefined {
     if (this.isDeferred) return undefined
     const { timing, route } = this.#options
-    const againMs = (route.isLeaderKnown ? 20 : 5) * Math.min(timing.beatMs, this.#askedBeatMs)
+    const beats = route.isLeaderKnown ? 20 : 5 * route.retryFactor
+    const againMs = beats * Math.min(timing.beatMs, this.#askedBeatMs)
     const againAt = this.#askedAt === undefined ? Number.NEGATIVE_INFINITY : this.#askedAt + againMs
     if (isLearner) return againAt
     if (this.#leaderlessSince === undefined) return undefined

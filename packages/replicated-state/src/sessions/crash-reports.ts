@@ -52,9 +52,11 @@ export class CrashEvidence {
 
   /**
    * Reports to the leader as long as the local replica holds a session of a crashed process run.
+   * The leader counts no learner's report.
    */
-  flush(now: Instant, sessions: Sessions): void {
-    if (this.#boots.size === 0 || !this.#leaderRoute.isReachable) return
+  flush(now: Instant, sessions: Sessions, isLearner = false): void {
+    if (isLearner) this.#checkedAt = undefined
+    if (isLearner || this.#boots.size === 0 || !this.#leaderRoute.isReachable) return
     const { generation } = this.#leaderRoute
     // Old crashes accumulate, so do not scan them in every step.
     const dueAt = this.#checkedAt === undefined ? now : this.#checkedAt + this.#pauseMs()

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { lanTiming } from '@quorate/kernel'
-import { JoinWave } from '../../src/autopilot/join-wave.ts'
+import { JoinWave } from '../../src/load/join-wave.ts'
 
 /** Whether a wave runs in each second, given how many members have no session then. */
 function running(...waiting: number[]): string {
@@ -22,6 +22,12 @@ describe('JoinWave', () => {
   it('ends after six safety periods if members keep arriving', () => {
     const waiting = Array.from({ length: 40 }, (_, second) => 10 - (second % 2))
     assert.equal(running(...waiting), '#'.repeat(30) + '.'.repeat(10))
+  })
+
+  it('waits for a leader, for at most six safety periods', () => {
+    const wave = new JoinWave(lanTiming)
+    const runs = [0, 10, 29, 30, 300].map((second) => wave.isRunning(20, 1_000 * second, false))
+    assert.deepEqual(runs, [true, true, true, false, false])
   })
 
   it('ends if the waiting members are never admitted', () => {

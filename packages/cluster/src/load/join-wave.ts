@@ -1,0 +1,33 @@
+/** Tells from the number of members without a session whether many are joining at once. */
+import { type Instant, isLargeGroup, type PeriodTiming, safetyPeriodOf } from '@quorate/kernel'
+
+/** Members may keep arriving, so a wave lasts at most this many safety periods. */
+const maxPeriods = 6
+
+export class JoinWave {
+  readonly #timing: PeriodTiming
+  #waiting = 0
+  #until: Instant = Number.NEGATIVE_INFINITY
+  #begunAt: Instant = Number.NEGATIVE_INFINITY
+
+  constructor(timing: PeriodTiming) {
+    this.#timing = timing
+  }
+
+  /**
+   * `waiting` counts the live members without a session. A wave ends when all have one, or when a
+   * leader has given none for half a safety period: some members may never be admitted.
+   */
+  isRunning(waiting: number, now: Instant, hasLeader = true): boolean {
+    // The joiners and their leader are a large group by themselves.
+    const areMany = isLargeGroup(waiting + 1)
+    const hasBegun = areMany && !(hasLeader && isLargeGroup(this.#waiting + 1))
+    const hasAdvanced = waiting < this.#waiting && (now < this.#until || areMany)
+    const periodMs = safetyPeriodOf(this.#timing)
+    if (now >= this.#until && (hasLeader || !isLargeGroup(this.#waiting + 1))) this.#begunAt = now
+    if (hasBegun || hasAdvanced) this.#until = now + periodMs / 2
+    if (waiting === 0) this.#until = now
+    this.#waiting = waiting
+    return now < Math.min(this.#until, this.#begunAt + maxPeriods * periodMs)
+  }
+}

@@ -1,0 +1,125 @@
+/**
+ * Says when work that can wait must wait. In a large group, two events give every peer work at once:
+ * many members join, or the leader changes. Sessions depend on that work, so it goes first.
+ */
+import {
+  earliest,
+  type Instant,
+  isDue,
+  isLargeGroup,
+  type PeerId,
+  safetyPeriodOf,
+  type Term,
+  type Timing,
+} from '@quorate/kernel'
+import type { Member } from '@quorate/membership'
+import type { Machines } from '../machines.ts'
+import { isGone } from '../members/is-gone.ts'
+import type { Component } from '../routing/component.ts'
+import type { StepContext } from '../routing/step-context.ts'
+import { decodeTags, notJoinedYet } from '../wire/tags.ts'
+import { JoinWave } from './join-wave.ts'
+
+/** The longest wait for the replacement of a leader that hangs, however long sessions last. */
+export const maxStickinessMs = 5_000
+
+/** For how many safety periods after a wave a voter may wait for its links. */
+const linkingPeriods = 3
+
+export interface LoadOptions extends Machines {
+  readonly id: PeerId
+  readonly timing: Timing
+  readonly context: StepContext
+  readonly hasLink: (peer: PeerId) => boolean
+}
+
+export class Load implements Component {
+  /** Whether many members are joining together. */
+  isJoining = false
+  /**
+   * Also true afterwards, while this voter lacks links to the joiners. If it became the leader now,
+   * so many handshakes could take longer than their sessions last.
+   */
+  isSettling = false
+  readonly #options: LoadOptions
+  readonly #wave: JoinWave
+  #countAt: Instant | undefined
+  #linkingUntil: Instant = Number.NEGATIVE_INFINITY
+  #failoverUntil: Instant | undefined
+  #term: Term = 0
+  #isOverloaded = false
+
+  constructor(options: LoadOptions) {
+    this.#options = options
+    this.#wave = new JoinWave(options.timing)
+  }
+
+  get isLarge(): boolean {
+    return isLargeGroup(this.#options.membership.liveCount)
+  }
+
+  /** Whether many members are joining, or the leader of a large group has just crashed or changed. */
+  get isBusy(): boolean {
+    return this.isJoining || this.#failoverUntil !== undefined
+  }
+
+  onFailover(now: Instant): void {
+    if (this.isLarge) this.#failoverUntil = now + this.#options.timing.sessionTimeoutMs / 2
+  }
+
+  /** Tells the election of overload. A session must outlast more than two election timeouts. */
+  begin(now: Instant): void {
+    const { membership, timing, context } = this.#options
+    if (membership.isOverloaded(now) === this.#isOverloaded) return
+    this.#isOverloaded = !this.#isOverloaded
+    const stickinessMs = Math.min(timing.sessionTimeoutMs / 3, maxStickinessMs)
+    context.to('election', { type: 'overload', ...(this.#isOverloaded && { stickinessMs }) })
+  }
+
+  onStatus(members: readonly Member[], now: Instant): void {
+    const { election, timing } = this.#options
+    const live = this.isLarge ? members.filter((member) => !isGone(member)) : []
+    this.isJoining = this.#wave.isRunning(this.#joiners(live), now, election.leader !== undefined)
+    if (this.isJoining) this.#linkingUntil = now + linkingPeriods * safetyPeriodOf(timing)
+    this.isSettling = this.isJoining || (now < this.#linkingUntil && this.#lacksLinks(live))
+    // A new session changes no status.
+    this.#countAt = this.isSettling ? now + timing.probeIntervalMs : undefined
+  }
+
+  work(now: Instant): void {
+    const { election, membership, state, context } = this.#options
+    // A peer without a session is joining, and has only just learned the term.
+    if (election.term !== this.#term && state.session !== undefined) this.onFailover(now)
+    this.#term = election.term
+    if (!isDue(this.deadline(), now)) return
+    if (isDue(this.#failoverUntil, now)) this.#failoverUntil = undefined
+    this.onStatus(membership.members(), now)
+    context.noteNews()
+  }
+
+  deadline(): Instant | undefined {
+    return earliest(this.#countAt, this.#failoverUntil)
+  }
+
+  /** Counts the members whose process has no session yet. Without a log, only their tags tell. */
+  #joiners(live: readonly Member[]): number {
+    const { sessions, configuration } = this.#options.state
+    // Peers that only exchange messages never get a session.
+    const awaitsCluster = live.some(({ tags }) => {
+      const { clusterId, expect, isAuto } = decodeTags(tags)
+      return clusterId !== undefined || expect !== undefined || isAuto === true
+    })
+    const isWaiting = ({ id, tags }: Member) => {
+      const { clusterId, boot, joinedAt } = decodeTags(tags)
+      if (configuration === undefined) return clusterId === undefined || joinedAt === notJoinedYet
+      return (sessions.of(id)?.id.boot.counter ?? -1) < boot
+    }
+    return awaitsCluster ? live.filter(isWaiting).length : 0
+  }
+
+  #lacksLinks(live: readonly Member[]): boolean {
+    const { id: self, state, hasLink } = this.#options
+    if (state.configuration?.voters.includes(self) !== true) return false
+    return live.some(({ id }) => id !== self && state.sessions.of(id) && !hasLink(id))
+  }
+}
