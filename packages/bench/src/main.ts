@@ -21,6 +21,7 @@ const programs = new Map([
   ['scale', '../../membership/bench/scale.ts'],
   ['snapshots', './overhead/snapshots.ts'],
   ['survival', './survival/main.ts'],
+  ['large-failover', './membership/large-failover.ts'],
   ['together', './membership/together.ts'],
   ['transfer', './failover/transfer.ts'],
   ['worker', './overhead/worker.ts'],

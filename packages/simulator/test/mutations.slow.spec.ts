@@ -7,6 +7,7 @@
 import assert from 'node:assert/strict'
 import { once } from 'node:events'
 import { Worker } from 'node:worker_threads'
+import { measures } from './mutations/measures.ts'
 import { quickMutations, quickSeed } from './mutations/quick-runs.ts'
 import { run, type Search } from './mutations/search.ts'
 import { mutations } from './mutations/tables/all.ts'
@@ -26,6 +27,18 @@ describe('mutations: each invariant has a checker that alone detects its violati
       }
       const failure = run(row, seed, [])
       assert.equal(failure, undefined, `seed ${seed} fails without the bug: ${failure?.text}`)
+    }).timeout(0)
+  }
+})
+
+describe('measures against overload: each has a scenario that fails without it', () => {
+  for (const { name, edits } of measures) {
+    it(name, async () => {
+      const program = new URL('./mutations/search-thread.ts', import.meta.url)
+      const thread = new Worker(program, { workerData: { name, edits } })
+      const [failure] = await once(thread, 'message')
+      await thread.terminate()
+      assert.notEqual(failure, undefined, 'the scenario passes without the measure')
     }).timeout(0)
   }
 })

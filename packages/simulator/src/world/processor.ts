@@ -11,10 +11,20 @@ export interface ProcessorPlan {
   readonly stepMs: number
   /** The processor time for one handshake, at each of its two ends. */
   readonly handshakeMs: number
+  /** The processor time for code that first runs when a leader crashes. @default 0 */
+  readonly failoverMs?: number
 }
 
 /** As measured for new processes on two cores, whose code has not been compiled yet. */
 export const coldStart: ProcessorPlan = { cores: 2, stepMs: 0.3, handshakeMs: 20 }
+
+/** As measured among thirty processes in their first failover, with the compiler's threads. */
+export const coldFailover: ProcessorPlan = {
+  cores: 2,
+  stepMs: 0.5,
+  handshakeMs: 20,
+  failoverMs: 30,
+}
 
 /**
  * In two seeds of seven, the peers share one or two cores, with code that has been compiled. This

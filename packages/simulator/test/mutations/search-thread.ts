@@ -24,5 +24,11 @@ registerHooks({
 
 const { search } = await import('./search.ts')
 const { mutations } = await import('./tables/all.ts')
+const { firstFailure, measures } = await import('./measures.ts')
 assert.deepEqual([...unloaded], [], 'the simulator must load every file that a mutation edits')
-parentPort?.postMessage(search(mutations.find((row) => row.name === name) as Mutation))
+const measure = measures.find((row) => row.name === name)
+parentPort?.postMessage(
+  measure === undefined
+    ? search(mutations.find((row) => row.name === name) as Mutation)
+    : firstFailure(measure.scenario),
+)

@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict'
 import { readFileSync } from 'node:fs'
 import { invariants } from '../../src/checkers/invariants.ts'
+import { measures } from './measures.ts'
 import { mutate } from './mutate.ts'
 import { mutations } from './tables/all.ts'
 
@@ -20,7 +21,7 @@ describe('the tables of mutations', () => {
   })
 
   it('every edit matches the current code', () => {
-    const outdated = mutations.flatMap(({ name, edits }) => {
+    const outdated = [...mutations, ...measures].flatMap(({ name, edits }) => {
       try {
         for (const { file } of edits) {
           mutate(file, readFileSync(new URL(`../../../${file}`, import.meta.url), 'utf8'), edits)

@@ -1,19 +1,19 @@
 /** Large clusters with slow members or too few cores. Overload must not cause further work. */
-import { lanTiming, type Timing, wanTiming } from '@quorate/kernel'
-import { addressAt } from '../../auto/orchestrator.ts'
-import { LeaderLeases } from '../../checkers/raft/leases.ts'
+import { lanTiming, wanTiming } from '@quorate/kernel'
 import type { SimulatedPeer } from '../../peer.ts'
 import type { ProcessRun } from '../../process-run.ts'
 import { Messaging } from '../../workload/messaging.ts'
 import { coldStart, Processor } from '../../world/processor.ts'
-import { SimulatedList } from '../../world/replica-list.ts'
+import {
+  awaitSessions,
+  checkUndisturbed,
+  grow,
+  large,
+  replicasOf,
+  shareTwoCores,
+  startReplicas,
+} from '../large-clusters.ts'
 import type { Scenario } from '../scenario.ts'
-import type { Script, Setting } from '../script.ts'
-
-type Begin = Parameters<Scenario['run']>[0]
-
-/** Snapshots are not the subject here, so they take the steps that they take in production. */
-const large: Setting = { voters: 5, keysPerTurn: 4_096, partBytes: 1_048_576 }
 
 /** Guards `isSecondHand` in membership/src/view/view.ts, and the detector's `LinkFallback`. */
 export const stallDrawsFew: Scenario = {
@@ -47,6 +47,28 @@ export const mostVanish: Scenario = {
           learners.every(({ id }) => host.cluster.membership.get(id)?.status === 'dead'),
         )
     script.check(script.simulation.until(isKnown, 10_000), 'all are dead everywhere')
+  },
+}
+
+/** Guards `loadFactor` in membership/src/probe/detector.ts. */
+export const allSlow: Scenario = {
+  name: 'twenty peers that keep stalling send fewer datagrams',
+  run: (begin) => {
+    const { script, learners } = grow(begin, 20)
+    const [before, dialsBefore] = [script.marks('datagram'), script.marks('dial')]
+    const stall = (peer: SimulatedPeer) => {
+      script.pause(peer)
+      script.world.after(script.world.between(350, 700), () => {
+        script.resume(peer)
+        script.world.after(script.world.between(500, 1_500), () => stall(peer))
+      })
+    }
+    for (const peer of learners) stall(peer)
+    script.run(12_000)
+    const eachSecond = (script.marks('datagram') - before) / 20 / 12
+    const dials = script.marks('dial') - dialsBefore
+    script.check(dials <= 20, `few are dialled (${dials})`)
+    script.check(eachSecond < 18, `each sends few datagrams a second (${eachSecond})`)
   },
 }
 
@@ -86,7 +108,33 @@ export const thirtyBroadcast: Scenario = {
   },
 }
 
-/** Guards cluster/src/autopilot/join-wave.ts. */
+export const slowReceiver: Scenario = {
+  name: 'a slow member of a large cluster gets all its broadcasts in few frames',
+  run: (begin) => {
+    const { script, learners } = grow(begin, 10)
+    const [sender, receiver] = learners as [SimulatedPeer, SimulatedPeer]
+    const messaging = new Messaging(script.simulation)
+    const frames = () => script.marks(`frame ${sender.id} ${receiver.id}`)
+    const broadcast = () => {
+      for (let n = 0; n < 15; n++) {
+        messaging.send(script.runOf(sender), undefined)
+        script.run(100)
+      }
+    }
+    messaging.take(script.runOf(receiver))
+    script.run(500)
+    broadcast()
+    script.check(script.marks('app-message') === 15, 'a prompt member gets each at once')
+    const before = frames()
+    script.pause(receiver)
+    broadcast()
+    script.check(frames() - before <= 10, `few frames wait for it (${frames() - before})`)
+    script.resume(receiver)
+    script.until('the rest arrives', () => script.marks('app-message') === 30, 300)
+  },
+}
+
+/** Guards cluster/src/load/join-wave.ts. */
 export const votesMoveOnce: Scenario = {
   name: 'the votes move once when many replicas join together',
   run: (begin) => {
@@ -213,61 +261,4 @@ export const fewTakeCensus: Scenario = {
     script.run(4_000)
     script.check(pollers.size === 20, `each has its turn (${pollers.size} poll)`)
   },
-}
-
-/** Starts voters and then learners, and waits until all links are open and all gossip is over. */
-function grow(begin: Begin, size: number, voters = 5) {
-  const script = begin({ ...large, expect: voters, voters, store: 'memory' })
-  script.bootstrap()
-  const learners = script.startMany(size - voters, { hasBootstrap: false })
-  awaitSessions(script)
-  script.run(3_000)
-  return { script, learners }
-}
-
-/** Replicas of one host, which start within a second and write nothing. */
-function replicasOf(begin: Begin, timing: Timing, count: number): Script {
-  const calm = { lagMs: 0, hasObserver: false, faultEveryMs: 0, faults: [] }
-  const auto = { ...calm, kind: 'host', replicas: count } as const
-  const script = begin({ ...large, auto, timing, store: 'memory' })
-  const { world, simulation } = script
-  const list = new SimulatedList(world, auto)
-  simulation.list = list
-  simulation.watch(new LeaderLeases(simulation))
-  for (let n = 0; n < count; n++) {
-    const peer = script.add({ hasBootstrap: true })
-    world.after(world.between(0, 1_000), () => {
-      list.add(addressAt(peer))
-      peer.start()
-    })
-  }
-  return script
-}
-
-function startReplicas(begin: Begin, timing: Timing): { script: Script; readyMs: number } {
-  const script = replicasOf(begin, timing, 30)
-  shareTwoCores(script)
-  awaitSessions(script)
-  return { script, readyMs: Math.round(script.now) }
-}
-
-/** Also counts the sessions that their holders lose from now on. */
-function shareTwoCores({ world, simulation }: Script, plan = coldStart): void {
-  world.processor = new Processor(world, plan)
-  simulation.watch({
-    onNotice: (_, notice) => {
-      if (notice.type === 'session' && notice.status === 'expired') simulation.count('session-lost')
-    },
-  })
-}
-
-function awaitSessions(script: Script): void {
-  const isReady = () => script.peers.every(({ run }) => run?.host.isSessionHeld === true)
-  script.check(script.simulation.until(isReady, 20_000), 'all have sessions within 20 s')
-}
-
-function checkUndisturbed(script: Script, elections = 1): void {
-  const later = script.marks('won') - elections
-  script.check(later === 0, `the first leader stays (${later} more elections)`)
-  script.check(script.marks('session-lost') === 0, 'no session was lost')
 }

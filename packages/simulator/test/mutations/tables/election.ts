@@ -17,6 +17,7 @@ import {
   termBeforeVote,
   voterMissesHeartbeats,
 } from '../../../src/scenarios/election/lost-ballots.ts'
+import { overloadedLeaderCutOff } from '../../../src/scenarios/election/lost-leases.ts'
 import { preferredVoterLags } from '../../../src/scenarios/state/unequal-logs.ts'
 import { learnerOutranksVoters } from '../../../src/scenarios/voters/priorities.ts'
 import { faults, type Mutation, short, voters } from '../mutation.ts'
@@ -56,12 +57,26 @@ export const electionMutations: readonly Mutation[] = [
     edits: [
       {
         file: leadership,
-        find: '    if (!this.#voterSet.follows(from) || !this.#acknowledge(from, round)) return\n    this.#emitConfirmed()',
+        find: '    if (!this.#voterSet.follows(from) || !this.#acknowledge(from, round, echoedMs)) return\n    this.#emitConfirmed()',
         replace:
-          '    this.#sentAt[round % windowRounds] = now\n    if (!this.#voterSet.follows(from) || !this.#acknowledge(from, round)) return\n    this.#emitConfirmed()',
+          '    this.#sentAt[round % windowRounds] = now\n    if (!this.#voterSet.follows(from) || !this.#acknowledge(from, round, echoedMs)) return\n    this.#emitConfirmed()',
       },
     ],
     scenario: lateAcknowledgements,
+  },
+  {
+    invariant: 'E3',
+    name: 'an overloaded leader counts on a longer promise than its voters have repeated',
+    edits: [
+      // The voters behave like those of 0.1.0.
+      {
+        file: 'election/src/election.ts',
+        find: 'const { term, round, stickinessMs } = heartbeat',
+        replace: 'const { term, round } = heartbeat, stickinessMs = undefined',
+      },
+      { file: leadership, find: 'long?.needsEcho ?', replace: 'false ?' },
+    ],
+    scenario: overloadedLeaderCutOff,
   },
   {
     invariant: 'E3',

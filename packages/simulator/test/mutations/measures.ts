@@ -1,0 +1,150 @@
+/** The measures against overload, each with the edit that removes it and the scenario that then fails. */
+import { leaderKeepsStalling } from '../../src/scenarios/election/lost-leases.ts'
+import * as failover from '../../src/scenarios/network/large-failover.ts'
+import * as overload from '../../src/scenarios/network/overload.ts'
+import { runScenario, type Scenario } from '../../src/scenarios/scenario.ts'
+
+export const measures = [
+  {
+    name: 'a leader asks for more time after a lost lease',
+    file: 'election/src/election.ts',
+    find: 'this.#lostLeases.stickinessMs(this.#now) ?? 0',
+    replace: '0',
+    scenario: leaderKeepsStalling,
+  },
+  {
+    name: 'spare dials wait for a failover',
+    file: 'cluster/src/load/load.ts',
+    find: 'this.isJoining || this.#failoverUntil !== undefined',
+    replace: 'this.isJoining',
+    scenario: failover.thirtyFailOver,
+  },
+  {
+    name: 'spare dials wait for joiners',
+    file: 'cluster/src/load/load.ts',
+    find: 'this.isJoining || this.#failoverUntil !== undefined',
+    replace: 'this.#failoverUntil !== undefined',
+    scenario: overload.thirtyBroadcast,
+  },
+  {
+    name: 'spare dials take turns',
+    file: 'cluster/src/connections/dial-pacer.ts',
+    find: "if (urgency === 'urgent') return",
+    replace: "if (urgency !== 'needed') return",
+    scenario: overload.spareLinks,
+  },
+  {
+    name: 'votes wait for joiners',
+    file: 'cluster/src/autopilot/voter-changes.ts',
+    find: 'this.#parts.load.isJoining',
+    replace: 'false',
+    scenario: overload.votesMoveOnce,
+  },
+  {
+    name: 'a voter is ready once it has its links',
+    file: 'cluster/src/load/load.ts',
+    find: 'now < this.#linkingUntil &&',
+    replace: 'false &&',
+    scenario: failover.failoverAfterStart,
+  },
+  {
+    name: 'retries are rarer in a large group',
+    file: 'kernel/src/group-size.ts',
+    find: 'maxRetryFactor = 4',
+    replace: 'maxRetryFactor = 1',
+    scenario: failover.thirtyFailOver,
+  },
+  {
+    name: 'an update gets fewer rounds of gossip',
+    file: 'membership/src/membership.ts',
+    find: '!isLargeGroup(this.liveCount)',
+    replace: 'true',
+    scenario: failover.thirtyFailOver,
+  },
+  {
+    name: 'common crash evidence is not sent at once',
+    file: 'membership/src/membership.ts',
+    find: 'if (isCommon) return',
+    replace: '',
+    scenario: failover.thirtyFailOver,
+  },
+  {
+    name: 'a learner reports no crash',
+    file: 'replicated-state/src/sessions/crash-reports.ts',
+    find: 'if (isLearner || ',
+    replace: 'if (',
+    scenario: failover.thirtyFailOver,
+  },
+  {
+    name: 'a crashed peer is redialled slowly',
+    file: 'cluster/src/connections/links.ts',
+    find: 'link.attempts = Math.ceil',
+    replace: 'Math.ceil',
+    scenario: failover.thirtyFailOver,
+  },
+  {
+    name: 'no path is tested after a crash',
+    file: 'cluster/src/connections/path-watch.ts',
+    find: 'connections.hasCrashed(leader)',
+    replace: 'false',
+    scenario: failover.thirtyOnOneCore,
+  },
+  {
+    name: 'membership slows down',
+    file: 'membership/src/probe/detector.ts',
+    find: 'maxPatience = 16',
+    replace: 'maxPatience = 1',
+    scenario: overload.allSlow,
+  },
+  {
+    name: 'a slow member is not dialled',
+    file: 'membership/src/probe/detector.ts',
+    find: "status === 'alive' && !this.#fallback.isPaused(now)",
+    replace: 'true',
+    scenario: overload.allSlow,
+  },
+  {
+    name: 'a pending handshake needs no relay',
+    file: 'cluster/src/connections/relay.ts',
+    find: 'isPending?.(peer) !== true',
+    replace: 'true',
+    scenario: overload.noRelayForHandshake,
+  },
+  {
+    name: 'polls wait for slow answers',
+    file: 'cluster/src/census/census.ts',
+    find: '!isLargeGroup(this.#targets.size + 1)',
+    replace: 'true',
+    scenario: overload.slowAnswers,
+  },
+  {
+    name: 'replicas take the census in turns',
+    file: 'cluster/src/auto/starter.ts',
+    find: '!parts.load.isLarge',
+    replace: 'true',
+    scenario: overload.fewTakeCensus,
+  },
+  {
+    name: 'broadcasts share frames',
+    file: 'cluster/src/messages/check-timer.ts',
+    find: 'maxCheckMs = 1_000',
+    replace: 'maxCheckMs = 100',
+    scenario: overload.thirtyBroadcast,
+  },
+  {
+    name: 'broadcasts wait for a late receiver',
+    file: 'cluster/src/messages/messenger.ts',
+    find: 'channel.isLate',
+    replace: 'false',
+    scenario: overload.slowReceiver,
+  },
+].map(({ name, scenario, ...edit }) => ({ name, scenario, edits: [edit] }))
+
+/** Overload is a matter of chance, so this tries five seeds. */
+export function firstFailure(scenario: Scenario): string | undefined {
+  for (let seed = 1; seed <= 5; seed++) {
+    const failure = runScenario(scenario, { seed })
+    if (failure !== undefined) return failure
+  }
+  return undefined
+}
