@@ -191,10 +191,11 @@ export class Cluster implements Machine<ClusterInput, ClusterEffect> {
   }
 
   #onInput(input: ClusterInput, now: Instant): void {
-    const { inbox, probeSavings } = this.#parts
+    const { inbox, probeSavings, messenger } = this.#parts
     switch (input.type) {
       case 'frame':
         probeSavings.onFrame(input.from, now)
+        messenger.onFrame(now)
         return this.#onMessages(input.from, inbox.read(input, this.clusterId), now)
       case 'gossip':
         return this.#onMessages(input.from, inbox.readGossip(input, this.clusterId), now)

@@ -130,8 +130,12 @@ export class Messenger implements Component {
     }
   }
 
-  onMessage(from: PeerId, inbound: Inbound, now: Instant): void {
+  /** Frames of the log replace probes and bypass `onMessage`, so they may be all that this peer hears. */
+  onFrame(now: Instant): void {
     this.#absence.onHeard(now)
+  }
+
+  onMessage(from: PeerId, inbound: Inbound, now: Instant): void {
     if (inbound.type === 'new-boot') return this.#update(from, now)
     // A relay may admit a peer that this one does not.
     if (inbound.type !== 'messages' || !this.#parts.localStatus.admits(from)) return

@@ -342,3 +342,15 @@ describe('broadcasts', () => {
     await assert.rejects(json.broadcast('t', 1), { code: 'ERR_QUORATE_STOPPED' })
   })
 })
+
+describe('a leader and a learner', () => {
+  it('report no loss while their writes replace their probes', async () => {
+    await using cluster = await createTestCluster({ size: 2, voters: 1 })
+    const losses = []
+    for (const peer of cluster.peers)
+      peer.messages.handle('t', () => {}, { onLoss: (from) => losses.push(from) })
+    for (let i = 0; i < 400; i++)
+      await Promise.all([cluster.peers[1].state.set('/k', new Uint8Array(1)), cluster.advance(50)])
+    assert.deepEqual(losses, [])
+  })
+})
