@@ -29,6 +29,8 @@ export class Sender {
   #isFlushDue = false
   #broadcastBytes = 0
   #releasedBytes = 0
+  /** The bytes that this peer has sent to itself and not processed yet. */
+  #ownBytes = 0
   /** All paced broadcasts share one promise, so callers that never await it add nothing. */
   #paced: PromiseWithResolvers<void> | undefined
 
@@ -62,6 +64,11 @@ export class Sender {
   /** Notes received bytes as processed. The next command reports them. */
   taken(from: PeerId, bytes: number): void {
     if (from !== this.#host.id) this.#taken.set(from, (this.#taken.get(from) ?? 0) + bytes)
+    else {
+      const wasFull = this.#isFull
+      this.#ownBytes -= bytes
+      if (wasFull) this.#resume()
+    }
   }
 
   onReleased(bytes: number): void {
@@ -87,11 +94,12 @@ export class Sender {
 
   /** Lets the paced broadcasts return, because nothing more will be released. */
   stop(): void {
+    this.#ownBytes = Number.NEGATIVE_INFINITY
     this.onReleased(Number.POSITIVE_INFINITY)
   }
 
   get #isFull(): boolean {
-    return this.#broadcastBytes - this.#releasedBytes >= maxWaitingBytes
+    return Math.max(this.#broadcastBytes - this.#releasedBytes, this.#ownBytes) >= maxWaitingBytes
   }
 
   #resume(): void {
@@ -125,6 +133,7 @@ export class Sender {
     this.#open = undefined
     this.#batches.push({ to, isOneWay, bytes, requests })
     this.#batchedBytes += bytes.length
-    if (isOneWay && to !== this.#host.id) this.#broadcastBytes += bytes.length
+    if (to === this.#host.id) this.#ownBytes += bytes.length
+    else if (isOneWay) this.#broadcastBytes += bytes.length
   }
 }

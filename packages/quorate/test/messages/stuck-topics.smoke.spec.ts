@@ -83,3 +83,24 @@ describe('a stuck topic', () => {
     assert.deepEqual([stuck.events.length, cluster.warnings], [1_024, []])
   })
 })
+
+describe('a slow topic', () => {
+  it('paces a peer that sends to itself', async () => {
+    await using cluster = await clusterWithWarnings({ size: 1 })
+    const [a] = cluster.peers
+    let [started, mostWaiting] = [0, 0]
+    a.messages.handle('t', () => {
+      started++
+      return new Promise((resolve) => a.jobs.time.setTimeout(resolve, 200))
+    })
+    const send = async () => {
+      for (const sent of numbers(160)) {
+        await a.messages.send(a.id, 't', new Uint8Array(2 ** 20))
+        mostWaiting = Math.max(mostWaiting, sent - started)
+      }
+    }
+    await settled(cluster, send())
+    await cluster.until(() => started === 160)
+    assert.ok(mostWaiting <= 1, `${mostWaiting} messages waited`)
+  })
+})
