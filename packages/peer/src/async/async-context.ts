@@ -29,6 +29,11 @@ export function detached<T>(work: () => T): T {
   return root.runInAsyncScope(newScope).runInAsyncScope(work)
 }
 
+/** A cheaper `detached`, for `work` that calls the application only within `scoped`. */
+export function inRoot<T>(work: () => T): T {
+  return root.runInAsyncScope(work)
+}
+
 /** Calls `work` at once, in a copy of the caller's context, so that its `enterWith` ends with it. */
 export function scoped<T>(work: () => T): T {
   return newScope().runInAsyncScope(work)

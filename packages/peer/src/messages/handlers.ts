@@ -2,7 +2,7 @@
 import { types } from 'node:util'
 import type { MessageMark } from '@quorate/cluster'
 import { type PeerId, QuorateError } from '@quorate/kernel'
-import { detached } from '../async/async-context.ts'
+import { detached, inRoot } from '../async/async-context.ts'
 import { onAbort } from '../async/on-abort.ts'
 import type { Jobs } from '../jobs/jobs.ts'
 import type { LeaderCalls } from '../leading/leader-calls.ts'
@@ -140,7 +140,7 @@ export class Handlers {
     try {
       const context = { from, signal: this.#ending.signal }
       const call = () => fn(value, context)
-      const result = detached(isAsync ? () => this.#options.jobs.call(call) : call)
+      const result = isAsync ? inRoot(() => this.#options.jobs.call(call)) : detached(call)
       if (!isThenable(result)) return
       entry.isAsync = true
       void this.#awaitBroadcast(from, topic, entry, result, bytes.length)
@@ -233,7 +233,7 @@ export class Handlers {
     this.#requests.set(id, request)
     if (kind === kinds.leaderRequest) leaderCalls.requests.add(request)
     try {
-      const result = await detached(() => jobs.call(() => fn(value, request)))
+      const result = await inRoot(() => jobs.call(() => fn(value, request)))
       this.#answer(
         from,
         { kind: kinds.reply, id, topic: '', value: format.encode(topic, result) },
