@@ -141,8 +141,10 @@ export class Links {
   /** Requests a temporary link, because there is something to send. */
   demand(peer: PeerId, now: Instant, urgency: Urgency = 'urgent'): LinkEffect[] {
     const link = this.#link(peer)
+    // A spare demand must not hold up a first dial that a request waits for.
+    const isPending = link.demandedUntil > now && this.awaitsTurn(peer)
+    if (urgency !== 'spare' || !isPending) link.demandedAs = urgency
     link.demandedUntil = now + demandMs
-    link.demandedAs = urgency
     if (link.status !== 'closed') return []
     link.retryAt ??= now
     // Each broadcast repeats its demand for every member, and a tick reads all links.

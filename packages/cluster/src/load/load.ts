@@ -26,6 +26,9 @@ export const maxStickinessMs = 5_000
 /** For how many safety periods after a wave a voter may wait for its links. */
 const linkingPeriods = 3
 
+/** For how many election timeouts a failover keeps the peers busy. */
+const failoverTimeouts = 6
+
 export interface LoadOptions extends Machines {
   readonly id: PeerId
   readonly timing: Timing
@@ -47,7 +50,8 @@ export class Load implements Component {
   #linkingUntil: Instant = Number.NEGATIVE_INFINITY
   #failoverUntil: Instant | undefined
   #term: Term = 0
-  #isOverloaded = false
+  #isSlow = false
+  #stickinessMs: number | undefined
 
   constructor(options: LoadOptions) {
     this.#options = options
@@ -58,22 +62,29 @@ export class Load implements Component {
     return isLargeGroup(this.#options.membership.liveCount)
   }
 
-  /** Whether many members are joining, or the leader of a large group has just crashed or changed. */
+  /**
+   * Whether many members are joining or the leader has just changed, and this peer has seen signs of
+   * overload. Without those nothing waits, because crash evidence and broadcasts need links too.
+   */
   get isBusy(): boolean {
-    return this.isJoining || this.#failoverUntil !== undefined
+    return this.#isSlow && (this.isJoining || this.#failoverUntil !== undefined)
   }
 
   onFailover(now: Instant): void {
-    if (this.isLarge) this.#failoverUntil = now + this.#options.timing.sessionTimeoutMs / 2
+    if (this.isLarge)
+      this.#failoverUntil = now + failoverTimeouts * this.#options.timing.stickinessMs
   }
 
   /** Tells the election of overload. A session must outlast more than two election timeouts. */
   begin(now: Instant): void {
     const { membership, timing, context } = this.#options
-    if (membership.isOverloaded(now) === this.#isOverloaded) return
-    this.#isOverloaded = !this.#isOverloaded
-    const stickinessMs = Math.min(timing.sessionTimeoutMs / 3, maxStickinessMs)
-    context.to('election', { type: 'overload', ...(this.#isOverloaded && { stickinessMs }) })
+    this.#isSlow = membership.loadFactor(now) > 1
+    const longMs = Math.min(timing.sessionTimeoutMs / 3, maxStickinessMs)
+    const isNeeded = membership.isOverloaded(now) && longMs > timing.stickinessMs
+    const stickinessMs = isNeeded ? longMs : undefined
+    if (stickinessMs === this.#stickinessMs) return
+    this.#stickinessMs = stickinessMs
+    context.to('election', { type: 'overload', ...(stickinessMs && { stickinessMs }) })
   }
 
   onStatus(members: readonly Member[], now: Instant): void {

@@ -17,12 +17,10 @@ export function routeMembership(parts: ClusterParts, effect: MembershipEffect, n
     case 'datagram':
     case 'mark':
       return context.push(effect)
-    case 'stream': {
+    case 'stream':
       context.sendMembership(effect.to, effect.bytes, connections.isOpen(effect.to))
       // Under overload, a late probe's link must not compete with those that sessions need.
-      const mayWait = parts.load.isBusy || membership.loadFactor(now) > 1
-      return connections.demand(effect.to, now, mayWait ? 'spare' : 'urgent')
-    }
+      return connections.demand(effect.to, now, membership.loadFactor(now) > 1 ? 'spare' : 'urgent')
     case 'dropped':
       return context.mark(`datagram-dropped-${effect.reason}`)
     case 'cloned':

@@ -24,6 +24,9 @@ const graceMs = 400
  */
 const tolerancePeriods = 2
 
+/** The limit of the whole wait, however many waves of replicas follow each other. */
+const maxPeriods = 12
+
 /**
  * Each interval between failure tolerance checks is longer than the last. A check reads every member,
  * so thirty peers that checked often would slow the changes that they wait for.
@@ -40,7 +43,7 @@ const intolerantText =
   'ready() has stopped waiting for the votes to move, so killing older peers now may leave no majority; ' +
   'end them one at a time with stop(), and check `quorate status` for missing or overloaded voters'
 
-/** Returns `'later'` while many replicas join, which the leader lets finish first. That has its own limit. */
+/** Returns `'later'` while many replicas join, which the leader lets finish first. */
 type ToleranceCheck = (hasJustJoined: boolean) => boolean | 'later'
 
 export class Readiness {
@@ -53,6 +56,7 @@ export class Readiness {
   readonly #reported = new Set<string>()
   #phase: 'joining' | 'joined' | 'ready' | 'stopped' = 'joining'
   #meetsMembersUntil: Instant = Number.NEGATIVE_INFINITY
+  #joinedAt: Instant = 0
   #disarm: (() => void) | undefined
 
   constructor(
@@ -80,7 +84,8 @@ export class Readiness {
     // A refusal after joining is a new problem, so report it again.
     this.#reported.clear()
     this.#meetsMembersUntil = this.#clock.now() + meetingBeats * this.#timing.beatMs
-    this.#check(this.#clock.now(), checkInterval.firstMs)
+    this.#joinedAt = this.#clock.now()
+    this.#check(this.#joinedAt, checkInterval.firstMs)
   }
 
   #check(waitedSince: Instant, againMs: number): void {
@@ -88,10 +93,14 @@ export class Readiness {
     this.#disarm = undefined
     const verdict = this.#toleratesFailure(now < this.#meetsMembersUntil)
     const since = verdict === 'later' ? now : waitedSince
-    const until = since + tolerancePeriods * safetyPeriodOf(this.#timing)
+    const periodMs = safetyPeriodOf(this.#timing)
+    const until = Math.min(
+      since + tolerancePeriods * periodMs,
+      this.#joinedAt + maxPeriods * periodMs,
+    )
     if (verdict === true || now >= until) {
       this.#phase = 'ready'
-      if (!verdict) this.#warn(intolerantText)
+      if (verdict !== true) this.#warn(intolerantText)
       return this.#waiting.resolve('ready')
     }
     const { growth, maxBeats } = checkInterval

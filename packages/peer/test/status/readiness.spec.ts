@@ -47,6 +47,16 @@ function setUp() {
 const refusal = new Error('refused by a')
 
 describe('readiness', () => {
+  it('gives up after a minute, with a warning, if replicas keep joining', () => {
+    const { readiness, pass, setTolerance, warnings } = setUp()
+    setTolerance('later')
+    readiness.joined()
+    pass(59_000)
+    assert.equal(warnings.length, 0)
+    pass(1_000)
+    assert.equal(warnings.length, 1)
+  })
+
   it('does not give up while many replicas join, and checks less often the longer it waits', () => {
     const { readiness, pass, setTolerance, timers, warnings } = setUp()
     const armed = new Set()
