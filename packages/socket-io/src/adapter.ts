@@ -43,12 +43,17 @@ export function replicated(
       this.close = replicas.add(nsp.name, (command, reply) => this.#run(command, reply))
     }
 
+    override addAll(id: string, rooms: Set<string>) {
+      this.#replicas.warnIfRemoved(this.nsp)
+      return super.addAll(id, rooms)
+    }
+
     override async serverCount() {
       return 1 + this.#replicas.others().length
     }
 
     override broadcast(packet: Packet, options: Options) {
-      this.#tell('emit', this.#packed(packet), options)
+      this.#tell('emit', pack(this.nsp, packet), options)
       super.broadcast(packet, options)
     }
 
@@ -57,13 +62,24 @@ export function replicated(
       packet: Packet,
       options: Options,
       onReplica: (count: number) => void,
-      onValue: (value: unknown) => void,
+      onAck: (value: unknown) => void,
     ) {
-      const command = commandOf('emit', this.#packed(packet), options)
+      // Without this server's count, a single socket's missing answer is a timeout and no success.
+      const isSingle = options.flags !== undefined && 'expectSingleResponse' in options.flags
+      let ownCount = 0
+      const onOwn = (count: number) => {
+        ownCount = count
+        if (!isSingle) onReplica(count)
+      }
+      const onValue = (value: unknown) => {
+        onAck(value)
+        if (isSingle) onReplica(ownCount)
+      }
+      const command = commandOf('emit', pack(this.nsp, packet), options)
       // Socket.IO expects a count from every server, even for a local event.
       if (options.flags?.local) for (const _ of this.#replicas.others()) onReplica(0)
       else this.#replicas.ask(this.nsp.name, command, timeoutOf(options), { onValue, onReplica })
-      super.broadcastWithAck(packet, options, onReplica, onValue)
+      super.broadcastWithAck(packet, options, onOwn, onValue)
     }
 
     override addSockets(options: Options, rooms: string[]) {
@@ -115,8 +131,8 @@ export function replicated(
 
     #run([kind, value, rooms, except, flags = {}]: Command, reply: Reply | undefined): void {
       const options = { rooms: new Set(rooms), except: new Set(except), flags }
-      if (kind === 'emit' && reply) this.#sendAcks(this.#unpacked(value), options, reply)
-      else if (kind === 'emit') super.broadcast(this.#unpacked(value), options)
+      if (kind === 'emit' && reply) this.#sendAcks(unpack(this.nsp, value), options, reply)
+      else if (kind === 'emit') super.broadcast(unpack(this.nsp, value), options)
       else if (kind === 'join') super.addSockets(options, value)
       else if (kind === 'leave') super.delSockets(options, value)
       else if (kind === 'disconnect') super.disconnectSockets(options, value)
@@ -138,7 +154,7 @@ export function replicated(
       const pass = (values: unknown[]) => {
         count += values.length
         if (count === total) time.clearTimeout(timer)
-        void reply(values, total)
+        reply(values, total)
       }
       const onCount = (clients: number) => {
         total = clients
@@ -157,23 +173,28 @@ export function replicated(
           // The store of express-session refers to itself.
           ({ id, handshake: { ...handshake, sessionStore: undefined }, rooms: [...rooms], data }),
         )
-        await reply(page, total)
+        // One client must not fail the call for all: it can send an `auth` that is nested too deeply.
+        for (const one of reply(page, total) ? [] : page) {
+          if (!reply([one], total))
+            reply([{ ...one, handshake: { ...one.handshake, auth: {} }, data: {} }], total)
+        }
+        await this.#replicas.channel.flushed
       } while (sockets.length > 0 && time.dateNow() < deadline)
     }
-
-    /** A custom parser may keep values that JSON changes, so its own encoding travels. */
-    #packed(packet: Packet): unknown {
-      const { server, name } = this.nsp
-      return server._opts.parser ? server.encoder.encode({ ...packet, nsp: name }) : packet
-    }
-
-    #unpacked(packed: Packet | unknown[]): Packet {
-      if (!Array.isArray(packed)) return packed
-      const packet = {}
-      const decoder = new this.nsp.server._parser.Decoder()
-      decoder.on('decoded', (decoded: Packet) => Object.assign(packet, decoded))
-      for (const chunk of packed) decoder.add(chunk)
-      return packet
-    }
   }
+}
+
+/** A custom parser may keep values that JSON changes, so its own encoding travels. */
+function pack(nsp: Adapter['nsp'], packet: Packet): unknown {
+  const { server, name } = nsp
+  return server._opts.parser ? server.encoder.encode({ ...packet, nsp: name }) : packet
+}
+
+function unpack(nsp: Adapter['nsp'], packed: Packet | unknown[]): Packet {
+  if (!Array.isArray(packed)) return packed
+  const packet = {}
+  const decoder = new nsp.server._parser.Decoder()
+  decoder.on('decoded', (decoded: Packet) => Object.assign(packet, decoded))
+  for (const chunk of packed) decoder.add(chunk)
+  return packet
 }

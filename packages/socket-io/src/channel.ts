@@ -17,13 +17,13 @@ const maxQueuedBytes = 128 * 2 ** 20
 const burstBytes = 2 * 2 ** 20
 
 export class Channel {
-  /** Resolves when the peer has taken all that is queued. */
-  flushed = Promise.resolve()
   /** The incomplete value of each sender. */
   readonly incoming = new Map<string, { serial: number; parts: Buffer[] }>()
   readonly #messages: Messages
   readonly #warn: (text: string, error?: unknown) => void
   readonly #queue: { part: Buffer; to: string | undefined }[] = []
+  readonly #waiting: { sentBytes: number; resolve: () => void }[] = []
+  #sentBytes = 0
   #queuedBytes = 0
   #burstBytes = 0
   #serial = randomInt(2 ** 32)
@@ -33,17 +33,25 @@ export class Channel {
     this.#warn = warn
   }
 
-  /** Sends to one member, or to all others. A failure causes a warning. */
-  send(value: unknown, to?: string): void {
-    if (this.#queuedBytes >= maxQueuedBytes)
-      return this.#warn('drops events, because 128 MiB wait for other replicas; emit more slowly')
-    const wasIdle = this.#queuedBytes === 0
+  /** Resolves when the peer has taken all that is queued now. */
+  get flushed(): Promise<void> {
+    if (this.#queuedBytes === 0) return Promise.resolve()
+    const sentBytes = this.#sentBytes + this.#queuedBytes
+    return new Promise((resolve) => this.#waiting.push({ sentBytes, resolve }))
+  }
+
+  /** Sends to one member, or to all others. Warns and returns false if it cannot queue the value. */
+  send(value: unknown, to?: string): boolean {
+    const before = this.#queuedBytes
     try {
-      this.#enqueue(encode(value), to)
+      if (before < maxQueuedBytes) this.#enqueue(encode(value), to)
+      else this.#warn('drops events, because 128 MiB wait for other replicas; emit more slowly')
     } catch (error) {
       this.#warn('cannot encode an event or answer for other replicas', error)
     }
-    if (wasIdle) this.flushed = this.#flush()
+    const isQueued = this.#queuedBytes > before
+    if (before === 0) void this.#flush()
+    return isQueued
   }
 
   /** Returns the value that this part completes, if any. */
@@ -90,6 +98,8 @@ export class Channel {
         if (this.#burstBytes >= burstBytes) await paced
         this.#burstBytes %= burstBytes
         this.#queuedBytes -= part.length
+        this.#sentBytes += part.length
+        while (this.#waiting[0]?.sentBytes === this.#sentBytes) this.#waiting.shift()?.resolve()
       }
     }
   }

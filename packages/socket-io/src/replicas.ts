@@ -6,8 +6,8 @@ import { randomInt } from 'node:crypto'
 import { emitWarning, type MessageHandler, type Peer } from '@quorate/peer'
 import { Channel, topic } from './channel.ts'
 
-/** Sends some of the `total` values that a replica owes. Resolves when the caller may send more. */
-export type Reply = (values: unknown[], total: number) => Promise<void>
+/** Sends some of the `total` values that a replica owes. Returns false if it cannot. */
+export type Reply = (values: unknown[], total: number) => boolean
 type Receiver = (command: never, reply: Reply | undefined) => void
 
 /** JSON would turn a bare `undefined` in a list into null. */
@@ -65,12 +65,21 @@ export class Replicas {
       for (const event of memberEvents) peer.off(event, this.#onMember)
       // An error would end a process that awaits `fetchSockets` in its listener for `disconnect`.
       if (this.#calls.size > 0) this.#warn('closes, and ends its calls without all answers')
-      for (const { end } of this.#calls.values()) end(null)
+      for (const call of this.#calls.values())
+        for (const [id, { count }] of call.missing) this.#finish(call, id, count)
       // This fails only on a peer that has stopped, which no longer counts anyway.
       if (this.#runOf(peer.id) === this.#run)
         peer.members.setMetadataField(field, undefined).catch(() => {})
       await this.channel.flushed
     }
+  }
+
+  /** Socket.IO can remove an empty namespace while a client is still in its middleware. */
+  warnIfRemoved({ name }: { name: string }): void {
+    if (!this.#namespaces.has(name))
+      this.#warn(
+        'cannot serve a client of a removed namespace; turn off cleanupEmptyChildNamespaces',
+      )
   }
 
   others(): string[] {
@@ -99,13 +108,11 @@ export class Replicas {
     if (message === undefined) return
     if ('values' in message) return this.#onAnswer(from, message)
     const { nsp, command, id } = message
-    const reply: Reply = (values, total) => {
+    const reply: Reply = (values, total) =>
       this.channel.send({ id, total, values: values.map((value) => ({ value })) }, from)
-      return this.channel.flushed
-    }
     const receiver = this.#namespaces.get(nsp)
     if (receiver) receiver(command as never, id ? reply : undefined)
-    else if (id) void reply([], 0)
+    else if (id) reply([], 0)
   }
 
   #onAnswer(from: string, { id, total, values }: Answer): void {

@@ -156,6 +156,18 @@ describe('the Socket.IO adapter', function () {
     }
   })
 
+  it('warns if a client joins a namespace that was removed meanwhile', async () => {
+    const [a] = await start({ cleanupEmptyChildNamespaces: true })
+    a.of(/^\/team/)
+    await connect(a, { nsp: '/team' })
+    a.of('/team').use((socket, proceed) => {
+      for (const other of socket.nsp.sockets.values()) other.disconnect()
+      proceed()
+    })
+    await connect(a, { nsp: '/team' })
+    assertWarned(/removed namespace/)
+  })
+
   it('counts a new replica within a second, and one that opens its server again', async () => {
     const [a] = await start()
     const peer = await cluster.addPeer()
@@ -185,6 +197,41 @@ describe('the Socket.IO adapter', function () {
       assertWarned(/replica that is gone/)
     })
   }
+
+  it('does not report an acknowledgement that a dead replica never sent', async () => {
+    const [a, b] = await start()
+    const far = await connect(b)
+    const [socket] = await a.fetchSockets()
+    far.once('ask', (ack) => ack('yes'))
+    assert.equal(await socket.timeout(20_000).emitWithAck('ask'), 'yes')
+    const asking = assert.rejects(socket.timeout(1_000).emitWithAck('ask'), /timed out/)
+    await cluster.crash(cluster.peers[1])
+    await asking
+    warnings.length = 0
+  })
+
+  it('ends a wait for acknowledgements when its own server closes', async () => {
+    const [a, b] = await start()
+    const silent = await connect(b)
+    const asking = a.timeout(5_000).emitWithAck('ask')
+    await next(silent, 'ask')
+    await a.close()
+    assert.deepEqual(await asking, [])
+    assertWarned(/closes/)
+  })
+
+  it('fetches all sockets although one has data that cannot be encoded', async () => {
+    const [a, b] = await start()
+    for (const n of [1n, 2]) {
+      const { id } = await connect(b)
+      b.sockets.sockets.get(id).data = { n }
+    }
+    assert.deepEqual(
+      (await a.fetchSockets()).map(({ data }) => data),
+      [{}, { n: 2 }],
+    )
+    assertWarned(/cannot encode/)
+  })
 
   it('times out in a partition, warns of the loss, and counts the replica again', async () => {
     const [a, b] = await start()

@@ -30,6 +30,17 @@ describe("the Socket.IO adapter's channel", () => {
     assert.equal(channel.incoming.size, 0)
   })
 
+  it('waits only for what was queued before', async () => {
+    let parts = 0
+    const broadcast = () => (++parts <= 5 ? Promise.resolve() : new Promise(() => {}))
+    const channel = new Channel({ broadcast }, assert.fail)
+    channel.send(Buffer.alloc(2 ** 21))
+    const { flushed } = channel
+    channel.send(Buffer.alloc(2 ** 22))
+    await flushed
+    assert.ok(parts < 14)
+  })
+
   it('drops values once 128 MiB wait, keeps the order, and then works again', async () => {
     const paced = Promise.withResolvers()
     const { channel, parts, warnings } = channelWith(paced.promise)
