@@ -25,7 +25,7 @@ import type { Component } from '../routing/component.ts'
 import type { Inbound, Inbox } from '../routing/inbox.ts'
 import type { ClusterParts } from '../routing/parts.ts'
 import type { Part } from '../wire/frame.ts'
-import { Packet, type Piece } from '../wire/generated/messages.js'
+import { type Ack, Packet, type Piece } from '../wire/generated/messages.js'
 import { decodeTags } from '../wire/tags.ts'
 import { Absence } from './absence.ts'
 import { Broadcasts } from './broadcasts.ts'
@@ -360,13 +360,16 @@ export class Messenger implements Component {
     const pieces = maySend ? outflow.take(this.#active.size, now) : []
     if (hasRoute && needsProbe && pieces.length === 0) pieces.push(outflow.probe())
     const sendsAck = inflow.isAckDue || (inflow.owesAck && (isCheck || pieces.length > 0))
-    const lagMs = Math.floor(this.#timer.lagMs)
-    const takesBroadcasts = this.#takesSince !== undefined
-    const packets = pieces.map((piece) => ({ piece, takesBroadcasts }) as Packet)
-    if (sendsAck) packets[0] = { ...packets[0], ack: inflow.takeAck(), takesBroadcasts, lagMs }
-    if (packets.length === 0) return
-    const parts = packets.map((one): Part => ({ kind: 'messages', message: Packet.encode(one) }))
+    if (pieces.length === 0 && !sendsAck) return
+    const parts = [this.#partOf(pieces[0], sendsAck ? inflow.takeAck() : undefined)]
+    for (let i = 1; i < pieces.length; i++) parts.push(this.#partOf(pieces[i]))
     connections.sendNow(peer, parts, now)
+  }
+
+  #partOf(piece: Partial<Piece> | undefined, ack?: Ack): Part {
+    const lagMs = ack === undefined ? 0 : Math.floor(this.#timer.lagMs)
+    const packet = { piece, ack, takesBroadcasts: this.#takesSince !== undefined, lagMs }
+    return { kind: 'messages', message: Packet.encode(packet as Packet) }
   }
 
   #failRequests(channel: Channel, reason: DeliveryFailure, unsent: readonly number[] = []): void {
