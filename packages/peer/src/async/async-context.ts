@@ -5,7 +5,7 @@
  * of a peer's timers sets the next one, so a single call from a request would keep that request's
  * stores alive for good, and every later event would run in them.
  */
-import { AsyncResource } from 'node:async_hooks'
+import { AsyncLocalStorage, AsyncResource } from 'node:async_hooks'
 import { processWide } from './process-wide.ts'
 
 class Scope extends AsyncResource {
@@ -23,10 +23,22 @@ const newScope = () => new Scope('Quorate')
  */
 const root = processWide('rootScope', newScope)
 
+/** Whether `enterWith` writes its store to the current resource, as it does on Node 22. */
+function storesStayInScope(): boolean {
+  // Trying it there would turn on async hooks, which slows all promises for good.
+  if (Number.parseInt(process.versions.node, 10) < 24) return true
+  const [storage, scope] = [new AsyncLocalStorage(), newScope()]
+  scope.runInAsyncScope(() => storage.enterWith(true))
+  const stays = scope.runInAsyncScope(() => storage.getStore() === true)
+  storage.disable()
+  return stays
+}
+
+const needsOwnScope = storesStayInScope()
+
 /** Calls `work` at once, outside the caller's context. A caller that awaits the result keeps its own. */
 export function detached<T>(work: () => T): T {
-  // On Node 22, `enterWith` writes its store to the current resource, so `work` must not run in `root`.
-  return root.runInAsyncScope(newScope).runInAsyncScope(work)
+  return (needsOwnScope ? root.runInAsyncScope(newScope) : root).runInAsyncScope(work)
 }
 
 /** A cheaper `detached`, for `work` that calls the application only within `scoped`. */
