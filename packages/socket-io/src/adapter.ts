@@ -173,11 +173,7 @@ export function replicated(
           // The store of express-session refers to itself.
           ({ id, handshake: { ...handshake, sessionStore: undefined }, rooms: [...rooms], data }),
         )
-        // One client must not fail the call for all: it can send an `auth` that is nested too deeply.
-        for (const one of reply(page, total) ? [] : page) {
-          if (!reply([one], total))
-            reply([{ ...one, handshake: { ...one.handshake, auth: {} }, data: {} }], total)
-        }
+        if (!reply(page, total)) for (const one of page) replyAlone(one, total, reply)
         await this.#replicas.channel.flushed
       } while (sockets.length > 0 && time.dateNow() < deadline)
     }
@@ -197,4 +193,10 @@ function unpack(nsp: Adapter['nsp'], packed: Packet | unknown[]): Packet {
   decoder.on('decoded', (decoded: Packet) => Object.assign(packet, decoded))
   for (const chunk of packed) decoder.add(chunk)
   return packet
+}
+
+/** One client must not fail a fetch for all: it can send an `auth` that is nested too deeply. */
+function replyAlone(socket: { handshake: object }, total: number, reply: Reply): void {
+  if (reply([socket], total)) return
+  reply([{ ...socket, handshake: { ...socket.handshake, auth: {} }, data: {} }], total)
 }
