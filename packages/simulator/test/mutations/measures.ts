@@ -101,7 +101,14 @@ export const measures = [
     file: 'membership/src/probe/detector.ts',
     find: "status === 'alive' && !this.#fallback.isPaused(now)",
     replace: 'true',
-    scenario: overload.allSlow,
+    scenario: overload.fewSlow,
+  },
+  {
+    name: 'a replica waits longer for a late poll',
+    file: 'cluster/src/auto/auto-member.ts',
+    find: 'factor = isWorse',
+    replace: 'factor = false',
+    scenario: overload.latePolls,
   },
   {
     name: 'a pending handshake needs no relay',

@@ -14,6 +14,7 @@ import {
   startReplicas,
 } from '../large-clusters.ts'
 import type { Scenario } from '../scenario.ts'
+import type { Script } from '../script.ts'
 
 /** Guards `isSecondHand` in membership/src/view/view.ts, and the detector's `LinkFallback`. */
 export const stallDrawsFew: Scenario = {
@@ -56,14 +57,7 @@ export const allSlow: Scenario = {
   run: (begin) => {
     const { script, learners } = grow(begin, 20)
     const [before, dialsBefore] = [script.marks('datagram'), script.marks('dial')]
-    const stall = (peer: SimulatedPeer) => {
-      script.pause(peer)
-      script.world.after(script.world.between(350, 700), () => {
-        script.resume(peer)
-        script.world.after(script.world.between(500, 1_500), () => stall(peer))
-      })
-    }
-    for (const peer of learners) stall(peer)
+    for (const peer of learners) keepStalling(script, peer)
     script.run(12_000)
     const eachSecond = (script.marks('datagram') - before) / 20 / 12
     const dials = script.marks('dial') - dialsBefore
@@ -238,6 +232,32 @@ export const slowAnswers: Scenario = {
   },
 }
 
+/** Guards the longer deferral in cluster/src/auto/auto-member.ts. */
+export const latePolls: Scenario = {
+  name: 'overloaded replicas begin no census of their own if the polls of the best one are late',
+  run: (begin) => {
+    const script = replicasOf(begin, lanTiming, 10)
+    const { datagrams } = script.simulation
+    let pollers: Set<unknown> | undefined
+    const portOf = datagrams.port.bind(datagrams)
+    datagrams.port = (process) => ({
+      send: (to, bytes) =>
+        bytes[0] === 0 && pollers ? pollers.add(process) : portOf(process).send(to, bytes),
+    })
+    script.until('all run', () => script.peers.every(({ run }) => run !== undefined), 2_000)
+    // No replica can start a cluster while this one is silent, so the census goes on.
+    const [silent, ...others] = script.peers.toSorted((a, b) => (a.id < b.id ? 1 : -1))
+    script.pause(silent as SimulatedPeer)
+    for (const peer of others) keepStalling(script, peer)
+    script.run(6_000)
+    pollers = new Set()
+    script.run(1_000)
+    pollers.clear()
+    script.run(4_000)
+    script.check(pollers.size <= 2, `the worse ones wait (${pollers.size} poll)`)
+  },
+}
+
 /** Guards the turns in cluster/src/auto/starter.ts. */
 export const fewTakeCensus: Scenario = {
   name: 'replicas that miss the polls of the best one do not all begin a census together',
@@ -261,4 +281,26 @@ export const fewTakeCensus: Scenario = {
     script.run(4_000)
     script.check(pollers.size === 20, `each has its turn (${pollers.size} poll)`)
   },
+}
+
+/** Guards the pause in membership/src/probe/link-fallback.ts, which small groups have too. */
+export const fewSlow: Scenario = {
+  name: 'seven learners that keep stalling do not all dial each other',
+  run: (begin) => {
+    const { script, learners } = grow(begin, 8, 1)
+    const before = script.marks('dial')
+    for (const peer of learners) keepStalling(script, peer)
+    script.run(12_000)
+    const dials = script.marks('dial') - before
+    script.check(dials <= 14, `a third of their 42 links at most are dialled (${dials})`)
+  },
+}
+
+function keepStalling(script: Script, peer: SimulatedPeer): void {
+  const { world } = script
+  script.pause(peer)
+  world.after(world.between(350, 700), () => {
+    script.resume(peer)
+    world.after(world.between(500, 1_500), () => keepStalling(script, peer))
+  })
 }
