@@ -101,8 +101,12 @@ export class Links {
 
   constructor({ memberOf, bootOf, urgencyOf = () => 'urgent', isBusy }: LinksOptions) {
     this.#isBusy = isBusy
-    this.#urgencyOf = (peer) =>
-      this.#wanted.has(peer) ? urgencyOf(peer) : (this.#links.get(peer)?.demandedAs ?? 'urgent')
+    this.#urgencyOf = (peer) => {
+      const demandedAs = this.#links.get(peer)?.demandedAs ?? 'urgent'
+      const urgency = this.#wanted.has(peer) ? urgencyOf(peer) : demandedAs
+      // Any frame without a link demands one urgently, which must not bypass the pacer.
+      return urgency === 'spare' && demandedAs === 'needed' ? 'needed' : urgency
+    }
     this.#memberOf = memberOf
     this.#bootOf = bootOf
   }

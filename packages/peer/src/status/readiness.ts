@@ -24,7 +24,7 @@ const graceMs = 400
  */
 const tolerancePeriods = 2
 
-/** The limit of the whole wait, however many waves of replicas follow each other. */
+/** The limit once many replicas have joined together: their votes move only afterwards, and slowly. */
 const maxPeriods = 12
 
 /**
@@ -85,19 +85,15 @@ export class Readiness {
     this.#reported.clear()
     this.#meetsMembersUntil = this.#clock.now() + meetingBeats * this.#timing.beatMs
     this.#joinedAt = this.#clock.now()
-    this.#check(this.#joinedAt, checkInterval.firstMs)
+    this.#check(tolerancePeriods, checkInterval.firstMs)
   }
 
-  #check(waitedSince: Instant, againMs: number): void {
+  #check(limit: number, againMs: number): void {
     const now = this.#clock.now()
     this.#disarm = undefined
     const verdict = this.#toleratesFailure(now < this.#meetsMembersUntil)
-    const since = verdict === 'later' ? now : waitedSince
-    const periodMs = safetyPeriodOf(this.#timing)
-    const until = Math.min(
-      since + tolerancePeriods * periodMs,
-      this.#joinedAt + maxPeriods * periodMs,
-    )
+    const periods = verdict === 'later' ? maxPeriods : limit
+    const until = this.#joinedAt + periods * safetyPeriodOf(this.#timing)
     if (verdict === true || now >= until) {
       this.#phase = 'ready'
       if (verdict !== true) this.#warn(intolerantText)
@@ -106,7 +102,7 @@ export class Readiness {
     const { growth, maxBeats } = checkInterval
     const laterMs = Math.min(growth * againMs, maxBeats * this.#timing.beatMs)
     const checkAt = Math.min(now + againMs, until)
-    this.#disarm = this.#clock.setTimer(checkAt, () => this.#check(since, laterMs))
+    this.#disarm = this.#clock.setTimer(checkAt, () => this.#check(periods, laterMs))
   }
 
   /** Rejects current and future waits, because the peer has stopped. */

@@ -70,11 +70,11 @@ describe('readiness', () => {
     readiness.joined()
     wait(20)
     setTolerance(false)
-    wait(9)
+    wait(39)
     assert.deepEqual(warnings, [])
     wait(1)
     assert.equal(warnings.length, 1)
-    assert.ok(armed.size < 250, `${armed.size} checks`)
+    assert.ok(armed.size < 400, `${armed.size} checks`)
   })
 
   it('rejects if the peer is refused and hears from no other; a later wait can succeed', async () => {

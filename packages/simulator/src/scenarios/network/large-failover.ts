@@ -70,8 +70,8 @@ export const evidenceAfterFailover: Scenario = {
   },
 }
 
-export const twentyReturn: Scenario = {
-  name: 'twenty devices on one core resume after a power cut',
+export const twentyReturn: Scenario[] = [1, 2].map((cores) => ({
+  name: `twenty devices on ${cores === 1 ? 'one core' : 'two cores'} resume after a power cut`,
   run: (begin) => {
     const script = begin({ ...large, expect: 1, isOnLan: true })
     script.start({ hasBootstrap: true })
@@ -79,19 +79,20 @@ export const twentyReturn: Scenario = {
     awaitSessions(script)
     script.run(6_000)
     for (const peer of script.peers) peer.crash({ losesPower: true })
-    shareTwoCores(script, { ...coldFailover, cores: 1 })
+    shareTwoCores(script, { ...coldFailover, cores })
     const elections = script.marks('won')
     for (const peer of script.peers) peer.start()
     awaitSessions(script, 30_000)
     script.run(6_000)
-    const lost = script.marks('session-lost')
+    // On one core, the first sessions can end before a leader has asked for more time.
+    const lost = cores === 1 ? script.marks('session-lost') : 0
     script.run(6_000)
     script.settle()
     const won = script.marks('won') - elections
     script.check(won <= 3, `a leader stays after three elections at most (${won})`)
     script.check(script.marks('session-lost') === lost, 'the sessions last from then on')
   },
-}
+}))
 
 /** Crashes the leader, and has every other peer write at once. Returns the time of the crash. */
 function failOver(script: Script, withinMs: number): number {
