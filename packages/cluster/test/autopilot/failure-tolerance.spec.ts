@@ -3,9 +3,8 @@ import { clockEpoch, isClockEpoch, lanTiming } from '@quorate/kernel'
 import type { Member } from '@quorate/membership'
 import { defaultLimits } from '@quorate/replicated-state'
 import { toleratesFailure } from '../../src/autopilot/failure-tolerance.ts'
-import { notJoinedYet } from '../../src/autopilot/newcomers.ts'
 import { encodeSettings } from '../../src/settings/settings.ts'
-import { encodeTags } from '../../src/wire/tags.ts'
+import { encodeTags, notJoinedYet } from '../../src/wire/tags.ts'
 
 const clusterId = '00112233445566778899aabbccddeeff'
 

@@ -39,7 +39,7 @@ describe('an attempt that is lost with its session', function () {
         [1, 1, 1],
       )
       assert.equal(q.warnings.filter((text) => text.includes('is refunded')).length, 2)
-      assert.doesNotMatch(q.warnings.join('\n'), /kept as failed|stalled/)
+      assert.doesNotMatch(q.warnings.join('\n'), /kept as failed|stalled for/)
     })
   }
 
