@@ -17,7 +17,9 @@ export function startThread(workerData: WorkerSettings): Worker {
     const env = { ...process.env, NODE_OPTIONS: '' }
     const path = program()
     const execArgv = yarnFlags(path)
-    return new Worker(path, { workerData, name: 'quorate', execArgv, env, resourceLimits })
+    const options = { workerData, name: 'quorate', execArgv, env, resourceLimits }
+    // For `new Worker(path)`, Turbopack bundles every entry point, and fails without Socket.IO.
+    return Reflect.construct(Worker, [path, options])
   } catch (error) {
     if (!(error instanceof DOMException) || error.name !== 'DataCloneError') throw error
     throw optionError('worker', true, `false with options that cannot be cloned: ${error.message}`)
