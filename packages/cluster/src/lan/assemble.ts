@@ -1,4 +1,4 @@
-/** Builds the rules that apply only with `host: 'lan'`; see docs/explanation/lan.md. */
+/** Builds the rules that apply only with `host: 'lan'`; see docs/reference/lan.md. */
 import type { PeerId, Ports } from '@quorate/kernel'
 import type { SessionId } from '@quorate/replicated-state'
 import type { RemoteRecoveries } from '../admin/remote-recoveries.ts'

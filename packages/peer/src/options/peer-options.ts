@@ -57,7 +57,7 @@ export interface PeerOptions {
    * The transport for connections: TCP, or QUIC for lossy networks. All peers of a cluster must use
    * the same one; a peer with the other is refused. `quic` needs the package
    * `@chainsafe/libp2p-quic` and the next UDP port as well, and detects crashes only by timeout.
-   * See docs/explanation/transports.md.
+   * See "QUIC" in docs/reference/options.md.
    * @default 'tcp'
    */
   readonly transport?: TransportName | undefined
@@ -164,7 +164,7 @@ export interface PeerOptions {
   /**
    * How a cluster starts. With `'auto'`, any number of identical replicas form one cluster, and in
    * memory recover by themselves from a lost majority. On several hosts, `discovery` must list every
-   * replica. See docs/explanation/automatic-bootstrap.md.
+   * replica. See docs/reference/automatic-clusters.md.
    *
    * `{ expect }` bootstraps once that many peers with this option see each other. They become the
    * initial voters. `expect` must be more than half the number of peers that have the option,
