@@ -1,6 +1,6 @@
 /**
- * The import rules: what each package may import. `CONTRIBUTING.md` and
- * `docs/explanation/architecture.md` explain them, and the tests check the code against this copy.
+ * The import rules: what each package may import. `CONTRIBUTING.md` explains them,
+ * and the tests check the code against this copy.
  */
 
 /** A folder whose files share one row of the table. */
