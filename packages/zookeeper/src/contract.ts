@@ -151,13 +151,24 @@ export type Refusal =
   | 'too-many-watches'
   | 'malformed'
   | 'not-ready'
+  | 'malformed-request'
+  | 'too-large'
+  | 'too-many-credentials'
+  | 'reply-too-large'
+  | 'unread-events'
+  | 'too-many-events'
+  | 'store-full'
+  | 'disk-full'
+
+/** The limit that a request exceeds. `text` completes "it has …", and `kind` is one of a few names. */
+export type Excess = { readonly kind: string; readonly text: string }
 
 export type SocketEffect =
   | { readonly type: 'write'; readonly connection: ConnectionId; readonly bytes: Uint8Array }
   | { readonly type: 'pause'; readonly connection: ConnectionId; readonly isPaused: boolean }
   /** With the reason `finished`, the written bytes should still be delivered. */
   | { readonly type: 'close'; readonly connection: ConnectionId; readonly reason: CloseReason }
-  | { readonly type: 'refused'; readonly ip: string; readonly refusal: Refusal }
+  | { readonly type: 'refused'; readonly ip: string; readonly refusal: Refusal; excess?: Excess }
   /** These peers lack a feature. Every client needs `zookeeper`, and some writes need `zookeeper-2`. */
   | {
       readonly type: 'unsupported'

@@ -222,7 +222,7 @@ export class Gateway implements Machine<GatewayInput, GatewayEffect>, Connection
   /** Entries cause events faster than they can be sent. Clients resume, and setWatches finds them. */
   #closeWatchers(): void {
     for (const connection of this.#byLease.values()) {
-      if (connection.hasWatches) connection.close('slow-client')
+      if (connection.hasWatches) connection.refuse('too-many-events', 'slow-client')
     }
   }
 }

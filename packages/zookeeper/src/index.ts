@@ -30,6 +30,7 @@ export {
   maxDriftBound,
 } from './limits.ts'
 export { storedAcl } from './nodes/acls.ts'
+export { excessOf, type RequestSizes, sizesOf } from './nodes/sizes.ts'
 export { errors, eventTypes, eventXid, opcodes } from './wire/codes.ts'
 export { FrameSplitter } from './wire/frames.ts'
 export { JuteReader, JuteWriter, MalformedError } from './wire/jute.ts'

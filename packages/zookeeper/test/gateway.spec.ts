@@ -64,6 +64,7 @@ describe('the gateway', function () {
       writer.request(opcodes.setData, (out) => out.text(path).int(-1).int(-1))
     }
     assert.deepEqual([watcher.closed, writer.closed], ['slow-client', undefined])
+    assert.deepEqual(bench.refusals, ['127.0.0.1 unread-events'])
   })
 
   it('closes a connection that asks for too many watches', () => {

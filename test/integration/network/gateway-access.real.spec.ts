@@ -80,6 +80,19 @@ onEachThread('access to a gateway', function (worker) {
     assert.doesNotMatch(warnings.join(), /hunter|outdated/)
   })
 
+  it('names TLS for a TLS client on a plain port, and sizes for a large request', async () => {
+    await using gateway = await serveZooKeeper(peer, { listen: 0 })
+    for (const size of [1_500_000, 3_000_000]) {
+      const client = await RawClient.connect(gateway.address)
+      await assert.rejects(client.create('/a', 0, 'x'.repeat(size)))
+    }
+    await warned(/at 127\.0\.0\.1.* 1500049 bytes, and the limit is 1114112; raise `valueBytes`/)
+    await warned(/at 127\.0\.0\.1.* 3000049 bytes, and the limit is 1114112; no setting allows/)
+    assert.doesNotMatch(warnings.join(), /TLS/)
+    await once(connect({ socket: socketTo(gateway.address) }), 'error')
+    await warned(/uses TLS on a plain port/)
+  })
+
   it('keeps a confined client from deleting a native lock', async () => {
     await using gateway = await serveZooKeeper(peer, { listen: 0, subtrees: ['/kafka'] })
     await using held = await lock(peer, 'report').acquire()

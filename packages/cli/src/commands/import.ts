@@ -1,9 +1,11 @@
 /** `import zookeeper`. */
 import { stat } from 'node:fs/promises'
+import { defaultLimits, maxLongPathBytes } from '@quorate/replicated-state'
 import { type Command, Option } from 'commander'
 import { parseSubtree } from '../arguments.ts'
 import { restoreNodes, savedNodeAt } from '../backup/nodes.ts'
 import { isWithin } from '../backup/scope.ts'
+import { accessTo } from '../backup/writing.ts'
 import type { CommandContext } from '../context.ts'
 import { exitCodes, Failure, failureOf } from '../failure.ts'
 import { examples } from '../help.ts'
@@ -81,20 +83,23 @@ async function importFrom(
   const copy = copyOf(source)
   const { nodes, ephemerals } = copy
   const [count, zxid] = [counted(nodes.length, 'node'), shownZxid(source.zxid)]
-  const warnings = [...source.warnings, ...copy.warnings]
+  const warnings: string[] = []
+  const warn = (texts: readonly string[] = []) => {
+    if (!output.isJson) for (const text of texts) output.note(`warning: ${text}`)
+    warnings.push(...texts)
+  }
   if (!output.isJson) {
     const leftOut = `Left out: ${counted(ephemerals, 'ephemeral node')}, and /zookeeper`
     output.note(`Read ${count} as of zxid ${zxid}. ${leftOut}`)
-    for (const warning of warnings) output.note(`warning: ${warning}`)
   }
+  warn([...source.warnings, ...copy.warnings])
   const result = { nodes: nodes.length, ephemerals, zxid, warnings }
-  if (flags.check) return await output.result(result, () => [`Intact: ${count}`])
-  const late = await write(context, source, copy, {
-    ...reading,
-    mayReplace: flags.replace === true,
-  })
-  if (!output.isJson) for (const warning of late) output.note(`warning: ${warning}`)
-  warnings.push(...late)
+  if (flags.check) {
+    // These are the limits of a cluster that `serve --zookeeper` bootstraps.
+    warn(source.requests?.warnings({ ...defaultLimits, pathBytes: maxLongPathBytes }))
+    return await output.result(result, () => [`Intact: ${count}`])
+  }
+  await write(context, source, copy, { ...reading, warn, mayReplace: flags.replace === true })
   await requireUnchanged(source, signal)
   await output.result(result, () => [`Imported and verified ${count}`])
 }
@@ -109,7 +114,7 @@ async function readSource(
   if (found?.isFile()) throw usage(`${from} is a file; name the dataDir of zoo.cfg`)
   if (found !== undefined || /^([./\\~]|[A-Za-z]:[/\\])/.test(from)) {
     if (authFile !== undefined) throw usage('a directory needs no --auth-file')
-    const options = { logDir, mayLackLogs: snapshotOnly, ignoresDigest: ignoreDigest }
+    const options = { logDir, mayLackLogs: snapshotOnly, ignoresDigest: ignoreDigest, subtree }
     const source = await readDirectory({ dataDir: from, ...options }, reading)
     return { ...source, subtree: subtree ?? '/' }
   }
@@ -130,17 +135,18 @@ async function readSource(
   )
 }
 
-/** Returns warnings. */
 async function write(
   context: CommandContext,
   source: Source,
   { nodes, id }: Copy,
-  options: Reading & { readonly mayReplace: boolean },
-): Promise<string[]> {
+  options: Reading & { readonly mayReplace: boolean; readonly warn: (texts?: string[]) => void },
+): Promise<void> {
   const receipt = receiptOf(source)
   const { subtree } = receipt
   const peer = await context.connect()
   const ask = patientAsk(context, peer)
+  const { limits, plannedLimits = limits } = accessTo(peer).view.settings
+  options.warn(source.requests?.warnings(plannedLimits))
   await restoreNodes({
     peer,
     nodes,
@@ -158,7 +164,7 @@ async function write(
   const nodeAt = (path: string) => savedNodeAt(peer, path)
   const own = nodes.filter(({ path }) => isWithin(path, subtree))
   const difference = await findDifference(own, nodeAt, options)
-  if (difference === undefined) return ancestorWarnings(nodes, subtree, nodeAt)
+  if (difference === undefined) return options.warn(ancestorWarnings(nodes, subtree, nodeAt))
   const text = `the copy does not match the source: ${difference}. Stop the clients that use ${subtree} in the cluster, and run the command again with --replace`
   throw new Failure(exitCodes.failed, text)
 }

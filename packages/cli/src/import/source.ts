@@ -1,4 +1,5 @@
 /** What an import reads from an ensemble, whether over the network or from its files. */
+import type { Limits } from '@quorate/replicated-state'
 import type { JuteReader } from '@quorate/zookeeper'
 
 export interface AclEntry {
@@ -38,6 +39,8 @@ export interface Source {
   readonly zxid: bigint
   /** What the operator must know about this copy. */
   readonly warnings: readonly string[]
+  /** The logged requests. A running ensemble shows none. */
+  readonly requests?: { warnings: (limits: Limits) => string[] }
   /** Looks at the source again, and names a node or file that has changed since it was read. */
   readonly findChange: () => Promise<string | undefined>
 }

@@ -1,6 +1,6 @@
 /** How many lines refused clients can put into a peer's log. */
 import assert from 'node:assert/strict'
-import { RefusalLog } from '../../src/host/gateway/refusal-log.ts'
+import { RefusalLog, refusalTexts } from '../../src/host/gateway/refusal-log.ts'
 
 function setUp() {
   const lines: string[] = []
@@ -38,6 +38,19 @@ describe("a gateway's log of refused clients", () => {
       for (let host = 0; host < 200; host++) log.add(`10.0.0.${host}`, `${reason}`)
     }
     assert.deepEqual([lines.length, lines[5]], [30, 'refused a client at 10.0.0.0, because 1'])
+  })
+
+  it('has a line for each limit after a flood of other refusals, and not one for each size', () => {
+    const { log, lines } = setUp()
+    for (let reason = 0; reason < 50; reason++) log.add('10.0.0.1', `${reason}`)
+    const { 'too-large': tooLarge, ...others } = refusalTexts
+    for (let i = 0; i < 200; i++) {
+      for (const text of Object.values(others)) log.add(`10.0.0.${i}`, text)
+      for (const kind of ['bytes', 'steps'])
+        log.add(`10.0.0.${i}`, tooLarge, { kind, text: `${i} ${kind}` })
+    }
+    assert.equal(lines.length, 30 + Object.keys(others).length + 2)
+    assert.equal(lines.at(-1), 'refused a client at 10.0.0.0, because its request has 0 steps')
   })
 
   it('leaves no timer once it is closed', () => {

@@ -77,9 +77,14 @@ function problemOfCharacters(path: string, maxBytes: number): string | undefined
     } else bytes += code < 0x80 ? 1 : code < 0x800 ? 2 : 3
   }
   if (bytes > maxBytes) return tooLong(path, maxBytes)
-  const maxLevels = maxBytes > maxLimits.pathBytes ? maxLongPathLevels : maxPathLevels
+  const maxLevels = pathLevelsAt(maxBytes)
   if (levels > maxLevels) return `a path may have at most ${maxLevels} levels, got ${levels}`
   return problemOfSegment(path, start, path.length)
+}
+
+/** How many levels a path may have in a cluster with this `pathBytes`. */
+export function pathLevelsAt(maxBytes: number): number {
+  return maxBytes > maxLimits.pathBytes ? maxLongPathLevels : maxPathLevels
 }
 
 function tooLong(path: string, maxBytes: number): string {

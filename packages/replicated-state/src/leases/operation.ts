@@ -151,12 +151,16 @@ function writeProblem(action: LeaseAction & { type: 'write' }, limits: Limits): 
 /** The approximate size of an action in memory and on the wire, in bytes. */
 export function sizeOfAction(action: LeaseAction): number {
   if (action.type === 'create') return action.path.length + action.value.length + 64
-  if (action.type !== 'write') return 128
-  let bytes = 32 + sizeOfIdentities(action.identities)
-  for (const step of action.steps) {
-    bytes += 32 + ('path' in step ? step.path.length : 0)
-    if ('value' in step) bytes += step.value.length
-    if ('acl' in step) bytes += sizeOfIdentities(step.acl)
+  return action.type === 'write' ? sizeOfWrite(action.identities, action.steps) : 128
+}
+
+type SizedStep = { type?: string; path?: string; value?: Uint8Array | undefined; acl?: Acl }
+
+/** The size of a write action with these steps, which `maxOperationBytes` limits. */
+export function sizeOfWrite(identities: readonly Identity[], steps: readonly SizedStep[]): number {
+  let bytes = 32 + sizeOfIdentities(identities)
+  for (const { path, value, acl } of steps) {
+    bytes += 32 + (path?.length ?? 0) + (value?.length ?? 0) + (acl ? sizeOfIdentities(acl) : 0)
   }
   return bytes
 }

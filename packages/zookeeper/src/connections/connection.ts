@@ -11,7 +11,7 @@ import {
   rights,
 } from '@quorate/replicated-state'
 import type { Subtrees } from '../access/subtrees.ts'
-import type { CloseReason, ConnectionId, Origin, Refusal } from '../contract.ts'
+import type { CloseReason, ConnectionId, Excess, Origin, Refusal } from '../contract.ts'
 import {
   frameLimitOf,
   handshakeTimeoutMs,
@@ -23,6 +23,7 @@ import {
 import { answerWord } from '../monitoring/four-letter-words.ts'
 import type { Monitored } from '../monitoring/monitored.ts'
 import { Traffic } from '../monitoring/traffic.ts'
+import { excessOf } from '../nodes/sizes.ts'
 import type { Watches } from '../nodes/watches.ts'
 import { costOfBytes, costs } from '../turns/budget.ts'
 import { passwordBytes } from '../wire/codes.ts'
@@ -210,7 +211,7 @@ export class Connection implements Client {
       else this.#serve(this.#session.pipeline)
     } catch (error) {
       if (!(error instanceof MalformedError)) throw error
-      this.refuse('malformed', 'malformed')
+      this.refuse(this.#session === undefined ? 'malformed' : 'malformed-request', 'malformed')
     }
     if (this.#phase === 'closed') return
     const isFull = this.#session?.pipeline.isFull ?? this.#handshake !== undefined
@@ -266,7 +267,7 @@ export class Connection implements Client {
   notify(type: NodeEvent['type'], path: string, output = this.#output): void {
     if (this.#phase !== 'open') return
     const isSlow = this.#unsentBytes > maxUnsentBytes + this.#largestReplyBytes
-    if (isSlow) return this.close('slow-client')
+    if (isSlow) return this.refuse('unread-events', 'slow-client')
     writeEvent(output, type, path)
     this.#context.budget.spend(costs.item + costOfBytes(path.length))
     this.traffic.sent++
@@ -315,9 +316,13 @@ export class Connection implements Client {
     if (hasSessionEnded) this.#sendLast(this.#output.take())
   }
 
-  /** Reports only the first refusal of a connection. */
-  report(refusal: Refusal): void {
-    if (!this.#isReported) this.#context.emit({ type: 'refused', ip: this.origin.ip, refusal })
+  warn(refusal: Refusal, excess?: Excess): void {
+    this.#context.emit({ type: 'refused', ip: this.origin.ip, refusal, ...(excess && { excess }) })
+  }
+
+  /** Reports only the first of the refusals that end a connection. */
+  report(refusal: Refusal, excess?: Excess): void {
+    if (!this.#isReported) this.warn(refusal, excess)
     this.#isReported = true
   }
 
@@ -461,8 +466,12 @@ export class Connection implements Client {
   }
 
   #readRequest(pipeline: Pipeline): boolean {
-    const maxBytes = frameLimitOf(this.#context.options.peer.cluster.limits)
-    const frame = this.#isFrameHeldBack ? undefined : this.#input.next(maxBytes)
+    if (this.#isFrameHeldBack) return false
+    const { limits } = this.#context.options.peer.cluster
+    const maxBytes = frameLimitOf(limits)
+    const { nextLength = 0 } = this.#input
+    if (nextLength > maxBytes) this.report('too-large', excessOf({ frame: nextLength }, limits))
+    const frame = this.#input.next(maxBytes)
     if (frame === undefined) return false
     const { xid, request } = decodeRequest(frame)
     pipeline.push(xid, request, frame.length, this.#receivedAt)

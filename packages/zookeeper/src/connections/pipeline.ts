@@ -17,8 +17,9 @@ import {
 import type { CloseReason, Refusal } from '../contract.ts'
 import { maxQueuedBytes, maxQueuedRequests } from '../limits.ts'
 import { needsReserve } from '../nodes/full-store.ts'
-import { needsNewRules, needsPlannedLimits } from '../nodes/new-rules.ts'
+import { fullPathOf, needsNewRules, needsPlannedLimits } from '../nodes/new-rules.ts'
 import { type Asker, answerQuery, isLong, setsWatches } from '../nodes/queries.ts'
+import { excessOf, sizesOf } from '../nodes/sizes.ts'
 import { answerOf, translate } from '../nodes/writes.ts'
 import { costOfBytes, costs } from '../turns/budget.ts'
 import { errors } from '../wire/codes.ts'
@@ -184,9 +185,10 @@ export class Pipeline {
     if (isHeld) return undefined
     if (request.type === 'unsupported') return now(request.error)
     if (request.type === 'auth') {
-      return now(
-        credentials.add(request.scheme, request.credential) ? errors.ok : errors.authFailed,
-      )
+      if (credentials.add(request.scheme, request.credential)) return now(errors.ok)
+      // Any digest gives an identity, so only a limit refuses one.
+      if (request.scheme === 'digest') this.#client.report('too-many-credentials')
+      return now(errors.authFailed)
     }
     if (request.type === 'sasl') {
       const token = credentials.exchange(request.token)
@@ -266,7 +268,7 @@ export class Pipeline {
     // As for native callers, deletes wait for disk space, because a released lock must go.
     if (this.#context.lacksDiskSpace && write.changes.some((change) => 'data' in change)) {
       slot.done = { revision: replica.tree.revision, answer: errors.system }
-      return
+      return this.#client.warn('disk-full')
     }
     const proved = this.#client.identities
     // A peer of 0.2.0 would refuse what the others let the super user do.
@@ -279,7 +281,19 @@ export class Pipeline {
     const isReadable = this.#context.hasNewRules || steps.length <= maxFormerStrictSteps
     if (isReadable && operationProblem({ type: 'lease', action }, limits) === undefined) {
       this.#submit(slot, action, (outcome) => answerOf(write, outcome, error, this.#context))
-    } else this.#submit(slot, { ...action, steps: [] }, () => errors.badArguments)
+    } else {
+      this.#warnOfSize(slot)
+      this.#submit(slot, { ...action, steps: [] }, () => errors.badArguments)
+    }
+  }
+
+  /** Only a refused write is measured, so that the others do not pay for it. */
+  #warnOfSize({ request, bytes }: Slot): void {
+    if (request.type !== 'write') return
+    const steps = request.changes.map((change) => ({ ...change, path: fullPathOf(change) }))
+    const sizes = sizesOf(bytes, steps, this.#client.identities)
+    const excess = excessOf(sizes, this.#context.options.peer.cluster.limits)
+    if (excess !== undefined) this.#client.warn('too-large', excess)
   }
 
   #close(slot: Slot): void {
@@ -294,6 +308,8 @@ export class Pipeline {
       const { refusal } = result.lease
       if (refusal === 'lease-ended') return this.#client.close('session-ended')
       if (refusal === 'lease-moved') return this.#client.close('session-moved')
+      if (refusal === 'store-full') this.#client.warn(refusal)
+      if (refusal === 'refused' || refusal === 'bad-path') this.#warnOfSize(slot)
       slot.done = { revision: result.revision, answer: answer(result.lease) }
       this.#client.wake()
     })

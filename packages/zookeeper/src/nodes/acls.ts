@@ -19,6 +19,15 @@ export function storedAcl(
   given: readonly AclEntry[],
   identities: readonly Identity[],
 ): Acl | undefined {
+  return expandedAcl(given, identities, maxAclEntries)
+}
+
+/** Like `storedAcl`, for a list of any length. */
+export function expandedAcl(
+  given: readonly AclEntry[],
+  identities: readonly Identity[],
+  maxEntries = Number.POSITIVE_INFINITY,
+): Acl | undefined {
   const [first] = given
   if (first === undefined) return undefined
   if (given.length === 1 && first.rights === rights.all && isAnyone(first)) return openAcl
@@ -27,7 +36,7 @@ export function storedAcl(
   const acl: AclEntry[] = []
   for (const entry of unique.values()) {
     const ids = entry.scheme === 'auth' ? authenticated : [entry].filter(isValid)
-    if (ids.length === 0 || acl.length + ids.length > maxAclEntries) return undefined
+    if (ids.length === 0 || acl.length + ids.length > maxEntries) return undefined
     for (const { scheme, id } of ids) acl.push({ rights: entry.rights, scheme, id })
   }
   return acl

@@ -47,10 +47,16 @@ export function needsPlannedLimits({ changes }: Write, bytes: number, context: G
   return changes.some((change) => {
     if (isTight && 'data' in change) return true
     if (change.type !== 'create') return false
-    const path = sequentialModes.includes(change.mode) ? numberedPath(change.path, 0) : change.path
+    const path = fullPathOf(change)
     const fits = (maxBytes: number) => pathProblem(path, maxBytes) === undefined
     return !fits(limits.pathBytes) && fits(planned.pathBytes)
   })
+}
+
+/** The path of a change, with a number if it creates a sequential node. */
+export function fullPathOf(change: Change): string {
+  const isNumbered = change.type === 'create' && sequentialModes.includes(change.mode)
+  return isNumbered ? numberedPath(change.path, 0) : change.path
 }
 
 /** A generous estimate of what a write adds to the size of the store. */

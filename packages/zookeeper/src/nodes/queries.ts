@@ -12,6 +12,7 @@ import {
   type Sliced,
 } from '@quorate/replicated-state'
 import type { Subtrees } from '../access/subtrees.ts'
+import type { Excess, Refusal } from '../contract.ts'
 import { maxShortReplyItems, maxUnsentBytes } from '../limits.ts'
 import { costOfBytes, costs } from '../turns/budget.ts'
 import { errors, opcodes } from '../wire/codes.ts'
@@ -39,6 +40,8 @@ export interface Asker {
   /** Returns the kinds of this connection's watches on the path. */
   watching: (path: string) => number
   unwatch: (path: string, kinds: number) => void
+  /** Tells the operator of a refused request. The connection goes on. */
+  warn: (refusal: Refusal, excess?: Excess) => void
   /** Sends an event ahead of the answer. */
   notify: (type: NodeEvent['type'], path: string) => void
 }
@@ -184,6 +187,7 @@ function* readAll(reads: readonly NodeRead[], asker: Asker, replica: Replica): S
     const { length } = body
     const answering = length > maxMultiReadBytes ? errors.system : (taken[i] as Answering)
     const answer = typeof answering === 'object' ? yield* answering : answering
+    if (answer === errors.system && i === reads.length - 1) asker.warn('reply-too-large')
     if (typeof answer === 'number') writeFailedStep(body, answer)
     else answer(writeStep(body, opcodes[type]))
     yield costs.item + costOfBytes(body.length - length)

@@ -66,8 +66,10 @@ export class Socket {
 
 export class Bench {
   storeBytes = defaultLimits.storeBytes
+  /** A change reaches the replica with `configure`. */
+  readonly limits = { ...defaultLimits }
   readonly replica = new Replica(undefined, () => {
-    const limits = { ...defaultLimits, storeBytes: this.storeBytes }
+    const limits = { ...this.limits, storeBytes: this.storeBytes }
     return this.features.includes('reserve') ? { ...limits, hasReserve: true } : limits
   })
   now = 0
@@ -84,6 +86,8 @@ export class Bench {
   readonly warnings: string[] = []
   /** The refused clients, as `ip refusal`. */
   readonly refusals: string[] = []
+  /** What the gateway has said about requests that are too large. */
+  readonly excesses: string[] = []
   readonly timing = { driftBound: 0.01 }
   /** The limits that the feature `zookeeper-2` would bring. */
   plannedLimits: Limits | undefined
@@ -108,7 +112,7 @@ export class Bench {
       membership: {
         get: (peer: string) => ({ status: this.followers.has(peer) ? 'alive' : 'dead' }),
       },
-      limits: defaultLimits,
+      limits: this.limits,
       election: { role: 'leader', leader: 'a' },
       settings: {
         features: this.features,
@@ -202,6 +206,7 @@ export class Bench {
         if (effect.type === 'command') this.#commands.push(effect.command)
         if (effect.type === 'unsupported') this.warnings.push(`${effect.feature}: ${effect.peers}`)
         if (effect.type === 'refused') this.refusals.push(`${effect.ip} ${effect.refusal}`)
+        if (effect.type === 'refused' && effect.excess) this.excesses.push(effect.excess.text)
         if (!('connection' in effect)) continue
         const { connection } = effect
         const socket = this.#sockets[connection] as Socket

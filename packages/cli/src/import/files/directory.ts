@@ -8,6 +8,7 @@ import { decompressed } from './compression.ts'
 import { damaged } from './damage.ts'
 import { type Digest, matchesDigest } from './digest.ts'
 import { type Bytes, FileBytes } from './file-bytes.ts'
+import { LargestRequests } from './largest-requests.ts'
 import { changedFile, type DataFile, listFiles } from './listing.ts'
 import { readLog } from './log.ts'
 import { Replay } from './replay.ts'
@@ -20,6 +21,7 @@ export interface DirectoryOptions {
   /** Whether the logs may be missing, or end before the snapshot. */
   readonly mayLackLogs?: boolean | undefined
   readonly ignoresDigest?: boolean | undefined
+  readonly subtree?: string | undefined
 }
 
 const mib = 2 ** 20
@@ -55,10 +57,12 @@ class DirectoryReader {
   readonly #options: DirectoryOptions
   readonly #reading: Reading
   readonly #warnings: string[] = []
+  readonly #requests: LargestRequests
 
   constructor(options: DirectoryOptions, reading: Reading) {
     this.#options = options
     this.#reading = reading
+    this.#requests = new LargestRequests(options.subtree)
   }
 
   async read(snapshots: DataFile[], logs: DataFile[]): Promise<Omit<Source, 'findChange'>> {
@@ -80,7 +84,7 @@ class DirectoryReader {
     this.#checkDigest(replay, end)
     const { nodes, sessions } = replay
     this.#warnings.push(...curatorWarningsOfFiles(nodes.get(configPath)?.data, end.zxid))
-    return { nodes, sessions, zxid: end.zxid, warnings: this.#warnings }
+    return { nodes, sessions, zxid: end.zxid, warnings: this.#warnings, requests: this.#requests }
   }
 
   async #latestSnapshot(files: DataFile[]): Promise<{ zxid: bigint; snapshot?: Snapshot }> {
@@ -163,9 +167,13 @@ class DirectoryReader {
         const zxid = zxidOf(record)
         if (lacksSnapshot && lastLogged === undefined) requireFirst(zxid, file)
         lastLogged = zxid
-        if (zxid <= position.zxid) continue
+        if (zxid <= position.zxid) {
+          this.#requests.addEarlier(record)
+          continue
+        }
         requireNext(position.zxid, zxid, file)
         const transaction = decoded(record, file)
+        this.#requests.add(transaction)
         replay.apply(transaction)
         position = transaction
       }

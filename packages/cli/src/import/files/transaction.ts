@@ -27,10 +27,20 @@ export type Change =
   | { readonly type: 'open-session'; readonly session: bigint }
   | { readonly type: 'close-session'; readonly session: bigint }
 
+/** A failed step is logged without its path. */
+type Step =
+  | Change
+  | { readonly type: 'check'; readonly path: string }
+  | { readonly type: 'error'; readonly path: '' }
+
 export interface Transaction {
   readonly zxid: bigint
   readonly time: bigint
   readonly changes: readonly Change[]
+  /** What the client asked for. It does not send the deletions that end its session. */
+  readonly steps: readonly Extract<Step, { path: string }>[]
+  /** The size of the request's frame. It counts sequence numbers, and ACLs as they were stored. */
+  readonly requestBytes: number
   /** Of the tree after this transaction. */
   readonly digest: Digest | undefined
 }
@@ -47,13 +57,29 @@ export function zxidOf(record: Buffer): bigint {
 export function decodeTransaction(record: Buffer): Transaction {
   const input = new JuteReader(record)
   const [session, , zxid, time] = [input.long(), input.int(), input.long(), input.long()]
-  const changes = readChanges(input, input.int(), session)
+  const [type, bodyBytes] = [input.int(), input.rest.length]
+  const all = readChanges(input, type, session)
+  // A refused multi is logged too, with the steps before the error as they were.
+  const isRefused = all.some((step) => step.type === 'error')
+  const changes = isRefused ? [] : all.filter((step): step is Change => step.type !== 'check')
+  const steps = type === opcodes.close ? [] : all.filter((step) => 'path' in step)
+  const requestBytes = bodyBytes - input.rest.length + unloggedBytes(type, steps, session)
   const digest = input.isAtEnd ? undefined : readDigest(input)
   if (!input.isAtEnd) throw new MalformedError('it has unknown fields')
-  return { zxid, time, changes, digest }
+  return { zxid, time, changes, steps, requestBytes, digest }
 }
 
-function readChanges(input: JuteReader, type: number, session: bigint): Change[] {
+/** A request also has a header, a flag for each step and a delete's version, but no flag `ephemeral`. */
+function unloggedBytes(type: number, steps: readonly Step[], session: bigint): number {
+  let bytes = type === opcodes.multi ? 13 + steps.length : 8
+  for (const step of steps) {
+    if (step.type === 'delete') bytes += 4
+    if (step.type === 'create' && (step.owner === 0n || step.owner === session)) bytes--
+  }
+  return bytes
+}
+
+function readChanges(input: JuteReader, type: number, session: bigint): Step[] {
   switch (type) {
     case opcodes.create:
     case opcodes.create2:
@@ -72,16 +98,16 @@ function readChanges(input: JuteReader, type: number, session: bigint): Change[]
       return readMulti(input, session)
     case opcodes.close:
       return readClose(input, session)
-    case opcodes.check:
-      input.text()
-      input.int()
-      return []
+    case opcodes.check: {
+      const [path] = [input.text(), input.int()]
+      return [{ type: 'check', path }]
+    }
     case logged.createSession:
       input.int()
       return [{ type: 'open-session', session }]
     case logged.error:
       input.int()
-      return []
+      return [{ type: 'error', path: '' }]
     default:
       throw new MalformedError(`its type ${type} is not one of ZooKeeper 3.4 to 3.9`)
   }
@@ -98,10 +124,8 @@ function readCreate(input: JuteReader, type: number, session: bigint): Change {
   return { ...node, acl, owner, parentSequence }
 }
 
-/** A refused multi is logged too, with the steps before the error as they were. */
-function readMulti(input: JuteReader, session: bigint): Change[] {
+function readMulti(input: JuteReader, session: bigint): Step[] {
   const steps = input.list(() => ({ type: input.int(), body: input.buffer() ?? new Uint8Array() }))
-  if (steps.some(({ type }) => type === logged.error)) return []
   return steps.flatMap(({ type, body }) => readChanges(new JuteReader(body), type, session))
 }
 

@@ -8,8 +8,9 @@ const maxLinesPerReason = 5
 const maxLines = 30
 
 /** Each text completes "refused a client, because …". */
-export const refusalTexts: Record<Refusal, string> = {
+export const refusalTexts: Record<Refusal | 'no-tls-handshake', string> = {
   'no-handshake': 'it sent no handshake in time',
+  'no-tls-handshake': 'it did not finish its TLS handshake in time',
   'no-password': 'it sent no password, and its address is not in `allow` (--zookeeper-allow)',
   'wrong-password': 'its name and password match no entry of `usersFile` or `digests`',
   'authentication-failed':
@@ -20,9 +21,18 @@ export const refusalTexts: Record<Refusal, string> = {
     'the gateway is full; raise `maxConnections` (--zookeeper-max-connections)',
   'too-many-sessions': 'the cluster has as many sessions and leases as it can hold',
   'too-many-watches': 'the connection or the gateway has as many watches as it can hold',
-  malformed: 'it sent an invalid or oversized frame; check whether it uses TLS on a plain port',
+  malformed: 'it sent an invalid handshake; check whether it uses TLS on a plain port',
   'not-ready': 'this peer could not open its session in time; check that the cluster has a leader',
+  'malformed-request': "it sent a request that is not valid in ZooKeeper's protocol",
+  'too-large': 'its request has',
+  'too-many-credentials': 'it sent too many digests, or too long a one; no setting allows more',
+  'reply-too-large': 'the reply to its multiRead exceeds 4 MiB; read fewer nodes at once',
+  'unread-events': 'it left 8 MiB of events unread; check that client for pauses',
+  'too-many-events': 'the gateway has 1,000,000 unsent events; change fewer nodes at once',
+  'store-full': 'its write does not fit in the store; delete nodes, or see `limits.storeBytes`',
+  'disk-full': 'too few voters have disk space for its write; free some',
 }
+const fixedReasons = new Set(Object.values(refusalTexts))
 
 export class RefusalLog {
   readonly #clock: Pick<Clock, 'now' | 'setTimer'>
@@ -40,18 +50,23 @@ export class RefusalLog {
   }
 
   /** `reason` must hold nothing that the client sent, because even a name may be a mistyped password. */
-  add(ip: string, reason: string): void {
+  add(ip: string, reason: string, excess?: { kind: string; text: string }): void {
     if (this.#isClosed) return
     const clock = this.#clock
     this.#cancelTimer ??= clock.setTimer(clock.now() + periodMs, () => this.#endPeriod())
-    const addresses = this.#logged.get(reason) ?? new Set<string>()
-    if (addresses.has(ip) || addresses.size >= maxLinesPerReason || this.#lines >= maxLines) {
+    const kind = excess?.kind ?? reason
+    const addresses = this.#logged.get(kind) ?? new Set<string>()
+    // The fixed reasons are few, so each gets its first line however many others were logged.
+    const isCrowded = this.#lines >= maxLines && (addresses.size > 0 || !fixedReasons.has(reason))
+    if (addresses.has(ip) || addresses.size >= maxLinesPerReason || isCrowded) {
       this.#omitted++
       return
     }
-    this.#logged.set(reason, addresses.add(ip))
+    this.#logged.set(kind, addresses.add(ip))
     this.#lines++
-    this.#warn(`refused a client${ip && ` at ${ip}`}, because ${reason}`)
+    this.#warn(
+      `refused a client${ip && ` at ${ip}`}, because ${reason}${excess ? ` ${excess.text}` : ''}`,
+    )
   }
 
   close(): void {

@@ -41,7 +41,7 @@ export class GatewayServer {
   #lastConnection = 0
   /** Kept apart, so that refused clients cannot hide a problem of the gateway. */
   readonly #refusals: RefusalLog
-  #warnedAt = Number.NEGATIVE_INFINITY
+  readonly #warnedAt = new Map<string, number>()
   #closed: Promise<void> | undefined
 
   constructor(options: ServerOptions, surroundings: Surroundings) {
@@ -98,7 +98,7 @@ export class GatewayServer {
     } catch (error) {
       throw bindError(error, { protocol: 'TCP', host, port, use: "ZooKeeper's clients" })
     }
-    this.#server.on('error', (error) => this.#warn(error))
+    this.#server.on('error', (error) => this.#warn('socket', error))
     this.#checkFileLimit()
     const bound = this.#server.address() as AddressInfo
     return formatAddress(bound.address, bound.port)
@@ -180,10 +180,10 @@ export class GatewayServer {
   #perform(effect: SocketEffect): void {
     if (effect.type === 'unsupported') {
       const { feature, peers } = effect
-      return this.#warn(featureUnsupportedError(needsOf[feature], peers, feature))
+      return this.#warn(feature, featureUnsupportedError(needsOf[feature], peers, feature))
     }
     if (effect.type === 'refused')
-      return this.#refusals.add(effect.ip, refusalTexts[effect.refusal])
+      return this.#refusals.add(effect.ip, refusalTexts[effect.refusal], effect.excess)
     const { connection } = effect
     const socket = this.#sockets.get(connection)
     if (socket === undefined) return
@@ -207,10 +207,10 @@ export class GatewayServer {
     )
   }
 
-  #warn(error: unknown): void {
+  #warn(kind: string, error: unknown): void {
     const { clock, warn } = this.#surroundings
-    if (clock.now() < this.#warnedAt + warnEveryMs) return
-    this.#warnedAt = clock.now()
+    if (clock.now() < (this.#warnedAt.get(kind) ?? Number.NEGATIVE_INFINITY) + warnEveryMs) return
+    this.#warnedAt.set(kind, clock.now())
     warn(error)
   }
 }

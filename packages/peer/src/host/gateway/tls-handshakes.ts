@@ -54,7 +54,7 @@ export class TlsHandshakes {
     const key = keyOf(socket)
     this.#take(key)?.destroy()
     const cancelTimer = clock.setTimer(clock.now() + handshakeTimeoutMs, () =>
-      this.#refuse(socket, 'it did not finish its TLS handshake in time'),
+      this.#refuse(socket, refusalTexts['no-tls-handshake']),
     )
     this.#pending.set(key, { socket, cancelTimer })
     socket.once('close', () => {
