@@ -29,11 +29,11 @@ describe('the programs for a LAN', function () {
     return path
   }
 
-  /** The page's program with `host: 'lan'`, followed by `rest`. */
-  function saveProgram(page: string, file: string, rest = ''): string {
+  /** The page's program with `host: 'lan'`. */
+  function saveProgram(page: string, file: string): string {
     const code = blocksOf(page, /^ts\b/).find((block) => block.includes("host: 'lan'"))
     const imported = `from '${import.meta.resolve('quorate')}'`
-    writeFileSync(file, `${code?.replace("from 'quorate'", imported)}\n${rest}`)
+    writeFileSync(file, `${code?.replace("from 'quorate'", imported)}\n`)
     return file
   }
 
@@ -42,11 +42,10 @@ describe('the programs for a LAN', function () {
     scratch = mkdtempSync(join(tmpdir(), 'quorate-card-'))
     const mounted = mountCard(scratch)
     card = mounted
-    const [first = ''] = blocksOf('README.md', /three-processes/)
-    const belowOptions = first.slice(first.indexOf('const keys'))
+    const guide = saveProgram('docs/how-to/run-on-a-lan.md', join(scratch, 'guide.mjs'))
     const launches = [
-      [saveProgram('README.md', join(scratch, 'readme.mjs'), belowOptions), 'a', '--first'],
-      [saveProgram('docs/how-to/run-on-a-lan.md', join(scratch, 'guide.mjs'))],
+      [guide, '--first'],
+      [guide],
       [resolve('examples/lan-discovery/src/main.ts'), '--first'],
     ]
     const devices = launches.map(([program = '', ...words], i) => {

@@ -46,6 +46,7 @@ function run(code: string, peer: quorate.Peer, watched: Set<string>): Promise<vo
   const scope = {
     ...quorate,
     ...recipes,
+    peer,
     createPeer: async () => peer,
     console: { log: ignore, warn: ignore, error: ignore },
     process: { argv: [], env: {} },

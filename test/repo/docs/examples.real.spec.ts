@@ -16,6 +16,7 @@ import { uniqueCluster } from '@quorate/test-support/peers'
 import { startLimitMs } from '@quorate/test-support/processes/peer-process'
 import { timeScale, until } from '@quorate/test-support/until'
 import { command } from '@quorate/tools/command'
+import { withAssumedPeer } from './assumed-peer.ts'
 import { endingOf } from './endings.ts'
 import { pages, read } from './markdown.ts'
 
@@ -57,8 +58,10 @@ function packageDocumentation(path: string): string {
 
 function examplesIn(path: string, text: string): Example[] {
   return [...text.matchAll(/^```ts(?: (.+))?\n([\s\S]*?)^```$/gm)].map((match) => {
-    const [block, kind = 'program', code = ''] = match
-    const line = text.slice(0, match.index).split('\n').length
+    const [block, kind = 'program', shown = ''] = match
+    const above = text.slice(0, match.index)
+    const code = withAssumedPeer(shown, above)
+    const line = above.split('\n').length
     const after = text.slice(match.index + block.length)
     const output = outputShownIn(after)
     const ending =
@@ -97,7 +100,7 @@ function fileOf({ path, line, code }: Example): string {
 /** Gives the example a cluster and a port of its own, so that it does not meet other tests. */
 function isolated(code: string): string {
   return code
-    .replaceAll("cluster: 'orders'", `cluster: '${uniqueCluster('example')}'`)
+    .replaceAll(/cluster: '(orders|shop)'/g, `cluster: '${uniqueCluster('example')}'`)
     .replaceAll(/server\.listen\(\d+\)/g, "server.listen(0, '127.0.0.1')")
 }
 

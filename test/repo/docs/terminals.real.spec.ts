@@ -1,9 +1,17 @@
 /** The pages whose programs run in several terminals print what those pages show. */
 import assert from 'node:assert/strict'
+import { once } from 'node:events'
 import { mkdtempSync, rmSync } from 'node:fs'
 import { resolve } from 'node:path'
 import { until } from '@quorate/test-support/until'
-import { blocksOf, followReadme, savePrograms, untilPrinted, withTerminals } from './terminals.ts'
+import {
+  blocksOf,
+  followReadme,
+  saveProgram,
+  savePrograms,
+  untilPrinted,
+  withTerminals,
+} from './terminals.ts'
 
 describe('pages with several terminals', function () {
   this.timeout(150_000)
@@ -18,10 +26,54 @@ describe('pages with several terminals', function () {
   it("the README's program prints what the README shows, before and after a kill", () =>
     followReadme(process.execPath, folder))
 
+  for (const order of ['at once', 'one after another']) {
+    describe(`the README, in three terminals that start ${order}:`, () => {
+      function runThrice(words, check) {
+        const program = saveProgram('README.md', words, folder)
+        return withTerminals(process.execPath, async (start) => {
+          const terminals = []
+          while (terminals.length < 3) {
+            const terminal = start(program)
+            const printedAt = once(terminal.child.stdout, 'data').then(() => performance.now())
+            terminals.push({ ...terminal, printedAt })
+            if (order !== 'at once')
+              await until('the process prints', () => terminal.lines.length > 0, 30_000)
+          }
+          await check(terminals)
+        })
+      }
+
+      it('the processes take turns with the lock, and exit', () =>
+        runThrice('lock(', async (terminals) => {
+          for (const { child, closed, lines } of terminals) {
+            await until('the process exits', () => child.exitCode !== null, 60_000)
+            assert.deepEqual(await closed, [0, null])
+            assert.deepEqual(lines, ['I have the lock'])
+          }
+          const times = await Promise.all(terminals.map(({ printedAt }) => printedAt))
+          const [first, second, third] = times.sort((a, b) => a - b)
+          // Each works for 5 s. This process may read a line late.
+          assert.ok(second - first > 4_000 && third - second > 4_000, times.join())
+        }))
+
+      it("all get the leader's reply, and the other two its broadcasts", () =>
+        runThrice('.broadcast(', async (terminals) => {
+          for (const terminal of terminals) await untilPrinted(terminal, "{ job: 'resize' }")
+          const heard = (news) =>
+            terminals.filter(({ lines }) => lines.filter((line) => line === news).length >= 2)
+          const isHeardByTwo = (line) => line.endsWith(' leads') && heard(line).length === 2
+          await until(
+            'two processes print the same news twice',
+            () => terminals.some(({ lines }) => lines.some(isHeardByTwo)),
+            30_000,
+          )
+        }))
+    })
+  }
+
   /** Starts the page's program that has these words, and a second copy once the first has printed. */
   function runTwice(page, words, check) {
-    const at = blocksOf(page, /^ts\b/).findIndex((code) => code.includes(words))
-    const program = savePrograms(page, folder)[at]
+    const program = saveProgram(page, words, folder)
     return withTerminals(process.execPath, async (start) => {
       const first = start(program)
       await until('the first process prints', () => first.lines.length > 0, 30_000)
@@ -31,12 +83,6 @@ describe('pages with several terminals', function () {
 
   describe('the messages of a sample arrive in another process:', () => {
     const guide = 'docs/how-to/send-messages.md'
-
-    it("the README's request and broadcast", () =>
-      runTwice('README.md', '.broadcast(', async (_, second) => {
-        await untilPrinted(second, "{ job: 'resize' }")
-        await until('the news arrives', () => second.lines.some((line) => line.endsWith(' leads')))
-      }))
 
     it('the first broadcast', () =>
       runTwice(guide, '.broadcast(', (first) => untilPrinted(first, 'the price of tea is stale')))

@@ -8,6 +8,7 @@ import { createInterface } from 'node:readline'
 import { startLimitMs } from '@quorate/test-support/processes/peer-process'
 import { until } from '@quorate/test-support/until'
 import { root } from '@quorate/tools/root.js'
+import { withAssumedPeer } from './assumed-peer.ts'
 
 export interface Terminal {
   readonly child: ChildProcess
@@ -26,12 +27,22 @@ export function blocksOf(page: string, fence: RegExp): string[] {
 /** Saves the page's programs as plain JavaScript, unless they say otherwise, with a cluster that no other test uses. */
 export function savePrograms(page: string, folder: string): string[] {
   const cluster = `page-${crypto.randomUUID()}`
-  return blocksOf(page, /^ts\b/).map((code, i) => {
+  return blocksOf(page, /^ts\b/).map((shown, i, blocks) => {
+    const code = withAssumedPeer(shown, blocks.slice(0, i).join('\n'))
     assert.match(code, /cluster: '\w+'/)
-    const file = join(folder, `${cluster}-${i}.${code.startsWith('// TypeScript') ? 'mts' : 'mjs'}`)
+    const file = join(
+      folder,
+      `${cluster}-${i}.${shown.startsWith('// TypeScript') ? 'mts' : 'mjs'}`,
+    )
     writeFileSync(file, code.replace(/cluster: '\w+'/, `cluster: '${cluster}'`))
     return file
   })
+}
+
+/** Saves the page's programs, and returns the first that has these words. */
+export function saveProgram(page: string, words: string, folder: string): string {
+  const at = blocksOf(page, /^ts\b/).findIndex((code) => code.includes(words))
+  return savePrograms(page, folder)[at] ?? assert.fail(`no program of ${page} has ${words}`)
 }
 
 /** Calls `use` with a function that starts a program, and then kills what still runs. */
@@ -63,10 +74,10 @@ export async function untilPrinted({ lines }: Terminal, expected: string): Promi
   )
 }
 
-/** Starts the README's program three times, kills `a`, and compares the output with the README's. */
+/** Starts the README's `app.mjs` three times, kills `a`, and compares the output with the README's. */
 export async function followReadme(node: string, folder: string): Promise<void> {
-  const [program = ''] = savePrograms('README.md', folder)
-  const [, before = '', after = ''] = blocksOf('README.md', /^text$/)
+  const program = saveProgram('README.md', '/online', folder)
+  const [before = '', after = ''] = blocksOf('README.md', /^text$/)
   assert.match(after, /^leader: c$/m)
   await withTerminals(node, async (start) => {
     const a = start(program, 'a')

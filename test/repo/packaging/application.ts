@@ -58,7 +58,7 @@ export class Application {
     )
   }
 
-  /** Starts the first example of the README three times, and kills the process that leads. */
+  /** Starts the README's `app.mjs` three times, and kills the process that leads. */
   assertSurvivesLeaderCrash(node: string): Promise<void> {
     return followReadme(node, this.folder)
   }

@@ -16,12 +16,13 @@ describe('The manifests', () => {
     assert.deepEqual(single.exports, JSON.parse(exports.replaceAll('./dist/', './dist/single/')))
   })
 
-  it('every package and the changelog have the version of the root', () => {
+  it('every package, the changelog and the README have the version of the root', () => {
     const read = (path: string) => readFileSync(join(root, path), 'utf8')
     for (const path of globSync('{packages/*,examples/*,test}/package.json', { cwd: root })) {
       assert.equal(JSON.parse(read(path)).version, single.version, path)
     }
     assert.equal(/^## (\d.*)$/m.exec(read('CHANGELOG.md'))?.[1], single.version)
+    assert.equal(/This is version ([\d.]+),/.exec(read('README.md'))?.[1], single.version)
     assert.ok(read('packages/cluster/src/reports/release.ts').includes(`'${single.version}'`))
   })
 
