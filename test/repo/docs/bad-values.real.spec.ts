@@ -52,7 +52,7 @@ function run(code: string, peer: quorate.Peer, watched: Set<string>): Promise<vo
     process: { argv: [], env: {} },
     setInterval: ignore,
   }
-  const body = stripTypeScriptTypes(code).replaceAll(/^import .*|^.*\/\/ omit this line.*/gm, '')
+  const body = stripTypeScriptTypes(code).replaceAll(/^import .*/gm, '')
   return compileFunction(
     `return async () => {${body}}`,
     Object.keys(scope),

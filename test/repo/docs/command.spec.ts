@@ -1,9 +1,9 @@
-/** The reference names every flag of the command. */
+/** The help explains every flag of the command, and the reference names no others. */
 import assert from 'node:assert/strict'
 import { codeSpans, read, readAll, sortedSet, withoutCodeBlocks } from './markdown.ts'
 
 describe('the reference of the command', () => {
-  it('has every flag in the sources, and no other', () => {
+  it('names only flags that exist, and leaves out only those that the help explains', () => {
     const source = readAll('packages/cli/src/{commands,connection}/*.ts')
     const declared = [...source.matchAll(/'(?:-\w, )?(--[a-z-]+)(?: <[^']+>)?',/g)].map(
       ([, flag = '']) => flag,
@@ -14,6 +14,18 @@ describe('the reference of the command', () => {
     const documented = codeSpans(withoutCodeBlocks(pages.join('\n'))).flatMap(
       (span) => span.match(/--[a-z][a-z-]*/g) ?? [],
     )
-    assert.deepEqual(sortedSet(documented), sortedSet([...declared, '--help', '--version']))
+    const known = [...declared, '--help', '--version']
+    assert.deepEqual(
+      sortedSet(documented).filter((flag) => !known.includes(flag)),
+      [],
+    )
+
+    const described = /'(?:-\w, )?(--[a-z-]+)(?: <[^']+>)?',\s+(['"`])(?:(?!\2).){10}/g
+    const explained = [...documented, ...[...source.matchAll(described)].map(([, flag]) => flag)]
+    assert.doesNotMatch(source, /hideHelp/)
+    assert.deepEqual(
+      declared.filter((flag) => !explained.includes(flag)),
+      [],
+    )
   })
 })

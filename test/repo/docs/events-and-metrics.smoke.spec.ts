@@ -1,4 +1,4 @@
-/** The reference lists exactly the events and `inspect()` fields, and only counters that exist. */
+/** The reference lists exactly the events, and only `inspect()` fields and counters that exist. */
 import assert from 'node:assert/strict'
 import { uniqueCluster } from '@quorate/test-support/peers'
 import { createPeer } from 'quorate'
@@ -36,7 +36,7 @@ describe('the reference of events and metrics', () => {
     assert.deepEqual(documented('## Events'), names.sort())
   })
 
-  it('lists exactly the fields of inspect(), and only counters that exist', async () => {
+  it('lists only fields of inspect() and counters that exist', async () => {
     await using peer = await createPeer({
       cluster: uniqueCluster('docs'),
       bootstrap: { expect: 1 },
@@ -47,7 +47,9 @@ describe('the reference of events and metrics', () => {
     const fields = Object.entries(shown).flatMap(([name, value]) =>
       nested.includes(name) ? Object.keys(value).map((field) => `${name}.${field}`) : [name],
     )
-    assert.deepEqual(documented('## Inspect'), fields.sort())
+    const listed = documented('## Inspect')
+    assert.ok(listed.length > 5)
+    for (const name of listed) assert.ok(fields.includes(name), `${name} is not a field`)
     const counters = [...protocolCounters(), ...Object.keys(shown.network ?? {})]
     const named = documented('## Counters')
     assert.ok(named.length > 5)

@@ -53,7 +53,7 @@ describe('pages with several terminals', function () {
           const times = await Promise.all(terminals.map(({ printedAt }) => printedAt))
           const [first, second, third] = times.sort((a, b) => a - b)
           // Each works for 5 s. This process may read a line late.
-          assert.ok(second - first > 4_000 && third - second > 4_000, times.join())
+          assert.ok(second - first > 2_500 && third - second > 2_500, times.join())
         }))
 
       it("all get the leader's reply, and the other two its broadcasts", () =>

@@ -1,4 +1,4 @@
-/** The result of `peer.inspect()`. docs/reference/events.md describes each field. */
+/** The result of `peer.inspect()`. See "Inspect" in docs/reference/events.md. */
 import type { Role } from '@quorate/election'
 import type { Address, PeerId, Term, Timing } from '@quorate/kernel'
 import type { Limits } from '@quorate/replicated-state'
