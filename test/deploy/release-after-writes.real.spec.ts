@@ -98,6 +98,14 @@ describe('releaseOnExit with work pending', function () {
   it('frees the lock after the write of a later exit listener', () =>
     assertAtOnce('later-listener'))
 
+  it('frees the lock beside an idle thread', () => assertAtOnce('idle-thread'))
+
+  it('frees the lock when a busy thread has stopped, and warns that this may take long', async () => {
+    const { isAtOnce, output } = await handOver('busy-thread')
+    assert.ok(isAtOnce, output)
+    assert.match(output, /until a busy worker thread has stopped/)
+  })
+
   it('frees the lock of a Fastify service that is logging', () =>
     assertAtOnce('request', { own: { hasFastify: true } }))
 
@@ -176,14 +184,34 @@ describe('the check for pending work', () => {
     const program = `
       import fs from 'node:fs'
       import { devNull } from 'node:os'
-      import { pendingWork } from ${JSON.stringify(source)}
+      import { pendingWork, watchPendingWork } from ${JSON.stringify(source)}
       await new Promise(setImmediate)
       ${work}
       fs.writeSync(1, pendingWork(new Set()))`
-    return (await promisify(execFile)(node, ['--input-type=module', '--eval', program])).stdout
+    const args = ['--input-type=module', '--eval', program]
+    return (await promisify(execFile)(node, args, { timeout: 10_000 })).stdout
   }
 
   for (const { major, node } of nodes) {
+    it(`does not wait for a thread in a native call on Node ${major}`, async () => {
+      const directory = mkdtempSync(join(tmpdir(), 'quorate-release-'))
+      const pipe = JSON.stringify(join(directory, 'pipe'))
+      // The read returns only after the check, so a check that waits for the thread never ends.
+      const thread = `process.getBuiltinModule('fs').readFileSync(${pipe}, 'utf8')`
+      const block = `
+        new (await import('node:worker_threads')).Worker(${JSON.stringify(thread)}, { eval: true })
+        const writer = await fs.promises.open(${pipe}, 'w')
+        await new Promise(setImmediate)
+        setImmediate(() => writer.close())`
+      try {
+        await promisify(execFile)('mkfifo', [JSON.parse(pipe)])
+        assert.equal(await found(node, `watchPendingWork(); ${block}`), 'a thread')
+        assert.equal(await found(node, `${block}; watchPendingWork()`), 'a thread')
+      } finally {
+        rmSync(directory, { recursive: true })
+      }
+    })
+
     const isTrusted = major < 26
     it(`${isTrusted ? 'sees a writeFile' : 'is not trusted'} on Node ${major}`, async () => {
       assert.equal(await found(node, ''), isTrusted ? 'none' : 'unchecked')

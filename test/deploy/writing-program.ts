@@ -49,6 +49,16 @@ const endings: Record<string, () => unknown> = {
     await once(new Worker(code, { eval: true }), 'message')
     bug()
   },
+  'busy-thread': async () => {
+    const code = "require('worker_threads').parentPort.postMessage(0); for (;;);"
+    await once(new Worker(code, { eval: true }), 'message')
+    bug()
+  },
+  'idle-thread': async () => {
+    const worker = new Worker('setInterval(() => {}, 1e6)', { eval: true })
+    while (worker.performance.eventLoopUtilization().idle < 100) await delay(10)
+    bug()
+  },
   survive: async () => {
     process.once('exit', bug)
     try {

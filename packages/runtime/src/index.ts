@@ -35,6 +35,7 @@ export {
   skipLookupsInReports,
   watchPendingWork,
 } from './exit/pending-work.ts'
+export { hasBusyThread } from './exit/threads.ts'
 export { runningPodAddresses } from './kubernetes/list-once.ts'
 export { isScaledAway } from './kubernetes/scale-down.ts'
 export { bindError } from './net/bind-error.ts'

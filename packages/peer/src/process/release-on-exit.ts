@@ -6,7 +6,13 @@
  * No signal is aborted there, because its listeners could start new work or change the exit code.
  */
 import { writeSync } from 'node:fs'
-import { endsBeforeLinks, type PendingWork, pendingWork, watchPendingWork } from '@quorate/runtime'
+import {
+  endsBeforeLinks,
+  hasBusyThread,
+  type PendingWork,
+  pendingWork,
+  watchPendingWork,
+} from '@quorate/runtime'
 import type { HostFactory, PeerHost } from '../contract/peer-host.ts'
 import { stoppedError } from '../model/errors.ts'
 import { guardedLogger, type Logger } from '../reporting/logger.ts'
@@ -50,11 +56,19 @@ function onExit(): void {
     try {
       // The process goes on if a later listener throws and the caller of `process.exit()` catches it.
       peer.host.clock.soon(peer.stopPeer)
-      if (!peer.host.announceExit(facts)) warn(peer, reasonOf(work))
+      if (!peer.host.announceExit(facts)) warn(peer, refusalText(work))
+      else if (hasBusyThread(ownThreads)) warn(peer, busyText)
     } catch {
       // An error, such as a listener's, would change the exit code and skip the later listeners.
     }
   }
+}
+
+const busyText =
+  'releaseOnExit frees no locks until a busy worker thread has stopped; if it is in a long native call, they wait for the session timeout'
+
+function refusalText(work: PendingWork): string {
+  return `releaseOnExit frees no locks, because ${reasonOf(work)}; they wait for crash evidence or the session timeout`
 }
 
 function reasonOf(work: PendingWork): string {
@@ -67,8 +81,7 @@ function reasonOf(work: PendingWork): string {
   return work === 'a child process' ? pending : `${pending}, and ${noLinks}`
 }
 
-function warn({ host, logger }: Releasing, reason: string): void {
-  const text = `releaseOnExit frees no locks, because ${reason}; they wait for crash evidence or the session timeout`
+function warn({ host, logger }: Releasing, text: string): void {
   const message = `${host.name}: ${text}`
   // `emitWarning` waits for the next tick, which never comes.
   if (logger === undefined)

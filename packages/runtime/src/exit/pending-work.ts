@@ -1,8 +1,8 @@
 /** Finds the application's work that could go on after the process's `exit` listeners. */
-import { subscribe } from 'node:diagnostics_channel'
-import { readFileSync } from 'node:fs'
-import { isMainThread, type Worker } from 'node:worker_threads'
+import { isMainThread } from 'node:worker_threads'
+import { hasChildInProc } from './children.ts'
 import { hasOtherFileRequests, trackOwnRequests } from './own-requests.ts'
+import { mayHaveThread, watchThreads } from './threads.ts'
 
 /** With `unknown`, even a child process may be running. With `unchecked`, only a file request may. */
 export type PendingWork =
@@ -19,16 +19,10 @@ const showFileRequests = [22, 24]
 /** The parts of Node's diagnostic report that show children and threads, even after `unref()`. */
 interface Report {
   readonly header: { readonly threadId: number }
-  readonly libuv: readonly {
-    readonly type: string
-    readonly is_active: boolean
-    readonly pid?: number
-  }[]
+  readonly libuv: readonly { readonly type: string; readonly is_active: boolean }[]
   readonly workers: readonly Report[]
 }
 
-/** The threads created since `watchPendingWork`. The report omits one that is still starting. */
-const threads = new Set<number>()
 let isWatching = false
 
 /** Prepares `pendingWork`, for the rest of the process's life. */
@@ -36,26 +30,21 @@ export function watchPendingWork(): void {
   if (isWatching) return
   isWatching = true
   trackOwnRequests()
-  subscribe('worker_threads', (message) => {
-    const { worker } = message as { readonly worker: Worker }
-    const { threadId } = worker
-    threads.add(threadId)
-    worker.once('exit', () => threads.delete(threadId))
-  })
+  watchThreads()
 }
 
 /** Returns the first kind of work that it finds. The threads with these ids do not count. */
 export function pendingWork(ownThreads: ReadonlySet<number>): PendingWork {
   // A worker thread sees neither its parent nor its siblings.
   if (!isMainThread || !hasUsableReport()) return 'unknown'
-  const isOther = (threadId: number) => !ownThreads.has(threadId)
   try {
     skipLookupsInReports()
-    const report = process.report.getReport() as Report
-    if (hasChild(report)) return 'a child process'
+    // A report waits for every thread. One in a native call would hold up the exit until the session
+    // has expired, and then run its next statement, which an exit without the report prevents.
+    const report = mayHaveThread(ownThreads) ? undefined : (process.report.getReport() as Report)
+    if (report === undefined ? hasChildInProc() : hasChild(report)) return 'a child process'
     if (hasOtherFileRequests()) return 'a file request'
-    const running = report.workers.map(({ header }) => header.threadId)
-    if ([...threads, ...running].some(isOther)) return 'a thread'
+    if (!report?.workers.every(({ header }) => ownThreads.has(header.threadId))) return 'a thread'
     return showFileRequests.includes(Number.parseInt(process.versions.node, 10))
       ? 'none'
       : 'unchecked'
@@ -73,21 +62,10 @@ export function endsBeforeLinks(work: PendingWork): boolean {
   return process.platform !== 'win32'
 }
 
-/** A thread ends with the process, but its children do not. */
-function hasChild({ header, libuv, workers }: Report): boolean {
-  const children = libuv.filter(({ type, is_active }) => type === 'process' && is_active)
+function hasChild({ libuv, workers }: Report): boolean {
   return (
-    children.some(({ pid }) => !(header.threadId > 0 && isCompiler(pid))) || workers.some(hasChild)
+    libuv.some(({ type, is_active }) => type === 'process' && is_active) || workers.some(hasChild)
   )
-}
-
-/** Whether the process is the esbuild that a loader such as tsx keeps in a thread. Only Linux can tell. */
-function isCompiler(pid: number | undefined): boolean {
-  try {
-    return /^[^\0]*esbuild\0--service=/.test(readFileSync(`/proc/${pid}/cmdline`, 'utf8'))
-  } catch {
-    return false
-  }
 }
 
 /** By default, each thread's part of a report waits for the DNS names of its sockets. */

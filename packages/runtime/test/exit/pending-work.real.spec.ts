@@ -4,7 +4,7 @@ import { execFileSync } from 'node:child_process'
 const source = (name: string) => JSON.stringify(import.meta.resolve(`../../src/exit/${name}.ts`))
 
 /** What an `exit` listener finds. `earlier` runs before the watch begins, and `last` just before the exit. */
-function foundAtExit(earlier: string, last: string): string {
+function foundAtExit(earlier: string, last: string, flags: string[] = []): string {
   const program = `
     import { spawn } from 'node:child_process'
     import { once } from 'node:events'
@@ -21,7 +21,7 @@ function foundAtExit(earlier: string, last: string): string {
     process.on('exit', () => fs.writeSync(1, pendingWork(own)))
     ${last}
     process.exit()`
-  return execFileSync(process.execPath, ['--input-type=module', '--eval', program], {
+  return execFileSync(process.execPath, [...flags, '--input-type=module', '--eval', program], {
     encoding: 'utf8',
   })
 }
@@ -62,9 +62,27 @@ describe('the work that is pending at an exit', () => {
       '',
       'unchecked',
     ],
+    ['includes a child beside a thread', running, "spawn('cat').unref()", 'a child process'],
+    [
+      'excludes a zombie beside a thread',
+      running,
+      "const { pid } = spawn('true'); while (!fs.readFileSync('/proc/' + pid + '/stat').includes(') Z'));",
+      'a thread',
+    ],
+    ['excludes an earlier thread that has ended', running, 'await worker.terminate()', 'none'],
+    [
+      'is unknown beside a thread if the system lists no children',
+      running,
+      "fs.readdirSync = () => fs.statSync('/proc/none'); (await import('node:module')).syncBuiltinESMExports()",
+      'unknown',
+    ],
     ['is unknown on another runtime', "process.versions.bun = '1'", '', 'unknown'],
     ['is unknown in Electron', "process.versions.electron = '40.1.0'", '', 'unknown'],
   ] as const) {
     it(title, () => assert.equal(foundAtExit(earlier, last), expected))
   }
+
+  it('is known under permissions that allow neither threads nor the inspector', () => {
+    assert.equal(foundAtExit('', '', ['--permission', '--allow-fs-read=*']), 'none')
+  })
 })
