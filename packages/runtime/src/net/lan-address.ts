@@ -10,7 +10,9 @@ import { guestBridge } from './own-host.ts'
 import { isInSubnets } from './subnets.ts'
 import { readInterfaces } from './system-interfaces.ts'
 
-const wired = /^(?:eth|en|em\d|bond\d|team\d|br\d|br-lan|vmbr\d|vEthernet)/i
+/** Windows translates "Ethernet" into Chinese, Japanese and Korean. On macOS, Wi-Fi matches too. */
+const ethernet = /^(?:eth|en|以太网|乙太網路|イーサネット|이더넷)/i
+const otherWired = /^(?:em\d|bond\d|team\d|br\d|br-lan|vmbr\d|vEthernet)/i
 const wireless = /^(?:wl|wi-?fi)/i
 
 /** Tunnels, modems, and networks for this machine's guests: on Linux, on macOS and on Windows. */
@@ -75,11 +77,11 @@ export function lanAddresses(table: InterfaceTable, choice: LanChoice): Candidat
   const isPrivate = ({ address }: Candidate) => isListed || isInSubnets(privateSubnets, address)
   const preferences: ((candidate: Candidate) => boolean)[] = [
     isLeased,
-    ({ name, mac }) => isListed || /^(?:eth|en)/i.test(name) || !virtualHardware.test(mac),
+    ({ name, mac }) => isListed || ethernet.test(name) || !virtualHardware.test(mac),
     ({ name }) => isListed || isPhysical(name),
     isPrivate,
     ({ address }) => address === current,
-    ({ name }) => isListed || wired.test(name),
+    ({ name }) => isListed || isWired(name),
     ({ address }) => isListed || address === routed,
   ]
   const rankOf = (one: Candidate, rules = preferences) =>
@@ -104,6 +106,10 @@ function mayLeadToLan({ name, mac, cidr }: Candidate): boolean {
   return cidr?.endsWith('/32') !== true && (isPhysical(name) || mac !== '00:00:00:00:00:00')
 }
 
+function isWired(name: string): boolean {
+  return ethernet.test(name) || otherWired.test(name)
+}
+
 function isPhysical(name: string): boolean {
-  return wired.test(name) || wireless.test(name)
+  return isWired(name) || wireless.test(name)
 }

@@ -86,6 +86,17 @@ describe('the choice of an address on the LAN', () => {
     assert.equal(choose(both, { current: '192.168.1.9' }), '192.168.1.7')
   })
 
+  it('prefers Ethernet to the default route under the names that Windows translates', () => {
+    for (const name of ['以太网', '乙太網路', 'イーサネット', '이더넷', '以太网 2']) {
+      const table = { 'Wi-Fi': both.wlan0, [name]: both.eth0 }
+      const routed = '192.168.1.8'
+      assert.equal(choose(table, { routed }), '192.168.1.7', name)
+      const ofGuest = { ...table, [name]: `${both.eth0} 00:15:5d:01:02:03` }
+      assert.equal(choose(ofGuest, { routed }), '192.168.1.7', name)
+      assert.equal(choose({ ...table, [name]: `${both.eth0} 0a:00:27:00:00:05` }), routed, name)
+    }
+  })
+
   it('leaves a link-local address, a public one or an unknown interface when DHCP answers', () => {
     const fallbacks = { eth0: '169.254.1.7', eth1: '203.0.113.7', guests: '10.0.0.1' }
     for (const [name, current] of Object.entries(fallbacks)) {
