@@ -168,7 +168,8 @@ function isPublicMember({ name, declarations: [declaration] }: TypeSymbol): bool
   if (name.startsWith('__@')) return /^__@(asyncDispose|dispose|asyncIterator)@/.test(name)
   if (name === 'prototype' || name.includes('#')) return false
   if (declaration === undefined) return true
-  if (/\/node_modules\/|^bundled:/.test(declaration.path)) return false
+  // `GuardedEmitter.emit` is a released name, whose signature is inherited from Node.
+  if (/\/node_modules\/|^bundled:/.test(declaration.path)) return name === 'emit'
   const node = declaration.resolve()
   const flags = node && 'modifierFlags' in node ? Number(node.modifierFlags) : 0
   return !(flags & ModifierFlags.Private)

@@ -36,8 +36,11 @@ export class Application {
     return (await run(node, [...flags, file], { cwd: this.folder, timeout: 50_000 })).stdout
   }
 
-  /** Compiles against every entry point, and checks the package's own declarations too. */
-  async assertHasTypes(): Promise<void> {
+  /**
+   * Compiles against every entry point, and checks the package's own declarations too. `typesOwner`
+   * is the folder that has installed `@types/node`.
+   */
+  async assertHasTypes(typesOwner = root): Promise<void> {
     const compilerOptions = {
       module: 'nodenext',
       target: 'es2022',
@@ -45,7 +48,7 @@ export class Application {
       declaration: true,
       noEmit: true,
       types: ['node'],
-      typeRoots: [join(root, 'node_modules/@types')],
+      typeRoots: [join(typesOwner, 'node_modules/@types')],
     }
     const files = [
       this.write('typed.ts', typedProgram),
@@ -93,7 +96,7 @@ for (const worker of [false, true]) {
 `
 
 const typedProgram = `
-import { createPeer, type Peer } from 'quorate'
+import { createPeer, GuardedEmitter, type Peer } from 'quorate'
 import type { ClusterOptions } from 'quorate/cluster'
 import { lock } from 'quorate/recipes'
 export type Options = ClusterOptions
@@ -105,4 +108,14 @@ export const token: bigint = held.fencingToken
 export const wrong: string = held.fencingToken
 // @ts-expect-error: a term is a number
 export const term: string = peer.term
+peer.on('fatal', ({ error }) => error)
+declare const emitter: GuardedEmitter<{ count: [number] }>
+emitter.emit('count', 1)
+// @ts-expect-error: a count is a number
+emitter.emit('count', 'one')
+export class Logged extends GuardedEmitter<{ count: [number] }> {
+  override emit(name: any, ...args: any): boolean {
+    return super.emit(name, ...args)
+  }
+}
 `

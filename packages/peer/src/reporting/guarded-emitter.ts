@@ -56,6 +56,7 @@ export class GuardedEmitter<
     this.#options = options
   }
 
+  /** @internal Users get the inherited signature, which differs between versions of Node's types. */
   override emit<K>(name: EventName<K, Events>, ...args: EventArguments<K, Events>): boolean {
     const listeners = (this as EventEmitter).rawListeners(name as string)
     for (const listener of listeners) detached(() => this.#call(String(name), listener, args))
