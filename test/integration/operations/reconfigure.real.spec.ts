@@ -82,6 +82,23 @@ describe('the settings of a running cluster', function () {
     assert.deepEqual(periods(), [5_000, undefined])
   })
 
+  it('are shown under both names, and a copy of them can be changed and passed back', async () => {
+    const peer = await start({ bootstrap: { expect: 1 }, timing: { heartbeatMs: 100 } })
+    const shown = () => JSON.parse(JSON.stringify(peer.inspect())).settings.timing
+    const times = () =>
+      ['heartbeatMs', 'beatMs', 'electionTimeoutMs', 'stickinessMs'].map((name) => shown()[name])
+    const first = shown()
+    assert.deepEqual(times(), [100, 100, 400, 400])
+    await peer.reconfigure({ timing: { ...first, beatMs: 80, stickinessMs: 500 } })
+    assert.deepEqual(times(), [80, 80, 500, 500])
+    await assert.rejects(
+      peer.reconfigure({ timing: { ...shown(), heartbeatMs: 60 } }),
+      /another name/,
+    )
+    await peer.reconfigure({ timing: first })
+    assert.deepEqual(times(), [100, 100, 400, 400])
+  })
+
   it('survive a restart and a recovery that an observer asks for', async () => {
     const options = (i: number) => ({
       storage: { directory: join(root, `${i}`) },

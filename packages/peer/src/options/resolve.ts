@@ -350,13 +350,21 @@ const timingAliases = [
 ] as const
 
 /** Replaces the aliases with their fields. `nameOf` returns the name that the caller used. */
-function withoutAliases(timing: TimingOptions): {
+function withoutAliases(
+  timing: TimingOptions,
+  base: Timing,
+): {
   times: Partial<Timing>
   nameOf: (field: string) => string
 } {
   const times: Record<string, unknown> = given(timing)
   const names = new Map<string, string>()
+  // In `{ ...inspect().settings.timing, beatMs }`, the aliases only repeat the current values.
+  const isCopy = timingAliases.every(
+    ([alias, field]) => field in times && times[alias] === base[field],
+  )
   for (const [alias, field] of timingAliases) {
+    if (isCopy) delete times[alias]
     const value = times[alias]
     if (value === undefined) continue
     const other = times[field]
@@ -381,7 +389,7 @@ export function resolveTimes(timing: TimingOptions, base = lanTiming): Timing {
     'safetyPeriodMs',
   ]
   requireFields('timing', timing, fields, "'datacenter', 'local', 'lan', 'wan' or an object")
-  const { times, nameOf } = withoutAliases(timing)
+  const { times, nameOf } = withoutAliases(timing, base)
   const resolved: Timing = { ...base, ...times }
   for (const [field, value] of Object.entries(resolved)) {
     if (field !== 'driftBound') requireMilliseconds(nameOf(field), value)

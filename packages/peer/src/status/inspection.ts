@@ -30,7 +30,11 @@ export interface Inspection {
   /** The features that the cluster has enabled. */
   readonly features: readonly string[]
   /** The timing and limits that this peer runs with. */
-  readonly settings: { readonly timing: Timing; readonly limits: Limits }
+  readonly settings: {
+    /** `beatMs` and `stickinessMs` are the earlier names of `heartbeatMs` and `electionTimeoutMs`. */
+    readonly timing: Timing & { readonly heartbeatMs: number; readonly electionTimeoutMs: number }
+    readonly limits: Limits
+  }
   readonly quorum: {
     readonly isAvailable: boolean
     /** The earlier name of `isAvailable`; it always has the same value. */
@@ -77,6 +81,7 @@ export function inspect(sources: InspectionSources): Inspection {
   const { hasDiskSpace, marks } = status
   const { membership, election, state, clusterId, watches, settings } = host.cluster
   const { isAvailable, isThere, voters, missing } = status.quorum
+  const { beatMs: heartbeatMs, stickinessMs: electionTimeoutMs } = settings.timing
   return {
     id: host.id,
     name: host.name,
@@ -89,7 +94,10 @@ export function inspect(sources: InspectionSources): Inspection {
     voters: idsOf(voters),
     votersWanted: state.configuration?.seats,
     features: [...settings.features],
-    settings: { timing: { ...settings.timing }, limits: { ...settings.limits } },
+    settings: {
+      timing: { heartbeatMs, electionTimeoutMs, ...settings.timing },
+      limits: { ...settings.limits },
+    },
     quorum: {
       isAvailable,
       isThere,
