@@ -17,7 +17,8 @@ export async function loadDatabase(
     const what =
       `cannot be opened: the option storage needs the optional package classic-level, which cannot ` +
       `be loaded (${reasonOf(cause)}); run \`npm install classic-level\` on the platform where the ` +
-      'application runs, and keep it out of a bundle (esbuild: --external:classic-level; ' +
+      'application runs (Alpine on ARM may first need `apk add python3 make g++`), ' +
+      'and keep it out of a bundle (esbuild: --external:classic-level; ' +
       "Next.js: serverExternalPackages: ['quorate'])"
     throw storageError('unusable', directory, what, cause)
   })
