@@ -312,6 +312,10 @@ export class SocketPorts implements RuntimePorts {
       hasSecret: keyring !== undefined,
       isOnLan: this.isOnLan,
       isAlone,
+      tcpOnlyPeer: () => {
+        const lacksUdp = this.#setup.transport.name === 'tcp' && !this.datagrams.hasHeard
+        return lacksUdp ? this.#sockets.authenticator.probedPeerAt : undefined
+      },
     })
   }
 

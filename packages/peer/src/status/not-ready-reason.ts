@@ -69,7 +69,7 @@ function mainReason({ id, expect, cluster }: JoiningPeer): string {
     return 'the cluster that this peer was joining is unreachable; its voters have disk storage, so restart them on their directories'
   }
   if (expect === undefined)
-    return 'no cluster was found and this peer has no `bootstrap` option; set `bootstrap` on the peers that may start one'
+    return 'no cluster was found and this peer has no `bootstrap` option, so it only joins; if the cluster is running, check discovery and that UDP and TCP pass in both directions, which they do not through ssh -L or kubectl port-forward; only if no cluster exists yet, set `bootstrap` on its replicas, and never on a script'
   const initialVoters = tagged.filter(
     (one) => one.clusterId === undefined && one.expect !== undefined,
   )

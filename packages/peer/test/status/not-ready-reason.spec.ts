@@ -86,6 +86,10 @@ describe('the not-ready reason', () => {
     assert.match(text([member('a', {})]), /no `bootstrap` option/)
   })
 
+  it('advises `bootstrap` only for a cluster that does not exist yet', () => {
+    assert.match(text([]), /is running, check .*port-forward; only if no cluster exists yet, set/)
+  })
+
   it('names the voters of a cluster that does not answer', () => {
     const members = [member('a', { clusterId, isVoter: true }), member('b', { clusterId })]
     assert.match(text(members, { clusterId }, 3), /does not answer.*1 reachable: worker-a\)$/)

@@ -70,6 +70,8 @@ export interface AuthenticatorOptions {
 }
 
 export class Authenticator {
+  /** The last address at which `probe` found a peer of this cluster. */
+  probedPeerAt: Address | undefined
   readonly #options: AuthenticatorOptions
 
   constructor(options: AuthenticatorOptions) {
@@ -138,7 +140,8 @@ export class Authenticator {
     const target = this.#targetOf(address)
     if (target === undefined) return
     this.#options.counters.knocks++
-    await this.#authenticate(target).catch((error) => this.failed(address, error))
+    const peer = await this.#authenticate(target).catch((error) => this.failed(address, error))
+    if (peer !== undefined) this.probedPeerAt = address
   }
 
   /**

@@ -13,7 +13,7 @@ import { Discovery, type DiscoveryOptions } from './discovery.ts'
 import { parseHostName } from './dns-name.ts'
 import type { LanDiscovery } from './lan/lan-discovery.ts'
 import { listedSources } from './listed-sources.ts'
-import { noPeersWarning } from './no-peers-warning.ts'
+import { noPeersWarning, tcpOnlyWarning } from './no-peers-warning.ts'
 import type { DiscoverySources } from './options.ts'
 import { FirstLookups } from './poller.ts'
 
@@ -33,6 +33,8 @@ export interface MakeDiscoveryOptions
   readonly hasList?: boolean
   readonly hasSecret?: boolean
   readonly isOnLan?: boolean
+  /** The address of a peer that has answered over TCP, while no datagram has arrived. */
+  readonly tcpOnlyPeer?: () => Address | undefined
   readonly isAlone: (() => boolean) | undefined
   readonly warn: (source: RuntimeWarning['source']) => (error: Error) => void
 }
@@ -48,6 +50,8 @@ export function makeDiscovery(options: MakeDiscoveryOptions): Discovery {
     clock: realClock,
     isAlone: options.isAlone ?? (() => false),
     warnAlone: (tried) => {
+      const peer = options.tcpOnlyPeer?.()
+      if (peer !== undefined) return warn('discovery')(tcpOnlyWarning(peer, address))
       const usesLan = sources.lan !== undefined
       const lostHost = isLost(options.listened) ? options.listened : undefined
       warn('discovery')(noPeersWarning({ ...options, lostHost, sources: tried, usesLan }))

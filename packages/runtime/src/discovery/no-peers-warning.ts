@@ -53,3 +53,12 @@ export function noPeersWarning(alone: NoPeersReport): Error {
       `${usesLan ? `Heard: ${heard}. ` : ''}Look: ${advice.join(' ')}`,
   )
 }
+
+export function tcpOnlyWarning(peer: Address, own: Address): Error {
+  return new Error(
+    `no other peer of the cluster is here, because ${peer} answers over TCP but not over UDP. ` +
+      'A peer cannot join through ssh -L or kubectl port-forward: see "Reach the cluster from ' +
+      'outside" in docs/how-to/deploy.md. Otherwise, allow UDP in the firewall, and check that the ' +
+      `others can reach ${own} (listen.host)`,
+  )
+}
