@@ -2,17 +2,17 @@ import assert from 'node:assert/strict'
 import { once } from 'node:events'
 import { connect, createServer } from 'node:net'
 import { pipeline } from 'node:stream'
+import { onTcpAlone } from '@quorate/test-support/each-transport'
 import { createPeer, stopAll, uniqueCluster } from '@quorate/test-support/peers'
 import { until } from '@quorate/test-support/until'
 
 const ignore = () => {}
 
-describe('a script behind a forwarded TCP port', () => {
+onTcpAlone('a script behind a forwarded TCP port', 'QUIC has no TCP port to forward', () => {
   it('warns that UDP is missing, but only if a peer of its cluster answers there', async () => {
     const shared = {
       cluster: uniqueCluster('forwarded'),
       secret: 'a secret of more than thirty-two bytes',
-      transport: 'tcp',
       listen: { host: '127.0.0.1' },
     }
     const voter = await createPeer({
