@@ -304,7 +304,8 @@ export interface PeerOptions {
    * Frees this peer's locks and leadership at once when its process ends through `process.exit()`,
    * an uncaught exception or an unhandled rejection. It needs no crash evidence. The usual timeouts
    * apply while a child process runs, and with `worker` or QUIC also while a file request or a thread
-   * may be pending. Requests in flight need a fencing token. See docs/how-to/shut-down.md.
+   * may be pending. Requests in flight, background commands and the writes of a very slow exit need a
+   * fencing token. See docs/how-to/shut-down.md.
    * @default false
    */
   readonly releaseOnExit?: boolean | undefined
