@@ -30,7 +30,7 @@ export function watchPendingWork(): void {
   if (isWatching) return
   isWatching = true
   trackOwnRequests()
-  watchThreads()
+  if (isMainThread && hasUsableReport()) watchThreads()
 }
 
 /** Returns the first kind of work that it finds. The threads with these ids do not count. */

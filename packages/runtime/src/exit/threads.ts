@@ -1,11 +1,21 @@
-/** Finds the application's worker threads without waiting for any of them. */
+/**
+ * Finds the application's worker threads without waiting for any of them. The inspector could list
+ * them, but it crashes the process if one is just ending.
+ */
 import { subscribe } from 'node:diagnostics_channel'
-import type { Worker } from 'node:worker_threads'
+import { readdirSync, readlinkSync } from 'node:fs'
+import { Worker } from 'node:worker_threads'
 
-/** The threads created since `watchThreads`, by id. The inspector omits one that is still starting. */
+/** Node's event loops without a worker: the main one, and those for delayed tasks and for tracing. */
+const baseLoops = 3
+
+/** The threads created since `watchThreads`, by id. */
 const watched = new Map<number, Worker>()
+/** Decides where the event loops cannot be counted. */
+let mayHaveEarlier = false
 
 export function watchThreads(): void {
+  mayHaveEarlier = countLoops() !== undefined || wasThreadCreated()
   subscribe('worker_threads', (message) => {
     const { worker } = message as { readonly worker: Worker }
     const { threadId } = worker
@@ -16,32 +26,44 @@ export function watchThreads(): void {
 
 /** Whether a thread may be running whose id is not in `own`. */
 export function mayHaveThread(own: ReadonlySet<number>): boolean {
-  const isOther = (threadId: number) => !own.has(threadId)
-  try {
-    return [...watched.keys()].some(isOther) || inspectedThreads().some(isOther)
-  } catch {
-    // Node was built without the inspector, or its permission model denies it.
-    return process.permission?.has('worker') !== false
-  }
+  if ([...watched.keys()].some((id) => !own.has(id))) return true
+  const loops = countLoops()
+  const ownLoops = [...own].filter((id) => (idleMsOf(id) ?? 1) > 0).length
+  return loops === undefined ? mayHaveEarlier : loops > baseLoops + ownLoops
 }
 
 /** Whether a watched thread is running code. The idle time of a waiting one grows between two reads. */
 export function hasBusyThread(own: ReadonlySet<number>): boolean {
-  return [...watched].some(([threadId, { performance }]) => {
-    const { idle } = performance.eventLoopUtilization()
-    return !own.has(threadId) && idle >= 0 && performance.eventLoopUtilization().idle === idle
+  return [...watched.keys()].some((id) => {
+    const idleMs = idleMsOf(id)
+    return !own.has(id) && idleMs !== -1 && idleMsOf(id) === idleMs
   })
 }
 
-/** Includes earlier threads, such as a loader's. An id is NaN if the thread's title does not show it. */
-function inspectedThreads(): number[] {
-  const ids: number[] = []
-  const session = new (process.getBuiltinModule('node:inspector').Session)()
-  session.on('NodeWorker.attachedToWorker', ({ params }) => {
-    ids.push(Number(/^\[worker (\d+)\]/.exec(params.workerInfo.title)?.[1]))
-  })
-  session.connect()
-  session.post('NodeWorker.enable', { waitForDebuggerOnStart: false })
-  session.disconnect()
-  return ids
+/** 0 before the thread's event loop runs, and −1 once the thread is ending. */
+function idleMsOf(id: number): number | undefined {
+  return watched.get(id)?.performance.eventLoopUtilization().idle
+}
+
+/** On Linux, each event loop has one epoll descriptor. */
+function countLoops(): number | undefined {
+  if (process.platform !== 'linux') return undefined
+  const isLoop = (fd: string) =>
+    attempt(() => readlinkSync(`/proc/self/fd/${fd}`))?.includes('[eventpoll]')
+  return attempt(() => readdirSync('/proc/self/fd').filter(isLoop).length) || undefined
+}
+
+/** Node numbers its threads from 1, so an empty one shows whether it is the first. */
+function wasThreadCreated(): boolean {
+  if (process.permission?.has('worker') === false) return false
+  const start = () => new Worker('', { eval: true, env: {}, execArgv: [] }).on('error', () => {})
+  return attempt(start)?.threadId !== 1
+}
+
+function attempt<T>(call: () => T): T | undefined {
+  try {
+    return call()
+  } catch {
+    return undefined
+  }
 }

@@ -28,6 +28,10 @@ function foundAtExit(earlier: string, last: string, flags: string[] = []): strin
 
 describe('the work that is pending at an exit', () => {
   const running = "const worker = thread(); await once(worker, 'online'); worker.unref()"
+  const withoutProc = `
+    fs.readdirSync = () => fs.statSync('/proc/none')
+    ;(await import('node:module')).syncBuiltinESMExports()
+    const probed = once(process, 'worker').then(([probe]) => once(probe, 'exit'))`
   for (const [title, earlier, last, expected] of [
     [
       'includes a file request beside our own',
@@ -70,19 +74,16 @@ describe('the work that is pending at an exit', () => {
       'a thread',
     ],
     ['excludes an earlier thread that has ended', running, 'await worker.terminate()', 'none'],
-    [
-      'is unknown beside a thread if the system lists no children',
-      running,
-      "fs.readdirSync = () => fs.statSync('/proc/none'); (await import('node:module')).syncBuiltinESMExports()",
-      'unknown',
-    ],
+    ['is known without /proc if no thread runs', withoutProc, 'await probed', 'none'],
+    ['is unknown without /proc beside a thread', withoutProc, running, 'unknown'],
+    ['is unknown without /proc beside an earlier thread', running + withoutProc, '', 'unknown'],
     ['is unknown on another runtime', "process.versions.bun = '1'", '', 'unknown'],
     ['is unknown in Electron', "process.versions.electron = '40.1.0'", '', 'unknown'],
   ] as const) {
     it(title, () => assert.equal(foundAtExit(earlier, last), expected))
   }
 
-  it('is known under permissions that allow neither threads nor the inspector', () => {
+  it('is known under permissions that allow no threads', () => {
     assert.equal(foundAtExit('', '', ['--permission', '--allow-fs-read=*']), 'none')
   })
 })
