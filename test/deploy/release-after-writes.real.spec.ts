@@ -98,6 +98,11 @@ describe('releaseOnExit with work pending', function () {
   it('frees the lock after the write of a later exit listener', () =>
     assertAtOnce('later-listener'))
 
+  it("frees the lock over QUIC, whose library's event loop is no thread", () => {
+    const own = { transport: 'quic' } as const
+    return assertAtOnce('throw', { own, createVoter: (rest) => createPeer({ ...rest, ...own }) })
+  })
+
   it('frees the lock beside an idle thread', () => assertAtOnce('idle-thread'))
 
   it('frees the lock when a busy thread has stopped, and warns that this may take long', async () => {

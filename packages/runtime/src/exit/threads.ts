@@ -3,7 +3,7 @@
  * them, but it crashes the process if one is just ending.
  */
 import { subscribe } from 'node:diagnostics_channel'
-import { readdirSync, readlinkSync } from 'node:fs'
+import { readdirSync, readFileSync, readlinkSync } from 'node:fs'
 import { Worker } from 'node:worker_threads'
 
 /** Node's event loops without a worker: the main one, and those for delayed tasks and for tracing. */
@@ -48,9 +48,15 @@ function idleMsOf(id: number): number | undefined {
 /** On Linux, each event loop has one epoll descriptor. */
 function countLoops(): number | undefined {
   if (process.platform !== 'linux') return undefined
-  const isLoop = (fd: string) =>
-    attempt(() => readlinkSync(`/proc/self/fd/${fd}`))?.includes('[eventpoll]')
-  return attempt(() => readdirSync('/proc/self/fd').filter(isLoop).length) || undefined
+  const descriptors = attempt(() => readdirSync('/proc/self/fd'))
+  return descriptors?.filter((fd) => attempt(() => isLoop(fd))).length || undefined
+}
+
+/** QUIC's library has such descriptors too. Unlike libuv, it sets EPOLLET, the top bit, on all events. */
+function isLoop(fd: string): boolean {
+  if (!readlinkSync(`/proc/self/fd/${fd}`).includes('[eventpoll]')) return false
+  const events = readFileSync(`/proc/self/fdinfo/${fd}`, 'utf8').match(/events: +\w+/g)
+  return !events?.every((text) => / 8\w{7}$/.test(text))
 }
 
 /** Node numbers its threads from 1, so an empty one shows whether it is the first. */
