@@ -39,6 +39,11 @@ export class ControlPlane {
   })
   readonly #running = new Map<Program, ChildProcess>()
 
+  /** True from the moment of the kill, so also while the calls in flight fail. */
+  get isApiServerKilled(): boolean {
+    return this.#running.get('kube-apiserver')?.killed === true
+  }
+
   async start(): Promise<void> {
     const { privateKey } = generateKeyPairSync('ec', { namedCurve: 'P-256' })
     const files = {

@@ -57,7 +57,11 @@ export class Kubelet {
         ({ spec, metadata }) => spec.nodeName === undefined && this.maySchedule(metadata.name),
       )
       .map((api) => this.#start(api))
-    await Promise.all([...syncs, ...starts].map((step) => step.catch(unlessOvertaken)))
+    const onError = (error: unknown) => {
+      // A kill ends the calls of this round. The first round after the restart makes them again.
+      if (!this.#plane.isApiServerKilled) unlessOvertaken(error)
+    }
+    await Promise.all([...syncs, ...starts].map((step) => step.catch(onError)))
   }
 
   async #start(api: ApiPod): Promise<void> {
