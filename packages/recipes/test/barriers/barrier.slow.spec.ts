@@ -29,7 +29,8 @@ class Gate {
 
   async run(): Promise<readonly string[]> {
     const { troubles: injector } = this
-    await injector.run(20_000)
+    // Three faults in a row can keep the barrier closed for most of 20 s.
+    await injector.run(40_000)
     this.#isOver = true
     const before = new Map(this.#passed)
     const passesAgain = (name: string) =>
