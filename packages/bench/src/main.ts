@@ -14,6 +14,7 @@ const programs = new Map([
   ['membership', './membership/main.ts'],
   ['messages', './messages/main.ts'],
   ['pages', './compare/write-pages.ts'],
+  ['partitions', './partitions/main.ts'],
   ['queue', './queue/main.ts'],
   ['recipes', './recipes/main.ts'],
   ['release', './release/main.ts'],

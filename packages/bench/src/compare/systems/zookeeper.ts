@@ -16,7 +16,7 @@ import {
 } from './system.ts'
 
 const network = 1
-const jar = '/usr/share/java/zookeeper.jar'
+export const jar = '/usr/share/java/zookeeper.jar'
 const source = fileURLToPath(new URL('zookeeper-client.c', import.meta.url))
 const tickTimes = { default: 2000, fast: 200 } as const
 const java = ['-Xmx1000m', '-Dzookeeper.root.logger=ERROR,CONSOLE'] as const
@@ -75,6 +75,7 @@ export function layoutOf(
   const clientOf = (hosts: string): Command => [client, hosts, String(sessionTimeoutMs)]
   return {
     ...servers,
+    clientAddresses: addresses,
     client: (index) => clientOf(addresses[index] as string),
     followerClient: (leader) => clientOf(addresses.toSpliced(leader, 1).join()),
     leads: async (index) => (await srvr(addresses[index] as string)).includes('Mode: leader'),
