@@ -13,8 +13,10 @@ const stepTypes = ['create', 'set', 'set-acl', 'delete', 'check', 'refuse', 'set
 export function wireLeaseAction(action: LeaseAction): WireAction {
   const kind = actionTypes.indexOf(action.type)
   if (action.type !== 'write') return { ...action, kind } as unknown as WireAction
-  const steps = action.steps.map((step) => ({ ...step, kind: stepTypes.indexOf(step.type) }))
-  return { ...action, kind, steps } as unknown as WireAction
+  // V8 is slow to add a field after a spread.
+  const steps = action.steps.map((step) => ({ kind: stepTypes.indexOf(step.type), ...step }))
+  const { by, serial, wallMs, identities } = action
+  return { kind, by, serial, wallMs, identities, steps } as unknown as WireAction
 }
 
 export function readLeaseAction(wire: WireAction): LeaseAction | undefined {
