@@ -63,6 +63,8 @@ interface Link {
   keptUntil?: Instant
   /** The urgency of the latest demand. */
   demandedAs?: Urgency
+  /** Until when its dial is not spare, whatever else demands it. */
+  neededUntil?: Instant | undefined
   /** Whether the peer was declared dead while the link was open. */
   needsRecheck: boolean
   /** Whether the link is being closed, to be redialled at once. */
@@ -102,10 +104,10 @@ export class Links {
   constructor({ memberOf, bootOf, urgencyOf = () => 'urgent', isBusy }: LinksOptions) {
     this.#isBusy = isBusy
     this.#urgencyOf = (peer) => {
-      const demandedAs = this.#links.get(peer)?.demandedAs ?? 'urgent'
-      const urgency = this.#wanted.has(peer) ? urgencyOf(peer) : demandedAs
+      const link = this.#links.get(peer)
+      const urgency = this.#wanted.has(peer) ? urgencyOf(peer) : (link?.demandedAs ?? 'urgent')
       // Any frame without a link demands one urgently, which must not bypass the pacer.
-      return urgency === 'spare' && demandedAs === 'needed' ? 'needed' : urgency
+      return urgency === 'spare' && link?.neededUntil !== undefined ? 'needed' : urgency
     }
     this.#memberOf = memberOf
     this.#bootOf = bootOf
@@ -149,6 +151,7 @@ export class Links {
     const isPending = link.demandedUntil > now && this.awaitsTurn(peer)
     if (urgency !== 'spare' || !isPending) link.demandedAs = urgency
     link.demandedUntil = now + demandMs
+    if (urgency === 'needed') link.neededUntil = link.demandedUntil
     if (link.status !== 'closed') return []
     link.retryAt ??= now
     // Each broadcast repeats its demand for every member, and a tick reads all links.
@@ -259,6 +262,7 @@ export class Links {
   }
 
   #keep(peer: PeerId, link: Link, now: Instant, effects: LinkEffect[]): void {
+    if (isDue(link.neededUntil, now)) link.neededUntil = undefined
     const isKept = link.status === 'open' && now < (link.keptUntil ?? now)
     const isWanted = this.#wanted.has(peer) || link.demandedUntil > now || isKept
     if (!isWanted) {

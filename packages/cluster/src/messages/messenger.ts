@@ -344,12 +344,11 @@ export class Messenger implements Component {
     if (!connections.isOpen(peer)) {
       // A sender that waited for all joiners would take the missing acknowledgement for silence.
       const isAwaited = outflow.directBatches > 0 || (inflow.isAckDue && load.isBusy)
-      const urgency = isAwaited ? 'needed' : 'spare'
-      return connections.demandInTurn(
-        peer,
-        this.#lingersUntil === undefined ? urgency : 'urgent',
-        now,
-      )
+      const isStopping = this.#lingersUntil !== undefined
+      // An urgent demand alone leaves a wanted link spare.
+      connections.demandInTurn(peer, isAwaited || isStopping ? 'needed' : 'spare', now)
+      if (isStopping) connections.demandInTurn(peer, 'urgent', now)
+      return
     }
     const isSmall = outflow.directBatches === 0 && outflow.broadcastBytes < bulkBytes
     // Small broadcasts share frames if this peer is slow, or a receiver that may have many senders.

@@ -16,4 +16,32 @@ describe('a spare link of a busy peer', () => {
       ['connect'],
     )
   })
+
+  function afterFailedDial() {
+    const links = new Links({
+      memberOf: memberWith,
+      bootOf: () => 0,
+      urgencyOf: () => 'spare',
+      isBusy: () => true,
+    })
+    links.want(new Set(['b']), 0)
+    const [{ address }] = links.demand('b', 0, 'needed')
+    links.on({ type: 'link-failed', peer: 'b', address }, 1)
+    return links
+  }
+
+  it('stays needed when another frame demands it', () => {
+    const links = afterFailedDial()
+    links.demand('b', 2)
+    assert.deepEqual(
+      links.tick(1_000).map(({ type }) => type),
+      ['connect'],
+    )
+  })
+
+  it('is spare again when no request has needed it for a while', () => {
+    const links = afterFailedDial()
+    assert.deepEqual(links.tick(60_000), [])
+    assert.equal(links.deadline(), undefined)
+  })
 })
