@@ -95,6 +95,8 @@ describe('the settings of a running cluster', function () {
       peer.reconfigure({ timing: { ...shown(), heartbeatMs: 60 } }),
       /another name/,
     )
+    await peer.reconfigure({ timing: { ...first, beatMs: 70 } })
+    assert.deepEqual(times(), [70, 70, 400, 400])
     await peer.reconfigure({ timing: first })
     assert.deepEqual(times(), [100, 100, 400, 400])
   })

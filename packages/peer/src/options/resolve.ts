@@ -34,6 +34,7 @@ import { encodeMetadata } from '../model/metadata.ts'
 import type { Logger } from '../reporting/logger.ts'
 import { exactList, isExactList, resolveKubernetes } from './kubernetes.ts'
 import type { PeerOptions, ResolvedOptions, TimingOptions } from './peer-options.ts'
+import { isShownCopy } from './shown-timing.ts'
 
 /** Five voters tolerate the loss of two. */
 const defaultVoters = 5
@@ -359,10 +360,7 @@ function withoutAliases(
 } {
   const times: Record<string, unknown> = given(timing)
   const names = new Map<string, string>()
-  // In `{ ...inspect().settings.timing, beatMs }`, the aliases only repeat the current values.
-  const isCopy = timingAliases.every(
-    ([alias, field]) => field in times && times[alias] === base[field],
-  )
+  const isCopy = isShownCopy(times, base)
   for (const [alias, field] of timingAliases) {
     if (isCopy) delete times[alias]
     const value = times[alias]

@@ -7,6 +7,7 @@ import type { Member } from '../model/copies.ts'
 import type { Leader } from '../model/events.ts'
 import { idsOf } from '../model/quorum.ts'
 import type { SessionStatus } from '../model/session.ts'
+import { showTiming } from '../options/shown-timing.ts'
 import type { PeerStatus } from './peer-status.ts'
 import { storeBytesOf } from './store-usage.ts'
 
@@ -81,7 +82,6 @@ export function inspect(sources: InspectionSources): Inspection {
   const { hasDiskSpace, marks } = status
   const { membership, election, state, clusterId, watches, settings } = host.cluster
   const { isAvailable, isThere, voters, missing } = status.quorum
-  const { beatMs: heartbeatMs, stickinessMs: electionTimeoutMs } = settings.timing
   return {
     id: host.id,
     name: host.name,
@@ -94,10 +94,7 @@ export function inspect(sources: InspectionSources): Inspection {
     voters: idsOf(voters),
     votersWanted: state.configuration?.seats,
     features: [...settings.features],
-    settings: {
-      timing: { heartbeatMs, electionTimeoutMs, ...settings.timing },
-      limits: { ...settings.limits },
-    },
+    settings: { timing: showTiming(settings.timing), limits: { ...settings.limits } },
     quorum: {
       isAvailable,
       isThere,
