@@ -1,6 +1,6 @@
 /**
  * `npm run bench -- partitions`: a Kafka controller's load on three gateways and on three ZooKeeper
- * servers, from one Java client. It takes about two minutes.
+ * servers, from one Java client. It takes about three minutes.
  */
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'

@@ -29,9 +29,10 @@ export function pagesOf({
   measured,
 }: Pick<SavedRun, 'machine' | 'measured'>): Map<string, string> {
   const page = (path: string, sections: Readonly<Record<string, readonly Rows[]>>) => {
-    let text = readFileSync(new URL(path, root), 'utf8')
+    const [first = ''] = Object.keys(sections)
+    let text = withHardware(readFileSync(new URL(path, root), 'utf8'), first, machine)
     for (const [heading, tables] of Object.entries(sections)) {
-      text = withHardware(withTables(text, heading, tables), heading, machine)
+      text = withTables(text, heading, tables)
     }
     return [path, text] as const
   }
