@@ -273,8 +273,10 @@ export class Messenger implements Component {
     if (member === undefined) return
     const hasBroadcast = (bits & messageBits.hasBroadcast) !== 0
     if (isGone(member)) {
+      // A stopping sender can broadcast again, so only the record with which it left is final.
+      const hasSettled = member.status === 'left' && (bits & messageBits.isSettled) !== 0
       // A sender that never sent this peer a broadcast has not heard that it takes them.
-      const isSettled = (bits & messageBits.isSettled) !== 0 && channel.hasHeardBroadcast
+      const isSettled = hasSettled && channel.hasHeardBroadcast
       this.#onEnded(channel, (channel.isBroadcaster || hasBroadcast) && !isSettled)
       channel.isGone = decodeTags(member.tags).boot === boot
     } else {

@@ -79,6 +79,27 @@ export const lateBroadcast: Scenario = {
   },
 }
 
+export const crashWhileStopping: Scenario = {
+  name: 'a receiver learns that a stopping sender crashed after one more broadcast',
+  run: (begin) => {
+    const script = begin()
+    const [sender] = script.bootstrap().others
+    const messaging = listen(script)
+    messaging.send(script.runOf(sender), undefined)
+    script.run(2_000)
+    messaging.send(script.runOf(sender), undefined)
+    script.leave(sender)
+    // Gossip now says that all of its broadcasts have arrived.
+    script.run(300)
+    script.isolate(sender)
+    messaging.send(script.runOf(sender), undefined)
+    script.crash(sender)
+    script.run(10_000)
+    script.conclude()
+    script.check(script.marks('app-message-lost') > 0, 'the broadcast was lost')
+  },
+}
+
 export const overtakenMessages: Scenario = {
   name: 'messages that a relay has overtaken are dropped',
   run: (begin) => {
