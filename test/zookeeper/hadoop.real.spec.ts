@@ -1,13 +1,10 @@
 /** Hadoop's `ActiveStandbyElector`, the core of its failover controllers, confined to its own subtree. */
 import assert from 'node:assert/strict'
-import { mkdtempSync, rmSync } from 'node:fs'
-import { tmpdir } from 'node:os'
-import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { createPeer, uniqueCluster } from '@quorate/test-support/peers'
 import type { Peer } from 'quorate'
 import { digestOf, serveZooKeeper } from 'quorate/zookeeper'
-import { hadoopJars, skipWithoutHadoop } from './support/hadoop.ts'
+import { jarsOrSkip } from './support/jars.ts'
 import { requirePackages } from './support/packages.ts'
 import { java, type Program } from './support/programs.ts'
 
@@ -18,22 +15,20 @@ before(requirePackages)
 
 describe("Hadoop's ActiveStandbyElector", function () {
   this.timeout(180_000)
-  let directory: string | undefined
   let candidates: Program | undefined
   let peer: Peer | undefined
 
   before(async function () {
-    skipWithoutHadoop(this)
-    directory = mkdtempSync(join(tmpdir(), 'quorate-hadoop-'))
+    // Without Hadoop's logger, the candidates print only their callbacks.
+    const jars = jarsOrSkip(this, 'hadoop').filter((jar) => !jar.includes('/slf4j-'))
     const source = fileURLToPath(new URL('hadoop/Candidate.java', import.meta.url))
-    candidates = java(await hadoopJars(directory), [source])
+    candidates = java(jars, [source])
     peer = await createPeer({ cluster: uniqueCluster('hadoop'), bootstrap: { expect: 1 } })
     await peer.ready()
   })
 
   after(async () => {
     await Promise.all([candidates?.kill(), peer?.stop()])
-    if (directory !== undefined) rmSync(directory, { recursive: true, force: true })
   })
 
   /** Returns the callbacks up to the next one that gives a candidate a role. */

@@ -15,11 +15,12 @@ export class Cluster {
   readonly #name = uniqueCluster('zookeeper')
   #seeds: string[] = []
   #directory = ''
+  #flags: string[] = []
 
   /** Starts before the tests of the enclosing `describe`, and stops after them. */
-  static forSuite(): Cluster {
+  static forSuite(flags = (): string[] => []): Cluster {
     const cluster = new Cluster()
-    before(() => cluster.#start())
+    before(() => cluster.#start(flags()))
     after(() => cluster.#stop())
     return cluster
   }
@@ -30,6 +31,7 @@ export class Cluster {
       ...[commandFile, 'serve', '-c', this.#name, '--json', '--bootstrap', '3'],
       ...['--listen', `${this.#seeds[index]}`, '--seeds', this.#seeds.join()],
       ...['--data', join(this.#directory, `${index}`), '--zookeeper', `${this.addresses[index]}`],
+      ...this.#flags,
     ])
     this.peers[index] = peer
     await peer.line(/"event":"ready"/)
@@ -51,7 +53,8 @@ export class Cluster {
     return (await until('a peer leads', find, 30_000)).index
   }
 
-  async #start(): Promise<void> {
+  async #start(flags: string[]): Promise<void> {
+    this.#flags = flags
     this.#directory = mkdtempSync(join(tmpdir(), 'quorate-zookeeper-'))
     const addresses = (await freePorts(6)).map((port) => `127.0.0.1:${port}`)
     this.#seeds = addresses.slice(0, 3)

@@ -62,7 +62,8 @@ export async function pytest(tests: string, args: readonly string[], env = {}): 
 
 /** A jar is a path, or the name of one of Debian's. The flags keep a short-lived JVM from spending its time on compiling. */
 export function java(jars: readonly string[], args: readonly string[]): Program {
-  const classes = [...jars, 'slf4j-api', 'slf4j-nop'].map((name) =>
+  const logger = jars.some((jar) => jar.includes('/slf4j-')) ? [] : ['slf4j-api', 'slf4j-nop']
+  const classes = [...jars, ...logger].map((name) =>
     name.startsWith('/') ? name : `/usr/share/java/${name}.jar`,
   )
   const flags = ['-Xmx256m', '-XX:TieredStopAtLevel=1', '-XX:+UseSerialGC', '-XX:-UsePerfData']

@@ -1,0 +1,24 @@
+<!-- The jars of HDFS and of Hadoop's elector. `.ci/install-programs` downloads them. -->
+<project>
+  <modelVersion>4.0.0</modelVersion>
+  <groupId>quorate.test</groupId>
+  <artifactId>hadoop</artifactId>
+  <version>0</version>
+  <dependencies>
+    <dependency>
+      <groupId>org.apache.hadoop</groupId>
+      <artifactId>hadoop-common</artifactId>
+      <version>3.4.2</version>
+    </dependency>
+    <dependency>
+      <groupId>org.apache.hadoop</groupId>
+      <artifactId>hadoop-hdfs</artifactId>
+      <version>3.4.2</version>
+    </dependency>
+    <dependency>
+      <groupId>org.apache.hadoop</groupId>
+      <artifactId>hadoop-hdfs-client</artifactId>
+      <version>3.4.2</version>
+    </dependency>
+  </dependencies>
+</project>
