@@ -44,7 +44,10 @@ export function gatewayFlags(): Option[] {
   // A certificate's subject has commas and spaces, so this flag is repeated instead.
   const repeated = (text: string, earlier: readonly string[] = []) => [...earlier, text]
   return [
-    flag('--zookeeper <host:port>', "serve ZooKeeper's clients; beyond loopback, say which"),
+    flag(
+      '--zookeeper <host:port>',
+      "serve ZooKeeper's clients; beyond loopback, needs --zookeeper-allow or credentials",
+    ),
     flag('--zookeeper-tls <host:port>', 'serve TLS here; --zookeeper then stays plain'),
     flag('--zookeeper-allow <cidr,…>', 'subnets that need no credential').argParser(parseList),
     flag('--zookeeper-digests <name:hash,…>', 'digests that may enter').argParser(parseList),

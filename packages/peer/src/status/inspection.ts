@@ -13,20 +13,30 @@ import { storeBytesOf } from './store-usage.ts'
 
 /** A JSON document. Undefined fields are omitted when it is serialized. */
 export interface Inspection {
+  /** This peer's identity. */
   readonly id: PeerId
+  /** This peer's label, which need not be unique. */
   readonly name: string
+  /** Where others reach this peer, `host:port`. */
   readonly address: Address
   readonly cluster: {
     readonly name: string
     /** Undefined until this peer has found a cluster. */
     readonly id: string | undefined
+    /** The high part of every fencing token. It grows with each recovery. */
     readonly epoch: number
   }
+  /** The latest election term that this peer knows. */
   readonly term: Term
+  /** This peer's role in the election. A learner is a `follower`. */
   readonly role: Role
+  /** Whether this peer leads, with a lease from a majority. */
   readonly isLeader: boolean
+  /** Undefined if this peer has not heard from a leader recently. */
   readonly leader: Leader | undefined
+  /** The voters' ids. */
   readonly voters: readonly PeerId[]
+  /** The target number of voters. Undefined until this peer has joined. */
   readonly votersWanted: number | undefined
   /** The features that the cluster has enabled. */
   readonly features: readonly string[]
@@ -37,30 +47,42 @@ export interface Inspection {
     readonly limits: Limits
   }
   readonly quorum: {
+    /** Whether writes can commit, as far as this peer knows. */
     readonly isAvailable: boolean
     /** The earlier name of `isAvailable`; it always has the same value. */
     readonly isThere: boolean
+    /** The voters that are unreachable, cannot write, or make no progress. */
     readonly missing: readonly PeerId[]
     /** The voters whose disk is full or stalled. */
     readonly full: readonly PeerId[]
   }
   readonly log: {
+    /** The last entry that this peer knows to be committed. */
     readonly commitIndex: number
+    /** The last entry in this peer's copy of the keys. It should stay close to the leader's. */
     readonly appliedIndex: number
+    /** The revision of that copy. */
     readonly revision: number
     /** The number of the last sequential key. */
     readonly sequence: number
   }
   readonly store: {
+    /** The number of keys. */
     readonly keys: number
+    /** The size that counts toward the limit. */
     readonly bytes: number
+    /** The cluster's `limits.storeBytes`. */
     readonly bytesAtMost: number
   }
+  /** This peer's open watches. Steady growth is a leak. */
   readonly watches: number
   /** The open sessions of the whole cluster. */
   readonly sessions: number
+  /** Where this peer keeps its data: `memory` without the option `storage`. */
   readonly storage: 'memory' | 'disk' | 'disk-full'
+  /** This peer's session. */
   readonly session: { readonly id: string | undefined; readonly status: SessionStatus }
+  /** The members that this peer knows, including those that recently died or left. */
   readonly members: readonly Pick<Member, 'id' | 'name' | 'address' | 'status' | 'incarnation'>[]
   /** Counters since the start. A counter that is still zero is omitted. */
   readonly marks: Readonly<Record<string, number>>
