@@ -96,7 +96,8 @@ async function importFrom(
   const result = { nodes: nodes.length, ephemerals, zxid, warnings }
   if (flags.check) {
     // These are the limits of a cluster that `serve --zookeeper` bootstraps.
-    warn(source.requests?.warnings({ ...defaultLimits, pathBytes: maxLongPathBytes }))
+    const refused = source.requests?.warnings({ ...defaultLimits, pathBytes: maxLongPathBytes })
+    warn(refused?.map((text) => `with the default limits, ${text}`))
     return await output.result(result, () => [`Intact: ${count}`])
   }
   await write(context, source, copy, { ...reading, warn, mayReplace: flags.replace === true })
