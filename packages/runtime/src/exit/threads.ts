@@ -1,5 +1,5 @@
 /**
- * Finds the application's worker threads without waiting for any of them. The inspector could list
+ * Finds the application's worker threads without asking any of them. The inspector could list
  * them, but it crashes the process if one is just ending.
  */
 import { subscribe } from 'node:diagnostics_channel'
@@ -8,6 +8,7 @@ import { Worker } from 'node:worker_threads'
 
 /** Node's event loops without a worker: the main one, and those for delayed tasks and for tracing. */
 const baseLoops = 3
+const pauseMs = 10
 
 /** The threads created since `watchThreads`, by id. */
 const watched = new Map<number, Worker>()
@@ -25,11 +26,16 @@ export function watchThreads(): void {
 }
 
 /** Whether a thread may be running whose id is not in `own`. */
-export function mayHaveThread(own: ReadonlySet<number>): boolean {
+export function mayHaveThread(own: ReadonlySet<number>, pauses = 3): boolean {
   if ([...watched.keys()].some((id) => !own.has(id))) return true
   const loops = countLoops()
   const ownLoops = [...own].filter((id) => (idleMsOf(id) ?? 1) > 0).length
-  return loops === undefined ? mayHaveEarlier : loops > baseLoops + ownLoops
+  if (loops === undefined) return mayHaveEarlier
+  if (loops <= baseLoops + ownLoops) return false
+  if (own.size === 0 || pauses === 0) return true
+  // A peer on a worker releases nothing beside another thread, and a logger's is just ending.
+  Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, pauseMs)
+  return mayHaveThread(own, pauses - 1)
 }
 
 /** Whether a watched thread is running code. The idle time of a waiting one grows between two reads. */

@@ -32,6 +32,11 @@ describe('the work that is pending at an exit', () => {
     fs.readdirSync = () => fs.statSync('/proc/none')
     ;(await import('node:module')).syncBuiltinESMExports()
     const probed = once(process, 'worker').then(([probe]) => once(probe, 'exit'))`
+  const failingLists = (count: number) => `${running}
+    const { readFileSync } = fs
+    let failures = ${count}
+    fs.readFileSync = (path, how) => readFileSync(/children$/.test(path) && failures-- > 0 ? '/proc/none' : path, how)
+    ;(await import('node:module')).syncBuiltinESMExports()`
   for (const [title, earlier, last, expected] of [
     [
       'includes a file request beside our own',
@@ -74,6 +79,14 @@ describe('the work that is pending at an exit', () => {
       'a thread',
     ],
     ['excludes an earlier thread that has ended', running, 'await worker.terminate()', 'none'],
+    ['is known if a thread ends during the search', failingLists(1), '', 'a thread'],
+    ['is known if the kernel lists no children', failingLists(Infinity), '', 'a thread'],
+    [
+      'includes a child that the kernel does not list',
+      failingLists(Infinity),
+      "spawn('cat')",
+      'a child process',
+    ],
     ['is known without /proc if no thread runs', withoutProc, 'await probed', 'none'],
     ['is unknown without /proc beside a thread', withoutProc, running, 'unknown'],
     ['is unknown without /proc beside an earlier thread', running + withoutProc, '', 'unknown'],
