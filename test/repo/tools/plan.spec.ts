@@ -125,9 +125,10 @@ for (const name of ['mutations', 'scenarios']) {
     it('runs one part if it has passed, and the commits choose every part', () => {
       const [sample, ...others] = planned(['--long'], true)
       assert.deepEqual([sample.isSample, all.includes(sample.part), others], [true, true, []])
-      const chosen = () => Array.from({ length: 100 }, (_, i) => sampleOf(job, `${i}`).part)
-      assert.deepEqual(chosen(), chosen())
-      assert.deepEqual(new Set(chosen()), new Set(all))
+      const chosen = (length) => Array.from({ length }, (_, i) => sampleOf(job, `${i}`).part)
+      const parts = chosen(50)
+      assert.deepEqual(chosen(10), parts.slice(0, 10))
+      assert.deepEqual(new Set(parts), new Set(all))
     })
 
     it('has passed only once every part has, with the same inputs', () => {
