@@ -11,7 +11,9 @@ import { isInSubnets } from './subnets.ts'
 import { readInterfaces } from './system-interfaces.ts'
 
 /** Windows translates "Ethernet" into Chinese, Japanese and Korean. On macOS, Wi-Fi matches too. */
-const ethernet = /^(?:eth|en|以太网|乙太網路|イーサネット|이더넷)/i
+const ethernetNames = ['eth', 'en', '以太网', '乙太網路', 'イーサネット', '이더넷']
+// The bundler escapes strings but not patterns, and one wide character doubles a module's memory.
+const ethernet = new RegExp(`^(?:${ethernetNames.join('|')})`, 'i')
 const otherWired = /^(?:em\d|bond\d|team\d|br\d|br-lan|vmbr\d|vEthernet)/i
 const wireless = /^(?:wl|wi-?fi)/i
 
