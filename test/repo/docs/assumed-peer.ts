@@ -6,6 +6,7 @@ const creation = /^const peer = await createPeer\(.*\)\n(await peer\.ready\(\)\n
 /** The sample as a whole program. If it assumes a peer, it gets the last one that the page created above it. */
 export function withAssumedPeer(code: string, textAbove: string): string {
   const lines = textAbove.match(creation)?.at(-1)
-  if (lines === undefined || !/\bpeer\b/.test(code) || bringsItsOwn.test(code)) return code
+  const usesPeer = /\bpeer\b/.test(code.replaceAll(/(^|\s)\/\/ .*/g, ''))
+  if (lines === undefined || !usesPeer || bringsItsOwn.test(code)) return code
   return `import { createPeer } from 'quorate'\n${lines}${code}`
 }
