@@ -43,10 +43,10 @@ export interface Package {
   readonly manifest: Manifest
 }
 
-function allPackages(): Package[] {
-  return globSync('packages/*/package.json', { cwd: root })
+export function allPackages(checkout: string = root): Package[] {
+  return globSync('packages/*/package.json', { cwd: checkout })
     .sort()
-    .map((file) => ({ path: dirname(file), manifest: manifestIn(join(root, dirname(file))) }))
+    .map((file) => ({ path: dirname(file), manifest: manifestIn(join(checkout, dirname(file))) }))
 }
 
 export function publicPackages(): Package[] {

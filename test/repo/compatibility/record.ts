@@ -1,22 +1,26 @@
 /**
- * Records what a release added to the public surface, from the code of its commit:
+ * Records what a release added to the public surface, from the code of its commit. Without a version,
+ * it lists the names that this checkout adds, in `new-names.txt`.
  *
- *     node packages/tools/src/run.js test/repo/compatibility/record.ts VERSION
+ *     node packages/tools/src/run.js test/repo/compatibility/record.ts [VERSION]
  */
 import { execFileSync } from 'node:child_process'
-import { existsSync, mkdtempSync, realpathSync, rmSync, writeFileSync } from 'node:fs'
+import { existsSync, mkdirSync, mkdtempSync, realpathSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { commits, isBefore, versions } from '@quorate/test-support/released'
 import { command } from '@quorate/tools/command'
 import { unpackRelease } from '@quorate/tools/releases/unpack'
+import { root } from '@quorate/tools/root.js'
 import { errorCodesIn } from './error-codes.ts'
-import { ExportedNames, entryPointsIn } from './exported-names.ts'
+import { ExportedNames } from './exported-names.ts'
+import { newNames, newNamesPath } from './new-names.ts'
 import { type Probed, probe } from './probe.ts'
 import { type ReleaseRecord, recordOf, recordPath } from './records.ts'
+import { writeShippedDeclarations } from './shipped-declarations.ts'
 
-async function surfaceOf(checkout: string): Promise<ReleaseRecord> {
-  const entryPoints = [...entryPointsIn(checkout)]
+async function surfaceOf(checkout: string, folder: string): Promise<ReleaseRecord> {
+  const entryPoints = [...(await writeShippedDeclarations(checkout, folder))]
   using exported = new ExportedNames(entryPoints.map(([, file]) => file))
   const names = Object.fromEntries(entryPoints.map(([name, file]) => [name, exported.list(file)]))
   return { names, errorCodes: errorCodesIn(checkout), ...(await probed(checkout)) }
@@ -60,18 +64,32 @@ function additions(surface: ReleaseRecord, earlier: readonly ReleaseRecord[]): R
   }
 }
 
-const version = versions.find((one) => one === process.argv[2])
-if (version === undefined) {
-  const fix = 'add a new release to packages/tools/src/releases/history.ts first'
-  throw new Error(`the version must be one of ${versions}, got ${process.argv[2]}; ${fix}`)
-}
-const folder = realpathSync(mkdtempSync(join(tmpdir(), 'quorate-record-')))
-try {
-  unpackRelease(commits[version], folder)
+async function recordRelease(wanted: string, folder: string): Promise<void> {
+  const version = versions.find((one) => one === wanted)
+  if (version === undefined) {
+    const fix = 'add a new release to packages/tools/src/releases/history.ts first'
+    throw new Error(`the version must be one of ${versions}, got ${wanted}; ${fix}`)
+  }
+  const [checkout, declarations] = [join(folder, 'checkout'), join(folder, 'declarations')]
+  for (const one of [checkout, declarations]) mkdirSync(one)
+  unpackRelease(commits[version], checkout)
   const earlier = versions.filter((one) => isBefore(one, version)).map(recordOf)
-  const record = additions(await surfaceOf(folder), earlier)
+  const record = additions(await surfaceOf(checkout, declarations), earlier)
   writeFileSync(recordPath(version), JSON.stringify(record, null, 2))
   execFileSync(...command('biome', ['format', '--write', recordPath(version)]))
+}
+
+async function recordNewNames(folder: string): Promise<void> {
+  const shipped = await writeShippedDeclarations(root, folder)
+  using exported = new ExportedNames([...shipped.values()])
+  const lines = newNames(exported, shipped).map((line) => `${line}\n`)
+  writeFileSync(newNamesPath, lines.join(''))
+}
+
+const version = process.argv[2]
+const folder = realpathSync(mkdtempSync(join(tmpdir(), 'quorate-record-')))
+try {
+  await (version === undefined ? recordNewNames(folder) : recordRelease(version, folder))
 } finally {
   rmSync(folder, { recursive: true })
 }

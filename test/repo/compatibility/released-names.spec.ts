@@ -1,11 +1,12 @@
 import assert from 'node:assert/strict'
-import { mkdtempSync, rmSync } from 'node:fs'
+import { mkdtempSync, readFileSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { versions } from '@quorate/test-support/released'
+import { isBefore, versions } from '@quorate/test-support/released'
 import { root } from '@quorate/tools/root.js'
 import { errorCodesIn } from './error-codes.ts'
 import { ExportedNames, entryPointsIn } from './exported-names.ts'
+import { newNames, newNamesPath } from './new-names.ts'
 import { recordOf } from './records.ts'
 import { writeShippedDeclarations } from './shipped-declarations.ts'
 
@@ -19,7 +20,7 @@ describe('released names', function () {
 
   before(async () => {
     folder = mkdtempSync(join(tmpdir(), 'quorate-declarations-'))
-    shipped = await writeShippedDeclarations(folder)
+    shipped = await writeShippedDeclarations(root, folder)
     exported = new ExportedNames([...entryPoints.values(), ...shipped.values()])
     errorCodes = errorCodesIn(root)
   })
@@ -29,8 +30,23 @@ describe('released names', function () {
     rmSync(folder, { recursive: true })
   })
 
+  it('new-names.txt lists each name that no release has', () => {
+    const listed = readFileSync(newNamesPath, 'utf8').split(/\r?\n/).filter(Boolean)
+    const added = newNames(exported, shipped)
+    assert.deepEqual(
+      {
+        unlisted: added.filter((line) => !listed.includes(line)),
+        gone: listed.filter((line) => !added.includes(line)),
+      },
+      { unlisted: [], gone: [] },
+      'mark a name @internal if users do not need it, then run: node packages/tools/src/run.js test/repo/compatibility/record.ts',
+    )
+  })
+
   for (const version of versions) {
     const record = recordOf(version)
+    // These records also have `@internal` members, which no declaration has shipped.
+    const isFromSources = isBefore(version, '0.7.0')
 
     for (const [entryPoint, names] of Object.entries(record.names)) {
       it(`${entryPoint} still has the exports and members that ${version} added`, () => {
@@ -43,10 +59,12 @@ describe('released names', function () {
 
     it(`the package still declares the exports that ${version} added`, () => {
       const missing = Object.entries(record.names).flatMap(([entryPoint, names]) => {
-        if (!entryPoint.startsWith('quorate')) return []
+        if (isFromSources && !entryPoint.startsWith('quorate')) return []
         const file = shipped.get(entryPoint)
         assert.ok(file, `${entryPoint} has no declarations`)
-        return names.filter((name) => !name.includes('.') && !exported.has(file, name))
+        return names
+          .filter((name) => !(isFromSources && name.includes('.')))
+          .filter((name) => !exported.has(file, name))
       })
       assert.deepEqual(missing, [])
     })

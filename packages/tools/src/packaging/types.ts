@@ -8,6 +8,8 @@ export interface TypesCopy {
   /** The `output` of `compile`. */
   readonly compiled: string
   readonly to: string
+  /** The sources that were compiled. The default is this repository. */
+  readonly checkout?: string
   /** The packages that are bundled into this one. */
   readonly inside: readonly Package[]
   /** Specifiers that the built package imports under another name. */
@@ -16,9 +18,10 @@ export interface TypesCopy {
 
 /**
  * Writes a package's declarations to `to`, and those of each package inside it to `to/packages/NAME`.
- * Their imports of each other become relative paths.
+ * Their imports of each other become relative paths. Returns the module of each entry point.
  */
-export function copyTypes(main: Package, { compiled, to, inside, renamed = {} }: TypesCopy): void {
+export function copyTypes(main: Package, copy: TypesCopy): Map<string, string> {
+  const { compiled, to, checkout = root, inside, renamed = {} } = copy
   const packages = [main, ...inside]
   const folderOf = (one: Package) => (one === main ? to : join(to, one.path))
   const modules = new Map(
@@ -35,7 +38,7 @@ export function copyTypes(main: Package, { compiled, to, inside, renamed = {} }:
   }
   for (const one of packages) {
     // The declarations of generated protobuf code are committed beside it.
-    for (const from of [join(compiled, one.path, 'src'), join(root, one.path, 'src')]) {
+    for (const from of [join(compiled, one.path, 'src'), join(checkout, one.path, 'src')]) {
       for (const name of globSync('**/*.d.ts', { cwd: from })) {
         const file = join(folderOf(one), name)
         const text = readFileSync(join(from, name), 'utf8')
@@ -47,6 +50,7 @@ export function copyTypes(main: Package, { compiled, to, inside, renamed = {} }:
       }
     }
   }
+  return modules
 }
 
 /** Imports in the examples of doc comments stay as users write them. */

@@ -12,6 +12,7 @@ export const commits = {
   '0.4.0': 'd2d41de9',
   '0.5.0': '3a1e31a6',
   '0.6.0': '7f43c560',
+  '0.7.0': 'f53107d4',
 } as const
 
 /** Whether the git history has the commit. A shallow clone may lack it. */
