@@ -26,7 +26,6 @@ export { clockFrom, performanceOrigin } from './clock.ts'
 export type { Counters } from './counters.ts'
 export { crc32 } from './crc32.ts'
 export { readAddressFile } from './discovery/file-discovery.ts'
-export type { ResolveFunction } from './discovery/resolve-function.ts'
 export { emitWarning } from './emit-warning.ts'
 export {
   endsBeforeLinks,
@@ -42,7 +41,7 @@ export { bindError } from './net/bind-error.ts'
 export { chooseLanAddress } from './net/lan-address.ts'
 export { lostAddressCheck } from './net/lost-address.ts'
 export { awaitNetwork, openPorts } from './open-ports.ts'
-export type { PortsOptions, RuntimeWarning } from './options.ts'
+export type { PortsOptions, ResolveFunction, RuntimeWarning } from './options.ts'
 export type { RuntimePorts } from './runtime-ports.ts'
 export {
   clearTimeout,

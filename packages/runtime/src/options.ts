@@ -9,13 +9,17 @@ import {
   type Secrets,
   type TransportName,
 } from '@quorate/kernel'
-import { lanInterfaces } from './discovery/lan/interfaces-option.ts'
-import type { ResolveFunction } from './discovery/resolve-function.ts'
 import type { KubernetesOptions } from './kubernetes/options.ts'
 import { canonicalIp, isLoopback, isPlainIp, loopbackHost } from './net/addresses.ts'
+import { lanInterfaces } from './net/interfaces-option.ts'
 import { listedAddress, listedRule } from './net/routable.ts'
 import { parseSubnet, subnetRule } from './net/subnets.ts'
 import { mapEntries } from './typed-list.ts'
+
+/** Returns the `host:port` of every replica. An IP address alone gets this peer's port. */
+export type ResolveFunction = (options: {
+  readonly signal: AbortSignal
+}) => readonly Address[] | Promise<readonly Address[]>
 
 export interface PortsOptions {
   /** The cluster's name. Peers with another name are ignored. */

@@ -59,6 +59,41 @@ export const clusterLayers: readonly string[] = [
   'index.ts',
 ]
 
+/** The folders and files in `packages/runtime/src`. Each may import only from those before it. */
+export const runtimeLayers: readonly string[] = [
+  'time',
+  'clock.ts',
+  'counters.ts',
+  'warnings.ts',
+  'emit-warning.ts',
+  'crc32.ts',
+  'free-descriptors.ts',
+  'typed-list.ts',
+  'exit',
+  'names',
+  'net',
+  'storage',
+  'libp2p',
+  'auth',
+  'datagrams',
+  'pubsub',
+  'links',
+  'kubernetes',
+  'options.ts',
+  'runtime-ports.ts',
+  'discovery',
+  'replicas',
+  'takeover.ts',
+  'optional-parts.ts',
+  'sockets.ts',
+  'network-setup.ts',
+  'probes.ts',
+  'socket-ports.ts',
+  'open-socket-ports.ts',
+  'open-ports.ts',
+  'index.ts',
+]
+
 /** The folders and files in `packages/peer/src`. Each may import only from those before it. */
 export const peerLayers: readonly string[] = [
   'async',

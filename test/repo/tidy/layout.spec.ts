@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict'
 import { globSync, readFileSync } from 'node:fs'
 import { posix } from 'node:path'
-import { clusterLayers, peerLayers } from './import-table.ts'
+import { clusterLayers, peerLayers, runtimeLayers } from './import-table.ts'
 import { importsOf, sourceFiles } from './sources.ts'
 
 /** The names of the packages that each package depends on. */
@@ -13,6 +13,9 @@ const sources = sourceFiles()
 /** The one file that may import from later folders, and only types. */
 const sharedTypes = 'packages/cluster/src/routing/parts.ts'
 
+/** The packages whose README lists their folders in order. */
+const shownOrders = { cluster: clusterLayers, runtime: runtimeLayers }
+
 describe('tidy: layout', () => {
   it('no package depends on itself, not even through its tests', () => {
     const graph = workspaceGraph()
@@ -20,7 +23,7 @@ describe('tidy: layout', () => {
     assert.deepEqual(packagesInCycles(graph), [])
   })
 
-  for (const [name, layers] of Object.entries({ peer: peerLayers, cluster: clusterLayers })) {
+  for (const [name, layers] of Object.entries({ peer: peerLayers, ...shownOrders })) {
     const files = sources.filter(({ path }) => path.startsWith(`packages/${name}/src/`))
 
     it(`every folder and file at the top of the ${name} has a place in its order`, () => {
@@ -40,10 +43,14 @@ describe('tidy: layout', () => {
     })
   }
 
-  it("the cluster's README shows its order", () => {
-    const readme = readFileSync('packages/cluster/README.md', 'utf8')
-    assert.deepEqual(readme.match(/(?<=^\| `)[^`]+/gm), clusterLayers)
-  })
+  for (const [name, layers] of Object.entries(shownOrders)) {
+    it(`the ${name}'s README shows its order`, () => {
+      const firstCells = readFileSync(`packages/${name}/README.md`, 'utf8').match(
+        /(?<=^\| )`[^|]+/gm,
+      )
+      assert.deepEqual(firstCells.join('').match(/[\w.-]+/g), layers)
+    })
+  }
 })
 
 /** Returns `state` for `packages/peer/src/state/watch.ts`, and `peer.ts` for `packages/peer/src/peer.ts`. */

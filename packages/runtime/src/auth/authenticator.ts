@@ -12,9 +12,9 @@ import {
   QuorateError,
 } from '@quorate/kernel'
 import type { Counters } from '../counters.ts'
+import { HandshakeTimer } from '../libp2p/handshake-timer.ts'
 import { type Dial, parseMultiaddr } from '../libp2p/node.ts'
 import { streamsAt, type Transport } from '../libp2p/transport.ts'
-import type { Identity } from '../links/address-prober.ts'
 import type { ThrottledWarnings } from '../warnings.ts'
 import {
   HandshakeRefused,
@@ -24,9 +24,11 @@ import {
   refusalText,
   respondToHandshake,
 } from './handshake.ts'
-import { HandshakeTimer } from './handshake-timer.ts'
 import type { Keyring, SecretKeys } from './keyring.ts'
 import type { PendingConnections } from './pending-connections.ts'
+
+/** How a handshake ended. `failed` means that it broke off or timed out without an answer. */
+export type Identity = { readonly peer: PeerId } | 'foreign' | 'failed'
 
 /** A running peer answers within milliseconds, as it does for a link. It then gets more time. */
 const probeTimeoutMs = 1_000

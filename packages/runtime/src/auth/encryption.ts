@@ -14,8 +14,8 @@
 import { createCipheriv, createDecipheriv, type KeyObject, randomBytes } from 'node:crypto'
 import { type Clock, forgetOldest } from '@quorate/kernel'
 import { fromString } from 'uint8arrays/from-string'
-import { ExpectedReplies } from '../datagrams/expected-replies.ts'
 import { TokenBucket } from '../net/token-bucket.ts'
+import { ExpectedReplies } from './expected-replies.ts'
 import { deriveKey, type Keyring, type SecretKeys } from './keyring.ts'
 import { ReplayWindow } from './replay-window.ts'
 

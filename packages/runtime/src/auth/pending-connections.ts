@@ -15,10 +15,10 @@
 import type { Connection, Libp2p, MultiaddrConnection } from '@libp2p/interface'
 import type { Counters } from '../counters.ts'
 import { onProgress } from '../libp2p/connection-progress.ts'
+import { HandshakeTimer } from '../libp2p/handshake-timer.ts'
 import { filterReads } from '../libp2p/patches/filter-reads.ts'
 import { socketOf } from '../libp2p/patches/tcp-socket.ts'
 import { limitAnswers } from '../libp2p/patches/yamux-bounds.ts'
-import { HandshakeTimer } from './handshake-timer.ts'
 import { HandshakeTurns } from './handshake-turns.ts'
 
 /** The time for which a connection is sure of its slot. A healthy peer needs less. */

@@ -3,8 +3,8 @@
  * addresses, and `#` starts a comment. A wrong entry does not affect the others.
  */
 import { type Address, mayHoldSecret, notShown } from '@quorate/kernel'
+import { parseHostName } from '../names/dns-name.ts'
 import { listedAddress, listedRule } from '../net/routable.ts'
-import { parseHostName } from './dns-name.ts'
 
 /** Maximum addresses used from one file. */
 export const maxFileAddresses = 1_024

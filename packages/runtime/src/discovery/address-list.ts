@@ -3,10 +3,10 @@
  * addresses are reported as they are. Each name is resolved for as long as the list contains it.
  */
 import type { Address, Clock } from '@quorate/kernel'
+import { type DnsName, parseHostName } from '../names/dns-name.ts'
 import type { NameResolver } from '../names/name-resolver.ts'
 import type { DiscoverySource } from './discovery.ts'
 import { DnsDiscovery, type DnsDiscoveryOptions } from './dns-discovery.ts'
-import { type DnsName, parseHostName } from './dns-name.ts'
 
 /** The warning of a peer that finds no others describes this many names of one list. */
 const maxDescribedNames = 8

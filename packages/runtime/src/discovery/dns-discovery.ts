@@ -5,10 +5,10 @@
  */
 import { type Address, type Clock, formatAddress } from '@quorate/kernel'
 import type { Counters } from '../counters.ts'
+import type { DnsName } from '../names/dns-name.ts'
 import type { NameResolver } from '../names/name-resolver.ts'
 import { reachableAddress } from '../net/routable.ts'
 import { OngoingWarning } from '../warnings.ts'
-import type { DnsName } from './dns-name.ts'
 import { lookupPausesMs, Poller } from './poller.ts'
 
 /** Maximum addresses and SRV records used from one name. */

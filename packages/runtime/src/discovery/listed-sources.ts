@@ -4,11 +4,11 @@
  * because a replica that only discovery knows would be missing from that list.
  */
 import { type Address, parseAddress } from '@quorate/kernel'
+import { type DnsName, parseHostName } from '../names/dns-name.ts'
 import { parseAddressFile } from './address-file.ts'
 import { type AddressListOptions, fixedFeed, listSource } from './address-list.ts'
 import type { DiscoverySource } from './discovery.ts'
 import { DnsDiscovery } from './dns-discovery.ts'
-import { type DnsName, parseHostName } from './dns-name.ts'
 import { FileDiscovery, readAddressFile } from './file-discovery.ts'
 import type { DiscoverySources } from './options.ts'
 import { callResolve, resolveFeed } from './resolve-function.ts'

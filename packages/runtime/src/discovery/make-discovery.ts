@@ -2,19 +2,19 @@
 
 import { type Address, assert, parseAddress } from '@quorate/kernel'
 import { realClock } from '../clock.ts'
-import { PodDiscovery } from '../kubernetes/pod-discovery.ts'
 import type { PodList } from '../kubernetes/pod-list.ts'
+import { parseHostName } from '../names/dns-name.ts'
 import { nameResolvers } from '../names/name-resolver.ts'
 import { lanService } from '../net/cluster-tag.ts'
 import { hasHost } from '../net/interfaces.ts'
 import { multicastInterfaces, readInterfaces } from '../net/system-interfaces.ts'
 import type { RuntimeWarning } from '../options.ts'
 import { Discovery, type DiscoveryOptions } from './discovery.ts'
-import { parseHostName } from './dns-name.ts'
 import type { LanDiscovery } from './lan/lan-discovery.ts'
 import { listedSources } from './listed-sources.ts'
 import { noPeersWarning, tcpOnlyWarning } from './no-peers-warning.ts'
 import type { DiscoverySources } from './options.ts'
+import { PodDiscovery } from './pod-discovery.ts'
 import { FirstLookups } from './poller.ts'
 
 export interface MakeDiscoveryOptions

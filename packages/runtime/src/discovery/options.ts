@@ -2,12 +2,11 @@
 import { resolve } from 'node:path'
 import { type Address, optionError, parseAddress } from '@quorate/kernel'
 import { type KubernetesSource, resolveKubernetes } from '../kubernetes/options.ts'
+import { type DnsName, dnsNameRule, parseDnsName } from '../names/dns-name.ts'
 import { type InterfaceTable, requireInterfaces } from '../net/interfaces.ts'
-import type { PortsOptions } from '../options.ts'
+import { lanInterfaces } from '../net/interfaces-option.ts'
+import type { PortsOptions, ResolveFunction } from '../options.ts'
 import { mapEntries } from '../typed-list.ts'
-import { type DnsName, dnsNameRule, parseDnsName } from './dns-name.ts'
-import { lanInterfaces } from './lan/interfaces-option.ts'
-import type { ResolveFunction } from './resolve-function.ts'
 
 export interface DiscoverySources {
   /** `true` uses the interface that the peer listens on. Undefined disables LAN discovery. */

@@ -3,15 +3,11 @@
 import { type Address, formatAddress, parseAddress } from '@quorate/kernel'
 import { isPlainIp } from '../net/addresses.ts'
 import { listedAddress, listedRule } from '../net/routable.ts'
+import type { ResolveFunction } from '../options.ts'
 import { clearTimeout, setTimeout } from '../time/real-time.ts'
 import { OngoingWarning } from '../warnings.ts'
 import type { DiscoverySource } from './discovery.ts'
 import { lookupPausesMs, Poller, type PollerOptions } from './poller.ts'
-
-/** Returns the `host:port` of every replica. An IP address alone gets this peer's port. */
-export type ResolveFunction = (options: {
-  readonly signal: AbortSignal
-}) => readonly Address[] | Promise<readonly Address[]>
 
 const timeoutMs = 10_000
 const maxEntries = 1_024

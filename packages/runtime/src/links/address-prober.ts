@@ -12,11 +12,11 @@ import {
   type Clock,
   type Instant,
   type NetworkInput,
-  type PeerId,
   type ProbeResult,
   type Prober,
   parseAddress,
 } from '@quorate/kernel'
+import type { Identity } from '../auth/authenticator.ts'
 import { isRefused } from './crash-probe.ts'
 
 /** The multistream-select header, which both ends of a libp2p connection send first. */
@@ -51,9 +51,6 @@ const localErrors: ReadonlySet<unknown> = new Set([
   'ENOMEM',
   'EAGAIN',
 ])
-
-/** How a handshake ended. `failed` means that it broke off or timed out without an answer. */
-export type Identity = { readonly peer: PeerId } | 'foreign' | 'failed'
 
 export interface AddressProberOptions {
   readonly clock: Clock

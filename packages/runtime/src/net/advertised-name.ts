@@ -4,7 +4,7 @@
  * and keeps the result. It goes on looking the name up, and warns when the name moves elsewhere.
  */
 import { type Address, type Clock, formatAddress, QuorateError } from '@quorate/kernel'
-import type { HostName } from '../discovery/dns-name.ts'
+import type { HostName } from '../names/dns-name.ts'
 import type { NameResolver } from '../names/name-resolver.ts'
 import { repeat } from '../time/repeat.ts'
 import { OngoingWarning } from '../warnings.ts'

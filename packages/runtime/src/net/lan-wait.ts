@@ -1,6 +1,5 @@
 /** Waits for an address on a LAN. After a power cut, a device may start before its router. */
 import { optionError } from '@quorate/kernel'
-import type { PortsOptions } from '../options.ts'
 import { delay } from '../time/real-time.ts'
 import type { InterfaceTable } from './interfaces.ts'
 import { externalAddresses, rankedLanAddresses } from './lan-address.ts'
@@ -11,9 +10,14 @@ export const lanPollMs = 250
 /** One warning a minute. */
 const pollsPerWarning = 240
 
+interface LanWaitOptions {
+  readonly onLan?: { readonly interfaces: readonly string[] } | undefined
+  readonly warn?: (warning: { source: 'discovery'; error: Error }) => void
+}
+
 /** Resolves with the address to listen on, or rejects with the signal's reason. */
 export async function awaitLanAddress(
-  { onLan, warn }: PortsOptions,
+  { onLan, warn }: LanWaitOptions,
   signal?: AbortSignal,
 ): Promise<string> {
   for (let poll = 0; ; poll++) {

@@ -5,7 +5,7 @@
  */
 import { BlockList, isIP } from 'node:net'
 import { type Address, formatAddress, parseAddress } from '@quorate/kernel'
-import { parseHostName } from '../discovery/dns-name.ts'
+import { parseHostName } from '../names/dns-name.ts'
 import { canonicalIp, isLoopback, isPlainIp, isUnspecified, loopbackHost } from './addresses.ts'
 
 const notOnePeer = new BlockList()

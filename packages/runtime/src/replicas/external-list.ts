@@ -4,10 +4,10 @@
  */
 
 import { type Address, formatAddress, parseAddress } from '@quorate/kernel'
-import { type DnsName, parseHostName } from '../discovery/dns-name.ts'
 import { listedSources } from '../discovery/listed-sources.ts'
 import type { DiscoverySources } from '../discovery/options.ts'
 import { isAbsence } from '../names/answer.ts'
+import { type DnsName, parseHostName } from '../names/dns-name.ts'
 import type { NameResolver } from '../names/name-resolver.ts'
 import { reachableAddress } from '../net/routable.ts'
 

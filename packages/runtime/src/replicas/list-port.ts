@@ -9,11 +9,11 @@ import {
   QuorateError,
   type ReplicaList,
 } from '@quorate/kernel'
-import { parseHostName } from '../discovery/dns-name.ts'
 import { listedSources } from '../discovery/listed-sources.ts'
 import type { DiscoverySources } from '../discovery/options.ts'
 import type { PodList } from '../kubernetes/pod-list.ts'
 import { withPods } from '../kubernetes/with-pods.ts'
+import { parseHostName } from '../names/dns-name.ts'
 import { type NameResolver, nameResolvers } from '../names/name-resolver.ts'
 import { isLoopback } from '../net/addresses.ts'
 import { dateNow } from '../time/real-time.ts'

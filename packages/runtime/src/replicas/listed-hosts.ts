@@ -1,9 +1,9 @@
 /** Asks the list of replicas which of this machine's addresses the other peers use. */
 import { formatAddress, parseAddress, QuorateError } from '@quorate/kernel'
-import { parseHostName } from '../discovery/dns-name.ts'
 import { listedSources } from '../discovery/listed-sources.ts'
 import type { DiscoverySources } from '../discovery/options.ts'
 import { listOnce } from '../kubernetes/list-once.ts'
+import { parseHostName } from '../names/dns-name.ts'
 import { nameResolvers } from '../names/name-resolver.ts'
 import { canonicalIp } from '../net/addresses.ts'
 import type { Listed } from '../net/own-host.ts'

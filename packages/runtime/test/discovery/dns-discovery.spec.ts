@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { zeroCounters } from '../../src/counters.ts'
 import { DnsDiscovery } from '../../src/discovery/dns-discovery.ts'
-import { type DnsName, parseDnsName } from '../../src/discovery/dns-name.ts'
+import { type DnsName, parseDnsName } from '../../src/names/dns-name.ts'
 import type { NameResolver } from '../../src/names/name-resolver.ts'
 import { manualClock } from '../support/manual-clock.ts'
 

@@ -4,7 +4,7 @@ import { randomUUID } from 'node:crypto'
 import { existsSync, readdirSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { parseDnsName } from '../../src/discovery/dns-name.ts'
+import { parseDnsName } from '../../src/names/dns-name.ts'
 import { registryName } from '../../src/net/cluster-tag.ts'
 import { readExternalList } from '../../src/replicas/external-list.ts'
 import {

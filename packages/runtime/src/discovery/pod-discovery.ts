@@ -1,10 +1,10 @@
 /** Finds peers in the pods that a selector matches. The last addresses stay in use during an outage. */
 import type { Address, Clock } from '@quorate/kernel'
-import type { DiscoverySource } from '../discovery/discovery.ts'
+import type { Pod } from '../kubernetes/pod.ts'
+import type { PodList } from '../kubernetes/pod-list.ts'
+import { problemOfPods } from '../kubernetes/pod-problems.ts'
 import { OngoingWarning } from '../warnings.ts'
-import type { Pod } from './pod.ts'
-import type { PodList } from './pod-list.ts'
-import { problemOfPods } from './pod-problems.ts'
+import type { DiscoverySource } from './discovery.ts'
 
 /** The pause before the next watch doubles, for as long as each one ends early. */
 const minPauseMs = 250

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict'
-import { ExpectedReplies } from '../../src/datagrams/expected-replies.ts'
+import { ExpectedReplies } from '../../src/auth/expected-replies.ts'
 
 function taken(expected: ExpectedReplies, address: string): number {
   let count = 0
