@@ -81,13 +81,15 @@ export function parseBootstrap(text: string): 'auto' | { expect: number } {
   throw new InvalidArgumentError('Use auto, or the number of initial voters.')
 }
 
-/** Parses `auto`, `off`, or the subnets to trust besides those of `auto`. */
-export function parseCrashEvidence(text: string): 'auto' | 'off' | { trustedSubnets: string[] } {
+/** Parses `lifelines`, `auto`, `off`, or the subnets to trust besides those of `auto`. */
+export function parseCrashEvidence(
+  text: string,
+): 'lifelines' | 'auto' | 'off' | { trustedSubnets: string[] } {
   const name = text.trim()
-  if (name === 'auto' || name === 'off') return name
+  if (name === 'lifelines' || name === 'auto' || name === 'off') return name
   const trustedSubnets = parseList(text)
   if (name !== '' && trustedSubnets.every((it) => it.includes('/'))) return { trustedSubnets }
-  throw new InvalidArgumentError('Use auto, off, or subnets such as 10.244.0.0/16.')
+  throw new InvalidArgumentError('Use lifelines, auto, off, or subnets such as 10.244.0.0/16.')
 }
 
 export interface Listen {

@@ -12,7 +12,8 @@ describe('the value of --timing', () => {
 })
 
 describe('the value of --crash-evidence', () => {
-  it('is auto, off, or a list of trusted subnets', () => {
+  it('is lifelines, auto, off, or a list of trusted subnets', () => {
+    assert.equal(parseCrashEvidence('lifelines'), 'lifelines')
     assert.equal(parseCrashEvidence('auto'), 'auto')
     assert.equal(parseCrashEvidence(' off '), 'off')
     assert.deepEqual(parseCrashEvidence('10.0.0.0/8, fd00::/8'), {
@@ -22,7 +23,7 @@ describe('the value of --crash-evidence', () => {
 
   it('is refused if it is anything else', () => {
     for (const wrong of ['', 'on', 'off,10.0.0.0/8']) {
-      assert.throws(() => parseCrashEvidence(wrong), /Use auto, off, or subnets/)
+      assert.throws(() => parseCrashEvidence(wrong), /Use lifelines, auto, off, or subnets/)
     }
   })
 })

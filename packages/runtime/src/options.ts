@@ -52,6 +52,8 @@ export interface PortsOptions {
    * loopback and to the subnets of this machine's interfaces. @default []
    */
   readonly trustedSubnets?: readonly string[] | undefined
+  /** @internal Whether this peer uses lifelines. It then trusts no refusal from another machine. */
+  readonly hasLifelines?: boolean | undefined
   /** The secret that authenticates peers. It may be omitted only on loopback. */
   readonly secret?: Secrets | undefined
   /** An allow list: of the peers that know the secret, only these are accepted. @default all */

@@ -4,7 +4,7 @@ import { AuthProber } from './auth/auth-probe.ts'
 import type { Authenticator } from './auth/authenticator.ts'
 import type { BoundDatagrams } from './datagrams/datagrams.ts'
 import { AddressProber } from './links/address-prober.ts'
-import { isNear } from './net/near.ts'
+import { isNear, isOnThisMachine, isTrusted } from './net/near.ts'
 import { ForeignPeers } from './replicas/foreign-peers.ts'
 import type { SocketsSetup } from './sockets.ts'
 
@@ -22,8 +22,12 @@ export function makeProbes(
 ): Probes {
   const { clock } = ports
   const identify = (address: string) => currentAuthenticator().identify(address)
+  const isBelieved = (address: string) =>
+    options.hasLifelines
+      ? isTrusted(address) || isOnThisMachine(address)
+      : isNear(address, options.trustedSubnets)
   const trustsRefusals = (address: string) =>
-    options.list !== undefined && transport.showsCrash && isNear(address, options.trustedSubnets)
+    options.list !== undefined && transport.showsCrash && isBelieved(address)
   const probing = { clock, identify, handle, trustsRefusals }
   const prober = transport.name === 'tcp' ? new AddressProber(probing) : undefined
   const foreignPeers = isListedOnHost

@@ -61,8 +61,8 @@ export function addServeCommand(program: Command, context: CommandContext): void
     flag('--limits <name=number,…>', "the cluster's limits").argParser(parseNumbers),
     flag('--election <algorithm>', "the cluster's algorithm").choices(['bully', 'ring']),
     flag(
-      '--crash-evidence <auto|off|cidr,…>',
-      'where a refused connection proves a crash',
+      '--crash-evidence <lifelines|auto|off|cidr,…>',
+      'what proves a crash; use lifelines on several machines',
     ).argParser(parseCrashEvidence),
     ...gatewayFlags(),
   ]

@@ -71,11 +71,15 @@ export interface PeerOptions {
    * `auto` accepts that proof only for peers on this machine. `{ trustedSubnets }` also accepts it in
    * these subnets, in CIDR notation. List a subnet only if no other device there can get the address
    * of a running peer, and no firewall, proxy or NAT can refuse a connection to it.
+   *
+   * `lifelines` is for several machines. It accepts refusals only on this machine. Each peer also holds
+   * two silent connections to each voter, which only the end of its process closes in two different ways.
    * @default 'auto'
    */
   readonly crashEvidence?:
     | 'auto'
     | 'off'
+    | 'lifelines'
     | { readonly trustedSubnets: readonly string[] }
     | undefined
   /**
@@ -323,6 +327,8 @@ export interface ResolvedOptions {
   readonly transport: TransportName
   readonly crashEvidence: boolean
   readonly trustedSubnets?: readonly string[] | undefined
+  /** @internal */
+  readonly hasLifelines?: boolean | undefined
   readonly advertise: Address | undefined
   readonly discovery: PortsOptions['discovery']
   readonly gossip: boolean

@@ -143,9 +143,10 @@ function resolveTransport(transport: PeerOptions['transport'] = 'tcp'): Transpor
 
 function resolveCrashEvidence(
   evidence: PeerOptions['crashEvidence'] = 'auto',
-): Pick<ResolvedOptions, 'crashEvidence' | 'trustedSubnets'> {
+): Pick<ResolvedOptions, 'crashEvidence' | 'trustedSubnets' | 'hasLifelines'> {
   if (evidence === 'auto' || evidence === 'off') return { crashEvidence: evidence === 'auto' }
-  const rule = "'auto' or 'off', or { trustedSubnets: [...] }"
+  if (evidence === 'lifelines') return { crashEvidence: true, hasLifelines: true }
+  const rule = "'lifelines', 'auto' or 'off', or { trustedSubnets: [...] }"
   requireRule('crashEvidence', evidence, !Array.isArray(evidence), rule)
   requireFields('crashEvidence', evidence, ['trustedSubnets'], rule)
   const { trustedSubnets } = evidence

@@ -72,6 +72,14 @@ describe('timing aliases', () => {
   })
 })
 
+describe("crashEvidence: 'lifelines'", () => {
+  it('reaches the ports, and trusts no subnet', () => {
+    const ports = resolve({ crashEvidence: 'lifelines' })
+    assert.deepEqual([ports.crashEvidence, ports.hasLifelines], [true, true])
+    assert.equal(ports.trustedSubnets, undefined)
+  })
+})
+
 describe('trusted subnets', () => {
   it('reach the ports, with crash evidence on', () => {
     const ports = resolve({ crashEvidence: { trustedSubnets: ['10.0.0.0/8'] } })
