@@ -9,8 +9,8 @@ importers:
   .:
     dependencies:
       '@chainsafe/libp2p-quic':
-        specifier: 2.1.1
-        version: 2.1.1
+        specifier: ^2.1.1
+        version: 2.1.6
       socket.io-adapter:
         specifier: ^2.5.2
         version: 2.5.9(supports-color@8.1.1)
@@ -415,8 +415,8 @@ importers:
   packages/quorate:
     dependencies:
       '@chainsafe/libp2p-quic':
-        specifier: 2.1.1
-        version: 2.1.1
+        specifier: ^2.1.1
+        version: 2.1.6
       '@quorate/cli':
         specifier: workspace:*
         version: link:../cli
@@ -534,8 +534,8 @@ importers:
         version: 6.1.1
     devDependencies:
       '@chainsafe/libp2p-quic':
-        specifier: 2.1.1
-        version: 2.1.1
+        specifier: 2.1.6
+        version: 2.1.6
     optionalDependencies:
       classic-level:
         specifier: 3.0.0
@@ -941,15 +941,54 @@ packages:
   '@chainsafe/is-ip@2.1.0':
     resolution: {integrity: sha512-KIjt+6IfysQ4GCv66xihEitBjvhU/bixbbbFxdJ1sqCp4uJ0wuZiYBPhksZoy4lfaF0k9cwNzY5upEW/VWdw3w==}
 
-  '@chainsafe/libp2p-quic-linux-x64-gnu@2.1.1':
-    resolution: {integrity: sha512-d//DAkxp+TsWFm4zxoQreyHNutH3aooLLO0sH2CtNgsbxo1VbRZQX/OW8b+LDxYMsb6gXFKp1C8yQ5dRwjFkBA==}
+  '@chainsafe/libp2p-quic-darwin-arm64@2.1.6':
+    resolution: {integrity: sha512-7EaKtoXNHriiSsdb9x2tlrZPXAkw1Gj96EJNhFir76yd1pPzZly77oVYxl8mA1HY2HjQYtD0AD5oiKExoT50pQ==}
+    engines: {node: '>= 10'}
+    cpu: [arm64]
+    os: [darwin]
+
+  '@chainsafe/libp2p-quic-darwin-x64@2.1.6':
+    resolution: {integrity: sha512-0yyJhnYD8Py5khz4L9i6Z/LAUYd+lmjv2A8JDUw3HB7HkClh9k0dAaElBp9vez7U6+BC02VmU9e0Nzjh+i56QA==}
+    engines: {node: '>= 10'}
+    cpu: [x64]
+    os: [darwin]
+
+  '@chainsafe/libp2p-quic-linux-arm64-gnu@2.1.6':
+    resolution: {integrity: sha512-uXv6uG7BDj/BzQ8vc6GYUSbgKb/hPsfXT4JMBsC8xvPYOWK9kfrlLSlc5sIDUTb+1KuNfjX2DCuo0gwKxnFjEg==}
+    engines: {node: '>= 10'}
+    cpu: [arm64]
+    os: [linux]
+    libc: [glibc]
+
+  '@chainsafe/libp2p-quic-linux-arm64-musl@2.1.6':
+    resolution: {integrity: sha512-aTPzbmp4GgUDDtoQgV5xDCHz1vlnWGFYzkDT+1olO/k1ZYF1QB4Phr8m65Srx2vLoXWIPIvDCdSxnLrn9UD2dw==}
+    engines: {node: '>= 10'}
+    cpu: [arm64]
+    os: [linux]
+    libc: [musl]
+
+  '@chainsafe/libp2p-quic-linux-x64-gnu@2.1.6':
+    resolution: {integrity: sha512-b7KbHMXQ0lTs6xecB8e9Sixw27sofa3awE6dGPZQvUDt3/4ZvLA7yNumsX/Q7F9MnbVRkWKNdBh1BsqsQHFiHA==}
     engines: {node: '>= 10'}
     cpu: [x64]
     os: [linux]
     libc: [glibc]
 
-  '@chainsafe/libp2p-quic@2.1.1':
-    resolution: {integrity: sha512-S+IG3yJNLz/bFfOl4V5iGUBupoQlWYo/n1XiK/iCCX4WdoqIbvSYDbWfUYWKLt5EbXjUexa2jJctwZzXMYmhaw==}
+  '@chainsafe/libp2p-quic-linux-x64-musl@2.1.6':
+    resolution: {integrity: sha512-g4INGYNH3ILzk4gG3czk16A1JmM+kS3pl8YlzfgNuyZqX9f34nayBo8zns+odGGeKaE/OfZD92soimyL3Pcbmg==}
+    engines: {node: '>= 10'}
+    cpu: [x64]
+    os: [linux]
+    libc: [musl]
+
+  '@chainsafe/libp2p-quic-win32-x64-msvc@2.1.6':
+    resolution: {integrity: sha512-kgqOO6Thrjj/XpdWzDSdY0WWrzEjb4GNpXQK6w0rb0TQBW3oB1zt0gx86Bi1tJ67gwkU8GLZmZZozTvqfVtb2Q==}
+    engines: {node: '>= 10'}
+    cpu: [x64]
+    os: [win32]
+
+  '@chainsafe/libp2p-quic@2.1.6':
+    resolution: {integrity: sha512-u6iByTD7rE9ooeDq93AVAGa3jJJOlW4zjlJM5x49y8fDGuyhNPR6GUBAtk9vVs/L4OqbvWvuDKH3lbBRewyqmQ==}
     engines: {node: '>= 22'}
 
   '@chainsafe/netmask@2.0.0':
@@ -4478,10 +4517,28 @@ snapshots:
 
   '@chainsafe/is-ip@2.1.0': {}
 
-  '@chainsafe/libp2p-quic-linux-x64-gnu@2.1.1':
+  '@chainsafe/libp2p-quic-darwin-arm64@2.1.6':
     optional: true
 
-  '@chainsafe/libp2p-quic@2.1.1':
+  '@chainsafe/libp2p-quic-darwin-x64@2.1.6':
+    optional: true
+
+  '@chainsafe/libp2p-quic-linux-arm64-gnu@2.1.6':
+    optional: true
+
+  '@chainsafe/libp2p-quic-linux-arm64-musl@2.1.6':
+    optional: true
+
+  '@chainsafe/libp2p-quic-linux-x64-gnu@2.1.6':
+    optional: true
+
+  '@chainsafe/libp2p-quic-linux-x64-musl@2.1.6':
+    optional: true
+
+  '@chainsafe/libp2p-quic-win32-x64-msvc@2.1.6':
+    optional: true
+
+  '@chainsafe/libp2p-quic@2.1.6':
     dependencies:
       '@libp2p/crypto': 5.2.2
       '@libp2p/interface': 3.5.0
@@ -4492,7 +4549,13 @@ snapshots:
       race-signal: 1.1.3
       uint8arraylist: 2.4.9
     optionalDependencies:
-      '@chainsafe/libp2p-quic-linux-x64-gnu': 2.1.1
+      '@chainsafe/libp2p-quic-darwin-arm64': 2.1.6
+      '@chainsafe/libp2p-quic-darwin-x64': 2.1.6
+      '@chainsafe/libp2p-quic-linux-arm64-gnu': 2.1.6
+      '@chainsafe/libp2p-quic-linux-arm64-musl': 2.1.6
+      '@chainsafe/libp2p-quic-linux-x64-gnu': 2.1.6
+      '@chainsafe/libp2p-quic-linux-x64-musl': 2.1.6
+      '@chainsafe/libp2p-quic-win32-x64-msvc': 2.1.6
 
   '@chainsafe/netmask@2.0.0':
     dependencies:

@@ -42,6 +42,7 @@ export async function networkSetup(checked: PortsOptions): Promise<NetworkSetup>
   const interfaces = readInterfaces()
   const { cluster, secret } = resolved
   const transport = resolved.transport === 'quic' ? await quicTransport() : tcpTransport
+  if (transport.warning !== undefined) warn('transport')(transport.warning)
   const showsCrash = transport.showsCrash && resolved.crashEvidence !== false
   const sources = resolveSources(resolved, interfaces)
   const parts = await loadOptionalParts(resolved, sources)

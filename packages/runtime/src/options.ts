@@ -114,6 +114,7 @@ export interface RuntimeWarning {
   readonly source:
     | 'datagrams'
     | 'streams'
+    | 'transport'
     | 'gossip'
     | 'admission'
     | 'storage'

@@ -26,7 +26,7 @@ describe('The manifests', () => {
     assert.ok(read('packages/cluster/src/reports/release.ts').includes(`'${single.version}'`))
   })
 
-  it('the root declares the optional libraries of all packages, at the same exact versions', () => {
+  it('the root declares the optional libraries of all packages, at the same versions', () => {
     for (const field of ['optionalDependencies', 'peerDependencies'] as const) {
       const libraries = manifests
         .flatMap((manifest) => Object.entries(manifest[field] ?? {}))
@@ -36,8 +36,9 @@ describe('The manifests', () => {
         [...new Set(libraries.map(([name]) => name))].sort(),
       )
       for (const [name, range] of libraries) {
-        // The application's Socket.IO chooses the version of its adapter.
-        if (name !== 'socket.io-adapter') assert.match(range, /^\d+\.\d+\.\d+$/, name)
+        // The application installs a peer dependency, and must be able to take its fixes.
+        const form = field === 'peerDependencies' ? /^\^\d+\.\d+\.\d+$/ : /^\d+\.\d+\.\d+$/
+        assert.match(range, form, name)
         assert.equal(single[field][name], range, name)
       }
     }

@@ -39,7 +39,7 @@ export const listenersLogger: Logger = {
 }
 
 /**
- * Receives the runtime's warnings when the application has no logger. It emits three kinds as
+ * Receives the runtime's warnings when the application has no logger. It emits four kinds as
  * process warnings:
  *
  * - No other peer was found, once. Otherwise the user would wait without explanation.
@@ -47,12 +47,13 @@ export const listenersLogger: Logger = {
  *   that does not decrypt is no proof of that, because any program can send one.
  * - A problem of the storage, such as a torn write that was discarded or a journal that outlasts a
  *   stop. Nothing else would ever report it.
+ * - The QUIC library is a release with known vulnerabilities, once.
  *
  * The first lists every discovery method and its problem. The remaining warnings are either covered
  * by that list or do not keep the peer from joining.
  */
 export function processWarningLogger(cluster: string): Logger {
-  const unreported = new Set(['discovery', 'ERR_QUORATE_NOT_ADMITTED'])
+  const unreported = new Set(['discovery', 'transport', 'ERR_QUORATE_NOT_ADMITTED'])
   const warn = (fields: object) => {
     const { source = '', err } = fields as { source?: string; err?: Error & { code?: string } }
     const kind = source === 'admission' ? (err?.code ?? source) : source

@@ -36,6 +36,12 @@ describe('runtime warnings without a logger', () => {
     ])
   })
 
+  it('include an outdated QUIC library', async () => {
+    const warned = new Promise((resolve) => process.once('warning', resolve))
+    processWarningLogger('orders').warn({ source: 'transport', err: new Error('old') }, 'problem')
+    assert.equal((await warned).message, 'a peer of cluster orders: old')
+  })
+
   it('say where data was set aside, also after an earlier warning about storage', async () => {
     const reported: string[] = []
     const note = ({ message }: Error) => reported.push(message)

@@ -10,6 +10,7 @@ import type { quic } from '@chainsafe/libp2p-quic'
 import { QuorateError } from '@quorate/kernel'
 import { requireFreeDescriptors } from '../free-descriptors.ts'
 import { withOurStreams, withParallelHandshakes } from './patches/quic.ts'
+import { installQuic, outdatedQuic, packageName } from './quic-release.ts'
 import {
   hostMultiaddr,
   idMultiaddr,
@@ -18,9 +19,7 @@ import {
   type Transport,
 } from './transport.ts'
 
-type Library = { readonly quic: typeof quic }
-
-const packageName = '@chainsafe/libp2p-quic'
+type Library = { readonly quic: typeof quic; readonly defaultOptions: object }
 
 /**
  * A link that is silent for this long is closed. It exceeds any stall that a session survives on a
@@ -51,9 +50,7 @@ export async function quicTransport(
 ): Promise<Transport> {
   const library = await load().catch((cause: NodeJS.ErrnoException) => {
     const isFull = cause.code === 'EMFILE'
-    const how = isFull
-      ? 'this process has too many open files (EMFILE)'
-      : `npm install ${packageName}@2.1.1`
+    const how = isFull ? 'this process has too many open files (EMFILE)' : installQuic
     const text = `transport 'quic' needs the package ${packageName} with its binary for this platform: ${how}`
     const data = { transport: 'quic', package: packageName }
     throw new QuorateError('ERR_QUORATE_TRANSPORT_UNAVAILABLE', text, data, { cause })
@@ -68,6 +65,7 @@ export async function quicTransport(
     multiaddr: (host, port, id) => `${hostMultiaddr(host)}/udp/${port}/quic-v1${idMultiaddr(id)}`,
     showsCrash: false,
     closeDiscards: true,
+    warning: outdatedQuic(library.defaultOptions),
   }
 }
 

@@ -28,6 +28,8 @@ export interface Transport {
   readonly showsCrash: boolean
   /** Whether the end of a connection drops what the other side has not read yet. */
   readonly closeDiscards: boolean
+  /** A problem of the installed library that does not keep it from running. */
+  readonly warning?: Error | undefined
 }
 
 /** Per side and connection: one stream for frames, one for pubsub, and their replacements. */
