@@ -18,6 +18,7 @@ export { LargestFolders } from './largest-folders.ts'
 export { findContended } from './locks/contended.ts'
 export { isLockKind, type LockKind, lockQueue, modesOf } from './locks/lock-queue.ts'
 export { lookAtOutage } from './outage/look.ts'
+export { isOnLoopback } from './outage/loopback.ts'
 export type {
   MissingVoter,
   NamedPeer,

@@ -6,7 +6,8 @@ import type { Command } from 'commander'
 import { parseInteger, parseNumbers, parseTiming, type TimingFlag } from '../arguments.ts'
 import { noQuorumFailure } from '../connection/join.ts'
 import { LeaderWatch } from '../connection/leader-watch.ts'
-import { findMember, membersOf } from '../connection/roles.ts'
+import { findMember, isPresent, membersOf } from '../connection/roles.ts'
+import { keepTransferring } from '../connection/transfer.ts'
 import type { CommandContext } from '../context.ts'
 import { exitCodes, Failure } from '../failure.ts'
 import { examples } from '../help.ts'
@@ -68,9 +69,8 @@ async function transfer(context: CommandContext, text: string): Promise<void> {
   const { id, name } = findMember(membersOf(peer), text)
   // A peer without a log learns of the new leader only from reports.
   const watch = overview && new LeaderWatch(peer)
-  await context
-    .ask(peer, (options) => peer.transferLeadership(id, options))
-    .finally(() => watch?.stop())
+  const isRunning = () => membersOf(peer).some((one) => one.id === id && isPresent(one))
+  await keepTransferring(context, peer, id, isRunning).finally(() => watch?.stop())
   await context.output.result({ leader: { id, name }, term: peer.term }, () => [
     `${name} is the leader in term ${peer.term}`,
   ])

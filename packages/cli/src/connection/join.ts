@@ -1,6 +1,7 @@
 /** Waits for an observer to join, and explains why it could not. */
 
 import type { Outage } from '@quorate/inspect'
+import { isOnLoopback } from '@quorate/inspect'
 import { type Peer, realTime } from '@quorate/peer'
 import { type CopyScope, internalsOf } from '@quorate/peer/internal'
 import type { Replica } from '@quorate/replicated-state'
@@ -166,7 +167,7 @@ export function noClusterFailure(
     `found no peer of cluster "${cluster}" within ${timeout / 1_000} s`,
     `looked at ${places.join('; ') || 'nothing'}, from ${peer.address}`,
     ...problems,
-    /^(127\.|\[::1\])/.test(peer.address)
+    isOnLoopback(peer.address)
       ? 'if the peers are on other machines, the likely cause is that this command listens on loopback (listen.host); on a LAN, pass --listen lan'
       : "if the peers run, the likely cause is their listen.host, which is loopback by default; on a LAN, set it to 'lan', and run this command on the network that they use",
     'check the name and the secret; for peers on other hosts, pass --seeds, --dns or --listen',
@@ -187,8 +188,11 @@ export function noQuorumFailure(peer: Peer, outage?: Outage): Failure {
       : `the copy of the store has stalled at "${copyText(copy)}"; check the network to the leader, or try a longer --timeout`
   // Without an outage, only the log shows that a peer has ever reached this one.
   const isUnknown = outage === undefined ? voters.length === 0 : outage.cause === 'unknown'
+  const cause = isOnLoopback(peer.address)
+    ? 'the machine may be busy, so try a longer --timeout'
+    : `NAT or a firewall may leave the peers unable to connect back to ${peer.address}`
   const leaderless = isUnknown
-    ? `no leader has answered, and it is unknown whether there is one; NAT or a firewall may leave the peers unable to connect back to ${peer.address}`
+    ? `no leader has answered, and it is unknown whether there is one; ${cause}`
     : 'this command reaches no leader with a majority of the voters'
   const problem = isAvailable
     ? late

@@ -1,5 +1,7 @@
 /** Names the cause of an outage, and what the operator should do. It follows docs/how-to/recover.md. */
+
 import { majority } from '@quorate/kernel'
+import { isOnLoopback } from './loopback.ts'
 import type { NamedPeer, Outage } from './outage.ts'
 import { isUnanswered, named, newestOf, rowOf, type Seen, type Survey } from './survey.ts'
 
@@ -185,7 +187,10 @@ function unknownVoters(facts: Survey): Finding {
       ? 'no running peer has a log'
       : `${listed(silent)} ${isOld ? 'cannot be asked (an earlier release)' : 'did not answer'}`
   const known = missing.length > 0 ? ` At least these are missing: ${listed(missing)}.` : ''
-  const find = `Find the missing voters in the warning "waiting for the cluster" that ${listed(silent)} logs, or in \`peer.quorum.missing\` there. If none is missing, the cluster needs no recovery: NAT or a firewall probably keeps the peers from connecting back to ${facts.self.address}.`
+  const cause = isOnLoopback(facts.self.address)
+    ? 'the machine may be busy, so try a longer --timeout'
+    : `NAT or a firewall probably keeps the peers from connecting back to ${facts.self.address}`
+  const find = `Find the missing voters in the warning "waiting for the cluster" that ${listed(silent)} logs, or in \`peer.quorum.missing\` there. If none is missing, the cluster needs no recovery: ${cause}.`
   const which = 'the missing voters'
   return {
     cause: 'unknown',
@@ -223,7 +228,9 @@ function unanswered({ self, running }: Survey): Finding {
         ]
       : [
           `${self.name} found ${listed(silent)}, but got no answer`,
-          `The peers probably cannot connect back to ${self.address}, because of NAT or a firewall. Let TCP and UDP through to a fixed port (--listen), and behind NAT also name its outer address (--advertise).`,
+          isOnLoopback(self.address)
+            ? 'The machine may be busy, or the peers may be stalled. Try a longer --timeout.'
+            : `The peers probably cannot connect back to ${self.address}, because of NAT or a firewall. Let TCP and UDP through to a fixed port (--listen), and behind NAT also name its outer address (--advertise).`,
         ]
   return {
     cause: 'unknown',
