@@ -57,6 +57,19 @@ describe("a leader that runs none of the application's work", function () {
     assert.equal(warnings.length, 1)
   })
 
+  it('causes a warning that advises no priority which is set already', async () => {
+    const options = { cluster: uniqueCluster('stranded'), voters: 1 }
+    const warnings = []
+    await using leader = await createPeer({ ...options, bootstrap: { expect: 1 } })
+    // Without `bootstrap`, a learner claims no vote.
+    await using _learner = await worker({ ...options, name: 'keen', priority: 5 }, warnings)
+    await until('the learner warns', () => warnings.length > 0, 30_000)
+    for (const text of [warnings[0], (await run(leader, 'doctor')).stdout]) {
+      assert.match(text, /keen\s+waits\s+to\s+take\s+over/)
+      assert.doesNotMatch(text, /higher\s+priority/)
+    }
+  })
+
   it('causes no warning if its release does not say what it runs', async () => {
     const earlier = await import(release.quorate())
     const options = { cluster: uniqueCluster('stranded'), voters: 1, transport: 'tcp' }

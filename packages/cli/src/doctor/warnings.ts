@@ -18,6 +18,9 @@ export async function findWarnings(peer: Peer, signal: AbortSignal): Promise<Que
 
 export function leaderWarnings({ leader, members }: Peer): Warning[] {
   const alive = members.list().filter(({ status }) => status === 'alive')
-  const isStranded = alive.some(({ tags }) => decodeTags(tags).leaderWork === 'stranded')
-  return leader !== undefined && isStranded ? [strandedWarning(leader.name)] : []
+  const stranded = alive.filter(({ tags }) => decodeTags(tags).leaderWork === 'stranded')
+  if (leader === undefined || stranded.length === 0) return []
+  const { priority } = decodeTags(members.get(leader.id)?.tags ?? new Uint8Array(0))
+  const preferred = stranded.find(({ tags }) => decodeTags(tags).priority > priority)
+  return [strandedWarning(leader.name, preferred?.name)]
 }

@@ -55,12 +55,16 @@ export class CrashLoops {
     if (run !== undefined) run.hasLed = true
   }
 
-  /** Whether `peer` has been up long enough for its priority to count. */
-  isStable(peer: PeerId, now: Instant): boolean {
+  /**
+   * Whether `peer` has been up long enough to take over. `isNeeded`: it has work for the leader that
+   * runs nowhere until then, which is worse than another crash.
+   */
+  isStable(peer: PeerId, now: Instant, isNeeded = false): boolean {
     const run = this.#runs.get(peer)
     if (run === undefined) return true
     const count = this.#countOf(run.priority, now)
-    return count < 2 || now - run.since >= backoffPeriods(count - 1) * safetyPeriodOf(this.#timing)
+    const periods = isNeeded ? 1 : backoffPeriods(count - 1)
+    return count < 2 || now - run.since >= periods * safetyPeriodOf(this.#timing)
   }
 
   #countOf(priority: number, now: Instant): number {

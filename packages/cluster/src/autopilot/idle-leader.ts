@@ -20,6 +20,10 @@ export function workRankOf(tags: Tags): number {
   return (tags.messageBits ?? 0) & messageBits.takesBroadcasts ? ranks.handlers : ranks.nothing
 }
 
+export function hasWork(tags: Tags): boolean {
+  return workRankOf(tags) === ranks.work
+}
+
 export class IdleLeader {
   status: LeaderWorkStatus = 'none'
   #since: Instant | undefined

@@ -6,10 +6,17 @@ import type { ClusterParts } from '../routing/parts.ts'
 import { decodeTags } from '../wire/tags.ts'
 import { maxPauseMs } from './leader-work.ts'
 
-export function strandedWarning(leader: string): { warning: string; remedy: string } {
+/** `preferred` names a peer with such work whose priority is above the leader's already. */
+export function strandedWarning(
+  leader: string,
+  preferred?: string,
+): { warning: string; remedy: string } {
   return {
     warning: `the function of whileLeading runs nowhere, because the leader ${leader} has none or is draining`,
-    remedy: 'call whileLeading on every voter, or give the peers that call it a higher priority',
+    remedy:
+      preferred === undefined
+        ? 'call whileLeading on every voter, or give the peers that call it a higher priority'
+        : `${preferred} waits to take over, for example after crashes or for a vote; if it votes, \`quorate transfer\` moves the leadership to it now`,
   }
 }
 
@@ -49,7 +56,9 @@ export function strandedWork(parts: ClusterParts): Component {
       if (!isDue(warnAt, now)) return publish('active')
       warnAt = undefined
       publish('stranded')
-      const { warning, remedy } = strandedWarning(leader.name)
+      const self = membership.get(parts.id)
+      const isPreferred = self !== undefined && decodeTags(self.tags).priority > tags.priority
+      const { warning, remedy } = strandedWarning(leader.name, isPreferred ? self.name : undefined)
       context.push({ type: 'replication-warning', text: `${warning}; ${remedy}` })
     },
   }
