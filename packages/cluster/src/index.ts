@@ -34,6 +34,8 @@ export { QuorumWatch, type QuorumWatchOptions } from './health/quorum-watch.ts'
 /** @internal */
 export { findsStalled, stalledVoters } from './health/stalled-voters.ts'
 export { type Holding, Host } from './host.ts'
+/** @internal */
+export { leaseMsAt } from './load/election-timeout.ts'
 export type { SettingsView } from './settings/current-settings.ts'
 export {
   firstEpochOf,

@@ -97,6 +97,8 @@ export type ElectionInput =
    * lease. Without a value, the overload is over. It needs `isReconfigurable`.
    */
   | { readonly type: 'overload'; readonly stickinessMs?: number }
+  /** This peer has just stalled for at least `ms`. If only the leader keeps stalling, it gives way. */
+  | { readonly type: 'stalled'; readonly ms: number }
   /** The cluster's settings apply from now on, and the `timing` option has their values. */
   | { readonly type: 'settings'; readonly algorithm: 'bully' | 'ring' }
   /** At a follower: each voter that has stored the current term answers with a `stale` message. */
@@ -129,6 +131,15 @@ export type ElectionEffect =
    */
   | { readonly type: 'quiesce'; readonly target: PeerId | undefined }
   | { readonly type: 'transfer'; readonly target: PeerId; readonly outcome: TransferOutcome }
+  /**
+   * A voter's election timeout has grown to `ms`, or is the usual one again. Only the leader knows
+   * whether overload is the cause.
+   */
+  | {
+      readonly type: 'election-timeout'
+      readonly ms: number | undefined
+      readonly isOverloaded: boolean
+    }
   | { readonly type: 'mark'; readonly mark: ElectionMark }
 
 /**

@@ -27,6 +27,7 @@ import { CampaignPhase } from './campaign/campaign-phase.ts'
 import type { ElectionEffect, ElectionInput, ElectionMark, Role } from './contract.ts'
 import { LeaderLease, type Periods } from './leader/leader-lease.ts'
 import { LostLeases } from './leader/lost-leases.ts'
+import { Stalls } from './leader/stalls.ts'
 import { LeadershipTransfer } from './leader/transfer.ts'
 import { type ElectionMessage, type StrategyMessage, termIn } from './message.ts'
 import { checkTiming, type ElectionOptions } from './options.ts'
@@ -52,7 +53,8 @@ export class Election implements Machine<ElectionInput, ElectionEffect> {
   readonly #transfer: LeadershipTransfer
   readonly #contact = new LeaderContact()
   readonly #outbox = new Outbox()
-  readonly #lostLeases = new LostLeases(this.#outbox)
+  readonly #stalls: Stalls
+  readonly #lostLeases: LostLeases
   #role: Role = 'follower'
   #lease: LeaderLease | undefined
   /** The leader, as far as known. Undefined once an election timeout passes without a heartbeat. */
@@ -62,6 +64,8 @@ export class Election implements Machine<ElectionInput, ElectionEffect> {
   #now: Instant
   #outlastsLinks = false
   #longStickinessMs: number | undefined
+  /** The longer election timeout in the latest heartbeat that this peer has sent or received. */
+  #askedMs: number | undefined
 
   constructor(options: ElectionOptions) {
     checkTiming(options.timing)
@@ -74,6 +78,8 @@ export class Election implements Machine<ElectionInput, ElectionEffect> {
     this.#isReconfigurable = options.isReconfigurable === true
     this.#terms = new TermStore(restored, this.#outbox, () => this.#promisedMs())
     this.#voterSet = new VoterSet(id)
+    this.#stalls = new Stalls(timing, this.#voterSet)
+    this.#lostLeases = new LostLeases(this.#outbox, this.#stalls)
     this.#stickiness = new Stickiness(stickinessMs, hasRestarted ? now + stickinessMs : undefined)
     if (restored?.promisedMs !== undefined) this.#stickiness.promise(now + restored.promisedMs)
     this.#campaignPhase = new CampaignPhase({ roundMs, longestMs: stickinessMs, random })
@@ -164,6 +170,23 @@ export class Election implements Machine<ElectionInput, ElectionEffect> {
   /** Another name for `leaderLease`. */
   get reign(): Election['leaderLease'] {
     return this.#lease
+  }
+
+  /**
+   * The election timeout that this peer asks for as the leader, while overload has made it longer.
+   * @internal
+   */
+  get overloadTimeoutMs(): number | undefined {
+    const isAsking = this.#lease !== undefined && this.#longStickinessMs === undefined
+    return isAsking ? this.#askedMs : undefined
+  }
+
+  /**
+   * Whether the voter has told this leader of a recent stall.
+   * @internal
+   */
+  isStalling(voter: PeerId): boolean {
+    return this.#stalls.isStalling(voter)
   }
 
   deadline(): Instant | undefined {
@@ -265,6 +288,9 @@ export class Election implements Machine<ElectionInput, ElectionEffect> {
       case 'overload':
         this.#lostLeases.onOverload(input.stickinessMs)
         break
+      case 'stalled':
+        this.#stalls.onStall(input.ms, now)
+        break
       case 'settings':
         this.#onSettings(input, now)
         break
@@ -360,8 +386,10 @@ export class Election implements Machine<ElectionInput, ElectionEffect> {
       this.#terms.promise(stickinessMs)
     }
     const isLong = stickinessMs !== undefined && stickinessMs > this.#timing.stickinessMs
+    this.#setAsked(isLong ? stickinessMs : undefined)
+    const stallMs = this.#stalls.longestMs(now)
     const ack = { type: 'beat-ack', term, round, ...(isLong && { stickinessMs }) } as const
-    this.#terms.sendWhenDurable(from, ack)
+    this.#terms.sendWhenDurable(from, stallMs === undefined ? ack : { ...ack, stallMs })
   }
 
   /**
@@ -473,10 +501,11 @@ export class Election implements Machine<ElectionInput, ElectionEffect> {
 
   #onHeartbeatAck(
     from: PeerId,
-    { term, round, stickinessMs }: MessageOf<'beat-ack'>,
+    { term, round, stickinessMs, stallMs }: MessageOf<'beat-ack'>,
     isCopy: boolean,
     now: Instant,
   ): void {
+    this.#stalls.onAck(from, stallMs, now)
     if (term > this.term) this.#onHigherTerm(from, term, now)
     else if (term === this.term) this.#lease?.onAck(from, round, now, isCopy, stickinessMs)
   }
@@ -512,6 +541,7 @@ export class Election implements Machine<ElectionInput, ElectionEffect> {
     const areOthers = voters.join() !== this.#voterSet.voters.join()
     this.#voterSet.voters = voters
     this.#transfer.onVoters()
+    this.#setAsked(this.#askedMs)
     if (this.#lease !== undefined) return this.#lease.resetCount(now, areOthers)
     if (this.#voterSet.votes) return this.#campaignIfLeaderless(now)
     if (this.#role === 'candidate') this.#becomeFollower(this.term)
@@ -574,11 +604,15 @@ export class Election implements Machine<ElectionInput, ElectionEffect> {
 
   // Roles
 
-  /** Gives up leadership. If it can, this voter is the first to campaign again. */
+  /** Gives up leadership. This voter is the first to campaign again, if it can and is not sick. */
   #stepDown(mark: ElectionMark, now: Instant, term: Term = this.term): void {
     this.#outbox.mark(mark)
     this.#becomeFollower(term)
-    if (this.#campaign.canCampaign()) this.#campaign.startPreVote(now)
+    if (!this.#campaign.canCampaign()) return
+    const healthier = this.#stalls.healthierVoter(now)
+    if (healthier === undefined) return this.#campaign.startPreVote(now)
+    this.#campaignPhase.yieldTo(healthier, now)
+    this.#campaignPhase.awaitTransferee(healthier, now)
   }
 
   #becomeFollower(term: Term, vote?: PeerId): void {
@@ -635,9 +669,21 @@ export class Election implements Machine<ElectionInput, ElectionEffect> {
   #longPeriods(): Periods | undefined {
     const { stickinessMs: usualMs, driftBound } = this.#timing
     const stickinessMs = this.#longStickinessMs ?? this.#lostLeases.stickinessMs(this.#now) ?? 0
-    if (!this.#isReconfigurable || stickinessMs <= usualMs) return undefined
+    const isLong = this.#isReconfigurable && stickinessMs > usualMs
+    this.#setAsked(isLong ? stickinessMs : undefined)
+    if (!isLong) return undefined
     const needsEcho = this.#longStickinessMs === undefined
     return { stickinessMs, leaseMs: longestLeaseMs(stickinessMs, driftBound), needsEcho }
+  }
+
+  /** A learner may get no further heartbeat, so it would not learn when the longer timeout ends. */
+  #setAsked(stickinessMs: number | undefined): void {
+    const askedMs =
+      stickinessMs !== undefined && this.#voterSet.votes ? Math.round(stickinessMs) : undefined
+    if (askedMs === this.#askedMs) return
+    this.#askedMs = askedMs
+    const isOverloaded = this.overloadTimeoutMs !== undefined
+    this.#outbox.push({ type: 'election-timeout', ms: askedMs, isOverloaded })
   }
 
   #setLeader(leader: PeerId | undefined): void {

@@ -80,6 +80,8 @@ export type ElectionMessage =
       readonly round: number
       /** Repeats the heartbeat's value if it exceeds the usual one. Earlier releases omit it. */
       readonly stickinessMs?: number
+      /** The sender's longest recent stall, if any. Earlier releases omit it. */
+      readonly stallMs?: number
     }
   /** The receiver used a stale term. `term` is the sender's. */
   | { readonly type: 'stale'; readonly term: Term }

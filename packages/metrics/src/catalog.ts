@@ -60,6 +60,13 @@ export const observedMetrics: readonly Observed[] = [
   },
   { name: 'quorate.term', kind: 'gauge', help: 'The current term.', read: ({ term }) => term },
   {
+    name: 'quorate.election.timeout',
+    kind: 'gauge',
+    unit: 's',
+    help: 'The election timeout that applies now. It grows under overload.',
+    read: ({ electionTimeoutMs }) => electionTimeoutMs / 1_000,
+  },
+  {
     name: 'quorate.quorum.available',
     kind: 'flag',
     help: 'Whether writes can commit, as far as this peer knows.',

@@ -9,7 +9,7 @@
 import { type Instant, isClockEpoch, isDue, type PeerId, safetyPeriodOf } from '@quorate/kernel'
 import type { Member } from '@quorate/membership'
 import { type Configuration, epochOf } from '@quorate/replicated-state'
-import { maxStickinessMs } from '../load/load.ts'
+import { longestStickinessMs } from '../load/election-timeout.ts'
 import { isGone } from '../members/is-gone.ts'
 import type { Component } from '../routing/component.ts'
 import type { ClusterParts } from '../routing/parts.ts'
@@ -57,7 +57,6 @@ export class LateJoiners implements Component {
 
   #update(now: Instant): void {
     const { state, timing, context } = this.#parts
-    const { sessionTimeoutMs } = timing
     const lateFrom = (this.#startedAt ?? now) + safetyPeriodOf(timing)
     const ends = [...this.#seenAt.values()]
       .filter((seenAt) => seenAt >= lateFrom)
@@ -65,8 +64,7 @@ export class LateJoiners implements Component {
       .filter((end) => end > now)
     const isNeeded = ends.length >= fewest && allowsLongLease(state.configuration)
     this.#deadline = isNeeded ? Math.min(...ends) : undefined
-    // With more, the sessions of the others would run out before they replace a leader that hangs.
-    const stickinessMs = isNeeded ? Math.min(sessionTimeoutMs / 2, maxStickinessMs) : undefined
+    const stickinessMs = isNeeded ? longestStickinessMs(timing) : undefined
     if (stickinessMs === this.#stickinessMs) return
     this.#stickinessMs = stickinessMs
     context.to('election', { type: 'long-lease', stickinessMs })

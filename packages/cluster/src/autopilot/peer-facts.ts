@@ -6,7 +6,7 @@ import type { ClusterParts } from '../routing/parts.ts'
 import { votersHaveDisks } from '../settings/settings.ts'
 import { decodeTags, type Tags } from '../wire/tags.ts'
 import { CrashLoops } from './crash-loops.ts'
-import { workRankOf } from './idle-leader.ts'
+import { hasWork, workRankOf } from './idle-leader.ts'
 import { Outlook } from './outlook.ts'
 import type { Fitness } from './transfer-policy.ts'
 import type { Voter } from './voter-view.ts'
@@ -125,15 +125,24 @@ export class PeerFacts {
 
   /** A peer is unfit to lead if it cannot write, has closed its session or is retiring. */
   fitnessOf(peer: PeerId, isAvoided: boolean, now: Instant): Fitness {
-    const { state } = this.#parts
+    const { election, state, localStatus } = this.#parts
     const { isFull, slowSyncMs = 0 } = this.tagsOf(peer)
     const isStaying = state.sessions.of(peer) !== undefined && !this.isRetiring(peer) && !isFull
     const lag = state.leading?.isReady === true ? state.leading.lagOf(peer) : undefined
-    const isStable = this.crashLoops.isStable(peer, now)
+    const isNeeded = localStatus.leaderWork === 'none' && hasWork(this.tagsOf(peer))
+    const isStable = this.crashLoops.isStable(peer, now, isNeeded)
     const isPending = !(state.leading?.mayReconfigure && state.leading.isStoring(peer))
     const isReachable = isStaying && !isAvoided && this.isPresent(peer, now)
     const workRank = workRankOf(this.tagsOf(peer))
-    return { isReachable, lag, slowSyncMs, isStable, isPending, workRank }
+    return {
+      isReachable,
+      lag,
+      slowSyncMs,
+      isStable,
+      isPending,
+      workRank,
+      isStalling: election.isStalling(peer),
+    }
   }
 
   /**

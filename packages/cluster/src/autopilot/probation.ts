@@ -9,7 +9,7 @@
  */
 
 import { type Instant, type PeerId, safetyPeriodOf } from '@quorate/kernel'
-import { maxStickinessMs } from '../load/load.ts'
+import { longestStickinessMs } from '../load/election-timeout.ts'
 import { supports } from '../members/feature-support.ts'
 import type { ClusterParts } from '../routing/parts.ts'
 import { votersHaveDisks } from '../settings/settings.ts'
@@ -36,8 +36,7 @@ export class Probation {
 
   /** Short enough that no session runs out while the other voter is silent. */
   get #stickinessMs(): number {
-    const { sessionTimeoutMs, stickinessMs } = this.#parts.timing
-    return Math.max(stickinessMs, Math.min(sessionTimeoutMs / 2, maxStickinessMs))
+    return longestStickinessMs(this.#parts.timing)
   }
 
   /** `isSwapping`: whether the latest change gave a claimant its vote. */

@@ -37,6 +37,8 @@ export interface Fitness {
   readonly isPending?: boolean
   /** See `workRankOf`. @default 0 */
   readonly workRank?: number
+  /** Whether its process has stalled recently. @default false */
+  readonly isStalling?: boolean
 }
 
 export interface TransferPolicyOptions {
@@ -202,15 +204,17 @@ export class TransferPolicy {
     this.#failures.set(peer, { count, until: now + this.#steadyMs * 2 ** count })
   }
 
-  /** The fit voter with the highest priority. Ties go to the most work, then the smallest lag. */
+  /** The fit voter with the highest priority. Ties go to the most work, then no stalls, then the smallest lag. */
   #best(voters: readonly (readonly [PeerId, number])[], now: Instant): PeerId | undefined {
     const fit = voters.flatMap(([peer, priority]) => {
-      const { isReachable, lag, workRank: rank = 0 } = this.#fitnessOf(peer, now)
+      const { isReachable, lag, workRank: rank = 0, isStalling } = this.#fitnessOf(peer, now)
       return isReachable && lag !== undefined && lag <= maxLag
-        ? [{ peer, priority, rank, lag }]
+        ? [{ peer, priority, rank, stalls: isStalling ? 1 : 0, lag }]
         : []
     })
-    fit.sort((a, b) => b.priority - a.priority || b.rank - a.rank || a.lag - b.lag)
+    fit.sort(
+      (a, b) => b.priority - a.priority || b.rank - a.rank || a.stalls - b.stalls || a.lag - b.lag,
+    )
     return fit[0]?.peer
   }
 }

@@ -145,7 +145,7 @@ export type ClusterNotice =
   | Extract<StateEffect, { type: 'applied' | 'installed' | 'abandoned' | 'session' }>
   | Extract<StateEffect, { type: 'configuration' | 'lease' | 'leases-renewed' }>
   | Omit<Extract<ElectionEffect, { type: 'role' }>, 'formerContactAt'>
-  | Extract<ElectionEffect, { type: 'leader' | 'transfer' }>
+  | Extract<ElectionEffect, { type: 'leader' | 'transfer' | 'election-timeout' }>
   | Extract<MembershipEffect, { type: 'member' }>
   /** Increments a counter. `times`: the occurrences since its last notice. @default 1 */
   | { readonly type: 'mark'; readonly mark: string; readonly times?: number }

@@ -14,6 +14,7 @@ import {
 import type { Member } from '@quorate/membership'
 import type { StateEffect } from '@quorate/replicated-state'
 import type { ClusterInput, RejoinCause } from '../contract/cluster.ts'
+import { longestStickinessMs } from '../load/election-timeout.ts'
 import { isGone } from '../members/is-gone.ts'
 import type { Component } from '../routing/component.ts'
 import type { Inbound, Inbox } from '../routing/inbox.ts'
@@ -126,8 +127,9 @@ export class OldImage implements Component, RejoinRule {
 
   causeToJoin({ cluster }: LeaderAnswer, now: Instant): RejoinCause | undefined {
     // Until then, the leader's majority may include an acknowledgement of this peer.
-    const trustedAt =
-      (this.#foundAt ?? Number.POSITIVE_INFINITY) + 2 * this.#parts.timing.stickinessMs
+    const { timing } = this.#parts
+    const waitMs = longestStickinessMs(timing) + timing.stickinessMs
+    const trustedAt = (this.#foundAt ?? Number.POSITIVE_INFINITY) + waitMs
     return cluster === this.#cluster && now >= trustedAt ? 'old-image' : undefined
   }
 

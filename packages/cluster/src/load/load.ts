@@ -18,10 +18,8 @@ import { isGone } from '../members/is-gone.ts'
 import type { Component } from '../routing/component.ts'
 import type { StepContext } from '../routing/step-context.ts'
 import { decodeTags, notJoinedYet } from '../wire/tags.ts'
+import { maxStickinessMs } from './election-timeout.ts'
 import { JoinWave } from './join-wave.ts'
-
-/** The longest wait for the replacement of a leader that hangs, however long sessions last. */
-export const maxStickinessMs = 5_000
 
 /** For how many safety periods after a wave a voter may wait for its links. */
 const linkingPeriods = 3

@@ -59,6 +59,7 @@ export class Delays implements Component {
     const ms = now - Math.max(dueAt, previous)
     if (ms < minStallMs) return
     this.#stalls = [...this.#recentStalls(now), { ms, endedAt: now }]
+    context.to('election', { type: 'stalled', ms })
     const asFollower = state.configuration?.voters.includes(id) ? 'voter' : 'learner'
     context.push({ type: 'stall', ms, role: election.role === 'leader' ? 'leader' : asFollower })
   }

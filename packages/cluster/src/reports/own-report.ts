@@ -48,6 +48,7 @@ export class OwnReport implements Component {
   build(now: Instant): Report {
     const { election, state, localStatus, ports, waitReason, delays } = this.#sources
     const { configuration, tree } = state
+    const { overloadTimeoutMs } = election
     const disk = localStatus.isFull ? 'disk-full' : 'disk'
     return {
       release,
@@ -75,6 +76,7 @@ export class OwnReport implements Component {
       wallMs: Math.max(0, Math.round(ports.clock.wall())),
       syncsMs: delays.syncsMs,
       stallsMs: delays.stallsMs(now),
+      ...(overloadTimeoutMs !== undefined && { overloadTimeoutMs }),
       paths: this.#doubtfulPaths(),
       list: this.#list(now),
     }

@@ -37,6 +37,7 @@ export function routeElection(
         context.to('state', effect)
         break
       case 'transfer':
+      case 'election-timeout':
       case 'mark':
         context.push(effect)
         break

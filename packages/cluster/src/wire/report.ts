@@ -58,6 +58,8 @@ export interface Report {
   readonly syncsMs: readonly number[]
   /** The longest stalls of its event loop in the last minute. Each lasted at least this long. */
   readonly stallsMs: readonly number[]
+  /** The election timeout that it asks for as the leader, while overload has made that longer. */
+  readonly overloadTimeoutMs?: number
   /** The paths to live members that are not known to work. */
   readonly paths: readonly ReportedPath[]
   /** Undefined unless it runs `bootstrap: 'auto'` with a list that can be wrong. */
@@ -166,6 +168,7 @@ function reportOf(wire: WireReport): Report | undefined {
     wallMs,
     syncsMs,
     stallsMs,
+    ...(wire.overloadTimeoutMs !== undefined && { overloadTimeoutMs: wire.overloadTimeoutMs }),
     paths: wire.paths.slice(0, maxItems).map((path) => ({
       peer: path.peer,
       missedDatagramProbes: path.missedDatagramProbes,

@@ -21,6 +21,7 @@ function soleVoter(tags = {}) {
   return {
     configuration,
     polls: () => polls,
+    causeToJoinAt: (ms: number) => image.causeToJoin({ cluster: clusterId }, ms),
     answer(term: number, device?: object) {
       const status = { id: 'b', cluster: { id: clusterId }, last: { term } }
       image.onAnswer({ status, device }, 0)
@@ -51,6 +52,14 @@ describe('a sole voter that restarts on a LAN', () => {
     const beside = soleVoter({ isVoter: true })
     assert.deepEqual([beside.isHeldBackAt(4_900), beside.isHeldBackAt(5_000)], [true, false])
     assert.equal(soleVoter().isHeldBackAt(1_200), false)
+  })
+
+  it('trusts a leader only once even a long lease cannot rest on its own acknowledgement', () => {
+    const voter = soleVoter().answer(6)
+    assert.deepEqual(
+      [voter.causeToJoinAt(2_500), voter.causeToJoinAt(2_900)],
+      [undefined, 'old-image'],
+    )
   })
 
   it('asks a silent member ever less often', () => {

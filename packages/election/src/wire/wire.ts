@@ -32,7 +32,12 @@ const transferOf = optionalField(isNumber)
 
 const messages = new MessageTable<ElectionMessage>({
   beat: { term, round: isNumber, stickinessMs: optionalField(isPeriod) },
-  'beat-ack': { term, round: isNumber, stickinessMs: optionalField(isPeriod) },
+  'beat-ack': {
+    term,
+    round: isNumber,
+    stickinessMs: optionalField(isPeriod),
+    stallMs: optionalField(isPeriod),
+  },
   ask: { term, ...rank },
   'pre-vote-request': { term, transferOf, ...rank },
   'vote-request': { term, last: isPosition, handedOver: optionalField(isNumber) },

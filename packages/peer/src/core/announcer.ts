@@ -61,6 +61,22 @@ export class Announcer {
     this.#log('warn', { from }, 'asked for a forced recovery')
   }
 
+  electionTimeout(
+    { ms, isOverloaded }: { ms: number | undefined; isOverloaded: boolean },
+    usualMs: number,
+  ): void {
+    const fields = { electionTimeoutMs: ms ?? usualMs }
+    if (ms === undefined)
+      return this.#log('info', fields, `the election timeout is back at ${usualMs} ms`)
+    const text = `the election timeout has grown from ${usualMs} to ${ms} ms, so a leader that hangs is replaced later`
+    if (!isOverloaded) return this.#log('info', fields, text)
+    this.#log(
+      'warn',
+      fields,
+      `${text}; the cause is overload, so give the peers more CPU, or use a slower timing preset`,
+    )
+  }
+
   settingsAdopted(difference: string): void {
     const text = "using the cluster's settings instead of this peer's options"
     const advice =

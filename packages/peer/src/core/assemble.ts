@@ -1,7 +1,7 @@
 /** Creates the components of a peer, connects them, and starts its host. */
 
 import type { ClusterCommand } from '@quorate/cluster'
-import { crashMarginOf, QuorumWatch, toleratesFailure } from '@quorate/cluster'
+import { crashMarginOf, leaseMsAt, QuorumWatch, toleratesFailure } from '@quorate/cluster'
 import { AdminRequests } from '../admin/admin-requests.ts'
 import { ClusterChoice } from '../admin/cluster-choice.ts'
 import { Features } from '../admin/features.ts'
@@ -96,6 +96,7 @@ export function assemble(
     stallWarning: new StallWarning({
       clock,
       timing: () => cluster.settings.timing,
+      leaseMs: () => leaseMsAt(cluster.settings.timing, status.longTimeoutMs),
       isInWorker: settings.worker === true,
       warn: (fields, text) => announcer.stall(fields, text),
     }),

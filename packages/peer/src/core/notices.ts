@@ -70,6 +70,9 @@ export function onNotice(peer: PeerComponents, notice: HostNotice): void {
       if (peer.readiness.hasJoined && status.stopping === undefined)
         peer.stallWarning.onStall(notice)
       return
+    case 'election-timeout':
+      status.longTimeoutMs = notice.ms
+      return announcer.electionTimeout(notice, host.cluster.settings.timing.stickinessMs)
     case 'not-admitted':
       return onNotAdmitted(peer, notice)
     case 'storage':
@@ -92,7 +95,9 @@ export function onNotice(peer: PeerComponents, notice: HostNotice): void {
     case 'installed':
     // The ports warn, because they know where the files are.
     case 'rejoining':
+      return
     case 'rejoined':
+      status.longTimeoutMs = undefined
       return
     default:
       notice satisfies never

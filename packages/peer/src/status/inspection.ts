@@ -34,6 +34,8 @@ export interface Inspection {
   readonly isLeader: boolean
   /** Undefined if this peer has not heard from a leader recently. */
   readonly leader: Leader | undefined
+  /** The election timeout that applies now. At a voter it can exceed the configured one, as under overload. */
+  readonly electionTimeoutMs: number
   /** The voters' ids. */
   readonly voters: readonly PeerId[]
   /** The target number of voters. Undefined until this peer has joined. */
@@ -113,6 +115,7 @@ export function inspect(sources: InspectionSources): Inspection {
     role: election.role,
     isLeader: status.isLeader,
     leader: status.leader,
+    electionTimeoutMs: status.longTimeoutMs ?? settings.timing.stickinessMs,
     voters: idsOf(voters),
     votersWanted: state.configuration?.seats,
     features: [...settings.features],

@@ -14,6 +14,8 @@ export class PeerStatus {
   /** Whether the host has stopped. From then on the peer holds nothing. */
   hasEnded = false
   hasDiskSpace = true
+  /** The election timeout, while it exceeds the usual one. */
+  longTimeoutMs: number | undefined
   /** Counters since the start. */
   readonly marks: Record<string, number> = {}
   readonly #host: PeerHost

@@ -31,6 +31,8 @@ export interface StallWarningOptions {
   readonly clock: Pick<Clock, 'now'>
   /** The cluster's current timing. */
   readonly timing: () => Pick<Timing, 'leaseMs' | 'sessionTimeoutMs'>
+  /** The lease that applies now, if it can differ from that of `timing`. */
+  readonly leaseMs?: () => number
   /** Whether the machines run in a worker thread, which the application cannot block. */
   readonly isInWorker: boolean
   readonly warn: (fields: StallWarningFields, text: string) => void
@@ -56,10 +58,13 @@ export class StallWarning {
     // A warning about the session makes one about the lease redundant, but not the reverse.
     this.#warnedAt.lease = now
     this.#warnedAt[limit] = now
-    const { leaseMs, sessionTimeoutMs } = this.#options.timing()
-    const limitMs = limit === 'lease' ? leaseMs : sessionTimeoutMs
+    const limitMs = limit === 'lease' ? this.#leaseMs : this.#options.timing().sessionTimeoutMs
     const fields = { stallMs: Math.round(stall.ms), limit, limitMs }
     warn(fields, textOf(fields, isInWorker))
+  }
+
+  get #leaseMs(): number {
+    return this.#options.leaseMs?.() ?? this.#options.timing().leaseMs
   }
 
   #limitNear({ ms, role }: Stall, now: Instant): Limit | undefined {

@@ -2,13 +2,14 @@ import assert from 'node:assert/strict'
 import { datacenterTiming, lanTiming } from '@quorate/kernel'
 import { StallWarning } from '../../src/status/stall-warning.ts'
 
-function bench(timing = datacenterTiming, isInWorker = false) {
+function bench(timing = datacenterTiming, isInWorker = false, leaseMs?: () => number) {
   let now = 0
   const texts: string[] = []
   let limit: string | undefined
   const warning = new StallWarning({
     clock: { now: () => now },
     timing: () => timing,
+    leaseMs,
     isInWorker,
     warn: (fields, text) => {
       limit = fields.limit
@@ -36,6 +37,12 @@ describe('the stall warning', () => {
       `the event loop stalled for at least 180 ms; a leader that stalls for 230 ms loses its lease, and writes wait for an election; ${remedy}`,
       `the event loop stalled for at least 600 ms; a peer that stalls for about 1000 ms loses its session and its locks; ${remedy}`,
     ])
+  })
+
+  it('gives the longer lease while the election timeout has grown', () => {
+    const { stall, texts } = bench(datacenterTiming, false, () => 313)
+    stall(400, 'leader')
+    assert.match(texts.join(), /a leader that stalls for 313 ms loses its lease/)
   })
 
   it('does not advise a worker thread to a peer that has one', () => {

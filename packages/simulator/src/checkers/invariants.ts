@@ -40,6 +40,7 @@ export const invariants = [
   'V1',
   'V2',
   'V3',
+  'V4',
   'A1',
   'A2',
   'A3',

@@ -1,4 +1,5 @@
 /** Checks for slow disks and stalled event loops. The limits leave room for a busy machine. */
+import { leaseMsAt } from '@quorate/cluster'
 import type { Timing } from '@quorate/kernel'
 import { blockRemedy, describeBlock } from '@quorate/peer/internal'
 import { counted } from '../../terminal/text.ts'
@@ -16,16 +17,27 @@ export function checkSyncs({ peers, timing }: Examination): Finding[] {
 export function checkStalls({ peers, answered, timing }: Examination): Finding[] {
   const repeatedMs = Math.max(250, timing.stickinessMs / 2)
   const singleMs = Math.max(750, timing.stickinessMs)
+  const overloaded = answered.find(({ report }) => report.overloadTimeoutMs !== undefined)
+  const leaseMs = leaseMsAt(timing, overloaded?.report.overloadTimeoutMs)
   const problems = answered.flatMap(({ peer, report }) => {
     const stallsMs = report.stallsMs.filter((ms) => ms >= repeatedMs)
     const longestMs = Math.max(0, ...stallsMs)
     if (stallsMs.length < repeats && longestMs < singleMs) return []
-    const problem = `the event loop of ${peer.name} stalled ${counted(stallsMs.length, 'time')} in the last minute, once for at least ${longestMs} ms; a leader loses its lease after ${timing.leaseMs} ms`
+    const problem = `the event loop of ${peer.name} stalled ${counted(stallsMs.length, 'time')} in the last minute, once for at least ${longestMs} ms; a leader loses its lease after ${leaseMs} ms`
     const remedy =
       'fix the code that blocks it or set worker: true; if the whole process pauses, give it more CPU and memory'
     return [{ peers: [peer], problem, remedy }]
   })
-  return [...peers.flatMap(blockedMainThread), ...problems, ...unreported(peers)]
+  const grown = answered.flatMap((one) => grownTimeout(one, timing))
+  return [...peers.flatMap(blockedMainThread), ...problems, ...grown, ...unreported(peers)]
+}
+
+function grownTimeout({ peer, report }: Examined, timing: Timing): Finding[] {
+  if (report?.overloadTimeoutMs === undefined) return []
+  const problem = `overload has cost a leader its lease, so ${peer.name} has raised the election timeout from ${timing.stickinessMs} to ${report.overloadTimeoutMs} ms; a leader that hangs is replaced that much later`
+  return [
+    { peers: [peer], problem, remedy: 'give the peers more CPU, or use a slower timing preset' },
+  ]
 }
 
 function blockedMainThread({ peer, tags: { mainBlockedSeconds } }: Examined): Finding[] {

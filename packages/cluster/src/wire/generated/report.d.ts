@@ -27,6 +27,7 @@ export interface Report {
     hasDisks?: boolean;
     hasSession?: boolean;
     isRestoring?: boolean;
+    overloadTimeoutMs?: number;
 }
 export declare namespace Report {
     const codec: () => Codec<Report, Partial<Report>>;

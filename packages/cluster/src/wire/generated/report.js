@@ -122,6 +122,10 @@ export var Report;
                     w.uint32(336);
                     w.bool(obj.isRestoring);
                 }
+                if (obj.overloadTimeoutMs != null) {
+                    w.uint32(480);
+                    w.uint32(obj.overloadTimeoutMs);
+                }
                 if (opts.lengthDelimited !== false) {
                     w.ldelim();
                 }
@@ -278,6 +282,10 @@ export var Report;
                         }
                         case 42: {
                             obj.isRestoring = reader.bool();
+                            break;
+                        }
+                        case 60: {
+                            obj.overloadTimeoutMs = reader.uint32();
                             break;
                         }
                         default: {

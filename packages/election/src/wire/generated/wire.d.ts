@@ -75,6 +75,7 @@ export interface Beat {
     term: number;
     round: number;
     stickinessMs?: number;
+    stallMs?: number;
 }
 export declare namespace Beat {
     const codec: () => Codec<Beat, Partial<Beat>>;

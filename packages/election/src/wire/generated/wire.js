@@ -492,6 +492,10 @@ export var Beat;
                     w.uint32(25);
                     w.double(obj.stickinessMs);
                 }
+                if (obj.stallMs != null) {
+                    w.uint32(33);
+                    w.double(obj.stallMs);
+                }
                 if (opts.lengthDelimited !== false) {
                     w.ldelim();
                 }
@@ -514,6 +518,10 @@ export var Beat;
                         }
                         case 3: {
                             obj.stickinessMs = reader.double();
+                            break;
+                        }
+                        case 4: {
+                            obj.stallMs = reader.double();
                             break;
                         }
                         default: {

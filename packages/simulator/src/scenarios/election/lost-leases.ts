@@ -1,5 +1,8 @@
 /** Guards election/src/leader/lost-leases.ts: only overload lengthens the election timeout. */
+import { checkStallingLeader } from '../../checkers/raft/stalling-leader.ts'
 import type { SimulatedPeer } from '../../peer.ts'
+import { dispatch } from '../../process-run.ts'
+import { LeaderWork } from '../../workload/leader-work.ts'
 import type { Scenario } from '../scenario.ts'
 import type { Script } from '../script.ts'
 
@@ -43,6 +46,110 @@ export const overloadedLeaderCrashes: Scenario = {
     script.crash(leader)
     script.failover(leader, 150)
   },
+}
+
+export const leaderFallsSick: Scenario = {
+  name: 'a leader whose pauses keep growing gives way to a healthy voter',
+  run: (begin) => {
+    const script = begin()
+    script.bootstrap()
+    script.run(3_000)
+    checkStallingLeader(script.simulation)
+    script.conclude()
+  },
+}
+
+export const stallingVoters: Scenario[] = [
+  {
+    name: 'a leader without work gives way to a healthy voter, and not to a sick one',
+    run: (begin) => {
+      const script = begin()
+      const { leader, others } = script.bootstrap()
+      const [sick, healthy] = others
+      new LeaderWork(script.simulation, () => 'active')
+      const end = throttle(script, sick, 500, 1_000, 0)
+      script.run(3_700)
+      end()
+      dispatch(script.runOf(leader), { type: 'leader-work', status: 'none' })
+      script.failover(leader, 3_000)
+      script.check(script.leader() === healthy, 'the healthy voter leads')
+    },
+  },
+  {
+    name: 'a leader whose pauses outlast only its lease gives way to a healthy voter',
+    run: (begin) => {
+      const script = begin()
+      script.bootstrap()
+      checkStallingLeader(script.simulation, 0.86)
+    },
+  },
+  {
+    name: 'a second leader that falls sick later gives way too',
+    run: (begin) => {
+      const script = begin()
+      script.bootstrap()
+      checkStallingLeader(script.simulation)
+      checkStallingLeader(script.simulation)
+    },
+  },
+  {
+    name: 'a voter that was sick before it led does not keep the leadership',
+    run: (begin) => {
+      const script = begin()
+      const { leader, others } = script.bootstrap()
+      const [sick] = others
+      throttle(script, sick, 900, 600, 0)
+      script.run(6_000)
+      script.simulation.until(() => !script.runOf(sick).process.isPaused, 2_000)
+      script.transfer(leader, sick)
+      script.until('it leads', () => script.leader() === sick, 500)
+      script.until('a healthy voter leads', () => (script.leader() ?? sick) !== sick, 3_000)
+    },
+  },
+  ...[0, 100].map(
+    (shiftMs): Scenario => ({
+      name: `five replicas that are throttled ${shiftMs === 0 ? 'in' : 'out of'} step keep one leader, until it alone stalls`,
+      run: (begin) => {
+        const script = begin({ expect: 5 })
+        script.bootstrap()
+        const sessions = () =>
+          script.peers.map((one) => script.of(one).state.session?.handle).join()
+        script.run(1_000)
+        const before = sessions()
+        const ends = script.peers.map((one, n) => throttle(script, one, 320, 200, n * shiftMs))
+        script.until('it asks for more time', () => script.marks('lease-lengthened') > 0, 20_000)
+        const elections = script.marks('won')
+        script.run(30_000)
+        script.check(script.marks('won') === elections, 'there is no further election')
+        script.check(sessions() === before, 'all keep their sessions')
+        for (const end of ends) end()
+        script.run(600)
+        checkStallingLeader(script.simulation)
+      },
+    }),
+  ),
+]
+
+/** Pauses the peer again and again, from `afterMs` on. Returns a function that ends this. */
+function throttle(
+  script: Script,
+  peer: SimulatedPeer,
+  pauseMs: number,
+  runMs: number,
+  afterMs: number,
+): () => void {
+  const { world } = script
+  let isOver = false
+  const pause = (): void => {
+    if (isOver) return
+    script.pause(peer)
+    world.after(pauseMs, () => script.resume(peer))
+    world.after(pauseMs + runMs, pause)
+  }
+  world.after(afterMs, pause)
+  return () => {
+    isOver = true
+  }
 }
 
 type Fault = (script: Script, leader: SimulatedPeer) => void

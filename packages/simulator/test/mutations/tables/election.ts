@@ -17,7 +17,10 @@ import {
   termBeforeVote,
   voterMissesHeartbeats,
 } from '../../../src/scenarios/election/lost-ballots.ts'
-import { overloadedLeaderCutOff } from '../../../src/scenarios/election/lost-leases.ts'
+import {
+  leaderFallsSick,
+  overloadedLeaderCutOff,
+} from '../../../src/scenarios/election/lost-leases.ts'
 import { preferredVoterLags } from '../../../src/scenarios/state/unequal-logs.ts'
 import { learnerOutranksVoters } from '../../../src/scenarios/voters/priorities.ts'
 import { faults, type Mutation, short, voters } from '../mutation.ts'
@@ -295,5 +298,17 @@ export const electionMutations: readonly Mutation[] = [
       },
     ],
     scenario: idleLeaderGivesWay,
+  },
+  {
+    invariant: 'V4',
+    name: 'a sick leader lengthens the election timeout',
+    edits: [
+      {
+        file: 'election/src/leader/stalls.ts',
+        find: 'healthy.length >= majority(voters.length)',
+        replace: 'false',
+      },
+    ],
+    scenario: leaderFallsSick,
   },
 ]

@@ -1,0 +1,114 @@
+/**
+ * Tells whether this peer is sick: it keeps stalling, while a majority of the voters does not. A longer
+ * election timeout would then make every write wait for its stalls, so another voter should lead.
+ *
+ * Each voter reports its longest recent stall with its acknowledgements. Stalls that begin when a peer
+ * takes over from a leader that lost its lease do not count, because they probably come with the
+ * leader's work. Otherwise the leadership would go round among the voters.
+ */
+import { type Instant, majority, type PeerId } from '@quorate/kernel'
+import type { VoterSet } from '../voting/voter-set.ts'
+import { maxPeriodMs } from '../wire/wire.ts'
+
+/** One or two stalls may be chance. */
+const repeats = 3
+/** For how many usual election timeouts a stall or an acknowledgement counts as recent. */
+const recentTimeouts = 12
+
+interface Stall {
+  readonly ms: number
+  readonly endedAt: Instant
+}
+
+export class Stalls {
+  readonly #timing: { readonly stickinessMs: number; readonly leaseMs: number }
+  readonly #voterSet: VoterSet
+  #stalls: Stall[] = []
+  /** When each voter last reported stalls that were far shorter than this peer's. */
+  readonly #healthyAt = new Map<PeerId, Instant>()
+  /** The voters whose latest report had a stall that endangers a lease. */
+  #stalling: readonly PeerId[] = []
+  /** Until when this peer's stalls count as part of the leader's work. */
+  #inheritedUntil: Instant = Number.NEGATIVE_INFINITY
+
+  constructor(
+    timing: { readonly stickinessMs: number; readonly leaseMs: number },
+    voterSet: VoterSet,
+  ) {
+    this.#timing = timing
+    this.#voterSet = voterSet
+  }
+
+  get #recentMs(): number {
+    return recentTimeouts * this.#timing.stickinessMs
+  }
+
+  onStall(ms: number, now: Instant): void {
+    this.#stalls.push({ ms: Math.min(ms, maxPeriodMs), endedAt: now })
+    this.#forget(now)
+    if (now < this.#inheritedUntil && this.#endangersLease(ms)) this.#inherit(now)
+  }
+
+  /** Another peer has lost its lease while it was alive. */
+  onOtherLost(now: Instant): void {
+    if (this.#repeatedMs(now) === undefined) this.#inherit(now)
+    else this.#inheritedUntil = now
+  }
+
+  /** What an acknowledgement reports; undefined without a recent stall. */
+  longestMs(now: Instant): number | undefined {
+    if (now >= (this.#stalls.at(-1)?.endedAt ?? -Infinity) + this.#recentMs) return undefined
+    const recent = this.#stalls.filter(({ endedAt }) => now < endedAt + this.#recentMs)
+    return Math.max(...recent.map(({ ms }) => ms))
+  }
+
+  /** Takes a voter's report. An earlier release reports nothing, so it counts as healthy. */
+  onAck(from: PeerId, stallMs: number | undefined, now: Instant): void {
+    const isStalling = this.#endangersLease(stallMs ?? 0)
+    if (isStalling !== this.isStalling(from)) {
+      this.#stalling = this.#voterSet.voters.filter((voter) =>
+        voter === from ? isStalling : this.isStalling(voter),
+      )
+    }
+    const ownMs = this.#repeatedMs(now)
+    if (ownMs === undefined || !this.#voterSet.isVoter(from)) return
+    if (2 * (stallMs ?? 0) < ownMs) this.#healthyAt.set(from, now)
+    else this.#healthyAt.delete(from)
+  }
+
+  isStalling(voter: PeerId): boolean {
+    return this.#stalling.includes(voter)
+  }
+
+  /** A healthy voter, if this peer is sick. */
+  healthierVoter(now: Instant): PeerId | undefined {
+    if (now < this.#inheritedUntil || this.#repeatedMs(now) === undefined) return undefined
+    const { voters } = this.#voterSet
+    const healthy = voters.filter((voter) => this.#healthyAt.has(voter))
+    return healthy.length >= majority(voters.length) ? healthy[0] : undefined
+  }
+
+  /** The length that this peer's stalls have reached repeatedly, if it endangers a lease. */
+  #repeatedMs(now: Instant): number | undefined {
+    if (this.#stalls.length < repeats) return undefined
+    this.#forget(now)
+    const lengths = this.#stalls.map(({ ms }) => ms).sort((a, b) => b - a)
+    const ms = lengths[repeats - 1] ?? 0
+    return this.#endangersLease(ms) ? ms : undefined
+  }
+
+  #endangersLease(ms: number): boolean {
+    return ms >= this.#timing.leaseMs / 2
+  }
+
+  #inherit(now: Instant): void {
+    this.#inheritedUntil = now + 2 * this.#recentMs
+  }
+
+  #forget(now: Instant): void {
+    this.#stalls = this.#stalls.filter(({ endedAt }) => now < endedAt + repeats * this.#recentMs)
+    for (const [voter, at] of this.#healthyAt) {
+      if (now >= at + this.#recentMs) this.#healthyAt.delete(voter)
+    }
+  }
+}

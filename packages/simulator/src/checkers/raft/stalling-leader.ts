@@ -1,0 +1,57 @@
+/** V4: a leader that keeps stalling beside a healthy majority is replaced, and does not win again. */
+import { decodeTags } from '@quorate/cluster'
+import { majority } from '@quorate/kernel'
+import type { SimulatedPeer } from '../../peer.ts'
+import type { Simulation } from '../../simulation.ts'
+
+/** In usual election timeouts: 10 s with the default timing. */
+const boundTimeouts = 25
+
+/**
+ * Pauses the leader for ever longer, as before it runs out of memory. The pauses end up at `timeouts`
+ * election timeouts, but stay short enough for a longer election timeout to hide them.
+ */
+export function checkStallingLeader(simulation: Simulation, timeouts = 3): void {
+  const { world } = simulation
+  const sick = simulation.leader()
+  if (sick?.run === undefined || simulation.broken !== undefined || !hasEqual(simulation, sick))
+    return
+  const { process, host } = sick.run
+  const { stickinessMs, sessionTimeoutMs } = host.cluster.settings.timing
+  const longestMs = Math.min(timeouts * stickinessMs, sessionTimeoutMs / 4)
+  const stall = (ms: number): void => {
+    process.pause()
+    world.runUntil(world.now + ms)
+    process.resume()
+    world.runUntil(world.now + world.between(0.5, 0.8) * stickinessMs)
+  }
+  const keepStalling = (onStall: () => boolean): void => {
+    const until = world.now + boundTimeouts * stickinessMs
+    while (world.now < until && !world.isStopped && !onStall()) stall(longestMs)
+  }
+  const isReplaced = (): boolean => (simulation.leader() ?? sick) !== sick
+  simulation.count('stalling-leaders')
+  simulation.trace.note('world', 'stalls', () => sick.name)
+  for (let ms = stickinessMs / 2; ms < longestMs; ms += stickinessMs / (ms < stickinessMs ? 30 : 3))
+    stall(ms)
+  keepStalling(isReplaced)
+  if (!isReplaced()) return simulation.report('V4', `${sick.name} keeps stalling, and still leads`)
+  keepStalling(() => simulation.leader() === sick)
+  if (simulation.leader() === sick) simulation.report('V4', `${sick.name} stalls, and leads again`)
+}
+
+/** Whether the other voters are a majority, and neither priority nor work brings the leadership back. */
+function hasEqual({ peers }: Simulation, leader: SimulatedPeer): boolean {
+  const { id, voters = [], priority } = leader
+  const others = peers.filter((one) => one.run && one.id !== id && voters.includes(one.id))
+  const workOf = (peer: SimulatedPeer): string => {
+    const member = leader.run?.host.cluster.membership.get(peer.id)
+    const { leaderWork, messageBits } = decodeTags(member?.tags ?? new Uint8Array(0))
+    return `${leaderWork} ${messageBits}`
+  }
+  return (
+    others.length >= majority(voters.length) &&
+    others.every((one) => one.priority >= priority) &&
+    others.some((one) => workOf(one) === workOf(leader))
+  )
+}
