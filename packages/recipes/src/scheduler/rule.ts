@@ -4,6 +4,7 @@ import type { Json } from '@quorate/peer'
 import { requireRule } from '@quorate/peer/stateless'
 import { recordOf } from '../keys/json.ts'
 import { type CronRule, checkCron, checkTimeZone, nextOfCron } from './cron.ts'
+import { inCronerDialect } from './cron-dialect.ts'
 import {
   type Calendar,
   checkSchedule,
@@ -74,7 +75,7 @@ function isDate(value: unknown): value is Date {
 }
 
 function cronRule(text: string, timeZone: string): CronRule {
-  const rule = { cron: text.trim().replace(/\s+/g, ' '), timeZone }
+  const rule = { cron: inCronerDialect(text.trim().replace(/\s+/g, ' ')), timeZone }
   checkCron(rule)
   return rule
 }

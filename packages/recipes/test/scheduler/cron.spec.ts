@@ -1,7 +1,9 @@
 /** Cron text and time zones. */
 import assert from 'node:assert/strict'
+import { scheduler } from '@quorate/recipes'
 import { overdue } from '../../src/scheduler/catch-up.ts'
 import { nextOfRule, ruleOf, storedRule } from '../../src/scheduler/rule.ts'
+import { Queues } from '../support/queues.ts'
 
 const at = (text: string) => Date.parse(`${text}Z`)
 
@@ -29,6 +31,47 @@ async function check(
 
 describe('cron text', () => {
   const berlin = 'Europe/Berlin'
+
+  it('may have full names and ranges that wrap, and is stored in a form without them', async () => {
+    for (const [text, stored] of Object.entries({
+      '0 9 * January,september Monday-FRIDAY': '0 9 * Jan,sep Mon-FRI',
+      '50-10/7 22-2 28-3 NOV-February +Friday-Monday':
+        '50-59/7,4-10/7 22-23,0-2 28-31,1-3 11-12,1-2 +5-6,0-1',
+      '58-1 0 23-0/2 * * 7-2': '58-59,0-1 0 23-23/2 * * 0-2',
+      '0 9 * * 6-0': '0 9 * * 6-6,0-0',
+      '0 9 * * FRI-SUN,5-7,SUN-TUE': '0 9 * * FRI-SUN,5-7,SUN-TUE',
+    })) {
+      assert.deepEqual(ruleOf(text, undefined), { cron: stored, timeZone: 'UTC' })
+    }
+    const days = ['07', '08', '09', '14'].map((day) => `2026-03-${day}T09:00`)
+    await check('0 9 * * Saturday-Monday', undefined, '2026-03-04T00:00', ...days)
+    for (const text of ['0 25-2 * * *', '0 0 5-0 * *', '0 22-2/0 * * *']) {
+      assert.throws(() => ruleOf(text, undefined), { code: 'ERR_QUORATE_OPTION' })
+    }
+  })
+
+  it('warns once if either of two day fields is enough, with the way to require both', async () => {
+    await using q = await Queues.start({ size: 1 })
+    const quiet = [
+      '0 9 1-7 * +MON',
+      '0 9 ? * MON',
+      '0 0 9 1 * *',
+      '@weekly',
+      { days: [1], weekdays: [1] },
+    ]
+    for (const schedule of [...quiet, '0 9 1-7 * MON', '0 9 1-7 * MON']) {
+      await scheduler(q.peer(0), 'report', { schedule, run() {} }).stop()
+    }
+    assert.equal(q.warnings.length, 1)
+    assert.match(q.warnings[0], /^schedule report runs when either .* write '0 9 1-7 \* \+MON'/)
+    await check(
+      '0 9 1-7 * +MON',
+      undefined,
+      '2026-03-04T00:00',
+      '2026-04-06T09:00',
+      '2026-05-04T09:00',
+    )
+  }).timeout(60_000)
 
   it('has five or six fields, names, steps and nicknames, and is in UTC', async () => {
     const from = '2026-03-04T05:06:07.500'
