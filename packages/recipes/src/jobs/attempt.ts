@@ -37,6 +37,8 @@ export interface AttemptOptions {
   readonly name: string
   readonly jobs: Pick<Jobs, 'call' | 'time'>
   readonly grant: JobGrant
+  /** What the function holds, for `jobs.call`. */
+  readonly holds?: readonly string[] | undefined
   readonly timeoutMs?: number | undefined
   /** The clock for the duration. @default jobs.time.dateNow */
   readonly now?: () => number
@@ -91,7 +93,7 @@ export function startAttempt<Result>(
   fn: (attempt: RunningAttempt) => Result,
 ): StartedAttempt<Awaited<Result>> {
   return new Attempt<Awaited<Result>>(options).start((attempt) =>
-    options.jobs.call(() => fn(attempt)),
+    options.jobs.call(() => fn(attempt), options.holds),
   )
 }
 

@@ -33,6 +33,26 @@ describe('a put with ifExists', function () {
     assert.equal(q.peer(0).features.has('queue-replace'), false)
   })
 
+  it('warns once if a handler puts its own id without it', async () => {
+    await using q = await Queues.start({ size: 1 })
+    await q.at(0).put('deliberate', { id: 'a' })
+    const { calls, handler } = manual()
+    q.at(0).process(async (job) => {
+      await q.at(0).put('next', { id: job.id, ifExists: 'ignore' })
+      await queue(q.peer(0), 'other').text.put('next', { id: job.id })
+      await handler(job)
+      await q.at(0).put('next', { id: job.id, delayMs: 60_000 })
+      await q.at(0).tryPut('next', { id: job.id })
+    })
+    await q.cluster.until(() => calls.length === 1)
+    await q.at(0).put('a duplicate from elsewhere', { id: 'a' })
+    assert.deepEqual(q.warnings, [])
+    calls[0].resolve()
+    await q.untilCounts({})
+    assert.equal(q.warnings.length, 1)
+    assert.match(q.warnings[0], /jobs put its own id "a".*ifExists: 'replace'/)
+  })
+
   it("'replace' keeps the position of a waiting item, and the order of the calls", async () => {
     await using q = await Queues.start({ size: 1 })
     await Promise.all([q.at(0).put('a1', replace), q.at(0).put('b')])

@@ -5,6 +5,7 @@ import type { Encoding } from '../encodings.ts'
 import type { QueueKeys } from '../keys.ts'
 import { PutLine } from './line.ts'
 import { checkedItem, type NewItem, type PutOptions } from './options.ts'
+import { warnIfOwnId } from './own-id.ts'
 
 export interface Producer<T> {
   /**
@@ -48,10 +49,12 @@ export function producer<T>(
   return {
     async put(value, options = {}) {
       const item = checkedItem(peer, keys, () => encode(value, keys.folder), options)
+      warnIfOwnId(peer, keys, options)
       await add(item, true, options.signal)
     },
     async tryPut(value, options = {}) {
       const item = checkedItem(peer, keys, () => encode(value, keys.folder), options)
+      warnIfOwnId(peer, keys, options)
       const { signal } = options
       await peer.state.sync({ signal })
       return await add(item, false, signal)

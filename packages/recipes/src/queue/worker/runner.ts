@@ -10,6 +10,7 @@ import { messageWithCauses } from '../../warning.ts'
 import type { Encoding } from '../encodings.ts'
 import type { QueueKeys } from '../keys.ts'
 import { newPlace } from '../labels.ts'
+import { holdOf } from '../put/own-id.ts'
 import { type ItemClaim, interruptedPlace } from './claim.ts'
 import { grantOf, jobOf } from './job.ts'
 import type { Loss, LostAttempts } from './lost-attempts.ts'
@@ -50,7 +51,7 @@ export class ItemRunner<T> {
   async run(claim: ItemClaim, freeSlot: () => void): Promise<void> {
     assert(claim.fencingToken > 0n, 'a handler starts only after its claim has committed')
     const { peer, name, keys, decode, handler, settings } = this.#definition
-    const { item, used } = claim.candidate
+    const { item, label, used } = claim.candidate
     const isReplaced = keys.successorOf(item.name) !== undefined
     if (isReplaced || used >= settings.attempts) {
       freeSlot()
@@ -62,6 +63,7 @@ export class ItemRunner<T> {
       name,
       jobs: this.#jobs,
       grant: grantOf(peer.state, this.#jobs, claim),
+      holds: label.id === undefined ? undefined : [holdOf(peer, keys, label.id)],
       timeoutMs: settings.timeoutMs,
       onInterrupt: ({ cause }) => {
         if (cause === 'drain') void this.#results.refund(claim)
