@@ -1,4 +1,5 @@
 /** Assembles the commands, runs one, and turns its outcome into an exit code. */
+import { isServiceLink, peerVariables, variablesIn } from '@quorate/peer/internal'
 import { Command, CommanderError } from 'commander'
 import { addAdminCommands } from './commands/admin.ts'
 import { addBackupCommands } from './commands/backup.ts'
@@ -36,7 +37,7 @@ export async function run(args: readonly string[]): Promise<number> {
   const program = new Command('quorate')
   const context = new CommandContext(program)
   define(program, context, args)
-  dropUnsetVariables(program)
+  cleanVariables(program)
   try {
     await program.parseAsync(args, { from: 'user' })
     return context.exitCode
@@ -47,16 +48,19 @@ export async function run(args: readonly string[]): Promise<number> {
   }
 }
 
-/**
- * Templates of deployments leave variables empty to mean "not set". Kubernetes gives every pod
- * `NAME_PORT=tcp://…` for each Service, which for one named `quorate-ui` is a variable of ours.
- */
-function dropUnsetVariables(program: Command): void {
+/** Leaves the variables as `optionsFromEnv` reads them, so that the command works in a service's environment. */
+function cleanVariables(program: Command): void {
   const options = [program, ...program.commands].flatMap((command) => command.options)
   const ours = new Set(options.map(({ envVar }) => envVar))
+  const cleaned = variablesIn(process.env)
   for (const [name, value = ''] of Object.entries(process.env)) {
-    const isLink = ours.has(name) && name.endsWith('_PORT') && /^(tcp|udp|sctp):\/\//.test(value)
+    const isLink = ours.has(name) && isServiceLink(name, value)
     if (isLink || (name.startsWith('QUORATE_') && value === '')) delete process.env[name]
+  }
+  for (const name of peerVariables) {
+    const value = cleaned.get(name)
+    if (value !== undefined) process.env[name] = value
+    else delete process.env[name]
   }
 }
 

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
+import { secretFile } from '@quorate/peer/internal'
 import { parseDuration, parseListen } from '../src/arguments.ts'
-import { decodeSecret } from '../src/connection/secret.ts'
 import { safeJson, safeLine } from '../src/terminal/text.ts'
 
 describe('Text in the command', () => {
@@ -14,9 +14,9 @@ describe('Text in the command', () => {
     const utf16 = Buffer.from('\ufeffsecret\r\n', 'utf16le')
     const files = ['secret\n', '\ufeffsecret\r\n'].map((text) => Buffer.from(text))
     for (const file of [...files, utf16, Buffer.from(utf16).swap16()]) {
-      assert.equal(decodeSecret(file), 'secret')
+      assert.equal(secretFile.decodeSecret(file), 'secret')
     }
-    assert.deepEqual(decodeSecret(Buffer.of(200, 10)), Uint8Array.of(200, 10))
+    assert.deepEqual(secretFile.decodeSecret(Buffer.of(200, 10)), Uint8Array.of(200, 10))
   })
 
   it('has durations and addresses as people type them', () => {

@@ -15,6 +15,10 @@ export {
   type PeerInternals,
 } from './core/internals.ts'
 export { startPeer } from './create-peer.ts'
+export { peerVariables } from './env/options-from-env.ts'
+export * as parsers from './env/parsers.ts'
+export * as secretFile from './env/secret-file.ts'
+export { isServiceLink, variablesIn } from './env/variables.ts'
 export { Admission, ipOf } from './host/gateway/admission.ts'
 export { copyOfKey } from './model/copies.ts'
 export { stoppedError } from './model/errors.ts'

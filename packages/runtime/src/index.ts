@@ -26,6 +26,7 @@ export { clockFrom, performanceOrigin } from './clock.ts'
 export type { Counters } from './counters.ts'
 export { crc32 } from './crc32.ts'
 export { readAddressFile } from './discovery/file-discovery.ts'
+export { resolveDnsNames } from './discovery/options.ts'
 export { emitWarning } from './emit-warning.ts'
 export {
   endsBeforeLinks,
@@ -42,6 +43,7 @@ export { chooseLanAddress } from './net/lan-address.ts'
 export { lostAddressCheck } from './net/lost-address.ts'
 export { awaitNetwork, openPorts } from './open-ports.ts'
 export type { PortsOptions, ResolveFunction, RuntimeWarning } from './options.ts'
+export { resolveOptions as resolvePortsOptions } from './options.ts'
 export type { RuntimePorts } from './runtime-ports.ts'
 export {
   clearTimeout,

@@ -104,6 +104,7 @@ export const peerLayers: readonly string[] = [
   'host',
   'jobs',
   'options',
+  'env',
   'status',
   'leading',
   'operations',

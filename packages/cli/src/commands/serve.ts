@@ -30,6 +30,7 @@ type Flags = Pick<
 > &
   GatewayFlags & {
     readonly data?: string
+    readonly discoveryLagMs?: number
     readonly adopt?: boolean
     readonly election?: 'bully' | 'ring'
   }
@@ -53,6 +54,9 @@ export function addServeCommand(program: Command, context: CommandContext): void
     flag('--bootstrap <auto|n>', 'how to start a cluster; by default, only join one').argParser(
       parseBootstrap,
     ),
+    flag('--discovery-lag-ms <ms>', 'how long the list of replicas may lag').argParser(
+      parseInteger,
+    ),
     flag('--data <directory>', 'where to store the state; by default, in memory'),
     flag('--name <name>', "this peer's display name"),
     flag('--voters <n>', 'the target number of voters of a new cluster').argParser(parseInteger),
@@ -72,13 +76,15 @@ export function addServeCommand(program: Command, context: CommandContext): void
 
 async function serve(context: CommandContext, flags: Flags): Promise<void> {
   const { output, signal } = context
-  const { data, adopt, election, ...options } = withoutGatewayFlags(flags)
+  const { data, adopt, election, discoveryLagMs: lagMs, ...options } = withoutGatewayFlags(flags)
   // Refuse wrong options before the peer joins and becomes a voter.
   const gatewayPorts = await gatewayOptionsOf(flags)
   if (adopt && data === undefined) throw new Failure(exitCodes.usage, '--adopt needs --data')
+  const shared = await peerOptionsOf(context.flags)
   const starting = context.start({
-    ...(await peerOptionsOf(context.flags)),
+    ...shared,
     ...options,
+    discovery: { ...shared.discovery, lagMs },
     zookeeperLimits: gatewayPorts.length > 0,
     storage: data === undefined ? undefined : { directory: data, adopt },
     election: { algorithm: election },

@@ -2,6 +2,7 @@
 
 import { parseAddress } from '@quorate/kernel'
 import type { PeerOptions } from '@quorate/peer'
+import { parsers } from '@quorate/peer/internal'
 import { chooseLanAddress, readAddressFile } from '@quorate/runtime'
 import { type Command, Option } from 'commander'
 import { type Listen, parseInteger, parseList, parseListen, parseTimeout } from '../arguments.ts'
@@ -79,12 +80,16 @@ export function observerFlags(program: Command): SharedFlags {
   const isWildcard = host === '0.0.0.0' || host === '::'
   const own = isWildcard ? advertise : `${host.includes(':') ? `[${host}]` : host}:${port}`
   const seeds = [...(own === undefined ? [] : [own]), ...(flags.seeds ?? [])]
-  if (given === 'lan' && advertise === undefined) return { ...rest, seeds, listen: { host: given } }
+  // Without a target to route to, the observer would listen on loopback.
+  const hasTarget =
+    seeds.length > 0 || (flags.dns ?? flags.peersFile ?? flags.kubernetes) !== undefined
+  const isOnLan = given === 'lan' && advertise === undefined
+  if (isOnLan || !hasTarget) return { ...rest, seeds, listen: { host: given } }
   return { ...(flags.kubernetes !== undefined && { kubernetesPort: port }), ...rest, seeds }
 }
 
 export function usesLan({ lan }: SharedFlags): boolean {
-  return lan && !/^(false|0|off|no)$/i.test(process.env.QUORATE_LAN?.trim() ?? '')
+  return lan && !parsers.isOff(process.env.QUORATE_LAN ?? '')
 }
 
 export async function peerOptionsOf(flags: SharedFlags): Promise<PeerOptions> {

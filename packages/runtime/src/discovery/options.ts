@@ -55,7 +55,7 @@ export function resolveSources(
 }
 
 /** Accepts an array of names, or a string of one or more names with commas between them. */
-function resolveDnsNames(dns: PortsOptions['discovery']['dns']): DnsName[] {
+export function resolveDnsNames(dns: PortsOptions['discovery']['dns']): DnsName[] {
   if (dns === undefined) return []
   const list: unknown = typeof dns === 'string' && dns !== '' ? dns.split(',') : dns
   if (!Array.isArray(list)) throw optionError('discovery.dns', dns, dnsNameRule)

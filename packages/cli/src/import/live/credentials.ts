@@ -1,7 +1,7 @@
 /** Reads the credentials for private nodes. No message shows the file's content, or its name if it is none. */
 import { createReadStream } from 'node:fs'
 import { buffer } from 'node:stream/consumers'
-import { decodeSecret } from '../../connection/secret.ts'
+import { secretFile } from '@quorate/peer/internal'
 import { exitCodes, Failure } from '../../failure.ts'
 
 const maxFileBytes = 65_536
@@ -13,7 +13,7 @@ export async function readCredentials(file: string): Promise<string[]> {
   const bytes = await buffer(createReadStream(file, { end: maxFileBytes })).catch((error) => {
     throw unusable(`it cannot be read (${error.code}); the flag takes the path of a file`)
   })
-  const text = decodeSecret(bytes)
+  const text = secretFile.decodeSecret(bytes)
   if (bytes.length > maxFileBytes || typeof text !== 'string') {
     throw unusable('it is not a short text file')
   }

@@ -1,0 +1,94 @@
+/** Parses the values of variables, and of the command's flags. The peer checks their ranges. */
+import { given } from '../arguments/rules.ts'
+
+/** The caller adds the name of the variable or flag. `rule` completes "must be …". */
+export class UnreadableText extends Error {
+  readonly rule: string
+
+  constructor(rule: string) {
+    super(`Use ${rule}.`)
+    this.rule = rule
+  }
+}
+
+export function isOff(text: string): boolean {
+  return /^(false|0|off|no)$/i.test(text.trim())
+}
+
+export function parseSwitch(text: string): boolean {
+  if (isOff(text) || /^(true|1|on|yes)$/i.test(text.trim())) return !isOff(text)
+  throw new UnreadableText('true or false')
+}
+
+export function parseInteger(text: string): number {
+  if (/^-?\d{1,15}$/.test(text.trim())) return Number(text)
+  throw new UnreadableText('a whole number')
+}
+
+export function parsePort(text: string): number {
+  if (/^\d{1,5}$/.test(text.trim()) && Number(text) <= 65_535) return Number(text)
+  throw new UnreadableText('a port from 0 to 65535')
+}
+
+/** Parses a list separated by commas or spaces. A repeated flag adds to the list. */
+export function parseList(text: string, earlier: readonly string[] = []): string[] {
+  return [...earlier, ...text.split(/[\s,]+/).filter((entry) => entry !== '')]
+}
+
+/** Parses `name=number,name=number`. */
+export function parseNumbers(text: string): Record<string, number> {
+  const pairs = text
+    .split(',')
+    .filter((pair) => pair.trim() !== '')
+    .map((pair) => /^\s*(\w+)\s*=\s*(\d+(?:\.\d+)?)\s*$/.exec(pair))
+  if (pairs.length === 0 || pairs.includes(null)) {
+    throw new UnreadableText('NAME=NUMBER, or several with commas between them')
+  }
+  return Object.fromEntries(pairs.map((pair) => [pair?.[1], Number(pair?.[2])]))
+}
+
+const presets = ['local', 'fast', 'datacenter', 'lan', 'wan'] as const
+
+type TimingFlag = (typeof presets)[number] | Record<string, number>
+
+export function parseTiming(text: string): TimingFlag {
+  const name = text.trim()
+  const preset = presets.find((known) => known === name.toLowerCase())
+  if (preset !== undefined) return preset
+  if (name.includes('=')) return parseNumbers(name)
+  throw new UnreadableText('datacenter, local, lan, wan, or values such as sessionTimeoutMs=8000')
+}
+
+export function parseBootstrap(text: string): 'auto' | { expect: number } {
+  if (text.trim().toLowerCase() === 'auto') return 'auto'
+  if (/^\d+$/.test(text.trim())) return { expect: Number(text) }
+  throw new UnreadableText('auto, or the number of initial voters')
+}
+
+/** Parses `lifelines`, `auto`, `off`, or the subnets to trust besides those of `auto`. */
+export function parseCrashEvidence(
+  text: string,
+): 'lifelines' | 'auto' | 'off' | { trustedSubnets: string[] } {
+  const name = text.trim().toLowerCase()
+  if (name === 'lifelines' || name === 'auto' || name === 'off') return name
+  const trustedSubnets = parseList(text)
+  if (name !== '' && trustedSubnets.every((it) => it.includes('/'))) return { trustedSubnets }
+  throw new UnreadableText('lifelines, auto, off, or subnets such as 10.244.0.0/16')
+}
+
+export interface Listen {
+  readonly host?: string | undefined
+  readonly port?: number | undefined
+}
+
+/** Parses `host`, `host:port`, `:port`, `[v6]:port` or a bare IPv6 address. */
+export function parseListen(text: string): Listen {
+  const match = /^(?:\[(.+)\]|([^:]*))(?::(\d+))?$/.exec(text.trim())
+  if (match === null) return { host: text.trim() }
+  const [, v6, host, port] = match
+  if (/^\d+$/.test(host ?? '')) throw new UnreadableText(`:${host} for a port alone`)
+  return given({
+    host: v6 ?? (host || undefined),
+    port: port === undefined ? undefined : parsePort(port),
+  })
+}

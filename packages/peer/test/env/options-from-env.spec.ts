@@ -1,0 +1,215 @@
+import assert from 'node:assert/strict'
+import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { mock } from 'node:test'
+import { inspect } from 'node:util'
+import { optionsFromEnv } from '../../src/env/options-from-env.ts'
+
+const secret = 'a passphrase of plain words'
+const prefixed = (env) =>
+  Object.fromEntries(Object.entries(env).map(([name, value]) => [`QUORATE_${name}`, value]))
+const read = (env) => optionsFromEnv(prefixed(env))
+
+describe('optionsFromEnv', () => {
+  let folder: string
+  let warnings: string[]
+
+  beforeEach(() => {
+    folder = mkdtempSync(join(tmpdir(), 'quorate-env-'))
+    warnings = []
+    mock.method(process, 'emitWarning', (text) => warnings.push(text))
+  })
+
+  afterEach(() => {
+    mock.restoreAll()
+    rmSync(folder, { recursive: true })
+  })
+
+  it('returns only the options whose variables are set', () => {
+    assert.deepEqual(optionsFromEnv({ PATH: '/bin' }), {})
+    assert.deepEqual(read({ DATA: '', SEEDS: ' \r', NAME: '""', SECRET: '', LAN: undefined }), {})
+    assert.deepEqual(read({ LISTEN: ':7400' }), { listen: { port: 7400 } })
+    assert.deepEqual(warnings, [])
+  })
+
+  const all = {
+    NAME: 'api 1',
+    LISTEN: '0.0.0.0:7400',
+    ADVERTISE: '10.0.0.1:7400',
+    TRANSPORT: 'tcp',
+    LAN: 'false',
+    SEEDS: '10.0.0.1:7400, 10.0.0.2:7400,',
+    DNS: 'orders:7400',
+    PEERS_FILE: 'C:\\Program Files\\peers#1',
+    DISCOVERY_LAG_MS: '35000',
+    KUBERNETES: 'app in (a, b)',
+    KUBERNETES_NAMESPACE: 'shop',
+    KUBERNETES_PORT: '7401',
+    KUBERNETES_CONTAINER: 'api',
+    BOOTSTRAP: '3',
+    DATA: '/data/quorate',
+    VOTERS: '3',
+    PRIORITY: '-1',
+    TIMING: 'wan',
+    LIMITS: 'storeBytes=1000000',
+    ELECTION: 'ring',
+    CRASH_EVIDENCE: 'lifelines',
+  }
+
+  for (const [style, write] of Object.entries({
+    plainly: (text) => text,
+    'with CRLF': (text) => `${text}\r`,
+    'before && in cmd.exe': (text) => `${text} `,
+    'in double quotes': (text) => `"${text}"`,
+    'in single quotes with a comment': (text) => `'${text}' # it's so\r`,
+    'with a comment': (text) => `${text}  # why`,
+    'as a YAML block': (text) => `${text}\n`,
+  })) {
+    it(`reads every variable written ${style}`, () => {
+      const env = Object.fromEntries(Object.entries(all).map(([name, text]) => [name, write(text)]))
+      assert.deepEqual(read({ ...env, CLUSTER: 'orders', SECRET: secret }), {
+        cluster: 'orders',
+        secret,
+        name: 'api 1',
+        listen: { host: '0.0.0.0', port: 7400 },
+        advertise: ['10.0.0.1:7400'],
+        transport: 'tcp',
+        discovery: {
+          lan: false,
+          seeds: ['10.0.0.1:7400', '10.0.0.2:7400'],
+          dns: ['orders:7400'],
+          file: 'C:\\Program Files\\peers#1',
+          lagMs: 35_000,
+          kubernetes: {
+            selector: 'app in (a, b)',
+            namespace: 'shop',
+            port: 7401,
+            container: 'api',
+          },
+        },
+        bootstrap: { expect: 3 },
+        storage: { directory: '/data/quorate' },
+        voters: 3,
+        priority: -1,
+        timing: 'wan',
+        limits: { storeBytes: 1_000_000 },
+        election: { algorithm: 'ring' },
+        crashEvidence: 'lifelines',
+      })
+      assert.deepEqual(warnings, [])
+    })
+  }
+
+  it('accepts capitals in keywords, any case in names, and a byte order mark', () => {
+    const env = {
+      '\uFEFFQUORATE_LAN': 'False',
+      Quorate_Bootstrap: 'AUTO',
+      QUORATE_TRANSPORT: 'TCP',
+    }
+    const options = { discovery: { lan: false }, bootstrap: 'auto', transport: 'tcp' }
+    assert.deepEqual(optionsFromEnv(env), options)
+  })
+
+  it('keeps a path that exists as it is written', () => {
+    const directory = join(folder, 'data # 2')
+    mkdirSync(directory)
+    assert.deepEqual(read({ DATA: directory }), { storage: { directory } })
+  })
+
+  it('takes the secret as the command does, and warns of quotes', () => {
+    assert.deepEqual(read({ SECRET: `"${secret}"` }), { secret: `"${secret}"` })
+    assert.match(warnings.join(), /^QUORATE_SECRET contains quotes/)
+    assert.doesNotMatch(warnings.join(), /passphrase/)
+  })
+
+  it('prefers the secret file, which may be saved by any editor', () => {
+    const file = join(folder, 'secret')
+    for (const encoding of ['utf8', 'utf16le'] as const) {
+      writeFileSync(file, `\uFEFF${secret}\r\n`, encoding)
+      assert.deepEqual(read({ SECRET_FILE: file, SECRET: 'another of sixteen bytes' }), { secret })
+    }
+    for (const contents of ['\n', 'short', 'x'.repeat(100_000)]) {
+      writeFileSync(file, contents)
+      assert.throws(() => read({ SECRET_FILE: file }), { message: /^QUORATE_SECRET_FILE must be/ })
+    }
+  })
+
+  it('names the variable of a bad value', () => {
+    const bad = {
+      LISTEN: ['7400', 'my-host:7400', '0.0.0.0:99999'],
+      ADVERTISE: ['10.0.0.1'],
+      TRANSPORT: ['udp'],
+      LAN: ['maybe'],
+      SEEDS: ['10.0.0.1'],
+      DNS: ['http://orders'],
+      DISCOVERY_LAG_MS: ['5s', '-1'],
+      BOOTSTRAP: ['yes', '10'],
+      VOTERS: ['4'],
+      TIMING: ['quick', 'leaseMs=99999'],
+      LIMITS: ['storeBytes=16MB', 'store=1'],
+      ELECTION: ['raft'],
+      CRASH_EVIDENCE: ['on', '10.0.0.0/99'],
+      SECRET: ['short'],
+      SECRET_FILE: [folder, join(folder, 'missing')],
+    }
+    for (const [name, values] of Object.entries(bad)) {
+      for (const value of values) {
+        const message = new RegExp(`^QUORATE_${name} must be (?!.*Number\\(\\))`)
+        const env = { LISTEN: '0.0.0.0:7400', [name]: value }
+        assert.throws(() => read(env), { code: 'ERR_QUORATE_OPTION', message }, value)
+      }
+    }
+  })
+
+  it('shows no secret, under whichever variable it comes', () => {
+    const random = 'q8Zr1m0Xw5VtY3nB7kLp2sHd9fGa4cJe6uOiTyRxWvE='
+    const envs = ['SECRET_FILE', 'LISTEN', 'SEEDS', 'TIMING', 'VOTERS'].flatMap((name) => [
+      { LISTEN: '127.0.0.1', [name]: random },
+      { LISTEN: '127.0.0.1', SECRET: secret, [name]: secret },
+    ])
+    for (const env of envs) {
+      const isHidden = (error) => !/q8Zr1m|passphrase/.test(inspect(error, { depth: 9 }))
+      assert.throws(() => read(env), isHidden, inspect(env))
+    }
+  })
+
+  it('refuses discovery without a host to listen on', () => {
+    for (const name of ['SEEDS', 'DNS', 'PEERS_FILE', 'KUBERNETES']) {
+      const message = new RegExp(`^QUORATE_LISTEN must be .* when QUORATE_${name} is set`)
+      for (const LISTEN of [undefined, ':7400']) {
+        assert.throws(() => read({ [name]: 'a:1', LISTEN }), {
+          code: 'ERR_QUORATE_OPTION',
+          message,
+        })
+      }
+    }
+    assert.throws(() => read({ KUBERNETES_PORT: '1' }), { message: /^QUORATE_KUBERNETES must be/ })
+  })
+
+  it('warns of an unknown name, without its value', () => {
+    assert.deepEqual(read({ SEED: '10.0.0.1:7400', PORT: '7400' }), {})
+    assert.equal(warnings.length, 2)
+    assert.match(warnings[0], /QUORATE_SEED; did you mean 'QUORATE_SEEDS'\?$/)
+    assert.doesNotMatch(warnings.join(), /7400/)
+  })
+
+  it("ignores the variables of Kubernetes' Services and of the command", () => {
+    const link = 'tcp://10.96.0.7:7400'
+    const env = {
+      SERVICE_HOST: '10.96.0.7',
+      SERVICE_PORT: '7400',
+      SERVICE_PORT_HTTP: '80',
+      PORT: link,
+      PORT_7400_TCP: link,
+      PORT_7400_UDP_ADDR: '10.96.0.7',
+      PORT_7400_TCP_PORT: '7400',
+      PEERS_SERVICE_HOST: '10.96.0.8',
+      KUBERNETES_PORT: link,
+      TIMEOUT: '5s',
+      UI_TOKEN: 'x',
+      FENCING_TOKEN: '1',
+    }
+    assert.deepEqual([read(env), warnings], [{}, []])
+  })
+})
