@@ -1,5 +1,6 @@
 /** Starts five peers in processes of their own, and serves the dashboard from an observer. */
 import { randomBytes } from 'node:crypto'
+import { setTimeout as delay } from 'node:timers/promises'
 import { bundledProgram } from '@quorate/tools/bundled-program'
 import { createPeer } from 'quorate'
 import { serveDashboard } from 'quorate/dashboard'
@@ -54,5 +55,7 @@ const { url } = await serveDashboard(observer, {
 
 for (let started = 0; started < size; started++) fleet.add()
 await observer.ready()
+// The voters are promoted one by one. A peer that is killed before then can cost the quorum.
+while (observer.quorum.voters.length < size) await delay(50)
 console.log('The cluster is running. Open the dashboard, and press Ctrl+C here to end all peers:\n')
 console.log(`  ${url}#token=${token}\n`)
