@@ -8,7 +8,7 @@
 export class QuorateError extends Error {
   readonly code: `ERR_QUORATE_${string}`
   readonly data: Readonly<Record<string, unknown>>
-  /** Whether an abandoned write or a failed request took effect. Other errors have none. */
+  /** Whether an abandoned write, a failed request or a drained job took effect. Other errors have none. */
   declare readonly outcome?: 'applied' | 'not-applied' | 'unknown'
 
   constructor(

@@ -11,7 +11,9 @@ import { likelyMistakes } from './options/likely-mistakes.ts'
 import { expectsOthers, type PeerOptions, type ResolvedOptions } from './options/peer-options.ts'
 import { resolveOptions } from './options/resolve.ts'
 import { Peer } from './peer.ts'
+import { Closers } from './process/closers.ts'
 import { drainThenStop } from './process/drain-then-stop.ts'
+import { LeaveSignal } from './process/leave-signal.ts'
 import { releasedOnExit } from './process/release-on-exit.ts'
 import { registerPeer } from './process/second-peer.ts'
 import { type SignalStop, stopOnSignal } from './process/stop-on-signal.ts'
@@ -54,11 +56,18 @@ async function create(
   signal?: AbortSignal,
 ): Promise<Peer> {
   const signalStop = options.stopOnSignal ? stopOnSignal() : undefined
+  const stopOptions = typeof options.stopOnSignal === 'object' ? options.stopOnSignal : {}
+  const { close = [], leaveOn } = stopOptions
+  const warn = (text: string, fields?: object) => warnAbout(options, text, fields)
+  const closers = close.length > 0 ? new Closers(close, warn) : undefined
+  const leaveSignal = leaveOn && new LeaveSignal(leaveOn)
   const registration = registerPeer(options)
   const ended = Promise.withResolvers<void>()
   const onEnded = () => {
     registration.ended()
     signalStop?.ended()
+    closers?.stop()
+    leaveSignal?.stop()
     ended.resolve()
   }
   const withRelease = (host: HostFactory) =>
@@ -75,13 +84,16 @@ async function create(
           onEnded,
         })
       : await createHere(options, { isShared, addressCheck, onEnded }, withRelease)
-    const stopOptions = typeof options.stopOnSignal === 'object' ? options.stopOnSignal : {}
     registration.started(peer)
     const { kubernetes } = options.discovery
     // Without storage, `stop()` gives up the vote anyway.
     const isForGood =
       options.storage && kubernetes && (() => isScaledAway(kubernetes, peer.address))
-    signalStop?.started({ stop: () => drainThenStop(peer, stopOptions, ended.promise, isForGood) })
+    const stop = (signal?: string) => {
+      const isLeaving = () => leaveSignal?.hasArrived(signal) === true
+      return drainThenStop(peer, stopOptions, ended.promise, isForGood, { closers, isLeaving })
+    }
+    signalStop?.started({ stop })
     return peer
   } catch (error) {
     onEnded()

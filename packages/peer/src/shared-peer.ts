@@ -52,20 +52,25 @@ function start(options: PeerOptions): Promise<Peer> {
   })
   byCluster.set(cluster, {
     peer,
-    fingerprints: fingerprintsOf(inLongForm(options)),
+    fingerprints: fingerprintsOf(comparable(options)),
     reported: new Set(),
   })
   return peer
 }
 
-function inLongForm(options: PeerOptions): PeerOptions {
-  const { storage } = options
-  return typeof storage === 'string' ? { ...options, storage: { directory: storage } } : options
+/** Leaves out the servers to close, whose fields change all the time. */
+function comparable(options: PeerOptions): PeerOptions {
+  const { storage, stopOnSignal } = options
+  return {
+    ...options,
+    ...(typeof storage === 'string' && { storage: { directory: storage } }),
+    ...(stopOnSignal && stopOnSignal !== true && { stopOnSignal: { ...stopOnSignal, close: [] } }),
+  }
 }
 
 /** Restarting the peer instead would stop it under the modules and bundles that still use it. */
 function reportChanges({ fingerprints, reported }: Shared, options: PeerOptions): void {
-  const changed = differences(fingerprints, fingerprintsOf(inLongForm(options)))
+  const changed = differences(fingerprints, fingerprintsOf(comparable(options)))
   if (changed.length === 0) return
   resolveOptions(options)
   if (changed.every((name) => reported.has(name))) return

@@ -68,6 +68,7 @@ export function assemble(
   const { time = realTime, isShared } = settings
   const jobs = new RunningJobs(announcer.logger, time, (text) => announcer.warn(text), {
     isShared,
+    announce: (isDraining) => host.dispatch({ type: 'draining', isDraining }),
     hazards: {
       crashMargin: () => crashMarginOf(cluster),
       watchStalls: () => watchStalls({ clock, timing, hasEnded: () => status.hasEnded }),

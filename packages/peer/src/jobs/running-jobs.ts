@@ -1,8 +1,9 @@
 /** Counts the jobs of one peer, and ends them in a drain. */
-import { QuorateError } from '@quorate/kernel'
 import type { RealTime, RealTimer } from '../async/real-time.ts'
 import type { Logger } from '../reporting/logger.ts'
+import { closingKey } from './closing.ts'
 import { type Drained, defaultDrainMs } from './drain-options.ts'
+import { drainingError } from './draining-error.ts'
 import { callJob, enclosingCalls } from './job-calls.ts'
 import { type JobHazards, jobHazardsKey } from './job-hazards.ts'
 import type { Jobs } from './jobs.ts'
@@ -15,18 +16,25 @@ const graceMs = 5_000
 
 const maxJobsNamed = 10
 
+const refusalText = 'this peer is draining and starts no new jobs; run the job on another peer'
+
 interface JobsOptions {
   readonly hazards?: JobHazards
   readonly isShared?: boolean | undefined
+  /** Tells the other peers that this one closes its servers. */
+  readonly announce?: (isDraining: boolean) => void
 }
 
 export class RunningJobs implements Jobs {
   readonly logger: Logger | undefined
   readonly time: RealTime
   readonly isShared: boolean
+  declare readonly [closingKey]: AbortSignal
   readonly call = callJob
   readonly enclosing = enclosingCalls
   readonly #warn: (text: string) => void
+  readonly #announceClosing: JobsOptions['announce']
+  readonly #closing = new AbortController()
   readonly #draining = new AbortController()
   readonly #deadline = new AbortController()
   readonly #running = new Set<{ readonly description: string }>()
@@ -44,10 +52,13 @@ export class RunningJobs implements Jobs {
     logger: Logger | undefined,
     time: RealTime,
     warn: (text: string) => void,
-    { isShared = false, hazards }: JobsOptions = {},
+    { isShared = false, hazards, announce }: JobsOptions = {},
   ) {
     Object.defineProperty(this, jobHazardsKey, { value: hazards, configurable: true })
+    Object.defineProperty(this, closingKey, { value: this.#closing.signal, configurable: true })
+    this.#announceClosing = announce
     this.isShared = isShared
+    this.draining.addEventListener('abort', () => this.#closing.abort(this.draining.reason))
     this.logger = logger
     this.time = time
     this.#warn = warn
@@ -78,21 +89,35 @@ export class RunningJobs implements Jobs {
   }
 
   /**
+   * Begins a shutdown ahead of its drain, whose deadline is then `ms` from now. Workers stop, and the
+   * other peers wait for this one, but requests in progress can still run locks.
+   */
+  beginClosing(ms: number): void {
+    if (this.draining.aborted) return void this.drain(ms)
+    this.#limit = { at: this.time.dateNow() + ms, ms }
+    if (!this.#isStopped) this.#announce = this.#announceClosing
+    this.#announce?.(true)
+    this.#closing.abort(drainingError('not-applied', refusalText))
+  }
+
+  /**
    * All calls share one drain. The earliest deadline applies; only the first call has a default. If
    * there are jobs to wait for, `announce` is called when the drain begins and when it ends.
    */
   drain(timeoutMs: number | undefined, announce?: (isDraining: boolean) => void): Promise<Drained> {
-    const ms = this.draining.aborted ? timeoutMs : (timeoutMs ?? defaultDrainMs)
+    const closing = this.draining.aborted ? undefined : this.#limit
+    if (closing !== undefined) this.#after(this.leftMs, () => this.#onDeadline(closing.ms))
+    const ms = this.#closing.signal.aborted ? timeoutMs : (timeoutMs ?? defaultDrainMs)
     if (ms !== undefined && !this.#isDrained) this.#after(ms, () => this.#onDeadline(ms))
     if (ms !== undefined && (this.#limit === undefined || ms < this.leftMs)) {
       this.#limit = { at: this.time.dateNow() + ms, ms }
     }
-    if (!this.draining.aborted && !this.#isStopped && this.#running.size > 0) {
+    if (!this.#closing.signal.aborted && !this.#isStopped && this.#running.size > 0) {
       this.#announce = announce
       announce?.(true)
     }
-    const text = 'this peer is draining and starts no new jobs; run the job on another peer'
-    this.#draining.abort(new QuorateError('ERR_QUORATE_DRAINING', text))
+    const reason = this.#closing.signal.reason ?? drainingError('not-applied', refusalText)
+    this.#draining.abort(reason)
     if (this.#isStopped) this.#finish()
     else this.#finishIfIdle()
     return this.#drained.promise
@@ -120,7 +145,7 @@ export class RunningJobs implements Jobs {
       this.#finish()
     })
     const cause = this.draining.reason
-    this.#deadline.abort(new QuorateError('ERR_QUORATE_DRAINING', text, {}, { cause }))
+    this.#deadline.abort(drainingError('unknown', text, { cause }))
   }
 
   #finishIfIdle(): void {

@@ -19,6 +19,9 @@ export interface TimingOptions extends Partial<Timing> {
   readonly electionTimeoutMs?: number | undefined
 }
 
+/** An HTTP server of Node's, or a function that closes something and may return a promise. */
+export type Closer = { close(callback?: (error?: Error) => void): unknown } | (() => unknown)
+
 export interface PeerOptions {
   /** The cluster's name, 1 to 64 characters. Peers with a different name are ignored. */
   readonly cluster: string
@@ -302,6 +305,25 @@ export interface PeerOptions {
          * @default true in a Next.js server, otherwise false
          */
         readonly delayExit?: boolean | undefined
+        /**
+         * Node's HTTP servers, and functions such as `() => app.close()`. The peer closes them in
+         * order before it drains, so requests in progress can still take locks. That counts toward
+         * `drainMs`, and gets at most half of it. One that throws or hangs causes a warning.
+         * @default []
+         */
+        readonly close?: readonly Closer[] | undefined
+        /**
+         * A signal that acts as SIGTERM does, but calls `leave()` instead of `stop()`. Send it to a
+         * replica whose `storage` will not come back. @default none
+         */
+        readonly leaveOn?:
+          | 'SIGUSR2'
+          | 'SIGHUP'
+          | 'SIGQUIT'
+          | 'SIGBREAK'
+          | 'SIGTERM'
+          | 'SIGINT'
+          | undefined
       }
     | undefined
   /**

@@ -29,12 +29,12 @@ import {
   requireRule,
   requireVoterCount,
 } from '../arguments/rules.ts'
-import { checkDrainMs } from '../jobs/drain-options.ts'
 import { encodeMetadata } from '../model/metadata.ts'
 import type { Logger } from '../reporting/logger.ts'
 import { exactList, isExactList, resolveKubernetes } from './kubernetes.ts'
 import type { PeerOptions, ResolvedOptions, TimingOptions } from './peer-options.ts'
 import { isShownCopy } from './shown-timing.ts'
+import { resolveStopOnSignal } from './stop-on-signal.ts'
 
 /** Five voters tolerate the loss of two. */
 const defaultVoters = 5
@@ -121,18 +121,6 @@ function resolveListen(listen: PeerOptions['listen'] = {}): ResolvedOptions['lis
   )
   requireRule('listen.port', port, isWhole(port, 0, 65_535), 'a whole number from 0 to 65535')
   return { host: host.trim(), port }
-}
-
-function resolveStopOnSignal(
-  option: PeerOptions['stopOnSignal'] = false,
-): ResolvedOptions['stopOnSignal'] {
-  if (typeof option === 'boolean') return option
-  const rule = 'true or false, or { drainMs, delayExit }'
-  requireFields('stopOnSignal', option, ['drainMs', 'delayExit'], rule)
-  const { drainMs, delayExit } = option
-  checkDrainMs('stopOnSignal.drainMs', drainMs)
-  if (delayExit === undefined) return { drainMs }
-  return { drainMs, delayExit: requireBoolean('stopOnSignal.delayExit', delayExit) }
 }
 
 function resolveTransport(transport: PeerOptions['transport'] = 'tcp'): TransportName {

@@ -5,12 +5,21 @@
 import { QuorateError } from '@quorate/kernel'
 import { processWide } from '../async/process-wide.ts'
 import { realTime } from '../async/real-time.ts'
+import { closingKey } from '../jobs/closing.ts'
 import { defaultDrainMs } from '../jobs/drain-options.ts'
+import type { RunningJobs } from '../jobs/running-jobs.ts'
 import type { PeerOptions } from '../options/peer-options.ts'
 import type { Peer } from '../peer.ts'
+import type { Closers } from './closers.ts'
 import { exitDelay, isNextServer } from './exit-delay.ts'
 
 type StopOptions = Exclude<PeerOptions['stopOnSignal'], boolean | undefined>
+
+interface Extras {
+  readonly closers?: Closers | undefined
+  /** Whether the signal of `leaveOn` has arrived, which it may do during the drain. */
+  readonly isLeaving?: () => boolean
+}
 
 /** The time after a drain's deadline: 5 s for late jobs, and 30 s for `stop()` without all voters. */
 const afterDrainMs = 35_000
@@ -36,30 +45,47 @@ export async function drainThenStop(
   { drainMs, delayExit = isNextServer() }: StopOptions,
   ended: Promise<void>,
   isForGood?: () => Promise<boolean>,
+  { closers, isLeaving }: Extras = {},
 ): Promise<void> {
   signalled.add(peer)
   const limitMs = (drainMs ?? defaultDrainMs) + afterDrainMs + (isForGood ? askingMs : 0)
   const release = delayExit ? exitDelay.hold(limitMs) : undefined
   if (!delayExit) void ended.then(warnOnExit(peer))
   try {
-    await drain(peer, drainMs)
-    await (isForGood !== undefined && (await isForGood()) ? peer.leave() : peer.stop())
+    const drained = closeThenDrain(peer, drainMs, closers)
+    drains.add(drained)
+    await drained
+    drains.delete(drained)
+    // A job of another peer in this process may still use this one.
+    await Promise.all(drains)
+    const leaves = isLeaving?.() || (await isForGood?.()) || isLeaving?.()
+    await (leaves ? peer.leave() : peer.stop())
   } finally {
     // Let the application's code that awaited the peer run before the exit.
     if (release !== undefined) realTime.setTimeout(release, 0)
   }
 }
 
-async function drain(peer: Peer, timeoutMs: number | undefined): Promise<void> {
-  const drained = peer.drain({ timeoutMs })
-  // The listener of every release ignores an uncaught error that has this cause.
-  const cause = new QuorateError('ERR_QUORATE_STOPPED', 'the process received a signal to stop')
-  peer.jobs.draining.reason.cause ??= cause
-  drains.add(drained)
+async function closeThenDrain(
+  peer: Peer,
+  timeoutMs: number | undefined,
+  closers?: Closers,
+): Promise<void> {
+  const jobs = peer.jobs as RunningJobs
+  if (closers !== undefined) {
+    const drainMs = timeoutMs ?? defaultDrainMs
+    jobs.beginClosing(drainMs)
+    markAsStop(jobs[closingKey].reason)
+    await closers.close(Math.floor(drainMs / 2))
+  }
+  const drained = peer.drain({ timeoutMs: closers === undefined ? timeoutMs : undefined })
+  markAsStop(jobs.draining.reason)
   await drained
-  drains.delete(drained)
-  // A job of another peer in this process may still use this one.
-  await Promise.all(drains)
+}
+
+/** The listener of every release ignores an uncaught error that has this cause. */
+function markAsStop(reason: Error): void {
+  reason.cause ??= new QuorateError('ERR_QUORATE_STOPPED', 'the process received a signal to stop')
 }
 
 /** Warns if the process exits before the returned function is called. */

@@ -16,6 +16,13 @@ type Signal = 'SIGTERM' | 'SIGINT'
 
 const signals: readonly Signal[] = ['SIGTERM', 'SIGINT']
 
+export function isStopSignal(signal: string): boolean {
+  return signals.includes(signal as Signal)
+}
+
+/** The second argument of a SIGTERM that `leaveOn` emits. A real one after it is not a second signal. */
+export const emulated: unique symbol = Symbol.for('quorate.emulatedSignal')
+
 /** One Ctrl-C can arrive twice: from the terminal, and forwarded by a parent such as npm. */
 const duplicateMs = 1_000
 
@@ -38,7 +45,8 @@ export interface SignalStop {
 }
 
 interface Stoppable {
-  readonly stop: () => Promise<void>
+  /** The listener of a release before 0.8.0 does not pass the signal. */
+  readonly stop: (signal?: Signal) => Promise<void>
 }
 
 interface Entry {
@@ -59,8 +67,9 @@ export function stopOnSignal(): SignalStop {
 class SignalStops {
   readonly #clock = clockFrom(performanceOrigin())
   readonly #entries = new Set<Entry>()
-  /** When the signal arrived for which peers are now stopping. */
+  /** When the signal arrived for which peers are now stopping; infinite after an emulated one. */
   #stoppingSince: number | undefined
+  #stoppedBy: Signal | undefined
   /** The signal that ends the process after that. Undefined if the application ends it. */
   #exitSignal: Signal | undefined
   #isListening = false
@@ -72,7 +81,7 @@ class SignalStops {
     return {
       started: (peer) => {
         entry.peer = peer
-        if (entry.isSignalled) peer.stop().catch(() => {})
+        if (entry.isSignalled) peer.stop(this.#stoppedBy).catch(() => {})
       },
       ended: () => {
         this.#entries.delete(entry)
@@ -91,20 +100,23 @@ class SignalStops {
     }
   }
 
-  readonly #listeners: Record<Signal, () => void> = {
-    SIGTERM: () => this.#onSignal('SIGTERM'),
+  readonly #listeners: Record<Signal, (name: string, mark?: unknown) => void> = {
+    SIGTERM: (_, mark) => this.#onSignal('SIGTERM', mark === emulated),
     SIGINT: () => this.#onSignal('SIGINT'),
   }
 
-  #onSignal(signal: Signal): void {
+  #onSignal(signal: Signal, isEmulated = false): void {
     const isUnhandled = process.listenerCount(signal) - exitHookListeners() <= 1
     const now = this.#clock.now()
     if (this.#stoppingSince === undefined) {
-      this.#stoppingSince = now
+      this.#stoppingSince = isEmulated ? Number.POSITIVE_INFINITY : now
+      this.#stoppedBy = signal
       this.#exitSignal = isUnhandled ? signal : undefined
       void this.#stopAll()
       return
     }
+    if (isEmulated) return
+    this.#stoppingSince = Math.min(this.#stoppingSince, now)
     const isSecond = now - this.#stoppingSince >= duplicateMs
     if (isSecond) exitDelay.end()
     if (isUnhandled && this.#exitSignal === undefined) {
@@ -121,7 +133,7 @@ class SignalStops {
     // A peer that is still opening holds nothing, so the exit does not wait for it. It may finish
     // opening while the others stop, which is why this repeats.
     for (let peers = this.#takePeers(); peers.length > 0; peers = this.#takePeers()) {
-      await Promise.allSettled(peers.map((peer) => peer.stop()))
+      await Promise.allSettled(peers.map((peer) => peer.stop(this.#stoppedBy)))
       // Let the application's code that awaited the peers run before the exit.
       await new Promise<void>((resolve) => this.#clock.soon(resolve))
     }

@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict'
 import type { RealTime, RealTimer } from '../../src/async/real-time.ts'
+import { closingKey } from '../../src/jobs/closing.ts'
 import { RunningJobs } from '../../src/jobs/running-jobs.ts'
 
 function setUp() {
@@ -41,6 +42,21 @@ describe('the drain of running jobs', () => {
     assert.equal(warnings.length, 2)
     assert.match(warnings.join('\n'), /20000 ms, and aborts polite, deaf;.*\n.*waiting for deaf;/)
     assert.equal(timers.size, 0)
+  })
+
+  it('counts the time of closing toward its deadline, and refuses no job before it begins', async () => {
+    const { jobs, advance, warnings } = setUp()
+    const end = jobs.begin('a')
+    jobs.beginClosing(30_000)
+    advance(8_000)
+    assert.deepEqual([jobs[closingKey].aborted, jobs.draining.aborted], [true, false])
+    const drained = jobs.drain(undefined)
+    advance(21_999)
+    assert.equal(jobs.drainDeadline.aborted, false)
+    advance(1)
+    assert.match(warnings.join(), /deadline of 30000 ms/)
+    end()
+    await drained
   })
 
   it('is announced once, and only while it waits for jobs', async () => {

@@ -9,6 +9,7 @@ import { jobsOf } from '../peer/jobs.ts'
 import { unlessAborted } from '../waiting/abort.ts'
 import { eitherSignal } from '../waiting/either-signal.ts'
 import { warn } from '../warning.ts'
+import { withDrainOutcome } from './drain-outcome.ts'
 import { registerJob } from './names.ts'
 
 export interface BackgroundJob<Result> {
@@ -42,6 +43,7 @@ async function runAsJob<Result>(job: BackgroundJob<Result>): Promise<Result> {
   const registration = registerJob(peer, title, ending.signal)
   const { signal, release } = eitherSignal(registration.replaced, ending.signal)
   const end = jobs.begin(title)
+  const mayBegin = !signal.aborted
   const workInTurn = async () => {
     if (registration.earlier !== undefined) await untilReplaced(job, registration.earlier, signal)
     return await work(signal)
@@ -52,7 +54,7 @@ async function runAsJob<Result>(job: BackgroundJob<Result>): Promise<Result> {
     const isRetired = [jobs.draining, registration.replaced].some(
       (one) => one?.aborted && error === one.reason,
     )
-    if (!isRetired || jobs.enclosing().length > 0) throw error
+    if (!isRetired || jobs.enclosing().length > 0) throw withDrainOutcome(error, mayBegin)
     // Programs await this call at their top level. A rejection would end them under the other jobs.
     await endOfPeer(peer, options.signal)
     throw stoppedError(undefined)

@@ -45,7 +45,8 @@ export interface Acquirable {
    * on to its work. `peer.drain()` waits for `fn`.
    *
    * @throws QuorateError ERR_QUORATE_DRAINING if a drain begins before `fn` does, unless the caller
-   * is part of a job in progress. That rejection never counts as unhandled.
+   * is part of a job in progress. Its `outcome` is then `not-applied`, and `unknown` if `fn` began and
+   * the drain aborted it. That rejection never counts as unhandled.
    */
   run: <Result>(fn: (held: Held) => Result, options?: AbortOptions) => Promise<Awaited<Result>>
   /** Like `run`, but returns undefined without calling `fn` where `tryAcquire` would. */

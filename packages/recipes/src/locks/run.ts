@@ -4,6 +4,7 @@ import { type AbortOptions, type Jobs, realTime } from '@quorate/peer'
 import { requireRule } from '@quorate/peer/stateless'
 import { checkOptions, type RecipePeer } from '../arguments.ts'
 import type { Held } from '../ephemeral/held.ts'
+import { withDrainOutcome } from '../jobs/drain-outcome.ts'
 import { isRefusal } from '../keys/outcomes.ts'
 import { refuseIfStopped } from '../peer/end-of-peer.ts'
 import { jobsOf } from '../peer/jobs.ts'
@@ -39,16 +40,21 @@ export function runHolding<Result>(
   fn: (held: Held) => Result,
   options: AbortOptions,
 ): Promise<Awaited<Result> | undefined> {
-  const running: Promise<Awaited<Result> | undefined> = runAsJob(resource, take, fn, options).catch(
-    async (error) => {
-      if (!isOfDrain(error)) throw error
-      // An orderly shutdown must not crash an application that started the run in the background.
-      running.catch(() => {})
-      // A caller that retries at once would otherwise block the event loop, and so the drain.
-      await pause(0)
-      throw error
-    },
-  )
+  const progress = { hasBegun: false }
+  const running: Promise<Awaited<Result> | undefined> = runAsJob(
+    resource,
+    take,
+    fn,
+    options,
+    progress,
+  ).catch(async (error) => {
+    if (!isOfDrain(error)) throw error
+    // An orderly shutdown must not crash an application that started the run in the background.
+    running.catch(() => {})
+    // A caller that retries at once would otherwise block the event loop, and so the drain.
+    await pause(0)
+    throw withDrainOutcome(error, progress.hasBegun)
+  })
   return running
 }
 
@@ -57,6 +63,7 @@ async function runAsJob<Result>(
   take: Take,
   fn: (held: Held) => Result,
   options: AbortOptions,
+  progress: { hasBegun: boolean },
 ): Promise<Awaited<Result> | undefined> {
   checkRun(fn, options)
   const jobs = jobsOf(resource.peer)
@@ -72,7 +79,8 @@ async function runAsJob<Result>(
       try {
         refusal.throwIfAborted()
         // A process that was paused right after the grant may have lost it already.
-        if (held.isHeld) return await jobs.call(() => fn(held), holdsOf(resource))
+        progress.hasBegun = held.isHeld
+        if (progress.hasBegun) return await jobs.call(() => fn(held), holdsOf(resource))
       } finally {
         await settleRelease(resource.peer, held.release())
       }

@@ -1,5 +1,5 @@
 import { type Jobs, realTime } from '@quorate/peer'
-import { type JobHazards, jobHazardsKey } from '@quorate/peer/stateless'
+import { closingKey, type JobHazards, jobHazardsKey } from '@quorate/peer/stateless'
 import type { RecipePeer } from '../arguments.ts'
 
 /** Returns `peer.jobs`. An application's wrapper of a peer may lack it, and then never drains. */
@@ -15,6 +15,11 @@ export function jobsOf(peer: RecipePeer): Jobs {
     logger: undefined,
     time: realTime,
   }
+}
+
+/** Aborts when a shutdown begins. On a peer before 0.8.0, that is always the drain. */
+export function closingOf(jobs: Jobs): AbortSignal {
+  return (jobs as { readonly [closingKey]?: AbortSignal })[closingKey] ?? jobs.draining
 }
 
 /** Returns undefined for a peer before 0.4.0. */

@@ -21,8 +21,9 @@ import { registerJob } from '../jobs/names.ts'
 import { titleOf } from '../jobs/policy.ts'
 import { capacityRetryMs, isCapacityError, isRefusal } from '../keys/outcomes.ts'
 import { type DueTime, dueClockOf, uncorrected } from '../peer/due-clock.ts'
-import { jobsOf } from '../peer/jobs.ts'
+import { closingOf, jobsOf } from '../peer/jobs.ts'
 import type { KeyPeer } from '../peer/key-peer.ts'
+import { PeerCache } from '../peer/peer-cache.ts'
 import { unlessAborted } from '../waiting/abort.ts'
 import { eitherSignal } from '../waiting/either-signal.ts'
 import { pauseOn } from '../waiting/pause.ts'
@@ -30,6 +31,7 @@ import { untilSlice } from '../waiting/time-slices.ts'
 import { textOf } from '../warning.ts'
 import { electionOf } from './candidates.ts'
 import type { ScheduleContext, SchedulerClock } from './context.ts'
+import { eitherDayWarning } from './cron-dialect.ts'
 import type { ScheduleRun } from './history.ts'
 import { checkKeys, keysOf } from './keys.ts'
 import { ScheduleLeader } from './leader.ts'
@@ -97,10 +99,19 @@ export function startScheduler(
   // Validate the scheduler's paths now, rather than in the background.
   checkKeys(peer.state.local, keys)
   const reporter = new ScheduleReporter(peer, name, clock.now)
+  const ambiguity = typeof options.schedule === 'string' && eitherDayWarning(options.schedule)
+  if (ambiguity) {
+    warnedOfDays.get(peer.state, name + ambiguity, () => {
+      reporter.warn(ambiguity)
+      return true
+    })
+  }
   const jobs = jobsOf(peer)
   const times = { clock, dueClock, startedAt: dueClock.stamp() }
   return new RunningScheduler({ ...settled, ...times, peer, jobs, name, keys, reporter })
 }
+
+const warnedOfDays = new PeerCache<true>()
 
 const duplicateText =
   ' already has a scheduler on this peer, which keeps running; stop that one first, or get the peer ' +
@@ -121,7 +132,7 @@ class RunningScheduler implements Scheduler {
     const registration = registerJob(peer, title, this.#end.signal)
     if (registration.isDuplicate) reporter.warn(duplicateText)
     const ending = eitherSignal(registration.replaced, this.#end.signal)
-    const leaving = eitherSignal(ending.signal, jobs.draining)
+    const leaving = eitherSignal(ending.signal, closingOf(jobs))
     this.#context = {
       ...context,
       stopped: this.#end.signal,
@@ -166,7 +177,7 @@ class RunningScheduler implements Scheduler {
 
   async [Symbol.asyncDispose](): Promise<void> {
     // A drain ends the scheduler by itself, and lets the current run finish.
-    if (this.#context.jobs.draining.aborted) await this.#ended
+    if (closingOf(this.#context.jobs).aborted) await this.#ended
     await this.stop()
   }
 
@@ -189,7 +200,7 @@ class RunningScheduler implements Scheduler {
     const { jobs, keys, beginJob } = this.#context
     // A drain waits until the next peer can lead, not only for the run.
     let endJob = () => {}
-    const unsubscribe = onAbort(jobs.draining, () => {
+    const unsubscribe = onAbort(closingOf(jobs), () => {
       endJob = beginJob()
     })
     try {

@@ -125,7 +125,7 @@ class WorkerHost implements PeerHost {
   #failure: unknown
 
   constructor(resolved: ResolvedOptions) {
-    const { logger, worker: _, ...options } = resolved
+    const { logger, worker: _, stopOnSignal: _closers, ...options } = resolved
     const { cluster, secret } = options
     this.#checkRotation = rotationRule(cluster, secret)
     const origin = performanceOrigin()

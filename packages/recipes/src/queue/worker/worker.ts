@@ -18,7 +18,7 @@ import { childNames } from '../../keys/child-names.ts'
 import { encodeJson } from '../../keys/json.ts'
 import { capacityRetryMs, isRefusal } from '../../keys/outcomes.ts'
 import { dueClockOf } from '../../peer/due-clock.ts'
-import { jobsOf } from '../../peer/jobs.ts'
+import { closingOf, jobsOf } from '../../peer/jobs.ts'
 import { unlessAborted } from '../../waiting/abort.ts'
 import { untilSlice } from '../../waiting/time-slices.ts'
 import { type WaitCauses, Waiter } from '../../waiting/waiter.ts'
@@ -117,9 +117,9 @@ class WorkerLoop<T> {
   /** Resolves when the worker has stopped and its items have ended. Never rejects. */
   async run(): Promise<void> {
     const { peer, keys, settings } = this.#definition
-    const { draining } = this.#jobs
-    if (draining.aborted) return this.#lost.stop()
-    const unsubscribe = onAbort(draining, () => this.#stopping.abort())
+    const closing = closingOf(this.#jobs)
+    if (closing.aborted) return this.#lost.stop()
+    const unsubscribe = onAbort(closing, () => this.#stopping.abort())
     onAbort(this.#stopping.signal, this.#waiter.wake)
     const { signal } = this.#stopping
     const promoting = keepPromoting(peer, keys, signal)

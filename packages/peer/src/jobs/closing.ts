@@ -1,0 +1,5 @@
+/**
+ * `peer.jobs` has a signal under this key, which is not public. It aborts when a shutdown begins: with
+ * the drain, or before it while `stopOnSignal.close` runs. Workers then fetch no more work.
+ */
+export const closingKey: unique symbol = Symbol.for('quorate.closing')
