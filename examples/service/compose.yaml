@@ -5,10 +5,15 @@ services:
       replicas: 3
     environment:
       QUORATE_SECRET: ${QUORATE_SECRET:?set it to the output of openssl rand -base64 32}
+      # The command needs the name, which the program has in its code.
+      QUORATE_CLUSTER: orders
+      QUORATE_LISTEN: 0.0.0.0:7400
       # The service's name resolves to the addresses of all its running containers.
-      PEERS_DNS: orders:7400
-      # The network below. A refused connection in it proves a crash, so locks move on at once.
-      CRASH_EVIDENCE: 10.77.0.0/24
+      QUORATE_DNS: orders:7400
+      QUORATE_DISCOVERY_LAG_MS: "5000"
+      QUORATE_LAN: "false"
+      QUORATE_CRASH_EVIDENCE: lifelines
+      QUORATE_LIMITS: storeBytes=16777216
     ports:
       # Each replica gets a free port of the host. `docker compose ps` lists them.
       - 127.0.0.1::8080
@@ -23,9 +28,3 @@ services:
         - "fetch('http://127.0.0.1:8080/ready').then(({ ok }) => process.exit(ok ? 0 : 1))"
       interval: 5s
       start_period: 30s
-
-networks:
-  default:
-    ipam:
-      config:
-        - subnet: 10.77.0.0/24

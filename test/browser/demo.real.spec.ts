@@ -25,6 +25,7 @@ describe('The demo', function () {
     const headers = { authorization: `Bearer ${token}` }
     const overview = await (await fetch(`${url}?view=overview`, { headers })).json()
     assert.ok((overview as { term: number }).term > 0, 'the address came before the cluster')
+    assert.equal(overview.quorum.voters, 5, 'the address came before the last voter')
     const page = await open(address)
     const node = (name: string) => page.getByRole('radio', { name })
     const press = async (label: string, name: string) => {

@@ -34,7 +34,7 @@ describe('the Fastify example', function () {
 
     for (const replica of replicas) {
       replica.signal('SIGTERM')
-      assert.deepEqual(await replica.ends(), { code: 0, signal: null })
+      assert.deepEqual(await replica.ends(), { code: null, signal: 'SIGTERM' })
     }
   })
 })

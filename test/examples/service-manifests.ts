@@ -95,8 +95,8 @@ export function podContainer(file: string): Container {
     env[name] = value ?? secret
   }
   const listName = `${list.metadata.name}.${namespace}.svc.cluster.local`
-  delete env.PEERS_SELECTOR
-  env.PEERS_DNS = `${listName}:7400`
+  delete env.QUORATE_KUBERNETES
+  env.QUORATE_DNS = `${listName}:7400`
   const { readinessProbe, livenessProbe, ports, volumeMounts } = container
   return {
     replicas: spec.replicas,

@@ -41,10 +41,14 @@ describe('examples/service', function () {
 
   function startOn(host: number, volume = host): ExampleProcess {
     // A hosts file does not lag, so only this value differs from the manifest's.
-    const env: NodeJS.ProcessEnv = { ...container.env, PEERS_LAG_MS: '1000', RESOLV_MULTI: 'on' }
+    const env: NodeJS.ProcessEnv = {
+      ...container.env,
+      QUORATE_DISCOVERY_LAG_MS: '1000',
+      RESOLV_MULTI: 'on',
+    }
     if (container.mountPath !== undefined) {
-      assert.ok(env.DATA_DIRECTORY?.startsWith(`${container.mountPath}/`))
-      env.DATA_DIRECTORY = join(folder, `volume-${volume}`, env.DATA_DIRECTORY ?? '')
+      assert.ok(env.QUORATE_DATA?.startsWith(`${container.mountPath}/`))
+      env.QUORATE_DATA = join(folder, `volume-${volume}`, env.QUORATE_DATA ?? '')
     }
     const mount = ['sh', '-c', 'mount --bind "$0" /etc/hosts && exec "$@"', join(folder, 'hosts')]
     const prefix = [...network().enter(host), 'unshare', '--mount', '--pid', '--fork', ...mount]

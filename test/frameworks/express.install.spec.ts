@@ -10,10 +10,10 @@ import { installBeside } from './project.ts'
 function sample(): string {
   const blocks = blocksOf('docs/how-to/use-a-framework.md', /^js$/)
   const code = blocks.find((block) => block.includes("require('express')")) ?? ''
-  const listen = "app.listen(0, '127.0.0.1', () => console.log('port', server.address().port))"
+  const listen = "server.listen(0, '127.0.0.1', () => console.log('port', server.address().port))"
   return code
     .replace("'orders'", `'${uniqueCluster('express')}'`)
-    .replace('app.listen(8080)', listen)
+    .replace('server.listen(8080)', listen)
 }
 
 describe("the guide's sample for Express and CommonJS", function () {
@@ -29,6 +29,6 @@ describe("the guide's sample for Express and CommonJS", function () {
     const response = await fetch(`http://127.0.0.1:${port}/invoices/7`, { method: 'POST' })
     assert.equal(await response.text(), 'sent')
     replica.signal('SIGTERM')
-    assert.deepEqual(await replica.ends(), { code: 0, signal: null })
+    assert.deepEqual(await replica.ends(), { code: null, signal: 'SIGTERM' })
   })
 })

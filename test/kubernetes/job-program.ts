@@ -1,4 +1,4 @@
-/** What every pod runs: the example's service, and a job that needs a lock. SIGUSR2 blocks both for 2 s. */
+/** What every pod runs: the example's service, and a job that needs a lock. SIGWINCH blocks both for 2 s. */
 import { setTimeout as delay } from 'node:timers/promises'
 import type { Peer } from 'quorate'
 import { lock } from 'quorate/recipes'
@@ -11,7 +11,7 @@ const { peer } = (await import(process.argv[2] ?? '')) as { peer: Peer }
 
 console.log(`the session timeout is ${peer.inspect().settings.timing.sessionTimeoutMs} ms`)
 
-process.on('SIGUSR2', () => {
+process.on('SIGWINCH', () => {
   console.log('the main thread blocks')
   Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 2_000)
   console.log('the main thread runs again')

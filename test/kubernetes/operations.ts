@@ -17,7 +17,7 @@ export async function firstDeployment(service: Service, workload: Workload): Pro
   const last = (at: (pod: Pod) => number) => Math.round(Math.max(...pods.map(at)))
   const readyAt = last((pod) => printedAt(pod, 'is ready at'))
   const afterStartMs = readyAt - last((pod) => pod.startedAt ?? 0)
-  const afterCreateMs = readyAt - last((pod) => printedAt(pod, 'listening on port'))
+  const afterCreateMs = readyAt - last((pod) => printedAt(pod, 'listening'))
   service.notes.push(
     `ready ${afterCreateMs} ms after the last createPeer, ${afterStartMs} ms after the last process started`,
   )
@@ -27,12 +27,12 @@ export async function firstDeployment(service: Service, workload: Workload): Pro
   assert.ok(afterCreateMs < 9_000, service.notes.join())
 }
 
-/** The service must run with `TIMING=datacenter`. */
+/** The service must run with `QUORATE_TIMING=datacenter`. */
 export async function blockedHolder(service: Service): Promise<void> {
   const holder = await service.holder()
   assert.match(holder.output, /the session timeout is 1000 ms/)
   const holds = service.holds.length
-  holder.signal('SIGUSR2')
+  holder.signal('SIGWINCH')
   await until('it blocks', () => holder.output.includes('the main thread blocks'), 30_000)
   // The probe waits for the main thread, which is how a kubelet finds a stuck application.
   const [live] = await Promise.all([
@@ -163,16 +163,8 @@ export const operations: Record<string, Case> = {
   'the pods serve metrics, and the command finds them with --kubernetes': async (service) => {
     const [pod] = await service.deploy('deployment', 2)
     assert.match((await pod.request('GET', '/metrics')) ?? '', /^quorate_\w+\{.*cluster="orders"/m)
-    const command = [
-      'node_modules/quorate/dist/single/cli/main.js',
-      'members',
-      '-c',
-      'orders',
-      '--no-lan',
-      '--timeout',
-      '30s',
-    ]
-    const members = await pod.exec(...command, '--kubernetes', 'app=orders')
+    const command = ['node_modules/quorate/dist/single/cli/main.js', 'members', '--timeout', '30s']
+    const members = await pod.exec(...command)
     for (const { ip } of service.pods) assert.ok(members.includes(`${ip}:7400`), members)
     const failure = {
       code: 2,

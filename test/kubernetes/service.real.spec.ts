@@ -11,9 +11,9 @@ describe('examples/service on Kubernetes', function () {
 
   describe('within a time limit', () => {
     cases(plane, 1, {
-      'a new StatefulSet with TIMING=datacenter forms a cluster after 5 s, and keeps a lock whose holder blocks for two session timeouts':
+      'a new StatefulSet with QUORATE_TIMING=datacenter forms a cluster after 5 s, and keeps a lock whose holder blocks for two session timeouts':
         async (service) => {
-          service.env.TIMING = 'datacenter'
+          service.env.QUORATE_TIMING = 'datacenter'
           await firstDeployment(service, 'statefulset')
           await blockedHolder(service)
         },

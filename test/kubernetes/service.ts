@@ -136,7 +136,7 @@ export class Service {
   /** Waits until this many pods on live nodes have started, ready or not. */
   async started(count: number): Promise<Pod[]> {
     const isDone = () =>
-      this.pods.filter((pod) => pod.output.includes('listening on port')).length === count
+      this.pods.filter((pod) => pod.output.includes('listening\n')).length === count
     await until(`${count} pods have started`, isDone, limitMs)
     return this.pods
   }

@@ -5,7 +5,13 @@ import { healthChecks, prometheusMetrics } from 'quorate/metrics'
 
 const { CLUSTER = 'fastify-example', PORT = '0' } = process.env
 const app = Fastify()
-const peer = await createPeer({ cluster: CLUSTER, bootstrap: 'auto', releaseOnExit: true })
+const peer = await createPeer({
+  cluster: CLUSTER,
+  bootstrap: 'auto',
+  releaseOnExit: true,
+  // Requests in progress finish first, and then the peer's jobs.
+  stopOnSignal: { close: [() => app.close()] },
+})
 const health = healthChecks(peer)
 const metrics = prometheusMetrics(peer)
 
@@ -39,13 +45,6 @@ app.put<{ Body: string }>(
     return reply.code(204).send()
   },
 )
-
-// Fastify runs this hook after the requests in progress have finished.
-app.addHook('onClose', async () => {
-  await peer.drain()
-  await peer.stop()
-})
-for (const signal of ['SIGINT', 'SIGTERM']) process.once(signal, () => void app.close())
 
 // Listen before the peer is ready, so that the checks can answer while it joins.
 console.log(`Listening on ${await app.listen({ port: Number(PORT) })}`)

@@ -46,7 +46,7 @@ spec:
           resources:
             # No CPU limit: a throttled peer misses heartbeats.
             requests: { cpu: 250m, memory: 256Mi }
-            # Fits the program's storeBytes of 16 MiB. Raise both together.
+            # Fits the storeBytes of 16 MiB below. Raise both together.
             limits: { memory: 512Mi }
           securityContext:
             allowPrivilegeEscalation: false
@@ -56,11 +56,15 @@ spec:
             - name: QUORATE_SECRET
               valueFrom:
                 secretKeyRef: { name: orders, key: secret }
-            - { name: PEERS_SELECTOR, value: app=orders }
-            # Safe on every network. For a faster failover, see docs/how-to/deploy-on-kubernetes.md.
-            - { name: CRASH_EVIDENCE, value: "off" }
+            # The command needs the name, which the program has in its code.
+            - { name: QUORATE_CLUSTER, value: orders }
+            - { name: QUORATE_LISTEN, value: "0.0.0.0:7400" }
+            - { name: QUORATE_KUBERNETES, value: app=orders }
+            - { name: QUORATE_LAN, value: "false" }
+            - { name: QUORATE_CRASH_EVIDENCE, value: lifelines }
+            - { name: QUORATE_LIMITS, value: storeBytes=16777216 }
             # A subdirectory, because a volume's root may hold lost+found.
-            - name: DATA_DIRECTORY
+            - name: QUORATE_DATA
               value: /data/quorate
           readinessProbe:
             httpGet: { path: /ready, port: http }

@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict'
 import { once } from 'node:events'
 import { Agent, createServer, get, type Server } from 'node:http'
+import https from 'node:https'
 import { connect } from 'node:net'
 import { buffer } from 'node:stream/consumers'
 import { setTimeout as sleep } from 'node:timers/promises'
@@ -84,6 +85,23 @@ describe('stopOnSignal.close', () => {
     const unread = await answer
     assert.equal(await Promise.race([closed, sleep(800, 'open')]), 'open')
     assert.equal((await buffer(unread)).length, 2 ** 25)
+    await closed
+  })
+
+  it('lets a slow request over TLS finish', async () => {
+    const [psk, tls] = [Buffer.alloc(32, 1), { ciphers: 'PSK', maxVersion: 'TLSv1.2' } as const]
+    const secure = https.createServer({ ...tls, pskCallback: () => psk }).listen(0, '127.0.0.1')
+    follow(secure)
+    await once(secure, 'listening')
+    const pskCallback = () => ({ psk, identity: 'client' })
+    const client = { ...tls, pskCallback, checkServerIdentity() {}, keepAlive: true }
+    const target = { host: '127.0.0.1', port: secure.address().port }
+    const answer = once(https.get({ ...target, agent: new https.Agent(client) }), 'response')
+    const [, response] = await once(secure, 'request')
+    const closed = closers.close(20_000)
+    assert.equal(await Promise.race([closed, sleep(800, 'open')]), 'open')
+    response.end()
+    assert.equal((await answer)[0].resume().headers.connection, 'close')
     await closed
   })
 
