@@ -111,7 +111,7 @@ export function startScheduler(
   return new RunningScheduler({ ...settled, ...times, peer, jobs, name, keys, reporter })
 }
 
-const warnedOfDays = new PeerCache<true>()
+const warnedOfDays = new PeerCache<true>('cron-warnings')
 
 const duplicateText =
   ' already has a scheduler on this peer, which keeps running; stop that one first, or get the peer ' +

@@ -6,7 +6,7 @@ import { warn } from '../../warning.ts'
 import type { QueueKeys } from '../keys.ts'
 import type { PutOptions } from './options.ts'
 
-const warned = new PeerCache<true>()
+const warned = new PeerCache<true>('own-id-warnings')
 
 /** What the handler of the item with this id holds, for `jobs.call`. */
 export function holdOf(peer: KeyPeer, keys: QueueKeys, id: string): string {
