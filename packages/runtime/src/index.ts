@@ -26,6 +26,7 @@ export { clockFrom, performanceOrigin } from './clock.ts'
 export type { Counters } from './counters.ts'
 export { crc32 } from './crc32.ts'
 export { readAddressFile } from './discovery/file-discovery.ts'
+/** @internal */
 export { resolveDnsNames } from './discovery/options.ts'
 export { emitWarning } from './emit-warning.ts'
 export {
@@ -43,6 +44,7 @@ export { chooseLanAddress } from './net/lan-address.ts'
 export { lostAddressCheck } from './net/lost-address.ts'
 export { awaitNetwork, openPorts } from './open-ports.ts'
 export type { PortsOptions, ResolveFunction, RuntimeWarning } from './options.ts'
+/** @internal */
 export { resolveOptions as resolvePortsOptions } from './options.ts'
 export type { RuntimePorts } from './runtime-ports.ts'
 export {
