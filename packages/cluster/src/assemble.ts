@@ -18,6 +18,7 @@ import { Autopilot } from './autopilot/autopilot.ts'
 import { DeadMajority } from './autopilot/dead-majority.ts'
 import { LateJoiners } from './autopilot/late-joiners.ts'
 import { NewcomerStatus } from './autopilot/newcomers.ts'
+import { replacementRules } from './autopilot/replacement/assemble.ts'
 import { ExpectBootstrap } from './bootstrap/expect-bootstrap.ts'
 import { forcedRecovery } from './bootstrap/forced-recovery.ts'
 import { lossDetector } from './bootstrap/loss-detector.ts'
@@ -67,6 +68,7 @@ export interface Assembly extends ClusterParts {
   /** Why this peer takes no part in a cluster, if a rule explains it. */
   readonly waitReason: () => string | undefined
   readonly lan: ReturnType<typeof lanRules> | undefined
+  readonly offLan: ReturnType<typeof replacementRules> | undefined
   readonly components: readonly Component[]
 }
 
@@ -83,11 +85,7 @@ export function assemble(ports: Ports, options: ClusterOptions, former?: Assembl
 
   const { own, settings } = createSettings(ports, options)
   const { timing } = settings
-  const limits: GrantLimits = {
-    maxGrantMs: (holder) => auto.leadership?.maxGrantMs(holder, auto.now),
-    maxHeldMs: () => auto.leadership?.maxHeldMs(auto.now) ?? Number.POSITIVE_INFINITY,
-    isLimited: () => auto.hasLimitedGrants,
-  }
+  const limits: GrantLimits = grantLimitsOf(() => auto)
   const mayReplaceSession = (former: SessionId): boolean => lan?.mayReplaceSession(former) ?? true
   const machines = createMachines(ports, { ...options, timing }, own, limits, mayReplaceSession)
   const { state, bootstrap } = machines
@@ -132,7 +130,10 @@ export function assemble(ports: Ports, options: ClusterOptions, former?: Assembl
   const list = isAuto ? ports.list?.kind : undefined
   const leaderWork = new LeaderWork(parts)
   const avoids = (voter: PeerId) => leaderWork.avoids(voter)
-  const autopilot = isObserver ? undefined : new Autopilot(parts, list, avoids, lan?.fleet)
+  const offLan = lan || isObserver ? undefined : replacementRules(parts, hints, ports, options)
+  const autopilot = isObserver
+    ? undefined
+    : new Autopilot(parts, list, avoids, (lan ?? offLan)?.fleet)
   const probeSavings = new ProbeSavings(parts)
   const messenger = new Messenger(parts, inbox, boot.nonce, former?.messenger)
   // The order matters: a peer chooses its cluster before it bootstraps, publishes tags or dials.
@@ -149,6 +150,7 @@ export function assemble(ports: Ports, options: ClusterOptions, former?: Assembl
     ...(lan?.dataComponents ?? []),
     ...(list === 'host' && !isDurable ? [new DeadMajority(parts), new LateJoiners(parts)] : []),
     ...(lan?.voterComponents ?? []),
+    ...(offLan?.components ?? []),
     autopilot,
     leaderWork,
     isObserver ? undefined : strandedWork(parts),
@@ -179,7 +181,16 @@ export function assemble(ports: Ports, options: ClusterOptions, former?: Assembl
   ].filter((component) => component !== undefined)
   const named = { inbox, settings, auto, probeSavings, hints, leaderWork, expectBootstrap }
   const watchFeed = new WatchFeed(state, former?.watchFeed.hub)
-  return { ...parts, ...named, messenger, watchFeed, waitReason, components, lan }
+  return { ...parts, ...named, messenger, watchFeed, waitReason, offLan, components, lan }
+}
+
+/** The machines need these limits before `auto` exists. */
+function grantLimitsOf(auto: () => AutoMember): GrantLimits {
+  return {
+    maxGrantMs: (holder) => auto().leadership?.maxGrantMs(holder, auto().now),
+    maxHeldMs: () => auto().leadership?.maxHeldMs(auto().now) ?? Number.POSITIVE_INFINITY,
+    isLimited: () => auto().hasLimitedGrants,
+  }
 }
 
 /** The parts through which every frame passes. */
@@ -239,6 +250,7 @@ function createLocalStatus(
     hasPermits: isAuto,
     awaitsDrains: true,
     readsLastFrames: transport === 'tcp' && !isForwarded,
+    reportsHeard: isDurable && !isObserver && ports.isOnLan !== true,
     // Any other peer may be a script that exits in a moment.
     claimsVote: options.bootstrap !== undefined,
     ...(ports.isOnLan && lanTags(ports, options)),

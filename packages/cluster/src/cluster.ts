@@ -155,6 +155,14 @@ export class Cluster implements Machine<ClusterInput, ClusterEffect> {
     return this.#options.bootstrap !== undefined && this.#parts.load.isSettling
   }
 
+  /**
+   * Why `ready()` of this replica, which began with an empty disk, waits for the voters; undefined if it need not.
+   * @internal
+   */
+  get voteWaitReason(): string | undefined {
+    return this.#parts.offLan?.newReplica?.reason
+  }
+
   /** Whether there is a live member that this peer could open a link to. */
   get hasReachableMember(): boolean {
     return this.localStatus.hasReachableMember(this.membership.members())

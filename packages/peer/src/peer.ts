@@ -124,7 +124,8 @@ export class Peer extends PeerEmitter {
   /**
    * Resolves once this peer has joined, has caught up and knows the leader, and the cluster can
    * tolerate the loss of one older peer for each new one. It waits at most two safety periods for that last
-   * condition, and warns if it gives up. In a rolling restart, the next process may then be restarted. Readiness happens
+   * condition, and warns if it gives up. Off a LAN, a replica on an empty disk waits for as long as a vote can move.
+   * In a rolling restart or replacement, the next process may then be stopped. Readiness happens
    * once; for the current state, use `quorum` and `state.session`.
    *
    * Rejects with ERR_QUORATE_NOT_ADMITTED if it found a peer with a different secret and heard from

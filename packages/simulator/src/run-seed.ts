@@ -6,12 +6,14 @@
 import { AutoRun } from './auto/run.ts'
 import { watchAll } from './checkers/all.ts'
 import type { Invariant } from './checkers/invariants.ts'
+import { LeaderLeases } from './checkers/raft/leases.ts'
 import { Liveness, type Recovery } from './checkers/raft/liveness.ts'
 import { checkPriority } from './checkers/raft/priority.ts'
 import { checkSlowDisks } from './checkers/raft/slow-disks.ts'
 import { checkStallingLeader } from './checkers/raft/stalling-leader.ts'
 import { VoterSets } from './checkers/raft/voter-sets.ts'
 import { Faults } from './faults/faults.ts'
+import { Operator } from './faults/operator.ts'
 import { drawPlan, hasExits, isOnLan, kindOf, type Plan, type RunKind } from './faults/plan.ts'
 import { presetsOf } from './faults/presets.ts'
 import { restoreDisks } from './faults/restored-disks.ts'
@@ -67,6 +69,7 @@ export function runSeed(seed: number, options: RunOptions = {}): Outcome {
     hasExits: hasExits(seed) || (isLanRun && seed % 2 === 0),
     isOnLan: isLanRun,
     isSubnetTrusted: (seed + 1) % 5 > 1,
+    replacesMachines: seed % 7 < 3,
     ...options.plan,
   })
   const simulation = new Simulation({ world, plan, write: options.write, without: options.without })
@@ -152,6 +155,8 @@ function runWithFaults(simulation: Simulation): Pick<Outcome, 'operations' | 're
     else if (plan.scalesUpDuringStall) scaleUpDuringStall(simulation)
     else if (plan.store === 'durable' && plan.slowSyncMs !== undefined) {
       checkSlowDisks(simulation, workload, plan.slowSyncMs)
+    } else if (plan.store === 'durable' && plan.replacesMachines && !plan.isOnLan) {
+      replaceMachines(simulation)
     } else if (plan.store === 'durable') {
       uselessData?.run()
       if (simulation.broken === undefined && plan.restoresDisks !== false) restoreDisks(simulation)
@@ -165,6 +170,14 @@ function runWithFaults(simulation: Simulation): Pick<Outcome, 'operations' | 're
   simulation.count('gossip-late', simulation.gossip.late)
   simulation.count('frames-left-behind', simulation.links.framesLeftBehind)
   return { operations: history.writes.length + history.reads.length, recovery }
+}
+
+/** The checkers of the workload have given their verdicts. */
+function replaceMachines(simulation: Simulation): void {
+  simulation.unwatchAll(['E3', 'C1', 'P1', 'V5'])
+  simulation.watch(new LeaderLeases(simulation), new VoterSets(simulation))
+  const replicas = new Set(simulation.peers.filter(({ run }) => run !== undefined))
+  new Operator(simulation, { replicas }).replaceAtRandom()
 }
 
 export function describePlan(plan: Plan): string {

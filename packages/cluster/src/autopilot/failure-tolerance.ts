@@ -20,7 +20,13 @@ import { isGone } from '../members/is-gone.ts'
 import { votersHaveDisks } from '../settings/settings.ts'
 import { decodeTags, notJoinedYet } from '../wire/tags.ts'
 import { newcomersOf } from './newcomers.ts'
-import { attainableVoters, mayVote, neededVoters, wantedVoters } from './wanted-voters.ts'
+import {
+  attainableVoters,
+  fewestTolerant,
+  mayVote,
+  neededVoters,
+  wantedVoters,
+} from './wanted-voters.ts'
 
 interface Seen {
   readonly membership: Pick<Membership, 'members' | 'get'>
@@ -34,9 +40,6 @@ interface Seen {
     }
   }
 }
-
-/** A cluster with fewer voters tolerates no failure. */
-const fewest = 3
 
 /**
  * Also returns true if waiting would not help, because this peer cannot vote or too few peers are
@@ -80,7 +83,7 @@ function eligibleMembers(
 function toleratesWithDisks(configuration: Configuration, eligible: readonly Eligible[]): boolean {
   const { voters, seats: targetVoters } = configuration
   const { size } = wantedVoters({ targetVoters, peerCount: eligible.length, newcomers: [] })
-  return size < fewest || voters.length >= size
+  return size < fewestTolerant || voters.length >= size
 }
 
 /** A voter in memory loses its vote with its process, so the votes must move to the newcomers first. */
@@ -95,13 +98,13 @@ function toleratesInMemory(
   // Later newcomers do the same check, so this peer does not wait for their votes.
   const upToOwn = newcomers.filter(({ joinedAt }) => joinedAt <= (own.joinedAt ?? 0))
   const wanted = wantedVoters({ targetVoters, peerCount: eligible.length, newcomers: upToOwn })
-  if (wanted.size < fewest) return true
+  if (wanted.size < fewestTolerant) return true
   const staying = stayingVoters(voters, cluster)
   // A voter has added a vote of its own. Learners would all count on the same spare voters.
   const isComplete = staying.length >= wanted.size && staying.length > majority(voters.length)
   if (!voters.includes(own.id) && !isComplete) return false
   // A stalled newcomer cannot be met. Beside only two others, an unmet peer is the one that this one replaces.
-  const unmet = upToOwn.length > 0 && eligible.length > fewest ? unmetPeers(cluster) : []
+  const unmet = upToOwn.length > 0 && eligible.length > fewestTolerant ? unmetPeers(cluster) : []
   const possible = [...upToOwn, ...unmet.map((id) => ({ id, joinedAt: 0 }))]
   const size = attainableVoters(targetVoters, eligible.length + unmet.length)
   const since = (wanted.required.at(-1) ?? neededVoters(possible, size).at(-1))?.joinedAt
@@ -129,7 +132,7 @@ export function crashMarginOf(cluster: Seen): 'safe' | 'reduced' | 'none' {
     .filter(({ status, tags }) => status !== 'left' && mayVote(decodeTags(tags), configuration))
   // A peer that has just joined may not have met the others yet.
   const ids = new Set([...voters, ...replicas.map(({ id }) => id), ...unmetPeers(cluster)])
-  return Math.min(targetVoters, ids.size) >= fewest ? 'reduced' : 'none'
+  return Math.min(targetVoters, ids.size) >= fewestTolerant ? 'reduced' : 'none'
 }
 
 /** The peers that have a session, but are not known as members. */

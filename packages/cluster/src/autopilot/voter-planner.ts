@@ -132,13 +132,13 @@ export class VoterPlanner {
     const isSelfRetiring = voters.some(({ id, isRetiring }) => id === self && isRetiring)
     const heedsPriority = !isSelfRetiring && wantedWith(view.learners, view).required.length === 0
     const claimant = heedsPriority ? view.claimants?.find(keepsUp) : undefined
-    const peers = { ...view, ids, others, electable, claimant, isSelfRetiring, heedsPriority }
+    const peers = { ...view, ids, others, electable, claimant, isSelfRetiring, heedsPriority, now }
     const isHastened = (id: PeerId) => claimant !== undefined || !!this.#fleet?.hastens(id, peers)
     this.#pairSince = isPair(view) ? (this.#pairSince ?? now) : undefined
     return {
       ...peers,
       lost: others.filter((voter) => this.#isLost(voter, isHastened(voter.id), now)),
-      firstToAdd: [claimant, this.#fleet?.substitute()].find(keepsUp),
+      firstToAdd: [claimant, this.#fleet?.substitute(now)].find(keepsUp),
       size: wantedWith(electable, view).size,
       isFirst: this.schedule.committedBefore === undefined,
       staysPair: now - (this.#pairSince ?? now) >= pairPeriods * this.#periodMs,

@@ -23,6 +23,7 @@ export interface ReviewedPeers extends VoterPlannerView {
   readonly ids: readonly PeerId[]
   /** The learners that keep up with the log. */
   readonly electable: readonly Electable[]
+  readonly now: Instant
 }
 
 export interface Review extends ReviewedPeers {
@@ -40,11 +41,14 @@ export interface Review extends ReviewedPeers {
   readonly staysPair: boolean
 }
 
-/** What `host: 'lan'` adds. Its rules precede the `voterRules`. */
+/** An operator chooses a higher target so that machines that are often off keep their votes. */
+export const maxTargetForRemoval = 5
+
+/** How replaced and removed machines are recognized, on a LAN or off it. Its rules precede the `voterRules`. */
 export interface FleetRules {
   readonly rules: readonly VoterRule[]
-  /** The learner for which a voter was last removed. It gets the next vote. */
-  substitute(): PeerId | undefined
+  /** The learner that replaces a voter. It gets the next vote. */
+  substitute(now: Instant): PeerId | undefined
   /** Whether a missing voter counts as lost after one safety period. */
   hastens(voter: PeerId, peers: ReviewedPeers): boolean
 }

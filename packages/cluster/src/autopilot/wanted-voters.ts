@@ -8,6 +8,9 @@ import { votersHaveDisks } from '../settings/settings.ts'
 import type { Tags } from '../wire/tags.ts'
 import type { Newcomer } from './newcomers.ts'
 
+/** A cluster with fewer voters tolerates no failure. */
+export const fewestTolerant = 3
+
 export interface VotersView {
   /** The target number of voters. */
   readonly targetVoters: number

@@ -3,20 +3,16 @@ import type { PeerId } from '@quorate/kernel'
 import {
   type FleetRules,
   grow,
+  maxTargetForRemoval,
   type ReviewedPeers,
   type VoterRule,
   without,
 } from '../autopilot/voter-rules.ts'
+import { fewestTolerant } from '../autopilot/wanted-voters.ts'
 import type { VoterHints } from '../connections/voter-hints.ts'
 import type { ClusterParts } from '../routing/parts.ts'
 import type { RunningTime } from './running-time.ts'
 import { deviceOf, isSubstitute } from './substitutes.ts'
-
-/** A smaller set tolerates no failure, even once a new device has joined. */
-const minVotersAfterAbsence = 3
-
-/** An operator chooses a higher target so that devices that are often off keep their votes. */
-const maxTargetForRemoval = 5
 
 export function fleetRules(parts: ClusterParts, time: RunningTime, hints: VoterHints): FleetRules {
   /** The latest voter whose removal was planned for a substitute, and that substitute. */
@@ -31,9 +27,7 @@ export function fleetRules(parts: ClusterParts, time: RunningTime, hints: VoterH
     return hint && members.find((one) => one.id !== placed && isSubstitute(one, hint, voters))?.id
   }
   const isOverdue = (voter: PeerId, { ids, targetVoters }: ReviewedPeers) =>
-    ids.length > minVotersAfterAbsence &&
-    targetVoters <= maxTargetForRemoval &&
-    time.isOverdue(voter)
+    ids.length > fewestTolerant && targetVoters <= maxTargetForRemoval && time.isOverdue(voter)
 
   const removeForSubstitute: VoterRule = (review) => {
     const voter = review.lost.find(({ id }) => substituteOf(id, review))

@@ -8,6 +8,7 @@
  */
 import { type Instant, isDue, majority, type PeerId, type Stored } from '@quorate/kernel'
 import type { StateEffect } from '@quorate/replicated-state'
+import { attainableVoters, fewestTolerant } from '../autopilot/wanted-voters.ts'
 import type { VoterHints } from '../connections/voter-hints.ts'
 import type { Component } from '../routing/component.ts'
 import type { ClusterParts } from '../routing/parts.ts'
@@ -99,9 +100,14 @@ export class RunningTime implements Component {
     if (named === this.#named) return
     this.#named = named
     if (named === '') return
+    const left = attainableVoters(voters.length, voters.length - missing.length)
+    const shrink =
+      left < fewestTolerant
+        ? ''
+        : `; if they will not return, run \`quorate voters ${left}\`, which removes their votes`
     const text =
       `one more failure stops the cluster, which has been without ${names.length} of its ${voters.length} ` +
-      `voters for an hour: ${named}; switch each missing device on, or add a new one in its place`
+      `voters for an hour: ${named}; switch each missing device on, or add a new one in its place${shrink}`
     this.#parts.context.push({ type: 'replication-warning', text })
   }
 }

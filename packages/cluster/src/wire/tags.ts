@@ -71,6 +71,11 @@ export interface Tags {
   readonly mainBlockedSeconds?: number
   /** Whether it accepts an exit notice as the last frame of a link. */
   readonly readsLastFrames?: boolean
+  /**
+   * Whether it tells a new replica which voters it hears as the leader; see `HeardVoters`.
+   * @internal
+   */
+  readonly reportsHeard?: boolean
   /** The `digestOfId` of its host name; only on a LAN. */
   readonly hostDigest?: number
   /** The `digestOfId` of the voters that it may succeed; absent if there are none. */
@@ -138,6 +143,7 @@ export function encodeTags(tags: Tags): Uint8Array {
     claimsVote: tags.claimsVote === true,
     mainBlockedSeconds: tags.mainBlockedSeconds ?? 0,
     readsLastFrames: tags.readsLastFrames === true,
+    reportsHeard: tags.reportsHeard === true,
     hostDigest: tags.hostDigest ?? 0,
     unmetVoters: encodeDigests(tags.unmetVoters?.slice(0, maxUnmetVoters) ?? []),
     reconfiguredTimeoutMs: Math.ceil(tags.reconfiguredTimeoutMs ?? 0),
@@ -191,6 +197,7 @@ function read(bytes: Uint8Array): Tags {
       ...(wire.claimsVote && { claimsVote: true }),
       ...(wire.mainBlockedSeconds > 0 && { mainBlockedSeconds: wire.mainBlockedSeconds }),
       ...(wire.readsLastFrames && { readsLastFrames: true }),
+      ...(wire.reportsHeard && { reportsHeard: true }),
       ...(wire.hostDigest > 0 && { hostDigest: wire.hostDigest }),
       ...(wire.unmetVoters.length > 0 && { unmetVoters: decodeDigests(wire.unmetVoters) }),
       ...(wire.observer && { isObserver: true }),

@@ -25,6 +25,10 @@ describe('the tags of a peer', () => {
     assert.deepEqual(decodeTags(bytes), tags)
     assert.ok(bytes.length <= 128, `${bytes.length} bytes`)
 
+    // A peer with a disk is never a newcomer.
+    const withDisk = { ...tags, joinedAt: 1, reportsHeard: true }
+    assert.deepEqual(decodeTags(encodeTags(withDisk)), withDisk)
+
     const onLan = { hostDigest: 2 ** 24 - 1, unmetVoters: [1, 2, 3, 4], declinesLeadership: true }
     Object.assign(onLan, { leaderWork: 'stranded' })
     const crowded = encodeTags({ ...tags, ...onLan })

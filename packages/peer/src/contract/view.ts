@@ -23,6 +23,8 @@ export interface PlainView extends Pick<Cluster, (typeof plainFields)[number]> {
   readonly id?: Cluster['id']
   /** @internal */
   readonly isSettling?: boolean
+  /** @internal */
+  readonly voteWaitReason?: string | undefined
   readonly election: Pick<Cluster['election'], 'term' | 'leader' | 'role'>
 }
 
@@ -60,6 +62,7 @@ export function plainViewOf(cluster: PlainView): PlainView {
     voterHints: cluster.voterHints,
     id: cluster.id,
     isSettling: cluster.isSettling,
+    voteWaitReason: cluster.voteWaitReason,
   }
   for (const field of plainFields) view[field] = cluster[field]
   return view as unknown as PlainView

@@ -194,8 +194,10 @@ function assembleReadiness(
     clock,
     currentTiming(cluster, timing),
     () => cluster.canMeetAnybody,
-    (hasJustJoined) =>
-      cluster.isSettling ? 'later' : toleratesFailure(host.id, cluster, hasJustJoined),
+    (hasJustJoined) => {
+      if (cluster.voteWaitReason !== undefined) return 'moving'
+      return cluster.isSettling ? 'later' : toleratesFailure(host.id, cluster, hasJustJoined)
+    },
     (text) => announcer.warn(text),
   )
   const expect = bootstrap === 'auto' ? undefined : bootstrap?.expect
@@ -213,7 +215,7 @@ function assembleReadiness(
     clock,
     problem: () =>
       lostAddress?.() ??
-      (hasNoProblem() ? undefined : notReadyReason({ id: host.id, expect, cluster })),
+      (hasNoProblem() ? cluster.voteWaitReason : notReadyReason({ id: host.id, expect, cluster })),
     warn: (reason) => announcer.notReady(reason),
   })
   return { readiness, notReadyWarning }

@@ -5,7 +5,7 @@
  *
  * A caller may stop another process next. So after joining, the wait continues until the cluster
  * can tolerate the loss of a voter. That wait is limited, because there may be no peer to replace a
- * lost voter.
+ * lost voter. A replica on an empty disk knows whether there is one, and then waits without a limit.
  */
 import {
   type Clock,
@@ -43,8 +43,11 @@ const intolerantText =
   'ready() has stopped waiting for the votes to move, so killing older peers now may leave no majority; ' +
   'end them one at a time with stop(), and check `quorate status` for missing or overloaded voters'
 
-/** Returns `'later'` while many replicas join, which the leader lets finish first. */
-type ToleranceCheck = (hasJustJoined: boolean) => boolean | 'later'
+/**
+ * Returns `'later'` while many replicas join, which the leader lets finish first. Returns `'moving'`
+ * while a vote has to move and can, and that time does not count toward the limit.
+ */
+type ToleranceCheck = (hasJustJoined: boolean) => boolean | 'later' | 'moving'
 
 export class Readiness {
   readonly #clock: Clock
@@ -92,6 +95,7 @@ export class Readiness {
     const now = this.#clock.now()
     this.#disarm = undefined
     const verdict = this.#toleratesFailure(now < this.#meetsMembersUntil)
+    if (verdict === 'moving') this.#joinedAt = now
     const periods = verdict === 'later' ? maxPeriods : limit
     const until = this.#joinedAt + periods * safetyPeriodOf(this.#timing)
     if (verdict === true || now >= until) {

@@ -47,6 +47,19 @@ function setUp() {
 const refusal = new Error('refused by a')
 
 describe('readiness', () => {
+  it('never gives up while a vote is moving, and starts its limit afterwards', () => {
+    const { readiness, pass, setTolerance, timers, warnings } = setUp()
+    setTolerance('moving')
+    readiness.joined()
+    for (let i = 0; i < 6_000; i++) pass(200)
+    setTolerance(false)
+    pass(9_000)
+    assert.deepEqual([timers.size, warnings], [1, []])
+    setTolerance(true)
+    pass(200)
+    assert.deepEqual([timers.size, warnings], [0, []])
+  })
+
   it('gives up after a minute, with a warning, if replicas keep joining', () => {
     const { readiness, pass, setTolerance, warnings } = setUp()
     setTolerance('later')

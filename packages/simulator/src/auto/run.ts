@@ -7,6 +7,7 @@ import { Limits } from '../checkers/auto/limits.ts'
 import { Steadiness } from '../checkers/auto/steadiness.ts'
 import { LeaderLeases } from '../checkers/raft/leases.ts'
 import { checkPriority } from '../checkers/raft/priority.ts'
+import { Operator } from '../faults/operator.ts'
 import { dispatch, type ProcessRun } from '../process-run.ts'
 import type { Simulation } from '../simulation.ts'
 import { SimulatedList } from '../world/replica-list.ts'
@@ -63,7 +64,17 @@ export class AutoRun {
       runEnding(ending, this)
       this.expectHealing()
     }
+    if (plan.replacesMachines && kind !== 'host') this.#changeMachines()
     return this.healing.operations
+  }
+
+  /** A fixed list stays as it is, so a new machine gets the old address. */
+  #changeMachines(): void {
+    const { simulation, list, orchestrator } = this
+    const { kind, lagMs } = this.#plan
+    const operator = new Operator(simulation, { replicas: orchestrator.replicas, list })
+    operator.replaceAtRandom(kind === 'fixed' ? ['same-address'] : undefined)
+    if (kind === 'external') operator.scaleDownAtRandom(lagMs)
   }
 
   /** The processes of the replicas that should be running. */

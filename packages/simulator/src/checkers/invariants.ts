@@ -41,6 +41,7 @@ export const invariants = [
   'V2',
   'V3',
   'V4',
+  'V5',
   'A1',
   'A2',
   'A3',

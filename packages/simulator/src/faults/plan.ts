@@ -124,6 +124,8 @@ export interface Plan {
   readonly scalesUpDuringStall: boolean
   /** Whether a run with disks and no other closing phase ends by restoring some of them. @default true */
   readonly restoresDisks?: boolean
+  /** Whether a run off a LAN ends with an `Operator` that replaces and removes machines. @default false */
+  readonly replacesMachines?: boolean
   /** Decides which voter campaigns first: bully in half of the seeds, ring in the others. */
   readonly algorithm: Algorithm
   /** Priorities in peer order. Missing ones are 0, and in half of the seeds all are missing. */

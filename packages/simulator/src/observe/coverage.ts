@@ -73,6 +73,7 @@ export const requiredMarks: readonly string[] = [
   'caller-committed',
   'commit-recalled',
   'scale-up-during-stall',
+  'machine-replaced',
   'disks-restored',
   'disks-restored-on-lan',
   'diverged-peer-stopped',

@@ -64,6 +64,7 @@ export function run(
       scalesUpDuringStall: false,
       slowSyncMs: undefined,
       restoresDisks: false,
+      replacesMachines: false,
       presets: 'lan',
     } as const
     const plan = { ...voters(3), ...usual, hasExits: false, isOnLan: false, ...row.plan }

@@ -14,6 +14,8 @@ export interface AdminMessage {
     copyRequest?: CopyRequest;
     copyReply?: CopyReply;
     readRequest?: CopyRequest;
+    askHeard?: AskHeard;
+    heardReply?: HeardReply;
 }
 export declare namespace AdminMessage {
     const codec: () => Codec<AdminMessage, Partial<AdminMessage>>;
@@ -65,6 +67,23 @@ export declare namespace Support {
     const codec: () => Codec<Support, Partial<Support>>;
     function encode(obj: Partial<Support>): Uint8Array<ArrayBuffer>;
     function decode(buf: Uint8Array, opts?: DecodeOptions<Support>): Support;
+}
+export interface AskHeard {
+    isWaiting: boolean;
+}
+export declare namespace AskHeard {
+    const codec: () => Codec<AskHeard, Partial<AskHeard>>;
+    function encode(obj: Partial<AskHeard>): Uint8Array<ArrayBuffer>;
+    function decode(buf: Uint8Array, opts?: DecodeOptions<AskHeard>): AskHeard;
+}
+export interface HeardReply {
+    configurationIndex: number;
+    voters: string[];
+}
+export declare namespace HeardReply {
+    const codec: () => Codec<HeardReply, Partial<HeardReply>>;
+    function encode(obj: Partial<HeardReply>): Uint8Array<ArrayBuffer>;
+    function decode(buf: Uint8Array, opts?: DecodeOptions<HeardReply>): HeardReply;
 }
 export interface Transfer {
     target: string;

@@ -63,6 +63,14 @@ export var AdminMessage;
                     w.uint32(258);
                     CopyRequest.codec().encode(obj.readRequest, w);
                 }
+                if (obj.askHeard != null) {
+                    w.uint32(562);
+                    AskHeard.codec().encode(obj.askHeard, w);
+                }
+                if (obj.heardReply != null) {
+                    w.uint32(570);
+                    HeardReply.codec().encode(obj.heardReply, w);
+                }
                 if (opts.lengthDelimited !== false) {
                     w.ldelim();
                 }
@@ -147,6 +155,18 @@ export var AdminMessage;
                         case 32: {
                             obj.readRequest = CopyRequest.codec().decode(reader, reader.uint32(), {
                                 limits: opts.limits?.readRequest
+                            });
+                            break;
+                        }
+                        case 70: {
+                            obj.askHeard = AskHeard.codec().decode(reader, reader.uint32(), {
+                                limits: opts.limits?.askHeard
+                            });
+                            break;
+                        }
+                        case 71: {
+                            obj.heardReply = HeardReply.codec().decode(reader, reader.uint32(), {
+                                limits: opts.limits?.heardReply
                             });
                             break;
                         }
@@ -471,6 +491,116 @@ export var Support;
     }
     Support.decode = decode;
 })(Support || (Support = {}));
+export var AskHeard;
+(function (AskHeard) {
+    let _codec;
+    AskHeard.codec = () => {
+        if (_codec == null) {
+            _codec = message((obj, w, opts = {}) => {
+                if (opts.lengthDelimited !== false) {
+                    w.fork();
+                }
+                if ((obj.isWaiting != null && obj.isWaiting !== false)) {
+                    w.uint32(8);
+                    w.bool(obj.isWaiting);
+                }
+                if (opts.lengthDelimited !== false) {
+                    w.ldelim();
+                }
+            }, (reader, length, opts = {}) => {
+                const obj = {
+                    isWaiting: false
+                };
+                const end = length == null ? reader.len : reader.pos + length;
+                while (reader.pos < end) {
+                    const tag = reader.uint32();
+                    switch (tag >>> 3) {
+                        case 1: {
+                            obj.isWaiting = reader.bool();
+                            break;
+                        }
+                        default: {
+                            reader.skipType(tag & 7);
+                            break;
+                        }
+                    }
+                }
+                return obj;
+            });
+        }
+        return _codec;
+    };
+    function encode(obj) {
+        return encodeMessage(obj, AskHeard.codec());
+    }
+    AskHeard.encode = encode;
+    function decode(buf, opts) {
+        return decodeMessage(buf, AskHeard.codec(), opts);
+    }
+    AskHeard.decode = decode;
+})(AskHeard || (AskHeard = {}));
+export var HeardReply;
+(function (HeardReply) {
+    let _codec;
+    HeardReply.codec = () => {
+        if (_codec == null) {
+            _codec = message((obj, w, opts = {}) => {
+                if (opts.lengthDelimited !== false) {
+                    w.fork();
+                }
+                if ((obj.configurationIndex != null && obj.configurationIndex !== 0)) {
+                    w.uint32(8);
+                    w.uint64Number(obj.configurationIndex);
+                }
+                if (obj.voters != null && obj.voters.length > 0) {
+                    for (const value of obj.voters) {
+                        w.uint32(18);
+                        w.string(value);
+                    }
+                }
+                if (opts.lengthDelimited !== false) {
+                    w.ldelim();
+                }
+            }, (reader, length, opts = {}) => {
+                const obj = {
+                    configurationIndex: 0,
+                    voters: []
+                };
+                const end = length == null ? reader.len : reader.pos + length;
+                while (reader.pos < end) {
+                    const tag = reader.uint32();
+                    switch (tag >>> 3) {
+                        case 1: {
+                            obj.configurationIndex = reader.uint64Number();
+                            break;
+                        }
+                        case 2: {
+                            if (opts.limits?.voters != null && obj.voters.length === opts.limits.voters) {
+                                throw new MaxLengthError('Decode error - repeated field "voters" had too many elements');
+                            }
+                            obj.voters.push(reader.string());
+                            break;
+                        }
+                        default: {
+                            reader.skipType(tag & 7);
+                            break;
+                        }
+                    }
+                }
+                return obj;
+            });
+        }
+        return _codec;
+    };
+    function encode(obj) {
+        return encodeMessage(obj, HeardReply.codec());
+    }
+    HeardReply.encode = encode;
+    function decode(buf, opts) {
+        return decodeMessage(buf, HeardReply.codec(), opts);
+    }
+    HeardReply.decode = decode;
+})(HeardReply || (HeardReply = {}));
 export var Transfer;
 (function (Transfer) {
     let _codec;

@@ -120,6 +120,7 @@ export interface Tags {
     claimsVote: boolean;
     mainBlockedSeconds: number;
     readsLastFrames: boolean;
+    reportsHeard: boolean;
     declinesLeadership: boolean;
     leaderWork: number;
     hostDigest: number;

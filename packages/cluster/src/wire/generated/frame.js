@@ -751,6 +751,10 @@ export var Tags;
                     w.uint32(480);
                     w.bool(obj.readsLastFrames);
                 }
+                if ((obj.reportsHeard != null && obj.reportsHeard !== false)) {
+                    w.uint32(616);
+                    w.bool(obj.reportsHeard);
+                }
                 if ((obj.declinesLeadership != null && obj.declinesLeadership !== false)) {
                     w.uint32(392);
                     w.bool(obj.declinesLeadership);
@@ -799,6 +803,7 @@ export var Tags;
                     claimsVote: false,
                     mainBlockedSeconds: 0,
                     readsLastFrames: false,
+                    reportsHeard: false,
                     declinesLeadership: false,
                     leaderWork: 0,
                     hostDigest: 0,
@@ -914,6 +919,10 @@ export var Tags;
                         }
                         case 60: {
                             obj.readsLastFrames = reader.bool();
+                            break;
+                        }
+                        case 77: {
+                            obj.reportsHeard = reader.bool();
                             break;
                         }
                         case 49: {

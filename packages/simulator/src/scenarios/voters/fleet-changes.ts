@@ -218,6 +218,24 @@ export const oneSpareOneVote: Scenario = {
   },
 }
 
+export const borrowedTillsReturned: Scenario = {
+  name: 'a shop that follows the warning about two returned tills tolerates a failure again',
+  run: (begin) => {
+    const [script, warnings] = openSlowShop(begin)
+    const own = script.peers.slice(0, 3) as [SimulatedPeer, SimulatedPeer, SimulatedPeer]
+    powerOff(...script.peers.slice(3))
+    script.run(2 * hourMs)
+    const count = /run `quorate voters (\d+)`/.exec(warnings[0] ?? '')?.[1]
+    script.check(count === '3', `the warning names the command: ${warnings[0]}`)
+    script.setVoterCount(own[0], Number(count))
+    script.run(hourMs / 2)
+    powerOff(own[0])
+    script.run(2 * hourMs)
+    script.check(script.leader() !== undefined, 'two of three tills go on')
+    script.check(!warnings.at(-1)?.includes('quorate voters'), 'fewer voters would not help them')
+  },
+}
+
 export const visitorsLoseVotes: Scenario = {
   name: 'voters that are missing for two weeks of running time are removed',
   run: (begin) => {

@@ -53,7 +53,9 @@ export const lostUnderManyLeaders: Scenario = {
       script.loseDisk(losing)
       const restarted = areRestarted ? [leader, second] : []
       for (const peer of restarted) script.crash(peer)
-      for (const peer of [...restarted, losing]) peer.start()
+      for (const peer of restarted) peer.start()
+      // A peer with `bootstrap` would have the lost voter replaced early.
+      const learner = script.start({ hasBootstrap: false })
       for (let leadership = 0; leadership < 4; leadership++) {
         const leading = script.settle(10_000)
         script.transfer(leading, leading === leader ? second : leader)
@@ -61,7 +63,7 @@ export const lostUnderManyLeaders: Scenario = {
         script.check(script.leader() !== leading, 'leadership has moved')
       }
       const { committedVoters } = script.of(leader).state
-      script.check(committedVoters.includes(losing.id), 'it votes under its new id')
+      script.check(committedVoters.includes(learner.id), 'the learner votes')
       script.conclude()
     }
   },

@@ -40,6 +40,7 @@ import { messageMutations } from './messages.ts'
 import { newsMutations } from './missed-news.ts'
 import { reconfigurationMutations } from './reconfiguration.ts'
 import { rejoinMutations } from './rejoins.ts'
+import { replacementMutations } from './replacements.ts'
 import { stateMutations } from './state.ts'
 import { zookeeperMutations } from './zookeeper.ts'
 
@@ -462,6 +463,7 @@ export const mutations: readonly Mutation[] = [
   ...copyMutations,
   ...reconfigurationMutations,
   ...deadMajorityMutations,
+  ...replacementMutations,
   ...diskMutations,
   ...addressMutations,
   ...newsMutations,

@@ -1,0 +1,82 @@
+import assert from 'node:assert/strict'
+import { lanTiming } from '@quorate/kernel'
+import { defaultLimits } from '@quorate/replicated-state'
+import { NewReplica } from '../../src/autopilot/replacement/new-replica.ts'
+import { encodeSettings } from '../../src/settings/settings.ts'
+import { memberWith, partsWith } from '../builder.ts'
+
+const settings = encodeSettings({
+  timing: lanTiming,
+  limits: defaultLimits,
+  algorithm: 'bully',
+  voters: 5,
+  isDurable: true,
+})
+
+/** The replica `a` has joined the voters b, c and d at time 0. */
+function joined(leaderTags = {}) {
+  const members = ['a', 'b', 'c', 'd', 'e'].map((id) =>
+    memberWith(id, { isDurable: true, ...(id === 'b' && leaderTags) }),
+  )
+  const down = new Set()
+  const sent = []
+  const state = {
+    configuration: undefined,
+    log: { configurationIndex: 7 },
+    sessions: { of: () => ({}) },
+  }
+  const parts = partsWith({
+    state,
+    election: { leader: 'b' },
+    membership: { members: () => members, get: (id) => members.find((one) => one.id === id) },
+    connections: { isOpen: (id) => !down.has(id), sendAdmin: (...args) => sent.push(args) },
+  })
+  const replica = new NewReplica(parts, parts.hints, undefined)
+  const configure = (voters) => {
+    state.configuration = { voters, seats: 5, settings, foundingId: 'f' }
+    replica.onConfiguration(state.configuration)
+  }
+  configure(['b', 'c', 'd'])
+  replica.onState({ type: 'session', status: 'opened' }, 0)
+  const reply = (from, heardReply) =>
+    replica.onMessage(from, { type: 'admin', message: { heardReply } }, 0)
+  return { replica, down, sent, configure, reply }
+}
+
+describe('a replica on an empty disk', () => {
+  it('believes only the leader, and only about the voter set that it has', () => {
+    const { replica, reply } = joined({ reportsHeard: true })
+    const voters = ['b', 'c', 'd']
+    reply('c', { configurationIndex: 7, voters })
+    reply('b', { configurationIndex: 6, voters })
+    assert.match(replica.reason, /the leader has not confirmed/)
+    reply('b', { configurationIndex: 7, voters })
+    assert.equal(replica.reason, undefined)
+    assert.equal(replica.deadline(), undefined)
+  })
+
+  it('asks a leader that does not answer at most five times a second', () => {
+    const { replica, sent } = joined({ reportsHeard: true })
+    for (let now = 0; now < 100_000; now += 10) replica.work(now)
+    assert.ok(sent.length > 490 && sent.length <= 502, `${sent.length} questions`)
+    assert.notEqual(replica.reason, undefined)
+  })
+
+  it('watches the voters itself for a safety period under a leader of an earlier release', () => {
+    const { replica, sent } = joined()
+    replica.work(4_700)
+    assert.notEqual(replica.reason, undefined)
+    replica.work(5_000)
+    assert.deepEqual([replica.reason, sent], [undefined, []])
+  })
+
+  it('waits for as long as such a leader takes to replace a missing voter', () => {
+    const { replica, down, configure } = joined()
+    down.add('d')
+    for (let now = 0; now < 600_000; now += 1_000) replica.work(now)
+    assert.match(replica.reason, /1 of 3 voters are missing or stopping: d;/)
+    configure(['b', 'c', 'e'])
+    replica.work(600_000)
+    assert.equal(replica.reason, undefined)
+  })
+})

@@ -1,0 +1,78 @@
+/**
+ * V5: an operator who replaces one machine at a time, and waits for each `ready()`, keeps the majority.
+ * After a scale-down, only the voters that the list has dropped lose their votes.
+ */
+import { toleratesFailure } from '@quorate/cluster'
+import { majority, type PeerId, safetyPeriodOf } from '@quorate/kernel'
+import type { SimulatedPeer } from '../../peer.ts'
+import type { Simulation } from '../../simulation.ts'
+
+/** How long `ready()` may take with a small store, unless three safety periods are longer. */
+const readyMs = 15_000
+
+/** Whether the peer's `ready()` would resolve. */
+export function isReady({ run }: SimulatedPeer): boolean {
+  if (run === undefined || !run.host.isSessionHeld) return false
+  const { cluster } = run.host
+  return cluster.voteWaitReason === undefined && toleratesFailure(run.id, cluster)
+}
+
+export class Replacements {
+  readonly #simulation: Simulation
+
+  constructor(simulation: Simulation) {
+    this.#simulation = simulation
+  }
+
+  /** The voters in the most recent log of a running peer. */
+  get voters(): readonly PeerId[] {
+    const states = this.#simulation.runs().map(({ host }) => host.cluster.state)
+    states.sort(
+      ({ log: a }, { log: b }) => b.last.term - a.last.term || b.last.index - a.last.index,
+    )
+    return states[0]?.configuration?.voters ?? []
+  }
+
+  get periodMs(): number {
+    const timings = this.#simulation.runs().map(({ host }) => host.cluster.settings.timing)
+    return Math.max(...timings.map(safetyPeriodOf))
+  }
+
+  /** How many more voters may stop. It is negative without a majority. */
+  get tolerance(): number {
+    const { voters } = this
+    const running = this.#simulation.runs().filter(({ id }) => voters.includes(id))
+    return running.length - majority(voters.length)
+  }
+
+  /** Called when the operator has stopped a machine. */
+  checkMajority({ name }: SimulatedPeer): void {
+    if (this.tolerance >= 0) return
+    this.#simulation.report(
+      'V5',
+      `every new replica was ready, but ${name} took the majority with it`,
+    )
+  }
+
+  awaitReady(peer: SimulatedPeer): void {
+    const boundMs = Math.max(readyMs, 3 * this.periodMs)
+    if (this.#simulation.until(() => isReady(peer), boundMs, 5)) return
+    const reason = peer.run?.host.cluster.voteWaitReason
+    this.#simulation.report('V5', `${peer.name} is not ready after ${boundMs} ms: ${reason}`)
+  }
+
+  /** Follows a scale-down to three or more replicas, in which `off` were switched off, and `delisted` of them delisted. */
+  awaitScaleDown(off: readonly PeerId[], delisted: readonly PeerId[], lagMs: number): void {
+    const simulation = this.#simulation
+    const { periodMs } = this
+    const lacks = (kept: readonly PeerId[]) => kept.some((id) => !this.voters.includes(id))
+    if (simulation.until(() => lacks(off), 6 * periodMs))
+      simulation.report('V5', 'a voter has lost its vote within six safety periods')
+    // Membership must notice the deaths, and a slow reading must show the removal.
+    const listed = off.filter((id) => !delisted.includes(id))
+    if (simulation.until(() => lacks(listed), 2 * lagMs + readyMs))
+      simulation.report('V5', 'a voter that is still listed has lost its vote')
+    if (delisted.some((id) => this.voters.includes(id)))
+      simulation.report('V5', 'a voter that is off and delisted keeps its vote')
+  }
+}

@@ -1,0 +1,72 @@
+/** An instance refresh: each replica stops without `leave()`, and another starts on an empty disk. */
+import assert from 'node:assert/strict'
+import { mkdtempSync, rmSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { mayBeWorker } from '@quorate/test-support/each-thread'
+import { createPeer, stopAll, uniqueCluster } from '@quorate/test-support/peers'
+import { useRelease } from '@quorate/test-support/released'
+import { until, within } from '@quorate/test-support/until'
+import { healthChecks } from 'quorate/metrics'
+
+describe('replicas with storage', function () {
+  this.timeout(120_000)
+  const release = useRelease('0.7.0')
+  const peers = []
+  const reasons = []
+  let folder: string
+  let cluster: string
+
+  beforeEach(() => {
+    folder = mkdtempSync(join(tmpdir(), 'quorate-replaced-'))
+    cluster = uniqueCluster('replaced')
+  })
+
+  afterEach(async () => {
+    await stopAll(peers.splice(0))
+    rmSync(folder, { recursive: true, force: true })
+  })
+
+  async function start(name, options = {}, create = createPeer) {
+    const ignore = () => {}
+    const warn = ({ reason }) => reasons.push(reason)
+    const logger = { debug: ignore, info: ignore, warn, error: ignore }
+    const storage = { directory: join(folder, name) }
+    const common = { cluster, name, storage, logger, transport: 'tcp', bootstrap: { expect: 3 } }
+    peers.push(await create({ ...common, ...options }))
+    return peers.at(-1)
+  }
+
+  async function startThree(create = createPeer) {
+    const three = []
+    for (const name of 'abc') three.push(await start(name, {}, create))
+    await within('they are ready', Promise.all(three.map((peer) => peer.ready())), 30_000)
+    return three
+  }
+
+  it('keep their data when all are replaced, one ready() at a time', async () => {
+    const first = await startThree()
+    await first[0].state.text.set('/a', 'kept')
+    for (const [i, old] of first.entries()) {
+      await old.stop()
+      const peer = await start(`new-${i}`, { worker: mayBeWorker && i === 1 })
+      const health = healthChecks(peer)
+      const hasVote = () => peer.quorum.voters.some(({ id }) => id === peer.id)
+      // The vote stays for a safety period, and an abort reports the reason at once.
+      if (i === 0) {
+        await until('it says why it waits', async () => {
+          await peer.ready({ signal: AbortSignal.timeout(100) }).catch(() => {})
+          return reasons.some((reason) => /1 of 3 voters are missing or stopping/.test(reason))
+        })
+      }
+      await until('it reports readiness', async () => (await health.check()).isReady, 30_000)
+      assert.ok(hasVote(), `${peer.name} votes`)
+    }
+    assert.equal((await peers.at(-1).state.text.get('/a')).value, 'kept')
+  })
+
+  it('become ready on an empty disk under a leader of an earlier release', async () => {
+    await startThree((await import(release.quorate())).createPeer)
+    await within('it is ready', (await start('new')).ready(), 30_000)
+  })
+})
