@@ -5,7 +5,7 @@ import { join } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import { nodes } from '../nodes.ts'
 import { describeInstall } from './installed-package.ts'
-import { commitWorkingTree, npm, pnpmAdd } from './package-managers.ts'
+import { commitWorkingTree, pnpmAdd, withNpm } from './package-managers.ts'
 
 describe('Installing from a git URL', function () {
   this.timeout(600_000)
@@ -20,8 +20,8 @@ describe('Installing from a git URL', function () {
 
   after(() => rmSync(repository, { recursive: true, force: true }))
 
-  describeInstall('with npm on Node.js 22, for production', (cwd) =>
-    npm(['install', '--omit=dev', url], {
+  describeInstall('with npm 12 on Node.js 22, for production', (cwd) =>
+    withNpm(12, `npm install --omit=dev ${url} --allow-git=root`, {
       cwd,
       node: nodes[0]?.node,
       env: { NODE_ENV: 'production' },

@@ -15,6 +15,13 @@ export interface Invocation {
   readonly env?: NodeJS.ProcessEnv
 }
 
+/** Runs a line of the manual in a POSIX shell, with this major version of npm. */
+export function withNpm(major: number, line: string, invocation: Invocation): Promise<void> {
+  // `npm exec` passes its own flags on in the environment.
+  const call = `unset npm_config_package npm_config_call npm_config_yes npm_config_local_prefix; npm --version | grep '^${major}\\.' && ${line}`
+  return npm(['exec', '--yes', `--package=npm@${major}`, '--call', call], invocation)
+}
+
 export async function npm(args: readonly string[], { cwd, node, env }: Invocation): Promise<void> {
   const inherited = Object.entries(process.env).filter(
     ([name]) => !/^(path|init_cwd|npm_(package|lifecycle)_.*|npm_config_local_prefix)$/i.test(name),

@@ -1,16 +1,21 @@
 /** Slow, and needs the registry: packs a fresh clone and installs the tarball. */
 import assert from 'node:assert/strict'
-import { mkdtempSync, rmSync } from 'node:fs'
+import { cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
-import { join } from 'node:path'
+import { basename, join } from 'node:path'
 import { build } from '@quorate/tools/build'
 import { root } from '@quorate/tools/root.js'
 import { manifestIn } from '@quorate/tools/workspace'
-import { Application } from '../application.ts'
+import { Application, lockOnDisk } from '../application.ts'
 import { describeInstall } from './installed-package.ts'
-import { commitWorkingTree, npm, pnpmAdd } from './package-managers.ts'
+import { commitWorkingTree, npm, pnpmAdd, withNpm } from './package-managers.ts'
 
 const { version } = manifestIn(root)
+
+const [readmeCommand] = /^.*npm install .*my-app.*$/m.exec(
+  readFileSync(join(root, 'README.md'), 'utf8'),
+)
+const node = process.execPath
 
 const managers = {
   npm: (tarballs: readonly string[], cwd: string) => npm(['install', ...tarballs], { cwd }),
@@ -27,13 +32,46 @@ describe('Installing the tarball', function () {
     folder = mkdtempSync(join(tmpdir(), 'quorate-tarballs-'))
     const clone = join(folder, 'clone')
     await commitWorkingTree(clone)
-    await npm(['pack', '--pack-destination', folder], { cwd: clone })
+    await withNpm(12, readmeCommand, { cwd: clone, node })
+    cpSync(join(folder, 'my-app', basename(tarball('quorate'))), tarball('quorate'))
     await build(join(folder, 'built'))
     const parts = ['kernel', 'recipes'].map((name) => `./built/node_modules/@quorate/${name}`)
     await npm(['pack', ...parts], { cwd: folder })
   })
 
   after(() => rmSync(folder, { recursive: true, force: true }))
+
+  for (const major of [10, 11, 12]) {
+    it(`by the README's command with npm ${major} gives a project in which npm ci works anywhere`, async () => {
+      const [clone, project] = [join(folder, 'clone'), join(folder, 'my-app')]
+      // The clone is built already.
+      const { scripts: _, ...manifest } = manifestIn(clone)
+      writeFileSync(join(clone, 'package.json'), JSON.stringify(manifest))
+      rmSync(project, { recursive: true })
+      await withNpm(major, readmeCommand, { cwd: clone, node })
+      const moved = new Application()
+      try {
+        const filter = (path: string) => basename(path) !== 'node_modules'
+        cpSync(project, moved.folder, { recursive: true, filter })
+        await withNpm(major, 'npm ci && npm pkg set type=module', { cwd: moved.folder, node })
+        assert.equal(await moved.run(node, lockOnDisk), 'held\nheld\n')
+      } finally {
+        moved.remove()
+      }
+    })
+  }
+
+  it('beside the QUIC library 2.1.1 works, and a peer warns with the fix', async () => {
+    const application = new Application()
+    try {
+      await managers.npm(['@chainsafe/libp2p-quic@2.1.1', tarball('quorate')], application.folder)
+      assert.match(await application.run(node, overQuic), /2\.1\.1 .*run `npm install .*\nready\n$/)
+      await managers.npm(['@chainsafe/libp2p-quic@^2.1.6'], application.folder)
+      assert.equal(await application.run(node, overQuic), 'ready\n')
+    } finally {
+      application.remove()
+    }
+  })
 
   for (const [name, install] of Object.entries(managers)) {
     describeInstall(`with ${name}`, (cwd) => install([tarball('quorate')], cwd))
@@ -71,4 +109,14 @@ for (const call of calls) {
     console.log(error instanceof QuorateError, error instanceof kernel.QuorateError)
   }
 }
+`
+
+const overQuic = `
+import { createPeer } from 'quorate'
+process.on('warning', ({ message }) => console.log(message))
+const options = { bootstrap: { expect: 1 }, discovery: { lan: false }, transport: 'quic' }
+const peer = await createPeer({ cluster: 'installed', ...options })
+await peer.ready()
+await peer.stop()
+console.log('ready')
 `
