@@ -1,6 +1,6 @@
 /** `quorate/socket.io` in the single package, without and with Socket.IO. */
 import assert from 'node:assert/strict'
-import { cpSync, realpathSync, symlinkSync } from 'node:fs'
+import { cpSync, mkdirSync, realpathSync, rmSync, symlinkSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { until } from '@quorate/test-support/until'
 import { root } from '@quorate/tools/root.js'
@@ -26,6 +26,20 @@ describe('The entry point quorate/socket.io', function () {
   it('is the only one that needs socket.io-adapter', async () => {
     const printed = await application.run(process.execPath, importsAll)
     assert.match(printed, /^\.\/socket\.io Cannot find package 'socket\.io-adapter'.*\n$/)
+  })
+
+  it('says that Socket.IO 4.5 is too old, whose server and adapter both lack a member', async () => {
+    const library = join(application.folder, 'node_modules/socket.io-adapter')
+    mkdirSync(library)
+    writeFileSync(join(library, 'index.js'), 'exports.Adapter = class {}')
+    try {
+      assert.match(
+        await application.run(process.execPath, withOldServer),
+        /^ERR_QUORATE_OPTION .* needs Socket\.IO 4\.8 .*npm install socket\.io/,
+      )
+    } finally {
+      rmSync(library, { recursive: true })
+    }
   })
 
   describe('with Socket.IO installed', () => {
@@ -83,4 +97,14 @@ const io = new Server(createServer(), { adapter: require('quorate/socket.io').cr
 console.log(await io.fetchSockets())
 await io.close()
 await peer.stop()
+`
+
+const withOldServer = `
+import { createAdapter } from 'quorate/socket.io'
+const Adapter = createAdapter({ messages: { send() {} } })
+try {
+  new Adapter({ name: '/', server: {} })
+} catch ({ code, message }) {
+  console.log(code, message)
+}
 `
