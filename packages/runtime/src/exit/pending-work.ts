@@ -1,4 +1,6 @@
 /** Finds the application's work that could go on after the process's `exit` listeners. */
+import { closeSync, openSync } from 'node:fs'
+import { devNull } from 'node:os'
 import { isMainThread } from 'node:worker_threads'
 import { hasChildInProc } from './children.ts'
 import { hasOtherFileRequests, trackOwnRequests } from './own-requests.ts'
@@ -25,12 +27,26 @@ interface Report {
 
 let isWatching = false
 
-/** Prepares `pendingWork`, for the rest of the process's life. */
-export function watchPendingWork(): void {
+/** File descriptors that are freed for the search, because the uncaught error may be an EMFILE. */
+const spares: number[] = []
+/** The search needs one at a time, and the application's queued requests may take some. */
+const spareCount = 4
+
+/** Prepares `pendingWork`, for the rest of the process's life. See `watchThreads` for the arguments. */
+export function watchPendingWork(
+  own: ReadonlySet<number> = new Set(),
+  willStartThread = false,
+): void {
   if (isWatching) return
   isWatching = true
   trackOwnRequests()
-  if (isMainThread && hasUsableReport()) watchThreads()
+  if (!isMainThread || !hasUsableReport()) return
+  watchThreads(own, willStartThread)
+  try {
+    while (spares.length < spareCount) spares.push(openSync(devNull, 'r'))
+  } catch {
+    // The search still works if a descriptor is free then.
+  }
 }
 
 /** Returns the first kind of work that it finds. The threads with these ids do not count. */
@@ -38,6 +54,7 @@ export function pendingWork(ownThreads: ReadonlySet<number>): PendingWork {
   // A worker thread sees neither its parent nor its siblings.
   if (!isMainThread || !hasUsableReport()) return 'unknown'
   try {
+    for (const spare of spares.splice(0)) closeSync(spare)
     skipLookupsInReports()
     // A report waits for every thread. One in a native call would hold up the exit until the session
     // has expired, and then run its next statement, which an exit without the report prevents.

@@ -12,14 +12,20 @@ const pauseMs = 10
 
 /** The threads created since `watchThreads`, by id. */
 const watched = new Map<number, Worker>()
-/** Decides where the event loops cannot be counted. */
-let mayHaveEarlier = false
+/** Whether the application created a thread before `watchThreads`. Undefined while that is unknown. */
+let hadEarlier: boolean | undefined
 
-export function watchThreads(): void {
-  mayHaveEarlier = countLoops() !== undefined || wasThreadCreated()
+/**
+ * Node numbers its threads from 1, so the next id shows whether any came before, apart from `own`. An
+ * empty thread provides that id, unless the caller will start one or the event loops can be counted.
+ */
+export function watchThreads(own: ReadonlySet<number>, willStartThread: boolean): void {
+  const nextId = 1 + own.size
+  if (!willStartThread && countLoops() === undefined) hadEarlier = wasThreadCreated(nextId)
   subscribe('worker_threads', (message) => {
     const { worker } = message as { readonly worker: Worker }
     const { threadId } = worker
+    hadEarlier ??= threadId !== nextId
     watched.set(threadId, worker)
     worker.once('exit', () => watched.delete(threadId))
   })
@@ -28,9 +34,11 @@ export function watchThreads(): void {
 /** Whether a thread may be running whose id is not in `own`. */
 export function mayHaveThread(own: ReadonlySet<number>, pauses = 3): boolean {
   if ([...watched.keys()].some((id) => !own.has(id))) return true
+  // A native library may have an epoll descriptor of its own, so the count is only the second choice.
+  if (hadEarlier === false) return false
   const loops = countLoops()
   const ownLoops = [...own].filter((id) => (idleMsOf(id) ?? 1) > 0).length
-  if (loops === undefined) return mayHaveEarlier
+  if (loops === undefined) return true
   if (loops <= baseLoops + ownLoops) return false
   if (own.size === 0 || pauses === 0) return true
   // A peer on a worker releases nothing beside another thread, and a logger's is just ending.
@@ -65,11 +73,10 @@ function isLoop(fd: string): boolean {
   return !events?.every((text) => / 8\w{7}$/.test(text))
 }
 
-/** Node numbers its threads from 1, so an empty one shows whether it is the first. */
-function wasThreadCreated(): boolean {
+function wasThreadCreated(nextId: number): boolean {
   if (process.permission?.has('worker') === false) return false
   const start = () => new Worker('', { eval: true, env: {}, execArgv: [] }).on('error', () => {})
-  return attempt(start)?.threadId !== 1
+  return attempt(start)?.threadId !== nextId
 }
 
 function attempt<T>(call: () => T): T | undefined {

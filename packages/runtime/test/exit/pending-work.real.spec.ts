@@ -78,6 +78,12 @@ describe('the work that is pending at an exit', () => {
       "const { pid } = spawn('true'); while (!fs.readFileSync('/proc/' + pid + '/stat').includes(') Z'));",
       'a thread',
     ],
+    [
+      "includes a loader's thread",
+      '',
+      ";(await import('node:module')).register('data:text/javascript,')",
+      'a thread',
+    ],
     ['excludes an earlier thread that has ended', running, 'await worker.terminate()', 'none'],
     ['is known if a thread ends during the search', failingLists(1), '', 'a thread'],
     ['is known if the kernel lists no children', failingLists(Infinity), '', 'a thread'],
