@@ -17,7 +17,11 @@ import { Pm2 } from './pm2.ts'
 const program = fileURLToPath(new URL('writing-program.ts', import.meta.url))
 
 interface Setup {
-  readonly own?: Partial<PeerOptions> & { readonly hasFastify?: boolean }
+  readonly own?: Partial<PeerOptions> & {
+    hasFastify?: boolean
+    hasEpoll?: boolean
+    platform?: string
+  }
   readonly launch?: Partial<Launch>
   /** A launcher's arguments, before those of the program. */
   readonly words?: readonly string[]
@@ -156,6 +160,43 @@ describe('releaseOnExit with work pending', function () {
     const { isAtOnce, output } = await handOver('survive')
     assert.ok(!isAtOnce, output)
     assert.ok(Number(/stopped after (\d+) ms/.exec(output)?.[1]) >= 4_900, output)
+  })
+
+  for (const worker of [false, true]) {
+    it(`frees the lock after an uncaught EMFILE, with \`worker: ${worker}\``, () => {
+      const launch = { prefix: ['sh', '-c', 'ulimit -n 512 && exec "$@"', 'sh'] }
+      return assertAtOnce('descriptor-leak', { own: { worker }, launch })
+    })
+  }
+
+  it('frees the lock with `worker: true` outside Linux', () =>
+    assertAtOnce('throw', { own: { worker: true, platform: 'darwin' } }))
+
+  it("frees the lock with `worker: true` beside a library's epoll descriptor", () =>
+    assertAtOnce('throw', { own: { worker: true, hasEpoll: true } }))
+
+  describe('is not set, and the voter believes refusals about a holder with `worker: true`', () => {
+    const createVoter: typeof createPeer = (options) =>
+      createPeer({ ...options, crashEvidence: undefined })
+    const own = { worker: true, releaseOnExit: false, crashEvidence: undefined }
+
+    for (const { major, node } of nodes) {
+      it(`moves the lock only after a queued write on Node ${major}`, () =>
+        handOver('queued-write', { own, createVoter, launch: { runtime: node } }))
+    }
+
+    it('moves the lock only after the write of a listener that exits again', () =>
+      handOver('exit-in-listener', { own, createVoter }))
+
+    it('moves the lock at once after an exception', () =>
+      assertAtOnce('throw', { own, createVoter }))
+
+    it('moves the lock at once after a kill', () => assertAtOnce('kill', { own, createVoter }))
+
+    it('stops the peer of a process that survives its exit listeners', async () => {
+      const { output } = await handOver('survive', { own, createVoter })
+      assert.match(output, /stopped after/)
+    })
   })
 
   describe('beside a voter of 0.5.0', () => {

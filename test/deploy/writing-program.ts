@@ -1,7 +1,8 @@
 /** Holds a lock, and ends as its second argument says once the key /end exists. */
 import { pbkdf2 } from 'node:crypto'
 import { once } from 'node:events'
-import { writeFile, writeFileSync } from 'node:fs'
+import { openSync, writeFile, writeFileSync } from 'node:fs'
+import { devNull } from 'node:os'
 import { setTimeout as delay } from 'node:timers/promises'
 import { Worker } from 'node:worker_threads'
 import { createPeer } from 'quorate'
@@ -27,14 +28,41 @@ async function serve() {
   return { logger: app.log, url: await app.listen({ host: '127.0.0.1', port: 0 }) }
 }
 
+/** Shows one more epoll descriptor in /proc, as beside a native library with its own event loop. */
+async function imitateEpoll() {
+  const fs = process.getBuiltinModule('fs')
+  const { readdirSync } = fs
+  fs.readdirSync = (path, how) => {
+    const names = readdirSync(path, how)
+    if (path !== '/proc/self/fd') return names
+    return [...names, names.find((fd) => fs.readlinkSync(`${path}/${fd}`).includes('eventpoll'))]
+  }
+  process.getBuiltinModule('module').syncBuiltinESMExports()
+}
+
+function queueWrite() {
+  // The write waits behind these, in libuv's pool.
+  for (let i = 0; i < 4; i++) pbkdf2('a', 'b', 100_000, 32, 'sha512', () => {})
+  writeFile(file, text, () => {})
+}
+
 const endings: Record<string, () => unknown> = {
   throw: () => setImmediate(bug),
   request: () => fetch(service?.url ?? ''),
   'queued-write': () => {
-    // The write waits behind these, in libuv's pool.
-    for (let i = 0; i < 4; i++) pbkdf2('a', 'b', 100_000, 32, 'sha512', () => {})
-    writeFile(file, text, () => {})
+    queueWrite()
     bug()
+  },
+  'exit-in-listener': () => {
+    process.on('exit', () => {
+      queueWrite()
+      process.exit(3)
+    })
+    process.exit()
+  },
+  kill: () => process.kill(process.pid, 'SIGKILL'),
+  'descriptor-leak': () => {
+    for (;;) openSync(devNull)
   },
   'later-listener': () => {
     process.on('exit', () => {
@@ -73,7 +101,9 @@ const endings: Record<string, () => unknown> = {
   },
 }
 
-const { hasFastify, ...own } = JSON.parse(options)
+const { hasFastify, hasEpoll, platform, ...own } = JSON.parse(options)
+if (platform !== undefined) Object.defineProperty(process, 'platform', { value: platform })
+if (hasEpoll) await imitateEpoll()
 const service = hasFastify ? await serve() : undefined
 const peer = await createPeer({ ...own, logger: service?.logger })
 await peer.ready()

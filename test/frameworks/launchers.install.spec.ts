@@ -18,6 +18,34 @@ createPeer({ ...options, worker: true }).then(
 )
 `
 
+const onDisk = `
+import { execSync } from 'node:child_process'
+import { statSync } from 'node:fs'
+import { createPeer } from 'quorate'
+import { readFenced, writeFenced } from 'quorate/recipes'
+const cluster = process.env.CLUSTER
+const options = { cluster, bootstrap: { expect: 1 }, discovery: { lan: false }, storage: 'data' }
+const first = await createPeer(options)
+await first.state.text.set('/key', 'kept')
+await first.stop()
+const peer = await createPeer({ ...options, worker: true })
+const { value } = await peer.state.text.get('/key')
+await writeFenced('report', 'fenced', 1n)
+execSync('quorate backup saved --cluster ' + cluster + ' --seeds ' + peer.address)
+await peer.stop()
+console.log(value, String((await readFenced('report')).data), statSync('saved').size > 0)
+`
+
+/** Yarn's resolutions for a library and its dependencies, from the project's node_modules. */
+function installedCopies(project: string, name: string): object {
+  const path = join(project, 'node_modules', name)
+  const names = Object.keys(manifestIn(path).dependencies ?? {})
+  return Object.assign(
+    { [name]: `file:${path}` },
+    ...names.map((one) => installedCopies(project, one)),
+  )
+}
+
 async function node(cwd: string, ...args: string[]): Promise<string> {
   const env = { ...process.env, NODE_OPTIONS: '', CLUSTER: uniqueCluster('launched') }
   return (await promisify(execFile)(process.execPath, args, { cwd, env })).stdout
@@ -45,13 +73,13 @@ describe('worker: true', function () {
     assert.equal(await node(folder, tools.resolve('tsx/cli'), 'main.ts'), 'it ran\n')
   })
 
-  it("starts under Yarn's Plug'n'Play", async () => {
+  it("starts under Yarn's Plug'n'Play, where storage, fenced files and backups work too", async () => {
     const { version } = manifestIn(join(project, 'node_modules/quorate'))
     const folder = write(join(project, '../yarn'), {
       'package.json': {
         dependencies: { quorate: `file:../../quorate-${version}.tgz` },
         // Yarn does not read npm's settings for the registry, so it must download nothing.
-        resolutions: { 'classic-level': 'link:./unused' },
+        resolutions: installedCopies(project, 'classic-level'),
       },
       '.yarnrc.yml': {
         globalFolder: './cache',
@@ -60,10 +88,12 @@ describe('worker: true', function () {
         enableImmutableInstalls: false,
       },
       'main.mjs': program,
+      'disk.mjs': onDisk,
     })
     const yarn = tools.resolve('@yarnpkg/cli-dist/bin/yarn.js')
     await node(folder, yarn, 'install')
     assert.equal(await node(folder, yarn, 'node', 'main.mjs'), 'it ran\n')
+    assert.equal(await node(folder, yarn, 'node', 'disk.mjs'), 'kept fenced true\n')
   })
 
   it("is refused with the remedy in webpack's bundle, which builds without a warning", async () => {

@@ -14,7 +14,7 @@ import { Peer } from './peer.ts'
 import { Closers } from './process/closers.ts'
 import { drainThenStop } from './process/drain-then-stop.ts'
 import { LeaveSignal } from './process/leave-signal.ts'
-import { releasedOnExit } from './process/release-on-exit.ts'
+import { releasedOnExit, watchBeforeThread } from './process/release-on-exit.ts'
 import { registerPeer } from './process/second-peer.ts'
 import { type SignalStop, stopOnSignal } from './process/stop-on-signal.ts'
 import { warnAbout } from './process/warn-about.ts'
@@ -76,6 +76,7 @@ async function create(
     const { host } = options.listen
     if (host === 'lan') await awaitLan(options, signalStop, signal)
     const addressCheck = (address: string) => lostAddressCheck(host, address)
+    if (options.releaseOnExit && options.worker) watchBeforeThread()
     const peer = options.worker
       ? new Peer(withRelease(await inWorker(options)), {
           ...options,

@@ -25,6 +25,8 @@ export { rotationRule } from './auth/keyring.ts'
 export { clockFrom, performanceOrigin } from './clock.ts'
 export type { Counters } from './counters.ts'
 export { crc32 } from './crc32.ts'
+/** @internal */
+export { holdDatagramPort } from './datagrams/udp-socket.ts'
 export { readAddressFile } from './discovery/file-discovery.ts'
 /** @internal */
 export { resolveDnsNames } from './discovery/options.ts'
@@ -47,6 +49,10 @@ export type { PortsOptions, ResolveFunction, RuntimeWarning } from './options.ts
 /** @internal */
 export { resolveOptions as resolvePortsOptions } from './options.ts'
 export type { RuntimePorts } from './runtime-ports.ts'
+/** @internal */
+export { importDatabase } from './storage/leveldb/import-database.ts'
+/** @internal */
+export { syncFile } from './storage/sync-file.ts'
 export {
   clearTimeout,
   dateNow,

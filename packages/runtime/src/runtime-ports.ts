@@ -4,6 +4,12 @@ import type { Counters } from './counters.ts'
 
 /** The ports, plus the runtime's counters and secret rotation. */
 export interface RuntimePorts extends Ports {
+  /**
+   * Frees the UDP port for an exiting process's main thread, and returns its address.
+   *
+   * @internal
+   */
+  vacatePort(): string
   readonly counters: Readonly<Counters>
   /**
    * Sets the secret to encrypt with, and optionally another one to accept. Links are reopened when

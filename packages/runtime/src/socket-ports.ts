@@ -118,6 +118,10 @@ export class SocketPorts implements RuntimePorts {
     return this.#sockets.datagrams
   }
 
+  vacatePort(): string {
+    return this.datagrams.vacate()
+  }
+
   get streams(): OutboundStreams {
     return this.#sockets.streams
   }

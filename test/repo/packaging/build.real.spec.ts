@@ -36,6 +36,7 @@ const binaries = ['classic-level', '@chainsafe/libp2p-quic', 'socket.io-adapter'
  * `Peer` class, its wiring in `core` or any of its components would differ from the application's.
  */
 const copyable = [
+  'runtime/src/storage/sync-file.ts',
   'kernel/src/',
   'replicated-state/src/limits.ts',
   'replicated-state/src/kv/operation.ts',

@@ -68,6 +68,7 @@ export const runtimeLayers: readonly string[] = [
   'emit-warning.ts',
   'crc32.ts',
   'free-descriptors.ts',
+  'single-executable.ts',
   'typed-list.ts',
   'exit',
   'names',

@@ -1,8 +1,9 @@
 /** Writes a file so that its path holds either the earlier content or all of the new. */
 import { randomUUID } from 'node:crypto'
 import { fstatSync } from 'node:fs'
-import { open, realpath, rename, rm, stat, writeFile } from 'node:fs/promises'
+import { open, realpath, rename, rm, stat } from 'node:fs/promises'
 import { dirname } from 'node:path'
+import { syncFile } from '@quorate/runtime'
 
 /** Whether the path names the file or pipe behind this descriptor, as `/dev/stdout` does for 1. */
 export async function isDescriptor(path: string, descriptor: number): Promise<boolean> {
@@ -21,11 +22,11 @@ export async function writeAtomically(
 ): Promise<void> {
   const existing = await stat(path).catch(() => undefined)
   // Renaming would replace a device or a named pipe, instead of writing to it.
-  if (existing !== undefined && !existing.isFile()) return await writeFile(path, chunks, { signal })
+  if (existing !== undefined && !existing.isFile()) return await write(path, 'w', chunks, signal)
   const target = existing === undefined ? path : await realpath(path)
   const partial = `${target}.${randomUUID().slice(0, 8)}.partial`
   try {
-    await writeFile(partial, chunks, { flag: 'wx', mode: 0o600, flush: true, signal })
+    await write(partial, 'wx', chunks, signal)
     await rename(partial, target)
   } catch (error) {
     await rm(partial, { force: true })
@@ -34,5 +35,21 @@ export async function writeAtomically(
   // Windows cannot sync a directory.
   if (process.platform === 'win32') return
   const directory = await open(dirname(target))
-  await directory.sync().finally(() => directory.close())
+  await syncFile(directory).finally(() => directory.close())
+}
+
+/** Syncs a file that it creates. Under Yarn's Plug'n'Play, `writeFile` takes no iterable. */
+async function write(
+  path: string,
+  flag: 'w' | 'wx',
+  chunks: Iterable<Uint8Array>,
+  signal: AbortSignal,
+): Promise<void> {
+  const file = await open(path, flag, 0o600)
+  try {
+    for (const chunk of chunks) await file.writeFile(chunk, { signal })
+    if (flag === 'wx') await syncFile(file)
+  } finally {
+    await file.close()
+  }
 }

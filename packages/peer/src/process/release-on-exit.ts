@@ -16,6 +16,7 @@ import {
 import type { HostFactory, PeerHost } from '../contract/peer-host.ts'
 import { stoppedError } from '../model/errors.ts'
 import { guardedLogger, type Logger } from '../reporting/logger.ts'
+import { isExiting } from '../worker/main/before-exit.ts'
 import { ownThreads } from '../worker/main/own-threads.ts'
 
 interface Releasing {
@@ -26,13 +27,18 @@ interface Releasing {
 
 const peers = new Set<Releasing>()
 
+/** Call it before a peer's thread starts, whose id then shows whether other threads came earlier. */
+export function watchBeforeThread(): void {
+  watchPendingWork(ownThreads, true)
+}
+
 /** Returns a factory whose host is released when the process exits, until `ended` resolves. */
 export function releasedOnExit(
   createHost: HostFactory,
   logger: Logger | undefined,
   ended: Promise<void>,
 ): HostFactory {
-  watchPendingWork()
+  watchPendingWork(ownThreads)
   return (notify) => {
     const host = createHost(notify)
     const peer = { host, logger, stopPeer: () => notify({ type: 'fatal', error: stoppedError() }) }
@@ -47,8 +53,7 @@ export function releasedOnExit(
 }
 
 function onExit(): void {
-  // After `process.emit('exit')`, the jobs go on. Only this undocumented flag of Node shows that.
-  if ((process as { _exiting?: boolean })._exiting === false) return
+  if (!isExiting()) return
   for (const { host } of peers) host.exit()
   const work = pendingWork(ownThreads)
   const facts = { closesLast: endsBeforeLinks(work), isIdle: work === 'none' }

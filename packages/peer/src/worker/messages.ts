@@ -48,8 +48,8 @@ export type ToWorker =
   | { readonly type: 'taken'; readonly size: number }
   | { readonly type: 'pong' }
   | { readonly type: 'stop' }
-  /** The worker sets the shared cell `sent` to 1 once the notices have left. */
-  | { readonly type: 'announce-exit'; readonly sent: Int32Array }
+  /** The process is exiting. `memory` belongs to an `ExitHalt`. */
+  | { readonly type: 'halt'; readonly memory: SharedArrayBuffer }
 
 export type ToMain =
   /** The sockets are open. */

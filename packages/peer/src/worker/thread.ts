@@ -17,6 +17,7 @@ import { defaultName } from '../options/default-name.ts'
 import { expectsOthers } from '../options/peer-options.ts'
 import { hasOtherMembers } from '../status/members.ts'
 import { serializeError } from './error-transfer.ts'
+import { ExitHalt } from './exit-halt.ts'
 import { MainThreadWatch } from './main-thread-watch.ts'
 import type {
   MainFunctions,
@@ -69,7 +70,7 @@ class Thread {
     else if (warning.source === 'storage') post({ type: 'closing-warning', error: warning.error })
   }
 
-  on(message: ToWorker): void {
+  on(message: Exclude<ToWorker, { type: 'halt' }>): void {
     switch (message.type) {
       case 'start':
         this.#mainThread.start()
@@ -87,8 +88,6 @@ class Thread {
         return this.reporter.taken(message.size)
       case 'stop':
         return this.#stop()
-      case 'announce-exit':
-        return this.#announceExit(message.sent)
       default:
         return calls.receive(message, this.#functions)
     }
@@ -127,11 +126,9 @@ class Thread {
     post({ type: 'fatal', error: serializeError(notice.error) })
   }
 
-  #announceExit(sent: Int32Array): void {
+  announceExit(): void {
     this.#host.exit()
     this.#host.announceExit()
-    Atomics.store(sent, 0, 1)
-    Atomics.notify(sent, 0)
   }
 
   #stop(): void {
@@ -156,9 +153,15 @@ async function open(settings: WorkerSettings): Promise<void> {
   process.once('exit', () => holding.close())
   if (options.releaseOnExit) skipLookupsInReports()
   let thread: Thread | undefined
+  let ports: RuntimePorts | undefined
+  // Only a halt can come before the ports are open.
+  parentPort?.on('message', (message: ToWorker) => {
+    if (message.type !== 'halt') return thread?.on(message)
+    new ExitHalt(message.memory).halt(ports?.vacatePort() ?? '', () => thread?.announceExit())
+  })
   const early: ThreadNotice[] = []
   const resolve: ResolveFunction = ({ signal }) => calls.call('resolve', undefined, signal)
-  const ports = await openSoundPorts({
+  ports = await openSoundPorts({
     ...options,
     discovery: { ...options.discovery, resolve: settings.hasResolve ? resolve : undefined },
     secret,
@@ -173,7 +176,6 @@ async function open(settings: WorkerSettings): Promise<void> {
   try {
     thread = new Thread(ports, settings, holding)
     for (const warning of early) thread.reporter.notice(warning)
-    parentPort?.on('message', (message: ToWorker) => thread?.on(message))
   } catch (error) {
     await ports.close()
     throw error

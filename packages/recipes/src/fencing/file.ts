@@ -10,7 +10,7 @@
 
 import { link, open, readFile, rm, stat, writeFile } from 'node:fs/promises'
 import { dirname } from 'node:path'
-import { requireRule } from '@quorate/peer/stateless'
+import { requireRule, syncFile } from '@quorate/peer/stateless'
 import { staleTokenError } from '../errors.ts'
 import {
   draftOf,
@@ -129,7 +129,7 @@ async function syncFolder(folder: string): Promise<void> {
   if (process.platform === 'win32') return
   const handle = await open(folder, 'r')
   try {
-    await handle.sync()
+    await syncFile(handle)
   } finally {
     await handle.close()
   }

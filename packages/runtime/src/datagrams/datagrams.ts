@@ -3,7 +3,7 @@
  * socket errors are counted, never thrown. The receive buffer is enlarged to hold what arrives
  * while the event loop is stalled.
  */
-import { createSocket, type Socket } from 'node:dgram'
+import type { Socket } from 'node:dgram'
 import { isIP } from 'node:net'
 import {
   type Address,
@@ -15,6 +15,7 @@ import {
 } from '@quorate/kernel'
 import { type DecryptFailure, isEncrypted, type MessageCipher } from '../auth/encryption.ts'
 import type { Counters } from '../counters.ts'
+import { bindAtOnce, udpSocket } from './udp-socket.ts'
 
 /** Fits into one Ethernet packet, also inside a tunnel. */
 export const maxDatagramBytes = 1_400
@@ -64,13 +65,7 @@ interface DatagramOptions {
 export async function bindDatagrams(options: DatagramOptions): Promise<BoundDatagrams> {
   const { host, port, warn } = options
   const family = isIP(host) === 6 ? 6 : 4
-  const socket = createSocket({
-    type: family === 6 ? 'udp6' : 'udp4',
-    // An IPv6 socket does not accept IPv4, so that every address has one spelling.
-    ipv6Only: family === 6,
-    // Addresses are IP addresses. Without a lookup, the packet leaves during the call to `send`.
-    lookup: (address, _options, callback) => callback(null, address, family),
-  })
+  const socket = udpSocket(family)
   await new Promise<void>((resolve, reject) => {
     const failed = (error: Error) => {
       // Node leaves the socket open when it cannot be bound.
@@ -94,7 +89,9 @@ export async function bindDatagrams(options: DatagramOptions): Promise<BoundData
 
 export class BoundDatagrams implements Datagrams {
   readonly port: number
-  readonly #socket: Socket
+  /** Undefined between `vacate` and the next `send`. */
+  #socket: Socket | undefined
+  readonly #host: string
   readonly #family: 4 | 6
   readonly #counters: Counters
   readonly #cipher: MessageCipher | undefined
@@ -107,6 +104,7 @@ export class BoundDatagrams implements Datagrams {
 
   constructor(socket: Socket, family: 4 | 6, options: DatagramOptions) {
     this.#socket = socket
+    this.#host = options.host
     this.#family = family
     this.#counters = options.counters
     this.#cipher = options.cipher
@@ -119,7 +117,7 @@ export class BoundDatagrams implements Datagrams {
 
   /** Starts delivering datagrams. Earlier ones are dropped. */
   open(handle: (input: NetworkInput) => void): void {
-    this.#socket.on('message', (message, { address, port }) => {
+    this.#socket?.on('message', (message, { address, port }) => {
       if (this.#isClosed) return
       const length = message.byteLength
       if (length < minDatagramBytes || length > maxDatagramBytes) {
@@ -192,16 +190,25 @@ export class BoundDatagrams implements Datagrams {
     this.#counters.datagramsOut++
     this.#counters.datagramBytesOut += packet.byteLength
     try {
-      this.#socket.send(packet, target.port, target.host, this.#onSent)
+      this.#socket ??= bindAtOnce(this.#host, 0)
+      this.#socket?.send(packet, target.port, target.host, this.#onSent)
     } catch {
       this.#counters.datagramSendErrors++
     }
   }
 
+  /** Frees the port during the call, and returns its address. Later datagrams leave from another port. */
+  vacate(): Address {
+    if (this.#isClosed) return ''
+    this.#socket?.close()
+    this.#socket = undefined
+    return formatAddress(this.#host, this.port)
+  }
+
   async close(): Promise<void> {
     if (this.#isClosed) return
     this.#isClosed = true
-    await new Promise<void>((resolve) => this.#socket.close(resolve))
+    await new Promise<void>((resolve) => this.#socket?.close(resolve) ?? resolve())
   }
 
   /**

@@ -9,6 +9,7 @@
 import type { quic } from '@chainsafe/libp2p-quic'
 import { QuorateError } from '@quorate/kernel'
 import { requireFreeDescriptors } from '../free-descriptors.ts'
+import { besideExecutable } from '../single-executable.ts'
 import { withOurStreams, withParallelHandshakes } from './patches/quic.ts'
 import { installQuic, outdatedQuic, packageName } from './quic-release.ts'
 import {
@@ -72,7 +73,9 @@ export async function quicTransport(
 /** Checks for free file descriptors first, because the binary ends the process if it finds none. */
 async function loadLibrary(): Promise<Library> {
   await requireFreeDescriptors(minFreeDescriptors)
-  return await import('@chainsafe/libp2p-quic')
+  // The manifest has no entry point for `require`.
+  const entry = `./node_modules/${packageName}/dist/src/index.js`
+  return await import('@chainsafe/libp2p-quic').catch(besideExecutable<Library>(entry))
 }
 
 function optionsFor(family: 4 | 6): Parameters<typeof quic>[0] {

@@ -57,8 +57,16 @@ export async function registerOnHost(
   const name = registryName(cluster)
   const directory = join(tmpdir(), name)
   const inFiles = () =>
-    inDirectory(directory, address).catch((cause: Error) => {
-      const text = `bootstrap 'auto' cannot register this process in ${directory} (${cause.message}); make the temporary directory writable, or list the replicas in \`discovery\``
+    inDirectory(directory, address).catch((cause: NodeJS.ErrnoException) => {
+      const flags =
+        process.platform === 'linux' && process.permission?.has('fs.read', table) === false
+          ? `--allow-fs-read=${table}`
+          : `--allow-fs-read and --allow-fs-write for ${tmpdir()}`
+      const what =
+        cause.code === 'ERR_ACCESS_DENIED'
+          ? `under \`node --permission\`; pass ${flags}`
+          : `in ${directory} (${cause.message}); make the temporary directory writable`
+      const text = `bootstrap 'auto' cannot register this process ${what}, or list the replicas in \`discovery\``
       throw new QuorateError('ERR_QUORATE_ADDRESS_UNAVAILABLE', text, { address })
     })
   if (process.platform !== 'linux') return await inFiles()

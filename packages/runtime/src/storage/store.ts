@@ -27,6 +27,7 @@ import {
   reasonOf,
   storageError,
 } from './storage-error.ts'
+import { syncFile } from './sync-file.ts'
 
 /** Opening converts LevelDB's log into a table, which can be this large. */
 const maxLogBytes = 4 * 1_024 * 1_024
@@ -273,7 +274,7 @@ async function checkFreeSpace(directory: string, bytes: number): Promise<void> {
   const file = await open(path, 'w', 0o600)
   try {
     for (let written = 0; written < bytes; written += piece.length) await file.writeFile(piece)
-    await file.sync()
+    await syncFile(file)
   } finally {
     await file.close()
     await rm(path, { force: true })

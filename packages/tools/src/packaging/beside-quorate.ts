@@ -9,12 +9,16 @@ import type { Plugin } from 'esbuild'
 /** The published name of each private specifier. */
 export const publishedNames: Readonly<Record<string, string>> = { '@quorate/peer': 'quorate' }
 
+/** The helpers use only this file of the runtime, whose entry point would bring the network stack along. */
+const syncFile = join(import.meta.dirname, '../../../runtime/src/storage/sync-file.ts')
+
 /** `folder` is the absolute path of the package that is built. */
 export function besideQuorate(folder: string): Plugin {
   return {
     name: 'beside-quorate',
     setup(build) {
       build.onResolve({ filter: /^@quorate\// }, ({ path }) => {
+        if (path === '@quorate/runtime') return { path: syncFile }
         const name = publishedNames[path]
         return name === undefined ? undefined : { path: name, external: true }
       })

@@ -25,6 +25,7 @@ import {
 } from '@quorate/kernel'
 import {
   clockFrom,
+  importDatabase,
   performanceOrigin,
   queueMicrotask,
   type ResolveFunction,
@@ -39,6 +40,7 @@ import type { ResolvedOptions } from '../../options/peer-options.ts'
 import { publishSync } from '../../reporting/diagnostics.ts'
 import { guardedLogger, processWarningLogger, warning } from '../../reporting/logger.ts'
 import { deserializeError } from '../error-transfer.ts'
+import { ExitHalt } from '../exit-halt.ts'
 import type {
   MainFunctions,
   ToMain,
@@ -49,6 +51,7 @@ import type {
 import { withOwnBytes } from '../own-bytes.ts'
 import { SharedLeases } from '../shared-leases.ts'
 import { ThreadCalls } from '../thread-calls.ts'
+import { beforeExit } from './before-exit.ts'
 import { LeaseTimer } from './lease-timer.ts'
 import { OperationLimit } from './operation-limit.ts'
 import { addOwnThread } from './own-threads.ts'
@@ -60,9 +63,6 @@ import { startThread } from './start-thread.ts'
  * all its system calls return, and a hung disk or name server may never answer.
  */
 const endTimeoutMs = 2_000
-
-/** How long an exiting process waits for a stalled thread to send its notices. */
-const announceTimeoutMs = 1_000
 
 /**
  * A peer takes at most this many safety periods to give up its vote, plus a few seconds for the
@@ -84,6 +84,9 @@ const measuresThreads = process.versions.bun === undefined
  * thread.
  */
 export async function inWorker(options: ResolvedOptions): Promise<HostFactory> {
+  // Node unloads an addon with the last thread that loaded it, but LevelDB's own thread never ends.
+  // If it cannot be loaded, the worker reports that.
+  if (options.storage !== undefined) await importDatabase().catch(() => {})
   const host = new WorkerHost(options)
   await host.opening.promise
   return (notify) => host.attach(notify)
@@ -98,6 +101,7 @@ class WorkerHost implements PeerHost {
   readonly opening = Promise.withResolvers<void>()
   readonly #worker: Worker
   readonly #holding = new SharedLeases()
+  readonly #halt = new ExitHalt()
   readonly #checkRotation: (secret: Secrets) => void
   readonly #receiver: Receiver
   readonly #warn: ReceiverOptions['warn']
@@ -155,6 +159,7 @@ class WorkerHost implements PeerHost {
     }
     this.#worker = startThread(settings)
     addOwnThread(this.#worker)
+    beforeExit(this.#worker, () => this.#haltThread())
     this.#worker.on('message', (message: ToMain) => this.#onMessage(message))
     this.#worker.on('error', (error) => {
       this.#failure = error
@@ -260,10 +265,20 @@ class WorkerHost implements PeerHost {
 
   /** Sends only datagrams, because a thread's links close before the process's last file write. */
   announceExit({ isIdle }: { readonly isIdle: boolean }): boolean {
-    if (!isIdle || this.#isTerminated || this.#hasExited) return false
-    const sent = new Int32Array(new SharedArrayBuffer(Int32Array.BYTES_PER_ELEMENT))
-    this.#post({ type: 'announce-exit', sent })
-    return Atomics.wait(sent, 0, 0, announceTimeoutMs) !== 'timed-out'
+    return isIdle && this.#halt.announce()
+  }
+
+  #haltThread(): void {
+    if (this.#isTerminated) return
+    this.#post({ type: 'halt', memory: this.#halt.memory })
+    const freePort = this.#halt.takeOver(() => {
+      const { leaseUntil, sessionUntil } = this.#holding.read()
+      // The lease of an only voter never ends, and no other peer can take it.
+      return Math.max(...[leaseUntil, sessionUntil].filter(Number.isFinite)) - this.clock.now()
+    })
+    // The process goes on if a later listener throws and the caller of `process.exit()` catches it.
+    this.clock.soon(() => this.#terminate())
+    void this.#exited.promise.then(freePort)
   }
 
   async close(): Promise<void> {

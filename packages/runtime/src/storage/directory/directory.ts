@@ -1,6 +1,7 @@
 /** Creates the storage directory, syncs its entries, and fingerprints it. */
 import { mkdir, open, stat } from 'node:fs/promises'
 import { dirname, join } from 'node:path'
+import { syncFile } from '../sync-file.ts'
 
 /** The subdirectory for the database's files. */
 const databaseName = 'store'
@@ -62,7 +63,7 @@ export async function syncDirectory(directory: string): Promise<void> {
   if (process.platform === 'win32') return
   const handle = await open(directory, 'r')
   try {
-    await handle.sync()
+    await syncFile(handle)
   } finally {
     await handle.close()
   }

@@ -18,6 +18,7 @@ import { crc32 } from '../../crc32.ts'
 import { asOwnRequest } from '../../exit/own-requests.ts'
 import { clearTimeout, setTimeout } from '../../time/real-time.ts'
 import { storageError } from '../storage-error.ts'
+import { syncFile } from '../sync-file.ts'
 import { syncDirectory } from './directory.ts'
 
 export const highWaterMarkFileName = 'witness'
@@ -74,7 +75,7 @@ export async function draftHighWaterMark(
   try {
     const place = encode(content)
     await file.write(Buffer.concat([place, place]))
-    await file.sync()
+    await syncFile(file)
   } finally {
     await file.close()
   }
@@ -126,7 +127,7 @@ export class HighWaterMark {
   async sync(): Promise<void> {
     await this.#catchUp()
     if (this.#failure !== undefined) throw this.#failure
-    await this.#file.sync()
+    await syncFile(this.#file)
   }
 
   async close(): Promise<void> {

@@ -14,6 +14,7 @@
 import { randomBytes } from 'node:crypto'
 import { open, readdir, rm, stat } from 'node:fs/promises'
 import { dirname, join } from 'node:path'
+import { syncFile } from '../sync-file.ts'
 import { placeOf, syncDirectory } from './directory.ts'
 import { draftName, highWaterMarkFileName } from './high-water-mark.ts'
 
@@ -65,7 +66,7 @@ export async function createStamp(directory: string): Promise<string> {
   const name = stampPrefix + randomBytes(8).toString('hex')
   const file = await open(join(directory, name), 'wx', 0o600)
   try {
-    await file.sync()
+    await syncFile(file)
   } finally {
     await file.close()
   }

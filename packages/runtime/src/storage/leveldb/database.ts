@@ -1,5 +1,7 @@
 /** Loads the database library. It has a native binary, so it may be installed but unable to run. */
+import { isSingleExecutable } from '../../single-executable.ts'
 import { reasonOf, storageError } from '../storage-error.ts'
+import { importDatabase } from './import-database.ts'
 
 type Library = typeof import('classic-level')
 
@@ -11,15 +13,26 @@ type Library = typeof import('classic-level')
  */
 export async function loadDatabase(
   directory: string,
-  load: () => Promise<Library> = () => import('classic-level'),
+  load: () => Promise<Library> = importDatabase,
 ): Promise<Library> {
   return await load().catch((cause: unknown) => {
     const what =
       `cannot be opened: the option storage needs the optional package classic-level, which cannot ` +
-      `be loaded (${reasonOf(cause)}); run \`npm install classic-level\` on the platform where the ` +
-      'application runs (Alpine on ARM may first need `apk add python3 make g++`), ' +
-      'and keep it out of a bundle (esbuild: --external:classic-level; ' +
-      "Next.js: serverExternalPackages: ['quorate'])"
+      `be loaded (${reasonOf(cause)}); ${remedyFor(cause)}`
     throw storageError('unusable', directory, what, cause)
   })
+}
+
+function remedyFor(cause: unknown): string {
+  const { code } = Object(cause) as NodeJS.ErrnoException
+  if (code === 'ERR_DLOPEN_DISABLED' || code === 'ERR_ACCESS_DENIED') {
+    return 'under `node --permission`, pass --allow-addons, and --allow-fs-read for node_modules and /etc/alpine-release'
+  }
+  if (isSingleExecutable()) return "run `npm install classic-level` in the executable's folder"
+  return (
+    'run `npm install classic-level` on the platform where the ' +
+    'application runs (Alpine on ARM may first need `apk add python3 make g++`), ' +
+    'and keep it out of a bundle (esbuild: --external:classic-level; ' +
+    "Next.js: serverExternalPackages: ['quorate'])"
+  )
 }

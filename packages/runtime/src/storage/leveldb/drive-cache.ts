@@ -7,6 +7,7 @@
  */
 import { open } from 'node:fs/promises'
 import { asOwnRequest } from '../../exit/own-requests.ts'
+import { syncFile } from '../sync-file.ts'
 
 export interface DriveCache {
   /** Resolves when everything that LevelDB has synced so far would survive a power loss. */
@@ -18,5 +19,5 @@ export interface DriveCache {
 export async function openDriveCache(location: string): Promise<DriveCache | undefined> {
   if (process.platform !== 'darwin') return undefined
   const handle = await open(location, 'r')
-  return { flush: () => asOwnRequest(() => handle.sync()), close: () => handle.close() }
+  return { flush: () => asOwnRequest(() => syncFile(handle)), close: () => handle.close() }
 }

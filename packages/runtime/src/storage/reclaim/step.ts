@@ -14,6 +14,7 @@ import { join } from 'node:path'
 import { asOwnRequest } from '../../exit/own-requests.ts'
 import { delay } from '../../time/real-time.ts'
 import type { Database } from '../load.ts'
+import { syncFile } from '../sync-file.ts'
 
 /** Well below LevelDB's write buffer of 4 MiB, whose size it checks before each write. */
 const maxWrittenBytes = 2.5 * 1_024 * 1_024
@@ -50,7 +51,7 @@ export class Step {
     if (log === undefined || this.#isOver) return await write(true)
     // LevelDB passes each record to the system before it returns (db/log_writer.cc).
     await write(false)
-    await asOwnRequest(() => log.datasync())
+    await asOwnRequest(() => syncFile(log, 'datasync'))
   }
 
   /** Call it after the end, when no write is in progress. */
