@@ -19,7 +19,8 @@ export interface Invocation {
 export function withNpm(major: number, line: string, invocation: Invocation): Promise<void> {
   // `npm exec` passes its own flags on in the environment.
   const call = `unset npm_config_package npm_config_call npm_config_yes npm_config_local_prefix; npm --version | grep '^${major}\\.' && ${line}`
-  return npm(['exec', '--yes', `--package=npm@${major}`, '--call', call], invocation)
+  const env = { npm_config_audit: 'false', npm_config_prefer_offline: 'true', ...invocation.env }
+  return npm(['exec', '--yes', `--package=npm@${major}`, '--call', call], { ...invocation, env })
 }
 
 export async function npm(args: readonly string[], { cwd, node, env }: Invocation): Promise<void> {
