@@ -43,6 +43,8 @@ const copyable = [
   'peer/src/arguments/',
   'peer/src/async/',
   'peer/src/clocks/due-clock.ts',
+  'peer/src/jobs/closing.ts',
+  'peer/src/jobs/draining-error.ts',
   'peer/src/jobs/job-hazards.ts',
   'peer/src/messages/formats.ts',
   'peer/src/messages/records.ts',
