@@ -5,6 +5,7 @@
 import assert from 'node:assert/strict'
 import { type ChildProcess, fork } from 'node:child_process'
 import type { Leader, Member, PeerEvents, PeerOptions, Quorum } from 'quorate'
+import { answerLimitMs, describeEvent, describeState, type PeerReport } from '../diagnosis.ts'
 import { type TransportName, transport } from '../each-transport.ts'
 import { trackProcess } from '../leftovers.ts'
 import { until, within } from '../until.ts'
@@ -76,7 +77,7 @@ export class PeerProcess {
       serialization: 'advanced',
       stdio: ['ignore', 'inherit', 'inherit', 'ipc'],
     })
-    trackProcess(this.#child)
+    trackProcess(this.#child, () => this.#report())
     this.#child.on('error', () => {})
     this.#child.on('message', (reported: ChildMessage) => this.#onMessage(reported))
     this.#child.once('exit', (code, signal) => {
@@ -139,6 +140,20 @@ export class PeerProcess {
   async ends(): Promise<void> {
     const exit = await until('the process ends by itself', () => this.exit, this.#endsWithinMs)
     assert.deepEqual(exit, { code: 0, signal: null })
+  }
+
+  async #report(): Promise<PeerReport> {
+    const events = this.events.map(({ type, at, payload }) => ({
+      at,
+      text: describeEvent(type, payload),
+    }))
+    if (this.exit !== undefined) return { state: `peer ${this.name}`, events }
+    const state = await within(
+      'inspect() answers',
+      this.ask<object>('inspect'),
+      answerLimitMs,
+    ).then(describeState, (error: Error) => `peer ${this.name}: ${error.message}`)
+    return { state, events }
   }
 
   #onMessage(reported: ChildMessage): void {

@@ -2,6 +2,7 @@
 import { setTimeout as delay } from 'node:timers/promises'
 import type { PeerOptions } from 'quorate'
 import { lock } from 'quorate/recipes'
+import { recordPeer } from '../diagnosis.ts'
 import { monotonicMs } from '../monotonic.ts'
 import { createPeer } from '../peers.ts'
 import { report } from './parent.ts'
@@ -10,6 +11,8 @@ import type { ReplicaReport } from './replicas.ts'
 const ignore = () => {}
 const logger = { debug: ignore, info: ignore, warn: ignore, error: console.error }
 const peer = await createPeer({ ...(JSON.parse(process.argv[2] ?? '') as PeerOptions), logger })
+const reportOfPeer = recordPeer(peer)
+process.on('message', () => report<ReplicaReport>({ type: 'peer', ...reportOfPeer() }))
 peer.on('cluster:recover', ({ keptRevision }) =>
   report<ReplicaReport>({ type: 'recovered', keptRevision }),
 )

@@ -3,10 +3,11 @@ import assert from 'node:assert/strict'
 import { type ChildProcess, fork } from 'node:child_process'
 import { once } from 'node:events'
 import type { PeerOptions } from 'quorate'
+import { answerLimitMs, type PeerReport } from '../diagnosis.ts'
 import { trackProcess } from '../leftovers.ts'
 import { monotonicMs } from '../monotonic.ts'
 import { uniqueCluster } from '../peers.ts'
-import { until } from '../until.ts'
+import { until, within } from '../until.ts'
 
 interface Write {
   readonly type: 'wrote'
@@ -32,6 +33,7 @@ export type ReplicaReport =
   | Write
   | Hold
   | { readonly type: 'recovered'; readonly keptRevision: number }
+  | ({ readonly type: 'peer' } & PeerReport)
 
 export interface Replica {
   readonly name: string
@@ -47,6 +49,18 @@ function describeReplica({ name, child, lastWrite }: Replica): string {
   if (lastWrite === undefined) return `${name} ${state}, and has never written`
   const { at, cluster, voters } = lastWrite
   return `${name} ${state}, and wrote ${Math.round(monotonicMs() - at)} ms ago to ${cluster}, with ${voters} voters`
+}
+
+async function reportOf(replica: Replica): Promise<PeerReport> {
+  const { child } = replica
+  const answer = new Promise<PeerReport>((resolve, reject) => {
+    child.on('message', (report: ReplicaReport) => report.type === 'peer' && resolve(report))
+    child.send('report', (error) => error && reject(error))
+  })
+  return await within('it reports its peer', answer, answerLimitMs).catch((error: Error) => ({
+    state: `${describeReplica(replica)}; ${error.message}`,
+    events: [],
+  }))
 }
 
 /** Waits until exactly one of these replicas leads, and puts it first. */
@@ -85,12 +99,12 @@ export class Replicas {
       execArgv,
       serialization: 'advanced',
     })
-    trackProcess(child)
     const replica: Replica = { name, child, lastWrite: undefined, recoveries: [] }
+    trackProcess(child, () => reportOf(replica))
     child.on('message', (report: ReplicaReport) => {
       if (report.type === 'wrote') replica.lastWrite = report
       else if (report.type === 'held') this.#holds.set(`${name} ${report.from}`, report)
-      else replica.recoveries.push(report.keptRevision)
+      else if (report.type === 'recovered') replica.recoveries.push(report.keptRevision)
     })
     this.running.add(replica)
     return replica
