@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict'
-import { scenarios } from '../src/scenarios/all.ts'
+import { hash } from 'node:crypto'
+import { electionScenarios, scenarios } from '../src/scenarios/all.ts'
 import { runScenario, type Scenario, slugOf } from '../src/scenarios/scenario.ts'
 
 describe('scenarios', function () {
@@ -46,14 +47,17 @@ describe('scenarios', function () {
     assert.equal(digests[0], digests[1])
   })
 
-  for (const algorithm of ['bully', 'ring'] as const) {
+  for (const [i, algorithm] of (['bully', 'ring'] as const).entries()) {
     describe(algorithm, () => {
       for (const scenario of scenarios) {
-        it(scenario.name, () => {
+        const test = it(scenario.name, () => {
           const failure = runScenario(scenario, { algorithm })
           const hint = `npm run sim -- --scenario ${slugOf(scenario)} --algorithm ${algorithm}`
           assert.equal(failure, undefined, `${failure}; to see it: ${hint}`)
         })
+        // Plain `.ci/run` takes one turn. Each turn has about half of the scenarios under each algorithm.
+        const turn = ((hash('sha256', scenario.name, 'buffer')[0] + i) % 2) + 1
+        if (!electionScenarios.includes(scenario)) Object.assign(test, { turn })
       }
     })
   }

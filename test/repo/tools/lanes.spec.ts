@@ -27,13 +27,13 @@ async function start(names: string, maxShared: number, untilIdle = async () => {
 describe('the lanes', () => {
   it('run a job that mostly waits beside the others, and give its lane to no other job', async () => {
     const { first, end, done } = await start('x a b c d w1 w2', 2)
-    assert.equal(first, 'x')
-    assert.equal(await end('x'), 'a b w1')
+    assert.equal(first, 'a b w1')
     assert.equal(await end('a'), 'b c w1')
     assert.equal(await end('w1'), 'b c w2')
     assert.equal(await end('w2'), 'b c')
     assert.equal(await end('b'), 'c d')
-    await Promise.all([end('c'), end('d'), done])
+    assert.deepEqual([await end('c'), await end('d')], ['d', 'x'])
+    await Promise.all([end('x'), done])
   })
 
   it('give every lane to jobs that mostly wait once no other job is left', async () => {

@@ -11,8 +11,9 @@ import {
 } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { basename, dirname, join, posix } from 'node:path'
-import { allTestFiles, jobsOf, partsOf, sampleOf } from '@quorate/tools/testing/jobs'
+import { allTestFiles, jobsOf, partsOf, sampleOf, turnsOf } from '@quorate/tools/testing/jobs'
 import { kindOf } from '@quorate/tools/testing/kinds'
+import { options, usage } from '@quorate/tools/testing/options'
 import { planOf } from '@quorate/tools/testing/plan'
 import { digestOf, isUnchanged, PassedParts, recordPass } from '@quorate/tools/testing/unchanged'
 
@@ -25,6 +26,31 @@ describe('the plan of a test run', () => {
   it('has every file exactly once, in the check, the quick run or the long one', () => {
     const runs = [['test/repo/tidy'], [], ['--long', '--everything']]
     assert.deepEqual(runs.flatMap((args) => filesOf(...args)).sort(), allTestFiles())
+  })
+
+  it("starts with the packaging and the manual's samples", () => {
+    const isFragile = planOf(['--long']).jobs.map(({ name }) =>
+      /^test\/repo\/(docs|packaging)\//.test(name),
+    )
+    assert.ok(isFragile.lastIndexOf(true) > 5)
+    assert.equal(isFragile.indexOf(false), isFragile.lastIndexOf(true) + 1)
+  })
+
+  it('leaves out slow tests only in the plain quick run, and not if it has a filter', () => {
+    const runs = [[], ['--full'], ['-g', 'lock'], ['--long'], ['--quick', 'packages/kernel']]
+    assert.deepEqual(
+      runs.map((args) => planOf(args).jobs.some(({ slowTests }) => slowTests)),
+      [true, false, false, false, false],
+    )
+  })
+
+  it('has a help text with every option', () => {
+    assert.deepEqual(usage.match(/(?<=^ {2}(-\w, )?--)[\w-]+/gm), Object.keys(options))
+  })
+
+  it('refuses to list slow tests from a part of the suite, and paths beside --failed', () => {
+    assert.throws(() => planOf(['--find-slow', 'packages/kernel']), /needs the plain quick run/)
+    assert.throws(() => planOf(['--failed', 'packages/kernel']), /chooses the jobs itself/)
   })
 
   it('has a QUIC lane in the long run, and all tests over QUIC on request', () => {
@@ -140,6 +166,43 @@ for (const name of ['mutations', 'scenarios']) {
   })
 }
 
+describe('the turns of the scenarios', () => {
+  const file = 'packages/simulator/test/scenarios.slow.spec.ts'
+  const turnsIn = (args, hasPassed = (_file, _turn) => false) => [
+    ...new Set(
+      planOf(args, hasPassed).jobs.flatMap((job) => (job.files.includes(file) ? [job.turn] : [])),
+    ),
+  ]
+
+  it('both run with --everything, and if the file is named', () => {
+    assert.deepEqual(
+      [turnsIn(['--long', '--everything']), turnsIn([file])],
+      [[undefined], [undefined]],
+    )
+  })
+
+  it('are chosen by the commit, in every combination with the sampled part', () => {
+    assert.match(`${turnsIn(['--long'])}`, /^[12]$/)
+    const [job] = jobsOf([file])
+    const chosen = Array.from(
+      { length: 200 },
+      (_, i) => `${sampleOf(job, `${i}`).part} ${turnsOf(`${i}`)[0]}`,
+    )
+    assert.equal(new Set(chosen).size, 20)
+  })
+
+  it('follow each other while the inputs stay the same', () => {
+    const next = (passed) => turnsIn(['--long'], (_, turn) => turn === passed)
+    assert.deepEqual([next(1), next(2)], [[2], [1]])
+  })
+
+  it('do not complete each other with different parts', () => {
+    const passed = new PassedParts()
+    const parts = partsOf(jobsOf([file])[0])
+    assert.ok(parts.every((part, i) => !passed.add({ ...part, turn: (i % 2) + 1 }, 'a')))
+  })
+})
+
 describe('a test whose inputs are recorded', () => {
   const file = 'test/model/bootstrap.slow.spec.ts'
   let repository = ''
@@ -158,6 +221,15 @@ describe('a test whose inputs are recorded', () => {
     recordPass(seeds, digestOf(seeds, repository), repository)
     assert.equal(isUnchanged(seeds, repository), false)
     assert.ok(filesOf('--long').includes(seeds))
+  })
+
+  it('has passed only once both of its turns have, with the same inputs', () => {
+    const pass = (turn) => recordPass(file, digestOf(file, repository), repository, turn)
+    const claims = () => [undefined, 1, 2].map((turn) => isUnchanged(file, repository, turn))
+    assert.deepEqual([pass(1), pass(1), claims()], [true, false, [false, true, false]])
+    writeFileSync(pathOf('list.pml'), 'another rule')
+    assert.deepEqual([pass(2), claims()], [true, [false, false, true]])
+    assert.deepEqual([pass(1), pass(2), claims()], [true, false, [true, false, false]])
   })
 
   for (const [change, make] of Object.entries({

@@ -121,6 +121,20 @@ describe('the results of a test run', function () {
       assert.equal(runCi('[ $3 = test ] && echo $5; exit 0').lines[0], '--full')
     })
 
+    it('end at the first suite that fails with --bail', () => {
+      const { status, lines } = runCi('echo $3 $5 $6; [ $3 = check ]', '--bail')
+      assert.deepEqual(
+        [status, ...lines.slice(0, 3)],
+        [1, 'check', 'test --full --bail', '--bail left out npm run test:long.'],
+      )
+    })
+
+    it('are replaced by the usage with --help', () => {
+      const { status, lines } = runCi('echo $3', '--help')
+      assert.equal(status, 0)
+      assert.match(lines.join('\n'), /^Everything that .*--bail.*failed\.$/s)
+    })
+
     it('allow skips, and include unchanged tests, only on request', () => {
       const npm = '[ $3 = test:long ] && echo "$QUORATE_SKIPS" $5; exit 0'
       assert.equal(runCi(npm).lines[0], 'fail')

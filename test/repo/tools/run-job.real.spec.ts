@@ -1,12 +1,13 @@
 import assert from 'node:assert/strict'
 import { spawnSync } from 'node:child_process'
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
+import { mkdtempSync, realpathSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
-import { join } from 'node:path'
+import { join, relative, sep } from 'node:path'
 import { command } from '@quorate/tools/command'
 import { reportOf } from '@quorate/tools/testing/job-report'
 import { kinds } from '@quorate/tools/testing/kinds'
 import { runJob } from '@quorate/tools/testing/run-job'
+import { slowTestsOf } from '@quorate/tools/testing/slow-tests'
 
 describe('a job', function () {
   this.timeout(120_000)
@@ -65,6 +66,26 @@ describe('a job', function () {
       [results.passed, results.failed, results.leftOut, isWholePass],
       [0, 0, 2, false],
     )
+  })
+
+  it('runs the tests of its turn and those without one, and counts the others', async () => {
+    const source = `${two}; for (const turn of [1, 2]) it('turn ' + turn, () => {}).turn = turn`
+    const outcome = await run(source, [], {}, { turn: 2 })
+    assert.match(reportOf('one', outcome, true), /^one: 3 ok, 1 left out.*second\s+✔ turn 2/s)
+  })
+
+  it('leaves out the listed slow tests, and measures the others without the hooks of their suite', async () => {
+    const slowTests = join(directory, 'slow.json')
+    const file = relative('.', join(realpathSync(directory), 'one.cjs')).replaceAll(sep, '/')
+    writeFileSync(
+      slowTests,
+      JSON.stringify({ [file]: ['a listed', 'a renamed'], 'other.cjs': ['a busy'] }),
+    )
+    const source = `const burn = () => { for (const start = process.cpuUsage(); process.cpuUsage(start).user < 300_000; ); }
+      describe('a', () => { before(burn); after(burn); it('busy', burn); it('listed', () => process.exit(1)); it('idle', () => {}) })`
+    const { results, costs } = await run(source, [], {}, { slowTests, files: [file] })
+    assert.deepEqual([results.passed, results.failed, results.leftOut], [2, 0, 1])
+    assert.deepEqual(slowTestsOf(costs), { [file]: ['a busy', 'a listed'] })
   })
 
   it('is reported in one line and its notes if it passes', async () => {

@@ -5,9 +5,9 @@
  */
 import { existsSync, readFileSync, writeFileSync } from 'node:fs'
 import { flushCompileCache } from 'node:module'
-import { relative } from 'node:path'
+import { relative, sep } from 'node:path'
 import Mocha from 'mocha'
-import { keepPart } from './parts.js'
+import { keep, keepPart, keepTurn } from './parts.js'
 import { Results } from './results.js'
 
 export default class CountingReporter extends Mocha.reporters.Spec {
@@ -23,6 +23,9 @@ export default class CountingReporter extends Mocha.reporters.Spec {
     runner.on('fail', (test, error) => results.fail(test.fullTitle(), describe(error)))
     const inFiles = runner.suite.total()
     if (process.env.TEST_PART) keepPart(runner.suite, Number(process.env.TEST_PART))
+    const inPart = runner.suite.total()
+    if (process.env.TEST_TURN) keepTurn(runner.suite, Number(process.env.TEST_TURN))
+    const costs = process.env.TEST_SLOW ? leaveOutSlow(runner, process.env.TEST_SLOW) : []
     // This includes the tests that a filter leaves out, wherever that filter was set.
     const defined = runner.suite.total()
     runner.once('end', () => {
@@ -30,7 +33,9 @@ export default class CountingReporter extends Mocha.reporters.Spec {
       const hasRunAll = defined > 0 && results.passed === defined && !options.dryRun
       const summary = {
         hasRunAll,
-        outsidePart: inFiles - defined,
+        outsidePart: inFiles - inPart,
+        leftOutOfPart: inPart - defined,
+        costs,
         processorSeconds: processorSeconds(),
       }
       if (process.env.TEST_SUMMARY) writeFileSync(process.env.TEST_SUMMARY, JSON.stringify(summary))
@@ -39,6 +44,45 @@ export default class CountingReporter extends Mocha.reporters.Spec {
     // All files are loaded. Otherwise other jobs would compile them again until this one exits.
     flushCompileCache()
   }
+}
+
+/**
+ * Removes the tests that the list names. Returns what each test costs, which grows as they run.
+ *
+ * @param {Mocha.Runner} runner
+ * @param {string} listFile
+ */
+function leaveOutSlow(runner, listFile) {
+  /** @type {import('./slow-tests.ts').SlowTests} */
+  const list = JSON.parse(readFileSync(listFile, 'utf8'))
+  /** @type {import('./slow-tests.ts').Cost[]} */
+  const costs = []
+  /** @param {Mocha.Test} test */
+  const nameOf = (test) => ({
+    file: relative('.', test.file ?? '').replaceAll(sep, '/'),
+    title: test.fullTitle(),
+  })
+  keep(runner.suite, (test) => {
+    const { file, title } = nameOf(test)
+    const isListed = list[file]?.includes(title) ?? false
+    if (isListed) costs.push({ file, title })
+    return !isListed
+  })
+  // This includes the test's `beforeEach` and `afterEach` hooks, but not those that its suite shares.
+  /** @type {{ test: Mocha.Test, start: number } | undefined} */
+  let running
+  const end = () => {
+    if (running)
+      costs.push({ ...nameOf(running.test), seconds: processorSeconds() - running.start })
+    running = undefined
+  }
+  runner.on('suite', end).on('suite end', end)
+  runner.on('hook', ({ title }) => title.startsWith('"after all"') && end())
+  runner.on('test', (test) => {
+    end()
+    running = { test, start: processorSeconds() }
+  })
+  return costs
 }
 
 /**

@@ -19,7 +19,15 @@ export interface Job {
   readonly part?: number
   /** Whether the run leaves out the tests that are not in `part`. */
   readonly isSample?: true
+  /** Which of the alternating tests it runs; see `parts.js`. @default all */
+  readonly turn?: Turn
+  /** Selects tests by title. */
+  readonly grep?: string
+  /** The list of the tests that it leaves out; see `slow-tests.ts`. */
+  readonly slowTests?: string
 }
+
+export type Turn = 1 | 2
 
 /** The files that can run a second time, over QUIC. */
 const overQuic = 'test/integration/**/*.{smoke,real,alone}.spec.ts'
@@ -39,7 +47,10 @@ const quicLane = [
   'test/integration/state/{keys,long-log,many-keys}.*',
 ]
 
-/** These take longest. They start first, so that the run does not end with one of them alone. */
+/** These start first, because a change anywhere can break them, and no quick test shows it. */
+const fragile = ['test/repo/{docs,packaging}/**']
+
+/** These take longest. They start next, so that the run does not end with one of them alone. */
 const longest = ['test/{kubernetes,model}/**', 'packages/simulator/**', 'packages/{peer,recipes}']
 
 /**
@@ -84,8 +95,9 @@ export function jobsOf(files: readonly string[]): Job[] {
     kind: kindOf(files[0] ?? ''),
     mostlyWaits: waiting.some((pattern) => posix.matchesGlob(name, pattern)),
   }))
-  const isLong = ({ name }: Job) => longest.some((pattern) => posix.matchesGlob(name, pattern))
-  return [...jobs.filter(isLong), ...jobs.filter((job) => !isLong(job))]
+  const among = (patterns: readonly string[]) =>
+    jobs.filter(({ name }) => patterns.some((pattern) => posix.matchesGlob(name, pattern)))
+  return [...new Set([...among(fragile), ...among(longest), ...jobs])]
 }
 
 /** Each of these has hundreds of independent tests, and would take too long on one core. */
@@ -106,6 +118,14 @@ export function sampleOf(job: Job, commit: string): Job {
   const parts = partsOf(job)
   const chosen = parts[hash('sha256', commit, 'buffer').readUInt32BE() % parts.length] as Job
   return { ...chosen, part: chosen.part ?? 0, isSample: true }
+}
+
+/** Its scenarios that are not about elections run under bully in one turn, and under ring in the other. */
+export const alternating = 'packages/simulator/test/scenarios.slow.spec.ts'
+
+/** Returns both turns, with the one that the commit chooses first. It does not depend on the part. */
+export function turnsOf(commit: string): [Turn, Turn] {
+  return hash('sha256', commit, 'buffer').readUInt8(4) % 2 === 0 ? [1, 2] : [2, 1]
 }
 
 export function isInQuicLane(file: string): boolean {

@@ -24,8 +24,8 @@ export async function runInLanes(jobs: readonly Job[], lanes: Lanes): Promise<vo
   const { maxShared, run, untilIdle = untilLoadIsLow } = lanes
   const jobsIn = (name: Job['kind']['lanes']) => jobs.filter(({ kind }) => kind.lanes === name)
   const onRealTime = async () => {
-    await runAtMost(1, jobsIn('exclusive'), run)
     await runAtMost(maxShared, jobsIn('shared'), run, untilIdle)
+    await runAtMost(1, jobsIn('exclusive'), run)
   }
   await Promise.all([runAtMost(availableParallelism(), jobsIn('computing'), run), onRealTime()])
 }

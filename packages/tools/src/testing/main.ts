@@ -1,101 +1,74 @@
 /**
- * Runs tests in lanes. The last lines of its output list the failures and count the tests.
- *
- *     npm test                        the quick kinds of files; see `kinds.ts`
- *     npm run test:long               all other files, and the QUIC lane
- *     npm test -- PATH… [-g WORDS]    these files and folders, of any kind, with their whole output
- *
- * If TEST_COUNTS names a file, the results are written to it.
+ * Runs tests in lanes; `options.ts` has its usage. The last lines of its output list the failures
+ * and count the tests. If TEST_COUNTS names a file, the results are written to it.
  */
-import { chmodSync, mkdtempSync, realpathSync, rmSync } from 'node:fs'
-import { tmpdir } from 'node:os'
-import { join } from 'node:path'
+import { relative } from 'node:path'
 import { installLibrariesFor } from '../releases/libraries.ts'
-import { isolationPrefix } from './isolation.ts'
-import { reportOf } from './job-report.ts'
-import type { Job } from './jobs.ts'
-import { kinds } from './kinds.ts'
-import { runInLanes } from './lanes.ts'
-import { type Plan, planOf } from './plan.ts'
+import { longestOf } from './job-report.ts'
+import { lastRunsFile } from './last-runs.ts'
+import { optionsOf, usage } from './options.ts'
+import { planOf } from './plan.ts'
 import { Results } from './results.js'
-import { runJob } from './run-job.ts'
-import { buildShared, envOfBuild } from './shared-build.ts'
-import { digestOf, PassedParts, recordFile, recordPass } from './unchanged.ts'
+import { runPlan } from './run-plan.ts'
+import { slowTestsFile, slowTestsOf, writeSlowTests } from './slow-tests.ts'
+import { recordFile } from './unchanged.ts'
 
-const plan = readPlan()
+const args = process.argv.slice(2)
+const options = orExit(() => optionsOf(args))
+if (options.help) exitWith(usage)
+const plan = orExit(() => planOf(args))
+if (options.failed && plan.jobs.length === 0) exitWith('No job has failed since it last passed.')
 console.log(`Testing on Node.js ${process.version}`)
 
 installLibrariesFor(plan.jobs.flatMap(({ files }) => files))
 
-// The name is short, because tests create Unix sockets below it.
-const directory = realpathSync(mkdtempSync(join(tmpdir(), 'quorate-')))
-chmodSync(directory, 0o755)
-const cache = join(directory, 'cache')
-const env = {
-  ...process.env,
-  QUORATE_TEST_CACHE: cache,
-  QUORATE_TEST_SIZE: plan.size,
-  NODE_COMPILE_CACHE: join(cache, 'code'),
-}
-const isolation = isolationPrefix()
 const interruption = new AbortController()
 for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP']) process.on(signal, () => interruption.abort())
+const ended = await runPlan(plan, {
+  interruption: interruption.signal,
+  lastRunsFile,
+  print: console.log,
+})
+const outcomes = [...ended.values()]
 
 const total = new Results()
-const passedParts = new PassedParts()
-let endedJobs = 0
-let processorSeconds = 0
-let building: Promise<void> | undefined
-try {
-  await runInLanes(plan.jobs, { maxShared: plan.lanes, run })
-} finally {
-  interruption.abort()
-  rmSync(directory, { recursive: true, force: true })
-}
+for (const { results } of outcomes) total.add(results)
+const hasFailedJob = total.failed > 0
+if (interruption.signal.aborted && !hasFailedJob) total.fail('the run, which was interrupted')
 if (total.passed + total.failed === 0) total.fail('the run, in which no test matched or could run')
-console.log(
-  `Finished in ${Math.round(process.uptime())} s; the jobs took ${Math.round(processorSeconds)} s of CPU time.`,
-)
-if (total.leftOut > 0) {
-  console.log(`${recordFile} says that the tests left out have passed; --everything runs them.`)
+if (options['find-slow'] && total.failed === 0) {
+  writeSlowTests(slowTestsOf(outcomes.flatMap(({ costs }) => costs)))
+  console.log(`Updated ${slowTestsFile}; commit that.`)
 }
+for (const line of closingLines()) console.log(line)
 total.finish()
 
-function readPlan(): Plan {
+function closingLines(): string[] {
+  const seconds = outcomes.reduce((sum, { processorSeconds = 0 }) => sum + processorSeconds, 0)
+  const unfinished = plan.jobs.length - ended.size
+  const leftOut = options.isPlain
+    ? `${slowTestsFile} lists the tests left out; --full runs them.`
+    : `The tests left out have passed (${recordFile}), or are scenarios of the other turn; --everything runs them.`
+  return [
+    ...longestOf(ended),
+    `Finished in ${Math.round(process.uptime())} s; the jobs took ${Math.round(seconds)} s of CPU time.`,
+    ended.size > 1 && `${relative('.', lastRunsFile)} has the times of each job.`,
+    total.leftOut > 0 && leftOut,
+    unfinished > 0 && `${unfinished} of ${plan.jobs.length} jobs did not run to their end.`,
+    hasFailedJob && 'To repeat the failed jobs, run: npm test -- --failed',
+  ].filter((line) => line !== false)
+}
+
+function orExit<T>(read: () => T): T {
   try {
-    return planOf(process.argv.slice(2))
+    return read()
   } catch (error) {
-    console.error((error as Error).message)
+    console.error(`${(error as Error).message}\nFor the options, run: npm test -- --help`)
     process.exit(2)
   }
 }
 
-async function run(job: Job): Promise<void> {
-  // A package's own tests import its internals, so only the tests across packages use the build.
-  const needsBuild = job.name.startsWith('test/') && job.kind !== kinds.unit
-  if (needsBuild) {
-    // Most of a build's time goes into its types, which only the long tests read.
-    building ??= buildShared(cache, env, { hasTypes: plan.jobs.some(({ kind }) => !kind.isQuick) })
-    await building
-  }
-  const { signal } = interruption
-  if (signal.aborted) {
-    if (total.failed === 0) total.fail('the run, which was interrupted')
-    return
-  }
-  const [file = ''] = job.files
-  const digest = digestOf(file)
-  const outcome = await runJob(job, {
-    directory,
-    env: needsBuild ? { ...env, ...envOfBuild(cache) } : env,
-    mochaArgs: plan.mochaArgs,
-    isolation,
-    signal,
-  })
-  console.log(`[${++endedJobs}/${plan.jobs.length}] ${reportOf(job.name, outcome, plan.isVerbose)}`)
-  total.add(outcome.results)
-  processorSeconds += outcome.processorSeconds ?? 0
-  if (outcome.isWholePass && passedParts.add(job, digest) && recordPass(file, digest)) {
-    console.log(`Recorded in ${recordFile} that ${file} has passed; commit that.`)
-  }
+function exitWith(text: string): never {
+  console.log(text)
+  process.exit(0)
 }

@@ -1,4 +1,4 @@
-/** Lets a job run only a part of its file's tests. The runner names the part in TEST_PART. */
+/** Lets a job run only some of its files' tests. The runner names them in TEST_PART, TEST_TURN and TEST_SLOW. */
 
 /** A file that is split has this many parts. Each takes every tenth test, so they cost about the same. */
 export const partCount = 10
@@ -11,10 +11,25 @@ export const partCount = 10
  */
 export function keepPart(root, part) {
   let index = 0
-  /** @param {import('mocha').Suite} suite */
-  const prune = (suite) => {
-    suite.tests = suite.tests.filter(() => (index++ % partCount) + 1 === part)
-    for (const child of suite.suites) prune(child)
-  }
-  prune(root)
+  keep(root, () => (index++ % partCount) + 1 === part)
+}
+
+/**
+ * Removes the tests of the other turn. A file gives a test a `turn`, 1 or 2, if every other run of
+ * CI may leave it out.
+ *
+ * @param {import('mocha').Suite} root
+ * @param {number} turn
+ */
+export function keepTurn(root, turn) {
+  keep(root, (test) => !('turn' in test) || test.turn === turn)
+}
+
+/**
+ * @param {import('mocha').Suite} suite
+ * @param {(test: import('mocha').Test) => boolean} isKept
+ */
+export function keep(suite, isKept) {
+  suite.tests = suite.tests.filter(isKept)
+  for (const child of suite.suites) keep(child, isKept)
 }

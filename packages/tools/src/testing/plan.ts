@@ -1,78 +1,80 @@
 /** Turns the command line of the test runner into the jobs to run. */
-import { availableParallelism } from 'node:os'
 import { relative, resolve, sep } from 'node:path'
-import { parseArgs } from 'node:util'
 import { currentCommit } from '../releases/history.ts'
 import { root } from '../root.js'
 import {
   allTestFiles,
+  alternating,
   isInQuicLane,
   type Job,
   jobsOf,
   partsOf,
   quicJobsOf,
   sampleOf,
+  type Turn,
+  turnsOf,
 } from './jobs.ts'
 import { kindOf } from './kinds.ts'
+import { failedJobs, lastRunsFile } from './last-runs.ts'
+import { type Options, optionsOf } from './options.ts'
+import { slowTestsFile } from './slow-tests.ts'
 import { isUnchanged } from './unchanged.ts'
 
 export interface Plan {
   readonly jobs: readonly Job[]
   /** The most jobs on real time that run at once, besides one that mostly waits. */
   readonly lanes: number
-  readonly mochaArgs: readonly string[]
+  /** Whether the first failure ends the run. */
+  readonly bails: boolean
   /** Whether to print the output of jobs that pass. */
   readonly isVerbose: boolean
   /** Which of their two sizes the costly tests use; see `sized` in `@quorate/kernel/test-size`. */
   readonly size: 'quick' | 'full'
 }
 
-const options = {
-  /** Runs what `npm test` does not. */
-  long: { type: 'boolean' },
-  /** With `--long`, also runs the files whose inputs are unchanged, and all of `--quic`. */
-  everything: { type: 'boolean' },
-  /** Runs the integration tests over QUIC, and nothing else. */
-  quic: { type: 'boolean' },
-  /** Runs only the quick kinds of the named files and folders. */
-  quick: { type: 'boolean' },
-  /** Runs the quick suite with all of its seeds and items, as every other run does. */
-  full: { type: 'boolean' },
-  /** Prints the output of jobs that pass, as naming a path does. */
-  verbose: { type: 'boolean', default: false },
-  /** With more lanes, a job that starts many peers can get too little of a slow core to keep a leader. */
-  lanes: { type: 'string', default: String(availableParallelism() + 1) },
-  grep: { type: 'string', short: 'g' },
-} as const
+/** Whether a file, or one turn of it, has passed with its current inputs. */
+type HasPassed = (file: string, turn?: Turn) => boolean
 
 export function planOf(
   args: readonly string[],
-  hasPassed: (file: string) => boolean = isUnchanged,
+  hasPassed: HasPassed = (file, turn) => isUnchanged(file, root, turn),
 ): Plan {
-  const { values, positionals: paths } = parseArgs({ args, options, allowPositionals: true })
-  if (!/^[1-9]\d*$/.test(values.lanes)) {
-    throw new Error(`--lanes is "${values.lanes}", but must be a positive whole number`)
+  const options = optionsOf(args)
+  const { grep, isPlain } = options
+  // A filter finds slow tests too.
+  const selection = grep === undefined ? isPlain && { slowTests: slowTestsFile } : { grep }
+  return {
+    jobs: jobsFor(options, hasPassed).map((job) => ({ ...job, ...selection })),
+    lanes: Number(options.lanes),
+    bails: options.bail,
+    isVerbose: options.verbose || options.paths.length > 0,
+    size: isPlain ? 'quick' : 'full',
   }
-  const common = {
-    lanes: Number(values.lanes),
-    mochaArgs: values.grep === undefined ? [] : ['--grep', values.grep],
-    isVerbose: values.verbose || paths.length > 0,
-    size: values.full || values.long || values.quic || paths.length > 0 ? 'full' : 'quick',
-  } as const
+}
+
+function jobsFor(options: Options, hasPassed: HasPassed): Job[] {
+  const { paths, everything } = options
+  if (options.failed) return failedJobs(lastRunsFile)
   const files = paths.length > 0 ? [...new Set(paths.flatMap(filesAt))] : defaultFiles()
-  if (values.quic) return { ...common, jobs: quicJobsOf(files) }
+  if (options.quic) return quicJobsOf(files)
   // A filter leaves too few tests to split.
-  const whole = (job: Job) => (values.grep === undefined ? partsOf(job) : [job])
-  if (paths.length > 0 && !values.quick) return { ...common, jobs: jobsOf(files).flatMap(whole) }
-  if (!values.long) return { ...common, jobs: jobsOf(files.filter((file) => kindOf(file).isQuick)) }
-  const long = jobsOf(files.filter((file) => !kindOf(file).isQuick)).flatMap((job) =>
-    !values.everything && hasPassed(job.name) ? [sampleOf(job, currentCommit())] : whole(job),
-  )
-  const overQuic = quicJobsOf(values.everything ? files : files.filter(isInQuicLane))
+  const whole = (job: Job) => (options.grep === undefined ? partsOf(job) : [job])
+  if (paths.length > 0 && !options.quick) return jobsOf(files).flatMap(whole)
+  if (!options.long) return jobsOf(files.filter((file) => kindOf(file).isQuick))
+  const commit = currentCommit()
+  const long = jobsOf(files.filter((file) => !kindOf(file).isQuick)).flatMap((job) => {
+    if (everything) return whole(job)
+    const jobs = hasPassed(job.name) ? [sampleOf(job, commit)] : whole(job)
+    if (job.name !== alternating || options.grep !== undefined) return jobs
+    const [chosen, other] = turnsOf(commit)
+    const turn = hasPassed(job.name, chosen) ? other : chosen
+    return jobs.map((one) => ({ ...one, name: `${one.name}, turn ${turn}`, turn }))
+  })
+  const overQuic = quicJobsOf(everything ? files : files.filter(isInQuicLane))
   // Without a transport, a suite of `onEachTransport` would run over QUIC in both of its jobs.
   const twice = new Set(overQuic.flatMap((job) => job.files))
   const first = long.map((job): Job => (twice.has(job.name) ? { ...job, transport: 'tcp' } : job))
-  return { ...common, jobs: [...first, ...overQuic] }
+  return [...first, ...overQuic]
 }
 
 /** `npm run check` runs the tests in `test/repo/tidy`. */

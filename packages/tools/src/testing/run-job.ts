@@ -18,6 +18,7 @@ import { root } from '../root.js'
 import type { Job } from './jobs.ts'
 import { afterFreeTime } from './load.ts'
 import { Results } from './results.js'
+import type { Cost } from './slow-tests.ts'
 
 export interface Setting {
   /** The run's temporary directory. */
@@ -38,6 +39,8 @@ export interface Outcome {
   readonly wallSeconds: number
   /** Unknown if the job ended early. */
   readonly processorSeconds: number | undefined
+  /** Empty unless the job has a list of slow tests. */
+  readonly costs: readonly Cost[]
 }
 
 /** What the reporter writes when mocha ends. */
@@ -45,6 +48,9 @@ interface Summary {
   readonly hasRunAll: boolean
   /** How many of the file's tests are not in the job's part. */
   readonly outsidePart: number
+  /** How many tests of its part are slow, or belong to the other turn. */
+  readonly leftOutOfPart: number
+  readonly costs: readonly Cost[]
   readonly processorSeconds: number
 }
 
@@ -81,7 +87,13 @@ export async function runJob(job: Job, setting: Setting): Promise<Outcome> {
   const { MOCHA_OPTIONS: _, KUBERNETES_SERVICE_HOST: _pod, ...env } = setting.env
   // Windows reads TEMP, and every other system TMPDIR.
   const temporary = { TMPDIR: folder, TEMP: folder }
-  const forReporter = { TEST_COUNTS: counts, TEST_SUMMARY: summary, TEST_PART: `${job.part ?? ''}` }
+  const forReporter = {
+    TEST_COUNTS: counts,
+    TEST_SUMMARY: summary,
+    TEST_PART: `${job.part ?? ''}`,
+    TEST_TURN: `${job.turn ?? ''}`,
+    TEST_SLOW: job.slowTests ?? '',
+  }
   const startedAt = process.uptime()
   const child = spawn(file, args, {
     cwd: root,
@@ -98,14 +110,21 @@ export async function runJob(job: Job, setting: Setting): Promise<Outcome> {
   if (cannotRun) results.skip(`${job.name}: ${readFileSync(log, 'utf8').trim()}`)
   else results.addRun(job.name, counts, status)
   rmSync(folder, { recursive: true, force: true, maxRetries: 3 })
-  const { hasRunAll = false, outsidePart = 0, processorSeconds } = summaryIn(summary)
-  if (job.isSample) results.leftOut += outsidePart
+  const {
+    hasRunAll = false,
+    outsidePart = 0,
+    leftOutOfPart = 0,
+    costs = [],
+    processorSeconds,
+  } = summaryIn(summary)
+  results.leftOut += leftOutOfPart + (job.isSample ? outsidePart : 0)
   return {
     output: readFileSync(log, 'utf8'),
     results,
     isWholePass: hasRunAll && results.failed === 0,
     wallSeconds: process.uptime() - startedAt,
     processorSeconds,
+    costs,
   }
 }
 
@@ -114,11 +133,20 @@ function summaryIn(file: string): Partial<Summary> {
   return text === '' ? {} : JSON.parse(text)
 }
 
-function commandOf({ files, kind }: Job, { mochaArgs, isolation }: Setting): string[] {
+function commandOf({ files, kind, grep }: Job, { mochaArgs, isolation }: Setting): string[] {
   // On a shared processor, the duration of a computation proves nothing. The job's limit still holds.
   const timeout = kind.lanes === 'computing' ? ['--timeout', kind.hasLowPriority ? '0' : '2m'] : []
   // A filter may match nothing in this job. The runner fails if it matches nothing in any.
-  const args = [...files, ...timeout, ...mochaArgs, '--no-fail-zero', '--reporter', reporter]
+  const filter = grep === undefined ? [] : ['--grep', grep]
+  const args = [
+    ...files,
+    ...timeout,
+    ...filter,
+    ...mochaArgs,
+    '--no-fail-zero',
+    '--reporter',
+    reporter,
+  ]
   const folder = supervised.exec(files[0] ?? '')?.[0]
   const words =
     folder === undefined

@@ -2,12 +2,14 @@
  * Lets a run leave out a slow file whose result depends on a few inputs alone, if it has passed with
  * the same inputs. `test/passed-inputs.json` holds their digests. It is in git, so that a new clone
  * benefits too. A digest that is out of date only makes the file run.
+ *
+ * A run of one turn is recorded as that turn. The file has passed only once both turns have.
  */
 import { createHash } from 'node:crypto'
 import { globSync, readFileSync, statSync, writeFileSync } from 'node:fs'
 import { join, sep } from 'node:path'
 import { root } from '../root.js'
-import type { Job } from './jobs.ts'
+import type { Job, Turn } from './jobs.ts'
 import { partCount } from './parts.js'
 
 /**
@@ -32,18 +34,31 @@ const inputsOf = new Map<string, readonly string[]>([
 
 export const recordFile = 'test/passed-inputs.json'
 
-export function isUnchanged(file: string, repository: string = root): boolean {
-  return inputsOf.has(file) && recordIn(repository)[file] === digestOf(file, repository)
+const keyOf = (file: string, turn?: Turn) => (turn === undefined ? file : `${file}, turn ${turn}`)
+
+export function isUnchanged(file: string, repository: string = root, turn?: Turn): boolean {
+  return (
+    inputsOf.has(file) && recordIn(repository)[keyOf(file, turn)] === digestOf(file, repository)
+  )
 }
 
 /**
- * Records that the file has passed. `digest` is from before it ran, in case an input was edited
- * meanwhile. Returns whether the record has changed.
+ * Records that the file, or one turn of it, has passed. `digest` is from before it ran, in case an
+ * input was edited meanwhile. Returns whether the record has changed.
  */
-export function recordPass(file: string, digest: string, repository: string = root): boolean {
-  const before = recordIn(repository)
-  if (!inputsOf.has(file) || before[file] === digest) return false
-  const record = { ...before, [file]: digest }
+export function recordPass(
+  file: string,
+  digest: string,
+  repository: string = root,
+  turn?: Turn,
+): boolean {
+  const record = { ...recordIn(repository) }
+  if (!inputsOf.has(file) || [file, keyOf(file, turn)].some((key) => record[key] === digest))
+    return false
+  record[keyOf(file, turn)] = digest
+  const turns = [keyOf(file, 1), keyOf(file, 2)]
+  if (turns.every((key) => record[key] === digest)) record[file] = digest
+  for (const key of turns) if (record[file] === digest || record[key] !== digest) delete record[key]
   writeFileSync(join(repository, recordFile), `${JSON.stringify(record, undefined, 2)}\n`)
   return true
 }
@@ -52,10 +67,10 @@ export function recordPass(file: string, digest: string, repository: string = ro
 export class PassedParts {
   readonly #parts = new Map<string, Set<number>>()
 
-  /** Returns whether all tests of the job's file have now passed with this digest. */
-  add({ files, part }: Job, digest: string): boolean {
+  /** Returns whether all tests of the job's file and turn have now passed with this digest. */
+  add({ files, part, turn }: Job, digest: string): boolean {
     if (part === undefined) return true
-    const key = `${files} ${digest}`
+    const key = `${files} ${turn} ${digest}`
     const parts = (this.#parts.get(key) ?? new Set<number>()).add(part)
     this.#parts.set(key, parts)
     return parts.size === partCount
