@@ -101,15 +101,21 @@ export class Operator {
     }
   }
 
-  /** If exactly five replicas run and vote, switches one or two off, and delists some of those. */
+  /** With a target of five voters, scales to five replicas. Then switches one or two off, and delists some of those. */
   scaleDownAtRandom(lagMs: number): void {
-    const { world } = this.#simulation
+    const { world, peers } = this.#simulation
     const { replicas } = this.#options
-    if (!this.#awaitHealth()) return
+    if (this.#simulation.leader()?.run?.host.cluster.state.configuration?.seats !== 5) return
+    for (const peer of peers) if (peer.run === undefined) this.delist(peer)
     while (replicas.size < 5) this.add()
-    const seats = this.#simulation.leader()?.run?.host.cluster.state.configuration?.seats
-    if (replicas.size > 5 || seats !== 5) return
-    if (!this.#awaitHealth(5) || this.#simulation.runs().length > 5) return
+    if (!this.#awaitHealth(5)) return
+    // A learner would take the vote of a voter that is off, whatever the list says.
+    const { voters } = this.checker
+    for (const peer of [...replicas].filter(({ id }) => !voters.includes(id))) {
+      this.switchOff(peer, 'power')
+      this.delist(peer)
+    }
+    if (!this.#awaitHealth(5)) return
     this.#simulation.count('scaled-down')
     const off = [...replicas].slice(0, world.pick([1, 2, 2]))
     const delisted = off.filter(() => world.chance(0.8))
