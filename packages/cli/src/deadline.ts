@@ -15,6 +15,15 @@ export async function withDeadline<T>(
   }
 }
 
-export function pause(ms: number): Promise<void> {
-  return new Promise((resolve) => realTime.setTimeout(resolve, ms))
+/** Resolves after `ms`, or as soon as `signal` aborts. */
+export function pause(ms: number, signal?: AbortSignal): Promise<void> {
+  return new Promise((resolve) => {
+    const end = () => {
+      realTime.clearTimeout(timer)
+      signal?.removeEventListener('abort', end)
+      resolve()
+    }
+    const timer = realTime.setTimeout(end, ms)
+    signal?.addEventListener('abort', end)
+  })
 }

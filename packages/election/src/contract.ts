@@ -97,8 +97,15 @@ export type ElectionInput =
    * lease. Without a value, the overload is over. It needs `isReconfigurable`.
    */
   | { readonly type: 'overload'; readonly stickinessMs?: number }
-  /** This peer has just stalled for at least `ms`. If only the leader keeps stalling, it gives way. */
-  | { readonly type: 'stalled'; readonly ms: number }
+  /**
+   * This peer has just stalled for at least `ms`. If only the leader keeps stalling, it gives way, provided
+   * that one of `successors` is healthy. By default those are all voters.
+   */
+  | {
+      readonly type: 'stalled'
+      readonly ms: number
+      readonly successors?: readonly PeerId[] | undefined
+    }
   /** The cluster's settings apply from now on, and the `timing` option has their values. */
   | { readonly type: 'settings'; readonly algorithm: 'bully' | 'ring' }
   /** At a follower: each voter that has stored the current term answers with a `stale` message. */

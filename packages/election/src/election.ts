@@ -66,6 +66,7 @@ export class Election implements Machine<ElectionInput, ElectionEffect> {
   #longStickinessMs: number | undefined
   /** The longer election timeout in the latest heartbeat that this peer has sent or received. */
   #askedMs: number | undefined
+  #wasOverloaded = false
 
   constructor(options: ElectionOptions) {
     checkTiming(options.timing)
@@ -289,7 +290,7 @@ export class Election implements Machine<ElectionInput, ElectionEffect> {
         this.#lostLeases.onOverload(input.stickinessMs)
         break
       case 'stalled':
-        this.#stalls.onStall(input.ms, now)
+        this.#stalls.onStall(input.ms, input.successors, now)
         break
       case 'settings':
         this.#onSettings(input, now)
@@ -387,7 +388,7 @@ export class Election implements Machine<ElectionInput, ElectionEffect> {
     }
     const isLong = stickinessMs !== undefined && stickinessMs > this.#timing.stickinessMs
     this.#setAsked(isLong ? stickinessMs : undefined)
-    const stallMs = this.#stalls.longestMs(now)
+    const stallMs = this.#stalls.longestMs(now) ?? (heartbeat.stallMs === undefined ? undefined : 0)
     const ack = { type: 'beat-ack', term, round, ...(isLong && { stickinessMs }) } as const
     this.#terms.sendWhenDurable(from, stallMs === undefined ? ack : { ...ack, stallMs })
   }
@@ -655,6 +656,7 @@ export class Election implements Machine<ElectionInput, ElectionEffect> {
       timing: this.#timing,
       stickinessMs: () => (this.#isReconfigurable ? this.#timing.stickinessMs : undefined),
       longPeriods: () => this.#longPeriods(),
+      stallMs: () => this.#stalls.repeatedMs(this.#now),
       voterSet: this.#voterSet,
       outbox: this.#outbox,
     })
@@ -680,10 +682,13 @@ export class Election implements Machine<ElectionInput, ElectionEffect> {
   #setAsked(stickinessMs: number | undefined): void {
     const askedMs =
       stickinessMs !== undefined && this.#voterSet.votes ? Math.round(stickinessMs) : undefined
-    if (askedMs === this.#askedMs) return
+    const hasChanged = askedMs !== this.#askedMs
+    const wasOverloaded = this.#wasOverloaded
     this.#askedMs = askedMs
     const isOverloaded = this.overloadTimeoutMs !== undefined
-    this.#outbox.push({ type: 'election-timeout', ms: askedMs, isOverloaded })
+    this.#wasOverloaded = isOverloaded
+    if (hasChanged || (isOverloaded && !wasOverloaded))
+      this.#outbox.push({ type: 'election-timeout', ms: askedMs, isOverloaded })
   }
 
   #setLeader(leader: PeerId | undefined): void {

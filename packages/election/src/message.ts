@@ -73,6 +73,8 @@ export type ElectionMessage =
       readonly round: number
       /** The stickiness on which the leader bases this round's lease. Earlier releases omit it. */
       readonly stickinessMs?: number
+      /** The length of the leader's stalls, while it keeps stalling. It asks for the receiver's. */
+      readonly stallMs?: number
     }
   | {
       readonly type: 'beat-ack'
@@ -80,7 +82,7 @@ export type ElectionMessage =
       readonly round: number
       /** Repeats the heartbeat's value if it exceeds the usual one. Earlier releases omit it. */
       readonly stickinessMs?: number
-      /** The sender's longest recent stall, if any. Earlier releases omit it. */
+      /** The sender's longest recent stall, if it has one or was asked. Earlier releases omit it. */
       readonly stallMs?: number
     }
   /** The receiver used a stale term. `term` is the sender's. */

@@ -25,7 +25,7 @@ export async function keepTransferring(
         if (signal.aborted || !isTransient(error) || !isRunning()) throw error
         failure = error
       }
-      await pause(waitMs)
+      await pause(waitMs, signal)
       signal.throwIfAborted()
     }
   }

@@ -67,6 +67,11 @@ export class CrashLoops {
     return count < 2 || now - run.since >= periods * safetyPeriodOf(this.#timing)
   }
 
+  /** When this peer learned of the current run of `peer`. */
+  sinceOf(peer: PeerId): Instant | undefined {
+    return this.#runs.get(peer)?.since
+  }
+
   #countOf(priority: number, now: Instant): number {
     const { count = 0, at = now } = this.#crashes.get(priority) ?? {}
     return now - at < forgetPeriods * safetyPeriodOf(this.#timing) ? count : 0

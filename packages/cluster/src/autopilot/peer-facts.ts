@@ -131,6 +131,7 @@ export class PeerFacts {
     const lag = state.leading?.isReady === true ? state.leading.lagOf(peer) : undefined
     const isNeeded = localStatus.leaderWork === 'none' && hasWork(this.tagsOf(peer))
     const isStable = this.crashLoops.isStable(peer, now, isNeeded)
+    const neededSince = isNeeded ? this.crashLoops.sinceOf(peer) : undefined
     const isPending = !(state.leading?.mayReconfigure && state.leading.isStoring(peer))
     const isReachable = isStaying && !isAvoided && this.isPresent(peer, now)
     const workRank = workRankOf(this.tagsOf(peer))
@@ -139,6 +140,7 @@ export class PeerFacts {
       lag,
       slowSyncMs,
       isStable,
+      neededSince,
       isPending,
       workRank,
       isStalling: election.isStalling(peer),

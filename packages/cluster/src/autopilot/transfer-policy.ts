@@ -33,6 +33,8 @@ export interface Fitness {
   readonly slowSyncMs?: number
   /** False while it may be in a crash loop. @default true */
   readonly isStable?: boolean
+  /** When its process started, if it has work for the leader and the leader has none. */
+  readonly neededSince?: Instant | undefined
   /** Whether the voter set is uncommitted, or this voter lacks it. @default false */
   readonly isPending?: boolean
   /** See `workRankOf`. @default 0 */
@@ -49,6 +51,7 @@ export interface TransferPolicyOptions {
 
 interface Failures {
   readonly count: number
+  readonly at: Instant
   readonly until: Instant
 }
 
@@ -158,8 +161,16 @@ export class TransferPolicy {
 
   /** Whether a higher priority would make `target` the leader, once it votes and has caught up. */
   mayPrefer(target: PeerId, now: Instant): boolean {
-    const { isReachable, isStable = true, slowSyncMs = 0 } = this.#fitnessOf(target, now)
-    if (!isReachable || !isStable || !this.#isRested(target, now)) return false
+    const {
+      isReachable,
+      isStable = true,
+      neededSince,
+      slowSyncMs = 0,
+    } = this.#fitnessOf(target, now)
+    // For a voter that is needed, only `isStable` counts the failures of its earlier runs.
+    const isExcused =
+      neededSince !== undefined && neededSince >= (this.#failures.get(target)?.at ?? 0)
+    if (!isReachable || !isStable || !(isExcused || this.#isRested(target, now))) return false
     return now >= (this.#leadingSince ?? now) + Math.min(steadySyncs * slowSyncMs, maxSlowWaitMs)
   }
 
@@ -201,7 +212,7 @@ export class TransferPolicy {
     if (!this.#priorities.has(peer)) return
     const before = this.#failures.get(peer)?.count ?? 0
     const count = Math.min(before + 1, maxDoublings)
-    this.#failures.set(peer, { count, until: now + this.#steadyMs * 2 ** count })
+    this.#failures.set(peer, { count, at: now, until: now + this.#steadyMs * 2 ** count })
   }
 
   /** The fit voter with the highest priority. Ties go to the most work, then no stalls, then the smallest lag. */

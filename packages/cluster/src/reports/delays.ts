@@ -1,9 +1,10 @@
 /** Records how long this peer's disk writes took, and when its event loop stalled. Announces each stall. */
-import { earliest, type Instant } from '@quorate/kernel'
+import { earliest, type Instant, type PeerId } from '@quorate/kernel'
 import type { ClusterInput } from '../contract/cluster.ts'
 import type { Component } from '../routing/component.ts'
 import type { ClusterParts } from '../routing/parts.ts'
 import { maxItems } from '../wire/report.ts'
+import { decodeTags } from '../wire/tags.ts'
 
 const keptSyncs = 9
 
@@ -59,7 +60,10 @@ export class Delays implements Component {
     const ms = now - Math.max(dueAt, previous)
     if (ms < minStallMs) return
     this.#stalls = [...this.#recentStalls(now), { ms, endedAt: now }]
-    context.to('election', { type: 'stalled', ms })
+    const hasWork = (peer: PeerId) =>
+      (decodeTags(membership.get(peer)?.tags ?? new Uint8Array(0)).leaderWork ?? 'none') !== 'none'
+    const successors = hasWork(id) ? state.configuration?.voters.filter(hasWork) : undefined
+    context.to('election', { type: 'stalled', ms, successors })
     const asFollower = state.configuration?.voters.includes(id) ? 'voter' : 'learner'
     context.push({ type: 'stall', ms, role: election.role === 'leader' ? 'leader' : asFollower })
   }

@@ -38,6 +38,8 @@ export interface LeaderLeaseOptions {
   readonly stickinessMs?: () => number | undefined
   /** Returns the periods of the next round, if they are longer than those of `timing`. */
   readonly longPeriods?: () => Periods | undefined
+  /** Returns the length of this peer's stalls, while it keeps stalling. */
+  readonly stallMs?: () => number | undefined
   readonly voterSet: VoterSet
   readonly outbox: Outbox
 }
@@ -48,6 +50,7 @@ export class LeaderLease {
   readonly #timing: LeaderLeaseOptions['timing']
   readonly #stickinessMs: LeaderLeaseOptions['stickinessMs']
   readonly #longPeriods: LeaderLeaseOptions['longPeriods']
+  readonly #stallMs: LeaderLeaseOptions['stallMs']
   readonly #voterSet: VoterSet
   readonly #outbox: Outbox
   /** How many other voters this peer needs for a majority. */
@@ -86,6 +89,7 @@ export class LeaderLease {
     this.#timing = options.timing
     this.#stickinessMs = options.stickinessMs
     this.#longPeriods = options.longPeriods
+    this.#stallMs = options.stallMs
     this.#heartbeat = { type: 'beat', term: options.term, round: 0 }
     this.#voterSet = options.voterSet
     this.#outbox = options.outbox
@@ -287,7 +291,9 @@ export class LeaderLease {
     this.#roundLeaseMs[this.#round % windowRounds] = long?.needsEcho ? this.#leaseMs : leaseMs
     const stickinessMs = long?.stickinessMs ?? this.#stickinessMs?.()
     const plain = { type: 'beat', term: this.#term, round: this.#round } as const
-    const heartbeat = stickinessMs === undefined ? plain : { ...plain, stickinessMs }
+    const timed = stickinessMs === undefined ? plain : { ...plain, stickinessMs }
+    const stallMs = this.#stallMs?.()
+    const heartbeat = stallMs === undefined ? timed : { ...timed, stallMs }
     this.#heartbeat = heartbeat
     for (const peer of this.#voterSet.voters) {
       if (peer !== this.#id) this.#outbox.send(peer, heartbeat)

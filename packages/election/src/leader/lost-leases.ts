@@ -36,6 +36,7 @@ export class LostLeases {
   onLeader(leader: PeerId, term: Term): void {
     this.#leader = leader
     this.#term = term
+    this.#stalls.onFollowing()
   }
 
   /** The peer has crashed, or its link has closed. */

@@ -2,9 +2,9 @@
  * Tells whether this peer is sick: it keeps stalling, while a majority of the voters does not. A longer
  * election timeout would then make every write wait for its stalls, so another voter should lead.
  *
- * Each voter reports its longest recent stall with its acknowledgements. Stalls that begin when a peer
- * takes over from a leader that lost its lease do not count, because they probably come with the
- * leader's work. Otherwise the leadership would go round among the voters.
+ * The heartbeats of a leader that keeps stalling ask each voter for its longest recent stall. Stalls
+ * that begin when a peer replaces a leader that lost its lease probably come with the leader's work.
+ * They count only once they have doubled, or the leadership would go round among the voters.
  */
 import { type Instant, majority, type PeerId } from '@quorate/kernel'
 import type { VoterSet } from '../voting/voter-set.ts'
@@ -28,8 +28,10 @@ export class Stalls {
   readonly #healthyAt = new Map<PeerId, Instant>()
   /** The voters whose latest report had a stall that endangers a lease. */
   #stalling: readonly PeerId[] = []
-  /** Until when this peer's stalls count as part of the leader's work. */
-  #inheritedUntil: Instant = Number.NEGATIVE_INFINITY
+  /** The voters that could do this peer's work as the leader; undefined if all could. */
+  #successors: readonly PeerId[] | undefined
+  /** The longest stall from replacing a stalled leader until `until`. */
+  #inherited: { readonly until: Instant; ms: number } | undefined
 
   constructor(
     timing: { readonly stickinessMs: number; readonly leaseMs: number },
@@ -43,16 +45,22 @@ export class Stalls {
     return recentTimeouts * this.#timing.stickinessMs
   }
 
-  onStall(ms: number, now: Instant): void {
+  onStall(ms: number, successors: readonly PeerId[] | undefined, now: Instant): void {
+    this.#successors = successors
     this.#stalls.push({ ms: Math.min(ms, maxPeriodMs), endedAt: now })
     this.#forget(now)
-    if (now < this.#inheritedUntil && this.#endangersLease(ms)) this.#inherit(now)
+    const inherited = this.#inherited
+    if (inherited !== undefined && now < inherited.until) inherited.ms = Math.max(inherited.ms, ms)
   }
 
   /** Another peer has lost its lease while it was alive. */
   onOtherLost(now: Instant): void {
-    if (this.#repeatedMs(now) === undefined) this.#inherit(now)
-    else this.#inheritedUntil = now
+    const wasStalling = this.repeatedMs(now) !== undefined
+    this.#inherited = wasStalling ? undefined : { until: now + 2 * this.#recentMs, ms: 0 }
+  }
+
+  onFollowing(): void {
+    this.#inherited = undefined
   }
 
   /** What an acknowledgement reports; undefined without a recent stall. */
@@ -62,7 +70,7 @@ export class Stalls {
     return Math.max(...recent.map(({ ms }) => ms))
   }
 
-  /** Takes a voter's report. An earlier release reports nothing, so it counts as healthy. */
+  /** Takes a voter's report. An earlier release reports nothing, so it never counts as healthy. */
   onAck(from: PeerId, stallMs: number | undefined, now: Instant): void {
     const isStalling = this.#endangersLease(stallMs ?? 0)
     if (isStalling !== this.isStalling(from)) {
@@ -70,9 +78,9 @@ export class Stalls {
         voter === from ? isStalling : this.isStalling(voter),
       )
     }
-    const ownMs = this.#repeatedMs(now)
+    const ownMs = this.repeatedMs(now)
     if (ownMs === undefined || !this.#voterSet.isVoter(from)) return
-    if (2 * (stallMs ?? 0) < ownMs) this.#healthyAt.set(from, now)
+    if (stallMs !== undefined && 2 * stallMs < ownMs) this.#healthyAt.set(from, now)
     else this.#healthyAt.delete(from)
   }
 
@@ -80,16 +88,17 @@ export class Stalls {
     return this.#stalling.includes(voter)
   }
 
-  /** A healthy voter, if this peer is sick. */
+  /** A healthy voter that can do the work, if this peer is sick. */
   healthierVoter(now: Instant): PeerId | undefined {
-    if (now < this.#inheritedUntil || this.#repeatedMs(now) === undefined) return undefined
+    if ((this.repeatedMs(now) ?? 0) <= 2 * (this.#inherited?.ms ?? 0)) return undefined
     const { voters } = this.#voterSet
     const healthy = voters.filter((voter) => this.#healthyAt.has(voter))
-    return healthy.length >= majority(voters.length) ? healthy[0] : undefined
+    const successor = healthy.find((voter) => this.#successors?.includes(voter) ?? true)
+    return healthy.length >= majority(voters.length) ? successor : undefined
   }
 
   /** The length that this peer's stalls have reached repeatedly, if it endangers a lease. */
-  #repeatedMs(now: Instant): number | undefined {
+  repeatedMs(now: Instant): number | undefined {
     if (this.#stalls.length < repeats) return undefined
     this.#forget(now)
     const lengths = this.#stalls.map(({ ms }) => ms).sort((a, b) => b - a)
@@ -99,10 +108,6 @@ export class Stalls {
 
   #endangersLease(ms: number): boolean {
     return ms >= this.#timing.leaseMs / 2
-  }
-
-  #inherit(now: Instant): void {
-    this.#inheritedUntil = now + 2 * this.#recentMs
   }
 
   #forget(now: Instant): void {

@@ -31,7 +31,12 @@ const rank = { last: isPosition, priority: optionalField(isPriority, 0) }
 const transferOf = optionalField(isNumber)
 
 const messages = new MessageTable<ElectionMessage>({
-  beat: { term, round: isNumber, stickinessMs: optionalField(isPeriod) },
+  beat: {
+    term,
+    round: isNumber,
+    stickinessMs: optionalField(isPeriod),
+    stallMs: optionalField(isPeriod),
+  },
   'beat-ack': {
     term,
     round: isNumber,

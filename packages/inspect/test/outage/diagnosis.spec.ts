@@ -99,6 +99,13 @@ describe('diagnose', () => {
     }
   })
 
+  it('suggests a longer timeout on loopback, where NAT cannot be the cause', () => {
+    const self = { ...tool, address: '127.0.0.1:7400' }
+    const { steps } = diagnose(survey(self, [self, member('a', {}, null)]))
+    assert.match(steps[0]!, /longer --timeout/)
+    assert.doesNotMatch(steps.join(), /NAT/)
+  })
+
   it('advises a restart before a forced recovery, if the voters have disks', () => {
     const { cause, missing, steps } = outageOf(member('c'))
     assert.equal(cause, 'voters-missing')

@@ -61,6 +61,36 @@ export const leaderFallsSick: Scenario = {
 
 export const stallingVoters: Scenario[] = [
   {
+    name: 'a sick leader stays if no other voter can do its work',
+    run: (begin) => {
+      const script = begin()
+      const { leader } = script.bootstrap()
+      new LeaderWork(script.simulation, (one) => (one === leader ? 'active' : 'never'))
+      script.run(1_000)
+      throttle(script, leader, 1_200, 300, 0)
+      script.run(20_000)
+      const elections = script.marks('won')
+      script.run(20_000)
+      script.check(
+        script.leader() === leader && script.marks('won') === elections,
+        'it leads steadily',
+      )
+    },
+  },
+  {
+    name: 'a sick leader gives way once the stalls that came with the leadership have doubled',
+    run: (begin) => {
+      const script = begin()
+      script.bootstrap()
+      stallLeader(script)
+      const end = throttle(script, script.settle(), 260, 400, 0)
+      script.run(12_000)
+      end()
+      script.run(300)
+      checkStallingLeader(script.simulation)
+    },
+  },
+  {
     name: 'a leader without work gives way to a healthy voter, and not to a sick one',
     run: (begin) => {
       const script = begin()
