@@ -6,7 +6,7 @@ import type { Definitions } from './spin.ts'
 
 /** Drops every assumption of promela/limits.pml. */
 export const withoutLimits: Definitions = Object.fromEntries(
-  Array.from('ABCDEF', (letter) => [`WITHOUT_LIMIT_${letter}`, 1]),
+  Array.from('ABCDEFG', (letter) => [`WITHOUT_LIMIT_${letter}`, 1]),
 )
 
 /** Either of two addresses may start, crash, be listed and be delisted, and a partition may divide them. */
@@ -153,6 +153,17 @@ export const configurations = {
     WRITES: 0b001,
     DELISTINGS: 0b110,
     LISTINGS: 0b110,
+  },
+  /** One of three voters gets the disk of a younger cluster. The others may restart, or be cut off. */
+  foreignVolume: {
+    N: 3,
+    DISKS: 1,
+    REPLICAS: 0b111,
+    CRASHES: 0b111,
+    STARTS: 0b111,
+    SWAPS: 0b100,
+    CUTS: 0b100,
+    OUTAGES: 0b100,
   },
 } satisfies Record<string, Definitions>
 

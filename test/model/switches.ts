@@ -89,6 +89,10 @@ export const clauses: Readonly<Record<string, Clause>> = {
   EMPTY_LOSES: [8, 'DATA_WINS', 'oneDisk'],
   // A cluster loses in its first ten minutes.
   PROBATION: [8, 'DATA_WINS', 'oneDisk'],
+  // A replica that starts from its disk does not stop a working majority of its list by the last row.
+  YIELDING_TO_MAJORITY: [8, 'DATA_WINS', 'foreignVolume'],
+  // It goes on waiting while that majority restarts or is cut off.
+  WAIT_FOR_RESTARTS: [8, 'DATA_WINS', 'foreignVolume'],
   // A loser with a disk sets its data aside.
   SETTING_ASIDE: [8, 'DATA_WINS', 'oneDisk'],
 }
@@ -101,4 +105,5 @@ export const limits: Readonly<Record<string, ConfigurationName>> = {
   LIMIT_D: 'restartBehindPartition',
   LIMIT_E: 'longCache',
   LIMIT_F: 'oneDisk',
+  LIMIT_G: 'foreignVolume',
 }

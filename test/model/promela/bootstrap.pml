@@ -21,7 +21,9 @@ inline tick() {
   eachRunning(i) applyReading(i) done;
   findMembers();
   eachRunning(i) noteMembers(i) done;
+  noteLateStarts();
   eachRunning(i) meetRivals(i) done;
+  eachRunning(i) askList(i) done;
   eachRunning(i) renewByListing(i) done;
   eachRunning(i) renewByCensus(i) done;
   eachRunning(i) seekCluster(i) done;

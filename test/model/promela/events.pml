@@ -1,14 +1,14 @@
 /* The initial state, and what the orchestrator, the network and the application may do. */
 
 mtype = {
-  start, crash, wipe, enlist, delist, cut, heal, suspend, resume, failReadings, repairReadings,
+  start, crash, wipe, swap, enlist, delist, cut, heal, suspend, resume, failReadings, repairReadings,
   takeAllVotes, addVote, write, hearObserver, tenMinutesPass
 };
 
 byte eventsLeft = EVENTS;
 byte starts = STARTS, crashes = CRASHES, wipes = WIPES, listings = LISTINGS, delistings = DELISTINGS;
 byte cuts = CUTS, suspensions = SUSPENSIONS, outages = OUTAGES, moves = MOVES, writes = WRITES;
-byte reports = REPORTS;
+byte reports = REPORTS, swaps = SWAPS;
 
 /* The chosen event. Both are 0 in every stored state. */
 mtype event;
@@ -59,6 +59,7 @@ inline chooseEvent() {
   :: has(starts & down, at) && (!EXACT || has(list[0], at)) -> event = start
   :: has(crashes & ~down, at) -> event = crash
   :: has(wipes & down, at) && hasLog(at) -> event = wipe
+  :: has(swaps & down, at) && clusterCount == 1 -> event = swap
   :: has(listings & ~list[0], at) -> event = enlist
   :: has(delistings & list[0], at) && (!EXACT || has(down, at)) -> event = delist
   :: has(cuts, at) -> event = cut
@@ -102,6 +103,8 @@ inline endProcess(a) {
   remove(permitHolders, a);
   remove(nearSteady, a);
   remove(steady, a);
+  remove(justStarted, a);
+  remove(cameLate, a);
   remove(usedCache, a);
   remove(sleptDelisted, a);
   remove(brieflyListed, a);
@@ -120,6 +123,9 @@ inline applyEvent() {
   :: event == start ->
     remove(starts, at);
     add(running, at);
+    /* Only a cluster that is past its probation wins by the last row. The others would only add states. */
+    when(isPinned(at) && (AGING || SWAPS)) replica[at].isReturning = true done;
+    when(SWAPS && replica[at].cluster == 2) add(justStarted, at) done;
     when(has(list[0] & delistings, at)) newFor[at] = LAG + 1 done;
     when(has(~list[0] & (laggedList(1) | laggedList(LAG - 1) | list[LAG]), at)) add(brieflyListed, at) done
   :: event == crash -> remove(crashes, at); endProcess(at)
@@ -130,6 +136,18 @@ inline applyEvent() {
     replica[at].voters = 0;
     replica[at].setAside = 0;
     stored[at] = 0
+  :: event == swap ->
+    remove(swaps, at);
+    clusterCount = 2;
+    bootstraps = 2;
+    lastOldBootstrap = 2;
+    clusters[2].epoch = 2;
+    clusters[2].bootstrap = 2;
+    clusters[2].voters = only(at);
+    clusters[2].hasData = true;
+    replica[at].cluster = 2;
+    replica[at].voters = only(at);
+    stored[at] = only(2)
   :: event == enlist ->
     remove(listings, at);
     add(list[0], at);

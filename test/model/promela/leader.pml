@@ -15,6 +15,8 @@ inline replicate() {
   done;
   eachIn(j, group[leader] & replicasOf(c))
     replica[j].hasLeader = true;
+    replica[j].isReturning = false;
+    replica[j].yieldsFor = 0;
     replica[j].patience = (DISKS -> 0 : TERM);
     replica[j].voters = clusters[c].voters;
     when(DISKS && clusters[c].hasData) add(stored[j], clusters[c].bootstrap) done

@@ -79,7 +79,11 @@ inline assumeLimits() {
     /* F. A replica with a disk runs while it is delisted and cannot find or reach its replacement. */
     set = ALL & ~group[i] & ~soonFound(i);
     judgeCutOff(i, set);
-    assumeNot(with(LIMIT_F), DISKS && !has(surelyListed, i) && isCutOff)
+    assumeNot(with(LIMIT_F), DISKS && !has(surelyListed, i) && isCutOff);
+
+    /* G. A foreign disk has not found a working majority at its start, and the two clusters are cut off. */
+    judgeCutOff(i, ALL & ~group[i]);
+    assumeNot(with(LIMIT_G), SWAPS && clusterCount == 2 && cameLate == 0 && isCutOff)
   done;
 
   /* E. A delisted replica reads itself from a cache, unknown to a replacement that it does not reach. */

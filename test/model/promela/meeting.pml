@@ -14,6 +14,9 @@
   (isOnProbation(a, b) -> isOlder(a, b) : \
   isOlder(b, a))))
 
+#define winsByLastRow(a, b) \
+  (areRivals(a, b) && isOlder(b, a) && !isEitherEmpty(a, b) && !isOnProbation(a, b))
+
 /* Whether `a` has the better log. Within one cluster, the address stands for the log and the id. */
 #define outranks(a, b) \
   (replica[a].cluster == replica[b].cluster -> a < b : (areRivals(a, b) -> wins(a, b) : hasLog(a)))
@@ -41,6 +44,26 @@ inline judgeLoss(a, b) {
     stops = true;
     joins = (areRelated(a, b) -> !clusterOf(a).hasDiverged : isEitherEmpty(a, b) || isOnProbation(a, b))
   fi
+}
+
+/* A replica that starts from its disk asks its list before it leads. See `ForeignVolume`. */
+inline askList(a) {
+  when(replica[a].isReturning)
+    /* That cluster may run at any listed address that is silent. */
+    isOpposed = (replica[a].view & ~group[a] & ~(down & sideOf(a))) != 0;
+    eachIn(j, replica[a].members)
+      when(winsByLastRow(a, j))
+        isOpposed = true;
+        when(has(replica[a].view, j) && replica[j].hasLeader && with(YIELDING_TO_MAJORITY) &&
+             isMajority(replica[a].members & replicasOf(replica[j].cluster), replica[a].view))
+          replica[a].yieldsFor = 1
+        done
+      done
+    done;
+    /* The wait outlasts a failover, a partition, and a restart of that cluster that takes T. */
+    when(replica[a].yieldsFor > 0 && isOpposed && with(WAIT_FOR_RESTARTS)) replica[a].yieldsFor = TERM + 1 done;
+    when(replica[a].yieldsFor > 0) revoke(a) done
+  done
 }
 
 inline meetRivals(a) {

@@ -53,6 +53,9 @@
 #ifndef WIPES
 #define WIPES 0 /* The disk of an ended process is replaced by an empty one */
 #endif
+#ifndef SWAPS
+#define SWAPS 0 /* It is replaced by that of the sole voter of a younger cluster, which is past its probation */
+#endif
 #ifndef LISTINGS
 #define LISTINGS 0 /* The address enters the list */
 #endif

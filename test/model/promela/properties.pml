@@ -1,7 +1,7 @@
 /* The properties. CHECKS is a set of these. */
 #define ONE_HOLDER 1     /* Two clusters never hold a session at once */
 #define RISING_TOKENS 2  /* No cluster grants after another has granted with a later epoch */
-#define DATA_WINS 4      /* An empty or young cluster or a worse log never displaces data, and no disk loses any */
+#define DATA_WINS 4      /* An empty or young cluster or a worse log never displaces data, nor a late disk a working majority. No disk loses any */
 #define KEEPS_PERMIT 8   /* Voters and listed learners never lose a permit while all replicas reach each other */
 #define RESUMES 16       /* A listed majority resumes, whatever known replica is silent */
 #define HEALS 32         /* After the last repair, exactly one cluster grants, with the highest tokens */
@@ -28,6 +28,22 @@ byte healTicks;
 byte permitHolders; /* They reached all others, and renewed their permit */
 byte steady = REPLICAS; /* They have always run, been listed and read the list */
 byte nearSteady; /* They reached one of those */
+
+byte justStarted; /* They have a foreign disk, and have started since the previous tick */
+byte cameLate;    /* They then reached a working majority of their list, whose cluster has not been gone for T */
+byte goneTicks;
+
+inline noteLateStarts() {
+  eachIn(i, justStarted)
+    set = group[i] & replicasOf(1);
+    eachIn(j, set & replica[i].view)
+      when(replica[j].hasLeader && isMajority(set, replica[i].view)) add(cameLate, i) done
+    done
+  done;
+  justStarted = 0;
+  goneTicks = (cameLate != 0 && (running & replicasOf(1) & list[0] & list[LAG]) == 0 -> goneTicks + 1 : 0);
+  when(goneTicks > T) cameLate = 0 done
+}
 
 inline onStart(a) {
   assumeAtStart(a);
@@ -61,6 +77,7 @@ inline onLoss(a, b) {
   /* The meeting has had its effect, so limits B and D no longer excuse these replicas. */
   missedDelisting = missedDelisting & ~group[a];
   unawareOfDelisting = unawareOfDelisting & ~group[a];
+  check(DATA_WINS, !has(cameLate, b));
   check(DATA_WINS, !clusterOf(a).hasData || clusterOf(b).hasData && !(isYoung(b) && isOlder(a, b)))
 }
 
@@ -106,7 +123,7 @@ inline checkKeepsPermit() {
 
 /*
  * A majority of the first cluster's voters reach each other. With disks that is enough, unless another
- * cluster is past its probation. In memory they must have been listed throughout and read the list,
+ * cluster is past its probation and did not come late. In memory they must have been listed throughout and read the list,
  * no replica may have claimed, and every silent address in the list must have been there from the start.
  */
 inline checkResumes() {
@@ -115,7 +132,7 @@ inline checkResumes() {
     set = group[i] & replicasOf(1) & (DISKS -> ALL : ~everDelisted & ~failing);
     known = REPLICAS & ~everDelisted;
     when(clusters[1].bootstrap == 1 && has(set, i) && isMajority(set, clusters[1].voters) &&
-         (DISKS -> lastOldBootstrap == 1 : !hasAnyClaimed && (list[0] & ~group[i] & ~known) == 0))
+         (DISKS -> lastOldBootstrap == 1 || cameLate != 0 : !hasAnyClaimed && (list[0] & ~group[i] & ~known) == 0))
       isDue = true
     done
   done;

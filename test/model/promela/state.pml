@@ -50,6 +50,8 @@ typedef Replica {
   byte stopsFor;    /* Those of them whose cluster stops its own */
   byte heldUp;      /* Ticks until the report of a silent observer lapses */
   byte rivalLed;    /* Ticks until every other cluster has been without a leader or a permit for T */
+  bool isReturning; /* It has started from its disk, and has had no leader since */
+  byte yieldsFor;   /* Ticks until it stops waiting for the cluster that a majority of its list was in */
   byte setAside     /* The bootstraps whose data it has set aside on its disk */
 }
 
@@ -140,7 +142,7 @@ hidden byte group[N]; /* The replicas that each one reaches in this tick, itself
 #define mayBeWorking(a) (replica[a].hasLeader || hasPermit(a))
 #define isAnchor(a) (hasPermit(a) && replica[a].anchorAge <= T)
 #define isIdle(a) (replica[a].claim > 0 || replica[a].promise > 0)
-#define hasLost(a) (replica[a].stopsFor != 0 || replica[a].heldUp > 0)
+#define hasLost(a) (replica[a].stopsFor != 0 || replica[a].heldUp > 0 || replica[a].yieldsFor > 0)
 #define isStopped(a) (isIdle(a) || hasLost(a))
 #define isCandidate(a) (isListed(a) && !hasLost(a))
 #define isPinned(a) (DISKS && hasLog(a))
@@ -164,6 +166,8 @@ inline leaveCluster(a) {
   replica[a].rivals = 0;
   replica[a].stopsFor = 0;
   replica[a].heldUp = 0;
+  replica[a].isReturning = false;
+  replica[a].yieldsFor = 0;
   replica[a].claim = 0;
   replica[a].promise = 0
 }
@@ -183,6 +187,7 @@ inline countDown() {
       decrease(replica[i].promise);
       decrease(replica[i].fence);
       decrease(replica[i].rivalLed);
+      decrease(replica[i].yieldsFor);
       when(with(LAPSING_REPORTS)) decrease(replica[i].heldUp) done;
       when(replica[i].readAge <= T) replica[i].readAge++ done;
       when(replica[i].anchorAge < NEVER_ANCHORED) replica[i].anchorAge++ done;

@@ -80,6 +80,7 @@ export class AutoMember implements Component, PollListener {
   #mayHold = true
   #isStopping = false
   #isRegistered = false
+  #hasEverMet = false
   #deadline: Instant | undefined
 
   constructor(parts: ClusterParts, ports: Ports, options: AutoMemberOptions) {
@@ -131,7 +132,8 @@ export class AutoMember implements Component, PollListener {
   /** Whether this peer's leader may grant it less than the session timeout. */
   get hasLimitedGrants(): boolean {
     const { latest, hasSeenReplica } = this.#sightings
-    if (this.replica !== undefined) return !this.replica.listing.isExact
+    // After a meeting, even a leader with an exact list first raises the epoch, and waits for the loser.
+    if (this.replica !== undefined) return !this.replica.listing.isExact || this.#hasEverMet
     return latest !== undefined || hasSeenReplica
   }
 
@@ -231,6 +233,7 @@ export class AutoMember implements Component, PollListener {
 
   work(now: Instant): void {
     this.meetings.work(now)
+    this.#hasEverMet ||= this.meetings.hasMet
     this.update()
     if (this.cluster !== undefined && this.#mayHold) this.leadership?.work(now)
     this.update()
@@ -242,6 +245,7 @@ export class AutoMember implements Component, PollListener {
       now,
       this.promises.until,
       this.meetings.choice.deadline(now),
+      this.meetings.volume?.deadline,
       this.leadership?.deadline(now),
     )
   }
@@ -289,7 +293,7 @@ export class AutoMember implements Component, PollListener {
     const isStopped = this.isIdle || this.meetings.verdict !== undefined
     if (isStopped) this.leadership?.revoke()
     const mayHold = !isStopped && this.leadership?.awaitsListing(now) !== true
-    this.leadership?.updateEligibility(mayHold, now)
+    this.leadership?.updateEligibility(mayHold && this.meetings.volume?.isAsking !== true, now)
     if (mayHold === this.#mayHold) return
     this.#mayHold = mayHold
     if (!mayHold) {

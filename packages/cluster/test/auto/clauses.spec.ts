@@ -302,6 +302,17 @@ const table: { [Name in keyof Clauses]: Row<FactsOf<Name>> } = {
     holds: { youngerAgeMs: 599_999, probationMs: 600_000 },
     unless: { 'ten minutes have passed': { youngerAgeMs: 600_000 } },
   },
+  yieldingToMajority: {
+    holds: { listed: 3, answering: 2, isWorking: true },
+    unless: {
+      'only half of the list answers from that cluster': { listed: 4 },
+      'that cluster has no leader': { isWorking: false },
+    },
+  },
+  waitForRestarts: {
+    holds: { now: 30_999, seenAt: 1_000, restartMs: 30_000 },
+    unless: { 'that cluster has been gone for longer': { now: 31_000 } },
+  },
   settingAside: {
     holds: { own: earlier, winner: later, hasWinnerLeader: true },
     unless: {

@@ -22,6 +22,7 @@ export class AutoRun {
   readonly limits: Limits
   readonly steadiness: Steadiness
   readonly healing: Healing
+  readonly epochs: Epochs
   readonly #plan: AutoPlan
   readonly #data: DataWins
 
@@ -36,13 +37,14 @@ export class AutoRun {
     this.steadiness = new Steadiness(simulation)
     this.#data = new DataWins(simulation)
     this.healing = new Healing(simulation)
+    this.epochs = new Epochs(simulation, this.list, this.limits)
     simulation.list = this.list
     simulation.discovery.isSilent = !plan.hasObserver
     simulation.watch(
       this.limits,
       new LeaderLeases(simulation),
       new Holders(simulation, this.limits),
-      new Epochs(simulation, this.list, this.limits),
+      this.epochs,
       this.steadiness,
       this.#data,
       this.healing,
@@ -94,6 +96,12 @@ export class AutoRun {
     return this.healing.expectWithin(boundMs, replicas, () => this.#choose())
   }
 
+  /** Runs `quorate keep` at this process. */
+  keep(run: ProcessRun, cluster: string): void {
+    this.#data.kept.add(cluster)
+    dispatch(run, { type: 'keep-cluster', cluster })
+  }
+
   /** Does what the replicas' warning asks for, if there is one. */
   #choose(): boolean {
     const { runs } = this
@@ -104,8 +112,7 @@ export class AutoRun {
     if (asking === undefined || choices.length === 0) return false
     const cluster = this.simulation.world.pick(choices).host.cluster.clusterId ?? ''
     this.simulation.count('auto-operator-chose')
-    this.#data.kept.add(cluster)
-    dispatch(asking, { type: 'keep-cluster', cluster })
+    this.keep(asking, cluster)
     return true
   }
 }

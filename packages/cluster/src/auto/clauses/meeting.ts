@@ -1,5 +1,5 @@
 /** Rule 8: what happens when two clusters of one name meet. */
-import { isClockEpoch } from '@quorate/kernel'
+import { type Instant, isClockEpoch } from '@quorate/kernel'
 import { type ClusterName, type Contents, isNewer } from '../../wire/replica-status.ts'
 
 /**
@@ -41,6 +41,30 @@ export function emptyLoses(facts: { older: Contents; younger: Contents }): boole
  */
 export function probation(facts: { youngerAgeMs: number; probationMs: number }): boolean {
   return facts.youngerAgeMs < facts.probationMs
+}
+
+/**
+ * YIELDING_TO_MAJORITY: whether a replica that has started from its disk waits, although the last row
+ * would let it win against the cluster of these answers. Its disk is probably from another deployment.
+ */
+export function yieldingToMajority(facts: {
+  listed: number
+  answering: number
+  isWorking: boolean
+}): boolean {
+  return facts.isWorking && 2 * facts.answering > facts.listed
+}
+
+/**
+ * WAIT_FOR_RESTARTS: whether it still waits, if that cluster may last have run at `seenAt`.
+ * Otherwise it would lead during that cluster's next failover or deploy, and then stop it.
+ */
+export function waitForRestarts(facts: {
+  now: Instant
+  seenAt: Instant
+  restartMs: number
+}): boolean {
+  return facts.now < facts.seenAt + facts.restartMs
 }
 
 /**

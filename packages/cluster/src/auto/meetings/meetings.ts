@@ -32,9 +32,10 @@ import { decodeTags } from '../../wire/tags.ts'
 import * as clause from '../clauses/index.ts'
 import type { Listing } from '../listing.ts'
 import { isObserver, liveMembers } from '../replica.ts'
+import { ForeignVolume } from './foreign-volume.ts'
 import { OperatorChoice } from './operator-choice.ts'
 import type { Circumstances } from './precedence.ts'
-import { Rivals, type Verdict } from './rivals.ts'
+import { type OwnSide, Rivals, type Verdict } from './rivals.ts'
 
 /** How many members of other clusters are polled, besides the known rivals. */
 const maxPolled = 3
@@ -54,6 +55,8 @@ export interface MeetingsOptions {
 export class Meetings {
   readonly rivals: Rivals = new Rivals()
   readonly choice: OperatorChoice
+  /** Only at a replica. */
+  readonly volume: ForeignVolume | undefined
   /** The rival for which this peer has stopped. */
   verdict: Verdict | undefined
   /** Whether a meeting with another cluster is under way. */
@@ -64,8 +67,11 @@ export class Meetings {
   #reported: string | undefined
 
   constructor(options: MeetingsOptions) {
+    const { parts, listing, census } = options
     this.#options = options
-    this.choice = new OperatorChoice(options.parts.timing)
+    this.choice = new OperatorChoice(parts.timing)
+    const shared = { parts, address: options.ports.address, rivals: this.rivals }
+    this.volume = listing && census && new ForeignVolume({ ...shared, listing, census })
   }
 
   circumstances(now: Instant): Circumstances {
@@ -86,10 +92,11 @@ export class Meetings {
   }
 
   work(now: Instant): void {
-    const { parts, ports, census, listing, status, workedAt } = this.#options
-    const { election, state, timing } = parts
+    const { parts, census } = this.#options
+    const { state, timing } = parts
     const { rivals } = this
-    if (rivals.isEmpty && this.#foreign.length === 0) {
+    const wait = this.volume?.judge(() => this.#ownSide(now), now)
+    if (rivals.isEmpty && this.#foreign.length === 0 && wait === undefined) {
       if (this.hasMet && state.session !== undefined) this.clear()
       this.verdict = undefined
       return
@@ -97,8 +104,16 @@ export class Meetings {
     this.hasMet = true
     rivals.prune(now - safetyPeriodOf(timing), (at) => !this.#mayLapse(at))
     census?.examine(new Set([...this.#foreign, ...rivals.addresses]), now)
+    const own = this.#ownSide(now)
+    this.verdict = rivals.judge(own, promiseMsOf(timing)) ?? wait
+    if (this.verdict?.joins === false) this.#report(own.status.cluster?.id ?? '', this.verdict)
+  }
+
+  #ownSide(now: Instant): OwnSide {
+    const { parts, ports, listing, status, workedAt } = this.#options
+    const { election, state } = parts
     const circumstances = this.circumstances(now)
-    const own = {
+    return {
       ...circumstances,
       status: status(),
       isReplica: listing !== undefined,
@@ -106,8 +121,6 @@ export class Meetings {
       isServed: election.leader !== undefined || state.session !== undefined,
       workedAtWallMs: circumstances.wallMs - (now - workedAt()),
     }
-    this.verdict = rivals.judge(own, promiseMsOf(timing))
-    if (this.verdict?.joins === false) this.#report(own.status.cluster?.id ?? '', this.verdict)
   }
 
   #mayLapse(at: Address): boolean {
@@ -145,8 +158,11 @@ export class Meetings {
   }
 }
 
-export function conflictReason(own: string, { rival, joins }: Verdict): string {
+export function conflictReason(own: string, { rival, joins, isOutnumbered }: Verdict): string {
   const other = rival.cluster?.id
   if (joins) return `this peer is leaving its cluster (${own}) for another of this name (${other})`
+  if (isOutnumbered) {
+    return `this replica's disk is from another cluster of this name (${own}) than most listed replicas (${other}), so it holds nothing and changes nothing; to set its data aside and join them, run \`quorate keep ${other}\`; to replace their data by this replica's instead, run \`quorate keep ${own}\``
+  }
   return `two clusters of this name have data, this peer's (${own}) and another (${other}), so this peer holds nothing and changes nothing; choose one with \`quorate keep CLUSTER_ID\`, or stop the replicas of the other`
 }

@@ -17,6 +17,8 @@ export interface Verdict {
   readonly rival: ReplicaStatus
   /** Whether this peer leaves its cluster for the rival's. Otherwise it stops and changes nothing. */
   readonly joins: boolean
+  /** Whether this peer's cluster would win, but most of its list is in the rival's. */
+  readonly isOutnumbered?: true
 }
 
 export interface OwnSide extends Circumstances {
@@ -50,9 +52,13 @@ export class Rivals {
     return this.#reports.size === 0
   }
 
+  get statuses(): ReplicaStatus[] {
+    return Array.from(this.#reports.values(), ({ status }) => status)
+  }
+
   /** Any one of them, with a leader if there is such a one. */
   get any(): ReplicaStatus | undefined {
-    const all = Array.from(this.#reports.values(), ({ status }) => status)
+    const all = this.statuses
     return all.find(({ hasLeader }) => hasLeader) ?? all[0]
   }
 

@@ -58,6 +58,11 @@ export class Epochs implements Observer {
       this.#checkRecovery(run, before)
   }
 
+  /** Forgets the tokens that a cluster has had so far, because it gave them in another deployment. */
+  forget(cluster: string): void {
+    this.#tokens.set(cluster, -1n)
+  }
+
   #checkToken(run: ProcessRun, cluster: string, next: bigint): void {
     for (const [other, token] of this.#tokens) {
       if (other === cluster || next > token || this.#limits.excuses(cluster, other)) continue
