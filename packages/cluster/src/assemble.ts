@@ -34,6 +34,7 @@ import type { ClusterOptions } from './contract/cluster.ts'
 import { StallWatch } from './health/stall-watch.ts'
 import { divergence, stopForLeader } from './history/divergence.ts'
 import { HistoryExchange } from './history/history-exchange.ts'
+import { Refusals } from './history/refusals.ts'
 import { lanRules, lanTags } from './lan/assemble.ts'
 import { Load } from './load/load.ts'
 import { createMachines } from './machines.ts'
@@ -124,6 +125,7 @@ export function assemble(ports: Ports, options: ClusterOptions, former?: Assembl
   const lan = isOnLan ? lanRules(forLan, ports, options) : undefined
   polls.listeners.push(auto)
   const waitReason = () => (auto.isServed ? undefined : (lan?.waitReason() ?? autoWaitReason(auto)))
+  const refusals = new Refusals(parts, histories)
   const guarded = { ...parts, lanGuards: lan?.guards ?? [] }
   const expectBootstrap =
     bootstrap && new ExpectBootstrap(guarded, census, bootstrap, ports, options, own)
@@ -158,6 +160,7 @@ export function assemble(ports: Ports, options: ClusterOptions, former?: Assembl
     lossDetector(parts),
     new StallWatch(parts),
     histories,
+    refusals,
     divergence(parts, isDurable, lan?.diverged.onContradiction ?? stopForLeader(parts)),
     statusPublisher(parts),
     connections,
@@ -174,7 +177,7 @@ export function assemble(ports: Ports, options: ClusterOptions, former?: Assembl
     new RemoteTransfers(parts),
     hints,
     lan?.networks,
-    ...reportComponents({ ...parts, ports, auto, hints, waitReason }),
+    ...reportComponents({ ...parts, ports, auto, hints, waitReason, lan, refusals }),
     new StateCopies({ ...parts, auto }, boot.nonce),
     messenger,
     new ShutdownRunner(parts, autopilot, messenger),
@@ -214,6 +217,7 @@ function createLinks(
     bootCounter: ports.boot.counter,
     hasAllowList: options.allow !== undefined,
     newRunEnds,
+    hasSession: (now) => base.state.session?.isAlive(now) === true,
   })
   return { histories, inbox, connections, load }
 }

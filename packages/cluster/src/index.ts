@@ -54,6 +54,7 @@ export type {
   Report,
   ReportedList,
   ReportedPath,
+  ReportedRefusal,
   ReportedVoter,
 } from './wire/report.ts'
 export { decodeTags, encodeTags, notJoinedYet, type Tags } from './wire/tags.ts'

@@ -24,9 +24,11 @@ export type {
   NamedPeer,
   Outage,
   ReachablePeer,
+  Refusal,
   StaleSource,
   StoreSize,
 } from './outage/outage.ts'
+export { refusalsOf } from './outage/refusals.ts'
 export { type ReplicaView, viewOf } from './outage/replica-view.ts'
 export { newestState, ownState, type StaleState } from './outage/stale-state.ts'
 export { named } from './outage/survey.ts'

@@ -70,6 +70,8 @@ export class SimulatedPeer {
   isOldImage = false
   /** Whether one of its disks has ever gone back, lost synced writes or been cloned. */
   hasUnsoundDisk = false
+  /** The message of the last `ERR_QUORATE_DIVERGED` that has stopped it. */
+  divergedText: string | undefined
   /** The identities whose data it has set aside, oldest first. */
   readonly setAside: { readonly id: PeerId; readonly cause: RejoinCause }[] = []
   /** The host name of its next process run. @default its name */
@@ -374,7 +376,7 @@ export class SimulatedPeer {
           this.#simulation.began(run)
         }
         if (release !== undefined && isRefusedOutsider(run, notice)) this.#upgrade(run)
-        else if (hasDiverged(notice)) this.#stop(run)
+        else if (hasDiverged(notice)) this.#stop(run, notice.error)
         else this.#simulation.noticed(run, notice)
       },
     )
@@ -392,7 +394,8 @@ export class SimulatedPeer {
   }
 
   /** Ends a peer that has met a leader of another history. L6 judges whether it had a cause. */
-  #stop(run: ProcessRun): void {
+  #stop(run: ProcessRun, { message }: QuorateError): void {
+    this.divergedText = message
     this.#simulation.count('diverged-peer-stopped')
     this.#simulation.world.after(0, () => {
       if (this.#currentRun === run) this.crash()
@@ -493,7 +496,7 @@ export class SimulatedPeer {
   }
 }
 
-function hasDiverged(notice: ClusterNotice): boolean {
+function hasDiverged(notice: ClusterNotice): notice is ClusterNotice & { error: QuorateError } {
   if (notice.type !== 'fatal' || !(notice.error instanceof QuorateError)) return false
   return notice.error.code === 'ERR_QUORATE_DIVERGED'
 }

@@ -10,6 +10,8 @@ import { createPeer, stopAll, uniqueCluster } from '@quorate/test-support/peers'
 import { PeerProcess } from '@quorate/test-support/processes/peer-process'
 import { until, within } from '@quorate/test-support/until'
 import type { Peer } from 'quorate'
+import { envOf, start } from '../command/run.ts'
+import { ofLoad, outcomeOf, problemOf } from '../doctor/doctor.ts'
 
 describe('a peer whose identity has been used elsewhere since', function () {
   this.timeout(60_000)
@@ -56,6 +58,23 @@ describe('a peer whose identity has been used elsewhere since', function () {
     const reason = await within('it learns why it is refused', refused)
     await peer.stop()
     assert.match(reason, /start 2 of its identity, and others have heard start 3/)
+  })
+
+  it('is named by doctor, which blames no firewall', async () => {
+    await run('c')
+    await run('c')
+    const peer = await createPeer(optionsOf('copy', true))
+    others.push(peer)
+    await until('the others report it', async () =>
+      (await others[0].reports()).some(({ report }) => report?.refusals),
+    )
+    const outcome = await outcomeOf(start(envOf(others[0]), ['doctor', '--json', '--skip', ofLoad]))
+    assert.match(outcome.problems[0].problem, /is refused by .* restored from a snapshot/)
+    assert.match(
+      problemOf(outcome, 'disks', [outcome.problems[0].peers[0].name]),
+      /empty directory/,
+    )
+    assert.doesNotMatch(JSON.stringify(outcome), /blocked|restart each/)
   })
 
   it('reports it in the original process, if a copy ran while that was paused', async () => {

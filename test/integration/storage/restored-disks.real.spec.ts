@@ -5,6 +5,8 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { createPeer, uniqueCluster } from '@quorate/test-support/peers'
 import { until } from '@quorate/test-support/until'
+import { envOf, start as startCommand } from '../command/run.ts'
+import { ofLoad, outcomeOf } from '../doctor/doctor.ts'
 
 describe('two of three voters that were restored from snapshots', function () {
   this.timeout(90_000)
@@ -64,6 +66,38 @@ describe('two of three voters that were restored from snapshots', function () {
     renameSync(join(root, 'c'), join(root, 'c.kept'))
     const [c] = await startReady(['c'])
     assert.equal((await c.state.text.get('/side')).value, 'restored')
+  })
+
+  it('are named first by status and doctor, until their steps are taken', async () => {
+    const env = envOf(peers[0])
+    const status = async () => (await startCommand(env, ['status']).done).stdout
+    assert.match(
+      await status(),
+      /^Problem: the log of c contradicts .*\n.*stop c, rename its storage directory, and start it on an empty/,
+    )
+    const { problems } = await outcomeOf(startCommand(env, ['doctor', '--json', '--skip', ofLoad]))
+    assert.deepEqual(
+      problems.map(({ check, peers }) => `${check} ${peers[0].name}`),
+      ['disks c'],
+    )
+    renameSync(join(root, 'c'), join(root, 'c.kept'))
+    await startReady(['c'])
+    assert.match(await status(), /^Cluster/)
+  })
+
+  it('join the third after the steps that quorate recover prints', async () => {
+    await stopAll()
+    const c = await start('c')
+    const words = ['recover', 'c', '--accept-data-loss', '--timeout', '3s']
+    const { code, stderr } = await startCommand(envOf(c), words).done
+    assert.equal(code, 0, stderr)
+    assert.match(
+      stderr,
+      /What to do next:\n.*every other peer, rename its storage directory, and start/,
+    )
+    for (const name of 'ab') renameSync(join(root, name), join(root, `${name}.kept`))
+    for (const peer of await startReady(['a', 'b'], { bootstrap: { expect: 3 } }))
+      assert.equal(peer.inspect().cluster.id, c.inspect().cluster.id)
   })
 
   it('leave its data to the third, from which the cluster recovers', async () => {

@@ -1,6 +1,7 @@
 /** `transfer`, `voters`, `reconfigure` and `recover`. */
 
 import { isDeepStrictEqual } from 'node:util'
+import { decodeTags } from '@quorate/cluster'
 import { lookAtOutage } from '@quorate/inspect'
 import type { Command } from 'commander'
 import { parseInteger, parseNumbers, parseTiming, type TimingFlag } from '../arguments.ts'
@@ -167,4 +168,16 @@ async function recover(
   await output.result({ ...recovered, peer: { id, name } }, () => [
     `${name} leads the new cluster ${recovered.cluster}, in epoch ${recovered.epoch}`,
   ])
+  const { isDurable, hostDigest } = decodeTags(peer.members.get(id)?.tags ?? new Uint8Array(0))
+  const steps = stepsAfterRecovery(isDurable, hostDigest !== undefined)
+  for (const line of ['What to do next:', ...steps]) output.note(line)
+}
+
+function stepsAfterRecovery(isDurable: boolean, isOnLan: boolean): string[] {
+  const others = isOnLan
+    ? 'Leave the other running devices on. Each rejoins by itself, or warns and names the `quorate keep` command to run. Start a stopped device only while the new leader runs.'
+    : isDurable
+      ? 'Stop every other peer, rename its storage directory, and start it on an empty directory. Do the same for peers that are down: on their old directories, they can form a second cluster that grants the same locks.'
+      : 'Restart every other peer, so that it joins the new cluster.'
+  return [`  - ${others}`, '  - Run `quorate status` until it shows all voters.']
 }

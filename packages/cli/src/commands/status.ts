@@ -6,6 +6,8 @@ import {
   type NamedPeer,
   named,
   type Outage,
+  type Refusal,
+  refusalsOf,
   type StoreSize,
   storeSizeOf,
 } from '@quorate/inspect'
@@ -43,13 +45,14 @@ async function status(context: CommandContext): Promise<void> {
   const { peer, overview } = await context.findWithoutKeys()
   if (overview !== undefined) {
     const now = reportedStatus(peer, overview)
-    return await context.output.result(now, () => table(factsOf(now)))
+    return await context.output.result(now, () => [...refusalLines(now), ...table(factsOf(now))])
   }
   const isCurrent = await isSynced(context, peer)
   const isServing = isCurrent && peer.state.session.isHeld && peer.quorum.isAvailable
   const outage = isServing ? undefined : await lookAtOutage(peer, context.signal)
   const now = outage === undefined ? statusOf(peer) : statusIn(outage, peer, isCurrent)
   await context.output.result(now, () => [
+    ...refusalLines(now),
     ...table(factsOf(now)),
     ...(outage === undefined ? [] : outageLines(outage)),
   ])
@@ -74,9 +77,12 @@ interface Status {
   readonly store: StoreSize | null
   readonly isRestoring: boolean
   readonly outage: Outage | null
+  /** Absent unless a peer is known to be refused. */
+  readonly refusals?: readonly Refusal[]
 }
 
 function reportedStatus(peer: Peer, { leader, quorum, report }: Overview): Status {
+  const refusals = refusalsOf([{ peer: leader, report }])
   return {
     cluster: { name: peer.inspect().cluster.name, id: report.clusterId, epoch: report.epoch },
     leader,
@@ -87,6 +93,7 @@ function reportedStatus(peer: Peer, { leader, quorum, report }: Overview): Statu
     store: report.store,
     isRestoring: report.isRestoring === true,
     outage: null,
+    ...(refusals.length > 0 && { refusals }),
   }
 }
 
@@ -131,7 +138,16 @@ function statusIn(outage: Outage, peer: Peer, isCurrent: boolean): Status {
     },
     ...(!isCurrent && { revision: null, store: null }),
     outage,
+    ...(outage.refusals && { refusals: outage.refusals }),
   }
+}
+
+function refusalLines({ refusals = [] }: Status): string[] {
+  return refusals.flatMap(({ problem, remedy }) => [
+    `Problem: ${problem}.`,
+    `  Fix: ${remedy}.`,
+    '',
+  ])
 }
 
 function factsOf(now: Status): Row[] {

@@ -5,6 +5,7 @@ import { checkStalls, checkSyncs } from './checks/delays.ts'
 import { checkClusters, checkList, checkVersions } from './checks/deployment.ts'
 import { checkKeys } from './checks/keys.ts'
 import { checkTcp, checkUdp } from './checks/paths.ts'
+import { checkRefusals, without } from './checks/refusals.ts'
 import { checkQuorum, checkTolerance } from './checks/voters.ts'
 import type { Examination } from './examination.ts'
 import type { Check, Gap, Named, Problem } from './findings.ts'
@@ -43,11 +44,21 @@ export interface Diagnosis {
 }
 
 export function diagnose(examination: Examination, skipped: readonly CheckName[] = []): Diagnosis {
-  const findings = checkNames
-    .filter((check) => !skipped.includes(check))
-    .flatMap((check) => checks[check](examination).map((finding) => ({ check, ...finding })))
-    .map((finding) => ({ ...finding, peers: finding.peers.map(named) }))
-  const problems = findings.filter((finding) => 'problem' in finding)
+  const refusals = skipped.includes('disks') ? [] : checkRefusals(examination)
+  const isRefused = ({ id }: Named) => refusals.some(({ peers }) => peers[0]?.id === id)
+  const rest = without(examination, isRefused)
+  const findingsOf = (check: CheckName) =>
+    checks[check](check === 'quorum' || check === 'tolerance' ? examination : rest)
+  const findings = [
+    ...refusals.map((finding) => ({ check: 'disks' as const, ...finding })),
+    ...checkNames
+      .filter((check) => !skipped.includes(check))
+      .flatMap((check) => findingsOf(check).map((finding) => ({ check, ...finding }))),
+  ].map((finding) => ({ ...finding, peers: finding.peers.map(named) }))
+  // The check still fails for a refused voter, but its remedy, a restart, would not help.
+  const isExplained = ({ check, peers }: (typeof findings)[number]) =>
+    check === 'tolerance' && peers.length > 0 && peers.every(isRefused)
+  const problems = findings.filter((one) => 'problem' in one).filter((one) => !isExplained(one))
   const gaps = findings.filter((finding) => 'reason' in finding)
   const statusOf = (name: CheckName) =>
     skipped.includes(name) ? 'skipped' : worstOf(findings.filter(({ check }) => check === name))

@@ -12,10 +12,10 @@
  * 3. An operator restores an old directory of b, which starts with counter 3. a drops its frames
  *    too, and answers as before (`known-boot`). Now b warns, so the operator learns why b is ignored.
  */
-import type { PeerId } from '@quorate/kernel'
+import type { Instant, PeerId } from '@quorate/kernel'
+import type { Membership } from '@quorate/membership'
 import type { Inbound, Inbox } from '../routing/inbox.ts'
 import type { StepContext } from '../routing/step-context.ts'
-import { overtakenRefusal } from '../settings/settings.ts'
 import { Boot } from '../wire/generated/frame.js'
 import type { Links } from './links.ts'
 
@@ -25,6 +25,8 @@ export interface BootsOptions {
   readonly context: StepContext
   readonly links: Pick<Links, 'isOpen'>
   readonly inbox: Inbox
+  readonly membership: Pick<Membership, 'get'>
+  readonly hasSession: (now: Instant) => boolean
   readonly latestBootOf: Links['latestBootOf']
   /** What a peer's new run ends of its run with the boot counter `former`. */
   readonly newRunEnds: (peer: PeerId, former: number) => 'nothing' | 'lease' | 'everything'
@@ -39,6 +41,8 @@ export class Boots {
   readonly #options: BootsOptions
   /** The highest boot counter that others have reported for this peer. */
   #latest: number
+  /** Whether this peer had a live session when it last warned of that. */
+  #hadSession = false
 
   constructor(options: BootsOptions) {
     this.#options = options
@@ -59,8 +63,8 @@ export class Boots {
     return this.#options.latestBootOf(peer)
   }
 
-  on(peer: PeerId, inbound: Inbound): void {
-    const { context, links, inbox, bootCounter, newRunEnds } = this.#options
+  on(peer: PeerId, inbound: Inbound, now: Instant): void {
+    const { context, links, inbox, newRunEnds } = this.#options
     switch (inbound.type) {
       case 'new-boot': {
         const ended = newRunEnds(peer, inbound.former)
@@ -80,13 +84,24 @@ export class Boots {
       case 'known-boot':
         // Warn but do not stop: a faulty peer could send this too.
         // A peer on a LAN that knows its data to be old has given better advice.
-        if (inbound.latest <= this.#latest || inbox.isMuted) return
-        this.#latest = inbound.latest
-        return context.push({
-          type: 'refused',
-          reason: overtakenRefusal(bootCounter, inbound.latest),
-        })
+        return inbox.isMuted ? undefined : this.#warn(peer, inbound.latest, now)
       default:
     }
+  }
+
+  /** A live session shows that the leader accepts this run, so the later start was that of a copy. */
+  #warn(peer: PeerId, latest: number, now: Instant): void {
+    const { context, membership, bootCounter } = this.#options
+    const hasSession = this.#options.hasSession(now)
+    const hasLostSession = this.#hadSession && !hasSession
+    if (latest <= (hasLostSession ? bootCounter : this.#latest)) return
+    this.#latest = Math.max(this.#latest, latest)
+    this.#hadSession = hasSession
+    const name = membership.get(peer)?.name ?? peer
+    const advice = hasSession
+      ? `a copy of this machine has run; this peer has a live session, so leave its directory as it is; stop every copy, and then restart ${name} if it still runs, because it ignores this peer`
+      : 'an old directory was restored, or a copy of it has run; stop every copy; if the others have a leader and this peer stays unready, rename its storage directory and restart with an empty directory to join as a new member'
+    const reason = `this is start ${bootCounter} of its identity, and others have heard start ${latest}: ${advice}`
+    context.push({ type: 'refused', reason })
   }
 }

@@ -43,6 +43,7 @@ export interface ConnectionsOptions extends Pick<Machines, 'membership' | 'elect
   /** Whether only listed peers may open links. A datagram does not prove which peer sent it. */
   readonly hasAllowList: boolean
   readonly newRunEnds: BootsOptions['newRunEnds']
+  readonly hasSession: BootsOptions['hasSession']
 }
 
 export class Connections implements Component {
@@ -132,8 +133,8 @@ export class Connections implements Component {
     }
   }
 
-  onMessage(from: PeerId, inbound: Inbound): void {
-    this.#boots.on(from, inbound)
+  onMessage(from: PeerId, inbound: Inbound, now: Instant): void {
+    this.#boots.on(from, inbound, now)
   }
 
   /** Sends what has to go by datagram, and returns the election's other effects. */

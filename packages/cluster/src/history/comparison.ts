@@ -35,7 +35,7 @@ export function summarize({ starts, last, commit }: LogHistory, receiverCommit?:
     const { term, id, index } = starts[i] as TermStart
     terms.push({ term, id, first: index, last: (starts[i + 1]?.index ?? last + 1) - 1 })
   }
-  return { commit, knownFrom: starts[0]?.index ?? 0, terms, voters: 0, followers: [] }
+  return { commit, knownFrom: starts[0]?.index ?? 0, terms, voters: 0, followers: [], recent: [] }
 }
 
 /** Compares this peer's log with the summary of another. `term` is this peer's current term. */

@@ -5,6 +5,7 @@ import type { Inbound } from '../routing/inbox.ts'
 import type { ClusterParts } from '../routing/parts.ts'
 import type { History } from '../wire/generated/frame.js'
 import { isContainedIn } from './comparison.ts'
+import { positionsText } from './positions.ts'
 
 const maxWarned = 1_024
 
@@ -13,7 +14,7 @@ export interface Contradiction {
   readonly name: string
   /** Says what was found, and its likely cause. */
   readonly text: string
-  /** How to keep either side, if that peer leads. */
+  /** Where the logs part, and how to keep either side, if that peer leads. */
   readonly advice: string
   /** Whether that peer is a working leader, for which this one has to stop. */
   readonly prevails: boolean
@@ -49,7 +50,7 @@ export function divergence(
       }
       const { followers } = inbound.history
       const isOnlyShorter = isContainedIn(state.history, inbound.history)
-      const advice = adviceFor(name, isDurable)
+      const advice = `${positionsText(state, name, inbound.history)}; ${adviceFor(name, isDurable)}`
       react(
         {
           peer,
@@ -95,7 +96,9 @@ function adviceFor(leader: string, isDurable: boolean): string {
   if (!isDurable) return `this peer has no storage, so restart it to get the data of ${leader}`
   return (
     `to keep the data of ${leader}, rename this peer's storage directory and start it again; to keep ` +
-    `this peer's data, stop ${leader} and its followers, start this peer again, and run ` +
-    '`quorate recover` for it if no leader is elected'
+    `this peer's data, stop ${leader} and its followers, rename their storage directories, start all ` +
+    'peers that stopped with this error, run `quorate recover` for this one if no leader is elected, ' +
+    'and only then start the others, on empty directories; the discarded side may have given out ' +
+    'higher fencing tokens (see "A disk went back in time" in the recovery guide)'
   )
 }

@@ -12,6 +12,7 @@ import type { ClusterParts } from '../routing/parts.ts'
 import type { History } from '../wire/generated/frame.js'
 import { decodeTags } from '../wire/tags.ts'
 import { compare, summarize } from './comparison.ts'
+import { recentTermsOf } from './positions.ts'
 
 /** A forgotten peer costs one more exchange. */
 const maxPeers = 4_096
@@ -41,7 +42,17 @@ export class HistoryExchange implements Component {
     const voters = state.configuration?.voters ?? []
     const follows = (voter: PeerId) =>
       voter === id || (voter !== to && election.leaderLease?.isAnswering(voter, now))
-    return { ...summary, voters: voters.length, followers: voters.filter(follows) }
+    return {
+      ...summary,
+      voters: voters.length,
+      followers: voters.filter(follows),
+      recent: recentTermsOf(state),
+    }
+  }
+
+  /** Whether the peer's last summary contradicted this log. */
+  contradicts(peer: PeerId): boolean {
+    return this.#heard.get(peer)?.result === 'contradicts'
   }
 
   /** `from` is undefined for a published frame, which may be old. */

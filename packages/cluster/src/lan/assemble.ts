@@ -65,6 +65,7 @@ export function lanRules(parts: LanParts, ports: Ports, options: ClusterOptions)
     voterComponents: runningTime ? [runningTime, new UnmetVoters(parts, ports.stored)] : [],
     fleet: runningTime && fleetRules(parts, runningTime, hints),
     waitReason: () => oldImage?.waitReason ?? diverged.waitReason ?? choice?.waitReason,
+    isHeldBack: () => (oldImage?.waitReason ?? diverged.waitReason) !== undefined,
     diverged,
     termEnds: () => termEndsOf(state),
     // A run at another address may be a clone, whose original is only cut off. A report of a crash would

@@ -158,7 +158,7 @@ export class OldImage implements Component, RejoinRule {
     context.to('state', { type: 'give-up-session' })
     context.mark('old-image-found') // A member has shown that this peer's data is an old copy.
     context.statusChanged()
-    // `quorate status` recognizes a peer that holds back by the words `quorate recover`.
+    // The `quorate status` of 0.7.0 and earlier recognizes a peer that holds back by the words `quorate recover`.
     this.waitReason =
       `this peer has started from an old copy of its storage, because ${membership.get(peer)?.name ?? peer} ` +
       `knows of ${what}; it takes no part, and rejoins with a new identity once the others have a ` +

@@ -44,7 +44,7 @@ export class Rejoin implements Component {
   readonly #parts: ClusterParts
   readonly #nonce: string
   readonly #first: FirstDevice | undefined
-  readonly #damage: Error | undefined
+  readonly #damage: Ports['damage']
   /** Empty once this peer has decided, or is stopping. */
   #rules: readonly RejoinRule[]
   #askAt: Instant | undefined
@@ -133,7 +133,11 @@ export class Rejoin implements Component {
     // A damaged peer cannot know its cluster, so it chooses one as any new peer does.
     const request =
       cause === 'damaged'
-        ? { reason: damageText(this.#damage), leaves: undefined, joins: undefined }
+        ? {
+            reason: this.#damage?.finding ?? this.#damage?.message ?? '',
+            leaves: undefined,
+            joins: undefined,
+          }
         : { reason: reasons[cause], leaves: localStatus.clusterId, joins: leader.cluster }
     this.#rules = []
     context.mark('rejoined') // Set its data aside, and joined with a new identity.
@@ -149,9 +153,4 @@ export class Rejoin implements Component {
     const bytes = datagramKinds.leaderCheck.encode(check)
     this.#parts.context.push({ type: 'datagram', to, bytes })
   }
-}
-
-/** Drops the advice to the operator, which this peer is about to follow by itself. */
-function damageText(damage: Error | undefined): string {
-  return damage?.message.replace(/; (if the original [^;]*; )?[^;]*$/, '') ?? ''
 }

@@ -5,6 +5,7 @@ import { epochOf } from '@quorate/replicated-state'
 import type { AutoMember } from '../auto/auto-member.ts'
 import type { VoterHints } from '../connections/voter-hints.ts'
 import { missingVoters } from '../health/missing-voters.ts'
+import type { Refusals } from '../history/refusals.ts'
 import type { Component } from '../routing/component.ts'
 import type { ClusterParts } from '../routing/parts.ts'
 import { votersHaveDisks } from '../settings/settings.ts'
@@ -28,6 +29,8 @@ export interface ReportSources extends ClusterParts {
   readonly ports: Pick<Ports, 'clock' | 'storage'>
   readonly auto: AutoMember
   readonly waitReason: () => string | undefined
+  readonly lan: { readonly isHeldBack: () => boolean } | undefined
+  readonly refusals: Pick<Refusals, 'list'>
   readonly hints: VoterHints
   readonly delays: Delays
   readonly linkProbes: LinkProbes
@@ -50,6 +53,7 @@ export class OwnReport implements Component {
     const { configuration, tree } = state
     const { overloadTimeoutMs } = election
     const disk = localStatus.isFull ? 'disk-full' : 'disk'
+    const refusals = this.#sources.refusals.list(now)
     return {
       release,
       clusterId: localStatus.clusterId,
@@ -72,6 +76,8 @@ export class OwnReport implements Component {
       hasSession: state.session?.isAlive(now) ?? false,
       isRestoring: tree.get(restoreMarker) !== undefined,
       waitReason: waitReason()?.slice(0, maxReasonLength),
+      isHeldBack: this.#sources.lan?.isHeldBack() ?? false,
+      ...(refusals.length > 0 && { refusals }),
       uptimeMs: Math.round(now - (this.#startedAt ?? now)),
       wallMs: Math.max(0, Math.round(ports.clock.wall())),
       syncsMs: delays.syncsMs,

@@ -290,16 +290,6 @@ export function identityError(address: Address): QuorateError {
   return new QuorateError('ERR_QUORATE_IDENTITY', text, { address })
 }
 
-/**
- * The warning for a peer that others ignore because they have seen a later start of its identity.
- */
-export function overtakenRefusal(boot: number, latestBoot: number): string {
-  return (
-    `this is start ${boot} of its identity, and others have heard start ${latestBoot}: an old directory was ` +
-    'restored, or a copy of it has run; restart with an empty directory to join as a new member'
-  )
-}
-
 export type BootstrapRefusal = Extract<BootstrapEffect, { type: 'refused' }>
 
 /** Explains why peers that see each other do not bootstrap a cluster. */

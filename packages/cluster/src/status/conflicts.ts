@@ -61,9 +61,10 @@ export class Conflicts {
     }
     const both = `${text}, epoch ${epoch}; this one has epoch ${self.epoch}): clusters never merge`
     const [older, newer] = epoch > self.epoch ? ['this peer', 'that one'] : [name, 'this one']
-    const advice = `${both}; ${older} joins ${newer} only after a restart with an empty directory`
-    const recovered = 'unless it is a survivor of the same forced recovery'
-    return mayRejoin ? `${advice}, ${recovered} (see quorate keep)` : advice
+    const survives = ', unless it is a survivor of the same forced recovery (see quorate keep)'
+    const rule = `${older} joins ${newer} only after a restart without its data${mayRejoin ? survives : ''}`
+    // A recovery from a restored copy has the later epoch too, while the original is healthy.
+    return `${both}; ${rule}; the later epoch may be that of a restored copy, so ${joinAdvice}`
   }
 
   /**

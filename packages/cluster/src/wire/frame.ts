@@ -13,7 +13,9 @@ const version = 1
 /** A frame larger than this is split. */
 export const maxFrameBytes = 1_048_576
 
-const decodeOptions = { limits: { parts: 65_536, history: { terms: 64, followers: 64 } } }
+const decodeOptions = {
+  limits: { parts: 65_536, history: { terms: 64, followers: 64, recent: 64 } },
+}
 
 /**
  * Membership messages are small but expensive: tens of thousands fit into one frame and would block

@@ -51,6 +51,10 @@ export interface Report {
   readonly isRestoring?: boolean | undefined
   /** What `bootstrap: 'auto'` is waiting for; undefined if nothing. */
   readonly waitReason: string | undefined
+  /** @internal Whether it neither votes nor leads, because its data is in doubt. Undefined before 0.8.0. */
+  readonly isHeldBack?: boolean | undefined
+  /** The peers whose messages it drops because a disk went back in time. Undefined if there is none. */
+  readonly refusals?: readonly ReportedRefusal[] | undefined
   readonly uptimeMs: number
   /** Its wall clock, in milliseconds since 1970. */
   readonly wallMs: number
@@ -73,6 +77,13 @@ export interface ReportedVoter {
   readonly address: Address | undefined
   /** Whether it is not alive, is not connected to the reporting peer, or cannot write to disk. */
   readonly isMissing: boolean
+}
+
+export interface ReportedRefusal {
+  readonly peer: PeerId
+  readonly name: string
+  /** `other-history`: the two logs contradict. `earlier-start`: a later start of that identity was heard. */
+  readonly reason: (typeof refusalReasons)[number]
 }
 
 export interface ReportedPath {
@@ -100,6 +111,7 @@ export const maxReasonLength = 1_024
 const maxReportBytes = 65_536
 
 const roles: readonly Role[] = ['follower', 'candidate', 'leader']
+const refusalReasons = ['other-history', 'earlier-start'] as const
 const storages = ['memory', 'disk', 'disk-full'] as const
 
 export function encodeReport(report: Report): Uint8Array<ArrayBuffer> {
@@ -141,6 +153,10 @@ function reportOf(wire: WireReport): Report | undefined {
   const times = [uptimeMs, wallMs, list?.lagMs ?? 0, ...syncsMs, ...stallsMs]
   const areWhole = [...numbers, ...times].every((one) => Number.isSafeInteger(one) && one >= 0)
   if (role === undefined || storage === undefined || !areWhole) return undefined
+  const refusals = wire.refusals.slice(0, maxItems).flatMap(({ peer, name, reason: given }) => {
+    const reason = refusalReasons.find((one) => one === given)
+    return reason === undefined ? [] : [{ peer, name, reason }]
+  })
   return {
     release,
     clusterId: wire.clusterId || undefined,
@@ -164,6 +180,8 @@ function reportOf(wire: WireReport): Report | undefined {
     hasSession: wire.hasSession,
     isRestoring: wire.isRestoring,
     waitReason: wire.waitReason.slice(0, maxReasonLength) || undefined,
+    ...(wire.isHeldBack !== undefined && { isHeldBack: wire.isHeldBack }),
+    ...(refusals.length > 0 && { refusals }),
     uptimeMs,
     wallMs,
     syncsMs,

@@ -10,7 +10,7 @@ type Finding = Pick<Outage, 'cause' | 'summary' | 'steps'>
 const maxListedNames = 8
 
 export function diagnose(facts: Survey): Outage {
-  const { self, voters, missing, running, replicas } = facts
+  const { self, voters, missing, running, replicas, refusals } = facts
   const newest = newestOf(facts)
   const terms = [self, ...replicas].map(({ answer }) => answer?.term ?? 0)
   return {
@@ -20,6 +20,7 @@ export function diagnose(facts: Survey): Outage {
     reachable: running.map((member) => rowOf(member, facts)),
     newest: newest === undefined ? null : named(newest),
     term: Math.max(...terms) || null,
+    ...(refusals.length > 0 && { refusals }),
   }
 }
 
@@ -32,6 +33,16 @@ function findingOf(facts: Survey): Finding {
   const full = missing.filter(({ status }) => status === 'disk full')
   if (voters === undefined) return full.length > 0 ? disksFull(full, facts) : unknownVoters(facts)
   const needed = majority(voters.length) - (voters.length - missing.length)
+  const refused = voters.filter(({ id }) => facts.refusals.some(({ peer }) => peer.id === id))
+  const isHeld = facts.running.some(isHeldBack)
+  const usable = voters.filter(({ id }) => ![...refused, ...missing].some((one) => one.id === id))
+  if (
+    leader === undefined &&
+    refused.length > 0 &&
+    !isHeld &&
+    usable.length < majority(voters.length)
+  )
+    return votersRefused(refused, facts)
   if (needed > 0 && full.length >= needed) return disksFull(full, facts)
   const stalled = missing.filter(({ status }) => status === 'stalled')
   if (needed > 0 && stalled.length > 0) return votersStalled(stalled, facts)
@@ -123,6 +134,21 @@ function disksFull(full: readonly NamedPeer[], { missing }: Survey): Finding {
   }
 }
 
+/** Starting a refused voter again changes nothing, and emptying its directory loses its vote. */
+function votersRefused(refused: readonly NamedPeer[], { missing }: Survey): Finding {
+  const gone = missing.filter(({ id }) => !refused.some((one) => one.id === id))
+  return {
+    cause: gone.length > 0 ? 'voters-missing' : 'no-leader',
+    summary: `The cluster cannot elect a leader without ${listed(refused)}, whose data is in doubt because a disk went back in time.`,
+    steps: [
+      ...(gone.length > 0
+        ? [`First bring back ${listed(gone)}, on the same storage directory.`]
+        : []),
+      'If no leader is elected, choose the peer whose data to keep. Stop all others, rename their storage directories, run `quorate recover PEER`, and only then start the others, on empty directories.',
+    ],
+  }
+}
+
 function votersStalled(stalled: readonly NamedPeer[], { missing }: Survey): Finding {
   const others = missing.filter(({ status }) => status !== 'stalled')
   return {
@@ -151,10 +177,8 @@ function cutOff(leader: NamedPeer, { self }: Survey): Finding {
 
 function noLeader(facts: Survey, count: number): Finding {
   const { missing, running, voters } = facts
-  // A device that holds back, as an old image does, says so only in these words.
   const heldBack = running.filter(
-    ({ id, answer }) =>
-      answer?.waitReason?.includes('`quorate recover`') && voters?.some((one) => one.id === id),
+    (one) => isHeldBack(one) && voters?.some(({ id }) => id === one.id),
   )
   if (count - missing.length - heldBack.length < majority(count)) {
     return {
@@ -176,6 +200,11 @@ function noLeader(facts: Survey, count: number): Finding {
       ...(missing.length > 0 ? [`Also bring back ${listed(missing)}.`] : []),
     ],
   }
+}
+
+/** A device of 0.7.0 or earlier that holds back, as an old image does, says so only in these words. */
+function isHeldBack({ answer }: Seen): boolean {
+  return answer?.isHeldBack ?? answer?.waitReason?.includes('`quorate recover`') ?? false
 }
 
 function unknownVoters(facts: Survey): Finding {

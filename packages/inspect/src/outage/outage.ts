@@ -18,6 +18,18 @@ export interface Outage {
   readonly newest: NamedPeer | null
   /** The highest term of the reachable peers. */
   readonly term: number | null
+  /** Absent if no peer is refused. */
+  readonly refusals?: readonly Refusal[]
+}
+
+/** A peer whose messages others drop, because a disk went back in time. */
+export interface Refusal {
+  readonly peer: NamedPeer
+  readonly by: readonly NamedPeer[]
+  /** `other-history`: the logs contradict. `earlier-start`: a later start of that peer was heard. */
+  readonly reason: 'other-history' | 'earlier-start'
+  readonly problem: string
+  readonly remedy: string
 }
 
 export type OutageCause =

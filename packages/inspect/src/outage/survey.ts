@@ -1,7 +1,8 @@
 /** Combines gossip and the peers' reports into the facts from which an outage is explained. */
 import { findsStalled, type Report, type Tags } from '@quorate/cluster'
 import { followerRole } from '../cluster/roles.ts'
-import type { MissingVoter, NamedPeer, ReachablePeer } from './outage.ts'
+import type { MissingVoter, NamedPeer, ReachablePeer, Refusal } from './outage.ts'
+import { refusalsOf } from './refusals.ts'
 
 /** What a peer says about itself. */
 export type Answer = Pick<
@@ -15,6 +16,9 @@ export type Answer = Pick<
   | 'voters'
   | 'hasDisks'
   | 'waitReason'
+  | 'isHeldBack'
+  | 'hasSession'
+  | 'refusals'
 >
 
 type Described = NamedPeer & { readonly address: string | undefined }
@@ -44,6 +48,7 @@ export interface Survey {
   readonly leader: NamedPeer | undefined
   readonly hasDisks: boolean
   readonly isAuto: boolean
+  readonly refusals: readonly Refusal[]
 }
 
 /** `members` includes `self`, the peer that looks. */
@@ -76,6 +81,9 @@ export function survey(self: Seen, members: readonly Seen[]): Survey {
     leader: leader === undefined ? undefined : named(described(leader, members)),
     hasDisks,
     isAuto: (replicas.length > 0 ? replicas : ours).some(({ tags }) => tags.isAuto),
+    refusals: refusalsOf(
+      replicas.flatMap((peer) => (peer.answer ? [{ peer, report: peer.answer }] : [])),
+    ),
   }
 }
 

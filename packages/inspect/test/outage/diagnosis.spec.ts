@@ -61,6 +61,24 @@ describe('diagnose', () => {
     assert.match(outageOf(...two, member('c')).advice, /Do not force a recovery/)
   })
 
+  it('knows a voter that holds back by its field, whatever its words', () => {
+    const outageWith = (answer) => outageOf(member('a', {}, answer), member('b'))
+    assert.match(outageWith({ isHeldBack: true, waitReason: 'other words' }).summary, /without a,/)
+    const mere = { isHeldBack: false, waitReason: 'do not run `quorate recover`' }
+    assert.match(outageWith(mere).advice, /Do not force a recovery/)
+  })
+
+  it('neither starts nor empties a refused voter that the majority needs', () => {
+    const refusals = [{ peer: 'id-c', name: 'c', reason: 'other-history' }]
+    const outage = outageOf(member('a', {}, { refusals }))
+    assert.match(outage.summary, /without c, whose data is in doubt because a disk went back/)
+    assert.match(
+      outage.advice,
+      /^First bring back b,.*\n.*Stop all others, rename.*quorate recover/,
+    )
+    assert.match(outage.refusals[0].remedy, /^keep all storage directories/)
+  })
+
   it('names the data that was set aside as a way to free a disk', () => {
     const full = ['a', 'b'].map((name) => member(name, { isFull: true }))
     assert.match(outageOf(...full, member('c')).advice, /set-aside/)

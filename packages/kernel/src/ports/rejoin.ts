@@ -19,5 +19,10 @@ export interface RejoinPorts {
   /** The request to which this identity owes its existence. */
   readonly rejoined?: RejoinRequest | undefined
   /** Why the stored data cannot be used. The ports then have a temporary identity, and no disk. */
-  readonly damage?: Error | undefined
+  readonly damage?: Damage | undefined
+}
+
+interface Damage extends Error {
+  /** @internal The message without its advice, which a peer that rejoins follows by itself. */
+  readonly finding?: string
 }

@@ -5,7 +5,7 @@
  * A session's operations apply exactly once, in consecutive sequence. A lower sequence number is a
  * duplicate and a higher one has lost its predecessor; neither has any effect (invariant S3).
  */
-import type { Term } from '@quorate/kernel'
+import { forgetOldest, type Term } from '@quorate/kernel'
 import { LeaseActions } from '../leases/lease-actions.ts'
 import { type LeaseEvent, Leases } from '../leases/leases.ts'
 import {
@@ -24,7 +24,7 @@ import type {
   SessionId,
 } from '../log/entry.ts'
 import { epochOf, nowhere } from '../log/entry.ts'
-import { TermHistory } from '../log/term-history.ts'
+import { maxTermStarts, TermHistory } from '../log/term-history.ts'
 import { postponeExpiry } from '../nodes/lingering.ts'
 import { NodeRecords } from '../nodes/records.ts'
 import { applyRestore } from '../nodes/restoring.ts'
@@ -50,6 +50,8 @@ export class Replica {
   readonly reserve = new Reserve()
   /** @internal */
   readonly terms = new TermHistory()
+  /** @internal The revision at the last index of each recent term. It is not part of a snapshot. */
+  readonly termEndRevisions = new Map<number, number>()
   /** @internal Called after each applied entry. */
   onEntry: (() => void) | undefined
   readonly #leaseActions = new LeaseActions(this, (event) => this.#leaseEvents.push(event))
@@ -154,6 +156,10 @@ export class Replica {
   }
 
   #pass(entry: Entry, batch: ChangeBatch | undefined, bytesBefore: number): void {
+    if (entry.type === 'noop' && entry.term !== this.#last.term) {
+      this.termEndRevisions.set(this.#last.index, this.tree.revision)
+      forgetOldest(this.termEndRevisions, maxTermStarts)
+    }
     this.#last = { term: entry.term as Term, index: this.#last.index + 1 }
     // Begins with the first identity, so that the entries of earlier releases give the same snapshot.
     if (this.terms.starts.length > 0 || 'termId' in entry) this.terms.add(entry, this.#last.index)

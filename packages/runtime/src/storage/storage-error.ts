@@ -43,9 +43,11 @@ export function storageError(
   what: string,
   cause?: unknown,
 ): QuorateError {
-  const text = `the storage directory ${directory} ${what}; ${advice[problem]}`
-  const data = { directory, problem }
-  return new QuorateError('ERR_QUORATE_STORAGE', text, data, { cause })
+  const finding = `the storage directory ${directory} ${what}`
+  const text = `${finding}; ${advice[problem]}`
+  const error = new QuorateError('ERR_QUORATE_STORAGE', text, { directory, problem }, { cause })
+  // For `Ports.damage`. It is not enumerable, so that a logger does not print the text twice.
+  return Object.defineProperty(error, 'finding', { value: finding })
 }
 
 /**

@@ -15,6 +15,7 @@ import { SessionEnds } from './kv/sessions.ts'
 import { Watches } from './kv/watches.ts'
 import { LastWrites } from './last-writes.ts'
 import { Oracle, type OracleListener } from './oracle.ts'
+import { Outvoted } from './outvoted.ts'
 import { Bootstraps } from './raft/bootstraps.ts'
 import { Identities } from './raft/identities.ts'
 import { LeaderLeases } from './raft/leases.ts'
@@ -90,6 +91,7 @@ export function watchAll(simulation: Simulation, watched: Watched, kept?: Lastin
     liveness,
     new Order(simulation, history, oracle),
   )
-  if (simulation.plan.isOnLan) simulation.watch(new Rejoins(simulation), new Yields(simulation))
+  if (simulation.plan.isOnLan)
+    simulation.watch(new Rejoins(simulation), new Outvoted(simulation), new Yields(simulation))
   return { members, terms, watches }
 }

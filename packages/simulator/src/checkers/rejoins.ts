@@ -81,6 +81,7 @@ export class Rejoins implements Observer {
       case 'old-image':
         return peer.isOldImage
       case 'diverged':
+        // `Outvoted` checks the majority.
         return this.#simulation.peers.some((one) => one.hasUnsoundDisk)
       default:
         // `Yields` judges a mistaken first start.

@@ -18,6 +18,7 @@ export interface History {
     terms: TermSpan[];
     voters: number;
     followers: string[];
+    recent: TermSpan[];
 }
 export declare namespace History {
     const codec: () => Codec<History, Partial<History>>;
@@ -29,6 +30,7 @@ export interface TermSpan {
     id: number;
     first: number;
     last: number;
+    revision?: number;
 }
 export declare namespace TermSpan {
     const codec: () => Codec<TermSpan, Partial<TermSpan>>;

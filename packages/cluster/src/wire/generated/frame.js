@@ -127,6 +127,12 @@ export var History;
                         w.string(value);
                     }
                 }
+                if (obj.recent != null && obj.recent.length > 0) {
+                    for (const value of obj.recent) {
+                        w.uint32(50);
+                        TermSpan.codec().encode(value, w);
+                    }
+                }
                 if (opts.lengthDelimited !== false) {
                     w.ldelim();
                 }
@@ -136,7 +142,8 @@ export var History;
                     knownFrom: 0,
                     terms: [],
                     voters: 0,
-                    followers: []
+                    followers: [],
+                    recent: []
                 };
                 const end = length == null ? reader.len : reader.pos + length;
                 while (reader.pos < end) {
@@ -168,6 +175,15 @@ export var History;
                                 throw new MaxLengthError('Decode error - repeated field "followers" had too many elements');
                             }
                             obj.followers.push(reader.string());
+                            break;
+                        }
+                        case 6: {
+                            if (opts.limits?.recent != null && obj.recent.length === opts.limits.recent) {
+                                throw new MaxLengthError('Decode error - repeated field "recent" had too many elements');
+                            }
+                            obj.recent.push(TermSpan.codec().decode(reader, reader.uint32(), {
+                                limits: opts.limits?.recent$
+                            }));
                             break;
                         }
                         default: {
@@ -215,6 +231,10 @@ export var TermSpan;
                     w.uint32(32);
                     w.uint64Number(obj.last);
                 }
+                if (obj.revision != null) {
+                    w.uint32(40);
+                    w.uint64Number(obj.revision);
+                }
                 if (opts.lengthDelimited !== false) {
                     w.ldelim();
                 }
@@ -243,6 +263,10 @@ export var TermSpan;
                         }
                         case 4: {
                             obj.last = reader.uint64Number();
+                            break;
+                        }
+                        case 5: {
+                            obj.revision = reader.uint64Number();
                             break;
                         }
                         default: {

@@ -27,12 +27,24 @@ export interface Report {
     hasDisks?: boolean;
     hasSession?: boolean;
     isRestoring?: boolean;
+    isHeldBack?: boolean;
+    refusals: Refusal[];
     overloadTimeoutMs?: number;
 }
 export declare namespace Report {
     const codec: () => Codec<Report, Partial<Report>>;
     function encode(obj: Partial<Report>): Uint8Array<ArrayBuffer>;
     function decode(buf: Uint8Array, opts?: DecodeOptions<Report>): Report;
+}
+export interface Refusal {
+    peer: string;
+    name: string;
+    reason: string;
+}
+export declare namespace Refusal {
+    const codec: () => Codec<Refusal, Partial<Refusal>>;
+    function encode(obj: Partial<Refusal>): Uint8Array<ArrayBuffer>;
+    function decode(buf: Uint8Array, opts?: DecodeOptions<Refusal>): Refusal;
 }
 export interface Voter {
     id: string;

@@ -122,6 +122,16 @@ export var Report;
                     w.uint32(336);
                     w.bool(obj.isRestoring);
                 }
+                if (obj.isHeldBack != null) {
+                    w.uint32(400);
+                    w.bool(obj.isHeldBack);
+                }
+                if (obj.refusals != null && obj.refusals.length > 0) {
+                    for (const value of obj.refusals) {
+                        w.uint32(410);
+                        Refusal.codec().encode(value, w);
+                    }
+                }
                 if (obj.overloadTimeoutMs != null) {
                     w.uint32(480);
                     w.uint32(obj.overloadTimeoutMs);
@@ -152,7 +162,8 @@ export var Report;
                     wallMs: 0,
                     syncs: [],
                     stalls: [],
-                    paths: []
+                    paths: [],
+                    refusals: []
                 };
                 const end = length == null ? reader.len : reader.pos + length;
                 while (reader.pos < end) {
@@ -284,6 +295,19 @@ export var Report;
                             obj.isRestoring = reader.bool();
                             break;
                         }
+                        case 50: {
+                            obj.isHeldBack = reader.bool();
+                            break;
+                        }
+                        case 51: {
+                            if (opts.limits?.refusals != null && obj.refusals.length === opts.limits.refusals) {
+                                throw new MaxLengthError('Decode error - repeated field "refusals" had too many elements');
+                            }
+                            obj.refusals.push(Refusal.codec().decode(reader, reader.uint32(), {
+                                limits: opts.limits?.refusals$
+                            }));
+                            break;
+                        }
                         case 60: {
                             obj.overloadTimeoutMs = reader.uint32();
                             break;
@@ -308,6 +332,72 @@ export var Report;
     }
     Report.decode = decode;
 })(Report || (Report = {}));
+export var Refusal;
+(function (Refusal) {
+    let _codec;
+    Refusal.codec = () => {
+        if (_codec == null) {
+            _codec = message((obj, w, opts = {}) => {
+                if (opts.lengthDelimited !== false) {
+                    w.fork();
+                }
+                if ((obj.peer != null && obj.peer !== '')) {
+                    w.uint32(10);
+                    w.string(obj.peer);
+                }
+                if ((obj.name != null && obj.name !== '')) {
+                    w.uint32(18);
+                    w.string(obj.name);
+                }
+                if ((obj.reason != null && obj.reason !== '')) {
+                    w.uint32(26);
+                    w.string(obj.reason);
+                }
+                if (opts.lengthDelimited !== false) {
+                    w.ldelim();
+                }
+            }, (reader, length, opts = {}) => {
+                const obj = {
+                    peer: '',
+                    name: '',
+                    reason: ''
+                };
+                const end = length == null ? reader.len : reader.pos + length;
+                while (reader.pos < end) {
+                    const tag = reader.uint32();
+                    switch (tag >>> 3) {
+                        case 1: {
+                            obj.peer = reader.string();
+                            break;
+                        }
+                        case 2: {
+                            obj.name = reader.string();
+                            break;
+                        }
+                        case 3: {
+                            obj.reason = reader.string();
+                            break;
+                        }
+                        default: {
+                            reader.skipType(tag & 7);
+                            break;
+                        }
+                    }
+                }
+                return obj;
+            });
+        }
+        return _codec;
+    };
+    function encode(obj) {
+        return encodeMessage(obj, Refusal.codec());
+    }
+    Refusal.encode = encode;
+    function decode(buf, opts) {
+        return decodeMessage(buf, Refusal.codec(), opts);
+    }
+    Refusal.decode = decode;
+})(Refusal || (Refusal = {}));
 export var Voter;
 (function (Voter) {
     let _codec;

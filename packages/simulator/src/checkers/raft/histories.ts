@@ -6,6 +6,7 @@ import { decodeEntry, type ReplicatedState } from '@quorate/replicated-state'
 import type { Observer } from '../../observe/observer.ts'
 import { dispatch, type ProcessRun } from '../../process-run.ts'
 import type { Simulation } from '../../simulation.ts'
+import { Outvoted } from '../outvoted.ts'
 import { falseAlarms } from './false-alarms.ts'
 
 interface Seen {
@@ -26,8 +27,8 @@ export class Histories implements Observer {
   /** Replaces the other checkers, which assume one history. */
   constructor(simulation: Simulation) {
     this.#simulation = simulation
-    simulation.unwatchAll(['L5', 'L6', 'P1'])
-    simulation.watch(this, falseAlarms(simulation))
+    simulation.unwatchAll(['L5', 'L6', 'P1', 'R1'])
+    simulation.watch(this, falseAlarms(simulation), new Outvoted(simulation))
     for (const run of simulation.runs()) this.onStart(run)
   }
 

@@ -299,6 +299,30 @@ export const outvotedDevice: Scenario = {
   },
 }
 
+export const deviceBesideOneVoter: Scenario = {
+  name: 'a device keeps its data while only one of its three voters follows another history',
+  run: (begin) => {
+    const script = begin(lan)
+    const first = startFirst(script)
+    const image = first.takeImage()
+    const [second, third] = addDevices(script, 2) as [SimulatedPeer, SimulatedPeer]
+    const restore = new Restore(script)
+    restore.write(second, 5)
+    powerOff(first, second, third)
+    script.run(15_000)
+    first.restoreImage(image)
+    first.start()
+    restore.write(first, 2)
+    // With two blank devices, the image is no sole voter, and so goes on leading.
+    script.startMany(2, { hasBootstrap: false })
+    script.until('three vote', () => first.voters?.length === 3, 20_000)
+    restore.write(first, 1)
+    second.start()
+    checkHoldsBack(script, second)
+    script.check(script.of(second).isSuperseded, 'it has met the leader')
+  },
+}
+
 function deviceFromBench(devices: 1 | 3): Scenario {
   return {
     name: `a device with the log of an image takes no part in a cluster of ${devices}`,

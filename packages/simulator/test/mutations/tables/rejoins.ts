@@ -4,6 +4,7 @@ import {
   strangerToRecovery,
   survivorAhead,
 } from '../../../src/scenarios/bootstrap/rejoins.ts'
+import { deviceBesideOneVoter } from '../../../src/scenarios/state/restored-disks.ts'
 import type { Mutation } from '../mutation.ts'
 
 const survivor = 'cluster/src/lan/survivor.ts'
@@ -46,5 +47,11 @@ export const rejoinMutations: readonly Mutation[] = [
     name: "a voter takes another cluster's recovery for its own",
     edits: [{ file: survivor, find: 'cluster === localStatus.clusterId', replace: 'true' }],
     scenario: strangerToRecovery,
+  },
+  {
+    invariant: 'R1',
+    name: 'a device sets its data aside for one of its three voters',
+    edits: [{ file: 'cluster/src/lan/diverged.ts', find: 'majority(voters.length)', replace: '1' }],
+    scenario: deviceBesideOneVoter,
   },
 ]
