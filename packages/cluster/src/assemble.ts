@@ -36,6 +36,7 @@ import { divergence, stopForLeader } from './history/divergence.ts'
 import { HistoryExchange } from './history/history-exchange.ts'
 import { Refusals } from './history/refusals.ts'
 import { lanRules, lanTags } from './lan/assemble.ts'
+import { lifelineComponents } from './lifelines/components.ts'
 import { Load } from './load/load.ts'
 import { createMachines } from './machines.ts'
 import { featureBits } from './members/feature-support.ts'
@@ -70,6 +71,7 @@ export interface Assembly extends ClusterParts {
   readonly waitReason: () => string | undefined
   readonly lan: ReturnType<typeof lanRules> | undefined
   readonly offLan: ReturnType<typeof replacementRules> | undefined
+  readonly lifelines: ReturnType<typeof lifelineComponents>
   readonly components: readonly Component[]
 }
 
@@ -77,7 +79,6 @@ export interface Assembly extends ClusterParts {
 export function assemble(ports: Ports, options: ClusterOptions, former?: Assembly): Assembly {
   const { id, boot, isOnLan = false } = ports
   const { isDurable } = ports.storage
-  const { allow } = options
   const isAuto = options.bootstrap === 'auto'
   const expect = typeof options.bootstrap === 'object' ? options.bootstrap.expect : undefined
   const isObserver = options.voter === false
@@ -138,6 +139,7 @@ export function assemble(ports: Ports, options: ClusterOptions, former?: Assembl
     : new Autopilot(parts, list, avoids, (lan ?? offLan)?.fleet)
   const probeSavings = new ProbeSavings(parts)
   const messenger = new Messenger(parts, inbox, boot.nonce, former?.messenger)
+  const lifelines = lifelineComponents(parts, inbox, ports)
   // The order matters: a peer chooses its cluster before it bootstraps, publishes tags or dials.
   // The census follows every rule that names addresses to it.
   const components = [
@@ -166,10 +168,8 @@ export function assemble(ports: Ports, options: ClusterOptions, former?: Assembl
     connections,
     probeSavings,
     keepAliveCarrier(parts),
-    // A datagram proves that its sender has the secret, but not that it is on the list.
-    allow === undefined ? new ExitNotices(parts, inbox) : undefined,
-    // A gateway can close a link while its sender is still running.
-    ports.isForwarded ? undefined : new LastFrames(parts, inbox),
+    ...exitReaders(parts, inbox, ports, options),
+    ...lifelines.all,
     pathWatch(parts),
     options.limitsPlan && new LimitsPlanner(parts, options.limitsPlan),
     new SettingsChanges(parts, hints),
@@ -182,9 +182,9 @@ export function assemble(ports: Ports, options: ClusterOptions, former?: Assembl
     messenger,
     new ShutdownRunner(parts, autopilot, messenger),
   ].filter((component) => component !== undefined)
-  const named = { inbox, settings, auto, probeSavings, hints, leaderWork, expectBootstrap }
+  const named = { inbox, settings, auto, probeSavings, hints, leaderWork, expectBootstrap, lan }
   const watchFeed = new WatchFeed(state, former?.watchFeed.hub)
-  return { ...parts, ...named, messenger, watchFeed, waitReason, offLan, components, lan }
+  return { ...parts, ...named, messenger, watchFeed, waitReason, components, offLan, lifelines }
 }
 
 /** The machines need these limits before `auto` exists. */
@@ -194,6 +194,20 @@ function grantLimitsOf(auto: () => AutoMember): GrantLimits {
     maxHeldMs: () => auto().leadership?.maxHeldMs(auto().now) ?? Number.POSITIVE_INFINITY,
     isLimited: () => auto().hasLimitedGrants,
   }
+}
+
+function exitReaders(
+  parts: ClusterParts,
+  inbox: Inbox,
+  ports: Ports,
+  { allow }: ClusterOptions,
+): (Component | undefined)[] {
+  return [
+    // A datagram proves that its sender has the secret, but not that it is on the list.
+    allow === undefined ? new ExitNotices(parts, inbox) : undefined,
+    // A gateway can close a link while its sender is still running.
+    ports.isForwarded ? undefined : new LastFrames(parts, inbox),
+  ]
 }
 
 /** The parts through which every frame passes. */

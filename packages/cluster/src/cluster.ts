@@ -38,6 +38,7 @@ import type {
 } from './contract/cluster.ts'
 import { missingVoters } from './health/missing-voters.ts'
 import { optionsFor } from './lan/rejoin.ts'
+import type { LifelineStatus } from './lifelines/status.ts'
 import { machineNames } from './machines.ts'
 import { Agenda } from './routing/agenda.ts'
 import type { Listeners } from './routing/component.ts'
@@ -161,6 +162,11 @@ export class Cluster implements Machine<ClusterInput, ClusterEffect> {
    */
   get voteWaitReason(): string | undefined {
     return this.#parts.offLan?.newReplica?.reason
+  }
+
+  /** @internal */
+  get lifelines(): LifelineStatus | undefined {
+    return this.#parts.lifelines.holder?.status
   }
 
   /** Whether there is a live member that this peer could open a link to. */

@@ -237,6 +237,8 @@ export class Host {
         return this.#ports.prober?.start(effect.address, effect.connectTimeoutMs)
       case 'end-probe':
         return this.#ports.prober?.end(effect.address)
+      case 'lifelines':
+        return this.#ports.lifelines?.perform(effect.action)
       case 'search-lan':
         return this.#ports.lan?.search(effect.question, effect.known)
       case 'move':

@@ -35,6 +35,8 @@ export { QuorumWatch, type QuorumWatchOptions } from './health/quorum-watch.ts'
 export { findsStalled, stalledVoters } from './health/stalled-voters.ts'
 export { type Holding, Host } from './host.ts'
 /** @internal */
+export { type LifelineStatus, lifelineCoverage, lifelineReasons } from './lifelines/status.ts'
+/** @internal */
 export { leaseMsAt } from './load/election-timeout.ts'
 export type { SettingsView } from './settings/current-settings.ts'
 export {

@@ -42,6 +42,8 @@ export { optionError } from './option-error.ts'
 export type { Clock } from './ports/clock.ts'
 export type { Gossip } from './ports/gossip.ts'
 export type { Lan, SearchedNetwork } from './ports/lan.ts'
+/** @internal */
+export type { LifelineAction, LifelineInput, Lifelines } from './ports/lifelines.ts'
 export type {
   Datagrams,
   NetworkInput,

@@ -41,6 +41,10 @@ export {
 export { hasBusyThread } from './exit/threads.ts'
 export { runningPodAddresses } from './kubernetes/list-once.ts'
 export { isScaledAway } from './kubernetes/scale-down.ts'
+/** @internal */
+export { HeldLines, type HeldLinesCommand } from './lifelines/held-lines.ts'
+/** @internal */
+export { lifelineObstacle } from './lifelines/obstacle.ts'
 export { bindError } from './net/bind-error.ts'
 export { chooseLanAddress } from './net/lan-address.ts'
 export { lostAddressCheck } from './net/lost-address.ts'

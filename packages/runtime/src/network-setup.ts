@@ -6,6 +6,7 @@ import { zeroCounters } from './counters.ts'
 import { type DiscoverySources, resolveSources } from './discovery/options.ts'
 import { quicTransport } from './libp2p/quic-transport.ts'
 import { tcpTransport } from './libp2p/tcp-transport.ts'
+import { WatchedLines } from './lifelines/watched-lines.ts'
 import { parseHostName } from './names/dns-name.ts'
 import { nameResolvers } from './names/name-resolver.ts'
 import { AdvertisedName } from './net/advertised-name.ts'
@@ -58,6 +59,7 @@ export async function networkSetup(checked: PortsOptions): Promise<NetworkSetup>
     warn,
     keyring: secret === undefined ? undefined : new Keyring(cluster, secret),
     notices: new ThrottledWarnings(realClock.now, warn('admission')),
+    watchedLines: resolved.hasLifelines ? new WatchedLines() : undefined,
   }
 }
 

@@ -10,6 +10,7 @@ import {
   type TransportName,
 } from '@quorate/kernel'
 import type { KubernetesOptions } from './kubernetes/options.ts'
+import type { MainThreadLines } from './lifelines/lifeline-port.ts'
 import { canonicalIp, isLoopback, isPlainIp, loopbackHost } from './net/addresses.ts'
 import { lanInterfaces } from './net/interfaces-option.ts'
 import { listedAddress, listedRule } from './net/routable.ts'
@@ -54,6 +55,8 @@ export interface PortsOptions {
   readonly trustedSubnets?: readonly string[] | undefined
   /** @internal Whether this peer uses lifelines. It then trusts no refusal from another machine. */
   readonly hasLifelines?: boolean | undefined
+  /** @internal */
+  readonly mainThreadLines?: MainThreadLines
   /** The secret that authenticates peers. It may be omitted only on loopback. */
   readonly secret?: Secrets | undefined
   /** An allow list: of the peers that know the secret, only these are accepted. @default all */

@@ -26,6 +26,7 @@ import type { Discovery } from './discovery/discovery.ts'
 import { NetworkSearch } from './discovery/lan/network-search.ts'
 import { makeDiscovery } from './discovery/make-discovery.ts'
 import { PodList } from './kubernetes/pod-list.ts'
+import { LifelinePort } from './lifelines/lifeline-port.ts'
 import type { AddressProber } from './links/address-prober.ts'
 import type { OutboundStreams } from './links/streams.ts'
 import { parseHostName } from './names/dns-name.ts'
@@ -69,6 +70,7 @@ export class SocketPorts implements RuntimePorts {
   readonly clock: Clock
   readonly random = seededRandom(randomBytes(4).readUInt32LE())
   readonly prober: AddressProber | undefined
+  readonly lifelines: LifelinePort | undefined
   readonly rejoin: Ports['rejoin']
   rejoined: RejoinRequest | undefined
   damage: Error | undefined
@@ -104,6 +106,9 @@ export class SocketPorts implements RuntimePorts {
     const authenticator = () => this.#sockets.authenticator
     this.probes = makeProbes(setup, this, authenticator, (input) => this.#handle(input))
     this.prober = this.probes.prober
+    const handle = (input: NetworkInput) => this.#handle(input)
+    const { watchedLines: watched, warn } = setup
+    this.lifelines = watched && new LifelinePort(options, watched, handle, warn('streams'))
     const { kubernetes } = sources
     this.pods = kubernetes && new PodList(kubernetes, this.address, datagrams)
     this.#discovery = this.#makeDiscovery(options.listen.host)
@@ -191,6 +196,7 @@ export class SocketPorts implements RuntimePorts {
 
   async #close(): Promise<void> {
     this.#handler = undefined
+    this.lifelines?.reset()
     if (this.#rejoining !== undefined) await this.#rejoining
     if (this.streams.kept !== undefined) await this.streams.kept
     await this.#awaitClose(this.#closeAll())
@@ -228,6 +234,7 @@ export class SocketPorts implements RuntimePorts {
     this.#discovery = this.#makeDiscovery(host)
     sockets.gossip?.listen(former.gossip?.isListening === true)
     sockets.open()
+    this.#setup.watchedLines?.dropAll()
     // The session and the lease end during this call, so it comes before any socket closes.
     this.#handle({ type: 'moved', address: this.address })
     const closed = this.#awaitClose(former.close())
@@ -246,6 +253,7 @@ export class SocketPorts implements RuntimePorts {
   async #rejoin(request: RejoinRequest): Promise<undefined> {
     const setup = this.#setup
     this.#handler = undefined
+    this.lifelines?.reset()
     await this.#stopFollowing?.()
     await Promise.all([this.#discovery, this.#sockets].map((one) => this.#awaitClose(one.close())))
     await setup.disk?.close()

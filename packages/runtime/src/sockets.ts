@@ -11,6 +11,7 @@ import type { Counters } from './counters.ts'
 import { type BoundDatagrams, bindDatagrams, mismatchText } from './datagrams/datagrams.ts'
 import { type Dialled, type Enter, type Node, startNode } from './libp2p/node.ts'
 import { streamsAt, type Transport } from './libp2p/transport.ts'
+import type { WatchedLines } from './lifelines/watched-lines.ts'
 import { InboundStreams } from './links/inbound.ts'
 import { OutboundStreams } from './links/streams.ts'
 import { bindError } from './net/bind-error.ts'
@@ -29,6 +30,8 @@ export interface SocketsSetup {
   readonly warn: (source: RuntimeWarning['source']) => (error: Error) => void
   readonly keyring: Keyring | undefined
   readonly notices: ThrottledWarnings
+  /** Only with lifelines. */
+  readonly watchedLines?: WatchedLines | undefined
 }
 
 export interface BoundSockets {
@@ -153,7 +156,9 @@ export function bind(
       }
       const enter: Enter = (connection) => pendingConnections.enter(connection)
       const dialled: Dialled = (connection) => pendingConnections.dialled(connection)
-      const node = await startNode({ transport, host, port: streamPort, enter, dialled, key })
+      const screen = transport.name === 'tcp' ? setup.watchedLines?.screen : undefined
+      const gates = { enter, dialled, screen }
+      const node = await startNode({ transport, host, port: streamPort, key, ...gates })
       pendingConnections.watch(node.libp2p)
       return { datagrams, node, pendingConnections }
     } catch (error) {

@@ -11,7 +11,7 @@ import {
   type StoreSize,
   storeSizeOf,
 } from '@quorate/inspect'
-import type { Leader, Peer } from '@quorate/peer'
+import type { Inspection, Leader, Peer } from '@quorate/peer'
 import type { Command } from 'commander'
 import { restoreMarker } from '../backup/markers.ts'
 import { noQuorumFailure } from '../connection/join.ts'
@@ -20,6 +20,7 @@ import { adviceLines, positionCells, positionHeadings } from '../connection/outa
 import { isSynced } from '../connection/read.ts'
 import { isPresent, membersOf } from '../connection/roles.ts'
 import type { CommandContext } from '../context.ts'
+import { namesOf } from '../doctor/findings.ts'
 import { examples } from '../help.ts'
 import { type Row, table } from '../terminal/table.ts'
 import { counted, shownBytes } from '../terminal/text.ts'
@@ -79,6 +80,8 @@ interface Status {
   readonly outage: Outage | null
   /** Absent unless a peer is known to be refused. */
   readonly refusals?: readonly Refusal[]
+  /** Absent unless a member has lifelines. */
+  readonly lifelines: NonNullable<Inspection['lifelines']>['members'] | undefined
 }
 
 function reportedStatus(peer: Peer, { leader, quorum, report }: Overview): Status {
@@ -94,11 +97,12 @@ function reportedStatus(peer: Peer, { leader, quorum, report }: Overview): Statu
     isRestoring: report.isRestoring === true,
     outage: null,
     ...(refusals.length > 0 && { refusals }),
+    lifelines: peer.inspect().lifelines?.members,
   }
 }
 
 function statusOf(peer: Peer): Status {
-  const { cluster, log, store, votersWanted } = peer.inspect()
+  const { cluster, log, store, votersWanted, lifelines } = peer.inspect()
   const { isAvailable, voters, missing } = peer.quorum
   return {
     cluster,
@@ -121,6 +125,7 @@ function statusOf(peer: Peer): Status {
     store: storeSizeOf({ store }),
     isRestoring: peer.state.local.get(restoreMarker) !== undefined,
     outage: null,
+    lifelines: lifelines?.members,
   }
 }
 
@@ -185,7 +190,16 @@ function factsOf(now: Status): Row[] {
       store ? storeText(store) : newest?.store ? storeText(newest.store) + stale : 'unknown',
     ],
     ...(now.isRestoring ? [['Restore', 'unfinished; if none is running, run it again']] : []),
+    ...lifelineRows(now.lifelines ?? []),
   ]
+}
+
+function lifelineRows(members: NonNullable<Status['lifelines']>): Row[] {
+  return [...Map.groupBy(members, ({ reason }) => reason)].map(([reason, some]) =>
+    reason === undefined
+      ? ['Lifelines', `free the locks of ${namesOf(some)} at once after a crash`]
+      : ['No lifelines', `${namesOf(some)}: ${reason}`],
+  )
 }
 
 function names(peers: readonly NamedPeer[]): string {

@@ -4,6 +4,7 @@ import { checkDisks, checkRestore, checkStore } from './checks/data.ts'
 import { checkStalls, checkSyncs } from './checks/delays.ts'
 import { checkClusters, checkList, checkVersions } from './checks/deployment.ts'
 import { checkKeys } from './checks/keys.ts'
+import { checkLifelines } from './checks/lifelines.ts'
 import { checkTcp, checkUdp } from './checks/paths.ts'
 import { checkRefusals, without } from './checks/refusals.ts'
 import { checkQuorum, checkTolerance } from './checks/voters.ts'
@@ -20,6 +21,7 @@ const checks = {
   clocks: checkClocks,
   udp: checkUdp,
   tcp: checkTcp,
+  lifelines: checkLifelines,
   list: checkList,
   versions: checkVersions,
   keys: checkKeys,

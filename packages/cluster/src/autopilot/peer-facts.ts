@@ -117,7 +117,7 @@ export class PeerFacts {
       isDurable: isDurable || this.#votersHaveDisks,
       hasLeft: gone?.hasLeft === true,
       goneSince: gone?.since ?? Number.POSITIVE_INFINITY,
-      hasCrashed: this.#parts.connections.hasCrashed(peer),
+      hasCrashed: this.#parts.connections.hasEnded(peer),
       session: this.#parts.state.leading?.sessionOf(peer),
       priority,
     }

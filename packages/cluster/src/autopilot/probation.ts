@@ -78,7 +78,7 @@ export class Probation {
     const silentMs = voter === undefined ? 0 : (election.leaderLease?.linkSilentMs(voter, now) ?? 0)
     this.#overdueAt = silentMs > this.#stickinessMs / 4 ? (this.#overdueAt ?? now) : undefined
     if (voter === undefined) return false
-    if (connections.hasCrashed(voter) || membership.get(voter)?.status === 'left') return true
+    if (connections.hasEnded(voter) || membership.get(voter)?.status === 'left') return true
     return now >= (this.#overdueAt ?? now) + this.#stickinessMs / 2
   }
 }

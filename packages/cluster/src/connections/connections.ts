@@ -5,6 +5,7 @@
 import type { ElectionEffect } from '@quorate/election'
 import {
   earliest,
+  forgetOldest,
   type Instant,
   type NetworkInput,
   type PeerId,
@@ -31,6 +32,8 @@ import { type LinkEffect, Links } from './links.ts'
 import { Relay, type RelayedFrame } from './relay.ts'
 import { routeLinks } from './route-links.ts'
 
+const maxEnded = 1_024
+
 export interface ConnectionsOptions extends Pick<Machines, 'membership' | 'election'> {
   readonly id: PeerId
   readonly timing: Timing
@@ -54,6 +57,8 @@ export class Connections implements Component {
   readonly #boots: Boots
   readonly #relay: Relay
   readonly #copies: HeartbeatCopies | undefined
+  /** The boot counters of the runs whose end lifelines have shown, until a link to the peer opens. */
+  readonly #ended = new Map<PeerId, number>()
   #voters: readonly PeerId[] = []
 
   constructor(options: ConnectionsOptions) {
@@ -102,9 +107,37 @@ export class Connections implements Component {
     return this.#links.isOpen(peer) || this.#relay.via(peer) !== undefined
   }
 
-  /** Whether there is evidence that `peer` crashed, and no link to it has opened since. */
+  /** Whether a link is open that needs no relay. */
+  isDirect(peer: PeerId): boolean {
+    return this.#links.isOpen(peer)
+  }
+
+  latestBootOf(peer: PeerId): number {
+    return this.#links.latestBootOf(peer)
+  }
+
+  /** Whether a refusal has shown that `peer` crashed, and no link to it has opened since. */
   hasCrashed(peer: PeerId): boolean {
     return this.#boots.crashed.has(peer)
+  }
+
+  /** Like `hasCrashed`, but lifelines count too. No rule for a bootstrap or a recovery may ask this. */
+  hasEnded(peer: PeerId): boolean {
+    return this.hasCrashed(peer) || this.#hasLifelineEvidence(peer)
+  }
+
+  /** Records that lifelines have shown the end of the peer's latest run. */
+  onEnded(peer: PeerId, now: Instant): void {
+    const { context, election, load } = this.#options
+    this.#ended.set(peer, this.latestBootOf(peer))
+    forgetOldest(this.#ended, maxEnded)
+    if (peer === election.leader) load.onFailover(now)
+    context.to('election', { type: 'crashed', peer })
+  }
+
+  /** Replaces a link that has outlived `onEnded`, because only a new link withdraws that evidence. */
+  doubtLink(peer: PeerId): void {
+    if (this.#ended.has(peer)) this.#route(this.#links.replace(peer))
   }
 
   onInput(input: ClusterInput, now: Instant): void {
@@ -244,7 +277,7 @@ export class Connections implements Component {
     if (!load.isLarge || peer === leader || (isVoter && this.#voters.includes(peer)))
       return 'urgent'
     // A dial to a host that is gone costs no handshake, but would hold up the others.
-    if (membership.get(peer)?.status === 'dead' || this.hasCrashed(peer)) return 'urgent'
+    if (membership.get(peer)?.status === 'dead' || this.hasEnded(peer)) return 'urgent'
     return leader === id || (leader === undefined && !isVoter) ? 'needed' : 'spare'
   }
 
@@ -281,8 +314,14 @@ export class Connections implements Component {
   #isAlive(peer: PeerId, boot = 0): boolean {
     const { id, inbox, membership } = this.#options
     const status = membership.get(peer)?.status
-    const hasCrashed = this.#boots.crashed.get(peer) === false && boot <= inbox.bootOf(peer)
+    const hasEvidence = this.#boots.crashed.get(peer) === false || this.#hasLifelineEvidence(peer)
+    const hasCrashed = hasEvidence && boot <= inbox.bootOf(peer)
     return peer !== id && (status === 'alive' || status === 'suspect') && !hasCrashed
+  }
+
+  #hasLifelineEvidence(peer: PeerId): boolean {
+    const boot = this.#ended.get(peer)
+    return boot !== undefined && boot >= this.latestBootOf(peer)
   }
 
   #sendDirectly(to: PeerId, part: Part): void {
@@ -293,6 +332,7 @@ export class Connections implements Component {
 
   #route(effects: readonly LinkEffect[]): void {
     const { context, load } = this.#options
+    for (const { type, peer } of effects) if (type === 'opened') this.#ended.delete(peer)
     routeLinks(context, effects, this.#boots, (peer) => load.isLarge && this.#voters.includes(peer))
   }
 }

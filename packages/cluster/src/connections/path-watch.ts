@@ -21,7 +21,7 @@ export function pathWatch(parts: ClusterParts): Component {
       if (election.leader !== leader) {
         // A crash explains the silence, and a slow election must not get more work.
         const hasCrashed =
-          leader !== undefined && parts.load.isLarge && connections.hasCrashed(leader)
+          leader !== undefined && parts.load.isLarge && connections.hasEnded(leader)
         leader = election.leader
         tested = []
         const isFollowing = leader !== undefined && lease === undefined

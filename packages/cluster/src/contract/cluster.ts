@@ -3,6 +3,7 @@ import type { Algorithm, BootstrapInput, ElectionEffect, ElectionInput } from '@
 import type {
   Address,
   Instant,
+  LifelineAction,
   NetworkInput,
   PeerId,
   RejoinRequest,
@@ -171,6 +172,12 @@ export type ProbeEffect =
   | { readonly type: 'probe'; readonly address: Address; readonly connectTimeoutMs: number }
   | { readonly type: 'end-probe'; readonly address: Address }
 
+/** The effects that the published declarations leave out. */
+interface InternalEffects {
+  /** @internal */
+  readonly lifelines: { readonly type: 'lifelines'; readonly action: LifelineAction }
+}
+
 export type ClusterEffect =
   | ClusterNotice
   | { readonly type: 'datagram'; readonly to: Address; readonly bytes: Uint8Array }
@@ -185,6 +192,7 @@ export type ClusterEffect =
       readonly known: readonly Address[]
     }
   | { readonly type: 'move'; readonly host: string }
+  | InternalEffects[keyof InternalEffects]
   | { readonly type: 'register-joiner' }
   | { readonly type: 'save-hints'; readonly hints: readonly VoterHint[] }
   | { readonly type: 'read-list'; readonly startedAt: Instant }

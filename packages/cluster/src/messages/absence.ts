@@ -79,7 +79,7 @@ export class Absence {
   #others(): Member[] {
     const { id: own, membership, connections } = this.#parts
     const counts = ({ id, status, tags }: Member) =>
-      id !== own && status !== 'left' && !decodeTags(tags).isObserver && !connections.hasCrashed(id)
+      id !== own && status !== 'left' && !decodeTags(tags).isObserver && !connections.hasEnded(id)
     return membership.members().filter(counts)
   }
 }

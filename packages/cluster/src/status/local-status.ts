@@ -43,6 +43,8 @@ export class LocalStatus {
   /** Whether this peer has work for the leader, but has begun a drain and so does no more of it. */
   declinesLeadership = false
   leaderWork: Tags['leaderWork'] = 'none'
+  /** @internal */
+  lifelines: Tags['lifelines']
   /** For how long the main thread has not answered this peer's worker thread; 0 if it answers. */
   mainBlockedSeconds = 0
   /** The peers that this one finds stalled, which may include itself; see `StallWatch`. */

@@ -76,6 +76,8 @@ export interface Tags {
    * @internal
    */
   readonly reportsHeard?: boolean
+  /** @internal Whether its lifelines work, or why not; absent without that option. */
+  readonly lifelines?: LifelineState | undefined
   /** The `digestOfId` of its host name; only on a LAN. */
   readonly hostDigest?: number
   /** The `digestOfId` of the voters that it may succeed; absent if there are none. */
@@ -83,6 +85,19 @@ export interface Tags {
 }
 
 const leaderWorks = [undefined, 'none', 'active', 'stranded'] as const
+
+const lifelineStates = [
+  undefined,
+  'working',
+  'few-voters',
+  'translated',
+  'unreachable',
+  'quic',
+  'platform',
+  'thread',
+  'io-uring',
+] as const
+export type LifelineState = NonNullable<(typeof lifelineStates)[number]>
 
 /**
  * The `joinedAt` tag of a peer that may become a newcomer. Other peers may find its session in the
@@ -144,6 +159,7 @@ export function encodeTags(tags: Tags): Uint8Array {
     mainBlockedSeconds: tags.mainBlockedSeconds ?? 0,
     readsLastFrames: tags.readsLastFrames === true,
     reportsHeard: tags.reportsHeard === true,
+    lifelines: lifelineStates.indexOf(tags.lifelines),
     hostDigest: tags.hostDigest ?? 0,
     unmetVoters: encodeDigests(tags.unmetVoters?.slice(0, maxUnmetVoters) ?? []),
     reconfiguredTimeoutMs: Math.ceil(tags.reconfiguredTimeoutMs ?? 0),
@@ -198,6 +214,7 @@ function read(bytes: Uint8Array): Tags {
       ...(wire.mainBlockedSeconds > 0 && { mainBlockedSeconds: wire.mainBlockedSeconds }),
       ...(wire.readsLastFrames && { readsLastFrames: true }),
       ...(wire.reportsHeard && { reportsHeard: true }),
+      ...(wire.lifelines > 0 && { lifelines: lifelineStates[wire.lifelines] }),
       ...(wire.hostDigest > 0 && { hostDigest: wire.hostDigest }),
       ...(wire.unmetVoters.length > 0 && { unmetVoters: decodeDigests(wire.unmetVoters) }),
       ...(wire.observer && { isObserver: true }),

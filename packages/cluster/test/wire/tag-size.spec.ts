@@ -30,9 +30,14 @@ describe('the tags of a peer', () => {
     assert.deepEqual(decodeTags(encodeTags(withDisk)), withDisk)
 
     const onLan = { hostDigest: 2 ** 24 - 1, unmetVoters: [1, 2, 3, 4], declinesLeadership: true }
-    Object.assign(onLan, { leaderWork: 'stranded' })
-    const crowded = encodeTags({ ...tags, ...onLan })
+    Object.assign(onLan, { leaderWork: 'stranded', lifelines: 'io-uring' })
+    // A LAN refuses `bootstrap: 'auto'`.
+    const { isAuto: _, hasPermits: __, ...withoutAuto } = tags
+    const crowded = encodeTags({ ...withoutAuto, ...onLan })
     assert.ok(crowded.length <= 128, `${crowded.length} bytes on a LAN`)
-    assert.deepEqual({ ...decodeTags(crowded), stalled: tags.stalled }, { ...tags, ...onLan })
+    assert.deepEqual(
+      { ...decodeTags(crowded), stalled: tags.stalled },
+      { ...withoutAuto, ...onLan },
+    )
   })
 })

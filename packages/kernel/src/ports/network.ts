@@ -5,6 +5,7 @@
 import type { Address, PeerId } from '../ids.ts'
 import type { Instant } from '../machine/machine.ts'
 import type { SearchedNetwork } from './lan.ts'
+import type { LifelineInput } from './lifelines.ts'
 import type { ListReading } from './replica-list.ts'
 
 /** The transport that carries the links. All peers of a cluster use the same one. */
@@ -63,6 +64,12 @@ export type ProbeResult =
   /** A peer of this cluster completed the authentication handshake. */
   | { readonly result: 'peer'; readonly id: PeerId }
 
+/** The inputs that the published declarations leave out. */
+interface InternalInputs {
+  /** @internal */
+  readonly lifeline: LifelineInput
+}
+
 /** Inputs from the network. Senders of frames and pubsub are authenticated; of datagrams, not. */
 export type NetworkInput =
   | { readonly type: 'datagram'; readonly from: Address; readonly bytes: Uint8Array }
@@ -83,6 +90,7 @@ export type NetworkInput =
   /** The result of `Lan.search`, with the best interface first. Empty if the search has failed. */
   | { readonly type: 'searched'; readonly networks: readonly SearchedNetwork[] }
   | ListReading
+  | InternalInputs[keyof InternalInputs]
   | ({ readonly type: 'probed'; readonly address: Address } & ProbeResult)
   | { readonly type: 'frame'; readonly from: PeerId; readonly bytes: Uint8Array }
   /** A frame of `sendLast`, whose sender has since closed the link. No other end of a link reports it. */

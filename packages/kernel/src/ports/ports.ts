@@ -3,6 +3,7 @@ import type { Random } from '../random.ts'
 import type { Clock } from './clock.ts'
 import type { Gossip } from './gossip.ts'
 import type { Lan } from './lan.ts'
+import type { Lifelines } from './lifelines.ts'
 import type { Datagrams, NetworkInput, Prober, Streams } from './network.ts'
 import type { RejoinPorts } from './rejoin.ts'
 import type { ReplicaList } from './replica-list.ts'
@@ -32,6 +33,8 @@ export interface Ports extends RejoinPorts {
   readonly streams: Streams
   /** Undefined where a stalled process looks the same as none, as over QUIC. */
   readonly prober?: Prober | undefined
+  /** @internal Only with `crashEvidence: 'lifelines'`. */
+  readonly lifelines?: Lifelines | undefined
   /** Needed for `bootstrap: 'auto'`. */
   readonly list?: ReplicaList | undefined
   /** Adds this peer to the `joiners` of its host's list. Only a sandbox makes that take a moment. */

@@ -25,6 +25,8 @@ export interface PlainView extends Pick<Cluster, (typeof plainFields)[number]> {
   readonly isSettling?: boolean
   /** @internal */
   readonly voteWaitReason?: string | undefined
+  /** @internal */
+  readonly lifelines?: Cluster['lifelines']
   readonly election: Pick<Cluster['election'], 'term' | 'leader' | 'role'>
 }
 
@@ -63,6 +65,7 @@ export function plainViewOf(cluster: PlainView): PlainView {
     id: cluster.id,
     isSettling: cluster.isSettling,
     voteWaitReason: cluster.voteWaitReason,
+    lifelines: cluster.lifelines,
   }
   for (const field of plainFields) view[field] = cluster[field]
   return view as unknown as PlainView

@@ -1,4 +1,5 @@
 /** The result of `peer.inspect()`. See "Inspect" in docs/reference/events.md. */
+import { lifelineCoverage } from '@quorate/cluster'
 import type { Role } from '@quorate/election'
 import type { Address, PeerId, Term, Timing } from '@quorate/kernel'
 import type { Limits } from '@quorate/replicated-state'
@@ -86,6 +87,16 @@ export interface Inspection {
   readonly session: { readonly id: string | undefined; readonly status: SessionStatus }
   /** The members that this peer knows, including those that recently died or left. */
   readonly members: readonly Pick<Member, 'id' | 'name' | 'address' | 'status' | 'incarnation'>[]
+  /** Absent unless a member has `crashEvidence: 'lifelines'`. */
+  readonly lifelines?: {
+    /** The voters that watch this peer's lifelines. */
+    readonly watchedBy: readonly PeerId[]
+    /** For each live member, whether lifelines would free its locks at once, or else why not. */
+    readonly members: readonly (Pick<Member, 'id' | 'name'> & {
+      readonly isCovered: boolean
+      readonly reason: string | undefined
+    })[]
+  }
   /** Counters since the start. A counter that is still zero is omitted. */
   readonly marks: Readonly<Record<string, number>>
   /** Network counters since the start. */
@@ -106,6 +117,8 @@ export function inspect(sources: InspectionSources): Inspection {
   const { hasDiskSpace, marks } = status
   const { membership, election, state, clusterId, watches, settings } = host.cluster
   const { isAvailable, isThere, voters, missing } = status.quorum
+  const { lifelines } = host.cluster
+  const coverage = lifelineCoverage(membership.members(), host.id, lifelines)
   return {
     id: host.id,
     name: host.name,
@@ -148,6 +161,9 @@ export function inspect(sources: InspectionSources): Inspection {
       status,
       incarnation,
     })),
+    ...(coverage && {
+      lifelines: { watchedBy: [...(lifelines?.watchedBy ?? [])], members: coverage },
+    }),
     marks: { ...marks },
     network: { ...host.counters },
   }

@@ -1,9 +1,10 @@
 /** The messages between a peer's main thread and its worker thread. They arrive in order. */
 
 import type { ClusterCommand, ClusterNotice } from '@quorate/cluster'
-import type { Instant, PeerId, Secrets } from '@quorate/kernel'
+import type { Instant, LifelineInput, Lifelines, PeerId, Secrets } from '@quorate/kernel'
 import type { Member } from '@quorate/membership'
 import type { Configuration, SessionId } from '@quorate/replicated-state'
+import type { HeldLinesCommand } from '@quorate/runtime'
 import type { ServerOptions } from '../contract/gateway.ts'
 import type { PeerHost } from '../contract/peer-host.ts'
 import type { PlainView } from '../contract/view.ts'
@@ -17,6 +18,8 @@ export interface WorkerSettings {
   readonly options: Omit<ResolvedOptions, 'logger' | 'worker'>
   /** Whether the main thread has a `discovery.resolve`, which cannot be cloned. */
   readonly hasResolve: boolean
+  /** Why the thread that created the peer can hold no lifelines. */
+  readonly lifelineObstacle?: Lifelines['obstacle']
   /** The time origin that both threads share; see `clockFrom`. */
   readonly origin: Instant
   /** The memory of a `SharedLeases`. */
@@ -39,6 +42,7 @@ export type MainFunctions = {
 
 export type ToWorker =
   | CallMessage
+  | LifelineInput
   | { readonly type: 'start' }
   | { readonly type: 'commands'; readonly commands: readonly ClusterCommand[] }
   /** The worker answers once it has dispatched all earlier commands. */
@@ -59,6 +63,7 @@ export type ToMain =
     }
   /** Asks for a `pong`, which shows that the main thread's event loop runs. */
   | { readonly type: 'ping' }
+  | { readonly type: 'lines'; readonly command: HeldLinesCommand }
   | SnapshotPart
   | Update
   | CallMessage

@@ -4,6 +4,7 @@
  */
 import { parentPort, workerData } from 'node:worker_threads'
 import type { ClusterNotice } from '@quorate/cluster'
+import type { LifelineInput } from '@quorate/kernel'
 import {
   clockFrom,
   type ResolveFunction,
@@ -34,6 +35,9 @@ import { ThreadCalls } from './thread-calls.ts'
 type Warning = Extract<ThreadNotice, { type: 'warning' }>
 
 const calls = new ThreadCalls<MainFunctions>(post)
+
+/** Gives the ports what the main thread reports about the lifelines that it holds. */
+let onLifeline: ((input: LifelineInput) => void) | undefined
 
 class Thread {
   readonly reporter: UpdateReporter
@@ -75,6 +79,8 @@ class Thread {
       case 'start':
         this.#mainThread.start()
         return this.#host.start()
+      case 'lifeline':
+        return onLifeline?.(message)
       case 'pong':
         return this.#mainThread.onAnswer()
       case 'commands':
@@ -166,6 +172,13 @@ async function open(settings: WorkerSettings): Promise<void> {
     discovery: { ...options.discovery, resolve: settings.hasResolve ? resolve : undefined },
     secret,
     clock: clockFrom(origin),
+    mainThreadLines: {
+      obstacle: settings.lifelineObstacle,
+      open: (handle) => {
+        onLifeline = handle
+        return { perform: (command) => post({ type: 'lines', command }) }
+      },
+    },
     isAlone: () => expectsOthers(options) && thread?.isAlone === true,
     warn: ({ source, error }) => {
       const warning = { type: 'warning', source, error: serializeError(error) } as const

@@ -21,6 +21,7 @@ import { onProgress } from './connection-progress.ts'
 import { maxHandshakeMs } from './handshake-timer.ts'
 import { withChangedUpgrader } from './patches/changed-upgrader.ts'
 import { type AddressManager, stopAddressTimer } from './patches/cleanup.ts'
+import { type Screen, withScreen } from './patches/screened-listener.ts'
 import type { Transport } from './transport.ts'
 
 /**
@@ -68,6 +69,8 @@ export interface NodeOptions {
   /** @default accepts every connection */
   readonly enter?: Enter
   readonly dialled?: Dialled
+  /** Only over TCP. */
+  readonly screen?: Screen | undefined
   /** @default a fresh Ed25519 identity */
   readonly key?: PrivateKey | undefined
 }
@@ -77,7 +80,7 @@ const forgetAfterMs = 1_000
 
 /** Starts a node; rejects when the port is taken. */
 export async function startNode(options: NodeOptions): Promise<Node> {
-  const { transport, host, port, enter = () => true, dialled = ignore, key } = options
+  const { transport, host, port, enter = () => true, dialled = ignore, screen, key } = options
   let components: Components | undefined
   const { transports = [], ...layers } = transport.libp2p(isIP(host) === 6 ? 6 : 4)
   const privateKey = key ?? (await generateKeyPair('Ed25519'))
@@ -85,7 +88,9 @@ export async function startNode(options: NodeOptions): Promise<Node> {
     privateKey,
     addresses: { listen: [transport.multiaddr(host, port)], announce: [], appendAnnounce: [] },
     ...layers,
-    transports: transports.map((create) => watched(create, dialled)),
+    transports: transports.map((create) =>
+      watched(screen ? withScreen(create, screen) : create, dialled),
+    ),
     // Many peers can share a host, and libp2p's defaults refuse a sixth dial within a second.
     connectionManager: {
       // libp2p would close our links to stay under its limit. The listener bounds connections

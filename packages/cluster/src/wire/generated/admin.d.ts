@@ -14,6 +14,10 @@ export interface AdminMessage {
     copyRequest?: CopyRequest;
     copyReply?: CopyReply;
     readRequest?: CopyRequest;
+    askLifelines?: AskLifelines;
+    lifelineOffer?: LifelineOffer;
+    lifelinePair?: LifelinePair;
+    lifelineVerdict?: LifelineVerdict;
     askHeard?: AskHeard;
     heardReply?: HeardReply;
 }
@@ -193,4 +197,41 @@ export declare namespace LinkProbe {
     const codec: () => Codec<LinkProbe, Partial<LinkProbe>>;
     function encode(obj: Partial<LinkProbe>): Uint8Array<ArrayBuffer>;
     function decode(buf: Uint8Array, opts?: DecodeOptions<LinkProbe>): LinkProbe;
+}
+export interface AskLifelines {
+    number: number;
+}
+export declare namespace AskLifelines {
+    const codec: () => Codec<AskLifelines, Partial<AskLifelines>>;
+    function encode(obj: Partial<AskLifelines>): Uint8Array<ArrayBuffer>;
+    function decode(buf: Uint8Array, opts?: DecodeOptions<AskLifelines>): AskLifelines;
+}
+export interface LifelineOffer {
+    number: number;
+    token: string;
+}
+export declare namespace LifelineOffer {
+    const codec: () => Codec<LifelineOffer, Partial<LifelineOffer>>;
+    function encode(obj: Partial<LifelineOffer>): Uint8Array<ArrayBuffer>;
+    function decode(buf: Uint8Array, opts?: DecodeOptions<LifelineOffer>): LifelineOffer;
+}
+export interface LifelinePair {
+    token: string;
+    nonce: string;
+    drained: string;
+    unread: string;
+}
+export declare namespace LifelinePair {
+    const codec: () => Codec<LifelinePair, Partial<LifelinePair>>;
+    function encode(obj: Partial<LifelinePair>): Uint8Array<ArrayBuffer>;
+    function decode(buf: Uint8Array, opts?: DecodeOptions<LifelinePair>): LifelinePair;
+}
+export interface LifelineVerdict {
+    token: string;
+    isAccepted: boolean;
+}
+export declare namespace LifelineVerdict {
+    const codec: () => Codec<LifelineVerdict, Partial<LifelineVerdict>>;
+    function encode(obj: Partial<LifelineVerdict>): Uint8Array<ArrayBuffer>;
+    function decode(buf: Uint8Array, opts?: DecodeOptions<LifelineVerdict>): LifelineVerdict;
 }

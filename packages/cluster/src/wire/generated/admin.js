@@ -63,6 +63,22 @@ export var AdminMessage;
                     w.uint32(258);
                     CopyRequest.codec().encode(obj.readRequest, w);
                 }
+                if (obj.askLifelines != null) {
+                    w.uint32(322);
+                    AskLifelines.codec().encode(obj.askLifelines, w);
+                }
+                if (obj.lifelineOffer != null) {
+                    w.uint32(330);
+                    LifelineOffer.codec().encode(obj.lifelineOffer, w);
+                }
+                if (obj.lifelinePair != null) {
+                    w.uint32(338);
+                    LifelinePair.codec().encode(obj.lifelinePair, w);
+                }
+                if (obj.lifelineVerdict != null) {
+                    w.uint32(346);
+                    LifelineVerdict.codec().encode(obj.lifelineVerdict, w);
+                }
                 if (obj.askHeard != null) {
                     w.uint32(562);
                     AskHeard.codec().encode(obj.askHeard, w);
@@ -155,6 +171,30 @@ export var AdminMessage;
                         case 32: {
                             obj.readRequest = CopyRequest.codec().decode(reader, reader.uint32(), {
                                 limits: opts.limits?.readRequest
+                            });
+                            break;
+                        }
+                        case 40: {
+                            obj.askLifelines = AskLifelines.codec().decode(reader, reader.uint32(), {
+                                limits: opts.limits?.askLifelines
+                            });
+                            break;
+                        }
+                        case 41: {
+                            obj.lifelineOffer = LifelineOffer.codec().decode(reader, reader.uint32(), {
+                                limits: opts.limits?.lifelineOffer
+                            });
+                            break;
+                        }
+                        case 42: {
+                            obj.lifelinePair = LifelinePair.codec().decode(reader, reader.uint32(), {
+                                limits: opts.limits?.lifelinePair
+                            });
+                            break;
+                        }
+                        case 43: {
+                            obj.lifelineVerdict = LifelineVerdict.codec().decode(reader, reader.uint32(), {
+                                limits: opts.limits?.lifelineVerdict
                             });
                             break;
                         }
@@ -1323,3 +1363,240 @@ export var LinkProbe;
     }
     LinkProbe.decode = decode;
 })(LinkProbe || (LinkProbe = {}));
+export var AskLifelines;
+(function (AskLifelines) {
+    let _codec;
+    AskLifelines.codec = () => {
+        if (_codec == null) {
+            _codec = message((obj, w, opts = {}) => {
+                if (opts.lengthDelimited !== false) {
+                    w.fork();
+                }
+                if ((obj.number != null && obj.number !== 0)) {
+                    w.uint32(8);
+                    w.uint32(obj.number);
+                }
+                if (opts.lengthDelimited !== false) {
+                    w.ldelim();
+                }
+            }, (reader, length, opts = {}) => {
+                const obj = {
+                    number: 0
+                };
+                const end = length == null ? reader.len : reader.pos + length;
+                while (reader.pos < end) {
+                    const tag = reader.uint32();
+                    switch (tag >>> 3) {
+                        case 1: {
+                            obj.number = reader.uint32();
+                            break;
+                        }
+                        default: {
+                            reader.skipType(tag & 7);
+                            break;
+                        }
+                    }
+                }
+                return obj;
+            });
+        }
+        return _codec;
+    };
+    function encode(obj) {
+        return encodeMessage(obj, AskLifelines.codec());
+    }
+    AskLifelines.encode = encode;
+    function decode(buf, opts) {
+        return decodeMessage(buf, AskLifelines.codec(), opts);
+    }
+    AskLifelines.decode = decode;
+})(AskLifelines || (AskLifelines = {}));
+export var LifelineOffer;
+(function (LifelineOffer) {
+    let _codec;
+    LifelineOffer.codec = () => {
+        if (_codec == null) {
+            _codec = message((obj, w, opts = {}) => {
+                if (opts.lengthDelimited !== false) {
+                    w.fork();
+                }
+                if ((obj.number != null && obj.number !== 0)) {
+                    w.uint32(8);
+                    w.uint32(obj.number);
+                }
+                if ((obj.token != null && obj.token !== '')) {
+                    w.uint32(18);
+                    w.string(obj.token);
+                }
+                if (opts.lengthDelimited !== false) {
+                    w.ldelim();
+                }
+            }, (reader, length, opts = {}) => {
+                const obj = {
+                    number: 0,
+                    token: ''
+                };
+                const end = length == null ? reader.len : reader.pos + length;
+                while (reader.pos < end) {
+                    const tag = reader.uint32();
+                    switch (tag >>> 3) {
+                        case 1: {
+                            obj.number = reader.uint32();
+                            break;
+                        }
+                        case 2: {
+                            obj.token = reader.string();
+                            break;
+                        }
+                        default: {
+                            reader.skipType(tag & 7);
+                            break;
+                        }
+                    }
+                }
+                return obj;
+            });
+        }
+        return _codec;
+    };
+    function encode(obj) {
+        return encodeMessage(obj, LifelineOffer.codec());
+    }
+    LifelineOffer.encode = encode;
+    function decode(buf, opts) {
+        return decodeMessage(buf, LifelineOffer.codec(), opts);
+    }
+    LifelineOffer.decode = decode;
+})(LifelineOffer || (LifelineOffer = {}));
+export var LifelinePair;
+(function (LifelinePair) {
+    let _codec;
+    LifelinePair.codec = () => {
+        if (_codec == null) {
+            _codec = message((obj, w, opts = {}) => {
+                if (opts.lengthDelimited !== false) {
+                    w.fork();
+                }
+                if ((obj.token != null && obj.token !== '')) {
+                    w.uint32(10);
+                    w.string(obj.token);
+                }
+                if ((obj.nonce != null && obj.nonce !== '')) {
+                    w.uint32(18);
+                    w.string(obj.nonce);
+                }
+                if ((obj.drained != null && obj.drained !== '')) {
+                    w.uint32(26);
+                    w.string(obj.drained);
+                }
+                if ((obj.unread != null && obj.unread !== '')) {
+                    w.uint32(34);
+                    w.string(obj.unread);
+                }
+                if (opts.lengthDelimited !== false) {
+                    w.ldelim();
+                }
+            }, (reader, length, opts = {}) => {
+                const obj = {
+                    token: '',
+                    nonce: '',
+                    drained: '',
+                    unread: ''
+                };
+                const end = length == null ? reader.len : reader.pos + length;
+                while (reader.pos < end) {
+                    const tag = reader.uint32();
+                    switch (tag >>> 3) {
+                        case 1: {
+                            obj.token = reader.string();
+                            break;
+                        }
+                        case 2: {
+                            obj.nonce = reader.string();
+                            break;
+                        }
+                        case 3: {
+                            obj.drained = reader.string();
+                            break;
+                        }
+                        case 4: {
+                            obj.unread = reader.string();
+                            break;
+                        }
+                        default: {
+                            reader.skipType(tag & 7);
+                            break;
+                        }
+                    }
+                }
+                return obj;
+            });
+        }
+        return _codec;
+    };
+    function encode(obj) {
+        return encodeMessage(obj, LifelinePair.codec());
+    }
+    LifelinePair.encode = encode;
+    function decode(buf, opts) {
+        return decodeMessage(buf, LifelinePair.codec(), opts);
+    }
+    LifelinePair.decode = decode;
+})(LifelinePair || (LifelinePair = {}));
+export var LifelineVerdict;
+(function (LifelineVerdict) {
+    let _codec;
+    LifelineVerdict.codec = () => {
+        if (_codec == null) {
+            _codec = message((obj, w, opts = {}) => {
+                if (opts.lengthDelimited !== false) {
+                    w.fork();
+                }
+                if ((obj.token != null && obj.token !== '')) {
+                    w.uint32(10);
+                    w.string(obj.token);
+                }
+                if ((obj.isAccepted != null && obj.isAccepted !== false)) {
+                    w.uint32(16);
+                    w.bool(obj.isAccepted);
+                }
+                if (opts.lengthDelimited !== false) {
+                    w.ldelim();
+                }
+            }, (reader, length, opts = {}) => {
+                const obj = {
+                    token: '',
+                    isAccepted: false
+                };
+                const end = length == null ? reader.len : reader.pos + length;
+                while (reader.pos < end) {
+                    const tag = reader.uint32();
+                    switch (tag >>> 3) {
+                        case 1: {
+                            obj.token = reader.string();
+                            break;
+                        }
+                        case 2: {
+                            obj.isAccepted = reader.bool();
+                            break;
+                        }
+                        default: {
+                            reader.skipType(tag & 7);
+                            break;
+                        }
+                    }
+                }
+                return obj;
+            });
+        }
+        return _codec;
+    };
+    function encode(obj) {
+        return encodeMessage(obj, LifelineVerdict.codec());
+    }
+    LifelineVerdict.encode = encode;
+    function decode(buf, opts) {
+        return decodeMessage(buf, LifelineVerdict.codec(), opts);
+    }
+    LifelineVerdict.decode = decode;
+})(LifelineVerdict || (LifelineVerdict = {}));

@@ -122,6 +122,7 @@ export interface Tags {
     claimsVote: boolean;
     mainBlockedSeconds: number;
     readsLastFrames: boolean;
+    lifelines: number;
     reportsHeard: boolean;
     declinesLeadership: boolean;
     leaderWork: number;

@@ -775,6 +775,10 @@ export var Tags;
                     w.uint32(480);
                     w.bool(obj.readsLastFrames);
                 }
+                if ((obj.lifelines != null && obj.lifelines !== 0)) {
+                    w.uint32(488);
+                    w.uint32(obj.lifelines);
+                }
                 if ((obj.reportsHeard != null && obj.reportsHeard !== false)) {
                     w.uint32(616);
                     w.bool(obj.reportsHeard);
@@ -827,6 +831,7 @@ export var Tags;
                     claimsVote: false,
                     mainBlockedSeconds: 0,
                     readsLastFrames: false,
+                    lifelines: 0,
                     reportsHeard: false,
                     declinesLeadership: false,
                     leaderWork: 0,
@@ -943,6 +948,10 @@ export var Tags;
                         }
                         case 60: {
                             obj.readsLastFrames = reader.bool();
+                            break;
+                        }
+                        case 61: {
+                            obj.lifelines = reader.uint32();
                             break;
                         }
                         case 77: {

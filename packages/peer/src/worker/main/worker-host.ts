@@ -25,7 +25,9 @@ import {
 } from '@quorate/kernel'
 import {
   clockFrom,
+  HeldLines,
   importDatabase,
+  lifelineObstacle,
   performanceOrigin,
   queueMicrotask,
   type ResolveFunction,
@@ -111,6 +113,8 @@ class WorkerHost implements PeerHost {
   readonly #exited = Promise.withResolvers<void>()
   readonly #calls = new ThreadCalls<WorkerFunctions>((message) => this.#post(message))
   readonly #functions: MainFunctions
+  /** Undefined once the peer has ended, so that a late message opens no line. */
+  #lines: HeldLines | undefined = new HeldLines((input) => this.#post(input))
   readonly #echoes = new PendingCalls()
   readonly #gatewayWarnings = new Map<number, (error: unknown) => void>()
   /** Numbers the echoes and the gateways. */
@@ -154,6 +158,7 @@ class WorkerHost implements PeerHost {
     const settings: WorkerSettings = {
       options: { ...options, discovery },
       hasResolve,
+      lifelineObstacle: lifelineObstacle(),
       origin,
       memory,
     }
@@ -282,12 +287,18 @@ class WorkerHost implements PeerHost {
   }
 
   async close(): Promise<void> {
+    this.#resetLines()
     try {
       await this.#untilExit(this.#calls.call('close', undefined))
     } finally {
       this.#terminate()
       await within(this.clock, endTimeoutMs, this.#exited.promise)
     }
+  }
+
+  #resetLines(): void {
+    this.#lines?.perform({ type: 'reset' })
+    this.#lines = undefined
   }
 
   /** A thread that has exited has closed everything, so its exit also ends a call to close. */
@@ -363,6 +374,8 @@ class WorkerHost implements PeerHost {
         return
       case 'ping':
         return this.#post({ type: 'pong' })
+      case 'lines':
+        return this.#lines?.perform(message.command)
       case 'gateway-warning':
         return this.#gatewayWarnings.get(message.id)?.(deserializeError(message.error))
       case 'closing-warning':
@@ -395,6 +408,7 @@ class WorkerHost implements PeerHost {
 
   #onExit(): void {
     this.#hasExited = true
+    this.#resetLines()
     this.#exited.resolve()
     this.#calls.stop(stoppedError)
     const error = workerEndedError(this.#failure)

@@ -1,0 +1,187 @@
+/**
+ * The holder's side of lifelines: it keeps a pair to each voter that watches them.
+ *
+ * It never closes a line because the other one has ended, which could complete the signature. It asks
+ * for a new token instead, and resets the old pair once the offer shows that the voter has dropped it.
+ */
+import {
+  earliest,
+  type Instant,
+  isDue,
+  type LifelineAction,
+  type LifelineInput,
+  type Lifelines,
+  majority,
+  type PeerId,
+} from '@quorate/kernel'
+import type { ClusterInput } from '../contract/cluster.ts'
+import type { Component } from '../routing/component.ts'
+import type { Inbound } from '../routing/inbox.ts'
+import type { ClusterParts } from '../routing/parts.ts'
+import { decodeTags, type LifelineState } from '../wire/tags.ts'
+import { type LifelineStatus, lifelineReasons, watchesLifelines } from './status.ts'
+
+const firstRetryMs = 1_000
+const slowestRetryMs = 16_000
+
+/** After this many attempts in a row, a voter counts as unreachable. */
+const maxQuietAttempts = 3
+
+/** A problem is gossiped and logged only after this time, so that a start or a failover causes neither. */
+const settleMs = 3_000
+
+interface Pair {
+  /** The address and boot counter of the voter's process. */
+  process: string
+  phase: 'idle' | 'asked' | 'offered' | 'watched'
+  /** The number of the latest request. */
+  number: number
+  /** The token of the lines that may be open. */
+  token?: string
+  attempts: number
+  askAt: Instant
+  isTranslated: boolean
+}
+
+export class LifelineHolder implements Component {
+  readonly #parts: ClusterParts
+  readonly #obstacle: Lifelines['obstacle']
+  readonly #nonce: string
+  readonly #pairs = new Map<PeerId, Pair>()
+  #requests = 0
+  #publishAt: Instant | undefined
+  #hasWarned = false
+
+  constructor(parts: ClusterParts, { obstacle }: Lifelines, nonce: string) {
+    this.#parts = parts
+    this.#obstacle = obstacle
+    this.#nonce = nonce
+    parts.localStatus.lifelines = obstacle ?? 'working'
+  }
+
+  get status(): LifelineStatus {
+    const pairs = [...this.#pairs]
+    const watchedBy = pairs.filter(([, { phase }]) => phase === 'watched').map(([voter]) => voter)
+    return { state: this.#obstacle ?? this.#stateWith(watchedBy.length), watchedBy }
+  }
+
+  onInput(input: ClusterInput, now: Instant): void {
+    if (input.type === 'lifeline') this.#onLine(input, now)
+    if (input.type === 'start' && this.#obstacle !== undefined) this.#warn(this.#obstacle)
+    if (input.type === 'moved') for (const pair of this.#pairs.values()) pair.process = ''
+  }
+
+  onMessage(from: PeerId, inbound: Inbound): void {
+    const pair = this.#pairs.get(from)
+    if (inbound.type !== 'admin' || pair === undefined) return
+    const { lifelineOffer: offer, lifelineVerdict: verdict } = inbound.message
+    const address = this.#parts.connections.runs.memberOf(from)?.address
+    if (pair.phase === 'asked' && offer?.number === pair.number && address !== undefined) {
+      this.#reset(pair)
+      pair.phase = 'offered'
+      pair.token = offer.token
+      this.#perform({ type: 'dial', token: offer.token, address })
+    }
+    if (verdict === undefined || verdict.token !== pair.token) return
+    // The voter's reset can overtake its refusal.
+    pair.isTranslated = !verdict.isAccepted
+    if (!verdict.isAccepted || pair.phase !== 'offered') return
+    pair.phase = 'watched'
+    pair.attempts = 0
+  }
+
+  work(now: Instant): void {
+    const { id, state } = this.#parts
+    if (this.#obstacle !== undefined || state.configuration === undefined) return
+    const { voters } = state.configuration
+    for (const [voter, pair] of this.#pairs) {
+      if (voters.includes(voter)) continue
+      this.#reset(pair)
+      this.#pairs.delete(voter)
+    }
+    for (const voter of voters) if (voter !== id) this.#keep(voter, now)
+    this.#publish(now)
+  }
+
+  deadline(): Instant | undefined {
+    let first = this.#publishAt
+    for (const [voter, pair] of this.#pairs) first = earliest(first, this.#askAt(voter, pair))
+    return first
+  }
+
+  #keep(voter: PeerId, now: Instant): void {
+    const { connections, membership, load } = this.#parts
+    const member = membership.get(voter)
+    if (member === undefined) return
+    const process = `${member.address} ${decodeTags(member.tags).boot}`
+    let pair = this.#pairs.get(voter)
+    if (pair?.process !== process) {
+      const fresh = { process, number: 0, attempts: 0, askAt: now, isTranslated: false }
+      pair = { ...pair, ...fresh, phase: 'idle' }
+      this.#pairs.set(voter, pair)
+    }
+    if (!isDue(this.#askAt(voter, pair), now)) return
+    pair.askAt = now + Math.min(firstRetryMs * 2 ** pair.attempts, slowestRetryMs)
+    // Sessions and elections go first.
+    if (load.isBusy) return
+    pair.phase = 'asked'
+    pair.number = ++this.#requests
+    pair.attempts++
+    connections.sendAdminDirectly(voter, { askLifelines: { number: pair.number } }, now)
+  }
+
+  #askAt(voter: PeerId, { phase, askAt }: Pair): Instant | undefined {
+    const { connections, membership } = this.#parts
+    if (phase === 'watched' || !connections.isDirect(voter)) return undefined
+    return watchesLifelines(membership.get(voter)) ? askAt : undefined
+  }
+
+  #onLine(input: LifelineInput, now: Instant): void {
+    for (const [voter, pair] of this.#pairs) {
+      if (pair.token !== input.token || pair.phase === 'asked') continue
+      if (input.event === 'lost') pair.phase = 'idle'
+      if (input.event !== 'dialled' || pair.phase !== 'offered') continue
+      const { token, drained, unread } = input
+      const lifelinePair = { token, drained, unread, nonce: this.#nonce }
+      this.#parts.connections.sendAdminDirectly(voter, { lifelinePair }, now)
+    }
+  }
+
+  #stateWith(watchers: number): LifelineState {
+    const { length } = this.#parts.state.configuration?.voters ?? []
+    if (length > 0 && watchers >= majority(length)) return 'working'
+    const failed = [...this.#pairs.values()].filter(({ phase }) => phase !== 'watched')
+    if (failed.some(({ isTranslated }) => isTranslated)) return 'translated'
+    return failed.some(({ attempts }) => attempts > maxQuietAttempts) ? 'unreachable' : 'few-voters'
+  }
+
+  #publish(now: Instant): void {
+    const { localStatus, context, load } = this.#parts
+    const { state } = this.status
+    const isNew = state !== localStatus.lifelines
+    this.#publishAt = isNew ? (this.#publishAt ?? now + settleMs) : undefined
+    if (!isNew || (state !== 'working' && !isDue(this.#publishAt, now))) return
+    // Gossip would add to the overload that keeps the lines from opening.
+    this.#publishAt = state !== 'working' && load.isBusy ? now + settleMs : undefined
+    if (this.#publishAt !== undefined) return
+    localStatus.lifelines = state
+    context.statusChanged()
+    // Too few voters are normal during an upgrade, or while one of three restarts.
+    if (state !== 'working' && state !== 'few-voters') this.#warn(state)
+  }
+
+  #warn(state: Exclude<LifelineState, 'working'>): void {
+    if (this.#hasWarned) return
+    this.#hasWarned = true
+    const text = `lifelines cannot show a crash of this peer, so its locks may wait for the session timeout: ${lifelineReasons[state]}`
+    this.#perform({ type: 'warn', text })
+  }
+
+  #reset({ token }: Pair): void {
+    if (token !== undefined) this.#perform({ type: 'reset', token })
+  }
+
+  #perform(action: LifelineAction): void {
+    this.#parts.context.push({ type: 'lifelines', action })
+  }
+}

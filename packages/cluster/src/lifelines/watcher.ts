@@ -1,0 +1,184 @@
+/**
+ * The voter's side of lifelines. It offers a token to each peer that asks, and accepts the pair if
+ * both ends see the same addresses and ports. A FIN on the drained line with a reset on the other is
+ * the signature of the holder's end. A firewall or proxy cannot tell the lines apart, and ends both
+ * alike. After anything but the signature the voter drops the pair, and the holder asks again.
+ */
+import {
+  type Address,
+  earliest,
+  type Instant,
+  type LifelineInput,
+  type Lifelines,
+  type PeerId,
+} from '@quorate/kernel'
+import type { Member } from '@quorate/membership'
+import type { ClusterInput } from '../contract/cluster.ts'
+import type { Component } from '../routing/component.ts'
+import type { Inbound, Inbox } from '../routing/inbox.ts'
+import type { ClusterParts } from '../routing/parts.ts'
+import type { LifelinePair } from '../wire/generated/admin.js'
+import type { EndedRuns } from './ended-runs.ts'
+
+/** The two lines must end within this time of each other. */
+const signatureMs = 100
+
+/** A pair that is not confirmed within this time is dropped. */
+const confirmMs = 10_000
+
+/** Each pair takes two of the listener's 4,096 connections. */
+export const maxPairs = 1_024
+
+/** A voter has a step for each heartbeat, so a gap of this length, and of four heartbeats, is a stall. */
+const minStallMs = 500
+
+interface Pair {
+  readonly peer: PeerId
+  readonly boot: number
+  readonly token: string
+  readonly lines: string[]
+  /** Where the offer went. A clone at another address can have the same boot counter. */
+  address?: Address | undefined
+  confirmed?: LifelinePair
+  /** The line that has ended as the signature demands. */
+  ended?: string
+}
+
+export interface WatcherOptions extends ClusterParts {
+  readonly inbox: Pick<Inbox, 'bootOf'>
+  readonly newToken: Lifelines['newToken']
+  readonly endedRuns: Pick<EndedRuns, 'add'>
+}
+
+export class LifelineWatcher implements Component {
+  readonly #parts: WatcherOptions
+  readonly #byPeer = new Map<PeerId, Pair>()
+  readonly #byToken = new Map<string, Pair>()
+  readonly #expiries = new Map<Pair, Instant>()
+  /** The numbers of the requests whose offer waits for a link to the holder. */
+  readonly #unanswered = new Map<Pair, number>()
+  #steppedAt: Instant = Number.POSITIVE_INFINITY
+  #blindUntil: Instant = Number.NEGATIVE_INFINITY
+
+  constructor(parts: WatcherOptions) {
+    this.#parts = parts
+  }
+
+  /** After a stall, two endings that were minutes apart are read together, so they prove nothing. */
+  begin(now: Instant): void {
+    const stallMs = Math.max(minStallMs, 4 * this.#parts.timing.beatMs)
+    if (now - this.#steppedAt > stallMs) this.#blindUntil = now + minStallMs
+    this.#steppedAt = now
+  }
+
+  onInput(input: ClusterInput, now: Instant): void {
+    if (input.type === 'lifeline') this.#onLine(input, now)
+    else if (input.type === 'resumed') this.#blindUntil = now + minStallMs
+    else if (input.type === 'moved') this.#dropAll()
+  }
+
+  onMessage(from: PeerId, inbound: Inbound, now: Instant): void {
+    if (inbound.type === 'new-boot') this.#drop(this.#byPeer.get(from))
+    if (inbound.type !== 'admin') return
+    const { askLifelines, lifelinePair } = inbound.message
+    if (askLifelines !== undefined) this.#onRequest(from, askLifelines.number, now)
+    if (lifelinePair !== undefined) this.#onConfirmation(from, lifelinePair, now)
+  }
+
+  onMember({ id }: Member): void {
+    const pair = this.#byPeer.get(id)
+    if (pair !== undefined && !this.#isLatestRun(pair)) this.#drop(pair)
+  }
+
+  work(now: Instant): void {
+    const { connections, membership } = this.#parts
+    if (!this.#isVoter) this.#dropAll()
+    for (const [pair, at] of this.#expiries) if (at <= now) this.#drop(pair)
+    for (const [pair, number] of this.#unanswered) {
+      if (!connections.isDirect(pair.peer)) continue
+      this.#unanswered.delete(pair)
+      pair.address = membership.get(pair.peer)?.address
+      connections.sendAdminDirectly(
+        pair.peer,
+        { lifelineOffer: { number, token: pair.token } },
+        now,
+      )
+    }
+  }
+
+  deadline(): Instant | undefined {
+    let first: Instant | undefined
+    for (const at of this.#expiries.values()) first = earliest(first, at)
+    return first
+  }
+
+  get #isVoter(): boolean {
+    return this.#parts.state.configuration?.voters.includes(this.#parts.id) === true
+  }
+
+  /** The offer tells the holder that its earlier pair is dropped, so that it may close those lines. */
+  #onRequest(peer: PeerId, number: number, now: Instant): void {
+    const { context, connections, inbox, newToken } = this.#parts
+    this.#drop(this.#byPeer.get(peer))
+    if (!this.#isVoter || this.#byPeer.size >= maxPairs) return
+    const pair: Pair = { peer, boot: inbox.bootOf(peer), token: newToken(), lines: [] }
+    this.#byPeer.set(peer, pair)
+    this.#byToken.set(pair.token, pair)
+    this.#expiries.set(pair, now + confirmMs)
+    this.#unanswered.set(pair, number)
+    context.push({ type: 'lifelines', action: { type: 'watch', token: pair.token } })
+    if (!connections.isDirect(peer)) connections.demandInTurn(peer, 'spare', now)
+  }
+
+  #onConfirmation(peer: PeerId, confirmed: LifelinePair, now: Instant): void {
+    const { token, drained, unread } = confirmed
+    const pair = this.#byPeer.get(peer)
+    if (pair?.token !== token || pair.confirmed !== undefined) return
+    const isAccepted =
+      drained !== unread && pair.lines.includes(drained) && pair.lines.includes(unread)
+    this.#parts.connections.sendAdmin(peer, { lifelineVerdict: { token, isAccepted } }, now)
+    if (!isAccepted) return this.#drop(pair)
+    pair.confirmed = confirmed
+    this.#expiries.delete(pair)
+  }
+
+  #onLine(input: LifelineInput, now: Instant): void {
+    const pair = this.#byToken.get(input.token)
+    if (pair === undefined || !('line' in input)) return
+    const { event, line } = input
+    if (event === 'accepted') return void pair.lines.push(line)
+    const { confirmed } = pair
+    const isExpected =
+      (event === 'closed' && line === confirmed?.drained) ||
+      (event === 'reset' && line === confirmed?.unread)
+    const isInTime = now >= this.#blindUntil && now <= (this.#expiries.get(pair) ?? now)
+    if (confirmed === undefined || !isExpected || !isInTime || line === pair.ended) {
+      return this.#drop(pair)
+    }
+    if (pair.ended === undefined) {
+      pair.ended = line
+      return void this.#expiries.set(pair, now + signatureMs)
+    }
+    if (this.#isLatestRun(pair)) this.#parts.endedRuns.add(pair.peer, confirmed.nonce, now)
+    this.#drop(pair)
+  }
+
+  #isLatestRun({ peer, boot, address }: Pair): boolean {
+    const { connections, membership } = this.#parts
+    const hasMoved = address !== undefined && address !== membership.get(peer)?.address
+    return !hasMoved && connections.latestBootOf(peer) === boot
+  }
+
+  #dropAll(): void {
+    for (const pair of this.#byPeer.values()) this.#drop(pair)
+  }
+
+  #drop(pair: Pair | undefined): void {
+    if (pair === undefined) return
+    this.#byPeer.delete(pair.peer)
+    this.#byToken.delete(pair.token)
+    this.#expiries.delete(pair)
+    this.#unanswered.delete(pair)
+    this.#parts.context.push({ type: 'lifelines', action: { type: 'drop', token: pair.token } })
+  }
+}

@@ -1,0 +1,153 @@
+import assert from 'node:assert/strict'
+import { EndedRuns } from '../../src/lifelines/ended-runs.ts'
+import { LifelineWatcher, maxPairs } from '../../src/lifelines/watcher.ts'
+import { memberWith, partsWith } from '../builder.ts'
+
+function voter() {
+  const facts = { boot: 1, address: '10.0.0.2:1', voters: ['a'], ended: [], watched: new Set() }
+  let tokens = 0
+  const push = ({ action }) =>
+    facts.watched[action.type === 'watch' ? 'add' : 'delete'](action.token)
+  const watcher = new LifelineWatcher({
+    ...partsWith({
+      state: { configuration: facts },
+      membership: { get: () => facts },
+      context: { push },
+      connections: {
+        isDirect: () => true,
+        latestBootOf: () => facts.boot,
+        sendAdmin() {},
+        sendAdminDirectly() {},
+      },
+    }),
+    inbox: { bootOf: () => 1 },
+    newToken: () => `t${++tokens}`,
+    endedRuns: { add: (peer) => facts.ended.push(peer) },
+  })
+  const tell = (message, from = 'b') => watcher.onMessage(from, { type: 'admin', message }, 0)
+  const line = (line, event, now = 0) =>
+    watcher.onInput({ type: 'lifeline', token: 't1', line, event }, now)
+  const open = (from = 'b', names = { drained: 'drained', unread: 'unread' }) => {
+    tell({ askLifelines: { number: 1 } })
+    watcher.work(0)
+    line('drained', 'accepted')
+    line('unread', 'accepted')
+    tell({ lifelinePair: { token: 't1', nonce: 'n', ...names } }, from)
+  }
+  const sign = (apartMs = 0) => {
+    line('drained', 'closed')
+    line('unread', 'reset', apartMs)
+  }
+  return { watcher, facts, tell, line, open, sign }
+}
+
+describe("a voter's watch of lifelines", () => {
+  it('finds evidence only in a close of the drained line with a reset of the other, in either order', () => {
+    const endings = ['closed', 'reset', 'broken']
+    for (const drained of endings) {
+      for (const unread of endings) {
+        for (const order of ['slice', 'toReversed']) {
+          const { facts, line, open } = voter()
+          open()
+          for (const [name, event] of Object.entries({ drained, unread })[order]())
+            line(name, event)
+          const isSignature = drained === 'closed' && unread === 'reset'
+          assert.deepEqual(facts.ended, isSignature ? ['b'] : [], `${drained}, ${unread}`)
+          assert.equal(facts.watched.size, 0)
+        }
+      }
+    }
+  })
+
+  for (const [what, act] of Object.entries({
+    'more than 100 ms apart': ({ open, sign }) => [open(), sign(101)],
+    'of a pair that another peer has confirmed': ({ open, sign }) => [open('c'), sign()],
+    'of a pair with other ports': ({ open, sign }) => [
+      open('b', { drained: 'drained', unread: 'x' }),
+      sign(),
+    ],
+    'after a later run is known': ({ open, sign, facts }) => [open(), facts.boot++, sign()],
+    'after the identity has appeared at another address': ({ open, sign, facts }) => [
+      open(),
+      Object.assign(facts, { address: '10.0.0.9:1' }),
+      sign(),
+    ],
+    'after a suspension': ({ open, sign, watcher }) => [
+      open(),
+      watcher.onInput({ type: 'resumed' }, 0),
+      sign(),
+    ],
+    'after the holder has asked again': ({ open, sign, tell }) => [
+      open(),
+      tell({ askLifelines: { number: 2 } }),
+      sign(),
+    ],
+  })) {
+    it(`finds none in endings ${what}`, () => {
+      const bench = voter()
+      act(bench)
+      assert.deepEqual(bench.facts.ended, [])
+    })
+  }
+
+  it('drops a pair when a later run is known, and all pairs with its vote', () => {
+    const [restarted, demoted] = [voter(), voter()]
+    for (const { open } of [restarted, demoted]) open()
+    restarted.facts.boot++
+    restarted.watcher.onMember(memberWith('b', { boot: 2 }))
+    demoted.facts.voters = ['c']
+    demoted.watcher.work(0)
+    assert.deepEqual([restarted.facts.watched.size, demoted.facts.watched.size], [0, 0])
+  })
+
+  it('watches a bounded number of pairs, and forgets those that are never confirmed', () => {
+    const { watcher, facts, tell } = voter()
+    for (let i = 0; i < 10 * maxPairs; i++) tell({ askLifelines: { number: 1 } }, `peer ${i}`)
+    assert.equal(facts.watched.size, maxPairs)
+    watcher.work(watcher.deadline())
+    assert.deepEqual([facts.watched.size, watcher.deadline()], [0, undefined])
+  })
+})
+
+describe('the evidence of lifelines', () => {
+  function replica(nonce) {
+    const facts = { nonce, number: 1, inputs: [] }
+    const runs = new EndedRuns(
+      partsWith({
+        state: {
+          sessions: {
+            of: () =>
+              facts.nonce && {
+                id: { number: facts.number, boot: { counter: 1, nonce: facts.nonce } },
+              },
+          },
+        },
+        context: { to: (_, { type }) => facts.inputs.push(type), mark() {} },
+        connections: { onEnded: () => facts.inputs.push('lease ended') },
+      }),
+    )
+    runs.add('b', 'dead', 0)
+    runs.work(0)
+    return { runs, facts }
+  }
+
+  it('ends nothing of a clone with the same identity and boot counter', () => {
+    assert.deepEqual(replica('of the clone').facts.inputs, [])
+  })
+
+  it('reports a session that the replica applies late, and no later one', () => {
+    const { runs, facts } = replica(undefined)
+    for (const nonce of ['dead', 'of a restored disk']) {
+      facts.nonce = nonce
+      runs.work(1)
+    }
+    assert.deepEqual(facts.inputs, ['lease ended', 'crashed', 'not-crashed'])
+  })
+
+  it('reports no second session of the run, which would prove the evidence false', () => {
+    const { runs, facts } = replica('dead')
+    facts.number++
+    runs.work(1)
+    assert.deepEqual(facts.inputs, ['lease ended', 'crashed', 'not-crashed'])
+  })
+})
