@@ -6,6 +6,7 @@ import type { ProcessRun } from './process-run.ts'
 import type { DatagramNetwork } from './world/datagrams.ts'
 import type { Discovery } from './world/discovery.ts'
 import type { GossipNetwork } from './world/gossip.ts'
+import type { LifelineNetwork } from './world/lifelines.ts'
 import type { LinkNetwork } from './world/links.ts'
 import type { SimulatedList } from './world/replica-list.ts'
 import type { Topology } from './world/topology.ts'
@@ -19,6 +20,7 @@ export interface Environment {
   readonly topology: Topology
   readonly datagrams: DatagramNetwork
   readonly links: LinkNetwork
+  readonly lifelines: LifelineNetwork
   readonly gossip: GossipNetwork
   readonly discovery: Discovery
   /** Set if the peers with the `bootstrap` option use `'auto'`. */

@@ -280,10 +280,11 @@ export class SimulatedPeer {
   }
 
   #closeSockets(process: SimulatedProcess, losesPower = false): void {
-    const { topology, datagrams, links, gossip } = this.#simulation
+    const { topology, datagrams, links, lifelines, gossip } = this.#simulation
     topology.unlisten(process)
     datagrams.close(process)
     links.close(process, { losesPower })
+    lifelines.close(process, { losesPower })
     gossip.close(process)
   }
 
@@ -414,8 +415,11 @@ export class SimulatedPeer {
 
   #ports(process: SimulatedProcess): Ports {
     const { plan, world, topology, datagrams, links, gossip, discovery, list } = this.#simulation
+    const { lifelines } = this.#simulation
+    const warn = () => this.#simulation.count('lifeline-warning')
     let deliver: Handle = () => {}
     const prober = new SimulatedProber(world, topology, process, plan.auto?.kind !== 'host')
+    prober.trustsRefusals = !plan.hasLifelines || plan.auto?.kind === 'host'
     const changeAddress = () => this.changeAddress()
     const site = { world, topology, datagrams, process, changeAddress }
     const lan = plan.isOnLan ? new SimulatedLan(site) : undefined
@@ -432,6 +436,7 @@ export class SimulatedPeer {
       random: world.fork(),
       datagrams: datagrams.port(process),
       streams: links.port(process),
+      lifelines: plan.hasLifelines ? lifelines.port(process, warn) : undefined,
       prober,
       list: list?.port(process, (input) => deliver(input)),
       registerJoiner: () => void list?.joiners.add(process.address),
@@ -446,6 +451,7 @@ export class SimulatedPeer {
         topology.listen(process)
         datagrams.open(process, handle)
         links.open(process, handle)
+        lifelines.open(process, handle)
         prober.open(handle)
         gossip.open(process, handle)
         discovery.open(process, handle)

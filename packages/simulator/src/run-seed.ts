@@ -14,7 +14,15 @@ import { checkStallingLeader } from './checkers/raft/stalling-leader.ts'
 import { VoterSets } from './checkers/raft/voter-sets.ts'
 import { Faults } from './faults/faults.ts'
 import { Operator } from './faults/operator.ts'
-import { drawPlan, hasExits, isOnLan, kindOf, type Plan, type RunKind } from './faults/plan.ts'
+import {
+  drawPlan,
+  hasExits,
+  hasLifelines,
+  isOnLan,
+  kindOf,
+  type Plan,
+  type RunKind,
+} from './faults/plan.ts'
 import { presetsOf } from './faults/presets.ts'
 import { restoreDisks } from './faults/restored-disks.ts'
 import { scaleUpDuringStall } from './faults/scale-up.ts'
@@ -70,6 +78,7 @@ export function runSeed(seed: number, options: RunOptions = {}): Outcome {
     isOnLan: isLanRun,
     isSubnetTrusted: (seed + 1) % 5 > 1,
     replacesMachines: seed % 7 < 3,
+    hasLifelines: hasLifelines(seed),
     ...options.plan,
   })
   const simulation = new Simulation({ world, plan, write: options.write, without: options.without })
@@ -181,7 +190,7 @@ function replaceMachines(simulation: Simulation): void {
 }
 
 export function describePlan(plan: Plan): string {
-  return `${describeRun(plan)}; timing ${plan.presets}${plan.isSubnetTrusted ? '' : '; untrusted subnet'}`
+  return `${describeRun(plan)}; timing ${plan.presets}${plan.isSubnetTrusted ? '' : '; untrusted subnet'}${plan.hasLifelines ? '; lifelines' : ''}`
 }
 
 function describeRun(plan: Plan): string {

@@ -19,6 +19,7 @@ import { DatagramNetwork } from './world/datagrams.ts'
 import { Discovery } from './world/discovery.ts'
 import { GossipNetwork } from './world/gossip.ts'
 import type { Interfere } from './world/interference.ts'
+import { LifelineNetwork } from './world/lifelines.ts'
 import { LinkNetwork } from './world/links.ts'
 import type { SimulatedProcess } from './world/process.ts'
 import type { SimulatedList } from './world/replica-list.ts'
@@ -43,6 +44,7 @@ export class Simulation {
   readonly topology: Topology
   readonly datagrams: DatagramNetwork
   readonly links: LinkNetwork
+  readonly lifelines: LifelineNetwork
   readonly gossip: GossipNetwork
   readonly discovery: Discovery
   list: SimulatedList | undefined
@@ -76,6 +78,7 @@ export class Simulation {
       this.datagrams = neighbour.datagrams
       this.discovery = neighbour.discovery
       this.links = neighbour.links
+      this.lifelines = neighbour.lifelines
       this.gossip = neighbour.gossip
       return
     }
@@ -96,6 +99,7 @@ export class Simulation {
       observe: (from, to, frame) => this.#framed(from, to, frame),
       interfere,
     })
+    this.lifelines = new LifelineNetwork(world, this.topology)
     this.gossip = new GossipNetwork({
       world,
       topology: this.topology,

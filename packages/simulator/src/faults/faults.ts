@@ -123,6 +123,7 @@ export class Faults {
     reconfigure: () => this.#atVictim((run) => this.#reconfigure(run)),
     'new-address': () => this.#atVictim((run, peer) => this.#changeAddresses(run, peer)),
     'switch-reboot': () => this.#rebootSwitch(),
+    middlebox: () => this.#endLifelines(),
   }
 
   /** Applies a fault that needs a running process. Nothing happens if the victim is down or paused. */
@@ -405,6 +406,17 @@ export class Faults {
     const by = world.pick(['remote', 'local'] as const)
     this.#happened('link-break', () => `${run.name} to ${to} by ${by}`)
     links.break(run.process, to, by)
+  }
+
+  /** Also hits a paused process, which cannot contradict false evidence. */
+  #endLifelines(): void {
+    const { world, lifelines } = this.#simulation
+    const { run } = this.#victim()
+    if (run === undefined) return
+    const ending = world.pick(['closed', 'reset'] as const)
+    const first = world.pick(['drained', 'unread'] as const)
+    this.#happened('middlebox', () => `${run.name}: ${ending}`)
+    lifelines.endAll(run.process, ending, world.pick([0, 0, 20, 200]), first)
   }
 
   /** Gives a new address to one peer or to all, or lets two peers swap theirs. */

@@ -40,6 +40,7 @@ export const faultKinds = [
   'reconfigure',
   'new-address',
   'switch-reboot',
+  'middlebox',
 ] as const
 export type FaultKind = (typeof faultKinds)[number]
 
@@ -59,6 +60,11 @@ export function kindOf(seed: number): RunKind {
 /** Two seeds in five have exit notices. This draws nothing, so the rest of the plan stays. */
 export function hasExits(seed: number): boolean {
   return seed % 5 >= 3
+}
+
+/** Whether the peers have lifelines: in half of the seeds without a trusted subnet. */
+export function hasLifelines(seed: number): boolean {
+  return (seed + 1) % 5 <= 1 && seed % 30 >= 15
 }
 
 /** In three seeds of seven, the bandwidth is limited about this often. This draws nothing either. */
@@ -113,6 +119,8 @@ export interface Plan {
    * of `'auto'` believes another machine's refusals. False in two fifths of the seeds.
    */
   readonly isSubnetTrusted: boolean
+  /** Whether peers have `crashEvidence: 'lifelines'`, which the fault `middlebox` needs. */
+  readonly hasLifelines: boolean
   /** Whether peers are behind gateways and declare it. Only scripted scenarios set this. */
   readonly isForwarded: boolean
   /** Whether peers listen with `host: 'lan'`, which the fault `new-address` needs. */
@@ -185,6 +193,7 @@ const defaultPlan: Plan = {
   endsAtOnce: false,
   hasExits: false,
   isSubnetTrusted: true,
+  hasLifelines: false,
   isForwarded: false,
   isOnLan: false,
   scalesUpDuringStall: false,
@@ -253,6 +262,10 @@ export function drawPlan(world: World, kind: RunKind, changes: Partial<Plan> = {
     const everyMs = world.between(...usualRate.everyMs)
     drawn.faultEveryMs = new Map(drawn.faultEveryMs).set('exit', everyMs)
   }
+  if (changes.hasLifelines && drawn.faultEveryMs.size > 0) {
+    const everyMs = world.between(...usualRate.everyMs)
+    drawn.faultEveryMs = new Map(drawn.faultEveryMs).set('middlebox', everyMs)
+  }
   if (changes.isOnLan === true) {
     const everyMs = world.between(...usualRate.everyMs)
     drawn.faultEveryMs = new Map(drawn.faultEveryMs).set('new-address', everyMs)
@@ -307,7 +320,7 @@ function drawFaults(world: World, store: DiskKind): Map<FaultKind, number> {
   for (const kind of faultKinds) {
     const { share, everyMs, needsDisk } = rates[kind] ?? usualRate
     if (needsDisk && store === 'memory') continue
-    if (['exit', 'new-address', 'switch-reboot', 'bandwidth'].includes(kind)) continue
+    if (['exit', 'new-address', 'switch-reboot', 'bandwidth', 'middlebox'].includes(kind)) continue
     if (world.chance(share)) faultEveryMs.set(kind, world.between(...everyMs))
   }
   return faultEveryMs

@@ -36,6 +36,7 @@ export const requiredMarks: readonly string[] = [
   'session-expired',
   'session-replaced',
   'crash-evidence',
+  'lifeline-evidence',
   'exit-notice',
   'exit-notice-ignored',
   'election-started',

@@ -36,6 +36,8 @@ export class SimulatedProber implements Prober {
   /** For each machine, when it may next refuse a datagram from this process. */
   readonly #refusesAt = new Map<number, number>()
   readonly #hasRateLimit: boolean
+  /** False with lifelines, which trust no refusal of another machine. */
+  trustsRefusals = true
   #handle: Handle | undefined
 
   constructor(world: World, topology: Topology, process: SimulatedProcess, hasRateLimit: boolean) {
@@ -86,6 +88,7 @@ export class SimulatedProber implements Prober {
   }
 
   #refusalOf({ startedAt }: Probe, machine: number): ProbeResult | undefined {
+    if (!this.trustsRefusals) return { result: 'absent' }
     const { now } = this.#world
     const burstAt = now - (refusalBurst - 1) * refusalEveryMs
     const at = Math.max(this.#refusesAt.get(machine) ?? burstAt, burstAt)

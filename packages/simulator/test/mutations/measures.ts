@@ -85,7 +85,7 @@ export const measures = [
   {
     name: 'no path is tested after a crash',
     file: 'cluster/src/connections/path-watch.ts',
-    find: 'connections.hasCrashed(leader)',
+    find: 'connections.hasEnded(leader)',
     replace: 'false',
     scenario: failover.thirtyOnOneCore,
   },

@@ -67,7 +67,14 @@ export function run(
       replacesMachines: false,
       presets: 'lan',
     } as const
-    const plan = { ...voters(3), ...usual, hasExits: false, isOnLan: false, ...row.plan }
+    const plan = {
+      ...voters(3),
+      ...usual,
+      hasExits: false,
+      hasLifelines: false,
+      isOnLan: false,
+      ...row.plan,
+    }
     const kind = plan.auto ? 'auto' : plan.zookeeper ? 'zookeeper' : 'classic'
     const { broken } = runSeed(seed, { kind, plan, without })
     return broken && { by: broken.invariant, text: broken.text }

@@ -8,6 +8,11 @@ import {
   noticeBeforeNewSession,
   replayedNotice,
 } from '../../../src/scenarios/state/exit-notices.ts'
+import {
+  endingsDuringStall,
+  middleboxAtLeader,
+  middleboxAtLearner,
+} from '../../../src/scenarios/state/lifelines.ts'
 import { crashSeenByRestartedVoter } from '../../../src/scenarios/state/silent-holders.ts'
 import type { Mutation } from '../mutation.ts'
 
@@ -103,5 +108,42 @@ export const evidenceMutations: readonly Mutation[] = [
       },
     ],
     scenario: addressGivenAway,
+  },
+  {
+    invariant: 'S2',
+    name: 'the end of one lifeline is crash evidence',
+    edits: [
+      {
+        file: 'cluster/src/lifelines/watcher.ts',
+        find: 'if (pair.ended === undefined) {',
+        replace: 'if (false) {',
+      },
+    ],
+    scenario: middleboxAtLearner,
+  },
+  {
+    invariant: 'S2',
+    name: 'a holder resets its lifelines because one of them has ended',
+    edits: [
+      {
+        file: 'cluster/src/lifelines/holder.ts',
+        find: "if (input.event === 'lost') pair.phase = 'idle'",
+        replace:
+          "if (input.event === 'lost') { pair.phase = 'idle'; pair.askAt = now + 500; this.#reset(pair) }",
+      },
+    ],
+    scenario: middleboxAtLeader,
+  },
+  {
+    invariant: 'S2',
+    name: 'a voter believes the lifelines that ended while it was stalled',
+    edits: [
+      {
+        file: 'cluster/src/lifelines/watcher.ts',
+        find: 'now >= this.#blindUntil && ',
+        replace: '',
+      },
+    ],
+    scenario: endingsDuringStall,
   },
 ]
