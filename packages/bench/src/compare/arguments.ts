@@ -18,6 +18,8 @@ export const groups = [
   'datacenter',
   'lan',
   'throws',
+  'lifelines',
+  'short',
 ] as const
 export type Group = (typeof groups)[number]
 

@@ -22,6 +22,7 @@ import { mkdirSync, writeFileSync } from 'node:fs'
 import { release, totalmem } from 'node:os'
 import { dirname, join } from 'node:path'
 import process from 'node:process'
+import { unsupportedReason } from '@quorate/test-support/net/namespaces'
 import { root } from '@quorate/tools/root.js'
 import { scratchDirectory } from '../harness/child.ts'
 import { hardware } from '../harness/machine.ts'
@@ -77,12 +78,15 @@ async function compare({ repetitions, rows: wanted, systems: named }: Arguments)
   console.log(`${systems.map((it) => it.version()).join('; ')}\n`)
   const measured: Measured[] = []
   const hasDelay = wantsDelay && canDelay()
+  const hasHosts = wanted.has('lifelines') && canMakeHosts()
   const run = { ...settingsOf(systems, repetitions), notes, measured }
   if (given.shouldWrite) {
     // Fail before the run, not after it, also if a page has lost its table.
     pagesOf(run)
-    if (systems.length < named.size || !hasDelay) {
-      note('--write needs every system and the delay; provide what is left out above')
+    if (systems.length < named.size || !hasDelay || !hasHosts) {
+      note(
+        '--write needs every system, the delay and the namespaces; provide what is left out above',
+      )
       return
     }
   }
@@ -98,6 +102,7 @@ async function compare({ repetitions, rows: wanted, systems: named }: Arguments)
     trials.samplerOf(series, system, repetitions),
   )
   for (const row of all.filter(({ group }) => wanted.has(group))) {
+    if (row.group === 'lifelines' && !hasHosts) continue
     if (given.isHeadline && !row.figures.some(isHeadline)) continue
     if ('sample' in row) {
       // These rows come last and use new clusters. Idle ones would take CPU time.
@@ -139,6 +144,12 @@ function canDelay(): boolean {
     whyNoNamespace ?? startDelayLine(directory, { delayMs: oneWayDelayMs, lossPercent: 0 })
   if (typeof line === 'string') console.log(`The rows with a delay are left out: ${line}`)
   return typeof line !== 'string'
+}
+
+function canMakeHosts(): boolean {
+  const reason = unsupportedReason()
+  if (reason !== undefined) console.log(`The rows with lifelines are left out: ${reason}`)
+  return reason === undefined
 }
 
 /** Measures every system once per repetition, so that the systems alternate. */

@@ -2,7 +2,7 @@
  * Starts 30 processes with the README's options at once, kills their leader, and has all others write.
  * Each run has a new cluster, because the first failover costs most.
  *
- *     npm run bench -- large-failover [RUNS [SECONDS]]   default: 10 runs, which rest for 20 s first
+ *     npm run bench -- large-failover [RUNS [SECONDS [lifelines]]]   default: 10 runs, which rest for 20 s first
  *
  * Exits with 1 if a session was lost.
  */
@@ -22,10 +22,11 @@ const count = 30
 /** A session that the failover has disturbed ends within this time. */
 const afterMs = 6_000
 
-const [runs = 10, restSeconds = 20] = process.argv.slice(2).map(Number)
+const [runs = 10, restSeconds = 20] = process.argv.slice(2, 4).map(Number)
+const option = process.argv[4] ?? ''
 requireUsage(
-  isWhole(runs, 1, 100) && isWhole(restSeconds, 0, 100),
-  'large-failover [RUNS [SECONDS]]: up to 100 of each',
+  isWhole(runs, 1, 100) && isWhole(restSeconds, 0, 100) && ['', 'lifelines'].includes(option),
+  'large-failover [RUNS [SECONDS [lifelines]]]: up to 100 of each',
 )
 
 const program = await installedProgram(new URL('together-peer.ts', import.meta.url))
@@ -42,7 +43,7 @@ for (let run = 0; run < runs; run++) {
 process.exit()
 
 async function failOver(): Promise<{ writtenMs: number; cpuMs: number; lost: number }> {
-  const args = [`failover-${randomUUID()}`, 'lan', '']
+  const args = [`failover-${randomUUID()}`, 'lan', option]
   const peers = Array.from(
     { length: count },
     (): Process => new Forked(program, args, { limitMs: 120_000 }),

@@ -15,7 +15,8 @@ export type Message =
 
 const [cluster = '', timing, load] = process.argv.slice(2) as [string, 'lan' | 'wan', string]
 const counts = { suspicions: 0, sessionsLost: 0 }
-const peer = await createPeer({ cluster, bootstrap: 'auto', timing })
+const crashEvidence = load === 'lifelines' ? 'lifelines' : undefined
+const peer = await createPeer({ cluster, bootstrap: 'auto', timing, crashEvidence })
 peer.on('member:suspect', () => counts.suspicions++)
 peer.on('session:expire', () => counts.sessionsLost++)
 peer.on('session:open', () =>

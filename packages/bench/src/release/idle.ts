@@ -21,10 +21,11 @@ const automatic = {
 
 export async function idleWithLan(experiment: Experiment): Promise<Paired[]> {
   const { released, checkout } = experiment
-  const [reference = [], subject = [], slower = []] = await sample(experiment, [
+  const [reference = [], subject = [], slower = [], watching = []] = await sample(experiment, [
     embedded(released, automatic),
     embedded(checkout, automatic),
     embedded(checkout, { ...automatic, timing: { heartbeatMs: 100 } }),
+    embedded(checkout, { ...automatic, crashEvidence: 'lifelines' }),
   ])
   return [
     { figure: figureOf("'lan'"), reference, subject },
@@ -32,6 +33,11 @@ export async function idleWithLan(experiment: Experiment): Promise<Paired[]> {
       figure: figureOf('this checkout, default → heartbeatMs: 100'),
       reference: subject,
       subject: slower,
+    },
+    {
+      figure: figureOf('this checkout, default → lifelines'),
+      reference: subject,
+      subject: watching,
     },
   ]
 }

@@ -10,7 +10,13 @@ import { workload } from '../compare/trials.ts'
 import { threadsCpuMs } from '../harness/machine.ts'
 
 /** The first release that has a variant's options. */
-const firstVersions: Partial<Record<Variant, string>> = { datacenter: '0.4.0', throws: '0.5.0' }
+const firstVersions: Partial<Record<Variant, string>> = {
+  datacenter: '0.4.0',
+  throws: '0.5.0',
+  short: '0.4.0',
+  lifelines: '0.8.0',
+  'lifelines-throws': '0.8.0',
+}
 
 export const singleRows: readonly Row[] = [
   single('one write at a follower', 'set'),

@@ -16,7 +16,15 @@ import { isWhole, requireUsage } from '../harness/usage.ts'
 import { faults, Holders } from './holders.ts'
 import { longestPercent, maxPercent } from './search.ts'
 
-const presets = { datacenter: datacenterTiming, local: localTiming, lan: lanTiming, wan: wanTiming }
+/** The default timing with a session as short as etcd's shortest lease. */
+const short = { sessionTimeoutMs: 2_000, safetyPeriodMs: 5_000 }
+const presets = {
+  datacenter: datacenterTiming,
+  short,
+  local: localTiming,
+  lan: lanTiming,
+  wan: wanTiming,
+}
 type Preset = keyof typeof presets
 
 const all = Object.keys(presets).join()
@@ -46,7 +54,8 @@ const cleaner = fork(new URL(import.meta.resolve('@quorate/test-support/net/clea
 await once(cleaner, 'message')
 const clusters = names.map((timing) => {
   const lan = new Lan(3, { run: nameOfRun(cleaner.pid ?? 0) })
-  return { timing, holders: new Holders(program, lan, { timing, worker: timing === 'datacenter' }) }
+  const choices = { timing: timing === 'short' ? short : timing, worker: timing === 'datacenter' }
+  return { timing, holders: new Holders(program, lan, choices) }
 })
 await Promise.all(clusters.map(({ holders }) => holders.ready()))
 const rows = await Promise.all(clusters.map(({ timing, holders }) => measure(timing, holders)))
@@ -58,7 +67,8 @@ async function measure(timing: Preset, holders: Holders): Promise<string[]> {
   const { sessionTimeoutMs } = presets[timing]
   const msOf = (percent: number) => (sessionTimeoutMs * percent) / 100
   const describe = (percent: number) => `${msOf(percent) / 1_000} s (${percent}%)`
-  const row = [`\`'${timing}'\``, `${sessionTimeoutMs / 1_000} s`]
+  const title = timing === 'short' ? '`{ sessionTimeoutMs: 2000 }`' : `\`'${timing}'\``
+  const row = [title, `${sessionTimeoutMs / 1_000} s`]
   for (const fault of faults) {
     const passes = async (percent: number, trial: number) => {
       const pausesLeader = trial % 2 === 0

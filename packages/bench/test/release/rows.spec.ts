@@ -19,7 +19,8 @@ describe('release benchmark: rows', () => {
   it('leaves out only the rows whose options a release lacks', () => {
     const leftOut = (version: string) =>
       headlineRows.filter(({ variant }) => !canRun(version, variant)).map(({ group }) => group)
-    assert.deepEqual(leftOut('0.4.0'), ['throws', 'throws'])
+    assert.deepEqual(leftOut('0.4.0'), ['throws', 'throws', ...leftOut('0.7.0')])
+    assert.deepEqual(leftOut('0.7.0'), Array(5).fill('lifelines'))
     assert.deepEqual(leftOut('0.10.0'), [])
   })
 })

@@ -78,6 +78,25 @@ export const cases = setups.flatMap((setup) =>
     .map((failure) => ({ failure, setup })),
 )
 
+/** The failures that lifelines show. Their peers are in network namespaces, and trust no subnet. */
+export const lifelineFailures: readonly Failure[] = [
+  leaderKilled,
+  holderKilled,
+  leadingHolderKilled,
+  ...throwingHolders,
+]
+
+export function lifelineLabelOf({ label }: Failure): string {
+  return `${label.replace(', no evidence', '')}, lifelines`
+}
+
+/** Frozen holders whose sessions are as short as etcd's leases. */
+export const shortSessions: readonly Failure[] = frozenHolders.map((failure) => ({
+  ...failure,
+  title: `${failure.title}, session of 2 s`,
+  label: `${failure.label}, session of 2 s, no evidence`,
+}))
+
 export function labelOf({ label }: Failure, setup: Setup): string {
   return setup === 'evidence' ? `${label}, defaults` : `${label}, ${setup}, no evidence`
 }

@@ -10,13 +10,15 @@ export interface HolderFailure {
   readonly fault: Fault
   /** Whether Quorate's holder is the leader. The holders of the other systems are clients. */
   readonly isLeader: boolean
-  readonly setup: Setup | 'throws'
+  readonly setup: Setup | 'throws' | 'lifelines' | 'short'
 }
 
 /** A multiple of the intervals at which Quorate renews a session. Evidence and notices wait for no timeout. */
 const peerCycleMs: Record<HolderFailure['setup'], number> = {
   throws: 0,
   evidence: 0,
+  lifelines: 0,
+  short: 400,
   datacenter: 300,
   lan: 500,
 }
@@ -39,7 +41,7 @@ function ofPeers(sampler: Sampler, { fault, isLeader, setup }: HolderFailure) {
   const atOnce = setup === 'lan' ? clustersAtOnce : 1
   return inNewClusters(sampler, { count, atOnce }, async (trial) => {
     const { cluster } = trial
-    if (setup === 'evidence' || setup === 'throws') await warmUpLocks(trial)
+    if (peerCycleMs[setup] === 0) await warmUpLocks(trial)
     const leader = await cluster.leader()
     const [next, follower] = cluster.clients.toSpliced(leader, 1) as [Program, Program]
     const holder = isLeader ? (cluster.clients[leader] as Program) : follower

@@ -7,7 +7,10 @@ import {
   holderKilled,
   labelOf,
   leaderKilled,
+  lifelineFailures,
+  lifelineLabelOf,
   type Setup,
+  shortSessions,
   throwingHolders,
 } from './cases.ts'
 import { nextHolders } from './next-holder.ts'
@@ -17,6 +20,8 @@ import type { Series } from './series.ts'
 export const failoverRows: readonly (Row | Series)[] = [
   ...cases.map(({ failure, setup }) => seriesOf(failure, setup, 'default')),
   ...throwingHolders.map(holderThrows),
+  ...lifelineFailures.map(withLifelines),
+  ...shortSessions.map(withShortSession),
   seriesOf(leaderKilled, 'evidence', 'fast'),
   seriesOf(holderKilled, 'evidence', 'fast'),
   leaderStopped('default'),
@@ -42,18 +47,37 @@ function seriesOf(failure: Failure, setup: Setup, timing: Timing): Series {
 }
 
 /** A client in C cannot throw. Its servers see the same after a kill: a closed socket, and an open session. */
-function holderThrows({ label, fault, holder }: Failure): Series {
-  const killed = seriesOf(holderKilled, 'lan', 'default')
+function holderThrows(failure: Failure): Series {
+  return ownSetup(failure, 'throws', seriesOf(holderKilled, 'lan', 'default'))
+}
+
+/** A row in which only Quorate runs in another way. The other systems have the samples of `others`. */
+function ownSetup(
+  { label, fault, holder }: Failure,
+  setup: 'throws' | 'lifelines' | 'short',
+  others: Series,
+): Series {
   return {
-    ...killed,
-    group: 'throws',
+    ...others,
+    group: setup,
     figures: [{ ...milliseconds(label), showsSlowest: true }],
-    variant: 'throws',
+    variant: setup,
     sample: (sampler) =>
-      sampler.system === 'quorate'
-        ? nextHolders(sampler, { fault, isLeader: holder === 'leader', setup: 'throws' })
-        : killed.sample(sampler),
+      sampler.system === 'quorate' && holder !== undefined
+        ? nextHolders(sampler, { fault, isLeader: holder === 'leader', setup })
+        : others.sample(sampler),
   }
+}
+
+function withLifelines(failure: Failure): Series {
+  const isThrown = failure.fault === 'SIGUSR2'
+  const others = seriesOf(isThrown ? holderKilled : failure, 'lan', 'default')
+  const row = ownSetup({ ...failure, label: lifelineLabelOf(failure) }, 'lifelines', others)
+  return isThrown ? { ...row, variant: 'lifelines-throws' } : row
+}
+
+function withShortSession(failure: Failure): Series {
+  return ownSetup(failure, 'short', seriesOf(failure, 'lan', 'default'))
 }
 
 function leaderStopped(timing: Timing): Row {

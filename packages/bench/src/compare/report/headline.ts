@@ -8,8 +8,11 @@ import {
   holderKilled,
   labelOf,
   leadingHolderKilled,
+  lifelineFailures,
+  lifelineLabelOf,
   type Setup,
   setups,
+  shortSessions,
   throwingHolders,
 } from '../failover/cases.ts'
 import { type Measured, mediansOf, ratio } from './table.ts'
@@ -112,7 +115,11 @@ export const headlines: readonly Headline[] = [
     label: labelOf(failure, setup),
     title: `${failure.title}, ${setupTitles[setup]}`,
   })),
-  ...throwingHolders.map(({ label, title }) => ({ label, title })),
+  ...[...throwingHolders, ...shortSessions].map(({ label, title }) => ({ label, title })),
+  ...lifelineFailures.map((failure) => ({
+    label: lifelineLabelOf(failure),
+    title: `${failure.title}, lifelines`,
+  })),
 ]
 
 /** The rows of the README's second table. Each is also one of `headlines`. */
@@ -161,27 +168,30 @@ export function readmeCells({ title, measured }: HeadlineResult): string[] {
 export function failoverCells(all: readonly Measured[]): string[][] {
   const signalled = failures.map((failure) => [
     failure.title,
+    ...cellsOf(all, lifelineLabelOf(failure), ['quorate']),
     ...setups.flatMap((setup) => cellsOf(all, labelOf(failure, setup), ['quorate'])),
     ...(failure.holder === 'leader' ? ['–', '–'] : cellsOf(all, labelOf(failure, 'lan'), others)),
   ])
-  const thrown = throwingHolders.map(({ title, label }) => [
-    title,
+  const further = [...shortSessions, ...throwingHolders].map((failure) => [
+    failure.title,
+    ...cellsOf(all, lifelineLabelOf(failure), ['quorate']),
     '–',
     '–',
-    ...cellsOf(all, label, ['quorate']),
+    ...cellsOf(all, failure.label, ['quorate']),
     '–',
     '–',
   ])
-  return [...signalled, ...thrown]
+  return [...signalled, ...further]
 }
 
 /** The rows of the README's failover table: a follower and a leader with the guides' options, and the others. */
 export function deathCells(all: readonly Measured[]): string[][] {
   const withLan = (failure: Failure) => labelOf(failure, 'lan')
   const deaths = {
-    'Threw an uncaught exception': throwingHolders.map(({ label }) => label),
-    'Was killed with `kill -9`': [holderKilled, leadingHolderKilled].map(withLan),
+    'Threw an uncaught exception': throwingHolders.map(lifelineLabelOf),
+    'Was killed with `kill -9`': [holderKilled, leadingHolderKilled].map(lifelineLabelOf),
     'Lost its machine (measured by freezing the process)': frozenHolders.map(withLan),
+    'The same, with `sessionTimeoutMs: 2000`': shortSessions.map(({ label }) => label),
   }
   return Object.entries(deaths).map(([title, labels]) => [
     title,

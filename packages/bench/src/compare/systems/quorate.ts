@@ -1,11 +1,13 @@
 /**
  * Quorate in the comparison. The application and the peer are one process, so there is no client.
  */
+import { randomBytes } from 'node:crypto'
 import { readdirSync, readFileSync } from 'node:fs'
 import { basename, dirname, join } from 'node:path'
 import process from 'node:process'
 import { installedProgram, releasedProgram } from '@quorate/tools/built-program'
 import type { PeerOptions } from 'quorate'
+import { sharedHosts } from './hosts.ts'
 import type { Command } from './program.ts'
 import {
   addressOf,
@@ -23,11 +25,12 @@ export type Build = () => Promise<string>
 const cluster = 'side-by-side'
 const servedNetwork = 4
 const presets = { default: 'lan', fast: 'local' } as const
-/** The options of the variants without crash evidence. The last are those of the deployment guides. */
+/** The options of the variants without crash evidence. */
 const withoutEvidence = {
   datacenter: { crashEvidence: 'off', timing: 'datacenter', worker: true },
   lan: { crashEvidence: 'off', timing: 'lan' },
   throws: { crashEvidence: 'off', releaseOnExit: true },
+  short: { crashEvidence: 'off', timing: { sessionTimeoutMs: 2_000, safetyPeriodMs: 5_000 } },
 } as const
 
 export const checkout = buildOf()
@@ -52,6 +55,9 @@ export function quorateOf(build: Build): System {
       datacenter: embedded(build, withoutEvidence.datacenter),
       lan: embedded(build, withoutEvidence.lan),
       throws: inFastify(embedded(build, withoutEvidence.throws)),
+      short: embedded(build, withoutEvidence.short),
+      lifelines: withLifelines(build),
+      'lifelines-throws': inFastify(withLifelines(build)),
     },
   }
 }
@@ -81,6 +87,26 @@ export function embedded(build: Build, overrides: Partial<PeerOptions> = {}): Sy
       followerClient: undefined,
       leads: async (_, peer) => (await peer.ask('leader', 'leader')).leader === true,
     }),
+  }
+}
+
+/** The options of the deployment guides, with each peer in a network namespace of its own. */
+function withLifelines(build: Build): System {
+  let port = 7_400
+  return {
+    ...embedded(build),
+    layOut: async (place) => {
+      const lan = await sharedHosts()
+      port++
+      const seeds = lan.numbers.map((number) => `${lan.addressOf(number)}:${port}`)
+      const secret = randomBytes(32).toString('base64')
+      const { peers } = await commands(place, seeds, { crashEvidence: 'lifelines', secret }, build)
+      return {
+        ...(await embedded(build).layOut(place)),
+        peers: peers.map((peer, i): Command => ['env', ...lan.enter(i + 1), ...peer]),
+        peerAddresses: seeds,
+      }
+    },
   }
 }
 
@@ -148,16 +174,16 @@ function served(build: Build): System {
   }
 }
 
-/** Returns the command and the address of each peer, on the loopback subnet with this number. */
+/** Returns the command and the address of each peer, on the loopback subnet with this number or at these addresses. */
 export async function commands(
   place: Place,
-  network: number,
+  network: number | string[],
   overrides: Partial<PeerOptions> = {},
   build = checkout,
 ) {
   const { size, directory, timing, nodeArguments = [] } = place
   const path = await build()
-  const seeds = await freeAddresses(size, network)
+  const seeds = Array.isArray(network) ? network : await freeAddresses(size, network)
   const peers = seeds.map((address, i): Command => {
     const [host, port] = address.split(':')
     const options: PeerOptions = {

@@ -29,21 +29,24 @@ async function run(systems: readonly System[]) {
 describe('comparison benchmark: failover rows', () => {
   it('measures Quorate again for each row, in the setup of that row', async () => {
     const { used } = await run([quorate])
-    const { datacenter, lan, throws } = quorate.variants ?? {}
+    const { datacenter, lan, throws, lifelines, short } = quorate.variants ?? {}
     const times = (system?: System) => used.filter((it) => it === system).length
-    assert.deepEqual([quorate, datacenter, lan, throws].map(times), [3, 5, 5, 2])
+    assert.deepEqual(
+      [quorate, datacenter, lan, throws, lifelines, short].map(times),
+      [3, 5, 5, 2, 3, 2],
+    )
   })
 
   it('measures another system once each for a killed leader, a killed holder and a frozen one', async () => {
     const { measured } = await run([etcd])
     const numbers = measured.flatMap(({ samples }) => samples.etcd)
-    assert.deepEqual(numbers, [1, 2, 2, 1, 2, 2, 3, 3, 1, 2, 2, 3, 3, 2, 2])
+    assert.deepEqual(numbers, [1, 2, 2, 1, 2, 2, 3, 3, 1, 2, 2, 3, 3, 2, 2, 1, 2, 2, 2, 2, 3, 3])
   })
 
   it('leaves the gateway out of the rows without crash evidence', async () => {
     const { measured } = await run([gateway])
     for (const { figure, samples } of measured) {
-      assert.equal(samples.gateway === undefined, figure.label.endsWith('no evidence'))
+      assert.equal(samples.gateway === undefined, /(no evidence|lifelines)$/.test(figure.label))
     }
   })
 })

@@ -77,6 +77,7 @@ describe('comparison benchmark: headline figures', () => {
     }))
     assert.deepEqual(failoverCells(some)[0], [
       'Leader killed → next write',
+      '–',
       '40.0 ms',
       '300 ms',
       '450 ms',
@@ -91,13 +92,15 @@ describe('comparison benchmark: headline figures', () => {
       cells.map((cell) => cell[0]).join(''),
     ])
     assert.deepEqual(filled, [
-      ['Leader killed → next write', '22238'],
-      ['Lock holder killed → next holder', '22238'],
-      ['Leader with the lock killed → next holder', '222––'],
-      ['Lock holder frozen → next holder', '–2238'],
-      ['Leader with the lock frozen → next holder', '–22––'],
-      ['Lock holder throws → next holder', '––2––'],
-      ['Leader with the lock throws → next holder', '––2––'],
+      ['Leader killed → next write', '222238'],
+      ['Lock holder killed → next holder', '222238'],
+      ['Leader with the lock killed → next holder', '2222––'],
+      ['Lock holder frozen → next holder', '––2238'],
+      ['Leader with the lock frozen → next holder', '––22––'],
+      ['Lock holder frozen → next holder, session of 2 s', '–––2––'],
+      ['Leader with the lock frozen → next holder, session of 2 s', '–––2––'],
+      ['Lock holder throws → next holder', '2––2––'],
+      ['Leader with the lock throws → next holder', '2––2––'],
     ])
   })
 
@@ -107,12 +110,14 @@ describe('comparison benchmark: headline figures', () => {
       .flatMap((cells) => cells.slice(1, 3))
       .map((cell) => figures[Number.parseFloat(cell)]?.label.replace(/ →[^,]*/, ''))
     assert.deepEqual(labels, [
-      'the holder of a lock throws, no evidence',
-      'a holder that leads throws, no evidence',
-      'kill -9 of the holder of a lock, lan, no evidence',
-      'kill -9 of a holder that leads, lan, no evidence',
+      'the holder of a lock throws, lifelines',
+      'a holder that leads throws, lifelines',
+      'kill -9 of the holder of a lock, lifelines',
+      'kill -9 of a holder that leads, lifelines',
       'SIGSTOP of the holder of a lock, lan, no evidence',
       'SIGSTOP of a holder that leads, lan, no evidence',
+      'SIGSTOP of the holder of a lock, session of 2 s, no evidence',
+      'SIGSTOP of a holder that leads, session of 2 s, no evidence',
     ])
   })
 
