@@ -10,7 +10,7 @@ const peer = await createPeer({
   storage: './data',
   bootstrap,
   stopOnSignal: true,
-  releaseOnExit: true,
+  crashEvidence: 'lifelines',
 })
 // A fatal error, such as that of a disk, stops the peer. Fail, so that a supervisor restarts the program.
 peer.on('fatal', ({ error }) => {
