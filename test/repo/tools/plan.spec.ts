@@ -44,6 +44,10 @@ describe('the plan of a test run', () => {
     )
   })
 
+  it('leaves out no slow test with --everything alone', () => {
+    assert.deepEqual(planOf(['--everything']), planOf(['--full']))
+  })
+
   it('has a help text with every option', () => {
     assert.deepEqual(usage.match(/(?<=^ {2}(-\w, )?--)[\w-]+/gm), Object.keys(options))
   })

@@ -13,7 +13,7 @@ With paths, runs these files and folders, of any kind, and prints their whole ou
   --full            Runs the quick kinds with their slowest tests, and all seeds and items
   --quick           Runs only the quick kinds in the paths
   --long            Runs the other kinds and the QUIC lane, as "npm run test:long" does
-  --everything      With --long, leaves out no test, and adds all of --quic
+  --everything      Leaves out no test of the chosen kinds; with --long, adds all of --quic
   --quic            Runs the integration tests over QUIC, and nothing else
   --find-slow       Runs like plain "npm test", and adds its slow tests to test/slow-tests.json
   --lanes N         Runs at most N jobs on real time at once (default: one more than the cores)
@@ -48,8 +48,8 @@ export function optionsOf(args: readonly string[]) {
   if (!/^[1-9]\d*$/.test(values.lanes)) {
     throw new Error(`--lanes is "${values.lanes}", but must be a positive whole number`)
   }
-  const { full, long, quic, failed, grep } = values
-  const isPlain = paths.length === 0 && !(full || long || quic || failed)
+  const { full, everything, long, quic, failed, grep } = values
+  const isPlain = paths.length === 0 && !(full || everything || long || quic || failed)
   if (values['find-slow'] && (!isPlain || grep !== undefined)) {
     throw new Error('--find-slow needs the plain quick run; leave out paths and other selections')
   }
