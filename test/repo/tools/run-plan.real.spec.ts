@@ -79,6 +79,13 @@ describe('a test run', function () {
     assert.deepEqual(failedNames(), [])
   })
 
+  it('keeps a failure if the job then skips every test, as without root', () => {
+    const job = jobOf('bad', '')
+    recordJob(job, { results: { passed: 1, failed: 1, skipped: 0 } }, lastRunsFile)
+    recordJob(job, { results: { passed: 0, failed: 0, skipped: 2 } }, lastRunsFile)
+    assert.deepEqual(failedNames(), ['bad'])
+  })
+
   it('repeats no file that has been deleted', () => {
     const job = jobOf('gone', '')
     recordJob(job, { results: { failed: 1 } }, lastRunsFile)

@@ -15,11 +15,15 @@ interface LastRuns {
   readonly failed: readonly Job[]
 }
 
-/** A failure stays until a job passes that has all of its tests, so `.ci/run` keeps those of both its runs. */
+/**
+ * A failure stays until a job passes that has all of its tests, so `.ci/run` keeps those of both its runs.
+ * A job that skipped every test has not passed.
+ */
 export function recordJob(job: Job, outcome: Outcome, file: string): void {
   const { wallSeconds, processorSeconds, results } = outcome
   const before = read(file)
-  const others = before.failed.filter((failed) => !covers(job, failed))
+  const hasOnlySkipped = results.skipped > 0 && results.passed + results.failed === 0
+  const others = before.failed.filter((failed) => hasOnlySkipped || !covers(job, failed))
   const record: LastRuns = {
     times: { ...before.times, [job.name]: { wallSeconds, processorSeconds } },
     failed: results.failed > 0 ? [...others, job] : others,
