@@ -103,7 +103,7 @@ export class StallWatch implements Component {
     context.mark('replication-stalled')
     this.#warn(
       peer === id
-        ? `for ${this.#stallMs} ms the leader has sent only entries that do not continue this peer's log; a leader of 0.3.0 or earlier does not resend lost entries, so restart the leader or transfer its leadership`
+        ? `for ${this.#stallMs} ms the leader has sent only entries that do not continue this peer's log; run \`quorate doctor\`, which tells whether this peer's disk went back in time; a leader of 0.3.0 or earlier does not resend lost entries, so if it is one, restart the leader or transfer its leadership`
         : `the voter ${this.#nameOf(peer)} has stored no new entries for ${this.#stallMs} ms, and counts as missing; ${this.#adviceFor(peer)}`,
     )
   }
