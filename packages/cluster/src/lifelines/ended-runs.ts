@@ -1,6 +1,6 @@
 /**
- * Acts on the signature of a lifeline: it ends the run's session and lease, which takes a majority
- * of the voters. Membership and the rules for a bootstrap or a recovery never see it, because there
+ * Acts on the signature of a lifeline: this voter stops protecting the run's lease, and a majority
+ * of the voters ends its session. Membership and the rules for a bootstrap or a recovery never see it, because there
  * one peer's evidence would suffice.
  *
  * A cloned or restored disk repeats an identity and a boot counter, so only the nonce names a run.

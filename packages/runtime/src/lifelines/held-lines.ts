@@ -56,12 +56,26 @@ export class HeldLines {
         keepAliveInitialDelay: keepAliveMs,
         onread: { buffer: Buffer.alloc(1), callback },
       })
-      line.unref().on('error', lost).on('end', lost).write(token)
+      resetOnDestroy(line)
+      line.unref().on('error', lost).on('end', lost).on('close', lost).write(token)
       return line
     }
     // The order is all that could tell the lines apart.
     const roles = ['drained', 'unread'] as const
     const lines = (randomInt(2) === 0 ? roles : roles.toReversed()).map(open)
     this.#pairs.set(token, lines)
+  }
+}
+
+/**
+ * Other code can get hold of a line, as through the diagnostics channel `net.client.socket`. If it
+ * destroyed all sockets in the usual way, this live process would send the signature.
+ */
+function resetOnDestroy(line: Socket): void {
+  const destroy = line.destroy.bind(line)
+  line.destroy = () => {
+    line.destroy = destroy
+    resetLine(line)
+    return line
   }
 }

@@ -1,4 +1,5 @@
 import assert from 'node:assert/strict'
+import { subscribe, unsubscribe } from 'node:diagnostics_channel'
 import { once } from 'node:events'
 import { connect, createServer } from 'node:net'
 import { parseAddress } from '@quorate/kernel'
@@ -57,6 +58,26 @@ describe('the lines of a pair', () => {
       assert.deepEqual(events(voter), ['accepted', 'accepted', 'reset', 'reset'])
     })
   }
+
+  for (const error of [undefined, new Error('shutting down')]) {
+    it(`are both reset when other code destroys every socket, with ${error}`, async () => {
+      const seen = []
+      const collect = ({ socket }) => seen.push(socket)
+      subscribe('net.client.socket', collect)
+      const { voter, holder } = await openPair().finally(() =>
+        unsubscribe('net.client.socket', collect),
+      )
+      for (const socket of seen) socket.destroy(error)
+      await voter.nth('lifeline', 3)
+      assert.deepEqual(events(voter), ['accepted', 'accepted', 'reset', 'reset'])
+      await until('the holder has noticed', () => events(holder).includes('lost'))
+    })
+  }
+
+  it('are not held on WSL 1', () => {
+    assert.equal(lifelineObstacle(process, '4.4.0-19041-Microsoft'), 'platform')
+    assert.equal(lifelineObstacle(process, '5.15.153.1-microsoft-standard-WSL2'), undefined)
+  })
 
   it('stay open at the holder when the other end closes them', async () => {
     const ended = []
