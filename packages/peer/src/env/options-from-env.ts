@@ -137,7 +137,7 @@ function warnOfSlips(variables: Map<string, string>): void {
       )
     }
     if (peerVariables.includes(name) || ofCommand.test(name)) continue
-    const nearest = nearestNames(name.replace('QUORATE', ''), suffixes).map(
+    const nearest = nearestNames(name.toUpperCase().replace('QUORATE', ''), suffixes).map(
       (one) => `QUORATE${one}`,
     )
     const advice = didYouMean(nearest) ?? `the variables are ${peerVariables.join(', ')}`

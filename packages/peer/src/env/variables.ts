@@ -13,13 +13,12 @@ export function isServiceLink(name: string, value: string): boolean {
 }
 
 /** Returns the variables that are set. Templates of deployments leave one empty to mean "not set". */
-export function variablesIn(env: Environment): Map<string, string> {
+export function variablesIn(env: Environment, platform = process.platform): Map<string, string> {
   const variables = new Map<string, string>()
   for (const [written, value] of Object.entries(env)) {
     // Windows ignores a name's case, and a file's byte order mark ends up in its first name.
-    const name = written.trim().toUpperCase()
-    if (!name.startsWith('QUORATE_') || !value || (name !== written && variables.has(name)))
-      continue
+    const name = platform === 'win32' ? written.trim().toUpperCase() : written.trim()
+    if (!/^QUORATE_/i.test(name) || !value || (name !== written && variables.has(name))) continue
     const cleaned = cleanedValue(name, String(value))
     if (cleaned !== '' && !isServiceLink(name, cleaned)) variables.set(name, cleaned)
   }

@@ -5,6 +5,7 @@ import { join } from 'node:path'
 import { mock } from 'node:test'
 import { inspect } from 'node:util'
 import { optionsFromEnv } from '../../src/env/options-from-env.ts'
+import { variablesIn } from '../../src/env/variables.ts'
 
 const secret = 'a passphrase of plain words'
 const prefixed = (env) =>
@@ -101,14 +102,23 @@ describe('optionsFromEnv', () => {
     })
   }
 
-  it('accepts capitals in keywords, any case in names, and a byte order mark', () => {
+  it('accepts capitals in keywords, and a byte order mark', () => {
     const env = {
       '\uFEFFQUORATE_LAN': 'False',
-      Quorate_Bootstrap: 'AUTO',
+      QUORATE_BOOTSTRAP: 'AUTO',
       QUORATE_TRANSPORT: 'TCP',
     }
     const options = { discovery: { lan: false }, bootstrap: 'auto', transport: 'tcp' }
     assert.deepEqual(optionsFromEnv(env), options)
+  })
+
+  it("ignores a name's case only on Windows, and warns of it elsewhere", () => {
+    const env = { quorate_data: '/data' }
+    assert.equal(variablesIn(env, 'win32').get('QUORATE_DATA'), '/data')
+    assert.equal(variablesIn(env, 'linux').get('QUORATE_DATA'), undefined)
+    if (process.platform === 'win32') return
+    assert.deepEqual(optionsFromEnv(env), {})
+    assert.match(warnings.join(), /quorate_data; did you mean 'QUORATE_DATA'/)
   })
 
   it('keeps a path that exists as it is written', () => {
