@@ -86,7 +86,10 @@ function setAt(options: object, path: string, value: unknown): void {
   if (rest.length > 0) setAt(target[field] as object, rest.join('.'), value)
 }
 
-function requireCompanions(variables: Map<string, string>, { listen }: Partial<PeerOptions>): void {
+function requireCompanions(
+  variables: Map<string, string>,
+  { listen, discovery }: Partial<PeerOptions>,
+): void {
   const names = peerVariables.filter((name) => variables.has(name))
   const detail = names.find((name) => name.startsWith('QUORATE_KUBERNETES_'))
   if (detail !== undefined && !variables.has('QUORATE_KUBERNETES')) {
@@ -96,7 +99,8 @@ function requireCompanions(variables: Map<string, string>, { listen }: Partial<P
       `a selector such as app=orders when ${detail} is set`,
     )
   }
-  const source = names.find((name) => /_(SEEDS|DNS|PEERS_FILE|KUBERNETES)$/.test(name))
+  const list = names.find((name) => /_(SEEDS|DNS|PEERS_FILE|KUBERNETES)$/.test(name))
+  const source = list ?? (discovery?.lan === true ? 'QUORATE_LAN' : undefined)
   if (source === undefined || listen?.host !== undefined) return
   const rule = `a host and port such as 0.0.0.0:7400 when ${source} is set, or each machine starts its own cluster`
   throw refusal('QUORATE_LISTEN', variables.get('QUORATE_LISTEN'), rule)

@@ -194,6 +194,9 @@ describe('optionsFromEnv', () => {
         })
       }
     }
+    assert.throws(() => read({ LAN: 'true' }), {
+      message: /^QUORATE_LISTEN .* when QUORATE_LAN is/,
+    })
     assert.throws(() => read({ KUBERNETES_PORT: '1' }), { message: /^QUORATE_KUBERNETES must be/ })
   })
 
