@@ -37,6 +37,18 @@ describe("the outcome of a drain's error", function () {
     await assert.rejects(run, error('unknown'))
   })
 
+  it("is the deadline's own error for a run that waits inside a job", async () => {
+    await using q = await Queues.start({ size: 1 })
+    const peer = q.peer(0)
+    const { jobs } = peer
+    await using _held = await lock(peer, 'a').acquire()
+    const signal = jobs.drainDeadline
+    const run = jobs.call(() => lock(peer, 'a').run(() => {}, { signal }))
+    void peer.drain({ timeoutMs: 50 })
+    await assert.rejects(run, error('unknown'))
+    await assert.rejects(run, (thrown) => thrown === signal.reason)
+  })
+
   it('is unknown for an election inside a job, whose function has run', async () => {
     await using q = await Queues.start({ size: 1 })
     const peer = q.peer(0)
