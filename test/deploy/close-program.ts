@@ -17,5 +17,9 @@ console.log('created')
 await peer.ready()
 queue(peer, 'mails').text.process(({ value }) => console.log(`item ${value}`))
 const reports = scheduler(peer, 'reports', { schedule: '@yearly', run() {} })
-reports.signal.addEventListener('abort', () => console.log('scheduler ended'))
+reports.signal.addEventListener('abort', () => {
+  console.log('scheduler ended')
+  // As at the end of a block with `await using peer`.
+  void peer[Symbol.asyncDispose]()
+})
 server.listen(0, '127.0.0.1', () => console.log(`port ${Object(server.address()).port}`))

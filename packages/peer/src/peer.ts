@@ -20,6 +20,7 @@ import { assemble } from './core/assemble.ts'
 import type { PeerComponents } from './core/components.ts'
 import type { PeerSettings } from './core/settings.ts'
 import { stopGracefully } from './core/shutdown.ts'
+import { closingKey } from './jobs/closing.ts'
 import { checkDrainOptions, type Drained, type DrainOptions } from './jobs/drain-options.ts'
 import type { Jobs } from './jobs/jobs.ts'
 import type { Messages } from './messages/messages.ts'
@@ -311,7 +312,12 @@ export class Peer extends PeerEmitter {
 
   /** Like `stop`, but first waits for a drain in progress, whose refusals may have ended the block. */
   async [Symbol.asyncDispose](): Promise<void> {
-    if (this.#components.jobs.draining.aborted) await this.drain()
+    const { jobs } = this.#components
+    if (jobs[closingKey].aborted && !jobs.draining.aborted) {
+      // `stopOnSignal.close` is running, and the drain follows it.
+      await new Promise<void>((resolve) => onAbort(jobs.draining, resolve))
+    }
+    if (jobs.draining.aborted) await this.drain()
     await this.stop()
   }
 }
