@@ -1,8 +1,10 @@
 /** Opens the real network, clock and storage ports, and starts a peer on them. */
+
 import { awaitNetwork, isScaledAway, lostAddressCheck, type PortsOptions } from '@quorate/runtime'
 import { detached } from './async/async-context.ts'
 import type { HostFactory } from './contract/peer-host.ts'
 import type { PeerSettings } from './core/settings.ts'
+import { retirements } from './core/shutdown.ts'
 import { openSoundPorts } from './host/open-sound-ports.ts'
 import { onPorts } from './host/ports-host.ts'
 import { stoppedError } from './model/errors.ts'
@@ -92,6 +94,7 @@ async function create(
       options.storage && kubernetes && (() => isScaledAway(kubernetes, peer.address))
     const stop = (signal?: string) => {
       const isLeaving = () => leaveSignal?.hasArrived(signal) === true
+      retirements.set(peer, isLeaving)
       return drainThenStop(peer, stopOptions, ended.promise, isForGood, { closers, isLeaving })
     }
     signalStop?.started({ stop })

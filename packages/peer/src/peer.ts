@@ -19,7 +19,7 @@ import type { HostFactory } from './contract/peer-host.ts'
 import { assemble } from './core/assemble.ts'
 import type { PeerComponents } from './core/components.ts'
 import type { PeerSettings } from './core/settings.ts'
-import { stopGracefully } from './core/shutdown.ts'
+import { retirements, stopGracefully } from './core/shutdown.ts'
 import { closingKey } from './jobs/closing.ts'
 import { checkDrainOptions, type Drained, type DrainOptions } from './jobs/drain-options.ts'
 import type { Jobs } from './jobs/jobs.ts'
@@ -298,7 +298,8 @@ export class Peer extends PeerEmitter {
    * needs stays while other peers drain, at most until the deadline of its own drain.
    */
   stop(): Promise<void> {
-    return stopGracefully(this.#components, !this.#components.host.isDurable)
+    const isRetired = retirements.get(this)?.() === true
+    return stopGracefully(this.#components, isRetired || !this.#components.host.isDurable)
   }
 
   /**

@@ -59,3 +59,9 @@ async function end(peer: PeerComponents, reason: unknown): Promise<void> {
   peer.readiness.stop(reason)
   await peer.host.close().finally(peer.onEnded)
 }
+
+/**
+ * For each signalled peer, whether the signal of `leaveOn` has arrived. Its `stop()` then leaves,
+ * because the application's own handler may call it before `stopOnSignal` calls `leave()`.
+ */
+export const retirements = new WeakMap<object, () => boolean>()
