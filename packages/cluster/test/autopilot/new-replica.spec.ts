@@ -70,6 +70,12 @@ describe('a replica on an empty disk', () => {
     assert.deepEqual([replica.reason, sent], [undefined, []])
   })
 
+  it('does not wait for a full voter, which such a leader never replaces', () => {
+    const { replica } = joined({ isFull: true })
+    replica.work(5_000)
+    assert.equal(replica.reason, undefined)
+  })
+
   it('waits for as long as such a leader takes to replace a missing voter', () => {
     const { replica, down, configure } = joined()
     down.add('d')

@@ -18,6 +18,7 @@ import type { Configuration, StateEffect } from '@quorate/replicated-state'
 import type { VoterHints } from '../../connections/voter-hints.ts'
 import type { ClusterInput } from '../../contract/cluster.ts'
 import { missingVoters } from '../../health/missing-voters.ts'
+import { stalledVoters } from '../../health/stalled-voters.ts'
 import { isGone } from '../../members/is-gone.ts'
 import type { Component } from '../../routing/component.ts'
 import type { Inbound } from '../../routing/inbox.ts'
@@ -100,7 +101,7 @@ export class NewReplica implements Component {
       // A leader of 0.7.0 or earlier does not answer. By now, membership has missed a silent voter.
       const missing = missingVoters(this.#parts)
       const heard = voters.filter((voter) => !missing.includes(voter) && state.sessions.of(voter))
-      this.#judge(heard, now)
+      this.#judge([...heard, ...this.#unwritable(voters)], now)
     }
   }
 
@@ -111,9 +112,10 @@ export class NewReplica implements Component {
 
   #judge(heard: readonly PeerId[], now: Instant): void {
     const { state, context, timing } = this.#parts
-    const voters = state.configuration?.voters
-    if (this.reason === undefined || voters === undefined) return
-    const lacking = voters.filter((voter) => this.#isLeaving(voter, now) || !heard.includes(voter))
+    const { configuration } = state
+    if (this.reason === undefined || configuration === undefined) return
+    const { voters } = configuration
+    const lacking = this.#lacking(configuration, heard, now)
     const isTolerant = voters.length - lacking.length > majority(voters.length)
     const names = lacking.map((voter) => this.#hints.of(voter)?.name ?? voter).join(', ')
     const cause = names
@@ -126,6 +128,23 @@ export class NewReplica implements Component {
     if (isTolerant || this.#isWaiting) return
     const text = `one more failure stops the cluster, because ${cause}; restore them, or add a replica, before you stop another`
     context.push({ type: 'replication-warning', text })
+  }
+
+  /** A full or stalled voter keeps its vote, so it is a reason to wait only while another vote moves. */
+  #lacking({ voters, seats }: Configuration, heard: readonly PeerId[], now: Instant): PeerId[] {
+    const going = voters.filter((voter) => this.#isLeaving(voter, now) || !heard.includes(voter))
+    const hasVacancy = voters.length % 2 === 0 && voters.length < seats && this.#mayMoveVote()
+    if (going.length === 0 && !hasVacancy) return []
+    return [...new Set([...going, ...this.#unwritable(voters)])]
+  }
+
+  /** The voters that run, but whose disk is full or stalled. */
+  #unwritable(voters: readonly PeerId[]): PeerId[] {
+    const { membership } = this.#parts
+    const stalled = stalledVoters(voters, membership)
+    return voters
+      .filter((voter) => membership.get(voter)?.status === 'alive')
+      .filter((voter) => stalled.includes(voter) || this.#tagsOf(voter).isFull)
   }
 
   /** Whether a learner could get a vote, in a set that tolerates a failure. */

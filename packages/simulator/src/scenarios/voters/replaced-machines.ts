@@ -246,6 +246,17 @@ export const waitingCannotHelp: Scenario = {
   },
 }
 
+export const replacedBesideFullVoter: Scenario = {
+  name: 'machines are replaced one by one beside a voter whose disk is full',
+  run: (begin) => {
+    const { script, operator, peers } = withExpect(begin, { expect: 5 })
+    script.fillDisk(peers[1])
+    script.checkWrite(peers[0])
+    operator.replace(peers.slice(2), () => ['new-address', 'stop'])
+    script.checkWrite(peers[0])
+  },
+}
+
 export const voterLostDuringWait: Scenario = {
   name: 'a new replica warns if a second voter is lost after it has taken the vote of the first',
   run: (begin) => {
