@@ -8,6 +8,7 @@ import {
   type Address,
   earliest,
   type Instant,
+  isDue,
   type LifelineInput,
   type Lifelines,
   type PeerId,
@@ -59,6 +60,7 @@ export class LifelineWatcher implements Component {
   readonly #unanswered = new Map<Pair, number>()
   #steppedAt: Instant = Number.POSITIVE_INFINITY
   #blindUntil: Instant = Number.NEGATIVE_INFINITY
+  #wakeAt: Instant | undefined
 
   constructor(parts: WatcherOptions) {
     this.#parts = parts
@@ -66,8 +68,7 @@ export class LifelineWatcher implements Component {
 
   /** After a stall, two endings that were minutes apart are read together, so they prove nothing. */
   begin(now: Instant): void {
-    const stallMs = Math.max(minStallMs, 4 * this.#parts.timing.beatMs)
-    if (now - this.#steppedAt > stallMs) this.#blindUntil = now + minStallMs
+    if (now - this.#steppedAt > this.#stallMs) this.#blindUntil = now + minStallMs
     this.#steppedAt = now
   }
 
@@ -94,6 +95,7 @@ export class LifelineWatcher implements Component {
     const { connections, membership } = this.#parts
     if (!this.#isVoter) this.#dropAll()
     for (const [pair, at] of this.#expiries) if (at <= now) this.#drop(pair)
+    this.#keepAwake(now)
     for (const [pair, number] of this.#unanswered) {
       if (!connections.isDirect(pair.peer)) continue
       this.#unanswered.delete(pair)
@@ -107,13 +109,28 @@ export class LifelineWatcher implements Component {
   }
 
   deadline(): Instant | undefined {
-    let first: Instant | undefined
+    let first = this.#wakeAt
     for (const at of this.#expiries.values()) first = earliest(first, at)
     return first
   }
 
   get #isVoter(): boolean {
     return this.#parts.state.configuration?.voters.includes(this.#parts.id) === true
+  }
+
+  get #stallMs(): number {
+    return Math.max(minStallMs, 4 * this.#parts.timing.beatMs)
+  }
+
+  /**
+   * A leader that frees a large heap stops its heartbeats long before its lines end. If probes are rare
+   * too, the voter needs steps of its own, or it would take that silence for a stall.
+   */
+  #keepAwake(now: Instant): void {
+    const everyMs = this.#stallMs / 2
+    const isNeeded = this.#byPeer.size > 0 && this.#parts.timing.probeIntervalMs > everyMs
+    if (!isNeeded) this.#wakeAt = undefined
+    else if (isDue(this.#wakeAt ?? now, now)) this.#wakeAt = now + everyMs
   }
 
   /** The offer tells the holder that its earlier pair is dropped, so that it may close those lines. */

@@ -1,4 +1,5 @@
 /** Lifelines show the end of a process where no refusal is trusted, and never show that of a live one. */
+import { wanTiming } from '@quorate/kernel'
 import type { SimulatedPeer } from '../../peer.ts'
 import type { Scenario } from '../scenario.ts'
 import type { Script, Setting } from '../script.ts'
@@ -34,6 +35,24 @@ export const killedBesideOneVoter: Scenario = {
     script.run(10_000)
     script.crash(holder)
     script.until('the lock is free', () => !isLocked(script, next), maxTakeoverMs)
+  },
+}
+
+export const slowlyDyingLeader: Scenario = {
+  name: 'a wide-area leader that falls silent before it ends is shown by its lifelines',
+  run: (begin) => {
+    for (const silentMs of [900, 1_200, 1_500]) {
+      const script = begin({ ...withLifelines, timing: wanTiming })
+      script.startMany(3, { hasBootstrap: true })
+      const leader = script.settle(30_000)
+      awaitWatchers(script, leader)
+      script.run(3_000)
+      script.pause(leader)
+      script.run(silentMs)
+      script.crash(leader)
+      const isShown = () => script.marks('lifeline-evidence') === 2
+      script.until('both other voters have evidence', isShown, maxTakeoverMs)
+    }
   },
 }
 
