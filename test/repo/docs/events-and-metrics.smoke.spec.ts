@@ -40,6 +40,7 @@ describe('the reference of events and metrics', () => {
     await using peer = await createPeer({
       cluster: uniqueCluster('docs'),
       bootstrap: { expect: 1 },
+      crashEvidence: 'lifelines',
     })
     await peer.ready()
     const shown = JSON.parse(JSON.stringify(peer.inspect())) as Record<string, object>

@@ -57,7 +57,8 @@ describe('an ephemeral key of a session that ends', function () {
   for (const [what, make] of Object.entries(creators)) {
     it(`${what} rejects, and the error gives the outcome`, async () => {
       const held: boolean[] = []
-      for (const seed of [1, 2, 3]) {
+      // Only some seeds hit the race, and which ones changes with the timing of the protocols.
+      for (let seed = 1; seed <= 3 || (seed <= 30 && !held.includes(true)); seed++) {
         const { error, isHeld, state } = await ask(seed, make)
         assert.ok(error instanceof OperationAbandonedError, `seed ${seed}: ${error}`)
         assert.deepEqual([error.outcome, await error.settled], ['applied', 'applied'])
