@@ -4,7 +4,8 @@
  * unsent never arrives.
  *
  * A sender that has ended cannot say what it skipped. For that one, any notice of a loss since its
- * start is enough, and none is due to a receiver that never got a broadcast from it.
+ * start is enough, and none is due to a receiver that never got a broadcast from it. A receiver that
+ * was cut off meanwhile is told so under its own id.
  *
  * More is promised under some faults, which a scenario names in `faults`.
  */
@@ -138,7 +139,9 @@ export class Deliveries implements Observer {
       const { number, to = run.id, at, receivers } = broadcasts[count] as Sent
       if (number > upTo) break
       if (to !== run.id || at <= takesSince || receivers.has(run.id)) continue
-      const isTold = (lossAt.get(toldBy) ?? -1) >= (isLenient ? sender.startedAt : at)
+      const isTold =
+        (lossAt.get(toldBy) ?? -1) >= (isLenient ? sender.startedAt : at) ||
+        (hasEnded && (lossAt.get(run.id) ?? -1) >= at)
       if (isTold) this.#simulation.count('app-message-lost')
       else this.#report(run, `misses broadcast ${number} of ${sender.name}, and is not told`)
     }
