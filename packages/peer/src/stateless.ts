@@ -5,6 +5,7 @@
  * A copy must work beside the original. `detached` needs one value for the whole process, and keeps it
  * in `processWide`, where every copy finds the same one.
  */
+/** @internal */
 export { syncFile } from '@quorate/runtime'
 export { checkedPath, checkOptions, noOptions } from './arguments/operation-arguments.ts'
 export { given, isWhole, requireBoolean, requireFields, requireRule } from './arguments/rules.ts'

@@ -251,7 +251,10 @@ describe('The built packages', function () {
       ...writeProtocolSamples(directory),
     ]
     writeFileSync(project, JSON.stringify({ compilerOptions, files }))
-    await run(...command('tsc', ['--project', project]))
+    // The compiler prints its errors to stdout, which the error's message lacks.
+    await run(...command('tsc', ['--project', project])).catch((error) =>
+      assert.fail(error.stdout || error),
+    )
   })
 })
 

@@ -18,7 +18,7 @@ export interface WorkerSettings {
   readonly options: Omit<ResolvedOptions, 'logger' | 'worker'>
   /** Whether the main thread has a `discovery.resolve`, which cannot be cloned. */
   readonly hasResolve: boolean
-  /** Why the thread that created the peer can hold no lifelines. */
+  /** Why the thread that created the peer can hold no lifelines. @internal */
   readonly lifelineObstacle?: Lifelines['obstacle']
   /** The time origin that both threads share; see `clockFrom`. */
   readonly origin: Instant
@@ -42,7 +42,11 @@ export type MainFunctions = {
 
 export type ToWorker =
   | CallMessage
-  | LifelineInput
+  | {
+      readonly type: 'lifeline'
+      /** @internal */
+      readonly input: LifelineInput
+    }
   | { readonly type: 'start' }
   | { readonly type: 'commands'; readonly commands: readonly ClusterCommand[] }
   /** The worker answers once it has dispatched all earlier commands. */
@@ -63,7 +67,11 @@ export type ToMain =
     }
   /** Asks for a `pong`, which shows that the main thread's event loop runs. */
   | { readonly type: 'ping' }
-  | { readonly type: 'lines'; readonly command: HeldLinesCommand }
+  | {
+      readonly type: 'lines'
+      /** @internal */
+      readonly command: HeldLinesCommand
+    }
   | SnapshotPart
   | Update
   | CallMessage

@@ -80,7 +80,7 @@ class Thread {
         this.#mainThread.start()
         return this.#host.start()
       case 'lifeline':
-        return onLifeline?.(message)
+        return onLifeline?.(message.input)
       case 'pong':
         return this.#mainThread.onAnswer()
       case 'commands':

@@ -114,7 +114,7 @@ class WorkerHost implements PeerHost {
   readonly #calls = new ThreadCalls<WorkerFunctions>((message) => this.#post(message))
   readonly #functions: MainFunctions
   /** Undefined once the peer has ended, so that a late message opens no line. */
-  #lines: HeldLines | undefined = new HeldLines((input) => this.#post(input))
+  #lines: HeldLines | undefined = new HeldLines((input) => this.#post({ type: 'lifeline', input }))
   readonly #echoes = new PendingCalls()
   readonly #gatewayWarnings = new Map<number, (error: unknown) => void>()
   /** Numbers the echoes and the gateways. */
