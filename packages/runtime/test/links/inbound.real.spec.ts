@@ -125,7 +125,13 @@ onEachTransport('inbound', (world) => {
     // Over TCP most clients stay silent. A busy machine needs longer for 33 Noise handshakes than a
     // slot lasts, so the slots would never all be taken. QUIC has no connection without a handshake.
     const silent = world.transport.name === 'tcp' ? 56 : 0
-    const dials = Array.from({ length: 60 - silent }, () => other.dial().catch(() => undefined))
+    // The QUIC library itself refuses a burst of more than 16 handshakes.
+    const dials = []
+    while (dials.length < 60 - silent) {
+      const length = Math.min(12, 60 - silent)
+      dials.push(...Array.from({ length }, () => other.dial().catch(() => undefined)))
+      await Promise.all(dials)
+    }
     const connections = await Promise.all(dials)
     const sockets = await Promise.all(
       Array.from({ length: silent }, () => dialRaw(b.ports.address)),
