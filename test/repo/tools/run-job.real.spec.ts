@@ -3,6 +3,7 @@ import { spawnSync } from 'node:child_process'
 import { mkdtempSync, realpathSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join, relative, sep } from 'node:path'
+import { stripVTControlCharacters } from 'node:util'
 import { command } from '@quorate/tools/command'
 import { reportOf } from '@quorate/tools/testing/job-report'
 import { kinds } from '@quorate/tools/testing/kinds'
@@ -71,7 +72,8 @@ describe('a job', function () {
   it('runs the tests of its turn and those without one, and counts the others', async () => {
     const source = `${two}; for (const turn of [1, 2]) it('turn ' + turn, () => {}).turn = turn`
     const outcome = await run(source, [], {}, { turn: 2 })
-    assert.match(reportOf('one', outcome, true), /^one: 3 ok, 1 left out.*second\s+✔ turn 2/s)
+    const report = stripVTControlCharacters(reportOf('one', outcome, true))
+    assert.match(report, /^one: 3 ok, 1 left out.*second\s+✔ turn 2/s)
   })
 
   it('leaves out the listed slow tests, and measures the others without the hooks of their suite', async () => {
