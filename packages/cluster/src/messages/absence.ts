@@ -10,8 +10,8 @@ import type { Member, MembershipEffect } from '@quorate/membership'
 import type { ClusterInput } from '../contract/cluster.ts'
 import type { ClusterParts } from '../routing/parts.ts'
 import { decodeTags } from '../wire/tags.ts'
-import { minStallMs } from './channel.ts'
 import { bitsOf, hasPart } from './member-bits.ts'
+import { minStallMs } from './progress.ts'
 
 const maxMissing = 256
 

@@ -2,7 +2,7 @@
  * Queues this peer's broadcasts for their receivers, and paces the sender. It keeps the latest ones,
  * because gossip is late to announce a new member or its first handler.
  */
-import type { Instant } from '@quorate/kernel'
+import { assert, type Instant } from '@quorate/kernel'
 import { Queue } from '@quorate/replicated-state'
 import { type MessageBatch, messageBits, releaseBytes } from '../contract/messages.ts'
 import type { ClusterParts } from '../routing/parts.ts'
@@ -18,7 +18,7 @@ const minKeptMs = 5_000
 export class Broadcasts {
   /** The channels to the live members that take broadcasts. */
   readonly receivers = new Set<Channel>()
-  count = 0
+  #count = 0
   readonly #parts: Pick<ClusterParts, 'context' | 'membership' | 'timing'>
   readonly #active: ReadonlySet<Channel>
   readonly #kept = new Queue<KeptBatch>()
@@ -27,7 +27,7 @@ export class Broadcasts {
   #forgottenAt: Instant = 0
   #lastAt: Instant = Number.NEGATIVE_INFINITY
   /** When this peer first heard of another member. */
-  metAt: Instant | undefined
+  #metAt: Instant | undefined
   #bytes = 0
   #releasedBytes = 0
 
@@ -37,6 +37,10 @@ export class Broadcasts {
   ) {
     this.#active = active
     this.#parts = parts
+  }
+
+  get hasBroadcast(): boolean {
+    return this.#count > 0
   }
 
   /** Whether there has been a broadcast or a one-way batch. */
@@ -50,65 +54,79 @@ export class Broadcasts {
     this.#releasedBytes = former.#releasedBytes
   }
 
+  onMember(now: Instant): void {
+    this.#metAt ??= now
+  }
+
+  haveLeftOut({ run }: Channel): boolean {
+    return run.broadcastsSeen < this.#count
+  }
+
+  /** Gives up the kept broadcasts for this member, because a later batch goes first. */
+  pass({ run }: Channel): void {
+    run.passBroadcasts(this.#count)
+  }
+
   add(batch: MessageBatch, now: Instant): void {
     this.#lastAt = now
     this.#bytes += batch.bytes.length
-    this.count++
+    this.#count++
     this.#kept.push({ to: undefined, bytes: batch.bytes, requests: batch.requests, keptAt: now })
     this.#keptBytes += batch.bytes.length + batchOverhead
     this.#forget(now)
-    for (const channel of this.receivers) {
-      channel.broadcastsSeen = channel.broadcastsPassed = this.count
-      if (channel.hasRoom(this.#parts.timing)) channel.outflow.add(batch)
+    for (const { run } of this.receivers) {
+      assert(run.broadcastsSeen === this.#count - 1, 'a receiver knows of all earlier broadcasts')
+      run.seeBroadcasts(this.#count)
+      if (run.hasRoom(this.#parts.timing)) run.outflow.add(batch)
       else {
         this.#parts.context.mark('broadcast-skipped') // Broadcasts left out a receiver with a full queue.
-        channel.outflow.skip(now)
+        run.outflow.skip(now)
       }
     }
   }
 
   countOneWay(channel: Channel, { bytes }: MessageBatch, now: Instant): void {
-    channel.oneWayAt = now
+    channel.onOneWay(now)
     this.#bytes += bytes.length
-    channel.hasOneWay = true
   }
 
   /** Queues the broadcasts that have left the member out, or a notice of those that it cannot get. */
-  catchUp(channel: Channel, now: Instant): void {
-    const { count } = this
-    const { peer, outflow, broadcastsSeen, broadcastsPassed } = channel
+  queueKept(channel: Channel, now: Instant): void {
+    const count = this.#count
+    const { peer, run } = channel
+    const { outflow, broadcastsSeen } = run
     if (broadcastsSeen === count) return
     this.#forget(now)
     const member = this.#parts.membership.get(peer)
-    const readsKept = member ? (bitsOf(member) & messageBits.readsKept) !== 0 : channel.hasHandler
+    const readsKept = member ? (bitsOf(member) & messageBits.readsKept) !== 0 : run.hasHandler
     const forgotten = count - this.#kept.length
     if (broadcastsSeen < forgotten) outflow.skip(this.#forgottenAt)
     for (let seen = Math.max(broadcastsSeen, forgotten); seen < count; seen++) {
       const batch = this.#kept.at(seen - forgotten) as KeptBatch
-      const mayGet = readsKept && !channel.isGone && seen >= broadcastsPassed
-      if (mayGet && channel.hasRoom(this.#parts.timing)) outflow.add(batch)
+      const mayGet = readsKept && run.mayGet(seen + 1)
+      if (mayGet && run.hasRoom(this.#parts.timing)) outflow.add(batch)
       else outflow.skip(batch.keptAt)
     }
-    channel.broadcastsSeen = channel.broadcastsPassed = count
-    channel.hasOneWay = true
+    run.seeBroadcasts(count)
+    channel.onKeptBroadcasts()
   }
 
   /** Until when this peer may still hear of a member or a handler that its last broadcast is for. */
   awaitsReceiversUntil(): Instant {
     const { membership, timing } = this.#parts
     const keptUntil = this.#lastAt + this.#keptMs
-    if (this.metAt === undefined || membership.isVerifying) return keptUntil
+    if (this.#metAt === undefined || membership.isVerifying) return keptUntil
     // That is ten rounds of gossip.
-    return Math.min(keptUntil, Math.max(this.#lastAt, this.metAt) + 2 * timing.probeIntervalMs)
+    return Math.min(keptUntil, Math.max(this.#lastAt, this.#metAt) + 2 * timing.probeIntervalMs)
   }
 
   /** Lets the application broadcast more, as far as the slowest healthy receiver allows. */
   release(): void {
     if (this.#bytes - this.#releasedBytes < releaseBytes) return
     let waiting = 0
-    for (const channel of this.#active) {
-      if (!channel.isStalled(this.#parts.timing))
-        waiting = Math.max(waiting, channel.outflow.broadcastBytes)
+    for (const { run } of this.#active) {
+      if (!run.progress.isStalled(this.#parts.timing))
+        waiting = Math.max(waiting, run.outflow.broadcastBytes)
     }
     const bytes = this.#bytes - waiting
     if (bytes - this.#releasedBytes < releaseBytes) return
@@ -118,13 +136,14 @@ export class Broadcasts {
 
   /** A member that this peer takes for dead may be alive, and hear only that this peer has left. */
   haveReached(channel: Channel): boolean {
-    const { peer, outflow, broadcastsSeen } = channel
+    const { peer, run } = channel
+    const { outflow, broadcastsSeen } = run
     if (this.receivers.has(channel)) return outflow.isSettled
     const member = this.#parts.membership.get(peer)
     if (member?.status === 'left') return true
     const isMissed = member?.status === 'dead' && bitsOf(member) & messageBits.takesBroadcasts
-    if (isMissed || (channel.hasHandler && channel.hasOneWay))
-      return outflow.isSettled && broadcastsSeen === this.count
+    if (isMissed || (run.hasHandler && channel.hasOneWay))
+      return outflow.isSettled && broadcastsSeen === this.#count
     return outflow.isSettled || !channel.hasOneWay
   }
 

@@ -29,21 +29,16 @@ import { type Ack, Packet, type Piece } from '../wire/generated/messages.js'
 import { decodeTags } from '../wire/tags.ts'
 import { Absence } from './absence.ts'
 import { Broadcasts } from './broadcasts.ts'
-import { Channel, minStallMs } from './channel.ts'
+import { Channel } from './channel.ts'
 import { CheckTimer } from './check-timer.ts'
 import { bitsOf, hasPart } from './member-bits.ts'
+import { MemberRun } from './member-run.ts'
 import { Outflow } from './outflow.ts'
+import { minStallMs } from './progress.ts'
 import { StreamWindow } from './stream-window.ts'
 
 /** This much is worth a frame of its own, even at an overloaded peer. */
 const bulkBytes = 16_384
-/** A receiver that sends nothing for these many checks is sought through a relay. */
-const relayChecks = 20
-/** A receiver that answers no probe for these many checks is given up. */
-const maxUnansweredChecks = 300
-
-/** A new member's message may arrive this long before its record. */
-const maxUnlistedMs = 5_000
 
 export class Messenger implements Component {
   readonly routine = ['onInput', 'onMessage'] as const
@@ -86,7 +81,8 @@ export class Messenger implements Component {
   /** Until when a stopping peer stays, so that its last messages arrive; undefined if they have. */
   neededUntil(now: Instant): Instant | undefined {
     if (this.#lingersUntil === undefined || now >= this.#lingersUntil) return undefined
-    const isAwaited = (one: Channel) => !one.outflow.isSettled && !one.isStalled(this.#parts.timing)
+    const isAwaited = ({ run }: Channel) =>
+      !run.outflow.isSettled && !run.progress.isStalled(this.#parts.timing)
     if ([...this.#active].some(isAwaited)) return this.#lingersUntil
     const until = Math.min(this.#lingersUntil, this.#broadcasts.awaitsReceiversUntil())
     return now < until ? until : undefined
@@ -100,34 +96,39 @@ export class Messenger implements Component {
     if (this.#absence.isOver(input, now)) this.#reportLoss({ peer: this.#parts.id })
     switch (input.type) {
       case 'send-messages':
-        return this.#onSend(input, now)
+        this.#onSend(input, now)
+        break
       case 'tick':
-        if (isDue(this.#timer.at, now)) this.#check(now)
-        return
+        if (!isDue(this.#timer.at, now)) return
+        this.#check(now)
+        break
       case 'link-opened':
       case 'link-failed': {
         const channel = this.#channels.get(input.peer)
         if (channel === undefined) return
-        channel.hasDialFailed = input.type === 'link-failed'
+        channel.onDialEnded(input.type === 'link-failed')
         this.#pump(channel, now)
-        return this.#broadcasts.release()
+        break
       }
       case 'take-broadcasts':
         this.#takesSince = input.since
-        for (const channel of this.#channels.values()) channel.hasHeardBroadcast = false
-        return this.#publishBits()
+        for (const { run } of this.#channels.values()) run.forgetHeardBroadcasts()
+        break
       case 'resumed':
         // This clock has stood still, so it would date a skipped broadcast too early.
         if (this.#takesSince !== undefined) this.#takesSince -= input.lostMs
         return
       case 'identity-ended':
-        for (const channel of this.#channels.values()) this.#onEnded(channel, channel.isBroadcaster)
+        for (const channel of this.#channels.values()) this.#onEnded(channel)
+        // The dropped queues must not be published as settled.
         return this.#broadcasts.release()
       case 'leave':
         this.#lingersUntil ??= now + minStallMs
-        return this.#publishBits()
+        break
       default:
+        return
     }
+    this.#finish()
   }
 
   /** Frames of the log replace probes and bypass `onMessage`, so they may be all that this peer hears. */
@@ -136,26 +137,10 @@ export class Messenger implements Component {
   }
 
   onMessage(from: PeerId, inbound: Inbound, now: Instant): void {
-    if (inbound.type === 'new-boot') return this.#update(from, now)
-    // A relay may admit a peer that this one does not.
-    if (inbound.type !== 'messages' || !this.#parts.localStatus.admits(from)) return
-    const { piece, ack } = inbound.packet
-    const channel = this.#channelTo(from)
-    channel.silentChecks = 0
-    if (ack !== undefined) {
-      channel.unansweredChecks = 0
-      channel.outflow.window.lagMs = Math.max(inbound.packet.lagMs, this.#timer.lagMs)
-    }
-    channel.heardAt = now
-    channel.hasHandler = inbound.packet.takesBroadcasts
-    channel.boot ||= this.#inbox.bootOf(from)
-    const outcome = ack && channel.outflow.onAck(ack, now)
-    if (outcome !== undefined) channel.onProgress()
-    if (outcome === 'gap') this.#failRequests(channel, 'lost')
-    if (piece !== undefined) this.#onPiece(channel, piece, now)
-    this.#pump(channel, now)
-    this.#broadcasts.release()
-    if (this.#lingersUntil !== undefined) this.#publishBits()
+    if (inbound.type === 'new-boot') this.#update(from, now)
+    else if (inbound.type === 'messages') this.#onPacket(from, inbound.packet, now)
+    else return
+    this.#finish()
   }
 
   onMembership(effect: MembershipEffect, now: Instant): void {
@@ -163,17 +148,39 @@ export class Messenger implements Component {
   }
 
   onMember(member: Member, now: Instant): void {
-    this.#broadcasts.metAt ??= now
+    this.#broadcasts.onMember(now)
     this.#update(member.id, now)
-    if (!isGone(member)) return
-    // Membership forgets a member without a notice.
+    this.#finish()
+    if (isGone(member)) this.#dropForgotten()
+  }
+
+  /** Ends each event that may have changed a queue or a handler. */
+  #finish(): void {
+    this.#broadcasts.release()
+    this.#publishBits()
+  }
+
+  /** Membership forgets a member without a notice. */
+  #dropForgotten(): void {
     for (const [peer, channel] of this.#channels) {
       const isKnown = this.#active.has(channel) || this.#parts.membership.get(peer) !== undefined
       if (isKnown) continue
       this.#channels.delete(peer)
-      if (channel.oneWayAt !== undefined && !channel.outflow.isSettled)
-        this.#forgottenAt = Math.max(channel.oneWayAt, this.#forgottenAt ?? channel.oneWayAt)
+      const at = channel.unsettledOneWayAt
+      if (at !== undefined) this.#forgottenAt = Math.max(at, this.#forgottenAt ?? at)
     }
+  }
+
+  #onPacket(from: PeerId, packet: Packet, now: Instant): void {
+    // A relay may admit a peer that this one does not.
+    if (!this.#parts.localStatus.admits(from)) return
+    const channel = this.#channelTo(from)
+    const { run } = channel
+    channel.onHeard(now)
+    if (run.boot === 0) run.identify(this.#inbox.bootOf(from))
+    if (run.onPacket(packet, this.#timer.lagMs, now)) this.#failRequests(channel, 'lost')
+    if (packet.piece !== undefined) this.#onPiece(channel, packet.piece, now)
+    this.#pump(channel, now)
   }
 
   #onSend(
@@ -188,7 +195,7 @@ export class Messenger implements Component {
     }
     for (const peer of awaited) {
       const channel = this.#channels.get(peer)
-      channel?.outflow.expectAck()
+      channel?.run.outflow.expectAck()
       if (channel !== undefined) touched.add(channel)
     }
     for (const batch of batches) {
@@ -196,14 +203,12 @@ export class Messenger implements Component {
       else this.#send(batch.to, batch, touched, now)
     }
     for (const channel of touched) this.#pump(channel, now)
-    this.#broadcasts.release()
   }
 
   #broadcast(batch: MessageBatch, touched: Set<Channel>, now: Instant): void {
     this.#broadcasts.add(batch, now)
     for (const channel of this.#broadcasts.receivers) touched.add(channel)
     this.#isSettled = false
-    if (this.#broadcasts.count === 1 || this.#lingersUntil !== undefined) this.#publishBits()
   }
 
   #send(to: PeerId, batch: MessageBatch, touched: Set<Channel>, now: Instant): void {
@@ -214,31 +219,31 @@ export class Messenger implements Component {
       context.push({ type: 'requests-failed', to, reason, sentUpTo: 0, unsent })
     // A reply waits for its member, because this peer may only be late to learn that it is there.
     if (unsent.length > 0) {
-      const isNew = now < (this.#channels.get(to)?.heardAt ?? -Infinity) + maxUnlistedMs
+      const isNew = this.#channels.get(to)?.mayBeNew(now)
       if (member === undefined ? !isNew : isGone(member)) return refuse('gone')
       if (member !== undefined && !localStatus.canLinkTo(member)) return refuse('unreachable')
       if (member !== undefined && bitsOf(member) === 0) return refuse('unsupported')
     }
     const channel = this.#channelTo(to)
+    const { run } = channel
     touched.add(channel)
     // No kept broadcast may follow this batch. A caller without a handler needs none before its reply.
-    if (unsent.length > 0 || batch.isOneWay || channel.hasHandler)
-      this.#broadcasts.catchUp(channel, now)
-    else channel.broadcastsPassed = this.#broadcasts.count
-    if (channel.hasRoom(this.#parts.timing)) channel.outflow.add(batch)
+    if (unsent.length > 0 || batch.isOneWay || run.hasHandler)
+      this.#broadcasts.queueKept(channel, now)
+    else this.#broadcasts.pass(channel)
+    if (run.hasRoom(this.#parts.timing)) run.outflow.add(batch)
     else if (unsent.length > 0) refuse('overloaded')
-    else if (batch.isOneWay) channel.outflow.skip(now)
-    else channel.outflow.leaveGap()
+    else if (batch.isOneWay) run.outflow.skip(now)
+    else run.outflow.leaveGap()
     if (!batch.isOneWay) return
     this.#broadcasts.countOneWay(channel, batch, now)
     this.#isSettled = false
-    if (this.#lingersUntil !== undefined) this.#publishBits()
   }
 
   #onPiece(channel: Channel, piece: Piece, now: Instant): void {
     const arrival = channel.inflow.onPiece(piece)
     if (arrival === undefined) return
-    if (piece.isBroadcast) channel.isBroadcaster = channel.hasHeardBroadcast = true
+    if (piece.isBroadcast) channel.run.onBroadcastHeard()
     if (arrival.hasGap) this.#failRequests(channel, 'lost')
     const isMissed = piece.skippedMs > 0 && this.#wasTaking(piece.skippedMs, now)
     if (arrival.hasGap || isMissed) this.#reportLoss(channel)
@@ -262,58 +267,57 @@ export class Messenger implements Component {
     if (!hasPart(bits) && !this.#channels.has(peer)) return
     const channel = this.#channelTo(peer)
     const boot = this.#bootOf(peer)
-    if (boot > channel.boot && channel.boot > 0) {
-      this.#onEnded(channel, channel.isBroadcaster)
-      channel.outflow = this.#newOutflow()
-      if (channel.oneWayAt !== undefined) channel.outflow.skip(channel.oneWayAt)
-      channel.broadcastsSeen = 0
-      channel.hasHeardBroadcast = channel.hasHandler = channel.isGone = false
-    }
-    channel.boot = boot
+    if (channel.run.isEarlierThan(boot)) {
+      this.#onEnded(channel)
+      channel.restart(boot, this.#newOutflow())
+    } else channel.run.identify(boot)
     if (member === undefined) return
-    const hasBroadcast = (bits & messageBits.hasBroadcast) !== 0
-    if (isGone(member)) {
-      // A stopping sender can broadcast again, so only the record with which it left is final.
-      const hasSettled = member.status === 'left' && (bits & messageBits.isSettled) !== 0
-      // A sender that never sent this peer a broadcast has not heard that it takes them.
-      const isSettled = hasSettled && channel.hasHeardBroadcast
-      this.#onEnded(channel, (channel.isBroadcaster || hasBroadcast) && !isSettled)
-      channel.isGone = decodeTags(member.tags).boot === boot
-    } else {
-      channel.isBroadcaster ||= hasBroadcast
-      const takes = (bits & messageBits.takesBroadcasts) !== 0
-      if (takes && this.#parts.localStatus.canLinkTo(member)) {
-        if (channel.broadcastsSeen < this.#broadcasts.count) this.#isSettled = false
-        this.#broadcasts.catchUp(channel, now)
-        this.#broadcasts.receivers.add(channel)
-      } else this.#broadcasts.receivers.delete(channel)
-      channel.isGone = false
-    }
-    if (this.#lingersUntil !== undefined) this.#publishBits()
+    if (isGone(member)) this.#onGone(channel, member, bits)
+    else this.#onPresent(channel, member, bits, now)
     this.#pump(channel, now)
-    this.#broadcasts.release()
   }
 
-  #onEnded(channel: Channel, mayHaveLost: boolean): void {
+  #onGone(channel: Channel, member: Member, bits: number): void {
+    const { run } = channel
+    const hasBroadcast = (bits & messageBits.hasBroadcast) !== 0
+    // A stopping sender can broadcast again, so only the record with which it left is final.
+    const hasSettled = member.status === 'left' && (bits & messageBits.isSettled) !== 0
+    // A sender that never sent this peer a broadcast has not heard that it takes them.
+    const isSettled = hasSettled && run.hasHeardBroadcast
+    this.#onEnded(channel, (run.isBroadcaster || hasBroadcast) && !isSettled)
+    // The record may be that of an earlier run.
+    if (decodeTags(member.tags).boot === run.boot) run.becomeGone()
+    else run.becomePresent()
+  }
+
+  #onPresent(channel: Channel, member: Member, bits: number, now: Instant): void {
+    const { run } = channel
+    if (bits & messageBits.hasBroadcast) run.onBroadcastAnnounced()
+    if (bits & messageBits.takesBroadcasts && this.#parts.localStatus.canLinkTo(member)) {
+      if (this.#broadcasts.haveLeftOut(channel)) this.#isSettled = false
+      this.#broadcasts.queueKept(channel, now)
+      this.#broadcasts.receivers.add(channel)
+    } else this.#broadcasts.receivers.delete(channel)
+    run.becomePresent()
+  }
+
+  #onEnded(channel: Channel, mayHaveLost = channel.run.isBroadcaster): void {
     if (mayHaveLost) this.#reportLoss(channel)
-    channel.isBroadcaster = false
-    channel.onProgress()
-    channel.silentChecks = channel.unansweredChecks = 0
-    channel.outflow.window.release()
     this.#broadcasts.receivers.delete(channel)
-    this.#failRequests(channel, 'gone', channel.outflow.drop())
+    this.#failRequests(channel, 'gone', channel.run.abandon())
   }
 
   #check(now: Instant): void {
     this.#timer.onDue(this.#broadcasts.receivers.size, now)
     for (const channel of this.#active) {
-      const needsProbe = !this.#holdsBack(channel) && channel.check(now)
-      if (needsProbe) channel.outflow.window.release()
+      const { run } = channel
+      const isWaiting = !run.outflow.isSettled && !this.#holdsBack(channel)
+      const needsProbe = isWaiting && run.progress.check(now)
+      if (needsProbe) run.outflow.window.release()
       this.#checkSilence(channel, now)
       this.#pump(channel, now, true, needsProbe)
       if (!this.#isBusy(channel)) this.#active.delete(channel)
     }
-    this.#broadcasts.release()
   }
 
   /** Whether this peer holds back what it has for the receiver, which is then not to blame for its silence. */
@@ -324,21 +328,19 @@ export class Messenger implements Component {
 
   #checkSilence(channel: Channel, now: Instant): void {
     const { connections, membership } = this.#parts
-    const { peer, outflow, silentChecks, hasDialFailed } = channel
+    const { peer, run, hasDialFailed } = channel
     // Gossip never reports the end of a member that it has not listed.
-    if (membership.get(peer) === undefined && now >= channel.heardAt + maxUnlistedMs)
-      return this.#onEnded(channel, channel.isBroadcaster)
-    if (silentChecks >= relayChecks && (hasDialFailed || connections.isOpen(peer)))
+    if (membership.get(peer) === undefined && !channel.mayBeNew(now)) return this.#onEnded(channel)
+    if (run.progress.isSilent && (hasDialFailed || connections.isOpen(peer)))
       connections.seekRelay(peer, now)
-    if (channel.unansweredChecks < maxUnansweredChecks) return
-    channel.unansweredChecks = 0
-    this.#failRequests(channel, 'unreachable', outflow.drop())
+    if (run.progress.takeTimeout()) this.#failRequests(channel, 'unreachable', run.outflow.drop())
   }
 
   /** Sends what the window allows, with an acknowledgement if one is due or can share the frame. */
   #pump(channel: Channel, now: Instant, isCheck = false, needsProbe = false): void {
     const { connections, load } = this.#parts
-    const { peer, inflow, outflow } = channel
+    const { peer, inflow, run } = channel
+    const { outflow } = run
     if (!this.#isBusy(channel)) return
     this.#active.add(channel)
     this.#timer.start(now)
@@ -354,7 +356,7 @@ export class Messenger implements Component {
     }
     const isSmall = outflow.directBatches === 0 && outflow.broadcastBytes < bulkBytes
     // Small broadcasts share frames if this peer is slow, or a receiver that may have many senders.
-    const isSlow = (!isCheck && this.#timer.isOverloaded) || (channel.isLate && load.isLarge)
+    const isSlow = (!isCheck && this.#timer.isOverloaded) || (run.isLate && load.isLarge)
     const hasRoute = channel.takeRoute(connections.relayOf(peer), now)
     const maySend =
       hasRoute && !outflow.isEmpty && !(isSmall && isSlow) && connections.hasRoom(peer)
@@ -373,17 +375,10 @@ export class Messenger implements Component {
     return { kind: 'messages', message: Packet.encode(packet as Packet) }
   }
 
-  #failRequests(channel: Channel, reason: DeliveryFailure, unsent: readonly number[] = []): void {
-    const { sentRequest: sentUpTo } = channel.outflow
-    if (sentUpTo <= channel.failedRequest && unsent.length === 0) return
-    channel.failedRequest = sentUpTo
-    this.#parts.context.push({
-      type: 'requests-failed',
-      to: channel.peer,
-      reason,
-      sentUpTo,
-      unsent,
-    })
+  #failRequests({ peer, run }: Channel, reason: DeliveryFailure, unsent: number[] = []): void {
+    if (!run.failSentRequests() && unsent.length === 0) return
+    const sentUpTo = run.outflow.sentRequest
+    this.#parts.context.push({ type: 'requests-failed', to: peer, reason, sentUpTo, unsent })
   }
 
   #reportLoss({ peer }: Pick<Channel, 'peer'>): void {
@@ -393,7 +388,7 @@ export class Messenger implements Component {
 
   #publishBits(): void {
     const { localStatus, context } = this.#parts
-    const hasBroadcast = this.#broadcasts.count > 0
+    const { hasBroadcast } = this.#broadcasts
     this.#isSettled ||=
       this.#broadcasts.hasSent &&
       this.#lingersUntil !== undefined &&
@@ -410,7 +405,7 @@ export class Messenger implements Component {
   }
 
   /** A member that is not there gets no probe or acknowledgement. Its return resumes both. */
-  #isBusy({ peer, inflow, outflow, isBroadcaster }: Channel): boolean {
+  #isBusy({ peer, inflow, run: { outflow, isBroadcaster } }: Channel): boolean {
     // Only the checks notice the end of a sender that gossip has not listed.
     if (isBroadcaster && this.#parts.membership.get(peer) === undefined) return true
     return !outflow.isEmpty || ((!outflow.isSettled || inflow.owesAck) && this.#isLive(peer))
@@ -437,9 +432,8 @@ export class Messenger implements Component {
   #channelTo(peer: PeerId): Channel {
     let channel = this.#channels.get(peer)
     if (channel === undefined) {
-      channel = new Channel(peer, this.#newOutflow())
-      channel.boot = this.#bootOf(peer)
-      if (this.#forgottenAt !== undefined) channel.outflow.skip(this.#forgottenAt)
+      channel = new Channel(peer, new MemberRun(this.#bootOf(peer), this.#newOutflow()))
+      if (this.#forgottenAt !== undefined) channel.run.outflow.skip(this.#forgottenAt)
       this.#channels.set(peer, channel)
     }
     return channel

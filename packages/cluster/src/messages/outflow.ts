@@ -2,7 +2,7 @@
  * The sending half of a stream of messages: a queue of batches, which leave in pieces as the window
  * allows. Nothing is sent twice. The receiver sees a gap in the offsets instead.
  */
-import type { Instant } from '@quorate/kernel'
+import { assert, type Instant } from '@quorate/kernel'
 import { Queue } from '@quorate/replicated-state'
 import { costOf, type MessageBatch } from '../contract/messages.ts'
 import type { Ack, Piece } from '../wire/generated/messages.js'
@@ -118,6 +118,8 @@ export class Outflow {
       )
       if (item !== this.#queue.first && this.#beforeGap.delete(item)) this.#offset++
     }
+    const counted = this.queuedBytes + this.broadcastBytes + this.directBatches
+    assert(!this.isEmpty || counted === 0, 'an empty queue counts no bytes')
     const last = pieces.at(-1)
     const unasked = this.#offset - Math.max(this.#askedUpTo, this.#acknowledged)
     if (last !== undefined && (unasked >= Math.min(askEveryBytes, share) || !this.isEmpty)) {

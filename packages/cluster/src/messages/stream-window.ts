@@ -22,7 +22,7 @@ export class StreamWindow {
    * How late the timers of the sender or the receiver are. The windows take that delay for a slow path,
    * and shrink to 2 KiB. But the path is idle meanwhile, and small pieces cost more processor time.
    */
-  lagMs = 0
+  #lagMs = 0
   readonly #own: SendWindow
   readonly #shared: SendWindow
 
@@ -41,8 +41,12 @@ export class StreamWindow {
     const flight = this.#own.bytesInFlight / weight
     const sharedRoom = Math.max(this.#shared.room(now) / weight, share - flight)
     const room = Math.min(sharedRoom, this.#own.room(now) / weight, maxFlightBytes - flight)
-    const lagBytes = Math.min(maxLagBytes, (assumedBytesPerMs * this.lagMs) / streams)
+    const lagBytes = Math.min(maxLagBytes, (assumedBytesPerMs * this.#lagMs) / streams)
     return Math.floor(Math.max(room, lagBytes - flight))
+  }
+
+  onLag(lagMs: number): void {
+    this.#lagMs = lagMs
   }
 
   onSent(offset: number, bytes: number, now: Instant): void {

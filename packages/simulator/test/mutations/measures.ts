@@ -141,7 +141,7 @@ export const measures = [
   {
     name: 'broadcasts wait for a late receiver',
     file: 'cluster/src/messages/messenger.ts',
-    find: 'channel.isLate',
+    find: 'run.isLate',
     replace: 'false',
     scenario: overload.slowReceiver,
   },

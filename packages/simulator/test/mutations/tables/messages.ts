@@ -61,7 +61,7 @@ export const messageMutations: readonly Mutation[] = [
     edits: [
       {
         file: messenger,
-        find: 'unsent.length > 0 || batch.isOneWay || channel.hasHandler',
+        find: 'unsent.length > 0 || batch.isOneWay || run.hasHandler',
         replace: 'false',
       },
     ],
@@ -91,7 +91,7 @@ export const messageMutations: readonly Mutation[] = [
     edits: [
       {
         file: messenger,
-        find: '(batch.isOneWay) channel.outflow.skip(now)',
+        find: '(batch.isOneWay) run.outflow.skip(now)',
         replace: '(batch.isOneWay) {}',
       },
     ],

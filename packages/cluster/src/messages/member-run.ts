@@ -1,0 +1,150 @@
+/**
+ * What a peer keeps for one process run of another member. A restart replaces all of it.
+ *
+ * A run is present or gone. It can return, because a member that was declared dead may only have been
+ * stalled or cut off.
+ */
+import { assert, type Instant, type Timing } from '@quorate/kernel'
+import type { Packet } from '../wire/generated/messages.js'
+import type { Outflow } from './outflow.ts'
+import { Progress } from './progress.ts'
+
+/** The most that waits for one receiver. The queues share the bytes of a broadcast. */
+const maxQueuedBytes = 32 * 2 ** 20
+const maxStalledBytes = 4 * 2 ** 20
+
+export class MemberRun {
+  readonly outflow: Outflow
+  readonly progress = new Progress()
+  #boot: number
+  #isGone = false
+  #hasHandler = false
+  #isBroadcaster = false
+  #hasHeardBroadcast = false
+  #broadcastsSeen = 0
+  /** These many broadcasts can only be reported as lost: an earlier run may have got them. */
+  #broadcastsPassed = 0
+  /** The highest id of a request that was reported as failed. */
+  #failedRequest = 0
+
+  constructor(boot: number, outflow: Outflow) {
+    this.#boot = boot
+    this.outflow = outflow
+  }
+
+  /** The run's boot counter; 0 while it is unknown. */
+  get boot(): number {
+    return this.#boot
+  }
+
+  /** Whether the run's latest packet says that it has a handler. */
+  get hasHandler(): boolean {
+    return this.#hasHandler
+  }
+
+  /** Whether the run is known to broadcast. */
+  get isBroadcaster(): boolean {
+    return this.#isBroadcaster
+  }
+
+  /** Whether a broadcast of the run has arrived since this peer's first handler. */
+  get hasHeardBroadcast(): boolean {
+    return this.#hasHeardBroadcast
+  }
+
+  /** Of how many broadcasts the run knows, or will know from its queue. */
+  get broadcastsSeen(): number {
+    return this.#broadcastsSeen
+  }
+
+  get isLate(): boolean {
+    return this.progress.isOverdue && this.outflow.isInFlight
+  }
+
+  hasRoom(timing: Timing): boolean {
+    const maxBytes = this.progress.isStalled(timing) ? maxStalledBytes : maxQueuedBytes
+    return this.outflow.queuedBytes < maxBytes
+  }
+
+  /** Whether the run may still get the broadcast with this number, which has left it out. */
+  mayGet(number: number): boolean {
+    return !this.#isGone && number > this.#broadcastsPassed
+  }
+
+  isEarlierThan(boot: number): boolean {
+    return this.#boot > 0 && this.#boot < boot
+  }
+
+  identify(boot: number): void {
+    assert(!this.isEarlierThan(boot), 'a later run replaces this one')
+    this.#boot = boot
+  }
+
+  successor(boot: number, outflow: Outflow): MemberRun {
+    assert(this.isEarlierThan(boot) && this.outflow.isEmpty, 'a run ends before a later one begins')
+    const run = new MemberRun(boot, outflow)
+    run.#broadcastsPassed = this.#broadcastsPassed
+    return run
+  }
+
+  becomePresent(): void {
+    this.#isGone = false
+  }
+
+  becomeGone(): void {
+    assert(this.outflow.isEmpty, 'the queue of a run is dropped when the run goes')
+    this.#isGone = true
+  }
+
+  /** Stops waiting for the run. Returns the requests that have not begun to leave. */
+  abandon(): number[] {
+    this.#isBroadcaster = false
+    this.progress.reset()
+    this.outflow.window.release()
+    return this.outflow.drop()
+  }
+
+  /** Returns whether the run reports a new gap. `lagMs` is how late this peer's own timers are. */
+  onPacket(packet: Packet, lagMs: number, now: Instant): boolean {
+    const { ack } = packet
+    this.#hasHandler = packet.takesBroadcasts
+    this.progress.onPacket(ack !== undefined)
+    if (ack === undefined) return false
+    this.outflow.window.onLag(Math.max(packet.lagMs, lagMs))
+    const outcome = this.outflow.onAck(ack, now)
+    if (outcome !== undefined) this.progress.onAdvanced()
+    return outcome === 'gap'
+  }
+
+  onBroadcastAnnounced(): void {
+    this.#isBroadcaster = true
+  }
+
+  onBroadcastHeard(): void {
+    this.#isBroadcaster = this.#hasHeardBroadcast = true
+  }
+
+  /** Called when this peer adds its first handler, or removes its last. */
+  forgetHeardBroadcasts(): void {
+    this.#hasHeardBroadcast = false
+  }
+
+  /** Records that the queue has had each of the first `count` broadcasts, or a notice of its loss. */
+  seeBroadcasts(count: number): void {
+    this.passBroadcasts(count)
+    this.#broadcastsSeen = count
+  }
+
+  /** Records that the first `count` broadcasts would now arrive out of order. */
+  passBroadcasts(count: number): void {
+    assert(count >= this.#broadcastsPassed, 'the count of broadcasts never falls')
+    this.#broadcastsPassed = count
+  }
+
+  /** Counts all sent requests as failed. Returns whether that is new for any of them. */
+  failSentRequests(): boolean {
+    const before = this.#failedRequest
+    this.#failedRequest = this.outflow.sentRequest
+    return this.#failedRequest > before
+  }
+}
