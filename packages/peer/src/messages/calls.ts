@@ -214,7 +214,15 @@ export class Calls {
     }
     this.#end(call)
     this.#onFailed()
-    call.reject(requestError(call.request, reason, outcome, options))
+    call.reject(
+      requestError(
+        call.request,
+        reason,
+        outcome,
+        options,
+        reason === 'undecodable' ? call.cause : undefined,
+      ),
+    )
   }
 
   #retryAfter(ms: number): void {

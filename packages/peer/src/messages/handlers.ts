@@ -253,8 +253,11 @@ export class Handlers {
 
   #fail(request: RunningRequest, { id, topic }: MessageRecord, entry: Entry, error: unknown): void {
     const { from, signal } = request
-    if (error instanceof Refused)
-      return this.#answer(from, { kind: kinds.refusal, id, topic: '', value: error.refusal })
+    if (error instanceof Refused) {
+      const { message, refusal } = error
+      if (message) this.#answer(from, { kind: kinds.cause, id, topic: '', value: message })
+      return this.#answer(from, { kind: kinds.refusal, id, topic: '', value: refusal })
+    }
     const { code, message } = describeThrown(error)
     const cause = causeOf(error)
     this.#options.count('message-handler-failed')

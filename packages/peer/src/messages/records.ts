@@ -17,7 +17,7 @@ export const kinds = {
   failure: 6,
   /** The handler did not run. The value is the reason. */
   refusal: 7,
-  /** Precedes a `failure`, with the error's name, code and stack as JSON. */
+  /** Precedes a `failure`, with the error's name, code and stack as JSON, or a schema's `refusal`, with its text. */
   cause: 8,
 } as const
 

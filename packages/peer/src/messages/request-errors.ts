@@ -28,7 +28,8 @@ const texts: Readonly<Record<RequestFailure, string>> = {
   'not-leader': 'it is not the leader',
   draining: 'it is draining or stopping',
   overloaded: 'too many messages are pending; retry after a pause',
-  undecodable: 'its handler takes another format or schema; use the same on both peers',
+  undecodable:
+    'its handler takes another format, or its schema rejects the value; check the value, and use the same format on both peers',
   gone: 'it is not a live member, or has restarted; pass the id of a live member',
   lost: 'a link lost messages, or more than 32 MiB of replies waited at once',
   unreachable: 'no link reaches it; check the network, and the options allow and transport',
@@ -54,10 +55,11 @@ export function requestError(
   reason: RequestFailure,
   outcome: RequestError['outcome'],
   options?: ErrorOptions,
+  detail?: string,
 ): RequestError {
   const effect = outcome === 'unknown' ? 'may have run' : 'did not run'
   const why = Object.hasOwn(texts, reason) ? texts[reason] : 'it was refused'
-  const text = `the message on the topic ${JSON.stringify(topic)} to ${to} failed, and the handler ${effect}: ${why}`
+  const text = `the message on the topic ${JSON.stringify(topic)} to ${to} failed, and the handler ${effect}: ${detail ?? why}`
   const code = (Object.hasOwn(codes, reason) && codes[reason]) || 'ERR_QUORATE_REQUEST_FAILED'
   const data = { topic, to, reason, outcome }
   return Object.assign(new QuorateError(code, text, data, options), { outcome })

@@ -4,6 +4,11 @@ import { describeThrown, Refused } from './request-errors.ts'
 
 type Fn = (value: unknown, context: MessageContext) => unknown
 type Result = Awaited<ReturnType<TopicSchema['~standard']['validate']>>
+/** Each step of the path is a key, or an object with a `key`. */
+type Issue = { readonly message: string; readonly path?: unknown }
+
+const maxIssues = 3
+const maxTextLength = 200
 
 /** Calls `fn` with the schema's output, in order even if validations end out of order. @throws Refused */
 export function validating(schema: TopicSchema, fn: Fn): Fn {
@@ -29,5 +34,21 @@ export function validating(schema: TopicSchema, fn: Fn): Fn {
 
 function outputOf(result: Result): unknown {
   if (!result.issues) return result.value
-  throw new Refused('undecodable', `its schema rejects a message: ${result.issues[0]?.message}`)
+  // The list may be a subclass of Array, whose own `slice` would call its constructor.
+  const issues = Array.from(result.issues)
+  const texts = issues.slice(0, maxIssues).map(describeIssue)
+  if (issues.length > maxIssues) texts.push(`and ${issues.length - maxIssues} more`)
+  throw new Refused('undecodable', `its schema rejects a message: ${texts.join('; ')}`)
+}
+
+function describeIssue({ path, message }: Issue): string {
+  const keys = Array.isArray(path) ? Array.from(path, (step) => String(step?.key ?? step)) : []
+  return keys.length === 0 ? shown(message) : `${shown(keys.join('.'))}: ${shown(message)}`
+}
+
+/** A key or a message may quote the sender's value, which must not flood or control a terminal. */
+function shown(given: unknown): string {
+  const text = String(given)
+  const short = text.length > maxTextLength ? `${text.slice(0, maxTextLength)}...` : text
+  return short.replace(/\p{Cc}/gu, ' ')
 }

@@ -67,6 +67,26 @@ describe('a topic', () => {
     })
   }
 
+  it('names the fields that its schema rejects, within a bound', async () => {
+    await using cluster = await clusterWithWarnings()
+    const [a, b] = cluster.peers
+    const issues = [
+      { path: ['users', 0, { key: 'contact' }], message: 'no address' },
+      { path: [Symbol('id')], message: 'a\nb' },
+      ...Array(1_000).fill({ path: ['x'.repeat(1e6)], message: 'y'.repeat(1e6) }),
+    ]
+    b.messages.json.topic('t', { schema: schemaOf(() => ({ issues })) }).handle(assert.fail)
+    await a.messages.json.broadcast('t', 1)
+    const error = await settled(
+      cluster,
+      a.messages.json.request(b.id, 't', 1).catch((error) => error),
+    )
+    const reason =
+      /users\.0\.contact: no address; Symbol\(id\): a b; x{200}\.{3}: y{200}\.{3}; and 999 more$/
+    assert.match(error.message, reason)
+    assert.match(cluster.warnings.join(), reason)
+  })
+
   it('keeps the order when validations end out of order', async () => {
     await using cluster = await createTestCluster()
     const [a, b] = cluster.peers
