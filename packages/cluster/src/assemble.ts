@@ -138,7 +138,7 @@ export function assemble(ports: Ports, options: ClusterOptions, former?: Assembl
     ? undefined
     : new Autopilot(parts, list, avoids, (lan ?? offLan)?.fleet)
   const probeSavings = new ProbeSavings(parts)
-  const messenger = new Messenger(parts, inbox, boot.nonce, former?.messenger)
+  const messenger = new Messenger(parts, inbox, boot, former?.messenger)
   const lifelines = lifelineComponents(parts, inbox, ports)
   // The order matters: a peer chooses its cluster before it bootstraps, publishes tags or dials.
   // The census follows every rule that names addresses to it.

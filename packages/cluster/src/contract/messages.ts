@@ -23,18 +23,37 @@ export type MessagesCommand =
       readonly awaited?: readonly PeerId[]
     }
   /** `since`: from when the application wants broadcasts; undefined if it wants none. */
-  | { readonly type: 'take-broadcasts'; readonly since: Instant | undefined }
+  | {
+      readonly type: 'take-broadcasts'
+      readonly since: Instant | undefined
+      /** From when it has a handler that catches up. @internal */
+      readonly catchUpSince?: Instant | undefined
+    }
+
+/** The handlers with `catchUp`, or those without it. A notice that names neither is for all. @internal */
+export type Audience = 'catch-up' | 'plain'
 
 /** `lost` is a gap in either direction, and `unreachable` a long time without any answer. */
 export type DeliveryFailure = 'gone' | 'lost' | 'unreachable' | 'unsupported' | 'overloaded'
 
 export type MessagesNotice =
   /** A batch. Its sender sends only a window's worth more until it is `taken`. */
-  | { readonly type: 'messages'; readonly from: PeerId; readonly bytes: Uint8Array }
+  | {
+      readonly type: 'messages'
+      readonly from: PeerId
+      readonly bytes: Uint8Array
+      /** @internal */
+      readonly only?: Audience
+    }
   /** Of all broadcasts and one-way batches so far, this many bytes no longer wait for a healthy receiver. */
   | { readonly type: 'broadcasts-released'; readonly bytes: number }
   /** Messages from this member may have been lost. This peer's own id stands for any member. */
-  | { readonly type: 'messages-lost'; readonly from: PeerId }
+  | {
+      readonly type: 'messages-lost'
+      readonly from: PeerId
+      /** @internal */
+      readonly only?: Audience
+    }
   /** The requests to `to` with ids up to `sentUpTo` may get no reply. Those in `unsent` never left. */
   | {
       readonly type: 'requests-failed'
@@ -70,6 +89,8 @@ export const messageBits = {
   isSettled: 8,
   /** Its release drops the kept broadcasts from before its first handler. */
   readsKept: 16,
+  /** It has a handler with `catchUp`. @internal */
+  catchesUp: 32,
 } as const
 
 /** How far a piece moves its stream's offset. A skip has no data, but its loss must show too. */

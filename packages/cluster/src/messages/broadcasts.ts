@@ -1,46 +1,34 @@
-/**
- * Queues this peer's broadcasts for their receivers, and paces the sender. It keeps the latest ones,
- * because gossip is late to announce a new member or its first handler.
- */
-import { assert, type Instant } from '@quorate/kernel'
-import { Queue } from '@quorate/replicated-state'
+/** Queues this peer's broadcasts for their receivers, and paces the sender. */
+import { assert, type Instant, type PeerId } from '@quorate/kernel'
 import { type MessageBatch, messageBits, releaseBytes } from '../contract/messages.ts'
 import type { ClusterParts } from '../routing/parts.ts'
+import type { CatchUp } from './catch-up.ts'
 import type { Channel } from './channel.ts'
+import { KeptBroadcasts } from './kept-broadcasts.ts'
 import { bitsOf } from './member-bits.ts'
-import { batchOverhead } from './outflow.ts'
-
-type KeptBatch = MessageBatch & { readonly keptAt: Instant }
-
-const maxKeptBytes = 4 * 2 ** 20
-const minKeptMs = 5_000
 
 export class Broadcasts {
   /** The channels to the live members that take broadcasts. */
   readonly receivers = new Set<Channel>()
-  #count = 0
-  readonly #parts: Pick<ClusterParts, 'context' | 'membership' | 'timing'>
+  readonly #parts: ClusterParts
   readonly #active: ReadonlySet<Channel>
-  readonly #kept = new Queue<KeptBatch>()
-  #keptBytes = 0
-  /** The time of the latest broadcast that is no longer kept. */
-  #forgottenAt: Instant = 0
+  readonly #kept: KeptBroadcasts
+  /** The runs for which old broadcasts are kept. */
+  readonly #catchUps = new Map<CatchUp, PeerId>()
   #lastAt: Instant = Number.NEGATIVE_INFINITY
   /** When this peer first heard of another member. */
   #metAt: Instant | undefined
   #bytes = 0
   #releasedBytes = 0
 
-  constructor(
-    parts: Pick<ClusterParts, 'context' | 'membership' | 'timing'>,
-    active: ReadonlySet<Channel>,
-  ) {
+  constructor(parts: ClusterParts, active: ReadonlySet<Channel>) {
     this.#active = active
     this.#parts = parts
+    this.#kept = new KeptBroadcasts(parts.timing)
   }
 
   get hasBroadcast(): boolean {
-    return this.#count > 0
+    return this.#kept.count > 0
   }
 
   /** Whether there has been a broadcast or a one-way batch. */
@@ -59,28 +47,27 @@ export class Broadcasts {
   }
 
   haveLeftOut({ run }: Channel): boolean {
-    return run.broadcastsSeen < this.#count
+    return run.broadcastsSeen < this.#kept.count
   }
 
   /** Gives up the kept broadcasts for this member, because a later batch goes first. */
   pass({ run }: Channel): void {
-    run.passBroadcasts(this.#count)
+    run.passBroadcasts(this.#kept.count)
   }
 
   add(batch: MessageBatch, now: Instant): void {
     this.#lastAt = now
     this.#bytes += batch.bytes.length
-    this.#count++
-    this.#kept.push({ to: undefined, bytes: batch.bytes, requests: batch.requests, keptAt: now })
-    this.#keptBytes += batch.bytes.length + batchOverhead
-    this.#forget(now)
+    this.#kept.add(batch, now)
+    this.#trim(now)
+    const { count } = this.#kept
     for (const { run } of this.receivers) {
-      assert(run.broadcastsSeen === this.#count - 1, 'a receiver knows of all earlier broadcasts')
-      run.seeBroadcasts(this.#count)
-      if (run.hasRoom(this.#parts.timing)) run.outflow.add(batch)
+      assert(run.broadcastsSeen === count - 1, 'a receiver knows of all earlier broadcasts')
+      run.seeBroadcasts(count)
+      if (run.hasRoom(this.#parts.timing)) run.queueBroadcast(batch, count)
       else {
         this.#parts.context.mark('broadcast-skipped') // Broadcasts left out a receiver with a full queue.
-        run.outflow.skip(now)
+        run.skipBroadcast(now)
       }
     }
   }
@@ -90,22 +77,49 @@ export class Broadcasts {
     this.#bytes += bytes.length
   }
 
+  addReceiver(channel: Channel, catchesUp: boolean, now: Instant): void {
+    this.queueKept(channel, now, catchesUp)
+    this.receivers.add(channel)
+    if (!catchesUp) return
+    const catchUp = channel.run.beginCatchUp(this.#kept.count)
+    catchUp.hold()
+    this.#catchUps.set(catchUp, channel.peer)
+  }
+
+  /** Queues the next broadcasts that the member needs to catch up. */
+  repeat({ run }: Channel): void {
+    run.catchUp?.repeat(this.#kept, run.broadcastsSeen, run.boot)
+  }
+
+  /** Frees what was kept for the runs that will not return. Returns whether any run is left. */
+  sweep(now: Instant): boolean {
+    const { connections, membership } = this.#parts
+    for (const [catchUp, peer] of this.#catchUps) {
+      // Evidence against a live member is wrong, or is about an earlier run.
+      if (membership.get(peer)?.status === 'dead' && connections.hasEnded(peer)) catchUp.release()
+      if (!catchUp.isHolding(now)) this.#catchUps.delete(catchUp)
+    }
+    this.#trim(now)
+    return this.#catchUps.size > 0
+  }
+
   /** Queues the broadcasts that have left the member out, or a notice of those that it cannot get. */
-  queueKept(channel: Channel, now: Instant): void {
-    const count = this.#count
+  queueKept(channel: Channel, now: Instant, catchesUp = false): void {
+    const { count } = this.#kept
     const { peer, run } = channel
-    const { outflow, broadcastsSeen } = run
+    const { broadcastsSeen } = run
     if (broadcastsSeen === count) return
-    this.#forget(now)
+    this.#trim(now)
     const member = this.#parts.membership.get(peer)
     const readsKept = member ? (bitsOf(member) & messageBits.readsKept) !== 0 : run.hasHandler
-    const forgotten = count - this.#kept.length
-    if (broadcastsSeen < forgotten) outflow.skip(this.#forgottenAt)
-    for (let seen = Math.max(broadcastsSeen, forgotten); seen < count; seen++) {
-      const batch = this.#kept.at(seen - forgotten) as KeptBatch
-      const mayGet = readsKept && run.mayGet(seen + 1)
-      if (mayGet && run.hasRoom(this.#parts.timing)) outflow.add(batch)
-      else outflow.skip(batch.keptAt)
+    const { old } = this.#kept
+    if (broadcastsSeen < old.count) run.skipBroadcast(old.at)
+    for (let number = Math.max(broadcastsSeen, old.count) + 1; number <= count; number++) {
+      const batch = this.#kept.get(number)
+      const mayGet = readsKept && run.mayGet(number)
+      if (catchesUp && mayGet) run.beginCatchUp(number - 1)
+      if (mayGet && run.hasRoom(this.#parts.timing)) run.queueBroadcast(batch, number)
+      else run.skipBroadcast(batch.keptAt)
     }
     run.seeBroadcasts(count)
     channel.onKeptBroadcasts()
@@ -114,7 +128,7 @@ export class Broadcasts {
   /** Until when this peer may still hear of a member or a handler that its last broadcast is for. */
   awaitsReceiversUntil(): Instant {
     const { membership, timing } = this.#parts
-    const keptUntil = this.#lastAt + this.#keptMs
+    const keptUntil = this.#lastAt + this.#kept.recentMs
     if (this.#metAt === undefined || membership.isVerifying) return keptUntil
     // That is ten rounds of gossip.
     return Math.min(keptUntil, Math.max(this.#lastAt, this.#metAt) + 2 * timing.probeIntervalMs)
@@ -143,20 +157,14 @@ export class Broadcasts {
     if (member?.status === 'left') return true
     const isMissed = member?.status === 'dead' && bitsOf(member) & messageBits.takesBroadcasts
     if (isMissed || (run.hasHandler && channel.hasOneWay))
-      return outflow.isSettled && broadcastsSeen === this.#count
+      return outflow.isSettled && broadcastsSeen === this.#kept.count
     return outflow.isSettled || !channel.hasOneWay
   }
 
-  get #keptMs(): number {
-    return Math.max(minKeptMs, 4 * this.#parts.timing.probeIntervalMs)
-  }
-
-  #forget(now: Instant): void {
-    for (let batch = this.#kept.first; batch !== undefined; batch = this.#kept.first) {
-      if (this.#keptBytes <= maxKeptBytes && now <= batch.keptAt + this.#keptMs) return
-      this.#kept.shift()
-      this.#keptBytes -= batch.bytes.length + batchOverhead
-      this.#forgottenAt = batch.keptAt
-    }
+  #trim(now: Instant): void {
+    let neededFrom = Number.POSITIVE_INFINITY
+    for (const catchUp of this.#catchUps.keys())
+      neededFrom = Math.min(neededFrom, catchUp.neededFrom(now))
+    this.#kept.trim(neededFrom, now)
   }
 }

@@ -1,6 +1,6 @@
 /** What a peer keeps for the exchange of messages with one other member, across its restarts. */
 import type { Instant, PeerId } from '@quorate/kernel'
-import { Inflow } from './inflow.ts'
+import type { Inflow } from './inflow.ts'
 import type { MemberRun } from './member-run.ts'
 import type { Outflow } from './outflow.ts'
 
@@ -10,7 +10,7 @@ const maxUnlistedMs = 5_000
 export class Channel {
   readonly peer: PeerId
   /** It outlasts a restart, because the application may still hold batches of the earlier run. */
-  readonly inflow = new Inflow()
+  readonly inflow: Inflow
   #run: MemberRun
   #hasOneWay = false
   #oneWayAt: Instant | undefined
@@ -19,7 +19,8 @@ export class Channel {
   /** The relay of the latest piece. */
   #relay: PeerId | undefined
 
-  constructor(peer: PeerId, run: MemberRun) {
+  constructor(peer: PeerId, run: MemberRun, inflow: Inflow) {
+    this.inflow = inflow
     this.peer = peer
     this.#run = run
   }

@@ -17,9 +17,13 @@ export interface Arrival {
   readonly batch: Uint8Array | undefined
 }
 
+/** How far the handlers that catch up have read a stream. */
+export type Position = Pick<Ack, 'run' | 'stream' | 'serial'>
+
 export class Inflow {
   #run = ''
   #stream = 0
+  #serial = 0
   #expected = 0
   #lostUpTo = 0
   /** The offset in the latest acknowledgement. */
@@ -28,6 +32,16 @@ export class Inflow {
   #askedUpTo: number | undefined
   #untakenBytes = 0
   #partial: { readonly bytes: Uint8Array; filled: number } | undefined
+
+  constructor(former?: Position) {
+    if (former === undefined) return
+    this.#begin(former)
+    this.#serial = former.serial
+  }
+
+  get position(): Position {
+    return { run: this.#run, stream: this.#stream, serial: this.#serial }
+  }
 
   /** Whether an acknowledgement would tell the sender something. */
   get owesAck(): boolean {
@@ -60,6 +74,18 @@ export class Inflow {
     return { hasGap, batch }
   }
 
+  /** Counts the broadcast with this serial number, and returns true, if it is the next one. */
+  advanceTo(serial: number): boolean {
+    return serial === this.#serial + 1 && this.skipTo(serial)
+  }
+
+  /** Waits for no broadcast up to this serial number. Returns whether any was missing. */
+  skipTo(serial: number): boolean {
+    if (serial <= this.#serial) return false
+    this.#serial = serial
+    return true
+  }
+
   onTaken(bytes: number): void {
     this.#untakenBytes = Math.max(0, this.#untakenBytes - bytes)
   }
@@ -70,13 +96,19 @@ export class Inflow {
     // A sender that has asked is waiting, so the rest is acknowledged as soon as it is taken.
     const hasRest = this.#askedUpTo !== undefined && offset < this.#expected
     this.#askedUpTo = hasRest ? this.#expected : undefined
-    return { run: this.#run, stream: this.#stream, offset, lostUpTo: this.#lostUpTo }
+    return {
+      run: this.#run,
+      stream: this.#stream,
+      offset,
+      lostUpTo: this.#lostUpTo,
+      serial: this.#serial,
+    }
   }
 
-  #begin({ run, stream }: Piece): void {
+  #begin({ run, stream }: Position): void {
     this.#run = run
     this.#stream = stream
-    this.#expected = this.#lostUpTo = this.#acknowledged = 0
+    this.#serial = this.#expected = this.#lostUpTo = this.#acknowledged = 0
     this.#askedUpTo = this.#partial = undefined
   }
 

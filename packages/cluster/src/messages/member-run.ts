@@ -6,7 +6,8 @@
  */
 import { assert, type Instant, type Timing } from '@quorate/kernel'
 import type { Packet } from '../wire/generated/messages.js'
-import type { Outflow } from './outflow.ts'
+import { CatchUp } from './catch-up.ts'
+import type { Outflow, QueuedBatch } from './outflow.ts'
 import { Progress } from './progress.ts'
 
 /** The most that waits for one receiver. The queues share the bytes of a broadcast. */
@@ -17,6 +18,7 @@ export class MemberRun {
   readonly outflow: Outflow
   readonly progress = new Progress()
   #boot: number
+  #catchUp: CatchUp | undefined
   #isGone = false
   #hasHandler = false
   #isBroadcaster = false
@@ -35,6 +37,11 @@ export class MemberRun {
   /** The run's boot counter; 0 while it is unknown. */
   get boot(): number {
     return this.#boot
+  }
+
+  /** Defined once the run is known to have had a handler that catches up. */
+  get catchUp(): CatchUp | undefined {
+    return this.#catchUp
   }
 
   /** Whether the run's latest packet says that it has a handler. */
@@ -82,6 +89,7 @@ export class MemberRun {
 
   successor(boot: number, outflow: Outflow): MemberRun {
     assert(this.isEarlierThan(boot) && this.outflow.isEmpty, 'a run ends before a later one begins')
+    this.#catchUp?.release()
     const run = new MemberRun(boot, outflow)
     run.#broadcastsPassed = this.#broadcastsPassed
     return run
@@ -111,7 +119,9 @@ export class MemberRun {
     this.progress.onPacket(ack !== undefined)
     if (ack === undefined) return false
     this.outflow.window.onLag(Math.max(packet.lagMs, lagMs))
+    if (!this.outflow.owns(ack)) return false
     const outcome = this.outflow.onAck(ack, now)
+    this.#catchUp?.onAck(ack.serial, outcome === 'gap')
     if (outcome !== undefined) this.progress.onAdvanced()
     return outcome === 'gap'
   }
@@ -127,6 +137,22 @@ export class MemberRun {
   /** Called when this peer adds its first handler, or removes its last. */
   forgetHeardBroadcasts(): void {
     this.#hasHeardBroadcast = false
+  }
+
+  /** Numbers the broadcasts after the first `count`, unless earlier ones are numbered already. */
+  beginCatchUp(count: number): CatchUp {
+    assert(count >= this.#broadcastsSeen, 'no broadcast without a serial number is repeated')
+    this.#catchUp ??= new CatchUp(this.outflow, count)
+    return this.#catchUp
+  }
+
+  queueBroadcast(batch: QueuedBatch, number: number): void {
+    const serial = this.#catchUp?.onQueued(number)
+    this.outflow.add(serial === undefined ? batch : { serial, ...batch })
+  }
+
+  skipBroadcast(at: Instant): void {
+    this.outflow.skip(at, this.#catchUp !== undefined)
   }
 
   /** Records that the queue has had each of the first `count` broadcasts, or a notice of its loss. */

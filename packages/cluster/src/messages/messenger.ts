@@ -10,8 +10,17 @@
  *   others. The receiver ignores what is older than its first handler.
  * - A sender that ends may take either with it, so its end counts as a loss unless it had settled.
  * - A receiver that was cut off may never hear of a sender, so its own return counts as a loss.
+ * - A handler with `catchUp` gets the missed broadcasts later; see `catch-up.ts`.
  */
-import { earliest, type Instant, isDue, type PeerId, SendWindow } from '@quorate/kernel'
+import {
+  type Boot,
+  earliest,
+  forgetOldest,
+  type Instant,
+  isDue,
+  type PeerId,
+  SendWindow,
+} from '@quorate/kernel'
 import type { Member, MembershipEffect } from '@quorate/membership'
 import type { ClusterInput } from '../contract/cluster.ts'
 import {
@@ -30,7 +39,10 @@ import { decodeTags } from '../wire/tags.ts'
 import { Absence } from './absence.ts'
 import { Broadcasts } from './broadcasts.ts'
 import { Channel } from './channel.ts'
-import { CheckTimer } from './check-timer.ts'
+import { CheckTimer, checkMs } from './check-timer.ts'
+import { Delivery } from './delivery.ts'
+import { demandLinks } from './early-links.ts'
+import { Inflow, type Position } from './inflow.ts'
 import { bitsOf, hasPart } from './member-bits.ts'
 import { MemberRun } from './member-run.ts'
 import { Outflow } from './outflow.ts'
@@ -39,6 +51,9 @@ import { StreamWindow } from './stream-window.ts'
 
 /** This much is worth a frame of its own, even at an overloaded peer. */
 const bulkBytes = 16_384
+/** This is shorter than a demand for a link lasts. */
+const upkeepMs = 5_000
+const maxPositions = 1_024
 
 export class Messenger implements Component {
   readonly routine = ['onInput', 'onMessage'] as const
@@ -52,20 +67,25 @@ export class Messenger implements Component {
   readonly #window: SendWindow
   readonly #broadcasts: Broadcasts
   readonly #absence: Absence
+  readonly #delivery: Delivery
   #streams = 0
   /** The time of the latest one-way batch that a forgotten member may have missed. It may return. */
   #forgottenAt: Instant | undefined
-  #takesSince: Instant | undefined
+  /** Where the streams of forgotten members stood. One that returns may repeat a broadcast. */
+  readonly #positions = new Map<PeerId, Position>()
+  /** Undefined while no member catches up. */
+  #upkeepAt: Instant | undefined
   readonly #timer = new CheckTimer()
   /** Until when a shutdown waits for acknowledgements; undefined before one. */
   #lingersUntil: Instant | undefined
   /** Whether all broadcasts have arrived in a shutdown. Later replies do not change that. */
   #isSettled = false
 
-  constructor(parts: ClusterParts, inbox: Pick<Inbox, 'bootOf'>, run: string, former?: Messenger) {
+  constructor(parts: ClusterParts, inbox: Pick<Inbox, 'bootOf'>, boot: Boot, former?: Messenger) {
     this.#parts = parts
     this.#inbox = inbox
-    this.#run = run
+    this.#run = boot.nonce
+    this.#delivery = new Delivery(parts, boot.counter)
     this.#broadcasts = new Broadcasts(parts, this.#active)
     if (former !== undefined) this.#broadcasts.countFrom(former.#broadcasts)
     this.#absence = new Absence(parts)
@@ -73,9 +93,8 @@ export class Messenger implements Component {
   }
 
   deadline(): Instant | undefined {
-    return this.#takesSince === undefined
-      ? this.#timer.at
-      : earliest(this.#timer.at, this.#absence.reportAt)
+    const { hasHandler } = this.#delivery
+    return earliest(this.#timer.at, this.#upkeepAt, hasHandler ? this.#absence.reportAt : undefined)
   }
 
   /** Until when a stopping peer stays, so that its last messages arrive; undefined if they have. */
@@ -93,12 +112,13 @@ export class Messenger implements Component {
   }
 
   onInput(input: ClusterInput, now: Instant): void {
-    if (this.#absence.isOver(input, now)) this.#reportLoss({ peer: this.#parts.id })
+    if (this.#absence.isOver(input, now)) this.#delivery.reportLoss(this.#parts.id)
     switch (input.type) {
       case 'send-messages':
         this.#onSend(input, now)
         break
       case 'tick':
+        if (isDue(this.#upkeepAt, now)) this.#upkeep(now)
         if (!isDue(this.#timer.at, now)) return
         this.#check(now)
         break
@@ -111,13 +131,12 @@ export class Messenger implements Component {
         break
       }
       case 'take-broadcasts':
-        this.#takesSince = input.since
-        for (const { run } of this.#channels.values()) run.forgetHeardBroadcasts()
+        if (this.#delivery.setHandlers(input.since, input.catchUpSince))
+          for (const { run } of this.#channels.values()) run.forgetHeardBroadcasts()
+        if (this.#delivery.catchesUp) this.#requestUpkeep(now)
         break
       case 'resumed':
-        // This clock has stood still, so it would date a skipped broadcast too early.
-        if (this.#takesSince !== undefined) this.#takesSince -= input.lostMs
-        return
+        return this.#delivery.onResumed(input.lostMs)
       case 'identity-ended':
         for (const channel of this.#channels.values()) this.#onEnded(channel)
         // The dropped queues must not be published as settled.
@@ -151,7 +170,7 @@ export class Messenger implements Component {
     this.#broadcasts.onMember(now)
     this.#update(member.id, now)
     this.#finish()
-    if (isGone(member)) this.#dropForgotten()
+    if (isGone(member)) this.#dropForgotten(now)
   }
 
   /** Ends each event that may have changed a queue or a handler. */
@@ -161,11 +180,14 @@ export class Messenger implements Component {
   }
 
   /** Membership forgets a member without a notice. */
-  #dropForgotten(): void {
+  #dropForgotten(now: Instant): void {
     for (const [peer, channel] of this.#channels) {
       const isKnown = this.#active.has(channel) || this.#parts.membership.get(peer) !== undefined
-      if (isKnown) continue
+      if (isKnown || channel.run.catchUp?.isHolding(now)) continue
       this.#channels.delete(peer)
+      const { position } = channel.inflow
+      if (position.serial > 0) this.#positions.set(peer, position)
+      forgetOldest(this.#positions, maxPositions)
       const at = channel.unsettledOneWayAt
       if (at !== undefined) this.#forgottenAt = Math.max(at, this.#forgottenAt ?? at)
     }
@@ -179,6 +201,7 @@ export class Messenger implements Component {
     channel.onHeard(now)
     if (run.boot === 0) run.identify(this.#inbox.bootOf(from))
     if (run.onPacket(packet, this.#timer.lagMs, now)) this.#failRequests(channel, 'lost')
+    if (packet.ack !== undefined) this.#broadcasts.repeat(channel)
     if (packet.piece !== undefined) this.#onPiece(channel, packet.piece, now)
     this.#pump(channel, now)
   }
@@ -245,19 +268,7 @@ export class Messenger implements Component {
     if (arrival === undefined) return
     if (piece.isBroadcast) channel.run.onBroadcastHeard()
     if (arrival.hasGap) this.#failRequests(channel, 'lost')
-    const isMissed = piece.skippedMs > 0 && this.#wasTaking(piece.skippedMs, now)
-    if (arrival.hasGap || isMissed) this.#reportLoss(channel)
-    const { batch: bytes } = arrival
-    if (bytes === undefined) return
-    if (piece.keptMs > 0 && !this.#wasTaking(piece.keptMs, now))
-      channel.inflow.onTaken(bytes.length)
-    else this.#parts.context.push({ type: 'messages', from: channel.peer, bytes })
-  }
-
-  /** Whether there was a handler at a piece's age. The time on the way only makes it seem younger. */
-  #wasTaking(ageMs: number, now: Instant): boolean {
-    const sentBy = now - (ageMs - 1) * (1 - 2 * this.#parts.timing.driftBound)
-    return sentBy >= (this.#takesSince ?? Number.POSITIVE_INFINITY)
+    this.#delivery.onPiece(channel, piece, arrival, now)
   }
 
   /** Follows a change of a member's record, or of its process run. */
@@ -272,12 +283,13 @@ export class Messenger implements Component {
       channel.restart(boot, this.#newOutflow())
     } else channel.run.identify(boot)
     if (member === undefined) return
-    if (isGone(member)) this.#onGone(channel, member, bits)
+    if (isGone(member)) this.#onGone(channel, member, bits, now)
     else this.#onPresent(channel, member, bits, now)
+    if (channel.run.catchUp !== undefined) this.#requestUpkeep(now)
     this.#pump(channel, now)
   }
 
-  #onGone(channel: Channel, member: Member, bits: number): void {
+  #onGone(channel: Channel, member: Member, bits: number, now: Instant): void {
     const { run } = channel
     const hasBroadcast = (bits & messageBits.hasBroadcast) !== 0
     // A stopping sender can broadcast again, so only the record with which it left is final.
@@ -285,6 +297,8 @@ export class Messenger implements Component {
     // A sender that never sent this peer a broadcast has not heard that it takes them.
     const isSettled = hasSettled && run.hasHeardBroadcast
     this.#onEnded(channel, (run.isBroadcaster || hasBroadcast) && !isSettled)
+    if (member.status === 'left') run.catchUp?.release()
+    else run.catchUp?.holdForReturn(now)
     // The record may be that of an earlier run.
     if (decodeTags(member.tags).boot === run.boot) run.becomeGone()
     else run.becomePresent()
@@ -292,19 +306,33 @@ export class Messenger implements Component {
 
   #onPresent(channel: Channel, member: Member, bits: number, now: Instant): void {
     const { run } = channel
+    const catchesUp = (bits & messageBits.catchesUp) !== 0
+    if (!catchesUp) run.catchUp?.release()
     if (bits & messageBits.hasBroadcast) run.onBroadcastAnnounced()
     if (bits & messageBits.takesBroadcasts && this.#parts.localStatus.canLinkTo(member)) {
       if (this.#broadcasts.haveLeftOut(channel)) this.#isSettled = false
-      this.#broadcasts.queueKept(channel, now)
-      this.#broadcasts.receivers.add(channel)
+      this.#broadcasts.addReceiver(channel, catchesUp, now)
     } else this.#broadcasts.receivers.delete(channel)
     run.becomePresent()
   }
 
   #onEnded(channel: Channel, mayHaveLost = channel.run.isBroadcaster): void {
-    if (mayHaveLost) this.#reportLoss(channel)
+    if (mayHaveLost) this.#delivery.reportLoss(channel.peer)
     this.#broadcasts.receivers.delete(channel)
     this.#failRequests(channel, 'gone', channel.run.abandon())
+  }
+
+  /** It waits a little, because gossip may announce many members in a row. */
+  #requestUpkeep(now: Instant): void {
+    this.#upkeepAt = earliest(this.#upkeepAt, now + checkMs)
+  }
+
+  /** Frees kept broadcasts and renews links, for the members that catch up. */
+  #upkeep(now: Instant): void {
+    this.#upkeepAt = this.#broadcasts.sweep(now) ? now + upkeepMs : undefined
+    if (!this.#delivery.catchesUp || this.#lingersUntil !== undefined) return
+    const others = [...this.#broadcasts.receivers].filter(({ run }) => run.catchUp?.isHolding(now))
+    if (demandLinks(this.#parts, others, now) && !this.#parts.load.isBusy) this.#requestUpkeep(now)
   }
 
   #check(now: Instant): void {
@@ -354,7 +382,8 @@ export class Messenger implements Component {
       if (isStopping) connections.demandInTurn(peer, 'urgent', now)
       return
     }
-    const isSmall = outflow.directBatches === 0 && outflow.broadcastBytes < bulkBytes
+    const isSmall =
+      outflow.directBatches === 0 && outflow.broadcastBytes + outflow.repeatBytes < bulkBytes
     // Small broadcasts share frames if this peer is slow, or a receiver that may have many senders.
     const isSlow = (!isCheck && this.#timer.isOverloaded) || (run.isLate && load.isLarge)
     const hasRoute = channel.takeRoute(connections.relayOf(peer), now)
@@ -371,7 +400,7 @@ export class Messenger implements Component {
 
   #partOf(piece: Partial<Piece> | undefined, ack?: Ack): Part {
     const lagMs = ack === undefined ? 0 : Math.floor(this.#timer.lagMs)
-    const packet = { piece, ack, takesBroadcasts: this.#takesSince !== undefined, lagMs }
+    const packet = { piece, ack, takesBroadcasts: this.#delivery.hasHandler, lagMs }
     return { kind: 'messages', message: Packet.encode(packet as Packet) }
   }
 
@@ -379,11 +408,6 @@ export class Messenger implements Component {
     if (!run.failSentRequests() && unsent.length === 0) return
     const sentUpTo = run.outflow.sentRequest
     this.#parts.context.push({ type: 'requests-failed', to: peer, reason, sentUpTo, unsent })
-  }
-
-  #reportLoss({ peer }: Pick<Channel, 'peer'>): void {
-    if (this.#takesSince !== undefined)
-      this.#parts.context.push({ type: 'messages-lost', from: peer })
   }
 
   #publishBits(): void {
@@ -396,7 +420,7 @@ export class Messenger implements Component {
     const bits =
       messageBits.isSupported |
       messageBits.readsKept |
-      (this.#takesSince === undefined ? 0 : messageBits.takesBroadcasts) |
+      this.#delivery.bits |
       (hasBroadcast ? messageBits.hasBroadcast : 0) |
       (this.#isSettled ? messageBits.isSettled : 0)
     if (bits === localStatus.messageBits) return
@@ -432,8 +456,10 @@ export class Messenger implements Component {
   #channelTo(peer: PeerId): Channel {
     let channel = this.#channels.get(peer)
     if (channel === undefined) {
-      channel = new Channel(peer, new MemberRun(this.#bootOf(peer), this.#newOutflow()))
-      if (this.#forgottenAt !== undefined) channel.run.outflow.skip(this.#forgottenAt)
+      const run = new MemberRun(this.#bootOf(peer), this.#newOutflow())
+      channel = new Channel(peer, run, new Inflow(this.#positions.get(peer)))
+      this.#positions.delete(peer)
+      if (this.#forgottenAt !== undefined) run.outflow.skip(this.#forgottenAt)
       this.#channels.set(peer, channel)
     }
     return channel

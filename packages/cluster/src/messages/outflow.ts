@@ -1,6 +1,6 @@
 /**
  * The sending half of a stream of messages: a queue of batches, which leave in pieces as the window
- * allows. Nothing is sent twice. The receiver sees a gap in the offsets instead.
+ * allows. No piece is sent twice. The receiver sees a gap in the offsets instead.
  */
 import { assert, type Instant } from '@quorate/kernel'
 import { Queue } from '@quorate/replicated-state'
@@ -8,18 +8,23 @@ import { costOf, type MessageBatch } from '../contract/messages.ts'
 import type { Ack, Piece } from '../wire/generated/messages.js'
 import { minShareBytes, type StreamWindow } from './stream-window.ts'
 
+type Numbering = Partial<Pick<Piece, 'serial' | 'repeatFor'>>
+
 /** Stands in the queue for the broadcasts that were left out there. */
-interface Skip {
+interface Skip extends Numbering {
   skippedAt: Instant
 }
 
-export interface QueuedBatch extends MessageBatch {
+export interface QueuedBatch extends MessageBatch, Numbering {
   /** The time of a broadcast that was kept until this peer heard of the receiver. */
   readonly keptAt?: Instant
 }
 
-/** The memory that a queued batch takes beside its bytes. */
-export const batchOverhead = 256
+/** The memory that a queued batch takes. */
+export function memoryOf({ bytes }: MessageBatch): number {
+  return bytes.length + 256
+}
+
 /**
  * Less than this is outside the window, and needs no acknowledgement of its own. The reply or the
  * next check carries one.
@@ -31,6 +36,8 @@ export class Outflow {
   queuedBytes = 0
   /** The bytes of broadcasts and one-way batches that have not left. */
   broadcastBytes = 0
+  /** The memory of the queued repeats. They pace no sender. */
+  repeatBytes = 0
   /** The queued batches that are for this receiver alone. */
   directBatches = 0
   /** The highest id of a request that has begun to leave. */
@@ -48,6 +55,10 @@ export class Outflow {
   #askedUpTo = 0
   #lostUpTo = 0
   #expectsAck = false
+  /** Whether a broadcast of this stream has had a serial number. */
+  #isNumbered = false
+  /** No one-way batch or unnumbered broadcast comes after this offset. Infinite while one is queued. */
+  #unrepairableUpTo = 0
 
   constructor(run: string, stream: number, window: StreamWindow) {
     this.window = window
@@ -67,6 +78,15 @@ export class Outflow {
     return this.isEmpty && this.#acknowledged === this.#offset && !this.#expectsAck
   }
 
+  get #isRepairable(): boolean {
+    return this.#isNumbered && this.#acknowledged >= this.#unrepairableUpTo
+  }
+
+  /** Whether the acknowledgement is one of this stream. */
+  owns({ run, stream, offset }: Ack): boolean {
+    return run === this.#id.run && stream === this.#id.stream && offset <= this.#offset
+  }
+
   /** Makes a settled stream wait for one more acknowledgement, so that it is probed. */
   expectAck(): void {
     this.#expectsAck ||= this.isSettled
@@ -74,16 +94,27 @@ export class Outflow {
 
   add(batch: QueuedBatch): void {
     this.#queue.push(batch)
-    this.queuedBytes += batch.bytes.length + batchOverhead
-    if (batch.to === undefined || batch.isOneWay) this.broadcastBytes += batch.bytes.length
+    this.queuedBytes += memoryOf(batch)
+    if (batch.repeatFor) this.repeatBytes += memoryOf(batch)
+    else if (batch.to === undefined || batch.isOneWay) {
+      this.broadcastBytes += batch.bytes.length
+      this.#onBroadcast(batch.serial !== undefined)
+    }
     if (batch.to !== undefined) this.directBatches++
   }
 
   /** Tells the receiver that a broadcast at this time left it out. */
-  skip(at: Instant): void {
+  skip(at: Instant, isNumbered = false): void {
+    this.#onBroadcast(isNumbered)
     const last = this.#queue.at(this.#queue.length - 1)
-    if (last !== undefined && 'skippedAt' in last) last.skippedAt = Math.max(last.skippedAt, at)
+    if (last !== undefined && 'skippedAt' in last && !last.repeatFor)
+      last.skippedAt = Math.max(last.skippedAt, at)
     else this.#queue.push({ skippedAt: at })
+  }
+
+  /** Tells the handlers that catch up not to wait for the broadcasts up to a serial number. */
+  giveUp(skip: Required<Skip>): void {
+    this.#queue.push(skip)
   }
 
   /** Makes the receiver see a gap after what is queued, if no more than a reply is missing. */
@@ -100,7 +131,9 @@ export class Outflow {
     const requests = [...this.#queue].flatMap((item) => ('requests' in item ? item.requests : []))
     this.#queue.clear()
     this.#position = this.queuedBytes = this.broadcastBytes = this.directBatches = 0
+    this.repeatBytes = 0
     this.leaveGap()
+    this.#onEmptied()
     return requests.filter((id) => id > this.sentRequest)
   }
 
@@ -118,8 +151,7 @@ export class Outflow {
       )
       if (item !== this.#queue.first && this.#beforeGap.delete(item)) this.#offset++
     }
-    const counted = this.queuedBytes + this.broadcastBytes + this.directBatches
-    assert(!this.isEmpty || counted === 0, 'an empty queue counts no bytes')
+    if (this.isEmpty) this.#onEmptied()
     const last = pieces.at(-1)
     const unasked = this.#offset - Math.max(this.#askedUpTo, this.#acknowledged)
     if (last !== undefined && (unasked >= Math.min(askEveryBytes, share) || !this.isEmpty)) {
@@ -132,13 +164,11 @@ export class Outflow {
 
   /** Shows the receiver a gap at the end of the stream, and replaces a lost acknowledgement. */
   probe(): Partial<Piece> {
-    return { ...this.#id, offset: this.#offset, wantsAck: true }
+    return { ...this.#id, offset: this.#offset, wantsAck: true, isRepairable: this.#isRepairable }
   }
 
-  /** Returns `gap` if the receiver reports a new one. */
-  onAck({ run, stream, offset, lostUpTo }: Ack, now: Instant): 'gap' | 'progress' | undefined {
-    if (run !== this.#id.run || stream !== this.#id.stream || offset > this.#offset)
-      return undefined
+  /** Takes an acknowledgement that it `owns`. Returns `gap` if the receiver reports a new one. */
+  onAck({ offset, lostUpTo }: Ack, now: Instant): 'gap' | 'progress' | undefined {
     const outcome = offset > this.#acknowledged || this.#expectsAck ? 'progress' : undefined
     this.#expectsAck = false
     this.#acknowledged = Math.max(this.#acknowledged, offset)
@@ -148,18 +178,27 @@ export class Outflow {
     return 'gap'
   }
 
-  #takeSkip({ skippedAt }: Skip, now: Instant): Partial<Piece> {
+  #onBroadcast(isNumbered: boolean): void {
+    if (isNumbered) this.#isNumbered = true
+    else this.#unrepairableUpTo = Number.POSITIVE_INFINITY
+  }
+
+  #onEmptied(): void {
+    const counted = this.queuedBytes + this.broadcastBytes + this.repeatBytes + this.directBatches
+    assert(counted === 0, 'an empty queue counts no bytes')
+    this.#unrepairableUpTo = Math.min(this.#unrepairableUpTo, this.#offset)
+  }
+
+  #takeSkip({ skippedAt, ...numbering }: Skip, now: Instant): Partial<Piece> {
     const offset = this.#offset
     this.#offset += costOf(0)
     this.#queue.shift()
-    return { ...this.#id, offset, isBroadcast: true, skippedMs: now - skippedAt + 1 }
+    const flags = { isBroadcast: true, isRepairable: this.#isRepairable }
+    return { ...this.#id, ...numbering, ...flags, offset, skippedMs: now - skippedAt + 1 }
   }
 
-  #takePiece(
-    { to, isOneWay, bytes, requests, keptAt }: QueuedBatch,
-    room: number,
-    now: Instant,
-  ): Partial<Piece> {
+  #takePiece(batch: QueuedBatch, room: number, now: Instant): Partial<Piece> {
+    const { to, isOneWay, bytes, requests, keptAt, serial = 0, repeatFor = 0 } = batch
     const { run, stream } = this.#id
     const offset = this.#offset
     const position = this.#position
@@ -169,15 +208,28 @@ export class Outflow {
     this.#offset += costOf(data.length)
     this.#position += data.length
     this.sentRequest = requests.at(-1) ?? this.sentRequest
-    if (isBroadcast) this.broadcastBytes -= data.length
+    if (isBroadcast && !repeatFor) this.broadcastBytes -= data.length
     if (this.#position === bytes.length) {
       this.#queue.shift()
       this.#position = 0
-      this.queuedBytes -= bytes.length + batchOverhead
+      this.queuedBytes -= memoryOf(batch)
+      if (repeatFor) this.repeatBytes -= memoryOf(batch)
       if (to !== undefined) this.directBatches--
     }
     const batchBytes = position === 0 ? bytes.length : 0
     const keptMs = keptAt === undefined ? 0 : now - keptAt + 1
-    return { run, stream, offset, data, batchBytes, isBroadcast, keptMs, wantsAck: false }
+    return {
+      run,
+      stream,
+      offset,
+      data,
+      batchBytes,
+      isBroadcast,
+      keptMs,
+      serial,
+      repeatFor,
+      isRepairable: this.#isRepairable,
+      wantsAck: false,
+    }
   }
 }

@@ -1,6 +1,6 @@
 /** Implements `peer.messages`: checks the arguments, and connects the parts with the host. */
 import type { MessageMark, MessagesNotice } from '@quorate/cluster'
-import type { PeerId } from '@quorate/kernel'
+import type { Instant, PeerId } from '@quorate/kernel'
 import type { Member } from '@quorate/membership'
 import { queueMicrotask } from '@quorate/runtime'
 import { type AbortOptions, checkOptions, noOptions } from '../arguments/operation-arguments.ts'
@@ -30,7 +30,7 @@ import type {
   Topic,
   TopicSchema,
 } from './messages.ts'
-import { Receiver } from './receiver.ts'
+import { type Audience, Receiver } from './receiver.ts'
 import { Recipients } from './recipients.ts'
 import { kinds, type MessageRecord } from './records.ts'
 import { requestError } from './request-errors.ts'
@@ -60,6 +60,9 @@ export class Exchange {
   readonly #handlers: Handlers
   readonly #receiver: Receiver
   readonly #recipients: Recipients
+  /** Since when there is a handler, and one that catches up. */
+  #since: Instant | undefined
+  #catchUpSince: Instant | undefined
   #isStopping = false
 
   constructor({ host, status, jobs, leaderCalls, warn }: ExchangeOptions) {
@@ -83,8 +86,8 @@ export class Exchange {
     })
     this.#receiver = new Receiver({
       clock,
-      onRecord: (from, record) => this.#onRecord(from, record),
-      onLoss: (from) => this.#handlers.onLoss(from),
+      onRecord: (from, record, only) => this.#onRecord(from, record, only),
+      onLoss: (from, only) => this.#handlers.onLoss(from, only),
       onTaken: (from, bytes) => sender.taken(from, bytes),
       afterSlice: sender.flush,
     })
@@ -93,8 +96,8 @@ export class Exchange {
   onNotice(notice: MessagesNotice): void {
     if (notice.type === 'messages') {
       this.#recipients.onHeard(notice.from)
-      this.#receiver.add(notice.from, notice.bytes)
-    } else if (notice.type === 'messages-lost') this.#receiver.add(notice.from, 'loss')
+      this.#receiver.add(notice.from, notice.bytes, notice.only)
+    } else if (notice.type === 'messages-lost') this.#receiver.add(notice.from, 'loss', notice.only)
     else if (notice.type === 'broadcasts-released') this.#sender.onReleased(notice.bytes)
     else this.#calls.onFailed(notice)
   }
@@ -184,8 +187,9 @@ export class Exchange {
   ): MessageHandler {
     checkTopic(topic)
     requireRule('fn', fn, typeof fn === 'function', 'a function')
-    requireFields(undefined, options, ['onLoss'])
-    const { onLoss } = options
+    requireFields(undefined, options, ['onLoss', 'catchUp'])
+    const { onLoss, catchUp = false } = options
+    requireRule('catchUp', catchUp, typeof catchUp === 'boolean', 'true or false')
     requireRule(
       'onLoss',
       onLoss,
@@ -193,15 +197,23 @@ export class Exchange {
       'a function',
     )
     if (this.#isStopping) throw stoppedError()
-    const isFirst = this.#handlers.size === 0
-    const remove = this.#handlers.add(topic, { fn, format, onLoss, schema })
-    if (isFirst) this.#host.dispatch({ type: 'take-broadcasts', since: this.#host.clock.now() })
+    const remove = this.#handlers.add(topic, { fn, format, onLoss, catchUp, schema })
+    this.#announceHandlers()
     const stop = () => {
       remove()
-      if (this.#handlers.size === 0)
-        this.#host.dispatch({ type: 'take-broadcasts', since: undefined })
+      this.#announceHandlers()
     }
     return { stop, [Symbol.dispose]: stop }
+  }
+
+  #announceHandlers(): void {
+    const now = this.#host.clock.now()
+    const since = this.#handlers.size > 0 ? (this.#since ?? now) : undefined
+    const catchUpSince = this.#handlers.catchesUp ? (this.#catchUpSince ?? now) : undefined
+    if (since === this.#since && catchUpSince === this.#catchUpSince) return
+    this.#since = since
+    this.#catchUpSince = catchUpSince
+    this.#host.dispatch({ type: 'take-broadcasts', since, catchUpSince })
   }
 
   /** With `to`, only that member gets it. */
@@ -238,10 +250,10 @@ export class Exchange {
   }
 
   /** A later release may send other kinds, which are skipped. */
-  #onRecord(from: PeerId, record: MessageRecord): boolean {
+  #onRecord(from: PeerId, record: MessageRecord, only: Audience): boolean {
     const { kind } = record
     if (kind === kinds.broadcast) {
-      if (!this.#handlers.onBroadcast(from, record)) return false
+      if (!this.#handlers.onBroadcast(from, record, only)) return false
       this.#count('broadcast-received')
     } else if (kind === kinds.request || kind === kinds.leaderRequest) {
       this.#count('request-received')

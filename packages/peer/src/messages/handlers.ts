@@ -10,6 +10,7 @@ import type { PeerStatus } from '../status/peer-status.ts'
 import { checkedSize, type Format } from './formats.ts'
 import type { MessageContext, TopicSchema } from './messages.ts'
 import { maxRunning, maxRunningBytes, Pacing, type PacingOptions } from './pacing.ts'
+import type { Audience } from './receiver.ts'
 import { kinds, type MessageRecord, type Payload } from './records.ts'
 import { causeOf, describeThrown, isCausedBy, type Refusal, Refused } from './request-errors.ts'
 import { validating } from './schema.ts'
@@ -20,6 +21,7 @@ export interface Handler {
   readonly format: Format
   readonly schema?: TopicSchema | undefined
   readonly onLoss: ((from: PeerId) => unknown) | undefined
+  readonly catchUp: boolean
 }
 
 interface Entry extends Handler {
@@ -48,11 +50,15 @@ export interface HandlersOptions {
 
 const isOfShards = (topic: string) => topic.startsWith('quorate/shards')
 
+const isAmong = (only: Audience, { catchUp }: Handler) =>
+  only === undefined || catchUp === (only === 'catch-up')
+
 const warnEveryMs = 10_000
 
 export class Handlers {
   readonly #options: HandlersOptions
   readonly #entries = new Map<string, Entry>()
+  readonly #catchUpTopics = new Set<string>()
   readonly #ending = new AbortController()
   /** The requests being handled, by their id, which is unique with near certainty. */
   readonly #requests = new Map<number, RunningRequest>()
@@ -65,6 +71,10 @@ export class Handlers {
 
   get size(): number {
     return this.#entries.size
+  }
+
+  get catchesUp(): boolean {
+    return this.#catchUpTopics.size > 0
   }
 
   /** Returns a function that removes the handler. */
@@ -89,18 +99,22 @@ export class Handlers {
     }
     const entry = { ...handler, ...load, fn, isAsync, warnedAt: -Infinity, hasReplaced: !!replaced }
     this.#entries.set(topic, entry)
+    if (entry.catchUp) this.#catchUpTopics.add(topic)
+    else this.#catchUpTopics.delete(topic)
     if (!isOfShards(topic)) this.#options.leaderCalls.onHandler()
     onAbort(jobs.drainDeadline, this.#onDrainDeadline)
     return () => {
       if (this.#entries.get(topic) !== entry) return
       this.#entries.delete(topic)
+      this.#catchUpTopics.delete(topic)
       entry.pacing.stop()
     }
   }
 
   /** Returns false if the broadcast must stay in its sender's stream. */
-  onBroadcast(from: PeerId, { topic, value }: MessageRecord): boolean {
-    return this.#entries.get(topic)?.pacing.offer(from, value) ?? true
+  onBroadcast(from: PeerId, { topic, value }: MessageRecord, only: Audience): boolean {
+    const entry = this.#entries.get(topic)
+    return entry === undefined || !isAmong(only, entry) || entry.pacing.offer(from, value)
   }
 
   stop(): void {
@@ -177,9 +191,10 @@ export class Handlers {
     }
   }
 
-  onLoss(from: PeerId): void {
-    this.#options.count('messages-lost')
-    for (const [topic, entry] of [...this.#entries]) {
+  onLoss(from: PeerId, only: Audience): void {
+    const affected = [...this.#entries].filter(([, entry]) => isAmong(only, entry))
+    if (only === undefined || affected.length > 0) this.#options.count('messages-lost')
+    for (const [topic, entry] of affected) {
       entry.pacing.noteLoss(from)
       this.#callOnLoss(topic, entry, from)
     }

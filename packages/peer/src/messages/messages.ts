@@ -17,6 +17,13 @@ export interface MessageContext {
 export interface HandleOptions {
   /** Called when broadcasts from this member may have been lost, on any topic. */
   readonly onLoss?: ((from: PeerId) => unknown) | undefined
+  /**
+   * Whether the handler gets the broadcasts that this peer missed in a stall or a partition of up to
+   * 60 s. They arrive late, in order and at most once. Each sender keeps up to 32 MiB of them.
+   *
+   * @default false
+   */
+  readonly catchUp?: boolean | undefined
 }
 
 export interface MessageHandler extends Disposable {

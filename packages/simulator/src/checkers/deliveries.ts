@@ -38,6 +38,11 @@ interface Receiver {
   readonly checked: Map<ProcessRun, number>
 }
 
+export function isWhole({ bytes: sent }: Sent, bytes: Uint8Array): boolean {
+  for (let at = 0; at < sent.length; at++) if (sent[at] !== bytes[at]) return false
+  return sent.length === bytes.length
+}
+
 /** A kept broadcast seems younger by its time on the way. */
 const maxTransitMs = 100
 
@@ -76,6 +81,7 @@ export class Deliveries implements Observer {
   }
 
   readonly onNotice = (run: ProcessRun, notice: ClusterNotice): void => {
+    if ('only' in notice && notice.only === 'catch-up') return
     if (notice.type === 'messages') this.#onArrived(run, notice.from, notice.bytes)
     else if (notice.type === 'messages-lost') {
       if (this.faults === 'none') this.#report(run, 'is told of a loss without a fault')
@@ -109,9 +115,7 @@ export class Deliveries implements Observer {
   #onArrived(run: ProcessRun, from: PeerId, bytes: Uint8Array): void {
     const number = new DataView(bytes.buffer, bytes.byteOffset).getUint32(0)
     const sent = this.#sent[number - 1]
-    const isWhole =
-      sent?.bytes.length === bytes.length && sent.bytes.every((byte, at) => byte === bytes[at])
-    if (!isWhole || sent.from.id !== from || (sent.to ?? run.id) !== run.id) {
+    if (!sent || !isWhole(sent, bytes) || sent.from.id !== from || (sent.to ?? run.id) !== run.id) {
       return this.#report(run, `gets a message that ${from} did not send it`)
     }
     const { latest, takesSince } = this.#receiverOf(run)

@@ -1,6 +1,7 @@
 /** The applications' messages: broadcasts, one-way messages and requests of many sizes, which `Deliveries` checks. */
 import type { ClusterNotice } from '@quorate/cluster'
 import type { PeerId } from '@quorate/kernel'
+import { CatchUps } from '../checkers/catch-ups.ts'
 import { Deliveries, type Sent } from '../checkers/deliveries.ts'
 import type { Observer } from '../observe/observer.ts'
 import { dispatch, type ProcessRun } from '../process-run.ts'
@@ -16,6 +17,7 @@ export function sendsMessages(seed: number): boolean {
 export class Messaging implements Observer {
   /** The messages in the order in which they were given to a host. */
   readonly sent: Sent[] = []
+  readonly catchUps: CatchUps
   readonly #simulation: Simulation
   readonly #deliveries: Deliveries
   readonly #takers = new Set<ProcessRun>()
@@ -27,7 +29,8 @@ export class Messaging implements Observer {
     this.#simulation = simulation
     this.#deliveries = new Deliveries(simulation)
     this.#deliveries.faults = faults
-    simulation.watch(this.#deliveries, this)
+    this.catchUps = new CatchUps(simulation, this.sent)
+    simulation.watch(this.#deliveries, this.catchUps, this)
   }
 
   /** Sends random messages until `stop`. */
@@ -46,14 +49,19 @@ export class Messaging implements Observer {
     this.#floods.clear()
   }
 
-  /** Adds the process's first handler, or removes its last. */
-  take(run: ProcessRun, takes = true): void {
+  /** Adds the process's first handler, or removes its last. `catchesUp` adds one with `catchUp` too. */
+  take(run: ProcessRun, takes = true, catchesUp = false): void {
     run.process.arrive('stream', () => {
       if (takes) this.#takers.add(run)
       else this.#takers.delete(run)
       this.#deliveries.onTaking(run, takes)
+      this.catchUps.onTaking(run, takes && catchesUp)
       const since = takes ? run.process.clock.now() : undefined
-      run.host.dispatch({ type: 'take-broadcasts', since })
+      run.host.dispatch({
+        type: 'take-broadcasts',
+        since,
+        catchUpSince: catchesUp ? since : undefined,
+      })
     })
   }
 
@@ -72,6 +80,7 @@ export class Messaging implements Observer {
         requests: sent.isRequest ? [sent.number] : [],
       }
       this.sent.push(sent)
+      this.catchUps.onSent(sent)
       run.host.dispatch({ type: 'send-messages', batches: [batch], taken: [] })
     })
   }
@@ -101,7 +110,7 @@ export class Messaging implements Observer {
   #act(run: ProcessRun): void {
     const { world, peers } = this.#simulation
     const isTaker = this.#takers.has(run)
-    if (world.chance(isTaker ? 0.02 : 0.7)) this.take(run, !isTaker)
+    if (world.chance(isTaker ? 0.02 : 0.7)) this.take(run, !isTaker, world.chance(0.6))
     for (let burst = world.chance(0.1) ? 5 : 1; burst > 0; burst--) {
       const to = world.chance(0.6) ? undefined : world.pick(peers).id
       const size = Math.floor(world.between(4, world.chance(0.03) ? 100_000 : 1_000))

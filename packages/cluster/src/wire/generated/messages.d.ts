@@ -21,6 +21,9 @@ export interface Piece {
     wantsAck: boolean;
     skippedMs: number;
     keptMs: number;
+    serial: number;
+    repeatFor: number;
+    isRepairable: boolean;
 }
 export declare namespace Piece {
     const codec: () => Codec<Piece, Partial<Piece>>;
@@ -32,6 +35,7 @@ export interface Ack {
     stream: number;
     offset: number;
     lostUpTo: number;
+    serial: number;
 }
 export declare namespace Ack {
     const codec: () => Codec<Ack, Partial<Ack>>;

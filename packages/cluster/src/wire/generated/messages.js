@@ -124,6 +124,18 @@ export var Piece;
                     w.uint32(73);
                     w.double(obj.keptMs);
                 }
+                if ((obj.serial != null && obj.serial !== 0)) {
+                    w.uint32(80);
+                    w.uint64Number(obj.serial);
+                }
+                if ((obj.repeatFor != null && obj.repeatFor !== 0)) {
+                    w.uint32(88);
+                    w.uint64Number(obj.repeatFor);
+                }
+                if ((obj.isRepairable != null && obj.isRepairable !== false)) {
+                    w.uint32(96);
+                    w.bool(obj.isRepairable);
+                }
                 if (opts.lengthDelimited !== false) {
                     w.ldelim();
                 }
@@ -137,7 +149,10 @@ export var Piece;
                     isBroadcast: false,
                     wantsAck: false,
                     skippedMs: 0,
-                    keptMs: 0
+                    keptMs: 0,
+                    serial: 0,
+                    repeatFor: 0,
+                    isRepairable: false
                 };
                 const end = length == null ? reader.len : reader.pos + length;
                 while (reader.pos < end) {
@@ -177,6 +192,18 @@ export var Piece;
                         }
                         case 9: {
                             obj.keptMs = reader.double();
+                            break;
+                        }
+                        case 10: {
+                            obj.serial = reader.uint64Number();
+                            break;
+                        }
+                        case 11: {
+                            obj.repeatFor = reader.uint64Number();
+                            break;
+                        }
+                        case 12: {
+                            obj.isRepairable = reader.bool();
                             break;
                         }
                         default: {
@@ -224,6 +251,10 @@ export var Ack;
                     w.uint32(32);
                     w.uint64Number(obj.lostUpTo);
                 }
+                if ((obj.serial != null && obj.serial !== 0)) {
+                    w.uint32(40);
+                    w.uint64Number(obj.serial);
+                }
                 if (opts.lengthDelimited !== false) {
                     w.ldelim();
                 }
@@ -232,7 +263,8 @@ export var Ack;
                     run: '',
                     stream: 0,
                     offset: 0,
-                    lostUpTo: 0
+                    lostUpTo: 0,
+                    serial: 0
                 };
                 const end = length == null ? reader.len : reader.pos + length;
                 while (reader.pos < end) {
@@ -252,6 +284,10 @@ export var Ack;
                         }
                         case 4: {
                             obj.lostUpTo = reader.uint64Number();
+                            break;
+                        }
+                        case 5: {
+                            obj.serial = reader.uint64Number();
                             break;
                         }
                         default: {

@@ -78,9 +78,9 @@ export const thirtyStart: Scenario = {
   },
 }
 
-/** Guards the urgency of the dials in cluster/src/messages/messenger.ts. */
-export const thirtyBroadcast: Scenario = {
-  name: 'thirty replicas that all broadcast from their first moment start on two cores',
+/** Guards the urgency of the dials in cluster/src/messages/messenger.ts and early-links.ts. */
+const broadcastingStart = (what: string, catchesUp: boolean): Scenario => ({
+  name: `thirty replicas that all ${what} from their first moment start on two cores`,
   run: (begin) => {
     const script = replicasOf(begin, lanTiming, 30)
     const messaging = new Messaging(script.simulation)
@@ -90,7 +90,7 @@ export const thirtyBroadcast: Scenario = {
     }
     const onStart = (run: ProcessRun) =>
       script.world.after(0, () => {
-        messaging.take(run)
+        messaging.take(run, true, catchesUp)
         chatter(run)
       })
     script.simulation.watch({ onStart })
@@ -100,7 +100,10 @@ export const thirtyBroadcast: Scenario = {
     checkUndisturbed(script)
     script.check(script.marks('app-message') > 0, 'broadcasts arrive')
   },
-}
+})
+
+export const thirtyBroadcast: Scenario = broadcastingStart('broadcast', false)
+export const thirtyCatchUp: Scenario = broadcastingStart('catch up and broadcast', true)
 
 export const slowReceiver: Scenario = {
   name: 'a slow member of a large cluster gets all its broadcasts in few frames',

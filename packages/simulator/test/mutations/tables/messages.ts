@@ -11,11 +11,20 @@ import {
   overtakenMessages,
   skippedNewHandler,
 } from '../../../src/scenarios/network/application-messages.ts'
+import {
+  breakingLink,
+  overflowingBacklog,
+  stalledReceiver,
+  unrepeatedSend,
+} from '../../../src/scenarios/network/catching-up.ts'
 import type { Mutation } from '../mutation.ts'
 
 const messenger = 'cluster/src/messages/messenger.ts'
 const broadcasts = 'cluster/src/messages/broadcasts.ts'
 const absence = 'cluster/src/messages/absence.ts'
+const catchUp = 'cluster/src/messages/catch-up.ts'
+const delivery = 'cluster/src/messages/delivery.ts'
+const outflow = 'cluster/src/messages/outflow.ts'
 const inflow = 'cluster/src/messages/inflow.ts'
 
 export const messageMutations: readonly Mutation[] = [
@@ -28,7 +37,7 @@ export const messageMutations: readonly Mutation[] = [
   {
     invariant: 'D1',
     name: 'a new receiver is not told of the broadcasts that skipped it',
-    edits: [{ file: broadcasts, find: 'broadcastsSeen < forgotten', replace: 'false' }],
+    edits: [{ file: broadcasts, find: 'broadcastsSeen < old.count', replace: 'false' }],
     scenario: skippedNewHandler,
   },
   {
@@ -52,7 +61,7 @@ export const messageMutations: readonly Mutation[] = [
   {
     invariant: 'D1',
     name: 'a broadcast from before the first handler is delivered',
-    edits: [{ file: messenger, find: 'piece.keptMs > 0', replace: 'false' }],
+    edits: [{ file: delivery, find: 'piece.keptMs > 0', replace: 'false' }],
     scenario: keptBroadcasts,
   },
   {
@@ -102,5 +111,45 @@ export const messageMutations: readonly Mutation[] = [
     name: 'pieces on a new route overtake those in flight',
     edits: [{ file: messenger, find: 'connections.relayOf(peer)', replace: 'undefined' }],
     scenario: changingRoutes,
+  },
+  {
+    invariant: 'D1',
+    name: 'nothing is kept for a member that was declared dead',
+    edits: [{ file: catchUp, find: 'now + maxAbsenceMs', replace: 'now' }],
+    scenario: stalledReceiver,
+  },
+  {
+    invariant: 'D1',
+    name: 'a sender does not go back after a gap',
+    edits: [{ file: catchUp, find: 'hasGap || ', replace: '' }],
+    scenario: breakingLink,
+  },
+  {
+    invariant: 'D1',
+    name: 'a handler that catches up takes broadcasts in any order',
+    edits: [
+      {
+        file: inflow,
+        find: 'serial === this.#serial + 1 && this.skipTo(serial)',
+        replace: 'this.skipTo(serial) || true',
+      },
+    ],
+    scenario: breakingLink,
+  },
+  {
+    invariant: 'D1',
+    name: 'broadcasts beyond the limit are given up in silence',
+    edits: [
+      { file: delivery, find: '(piece.serial) && isMissed', replace: '(piece.serial) && false' },
+    ],
+    scenario: overflowingBacklog,
+  },
+  {
+    invariant: 'D1',
+    name: 'a lost one-way message counts as repairable',
+    edits: [
+      { file: outflow, find: ' && this.#acknowledged >= this.#unrepairableUpTo', replace: '' },
+    ],
+    scenario: unrepeatedSend,
   },
 ]
