@@ -15,8 +15,8 @@ import type { Outflow } from './outflow.ts'
 /** A member may be away for 60 s. The rest is for gossip to announce its return. */
 const maxAbsenceMs = 70_000
 
-/** Few repeats wait at a time, so that they hold up no request. They still outrun a paced sender. */
-const maxRepeatBytes = 2 ** 20
+/** Few repeats wait at a time, so that they hold up no request. */
+const usualRepeatBytes = 2 ** 20
 
 export class CatchUp {
   readonly #outflow: Outflow
@@ -73,6 +73,8 @@ export class CatchUp {
       outflow.giveUp({ skippedAt: kept.dropped.at, serial: givenUp - this.#start, repeatFor })
       this.#queued = givenUp
     }
+    // The repeats must outrun the first copies that share their queue.
+    const maxRepeatBytes = Math.max(usualRepeatBytes, 2 * outflow.broadcastBytes)
     while (this.#queued < last && outflow.repeatBytes < maxRepeatBytes) {
       const number = this.#queued + 1
       outflow.add({ ...kept.get(number), serial: this.onQueued(number), repeatFor })

@@ -51,6 +51,7 @@ export class Channel {
 
   restart(boot: number, outflow: Outflow): void {
     this.#run = this.#run.successor(boot, outflow)
+    this.#hasDialFailed = false
     // The member may have restarted before that batch.
     if (this.#oneWayAt !== undefined) outflow.skip(this.#oneWayAt)
   }

@@ -14,6 +14,8 @@ export class Delivery {
   /** Since when there is a handler, and one that catches up. */
   #since: Instant = never
   #catchUpSince: Instant = never
+  /** When this process's former identity ended, which may have got the broadcasts until then. */
+  #rejoinedAt: Instant = Number.NEGATIVE_INFINITY
 
   constructor(parts: Pick<ClusterParts, 'context' | 'timing'>, boot: number) {
     this.#parts = parts
@@ -42,6 +44,10 @@ export class Delivery {
     return !isSame
   }
 
+  onRejoined(at: Instant): void {
+    this.#rejoinedAt = at
+  }
+
   /** This clock has stood still, so it would date a skipped broadcast too early. */
   onResumed(lostMs: number): void {
     this.#since -= lostMs
@@ -63,6 +69,10 @@ export class Delivery {
     const isNext = piece.serial === 0 || (isForThisRun && inflow.advanceTo(piece.serial))
     const isTooOld = piece.keptMs > 0 && !this.#isAfter(since, piece.keptMs, now)
     if (isTooOld || (isRepeat && !isNext)) return inflow.onTaken(batch.length)
+    if (piece.keptMs > 0 && !this.#isAfter(this.#rejoinedAt, piece.keptMs, now)) {
+      this.reportLoss(from)
+      return inflow.onTaken(batch.length)
+    }
     const notice = { type: 'messages', from, bytes: batch } as const
     const only = isRepeat ? 'catch-up' : 'plain'
     this.#parts.context.push(isNext && !isRepeat ? notice : { ...notice, only })

@@ -70,7 +70,7 @@ export class MemberRun {
 
   hasRoom(timing: Timing): boolean {
     const maxBytes = this.progress.isStalled(timing) ? maxStalledBytes : maxQueuedBytes
-    return this.outflow.queuedBytes < maxBytes
+    return this.outflow.queuedBytes - this.outflow.repeatBytes < maxBytes
   }
 
   /** Whether the run may still get the broadcast with this number, which has left it out. */

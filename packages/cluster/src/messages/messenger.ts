@@ -80,6 +80,8 @@ export class Messenger implements Component {
   #lingersUntil: Instant | undefined
   /** Whether all broadcasts have arrived in a shutdown. Later replies do not change that. */
   #isSettled = false
+  /** When this identity ended, for the messenger of the next one. */
+  #endedAt: Instant = Number.NEGATIVE_INFINITY
 
   constructor(parts: ClusterParts, inbox: Pick<Inbox, 'bootOf'>, boot: Boot, former?: Messenger) {
     this.#parts = parts
@@ -88,6 +90,7 @@ export class Messenger implements Component {
     this.#delivery = new Delivery(parts, boot.counter)
     this.#broadcasts = new Broadcasts(parts, this.#active)
     if (former !== undefined) this.#broadcasts.countFrom(former.#broadcasts)
+    if (former !== undefined) this.#delivery.onRejoined(former.#endedAt)
     this.#absence = new Absence(parts)
     this.#window = new SendWindow(parts.timing)
   }
@@ -138,6 +141,7 @@ export class Messenger implements Component {
       case 'resumed':
         return this.#delivery.onResumed(input.lostMs)
       case 'identity-ended':
+        this.#endedAt = now
         for (const channel of this.#channels.values()) this.#onEnded(channel)
         // The dropped queues must not be published as settled.
         return this.#broadcasts.release()

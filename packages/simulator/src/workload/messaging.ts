@@ -86,10 +86,10 @@ export class Messaging implements Observer {
   }
 
   /** Broadcasts as fast as a caller that awaits each call, until `stop`. */
-  flood(run: ProcessRun, size: number): void {
+  flood(run: ProcessRun, size: number, aheadBytes: number = 2 ** 18): void {
     let bytes = 0
     const more = (releasedBytes: number) => {
-      for (; bytes - releasedBytes < 2 ** 18; bytes += size) this.send(run, undefined, size)
+      for (; bytes - releasedBytes < aheadBytes; bytes += size) this.send(run, undefined, size)
     }
     this.#floods.set(run, more)
     more(0)

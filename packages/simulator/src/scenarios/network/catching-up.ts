@@ -1,6 +1,7 @@
 /** Handlers with `catchUp` (D1): what they get after an absence, and what that costs the others. */
 import type { SimulatedPeer } from '../../peer.ts'
 import { Messaging } from '../../workload/messaging.ts'
+import { grow } from '../large-clusters.ts'
 import type { Scenario } from '../scenario.ts'
 import type { Script } from '../script.ts'
 
@@ -162,13 +163,29 @@ export const frozenNeighbour: Scenario = {
   },
 }
 
+export const busySender: Scenario = {
+  name: 'catchUp ends although the sender keeps a long queue on a slow network',
+  run: (begin) => {
+    const script = begin({ linkBreakMs: 100 })
+    const { sender, receiver, messaging, awaitCatchUp } = catchingUp(script)
+    script.simulation.topology.limitBandwidth(200)
+    messaging.flood(script.runOf(sender), 500_000, 16 * 2 ** 20)
+    script.run(500)
+    script.cutBothWays(sender, receiver)
+    script.run(300)
+    script.heal()
+    script.until('80 MB are sent', () => messaging.sent.length > 160, 60_000)
+    messaging.stop()
+    awaitCatchUp()
+    script.check(script.marks('app-message-repeated') > 0, 'broadcasts were repeated')
+  },
+}
+
 export const earlyLinks: Scenario = {
   name: 'catchUp opens the links between its members before their first message, and no others',
   run: (begin) => {
-    const script = begin()
-    script.bootstrap()
-    const [plain, ...learners] = script.startMany(8, { hasBootstrap: false })
-    script.settle(15_000)
+    const { script, learners: all } = grow(begin, 11)
+    const [plain, ...learners] = all
     const messaging = new Messaging(script.simulation)
     messaging.take(script.runOf(plain as SimulatedPeer))
     for (const peer of learners) messaging.take(script.runOf(peer), true, true)

@@ -61,7 +61,7 @@ export const messageMutations: readonly Mutation[] = [
   {
     invariant: 'D1',
     name: 'a broadcast from before the first handler is delivered',
-    edits: [{ file: delivery, find: 'piece.keptMs > 0', replace: 'false' }],
+    edits: [{ file: delivery, find: 'isTooOld || ', replace: '' }],
     scenario: keptBroadcasts,
   },
   {
