@@ -13,6 +13,7 @@ import {
   type Lifelines,
   majority,
   type PeerId,
+  retryFactorOf,
 } from '@quorate/kernel'
 import type { ClusterInput } from '../contract/cluster.ts'
 import type { Component } from '../routing/component.ts'
@@ -65,6 +66,12 @@ export class LifelineHolder implements Component {
     return { state: this.#obstacle ?? this.#stateWith(watchedBy.length), watchedBy }
   }
 
+  /** Sessions and elections go first. Many joiners can overload the voters without feeling it themselves. */
+  get #mustWait(): boolean {
+    const { load } = this.#parts
+    return load.isBusy || load.isJoining
+  }
+
   onInput(input: ClusterInput, now: Instant): void {
     if (input.type === 'lifeline') this.#onLine(input, now)
     if (input.type === 'start' && this.#obstacle !== undefined) this.#warn(this.#obstacle)
@@ -110,7 +117,7 @@ export class LifelineHolder implements Component {
   }
 
   #keep(voter: PeerId, now: Instant): void {
-    const { connections, membership, load } = this.#parts
+    const { connections, membership } = this.#parts
     const member = membership.get(voter)
     if (member === undefined) return
     const process = `${member.address} ${decodeTags(member.tags).boot}`
@@ -121,9 +128,11 @@ export class LifelineHolder implements Component {
       this.#pairs.set(voter, pair)
     }
     if (!isDue(this.#askAt(voter, pair), now)) return
-    pair.askAt = now + Math.min(firstRetryMs * 2 ** pair.attempts, slowestRetryMs)
-    // Sessions and elections go first.
-    if (load.isBusy) return
+    pair.askAt = now + firstRetryMs
+    if (this.#mustWait) return
+    // A new request discards what a slow voter has done for the last one.
+    const retryMs = firstRetryMs * retryFactorOf(membership.liveCount) * 2 ** pair.attempts
+    pair.askAt = now + Math.min(retryMs, slowestRetryMs)
     pair.phase = 'asked'
     pair.number = ++this.#requests
     pair.attempts++
@@ -156,13 +165,13 @@ export class LifelineHolder implements Component {
   }
 
   #publish(now: Instant): void {
-    const { localStatus, context, load } = this.#parts
+    const { localStatus, context } = this.#parts
     const { state } = this.status
     const isNew = state !== localStatus.lifelines
     this.#publishAt = isNew ? (this.#publishAt ?? now + settleMs) : undefined
     if (!isNew || (state !== 'working' && !isDue(this.#publishAt, now))) return
     // Gossip would add to the overload that keeps the lines from opening.
-    this.#publishAt = state !== 'working' && load.isBusy ? now + settleMs : undefined
+    this.#publishAt = state !== 'working' && this.#mustWait ? now + settleMs : undefined
     if (this.#publishAt !== undefined) return
     localStatus.lifelines = state
     context.statusChanged()
