@@ -18,7 +18,8 @@ export function checkStallingLeader(simulation: Simulation, timeouts = 3): void 
     return
   const { process, host } = sick.run
   const { stickinessMs, sessionTimeoutMs } = host.cluster.settings.timing
-  const longestMs = Math.min(timeouts * stickinessMs, sessionTimeoutMs / 4)
+  // A quarter of a very short session would be a harmless pause, which the usual lease survives.
+  const longestMs = Math.min(timeouts * stickinessMs, Math.max(sessionTimeoutMs / 4, stickinessMs))
   const stall = (ms: number): void => {
     process.pause()
     world.runUntil(world.now + ms)

@@ -1,4 +1,5 @@
 /** Guards election/src/leader/lost-leases.ts: only overload lengthens the election timeout. */
+import { lanTiming } from '@quorate/kernel'
 import { checkStallingLeader } from '../../checkers/raft/stalling-leader.ts'
 import type { SimulatedPeer } from '../../peer.ts'
 import { dispatch } from '../../process-run.ts'
@@ -111,6 +112,15 @@ export const stallingVoters: Scenario[] = [
       const script = begin()
       script.bootstrap()
       checkStallingLeader(script.simulation, 0.86)
+    },
+  },
+  {
+    name: 'a sick leader gives way where sessions are too short for a longer election timeout',
+    run: (begin) => {
+      const script = begin({ timing: { ...lanTiming, sessionTimeoutMs: 1_000 } })
+      script.bootstrap()
+      checkStallingLeader(script.simulation)
+      script.conclude()
     },
   },
   {
