@@ -39,6 +39,8 @@ const putKinds: Record<PutKind, string> = {
 const putLoad = { callers: 50, count: 1_500 }
 
 const runMs = 1_500
+/** V8 optimises the path of a single job only after about this many. */
+const warmUpJobs = 2_500
 const repetitions = 3
 const hourMs = 3_600_000
 
@@ -119,6 +121,8 @@ async function rates(
   for (const group of groups) for (const workers of [3, 1]) await group.rate({ ...usual, workers })
   const table: string[][] = []
   for (const load of rows) {
+    for (const group of groups)
+      for (let jobs = 0; jobs < warmUpJobs; ) jobs += ((await group.rate(load)) * runMs) / 1_000
     const samples = groups.map((): number[] => [])
     for (let i = 0; i < repetitions; i++)
       for (const [at, group] of groups.entries()) samples[at]?.push(await group.rate(load))
