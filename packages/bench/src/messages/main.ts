@@ -5,9 +5,10 @@
 import { loadavg } from 'node:os'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { fileURLToPath } from 'node:url'
-import { installedProgram } from '@quorate/tools/built-program'
+import { installedProgram, releasedProgram } from '@quorate/tools/built-program'
 import moleculer from 'moleculer'
 import { freePorts } from '../compare/systems/system.ts'
+import { releaseToCompare } from '../harness/against.ts'
 import { Forked } from '../harness/child.ts'
 import { machine } from '../harness/machine.ts'
 import { markdown } from '../harness/markdown.ts'
@@ -21,7 +22,8 @@ const size = 3
 const broadcasts = 50_000
 const requests = 3_000
 const warmUps = 2
-const rounds = 5
+const release = releaseToCompare()
+const rounds = release === undefined ? 5 : 15
 
 const programOf = (name: string) => new URL(`${name}-process.ts`, import.meta.url)
 const median = (values: readonly number[]) =>
@@ -68,14 +70,22 @@ const ports = () => freePorts('127.0.0.1', size)
 const version = moleculer.ServiceBroker.MOLECULER_VERSION
 const systems = new Map([
   ['Quorate', await start(await installedProgram(programOf('quorate')), await ports())],
-  [`Moleculer ${version}`, await start(fileURLToPath(programOf('moleculer')), await ports())],
 ])
-const redis = redisVersion()
-if (redis === undefined) {
-  console.error("Redis is left out: redis-server does not run (Debian's package redis-server)")
+if (release !== undefined) {
+  const program = await releasedProgram(programOf('quorate'), release.commit)
+  systems.set(release.name, await start(program, await ports()))
 } else {
-  const port = await startRedis({})
-  systems.set(`Redis ${redis}`, await start(fileURLToPath(programOf('redis')), [port, size]))
+  systems.set(
+    `Moleculer ${version}`,
+    await start(fileURLToPath(programOf('moleculer')), await ports()),
+  )
+  const redis = redisVersion()
+  if (redis === undefined) {
+    console.error("Redis is left out: redis-server does not run (Debian's package redis-server)")
+  } else {
+    const port = await startRedis({})
+    systems.set(`Redis ${redis}`, await start(fileURLToPath(programOf('redis')), [port, size]))
+  }
 }
 
 const groups = [...systems.values()]

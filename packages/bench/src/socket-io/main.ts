@@ -1,9 +1,10 @@
 /** `npm run bench -- socket.io`: three Socket.IO replicas, beside `@socket.io/redis-adapter`. */
 import { loadavg } from 'node:os'
 import { monotonicMs } from '@quorate/test-support/monotonic'
-import { installedProgram } from '@quorate/tools/built-program'
+import { installedProgram, releasedProgram } from '@quorate/tools/built-program'
 import { io } from 'socket.io-client'
 import { freePorts } from '../compare/systems/system.ts'
+import { releaseToCompare } from '../harness/against.ts'
 import { Forked } from '../harness/child.ts'
 import { machine } from '../harness/machine.ts'
 import { markdown } from '../harness/markdown.ts'
@@ -13,7 +14,8 @@ import type { Message, Request } from './protocol.ts'
 const events = 20_000
 const singles = 2_000
 const warmUps = 2
-const rounds = 5
+const release = releaseToCompare()
+const rounds = release === undefined ? 5 : 15
 
 const median = (values: readonly number[]) =>
   values.toSorted((a, b) => a - b)[values.length >> 1] as number
@@ -22,12 +24,13 @@ const redis = redisVersion()
 if (redis === undefined)
   throw new Error("redis-server does not run; install Debian's package redis-server")
 const loadBefore = loadavg()[0]?.toFixed(1)
-const program = await installedProgram(new URL('replica-process.ts', import.meta.url))
+const source = new URL('replica-process.ts', import.meta.url)
+const installed = await installedProgram(source)
 const redisPort = await startRedis({})
-const ports = await freePorts('127.0.0.1', 3)
 
 /** The first replica emits, and each of the others has one client. */
-async function start(system: string) {
+async function start(system: string, program = installed) {
+  const ports = await freePorts('127.0.0.1', 3)
   const replicas = ports.map((_, index) => {
     const args = [import.meta.url, system, index, redisPort, ...ports].map(String)
     return new Forked<Message, Request>(program, args, { limitMs: 60_000 })
@@ -54,7 +57,8 @@ async function start(system: string) {
   return { emit, rates: [] as number[], times: [] as number[] }
 }
 
-const systems = [await start('Quorate'), await start('Redis')]
+const earlier = release && (await releasedProgram(source, release.commit))
+const systems = [await start('Quorate'), await start(release?.name ?? 'Redis', earlier)]
 for (let round = 0; round < warmUps + rounds; round++) {
   for (const { emit, rates, times } of systems) {
     const startedAt = monotonicMs()
@@ -81,5 +85,5 @@ const rows = [
   ],
 ]
 console.log(`${machine}; load average ${loadBefore} at the start\n`)
-console.log(markdown(['', 'Quorate', `Redis ${redis}`, 'Ratio'], rows))
+console.log(markdown(['', 'Quorate', release?.name ?? `Redis ${redis}`, 'Ratio'], rows))
 process.exit(0)

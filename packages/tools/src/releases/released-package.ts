@@ -3,15 +3,18 @@ import { execFileSync } from 'node:child_process'
 import { cpSync, existsSync, mkdtempSync, realpathSync, rmSync, symlinkSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
+import { root } from '../root.js'
 import { extract } from './history.ts'
 import { installedLibraries } from './libraries.ts'
 
-/** Puts the package and LevelDB into the directory's `node_modules`, and returns the package's name. */
+/** Puts the package and its optional libraries into the directory's `node_modules`, and returns the package's name. */
 export function installReleasedPackage(commit: string, directory: string): readonly string[] {
   const modules = join(directory, 'node_modules')
   cpSync(releasedPackage(commit), join(modules, 'quorate'), { recursive: true })
   const level = join(installedLibraries(commit), 'packages/runtime/node_modules/classic-level')
   symlinkSync(realpathSync(level), join(modules, 'classic-level'), 'junction')
+  const adapter = join(root, 'packages/socket-io/node_modules/socket.io-adapter')
+  symlinkSync(realpathSync(adapter), join(modules, 'socket.io-adapter'), 'junction')
   return ['quorate']
 }
 
