@@ -100,7 +100,7 @@ export class Boots {
     const name = membership.get(peer)?.name ?? peer
     const advice = hasSession
       ? `a copy of this machine has run; this peer has a live session, so leave its directory as it is; stop every copy, and then restart ${name} if it still runs, because it ignores this peer`
-      : 'an old directory was restored, or a copy of it has run; stop every copy; if the others have a leader and this peer stays unready, rename its storage directory and restart with an empty directory to join as a new member'
+      : 'an old directory was restored, or a copy of it has run; stop every copy; if the others have a leader and this peer stays unready, rename its storage directory and restart with an empty directory, without `bootstrap: { expect: 1 }`, to join as a new member'
     const reason = `this is start ${bootCounter} of its identity, and others have heard start ${latest}: ${advice}`
     context.push({ type: 'refused', reason })
   }

@@ -93,12 +93,14 @@ function prevails({ election, state }: ClusterParts, peer: PeerId, other: Histor
 }
 
 function adviceFor(leader: string, isDurable: boolean): string {
-  if (!isDurable) return `this peer has no storage, so restart it to get the data of ${leader}`
+  const joining = 'without `bootstrap: { expect: 1 }`'
+  if (!isDurable)
+    return `this peer has no storage, so restart it to get the data of ${leader}, ${joining}`
   return (
-    `to keep the data of ${leader}, rename this peer's storage directory and start it again; to keep ` +
+    `to keep the data of ${leader}, rename this peer's storage directory and start it again, ${joining}; to keep ` +
     `this peer's data, stop ${leader} and its followers, rename their storage directories, start all ` +
     'peers that stopped with this error, run `quorate recover` for this one if no leader is elected, ' +
-    'and only then start the others, on empty directories; the discarded side may have given out ' +
+    `and only then start the others, on empty directories and ${joining}; the discarded side may have given out ` +
     'higher fencing tokens (see "A disk went back in time" in the recovery guide)'
   )
 }
