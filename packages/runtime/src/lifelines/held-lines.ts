@@ -78,4 +78,6 @@ function resetOnDestroy(line: Socket): void {
     resetLine(line)
     return line
   }
+  // A socket that is being shut down cannot be reset, and Node would then never close it.
+  line.end = () => line.destroy()
 }

@@ -59,15 +59,19 @@ describe('the lines of a pair', () => {
     })
   }
 
-  for (const error of [undefined, new Error('shutting down')]) {
-    it(`are both reset when other code destroys every socket, with ${error}`, async () => {
+  for (const [how, destroy] of Object.entries({
+    'without an error': (socket) => socket.destroy(),
+    'with an error': (socket) => socket.destroy(new Error('shutting down')),
+    'after ending it': (socket) => socket.end().destroy(),
+  })) {
+    it(`are both reset when other code destroys every socket, ${how}`, async () => {
       const seen = []
       const collect = ({ socket }) => seen.push(socket)
       subscribe('net.client.socket', collect)
       const { voter, holder } = await openPair().finally(() =>
         unsubscribe('net.client.socket', collect),
       )
-      for (const socket of seen) socket.destroy(error)
+      for (const socket of seen) destroy(socket)
       await voter.nth('lifeline', 3)
       assert.deepEqual(events(voter), ['accepted', 'accepted', 'reset', 'reset'])
       await until('the holder has noticed', () => events(holder).includes('lost'))
