@@ -183,7 +183,23 @@ describe('releaseOnExit with work pending', function () {
     for (const { major, node } of nodes) {
       it(`moves the lock only after a queued write on Node ${major}`, () =>
         handOver('queued-write', { own, createVoter, launch: { runtime: node } }))
+
+      it(`moves the lock only after the write of an error handler that throws on Node ${major}`, async () => {
+        const setup = { own, createVoter, launch: { runtime: node } }
+        const { output } = await handOver('throw-in-handler', setup)
+        assert.match(output, /throw new Error\('a bug'\)/, 'Node still shows the faulty line')
+      })
     }
+
+    for (const ending of ['exit', 'throw']) {
+      it(`moves the lock only after a queued write if an earlier listener ${ending}s`, () =>
+        handOver(`${ending}-in-first-listener`, { own, createVoter }))
+    }
+
+    it('keeps the peer of a process that handles an uncaught exception', async () => {
+      const { output } = await handOver('handled-error', { own, createVoter })
+      assert.match(output, /the peer still works/)
+    })
 
     it('moves the lock only after the write of a listener that exits again', () =>
       handOver('exit-in-listener', { own, createVoter }))

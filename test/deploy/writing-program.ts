@@ -60,6 +60,30 @@ const endings: Record<string, () => unknown> = {
     })
     process.exit()
   },
+  'throw-in-handler': () => {
+    process.on('uncaughtException', () => {
+      queueWrite()
+      bug()
+    })
+    bug()
+  },
+  'exit-in-first-listener': () => {
+    process.prependListener('exit', () => process.exit(3))
+    queueWrite()
+    process.exit()
+  },
+  'throw-in-first-listener': () => {
+    process.prependListener('exit', bug)
+    queueWrite()
+    process.exit()
+  },
+  'handled-error': async () => {
+    setImmediate(bug)
+    await once(process, 'uncaughtException')
+    await peer.state.text.set('/after', '')
+    console.log('the peer still works')
+    process.exit()
+  },
   kill: () => process.kill(process.pid, 'SIGKILL'),
   'descriptor-leak': () => {
     for (;;) openSync(devNull)
