@@ -46,7 +46,7 @@ export class ScheduleLeader {
    */
   #freeSince: number | undefined
   #backlogUntil = Number.NEGATIVE_INFINITY
-  #missReason = 'no peer could run it at that time; to run it late, set catchUp'
+  #missReason = 'no peer could run it at that time'
   /** The candidate that the balancer has chosen to lead instead. */
   #target: string | undefined
   /** False after a failed handover, as in a full store, until the next occurrence has run. */
@@ -137,7 +137,11 @@ export class ScheduleLeader {
     const gap = { last, now, catchUp, inForce: read.inForce, startedAt: startedAt() }
     const due = await overdue(rule, gap, () => clock.wait(0, this.#signal))
     if (read.inForce === rule && !('once' in rule)) {
-      await this.#skips.record(last, (due[0] ?? now + 1) - 1, this.#missReason)
+      const advice =
+        catchUp === 'none'
+          ? 'to run missed ones late, set catchUp'
+          : `catchUp: '${catchUp}' runs only the latest`
+      await this.#skips.record(last, (due[0] ?? now + 1) - 1, `${this.#missReason}; ${advice}`)
     }
     let record: Recorded | undefined = read
     for (const at of due) record &&= await this.#runOccurrence(at, record, last)
@@ -162,7 +166,7 @@ export class ScheduleLeader {
     const isShort = at + ran.endedAt - ran.startedAt < (nextOfRule(rule, at) ?? at)
     const isBacklog = isShort && ran.endedAt < this.#backlogUntil
     this.#freeSince = isBacklog ? Math.max(at, this.#freeSince ?? at) : ran.endedAt
-    this.#missReason = 'the previous run ended too late; to run missed ones afterwards, set catchUp'
+    this.#missReason = 'the previous run ended too late'
     return { last: at, inForce, hasRule: inForce !== undefined, revision: ran.revision }
   }
 

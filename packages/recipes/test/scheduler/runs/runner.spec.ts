@@ -264,6 +264,7 @@ describe("a schedule's runs", function () {
         [[hour + hourMs, count]],
       )
       assert.match(warnings.join(), new RegExp(`skipped ${count} occurrences since`))
+      assert.equal(warnings.join().includes('set catchUp'), catchUp === 'none')
     })
   }
 
