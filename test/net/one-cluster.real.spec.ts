@@ -5,9 +5,10 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { leaderAmong, PeerProcess } from '@quorate/test-support/processes/peer-process'
 import { useRelease } from '@quorate/test-support/released'
-import { until, within } from '@quorate/test-support/until'
+import { until } from '@quorate/test-support/until'
 import type { PeerOptions } from 'quorate'
 import { startBehind } from '../integration/command/run.ts'
+import { follow, moveAway } from '../integration/command/steps.ts'
 import { eventOf, Hosts, inspected, longMs, secret } from './hosts.ts'
 
 const cluster = 'shop'
@@ -50,7 +51,7 @@ describe('devices that could form a second cluster', function () {
     const words = `${line} --listen lan`.split(' ')
     const { code, stdout, stderr } = await startBehind(hosts.lan.enter(number), env, words).done
     assert.equal(code, 0, stderr)
-    return stdout
+    return stdout + stderr
   }
 
   it('yield a mistaken first start, although the command has written to it', async () => {
@@ -77,7 +78,9 @@ describe('devices that could form a second cluster', function () {
     await hosts.write(voter, [ahead])
     await voter.kill()
     const recovered = await start(3, sole)
-    await within('it recovers', recovered.ask('recover', { acceptDataLoss: true }), longMs)
+    const flags = `--accept-data-loss --timeout 5s --seeds ${recovered.address}`
+    const steps = await command(1, `recover host3 ${flags}`)
+    assert.match(steps, /Leave the other running devices on.*names the `quorate keep` command/)
     const adviceOf = (event) => /quorate keep \w{32}/.exec(event?.payload?.reason ?? '')?.[0]
     const findAdvice = () => adviceOf(eventOf(ahead, 0, (event) => adviceOf(event) !== undefined))
     const advice = await until('the survivor says what to run', findAdvice, longMs)
@@ -86,6 +89,15 @@ describe('devices that could form a second cluster', function () {
     await hosts.write(recovered, [ahead])
     assert.notEqual(await ahead.ask('id'), ahead.id)
     assert.equal(await ahead.ask('state.get', '/written/2'), undefined)
+    // On its old directory, the former sole voter would lead its own cluster.
+    await follow(steps, {
+      'Rename the storage directory of each stopped device': () => moveAway(join(root, '1')),
+      'start it only while the new leader runs': async () => {
+        const returned = await start(1, sole)
+        await hosts.write(returned, [recovered, ahead])
+        await returned.stop()
+      },
+    })
 
     // The recovery has added a field to the settings, which these releases do not know.
     const listen = { host: hosts.lan.addressOf(1), port: 7_400 }

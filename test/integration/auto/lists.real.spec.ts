@@ -9,6 +9,7 @@ import { bytes, createPeer, stopAll, text, uniqueCluster } from '@quorate/test-s
 import { until, within } from '@quorate/test-support/until'
 import type { Peer, PeerEvents, PeerOptions } from 'quorate'
 import { lock } from 'quorate/recipes'
+import { checkOneCluster, moveAway } from '../command/steps.ts'
 
 const timing = { sessionTimeoutMs: 1_500 }
 
@@ -144,7 +145,8 @@ onEachThread("bootstrap 'auto' with discovery.resolve", function (worker) {
     assert.equal(text((await older.state.get('/owner'))?.value), 'newer')
   })
 
-  it('a peer with storage that has stopped for another cluster refuses a forced recovery', async () => {
+  it('a peer with storage that has stopped for another cluster refuses a forced recovery', async function () {
+    this.timeout(120_000)
     const on = (name: string) => start(everyone, { storage: { directory: join(directory, name) } })
     const first = await on('a')
     await within('ready', first.ready())
@@ -162,10 +164,14 @@ onEachThread("bootstrap 'auto' with discovery.resolve", function (worker) {
     await assert.rejects(within('the refusal', stopped.recover({ acceptDataLoss: true })), {
       code: 'ERR_QUORATE_RECOVERY_REFUSED',
       data: { reason: 'superseded' },
-      message: /quorate keep/,
+      message:
+        /quorate keep.*stop the peers of the other, rename their storage directories, try again .* if no leader is elected, and only then start them/,
     })
     await stopAll(peers.splice(0, 2))
+    for (const name of ['b', 'c']) moveAway(join(directory, name))
     await within('ready', stopped.ready())
+    for (const name of ['b', 'c']) await on(name)
+    await checkOneCluster(peers)
     assert.equal(stopped.state.cursor.cluster, id)
     assert.equal(text((await stopped.state.get('/owner'))?.value), 'recovered')
   })

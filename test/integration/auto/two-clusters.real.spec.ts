@@ -16,8 +16,10 @@ import {
 import { useRelease } from '@quorate/test-support/released'
 import { until, within } from '@quorate/test-support/until'
 import type { Peer, PeerOptions, QuorateError } from 'quorate'
+import { decodeTags } from 'quorate/cluster'
 import { lock, type OwnedShard, shards } from 'quorate/recipes'
 import { run } from '../command/run.ts'
+import { checkOneCluster, follow, moveAway } from '../command/steps.ts'
 import { mayMount, SmallDisk } from '../storage/small-disk.ts'
 
 const timing = { sessionTimeoutMs: 1_500 }
@@ -245,15 +247,26 @@ onEachThread('two clusters of one name on disks', function (worker) {
       data: { reason: 'unknown-cluster', cluster: 'f'.repeat(32), peers: [] },
     })
     const [remaining] = second.peers as [Peer]
+    let advice = ''
     await assert.rejects(
       observer.keepCluster({ cluster: first.id, acceptDataLoss: true }),
       ({ data, message }: QuorateError) => {
         assert.deepEqual(data.peers, [remaining.id])
+        advice = message
         return /second \(in .*bootstrap\.expect never leave/.test(message)
       },
     )
     assert.equal(await ownerAt(remaining), 'second')
     assert.deepEqual(site.copiesOf(remaining), [])
+    const peers = [...first.peers]
+    await site.stop([observer])
+    await follow(advice, {
+      'stop them': () => site.stop([remaining]),
+      'rename their storage directories': () => moveAway(join(site.root, 'second')),
+      'start them without the bootstrap option': async () =>
+        peers.push(await site.start('second', { bootstrap: undefined })),
+    })
+    await checkOneCluster(peers)
   })
 })
 
@@ -287,6 +300,33 @@ describe('two clusters of one name', function () {
     )
     await leader.keepCluster({ cluster: old.id, acceptDataLoss: true })
     await site.checkOutcome(old, recovered)
+  })
+
+  it('a cluster whose members went while it was being kept can be started and kept again', async () => {
+    const old = await site.runOldCluster()
+    const asked = await site.start('a')
+    const recovered = await recover(asked)
+    const keep = () => asked.keepCluster({ cluster: old.id, acceptDataLoss: true })
+    const meet = async (...names: string[]) => {
+      const peers = await site.startAll(...names)
+      const isSeen = ({ id }: Peer) => {
+        const member = asked.members.get(id)
+        return member?.status === 'alive' && decodeTags(member.tags).clusterId === old.id
+      }
+      await until('they meet', () => peers.every(isSeen), waitMs)
+      return peers
+    }
+    // One voter of three cannot lead, so no peer joins it before it stops.
+    let peers = await meet('b')
+    const [error] = await Promise.all([keep().catch((error) => error), site.stop(peers)])
+    assert.equal(error.data.reason, 'cluster-gone')
+    await follow(error.message, {
+      'start its members': async () => {
+        peers = await meet('b', 'c')
+      },
+      'keep it again': keep,
+    })
+    await site.checkOutcome({ ...old, peers }, recovered)
   })
 
   it('a peer that joins the other cluster gives up its shards, and gets a share there', async () => {

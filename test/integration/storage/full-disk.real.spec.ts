@@ -249,7 +249,7 @@ describe('peers whose disks are full', function () {
     const refused = new PeerProcess(trio.options(place))
     const refusal = await until('it is refused', () => refused.refusal)
     assert.equal(refusal.code, 'ERR_QUORATE_STORAGE')
-    assert.match(refusal.message, /No space left/)
+    assert.match(refusal.message, /No space left.*fix the cause and start (it )?again/)
     await refused.ends()
     disks[place]?.free()
     await trio.start(place)

@@ -94,7 +94,10 @@ describe('peers on disk', function () {
     const isOver = () => failing.ask('ready').then(undefined, (error) => error)
     const error = await until('its disk has failed', isOver, restartLimitMs)
     assert.equal(error.code, 'ERR_QUORATE_STORAGE')
-    assert.match(error.message, /could not be written/)
+    assert.match(
+      error.message,
+      /could not be written.*fix the cause and start it again on the same directory/,
+    )
     await trio.acknowledges(20)
     await end()
     const { escaped } = await failing.ask<{ escaped: string[] }>('stop')

@@ -175,9 +175,9 @@ async function recover(
 
 function stepsAfterRecovery(isDurable: boolean, isOnLan: boolean): string[] {
   const others = isOnLan
-    ? 'Leave the other running devices on. Each rejoins by itself, or warns and names the `quorate keep` command to run. Start a stopped device only while the new leader runs.'
+    ? 'Leave the other running devices on. Each rejoins by itself, or warns and names the `quorate keep` command to run. Rename the storage directory of each stopped device, and start it only while the new leader runs: on their old directories, they can form a second cluster that grants the same locks.'
     : isDurable
-      ? 'Stop every other peer, rename its storage directory, and start it on an empty directory. Do the same for peers that are down: on their old directories, they can form a second cluster that grants the same locks.'
-      : 'Restart every other peer, so that it joins the new cluster.'
+      ? 'Stop every other peer, rename its storage directory, and start it on an empty directory, without `bootstrap: { expect: 1 }`. Do the same for peers that are down: on their old directories, they can form a second cluster that grants the same locks.'
+      : 'Restart every other peer, without `bootstrap: { expect: 1 }`, so that it joins the new cluster.'
   return [`  - ${others}`, '  - Run `quorate status` until it shows all voters.']
 }

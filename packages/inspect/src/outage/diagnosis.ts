@@ -144,7 +144,7 @@ function votersRefused(refused: readonly NamedPeer[], { missing }: Survey): Find
       ...(gone.length > 0
         ? [`First bring back ${listed(gone)}, on the same storage directory.`]
         : []),
-      'If no leader is elected, choose the peer whose data to keep. Stop all others, rename their storage directories, run `quorate recover PEER`, and only then start the others, on empty directories.',
+      'If no leader is elected, choose the peer whose data to keep. Stop all others, rename their storage directories, run `quorate recover PEER`, and only then start the others, on empty directories and without `bootstrap: { expect: 1 }`.',
     ],
   }
 }
@@ -241,7 +241,7 @@ function severalClusters(facts: Survey, others: readonly Seen[]): Finding {
   const choose =
     'Choose the cluster to keep. Stop all peers of the other, rename their storage directories, and start them without `bootstrap`.'
   if (isLed && !isAuto) return { cause, summary, steps: [choose] }
-  const restart = `If the other cluster is the one to keep, as after a forced recovery, restart ${ours}${hasDisks && replicas.length > 0 ? ' on an empty directory' : ''}. Do not force another recovery.`
+  const restart = `If the other cluster is the one to keep, as after a forced recovery, restart ${ours}${hasDisks && replicas.length > 0 ? ' on an empty directory' : ''}, without \`bootstrap: { expect: 1 }\`. Do not force another recovery.`
   const keep =
     'If they have not joined each other within a few seconds, list the clusters with `quorate keep`, and choose one with `quorate keep CLUSTER_ID`.'
   return { cause, summary, steps: [isAuto && replicas.length > 0 ? keep : restart] }

@@ -25,7 +25,7 @@ export function refusalsOf(reporters: readonly Reporter[]): Refusal[] {
     const problem = contradicts
       ? `the log of ${name} contradicts that of ${others}, because a disk went back in time: it was restored from a snapshot, or cloned`
       : `${name} is refused by ${others}, which heard a later start of it, because ${works ? 'a copy of its disk has run' : 'its disk was restored from a snapshot, or a copy of it has run'}`
-    const empty = `stop ${name}, rename its storage directory, and start it on an empty directory`
+    const empty = `stop ${name}, rename its storage directory, and start it on an empty directory, without \`bootstrap: { expect: 1 }\``
     const remedy =
       works && !contradicts
         ? `leave the directory of ${name} as it is, stop every copy, and then restart ${others}`

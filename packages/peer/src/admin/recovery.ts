@@ -74,7 +74,9 @@ function refuseIfSuperseded({ cluster }: RecoveryPorts): void {
   if (!cluster.isSuperseded) return
   const text =
     'this peer has stopped for another cluster of this name, so it cannot lead; to keep its data, ' +
-    "stop the peers of the other and try again in a few seconds, or with bootstrap 'auto' run `quorate keep CLUSTER_ID`"
+    "run `quorate keep CLUSTER_ID` if it has bootstrap 'auto'; or stop the peers of the other, rename " +
+    'their storage directories, try again in a few seconds if no leader is elected, and only then ' +
+    'start them, without `bootstrap: { expect: 1 }`'
   throw recoveryRefusedError('superseded', text)
 }
 

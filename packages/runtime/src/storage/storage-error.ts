@@ -20,13 +20,14 @@ export type StorageProblem =
   /** A write is taking far too long, and the peer is waiting for it. */
   | 'no-answer'
 
-const startEmpty =
-  'move it away and start with an empty directory: the peer then joins as a new member'
+/** On an empty directory, that option starts a second cluster. */
+const removeExpect = 'remove any `bootstrap: { expect: 1 }` if the cluster has other peers'
+const startEmpty = `move it away, ${removeExpect}, and start with an empty directory: the peer then joins as a new member`
 
 const advice = {
-  'in-use': 'one directory belongs to one process: stop the other one, or name another directory',
+  'in-use': `one directory belongs to one process: stop the other one, or name another directory and ${removeExpect}`,
   damaged: startEmpty,
-  'other-cluster': 'name the directory of this cluster, or an empty one',
+  'other-cluster': `name the directory of this cluster, or an empty one and ${removeExpect}`,
   copied: `if the original is gone for good and never ran since, start with storage.adopt: true; otherwise ${startEmpty}`,
   'other-format': `start it with the version that wrote it; or ${startEmpty}`,
   unusable: 'nothing was changed there: fix the cause and start again',
