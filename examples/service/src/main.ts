@@ -4,11 +4,12 @@ import { createPeer, optionsFromEnv } from 'quorate'
 import { healthChecks, prometheusMetrics } from 'quorate/metrics'
 import { counter, lock, queue } from 'quorate/recipes'
 
+const log = (fields = {}, message = '') => console.log(message, fields)
 const server = createServer()
 export const peer = await createPeer({
   cluster: 'orders',
   bootstrap: 'auto',
-  logger: { debug() {}, info: console.info, warn: console.warn, error: console.error },
+  logger: { debug() {}, info: log, warn: log, error: log },
   releaseOnExit: true,
   stopOnSignal: { close: [server], leaveOn: 'SIGUSR2' },
   worker: process.env.QUORATE_TIMING === 'datacenter',
