@@ -1,5 +1,6 @@
 /** Stops a peer's components in order. Only the first request to stop has an effect. */
 import { detached } from '../async/async-context.ts'
+import { runBeforeStop } from '../jobs/before-stop.ts'
 import { stoppedError } from '../model/errors.ts'
 import type { PeerComponents } from './components.ts'
 
@@ -9,6 +10,8 @@ export function stopGracefully(peer: PeerComponents, retires: boolean): Promise<
     // The leader's work can still use the peer while it ends.
     const leaderWork = peer.leaderCalls.stop()
     if (leaderWork !== undefined) await Promise.race([leaderWork, peer.left.promise])
+    const sending = runBeforeStop(peer.jobs, peer.left.promise)
+    if (sending !== undefined) await sending
     // End the session locally first: another peer may take its keys before this replica finds out.
     peer.session.end()
     // Ends the wait of a pending `recover` call.

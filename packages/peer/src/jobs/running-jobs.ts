@@ -1,6 +1,7 @@
 /** Counts the jobs of one peer, and ends them in a drain. */
 import type { RealTime, RealTimer } from '../async/real-time.ts'
 import type { Logger } from '../reporting/logger.ts'
+import { beforeStopKey } from './before-stop.ts'
 import { closingKey } from './closing.ts'
 import { type Drained, defaultDrainMs } from './drain-options.ts'
 import { drainingError } from './draining-error.ts'
@@ -56,6 +57,7 @@ export class RunningJobs implements Jobs {
   ) {
     Object.defineProperty(this, jobHazardsKey, { value: hazards, configurable: true })
     Object.defineProperty(this, closingKey, { value: this.#closing.signal, configurable: true })
+    Object.defineProperty(this, beforeStopKey, { value: new Set(), configurable: true })
     this.#announceClosing = announce
     this.isShared = isShared
     this.draining.addEventListener('abort', () => this.#closing.abort(this.draining.reason))
