@@ -5,6 +5,8 @@
  * event is published, and waits for the acknowledgements of dead replicas.
  */
 import type { Adapter, BroadcastFlags, BroadcastOptions as Options } from 'socket.io-adapter'
+import { sendRooms, sendSockets } from './pages.ts'
+import type { Recovery } from './recovery.ts'
 import type { Replicas, Reply } from './replicas.ts'
 
 type Kind = 'emit' | 'join' | 'leave' | 'disconnect' | 'fetch' | 'server'
@@ -19,7 +21,6 @@ type Packet = { id?: number }
 
 /** As in Socket.IO's own adapters. */
 const defaultTimeoutMs = 5_000
-const socketsPerAnswer = 100
 
 const timeoutOf = ({ flags }: Options) => flags?.timeout || defaultTimeoutMs
 const commandOf = (
@@ -29,7 +30,7 @@ const commandOf = (
 ) => [kind, value, [...rooms], [...except], flags]
 
 export function replicated(
-  Base: typeof Adapter,
+  Base: new (nsp: unknown) => Adapter & Partial<Recovery>,
 ): new (
   nsp: { name: string },
   replicas: Replicas,
@@ -40,7 +41,10 @@ export function replicated(
     constructor(nsp: { name: string }, replicas: Replicas) {
       super(nsp)
       this.#replicas = replicas
-      this.close = replicas.add(nsp.name, (command, reply) => this.#run(command, reply))
+      this.close = replicas.add(nsp.name, {
+        run: (command, reply) => this.#run(command, reply),
+        onLoss: () => this.forgetSessions?.(),
+      })
     }
 
     override addAll(id: string, rooms: Set<string>) {
@@ -100,43 +104,44 @@ export function replicated(
     override async fetchSockets(options: Options) {
       const own = super.fetchSockets(options)
       if (options.flags?.local) return await own
-      const [error, others] = await this.#gather(
-        commandOf('fetch', null, options),
-        timeoutOf(options),
-      )
+      const command = commandOf('fetch', null, options)
+      const [error, others] = await this.#gather(command, timeoutOf(options))
       if (error) throw error
       return (await own).concat(others)
+    }
+
+    /** The rooms of all replicas. One of 0.7.0 answers with its sockets, which also have `rooms`. */
+    async allRooms(): Promise<Set<string>> {
+      const [error, others] = await this.#gather(['fetch', 'rooms'])
+      if (error) throw error
+      const rooms = others.flatMap((answer) => (answer as { rooms: string[] }).rooms)
+      return new Set([...this.rooms.keys(), ...rooms])
     }
 
     override serverSideEmit(args: unknown[]) {
       const ack = args.at(-1)
       if (typeof ack !== 'function') return this.#tell('server', args, { rooms: new Set() })
-      void this.#gather(['server', args.slice(0, -1)], defaultTimeoutMs).then((all) => ack(...all))
+      void this.#gather(['server', args.slice(0, -1)]).then((all) => ack(...all))
     }
 
     #tell(kind: Kind, value: unknown, options: Options): void {
       if (options.flags?.local) return
-      this.#replicas.channel.send({ nsp: this.nsp.name, command: commandOf(kind, value, options) })
+      this.#replicas.group.broadcast(this.nsp.name, commandOf(kind, value, options))
     }
 
-    #gather(command: unknown, timeoutMs: number): Promise<[Error | null, unknown[]]> {
-      const values: unknown[] = []
-      return new Promise((resolve) => {
-        this.#replicas.ask(this.nsp.name, command, timeoutMs, {
-          onValue: (value) => values.push(value),
-          onEnd: (error) => resolve([error, values]),
-        })
-      })
+    #gather(command: unknown[], timeoutMs = defaultTimeoutMs) {
+      return this.#replicas.gather(this.nsp.name, command, timeoutMs)
     }
 
     #run([kind, value, rooms, except, flags = {}]: Command, reply: Reply | undefined): void {
       const options = { rooms: new Set(rooms), except: new Set(except), flags }
       if (kind === 'emit' && reply) this.#sendAcks(unpack(this.nsp, value), options, reply)
-      else if (kind === 'emit') super.broadcast(unpack(this.nsp, value), options)
-      else if (kind === 'join') super.addSockets(options, value)
+      else if (kind === 'emit') {
+        if (this.hasRecipient?.(options) ?? true) super.broadcast(unpack(this.nsp, value), options)
+      } else if (kind === 'join') super.addSockets(options, value)
       else if (kind === 'leave') super.delSockets(options, value)
       else if (kind === 'disconnect') super.disconnectSockets(options, value)
-      else if (kind === 'fetch' && reply) void this.#sendSockets(options, reply)
+      else if (kind === 'fetch' && reply) void this.#fetch(value, options, reply)
       else if (kind === 'server') {
         const ack = reply ? [(answer: unknown) => void reply([answer], 1)] : []
         this.nsp._onServerSideEmit([...(value as unknown[]), ...ack])
@@ -163,19 +168,14 @@ export function replicated(
       super.broadcastWithAck(packet, options, onCount, (value) => pass([value]))
     }
 
-    async #sendSockets(options: Options, reply: Reply): Promise<void> {
-      const { time } = this.#replicas.peer.jobs
-      const deadline = time.dateNow() + timeoutOf(options)
-      const sockets = await super.fetchSockets(options)
-      const total = sockets.length
-      do {
-        const page = sockets.splice(0, socketsPerAnswer).map(({ id, handshake, rooms, data }) =>
-          // The store of express-session refers to itself.
-          ({ id, handshake: { ...handshake, sessionStore: undefined }, rooms: [...rooms], data }),
-        )
-        if (!reply(page, total)) for (const one of page) replyAlone(one, total, reply)
-        await this.#replicas.channel.flushed
-      } while (sockets.length > 0 && time.dateNow() < deadline)
+    async #fetch(what: 'rooms' | null, options: Options, reply: Reply): Promise<void> {
+      if (what === 'rooms') return sendRooms([...this.rooms.keys()], reply)
+      await sendSockets(
+        await super.fetchSockets(options),
+        reply,
+        this.#replicas,
+        timeoutOf(options),
+      )
     }
   }
 }
@@ -193,10 +193,4 @@ function unpack(nsp: Adapter['nsp'], packed: Packet | unknown[]): Packet {
   decoder.on('decoded', (decoded: Packet) => Object.assign(packet, decoded))
   for (const chunk of packed) decoder.add(chunk)
   return packet
-}
-
-/** One client must not fail a fetch for all: it can send an `auth` that is nested too deeply. */
-function replyAlone(socket: { handshake: object }, total: number, reply: Reply): void {
-  if (reply([socket], total)) return
-  reply([{ ...socket, handshake: { ...socket.handshake, auth: {} }, data: {} }], total)
 }

@@ -1,6 +1,7 @@
 /**
- * The Socket.IO adapter, which applications import as `quorate/socket.io`.
+ * The Socket.IO adapter and emitter, which applications import as `quorate/socket.io`.
  *
  * @packageDocumentation
  */
-export { createAdapter } from './create-adapter.ts'
+export { type AdapterOptions, createAdapter } from './create-adapter.ts'
+export { createEmitter, type Emitter } from './emitter.ts'

@@ -3,16 +3,22 @@
  * adapter's field. Answers are one-way messages, because a draining peer refuses requests but still has clients.
  */
 import { randomInt } from 'node:crypto'
-import { emitWarning, type MessageHandler, type Peer } from '@quorate/peer'
-import { Channel, topic } from './channel.ts'
+import type { MessageHandler, Peer } from '@quorate/peer'
+import type { Channel } from './channel.ts'
+import type { Group } from './group.ts'
+import { Losses, type Numbered } from './losses.ts'
 
 /** Sends some of the `total` values that a replica owes. Returns false if it cannot. */
 export type Reply = (values: unknown[], total: number) => boolean
-type Receiver = (command: never, reply: Reply | undefined) => void
+
+interface Receiver {
+  readonly run: (command: never, reply: Reply | undefined) => void
+  readonly onLoss: () => void
+}
 
 /** JSON would turn a bare `undefined` in a list into null. */
 type Answer = { id: number; total: number; values: { value?: unknown }[] }
-type Message = Answer | { nsp: string; command: unknown; id?: number }
+type Message = Answer | ({ nsp: string; command: unknown; id?: number } & Numbered)
 
 interface Listener {
   readonly onValue: (value: unknown) => void
@@ -26,29 +32,37 @@ interface Call extends Listener {
   readonly end: (error: Error | null) => void
 }
 
-const field = 'quorate.io'
-const memberEvents = ['member:join', 'member:update', 'member:dead', 'member:leave'] as const
-const warnEveryMs = 10_000
+/** A sender that was declared dead can return within a minute, and complete a large event. */
+const keepPartsMs = 90_000
 
 export class Replicas {
   readonly peer: Peer
   readonly channel: Channel
+  readonly group: Group
+  readonly #warn: Group['warn']
+  readonly #losses: Losses
   readonly #handler: MessageHandler
   readonly #namespaces = new Map<string, Receiver>()
   readonly #calls = new Map<number, Call>()
-  readonly #warnedAt = new Map<string, number>()
-  /** Tells this server from an earlier or later one with the same peer id. */
-  readonly #run = randomInt(1, 1e9)
+  /** Tells this server from others with the same peer id. Only a replica of 0.7.0 has a positive one. */
+  readonly #run = -randomInt(1, 1e8)
   #lastId = randomInt(2 ** 47)
 
-  constructor(peer: Peer) {
+  constructor(group: Group, onLoss: ((from: string) => unknown) | undefined) {
+    const { peer, topic, field } = group
+    this.group = group
     this.peer = peer
-    this.channel = new Channel(peer.messages, this.#warn)
-    this.#handler = peer.messages.handle(topic, (bytes, { from }) => this.#receive(from, bytes), {
-      onLoss: (from) =>
-        this.#warn('may have missed events, because a member died, stalled or was cut off', from),
+    this.channel = group.channel
+    this.#warn = group.warn
+    this.#losses = new Losses(group, async (from) => {
+      for (const receiver of this.#namespaces.values()) receiver.onLoss()
+      await onLoss?.(from)
     })
-    for (const event of memberEvents) peer.on(event, this.#onMember)
+    this.#handler = peer.messages.handle(topic, (bytes, { from }) => this.#receive(from, bytes), {
+      catchUp: true,
+      onLoss: (from) => this.#losses.onNotice(from),
+    })
+    group.memberListeners.add(this.#onMember)
     peer.members
       .setMetadataField(field, this.#run)
       .catch((error) => this.#warn('does not count as a replica; shorten the metadata', error))
@@ -62,14 +76,15 @@ export class Replicas {
       if (this.#namespaces.get(name) === receiver) this.#namespaces.delete(name)
       if (this.#namespaces.size > 0) return
       this.#handler.stop()
-      for (const event of memberEvents) peer.off(event, this.#onMember)
+      this.group.memberListeners.delete(this.#onMember)
+      if (this.group.memberListeners.size === 0) this.channel.incoming.clear()
       // An error would end a process that awaits `fetchSockets` in its listener for `disconnect`.
       if (this.#calls.size > 0) this.#warn('closes, and ends its calls without all answers')
       for (const call of this.#calls.values())
         for (const [id, { count }] of call.missing) this.#finish(call, id, count)
       // This fails only on a peer that has stopped, which no longer counts anyway.
-      if (this.#runOf(peer.id) === this.#run)
-        peer.members.setMetadataField(field, undefined).catch(() => {})
+      if (this.group.runOf(peer.id) === this.#run)
+        peer.members.setMetadataField(this.group.field, undefined).catch(() => {})
       await this.channel.flushed
     }
   }
@@ -83,15 +98,16 @@ export class Replicas {
   }
 
   others(): string[] {
-    const members = this.#namespaces.size > 0 ? this.peer.members.list() : []
-    return members.map(({ id }) => id).filter((id) => id !== this.peer.id && this.#runOf(id))
+    return this.#namespaces.size > 0 ? this.group.others() : []
   }
 
   /** Sends a command to all replicas, and passes on their answers. */
-  ask(nsp: string, command: unknown, timeoutMs: number, listener: Listener): void {
+  ask(nsp: string, command: unknown[], timeoutMs: number, listener: Listener): void {
     const { time } = this.peer.jobs
     const id = ++this.#lastId
-    const missing = new Map(this.others().map((one) => [one, { run: this.#runOf(one), count: 0 }]))
+    const missing = new Map(
+      this.others().map((one) => [one, { run: this.group.runOf(one), count: 0 }]),
+    )
     const late = () => end(new Error(`timeout reached: missing ${missing.size} responses`))
     const timer = time.setTimeout(late, timeoutMs)
     const end = (error: Error | null) => {
@@ -99,19 +115,31 @@ export class Replicas {
       if (this.#calls.delete(id)) listener.onEnd?.(error)
     }
     this.#calls.set(id, { ...listener, missing, end })
-    this.channel.send({ nsp, command, id })
+    this.group.broadcast(nsp, command, id)
     if (missing.size === 0) end(null)
+  }
+
+  /** Like `ask`, but collects the answers. */
+  gather(nsp: string, command: unknown[], timeoutMs: number): Promise<[Error | null, unknown[]]> {
+    const values: unknown[] = []
+    return new Promise((resolve) => {
+      this.ask(nsp, command, timeoutMs, {
+        onValue: (value) => values.push(value),
+        onEnd: (error) => resolve([error, values]),
+      })
+    })
   }
 
   #receive(from: string, bytes: Uint8Array): void {
     const message = this.channel.receive(from, bytes) as Message | undefined
     if (message === undefined) return
     if ('values' in message) return this.#onAnswer(from, message)
+    this.#losses.onMessage(from, message)
     const { nsp, command, id } = message
     const reply: Reply = (values, total) =>
       this.channel.send({ id, total, values: values.map((value) => ({ value })) }, from)
     const receiver = this.#namespaces.get(nsp)
-    if (receiver) receiver(command as never, id ? reply : undefined)
+    if (receiver) receiver.run(command as never, id ? reply : undefined)
     else if (id) reply([], 0)
   }
 
@@ -124,10 +152,15 @@ export class Replicas {
     if (replica.count === total) this.#finish(call, from, total)
   }
 
-  readonly #onMember = ({ member: { id } }: { member: { id: string } }): void => {
-    const run = this.#runOf(id)
-    if (!this.#live(id) && this.channel.incoming.delete(id))
-      this.#warn('missed the end of a large event, whose sender is gone', id)
+  readonly #onMember = (id: string): void => {
+    const run = this.group.runOf(id)
+    this.#losses.onMember(id)
+    const parts = this.channel.incoming.get(id)
+    if (parts && !this.group.live(id)) {
+      const forget = () =>
+        this.channel.incoming.get(id) === parts && this.channel.incoming.delete(id)
+      this.peer.jobs.time.setTimeout(() => this.group.live(id) || forget(), keepPartsMs).unref()
+    }
     for (const call of this.#calls.values()) {
       const replica = call.missing.get(id)
       if (replica === undefined || replica.run === run) continue
@@ -140,23 +173,5 @@ export class Replicas {
     call.missing.delete(id)
     call.onReplica?.(count)
     if (call.missing.size === 0) call.end(null)
-  }
-
-  #live(id: string) {
-    const member = this.peer.members.get(id)
-    return member?.status === 'dead' || member?.status === 'left' ? undefined : member
-  }
-
-  #runOf(id: string): unknown {
-    return this.#live(id)?.metadata[field]
-  }
-
-  readonly #warn = (problem: string, detail?: unknown): void => {
-    const { logger, time } = this.peer.jobs
-    if (Math.abs(time.dateNow() - (this.#warnedAt.get(problem) ?? 0)) < warnEveryMs) return
-    this.#warnedAt.set(problem, time.dateNow())
-    const text = `the Socket.IO adapter ${problem}${detail ? ` (${detail})` : ''}`
-    if (logger) logger.warn({ peer: this.peer.name, topic }, text)
-    else emitWarning(`${this.peer.name}: ${text}`)
   }
 }

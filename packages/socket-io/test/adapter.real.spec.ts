@@ -2,21 +2,22 @@
 import assert from 'node:assert/strict'
 import { randomBytes } from 'node:crypto'
 import { EventEmitter, once } from 'node:events'
+import { readFileSync } from 'node:fs'
 import { createServer } from 'node:http'
 import { deserialize, serialize } from 'node:v8'
 import { createTestCluster } from '@quorate/testing'
 import { Server } from 'socket.io'
 import { io as connectTo } from 'socket.io-client'
-import { createAdapter } from '../src/index.ts'
+import { createAdapter, createEmitter } from '../src/index.ts'
 
 describe('the Socket.IO adapter', function () {
   this.timeout(30_000)
-  const [servers, clients, warnings] = [[], [], []]
+  const [servers, clients, warnings, losses] = [[], [], [], []]
   let cluster: Awaited<ReturnType<typeof createTestCluster>>
   const next = (client, event) => new Promise((resolve) => client.once(event, resolve))
 
-  async function serve(peer, options) {
-    const io = new Server(createServer(), { adapter: createAdapter(peer), ...options })
+  async function serve(peer, options, own = { onLoss: (from) => losses.push(from) }) {
+    const io = new Server(createServer(), { adapter: createAdapter(peer, own), ...options })
     servers.push(io)
     await once(io.httpServer.listen(0, '127.0.0.1'), 'listening')
     return io
@@ -54,9 +55,16 @@ describe('the Socket.IO adapter', function () {
     for (const { got } of clients) got.pop()
   }
 
+  /** Breaks a connection in a way that saves its session. */
+  async function drop(io, client) {
+    const ended = next(io.sockets.sockets.get(client.id), 'disconnect')
+    client.io.engine.close()
+    await ended
+  }
+
   afterEach(async () => {
     for (const client of clients.splice(0)) client.close()
-    const unexpected = warnings.splice(0)
+    const unexpected = [...warnings.splice(0), ...losses.splice(0)]
     await cluster.dispose()
     for (const io of servers.splice(0)) await io.close()
     warnings.length = 0
@@ -233,7 +241,7 @@ describe('the Socket.IO adapter', function () {
     assertWarned(/cannot encode/)
   })
 
-  it('times out in a partition, warns of the loss, and counts the replica again', async () => {
+  it('times out in a partition, and counts the replica again', async () => {
     const [a, b] = await start()
     await connect(b)
     cluster.partition(cluster.peers[1])
@@ -243,7 +251,177 @@ describe('the Socket.IO adapter', function () {
     cluster.heal()
     await cluster.advance(30_000)
     assert.equal((await a.fetchSockets()).length, 1)
-    assertWarned(/may have missed events/)
+    assert.doesNotMatch(warnings.splice(0).join(), /missed/)
+  })
+
+  /** Cuts the peer off, and calls `meanwhile` once it counts as dead. */
+  async function cutOff(peer, ms, meanwhile) {
+    cluster.partition(peer)
+    await cluster.advance(15_000)
+    meanwhile()
+    await cluster.advance(ms)
+    cluster.heal()
+    await cluster.advance(30_000)
+  }
+
+  it('catches up after a partition, also with a large event, and reports no loss', async () => {
+    const [a, b] = await start()
+    const far = await connect(b)
+    a.socketsJoin('private')
+    await flush(a)
+    a.emit('large', Buffer.alloc(2 ** 22))
+    await cutOff(cluster.peers[1], 0, () => {
+      a.to('private').emit('late')
+      a.socketsLeave('private')
+    })
+    a.to('private').emit('secret')
+    await flush(a)
+    assert.deepEqual(
+      far.got.map(([name]) => name),
+      ['large', 'late'],
+    )
+  })
+
+  it('reports the senders whose last or only events it missed, and no others', async () => {
+    const [a, , c] = await start()
+    const [first, cut, third, worker] = cluster.peers
+    for (const io of [a, c]) io.emit('arrives')
+    await cluster.advance(1_000)
+    await cutOff(cut, 150_000, () => {
+      for (const sender of [a, createEmitter(worker)]) sender.emit('lost')
+      createEmitter(third, { key: 'other' }).emit('lost')
+      void c.fetchSockets()
+    })
+    assert.deepEqual(losses.splice(0).sort(), [first.id, worker.id].sort())
+    assertWarned(/adapter missed events/)
+  })
+
+  it('reports no loss for earlier events or a dead sender, and falls silent when idle', async () => {
+    const [a, b] = await start()
+    for (const io of [a, b]) io.emit('early')
+    await cluster.advance(1_000)
+    await serve(cluster.peers[3])
+    await cluster.crash(cluster.peers[1])
+    await cluster.advance(130_000)
+    const sent = () => cluster.peers[0].inspect().marks['broadcast-sent']
+    const before = sent()
+    await cluster.advance(10_000)
+    assert.equal(sent(), before)
+  })
+
+  it("corrects the rooms with the guide's onLoss, also those of saved sessions", async () => {
+    const [a] = await start()
+    const guide = readFileSync(new URL('../../../docs/how-to/run-socket-io.md', import.meta.url))
+    const reconnect = new Function('io', /^function onLoss\(\) \{(.*?)^\}/ms.exec(guide)[1])
+    const onLoss = () => {
+      reconnect(io)
+      throw new Error('a bug')
+    }
+    const io = await serve(cluster.peers[3], { connectionStateRecovery: {} }, { onLoss })
+    const online = await connect(io, { reconnection: true, reconnectionDelay: 1 })
+    const offline = await connect(io)
+    a.socketsJoin('private')
+    await flush(a)
+    await drop(io, offline)
+    const returned = next(online, 'connect')
+    await cutOff(cluster.peers[3], 70_000, () => a.socketsLeave('private'))
+    await Promise.all([returned, next(offline.connect(), 'connect')])
+    assert.deepEqual(await a.sockets.adapter.allRooms(), new Set([online.id, offline.id]))
+    assertWarned(/missed events.*onLoss, which failed.*a bug/s)
+    await flush(a)
+    await drop(io, offline)
+    await next(offline.connect(), 'connect')
+    assert.ok(offline.recovered)
+  })
+
+  it('stores only the remote events that address its sockets or saved sessions', async () => {
+    const [a, b, c] = await start({ connectionStateRecovery: {} })
+    const [near, online, offline] = [await connect(a), await connect(b), await connect(b)]
+    const saved = offline.id
+    await drop(b, offline)
+    a.sockets.sockets.get(near.id).emit('private')
+    a.except([online.id, saved]).emit('others')
+    a.to(['empty', online.id]).emit('online')
+    a.to(saved).emit('saved')
+    a.emit('all')
+    await a.fetchSockets()
+    b._opts.connectionStateRecovery.maxDisconnectionDuration = -1
+    a.to(saved).emit('expired')
+    await a.fetchSockets()
+    const stored = (io) => io.sockets.adapter.packets.map(({ data }) => data[0])
+    assert.deepEqual([b, c].map(stored), [['online', 'saved', 'all'], []])
+  })
+
+  it('lists the rooms of all replicas', async () => {
+    const [a, b] = await start()
+    const rooms = Array.from({ length: 10_001 }, (_, i) => `room-${i}`)
+    const ids = [(await connect(a)).id, (await connect(b)).id]
+    b.local.socketsJoin(rooms)
+    assert.deepEqual(await a.sockets.adapter.allRooms(), new Set([...ids, ...rooms]))
+  })
+
+  it('keeps the servers and emitters of each key apart', async () => {
+    const [, b] = await start()
+    const keys = ['socket.io', 'admin', 'é: #/'.repeat(200)]
+    const groups = [b]
+    for (const key of keys.slice(1)) groups.push(await serve(cluster.peers[1], {}, { key }))
+    await serve(cluster.peers[0], {}, { key: 'admin' })
+    for (const io of groups) await connect(io)
+    await cluster.advance(1_000)
+    for (const event of ['key', 'end'])
+      for (const key of keys) createEmitter(cluster.peers[3], { key }).emit(event, key)
+    await Promise.all(clients.map((client) => next(client, 'end')))
+    for (const [i, key] of keys.entries()) {
+      assert.deepEqual(clients[i].got.flat(), ['key', key, 'end', key])
+      assert.equal(await groups[i].sockets.adapter.serverCount(), 3 - i)
+    }
+  })
+
+  for (const [where, at] of Object.entries({ 'without a server': 3, 'beside a server': 1 })) {
+    it(`has the calls of the Redis emitter ${where}`, async () => {
+      const [, b, c] = await start()
+      const [orders] = [b, c].map((io) => io.of('/orders'))
+      const [x, y] = [await connect(b, { nsp: '/orders' }), await connect(c, { nsp: '/orders' })]
+      const emitter = createEmitter(cluster.peers[at]).of('orders')
+      emitter.volatile.compress(false).to(x.id).to([y.id]).emit('both')
+      emitter.in(x.id).socketsJoin(['room'])
+      assert.equal(emitter.to('room').emit('inside', Buffer.from('a')), true)
+      emitter.except('room').emit('outside')
+      emitter.socketsLeave('room')
+      emitter.to('room').emit('late')
+      emitter.to(undefined).emit('no room')
+      emitter.of('/').emit('elsewhere')
+      emitter.serverSideEmit('news')
+      emitter.disconnectSockets()
+      await Promise.all([next(orders, 'news'), next(x, 'disconnect'), next(y, 'disconnect')])
+      assert.deepEqual(x.got, [['both'], ['inside', Buffer.from('a')]])
+      assert.deepEqual(y.got, [['both'], ['outside']])
+    })
+  }
+
+  it('warns of unknown options, and refuses wrong arguments', async () => {
+    await start()
+    const [peer] = cluster.peers
+    createAdapter(peer, { requestsTimeout: 1 })
+    const emitter = createEmitter(peer, { parser: {} })
+    assertWarned(/unknown options requestsTimeout.*unknown options parser/s)
+    for (const options of ['admin', { key: {} }, { onLoss: true }])
+      assert.throws(() => createAdapter(peer, options), { code: 'ERR_QUORATE_OPTION' })
+    assert.throws(() => emitter.emit('disconnect'), /reserved/)
+    for (const call of ['emit', 'serverSideEmit'])
+      assert.throws(() => emitter[call]('ask', () => {}), /no acknowledgements/)
+  })
+
+  it('lets a stop wait for a queue, but only for 30 s', async () => {
+    await start()
+    const [watcher, , , peer] = cluster.peers
+    peer.messages.broadcast = () => new Promise(() => {})
+    createEmitter(peer).emit('stuck')
+    const stopped = peer.stop()
+    await cluster.advance(1_000)
+    assert.equal(watcher.members.get(peer.id).status, 'alive')
+    await cluster.advance(30_000)
+    await stopped
   })
 
   it('delivers a burst of events of 16 MiB in order', async () => {

@@ -1,4 +1,4 @@
 /** The entry point `quorate/socket.io`: an adapter that runs Socket.IO on several replicas. */
 import '../node-version.ts'
 
-export { createAdapter } from '@quorate/socket-io'
+export { type AdapterOptions, createAdapter, createEmitter, type Emitter } from '@quorate/socket-io'

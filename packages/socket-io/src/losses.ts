@@ -1,0 +1,53 @@
+/**
+ * Decides whether a replica has missed events. The peer's notice says only that it may have, on any
+ * topic. So a sender numbers its events, and a gap is a loss. A marker has the next number and no
+ * command, and shows a gap at the end. Senders repeat it, because an emitter has no handler to ask.
+ */
+import { setBounded } from './bounded-map.ts'
+import type { Group } from './group.ts'
+
+/** `n` counts the earlier events of the sequence `run`. 0.7.0 sends neither. */
+export type Numbered = { run?: number; n?: number; command?: unknown }
+
+const maxSenders = 4_096
+
+export class Losses {
+  readonly #group: Group
+  readonly #onLoss: (from: string) => Promise<void>
+  readonly #expected = new Map<number, number>()
+  /** The members with a notice since their last number, each with its metadata field at that time. */
+  readonly #noticed = new Map<string, unknown>()
+
+  constructor(group: Group, onLoss: (from: string) => Promise<void>) {
+    this.#group = group
+    this.#onLoss = onLoss
+  }
+
+  onMessage(from: string, { run, n = 0, command }: Numbered): void {
+    if (run === undefined) return
+    // Without a notice, the events before the first that arrives are older than this server.
+    const first = this.#noticed.delete(from) ? 0 : n
+    const expected = this.#expected.get(run) ?? first
+    setBounded(this.#expected, run, command ? n + 1 : n, maxSenders)
+    if (n > expected) this.#report('missed events of a running member', from)
+  }
+
+  onNotice(from: string): void {
+    const { peer, field } = this.#group
+    setBounded(this.#noticed, from, peer.members.get(from)?.metadata[field], maxSenders)
+    this.onMember(from)
+  }
+
+  /** For a replica of 0.7.0, the notice is all there is. It counts once that replica proves to run. */
+  onMember(id: string): void {
+    const run = this.#group.runOf(id)
+    if (Number(run) > 0 && (this.#noticed.get(id) ?? run) === run && this.#noticed.delete(id))
+      this.#report('may have missed events of a replica of 0.7.0', id)
+  }
+
+  #report(problem: string, from: string): void {
+    const { warn } = this.#group
+    warn(`${problem}, so rooms may be out of date; reconnect the clients in onLoss`, from)
+    this.#onLoss(from).catch((error) => warn('called onLoss, which failed', error))
+  }
+}
