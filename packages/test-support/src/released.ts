@@ -24,6 +24,7 @@ const entryPoints = {
   recipes: 'recipes/src/index.ts',
   runtime: 'runtime/src/index.ts',
   zookeeper: 'quorate/src/zookeeper/index.ts',
+  'socket.io': 'quorate/src/socket.io/index.ts',
   command: 'quorate/src/cli/main.ts',
   'peer-program': 'test-support/src/processes/peer-program.ts',
   'replica-program': 'test-support/src/processes/replica-program.ts',
@@ -36,6 +37,8 @@ export interface Released {
   readonly runtime: () => string
   /** 0.1.0 has none. */
   readonly zookeeper: () => string
+  /** Since 0.7.0. */
+  readonly socketIo: () => string
   /** The `program` of a `PeerProcess` that runs this release. */
   readonly program: () => URL
   /** The program of a replica of `Replicas`. 0.1.0 has none. */
@@ -74,6 +77,7 @@ export function useRelease(version: Version): Released {
     recipes: () => url('recipes').href,
     runtime: () => url('runtime').href,
     zookeeper: () => url('zookeeper').href,
+    socketIo: () => url('socket.io').href,
     program: () => url('peer-program'),
     replicaProgram: () => url('replica-program'),
     command: () => url('command'),

@@ -7,7 +7,11 @@ import { extract } from './history.ts'
 import { installedLibraries } from './libraries.ts'
 
 /** Libraries that no release ships or installs, each with the package of this checkout that has it. */
-const borrowed = { '@chainsafe/libp2p-quic': 'runtime', esbuild: 'dashboard' }
+const borrowed = {
+  '@chainsafe/libp2p-quic': 'runtime',
+  esbuild: 'dashboard',
+  'socket.io-adapter': 'socket-io',
+}
 
 /** Writes the commit's shipped packages to `folder/packages`, where Node can run them. */
 export function unpackRelease(commit: string, folder: string): void {
