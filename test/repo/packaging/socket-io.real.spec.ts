@@ -56,9 +56,9 @@ describe('The entry point quorate/socket.io', function () {
       })
     }
 
-    it("passes a line between two processes of the guide's program", () =>
+    it("passes a line between two processes of the guide's program, and from its script", () =>
       withTerminals(process.execPath, async (start) => {
-        const [program] = savePrograms('docs/how-to/run-socket-io.md', application.folder)
+        const [program, script] = savePrograms('docs/how-to/run-socket-io.md', application.folder)
         const clients = []
         try {
           for (const { lines } of [start(program), start(program)]) {
@@ -74,6 +74,8 @@ describe('The entry point quorate/socket.io', function () {
           clients[0].on('line', (line) => got.push(line))
           clients[1].emit('line', 'hello')
           await until('the line arrives', () => got.includes('hello'))
+          assert.deepEqual(await start(script).closed, [0, null])
+          await until("the script's line arrives", () => got.includes('deployed'))
         } finally {
           for (const client of clients) client.close()
         }
