@@ -23,11 +23,13 @@ type Packet = { id?: number }
 const defaultTimeoutMs = 5_000
 
 const timeoutOf = ({ flags }: Options) => flags?.timeout || defaultTimeoutMs
-const commandOf = (
-  kind: Kind,
-  value: unknown,
-  { rooms, except = new Set(), flags = {} }: Options,
-) => [kind, value, [...rooms], [...except], flags]
+
+/** Leaves out the empty fields at the end, which most events have. */
+function commandOf(kind: Kind, value: unknown, { rooms, except, flags = {} }: Options): unknown[] {
+  if (except?.size || Object.keys(flags).length > 0)
+    return [kind, value, [...rooms], [...(except ?? [])], flags]
+  return rooms.size > 0 ? [kind, value, [...rooms]] : [kind, value]
+}
 
 export function replicated(
   Base: new (nsp: unknown) => Adapter & Partial<Recovery>,
