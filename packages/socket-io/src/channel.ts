@@ -28,6 +28,9 @@ const maxIncomplete = 4
 /** All channels of a peer fill the same queues. */
 const aheadOf = new WeakMap<Messages, { bytes: number }>()
 
+const onlyPart = (value: unknown): Buffer =>
+  Buffer.concat([Buffer.from([version, 0, 1, 0, 0, 0, 0]), encode(value)])
+
 export class Channel {
   /** The parts of each sender's incomplete values, by serial number. */
   readonly incoming = new Map<string, Map<number, Buffer[]>>()
@@ -87,8 +90,13 @@ export class Channel {
 
   /** Broadcasts a small value unless others are queued. A stopped peer causes no warning. */
   sendIfEmpty(value: unknown): void {
-    const part = Buffer.concat([Buffer.from([version, 0, 1, 0, 0, 0, 0]), encode(value)])
-    if (this.#queuedBytes === 0) this.#messages.broadcast(this.#topic, part).catch(() => {})
+    if (this.#queuedBytes === 0)
+      this.#messages.broadcast(this.#topic, onlyPart(value)).catch(() => {})
+  }
+
+  /** Resolves when the member has read this small value. */
+  request(value: unknown, to: string): Promise<unknown> {
+    return this.#messages.request(to, this.#topic, onlyPart(value))
   }
 
   /** Returns the value that this part completes, if any. */

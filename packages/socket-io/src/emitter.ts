@@ -2,6 +2,7 @@
 import type { Peer } from '@quorate/peer'
 import { checkArguments, requireRule } from './arguments.ts'
 import { type Group, groupOf } from './group.ts'
+import { untilConfirmed, untilMet } from './script.ts'
 
 type Rooms = string | readonly string[]
 // biome-ignore lint/suspicious/noExplicitAny: an interface of events fits no other index signature
@@ -36,9 +37,6 @@ export interface Emitter<
 
 const reserved = /^(connect|connect_error|disconnect|disconnecting|newListener|removeListener)$/
 const eventPacket = 2
-/** A new peer looks this long for a replica, and has met the others soon after the first. */
-const maxMeetMs = 5_000
-const meetOthersMs = 500
 
 /**
  * Returns an emitter for the servers with this `key`. It needs no server, and is no replica.
@@ -51,17 +49,11 @@ export function createEmitter<
 >(peer: Peer, options?: { readonly key?: string | undefined }): Emitter<Events, ServerEvents> {
   checkArguments(peer, options, ['key'])
   const group = groupOf(peer, options?.key)
-  group.channel.untilMet = () => untilMet(group)
+  group.onEmitter(
+    () => untilMet(group),
+    () => untilConfirmed(group),
+  )
   return emitterOf(group, '/') as Emitter<Events, ServerEvents>
-}
-
-async function untilMet(group: Group): Promise<void> {
-  const { time } = group.peer.jobs
-  let hasMet = Boolean(group.runOf(group.peer.id))
-  while (!hasMet && Math.abs(time.dateNow() - group.createdAt) < maxMeetMs) {
-    hasMet = group.others().length > 0
-    await new Promise<void>((resolve) => time.setTimeout(resolve, meetOthersMs))
-  }
 }
 
 function emitterOf(group: Group, nsp: string): Emitter {

@@ -13,6 +13,8 @@ const warnEveryMs = 10_000
 /** Markers follow an event or a replica's return for two minutes. An idle cluster sends none. */
 const markEveryMs = 5_000
 const maxMarkers = 24
+/** A shorter pause between two events is not worth its bytes. */
+const minIdleMs = 1_000
 /** `peer.stop()` calls the functions in this set of `peer.jobs`, and waits for their promises. */
 const beforeStopKey = Symbol.for('quorate.beforeStop')
 
@@ -41,6 +43,9 @@ export class Group {
   readonly #warnedAt = new Map<string, number>()
   readonly #run = randomInt(1, 2 ** 30)
   #events = 0
+  #lastEventAt = 0
+  #isInUse = false
+  #untilConfirmed: (() => Promise<void>) | undefined
   #markersLeft = 0
   #timer: RealTimer | undefined
 
@@ -55,15 +60,39 @@ export class Group {
     this.createdAt = peer.jobs.time.dateNow()
     Reflect.get(peer.jobs, beforeStopKey).add(() => {
       peer.jobs.time.clearTimeout(this.#timer)
+      if (this.#events > 0 && this.#untilConfirmed) return this.#untilConfirmed()
       return this.channel.isIdle ? undefined : this.channel.flushed
     })
   }
 
-  /** Sends a command to the other replicas. With an `id`, they answer. */
-  broadcast(nsp: string, command: unknown[], id?: number): void {
+  onServer(): void {
+    this.#isInUse = true
+    this.channel.untilMet = this.#untilConfirmed = undefined
+  }
+
+  /** These waits apply only without a server. */
+  onEmitter(untilMet: () => Promise<void>, untilConfirmed: () => Promise<void>): void {
+    if (this.#isInUse) return
+    this.#isInUse = true
+    this.channel.untilMet = untilMet
+    this.#untilConfirmed = untilConfirmed
+  }
+
+  /** Sends a command to the other replicas. With an `id`, they answer, and the caller awaits these `runs`. */
+  broadcast(nsp: string, command: unknown[], id?: number, runs?: unknown[]): void {
     // A fetch changes nothing, so missing one is no loss.
-    if (command[0] === 'fetch') return void this.channel.send({ nsp, command, id })
-    const isQueued = this.channel.send({ nsp, command, id, run: this.#run, n: this.#events })
+    if (command[0] === 'fetch') return void this.channel.send({ nsp, command, id, runs })
+    const now = this.peer.jobs.time.dateNow()
+    const idleMs = now - this.#lastEventAt >= minIdleMs ? now - this.#lastEventAt : undefined
+    this.#lastEventAt = now
+    const isQueued = this.channel.send({
+      nsp,
+      command,
+      id,
+      run: this.#run,
+      n: this.#events,
+      idleMs,
+    })
     if (isQueued || this.channel.isFull) this.#events++
     this.#startMarkers()
   }
@@ -102,8 +131,9 @@ export class Group {
     this.#timer = this.peer.jobs.time.setTimeout(() => {
       this.#timer = undefined
       this.#startMarkers(this.#markersLeft - 1)
+      const idleMs = this.peer.jobs.time.dateNow() - this.#lastEventAt
       // No namespace has this name, so 0.7.0 ignores a marker.
-      this.channel.sendIfEmpty({ nsp: '', run: this.#run, n: this.#events })
+      this.channel.sendIfEmpty({ nsp: '', run: this.#run, n: this.#events, idleMs })
     }, markEveryMs)
     this.#timer.unref()
   }

@@ -6,14 +6,21 @@
 import { setBounded } from './bounded-map.ts'
 import type { Group } from './group.ts'
 
-/** `n` counts the earlier events of the sequence `run`. 0.7.0 sends neither. */
-export type Numbered = { run?: number; n?: number; command?: unknown }
+/** `n` counts the earlier events of the sequence `run`, and `idleMs` is the latest one's age. 0.7.0 sends none. */
+export type Numbered = {
+  run?: number
+  idleMs?: number
+  n?: number
+  idleMs?: number
+  command?: unknown
+}
 
 const maxSenders = 4_096
 
 export class Losses {
   readonly #group: Group
   readonly #onLoss: (from: string) => Promise<void>
+  readonly #startedAt: number
   readonly #expected = new Map<number, number>()
   /** The members with a notice since their last number, each with its metadata field at that time. */
   readonly #noticed = new Map<string, unknown>()
@@ -21,13 +28,17 @@ export class Losses {
   constructor(group: Group, onLoss: (from: string) => Promise<void>) {
     this.#group = group
     this.#onLoss = onLoss
+    this.#startedAt = group.peer.jobs.time.dateNow()
   }
 
-  onMessage(from: string, { run, n = 0, command }: Numbered): void {
+  onMessage(from: string, { run, n = 0, idleMs = 0, command }: Numbered): void {
     if (run === undefined) return
     // Without a notice, the events before the first that arrives are older than this server.
-    const first = this.#noticed.delete(from) ? 0 : n
-    const expected = this.#expected.get(run) ?? first
+    const mayHaveMissed =
+      this.#noticed.delete(from) && this.#group.peer.jobs.time.dateNow() - idleMs >= this.#startedAt
+    const expected = this.#expected.get(run) ?? (mayHaveMissed ? 0 : n)
+    // Many short scripts must not displace a sender that is still active.
+    if (this.#expected.size >= maxSenders) this.#expected.delete(run)
     setBounded(this.#expected, run, command ? n + 1 : n, maxSenders)
     if (n > expected) this.#report('missed events of a running member', from)
   }

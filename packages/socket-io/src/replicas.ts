@@ -18,7 +18,9 @@ interface Receiver {
 
 /** JSON would turn a bare `undefined` in a list into null. */
 type Answer = { id: number; total: number; values: { value?: unknown }[] }
-type Message = Answer | ({ nsp: string; command: unknown; id?: number } & Numbered)
+type Message =
+  | Answer
+  | ({ nsp: string; command: unknown; id?: number; runs?: unknown[] } & Numbered)
 
 interface Listener {
   readonly onValue: (value: unknown) => void
@@ -62,6 +64,7 @@ export class Replicas {
       catchUp: true,
       onLoss: (from) => this.#losses.onNotice(from),
     })
+    group.onServer()
     group.memberListeners.add(this.#onMember)
     peer.members
       .setMetadataField(field, this.#run)
@@ -115,7 +118,8 @@ export class Replicas {
       if (this.#calls.delete(id)) listener.onEnd?.(error)
     }
     this.#calls.set(id, { ...listener, missing, end })
-    this.group.broadcast(nsp, command, id)
+    const runs = Array.from(missing.values(), ({ run }) => run)
+    this.group.broadcast(nsp, command, id, runs)
     if (missing.size === 0) end(null)
   }
 
@@ -135,7 +139,9 @@ export class Replicas {
     if (message === undefined) return
     if ('values' in message) return this.#onAnswer(from, message)
     this.#losses.onMessage(from, message)
-    const { nsp, command, id } = message
+    const { nsp, command, id, runs } = message
+    // A replica that catches up gets the fetches that have ended without it.
+    if (runs?.includes(this.#run) === false) return
     const reply: Reply = (values, total) =>
       this.channel.send({ id, total, values: values.map((value) => ({ value })) }, from)
     const receiver = this.#namespaces.get(nsp)

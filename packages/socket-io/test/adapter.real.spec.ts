@@ -412,6 +412,24 @@ describe('the Socket.IO adapter', function () {
       assert.throws(() => emitter[call]('ask', () => {}), /no acknowledgements/)
   })
 
+  it('warns if a script stops before a stalled replica has its events', async () => {
+    await start()
+    const [, stalled, , script] = cluster.peers
+    cluster.pause(stalled)
+    createEmitter(script).emit('late')
+    const stopped = script.stop()
+    await cluster.advance(15_000)
+    await stopped
+    assertWarned(/stops before a replica has confirmed/)
+  })
+
+  it('answers no fetch that has ended without it', async () => {
+    const [a] = await start()
+    await cutOff(cluster.peers[1], 0, () => void a.fetchSockets())
+    const { marks } = cluster.peers[1].inspect()
+    assert.deepEqual([marks['broadcast-received'], marks['broadcast-sent'] ?? 0], [1, 0])
+  })
+
   it('lets a stop wait for a queue, but only for 30 s', async () => {
     await start()
     const [watcher, , , peer] = cluster.peers
