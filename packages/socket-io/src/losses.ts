@@ -9,7 +9,6 @@ import type { Group } from './group.ts'
 /** `n` counts the earlier events of the sequence `run`, and `idleMs` is the latest one's age. 0.7.0 sends none. */
 export type Numbered = {
   run?: number
-  idleMs?: number
   n?: number
   idleMs?: number
   command?: unknown
