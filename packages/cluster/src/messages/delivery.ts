@@ -8,6 +8,9 @@ import type { Arrival } from './inflow.ts'
 
 const never = Number.POSITIVE_INFINITY
 
+/** A kept broadcast seems younger by its time on the way, and by the drift of two clocks. */
+const rejoinMarginMs = 500
+
 export class Delivery {
   readonly #parts: Pick<ClusterParts, 'context' | 'timing'>
   readonly #boot: number
@@ -45,7 +48,7 @@ export class Delivery {
   }
 
   onRejoined(at: Instant): void {
-    this.#rejoinedAt = at
+    this.#rejoinedAt = at + rejoinMarginMs
   }
 
   /** This clock has stood still, so it would date a skipped broadcast too early. */

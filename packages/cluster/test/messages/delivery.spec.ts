@@ -34,7 +34,7 @@ describe('the delivery of a broadcast', () => {
   it('reports a kept one as lost if the former identity may have got it', () => {
     const { delivery, receive } = receiver()
     delivery.onRejoined(9_000)
-    assert.deepEqual(receive({ keptMs: 2_000 }), ['messages-lost for all'])
-    assert.deepEqual(receive({ keptMs: 500 }), ['messages for all'])
+    assert.deepEqual(receive({ keptMs: 900 }), ['messages-lost for all'])
+    assert.deepEqual(receive({ keptMs: 400 }), ['messages for all'])
   })
 })
