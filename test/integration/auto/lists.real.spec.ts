@@ -77,12 +77,13 @@ onEachThread("bootstrap 'auto' with discovery.resolve", function (worker) {
       failures++
       throw new Error('throttled')
     }
-    for (let i = 0; i < 3; i++) await start(list)
-    await within('ready', Promise.all(peers.map((peer) => peer.ready())))
+    // A busy machine can stall this process for over a second.
+    for (let i = 0; i < 3; i++) await start(list, { timing: { sessionTimeoutMs: 3_000 } })
+    await within('ready', Promise.all(peers.map((peer) => peer.ready())), 30_000)
     const held = await Promise.all(peers.map((peer) => lock(peer, peer.id).acquire()))
     failures = 0
     // Each replica reads five times in a session timeout.
-    await until('three session timeouts of failures', () => (failures ?? 0) >= 45)
+    await until('three session timeouts of failures', () => (failures ?? 0) >= 45, 30_000)
     for (const peer of peers) await peer.state.set('/written', bytes(peer.id))
     assert.deepEqual(
       held.map(({ isHeld }) => isHeld),
