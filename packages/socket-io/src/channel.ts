@@ -94,8 +94,8 @@ export class Channel {
       this.#messages.broadcast(this.#topic, onlyPart(value)).catch(() => {})
   }
 
-  /** Resolves when the member has read this small value. */
-  request(value: unknown, to: string): Promise<unknown> {
+  /** Resolves with the member's answer to this small value. */
+  request(value: unknown, to: string): Promise<Uint8Array> {
     return this.#messages.request(to, this.#topic, onlyPart(value))
   }
 

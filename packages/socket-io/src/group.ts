@@ -65,6 +65,12 @@ export class Group {
     })
   }
 
+  /** How far the sequence of events has come. */
+  get marker(): { run: number; n: number; idleMs: number } {
+    const idleMs = this.peer.jobs.time.dateNow() - this.#lastEventAt
+    return { run: this.#run, n: this.#events, idleMs }
+  }
+
   onServer(): void {
     this.#isInUse = true
     this.channel.untilMet = this.#untilConfirmed = undefined
@@ -131,9 +137,8 @@ export class Group {
     this.#timer = this.peer.jobs.time.setTimeout(() => {
       this.#timer = undefined
       this.#startMarkers(this.#markersLeft - 1)
-      const idleMs = this.peer.jobs.time.dateNow() - this.#lastEventAt
       // No namespace has this name, so 0.7.0 ignores a marker.
-      this.channel.sendIfEmpty({ nsp: '', run: this.#run, n: this.#events, idleMs })
+      this.channel.sendIfEmpty({ nsp: '', ...this.marker })
     }, markEveryMs)
     this.#timer.unref()
   }

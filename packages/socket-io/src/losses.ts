@@ -33,13 +33,17 @@ export class Losses {
   onMessage(from: string, { run, n = 0, idleMs = 0, command }: Numbered): void {
     if (run === undefined) return
     // Without a notice, the events before the first that arrives are older than this server.
-    const mayHaveMissed =
-      this.#noticed.delete(from) && this.#group.peer.jobs.time.dateNow() - idleMs >= this.#startedAt
+    const mayHaveMissed = this.#noticed.delete(from) && this.#wasRunning(idleMs)
     const expected = this.#expected.get(run) ?? (mayHaveMissed ? 0 : n)
     // Many short scripts must not displace a sender that is still active.
     if (this.#expected.size >= maxSenders) this.#expected.delete(run)
     setBounded(this.#expected, run, command ? n + 1 : n, maxSenders)
     if (n > expected) this.#report('missed events of a running member', from)
+  }
+
+  /** Whether events before this marker are still to come. */
+  isBehind({ run = 0, n = 0, idleMs = 0 }: Numbered): boolean {
+    return (this.#expected.get(run) ?? 0) < n && this.#wasRunning(idleMs)
   }
 
   onNotice(from: string): void {
@@ -53,6 +57,10 @@ export class Losses {
     const run = this.#group.runOf(id)
     if (Number(run) > 0 && (this.#noticed.get(id) ?? run) === run && this.#noticed.delete(id))
       this.#report('may have missed events of a replica of 0.7.0', id)
+  }
+
+  #wasRunning(agoMs: number): boolean {
+    return this.#group.peer.jobs.time.dateNow() - agoMs >= this.#startedAt
   }
 
   #report(problem: string, from: string): void {

@@ -20,6 +20,7 @@ interface Receiver {
 type Answer = { id: number; total: number; values: { value?: unknown }[] }
 type Message =
   | Answer
+  | { sent: Numbered }
   | ({ nsp: string; command: unknown; id?: number; runs?: unknown[] } & Numbered)
 
 interface Listener {
@@ -134,10 +135,17 @@ export class Replicas {
     })
   }
 
-  #receive(from: string, bytes: Uint8Array): void {
+  /** Returns a byte if a stopping emitter asks about events that have not arrived. */
+  #receive(from: string, bytes: Uint8Array): Uint8Array | undefined {
     const message = this.channel.receive(from, bytes) as Message | undefined
-    if (message === undefined) return
-    if ('values' in message) return this.#onAnswer(from, message)
+    if (message === undefined) return undefined
+    if ('sent' in message) return new Uint8Array(this.#losses.isBehind(message.sent) ? 1 : 0)
+    if ('values' in message) this.#onAnswer(from, message)
+    else this.#onCommand(from, message)
+    return undefined
+  }
+
+  #onCommand(from: string, message: Extract<Message, { nsp: string }>): void {
     this.#losses.onMessage(from, message)
     const { nsp, command, id, runs } = message
     // A replica that catches up gets the fetches that have ended without it.

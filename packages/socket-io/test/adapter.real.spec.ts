@@ -423,6 +423,23 @@ describe('the Socket.IO adapter', function () {
     assertWarned(/stops before a replica has confirmed/)
   })
 
+  it('keeps a script until its late events have arrived, and warns if it finds no replica', async () => {
+    await start()
+    const [watcher, , , script] = cluster.peers
+    const { broadcast } = script.messages
+    const late = []
+    script.messages.broadcast = async (...args) => void late.push(args)
+    for (const key of [undefined, 'mistyped']) createEmitter(script, { key }).emit('late')
+    const stopped = script.stop()
+    await cluster.advance(10_000)
+    assert.equal(watcher.members.get(script.id).status, 'alive')
+    assertWarned(/finds no replica/)
+    for (const args of late) void broadcast(...args)
+    await cluster.advance(3_000)
+    assert.equal(watcher.members.get(script.id).status, 'left')
+    await stopped
+  })
+
   it('answers no fetch that has ended without it', async () => {
     const [a] = await start()
     await cutOff(cluster.peers[1], 0, () => void a.fetchSockets())

@@ -6,6 +6,11 @@ export const beforeStopKey: unique symbol = Symbol.for('quorate.beforeStop')
 
 const maxWaitMs = 30_000
 
+/** How long `runBeforeStop` can take. */
+export function beforeStopMs(jobs: Jobs): number {
+  return Reflect.get(jobs, beforeStopKey)?.size > 0 ? maxWaitMs : 0
+}
+
 /** Calls the functions, and waits for their promises. Returns undefined if there is none. */
 export function runBeforeStop(jobs: Jobs, ended: Promise<void>): Promise<unknown> | undefined {
   const functions: Set<() => Promise<void> | undefined> = Reflect.get(jobs, beforeStopKey)

@@ -5,6 +5,7 @@
 import { QuorateError } from '@quorate/kernel'
 import { processWide } from '../async/process-wide.ts'
 import { realTime } from '../async/real-time.ts'
+import { beforeStopMs } from '../jobs/before-stop.ts'
 import { closingKey } from '../jobs/closing.ts'
 import { defaultDrainMs } from '../jobs/drain-options.ts'
 import type { RunningJobs } from '../jobs/running-jobs.ts'
@@ -49,7 +50,7 @@ export async function drainThenStop(
 ): Promise<void> {
   signalled.add(peer)
   const limitMs = (drainMs ?? defaultDrainMs) + afterDrainMs + (isForGood ? askingMs : 0)
-  const release = delayExit ? exitDelay.hold(limitMs) : undefined
+  const release = delayExit ? exitDelay.hold(limitMs + beforeStopMs(peer.jobs)) : undefined
   if (!delayExit) void ended.then(warnOnExit(peer))
   try {
     const drained = closeThenDrain(peer, drainMs, closers)
