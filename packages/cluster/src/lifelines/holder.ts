@@ -111,6 +111,8 @@ export class LifelineHolder implements Component {
   }
 
   deadline(): Instant | undefined {
+    // `work` does nothing between two clusters, so a deadline would stay due.
+    if (this.#parts.state.configuration === undefined) return undefined
     let first = this.#publishAt
     for (const [voter, pair] of this.#pairs) first = earliest(first, this.#askAt(voter, pair))
     return first

@@ -21,7 +21,7 @@ function timesOf({ liveCount, joiningMs = 0 }) {
     parts.load.isJoining = now < joiningMs
     holder.work(now)
   }
-  return { asked, published }
+  return { asked, published, holder, parts }
 }
 
 describe("the holder's side of lifelines", () => {
@@ -30,8 +30,19 @@ describe("the holder's side of lifelines", () => {
     assert.deepEqual(timesOf({ liveCount: 32 }).asked, [0, 4_000])
   })
 
+  it('has no deadline while its peer has left one cluster for another', () => {
+    const { holder, parts, asked } = timesOf({ liveCount: 3 })
+    const { configuration } = parts.state
+    parts.state.configuration = undefined
+    holder.work(20_000)
+    assert.equal(holder.deadline(), undefined)
+    parts.state.configuration = configuration
+    holder.work(21_000)
+    assert.equal(asked.length, 5)
+  })
+
   it('neither asks nor gossips while many members join, and does both afterwards', () => {
-    const times = timesOf({ liveCount: 32, joiningMs: 6_500 })
-    assert.deepEqual(times, { asked: [7_000], published: [9_000] })
+    const { asked, published } = timesOf({ liveCount: 32, joiningMs: 6_500 })
+    assert.deepEqual({ asked, published }, { asked: [7_000], published: [9_000] })
   })
 })
