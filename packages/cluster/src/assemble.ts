@@ -27,6 +27,7 @@ import { Polls } from './census/polls.ts'
 import type { BootsOptions } from './connections/boots.ts'
 import { Connections } from './connections/connections.ts'
 import { keepAliveCarrier } from './connections/keep-alive-carrier.ts'
+import { LeaderFirst } from './connections/leader-first.ts'
 import { pathWatch } from './connections/path-watch.ts'
 import { ProbeSavings } from './connections/probe-savings.ts'
 import { VoterHints } from './connections/voter-hints.ts'
@@ -53,6 +54,7 @@ import { ExitNotices, LastFrames } from './shutdown/exit-notices.ts'
 import { LeaderWork } from './shutdown/leader-work.ts'
 import { ShutdownRunner } from './shutdown/shutdown-runner.ts'
 import { strandedWork } from './shutdown/stranded-work.ts'
+import { leaderTag } from './status/leader-tag.ts'
 import { LocalStatus } from './status/local-status.ts'
 import { clusterChooser, statusPublisher } from './status/status-updates.ts'
 
@@ -164,7 +166,10 @@ export function assemble(ports: Ports, options: ClusterOptions, former?: Assembl
     histories,
     refusals,
     divergence(parts, isDurable, lan?.diverged.onContradiction ?? stopForLeader(parts)),
+    leaderTag(parts),
     statusPublisher(parts),
+    // A replica stays, and may get a vote at once.
+    isDurable || options.bootstrap !== undefined ? undefined : new LeaderFirst(parts),
     connections,
     probeSavings,
     keepAliveCarrier(parts),

@@ -31,6 +31,8 @@ export type StateInput =
   | { readonly type: 'given-up' }
   /** While its log is deferred, a learner does not register, so no leader sends it the store. */
   | { readonly type: 'defer-log'; readonly isDeferred: boolean }
+  /** Deferred operations stay in the queue. Those that were sent before are still settled. */
+  | { readonly type: 'defer-operations'; readonly isDeferred: boolean }
   /** Ends the session here and asks for another: the cluster is gone, or this peer has moved. */
   | { readonly type: 'lost' }
   | {

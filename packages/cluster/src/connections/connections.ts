@@ -52,6 +52,8 @@ export interface ConnectionsOptions extends Pick<Machines, 'membership' | 'elect
 export class Connections implements Component {
   readonly routine = ['onInput', 'onState'] as const
   readonly runs: KnownRuns
+  /** Set by `LeaderFirst`, in a peer that has it. */
+  leaderFirst: { readonly trustsLeader: boolean; postpones(peer: PeerId): boolean } | undefined
   readonly #options: ConnectionsOptions
   readonly #links: Links
   readonly #boots: Boots
@@ -201,7 +203,10 @@ export class Connections implements Component {
   }
 
   onStatus(members: readonly Member[], now: Instant): void {
-    this.#route(this.#links.want(this.#options.localStatus.wantedLinks(members), now))
+    const wanted = [...this.#options.localStatus.wantedLinks(members)].filter(
+      (peer) => this.wanted.has(peer) || !this.leaderFirst?.postpones(peer),
+    )
+    this.#route(this.#links.want(new Set(wanted), now))
   }
 
   /** Handles a relay message. Returns the relayed frame, if it carries one for this peer. */

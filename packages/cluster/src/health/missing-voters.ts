@@ -19,5 +19,7 @@ export function isAbsentOrFull(
 ): boolean {
   const member = membership.get(peer)
   if (member !== undefined && decodeTags(member.tags).isFull) return true
-  return peer !== id && !(member?.status === 'alive' && connections.isOpen(peer))
+  if (peer === id) return false
+  const isReached = connections.isOpen(peer) || connections.leaderFirst?.trustsLeader === true
+  return !(member?.status === 'alive' && isReached)
 }

@@ -60,12 +60,17 @@ export class Load implements Component {
     return isLargeGroup(this.#options.membership.liveCount)
   }
 
+  /** Whether many members are joining, or the leader of a large group has just changed. */
+  get hasUrgentWork(): boolean {
+    return this.isJoining || this.#failoverUntil !== undefined
+  }
+
   /**
-   * Whether many members are joining or the leader has just changed, and this peer has seen signs of
-   * overload. Without those nothing waits, because crash evidence and broadcasts need links too.
+   * Whether this peer has also seen signs of overload. Without those no dial waits, because crash
+   * evidence and broadcasts need links too.
    */
   get isBusy(): boolean {
-    return this.#isSlow && (this.isJoining || this.#failoverUntil !== undefined)
+    return this.#isSlow && this.hasUrgentWork
   }
 
   onFailover(now: Instant): void {

@@ -45,6 +45,8 @@ export class LocalStatus {
   leaderWork: Tags['leaderWork'] = 'none'
   /** @internal */
   lifelines: Tags['lifelines']
+  /** @internal */
+  isSteadyLeader = false
   /** For how long the main thread has not answered this peer's worker thread; 0 if it answers. */
   mainBlockedSeconds = 0
   /** The peers that this one finds stalled, which may include itself; see `StallWatch`. */

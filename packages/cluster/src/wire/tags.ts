@@ -78,6 +78,8 @@ export interface Tags {
   readonly reportsHeard?: boolean
   /** @internal Whether its lifelines work, or why not; absent without that option. */
   readonly lifelines?: LifelineState | undefined
+  /** @internal Whether it leads and misses no voter; see `leaderTag`. */
+  readonly isSteadyLeader?: boolean
   /** The `digestOfId` of its host name; only on a LAN. */
   readonly hostDigest?: number
   /** The `digestOfId` of the voters that it may succeed; absent if there are none. */
@@ -160,6 +162,7 @@ export function encodeTags(tags: Tags): Uint8Array {
     readsLastFrames: tags.readsLastFrames === true,
     reportsHeard: tags.reportsHeard === true,
     lifelines: lifelineStates.indexOf(tags.lifelines),
+    steadyLeader: tags.isSteadyLeader === true,
     hostDigest: tags.hostDigest ?? 0,
     unmetVoters: encodeDigests(tags.unmetVoters?.slice(0, maxUnmetVoters) ?? []),
     reconfiguredTimeoutMs: Math.ceil(tags.reconfiguredTimeoutMs ?? 0),
@@ -215,6 +218,7 @@ function read(bytes: Uint8Array): Tags {
       ...(wire.readsLastFrames && { readsLastFrames: true }),
       ...(wire.reportsHeard && { reportsHeard: true }),
       ...(wire.lifelines > 0 && { lifelines: lifelineStates[wire.lifelines] }),
+      ...(wire.steadyLeader && { isSteadyLeader: true }),
       ...(wire.hostDigest > 0 && { hostDigest: wire.hostDigest }),
       ...(wire.unmetVoters.length > 0 && { unmetVoters: decodeDigests(wire.unmetVoters) }),
       ...(wire.observer && { isObserver: true }),

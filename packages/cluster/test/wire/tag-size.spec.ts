@@ -39,5 +39,10 @@ describe('the tags of a peer', () => {
       { ...decodeTags(crowded), stalled: tags.stalled },
       { ...withoutAuto, ...onLan },
     )
+
+    // A steady leader has a cluster and free disk space.
+    const leading = { ...withoutAuto, ...onLan, isLost: false, isFull: false, isSteadyLeader: true }
+    assert.ok(encodeTags(leading).length <= 128)
+    assert.equal(decodeTags(encodeTags(leading)).isSteadyLeader, true)
   })
 })

@@ -65,6 +65,8 @@ export interface ClientOptions {
 const queuedBeats = 24
 
 export class Client {
+  /** While true, no operation leaves the queue. */
+  isDeferred = false
   readonly #options: ClientOptions
   /** Operations not sent yet. They belong to no session, so they can move to the next one. */
   readonly #queue = new Queue<Submitted>()
@@ -298,6 +300,7 @@ export class Client {
   /** Assigns sequence numbers to queued operations, as far as the window allows. */
   #admit({ operations }: SessionOperations): void {
     if (this.#retries?.isEmpty === false) return this.#admitRetries(this.#retries, operations)
+    if (this.isDeferred) return
     const window = windowOf(this.#options.state.sessions.size)
     for (let next = this.#queue.first; next !== undefined; next = this.#queue.first) {
       // Later operations wait behind this one, so that they apply in the order of their calls.

@@ -128,6 +128,7 @@ export interface Tags {
     leaderWork: number;
     hostDigest: number;
     unmetVoters: Uint8Array<ArrayBuffer>;
+    steadyLeader: boolean;
 }
 export declare namespace Tags {
     const codec: () => Codec<Tags, Partial<Tags>>;

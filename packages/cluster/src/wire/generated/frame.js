@@ -799,6 +799,10 @@ export var Tags;
                     w.uint32(730);
                     w.bytes(obj.unmetVoters);
                 }
+                if ((obj.steadyLeader != null && obj.steadyLeader !== false)) {
+                    w.uint32(176);
+                    w.bool(obj.steadyLeader);
+                }
                 if (opts.lengthDelimited !== false) {
                     w.ldelim();
                 }
@@ -836,7 +840,8 @@ export var Tags;
                     declinesLeadership: false,
                     leaderWork: 0,
                     hostDigest: 0,
-                    unmetVoters: nothing
+                    unmetVoters: nothing,
+                    steadyLeader: false
                 };
                 const end = length == null ? reader.len : reader.pos + length;
                 while (reader.pos < end) {
@@ -972,6 +977,10 @@ export var Tags;
                         }
                         case 91: {
                             obj.unmetVoters = reader.bytes();
+                            break;
+                        }
+                        case 22: {
+                            obj.steadyLeader = reader.bool();
                             break;
                         }
                         default: {

@@ -1,0 +1,119 @@
+/** A joiner dials the leader first, and loses nothing by that. Guards cluster/src/connections/leader-first.ts. */
+import { decodeTags } from '@quorate/cluster'
+import type { SimulatedPeer } from '../../peer.ts'
+import type { Scenario } from '../scenario.ts'
+import type { Script, Setting } from '../script.ts'
+
+const path = '/lock'
+const maxTakeoverMs = 100
+
+export const joinersThatWrite: readonly Scenario[] = [3, 30].map((size) => ({
+  name: `a joiner beside ${size} peers writes over the leader's link alone, and links to all voters if it stays`,
+  run: (begin) => {
+    const { script, others } = running(begin, {}, size)
+    const joiner = script.start({ hasBootstrap: false })
+    const isKnown = () => {
+      script.check(script.of(joiner).missingVoters.length === 0, 'it misses no voter')
+      return others.map((voter) => knows(script, voter, joiner))
+    }
+    script.checkWrite(joiner)
+    script.run(500)
+    script.check(!isKnown().includes(true), 'no follower has heard from it')
+    script.until('all voters have', () => !isKnown().includes(false), 600)
+  },
+}))
+
+export const joinerKilledWithLock: Scenario = {
+  name: 'a joiner that is killed as soon as it has a lock loses it at once',
+  run: (begin) => {
+    for (const hasLifelines of [false, true]) {
+      const { script, leader } = running(begin, { hasLifelines, isSubnetTrusted: !hasLifelines })
+      const joiner = joined(script)
+      script.check(script.done(script.lock(joiner, path), 100).result?.ok === true, 'it has it')
+      script.crash(joiner)
+      script.run(maxTakeoverMs)
+      script.check(script.of(leader).state.tree.get(path) === undefined, 'the lock is free')
+    }
+  },
+}
+
+export const joinerWithoutFollowers: Scenario = {
+  name: 'a joiner that reaches only the leader still gets a lock',
+  run: (begin) => {
+    const { script, others } = running(begin)
+    const joiner = joined(script)
+    for (const voter of others) script.cutBothWays(joiner, voter)
+    script.check(script.done(script.lock(joiner, path), 600).result?.ok === true, 'it has it')
+    script.conclude()
+  },
+}
+
+export const joinerInFailover: Scenario = {
+  name: 'a joiner with only the link to the leader follows the next leader at once',
+  run: (begin) => {
+    for (const fault of ['crash', 'pause', 'transfer'] as const) {
+      const { script, leader, others } = running(begin)
+      const joiner = joined(script)
+      const { session } = script.of(joiner).state
+      if (fault === 'transfer') script.transfer(leader, others[0])
+      else script[fault](leader)
+      script.failover(leader, 1_000)
+      script.checkWrite(joiner, '/a/2', maxTakeoverMs)
+      script.check(script.of(joiner).state.session?.handle === session?.handle, 'its session lasts')
+    }
+  },
+}
+
+export const joinerWithoutLeader: Scenario = {
+  name: 'a joiner that cannot dial the leader joins through a relay',
+  run: (begin) => {
+    const { script, leader } = running(begin)
+    const joiner = script.add({ hasBootstrap: false })
+    script.bar(joiner, leader)
+    joiner.start()
+    script.checkWrite(joiner, '/a/1', 4_000)
+  },
+}
+
+export const joinerBesideMissingVoter: Scenario = {
+  name: 'a joiner dials all voters if the leader misses one',
+  run: (begin) => {
+    const { script, leader, others } = running(begin, { isSubnetTrusted: false })
+    const [dead, live] = others
+    script.crash(dead)
+    script.until('the tag is withdrawn', () => !seesTag(script, live, leader), 300)
+    const joiner = joined(script)
+    script.check(String(script.of(joiner).missingVoters) === dead.id, 'it misses that voter too')
+    script.until('the follower knows it', () => knows(script, live, joiner), 50)
+  },
+}
+
+function running(
+  begin: (setting?: Setting) => Script,
+  setting: Setting = {},
+  size = 3,
+): ReturnType<Script['bootstrap']> & { script: Script } {
+  const script = begin({ store: 'memory', ...setting })
+  const voters = script.bootstrap()
+  script.startMany(size - 3, { hasBootstrap: false })
+  script.settle()
+  const isTagged = () => script.peers.every((peer) => seesTag(script, peer, voters.leader))
+  script.until('gossip names the leader', isTagged, 10_000)
+  return { script, ...voters }
+}
+
+function joined(script: Script): SimulatedPeer {
+  const joiner = script.start({ hasBootstrap: false })
+  script.checkWrite(joiner)
+  return joiner
+}
+
+function seesTag(script: Script, peer: SimulatedPeer, leader: SimulatedPeer): boolean {
+  const member = script.of(peer).membership.get(leader.id)
+  return member !== undefined && decodeTags(member.tags).isSteadyLeader === true
+}
+
+/** A learner registers over each link that it opens, and the voter then dials it too. */
+function knows(script: Script, voter: SimulatedPeer, learner: SimulatedPeer): boolean {
+  return script.of(voter).localStatus.learners.includes(learner.id)
+}
