@@ -32,6 +32,7 @@ import { pathWatch } from './connections/path-watch.ts'
 import { ProbeSavings } from './connections/probe-savings.ts'
 import { VoterHints } from './connections/voter-hints.ts'
 import type { ClusterOptions } from './contract/cluster.ts'
+import { leaderTag } from './health/leader-tag.ts'
 import { StallWatch } from './health/stall-watch.ts'
 import { divergence, stopForLeader } from './history/divergence.ts'
 import { HistoryExchange } from './history/history-exchange.ts'
@@ -54,7 +55,6 @@ import { ExitNotices, LastFrames } from './shutdown/exit-notices.ts'
 import { LeaderWork } from './shutdown/leader-work.ts'
 import { ShutdownRunner } from './shutdown/shutdown-runner.ts'
 import { strandedWork } from './shutdown/stranded-work.ts'
-import { leaderTag } from './status/leader-tag.ts'
 import { LocalStatus } from './status/local-status.ts'
 import { clusterChooser, statusPublisher } from './status/status-updates.ts'
 
@@ -166,10 +166,7 @@ export function assemble(ports: Ports, options: ClusterOptions, former?: Assembl
     histories,
     refusals,
     divergence(parts, isDurable, lan?.diverged.onContradiction ?? stopForLeader(parts)),
-    leaderTag(parts),
-    statusPublisher(parts),
-    // A replica stays, and may get a vote at once.
-    isDurable || options.bootstrap !== undefined ? undefined : new LeaderFirst(parts),
+    ...beforeDials(parts, lifelines, isDurable || options.bootstrap !== undefined),
     connections,
     probeSavings,
     keepAliveCarrier(parts),
@@ -199,6 +196,19 @@ function grantLimitsOf(auto: () => AutoMember): GrantLimits {
     maxHeldMs: () => auto().leadership?.maxHeldMs(auto().now) ?? Number.POSITIVE_INFINITY,
     isLimited: () => auto().hasLimitedGrants,
   }
+}
+
+/** A replica stays and may get a vote at once, so it postpones no dial. */
+function beforeDials(
+  parts: ClusterParts,
+  { holder }: Assembly['lifelines'],
+  isReplica: boolean,
+): (Component | undefined)[] {
+  return [
+    leaderTag(parts),
+    statusPublisher(parts),
+    isReplica ? undefined : new LeaderFirst(parts, holder),
+  ]
 }
 
 function exitReaders(

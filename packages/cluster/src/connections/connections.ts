@@ -53,7 +53,7 @@ export class Connections implements Component {
   readonly routine = ['onInput', 'onState'] as const
   readonly runs: KnownRuns
   /** Set by `LeaderFirst`, in a peer that has it. */
-  leaderFirst: { readonly trustsLeader: boolean; postpones(peer: PeerId): boolean } | undefined
+  leaderFirst: { isPending(peer: PeerId): boolean; postpones(peer: PeerId): boolean } | undefined
   readonly #options: ConnectionsOptions
   readonly #links: Links
   readonly #boots: Boots

@@ -14,30 +14,41 @@ import type { Inbound } from '../routing/inbox.ts'
 import type { ClusterParts } from '../routing/parts.ts'
 import { decodeTags } from '../wire/tags.ts'
 
-/** Each member must answer before its tags are known. One that is gone delays a join by this much. */
-const maxSearchMs = 100
+/** Membership verifies a hundred members a second. The search ends when it falls behind that pace. */
+const searchMsPerMember = 15
+const maxSearchMs = 500
 const maxPostponedMs = 1_000
-const linkingMs = 500
-const probeEveryMs = 20
+const minLinkingMs = 500
+const firstProbePauseMs = 10
+const probeBackoff = 1.5
 
 /** `searching` for the leader's tag, `postponing` the other dials, and `linking` to all voters. */
 type Phase = 'searching' | 'postponing' | 'linking' | 'done'
 
+interface OwnLifelines {
+  awaits(voter: PeerId): boolean
+}
+
 export class LeaderFirst implements Component {
   readonly routine = ['onInput'] as const
   readonly #parts: ClusterParts
+  readonly #lifelines: OwnLifelines | undefined
   /** The voters that have answered a probe, which shows that their own link is open. */
   readonly #linked = new Set<PeerId>()
+  /** The peers whose link has failed or closed. */
+  readonly #failed = new Set<PeerId>()
   #phase: Phase = 'searching'
   #endsAt: Instant | undefined
-  /** The tagged leader, until anything casts doubt on its tag. */
+  #searchedFrom: Instant | undefined
   #leader: PeerId | undefined
   #hasFollowed = false
   /** Set while operations wait for the links. */
   #probeAt: Instant | undefined
+  #probePauseMs = firstProbePauseMs
 
-  constructor(parts: ClusterParts) {
+  constructor(parts: ClusterParts, lifelines: OwnLifelines | undefined) {
     this.#parts = parts
+    this.#lifelines = lifelines
     parts.connections.leaderFirst = this
   }
 
@@ -45,20 +56,30 @@ export class LeaderFirst implements Component {
     return this.#endsAt !== undefined && this.#phase !== 'linking' && peer !== this.#leader
   }
 
-  /** Whether the leader's tag stands for the links to the voters that are still to open. */
-  get trustsLeader(): boolean {
-    return this.#leader !== undefined
+  /** Whether a link can be missing only because it was postponed. The leader reached all voters. */
+  isPending(peer: PeerId): boolean {
+    return (this.#phase === 'postponing' || this.#phase === 'linking') && !this.#failed.has(peer)
   }
 
   onInput(input: ClusterInput, now: Instant): void {
     if (this.#phase === 'done') return
-    const { type } = input
-    if (type === 'link-failed' || type === 'link-closed' || type === 'ask-reports') this.#doubt(now)
-    if (type !== 'operate' || !input.operations.some(isEphemeral)) return
-    this.#dialAll(now)
-    if (this.#phase !== 'linking' || this.#probeAt !== undefined) return
-    this.#probeAt = now
-    this.#parts.context.to('state', { type: 'defer-operations', isDeferred: true })
+    switch (input.type) {
+      case 'link-failed':
+      case 'link-closed':
+        this.#failed.add(input.peer)
+        return this.#dialAll(now)
+      case 'ask-reports':
+        return this.#dialAll(now)
+      case 'leave':
+        return this.#defer(undefined)
+      case 'operate':
+        if (!input.operations.some(isEphemeral)) return
+        this.#dialAll(now)
+        // Busy voters pace their dials, and probes would only add to their work.
+        if (this.#phase !== 'linking' || this.#parts.load.hasUrgentWork) return
+        return this.#defer(this.#probeAt ?? now)
+      default:
+    }
   }
 
   onMessage(from: PeerId, inbound: Inbound): void {
@@ -69,17 +90,19 @@ export class LeaderFirst implements Component {
   onStatus(members: readonly Member[], now: Instant): void {
     if (this.#phase === 'done') return
     const { id, localStatus, membership, state, timing } = this.#parts
-    if (state.configuration?.voters.includes(id)) return this.#doubt(now)
+    if (state.configuration?.voters.includes(id)) return this.#dialAll(now)
     const leader = taggedLeader(members, localStatus.clusterId)
     if (this.#phase !== 'searching') {
-      if (leader !== this.#leader) this.#doubt(now)
+      if (leader !== this.#leader) this.#dialAll(now)
     } else if (leader !== undefined) {
       this.#leader = leader
       // The session must leave time to find a relay, which needs the other links.
       this.#enter('postponing', now + Math.min(maxPostponedMs, timing.sessionTimeoutMs / 5))
     } else if (localStatus.clusterId !== undefined) {
-      if (membership.isVerifying) this.#endsAt ??= now + maxSearchMs
-      else this.#dialAll(now)
+      if (!membership.isVerifying) return this.#dialAll(now)
+      this.#searchedFrom ??= now
+      const searchMs = Math.max(timing.probeTimeoutMs, members.length * searchMsPerMember)
+      this.#endsAt = this.#searchedFrom + Math.min(searchMs, maxSearchMs)
     }
   }
 
@@ -87,7 +110,7 @@ export class LeaderFirst implements Component {
     if (this.#phase === 'done') return
     const { leader } = this.#parts.election
     this.#hasFollowed ||= leader !== undefined
-    if (this.#hasFollowed && leader !== this.#leader) this.#doubt(now)
+    if (this.#hasFollowed && leader !== this.#leader) this.#dialAll(now)
     if (isDue(this.#endsAt, now)) {
       if (this.#phase === 'linking') this.#enter('done')
       else this.#dialAll(now)
@@ -99,33 +122,33 @@ export class LeaderFirst implements Component {
     return earliest(this.#endsAt, this.#probeAt)
   }
 
-  #awaitLinks(now: Instant): void {
-    const { id, state, connections, context } = this.#parts
-    const voters = state.configuration?.voters ?? []
-    const others = voters.filter((voter) => voter !== id)
-    const linked = others.filter((voter) => this.#linked.has(voter))
-    const isCovered = others.length > 0 && linked.length >= majority(voters.length)
-    if (isCovered || this.#phase === 'done') {
-      this.#probeAt = undefined
-      return context.to('state', { type: 'defer-operations', isDeferred: false })
-    }
-    if (!isDue(this.#probeAt, now)) return
-    this.#probeAt = now + probeEveryMs
-    for (const voter of others.filter((one) => !linked.includes(one))) {
-      connections.sendAdminDirectly(voter, { linkProbe: { isAnswer: false } }, now)
-    }
+  /** Defers the operations until further notice, or with undefined lets them go. */
+  #defer(probeAt: Instant | undefined): void {
+    this.#probeAt = probeAt
+    this.#parts.context.to('state', { type: 'defer-operations', isDeferred: probeAt !== undefined })
   }
 
-  #doubt(now: Instant): void {
-    this.#leader = undefined
-    this.#dialAll(now)
+  #awaitLinks(now: Instant): void {
+    const { state, connections } = this.#parts
+    const voters = state.configuration?.voters ?? []
+    const witnesses = voters.filter((one) => this.#linked.has(one) && !this.#lifelines?.awaits(one))
+    const isCovered = voters.length > 0 && witnesses.length >= majority(voters.length)
+    if (isCovered || this.#phase === 'done') return this.#defer(undefined)
+    if (!isDue(this.#probeAt, now)) return
+    this.#probeAt = now + this.#probePauseMs
+    const silent = voters.filter((one) => !this.#linked.has(one) && connections.isDirect(one))
+    if (silent.length > 0) this.#probePauseMs *= probeBackoff
+    for (const voter of silent) {
+      connections.sendAdminDirectly(voter, { linkProbe: { isAnswer: false } }, now)
+    }
   }
 
   #dialAll(now: Instant): void {
     if (this.#phase === 'searching') this.#enter('done')
     if (this.#phase !== 'postponing') return
-    this.#enter('linking', now + linkingMs)
-    const { id, state, connections } = this.#parts
+    const { id, state, connections, timing } = this.#parts
+    // Two handshakes follow each other, and each takes several round trips.
+    this.#enter('linking', now + Math.max(minLinkingMs, 6 * timing.roundMs))
     // In a large cluster, these dials would be spare now that the leader is known.
     for (const voter of state.configuration?.voters ?? []) {
       if (voter !== id) connections.demandInTurn(voter, 'needed', now)
@@ -135,7 +158,6 @@ export class LeaderFirst implements Component {
   #enter(phase: Phase, endsAt?: Instant): void {
     this.#phase = phase
     this.#endsAt = endsAt
-    if (phase === 'done') this.#leader = undefined
     this.#parts.context.statusChanged()
   }
 }

@@ -66,6 +66,13 @@ export class LifelineHolder implements Component {
     return { state: this.#obstacle ?? this.#stateWith(watchedBy.length), watchedBy }
   }
 
+  /** Whether lines to this voter are still to open. */
+  awaits(voter: PeerId): boolean {
+    const pair = this.#pairs.get(voter)
+    const isOpening = pair !== undefined && pair.phase !== 'watched' && !pair.isTranslated
+    return isOpening && watchesLifelines(this.#parts.membership.get(voter))
+  }
+
   /** Sessions and elections go first. Many joiners can overload the voters without feeling it themselves. */
   get #mustWait(): boolean {
     const { load } = this.#parts

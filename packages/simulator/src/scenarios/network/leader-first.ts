@@ -1,6 +1,7 @@
 /** A joiner dials the leader first, and loses nothing by that. Guards cluster/src/connections/leader-first.ts. */
 import { decodeTags } from '@quorate/cluster'
 import type { SimulatedPeer } from '../../peer.ts'
+import { dispatch } from '../../process-run.ts'
 import type { Scenario } from '../scenario.ts'
 import type { Script, Setting } from '../script.ts'
 
@@ -85,6 +86,51 @@ export const joinerBesideMissingVoter: Scenario = {
     const joiner = joined(script)
     script.check(String(script.of(joiner).missingVoters) === dead.id, 'it misses that voter too')
     script.until('the follower knows it', () => knows(script, live, joiner), 50)
+  },
+}
+
+export const joinerThatAsksForReports: Scenario = {
+  name: 'a joiner misses no voter while its postponed links open',
+  run: (begin) => {
+    const { script, others } = running(begin)
+    const joiner = joined(script)
+    dispatch(script.runOf(joiner), {
+      type: 'ask-reports',
+      id: 1,
+      timeoutMs: 90,
+      probesLinks: false,
+    })
+    const isLinked = () => {
+      script.check(script.of(joiner).missingVoters.length === 0, 'it misses no voter')
+      return others.every((voter) => knows(script, voter, joiner))
+    }
+    script.until('all voters know it', isLinked, 50)
+  },
+}
+
+export const joinerThatStops: Scenario = {
+  name: 'a joiner that stops sends the writes that waited for its links',
+  run: (begin) => {
+    const { script, leader } = running(begin)
+    const joiner = joined(script)
+    script.lock(joiner, path)
+    script.set(joiner, '/a/2')
+    script.leave(joiner)
+    script.run(maxTakeoverMs)
+    script.check(script.of(leader).state.tree.get('/a/2') !== undefined, 'the write is applied')
+  },
+}
+
+export const tagAfterMissedVoter: Scenario = {
+  name: 'a joiner finds no leader in gossip for a safety period after that has missed a voter',
+  run: (begin) => {
+    const { script, leader, others } = running(begin)
+    const isTagged = () => seesTag(script, leader, leader)
+    script.pause(others[0])
+    script.until('the tag is withdrawn', () => !isTagged(), 2_000)
+    script.resume(others[0])
+    // The leader's clock may be 2% fast.
+    script.check(script.until('the tag returns', isTagged, 7_000) >= 4_900, 'it does not flap')
   },
 }
 
