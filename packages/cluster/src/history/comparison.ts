@@ -24,10 +24,9 @@ const latestTerms = 3
  * `receiverCommit`. For a peer that keeps up, that is one term.
  */
 export function summarize({ starts, last, commit }: LogHistory, receiverCommit?: number): History {
-  const placeOf = (index: number) => starts.findLastIndex((start) => start.index <= index)
-  const own = placeOf(commit)
+  const own = placeOf(starts, commit)
   const latest = starts.length - latestTerms
-  const receiver = receiverCommit === undefined ? latest : placeOf(receiverCommit)
+  const receiver = receiverCommit === undefined ? latest : placeOf(starts, receiverCommit)
   const terms: TermSpan[] = []
   for (let i = Math.max(0, Math.min(own, receiver)); i < starts.length; i++) {
     const isAtReceiver = i >= receiver && i < receiver + termsFromReceiver
@@ -70,7 +69,14 @@ function compareCommits(own: LogHistory, other: History): Comparison {
 }
 
 function startAt({ starts }: LogHistory, index: number): TermStart | undefined {
-  return starts.findLast((start) => start.index <= index)
+  return starts[placeOf(starts, index)]
+}
+
+/** The place of the term that has this index, or −1. Every frame asks, and `findLastIndex` is slower. */
+function placeOf(starts: readonly TermStart[], index: number): number {
+  let place = starts.length - 1
+  while (place >= 0 && (starts[place] as TermStart).index > index) place--
+  return place
 }
 
 function spanAt({ terms }: History, index: number): TermSpan | undefined {

@@ -38,9 +38,10 @@ export class MessageTable<Message extends { readonly type: string }> {
     }
   }
 
-  /** The part of a frame that carries the message. The encoder ignores its `type`. */
-  toFrame(message: Message): Fields {
-    return { [this.#rows.get(message.type)?.name ?? message.type]: message }
+  /** Adds the message to the other fields of a frame. The encoder ignores its `type`. */
+  toFrame(message: Message, frame: Fields = {}): Fields {
+    frame[this.#rows.get(message.type)?.name ?? message.type] = message
+    return frame
   }
 
   /** The frame's message; undefined if it has none that is known, or if a check fails. */

@@ -41,7 +41,7 @@ export class WireWriter {
   /** Starts the next message and discards any unfinished one. */
   begin(): void {
     this.#at = 0
-    this.#open.length = 0
+    if (this.#open.length > 0) this.#open.length = 0
     if (this.#long.length > 0) this.#long.length = 0
   }
 
@@ -75,7 +75,7 @@ export class WireWriter {
     const bytes = this.#bytes
     let at = this.#at
     let rest = value
-    for (; rest > 0x7fff_ffff; rest = Math.floor(rest / 128)) bytes[at++] = (rest % 128) | 0x80
+    for (; rest > 0x7fff_ffff; rest = Math.floor(rest / 128)) bytes[at++] = (rest & 0x7f) | 0x80
     for (; rest > 0x7f; rest >>>= 7) bytes[at++] = (rest & 0x7f) | 0x80
     bytes[at++] = rest
     this.#at = at

@@ -22,6 +22,8 @@ export class LeaderRoute {
   #term: Term = 0
   /** Whether `#leader` is so far only a candidate that this peer voted for. */
   #isCandidate = false
+  /** Whether the link to `#leader` is open. Every step asks several times. */
+  #isLinked = false
   #isLeading = false
   #generation = 0
 
@@ -49,11 +51,8 @@ export class LeaderRoute {
   }
 
   get isReachable(): boolean {
-    if (this.#isLeading) return true
-    const { id, outbox, links } = this.#options
     // If the terms differ, the leader's term check would drop every message.
-    if (this.#leader === undefined || this.#leader === id) return false
-    return this.#term === outbox.term && links.has(this.#leader)
+    return this.#isLeading || (this.#isLinked && this.#term === this.#options.outbox.term)
   }
 
   onRole(isLeading: boolean): void {
@@ -72,13 +71,17 @@ export class LeaderRoute {
     if (this.#isLeading) return
     this.#isCandidate = false
     if (leader === this.#leader && term === this.#term) return
+    const { id, links } = this.#options
     this.#leader = leader
+    this.#isLinked = leader !== undefined && leader !== id && links.has(leader)
     this.#term = term
     this.#generation++
   }
 
   onLink(peer: PeerId, isOpen: boolean): void {
-    if (isOpen && peer === this.#leader) this.#generation++
+    if (peer !== this.#leader) return
+    this.#isLinked = isOpen
+    if (isOpen) this.#generation++
   }
 
   send(body: StateBody): void {

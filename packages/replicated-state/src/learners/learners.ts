@@ -60,6 +60,7 @@ export class Learners {
 
   /** Forgets learners whose registration has expired or that are now voters. */
   prune(now: Instant, voters: readonly PeerId[]): void {
+    if (this.#until.size === 0) return
     for (const voter of voters) this.#forget(voter)
     for (const [peer, until] of this.#until) {
       if (now < until) return

@@ -23,11 +23,10 @@ export interface CommitQuestion {
 /** The commit index that the leader may adopt now. It is never below the current one. */
 export function committedIndex({ id, term, store, match }: CommitQuestion): number {
   const voters = store.log.configuration?.voters ?? []
-  if (voters.length === 0) return store.commitIndex
+  if (voters.length === 0 || store.commitIndex === store.log.last.index) return store.commitIndex
   // The leader counts itself like any other voter: by what it has stored, not what is in memory.
   const stored = voters.map((voter) => (voter === id ? store.persistence.upTo : match(voter)))
-  stored.sort((a, b) => b - a)
-  const agreed = stored[majority(voters.length) - 1] ?? 0
+  const agreed = reachedByMajority(stored)
   const { upTo } = store.persistence
   const index = isChangeUnstored(store) ? Math.min(agreed, upTo) : agreed
   if (index <= store.commitIndex || store.log.term(index) !== term) return store.commitIndex
@@ -46,4 +45,15 @@ export function isChangeUnstored({ log, persistence, commitIndex }: Store): bool
   // A committed change is no longer pending, and the former voters may have been compacted.
   if (configurationIndex <= Math.max(persistence.upTo, commitIndex)) return false
   return configuration?.voters.join() !== formerVoters?.join()
+}
+
+/** The highest index that a majority has reached. For so few, counting is faster than sorting. */
+function reachedByMajority(indexes: readonly number[]): number {
+  let highest = 0
+  for (const index of indexes) {
+    let count = 0
+    for (const other of indexes) if (other >= index) count++
+    if (index > highest && count >= majority(indexes.length)) highest = index
+  }
+  return highest
 }

@@ -95,7 +95,7 @@ export function encode(message: StateMessage): Uint8Array {
     }
     return Frame.encode({ term, cluster, operations })
   }
-  return Frame.encode({ term, cluster, ...flatBodies.toFrame(message) })
+  return Frame.encode(flatBodies.toFrame(message, { term, cluster }))
 }
 
 export function decode(bytes: Uint8Array): StateMessage | undefined {
@@ -104,7 +104,7 @@ export function decode(bytes: Uint8Array): StateMessage | undefined {
     const { term, cluster } = frame
     if (!isNumber(term) || !isCluster(cluster)) return undefined
     const body = readBody(frame)
-    return body === undefined ? undefined : { ...body, term, cluster }
+    return body === undefined ? undefined : Object.assign(body, { term, cluster })
   } catch {
     return undefined
   }

@@ -10,9 +10,9 @@ export const headerBytes = 12
 
 export function encodeData(streamId: number, data: Uint8Array): Uint8Array {
   const frame = Buffer.allocUnsafe(headerBytes + data.byteLength)
-  frame.writeUInt32BE(0, 0)
-  frame.writeUInt32BE(streamId, 4)
-  frame.writeUInt32BE(data.byteLength, 8)
+  putWord(frame, 0, 0)
+  putWord(frame, 4, streamId)
+  putWord(frame, 8, data.byteLength)
   frame.set(data, headerBytes)
   return frame
 }
@@ -26,6 +26,10 @@ export function decodeData(streamId: number, bytes: Uint8Array): Uint8Array | un
     wordAt(bytes, 4) === streamId &&
     wordAt(bytes, 8) === length
   return isData ? bytes.subarray(headerBytes) : undefined
+}
+
+function putWord(bytes: Uint8Array, offset: number, word: number): void {
+  for (let i = 0; i < 4; i++) bytes[offset + i] = word >>> (24 - 8 * i)
 }
 
 function wordAt(bytes: Uint8Array, offset: number): number {

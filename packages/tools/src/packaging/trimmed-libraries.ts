@@ -50,6 +50,12 @@ const edits: readonly Edit[] = [
     } catch {`,
   },
   {
+    // A buffer of its own is a large part of a short message's cost. `seal` writes every byte.
+    file: /as-chacha20poly1305.lib.src.chacha20poly1305\.js$/,
+    find: /result = new Uint8Array\(resultLength\);/,
+    replacement: 'result = Buffer.allocUnsafe(resultLength);',
+  },
+  {
     // Importing `process` reads all its properties, which opens the three standard streams.
     file: /libp2p.dist.src.user-agent\.js$/,
     find: /^import process from 'node:process';/m,
