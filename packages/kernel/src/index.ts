@@ -79,6 +79,7 @@ export { mayHoldSecret, notShown, shownOfUnknown, withoutSecrets } from './secre
 export { assumedBytesPerMs, minWindowBytes, SendWindow } from './send-window.ts'
 export {
   datacenterTiming,
+  economyTiming,
   lanTiming,
   localTiming,
   longestLeaseMs,

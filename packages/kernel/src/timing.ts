@@ -76,6 +76,21 @@ export const datacenterTiming: Timing = {
   probeTimeoutMs: 100,
 }
 
+/**
+ * For small devices and crowded machines on one LAN. An idle peer wakes less often, and a silent
+ * leader is replaced later. Earlier releases join with these four values, so the rest stays as it is.
+ */
+export const economyTiming: Timing = {
+  ...lanTiming,
+  beatMs: 250,
+  // A session outlasts three of these.
+  stickinessMs: 1_600,
+  // Below stickiness · (1 − ρ)²/(1 + ρ) = 1,506.
+  leaseMs: 1_400,
+  // Heartbeats replace most probes, so fewer heartbeats alone would cause more datagrams.
+  probeIntervalMs: 1_000,
+}
+
 /** For peers on one machine: round trips below 1 ms, and immediate evidence of a crash. */
 export const localTiming: Timing = {
   beatMs: 15,

@@ -82,6 +82,22 @@ describe('the settings of a running cluster', function () {
     assert.deepEqual(periods(), [5_000, undefined])
   })
 
+  it("change to 'economy' and back under a held lock", async () => {
+    peers = await bootstrapPeers(3, { cluster, logger })
+    const held = await lock(peers[0], 'job').acquire()
+    for (const [timing, beatMs] of [
+      ['economy', 250],
+      ['lan', 50],
+    ]) {
+      await peers[1].reconfigure({ timing })
+      const late = await start({ timing, voter: false })
+      await late.state.text.set('/timing', timing)
+      assert.equal(late.inspect().settings.timing.beatMs, beatMs)
+      assert.deepEqual(late.inspect().features, ['reconfigure'])
+    }
+    assert.equal(held.isHeld, true)
+  })
+
   it('are shown under both names, and a copy of them can be changed and passed back', async () => {
     const peer = await start({ bootstrap: { expect: 1 }, timing: { heartbeatMs: 100 } })
     const shown = () => JSON.parse(JSON.stringify(peer.inspect())).settings.timing

@@ -2,6 +2,7 @@
 import assert from 'node:assert/strict'
 import {
   datacenterTiming,
+  economyTiming,
   lanTiming,
   localTiming,
   safetyPeriodOf,
@@ -44,7 +45,13 @@ describe('the options reference', () => {
     const fieldIn = (cell = '') => /^`timing\.(\w+)`$/.exec(cell)?.[1]
     const rows = tableRows(section(page, '## Timing')).filter(([first]) => fieldIn(first))
     const olderNames = tableRows(section(read('docs/how-to/upgrade.md'), '## Older names'))
-    for (const [i, preset] of [localTiming, datacenterTiming, lanTiming, wanTiming].entries()) {
+    for (const [i, preset] of [
+      localTiming,
+      datacenterTiming,
+      lanTiming,
+      economyTiming,
+      wanTiming,
+    ].entries()) {
       const documented = rows.map((cells) => {
         // The presets use the older name where an option has one.
         const [older] = olderNames.find(([, current]) => current === cells[0]) ?? []

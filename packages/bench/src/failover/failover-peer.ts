@@ -3,7 +3,7 @@
  * reports them only when asked, so that nothing but the peer runs during a measurement.
  */
 
-import { lanTiming, type NetworkInput } from '@quorate/kernel'
+import { economyTiming, lanTiming, type NetworkInput } from '@quorate/kernel'
 import { openPorts } from '@quorate/runtime'
 import { monotonicMs } from '@quorate/test-support/monotonic'
 import { report } from '@quorate/test-support/processes/parent'
@@ -30,7 +30,8 @@ export type PeerMessage =
   | { readonly type: 'wrote'; readonly count: number }
   | { readonly type: 'noted'; readonly noted: readonly RecordedEvent[] }
 
-const [cluster = '', name = '', expect = '5', given] = process.argv.slice(2)
+const [cluster = '', name = '', expect = '5', given, preset] = process.argv.slice(2)
+const timing = preset === 'economy' ? economyTiming : lanTiming
 const transport = given === 'quic' ? 'quic' : 'tcp'
 const warmWrites = 200
 const writeEveryMs = 2
@@ -53,7 +54,7 @@ const observed = Object.assign(ports, {
   },
 })
 const bootstrap = { expect: Number(expect) }
-const settings = { cluster, name, transport, timing: lanTiming, bootstrap } as const
+const settings = { cluster, name, transport, timing, bootstrap } as const
 const peer = new Peer(onPorts(observed, settings), settings)
 
 process.on('message', (asked: PeerRequest) => {

@@ -5,6 +5,7 @@
  *     npm run bench -- failover [trials] [peers]   default: 50 trials with 5 peers
  *     npm run bench -- failover --transport quic   QUIC, which gives no crash evidence
  *     npm run bench -- failover --fault stop       SIGSTOP, which only the timeouts detect
+ *     npm run bench -- failover --timing economy
  *
  * The cluster is idle before each trial, as most are when they lose their leader. A follower writes
  * every 2 ms without waiting for earlier writes. The measured write is the first one submitted
@@ -47,7 +48,7 @@ type Stage = keyof typeof stages
 type Trial = Readonly<Record<Stage, number>>
 type BenchPeer = ClusterPeer<PeerMessage, PeerRequest>
 
-const { wanted, size, transport, fault } = readArguments()
+const { wanted, size, transport, fault, timing } = readArguments()
 const trialsPerCluster = Math.floor((size - 1) / 2)
 
 console.log(
@@ -58,7 +59,7 @@ const trials: Trial[] = []
 while (trials.length < wanted) {
   const cluster = `bench-${process.pid}-${randomBytes(3).toString('hex')}`
   const start = (name: string): BenchPeer =>
-    new ClusterPeer(program, [cluster, name, String(size), transport], env)
+    new ClusterPeer(program, [cluster, name, String(size), transport, timing], env)
   const peers = Array.from({ length: size }, (_, i) => start(`p${i + 1}`))
   const healthy = new Set(peers)
   await Promise.all(peers.map((peer) => peer.next('ready')))
@@ -88,16 +89,20 @@ function readArguments() {
   const options = {
     transport: { type: 'string', default: 'tcp' },
     fault: { type: 'string', default: 'kill' },
+    timing: { type: 'string', default: 'lan' },
   } as const
   const { positionals, values } = parseArgs({ options, allowPositionals: true, strict: false })
   const [trials = 50, peers = 5] = positionals.map(Number)
-  const { transport, fault } = values
+  const { transport, fault, timing } = values
   const isKnown = (transport === 'tcp' || transport === 'quic') && isFault(fault)
   requireUsage(
-    isKnown && isWhole(trials, 1) && isWhole(peers, 3, 9),
-    'failover [--transport tcp|quic] [--fault kill|stop] [trials] [peers]: trials from 1, peers from 3 to 9',
+    isKnown &&
+      (timing === 'lan' || timing === 'economy') &&
+      isWhole(trials, 1) &&
+      isWhole(peers, 3, 9),
+    'failover [--transport tcp|quic] [--fault kill|stop] [--timing lan|economy] [trials] [peers]: trials from 1, peers from 3 to 9',
   )
-  return { wanted: trials, size: peers, transport, fault }
+  return { wanted: trials, size: peers, transport, fault, timing }
 }
 
 function isFault(name: unknown): name is Fault {

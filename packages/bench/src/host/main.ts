@@ -12,7 +12,7 @@ import { execFileSync } from 'node:child_process'
 import { randomBytes } from 'node:crypto'
 import { setTimeout as delay } from 'node:timers/promises'
 import { parseArgs } from 'node:util'
-import { datacenterTiming, lanTiming, localTiming, wanTiming } from '@quorate/kernel'
+import { datacenterTiming, economyTiming, lanTiming, localTiming, wanTiming } from '@quorate/kernel'
 import { installedProgram, standaloneProgram } from '@quorate/tools/built-program'
 import { Forked } from '../harness/child.ts'
 import { hardware, privateBytes } from '../harness/machine.ts'
@@ -22,7 +22,13 @@ import type { IdleUse, Message, Request } from './protocol.ts'
 
 type Process = Forked<Message, Request>
 
-const presets = { local: localTiming, datacenter: datacenterTiming, lan: lanTiming, wan: wanTiming }
+const presets = {
+  local: localTiming,
+  datacenter: datacenterTiming,
+  lan: lanTiming,
+  economy: economyTiming,
+  wan: wanTiming,
+}
 const isPreset = (name: string): name is keyof typeof presets => Object.hasOwn(presets, name)
 
 const { values } = parseArgs({

@@ -13,7 +13,11 @@ export type Message =
     }
   | { readonly type: 'written' }
 
-const [cluster = '', timing, load] = process.argv.slice(2) as [string, 'lan' | 'wan', string]
+const [cluster = '', timing, load] = process.argv.slice(2) as [
+  string,
+  'lan' | 'economy' | 'wan',
+  string,
+]
 const counts = { suspicions: 0, sessionsLost: 0 }
 const crashEvidence = load === 'lifelines' ? 'lifelines' : undefined
 const peer = await createPeer({ cluster, bootstrap: 'auto', timing, crashEvidence })

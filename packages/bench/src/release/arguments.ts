@@ -14,14 +14,14 @@ const versions = Object.keys(commits).slice(1) as Version[]
 
 export interface Arguments {
   readonly version: Version
-  readonly rows: ReadonlySet<Group | (typeof ownGroups)[number]>
+  readonly rows: ReadonlySet<Group | (typeof ownGroups)[number] | 'script'>
   /** Undefined leaves the number to each row. */
   readonly rounds: number | undefined
   readonly isQuick: boolean
 }
 
 export const usage = `npm run bench -- release [--against VERSION] [--rows A,B] [--rounds N] [--quick]
-rows: ${ownGroups.join()} (the default), headline, or its parts ${headlineGroups.join()}`
+rows: ${ownGroups.join()} (the default), script, headline, or its parts ${headlineGroups.join()}`
 
 /** @throws Error that names the invalid argument. */
 export function readArguments(args: readonly string[]): Arguments {
@@ -43,7 +43,12 @@ export function readArguments(args: readonly string[]): Arguments {
   if (rounds !== undefined && !isWhole(rounds, 1, 999)) {
     throw new Error(`--rounds ${values.rounds}: not a whole number from 1 to 999`)
   }
-  const named = chosen('--rows', values.rows, [...ownGroups, 'headline', ...headlineGroups])
+  const named = chosen('--rows', values.rows, [
+    ...ownGroups,
+    'script',
+    'headline',
+    ...headlineGroups,
+  ])
   const rows = [...named].flatMap((name) => (name === 'headline' ? headlineGroups : [name]))
   return { version, rows: new Set(rows), rounds, isQuick: values.quick }
 }

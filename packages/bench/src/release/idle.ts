@@ -24,13 +24,13 @@ export async function idleWithLan(experiment: Experiment): Promise<Paired[]> {
   const [reference = [], subject = [], slower = [], watching = []] = await sample(experiment, [
     embedded(released, automatic),
     embedded(checkout, automatic),
-    embedded(checkout, { ...automatic, timing: { heartbeatMs: 100 } }),
+    embedded(checkout, { ...automatic, timing: 'economy' }),
     embedded(checkout, { ...automatic, crashEvidence: 'lifelines' }),
   ])
   return [
     { figure: figureOf("'lan'"), reference, subject },
     {
-      figure: figureOf('this checkout, default → heartbeatMs: 100'),
+      figure: figureOf("this checkout, default → 'economy'"),
       reference: subject,
       subject: slower,
     },

@@ -27,6 +27,7 @@ import { getOneKey } from './get.ts'
 import { idleWithLan, idleWithWorker } from './idle.ts'
 import { alternate, type Paired, pairedCells, pairedHead } from './paired.ts'
 import { canRun, headlineRows, sharesCluster, singleRows, usualRoundsOf } from './rows.ts'
+import { writeOneKey } from './script.ts'
 
 const singleRounds = { unmeasured: 6, measured: 21 }
 
@@ -56,6 +57,7 @@ await endKept()
 if (wanted.has('idle')) await run(idleWithLan)
 if (wanted.has('idle') && canRun(version, 'datacenter')) await run(idleWithWorker)
 if (wanted.has('get')) await run(getOneKey)
+if (wanted.has('script')) await run(writeOneKey)
 
 console.log(`\n${machine}`)
 console.log(

@@ -6,7 +6,7 @@ import { fork } from 'node:child_process'
 import { once } from 'node:events'
 import { loadavg } from 'node:os'
 import { parseArgs } from 'node:util'
-import { datacenterTiming, lanTiming, localTiming, wanTiming } from '@quorate/kernel'
+import { datacenterTiming, economyTiming, lanTiming, localTiming, wanTiming } from '@quorate/kernel'
 import { Lan } from '@quorate/test-support/net/lan'
 import { nameOfRun, unsupportedReason } from '@quorate/test-support/net/namespaces'
 import { installedProgram } from '@quorate/tools/built-program'
@@ -23,6 +23,7 @@ const presets = {
   short,
   local: localTiming,
   lan: lanTiming,
+  economy: economyTiming,
   wan: wanTiming,
 }
 type Preset = keyof typeof presets

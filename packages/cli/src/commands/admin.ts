@@ -41,7 +41,7 @@ export function addAdminCommands(program: Command, context: CommandContext): voi
     .description("change the cluster's timing or limits")
     .option(
       '--timing <preset|name=ms,…>',
-      'datacenter, local, lan, wan, or single values',
+      'datacenter, local, lan, wan, economy, or single values',
       parseTiming,
     )
     .option('--limits <name=number,…>', 'such as valueBytes or storeBytes', parseNumbers)

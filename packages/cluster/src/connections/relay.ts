@@ -12,11 +12,11 @@
  * crash evidence. No relay leads to a peer with crash evidence, unless that peer has since
  * restarted or been reported alive.
  */
-import type { Instant, PeerId, Timing } from '@quorate/kernel'
+import { type Instant, type PeerId, safetyPeriodOf, type Timing } from '@quorate/kernel'
 import { Detour } from '../wire/generated/frame.js'
 
 export interface RelayOptions {
-  readonly timing: Pick<Timing, 'beatMs' | 'sessionTimeoutMs'>
+  readonly timing: Pick<Timing, 'beatMs' | 'sessionTimeoutMs' | 'safetyPeriodMs'>
   readonly bootCounter: number
   /** This peer's direct links. */
   readonly links: {
@@ -96,6 +96,11 @@ export class Relay {
   /** How often an established route is probed. */
   get #renewalMs(): number {
     return 20 * this.#options.timing.beatMs
+  }
+
+  /** From this pause between probes on, members without a link are tried. Slow heartbeats must not delay that. */
+  get #furtherMs(): number {
+    return Math.min(this.#renewalMs, safetyPeriodOf(this.#options.timing) / 5)
   }
 
   /** The relay for `peer`; undefined if there is none. */
@@ -253,7 +258,7 @@ export class Relay {
     way.pauseMs = Math.min(2 * way.pauseMs, this.#renewalMs)
     const others = isLost || way.via === undefined ? this.#others(peer, way) : [way.via]
     for (const other of others) this.#give(other, { to: peer })
-    if (way.via === undefined && way.pauseMs === this.#renewalMs) this.#askFurther(peer, way, now)
+    if (way.via === undefined && way.pauseMs >= this.#furtherMs) this.#askFurther(peer, way, now)
     way.asked += maxAsked
   }
 

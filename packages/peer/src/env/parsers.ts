@@ -47,7 +47,7 @@ export function parseNumbers(text: string): Record<string, number> {
   return Object.fromEntries(pairs.map((pair) => [pair?.[1], Number(pair?.[2])]))
 }
 
-const presets = ['local', 'fast', 'datacenter', 'lan', 'wan'] as const
+const presets = ['local', 'fast', 'datacenter', 'lan', 'economy', 'wan'] as const
 
 type TimingFlag = (typeof presets)[number] | Record<string, number>
 
@@ -56,7 +56,9 @@ export function parseTiming(text: string): TimingFlag {
   const preset = presets.find((known) => known === name.toLowerCase())
   if (preset !== undefined) return preset
   if (name.includes('=')) return parseNumbers(name)
-  throw new UnreadableText('datacenter, local, lan, wan, or values such as sessionTimeoutMs=8000')
+  throw new UnreadableText(
+    'datacenter, local, lan, wan, economy, or values such as sessionTimeoutMs=8000',
+  )
 }
 
 export function parseBootstrap(text: string): 'auto' | { expect: number } {

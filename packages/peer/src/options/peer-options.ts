@@ -268,8 +268,8 @@ export interface PeerOptions {
   readonly zookeeperLimits?: boolean | undefined
   /**
    * A preset: `local` (or its alias `fast`) for one machine, `datacenter` for a fast failover in one
-   * data centre, `lan` for one network, `wan` for several sites. An object overrides individual
-   * values of `lan`.
+   * data centre, `lan` for one network, `economy` for small devices and crowded machines, `wan` for
+   * several sites. An object overrides individual values of `lan`.
    *
    * The option sets the timing of a new cluster; `peer.reconfigure` changes it later. A peer whose
    * timing differs from its cluster's adopts the cluster's and warns, if it has `bootstrap: 'auto'`
@@ -277,7 +277,15 @@ export interface PeerOptions {
    * stops with ERR_QUORATE_SETTINGS.
    * @default 'lan'
    */
-  readonly timing?: 'local' | 'fast' | 'datacenter' | 'lan' | 'wan' | TimingOptions | undefined
+  readonly timing?:
+    | 'local'
+    | 'fast'
+    | 'datacenter'
+    | 'lan'
+    | 'economy'
+    | 'wan'
+    | TimingOptions
+    | undefined
   /**
    * Runs the peer in a worker thread, so that an application that blocks its event loop stays a
    * member, keeps its sessions and can lead. The API is the same, and local reads stay synchronous.

@@ -7,6 +7,7 @@ import { type Algorithm, maxPriority } from '@quorate/election'
 import {
   type Address,
   datacenterTiming,
+  economyTiming,
   lanTiming,
   localTiming,
   longestLeaseMs,
@@ -321,6 +322,7 @@ const presets = new Map<unknown, Timing>([
   ['fast', localTiming],
   ['datacenter', datacenterTiming],
   ['lan', lanTiming],
+  ['economy', economyTiming],
   ['wan', wanTiming],
 ])
 
@@ -375,7 +377,12 @@ export function resolveTimes(timing: TimingOptions, base = lanTiming): Timing {
     ...Object.keys(lanTiming),
     'safetyPeriodMs',
   ]
-  requireFields('timing', timing, fields, "'datacenter', 'local', 'lan', 'wan' or an object")
+  requireFields(
+    'timing',
+    timing,
+    fields,
+    "'economy', 'datacenter', 'local', 'lan', 'wan' or an object",
+  )
   const { times, nameOf } = withoutAliases(timing, base)
   const resolved: Timing = { ...base, ...times }
   for (const [field, value] of Object.entries(resolved)) {

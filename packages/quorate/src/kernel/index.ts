@@ -14,6 +14,7 @@ export {
   datacenterTiming,
   decodeMessage,
   earliest,
+  economyTiming,
   encodeMessage,
   featuresValue,
   forgetOldest,

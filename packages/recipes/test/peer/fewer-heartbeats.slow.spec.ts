@@ -1,4 +1,4 @@
-/** The timing that the manual recommends for small devices. */
+/** The timing that earlier manuals recommended for small devices. */
 import assert from 'node:assert/strict'
 import { lanTiming } from '@quorate/kernel'
 import { resolveOptions, silentLogger } from '@quorate/peer/internal'
