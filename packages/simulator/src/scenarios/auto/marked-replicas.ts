@@ -84,7 +84,9 @@ export const lateHeir: Scenario = {
     script.run(20_000)
     script.check(script.marks('voter-removed') === 0, 'all three vote')
     script.check(script.leader() === replicas[0], 'the leader stays')
-    const heir = addReady(stage)
+    // The cluster does not settle first, because the transfer follows the join at once.
+    const heir = stage.run.orchestrator.add()
+    script.until('the new replica runs', () => heir.run !== undefined, 2_000)
     script.until('the new replica is the only voter', () => heir.voters?.join() === heir.id, 3_000)
   },
 }

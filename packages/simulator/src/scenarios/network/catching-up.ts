@@ -171,7 +171,8 @@ export const busySender: Scenario = {
     script.simulation.topology.limitBandwidth(200)
     messaging.flood(script.runOf(sender), 500_000, 16 * 2 ** 20)
     script.run(500)
-    script.cutBothWays(sender, receiver)
+    // Acknowledgements still pass, or a full window could keep all broadcasts from being lost.
+    script.cut(sender, receiver)
     script.run(300)
     script.heal()
     script.until('80 MB are sent', () => messaging.sent.length > 160, 60_000)
