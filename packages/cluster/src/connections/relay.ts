@@ -98,9 +98,13 @@ export class Relay {
     return 20 * this.#options.timing.beatMs
   }
 
-  /** From this pause between probes on, members without a link are tried. Slow heartbeats must not delay that. */
+  /**
+   * From this pause between probes on, members without a link are tried. Slow heartbeats must not
+   * delay that beyond a session, but the linked peers always get the first try.
+   */
   get #furtherMs(): number {
-    return Math.min(this.#renewalMs, safetyPeriodOf(this.#options.timing) / 5)
+    const inTimeMs = safetyPeriodOf(this.#options.timing) / 5
+    return Math.min(this.#renewalMs, Math.max(4 * this.#lookEveryMs, inTimeMs))
   }
 
   /** The relay for `peer`; undefined if there is none. */

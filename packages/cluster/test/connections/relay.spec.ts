@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict'
-import { lanTiming, type PeerId } from '@quorate/kernel'
+import { economyTiming, lanTiming, type PeerId } from '@quorate/kernel'
 import { Relay } from '../../src/connections/relay.ts'
 import { Detour } from '../../src/wire/generated/frame.js'
 
@@ -269,5 +269,26 @@ describe('relay', () => {
     detours.tick(0)
     detours.tick(patienceMs)
     assert.ok(messages > 0 && messages <= 10 * ids.length, `${messages} messages in one step`)
+  })
+})
+
+describe('the search for a relay, with slow heartbeats', () => {
+  it('dials no other member before the linked peers have had time to answer', () => {
+    let now = 0
+    const [probes, dials] = [[], []]
+    const relay = new Relay({
+      timing: economyTiming,
+      bootCounter: 1,
+      links: { wanted: new Set(['leader', 'voter']), isOpen: (peer) => peer === 'voter' },
+      isAlive: () => true,
+      isSilent: () => false,
+      others: () => ['leader', 'voter', 'learner'],
+      demand: () => dials.push(now),
+      send: () => probes.push(now),
+      mark() {},
+      onReachability() {},
+    })
+    for (; now < 3_000; now += 250) relay.tick(now)
+    assert.deepEqual([probes[0], dials[0]], [1_000, 1_500])
   })
 })
