@@ -17,7 +17,8 @@ describe('metadata of members', function () {
   after(() => stopAll(peers))
 
   it('is known from the start, propagates to all members, and is frozen', async () => {
-    const [a, b] = peers as [Peer, Peer]
+    // The leader's own tags cause updates too.
+    const [a, b] = peers[0].isLeader ? peers.toReversed() : peers
     assert.deepEqual(b.members.get(a.id)?.metadata, { role: 'api' })
     const updates: unknown[] = []
     b.on('member:update', ({ member }) => {
