@@ -1,5 +1,6 @@
 /** Earlier releases lack the preset `'economy'`, and get its values instead. */
 import assert from 'node:assert/strict'
+import { transport } from '@quorate/test-support/each-transport'
 import { trackPeer } from '@quorate/test-support/leftovers'
 import { createPeer, uniqueCluster } from '@quorate/test-support/peers'
 import { useRelease } from '@quorate/test-support/released'
@@ -15,6 +16,7 @@ for (const version of ['0.1.0', '0.7.0']) {
       const cluster = uniqueCluster('economy')
       const options = (seeds) => ({
         cluster,
+        transport,
         listen: { host: '127.0.0.1', port: 0 },
         discovery: { lan: false, seeds },
       })

@@ -2,6 +2,7 @@
 import assert from 'node:assert/strict'
 import { once } from 'node:events'
 import { createServer } from 'node:http'
+import { transport } from '@quorate/test-support/each-transport'
 import { trackPeer } from '@quorate/test-support/leftovers'
 import { createPeer, uniqueCluster } from '@quorate/test-support/peers'
 import { useRelease } from '@quorate/test-support/released'
@@ -19,6 +20,7 @@ describe('Socket.IO beside a replica of 0.7.0', function () {
     const warn = (fields, text) => 'topic' in fields && warnings.push(text)
     const options = () => ({
       cluster,
+      transport,
       listen: { host: '127.0.0.1', port: 0 },
       discovery: { lan: false, seeds: [...seeds] },
       logger: { debug() {}, info() {}, warn, error: warn },
