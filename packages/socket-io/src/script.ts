@@ -27,7 +27,7 @@ export async function untilConfirmed(group: Group): Promise<void> {
   await untilMet(group)
   const earlier = group.others()
   await channel.flushed
-  const replicas = [...new Set([...earlier, ...group.others()])]
+  let replicas = [...new Set([...earlier, ...group.others()])]
   if (replicas.length === 0)
     group.warn(
       'stops, and finds no replica for its events; unless all have stopped, check the key, the cluster and the discovery',
@@ -43,5 +43,11 @@ export async function untilConfirmed(group: Group): Promise<void> {
       group.warn('stops before a replica has confirmed its events; check that replica', id)
     }
   }
-  await Promise.all(replicas.map(confirm))
+  // On a busy machine, a new peer meets further replicas while the first ones confirm.
+  const asked = new Set<string>()
+  while (replicas.length > 0) {
+    for (const id of replicas) asked.add(id)
+    await Promise.all(replicas.map(confirm))
+    replicas = group.others().filter((id) => !asked.has(id))
+  }
 }
