@@ -99,8 +99,8 @@ export class Relay {
   }
 
   /**
-   * From this pause between probes on, members without a link are tried. Slow heartbeats must not
-   * delay that beyond a session, but the linked peers always get the first try.
+   * From this pause between probes on, members without a link are tried. That comes sooner if a
+   * safety period has few heartbeats, but the linked peers always get the first try.
    */
   get #furtherMs(): number {
     const inTimeMs = safetyPeriodOf(this.#options.timing) / 5

@@ -7,7 +7,7 @@ const clusterId = 'ab'.repeat(16)
 
 /** A joiner that has found the leader `a`, beside the voters `b` and `c`. */
 function joiner({ timing = lanTiming, hasUrgentWork = false, lifelines = undefined } = {}) {
-  const seen = { probes: [], isDeferred: false }
+  const seen = { dials: [], probes: [], isDeferred: false }
   const component = new LeaderFirst(
     {
       id: 'joiner',
@@ -18,7 +18,7 @@ function joiner({ timing = lanTiming, hasUrgentWork = false, lifelines = undefin
       load: { hasUrgentWork },
       connections: {
         isDirect: () => true,
-        demandInTurn() {},
+        demandInTurn: (voter) => seen.dials.push(voter),
         sendAdminDirectly: (voter) => seen.probes.push(voter),
       },
       context: {
@@ -64,29 +64,31 @@ describe('the first lock of a joiner', () => {
     assert.equal(seen.isDeferred, false)
   })
 
-  for (const [name, timing, count] of [
-    ['lan', lanTiming, 9],
-    ['wan', wanTiming, 13],
+  for (const [name, timing, count, waitMs] of [
+    ['lan', lanTiming, 9, 500],
+    ['wan', wanTiming, 13, 3_600],
   ]) {
     it(`probes a silent voter ${count} times with '${name}', however many locks follow`, () => {
       for (const lockEveryMs of [10_000, 10, 1]) {
         const { component, seen, lock, answer } = joiner({ timing })
         lock(0)
         answer('a', 0)
+        assert.equal(component.deadline(), 10)
         for (let now = 1; now < 10_000; now++) {
           if (now % lockEveryMs === 0) lock(now)
           else component.work(now)
+          assert.equal(seen.isDeferred, now < waitMs)
         }
         const probesTo = (voter) => seen.probes.filter((one) => one === voter).length
         assert.deepEqual(['a', 'b', 'c'].map(probesTo), [1, count, count])
-        assert.deepEqual([seen.isDeferred, component.deadline()], [false, undefined])
+        assert.equal(component.deadline(), undefined)
       }
     })
   }
 
-  it('neither waits nor probes while the cluster is busy', () => {
+  it('only dials the voters during a wave of joins or after a failover', () => {
     const { seen, lock } = joiner({ hasUrgentWork: true })
     lock(0)
-    assert.deepEqual(seen, { probes: [], isDeferred: false })
+    assert.deepEqual(seen, { dials: ['a', 'b', 'c'], probes: [], isDeferred: false })
   })
 })

@@ -45,10 +45,15 @@ export const economyStalls: Scenario = {
 export const economyRelays: readonly Scenario[] = [3, 1].map((voters) => ({
   name: `with economy, a holder that is cut off from the leader keeps its lock through a ${voters > 1 ? 'voter' : 'learner'}`,
   run: (begin) => {
-    const { script, leader, holder } = withHolder(begin, voters, voters + 2)
-    script.cutBothWays(holder, leader)
-    script.run(4 * timing.sessionTimeoutMs)
-    script.check(has(script, leader, path), 'the lock is held')
+    for (let offsetMs = 0; offsetMs < 1_000; offsetMs += 200) {
+      const { script, leader, holder } = withHolder(begin, voters, voters + 2)
+      const { session } = script.of(holder).state
+      script.run(offsetMs)
+      script.cutBothWays(holder, leader)
+      script.run(4 * timing.sessionTimeoutMs)
+      script.check(has(script, leader, path), 'the lock is held')
+      script.check(script.of(holder).state.session?.handle === session?.handle, 'its session lasts')
+    }
   },
 }))
 
