@@ -13,12 +13,18 @@ const isFiltered = process.argv.some((arg) => /^(-[gf]$|--f?grep)/.test(arg))
 process.once('disconnect', () => process.kill(-process.pid, 'SIGKILL'))
 process.channel?.unref()
 
+/** The suites of one process share the bridge and the image. */
+let bridge: Promise<void> | undefined
+let built: Promise<void> | undefined
+
 /** Runs a control plane for the current suite. */
 export function controlPlaneForSuite(): ControlPlane {
   const plane = new ControlPlane()
   before(async () => {
-    await createBridge()
-    await Promise.all([plane.start(), buildImage()])
+    bridge ??= createBridge()
+    await bridge
+    built ??= buildImage()
+    await Promise.all([plane.start(), built])
   })
   after(() => plane.stop())
   return plane

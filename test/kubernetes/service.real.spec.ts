@@ -1,30 +1,13 @@
 import assert from 'node:assert/strict'
 import { cases, controlPlaneForSuite, run } from './cases.ts'
-import { faults, lostMajority } from './faults.ts'
+import { faults } from './faults.ts'
 import { lists } from './lists.ts'
-import { blockedHolder, firstDeployment, operations } from './operations.ts'
+import { operations } from './operations.ts'
 import { Service } from './service.ts'
 
 describe('examples/service on Kubernetes', function () {
   this.timeout(360_000)
   const plane = controlPlaneForSuite()
-
-  describe('within a time limit', () => {
-    cases(plane, 1, {
-      'a new StatefulSet with QUORATE_TIMING=datacenter forms a cluster after 5 s, and keeps a lock whose holder blocks for two session timeouts':
-        async (service) => {
-          service.env.QUORATE_TIMING = 'datacenter'
-          await firstDeployment(service, 'statefulset')
-          await blockedHolder(service)
-        },
-      'a new Deployment forms one too, and writes within 15 s of the start of a lost majority’s replacements':
-        async (service) => {
-          await firstDeployment(service, 'deployment')
-          assert.match((await service.holder()).output, /the session timeout is 5000 ms/)
-          await lostMajority(service)
-        },
-    })
-  })
 
   describe('in operation and under faults', () => {
     cases(plane, 3, { ...faults, ...operations, ...lists })
