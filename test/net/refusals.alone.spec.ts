@@ -10,6 +10,7 @@ import { ip } from '@quorate/test-support/net/lan'
 import { leaderAmong, type PeerProcess } from '@quorate/test-support/processes/peer-process'
 import { until } from '@quorate/test-support/until'
 import {
+  eventOf,
   Hosts,
   healedMs,
   inspected,
@@ -29,30 +30,28 @@ onTcpAlone('hosts and a firewall that rejects', 'over QUIC nothing proves a cras
   it('from one host to the leader: the others see no crash, and the leader stays', async () => {
     hosts = await Hosts.found(5, { isTrusted: true })
     const { leader, term, others } = await leaderAmong(hosts.peers)
-    const deceived = others[0] as PeerProcess
-    const rest = hosts.peers.filter((peer) => peer !== deceived)
-    const since = monotonicMs()
-    hosts.lan.reject([hosts.numberOf(deceived)], hosts.numberOf(leader))
-    await until('that host sees crash evidence', async () => (await evidence(deceived)) > 0, longMs)
-    for (const peer of rest) await hosts.write(peer, rest)
-    const still = await leaderAmong(rest)
+    await deceiveAndHeal(hosts, byRank(others).at(-1) as PeerProcess, leader)
+    const after = await leaderAmong(hosts.peers)
     assert.deepEqual(
-      [still.leader.name, still.term],
+      [after.leader.name, after.term],
       [leader.name, term],
       'the leader and term are unchanged',
     )
-    // That peer learns that the leader is alive, and asks for a relay.
-    await hosts.write(deceived, hosts.peers)
+  })
 
-    const healed = monotonicMs()
-    hosts.lan.accept(hosts.numberOf(leader))
-    await hosts.together()
-    report('healed: one view, one leader, equal replicas', [monotonicMs() - healed], healedMs)
-    for (const peer of rest) assert.equal(await evidence(peer), 0, `${peer.name} saw no crash`)
-    noneDead(rest, since)
-    // That peer may have campaigned in a higher term. Getting it to follow takes one more term.
+  it('from the follower that ranks first to the leader: it loses its campaign, and costs one election', async () => {
+    hosts = await Hosts.found(5, { isTrusted: true })
+    const { leader, term, others } = await leaderAmong(hosts.peers)
+    const deceived = byRank(others)[0] as PeerProcess
+    const since = monotonicMs()
+    await deceiveAndHeal(hosts, deceived, leader)
+    // It skips the pre-vote and raises its term. The leader learns that term through the relay.
     const after = await leaderAmong(hosts.peers)
-    assert.ok(after.term <= term + 2, 'at most one election when that peer returns')
+    assert.equal(after.term, term + 2, 'one election when that peer returns')
+    for (const peer of hosts.peers) {
+      const won = eventOf(peer, since, ({ payload }) => payload.leader?.term === term + 1)
+      assert.equal(won, undefined, `${peer.name} knew no leader in the term of that campaign`)
+    }
   })
 
   it('by default, only a peer on the same machine gives evidence, and not one whose address that machine gets', async () => {
@@ -104,6 +103,29 @@ onTcpAlone('hosts and a firewall that rejects', 'over QUIC nothing proves a cras
     noneDead(others, since)
   })
 })
+
+/** Highest rank first. With equal logs and priorities, the greater id ranks higher. */
+function byRank(peers: readonly PeerProcess[]): PeerProcess[] {
+  return peers.toSorted((a, b) => (a.id > b.id ? -1 : 1))
+}
+
+/** Gives one peer false evidence. Asserts that all peers still write, and no other believes it. */
+async function deceiveAndHeal(hosts: Hosts, deceived: PeerProcess, leader: PeerProcess) {
+  const rest = hosts.peers.filter((peer) => peer !== deceived)
+  const since = monotonicMs()
+  hosts.lan.reject([hosts.numberOf(deceived)], hosts.numberOf(leader))
+  await until('that host sees crash evidence', async () => (await evidence(deceived)) > 0, longMs)
+  for (const peer of rest) await hosts.write(peer, rest)
+  // That peer learns that the leader is alive, and asks for a relay.
+  await hosts.write(deceived, hosts.peers)
+
+  const healed = monotonicMs()
+  hosts.lan.accept(hosts.numberOf(leader))
+  await hosts.together()
+  report('healed: one view, one leader, equal replicas', [monotonicMs() - healed], healedMs)
+  for (const peer of rest) assert.equal(await evidence(peer), 0, `${peer.name} saw no crash`)
+  noneDead(rest, since)
+}
 
 /** How often this peer saw evidence of a crash. */
 async function evidence(peer: PeerProcess): Promise<number> {
