@@ -10,7 +10,6 @@ import { ip } from '@quorate/test-support/net/lan'
 import { leaderAmong, type PeerProcess } from '@quorate/test-support/processes/peer-process'
 import { until } from '@quorate/test-support/until'
 import {
-  eventOf,
   Hosts,
   healedMs,
   inspected,
@@ -43,15 +42,14 @@ onTcpAlone('hosts and a firewall that rejects', 'over QUIC nothing proves a cras
     hosts = await Hosts.found(5, { isTrusted: true })
     const { leader, term, others } = await leaderAmong(hosts.peers)
     const deceived = byRank(others)[0] as PeerProcess
-    const since = monotonicMs()
     await deceiveAndHeal(hosts, deceived, leader)
     // It skips the pre-vote and raises its term. The leader learns that term through the relay.
     const after = await leaderAmong(hosts.peers)
-    assert.equal(after.term, term + 2, 'one election when that peer returns')
-    for (const peer of hosts.peers) {
-      const won = eventOf(peer, since, ({ payload }) => payload.leader?.term === term + 1)
-      assert.equal(won, undefined, `${peer.name} knew no leader in the term of that campaign`)
-    }
+    assert.ok(after.term > term + 1, 'its campaign elected no leader')
+    // A ballot that takes over 60 ms is repeated in a new term, so count only terms with a leader.
+    const events = hosts.peers.flatMap((peer) => peer.events)
+    const terms = events.map(({ payload }) => payload.leader?.term ?? 0).filter((one) => one > term)
+    assert.deepEqual([...new Set(terms)], [after.term], 'one election when that peer returns')
   })
 
   it('by default, only a peer on the same machine gives evidence, and not one whose address that machine gets', async () => {

@@ -313,6 +313,7 @@ describe('election: votes', () => {
     bench.receive('a', { type: 'pre-vote-request', term: 9, last })
     assert.deepEqual(bench.sent(), [{ to: 'a', type: 'pre-vote', term: 9, granted: false }])
     assert.equal(bench.election.term, 5)
+    assert.equal(bench.election.leader, 'c')
     bench.wait(1).receive('a', { ...request, term: 9 })
     assert.equal(bench.election.term, 9)
   })
