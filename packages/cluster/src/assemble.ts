@@ -57,6 +57,7 @@ import { ShutdownRunner } from './shutdown/shutdown-runner.ts'
 import { strandedWork } from './shutdown/stranded-work.ts'
 import { LocalStatus } from './status/local-status.ts'
 import { clusterChooser, statusPublisher } from './status/status-updates.ts'
+import { digestOfZone } from './wire/tags.ts'
 
 export interface Assembly extends ClusterParts {
   readonly inbox: Inbox
@@ -286,6 +287,7 @@ function createLocalStatus(
     reportsHeard: isDurable && !isObserver && ports.isOnLan !== true,
     // Any other peer may be a script that exits in a moment.
     claimsVote: options.bootstrap !== undefined,
+    ...(options.zone && { zone: digestOfZone(options.zone) }),
     ...(ports.isOnLan && lanTags(ports, options)),
   }
   const status = new LocalStatus(

@@ -49,6 +49,8 @@ export interface ClusterOptions {
   readonly algorithm?: Algorithm | undefined
   /** An integer from −100 to 100. Among voters with equal logs, the highest leads. @default 0 */
   readonly priority?: number | undefined
+  /** The peer's failure domain. Where possible, no zone holds a majority of the votes. */
+  readonly zone?: string | undefined
   /** Bootstraps a cluster when `expect` peers with the same value see each other. `auto` needs the port `list`. */
   readonly bootstrap?: { readonly expect: number } | 'auto' | undefined
   /** The target number of voters for a cluster that this peer bootstraps. @default 5 */

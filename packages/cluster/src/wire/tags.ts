@@ -76,6 +76,12 @@ export interface Tags {
    * @internal
    */
   readonly reportsHeard?: boolean
+  /** @internal Whether it replaces voters early as the leader; see `isPressed`. */
+  readonly movesVotes?: boolean
+  /** @internal Whether it has begun to stop, and keeps its vote. Set only with `movesVotes`. */
+  readonly isStopping?: boolean
+  /** @internal The `digestOfZone` of its zone; absent without that option. */
+  readonly zone?: number
   /** @internal Whether its lifelines work, or why not; absent without that option. */
   readonly lifelines?: LifelineState | undefined
   /** @internal Whether it leads and misses no voter; see `leaderTag`. */
@@ -128,9 +134,9 @@ const none: Tags = {
   boot: 0,
 }
 
-/** Names fewer stalled peers if the other tags leave no room for all. */
+/** Names fewer stalled peers, and then fewer unmet voters, if the other tags leave no space for all. */
 export function encodeTags(tags: Tags): Uint8Array {
-  const { stalled = [] } = tags
+  const { stalled = [], unmetVoters = [] } = tags
   const bytes = WireTags.encode({
     expect: tags.expect ?? 0,
     cluster: encodeClusterId(tags.clusterId),
@@ -161,14 +167,18 @@ export function encodeTags(tags: Tags): Uint8Array {
     mainBlockedSeconds: tags.mainBlockedSeconds ?? 0,
     readsLastFrames: tags.readsLastFrames === true,
     reportsHeard: tags.reportsHeard === true,
+    movesVotes: tags.movesVotes === true,
+    stopping: tags.isStopping === true,
+    zone: tags.zone ?? 0,
     lifelines: lifelineStates.indexOf(tags.lifelines),
     steadyLeader: tags.isSteadyLeader === true,
     hostDigest: tags.hostDigest ?? 0,
-    unmetVoters: encodeDigests(tags.unmetVoters?.slice(0, maxUnmetVoters) ?? []),
+    unmetVoters: encodeDigests(unmetVoters.slice(0, maxUnmetVoters)),
     reconfiguredTimeoutMs: Math.ceil(tags.reconfiguredTimeoutMs ?? 0),
   })
-  if (bytes.length <= maxBytes || stalled.length === 0) return bytes
-  return encodeTags({ ...tags, stalled: stalled.slice(0, -1) })
+  if (bytes.length <= maxBytes || stalled.length + unmetVoters.length === 0) return bytes
+  if (stalled.length > 0) return encodeTags({ ...tags, stalled: stalled.slice(0, -1) })
+  return encodeTags({ ...tags, unmetVoters: unmetVoters.slice(0, -1) })
 }
 
 /**
@@ -217,6 +227,9 @@ function read(bytes: Uint8Array): Tags {
       ...(wire.mainBlockedSeconds > 0 && { mainBlockedSeconds: wire.mainBlockedSeconds }),
       ...(wire.readsLastFrames && { readsLastFrames: true }),
       ...(wire.reportsHeard && { reportsHeard: true }),
+      ...(wire.movesVotes && { movesVotes: true }),
+      ...(wire.stopping && { isStopping: true }),
+      ...(wire.zone > 0 && { zone: wire.zone }),
       ...(wire.lifelines > 0 && { lifelines: lifelineStates[wire.lifelines] }),
       ...(wire.steadyLeader && { isSteadyLeader: true }),
       ...(wire.hostDigest > 0 && { hostDigest: wire.hostDigest }),
@@ -231,9 +244,18 @@ function read(bytes: Uint8Array): Tags {
 
 /** The upper 24 bits of the id's FNV-1a hash, which tell the voters of one cluster apart. */
 export function digestOfId(id: PeerId): number {
+  return fnv1a(id) >>> 8
+}
+
+/** All 32 bits, because the names of zones often differ only in their last letter. Never 0. */
+export function digestOfZone(zone: string): number {
+  return fnv1a(zone) || 1
+}
+
+function fnv1a(text: string): number {
   let hash = 0x811c9dc5
-  for (let i = 0; i < id.length; i++) hash = Math.imul(hash ^ id.charCodeAt(i), 0x01000193)
-  return hash >>> 8
+  for (let i = 0; i < text.length; i++) hash = Math.imul(hash ^ text.charCodeAt(i), 0x01000193)
+  return hash >>> 0
 }
 
 function encodeDigests(digests: readonly number[]): Uint8Array<ArrayBuffer> {

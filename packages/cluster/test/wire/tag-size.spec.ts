@@ -40,6 +40,14 @@ describe('the tags of a peer', () => {
       { ...withoutAuto, ...onLan },
     )
 
+    const inZone = { ...withDisk, movesVotes: true, isStopping: true, zone: 2 ** 32 - 1 }
+    const zonedOnLan = { ...withoutAuto, ...onLan, isSteadyLeader: true, zone: 2 ** 32 - 1 }
+    for (const zoned of [inZone, zonedOnLan]) {
+      assert.ok(encodeTags(zoned).length <= 128)
+      const lists = { stalled: [], unmetVoters: [] }
+      assert.deepEqual({ ...decodeTags(encodeTags(zoned)), ...lists }, { ...zoned, ...lists })
+    }
+
     // A steady leader has a cluster and free disk space.
     const leading = { ...withoutAuto, ...onLan, isLost: false, isFull: false, isSteadyLeader: true }
     assert.ok(encodeTags(leading).length <= 128)

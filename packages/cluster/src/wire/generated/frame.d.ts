@@ -129,6 +129,9 @@ export interface Tags {
     hostDigest: number;
     unmetVoters: Uint8Array<ArrayBuffer>;
     steadyLeader: boolean;
+    stopping: boolean;
+    zone: number;
+    movesVotes: boolean;
 }
 export declare namespace Tags {
     const codec: () => Codec<Tags, Partial<Tags>>;

@@ -803,6 +803,18 @@ export var Tags;
                     w.uint32(176);
                     w.bool(obj.steadyLeader);
                 }
+                if ((obj.stopping != null && obj.stopping !== false)) {
+                    w.uint32(184);
+                    w.bool(obj.stopping);
+                }
+                if ((obj.zone != null && obj.zone !== 0)) {
+                    w.uint32(192);
+                    w.uint32(obj.zone);
+                }
+                if ((obj.movesVotes != null && obj.movesVotes !== false)) {
+                    w.uint32(200);
+                    w.bool(obj.movesVotes);
+                }
                 if (opts.lengthDelimited !== false) {
                     w.ldelim();
                 }
@@ -841,7 +853,10 @@ export var Tags;
                     leaderWork: 0,
                     hostDigest: 0,
                     unmetVoters: nothing,
-                    steadyLeader: false
+                    steadyLeader: false,
+                    stopping: false,
+                    zone: 0,
+                    movesVotes: false
                 };
                 const end = length == null ? reader.len : reader.pos + length;
                 while (reader.pos < end) {
@@ -981,6 +996,18 @@ export var Tags;
                         }
                         case 22: {
                             obj.steadyLeader = reader.bool();
+                            break;
+                        }
+                        case 23: {
+                            obj.stopping = reader.bool();
+                            break;
+                        }
+                        case 24: {
+                            obj.zone = reader.uint32();
+                            break;
+                        }
+                        case 25: {
+                            obj.movesVotes = reader.bool();
                             break;
                         }
                         default: {
