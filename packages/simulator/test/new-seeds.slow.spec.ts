@@ -1,6 +1,5 @@
 /**
  * Runs seeds that follow from the commit, so that each commit tries executions that none before it has.
- * No record of an earlier pass leaves this file out.
  *
  * QUORATE_SEEDS is their number, and any text in QUORATE_SEED_SALT chooses other ones.
  */
