@@ -1,21 +1,10 @@
 import assert from 'node:assert/strict'
-import {
-  globSync,
-  mkdirSync,
-  mkdtempSync,
-  readdirSync,
-  readFileSync,
-  renameSync,
-  rmSync,
-  writeFileSync,
-} from 'node:fs'
-import { tmpdir } from 'node:os'
-import { basename, dirname, join, posix } from 'node:path'
-import { allTestFiles, jobsOf, partsOf, sampleOf, turnsOf } from '@quorate/tools/testing/jobs'
+import { globSync, readdirSync, readFileSync } from 'node:fs'
+import { basename, dirname, posix } from 'node:path'
+import { allTestFiles, jobsOf, sampleOf, turnOf } from '@quorate/tools/testing/jobs'
 import { kindOf } from '@quorate/tools/testing/kinds'
 import { options, usage } from '@quorate/tools/testing/options'
 import { planOf } from '@quorate/tools/testing/plan'
-import { digestOf, isUnchanged, PassedParts, recordPass } from '@quorate/tools/testing/unchanged'
 
 const filesOf = (...args: string[]) =>
   planOf(args).jobs.flatMap(({ files, transport, part = 1 }) =>
@@ -45,7 +34,7 @@ describe('the plan of a test run', () => {
   })
 
   it('leaves out no slow test with --everything alone', () => {
-    assert.deepEqual(planOf(['--everything']), planOf(['--full']))
+    assert.deepEqual(planOf(['--everything']).jobs, planOf(['--full']).jobs)
   })
 
   it('has a help text with every option', () => {
@@ -65,7 +54,7 @@ describe('the plan of a test run', () => {
   })
 
   it('limits a job to TCP only if its file also has a job over QUIC', () => {
-    const { jobs } = planOf(['--long'], () => false)
+    const { jobs } = planOf(['--long'])
     const transportsOf = (name) =>
       jobs
         .filter((job) => job.name.startsWith(`test/integration/${name}.`))
@@ -74,7 +63,7 @@ describe('the plan of a test run', () => {
     assert.deepEqual(transportsOf('network/streams'), [undefined])
   })
 
-  it('has the files of any kind in a named folder, whether or not their inputs have changed', () => {
+  it('has the files of any kind in a named folder', () => {
     assert.deepEqual(filesOf('./test/model/'), ['test/model/bootstrap.slow.spec.ts'])
   })
 
@@ -130,123 +119,49 @@ describe('the plan of a test run', () => {
   })
 })
 
-for (const name of ['mutations', 'scenarios']) {
-  describe(`the file of the ${name}`, () => {
-    const file = `packages/simulator/test/${name}.slow.spec.ts`
-    const [job] = jobsOf([file])
-    const all = [1, 2, 3, 4, 5, 6, 7, 8, 9, 10]
-    const planned = (args, hasPassed) =>
-      planOf(args, () => hasPassed).jobs.filter(({ files }) => files.includes(file))
+describe("the simulator's long files", () => {
+  const [mutations, scenarios] = ['mutations', 'scenarios'].map(
+    (name) => `packages/simulator/test/${name}.slow.spec.ts`,
+  )
+  const all = [1, 2, 3, 4, 5, 6, 7, 8, 9, 10]
+  const planned = (file, ...args) => planOf(args).jobs.filter(({ files }) => files.includes(file))
 
-    it('runs in ten parts after a change, with --everything, and if it is named', () => {
-      for (const jobs of [
-        planned(['--long'], false),
-        planned(['--long', '--everything'], true),
-        planned([file], true),
-      ]) {
+  it('run whole, in ten parts and both turns, with --everything and if they are named', () => {
+    for (const file of [mutations, scenarios]) {
+      for (const jobs of [planned(file, '--long', '--everything'), planned(file, file)]) {
         assert.deepEqual(
-          jobs.map(({ part }) => part),
-          all,
+          jobs.map(({ part, isSample, turn }) => [part, isSample, turn]),
+          all.map((part) => [part, undefined, undefined]),
         )
-        assert.ok(jobs.every(({ isSample }) => !isSample))
       }
-    })
-
-    it('runs one part if it has passed, and the commits choose every part', () => {
-      const [sample, ...others] = planned(['--long'], true)
-      assert.deepEqual([sample.isSample, all.includes(sample.part), others], [true, true, []])
-      const chosen = (length) => Array.from({ length }, (_, i) => sampleOf(job, `${i}`).part)
-      const parts = chosen(50)
-      assert.deepEqual(chosen(10), parts.slice(0, 10))
-      assert.deepEqual(new Set(parts), new Set(all))
-    })
-
-    it('has passed only once every part has, with the same inputs', () => {
-      const [last, ...others] = partsOf(job)
-      const passed = new PassedParts()
-      for (const part of [...others, ...others]) assert.equal(passed.add(part, 'a'), false)
-      assert.deepEqual([passed.add(last, 'b'), passed.add(last, 'a')], [false, true])
-    })
+    }
   })
-}
 
-describe('the turns of the scenarios', () => {
-  const file = 'packages/simulator/test/scenarios.slow.spec.ts'
-  const turnsIn = (args, hasPassed = (_file, _turn) => false) => [
-    ...new Set(
-      planOf(args, hasPassed).jobs.flatMap((job) => (job.files.includes(file) ? [job.turn] : [])),
-    ),
-  ]
+  it('have a tenth of the mutations in every run, and the commits choose every tenth', () => {
+    const [sample, ...others] = planned(mutations, '--long')
+    assert.deepEqual([sample.isSample, all.includes(sample.part), others], [true, true, []])
+    const [job] = jobsOf([mutations])
+    const chosen = (length) => Array.from({ length }, (_, i) => sampleOf(job, `${i}`).part)
+    const parts = chosen(50)
+    assert.deepEqual(chosen(10), parts.slice(0, 10))
+    assert.deepEqual(new Set(parts), new Set(all))
+  })
 
-  it('both run with --everything, and if the file is named', () => {
+  it('have all scenarios in every run, in the turn that the commit chooses', () => {
+    const jobs = planned(scenarios, '--long')
     assert.deepEqual(
-      [turnsIn(['--long', '--everything']), turnsIn([file])],
-      [[undefined], [undefined]],
+      jobs.map(({ part }) => part),
+      all,
+    )
+    assert.match(`${[...new Set(jobs.map(({ turn }) => turn))]}`, /^[12]$/)
+    assert.deepEqual(new Set(all.map((i) => turnOf(`${i}`))), new Set([1, 2]))
+  })
+
+  it('check P1 in every step only with --everything', () => {
+    const runs = [['--long'], [scenarios], ['--long', '--everything'], [scenarios, '--everything']]
+    assert.deepEqual(
+      runs.map((args) => planOf(args).checksEveryStep),
+      [false, false, true, true],
     )
   })
-
-  it('are chosen by the commit, in every combination with the sampled part', () => {
-    assert.match(`${turnsIn(['--long'])}`, /^[12]$/)
-    const [job] = jobsOf([file])
-    const chosen = Array.from(
-      { length: 200 },
-      (_, i) => `${sampleOf(job, `${i}`).part} ${turnsOf(`${i}`)[0]}`,
-    )
-    assert.equal(new Set(chosen).size, 20)
-  })
-
-  it('follow each other while the inputs stay the same', () => {
-    const next = (passed) => turnsIn(['--long'], (_, turn) => turn === passed)
-    assert.deepEqual([next(1), next(2)], [[2], [1]])
-  })
-
-  it('do not complete each other with different parts', () => {
-    const passed = new PassedParts()
-    const parts = partsOf(jobsOf([file])[0])
-    assert.ok(parts.every((part, i) => !passed.add({ ...part, turn: (i % 2) + 1 }, 'a')))
-  })
-})
-
-describe('a test whose inputs are recorded', () => {
-  const file = 'test/model/bootstrap.slow.spec.ts'
-  let repository = ''
-  const pathOf = (name: string) => join(repository, 'test/model/promela', name)
-
-  beforeEach(() => {
-    repository = mkdtempSync(join(tmpdir(), 'quorate-inputs-'))
-    mkdirSync(pathOf(''), { recursive: true })
-    writeFileSync(join(repository, 'test/passed-inputs.json'), '{}')
-    writeFileSync(pathOf('list.pml'), 'a rule')
-  })
-  afterEach(() => rmSync(repository, { recursive: true }))
-
-  it('is never the one that runs the seeds of the commit', () => {
-    const seeds = 'packages/simulator/test/new-seeds.slow.spec.ts'
-    recordPass(seeds, digestOf(seeds, repository), repository)
-    assert.equal(isUnchanged(seeds, repository), false)
-    assert.ok(filesOf('--long').includes(seeds))
-  })
-
-  it('has passed only once both of its turns have, with the same inputs', () => {
-    const pass = (turn) => recordPass(file, digestOf(file, repository), repository, turn)
-    const claims = () => [undefined, 1, 2].map((turn) => isUnchanged(file, repository, turn))
-    assert.deepEqual([pass(1), pass(1), claims()], [true, false, [false, true, false]])
-    writeFileSync(pathOf('list.pml'), 'another rule')
-    assert.deepEqual([pass(2), claims()], [true, [false, false, true]])
-    assert.deepEqual([pass(1), pass(2), claims()], [true, false, [true, false, false]])
-  })
-
-  for (const [change, make] of Object.entries({
-    edited: () => writeFileSync(pathOf('list.pml'), 'another rule'),
-    added: () => writeFileSync(pathOf('start.pml'), ''),
-    renamed: () => renameSync(pathOf('list.pml'), pathOf('start.pml')),
-  })) {
-    it(`is left out after a pass, until an input is ${change}`, () => {
-      assert.equal(isUnchanged(file, repository), false)
-      recordPass(file, digestOf(file, repository), repository)
-      assert.equal(isUnchanged(file, repository), true)
-      make()
-      assert.equal(isUnchanged(file, repository), false)
-    })
-  }
 })

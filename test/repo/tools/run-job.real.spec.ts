@@ -30,8 +30,8 @@ describe('a job', function () {
   }
 
   it('runs all of its tests although MOCHA_OPTIONS has a filter', async () => {
-    const { results, isWholePass } = await run(two, [], { MOCHA_OPTIONS: '--grep first' })
-    assert.deepEqual([results.passed, isWholePass], [2, true])
+    const { results } = await run(two, [], { MOCHA_OPTIONS: '--grep first' })
+    assert.equal(results.passed, 2)
   })
 
   it('hides that it runs in a pod, where each peer without a host would warn', async () => {
@@ -40,33 +40,18 @@ describe('a job', function () {
     assert.deepEqual([results.passed, results.failed], [1, 0])
   })
 
-  for (const [reason, start] of Object.entries({
-    'a filter leaves out a test': () => run(two, ['--grep', 'first']),
-    'it has no test': () => run(''),
-    'it skips a test': () => run(`${two}; it('third')`),
-    'it is a dry run': () => run(two, ['--dry-run']),
-  })) {
-    it(`is no whole pass if ${reason}`, async () => {
-      const { results, isWholePass } = await start()
-      assert.deepEqual([results.failed, isWholePass], [0, false])
-    })
-  }
-
   it('runs its part, and counts the other tests as left out only if it is a sample', async () => {
     const source = `${two}; describe('more', () => { for (let i = 3; i <= 25; i++) it('t' + i, () => {}) })`
     const part = await run(source, [], {}, { part: 10 })
-    assert.deepEqual([part.results.passed, part.results.leftOut, part.isWholePass], [2, 0, true])
+    assert.deepEqual([part.results.passed, part.results.leftOut], [2, 0])
     const sample = await run(source, [], {}, { part: 1, isSample: true })
     assert.match(reportOf('one', sample, true), /^one: 3 ok, 22 left out.*first.*t11.*t21/s)
   })
 
-  it('counts the tests of a file that is left out, and runs none of its hooks', async () => {
+  it('counts the tests of a suite that is left out, and runs none of its hooks', async () => {
     const source = `describe('costly', () => { before(() => process.exit(1)); ${two} })`
-    const { results, isWholePass } = await run(source, [], {}, { part: 0, isSample: true })
-    assert.deepEqual(
-      [results.passed, results.failed, results.leftOut, isWholePass],
-      [0, 0, 2, false],
-    )
+    const { results } = await run(source, [], {}, { part: 3, isSample: true })
+    assert.deepEqual([results.passed, results.failed, results.leftOut], [0, 0, 2])
   })
 
   it('runs the tests of its turn and those without one, and counts the others', async () => {
@@ -101,7 +86,6 @@ describe('a job', function () {
   it('is reported with its whole output if it fails, even after its last test', async () => {
     const outcome = await run(`console.log('noise'); ${two}; after(() => { throw Error('leak') })`)
     assert.match(reportOf('one', outcome, false), /^one: 2 ok, 1 FAILED.*noise.*Error: leak/s)
-    assert.equal(outcome.isWholePass, false)
   })
 })
 

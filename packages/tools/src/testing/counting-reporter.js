@@ -30,9 +30,7 @@ export default class CountingReporter extends Mocha.reporters.Spec {
     const defined = runner.suite.total()
     runner.once('end', () => {
       results.write()
-      const hasRunAll = defined > 0 && results.passed === defined && !options.dryRun
       const summary = {
-        hasRunAll,
         outsidePart: inFiles - inPart,
         leftOutOfPart: inPart - defined,
         costs,

@@ -7,7 +7,7 @@ export const partCount = 10
  * Removes the tests that are not in the part. Mocha runs no hook of a suite that is then empty.
  *
  * @param {import('mocha').Suite} root
- * @param {number} part From 1 to `partCount`, or 0 for no test.
+ * @param {number} part From 1 to `partCount`.
  */
 export function keepPart(root, part) {
   let index = 0

@@ -14,7 +14,7 @@ export class Results {
   passed = 0
   failed = 0
   skipped = 0
-  /** The tests that did not run, because they have passed with the same inputs. */
+  /** The tests of its files that the run did not select, such as the slowest or those of the other turn. */
   leftOut = 0
   /** Whole lines: the title and the error of each failure. */
   failures = ''

@@ -34,8 +34,6 @@ export interface Setting {
 export interface Outcome {
   readonly output: string
   readonly results: Results
-  /** Whether the job has tests, and every one of them ran and passed. */
-  readonly isWholePass: boolean
   readonly wallSeconds: number
   /** Unknown if the job ended early. */
   readonly processorSeconds: number | undefined
@@ -45,7 +43,6 @@ export interface Outcome {
 
 /** What the reporter writes when mocha ends. */
 interface Summary {
-  readonly hasRunAll: boolean
   /** How many of the file's tests are not in the job's part. */
   readonly outsidePart: number
   /** How many tests of its part are slow, or belong to the other turn. */
@@ -110,18 +107,11 @@ export async function runJob(job: Job, setting: Setting): Promise<Outcome> {
   if (cannotRun) results.skip(`${job.name}: ${readFileSync(log, 'utf8').trim()}`)
   else results.addRun(job.name, counts, status)
   rmSync(folder, { recursive: true, force: true, maxRetries: 3 })
-  const {
-    hasRunAll = false,
-    outsidePart = 0,
-    leftOutOfPart = 0,
-    costs = [],
-    processorSeconds,
-  } = summaryIn(summary)
+  const { outsidePart = 0, leftOutOfPart = 0, costs = [], processorSeconds } = summaryIn(summary)
   results.leftOut += leftOutOfPart + (job.isSample ? outsidePart : 0)
   return {
     output: readFileSync(log, 'utf8'),
     results,
-    isWholePass: hasRunAll && results.failed === 0,
     wallSeconds: process.uptime() - startedAt,
     processorSeconds,
     costs,
