@@ -10,7 +10,7 @@ import { LeaderLeases } from './checkers/raft/leases.ts'
 import { Liveness, type Recovery } from './checkers/raft/liveness.ts'
 import { checkPriority } from './checkers/raft/priority.ts'
 import { checkSlowDisks } from './checkers/raft/slow-disks.ts'
-import { checkStallingLeader } from './checkers/raft/stalling-leader.ts'
+import { awaitExpiredBaseline, checkStallingLeader } from './checkers/raft/stalling-leader.ts'
 import { VoterSets } from './checkers/raft/voter-sets.ts'
 import { Faults } from './faults/faults.ts'
 import { Operator } from './faults/operator.ts'
@@ -160,8 +160,10 @@ function runWithFaults(simulation: Simulation): Pick<Outcome, 'operations' | 're
   leaderWork?.check()
   // Each of these closing phases needs a healthy cluster, so a run has at most one.
   if (simulation.broken === undefined) {
-    if (world.seed % 11 === 1 && plan.slowSyncMs === undefined) checkStallingLeader(simulation)
-    else if (plan.scalesUpDuringStall) scaleUpDuringStall(simulation)
+    if (world.seed % 11 === 1 && plan.slowSyncMs === undefined) {
+      awaitExpiredBaseline(simulation)
+      checkStallingLeader(simulation)
+    } else if (plan.scalesUpDuringStall) scaleUpDuringStall(simulation)
     else if (plan.store === 'durable' && plan.slowSyncMs !== undefined) {
       checkSlowDisks(simulation, workload, plan.slowSyncMs)
     } else if (plan.store === 'durable' && plan.replacesMachines && !plan.isOnLan) {

@@ -144,6 +144,7 @@ export class PeerFacts {
       isPending,
       workRank,
       isStalling: election.isStalling(peer),
+      hasStalledAsLeader: election.workBaseline.awaits(peer, now),
     }
   }
 

@@ -41,6 +41,8 @@ export interface Fitness {
   readonly workRank?: number
   /** Whether its process has stalled recently. @default false */
   readonly isStalling?: boolean
+  /** Whether repeated stalls have just cost it the leadership, and it is not yet known if they go on. */
+  readonly hasStalledAsLeader?: boolean
 }
 
 export interface TransferPolicyOptions {
@@ -130,12 +132,14 @@ export class TransferPolicy {
     this.#checkAt = isWanted ? Math.max(this.#checkAt ?? first, first) : undefined
     if (this.#checkAt === undefined || now < this.#checkAt) return undefined
     this.#checkAt = now + this.#checkEveryMs
-    // A new voter refuses a transfer until it knows of its vote, which would count as a failure.
-    const due = wanted.filter(([peer]) =>
-      toAnyVoter
-        ? this.#isRested(peer, now)
-        : this.mayPrefer(peer, now) && !this.#fitnessOf(peer, now).isPending,
-    )
+    const due = wanted.filter(([peer]) => {
+      if (toAnyVoter) return this.#isRested(peer, now)
+      const { isPending, hasStalledAsLeader } = this.#fitnessOf(peer, now)
+      // Only as a follower can it learn that the stalls were its work's, and not its own.
+      if (hasStalledAsLeader && !isBusier?.(peer)) return false
+      // A new voter refuses a transfer until it knows of its vote, which would count as a failure.
+      return this.mayPrefer(peer, now) && !isPending
+    })
     return this.#best(due, now)
   }
 

@@ -3,16 +3,18 @@
  * leader that loses its lease to overload is followed by one that loses it too.
  *
  * Two facts must meet: a live leader has lost its lease, and the host reports overload. A leader was
- * alive if it speaks in a later term while its link has stayed open. A sick leader asks for
- * nothing (see `Stalls`).
+ * alive if it speaks in a later term while its link has stayed open. A loss counts for a short time,
+ * or while this leader repeats the stalls that caused it. A sick leader asks for nothing (see `Stalls`).
  */
 import type { Instant, PeerId, Term } from '@quorate/kernel'
 import { type ElectionMessage, termIn } from '../message.ts'
 import type { Outbox } from '../outbox.ts'
-import type { Stalls } from './stalls.ts'
+import type { LeaderStalls, Stalls } from './stalls.ts'
 
 /** For how many of the longer timeouts a loss counts, after the loss or the overload that followed it. */
 const countedTimeouts = 6
+
+type Shown = LeaderStalls & { readonly term: Term }
 
 export class LostLeases {
   readonly #outbox: Outbox
@@ -21,6 +23,8 @@ export class LostLeases {
   #stickinessMs: number | undefined
   #leader: PeerId | undefined
   #term: Term = 0
+  /** What the latest heartbeats have shown. A successor sends its own before it learns of the loss. */
+  readonly #shown: { own?: Shown | undefined; other?: Shown | undefined } = {}
   #lostAt: Instant = Number.NEGATIVE_INFINITY
   #isLong = false
 
@@ -33,10 +37,22 @@ export class LostLeases {
     this.#stickinessMs = stickinessMs
   }
 
-  onLeader(leader: PeerId, term: Term): void {
+  onLeader(leader: PeerId, term: Term, now: Instant): void {
     this.#leader = leader
     this.#term = term
-    this.#stalls.onFollowing()
+    this.#stalls.onFollowing(now)
+  }
+
+  /** A heartbeat that this peer sends or accepts. A leader that falls sick stops asking for more time. */
+  onHeartbeat(of: 'own' | 'other', term: Term, stallMs: number | undefined, isLong: boolean): void {
+    const wereTolerated = isLong || this.#stallsIn(term)?.wereTolerated === true
+    this.#shown[of] = stallMs === undefined ? undefined : { term, ms: stallMs, wereTolerated }
+  }
+
+  #stallsIn(term: Term): LeaderStalls | undefined {
+    const { own, other } = this.#shown
+    if (own?.term === term) return own
+    return other?.term === term ? other : undefined
   }
 
   /** The peer has crashed, or its link has closed. */
@@ -52,11 +68,11 @@ export class LostLeases {
     // The answer to a pre-vote names a term that its sender has not entered.
     if (from !== this.#leader || message.type === 'pre-vote') return
     if (termIn(message) <= this.#term) return
-    this.onLost(now)
-    this.#stalls.onOtherLost(now)
+    this.onLost(from, this.#term, now)
   }
 
-  onLost(now: Instant): void {
+  onLost(leader: PeerId, term: Term, now: Instant): void {
+    this.#stalls.onLost(leader, this.#stallsIn(term), now)
     this.#leader = undefined
     this.#lostAt = now
   }
@@ -64,7 +80,9 @@ export class LostLeases {
   /** What the next heartbeat asks for; undefined for the usual timeout. Asking renews the loss. */
   stickinessMs(now: Instant): number | undefined {
     const wasLong = this.#isLong
-    const isNeeded = now < this.#lostAt + countedTimeouts * (this.#stickinessMs ?? 0)
+    const isRepeating = this.#stalls.repeatsBaseline(now) && this.#stickinessMs !== undefined
+    if (isRepeating) this.#stalls.baseline.renew(now)
+    const isNeeded = isRepeating || now < this.#lostAt + countedTimeouts * (this.#stickinessMs ?? 0)
     this.#isLong = isNeeded && this.#stalls.healthierVoter(now) === undefined
     if (!this.#isLong) return undefined
     if (!wasLong) this.#outbox.mark('lease-lengthened')

@@ -4,11 +4,14 @@
  *
  * The heartbeats of a leader that keeps stalling ask each voter for its longest recent stall. Stalls
  * that begin when a peer replaces a leader that lost its lease probably come with the leader's work.
- * They count only once they have doubled, or the leadership would go round among the voters.
+ * So do those that an earlier leader had only while it led (see `WorkBaseline`). Both count only once
+ * they have doubled, or the leadership would go round among the voters. If they have moved it a second
+ * time, stalls of any length are the work's.
  */
 import { type Instant, majority, type PeerId } from '@quorate/kernel'
 import type { VoterSet } from '../voting/voter-set.ts'
 import { maxPeriodMs } from '../wire/wire.ts'
+import { WorkBaseline } from './work-baseline.ts'
 
 /** One or two stalls may be chance. */
 const repeats = 3
@@ -20,7 +23,16 @@ interface Stall {
   readonly endedAt: Instant
 }
 
+/** What a leader that keeps stalling has shown of it. */
+export interface LeaderStalls {
+  readonly ms: number
+  /** Whether it has asked for a longer election timeout, so that a lease was lost before. */
+  readonly wereTolerated: boolean
+}
+
 export class Stalls {
+  readonly #id: PeerId
+  readonly baseline: WorkBaseline
   readonly #timing: { readonly stickinessMs: number; readonly leaseMs: number }
   readonly #voterSet: VoterSet
   #stalls: Stall[] = []
@@ -34,9 +46,12 @@ export class Stalls {
   #inherited: { readonly until: Instant; ms: number } | undefined
 
   constructor(
+    id: PeerId,
     timing: { readonly stickinessMs: number; readonly leaseMs: number },
     voterSet: VoterSet,
   ) {
+    this.#id = id
+    this.baseline = new WorkBaseline(timing)
     this.#timing = timing
     this.#voterSet = voterSet
   }
@@ -53,14 +68,27 @@ export class Stalls {
     if (inherited !== undefined && now < inherited.until) inherited.ms = Math.max(inherited.ms, ms)
   }
 
-  /** Another peer has lost its lease while it was alive. */
-  onOtherLost(now: Instant): void {
+  /** A leader has lost its lease while it was alive. `stalls` is undefined unless it kept stalling. */
+  onLost(leader: PeerId, stalls: LeaderStalls | undefined, now: Instant): void {
+    const until = now + 2 * this.#recentMs
+    const ms = stalls?.wereTolerated ? Number.POSITIVE_INFINITY : stalls?.ms
+    if (ms !== undefined) this.baseline.onLost(leader, ms, until)
+    if (leader === this.#id) return
     const wasStalling = this.repeatedMs(now) !== undefined
-    this.#inherited = wasStalling ? undefined : { until: now + 2 * this.#recentMs, ms: 0 }
+    this.#inherited = wasStalling ? undefined : { until, ms: 0 }
   }
 
-  onFollowing(): void {
+  /** A priority can bring the leadership back to this peer, so its own stalls make a baseline too. */
+  onFollowing(now: Instant): void {
     this.#inherited = undefined
+    const ms = this.longestMs(now)
+    this.baseline.onReport(this.#id, this.#endangersLease(ms ?? 0) ? ms : undefined, now)
+  }
+
+  /** Whether this peer keeps stalling as an earlier leader did. */
+  repeatsBaseline(now: Instant): boolean {
+    if (this.baseline.ms(now) === 0 || this.longestMs(now) === undefined) return false
+    return this.repeatedMs(now) !== undefined
   }
 
   /** What an acknowledgement reports; undefined without a recent stall. */
@@ -73,6 +101,7 @@ export class Stalls {
   /** Takes a voter's report. An earlier release reports nothing, so it never counts as healthy. */
   onAck(from: PeerId, stallMs: number | undefined, now: Instant): void {
     const isStalling = this.#endangersLease(stallMs ?? 0)
+    this.baseline.onReport(from, isStalling ? stallMs : undefined, now)
     if (isStalling !== this.isStalling(from)) {
       this.#stalling = this.#voterSet.voters.filter((voter) =>
         voter === from ? isStalling : this.isStalling(voter),
@@ -90,7 +119,8 @@ export class Stalls {
 
   /** A healthy voter that can do the work, if this peer is sick. */
   healthierVoter(now: Instant): PeerId | undefined {
-    if ((this.repeatedMs(now) ?? 0) <= 2 * (this.#inherited?.ms ?? 0)) return undefined
+    const workMs = Math.max(this.#inherited?.ms ?? 0, this.baseline.ms(now))
+    if ((this.repeatedMs(now) ?? 0) <= 2 * workMs) return undefined
     const { voters } = this.#voterSet
     const healthy = voters.filter((voter) => this.#healthyAt.has(voter))
     const successor = healthy.find((voter) => this.#successors?.includes(voter) ?? true)

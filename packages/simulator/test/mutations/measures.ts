@@ -1,4 +1,8 @@
 /** The measures against overload, each with the edit that removes it and the scenario that then fails. */
+import {
+  batchAtPreferredLeader,
+  leaderBatches,
+} from '../../src/scenarios/election/leader-batches.ts'
 import { leaderKeepsStalling } from '../../src/scenarios/election/lost-leases.ts'
 import * as failover from '../../src/scenarios/network/large-failover.ts'
 import * as overload from '../../src/scenarios/network/overload.ts'
@@ -11,6 +15,20 @@ export const measures = [
     find: 'this.#lostLeases.stickinessMs(this.#now) ?? 0',
     replace: '0',
     scenario: leaderKeepsStalling,
+  },
+  {
+    name: "a successor expects the stalls of the leader's work",
+    file: 'election/src/leader/stalls.ts',
+    find: 'if (ms !== undefined) this.baseline.onLost(leader, ms, until)',
+    replace: '',
+    scenario: leaderBatches[0],
+  },
+  {
+    name: 'a preferred voter that has stalled as the leader follows for a while',
+    file: 'cluster/src/autopilot/transfer-policy.ts',
+    find: 'hasStalledAsLeader && !isBusier?.(peer)',
+    replace: 'false',
+    scenario: batchAtPreferredLeader,
   },
   {
     name: 'spare dials wait for a failover',

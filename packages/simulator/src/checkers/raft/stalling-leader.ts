@@ -7,6 +7,20 @@ import type { Simulation } from '../../simulation.ts'
 /** In usual election timeouts: 10 s with the default timing. */
 const boundTimeouts = 25
 
+/** A baseline from the stalls of an earlier leader must expire within this time. */
+const baselineTimeouts = 200
+
+/** V4 holds for a leader without a baseline, and random pauses can have left one. */
+export function awaitExpiredBaseline(simulation: Simulation): void {
+  const run = simulation.leader()?.run
+  if (run === undefined) return
+  const { election, settings } = run.host.cluster
+  const hasExpired = () => election.workBaseline.ms(run.process.clock.now()) === 0
+  if (hasExpired() || simulation.until(hasExpired, baselineTimeouts * settings.timing.stickinessMs))
+    return
+  simulation.report('V4', 'a leader that does not stall keeps its baseline')
+}
+
 /**
  * Pauses the leader for ever longer, as before it runs out of memory. The pauses end up at `timeouts`
  * election timeouts, but stay short enough for a longer election timeout to hide them.
