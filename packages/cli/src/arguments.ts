@@ -15,7 +15,7 @@ function forFlag<Value>(parse: (text: string) => Value): (text: string) => Value
   }
 }
 
-export const { parseList } = parsers
+export const { parseInterfaces, parseList } = parsers
 export const parseInteger = forFlag(parsers.parseInteger)
 export const parsePort = forFlag(parsers.parsePort)
 export const parseNumbers = forFlag(parsers.parseNumbers)

@@ -1,5 +1,11 @@
 /** Assembles the commands, runs one, and turns its outcome into an exit code. */
-import { isServiceLink, peerVariables, variablesIn } from '@quorate/peer/internal'
+import {
+  isServiceLink,
+  peerVariables,
+  secretNames,
+  slipInValue,
+  variablesIn,
+} from '@quorate/peer/internal'
 import { Command, CommanderError } from 'commander'
 import { addAdminCommands } from './commands/admin.ts'
 import { addBackupCommands } from './commands/backup.ts'
@@ -64,6 +70,14 @@ function cleanVariables(program: Command): void {
   }
 }
 
+/** The peer warns of a secret by itself. */
+function warnOfSlips({ output }: CommandContext): void {
+  for (const name of peerVariables.filter((one) => !secretNames.includes(one))) {
+    const slip = slipInValue(name, process.env[name] ?? '')
+    if (slip !== undefined) output.note(`quorate: warning: ${slip}`)
+  }
+}
+
 function define(program: Command, context: CommandContext, args: readonly string[]): void {
   program
     .description('Inspect and operate a Quorate cluster. The command joins it as an observer.')
@@ -74,6 +88,7 @@ function define(program: Command, context: CommandContext, args: readonly string
     .showHelpAfterError('Add --help for usage and examples.')
     .hook('preAction', () => {
       context.output.isJson = context.flags.json === true
+      warnOfSlips(context)
     })
     .addHelpText(
       'after',

@@ -12,7 +12,9 @@ describe("the command in a service's environment", () => {
     const ofFlags = [...program.options, ...program.commands[0].options]
       .flatMap(({ envVar }) => envVar ?? [])
       .filter((name) => !/ZOOKEEPER|TIMEOUT/.test(name))
-    const read = [...ofFlags, 'QUORATE_LAN', 'QUORATE_SECRET']
+    // The command reads these by itself, except WORKER, which is for a process with an application.
+    const others = ['LAN', 'ADOPT', 'SECRET', 'SECOND_SECRET', 'SECOND_SECRET_FILE', 'WORKER']
+    const read = [...ofFlags, ...others.map((name) => `QUORATE_${name}`)]
     assert.deepEqual(read.sort(), [...peerVariables].sort())
   })
 

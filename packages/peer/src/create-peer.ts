@@ -5,11 +5,12 @@ import { detached } from './async/async-context.ts'
 import type { HostFactory } from './contract/peer-host.ts'
 import type { PeerSettings } from './core/settings.ts'
 import { retirements } from './core/shutdown.ts'
+import type { EnvOptions } from './env/options-from-env.ts'
+import { startWarnings } from './env/start-warnings.ts'
 import { openSoundPorts } from './host/open-sound-ports.ts'
 import { onPorts } from './host/ports-host.ts'
 import { stoppedError } from './model/errors.ts'
 import { defaultName } from './options/default-name.ts'
-import { likelyMistakes } from './options/likely-mistakes.ts'
 import { expectsOthers, type PeerOptions, type ResolvedOptions } from './options/peer-options.ts'
 import { resolveOptions } from './options/resolve.ts'
 import { Peer } from './peer.ts'
@@ -35,8 +36,8 @@ import { inWorker } from './worker/main/worker-host.ts'
  * ERR_QUORATE_ADDRESS_UNAVAILABLE, ERR_QUORATE_TRANSPORT_UNAVAILABLE, ERR_QUORATE_KUBERNETES.
  * Nothing is left open.
  */
-export async function createPeer(options: PeerOptions): Promise<Peer> {
-  return await startPeer(options, { isShared: false })
+export async function createPeer(options: PeerOptions | EnvOptions): Promise<Peer> {
+  return await startPeer(options as PeerOptions, { isShared: false })
 }
 
 /** `signal` ends only the wait for a network. */
@@ -45,9 +46,9 @@ export async function startPeer(
   { isShared, signal }: { readonly isShared: boolean; readonly signal?: AbortSignal },
 ): Promise<Peer> {
   const resolved = resolveOptions(options)
-  for (const { option, text } of likelyMistakes(options, process.env)) {
-    warnAbout(resolved, text, { option })
-  }
+  const { missingHost, mistakes } = startWarnings(options)
+  if (missingHost !== undefined) warnAbout({ cluster: resolved.cluster }, missingHost)
+  for (const { option, text } of mistakes) warnAbout(resolved, text, { option })
   // The peer outlives the request that may have created it.
   return await detached(() => create(resolved, isShared, signal))
 }

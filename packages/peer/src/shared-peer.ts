@@ -2,6 +2,7 @@
 
 import { processWide } from './async/process-wide.ts'
 import { startPeer } from './create-peer.ts'
+import type { EnvOptions } from './env/options-from-env.ts'
 import type { PeerOptions } from './options/peer-options.ts'
 import { resolveOptions } from './options/resolve.ts'
 import type { Peer } from './peer.ts'
@@ -29,7 +30,11 @@ const byCluster = processWide('sharedPeers', () => new Map<string, Shared>())
  *
  * @throws as `createPeer`
  */
-export async function sharedPeer(options: PeerOptions): Promise<Peer> {
+export async function sharedPeer(options: PeerOptions | EnvOptions): Promise<Peer> {
+  return await findOrStart(options as PeerOptions)
+}
+
+async function findOrStart(options: PeerOptions): Promise<Peer> {
   for (;;) {
     const shared = byCluster.get(options?.cluster)
     if (shared === undefined) return await start(options)

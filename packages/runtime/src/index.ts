@@ -48,6 +48,8 @@ export { lifelineObstacle } from './lifelines/obstacle.ts'
 export { bindError } from './net/bind-error.ts'
 export { chooseLanAddress } from './net/lan-address.ts'
 export { lostAddressCheck } from './net/lost-address.ts'
+/** @internal */
+export { readInterfaces } from './net/system-interfaces.ts'
 export { awaitNetwork, openPorts } from './open-ports.ts'
 export type { PortsOptions, ResolveFunction, RuntimeWarning } from './options.ts'
 /** @internal */

@@ -89,14 +89,21 @@ for (const worker of [false, true]) {
   const options = { bootstrap: { expect: 1 }, discovery: { lan: false }, storage, worker }
   const peer = await createPeer({ cluster: 'installed', ...options })
   await peer.ready()
-  const held = await lock(peer, 'a').acquire()
+  export const ofScript = { ...optionsFromEnv(process.env, { script: true }), releaseOnExit: true }
+await createPeer(ofScript)
+await createPeer(optionsFromEnv(process.env, { script: true }))
+await sharedPeer(optionsFromEnv(process.env, { required: true }))
+await createPeer({ cluster: 'typed', ...optionsFromEnv(process.env, { required: true }) })
+// @ts-expect-error: only the variables may lack the cluster's name
+await createPeer({ bootstrap: 'auto' })
+const held = await lock(peer, 'a').acquire()
   if (held.isHeld) console.log('held')
   await peer.stop()
 }
 `
 
 const typedProgram = `
-import { createPeer, GuardedEmitter, type Peer } from 'quorate'
+import { createPeer, GuardedEmitter, optionsFromEnv, type Peer, sharedPeer } from 'quorate'
 import type { ClusterOptions } from 'quorate/cluster'
 import { lock } from 'quorate/recipes'
 export type Options = ClusterOptions

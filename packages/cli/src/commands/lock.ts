@@ -84,7 +84,7 @@ async function runLocked(
 ): Promise<void> {
   const descriptors = inheritedDescriptors()
   const relay = new SignalRelay(context.interrupts)
-  const { QUORATE_SECRET: _, ...withoutSecret } = process.env
+  const { QUORATE_SECRET: _, QUORATE_SECOND_SECRET: __, ...withoutSecret } = process.env
   const peer = await context.connect()
   let watchdog = await Watchdog.start(withoutSecret, descriptors)
   const held = await acquire(context, peer, name, flags)

@@ -2,12 +2,13 @@
 import { aborted } from 'node:util'
 import { openGateway } from '@quorate/gateway'
 import type { PeerOptions } from '@quorate/peer'
-import { internalsOf } from '@quorate/peer/internal'
+import { internalsOf, parsers } from '@quorate/peer/internal'
 import type { Command } from 'commander'
 import {
   parseBootstrap,
   parseCrashEvidence,
   parseInteger,
+  parseList,
   parseNumbers,
   parseTiming,
 } from '../arguments.ts'
@@ -26,7 +27,7 @@ import {
 
 type Flags = Pick<
   PeerOptions,
-  'bootstrap' | 'name' | 'voters' | 'priority' | 'timing' | 'limits' | 'crashEvidence'
+  'allow' | 'bootstrap' | 'name' | 'voters' | 'priority' | 'timing' | 'limits' | 'crashEvidence'
 > &
   GatewayFlags & {
     readonly data?: string
@@ -51,9 +52,10 @@ export function addServeCommand(program: Command, context: CommandContext): void
     )
     .action((flags: Flags) => serve(context, flags))
   const options = [
-    flag('--bootstrap <auto|n>', 'how to start a cluster; by default, only join one').argParser(
-      parseBootstrap,
-    ),
+    flag(
+      '--bootstrap <auto|n|none>',
+      'how to start a cluster; by default, only join one',
+    ).argParser(parseBootstrap),
     flag('--discovery-lag-ms <ms>', 'how long the list of replicas may lag').argParser(
       parseInteger,
     ),
@@ -68,15 +70,23 @@ export function addServeCommand(program: Command, context: CommandContext): void
       '--crash-evidence <lifelines|auto|off|cidr,…>',
       'what proves a crash; use lifelines on several machines',
     ).argParser(parseCrashEvidence),
+    flag('--allow <id,…>', 'the only peers that may connect').argParser(parseList),
     ...gatewayFlags(),
   ]
   for (const option of options) command.addOption(option)
-  command.option('--adopt', 'accept a copied or moved --data directory')
+  command.option('--adopt', 'accept a copied or moved --data directory (env: QUORATE_ADOPT=true)')
 }
 
 async function serve(context: CommandContext, flags: Flags): Promise<void> {
   const { output, signal } = context
-  const { data, adopt, election, discoveryLagMs: lagMs, ...options } = withoutGatewayFlags(flags)
+  const {
+    data,
+    adopt: hasFlag,
+    election,
+    discoveryLagMs: lagMs,
+    ...options
+  } = withoutGatewayFlags(flags)
+  const adopt = hasFlag ?? parsers.isOn(process.env.QUORATE_ADOPT ?? '')
   // Refuse wrong options before the peer joins and becomes a voter.
   const gatewayPorts = await gatewayOptionsOf(flags)
   if (adopt && data === undefined) throw new Failure(exitCodes.usage, '--adopt needs --data')
@@ -84,6 +94,8 @@ async function serve(context: CommandContext, flags: Flags): Promise<void> {
   const starting = context.start({
     ...shared,
     ...options,
+    // Commander turns the result for `none` into an empty string.
+    bootstrap: options.bootstrap || undefined,
     discovery: { ...shared.discovery, lagMs },
     zookeeperLimits: gatewayPorts.length > 0,
     storage: data === undefined ? undefined : { directory: data, adopt },

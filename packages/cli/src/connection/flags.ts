@@ -5,7 +5,14 @@ import type { PeerOptions } from '@quorate/peer'
 import { parsers } from '@quorate/peer/internal'
 import { chooseLanAddress, readAddressFile } from '@quorate/runtime'
 import { type Command, Option } from 'commander'
-import { type Listen, parseInteger, parseList, parseListen, parseTimeout } from '../arguments.ts'
+import {
+  type Listen,
+  parseInteger,
+  parseInterfaces,
+  parseList,
+  parseListen,
+  parseTimeout,
+} from '../arguments.ts'
 import { pause } from '../deadline.ts'
 import { exitCodes, Failure } from '../failure.ts'
 import { dualStackHost } from './dual-stack.ts'
@@ -22,6 +29,7 @@ export interface SharedFlags extends KubernetesFlags {
   readonly dns?: readonly string[]
   readonly peersFile?: string
   readonly lan: boolean
+  readonly lanInterfaces?: { readonly interfaces: readonly string[] }
   readonly secretFile?: readonly string[]
   readonly listen?: Listen
   readonly advertise?: string
@@ -48,6 +56,9 @@ export function addSharedFlags(program: Command): void {
     flag('--kubernetes-port <port>', "the peers' port in those pods").argParser(parseInteger),
     flag('--kubernetes-container <name>', 'the container that runs the peer'),
     new Option('--no-lan', 'do not use multicast DNS (env: QUORATE_LAN=false)'),
+    flag('--lan-interfaces <name,…>', 'the interfaces of the LAN, best first').argParser(
+      parseInterfaces,
+    ),
     flag(
       '--secret-file <file>',
       'the secret, or set QUORATE_SECRET; twice during a rotation',
@@ -75,7 +86,10 @@ export function observerFlags(program: Command): SharedFlags {
   const { host: given = '127.0.0.1', port } = flags.listen ?? {}
   if (program.getOptionValueSource('listen') !== 'env' || !port) return flags
   const { advertise, listen: _, ...rest } = flags
-  const host = given === 'lan' ? (parseAddress(advertise ?? '')?.host ?? chooseLanAddress()) : given
+  const host =
+    given === 'lan'
+      ? (parseAddress(advertise ?? '')?.host ?? chooseLanAddress(flags.lanInterfaces))
+      : given
   if (host === undefined) return { ...rest, listen: { host: given } }
   const isWildcard = host === '0.0.0.0' || host === '::'
   const own = isWildcard ? advertise : `${host.includes(':') ? `[${host}]` : host}:${port}`
@@ -118,7 +132,7 @@ export async function peerOptionsOf(flags: SharedFlags): Promise<PeerOptions> {
     listen: { host: host === '127.0.0.1' && !isNamed ? undefined : host, port: listen?.port },
     advertise: advertise === undefined ? undefined : [advertise],
     discovery: {
-      lan: usesLan(flags),
+      lan: usesLan(flags) && (flags.lanInterfaces ?? true),
       seeds,
       dns: dns.length > 0 ? dns : undefined,
       file: peersFile,

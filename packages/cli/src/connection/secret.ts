@@ -2,17 +2,21 @@
 import { createReadStream } from 'node:fs'
 import { buffer } from 'node:stream/consumers'
 import { mayHoldSecret, notShown, type Secret, type Secrets } from '@quorate/kernel'
-import { secretFile } from '@quorate/peer/internal'
+import { secretFile, secretNames } from '@quorate/peer/internal'
 import { exitCodes, Failure } from '../failure.ts'
 
-/** Files take precedence over `QUORATE_SECRET`. Of two, the peer encrypts with the first. */
+/** Files take precedence over the variables. Of two, the peer encrypts with the first. */
 export async function readSecrets(files: readonly string[] = []): Promise<Secrets | undefined> {
   const [first, second, ...more] = await Promise.all([...new Set(files)].map(readSecret))
   if (more.length > 0) {
     throw new Failure(exitCodes.usage, 'pass --secret-file once, or twice during a rotation')
   }
-  if (first === undefined) return process.env.QUORATE_SECRET
-  return second === undefined ? first : [first, second]
+  const { QUORATE_SECRET, QUORATE_SECOND_SECRET, QUORATE_SECOND_SECRET_FILE: file } = process.env
+  const encrypting = first ?? QUORATE_SECRET
+  const accepted = second ?? (file === undefined ? QUORATE_SECOND_SECRET : await readSecret(file))
+  if (accepted === undefined) return encrypting
+  if (encrypting !== undefined) return [encrypting, accepted]
+  throw new Failure(exitCodes.usage, 'a second secret needs QUORATE_SECRET or --secret-file')
 }
 
 /** Reads asynchronously, so that Ctrl-C ends the wait for a pipe or a terminal. */
@@ -27,13 +31,13 @@ async function readSecret(file: string): Promise<Secret> {
 
 /** Hides the arguments in an error message that may be secrets, under whichever flag they came. */
 export function hideSecrets(message: string, args: readonly string[]): string {
-  const own = process.env.QUORATE_SECRET?.trim()
+  const own = secretNames.map((name) => process.env[name]?.trim())
   const secrets = args.flatMap((argument) => {
     const [, flag = '', value = argument] = /^(--[\w-]+)=(.+)$/s.exec(argument) ?? []
     const isNamed = /secret|key|passw|token|auth/i.test(flag) && !flag.endsWith('-file')
     // A key's path can look like base64, and a flag like the line of an environment file.
     const isRandom = !/^[/-]/.test(value) && mayHoldSecret(value)
-    return value.length >= 4 && (isNamed || isRandom || value === own) ? [value] : []
+    return value.length >= 4 && (isNamed || isRandom || own.includes(value)) ? [value] : []
   })
   return secrets.reduce((rest, secret) => rest.replaceAll(secret, notShown), message)
 }

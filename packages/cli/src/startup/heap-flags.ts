@@ -47,7 +47,12 @@ function isNodeWithExecve(): boolean {
  */
 function needsDescriptors(): boolean {
   const { channel, execArgv, argv, env } = process
-  const settings = [...execArgv, ...argv, env.QUORATE_SECRET_FILE ?? '']
+  const settings = [
+    ...execArgv,
+    ...argv,
+    env.QUORATE_SECRET_FILE ?? '',
+    env.QUORATE_SECOND_SECRET_FILE ?? '',
+  ]
   if (channel !== undefined || settings.some((it) => descriptorPath.test(it))) return true
   return closedDescriptors.some(isFileOrDirectory)
 }

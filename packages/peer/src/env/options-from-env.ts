@@ -1,12 +1,15 @@
 /** `optionsFromEnv`: the options of `createPeer` that the variables of `quorate serve` stand for. */
-import { notShown, optionError, QuorateError, withoutSecrets } from '@quorate/kernel'
-import { emitWarning, resolveDnsNames, resolvePortsOptions } from '@quorate/runtime'
+import { notShown, optionError, QuorateError, type Secret, withoutSecrets } from '@quorate/kernel'
+import { emitWarning, resolveDnsNames, resolvePortsOptions, rotationRule } from '@quorate/runtime'
+import { requireBoolean, requireFields, requireRule } from '../arguments/rules.ts'
 import type { PeerOptions } from '../options/peer-options.ts'
 import { resolveOptions } from '../options/resolve.ts'
-import { didYouMean, nearestNames } from '../reporting/nearest-names.ts'
 import * as parsers from './parsers.ts'
+import { scriptOptions } from './script-options.ts'
 import { readSecretFile } from './secret-file.ts'
-import { type Environment, variablesIn, verbatimNames } from './variables.ts'
+import { slipInName, slipInValue } from './slips.ts'
+import { oneMachineAdvice, recordRead } from './start-warnings.ts'
+import { type Environment, secretNames, variablesIn } from './variables.ts'
 
 type Row = readonly [option: string, parse: (text: string) => unknown]
 
@@ -16,12 +19,16 @@ const asIs = (text: string) => text
 const rows: Readonly<Record<string, Row>> = {
   QUORATE_SECRET: ['secret', asIs],
   QUORATE_SECRET_FILE: ['secret', readSecretFile],
+  QUORATE_SECOND_SECRET: ['secondSecret', checkedSecret],
+  QUORATE_SECOND_SECRET_FILE: ['secondSecret', (file) => checkedSecret(readSecretFile(file))],
+  QUORATE_ALLOW: ['allow', parsers.parseList],
   QUORATE_CLUSTER: ['cluster', asIs],
   QUORATE_NAME: ['name', asIs],
   QUORATE_LISTEN: ['listen', parsers.parseListen],
   QUORATE_ADVERTISE: ['advertise', (text) => [text]],
   QUORATE_TRANSPORT: ['transport', asIs],
   QUORATE_LAN: ['discovery.lan', parsers.parseSwitch],
+  QUORATE_LAN_INTERFACES: ['discovery.lan', parsers.parseInterfaces],
   QUORATE_SEEDS: ['discovery.seeds', parsers.parseList],
   QUORATE_DNS: ['discovery.dns', parsers.parseList],
   QUORATE_PEERS_FILE: ['discovery.file', asIs],
@@ -32,42 +39,102 @@ const rows: Readonly<Record<string, Row>> = {
   QUORATE_KUBERNETES_CONTAINER: ['discovery.kubernetes.container', asIs],
   QUORATE_BOOTSTRAP: ['bootstrap', parsers.parseBootstrap],
   QUORATE_DATA: ['storage.directory', asIs],
+  QUORATE_ADOPT: ['storage.adopt', parsers.parseSwitch],
   QUORATE_VOTERS: ['voters', parsers.parseInteger],
   QUORATE_PRIORITY: ['priority', parsers.parseInteger],
   QUORATE_TIMING: ['timing', parsers.parseTiming],
   QUORATE_LIMITS: ['limits', parsers.parseNumbers],
   QUORATE_ELECTION: ['election.algorithm', asIs],
   QUORATE_CRASH_EVIDENCE: ['crashEvidence', parsers.parseCrashEvidence],
+  QUORATE_WORKER: ['worker', parsers.parseSwitch],
 }
 
 export const peerVariables: readonly string[] = Object.keys(rows)
 
-/** The command reads or sets these, but not for a peer. */
-const ofCommand = /^QUORATE_(TIMEOUT|LOCK|LOCK_HOLDERS|FENCING_TOKEN|UI_\w+|ZOOKEEPER(_\w+)?)$/
+/**
+ * What `optionsFromEnv` returns for a second argument. `createPeer` accepts it alone, and then throws
+ * if it lacks `cluster`. With `cluster` as a required field, the compiler would refuse to spread it
+ * after the code's own. The marker exists only in the type.
+ */
+export type EnvOptions = Partial<PeerOptions> & { readonly '~env': undefined }
+
+interface Use {
+  /** Throws unless `QUORATE_LISTEN` names a host. Pass it in production. @default false */
+  readonly required?: boolean | undefined
+  /**
+   * Returns the options for a script in a replica's environment: no vote, `storage`, `bootstrap` or
+   * `advertise`, and its own name and port. They override the code's. @default false
+   */
+  readonly script?: boolean | undefined
+}
 
 /**
  * Reads the variables of `quorate serve`, such as `QUORATE_LISTEN` and `QUORATE_SECRET_FILE`, and
  * returns only the options whose variables are set. Spread the result last, as in
- * `createPeer({ cluster: 'orders', ...optionsFromEnv() })`. An unknown `QUORATE_` name causes a
- * process warning. See docs/reference/options.md.
+ * `createPeer({ cluster: 'orders', ...optionsFromEnv(process.env, { required: true }) })`. An unknown
+ * `QUORATE_` name causes a process warning, as does a value such as `${NAME}`. In production or in a
+ * pod, so does a later peer without `listen.host`. See docs/reference/options.md.
  *
- * @throws QuorateError ERR_QUORATE_OPTION with the variable's name: its value is invalid, or it sets
- * discovery while `QUORATE_LISTEN` names no host.
+ * @throws QuorateError ERR_QUORATE_OPTION with the variable's name: its value is invalid, or
+ * `QUORATE_LISTEN` names no host although `required` or a variable of discovery is set.
  */
-export function optionsFromEnv(env: Environment = process.env): Partial<PeerOptions> {
+export function optionsFromEnv(env: Environment | undefined, use: Use): EnvOptions
+export function optionsFromEnv(env?: Environment): Partial<PeerOptions>
+export function optionsFromEnv(
+  env: Environment = process.env,
+  use: Use = {},
+): Partial<PeerOptions> {
+  const { required, script } = checkedUse(env, use)
   const variables = variablesIn(env)
-  warnOfSlips(variables)
-  const options: Partial<PeerOptions> = {}
+  for (const [name, text] of variables) {
+    const slip = name in rows ? slipInValue(name, text) : slipInName(name, peerVariables)
+    if (slip !== undefined) emitWarning(slip)
+  }
+  recordRead(env)
+  if (parsers.isOff(variables.get('QUORATE_ADOPT') ?? '')) variables.delete('QUORATE_ADOPT')
+  const read: Partial<PeerOptions> & { secondSecret?: Secret } = {}
   try {
     for (const [name, [option, parse]] of Object.entries(rows)) {
       const text = variables.get(name)
-      if (text !== undefined) setAt(options, option, parsed(name, text, parse))
+      if (text !== undefined) setAt(read, option, parsed(name, text, parse))
     }
+    const { secondSecret, ...given } = read
+    if (required && given.listen?.host === undefined) {
+      throw refusal('QUORATE_LISTEN', variables.get('QUORATE_LISTEN'), requiredRule)
+    }
+    const options = script ? scriptOptions(given) : given
     requireCompanions(variables, options)
     checkValues(variables, options)
-    return options
+    if (secondSecret === undefined) return options
+    return { ...options, secret: [options.secret as Secret, secondSecret] }
   } catch (error) {
-    throw withoutSecrets(error, [options.secret, variables.get('QUORATE_SECRET')])
+    const texts = secretNames.map((name) => variables.get(name))
+    throw withoutSecrets(error, [read.secret, read.secondSecret, ...texts])
+  }
+}
+
+const requiredRule = `this machine's host and port, such as 10.0.0.1:7400, or each machine starts its own cluster (check that the variables reach the process; ${oneMachineAdvice})`
+
+function checkedUse(env: Environment, use: Use): Use {
+  // Read as an environment, `{ required: true }` would require nothing.
+  const isMisplaced = [env.required, env.script].some((value) => typeof value === 'boolean')
+  const rule = 'the variables, as in optionsFromEnv(process.env, { required: true })'
+  requireRule('env', notShown, !isMisplaced, rule)
+  requireFields(undefined, use, ['required', 'script'])
+  const { required = false, script = false } = use
+  return {
+    required: requireBoolean('required', required),
+    script: requireBoolean('script', script),
+  }
+}
+
+/** Checks the second secret by itself, so that an error names the right variable. */
+function checkedSecret(secret: Secret): Secret {
+  try {
+    rotationRule('any', secret)
+    return secret
+  } catch (error) {
+    throw error instanceof QuorateError ? new parsers.UnreadableText(`${error.data.rule}`) : error
   }
 }
 
@@ -86,21 +153,35 @@ function setAt(options: object, path: string, value: unknown): void {
   if (rest.length > 0) setAt(target[field] as object, rest.join('.'), value)
 }
 
+/** The start of some names, the variable that they need, and what that holds. */
+const companions = [
+  ['QUORATE_KUBERNETES_', 'QUORATE_KUBERNETES', 'a selector such as app=orders'],
+  ['QUORATE_SECOND_SECRET', 'QUORATE_SECRET', 'the secret that encrypts'],
+  ['QUORATE_ADOPT', 'QUORATE_DATA', 'a directory'],
+] as const
+
 function requireCompanions(
   variables: Map<string, string>,
   { listen, discovery }: Partial<PeerOptions>,
 ): void {
   const names = peerVariables.filter((name) => variables.has(name))
-  const detail = names.find((name) => name.startsWith('QUORATE_KUBERNETES_'))
-  if (detail !== undefined && !variables.has('QUORATE_KUBERNETES')) {
+  for (const [details, main, rule] of companions) {
+    const detail = names.find((name) => name.startsWith(details))
+    if (detail === undefined || variables.has(main) || names.includes(`${main}_FILE`)) continue
+    throw refusal(main, undefined, `${rule} when ${detail} is set`)
+  }
+  if (
+    variables.has('QUORATE_LAN_INTERFACES') &&
+    parsers.isOff(variables.get('QUORATE_LAN') ?? '')
+  ) {
     throw refusal(
-      'QUORATE_KUBERNETES',
-      undefined,
-      `a selector such as app=orders when ${detail} is set`,
+      'QUORATE_LAN',
+      variables.get('QUORATE_LAN'),
+      'true when QUORATE_LAN_INTERFACES is set',
     )
   }
   const list = names.find((name) => /_(SEEDS|DNS|PEERS_FILE|KUBERNETES)$/.test(name))
-  const source = list ?? (discovery?.lan === true ? 'QUORATE_LAN' : undefined)
+  const source = list ?? (discovery?.lan ? names.findLast((name) => /_LAN/.test(name)) : undefined)
   if (source === undefined || listen?.host !== undefined) return
   const rule = `a host and port such as 0.0.0.0:7400 when ${source} is set, or each machine starts its own cluster`
   throw refusal('QUORATE_LISTEN', variables.get('QUORATE_LISTEN'), rule)
@@ -127,25 +208,7 @@ function checkValues(variables: Map<string, string>, options: Partial<PeerOption
 }
 
 function refusal(name: string, text: string | undefined, rule: string): QuorateError {
-  if (name.startsWith('QUORATE_SECRET')) return optionError(name, notShown, rule)
+  if (name.includes('_SECRET') && text !== undefined) return optionError(name, notShown, rule)
   // For a string of digits, the message would advise `Number()`.
   return optionError(name, text && Number.isFinite(Number(text)) ? Number(text) : text, rule)
-}
-
-function warnOfSlips(variables: Map<string, string>): void {
-  const suffixes = peerVariables.map((name) => name.replace('QUORATE', ''))
-  for (const [name, text] of variables) {
-    if (verbatimNames.includes(name) && /^\s*(["']).*\1|\s#\s/s.test(text)) {
-      emitWarning(
-        `${name} contains quotes or a comment, which count as part of it; peers without them belong to another cluster`,
-      )
-    }
-    if (peerVariables.includes(name) || ofCommand.test(name)) continue
-    const nearest = nearestNames(name.toUpperCase().replace('QUORATE', ''), suffixes).map(
-      (one) => `QUORATE${one}`,
-    )
-    const advice = didYouMean(nearest) ?? `the variables are ${peerVariables.join(', ')}`
-    // A name can hold the rest of a line that lacks its equals sign.
-    emitWarning(`optionsFromEnv() ignores the unknown variable ${/^\w+/.exec(name)}; ${advice}`)
-  }
 }

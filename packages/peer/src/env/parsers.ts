@@ -15,8 +15,12 @@ export function isOff(text: string): boolean {
   return /^(false|0|off|no)$/i.test(text.trim())
 }
 
+export function isOn(text: string): boolean {
+  return /^(true|1|on|yes)$/i.test(text.trim())
+}
+
 export function parseSwitch(text: string): boolean {
-  if (isOff(text) || /^(true|1|on|yes)$/i.test(text.trim())) return !isOff(text)
+  if (isOff(text) || isOn(text)) return isOn(text)
   throw new UnreadableText('true or false')
 }
 
@@ -33,6 +37,11 @@ export function parsePort(text: string): number {
 /** Parses a list separated by commas or spaces. A repeated flag adds to the list. */
 export function parseList(text: string, earlier: readonly string[] = []): string[] {
   return [...earlier, ...text.split(/[\s,]+/).filter((entry) => entry !== '')]
+}
+
+/** Splits only at commas, because Windows has names such as `Ethernet 2`. */
+export function parseInterfaces(text: string): { interfaces: string[] } {
+  return { interfaces: text.split(',').map((name) => name.trim()) }
 }
 
 /** Parses `name=number,name=number`. */
@@ -61,10 +70,12 @@ export function parseTiming(text: string): TimingFlag {
   )
 }
 
-export function parseBootstrap(text: string): 'auto' | { expect: number } {
+/** `none` is for a peer that only joins, whatever its code says. */
+export function parseBootstrap(text: string): 'auto' | { expect: number } | undefined {
+  if (text.trim().toLowerCase() === 'none') return undefined
   if (text.trim().toLowerCase() === 'auto') return 'auto'
   if (/^\d+$/.test(text.trim())) return { expect: Number(text) }
-  throw new UnreadableText('auto, or the number of initial voters')
+  throw new UnreadableText('auto, or the number of initial voters, or none')
 }
 
 /** Parses `lifelines`, `auto`, `off`, or the subnets to trust besides those of `auto`. */

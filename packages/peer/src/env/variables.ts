@@ -3,8 +3,10 @@ import { existsSync } from 'node:fs'
 
 export type Environment = Readonly<Record<string, string | undefined>>
 
+export const secretNames: readonly string[] = ['QUORATE_SECRET', 'QUORATE_SECOND_SECRET']
+
 /** Keys derive from these, and the command takes them as they are, so cleaning one would split a cluster. */
-export const verbatimNames: readonly string[] = ['QUORATE_CLUSTER', 'QUORATE_SECRET']
+export const verbatimNames: readonly string[] = ['QUORATE_CLUSTER', ...secretNames]
 
 /** Kubernetes gives every pod such variables for each Service, also for one named `quorate` or `quorate-ui`. */
 export function isServiceLink(name: string, value: string): boolean {

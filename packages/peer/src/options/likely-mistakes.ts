@@ -5,11 +5,14 @@
 import { isUtf8 } from 'node:buffer'
 import { resolve } from 'node:path'
 import type { Secrets } from '@quorate/kernel'
+import { leftoverIn } from './leftovers.ts'
 import type { PeerOptions } from './peer-options.ts'
 
 export interface Mistake {
   readonly option: string
   readonly text: string
+  /** Whether `optionsFromEnv` gives the same warning about a variable. */
+  readonly isLeftover?: boolean
 }
 
 const paddedText =
@@ -37,6 +40,11 @@ export function likelyMistakes(options: PeerOptions, env: NodeJS.ProcessEnv): Mi
     mistakes.push({ option: 'cluster', text })
   }
   if (hasPaddedSecret(secret)) mistakes.push({ option: 'secret', text: paddedSecretText })
+  const leftover = [secret]
+    .flat()
+    .map((one) => (typeof one === 'string' ? leftoverIn(one, { isSecret: true }) : undefined))
+    .find(Boolean)
+  if (leftover) mistakes.push({ option: 'secret', text: `secret ${leftover}`, isLeftover: true })
   const directory = typeof storage === 'string' ? storage : storage?.directory
   if (directory?.startsWith('~')) {
     const text = `storage starts with ~, which only a shell expands, so the directory is ${JSON.stringify(resolve(directory))}; pass that path to keep it, or build another with os.homedir()`

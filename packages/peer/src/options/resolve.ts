@@ -48,7 +48,7 @@ type Resolver = (options: PeerOptions) => Partial<ResolvedOptions>
  * resolver may rely on the checks above it.
  */
 const resolvers = {
-  cluster: ({ cluster }) => ({ cluster: requireText('cluster', cluster) }),
+  cluster: ({ cluster }) => ({ cluster: resolveCluster(cluster) }),
   name: ({ name }) => ({ name: name === undefined ? undefined : requireText('name', name) }),
   secret: (options) => ({ secret: resolveSecret(options) }),
   allow: ({ allow }) => ({ allow: resolveAllow(allow) }),
@@ -100,6 +100,13 @@ function resolveAll(options: PeerOptions): ResolvedOptions {
   requireFields(undefined, options, Object.keys(resolvers))
   const fields = Object.values(resolvers).map((resolve) => resolve(options))
   return Object.assign({}, ...fields) as Pick<ResolvedOptions, ResolvedField>
+}
+
+function resolveCluster(cluster: string): string {
+  const rule =
+    'set in the code, or in QUORATE_CLUSTER for optionsFromEnv(), to a name of 1 to 64 characters'
+  requireRule('cluster', cluster, cluster !== undefined, rule)
+  return requireText('cluster', cluster)
 }
 
 /**

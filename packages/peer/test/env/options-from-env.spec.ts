@@ -1,16 +1,18 @@
 import assert from 'node:assert/strict'
+import { createHash } from 'node:crypto'
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { mock } from 'node:test'
 import { inspect } from 'node:util'
+import { given } from '../../src/arguments/rules.ts'
 import { optionsFromEnv } from '../../src/env/options-from-env.ts'
 import { variablesIn } from '../../src/env/variables.ts'
 
 const secret = 'a passphrase of plain words'
 const prefixed = (env) =>
   Object.fromEntries(Object.entries(env).map(([name, value]) => [`QUORATE_${name}`, value]))
-const read = (env) => optionsFromEnv(prefixed(env))
+const read = (env, use) => optionsFromEnv(prefixed(env), use)
 
 describe('optionsFromEnv', () => {
   let folder: string
@@ -205,6 +207,152 @@ describe('optionsFromEnv', () => {
     assert.equal(warnings.length, 2)
     assert.match(warnings[0], /QUORATE_SEED; did you mean 'QUORATE_SEEDS'\?$/)
     assert.doesNotMatch(warnings.join(), /7400/)
+  })
+
+  it('reads the worker, the allow list, the interfaces and a directory to adopt', () => {
+    const id = `12D3KooW${'a'.repeat(44)}`
+    const env = { WORKER: 'true', ALLOW: `${id},`, DATA: '/data', ADOPT: 'yes', BOOTSTRAP: 'none' }
+    assert.deepEqual(read({ ...env, LISTEN: 'lan', LAN_INTERFACES: 'Ethernet 2, wlan0' }), {
+      worker: true,
+      allow: [id],
+      storage: { directory: '/data', adopt: true },
+      bootstrap: undefined,
+      listen: { host: 'lan' },
+      discovery: { lan: { interfaces: ['Ethernet 2', 'wlan0'] } },
+    })
+    assert.deepEqual(read({ ADOPT: 'false' }), {})
+    for (const [name, bad] of [
+      ['WORKER', { WORKER: 'true', TRANSPORT: 'quic' }],
+      ['ALLOW', { ALLOW: 'api-1' }],
+      ['DATA', { ADOPT: 'true' }],
+      ['LISTEN', { LAN_INTERFACES: 'eth0' }],
+      ['LAN', { LISTEN: 'lan', LAN: 'off', LAN_INTERFACES: 'eth0' }],
+    ]) {
+      assert.throws(() => read(bad), { message: new RegExp(`^QUORATE_${name} must be`) })
+    }
+  })
+
+  it('reads the second secret of a rotation from its own variable or file', () => {
+    const next = 'another passphrase, with a comma'
+    const file = join(folder, 'next')
+    writeFileSync(file, `${next}\r\n`)
+    assert.deepEqual(read({ SECRET: secret, SECOND_SECRET: next }), { secret: [secret, next] })
+    assert.deepEqual(read({ SECRET: secret, SECOND_SECRET_FILE: file }), { secret: [secret, next] })
+    assert.deepEqual(read({ SECRET_FILE: file, SECOND_SECRET: secret }), { secret: [next, secret] })
+    for (const [name, bad] of [
+      ['SECRET', { SECOND_SECRET: next }],
+      ['SECOND_SECRET', { SECRET: secret, SECOND_SECRET: 'passphrase' }],
+      ['SECOND_SECRET_FILE', { SECRET: secret, SECOND_SECRET_FILE: next }],
+      ['VOTERS', { SECRET: secret, SECOND_SECRET: next, VOTERS: next }],
+    ]) {
+      const isRight = (error) =>
+        error.message.startsWith(`QUORATE_${name} must be`) && !/passphrase/.test(inspect(error))
+      assert.throws(() => read(bad), isRight, name)
+    }
+  })
+
+  it('warns of a value that was meant for a shell or a reader, keeps it, and never shows it', () => {
+    const secrets = {
+      'no shell has expanded': [
+        '$(openssl rand -base64 32)',
+        '`cat /run/secrets/orders`',
+        '\u0024{ORDERS_CLUSTER_SECRET}',
+        '$ORDERS_CLUSTER_SECRET',
+        '%ORDERS_CLUSTER_SECRET%',
+        '{{ .Values.orders.secret }}',
+      ],
+      'looks like a path': [
+        '/run/secrets/Orders',
+        './orders-cluster-secret',
+        'secrets/orders-cluster',
+        'C:\\ProgramData\\orders',
+        'orders-cluster.txt',
+      ],
+      comment: ['orders-and-more-words #rotated'],
+    }
+    for (const [finding, values] of Object.entries(secrets)) {
+      for (const value of values) {
+        warnings = []
+        assert.deepEqual(read({ SECRET: value, SECOND_SECRET: value }), { secret: [value, value] })
+        assert.equal(warnings.length, 2, value)
+        assert.match(warnings[1], new RegExp(`^QUORATE_SECOND_SECRET .*${finding}`), value)
+        assert.doesNotMatch(warnings.join(), /orders|openssl/i)
+      }
+    }
+    for (const value of ['$HOME/quorate', 'data-\u0024{STAGE}', './volume #mounted']) {
+      warnings = []
+      const options = read({ DATA: value, CLUSTER: value })
+      assert.deepEqual(options, { cluster: value, storage: { directory: value } })
+      assert.match(warnings.join('\n'), /^QUORATE_DATA contains .*\nQUORATE_CLUSTER contains /)
+    }
+  })
+
+  it('warns of no generated secret', () => {
+    for (let i = 0; i < 300; i++) {
+      const bytes = createHash('sha256').update(String(i)).digest()
+      const SECOND_SECRET = `/${bytes.toString('base64').slice(1, i % 2 ? 32 : 44)}`
+      read({ SECRET: bytes.toString(i % 2 ? 'hex' : 'base64url'), SECOND_SECRET })
+    }
+    read({ SECRET: 'x7$Kq#2m!Pz%9d$wL4^t', NAME: 'till #2', DATA: '\\\\files\\c$\\data' })
+    assert.deepEqual(warnings, [])
+  })
+
+  it('requires a host if asked to, and says how to choose one machine', () => {
+    const message = /^QUORATE_LISTEN must be .* set QUORATE_LISTEN=127\.0\.0\.1 without a port/
+    for (const LISTEN of [undefined, '', ':7400']) {
+      for (const script of [false, true]) {
+        const call = () => read({ LISTEN }, { required: true, script })
+        assert.throws(call, { code: 'ERR_QUORATE_OPTION', message })
+      }
+    }
+    const listen = { host: '127.0.0.1' }
+    assert.deepEqual(read({ LISTEN: '127.0.0.1' }, { required: true }), { listen })
+    assert.deepEqual(read({}, { required: false }), {})
+  })
+
+  it('refuses a second argument that would require nothing', () => {
+    assert.throws(() => optionsFromEnv({ required: true }), { message: /^env must be .*process/ })
+    assert.throws(() => read({}, { require: true }), { message: /did you mean 'required'/ })
+    assert.throws(() => read({}, { required: 'true' }), { message: /^required must be true or/ })
+  })
+
+  describe('for a script', () => {
+    const forScript = (env) => read(env, { script: true })
+
+    it("overrides all that belongs to the replica, in the variables and in the code's options", () => {
+      const env = { LISTEN: '10.0.0.1:7400', SEEDS: '10.0.0.2:7400', WORKER: 'true' }
+      const own = { NAME: 'api', DATA: '/data', BOOTSTRAP: 'auto', ADVERTISE: '192.0.2.1:7400' }
+      const code = { name: 'a', storage: 'b', bootstrap: 'auto', advertise: ['c:1'], voter: true }
+      for (const options of [forScript({ ...env, ...own }), { ...code, ...forScript(env) }]) {
+        assert.deepEqual(given(options), {
+          voter: false,
+          worker: true,
+          listen: { host: '10.0.0.1', port: 0 },
+          discovery: { seeds: ['10.0.0.1:7400', '10.0.0.2:7400'] },
+        })
+      }
+    })
+
+    it("keeps the replica's port for the pods", () => {
+      const env = { LISTEN: '0.0.0.0:7400', KUBERNETES: 'app=a' }
+      assert.deepEqual(forScript(env).discovery, { kubernetes: { selector: 'app=a', port: 7400 } })
+      assert.equal(forScript({ ...env, KUBERNETES_PORT: '7401' }).discovery.kubernetes.port, 7401)
+    })
+
+    it('takes the advertised address of a replica on a wildcard as a seed', () => {
+      const { listen, discovery } = forScript({ LISTEN: '0.0.0.0:7400', ADVERTISE: '192.0.2.1:9' })
+      assert.deepEqual([listen.host, discovery.seeds], ['0.0.0.0', ['192.0.2.1:9']])
+    })
+
+    it('chooses a host that can reach the seeds, if no variable names one', () => {
+      const seeds = ['10.0.0.2:7400', '127.0.0.1:7400', '[fd00::2]:7400', '[::1]:7400']
+      const hosts = seeds.map((SEEDS) => forScript({ SEEDS }).listen.host)
+      assert.deepEqual(hosts, ['0.0.0.0', '127.0.0.1', '::', '::1'])
+    })
+
+    it("leaves the code's discovery alone without variables", () => {
+      assert.equal('discovery' in forScript({}), false)
+    })
   })
 
   it("ignores the variables of Kubernetes' Services and of the command", () => {

@@ -22,6 +22,8 @@ const cases: [string, Partial<PeerOptions>, string[], NodeJS.ProcessEnv?][] = [
   ['a space before the second secret', { secret: [secret, ` ${secret}`] }, ['secret']],
   ['the bytes of a text file', { secret: Buffer.from(`${secret}\r\n`) }, ['secret']],
   ['random bytes that end in 10', { secret: Buffer.from(`${'f3'.repeat(31)}0a`, 'hex') }, []],
+  ['a command as the secret', { secret: `$(echo ${secret})` }, ['secret']],
+  ['a path as the second secret', { secret: [secret, '/run/secrets/orders'] }, ['secret']],
   ['a path from a home directory', { storage: '~/data' }, ['storage']],
   ['the same in the long form', { storage: { directory: '~ada/data' } }, ['storage']],
   ['a tilde later in the path', { storage: './~/PROGRA~1' }, []],
