@@ -27,7 +27,15 @@ import {
 
 type Flags = Pick<
   PeerOptions,
-  'allow' | 'bootstrap' | 'name' | 'voters' | 'priority' | 'timing' | 'limits' | 'crashEvidence'
+  | 'allow'
+  | 'bootstrap'
+  | 'name'
+  | 'voters'
+  | 'priority'
+  | 'timing'
+  | 'limits'
+  | 'crashEvidence'
+  | 'zone'
 > &
   GatewayFlags & {
     readonly data?: string
@@ -63,6 +71,7 @@ export function addServeCommand(program: Command, context: CommandContext): void
     flag('--name <name>', "this peer's display name"),
     flag('--voters <n>', 'the target number of voters of a new cluster').argParser(parseInteger),
     flag('--priority <n>', 'preference for leadership, -100 to 100').argParser(parseInteger),
+    flag('--zone <name>', 'the machines that may fail together, such as eu-west-1a'),
     flag('--timing <preset|name=ms,…>', "the cluster's timing").argParser(parseTiming),
     flag('--limits <name=number,…>', "the cluster's limits").argParser(parseNumbers),
     flag('--election <algorithm>', "the cluster's algorithm").choices(['bully', 'ring']),

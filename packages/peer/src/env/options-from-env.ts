@@ -42,6 +42,7 @@ const rows: Readonly<Record<string, Row>> = {
   QUORATE_ADOPT: ['storage.adopt', parsers.parseSwitch],
   QUORATE_VOTERS: ['voters', parsers.parseInteger],
   QUORATE_PRIORITY: ['priority', parsers.parseInteger],
+  QUORATE_ZONE: ['zone', asIs],
   QUORATE_TIMING: ['timing', parsers.parseTiming],
   QUORATE_LIMITS: ['limits', parsers.parseNumbers],
   QUORATE_ELECTION: ['election.algorithm', asIs],

@@ -230,6 +230,13 @@ export interface PeerOptions {
    */
   readonly priority?: number | undefined
   /**
+   * The group of machines that may fail together with this one, such as `'eu-west-1a'`, in up to 64
+   * characters. Where the running replicas allow it, the leader spreads the votes so that no zone
+   * holds a majority. `priority` outranks zones. An empty string means none.
+   * @default none
+   */
+  readonly zone?: string | undefined
+  /**
    * Size limits for operations and for the whole store of a new cluster. `peer.reconfigure` changes
    * them later. A peer with other limits adopts the cluster's or stops, as described for `timing`.
    * Larger values need more memory on every peer and can delay the leader's heartbeats for longer.
@@ -373,6 +380,7 @@ export interface ResolvedOptions {
   readonly metadata: Uint8Array | undefined
   readonly algorithm: Algorithm
   readonly priority: number
+  readonly zone?: string | undefined
   readonly limits: Limits
   /** Present only with `zookeeperLimits`. */
   readonly limitsPlan?: LimitsPlan

@@ -70,6 +70,7 @@ const resolvers = {
   }),
   election: ({ election }) => ({ algorithm: resolveElection(election) }),
   priority: ({ priority }) => ({ priority: resolvePriority(priority) }),
+  zone: resolveZone,
   limits: ({ limits }) => ({ limits: resolveLimits(limits) }),
   zookeeperLimits: resolveLimitsPlan,
   timing: ({ timing }) => ({ timing: resolveTiming(timing ?? 'lan') }),
@@ -283,6 +284,12 @@ function resolvePriority(priority = 0): number {
   const rule = `a whole number from −${maxPriority} to ${maxPriority}`
   requireRule('priority', priority, isWhole(priority, -maxPriority, maxPriority), rule)
   return priority
+}
+
+/** A zone often comes from a file with a line end, or from a label that the pod lacks. */
+function resolveZone({ zone = '' }: PeerOptions): Pick<ResolvedOptions, 'zone'> {
+  const name = typeof zone === 'string' ? zone.trim() : zone
+  return name === '' ? {} : { zone: requireText('zone', name) }
 }
 
 /** Enough for a short name plus the number of a sequential key. */

@@ -232,6 +232,11 @@ describe('optionsFromEnv', () => {
     }
   })
 
+  it('reads the zone, which is empty in a pod without the label', () => {
+    assert.deepEqual([read({ ZONE: 'eu-1a\r' }), read({ ZONE: '' })], [{ zone: 'eu-1a' }, {}])
+    assert.throws(() => read({ ZONE: 'z'.repeat(65) }), { message: /^QUORATE_ZONE must be/ })
+  })
+
   it('reads the second secret of a rotation from its own variable or file', () => {
     const next = 'another passphrase, with a comma'
     const file = join(folder, 'next')

@@ -9,6 +9,7 @@ const refused: [name: string, options: unknown, option: string, words: RegExp][]
   ['no cluster', {}, 'cluster', /1 to 64 characters, got undefined/],
   ['an empty cluster', { cluster: '' }, 'cluster', /1 to 64 characters, got ""/],
   ['a long name', { cluster: 'a', name: 'n'.repeat(65) }, 'name', /1 to 64 characters/],
+  ['a number as the zone', { cluster: 'c', zone: 1 }, 'zone', /a well-formed string/],
   ['a lone surrogate', { cluster: 'a\ud83d' }, 'cluster', /a well-formed string/],
   ['a name of many bytes', { cluster: '☃'.repeat(43) }, 'cluster', /at most 128 bytes/],
   ['an unknown option', { cluster: 'a', colour: 'red' }, 'colour', /no such option.*cluster/],
