@@ -27,6 +27,8 @@ export interface Emitter<
   Events extends EventMap = EventMap,
   ServerEvents extends EventMap = EventMap,
 > extends Selection<Events> {
+  /** The namespace's name, such as `'/'`. */
+  readonly nsp: string
   of(namespace: string): Emitter<Events, ServerEvents>
   /** @throws QuorateError ERR_QUORATE_OPTION for an acknowledgement */
   serverSideEmit<Name extends keyof ServerEvents>(
@@ -80,6 +82,7 @@ function emitterOf(group: Group, nsp: string): Emitter {
     disconnectSockets: (close = false) => send('disconnect', close, rooms, except),
   })
   return Object.assign(select([], [], {}), {
+    nsp,
     of: (name: string) => emitterOf(group, name.startsWith('/') ? name : `/${name}`),
     serverSideEmit: (...args: unknown[]) => send('server', withoutAck(args)),
   })

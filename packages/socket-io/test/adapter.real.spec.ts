@@ -383,6 +383,7 @@ describe('the Socket.IO adapter', function () {
       const [orders] = [b, c].map((io) => io.of('/orders'))
       const [x, y] = [await connect(b, { nsp: '/orders' }), await connect(c, { nsp: '/orders' })]
       const emitter = createEmitter(cluster.peers[at]).of('orders')
+      assert.deepEqual([emitter.nsp, emitter.of('/').nsp], ['/orders', '/'])
       emitter.volatile.compress(false).to(x.id).to([y.id]).emit('both')
       emitter.in(x.id).socketsJoin(['room'])
       assert.equal(emitter.to('room').emit('inside', Buffer.from('a')), true)
@@ -458,6 +459,34 @@ describe('the Socket.IO adapter', function () {
     await cluster.advance(30_000)
     await stopped
   })
+
+  for (const role of ['leader', 'follower']) {
+    it(`ends the session of a stopping ${role} at once, and then sends its queue`, async () => {
+      const all = await start()
+      const leader = await cluster.leader()
+      const at = cluster.peers.findIndex((one) => (one === leader) === (role === 'leader'))
+      const [peer, watcher] = [cluster.peers[at], cluster.peers[(at + 1) % 3]]
+      const got = []
+      all[(at + 1) % 3].on('row', (n) => got.push(n))
+      await peer.state.create('/held', new Uint8Array(), { ephemeral: true })
+      await cluster.until(() => watcher.state.local.get('/held'))
+      const { broadcast } = peer.messages
+      const slow = Promise.withResolvers()
+      peer.messages.broadcast = (...args) => slow.promise.then(() => broadcast(...args))
+      for (const n of [1, 2, 3]) all[at].serverSideEmit('row', n, Buffer.alloc(2 ** 23))
+      const { signal } = peer.state.session
+      const stopped = peer.stop()
+      assert.ok(signal.aborted)
+      await cluster.advance(1_000)
+      assert.equal(watcher.state.local.get('/held'), undefined)
+      await cluster.advance(10_000)
+      assert.notEqual(await cluster.leader(), peer)
+      slow.resolve()
+      await cluster.until(() => watcher.members.get(peer.id).status === 'left')
+      await stopped
+      assert.deepEqual(got, [1, 2, 3])
+    })
+  }
 
   it('delivers a burst of events of 16 MiB in order', async () => {
     const [a, b] = await start()

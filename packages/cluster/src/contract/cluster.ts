@@ -104,7 +104,13 @@ export type ClusterCommand =
    * Shuts down gracefully, ending in a `left` notice. `retires`: leave permanently, giving up the
    * vote first. `stayMs`: for how long at most a voter that the quorum needs waits for draining peers.
    */
-  | { readonly type: 'leave'; readonly retires: boolean; readonly stayMs?: number }
+  | {
+      readonly type: 'leave'
+      readonly retires: boolean
+      readonly stayMs?: number
+      /** For how long at most the peer stays for the last batch. Its session closes meanwhile. @internal */
+      readonly sendMs?: number
+    }
 
 export type ClusterInput =
   | { readonly type: 'start' }

@@ -21,6 +21,8 @@ export type MessagesCommand =
       readonly taken: readonly (readonly [from: PeerId, bytes: number])[]
       /** The members that owe replies. If one does not answer a probe, its requests fail. */
       readonly awaited?: readonly PeerId[]
+      /** Ends the `sendMs` of a `leave`. @internal */
+      readonly isLast?: boolean
     }
   /** `since`: from when the application wants broadcasts; undefined if it wants none. */
   | {

@@ -78,6 +78,8 @@ export class Messenger implements Component {
   readonly #timer = new CheckTimer()
   /** Until when a shutdown waits for acknowledgements; undefined before one. */
   #lingersUntil: Instant | undefined
+  /** Whether the application still sends in a shutdown. */
+  #isSending = false
   /** Whether all broadcasts have arrived in a shutdown. Later replies do not change that. */
   #isSettled = false
   /** When this identity ended, for the messenger of the next one. */
@@ -103,6 +105,7 @@ export class Messenger implements Component {
   /** Until when a stopping peer stays, so that its last messages arrive; undefined if they have. */
   neededUntil(now: Instant): Instant | undefined {
     if (this.#lingersUntil === undefined || now >= this.#lingersUntil) return undefined
+    if (this.#isSending) return this.#lingersUntil
     const isAwaited = ({ run }: Channel) =>
       !run.outflow.isSettled && !run.progress.isStalled(this.#parts.timing)
     if ([...this.#active].some(isAwaited)) return this.#lingersUntil
@@ -119,6 +122,9 @@ export class Messenger implements Component {
     switch (input.type) {
       case 'send-messages':
         this.#onSend(input, now)
+        if (!input.isLast) break
+        this.#isSending = false
+        this.#lingersUntil &&= Math.min(this.#lingersUntil, now + minStallMs)
         break
       case 'tick':
         if (isDue(this.#upkeepAt, now)) this.#upkeep(now)
@@ -146,7 +152,8 @@ export class Messenger implements Component {
         // The dropped queues must not be published as settled.
         return this.#broadcasts.release()
       case 'leave':
-        this.#lingersUntil ??= now + minStallMs
+        this.#isSending = (input.sendMs ?? 0) > 0
+        this.#lingersUntil ??= now + (input.sendMs ?? 0) + minStallMs
         break
       default:
         return
@@ -420,6 +427,7 @@ export class Messenger implements Component {
     this.#isSettled ||=
       this.#broadcasts.hasSent &&
       this.#lingersUntil !== undefined &&
+      !this.#isSending &&
       [...this.#channels.values()].every((channel) => this.#broadcasts.haveReached(channel))
     const bits =
       messageBits.isSupported |

@@ -1,6 +1,6 @@
 /** Stops a peer's components in order. Only the first request to stop has an effect. */
 import { detached } from '../async/async-context.ts'
-import { runBeforeStop } from '../jobs/before-stop.ts'
+import { beforeStopMs, runBeforeStop } from '../jobs/before-stop.ts'
 import { stoppedError } from '../model/errors.ts'
 import type { PeerComponents } from './components.ts'
 
@@ -10,15 +10,15 @@ export function stopGracefully(peer: PeerComponents, retires: boolean): Promise<
     // The leader's work can still use the peer while it ends.
     const leaderWork = peer.leaderCalls.stop()
     if (leaderWork !== undefined) await Promise.race([leaderWork, peer.left.promise])
-    const sending = runBeforeStop(peer.jobs, peer.left.promise)
-    if (sending !== undefined) await sending
     // End the session locally first: another peer may take its keys before this replica finds out.
     peer.session.end()
     // Ends the wait of a pending `recover` call.
     peer.quorumWatch.stop()
     peer.requests.submit()
-    peer.exchange.beginStop()
-    peer.host.dispatch({ type: 'leave', retires, stayMs: peer.jobs.leftMs })
+    const sending = runBeforeStop(peer.jobs, peer.left.promise)
+    const sendMs = sending === undefined ? 0 : beforeStopMs(peer.jobs)
+    peer.exchange.beginStop(sending)
+    peer.host.dispatch({ type: 'leave', retires, stayMs: peer.jobs.leftMs, sendMs })
     await peer.left.promise
     await end(peer, stoppedError())
   })

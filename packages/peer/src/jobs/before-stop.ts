@@ -1,4 +1,4 @@
-/** Lets the Socket.IO adapter send its own queue before a graceful stop refuses messages. */
+/** Lets the Socket.IO adapter send its own queue while a graceful stop releases the peer's locks. */
 import type { Jobs } from './jobs.ts'
 
 /** `peer.jobs` has a set of functions under this key, which is not public. */

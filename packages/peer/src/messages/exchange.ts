@@ -110,11 +110,19 @@ export class Exchange {
     if (status === 'dead' || status === 'left') this.#handlers.cancel(id)
   }
 
-  /** Gives the host what is still batched here, so that the shutdown waits for it. */
-  beginStop(): void {
-    this.#isStopping = true
+  /**
+   * Gives the host what is still batched here, so that the shutdown waits for it. Further messages
+   * are accepted until `sending` resolves.
+   */
+  beginStop(sending?: Promise<unknown>): void {
+    this.#isStopping = sending === undefined
     this.#handlers.abort(stoppedError())
     this.#sender.flush()
+    void sending?.then(() => {
+      if (this.#isStopping) return
+      this.beginStop()
+      this.#host.dispatch({ type: 'send-messages', batches: [], taken: [], isLast: true })
+    })
   }
 
   stop(reason: unknown): void {

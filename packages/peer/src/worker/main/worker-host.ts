@@ -223,7 +223,8 @@ class WorkerHost implements PeerHost {
    */
   dispatch(command: ClusterCommand): void {
     this.#operationLimit.onCommand(command)
-    if (command.type === 'leave') this.#limitLeaving(command.stayMs ?? 0)
+    if (command.type === 'leave')
+      this.#limitLeaving(Math.max(command.stayMs ?? 0, command.sendMs ?? 0))
     if (this.#commands.push(withOwnBytes(command)) === 1) queueMicrotask(() => this.#flush())
   }
 
