@@ -6,6 +6,8 @@ on:
   pull_request:
   schedule:
     - cron: "17 3 * * 1"
+  # Before a release.
+  workflow_dispatch:
 
 permissions:
   contents: read
@@ -51,9 +53,16 @@ jobs:
       - run: npm test
 
   full:
-    name: All suites
+    name: .ci/run ${{ matrix.part && format('--everything {0}', matrix.part) }}
     runs-on: ubuntu-latest
-    timeout-minutes: 120
+    timeout-minutes: 60
+    strategy:
+      fail-fast: false
+      matrix:
+        # A change gets the plain run. The weekly run and a manual one get every part.
+        part: >-
+          ${{ fromJSON((github.event_name == 'push' || github.event_name == 'pull_request') && '[""]' ||
+          '["core", "quic", "simulator", "model", "recipes", "releases", "network", "zookeeper", "platforms"]') }}
     container:
       # .ci/run installs Debian 12's packages as root.
       image: node:24-bookworm
@@ -67,14 +76,15 @@ jobs:
           fetch-depth: 0
       # The checkout belongs to the runner's user, so git would refuse it to root.
       - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
-      # .ci/run installs Kubernetes with it, and fails without that suite.
+      # .ci/run installs Kubernetes and Windows' Node with it, and fails without their tests.
       - uses: mamba-org/setup-micromamba@v2
-      - run: .ci/run ${{ github.event_name == 'schedule' && '--everything' || '' }}
+        if: matrix.part == 'network' || matrix.part == 'platforms'
+      - run: .ci/run ${{ matrix.part && format('--everything {0}', matrix.part) }}
       - name: Keep failed seeds
         if: failure()
         uses: actions/upload-artifact@v4
         with:
-          name: failed-seeds-${{ github.job }}-${{ github.run_attempt }}
+          name: failed-seeds-${{ github.job }}-${{ strategy.job-index }}-${{ github.run_attempt }}
           path: packages/simulator/failed-seeds.json
 
   seeds:

@@ -6,12 +6,12 @@ import { createRequire } from 'node:module'
 import { fileURLToPath } from 'node:url'
 import { promisify } from 'node:util'
 import { Cluster } from './support/cluster.ts'
-import { requirePackages } from './support/packages.ts'
+import { requireBasicPackages } from './support/packages.ts'
 import { freePorts, Program, python } from './support/programs.ts'
 
 const zookeeper = createRequire(import.meta.url)('node-zookeeper-client')
 
-before(requirePackages)
+before(requireBasicPackages)
 
 describe('other clients', function () {
   this.timeout(180_000)

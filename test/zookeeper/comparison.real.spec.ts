@@ -13,14 +13,14 @@ import { until } from '@quorate/test-support/until'
 import { errors, eventXid, JuteReader, opcodes } from '@quorate/zookeeper'
 import { type Drawn, Requests } from './comparison/requests.ts'
 import { Cluster } from './support/cluster.ts'
-import { requirePackages } from './support/packages.ts'
+import { requireBasicPackages } from './support/packages.ts'
 import { freePorts, java, type Program } from './support/programs.ts'
 import { fourLetters, RawClient } from './support/raw-client.ts'
 
 const seeds = 12
 const bursts = 40
 
-before(requirePackages)
+before(requireBasicPackages)
 
 describe("the comparison with Debian's ZooKeeper", function () {
   this.timeout(240_000)

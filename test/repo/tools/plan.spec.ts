@@ -34,7 +34,10 @@ describe('the plan of a test run', () => {
   })
 
   it('leaves out no slow test with --everything alone', () => {
-    assert.deepEqual(planOf(['--everything']).jobs, planOf(['--full']).jobs)
+    assert.deepEqual(
+      planOf(['--everything']).jobs.map(({ checksEveryStep: _, ...job }) => job),
+      planOf(['--full']).jobs,
+    )
   })
 
   it('has a help text with every option', () => {
@@ -50,7 +53,7 @@ describe('the plan of a test run', () => {
     const overQuic = (...args: string[]) =>
       planOf(args).jobs.filter((job) => job.transport === 'quic')
     assert.ok(overQuic('--long').some(({ name }) => name.includes('auto/one-host')))
-    assert.deepEqual(overQuic('--long', '--everything'), planOf(['--quic']).jobs)
+    assert.deepEqual(overQuic('--long', '--everything'), planOf(['--quic', '--everything']).jobs)
   })
 
   it('limits a job to TCP only if its file also has a job over QUIC', () => {
@@ -160,7 +163,7 @@ describe("the simulator's long files", () => {
   it('check P1 in every step only with --everything', () => {
     const runs = [['--long'], [scenarios], ['--long', '--everything'], [scenarios, '--everything']]
     assert.deepEqual(
-      runs.map((args) => planOf(args).checksEveryStep),
+      runs.map((args) => planOf(args).jobs.every((job) => job.checksEveryStep)),
       [false, false, true, true],
     )
   })

@@ -1,7 +1,7 @@
 /** A reader who has only the end of a log must learn which tests failed, and why. */
 import assert from 'node:assert/strict'
 import { spawnSync } from 'node:child_process'
-import { cpSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
+import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { delimiter, dirname, join } from 'node:path'
 import { command } from '@quorate/tools/command'
@@ -135,11 +135,34 @@ describe('the results of a test run', function () {
       assert.match(lines.join('\n'), /^Everything that .*--bail.*failed\.$/s)
     })
 
-    it('allow skips, and include unchanged tests, only on request', () => {
+    it('allow skips, and run everything, only on request', () => {
       const npm = '[ $3 = test:long ] && echo "$QUORATE_SKIPS" $5; exit 0'
       assert.equal(runCi(npm).lines[0], 'fail')
       assert.equal(runCi(npm, '--allow-skips', '--everything').lines[0], 'allow --everything')
       assert.equal(runCi(npm, '--allow-skip').status, 2)
+    })
+
+    it('come only from the named parts, and from the check and the quick suite only with core', () => {
+      write('.ci/install-programs', '#!/bin/sh\necho "$@" > installed')
+      const calls = (...parts) =>
+        runCi('shift 2; echo "npm $*"', '--everything', ...parts).lines.filter((line) =>
+          line.startsWith('npm '),
+        )
+      assert.deepEqual(calls('model', 'quic'), [
+        'npm test:long -- --everything --part=model --part=quic',
+      ])
+      assert.equal(readFileSync(join(directory, 'installed'), 'utf8'), '--everything model quic\n')
+      assert.deepEqual(calls('core'), [
+        'npm check',
+        'npm test -- --full --everything',
+        'npm test:long -- --everything --part=core',
+      ])
+    })
+
+    it('are refused for an unknown part, and for a part without --everything', () => {
+      cpSync('.ci/install-programs', join(directory, '.ci/install-programs'))
+      assert.deepEqual(runCi('echo $3', '--everything', 'modle'), { status: 2, lines: [''] })
+      assert.deepEqual(runCi('echo $3', 'model'), { status: 2, lines: [''] })
     })
   })
 })

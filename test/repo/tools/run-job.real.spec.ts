@@ -61,6 +61,13 @@ describe('a job', function () {
     assert.match(report, /^one: 3 ok, 1 left out.*second\s+✔ turn 2/s)
   })
 
+  it('leaves out and counts the tests whose titles match, and passes its settings to the others', async () => {
+    const source = `${two}; console.log('note:', process.env.QUORATE_TEST_RELEASES, process.env.QUORATE_CHECK_EVERY_STEP)`
+    const job = { without: 'st$', releases: 'first-and-latest', checksEveryStep: true }
+    const report = reportOf('one', await run(source, [], {}, job), false)
+    assert.match(report, /^one: 1 ok, 1 left out.*\nnote: first-and-latest 1$/)
+  })
+
   it('leaves out the listed slow tests, and measures the others without the hooks of their suite', async () => {
     const slowTests = join(directory, 'slow.json')
     const file = relative('.', join(realpathSync(directory), 'one.cjs')).replaceAll(sep, '/')

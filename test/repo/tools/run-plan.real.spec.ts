@@ -61,7 +61,7 @@ describe('a test run', function () {
 
   it('keeps a failure if a job passes that may lack the failed test', () => {
     const [a, b] = [jobOf('a', ''), jobOf('b', '')]
-    const job = { ...a, files: [...a.files, ...b.files], part: 1, turn: 1 }
+    const job = { ...a, files: [...a.files, ...b.files], part: 1, turn: 1, checksEveryStep: true }
     const record = (change, failed) =>
       recordJob({ ...job, ...change }, { results: { failed } }, lastRunsFile)
     record({}, 1)
@@ -71,6 +71,9 @@ describe('a test run', function () {
       { turn: 2 },
       { grep: 'x' },
       { slowTests: 'x' },
+      { without: 'x' },
+      { releases: 'first-and-latest' },
+      { checksEveryStep: undefined },
       { transport: 'quic' },
     ]
     for (const change of narrower) record(change, 0)

@@ -26,7 +26,15 @@ const packages = {
 }
 
 export function requirePackages(): void {
-  const missing = Object.entries(packages).filter(([, file]) => !existsSync(file))
-  const names = missing.map(([name]) => name).join(' ')
+  requireAll(Object.keys(packages))
+}
+
+/** ZooKeeper's server and shell, and kazoo. Plain `.ci/run` installs only these. */
+export function requireBasicPackages(): void {
+  requireAll(['zookeeper', 'libsnappy-java', 'python3-kazoo'])
+}
+
+function requireAll(wanted: readonly string[]): void {
+  const names = wanted.filter((name) => !existsSync(packages[name])).join(' ')
   assert.ok(names === '', `these tests need Debian packages; run: apt-get install ${names}`)
 }

@@ -25,6 +25,8 @@ export default class CountingReporter extends Mocha.reporters.Spec {
     if (process.env.TEST_PART) keepPart(runner.suite, Number(process.env.TEST_PART))
     const inPart = runner.suite.total()
     if (process.env.TEST_TURN) keepTurn(runner.suite, Number(process.env.TEST_TURN))
+    const without = process.env.TEST_WITHOUT
+    if (without) keep(runner.suite, ({ title }) => !new RegExp(without).test(title))
     const costs = process.env.TEST_SLOW ? leaveOutSlow(runner, process.env.TEST_SLOW) : []
     // This includes the tests that a filter leaves out, wherever that filter was set.
     const defined = runner.suite.total()

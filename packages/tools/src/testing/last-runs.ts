@@ -43,9 +43,10 @@ export function failedJobs(file: string): Job[] {
 }
 
 function covers(job: Job, failed: Job): boolean {
-  const limits = ['part', 'turn', 'grep', 'slowTests'] as const
+  const limits = ['part', 'turn', 'grep', 'slowTests', 'without', 'releases'] as const
   return (
     (job.transport === 'quic') === (failed.transport === 'quic') &&
+    (job.checksEveryStep || !failed.checksEveryStep) &&
     limits.every((limit) => job[limit] === undefined || job[limit] === failed[limit]) &&
     failed.files.every((file) => job.files.includes(file) || !isThere(file))
   )

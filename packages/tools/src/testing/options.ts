@@ -1,6 +1,7 @@
 /** The command line of the test runner. */
 import { availableParallelism } from 'node:os'
 import { parseArgs } from 'node:util'
+import { partNames } from './named-parts.ts'
 
 export const usage = `Usage: npm test [-- PATH… OPTIONS…]
 
@@ -12,8 +13,10 @@ With paths, runs these files and folders, of any kind, and prints their whole ou
   --failed          Repeats the jobs that have failed, and have not passed since
   --full            Runs the quick kinds with their slowest tests, and all seeds and items
   --quick           Runs only the quick kinds in the paths
-  --long            Runs the other kinds and the QUIC lane, as "npm run test:long" does
+  --long            Runs what every change needs of the other kinds, as "npm run test:long" does
   --everything      Leaves out no test of the chosen kinds; with --long, adds all of --quic
+  --part NAME       Runs one part of --long --everything; may be repeated. The parts are:
+                    ${partNames.join(', ')}
   --quic            Runs the integration tests over QUIC, and nothing else
   --find-slow       Runs like plain "npm test", and adds its slow tests to test/slow-tests.json
   --lanes N         Runs at most N jobs on real time at once (default: one more than the cores)
@@ -33,6 +36,7 @@ export const options = {
   quick: flag,
   long: flag,
   everything: flag,
+  part: { type: 'string', multiple: true },
   quic: flag,
   'find-slow': flag,
   /** With more lanes, a job that starts many peers can get too little of a slow core to keep a leader. */
@@ -48,7 +52,16 @@ export function optionsOf(args: readonly string[]) {
   if (!/^[1-9]\d*$/.test(values.lanes)) {
     throw new Error(`--lanes is "${values.lanes}", but must be a positive whole number`)
   }
-  const { full, everything, long, quic, failed, grep } = values
+  const { full, part, quic, failed, grep } = values
+  const unknown = part?.find((name) => !partNames.some((one) => one === name))
+  if (unknown !== undefined) {
+    throw new Error(`--part is "${unknown}", but must be one of ${partNames.join(', ')}`)
+  }
+  if (part !== undefined && (paths.length > 0 || quic || failed)) {
+    throw new Error('--part chooses the jobs itself; leave out paths, --quic and --failed')
+  }
+  const long = values.long || part !== undefined
+  const everything = values.everything || part !== undefined
   const isPlain = paths.length === 0 && !(full || everything || long || quic || failed)
   if (values['find-slow'] && (!isPlain || grep !== undefined)) {
     throw new Error('--find-slow needs the plain quick run; leave out paths and other selections')
@@ -56,5 +69,5 @@ export function optionsOf(args: readonly string[]) {
   if (failed && (paths.length > 0 || long || quic)) {
     throw new Error('--failed chooses the jobs itself; leave out paths, --long and --quic')
   }
-  return { ...values, paths, isPlain }
+  return { ...values, long, everything, paths, isPlain }
 }

@@ -1,4 +1,4 @@
-/** Lets a job run only some of its files' tests. The runner names them in TEST_PART, TEST_TURN and TEST_SLOW. */
+/** Lets a job run only some of its files' tests. The runner names them in TEST_PART, TEST_TURN, TEST_WITHOUT and TEST_SLOW. */
 
 /** A file that is split has this many parts. Each takes every tenth test, so they cost about the same. */
 export const partCount = 10

@@ -45,7 +45,7 @@ export interface Outcome {
 interface Summary {
   /** How many of the file's tests are not in the job's part. */
   readonly outsidePart: number
-  /** How many tests of its part are slow, or belong to the other turn. */
+  /** How many tests of its part are slow, belong to the other turn, or match `without`. */
   readonly leftOutOfPart: number
   readonly costs: readonly Cost[]
   readonly processorSeconds: number
@@ -78,7 +78,11 @@ export async function runJob(job: Job, setting: Setting): Promise<Outcome> {
   const [log, counts, summary] = [`${folder}.log`, `${folder}.counts`, `${folder}.json`]
   const output = openSync(log, 'w')
   const [file = '', ...args] = commandOf(job, setting)
-  const transport = job.transport && { QUORATE_TRANSPORT: job.transport }
+  const forTests = {
+    ...(job.transport && { QUORATE_TRANSPORT: job.transport }),
+    ...(job.checksEveryStep && { QUORATE_CHECK_EVERY_STEP: '1' }),
+    QUORATE_TEST_RELEASES: job.releases ?? 'all',
+  }
   // Mocha would add these options to ours, so a forgotten filter would leave tests out unnoticed.
   // If CI itself runs in a pod, each peer without a host would warn.
   const { MOCHA_OPTIONS: _, KUBERNETES_SERVICE_HOST: _pod, ...env } = setting.env
@@ -90,13 +94,14 @@ export async function runJob(job: Job, setting: Setting): Promise<Outcome> {
     TEST_PART: `${job.part ?? ''}`,
     TEST_TURN: `${job.turn ?? ''}`,
     TEST_SLOW: job.slowTests ?? '',
+    TEST_WITHOUT: job.without ?? '',
   }
   const startedAt = process.uptime()
   const child = spawn(file, args, {
     cwd: root,
     // A process group of its own. On Windows this would open a console.
     detached: process.platform !== 'win32',
-    env: { ...env, ...transport, ...forReporter, ...temporary },
+    env: { ...env, ...forTests, ...forReporter, ...temporary },
     stdio: ['ignore', output, output],
   })
   closeSync(output)

@@ -1,0 +1,50 @@
+import assert from 'node:assert/strict'
+import { readFileSync } from 'node:fs'
+import { commits } from '@quorate/tools/releases/history'
+import { allTestFiles } from '@quorate/tools/testing/jobs'
+import { planOf } from '@quorate/tools/testing/plan'
+
+describe('every run of CI', () => {
+  const { jobs } = planOf(['--long'])
+  const files = [...planOf(['--full']).jobs, ...jobs].flatMap((job) => job.files)
+  const assertHas = (wanted) =>
+    assert.deepEqual(
+      wanted.filter((file) => !files.includes(file)),
+      [],
+    )
+
+  it('has the scenarios, new seeds and the installed tarball', () => {
+    assertHas([
+      'packages/simulator/test/scenarios.slow.spec.ts',
+      'packages/simulator/test/new-seeds.slow.spec.ts',
+      'test/repo/packaging/install/tarball.install.spec.ts',
+    ])
+  })
+
+  it('opens the stored data of every format', () => {
+    const readers = allTestFiles().filter((file) =>
+      /\bformat-(\d|\$)/.test(readFileSync(file, 'utf8')),
+    )
+    assert.ok(readers.length > 1)
+    assertHas(readers)
+  })
+
+  it('upgrades from the first and the latest release, and runs other tests beside these two', () => {
+    const versions = Object.keys(commits)
+    const upgrades = files.flatMap((file) => /upgrade-from-(.*)\.real/.exec(file)?.[1] ?? [])
+    assert.deepEqual(upgrades, [versions[0], versions.at(-1)])
+    assert.equal(
+      jobs.find(({ name }) => name.includes('mixed-recipes')).releases,
+      'first-and-latest',
+    )
+  })
+
+  it("has the recipes' chaos without sabotage, which --everything adds", () => {
+    const chaos = 'packages/recipes/test/locks/chaos.slow.spec.ts'
+    const { without } = jobs.find((job) => job.files.includes(chaos))
+    assert.match('a token that does not grow is noticed', new RegExp(without))
+    assert.ok(readFileSync(chaos, 'utf8').includes('} is noticed`'))
+    const everything = planOf(['--long', '--everything']).jobs
+    assert.ok(everything.every((job) => !job.without && !job.releases && !job.isSample))
+  })
+})
