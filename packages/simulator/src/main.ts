@@ -2,9 +2,10 @@
 import process from 'node:process'
 import type { Invariant } from './checkers/invariants.ts'
 import { parseRequest, type Request, usage } from './program/arguments.ts'
+import { failedSeedsFile, keepIfFailed } from './program/failed-seeds.ts'
 import { runManyScenarios } from './program/many-scenarios.ts'
 import { runMany } from './program/many-seeds.ts'
-import { runSeed } from './run-seed.ts'
+import { type Outcome, trySeed } from './run-seed.ts'
 import { scenarios } from './scenarios/all.ts'
 import { runScenario, slugOf } from './scenarios/scenario.ts'
 
@@ -72,15 +73,16 @@ function runOneScenario({
 function runOne(seed: number, without: readonly Invariant[] | undefined): number {
   console.log(`Seed ${seed}${without === undefined ? '' : ` without ${without.join(' ')}`}.`)
   console.log(header)
-  const { broken, operations, digest } = runSeed(seed, {
-    without,
-    write: (line) => console.log(line),
-  })
-  console.log(`Digest ${digest}, ${operations} operations.`)
-  if (broken === undefined) {
-    console.log('Every invariant held.')
-    return 0
-  }
-  console.log(`Broken at ${broken.at.toFixed(1)} ms: ${broken.invariant}: ${broken.text}`)
+  const report = trySeed(seed, { without, write: (line) => console.log(line) })
+  if ('thrown' in report) console.log(`Thrown: ${report.thrown}`)
+  else printOutcome(report)
+  if (keepIfFailed(report) === undefined) return 0
+  console.log(`This seed is now in ${failedSeedsFile}. Make it a scenario.`)
   return 1
+}
+
+function printOutcome({ broken, operations, digest }: Outcome): void {
+  console.log(`Digest ${digest}, ${operations} operations.`)
+  if (broken === undefined) console.log('Every invariant held.')
+  else console.log(`Broken at ${broken.at.toFixed(1)} ms: ${broken.invariant}: ${broken.text}`)
 }

@@ -6,8 +6,8 @@
 import assert from 'node:assert/strict'
 import { spawnSync } from 'node:child_process'
 import { availableParallelism } from 'node:os'
+import { keepIfFailed } from '../src/program/failed-seeds.ts'
 import { runSeeds } from '../src/program/many-seeds.ts'
-import { adviceOn, failureOf, keep } from './new-seeds/failed-seeds.ts'
 import { firstSeedOf } from './new-seeds/first-seed.ts'
 
 // Eight consecutive seeds have every kind of run.
@@ -27,11 +27,9 @@ describe('the seeds of this commit', () => {
     const advice: string[] = []
     let passed = 0
     await runSeeds({ start, seeds, jobs }, (report) => {
-      const failure = failureOf(report)
-      if (failure === undefined) return void passed++
-      const failed = { seed: report.seed, commit, failure }
-      keep(failed)
-      advice.push(adviceOn(failed))
+      const onFailure = keepIfFailed(report)
+      if (onFailure === undefined) passed++
+      else advice.push(onFailure)
     })
     assert.equal(passed, seeds, advice.join('\n'))
   }).timeout(0)

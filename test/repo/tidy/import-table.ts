@@ -227,7 +227,7 @@ export const importScopes: readonly ImportScope[] = [
   {
     name: 'simulator',
     folder: 'packages/simulator/src',
-    // The command line needs files, flags and the console. Sockets and timers are not allowed.
+    // The command line needs files, flags, the console and git. Sockets and timers are not allowed.
     mayImport: [
       kernel,
       '@quorate/kernel/testing',
@@ -239,6 +239,7 @@ export const importScopes: readonly ImportScope[] = [
         (name) => `node:${name}`,
       ),
       'node:assert/strict',
+      'node:child_process',
       'node:fs/promises',
       'fast-check',
       ...pureLibraries,

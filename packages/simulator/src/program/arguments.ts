@@ -45,6 +45,7 @@ export const usage = `Runs Quorate in a simulated world; a seed decides everythi
                                      ring on even seeds)
   --help                             prints this help
 
+A seed that fails outside a scenario is added to packages/simulator/failed-seeds.json.
 Exit code 0: every invariant held. 1: an invariant was violated. 2: invalid arguments.`
 
 const maxSeed = 4_294_967_295

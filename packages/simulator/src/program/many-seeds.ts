@@ -5,6 +5,7 @@ import type { Recovery } from '../checkers/raft/liveness.ts'
 import { bounds } from '../faults/plan.ts'
 import { Coverage, requiredMarks, seedsForCoverage } from '../observe/coverage.ts'
 import { type Outcome, type Thrown, trySeed } from '../run-seed.ts'
+import { failedSeedsFile, keepIfFailed } from './failed-seeds.ts'
 import { runOnThreads } from './threads.ts'
 
 type Report = Outcome | Thrown
@@ -17,14 +18,17 @@ export interface ManySeeds {
   readonly without?: readonly Invariant[] | undefined
 }
 
-/** Returns true if every invariant held and every required counter was hit. */
+/** Keeps the seeds that fail. Returns true if every invariant held and every required counter was hit. */
 export async function runMany(request: ManySeeds): Promise<boolean> {
   const { start, seeds, jobs, without } = request
   console.log(
     `Seeds ${start} to ${start + seeds - 1}, ${jobs} at a time${without === undefined ? '' : `, without ${without.join(' ')}`}.`,
   )
   const summary = new Summary(seeds)
-  await runSeeds(request, (report) => summary.add(report))
+  await runSeeds(request, (report) => {
+    summary.add(report)
+    keepIfFailed(report)
+  })
   return summary.conclude()
 }
 
@@ -81,6 +85,7 @@ class Summary {
       const seeds = failures.map(({ seed }) => seed).sort((a, b) => a - b)
       console.log(`Broken: ${invariant} in seeds ${seeds.join(', ')}.`)
     }
+    console.log(`These seeds are now in ${failedSeedsFile}. Make each a scenario.`)
     return false
   }
 
@@ -108,7 +113,7 @@ class Summary {
       const { ms, seed } = this.#worst.get(what) ?? {}
       return ms === undefined ? 'unknown' : `${ms.toFixed(0)} ms (seed ${seed})`
     }
-    const operation = `the slowest operation took ${worst('operationMs')} of ${bounds.operationMs}`
+    const operation = `the slowest operation took ${worst('operationMs')}, of usually ${bounds.operationMs}`
     return `After the faults there was no leader for at most ${worst('leaderlessMs')}; ${operation}.`
   }
 

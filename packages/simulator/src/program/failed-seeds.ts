@@ -1,10 +1,11 @@
 /**
- * Keeps the new seeds that have failed. The next commit draws other seeds, and any change of the code
+ * Keeps the seeds that have failed. The next commit draws other seeds, and any change of the code
  * may give a seed another run. So only a scenario settles a failure; a later pass of its seed does not.
  */
+import { spawnSync } from 'node:child_process'
 import { existsSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import type { Outcome, Thrown } from '../../src/run-seed.ts'
+import type { Outcome, Thrown } from '../run-seed.ts'
 
 export interface FailedSeed {
   readonly seed: number
@@ -17,9 +18,21 @@ export interface FailedSeed {
 }
 
 const root = join(import.meta.dirname, '../../../..')
-const path = 'packages/simulator/failed-seeds.json'
+export const failedSeedsFile = 'packages/simulator/failed-seeds.json'
 
-export function failureOf(report: Outcome | Thrown): string | undefined {
+/** Keeps the seed if it has failed, and returns what to do about it. */
+export function keepIfFailed(report: Outcome | Thrown): string | undefined {
+  const failure = failureOf(report)
+  if (failure === undefined) return undefined
+  const git = spawnSync('git', ['rev-parse', 'HEAD'], { cwd: root, encoding: 'utf8' })
+  const commit = git.status === 0 ? git.stdout.trim() : 'unknown'
+  const failed = { seed: report.seed, commit, failure }
+  // A seed is run again and again while its bug is being fixed.
+  if (!unsettled().some(({ seed }) => seed === failed.seed)) keep(failed)
+  return adviceOn(failed)
+}
+
+function failureOf(report: Outcome | Thrown): string | undefined {
   if ('thrown' in report) return report.thrown
   return report.broken && `${report.broken.invariant}: ${report.broken.text}`
 }
@@ -27,7 +40,10 @@ export function failureOf(report: Outcome | Thrown): string | undefined {
 export function keep(failed: FailedSeed, repository: string = root): void {
   const kept = entriesOf(repository)
   if (kept.some(({ seed, commit }) => seed === failed.seed && commit === failed.commit)) return
-  writeFileSync(join(repository, path), `${JSON.stringify([...kept, failed], undefined, 2)}\n`)
+  writeFileSync(
+    join(repository, failedSeedsFile),
+    `${JSON.stringify([...kept, failed], undefined, 2)}\n`,
+  )
 }
 
 /** The failures that name no existing scenario or test. */
@@ -43,10 +59,10 @@ export function adviceOn({ seed, commit, failure }: FailedSeed): string {
   return (
     `Seed ${seed} failed on commit ${commit}: ${failure}\n` +
     `Run \`npm run sim -- --seed ${seed}\` on that commit, write a scenario, and fix the cause. ` +
-    `Then give its entry in ${path} the scenario's file as "keptIn" and its name as "keptAs".`
+    `Then give its entry in ${failedSeedsFile} the scenario's file as "keptIn" and its name as "keptAs".`
   )
 }
 
 function entriesOf(repository: string): FailedSeed[] {
-  return JSON.parse(readFileSync(join(repository, path), 'utf8'))
+  return JSON.parse(readFileSync(join(repository, failedSeedsFile), 'utf8'))
 }

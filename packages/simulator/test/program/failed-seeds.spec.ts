@@ -2,7 +2,7 @@ import assert from 'node:assert/strict'
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { adviceOn, keep, unsettled } from './failed-seeds.ts'
+import { adviceOn, keep, unsettled } from '../../src/program/failed-seeds.ts'
 
 describe('every seed that has failed', () => {
   it('has become a scenario', () => {
