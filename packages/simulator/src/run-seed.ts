@@ -153,6 +153,7 @@ function runWithFaults(simulation: Simulation): Pick<Outcome, 'operations' | 're
   liveness.start()
   world.after(2_000, () => workload.stop())
   world.runUntil(plan.safetyMs + plan.livenessMs)
+  liveness.awaitProbes()
   simulation.conclude()
   members.awaitDeaths()
   const { recovery } = liveness

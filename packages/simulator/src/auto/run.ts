@@ -93,7 +93,22 @@ export class AutoRun {
     const { maxTimeoutMs } = this.orchestrator.requests
     // The list is right once every reading shows its last change.
     const boundMs = (kind === 'external' ? lagMs : 0) + (kind === 'host' ? 2 : 4) * maxTimeoutMs
-    return this.healing.expectWithin(boundMs, replicas, () => this.#choose())
+    return this.healing.expectWithin(boundMs, replicas, {
+      choose: () => this.#choose(),
+      waitsEndAt: () => (kind === 'external' ? this.#waitsEndAt(maxTimeoutMs) : 0),
+    })
+  }
+
+  /**
+   * A replica is missing once the readings lack it and it has been declared dead. The others remember
+   * it for the cache time and two periods (`remembering`), and then wait for the lag and one period
+   * (`waitToResume`). The fourth period is for the readings, the census and the election.
+   */
+  #waitsEndAt(periodMs: number): number {
+    const { lagMs, cacheMs = lagMs } = this.#plan
+    const droppedAt = Math.max(...this.list.droppedAt.values())
+    const missingAt = Math.max(droppedAt + lagMs, this.healing.declaredDeadAt)
+    return missingAt + cacheMs + lagMs + 4 * periodMs
   }
 
   /** Runs `quorate keep` at this process. */

@@ -352,6 +352,7 @@ export class Script {
     this.run(500)
     this.#liveness.start()
     this.run(bounds.livenessMs)
+    this.#liveness.awaitProbes()
     this.simulation.conclude()
     this.#checkInvariants()
   }

@@ -38,6 +38,8 @@ export class SimulatedList {
   delayMs = 0
   /** The other peers that have registered. Only the list of a host shows them. */
   readonly joiners = new Set<Address>()
+  /** When each address left the list, unless it has returned. */
+  readonly droppedAt = new Map<Address, number>()
   readonly #shown = new WeakMap<SimulatedProcess, Shown>()
   readonly #world: World
   readonly #options: Pick<ReplicaList, 'kind' | 'lagMs' | 'cacheMs'>
@@ -53,10 +55,12 @@ export class SimulatedList {
   }
 
   add(address: Address): void {
+    this.droppedAt.delete(address)
     if (!this.addresses.includes(address)) this.#publish([...this.addresses, address])
   }
 
   remove(address: Address): void {
+    if (this.addresses.includes(address)) this.droppedAt.set(address, this.#world.now)
     this.ending.delete(address)
     this.#publish(this.addresses.filter((other) => other !== address))
   }

@@ -1,7 +1,7 @@
 /**
- * A4: within four session timeouts of the list being right (two on one host), plus the time to copy
- * and delete the keys, every replica writes again, all in one cluster with one state. This checker is
- * also the run's workload: each peer writes its own key.
+ * A4: within the bound of `AutoRun.expectHealing`, plus the time to copy and delete the keys, every
+ * replica writes again, all in one cluster with one state. This checker is also the run's workload:
+ * each peer writes its own key.
  */
 
 import { isDeepStrictEqual } from 'node:util'
@@ -17,6 +17,8 @@ const maxTurnMs = 2.2
 
 export class Healing implements Observer {
   operations = 0
+  /** When a replica last declared one dead that the list has dropped. */
+  declaredDeadAt = Number.NEGATIVE_INFINITY
   /** Whether a process creates only ephemeral keys, as an application with nothing but locks does. */
   hasOnlyLocks: (run: ProcessRun) => boolean = () => false
   readonly #simulation: Simulation
@@ -32,6 +34,10 @@ export class Healing implements Observer {
   readonly onStart = (run: ProcessRun): void => this.#writeSoon(run)
 
   readonly onNotice = (run: ProcessRun, notice: ClusterNotice): void => {
+    if (notice.type === 'member' && notice.change === 'dead' && run.hasBootstrap) {
+      const { list, world } = this.#simulation
+      if (list?.droppedAt.has(notice.member.address)) this.declaredDeadAt = world.now
+    }
     // The orchestrator's own operations have negative ids.
     if (notice.type !== 'result' || notice.id < 0) return
     const { result } = notice
@@ -48,11 +54,12 @@ export class Healing implements Observer {
   /**
    * Reports unless these replicas work as one cluster within `timeoutsMs` plus the time for their
    * keys. Returns how long they took. If they fail, `choose` may act as an operator, once.
+   * `waitsEndAt` may give a later time, to which the time for the keys is added too.
    */
   expectWithin(
     timeoutsMs: number,
     replicas: Iterable<SimulatedPeer>,
-    choose?: () => boolean,
+    { choose, waitsEndAt = () => 0 }: { choose?: () => boolean; waitsEndAt?: () => number } = {},
   ): number {
     const { world } = this.#simulation
     const since = world.now
@@ -69,12 +76,12 @@ export class Healing implements Observer {
     const boundMs = () => {
       // A replica that was paused may still add keys, and the count falls as they are deleted.
       keys = Math.max(keys, ...runs.map(({ host }) => host.cluster.state.tree.size))
-      return timeoutsMs + this.#keysMs(keys)
+      return Math.max(timeoutsMs, waitsEndAt() - since) + this.#keysMs(keys)
     }
     const isOver = () => world.now >= since + boundMs() || problem() === undefined
     this.#simulation.until(isOver, Number.POSITIVE_INFINITY)
     if (problem() !== undefined && choose?.() === true)
-      return this.expectWithin(timeoutsMs, replicas)
+      return this.expectWithin(timeoutsMs, replicas, { waitsEndAt })
     const text = problem() ?? this.#difference(runs)
     if (text !== undefined)
       this.#simulation.report('A4', `after ${boundMs().toFixed(0)} ms, ${text}`)

@@ -1,9 +1,12 @@
 /**
  * V1: with a connected majority, a write or read submitted after the faults stop completes within a
  * bound at every live peer. A peer whose session has ended may get one failure, and then retries.
+ * On a LAN, a restarted device first waits until its previous session has timed out. A transfer to a
+ * higher priority restarts that timeout, so each adds one to the bound.
  * The checker also measures the slowest operation and the longest time without a leader.
  */
 
+import type { ClusterNotice } from '@quorate/cluster'
 import { bounds } from '../../faults/plan.ts'
 import type { Observer } from '../../observe/observer.ts'
 import { isLeading, type ProcessRun } from '../../process-run.ts'
@@ -16,6 +19,8 @@ interface Probe {
   readonly since: number
   write: Write
   read: Read
+  /** For each transfer that has delayed its session, the timeout that began again. */
+  readonly restartedMs: number[]
 }
 
 /** The worst times of a run after its faults, in milliseconds of true time. */
@@ -51,6 +56,30 @@ export class Liveness implements Observer {
     return { leaderlessMs: this.#leaderlessMs, operationMs: this.#operationMs }
   }
 
+  /** Keeps running while an unanswered operation still has time. Call it before the verdict. */
+  awaitProbes(): void {
+    const { world } = this.#simulation
+    const hasTime = (probe: Probe) =>
+      probe.run.process.isAlive &&
+      completedAt(probe) === Infinity &&
+      world.now <= probe.since + boundOf(probe)
+    this.#simulation.until(() => !this.#probes.some(hasTime), Infinity)
+  }
+
+  readonly onNotice = (leader: ProcessRun, notice: ClusterNotice): void => {
+    if (notice.type !== 'transfer' || notice.outcome !== 'handed-over') return
+    const { peers, plan } = this.#simulation
+    const priorityOf = (id: string) => peers.find(({ run }) => run?.id === id)?.priority ?? 0
+    if (!plan.isOnLan || priorityOf(notice.target) <= priorityOf(leader.id)) return
+    const { state, settings } = leader.host.cluster
+    for (const { run, restartedMs } of this.#probes) {
+      const waits = run.host.cluster.state.session === undefined && state.sessions.of(run.id)
+      // The priority can rise only so often, unless the leadership moves back and forth.
+      if (waits && restartedMs.length < peers.length - 1)
+        restartedMs.push(settings.timing.sessionTimeoutMs)
+    }
+  }
+
   /** Leases end between steps but start only in a step of the holder, so no gap is missed. */
   readonly onStep = (): void => {
     if (this.#ledAt === undefined) return
@@ -62,17 +91,15 @@ export class Liveness implements Observer {
 
   readonly onVerdict = (): void => {
     if (this.#leader === undefined) this.#noteLed()
-    for (const { run, since, write, read } of this.#probes) {
+    for (const probe of this.#probes) {
+      const { run, since, write, read } = probe
       if (!run.process.isAlive) continue
-      const slowest = Math.max(
-        isComplete(write) ? (write.returnedAt ?? Infinity) : Infinity,
-        read.returnedAt ?? Infinity,
-      )
-      this.#operationMs = Math.max(this.#operationMs, slowest - since)
-      if (slowest - since <= bounds.operationMs) continue
+      const tookMs = completedAt(probe) - since
+      this.#operationMs = Math.max(this.#operationMs, tookMs)
+      if (tookMs <= boundOf(probe)) continue
       const wrote = `a write was ${JSON.stringify(write.result) ?? 'never answered'}`
       const answered = read.returnedAt === undefined ? 'never' : 'late'
-      const text = `${run.name}: ${bounds.operationMs} ms after the faults ${wrote}`
+      const text = `${run.name}: ${boundOf(probe)} ms after the faults ${wrote}`
       this.#simulation.report('V1', `${text}, a read was answered ${read.returnedAt ?? answered}`)
     }
   }
@@ -92,6 +119,7 @@ export class Liveness implements Observer {
       since: this.#simulation.world.now,
       write: set(),
       read: get(),
+      restartedMs: [],
     }
     this.#probes.push(probe)
     const again = () => {
@@ -103,6 +131,15 @@ export class Liveness implements Observer {
     }
     again()
   }
+}
+
+function boundOf({ restartedMs }: Probe): number {
+  return restartedMs.reduce((sum, ms) => sum + ms, bounds.operationMs as number)
+}
+
+function completedAt({ write, read }: Probe): number {
+  const wroteAt = isComplete(write) ? write.returnedAt : undefined
+  return Math.max(wroteAt ?? Infinity, read.returnedAt ?? Infinity)
 }
 
 /** Whether the write was ordered and answered. A `store-full` error counts as an answer. */

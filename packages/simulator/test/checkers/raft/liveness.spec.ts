@@ -20,6 +20,40 @@ function makeWorld() {
   return { liveness, step, world, runs: runs as unknown as ProcessRun[] }
 }
 
+describe('Liveness: the bound of an operation', () => {
+  /** Returns what V1 reports about a device whose write takes `tookMs`, after a transfer. */
+  function verdict(tookMs, { to = 'higher', isOnLan = true, hasFormerSession = true } = {}) {
+    const reports = []
+    const state = { sessions: { of: () => (hasFormerSession ? {} : undefined) } }
+    const host = { cluster: { state, settings: { timing: { sessionTimeoutMs: 5_000 } } } }
+    const peers = Object.entries({ device: 0, leader: 0, equal: 0, higher: 1 }).map(
+      ([id, priority]) => ({ priority, run: { id, name: id, process: { isAlive: true }, host } }),
+    )
+    const simulation = {
+      world: { now: 0, after: () => {} },
+      plan: { isOnLan },
+      peers,
+      runs: () => [peers[0].run],
+      report: (invariant) => reports.push(invariant),
+    }
+    const done = () => ({ result: { ok: true }, returnedAt: tookMs })
+    const liveness = new Liveness(simulation, { application: () => ({ write: done, read: done }) })
+    liveness.start()
+    liveness.onNotice(peers[1].run, { type: 'transfer', target: to, outcome: 'handed-over' })
+    liveness.onVerdict()
+    return reports.join()
+  }
+
+  it("grows by one session timeout if a higher priority takes over during a device's wait", () => {
+    assert.deepEqual([verdict(15_000), verdict(15_001)], ['', 'V1'])
+  })
+
+  it('stays after any other transfer', () => {
+    for (const other of [{ to: 'equal' }, { isOnLan: false }, { hasFormerSession: false }])
+      assert.deepEqual([verdict(10_000, other), verdict(10_001, other)], ['', 'V1'])
+  })
+})
+
 describe('Liveness: time without a leader', () => {
   it('is the longest gap, even if the leader changes across it', () => {
     const { liveness, step } = makeWorld()
