@@ -24,11 +24,6 @@ const signs = {
   zookeeper: /\bbefore\(require(Basic)?Packages\)/,
 }
 
-const printed = (...args) =>
-  execFileSync('bash', ['.ci/install-programs', '--print', ...args], { encoding: 'utf8' })
-    .trim()
-    .split('\n')
-
 /** The programs that these jobs' files need, or the test helpers that they import by path. */
 function neededBy(jobs) {
   const files = new Set(jobs.flatMap((job) => job.files))
@@ -49,6 +44,11 @@ describe('.ci/install-programs', () => {
   before(function () {
     skipOn(this, { win32: 'it is a shell script' })
   })
+  const printed = (...args) =>
+    execFileSync('bash', ['.ci/install-programs', '--print', ...args], { encoding: 'utf8' })
+      .trim()
+      .split('\n')
+
   const assertInstalls = (args, jobs) =>
     assert.deepEqual(
       printed(...args)

@@ -113,7 +113,7 @@ class Summary {
       const { ms, seed } = this.#worst.get(what) ?? {}
       return ms === undefined ? 'unknown' : `${ms.toFixed(0)} ms (seed ${seed})`
     }
-    const operation = `the slowest operation took ${worst('operationMs')}, of usually ${bounds.operationMs}`
+    const operation = `the slowest operation took ${worst('operationMs')}, and the usual bound is ${bounds.operationMs} ms`
     return `After the faults there was no leader for at most ${worst('leaderlessMs')}; ${operation}.`
   }
 
