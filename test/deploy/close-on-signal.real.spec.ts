@@ -68,7 +68,19 @@ describe('stopOnSignal with a request in progress', function () {
     assert.doesNotMatch(app.output, /item late|stopOnSignal/)
   })
 
-  it('waits for it at most half of drainMs', async () => {
+  it('answers it after the drain has begun, and keeps the last voter waiting', async () => {
+    const { app, answer } = await serving({ voter: false, stopOnSignal: { drainMs: 12_000 } })
+    app.signal('SIGTERM')
+    await app.prints('so the drain begins')
+    await witness.drain()
+    const stopped = witness.stop().then(() => 'stopped')
+    assert.equal(await Promise.race([stopped, sleep(1_200, 'stays')]), 'stays')
+    app.signal('SIGWINCH')
+    assert.equal(await answer, 'ERR_QUORATE_DRAINING')
+    assert.deepEqual(await app.ends(), { code: null, signal: 'SIGTERM' }, app.output)
+  })
+
+  it('begins the drain after half of drainMs, and cuts it off at the deadline', async () => {
     const { app, answer } = await serving({ voter: false, stopOnSignal: { drainMs: 400 } })
     app.signal('SIGTERM')
     assert.deepEqual(await app.ends(), { code: null, signal: 'SIGTERM' }, app.output)

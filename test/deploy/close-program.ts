@@ -9,7 +9,11 @@ const server = createServer(async (_request, response) => {
   const released = once(process, 'SIGWINCH')
   console.log('request')
   await released
-  response.end(await lock(peer, 'customer').run(() => 'locked'))
+  response.end(
+    await lock(peer, 'customer')
+      .run(() => 'locked')
+      .catch((error) => error.code),
+  )
 })
 const close = [() => console.log('closing'), server]
 const peer = await createPeer({ ...options, stopOnSignal: { ...stopOnSignal, close } })

@@ -8,7 +8,7 @@
  */
 
 import { type Peer, realTime } from '@quorate/peer'
-import { requireFields, requireRule } from '@quorate/peer/internal'
+import { isSignalled, requireFields, requireRule } from '@quorate/peer/internal'
 import { type HttpHandler, handlerOf } from './http.ts'
 import { checkPeer, isClosed } from './peer-argument.ts'
 
@@ -23,7 +23,10 @@ export interface HealthOptions {
 }
 
 export interface Health {
-  /** `starting` lasts until `peer.ready()` resolves. A fatal error also leads to `stopped`. */
+  /**
+   * `starting` lasts until `peer.ready()` resolves. `stopping` begins with `stop()`, or with the signal
+   * of `stopOnSignal`, but not with a plain `drain()`. A fatal error also leads to `stopped`.
+   */
   readonly status: 'starting' | 'running' | 'stopping' | 'stopped'
   /** False only once the peer has stopped, because only then does a restart help. */
   readonly isLive: boolean
@@ -86,7 +89,7 @@ function statusReader(peer: Peer): () => Promise<Health['status']> {
     if (!isAsking) void ask()
     await new Promise<void>((resolve) => realTime.setTimeout(resolve, 0))
     if (hasStopped) return 'stopped'
-    if (isClosed(peer)) return 'stopping'
+    if (isClosed(peer) || isSignalled(peer)) return 'stopping'
     return wasReady ? 'running' : 'starting'
   }
 }

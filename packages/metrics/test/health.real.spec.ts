@@ -59,6 +59,13 @@ describe('health checks', function () {
     assert.equal(peer.listenerCount('fatal'), 0)
   })
 
+  it('keep passing after a drain that no signal began', async () => {
+    await using cluster = await createTestCluster()
+    const peer = await cluster.leader()
+    await peer.drain()
+    assert.deepEqual(await answersOf(healthChecks(peer)), ['running', 200, 200])
+  })
+
   it('refuse a promise of a peer', () => {
     assert.throws(() => healthChecks(Promise.resolve() as never), /await createPeer/)
   })

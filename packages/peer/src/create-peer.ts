@@ -21,7 +21,7 @@ import { releasedOnExit, watchBeforeThread } from './process/release-on-exit.ts'
 import { registerPeer } from './process/second-peer.ts'
 import { type SignalStop, stopOnSignal } from './process/stop-on-signal.ts'
 import { warnAbout } from './process/warn-about.ts'
-import { guardedLogger, processWarningLogger, warning } from './reporting/logger.ts'
+import { runtimeWarner } from './reporting/logger.ts'
 import { hasOtherMembers } from './status/members.ts'
 import { inWorker } from './worker/main/worker-host.ts'
 
@@ -66,10 +66,12 @@ async function create(
   const leaveSignal = leaveOn && new LeaveSignal(leaveOn)
   const registration = registerPeer(options)
   const ended = Promise.withResolvers<void>()
+  let stopping: Promise<void> | undefined
   const onEnded = () => {
     registration.ended()
     signalStop?.ended()
-    closers?.stop()
+    // The application may stop the peer while its servers close.
+    void Promise.resolve(stopping).then(() => closers?.stop())
     leaveSignal?.stop()
     ended.resolve()
   }
@@ -96,9 +98,11 @@ async function create(
     const stop = (signal?: string) => {
       const isLeaving = () => leaveSignal?.hasArrived(signal) === true
       retirements.set(peer, isLeaving)
-      return drainThenStop(peer, stopOptions, ended.promise, isForGood, { closers, isLeaving })
+      const extras = { closers, isLeaving, warn }
+      stopping = drainThenStop(peer, stopOptions, ended.promise, isForGood, extras).catch(() => {})
+      return stopping
     }
-    signalStop?.started({ stop })
+    signalStop?.started({ stop, warn })
     return peer
   } catch (error) {
     onEnded()
@@ -119,8 +123,8 @@ function awaitLan(
 }
 
 function warnerOf({ cluster, logger }: PeerSettings): NonNullable<PortsOptions['warn']> {
-  const log = guardedLogger(logger ?? processWarningLogger(cluster))
-  return ({ source, error }) => log.warn({ source, err: error }, warning)
+  const warn = runtimeWarner(cluster, logger)
+  return ({ source, error }) => warn(source, error)
 }
 
 async function createHere(

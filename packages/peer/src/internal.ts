@@ -25,6 +25,7 @@ export { copyOfKey } from './model/copies.ts'
 export { stoppedError } from './model/errors.ts'
 export type { ResolvedOptions } from './options/peer-options.ts'
 export { resolveOptions } from './options/resolve.ts'
+export { isSignalled } from './process/drain-then-stop.ts'
 export {
   type SyncMessage,
   syncChannel,

@@ -20,7 +20,6 @@ import { assemble } from './core/assemble.ts'
 import type { PeerComponents } from './core/components.ts'
 import type { PeerSettings } from './core/settings.ts'
 import { retirements, stopGracefully } from './core/shutdown.ts'
-import { closingKey } from './jobs/closing.ts'
 import { checkDrainOptions, type Drained, type DrainOptions } from './jobs/drain-options.ts'
 import type { Jobs } from './jobs/jobs.ts'
 import type { Messages } from './messages/messages.ts'
@@ -314,10 +313,8 @@ export class Peer extends PeerEmitter {
   /** Like `stop`, but first waits for a drain in progress, whose refusals may have ended the block. */
   async [Symbol.asyncDispose](): Promise<void> {
     const { jobs } = this.#components
-    if (jobs[closingKey].aborted && !jobs.draining.aborted) {
-      // `stopOnSignal.close` is running, and the drain follows it.
-      await new Promise<void>((resolve) => onAbort(jobs.draining, resolve))
-    }
+    // `stopOnSignal` may still wait for requests, or for `afterDrain`.
+    if (jobs.otherWork !== undefined) await jobs.otherWork
     if (jobs.draining.aborted) await this.drain()
     await this.stop()
   }

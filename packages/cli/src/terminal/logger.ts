@@ -12,7 +12,10 @@ export function stderrLogger(output: Output, minLevel: keyof Logger): Logger {
     const fields = Object.entries(given)
       .filter(([, value]) => value !== undefined)
       .map(([name, value]) => [name, value instanceof Error ? value.message : value])
-    const text = fields.map(([name, value]) => ` ${name}=${safeJson(value)}`).join('')
+    const text = fields
+      .filter(([name, value]) => !(['err', 'reason'].includes(name) && message.endsWith(value)))
+      .map(([name, value]) => ` ${name}=${safeJson(value)}`)
+      .join('')
     output.note(
       output.isJson
         ? safeJson({ time, level, message, ...Object.fromEntries(fields) })

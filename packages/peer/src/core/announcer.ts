@@ -9,7 +9,7 @@ import { emitWarning } from '@quorate/runtime'
 import { copyOfMember } from '../model/copies.ts'
 import type { Leader, PeerEmitter } from '../model/events.ts'
 import { inabilityOf, type Quorum, unstableText } from '../model/quorum.ts'
-import { guardedLogger, type Logger, storageWarning } from '../reporting/logger.ts'
+import { guardedLogger, type Logger, messageOf, storageWarning } from '../reporting/logger.ts'
 import type { Expiry } from '../status/expiry-causes.ts'
 import type { StallWarningFields } from '../status/stall-warning.ts'
 import type { StoreWarningFields } from '../status/store-warning.ts'
@@ -53,7 +53,7 @@ export class Announcer {
   }
 
   gatewayProblem(error: unknown): void {
-    this.#log('warn', { err: error }, 'the ZooKeeper gateway has a problem')
+    this.#log('warn', { err: error }, `the ZooKeeper gateway has a problem: ${messageOf(error)}`)
     this.#warnProcess(`the ZooKeeper gateway has a problem: ${error}`)
   }
 
@@ -115,12 +115,12 @@ export class Announcer {
   }
 
   refused(reason: string): void {
-    this.#log('warn', { reason }, 'cannot join the cluster')
+    this.#log('warn', { reason }, `cannot join the cluster: ${reason}`)
     this.#emitRefused(reason)
   }
 
   notAdmitted(address: Address, reason: string, hasJoined: boolean): void {
-    this.#log('warn', { address, reason }, 'authentication failed')
+    this.#log('warn', { address, reason }, `authentication failed: ${reason}`)
     if (!hasJoined) this.#emitRefused(reason)
   }
 
@@ -156,7 +156,7 @@ export class Announcer {
 
   /** Calls `stop` between the log entry and the event, so that a listener finds the peer stopped. */
   fatal(error: unknown, stop: () => void): void {
-    this.#log('error', { err: error }, 'this peer has stopped')
+    this.#log('error', { err: error }, `this peer has stopped: ${messageOf(error)}`)
     stop()
     if (!this.#peer.emit('fatal', { error }))
       this.#warnProcess(`stopped after a fatal error: ${error}`)

@@ -22,7 +22,7 @@ const refusalText = 'this peer is draining and starts no new jobs; run the job o
 interface JobsOptions {
   readonly hazards?: JobHazards
   readonly isShared?: boolean | undefined
-  /** Tells the other peers that this one closes its servers. */
+  /** Tells the other peers whether this one has work besides its jobs. */
   readonly announce?: (isDraining: boolean) => void
 }
 
@@ -34,7 +34,7 @@ export class RunningJobs implements Jobs {
   readonly call = callJob
   readonly enclosing = enclosingCalls
   readonly #warn: (text: string) => void
-  readonly #announceClosing: JobsOptions['announce']
+  readonly #announceOtherWork: JobsOptions['announce']
   readonly #closing = new AbortController()
   readonly #draining = new AbortController()
   readonly #deadline = new AbortController()
@@ -46,6 +46,7 @@ export class RunningJobs implements Jobs {
   #limit: { readonly at: number; readonly ms: number } | undefined
   /** Set while other peers know that this one drains. */
   #announce: ((isDraining: boolean) => void) | undefined
+  #otherWork: Promise<void> | undefined
   #isStopped = false
   #isDrained = false
 
@@ -58,7 +59,7 @@ export class RunningJobs implements Jobs {
     Object.defineProperty(this, jobHazardsKey, { value: hazards, configurable: true })
     Object.defineProperty(this, closingKey, { value: this.#closing.signal, configurable: true })
     Object.defineProperty(this, beforeStopKey, { value: new Set(), configurable: true })
-    this.#announceClosing = announce
+    this.#announceOtherWork = announce
     this.isShared = isShared
     this.draining.addEventListener('abort', () => this.#closing.abort(this.draining.reason))
     this.logger = logger
@@ -81,6 +82,11 @@ export class RunningJobs implements Jobs {
     return Math.max(0, Math.min(this.#limit.ms, this.#limit.at - this.time.dateNow()))
   }
 
+  /** Resolves when the work of `beginOtherWork` has ended. Undefined if none has begun. */
+  get otherWork(): Promise<void> | undefined {
+    return this.#otherWork
+  }
+
   readonly begin = (description = 'a job'): (() => void) => {
     const job = { description }
     this.#running.add(job)
@@ -91,14 +97,26 @@ export class RunningJobs implements Jobs {
   }
 
   /**
-   * Begins a shutdown ahead of its drain, whose deadline is then `ms` from now. Workers stop, and the
-   * other peers wait for this one, but requests in progress can still run locks.
+   * Makes the other peers wait for this one until the returned function is called, after the drain.
+   * Requests and `afterDrain` are no jobs, because a framework's `close()` may await the drain.
+   */
+  beginOtherWork(): () => void {
+    const { promise, resolve } = Promise.withResolvers<void>()
+    this.#otherWork = promise
+    if (!this.#isStopped) this.#announceOtherWork?.(true)
+    return () => {
+      if (!this.#isStopped) this.#announceOtherWork?.(false)
+      resolve()
+    }
+  }
+
+  /**
+   * Begins a shutdown ahead of its drain, whose deadline is then `ms` from now. Workers stop, but
+   * requests in progress can still run locks.
    */
   beginClosing(ms: number): void {
     if (this.draining.aborted) return void this.drain(ms)
     this.#limit = { at: this.time.dateNow() + ms, ms }
-    if (!this.#isStopped) this.#announce = this.#announceClosing
-    this.#announce?.(true)
     this.#closing.abort(drainingError('not-applied', refusalText))
   }
 
@@ -160,7 +178,7 @@ export class RunningJobs implements Jobs {
 
   #finish(): void {
     this.#isDrained = true
-    if (!this.#isStopped) this.#announce?.(false)
+    if (!this.#isStopped && this.#otherWork === undefined) this.#announce?.(false)
     this.#announce = undefined
     for (const timer of this.#timers.splice(0)) this.time.clearTimeout(timer)
     const unfinished = this.#descriptions()

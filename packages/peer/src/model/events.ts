@@ -6,7 +6,7 @@
 import type { PeerId, Term } from '@quorate/kernel'
 import type { Cursor } from '@quorate/replicated-state'
 import { GuardedEmitter } from '../reporting/guarded-emitter.ts'
-import type { Logger } from '../reporting/logger.ts'
+import { type Logger, messageOf } from '../reporting/logger.ts'
 import type { Member } from './copies.ts'
 import type { Quorum } from './quorum.ts'
 
@@ -86,7 +86,7 @@ export class PeerEmitter extends GuardedEmitter<PeerEvents> {
     super({
       events,
       onListenerError: (err, event) =>
-        logger.error({ err, event }, 'an event listener of the application failed'),
+        logger.error({ err, event }, `a listener of ${String(event)} failed: ${messageOf(err)}`),
     })
   }
 }

@@ -315,18 +315,26 @@ export interface PeerOptions {
         readonly drainMs?: number | undefined
         /**
          * For a framework that exits in its own signal handler. After the signal, `process.exit()`
-         * returns, and takes effect when the peer has stopped, or 35 s after the drain's deadline
-         * (40 s with both `storage` and `discovery.kubernetes`).
+         * returns, and takes effect when the peer has stopped, or 35 s after the drain's deadline.
+         * `afterDrain` adds 5 s, and so does `storage` together with `discovery.kubernetes`.
          * @default true in a Next.js server, otherwise false
          */
         readonly delayExit?: boolean | undefined
         /**
-         * Node's HTTP servers, and functions such as `() => app.close()`. The peer closes them in
-         * order before it drains, so requests in progress can still take locks. That counts toward
-         * `drainMs`, and gets at most half of it. One that throws or hangs causes a warning.
+         * Node's HTTP servers, and functions that end streams and WebSockets. The peer closes them
+         * in order before it drains, so requests in progress can still take locks. Those requests
+         * get all of `drainMs`, but the drain begins by half of it. An entry that throws or hangs
+         * causes a warning.
          * @default []
          */
         readonly close?: readonly Closer[] | undefined
+        /**
+         * Functions that close what jobs and requests use, such as `() => app.close()`. They run in
+         * order once those have ended or had their time, and before the peer stops. They get 5 s
+         * in all. One that throws or hangs causes a warning.
+         * @default []
+         */
+        readonly afterDrain?: readonly (() => unknown)[] | undefined
         /**
          * A signal that acts as SIGTERM does, but calls `leave()` instead of `stop()`. Send it to a
          * replica whose `storage` will not come back. @default none

@@ -2,16 +2,23 @@
 import type { Server } from 'node:http'
 import { realTime } from '../async/real-time.ts'
 import type { Closer } from '../options/peer-options.ts'
+import { callInOrder, type OpenCalls, type Warn } from './call-in-order.ts'
 import { KeepAlive } from './keep-alive.ts'
 
 const maxIdleGraceMs = 500
 
+/** The time for the answer to a request whose job the drain has just aborted. */
+const lastAnswerMs = 500
+
+const advice = 'end streams and WebSockets in an earlier function, or raise drainMs'
+
 export class Closers {
   readonly #closers: readonly Closer[]
-  readonly #warn: (text: string, fields?: object) => void
+  readonly #warn: Warn
   readonly #keepAlive: KeepAlive
+  #open: OpenCalls = new Map()
 
-  constructor(closers: readonly Closer[], warn: (text: string, fields?: object) => void) {
+  constructor(closers: readonly Closer[], warn: Warn) {
     this.#closers = closers
     this.#warn = warn
     this.#keepAlive = new KeepAlive(closers.filter((one) => typeof one !== 'function') as Server[])
@@ -19,31 +26,40 @@ export class Closers {
 
   /** Closes one after the other. After `limitMs`, it calls the rest without waiting. Never rejects. */
   async close(limitMs: number): Promise<void> {
-    const late = Promise.withResolvers<'late'>()
-    const timer = realTime.setTimeout(() => late.resolve('late'), limitMs)
     this.#keepAlive.end(Math.min(maxIdleGraceMs, limitMs / 4))
-    let isLate = false
-    for (const [i, closer] of this.#closers.entries()) {
-      const name = `stopOnSignal.close[${i}]`
-      const closed = closeOne(closer).catch((err: unknown) => {
-        const reason = err instanceof Error ? ` (${err.message})` : ''
-        this.#warn(`${name} failed${reason}, and the shutdown goes on`, { err })
-      })
-      if (isLate || (await Promise.race([closed, late.promise])) !== 'late') continue
-      isLate = true
-      const advice = 'end long requests, streams and WebSockets first, or raise drainMs'
-      this.#warn(`${name} has not closed within ${limitMs} ms, so the drain begins; ${advice}`)
-    }
+    const functions = this.#closers.map((one) =>
+      typeof one === 'function' ? one : () => this.#closeServer(one as Server),
+    )
+    const lateText = `has not closed within ${limitMs} ms, so the drain begins, and requests in progress can take no further lock; ${advice}`
+    this.#open = await callInOrder('close', functions, { limitMs, lateText, warn: this.#warn })
+  }
+
+  /** Waits up to `limitMs` for the entries that `close` has left open. */
+  async finish(limitMs: number): Promise<void> {
+    const late = Promise.withResolvers<void>()
+    const timer = realTime.setTimeout(late.resolve, limitMs)
+    await Promise.race([Promise.all(this.#open.values()), late.promise])
     realTime.clearTimeout(timer)
+    for (const name of this.#open.keys()) {
+      this.#warn(`${name} is still open at the drain's deadline, and will be cut off; ${advice}`)
+    }
+  }
+
+  /** Ends the connections that have had their time. A framework's `close()` would wait for them. */
+  cutOff(): void {
+    if (this.#open.size > 0) realTime.setTimeout(() => this.#keepAlive.cutOff(), lastAnswerMs)
   }
 
   stop(): void {
     this.#keepAlive.stop()
   }
-}
 
-async function closeOne(closer: Closer): Promise<void> {
-  await (typeof closer === 'function' ? closer() : closeServer(closer as Server))
+  async #closeServer(server: Server): Promise<void> {
+    const { port } = Object(server.address?.())
+    await closeServer(server)
+    // For `localhost`, Fastify has a second server on the other address, which it closes only now.
+    if (port !== undefined) await this.#keepAlive.ended(port)
+  }
 }
 
 /** A server that does not listen counts as closed. */

@@ -11,6 +11,8 @@ import { defaultDrainMs } from '../jobs/drain-options.ts'
 import type { RunningJobs } from '../jobs/running-jobs.ts'
 import type { PeerOptions } from '../options/peer-options.ts'
 import type { Peer } from '../peer.ts'
+import { isExiting } from '../worker/main/before-exit.ts'
+import { callInOrder, type Warn } from './call-in-order.ts'
 import type { Closers } from './closers.ts'
 import { exitDelay, isNextServer } from './exit-delay.ts'
 
@@ -20,15 +22,20 @@ interface Extras {
   readonly closers?: Closers | undefined
   /** Whether the signal of `leaveOn` has arrived, which it may do during the drain. */
   readonly isLeaving?: () => boolean
+  readonly warn?: Warn
 }
 
 /** The time after a drain's deadline: 5 s for late jobs, and 30 s for `stop()` without all voters. */
-const afterDrainMs = 35_000
+const afterDeadlineMs = 35_000
+
+/** The time for all functions of `afterDrain`. */
+const afterDrainMs = 5_000
 
 /** The longest time that `isForGood` takes: the timeout of `isScaledAway`. */
 const askingMs = 5_000
 
 const drains = processWide('signalDrains', () => new Set<Promise<unknown>>())
+const cleanups = processWide('signalCleanups', () => new Set<Promise<unknown>>())
 const signalled = processWide('signalledPeers', () => new WeakSet<object>())
 
 /** Whether a signal has told this peer to stop, so that the process is about to end. */
@@ -43,22 +50,23 @@ export function isSignalled(peer: Peer): boolean {
  */
 export async function drainThenStop(
   peer: Peer,
-  { drainMs, delayExit = isNextServer() }: StopOptions,
+  { drainMs, delayExit = isNextServer(), afterDrain = [] }: StopOptions,
   ended: Promise<void>,
   isForGood?: () => Promise<boolean>,
-  { closers, isLeaving }: Extras = {},
+  { closers, isLeaving, warn = () => {} }: Extras = {},
 ): Promise<void> {
   signalled.add(peer)
-  const limitMs = (drainMs ?? defaultDrainMs) + afterDrainMs + (isForGood ? askingMs : 0)
+  const hasCleanup = afterDrain.length > 0
+  const extraMs = (hasCleanup ? afterDrainMs : 0) + (isForGood ? askingMs : 0)
+  const limitMs = (drainMs ?? defaultDrainMs) + afterDeadlineMs + extraMs
   const release = delayExit ? exitDelay.hold(limitMs + beforeStopMs(peer.jobs)) : undefined
   if (!delayExit) void ended.then(warnOnExit(peer))
   try {
-    const drained = closeThenDrain(peer, drainMs, closers)
-    drains.add(drained)
-    await drained
-    drains.delete(drained)
-    // A job of another peer in this process may still use this one.
-    await Promise.all(drains)
+    const end = closers || hasCleanup ? (peer.jobs as RunningJobs).beginOtherWork() : undefined
+    // The work of another peer in this process may still use this one, or what `afterDrain` closes.
+    const drained = awaitAmong(drains, closeThenDrain(peer, drainMs, closers))
+    const cleaned = hasCleanup ? drained.then(() => cleanUp(afterDrain, warn, closers)) : drained
+    await awaitAmong(cleanups, cleaned).finally(end)
     const leaves = isLeaving?.() || (await isForGood?.()) || isLeaving?.()
     await (leaves ? peer.leave() : peer.stop())
   } finally {
@@ -67,21 +75,34 @@ export async function drainThenStop(
   }
 }
 
+/** Waits for `own`, and then for the promises that other peers have added to `all`. */
+async function awaitAmong(all: Set<Promise<unknown>>, own: Promise<unknown>): Promise<void> {
+  all.add(own)
+  await own.finally(() => all.delete(own))
+  await Promise.all(all)
+}
+
 async function closeThenDrain(
   peer: Peer,
   timeoutMs: number | undefined,
   closers?: Closers,
 ): Promise<void> {
   const jobs = peer.jobs as RunningJobs
+  const drainMs = timeoutMs ?? defaultDrainMs
   if (closers !== undefined) {
-    const drainMs = timeoutMs ?? defaultDrainMs
     jobs.beginClosing(drainMs)
     markAsStop(jobs[closingKey].reason)
     await closers.close(Math.floor(drainMs / 2))
   }
   const drained = peer.drain({ timeoutMs: closers === undefined ? timeoutMs : undefined })
   markAsStop(jobs.draining.reason)
-  await drained
+  await Promise.all([drained, closers?.finish(Math.ceil(drainMs / 2))])
+}
+
+function cleanUp(functions: readonly (() => unknown)[], warn: Warn, closers?: Closers) {
+  closers?.cutOff()
+  const lateText = `has not ended within the ${afterDrainMs} ms that these functions have in all, so the peer stops; do longer work in a job, and end streams and WebSockets in stopOnSignal.close`
+  return callInOrder('afterDrain', functions, { limitMs: afterDrainMs, lateText, warn })
 }
 
 /** The listener of every release ignores an uncaught error that has this cause. */
@@ -92,6 +113,8 @@ function markAsStop(reason: Error): void {
 /** Warns if the process exits before the returned function is called. */
 function warnOnExit(peer: Peer): () => void {
   const warn = () => {
+    // A second signal also calls this listener, and `delayExit` would not help then.
+    if (!isExiting()) return
     const text =
       'the process exits before its peer has stopped, so the cluster sees a crash; set ' +
       'stopOnSignal: { delayExit: true }, or await peer.drain() and peer.stop() before process.exit()'

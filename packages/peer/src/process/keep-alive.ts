@@ -47,9 +47,25 @@ export class KeepAlive {
     for (const exchange of this.#exchanges.values()) this.#note(exchange)
   }
 
+  /** Resolves when the connections to `port` have ended, except those of servers that still listen. */
+  async ended(port: number): Promise<void> {
+    const sockets = this.#ofClosedServers().filter(({ localPort }) => localPort === port)
+    await Promise.all(sockets.map((one) => new Promise((resolve) => one.once('close', resolve))))
+  }
+
+  cutOff(): void {
+    for (const socket of this.#ofClosedServers()) socket.destroy()
+  }
+
   stop(): void {
     realTime.clearTimeout(this.#timer)
     for (const cleanup of this.#cleanups.splice(0)) cleanup()
+  }
+
+  #ofClosedServers(): Socket[] {
+    return [...this.#exchanges.values()].flatMap(({ server, socket }) =>
+      server.listening ? [] : socket,
+    )
   }
 
   #note(exchange: Exchange): void {

@@ -2,7 +2,7 @@
  * The option `stopOnSignal`: drains and stops this process's peers on SIGTERM and SIGINT.
  *
  * A signal listener removes Node's default of ending the process. So once the peers have stopped,
- * this module sends the signal again without its listener, and the process ends as it would have.
+ * this module calls the `exit` listeners, and sends the signal again without its own listener.
  * If the application listens for that signal itself, the application decides when to exit.
  */
 import { constants } from 'node:os'
@@ -10,7 +10,9 @@ import { isMainThread } from 'node:worker_threads'
 import { optionError } from '@quorate/kernel'
 import { clockFrom, performanceOrigin } from '@quorate/runtime'
 import { processWide } from '../async/process-wide.ts'
+import { realTime } from '../async/real-time.ts'
 import { exitDelay } from './exit-delay.ts'
+import { runExitListeners } from './exit-listeners.ts'
 
 type Signal = 'SIGTERM' | 'SIGINT'
 
@@ -28,6 +30,9 @@ const duplicateMs = 1_000
 
 /** Linux does not deliver an unhandled signal to a container's first process, which must exit. */
 const deliveryMs = 100
+
+/** How long the application's own listener may take to end the process after the peers have stopped. */
+const lingerMs = 5_000
 
 /** The errors with which a stopping peer rejects calls and aborts the signals of what it held. */
 const stopCodes: readonly unknown[] = [
@@ -47,6 +52,7 @@ export interface SignalStop {
 interface Stoppable {
   /** The listener of a release before 0.8.0 does not pass the signal. */
   readonly stop: (signal?: Signal) => Promise<void>
+  readonly warn?: (text: string) => void
 }
 
 interface Entry {
@@ -112,7 +118,7 @@ class SignalStops {
       this.#stoppingSince = isEmulated ? Number.POSITIVE_INFINITY : now
       this.#stoppedBy = signal
       this.#exitSignal = isUnhandled ? signal : undefined
-      void this.#stopAll()
+      void this.#stopAll(signal)
       return
     }
     if (isEmulated) return
@@ -127,19 +133,25 @@ class SignalStops {
     }
   }
 
-  async #stopAll(): Promise<void> {
+  async #stopAll(signal: Signal): Promise<void> {
+    const others = process.listeners(signal).filter((one) => one !== this.#listeners[signal])
+    let warn: Stoppable['warn']
     process.off('uncaughtException', ignoreStopError).on('uncaughtException', ignoreStopError)
     for (const entry of this.#entries) entry.isSignalled = true
     // A peer that is still opening holds nothing, so the exit does not wait for it. It may finish
     // opening while the others stop, which is why this repeats.
     for (let peers = this.#takePeers(); peers.length > 0; peers = this.#takePeers()) {
+      warn ??= peers.find((peer) => peer.warn)?.warn
       await Promise.allSettled(peers.map((peer) => peer.stop(this.#stoppedBy)))
       // Let the application's code that awaited the peers run before the exit.
       await new Promise<void>((resolve) => this.#clock.soon(resolve))
     }
     this.#stoppingSince = undefined
-    if (this.#exitSignal === undefined) this.#listen(this.#entries.size > 0)
-    else this.#exit(this.#exitSignal)
+    if (this.#exitSignal !== undefined) return this.#exit(this.#exitSignal)
+    this.#listen(this.#entries.size > 0)
+    // With a new peer, the application runs on by intent.
+    const warnIfIdle = () => this.#entries.size === 0 && warn?.(lingerText(signal, others))
+    realTime.setTimeout(warnIfIdle, lingerMs).unref()
   }
 
   #takePeers(): Stoppable[] {
@@ -151,10 +163,22 @@ class SignalStops {
   #exit(signal: Signal): void {
     this.#listen(false)
     exitDelay.end()
-    const exit = () => process.exit(128 + constants.signals[signal])
-    this.#clock.setTimer(this.#clock.now() + deliveryMs, exit)
-    process.kill(process.pid, signal)
+    const code = 128 + constants.signals[signal]
+    const raise = () => {
+      this.#clock.setTimer(this.#clock.now() + deliveryMs, () => process.exit(code))
+      // Call `signal-exit` directly, so that no other code runs after the `exit` listeners.
+      if (!process.emit(signal, signal)) process.kill(process.pid, signal)
+    }
+    // A container's first process ends through `process.exit()`, which calls the listeners.
+    if (process.pid === 1) raise()
+    else runExitListeners(code, raise)
   }
+}
+
+function lingerText(signal: Signal, listeners: readonly { readonly name: string }[]): string {
+  const names = listeners.flatMap(({ name }) => name || []).join(', ')
+  const cause = `another listener of ${signal}${names && ` (${names})`} has not ended it`
+  return `the process still runs ${lingerMs} ms after its peer has stopped, because ${cause}; call process.exit() in that listener, or move its work to stopOnSignal.close or afterDrain and remove it`
 }
 
 /**

@@ -15,8 +15,29 @@ export interface Logger {
   error: (fields: object, message: string) => void
 }
 
-/** The log message for runtime warnings. */
-export const warning = 'non-fatal problem'
+/** Describes a thrown value in a log message, which is all that most viewers show. Never throws. */
+export function messageOf(thrown: unknown): string {
+  try {
+    const { message, code } = Object(thrown)
+    return String(message || code || thrown)
+  } catch {
+    return 'a value without a text'
+  }
+}
+
+/** These sources pass on the errors of sockets and libraries, which do not say what failed. */
+const subjects: Readonly<Record<string, string>> = {
+  datagrams: 'the UDP socket has a problem: ',
+  streams: 'a connection between peers has a problem: ',
+  gossip: 'gossip has a problem: ',
+}
+
+/** Returns the function that logs the problems which the runtime tolerates. */
+export function runtimeWarner(cluster: string, logger: Logger | undefined) {
+  const log = guardedLogger(logger ?? processWarningLogger(cluster))
+  return (source: string, err: unknown): void =>
+    log.warn({ source, err }, `${subjects[source] ?? ''}${messageOf(err)}`)
+}
 
 /** Returns the log message for the error that blocks storage: a stalled write or a full disk. */
 export function storageWarning(error: Error): string {

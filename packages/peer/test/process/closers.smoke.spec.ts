@@ -137,6 +137,32 @@ describe('stopOnSignal.close', () => {
     )
   })
 
+  it('waits for a request to a second server on the port, which closes after the listed one', async () => {
+    // A second name for the port stands for Fastify's second address, which not every machine has.
+    const listed = Object.assign(createServer(), { address: () => ({ port: agent.port }) })
+    listed.on('close', () => server.close())
+    follow(listed)
+    const { response, answer } = await request()
+    const closed = closers.close(20_000)
+    await once(listed, 'close')
+    assert.equal(await Promise.race([closed, sleep(100, 'open')]), 'open')
+    response.end('done')
+    assert.equal(String(await buffer(await answer)), 'done')
+    await closed
+  })
+
+  it('cuts off a stream that has had its time, so that a framework can close', async () => {
+    follow(server)
+    const { response, answer } = await request()
+    response.write('event')
+    const failure = assert.rejects(buffer(await answer), { code: 'ECONNRESET' })
+    await closers.close(10)
+    await closers.finish(10)
+    closers.cutOff()
+    await Promise.all([once(server, 'close'), failure])
+    assert.match(warnings[1], /close\[0\] is still open at the drain's deadline/)
+  })
+
   it('refuses what it cannot close, and a signal that cannot be caught', () => {
     const expressApp = Object.assign(() => {}, { listen() {} })
     const closes = [server, [undefined], [{ close() {} }], [expressApp], [Promise.resolve()]]

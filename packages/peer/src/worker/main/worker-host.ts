@@ -40,7 +40,7 @@ import type { ClusterView } from '../../contract/view.ts'
 import { stoppedError, workerEndedError } from '../../model/errors.ts'
 import type { ResolvedOptions } from '../../options/peer-options.ts'
 import { publishSync } from '../../reporting/diagnostics.ts'
-import { guardedLogger, processWarningLogger, warning } from '../../reporting/logger.ts'
+import { runtimeWarner } from '../../reporting/logger.ts'
 import { deserializeError } from '../error-transfer.ts'
 import { ExitHalt } from '../exit-halt.ts'
 import type {
@@ -138,8 +138,7 @@ class WorkerHost implements PeerHost {
     this.#checkRotation = rotationRule(cluster, secret)
     const origin = performanceOrigin()
     this.clock = clockFrom(origin)
-    const log = guardedLogger(logger ?? processWarningLogger(cluster))
-    this.#warn = (source, error) => log.warn({ source, err: error }, warning)
+    this.#warn = runtimeWarner(cluster, logger)
     this.#receiver = new Receiver({
       notify: (notice) => this.#deliver(notice),
       holding: () => this.#holding.read(),
