@@ -2,6 +2,7 @@ import assert from 'node:assert/strict'
 import { uniqueCluster } from '@quorate/test-support/peers'
 import { until } from '@quorate/test-support/until'
 import { ExampleProcess } from './example-process.ts'
+import { itLosesNoWorkAtSigterm } from './stop-during-work.ts'
 
 describe('the Fastify example', function () {
   this.timeout(60_000)
@@ -36,5 +37,10 @@ describe('the Fastify example', function () {
       replica.signal('SIGTERM')
       assert.deepEqual(await replica.ends(), { code: null, signal: 'SIGTERM' })
     }
+  })
+
+  itLosesNoWorkAtSigterm({
+    program: () => 'examples/fastify/src/main.ts',
+    order: (url) => fetch(`${url}/reports`, { method: 'POST' }),
   })
 })

@@ -1,18 +1,31 @@
-/** A NestJS application whose replicas share a counter and a scheduled job. */
+/** A NestJS application with a database, whose replicas share a counter and a scheduled job. */
 import 'reflect-metadata'
-import { Module } from '@nestjs/common'
+import { createServer } from 'node:http'
+import type { AddressInfo } from 'node:net'
+import type { INestApplication } from '@nestjs/common'
 import { NestFactory } from '@nestjs/core'
 import { ExpressAdapter } from '@nestjs/platform-express'
-import { Peer } from 'quorate'
-import { PeerModule } from './peer.module.ts'
-import { ReportService } from './report.service.ts'
-import { VisitsController } from './visits.controller.ts'
+import { createPeer } from 'quorate'
+import { AppModule } from './app.module.ts'
+import { ReportsController } from './reports.controller.ts'
 
-@Module({ imports: [PeerModule], controllers: [VisitsController], providers: [ReportService] })
-class AppModule {}
-
-const { HOST = '127.0.0.1', PORT = '3000' } = process.env
-const app = await NestFactory.create(AppModule, new ExpressAdapter())
-app.enableShutdownHooks()
-await app.listen(PORT, HOST)
-console.log(`${app.get(Peer).name} listens on ${await app.getUrl()}`)
+const { CLUSTER = 'nest-example', HOST = '127.0.0.1', PORT = '3000' } = process.env
+// The peer needs the server, and Nest needs the peer, so the server comes first.
+const adapter = new ExpressAdapter()
+const server = createServer(adapter.getInstance())
+let app: INestApplication | undefined
+const peer = await createPeer({
+  cluster: CLUSTER,
+  bootstrap: 'auto',
+  releaseOnExit: true,
+  stopOnSignal: {
+    close: [() => app?.get(ReportsController).endStreams(), server],
+    // This runs Nest's shutdown hooks, which close the database. Do not call enableShutdownHooks().
+    afterDrain: [() => app?.close()],
+  },
+})
+app = await NestFactory.create(AppModule.with(peer), adapter)
+await app.init()
+server.listen(Number(PORT), HOST, () => {
+  console.log(`${peer.name} listens on http://${HOST}:${(server.address() as AddressInfo).port}`)
+})
