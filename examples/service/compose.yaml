@@ -18,8 +18,9 @@ services:
       # Each replica gets a free port of the host. `docker compose ps` lists them.
       - 127.0.0.1::8080
     restart: unless-stopped
-    # Up to 25 s for the drain, and 30 s for stop() while voters are missing. The default is 10 s.
-    stop_grace_period: 60s
+    # The drain's 20 s, and up to 45 s for late jobs, afterDrain and stop(). The default is 10 s.
+    stop_grace_period: 70s
+    # Not for Swarm, which neither lists nor keeps a task whose check fails.
     healthcheck:
       test:
         - CMD

@@ -28,7 +28,7 @@ interface Probe {
 }
 
 interface PodContainer {
-  env: { name: string; value?: string; valueFrom?: { secretKeyRef?: object } }[]
+  env: { name: string; value?: string; valueFrom?: { secretKeyRef?: object; fieldRef?: object } }[]
   ports: { name: string; containerPort: number }[]
   readinessProbe: Probe
   livenessProbe: Probe
@@ -91,8 +91,9 @@ export function podContainer(file: string): Container {
   assert.deepEqual(list.spec.selector, spec.template.metadata.labels)
   const env: Record<string, string> = {}
   for (const { name, value, valueFrom } of container.env) {
-    assert.ok(value ?? valueFrom?.secretKeyRef, name)
-    env[name] = value ?? secret
+    assert.ok(value ?? valueFrom?.secretKeyRef ?? valueFrom?.fieldRef, name)
+    // The pod lacks the label that a `fieldRef` names.
+    env[name] = value ?? (valueFrom?.fieldRef ? '' : secret)
   }
   const listName = `${list.metadata.name}.${namespace}.svc.cluster.local`
   delete env.QUORATE_KUBERNETES

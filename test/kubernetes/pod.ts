@@ -16,7 +16,7 @@ interface Container {
   env: {
     name: string
     value?: string
-    valueFrom?: { secretKeyRef: { name: string; key: string } }
+    valueFrom?: { secretKeyRef: { name: string; key: string }; fieldRef?: { fieldPath: string } }
   }[]
   ports: { name: string; containerPort: number }[]
   readinessProbe: { httpGet: { path: string; port: string }; periodSeconds: number }
@@ -25,7 +25,13 @@ interface Container {
 }
 
 export interface ApiPod {
-  metadata: { name: string; namespace: string; uid: string; deletionTimestamp?: string }
+  metadata: {
+    name: string
+    namespace: string
+    uid: string
+    labels?: Record<string, string>
+    deletionTimestamp?: string
+  }
   spec: {
     nodeName?: string
     serviceAccountName: string
@@ -93,10 +99,13 @@ export class Pod extends Sandbox {
   /** Prepares the network, the volumes and the environment. */
   override async create(): Promise<void> {
     await Promise.all([super.create(), this.projectToken()])
-    const { namespace } = this.#api.metadata
+    const { namespace, labels } = this.#api.metadata
     for (const { name, value, valueFrom } of this.#container.env) {
       if (valueFrom === undefined) this.#env[name] = this.#onVolume(value ?? '')
-      else {
+      else if (valueFrom.fieldRef !== undefined) {
+        const [, label] = /^metadata\.labels\['(.+)'\]$/.exec(valueFrom.fieldRef.fieldPath)
+        this.#env[name] = labels?.[label] ?? ''
+      } else {
         const { name: secret, key } = valueFrom.secretKeyRef
         const path = `/api/v1/namespaces/${namespace}/secrets/${secret}`
         const { data } = await this.#plane.call<{ data: Record<string, string> }>('GET', path)

@@ -21,8 +21,8 @@ spec:
         prometheus.io/path: /metrics
     spec:
       serviceAccountName: orders
-      # The preStop hook's 5 s, up to 25 s for the drain, and 30 s for stop() while voters are missing.
-      terminationGracePeriodSeconds: 65
+      # The preStop hook's 5 s, the drain's 20 s, and up to 45 s for late jobs, afterDrain and stop().
+      terminationGracePeriodSeconds: 75
       securityContext:
         runAsNonRoot: true
         seccompProfile: { type: RuntimeDefault }
@@ -33,6 +33,22 @@ spec:
           labelSelector:
             matchLabels:
               app: orders
+        - maxSkew: 1
+          topologyKey: topology.kubernetes.io/zone
+          whenUnsatisfiable: ScheduleAnyway
+          labelSelector:
+            matchLabels:
+              app: orders
+      # The scheduler applies neither constraint to nodes without a zone. This spreads pods there.
+      affinity:
+        podAntiAffinity:
+          preferredDuringSchedulingIgnoredDuringExecution:
+            - weight: 100
+              podAffinityTerm:
+                topologyKey: kubernetes.io/hostname
+                labelSelector:
+                  matchLabels:
+                    app: orders
       containers:
         - name: orders
           image: orders:1
@@ -61,6 +77,10 @@ spec:
             - { name: QUORATE_LAN, value: "false" }
             - { name: QUORATE_CRASH_EVIDENCE, value: lifelines }
             - { name: QUORATE_LIMITS, value: storeBytes=16777216 }
+            # Kubernetes 1.35 copies this label from the node. Without it, the peer has no zone.
+            - name: QUORATE_ZONE
+              valueFrom:
+                fieldRef: { fieldPath: "metadata.labels['topology.kubernetes.io/zone']" }
           readinessProbe:
             httpGet: { path: /ready, port: http }
             periodSeconds: 2
