@@ -4,6 +4,8 @@ WORKDIR /app
 COPY quorate-*.tgz ./
 RUN echo '{ "type": "module" }' > package.json && npm install ./quorate-*.tgz
 COPY src src
+# Set here, so that the program refuses to start if its other variables do not arrive.
+ENV NODE_ENV=production
 # The image's user `node`. Kubernetes can check runAsNonRoot only against a number.
 USER 1000:1000
 EXPOSE 8080 7400/tcp 7400/udp

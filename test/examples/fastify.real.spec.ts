@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict'
 import { uniqueCluster } from '@quorate/test-support/peers'
 import { until } from '@quorate/test-support/until'
+import { itStartsAndStopsSafely } from './database-example.ts'
 import { ExampleProcess } from './example-process.ts'
-import { itLosesNoWorkAtSigterm } from './stop-during-work.ts'
 
 describe('the Fastify example', function () {
   this.timeout(60_000)
@@ -39,7 +39,7 @@ describe('the Fastify example', function () {
     }
   })
 
-  itLosesNoWorkAtSigterm({
+  itStartsAndStopsSafely({
     program: () => 'examples/fastify/src/main.ts',
     order: (url) => fetch(`${url}/reports`, { method: 'POST' }),
   })

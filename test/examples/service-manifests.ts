@@ -64,6 +64,12 @@ export function imageProgram(): string {
   return `examples/service/${file}`
 }
 
+/** The variables that the image sets. */
+export function imageEnv(): Record<string, string> {
+  const lines = read('Dockerfile').matchAll(/^ENV (\w+)=(.*)$/gm)
+  return Object.fromEntries(lines.map(([, name, value]) => [name, value]))
+}
+
 export function composeContainer(): Container {
   const [file] = yaml.loadAll<{ services: Record<string, ComposeService> }>(read('compose.yaml'))
   const [listName, service] = Object.entries(file?.services ?? {})[0] ?? assert.fail('no service')
@@ -74,7 +80,7 @@ export function composeContainer(): Container {
   const url = new URL(/http:[^']+/.exec(service.healthcheck.test.join(' '))?.[0] ?? '')
   return {
     replicas: service.deploy.replicas,
-    env: Object.fromEntries(env),
+    env: { ...imageEnv(), ...Object.fromEntries(env) },
     listName,
     httpPort: Number(url.port),
     readyPath: url.pathname,
@@ -89,7 +95,7 @@ export function podContainer(file: string): Container {
   const list = services.find((service) => service.spec?.clusterIP === 'None')
   assert.ok(container && list?.spec?.publishNotReadyAddresses)
   assert.deepEqual(list.spec.selector, spec.template.metadata.labels)
-  const env: Record<string, string> = {}
+  const env = imageEnv()
   for (const { name, value, valueFrom } of container.env) {
     assert.ok(value ?? valueFrom?.secretKeyRef ?? valueFrom?.fieldRef, name)
     // The pod lacks the label that a `fieldRef` names.

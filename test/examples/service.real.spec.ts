@@ -15,6 +15,7 @@ import { hostsForSuite } from './hosts.ts'
 import {
   type Container,
   composeContainer,
+  imageEnv,
   imageProgram,
   podContainer,
 } from './service-manifests.ts'
@@ -111,6 +112,12 @@ describe('examples/service', function () {
     for (const replica of old) await replica.ends()
     await startAll(4)
     assert.equal(await request(5, 'POST', '/orders'), '200 2')
+  })
+
+  it('a container without its variables refuses to start', async () => {
+    const replica = start({ program: imageProgram(), env: imageEnv() })
+    assert.deepEqual(await replica.ends(), { code: 1, signal: null }, replica.output)
+    assert.match(replica.output, /QUORATE_LISTEN must be/)
   })
 
   it('a pod that waits for the others is live but not ready, and exits on SIGTERM', async () => {

@@ -2,8 +2,8 @@ import assert from 'node:assert/strict'
 import { createRequire } from 'node:module'
 import { join } from 'node:path'
 import { uniqueCluster } from '@quorate/test-support/peers'
+import { itStartsAndStopsSafely } from '../examples/database-example.ts'
 import { exampleStarter } from '../examples/example-process.ts'
-import { itLosesNoWorkAtSigterm } from '../examples/stop-during-work.ts'
 import { buildExample } from './project.ts'
 import { stopDuringReport } from './replicas.ts'
 
@@ -25,7 +25,7 @@ describe('the NestJS example', function () {
     assert.deepEqual(exit, { code: null, signal: 'SIGTERM' })
   })
 
-  itLosesNoWorkAtSigterm({ program: () => join(folder, 'dist/main.js'), prefix: '/api' })
+  itStartsAndStopsSafely({ program: () => join(folder, 'dist/main.js'), prefix: '/api' })
 
   for (const [how, stopOnSignal] of Object.entries({
     'that Nest calls': 'false',

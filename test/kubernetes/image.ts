@@ -6,7 +6,7 @@ import { join, relative } from 'node:path'
 import { promisify } from 'node:util'
 import { root } from '@quorate/tools/root.js'
 import { copySinglePackage } from '@quorate/tools/testing/shared-build'
-import { imageProgram } from '../examples/service-manifests.ts'
+import { imageEnv, imageProgram } from '../examples/service-manifests.ts'
 
 /** The supervisor gives each run its own temporary folder. */
 const folder = join(tmpdir(), 'app')
@@ -15,7 +15,7 @@ export const image = {
   folder,
   /** The arguments of Node for a container: the service, inside a program that adds a job. */
   args: ['job-program.ts', `./${relative('examples/service', imageProgram())}`],
-  env: { PATH: process.env.PATH, NODE_COMPILE_CACHE: join(folder, 'compiled') },
+  env: { ...imageEnv(), PATH: process.env.PATH, NODE_COMPILE_CACHE: join(folder, 'compiled') },
 } as const
 
 export async function buildImage(): Promise<void> {

@@ -3,7 +3,7 @@ import { DatabaseSync } from 'node:sqlite'
 import { Readable } from 'node:stream'
 import { setTimeout as sleep } from 'node:timers/promises'
 import Fastify from 'fastify'
-import { createPeer } from 'quorate'
+import { createPeer, optionsFromEnv } from 'quorate'
 import { healthChecks, prometheusMetrics } from 'quorate/metrics'
 import { lock } from 'quorate/recipes'
 
@@ -26,6 +26,7 @@ const peer = await createPeer({
   releaseOnExit: true,
   // Streams end, requests and jobs finish, and only then does the database close.
   stopOnSignal: { close: [() => closing.abort(), app.server], afterDrain: [() => app.close()] },
+  ...optionsFromEnv(process.env, { required: process.env.NODE_ENV === 'production' }),
 })
 const health = healthChecks(peer)
 const metrics = prometheusMetrics(peer)

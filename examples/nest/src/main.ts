@@ -5,7 +5,7 @@ import type { AddressInfo } from 'node:net'
 import type { INestApplication } from '@nestjs/common'
 import { NestFactory } from '@nestjs/core'
 import { ExpressAdapter } from '@nestjs/platform-express'
-import { createPeer } from 'quorate'
+import { createPeer, optionsFromEnv } from 'quorate'
 import { AppModule } from './app.module.ts'
 import { ReportsController } from './reports.controller.ts'
 
@@ -23,6 +23,7 @@ const peer = await createPeer({
     // This runs Nest's shutdown hooks, which close the database. Do not call enableShutdownHooks().
     afterDrain: [() => app?.close()],
   },
+  ...optionsFromEnv(process.env, { required: process.env.NODE_ENV === 'production' }),
 })
 app = await NestFactory.create(AppModule.with(peer), adapter)
 await app.init()

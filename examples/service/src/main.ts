@@ -13,7 +13,7 @@ export const peer = await createPeer({
   releaseOnExit: true,
   stopOnSignal: { close: [server], leaveOn: 'SIGUSR2' },
   worker: process.env.QUORATE_TIMING === 'datacenter',
-  ...optionsFromEnv(),
+  ...optionsFromEnv(process.env, { required: process.env.NODE_ENV === 'production' }),
 })
 peer.on('fatal', () => process.exit(1)) // your supervisor restarts the process
 const health = healthChecks(peer)

@@ -17,7 +17,7 @@ interface Example {
   readonly order?: (url: string) => Promise<unknown>
 }
 
-export function itLosesNoWorkAtSigterm({ program, prefix = '', order }: Example): void {
+export function itStartsAndStopsSafely({ program, prefix = '', order }: Example): void {
   const start = exampleStarter()
   let folder: string
 
@@ -26,6 +26,12 @@ export function itLosesNoWorkAtSigterm({ program, prefix = '', order }: Example)
   })
 
   afterEach(() => rmSync(folder, { recursive: true, force: true }))
+
+  it('refuses to start in production without its variables', async () => {
+    const app = start({ program: program(), env: { NODE_ENV: 'production', PORT: '0' } })
+    assert.deepEqual(await app.ends(), { code: 1, signal: null }, app.output)
+    assert.match(app.output, /QUORATE_LISTEN must be/)
+  })
 
   for (const hasRequest of [false, true]) {
     const work = hasRequest ? 'a request of 13 s, a job' : 'a job'
