@@ -16,9 +16,13 @@ import { Starter } from './auto/starter.ts'
 import { autoWaitReason } from './auto/wait-reason.ts'
 import { Autopilot } from './autopilot/autopilot.ts'
 import { DeadMajority } from './autopilot/dead-majority.ts'
+import { DelistedVoters } from './autopilot/delisted-voters.ts'
 import { LateJoiners } from './autopilot/late-joiners.ts'
 import { NewcomerStatus } from './autopilot/newcomers.ts'
-import { replacementRules } from './autopilot/replacement/assemble.ts'
+import type { PeerFacts } from './autopilot/peer-facts.ts'
+import { HeardVoters } from './autopilot/readiness/heard-voters.ts'
+import { Readiness } from './autopilot/readiness/readiness.ts'
+import { VoteWait } from './autopilot/readiness/vote-wait.ts'
 import { ExpectBootstrap } from './bootstrap/expect-bootstrap.ts'
 import { forcedRecovery } from './bootstrap/forced-recovery.ts'
 import { lossDetector } from './bootstrap/loss-detector.ts'
@@ -57,6 +61,7 @@ import { ShutdownRunner } from './shutdown/shutdown-runner.ts'
 import { strandedWork } from './shutdown/stranded-work.ts'
 import { LocalStatus } from './status/local-status.ts'
 import { clusterChooser, statusPublisher } from './status/status-updates.ts'
+import { tenureTags } from './status/tenure-tags.ts'
 import { digestOfZone } from './wire/tags.ts'
 
 export interface Assembly extends ClusterParts {
@@ -73,7 +78,7 @@ export interface Assembly extends ClusterParts {
   /** Why this peer takes no part in a cluster, if a rule explains it. */
   readonly waitReason: () => string | undefined
   readonly lan: ReturnType<typeof lanRules> | undefined
-  readonly offLan: ReturnType<typeof replacementRules> | undefined
+  readonly ready: ReturnType<typeof readinessParts>
   readonly lifelines: ReturnType<typeof lifelineComponents>
   readonly components: readonly Component[]
 }
@@ -135,11 +140,10 @@ export function assemble(ports: Ports, options: ClusterOptions, former?: Assembl
     bootstrap && new ExpectBootstrap(guarded, census, bootstrap, ports, options, own)
   const list = isAuto ? ports.list?.kind : undefined
   const leaderWork = new LeaderWork(parts)
-  const avoids = (voter: PeerId) => leaderWork.avoids(voter)
-  const offLan = lan || isObserver ? undefined : replacementRules(parts, hints, ports, options)
-  const autopilot = isObserver
-    ? undefined
-    : new Autopilot(parts, list, avoids, (lan ?? offLan)?.fleet)
+  const delisted = isAuto && !lan ? delistedVoters(parts, hints, ports) : undefined
+  const fleet = lan?.fleet ?? delisted
+  const autopilot = isObserver ? undefined : new Autopilot(parts, list, leaderWork, fleet)
+  const ready = readinessParts({ ...parts, hints }, autopilot?.peers, ports, options)
   const probeSavings = new ProbeSavings(parts)
   const messenger = new Messenger(parts, inbox, boot, former?.messenger)
   const lifelines = lifelineComponents(parts, inbox, ports)
@@ -157,7 +161,7 @@ export function assemble(ports: Ports, options: ClusterOptions, former?: Assembl
     ...(lan?.dataComponents ?? []),
     ...(list === 'host' && !isDurable ? [new DeadMajority(parts), new LateJoiners(parts)] : []),
     ...(lan?.voterComponents ?? []),
-    ...(offLan?.components ?? []),
+    delisted,
     autopilot,
     leaderWork,
     isObserver ? undefined : strandedWork(parts),
@@ -184,10 +188,38 @@ export function assemble(ports: Ports, options: ClusterOptions, former?: Assembl
     new StateCopies({ ...parts, auto }, boot.nonce),
     messenger,
     new ShutdownRunner(parts, autopilot, messenger),
+    ...ready.components,
   ].filter((component) => component !== undefined)
   const named = { inbox, settings, auto, probeSavings, hints, leaderWork, expectBootstrap, lan }
   const watchFeed = new WatchFeed(state, former?.watchFeed.hub)
-  return { ...parts, ...named, messenger, watchFeed, waitReason, components, offLan, lifelines }
+  return { ...parts, ...named, messenger, watchFeed, waitReason, components, ready, lifelines }
+}
+
+/** A host lists only the processes that run, so its list lacks every stopped voter. */
+function delistedVoters(parts: ClusterParts, hints: VoterHints, { list }: Ports) {
+  return list && list.kind !== 'host' ? new DelistedVoters(parts, hints, list) : undefined
+}
+
+/** Whether the peer's vote may move early, and it may take another's. */
+function movesVotes({ storage, isOnLan }: Ports, { voter }: ClusterOptions): boolean {
+  return storage.isDurable && voter !== false && isOnLan !== true
+}
+
+function readinessParts(
+  parts: ClusterParts & { readonly hints: VoterHints },
+  peers: PeerFacts | undefined,
+  ports: Ports,
+  options: ClusterOptions,
+) {
+  const hasBootstrap = options.bootstrap !== undefined
+  const heard = peers && movesVotes(ports, options) ? new HeardVoters(parts, peers) : undefined
+  // A peer without the option may be a script that exits in a moment.
+  const voteWait =
+    peers && heard && hasBootstrap ? new VoteWait(parts, peers, heard, ports.stored) : undefined
+  const readiness = new Readiness(parts, { hasBootstrap, peers, voteWait })
+  const tenure = { isReplica: hasBootstrap, movesVotes: heard !== undefined }
+  const tags = peers && (heard || options.zone) ? tenureTags(parts, tenure) : undefined
+  return { readiness, voteWait, components: [tags, heard, voteWait, readiness] }
 }
 
 /** The machines need these limits before `auto` exists. */
@@ -284,7 +316,8 @@ function createLocalStatus(
     hasPermits: isAuto,
     awaitsDrains: true,
     readsLastFrames: transport === 'tcp' && !isForwarded,
-    reportsHeard: isDurable && !isObserver && ports.isOnLan !== true,
+    reportsHeard: movesVotes(ports, options),
+    movesVotes: movesVotes(ports, options),
     // Any other peer may be a script that exits in a moment.
     claimsVote: options.bootstrap !== undefined,
     ...(options.zone && { zone: digestOfZone(options.zone) }),

@@ -112,6 +112,11 @@ export class SimulatedPeer {
     return this.#options.priority
   }
 
+  get zone(): string | undefined {
+    const { zones = [] } = this.#simulation.plan
+    return zones[(this.machine - 1) % zones.length] || undefined
+  }
+
   get runs(): number {
     return this.#runCount
   }
@@ -358,6 +363,7 @@ export class SimulatedPeer {
         voters: plan.voters,
         algorithm: plan.algorithm,
         priority: this.#options.priority,
+        zone: this.zone,
         limits: { ...defaultLimits, storeBytes: plan.storeBytes },
         bootstrap: hasBootstrap ? bootstrap : undefined,
         compaction: {

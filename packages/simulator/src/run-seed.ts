@@ -13,6 +13,7 @@ import { checkSlowDisks } from './checkers/raft/slow-disks.ts'
 import { awaitExpiredBaseline, checkStallingLeader } from './checkers/raft/stalling-leader.ts'
 import { VoterSets } from './checkers/raft/voter-sets.ts'
 import { Faults } from './faults/faults.ts'
+import { MachineHistory } from './faults/machine-history.ts'
 import { Operator } from './faults/operator.ts'
 import {
   drawPlan,
@@ -22,6 +23,7 @@ import {
   kindOf,
   type Plan,
   type RunKind,
+  zonesOf,
 } from './faults/plan.ts'
 import { presetsOf } from './faults/presets.ts'
 import { restoreDisks } from './faults/restored-disks.ts'
@@ -79,6 +81,7 @@ export function runSeed(seed: number, options: RunOptions = {}): Outcome {
     isSubnetTrusted: (seed + 1) % 5 > 1,
     replacesMachines: seed % 7 < 3,
     hasLifelines: hasLifelines(seed),
+    zones: zonesOf(seed),
     ...options.plan,
   })
   const simulation = new Simulation({ world, plan, write: options.write, without: options.without })
@@ -189,7 +192,9 @@ function replaceMachines(simulation: Simulation): void {
   simulation.unwatchAll(['E3', 'C1', 'P1', 'V5'])
   simulation.watch(new LeaderLeases(simulation), new VoterSets(simulation))
   const replicas = new Set(simulation.peers.filter(({ run }) => run !== undefined))
-  new Operator(simulation, { replicas }).replaceAtRandom()
+  const operator = new Operator(simulation, { replicas })
+  operator.replaceAtRandom()
+  if (operator.awaitHealth()) new MachineHistory(simulation, operator).play(8)
 }
 
 export function describePlan(plan: Plan): string {

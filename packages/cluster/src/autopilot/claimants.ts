@@ -5,7 +5,7 @@
  */
 import { forgetOldest, type Instant, type PeerId, safetyPeriodOf } from '@quorate/kernel'
 import type { ClusterParts } from '../routing/parts.ts'
-import { decodeTags, type Tags } from '../wire/tags.ts'
+import { decodeTags } from '../wire/tags.ts'
 import { backoffPeriods } from './crash-loops.ts'
 
 /** A distant learner appears absent between heartbeats. Only a gap of this many leases is a fault. */
@@ -23,31 +23,9 @@ export class Claimants {
   readonly #health = new Map<PeerId, Health>()
   /** How often this peer has added each claimant, by session. One that is back has lost its vote. */
   readonly #attempts = new Map<number | undefined, number>()
-  #voters: readonly PeerId[] = []
-  /**
-   * Whether the latest change added one voter that may have been a claimant. Every peer tracks this,
-   * because the next leader completes the swap. Other even sets stay, such as that of `expect: 2`.
-   */
-  isSwapping = false
 
   constructor(parts: ClusterParts) {
     this.#parts = parts
-  }
-
-  onVoters(voters: readonly PeerId[]): void {
-    const former = this.#voters
-    if (voters.join() === former.join()) return
-    this.#voters = voters
-    // After a restart, only the log shows a swap that its `Probation` has left open.
-    if (former.length === 0) {
-      this.isSwapping = voters.length === 2 && this.#votersBefore(voters)?.length === 1
-      return
-    }
-    const added = voters.slice(0, -1).join() === former.join() ? voters.at(-1) : undefined
-    const tags = added === undefined ? undefined : this.#tagsOf(added)
-    this.isSwapping =
-      tags?.claimsVote === true &&
-      former.some((voter) => (this.#tagsOf(voter)?.priority ?? tags.priority) < tags.priority)
   }
 
   /** Records that this leader gives a claimant its vote. */
@@ -63,12 +41,13 @@ export class Claimants {
    * been healthy for long enough, the highest first.
    */
   review(learners: readonly PeerId[], highest: number, now: Instant): PeerId[] {
-    const { state, timing } = this.#parts
+    const { state, membership, timing } = this.#parts
     for (const [id, { seenAt }] of this.#health) {
       if (now - seenAt > gapLeases * (timing.leaseMs + timing.beatMs)) this.#health.delete(id)
     }
     const due = learners.flatMap((id) => {
-      const { claimsVote, isDraining, priority = 0 } = this.#tagsOf(id) ?? {}
+      const member = membership.get(id)
+      const { claimsVote, isDraining, priority = 0 } = member ? decodeTags(member.tags) : {}
       if (!claimsVote || isDraining) return []
       const session = state.leading?.sessionOf(id)
       const known = this.#health.get(id)
@@ -78,21 +57,5 @@ export class Claimants {
       return priority > highest && now - since >= waitMs ? [{ id, priority }] : []
     })
     return due.sort((a, b) => b.priority - a.priority).map(({ id }) => id)
-  }
-
-  /** The voter set before this one; undefined if there is none or it was compacted. */
-  #votersBefore(voters: readonly PeerId[]): readonly PeerId[] | undefined {
-    const { log } = this.#parts.state
-    for (let index = log.last.index; index >= log.first; index--) {
-      const entry = log.entry(index)
-      const listed = entry?.type === 'configuration' ? entry.configuration.voters : undefined
-      if (listed !== undefined && listed.join() !== voters.join()) return listed
-    }
-    return undefined
-  }
-
-  #tagsOf(peer: PeerId): Tags | undefined {
-    const member = this.#parts.membership.get(peer)
-    return member && decodeTags(member.tags)
   }
 }

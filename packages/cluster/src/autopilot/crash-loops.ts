@@ -11,7 +11,7 @@ import { isGone } from '../members/is-gone.ts'
 import { decodeTags } from '../wire/tags.ts'
 
 /** After this many safety periods without a crash, the earlier ones no longer count. */
-const forgetPeriods = 120
+export const forgetPeriods = 120
 
 /** How many safety periods a peer waits after this many failed attempts: 1, 4, 16, then 64. */
 export function backoffPeriods(failures: number): number {

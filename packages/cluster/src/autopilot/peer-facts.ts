@@ -1,6 +1,7 @@
 /** What the autopilot observes of each peer, in membership, the links, the log and the list of replicas. */
 import type { Instant, PeerId, ReplicaList } from '@quorate/kernel'
 import type { Member } from '@quorate/membership'
+import { stalledVoters } from '../health/stalled-voters.ts'
 import { isGone } from '../members/is-gone.ts'
 import type { ClusterParts } from '../routing/parts.ts'
 import { votersHaveDisks } from '../settings/settings.ts'
@@ -9,8 +10,9 @@ import { CrashLoops } from './crash-loops.ts'
 import { hasWork, workRankOf } from './idle-leader.ts'
 import { Outlook } from './outlook.ts'
 import type { Fitness } from './transfer-policy.ts'
-import type { Voter } from './voter-view.ts'
+import type { Electable, Voter } from './voter-view.ts'
 import { mayVote } from './wanted-voters.ts'
+import { ZoneFailures } from './zones.ts'
 
 export class PeerFacts {
   readonly #parts: ClusterParts
@@ -19,6 +21,9 @@ export class PeerFacts {
   readonly gone = new Map<PeerId, { readonly hasLeft: boolean; readonly since: Instant }>()
   /** Whether this peer is stopping. It then transfers leadership through its shutdown. */
   isStopping = false
+  /** Until when each replica counts as waiting in `ready()` for a vote to move. */
+  readonly waitsUntil = new Map<PeerId, Instant>()
+  readonly #zoneFailures: ZoneFailures
   readonly #isAuto: boolean
   /** Only with an external list. The others are not read while a cluster works. */
   readonly outlook: Outlook | undefined
@@ -30,12 +35,14 @@ export class PeerFacts {
     this.#isAuto = list !== undefined
     this.outlook = list === 'external' ? new Outlook() : undefined
     this.crashLoops = new CrashLoops(parts.timing)
+    this.#zoneFailures = new ZoneFailures(parts)
   }
 
   /** Tracks a member's status. Followers do this too, because they may become the next leader. */
   onMember(member: Member, now: Instant): void {
     const { id, status } = member
     this.crashLoops.onMember(member, now)
+    this.#zoneFailures.onMember(member, now)
     const voters = this.#parts.state.configuration?.voters ?? []
     if (isGone(member) && voters.includes(id)) {
       this.gone.set(id, { hasLeft: status === 'left', since: this.gone.get(id)?.since ?? now })
@@ -90,6 +97,33 @@ export class PeerFacts {
     return this.tagsOf(peer).isRetiring || this.marked.has(peer)
   }
 
+  /** Whether the voters have disks and are not on a LAN. Elsewhere no voter is leaving or joining. */
+  get movesVotes(): boolean {
+    return this.#votersHaveDisks && this.tagsOf(this.#parts.id).movesVotes === true
+  }
+
+  isLeaving(peer: PeerId): boolean {
+    const { isDraining, isStopping } = this.tagsOf(peer)
+    const isMarked = this.outlook?.ending.has(this.#parts.membership.get(peer)?.address ?? '')
+    return (isDraining || isStopping || isMarked) === true && this.movesVotes
+  }
+
+  /** Whether the peer is meant to stay. Any other may be a script that exits in a moment. */
+  isReplica(peer: PeerId): boolean {
+    const { claimsVote, hasStayed } = this.tagsOf(peer)
+    return claimsVote === true || hasStayed === true
+  }
+
+  /** The learners that could take a vote, as a peer that does not lead sees them. */
+  candidates(): PeerId[] {
+    const { state, membership } = this.#parts
+    return membership
+      .members()
+      .filter((one) => !isGone(one) && !state.configuration?.voters.includes(one.id))
+      .map(({ id }) => id)
+      .filter((id) => this.mayVote(id) && !this.isLeaving(id) && state.sessions.of(id))
+  }
+
   mayVote(peer: PeerId): boolean {
     const { configuration } = this.#parts.state
     if (configuration === undefined || this.marked.has(peer)) return false
@@ -103,14 +137,16 @@ export class PeerFacts {
   }
 
   asVoter(peer: PeerId, now: Instant): Voter {
-    const { isDurable, isRetiring, isFull, priority } = this.tagsOf(peer)
+    const { state, membership, localStatus } = this.#parts
+    const { isDurable, isRetiring, isFull, priority, zone } = this.tagsOf(peer)
+    const stalled = stalledVoters(state.configuration?.voters ?? [], membership)
     const gone = this.gone.get(peer)
     return {
       id: peer,
       isPresent: peer === this.#parts.id || this.isPresent(peer, now),
       heardAt: this.heardAt(peer),
       isFull,
-      isStoring: this.#parts.state.leading?.isStoring(peer) === true,
+      isStoring: state.leading?.isStoring(peer) === true,
       isRetiring: this.isRetiring(peer),
       isOnlyMarked: !isRetiring && this.marked.has(peer),
       // This peer has no tags for a voter that it has never met.
@@ -118,9 +154,27 @@ export class PeerFacts {
       hasLeft: gone?.hasLeft === true,
       goneSince: gone?.since ?? Number.POSITIVE_INFINITY,
       hasCrashed: this.#parts.connections.hasEnded(peer),
-      session: this.#parts.state.leading?.sessionOf(peer),
+      session: state.leading?.sessionOf(peer),
+      isLeaving: this.isLeaving(peer),
+      isStalled: stalled.includes(peer) || localStatus.stalled.includes(peer),
+      isJoining: this.movesVotes && state.sessions.of(peer) === undefined,
       priority,
+      zone,
     }
+  }
+
+  asLearner(peer: PeerId, stored: number, now: Instant): Electable {
+    const { state } = this.#parts
+    const { priority, zone, isDraining } = this.tagsOf(peer)
+    const upMs = now - (this.crashLoops.sinceOf(peer) ?? now)
+    const isRested = zone !== undefined && upMs >= this.#zoneFailures.waitMs(zone, now)
+    const mayTakeZoneVote = isRested && !isDraining && this.isReplica(peer)
+    const heardAt = this.heardAt(peer)
+    const learner = { id: peer, stored, heardAt, priority, zone, mayTakeZoneVote }
+    if (!this.movesVotes) return learner
+    const isReplica = this.isReplica(peer) && !this.isLeaving(peer)
+    const isWaiting = now < (this.waitsUntil.get(peer) ?? now)
+    return { ...learner, isReplica, isWaiting, session: state.leading?.sessionOf(peer) }
   }
 
   /** A peer is unfit to lead if it cannot write, has closed its session or is retiring. */
@@ -130,7 +184,8 @@ export class PeerFacts {
     const isStaying = state.sessions.of(peer) !== undefined && !this.isRetiring(peer) && !isFull
     const lag = state.leading?.isReady === true ? state.leading.lagOf(peer) : undefined
     const isNeeded = localStatus.leaderWork === 'none' && hasWork(this.tagsOf(peer))
-    const isStable = this.crashLoops.isStable(peer, now, isNeeded)
+    // A leaving voter would have to give the leadership back before it loses its vote.
+    const isStable = this.crashLoops.isStable(peer, now, isNeeded) && !this.isLeaving(peer)
     const neededSince = isNeeded ? this.crashLoops.sinceOf(peer) : undefined
     const isPending = !(state.leading?.mayReconfigure && state.leading.isStoring(peer))
     const isReachable = isStaying && !isAvoided && this.isPresent(peer, now)

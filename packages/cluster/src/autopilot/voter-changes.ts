@@ -2,15 +2,18 @@
 import type { Instant, PeerId } from '@quorate/kernel'
 import type { ClusterParts } from '../routing/parts.ts'
 import { Claimants } from './claimants.ts'
+import { LatestChange } from './latest-change.ts'
 import { newcomersOf } from './newcomers.ts'
 import type { PeerFacts } from './peer-facts.ts'
 import { Probation } from './probation.ts'
 import type { TransferPolicy } from './transfer-policy.ts'
 import type { VoterPlanner } from './voter-planner.ts'
 import type { Electable, Voter } from './voter-view.ts'
+import { fewestTolerant } from './wanted-voters.ts'
 
 export class VoterChanges {
-  readonly claimants: Claimants
+  readonly #claimants: Claimants
+  readonly latest: LatestChange
   readonly probation: Probation
   readonly #parts: ClusterParts
   readonly #peers: PeerFacts
@@ -20,13 +23,14 @@ export class VoterChanges {
     this.#parts = parts
     this.#peers = peers
     this.#transferPolicy = transferPolicy
-    this.claimants = new Claimants(parts)
+    this.#claimants = new Claimants(parts)
+    this.latest = new LatestChange(parts)
     this.probation = new Probation(parts)
   }
 
   work(planner: VoterPlanner, now: Instant): void {
     const { context } = this.#parts
-    this.probation.work(this.claimants.isSwapping, now)
+    this.probation.work(this.latest.isSwapping, now)
     const wasAsking = planner.schedule.needsHeartbeat(now)
     const voters = this.#review(planner, now)
     if (voters !== undefined) context.to('state', { type: 'reconfigure', voters })
@@ -47,21 +51,26 @@ export class VoterChanges {
       planner.schedule.postpone(now)
       return undefined
     }
+    const { movesVotes } = this.#peers
+    // One or two voters are better off with any learner than without it.
+    const sound = movesVotes && voters.length >= fewestTolerant && this.#peers.candidates()
     const learners = localStatus.learners
       .filter((one) => this.#peers.isPresent(one, now) && this.#peers.mayVote(one))
-      .map((one) => ({ id: one, stored: leading.stored(one), heardAt: this.#peers.heardAt(one) }))
+      .filter((one) => !sound || sound.includes(one))
+      .map((one) => this.#peers.asLearner(one, leading.stored(one), now))
     const { seats, foundingId } = configuration
     const targetVoters = this.probation.isRunning ? Math.max(seats, 2) : seats
     const members = membership.members().filter((one) => !this.#peers.marked.has(one.id))
     const newcomers = newcomersOf(members, foundingId)
     const mayBePair = this.#peers.mayBePair(voters)
     const claimants = this.#claimantsAmong(learners, voters, now)
-    const isSwapping = this.claimants.isSwapping && !this.probation.isRunning
+    const isSwapping = this.latest.isSwapping && !this.probation.isRunning
     const peers = { self: id, voters, learners, newcomers, claimants }
-    const view = { ...peers, targetVoters, commitIndex, isFree, mayBePair, isSwapping }
+    const change = { isSwapping, hasGrown: this.latest.hasGrown, movesVotes }
+    const view = { ...peers, ...change, targetVoters, commitIndex, isFree, mayBePair }
     const next = planner.review(view, now)
     for (const added of claimants.filter((claimant) => next?.includes(claimant))) {
-      this.claimants.onAdded(added)
+      this.#claimants.onAdded(added)
       this.#peers.crashLoops.onLeader(added)
     }
     return next
@@ -72,7 +81,8 @@ export class VoterChanges {
    * newcomers would move the votes again. The wait is safe, because their `ready()` waits for the votes.
    */
   #awaitsJoins(voters: readonly Voter[]): boolean {
-    const isLeaving = ({ id, isRetiring }: Voter) => isRetiring || this.#peers.gone.has(id)
+    const isLeaving = (one: Voter) =>
+      one.isRetiring || one.isLeaving || this.#peers.gone.has(one.id)
     return this.#parts.load.isJoining && !this.#peers.isStopping && !voters.some(isLeaving)
   }
 
@@ -83,7 +93,7 @@ export class VoterChanges {
     )
     const preferred = learners.map(({ id }) => id).filter((id) => this.#isPreferred(id, now))
     const highest = Math.max(...rivals.map(({ priority = 0 }) => priority))
-    return this.claimants.review(preferred, highest, now)
+    return this.#claimants.review(preferred, highest, now)
   }
 
   /** Whether this leader would transfer leadership to `peer` for its priority. */

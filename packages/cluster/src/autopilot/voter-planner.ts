@@ -1,6 +1,6 @@
 /**
- * Moves the voter set toward `wantedVoters`. At each review, the `voterRules` give the leader the next
- * change: adding or removing one voter. It never proposes a change after which the remaining
+ * Reviews the voter set at the leader. Each review finds the voters that are due, and `nextChange`
+ * adds or removes one voter. The planner never proposes a change after which the remaining
  * reliable voters would not be a majority. Those voters may have just died, so the leader waits for
  * a new acknowledgement from them before it proposes.
  */
@@ -12,15 +12,11 @@ import {
   type Term,
   type Timing,
 } from '@quorate/kernel'
+import { briefPeriods, conditionOf, isSound, periodsOf, spareOf } from './conditions.ts'
+import { nextChange } from './next-change.ts'
 import { ReviewSchedule } from './review-schedule.ts'
-import {
-  type FleetRules,
-  type Proposal,
-  type Review,
-  voterRules,
-  wantedWith,
-} from './voter-rules.ts'
-import type { Voter, VoterPlannerView } from './voter-view.ts'
+import type { Fleet, Review, ReviewedPeers, Voter, VoterPlannerView } from './voter-view.ts'
+import { attainableVoters, fewestTolerant, wantedVoters } from './wanted-voters.ts'
 
 /**
  * A retiring voter waits two safety periods to be removed (`Shutdown`). The leader may count on
@@ -28,21 +24,27 @@ import type { Voter, VoterPlannerView } from './voter-view.ts'
  */
 const retiringPeriods = 1.5
 
-/** How many safety periods a voter with disk storage gets to come back from a crash. */
-const returnPeriods = 6
-
-/** How many it gets to come back from a graceful stop. */
-const absencePeriods = 120
-
-/** How many a third peer gets to arrive. Until then two voters keep every write on both. */
+/** How many safety periods a third peer gets to arrive. Until then two voters keep every write on both. */
 const pairPeriods = 2
+
+/** A voter's present condition, or its absence for any reason. A new session begins another. */
+interface Episode {
+  readonly state: string
+  readonly session: number
+  readonly since: Instant
+  /** Whether it began with a new session, so that the time under earlier leaders does not count. */
+  readonly isFresh: boolean
+}
 
 export class VoterPlanner {
   schedule: ReviewSchedule
+  /** Whether this leader is the next to lose its vote. */
+  mustTransfer = false
   readonly #timing: Timing
-  readonly #fleet: FleetRules | undefined
-  /** Since when each voter has been missing, and the session that it had then. */
-  readonly #missing = new Map<PeerId, { readonly since: Instant; readonly session: number }>()
+  readonly #fleet: Fleet | undefined
+  #episodes = new Map<PeerId, Episode>()
+  /** The learner that gets the vote of the voter that was removed last. */
+  #substitute: PeerId | undefined
   /** Since when each voter has been known to be retiring. */
   readonly #retiring = new Map<PeerId, Instant>()
   /** Since when every review has found just two peers; see `isPair`. */
@@ -56,7 +58,7 @@ export class VoterPlanner {
   #inTouchSince: Instant = Number.NEGATIVE_INFINITY
   #term: Term | undefined
 
-  constructor({ timing }: { readonly timing: Timing }, fleet?: FleetRules) {
+  constructor({ timing }: { readonly timing: Timing }, fleet?: Fleet) {
     this.#timing = timing
     this.#fleet = fleet
     this.schedule = new ReviewSchedule(timing)
@@ -80,7 +82,8 @@ export class VoterPlanner {
     this.schedule = new ReviewSchedule(this.#timing)
     if (term !== undefined) this.schedule.postpone(now)
     this.#pairSince = undefined
-    this.#missing.clear()
+    this.mustTransfer = false
+    this.#episodes.clear()
     this.#retiring.clear()
   }
 
@@ -90,9 +93,10 @@ export class VoterPlanner {
     const askedBefore = schedule.asksSince
     const review = this.#start(view, now)
     const { isSole, asksSince: since = now } = schedule
-    let next: Proposal
-    for (const rule of [...(this.#fleet?.rules ?? []), ...voterRules]) next ??= rule(review)
-    if (next === 'wait' || (next && schedule.isExtra && isPremature(next, view))) next = undefined
+    const proposal = nextChange(review)
+    this.mustTransfer = proposal === 'transfer'
+    let next = proposal === 'transfer' ? undefined : proposal
+    if (next && schedule.isExtra && isPremature(next, view)) next = undefined
     const staying = view.voters.filter((voter) => this.#stays(voter, now) || voter.id === view.self)
     schedule.asksSince = undefined
     if (next === undefined || !view.isFree) {
@@ -115,7 +119,9 @@ export class VoterPlanner {
       return undefined
     }
     if (!isSole) schedule.isUrgent = left.filter(({ isRetiring }) => !isRetiring).length < needed
-    if (!schedule.isHurried(now)) return next
+    const removed = review.ids.find((id) => !next.includes(id))
+    this.#substitute = removed && this.#fleet?.substituteFor?.(removed, review)
+    if (!schedule.isHurried(now) && !isPressed(review)) return next
     // The voters get a whole interval to store this change before a regular review judges them.
     schedule.postpone(now)
     schedule.hurry(now)
@@ -123,23 +129,30 @@ export class VoterPlanner {
   }
 
   #start(view: VoterPlannerView, now: Instant): Review {
-    const { self, voters } = view
+    const { self, learners, targetVoters, newcomers = [] } = view
     const committed = this.schedule.start(view, now) ?? Number.POSITIVE_INFINITY
-    const electable = view.learners.filter(({ stored }) => stored >= committed)
-    const keepsUp = (learner?: PeerId) => electable.some(({ id }) => id === learner)
-    const ids = voters.map(({ id }) => id)
-    const others = voters.filter(({ id }) => id !== self)
+    const electable = learners.filter(({ stored }) => stored >= committed)
+    const peers = { ...view, ids: view.voters.map(({ id }) => id), electable, now }
+    const isRemoved = ({ id, isPresent }: Voter) => !isPresent && this.#fleet?.isRemoved(id, peers)
+    const voters = view.voters.map((one) => (isRemoved(one) ? { ...one, isRemoved: true } : one))
+    const peerCount = voters.length + learners.length
+    const wanted = wantedVoters({ targetVoters, peerCount, newcomers })
     const isSelfRetiring = voters.some(({ id, isRetiring }) => id === self && isRetiring)
-    const heedsPriority = !isSelfRetiring && wantedWith(view.learners, view).required.length === 0
+    const heedsPriority = !isSelfRetiring && wanted.required.length === 0
+    const keepsUp = (learner: PeerId) => electable.some(({ id }) => id === learner)
     const claimant = heedsPriority ? view.claimants?.find(keepsUp) : undefined
-    const peers = { ...view, ids, others, electable, claimant, isSelfRetiring, heedsPriority, now }
-    const isHastened = (id: PeerId) => claimant !== undefined || !!this.#fleet?.hastens(id, peers)
+    const size = sizeOf(peers)
+    const isSurplus = mayPress(view) && view.hasGrown === true && voters.length > size
+    const pressed = isSurplus || isPressed(peers)
+    this.#episodes = new Map(voters.map((voter) => [voter.id, this.#episodeOf(voter, now)]))
     this.#pairSince = isPair(view) ? (this.#pairSince ?? now) : undefined
+    // A retiring leader transfers leadership by itself.
+    const due = voters
+      .filter(({ id }) => id !== self || !isSelfRetiring)
+      .filter((voter) => this.#isDue(voter, pressed, claimant !== undefined, now))
     return {
-      ...peers,
-      lost: others.filter((voter) => this.#isLost(voter, isHastened(voter.id), now)),
-      firstToAdd: [claimant, this.#fleet?.substitute(now)].find(keepsUp),
-      size: wantedWith(electable, view).size,
+      ...{ ...peers, voters, due, size, wanted, claimant, isSurplus, isSelfRetiring },
+      substitute: this.#substitute,
       isFirst: this.schedule.committedBefore === undefined,
       staysPair: now - (this.#pairSince ?? now) >= pairPeriods * this.#periodMs,
     }
@@ -154,28 +167,48 @@ export class VoterPlanner {
     return isPresent && !isFull && (!isRetiring || now - since < retiringPeriods * this.#periodMs)
   }
 
-  /**
-   * Whether the voter has been missing too long to be expected back. Time under earlier leaders
-   * counts, or a series of short terms would never replace any voter. But one period must fall in
-   * the current term, because the voter may have just come back. A voter that opens a session is
-   * back too, and `ready()` at other peers counts on it from then on.
-   * With `isHastened`, the voter gets one period at most.
-   */
-  #isLost(voter: Voter, isHastened: boolean, now: Instant): boolean {
-    if (voter.isPresent) {
-      this.#missing.delete(voter.id)
-      return false
-    }
+  /** A voter that opens a session is back, and `ready()` at other peers counts on it from then on. */
+  #episodeOf(voter: Voter, now: Instant): Episode {
     const { session = 0 } = voter
-    const known = this.#missing.get(voter.id)
-    const missing = known === undefined || session > known.session ? { since: now, session } : known
-    this.#missing.set(voter.id, missing)
-    const { since } = missing
-    const expectedMs = expectedPeriods(voter) * this.#periodMs
-    if (now - since < Math.min(expectedMs, this.#periodMs)) return false
-    const goneSince = Math.max(voter.goneSince, this.#inTouchSince)
-    return isHastened || now - Math.min(since, goneSince) >= expectedMs
+    const state = voter.isPresent ? conditionOf(voter) : 'absent'
+    const known = this.#episodes.get(voter.id)
+    const isFresh = known !== undefined && session > known.session
+    return known?.state === state && !isFresh ? known : { state, session, since: now, isFresh }
   }
+
+  /**
+   * Time under earlier leaders counts, or a series of short terms would never replace any voter. But
+   * some must fall in the current term, because the voter may have just come back. A claimant waits
+   * for an absent voter for one period at most.
+   */
+  #isDue(voter: Voter, isPressed: boolean, hasClaimant: boolean, now: Instant): boolean {
+    const { since = now, isFresh } = this.#episodes.get(voter.id) ?? {}
+    const maxPeriods = hasClaimant && !voter.isPresent ? 1 : Number.POSITIVE_INFINITY
+    const periods = Math.min(periodsOf(voter, isPressed), maxPeriods)
+    if (now - since < Math.min(periods, isPressed ? briefPeriods : 1) * this.#periodMs) return false
+    const goneSince = isFresh ? since : Math.max(voter.goneSince, this.#inTouchSince)
+    return now - Math.min(since, goneSince) >= periods * this.#periodMs
+  }
+}
+
+function mayPress({ movesVotes = false, voters }: VoterPlannerView): boolean {
+  return movesVotes && voters.length >= fewestTolerant
+}
+
+/** Whether a replica could take a vote, and either the cluster has no spare or a replica's `ready()` waits. */
+function isPressed(peers: ReviewedPeers): boolean {
+  const replicas = peers.electable.filter(({ isReplica }) => isReplica)
+  if (!mayPress(peers) || replicas.length === 0) return false
+  return spareOf(peers.voters) < 1 || replicas.some(({ isWaiting }) => isWaiting)
+}
+
+/** Where the leader may be pressed, the set keeps its last odd size, and only sound peers make it grow. */
+function sizeOf(peers: ReviewedPeers): number {
+  const { voters, electable, targetVoters, hasGrown } = peers
+  if (!mayPress(peers)) return attainableVoters(targetVoters, voters.length + electable.length)
+  const lastOdd = voters.length % 2 === 1 ? voters.length : voters.length + (hasGrown ? -1 : 1)
+  const sound = voters.filter(isSound).length + electable.length
+  return attainableVoters(targetVoters, Math.max(lastOdd, sound))
 }
 
 /** Whether two voters are present, and no other peer that could vote. */
@@ -193,10 +226,4 @@ function isPremature(next: readonly PeerId[], { self, voters }: VoterPlannerView
   const isAwaited = ({ id, isPresent, isStoring, goneSince, hasCrashed }: Voter) =>
     id !== self && !(isPresent && isStoring) && !hasCrashed && !Number.isFinite(goneSince)
   return toleranceOf(next) < toleranceOf(voters) || voters.some(isAwaited)
-}
-
-/** For how many safety periods a missing voter may still come back with its state. */
-function expectedPeriods({ isDurable, hasLeft, hasCrashed }: Voter): number {
-  if (isDurable) return hasLeft ? absencePeriods : returnPeriods
-  return hasLeft || hasCrashed ? 0 : 1
 }

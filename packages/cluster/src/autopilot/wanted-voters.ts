@@ -11,6 +11,9 @@ import type { Newcomer } from './newcomers.ts'
 /** A cluster with fewer voters tolerates no failure. */
 export const fewestTolerant = 3
 
+/** An operator chooses a higher target so that machines that are often off keep their votes. */
+export const maxTargetForRemoval = 5
+
 export interface VotersView {
   /** The target number of voters. */
   readonly targetVoters: number

@@ -1,6 +1,6 @@
 /** Starts a `Shutdown` on `leave`, shows it the cluster, and performs its steps. */
 import type { ElectionEffect } from '@quorate/election'
-import type { Instant, PeerId } from '@quorate/kernel'
+import { type Instant, type PeerId, safetyPeriodOf } from '@quorate/kernel'
 import type { MembershipEffect } from '@quorate/membership'
 import type { StateEffect } from '@quorate/replicated-state'
 import type { Autopilot } from '../autopilot/autopilot.ts'
@@ -13,6 +13,7 @@ import { decodeTags } from '../wire/tags.ts'
 import { DrainWait } from './drain-wait.ts'
 import { Shutdown } from './shutdown.ts'
 import { Succession } from './succession.ts'
+import { awaitsVoteMove } from './vote-move.ts'
 
 export class ShutdownRunner implements Component {
   readonly #parts: ClusterParts
@@ -22,6 +23,8 @@ export class ShutdownRunner implements Component {
   #shutdown: Shutdown | undefined
   #drainWait: DrainWait | undefined
   #succession: Succession | undefined
+  /** The end of the wait for this peer's vote to move. A retiring voter has a longer one. */
+  #movesUntil: Instant | undefined
 
   constructor(parts: ClusterParts, autopilot: Autopilot | undefined, messenger: Messenger) {
     this.#parts = parts
@@ -40,6 +43,7 @@ export class ShutdownRunner implements Component {
   onInput(input: ClusterInput, now: Instant): void {
     if (input.type !== 'leave') return
     this.#shutdown ??= new Shutdown(now, { timing: this.#parts.timing, retires: input.retires })
+    this.#movesUntil ??= input.retires ? now : now + safetyPeriodOf(this.#parts.timing)
     this.#drainWait ??= new DrainWait(this.#parts, now + (input.stayMs ?? 0))
     this.#succession ??= this.#autopilot && new Succession(this.#parts, this.#autopilot, now)
   }
@@ -78,7 +82,10 @@ export class ShutdownRunner implements Component {
       transferee: () => this.#succession?.transferee(now),
       needsSuccessor: successionUntil !== undefined,
       neededUntil: () =>
-        this.#drainWait?.neededUntil(now) ?? successionUntil ?? this.#messenger.neededUntil(now),
+        this.#drainWait?.neededUntil(now) ??
+        successionUntil ??
+        this.#messenger.neededUntil(now) ??
+        this.#voteNeededUntil(now),
       isAlone: () => this.#autopilot?.isAlone() === true,
     })
     if (step?.type === 'hand-over') context.to('election', { type: 'transfer', to: step.to })
@@ -89,6 +96,11 @@ export class ShutdownRunner implements Component {
       context.to('election', { type: 'resign' })
       context.to('membership', { type: 'leave' })
     } else if (step?.type === 'gone') context.push({ type: 'left' })
+  }
+
+  #voteNeededUntil(now: Instant): Instant | undefined {
+    if (this.#autopilot === undefined || now >= (this.#movesUntil ?? now)) return undefined
+    return awaitsVoteMove(this.#parts, this.#autopilot, now) ? this.#movesUntil : undefined
   }
 
   #hasRetired(peer: PeerId): boolean {

@@ -12,7 +12,7 @@
  * voters that are also stopping. So when a whole cluster is stopped, all its sessions' keys are
  * removed. The order of leaving comes from the log, which orders all session closes, and not from
  * gossip. Two voters therefore never both believe that the other one stays. Such a voter waits longer
- * while other peers finish their jobs; see `DrainWait`.
+ * while other peers finish their jobs (`DrainWait`), or while a replica takes its vote (`awaitsVoteMove`).
  */
 import type { ElectionEffect } from '@quorate/election'
 import {

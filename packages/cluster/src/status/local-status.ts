@@ -47,6 +47,10 @@ export class LocalStatus {
   lifelines: Tags['lifelines']
   /** @internal */
   isSteadyLeader = false
+  /** @internal */
+  isStopping = false
+  /** @internal */
+  hasStayed = false
   /** For how long the main thread has not answered this peer's worker thread; 0 if it answers. */
   mainBlockedSeconds = 0
   /** The peers that this one finds stalled, which may include itself; see `StallWatch`. */

@@ -78,8 +78,10 @@ export interface Tags {
   readonly reportsHeard?: boolean
   /** @internal Whether it replaces voters early as the leader; see `isPressed`. */
   readonly movesVotes?: boolean
-  /** @internal Whether it has begun to stop, and keeps its vote. Set only with `movesVotes`. */
+  /** @internal Whether it has begun to stop, or has just finished a drain. Set only with `movesVotes`. */
   readonly isStopping?: boolean
+  /** @internal Whether it has no `bootstrap` option, but has run for too long to be a script. */
+  readonly hasStayed?: boolean
   /** @internal The `digestOfZone` of its zone; absent without that option. */
   readonly zone?: number
   /** @internal Whether its lifelines work, or why not; absent without that option. */
@@ -169,6 +171,7 @@ export function encodeTags(tags: Tags): Uint8Array {
     reportsHeard: tags.reportsHeard === true,
     movesVotes: tags.movesVotes === true,
     stopping: tags.isStopping === true,
+    stayed: tags.hasStayed === true,
     zone: tags.zone ?? 0,
     lifelines: lifelineStates.indexOf(tags.lifelines),
     steadyLeader: tags.isSteadyLeader === true,
@@ -229,6 +232,7 @@ function read(bytes: Uint8Array): Tags {
       ...(wire.reportsHeard && { reportsHeard: true }),
       ...(wire.movesVotes && { movesVotes: true }),
       ...(wire.stopping && { isStopping: true }),
+      ...(wire.stayed && { hasStayed: true }),
       ...(wire.zone > 0 && { zone: wire.zone }),
       ...(wire.lifelines > 0 && { lifelines: lifelineStates[wire.lifelines] }),
       ...(wire.steadyLeader && { isSteadyLeader: true }),

@@ -476,3 +476,64 @@ describe('voter planner', () => {
     assert.equal(targetVoters.schedule.deadline, undefined)
   })
 })
+
+describe('voter planner with disks, off a LAN', () => {
+  const periodMs = sessionTimeoutMs
+  const briefMs = periodMs / 5
+
+  /** The change after a voter has been in its condition for `forMs`. `facts` are by id. */
+  function after(forMs, shown, facts = {}, more = {}) {
+    const plain = view({ ...shown, disks: shown.voters })
+    const described = (defaults) => (one) => ({ ...one, ...defaults, ...facts[one.id] })
+    const voters = plain.voters.map(described({}))
+    const learners = plain.learners.map(described({ isReplica: true }))
+    const seen = { ...plain, voters, learners, movesVotes: true, ...more }
+    const planner = new VoterPlanner({ timing: lanTiming })
+    planner.onLeadership(1, 0)
+    planner.review(seen, reviewMs)
+    const next = planner.review(seen, reviewMs + forMs)?.join('')
+    return planner.mustTransfer ? 'transfer' : next
+  }
+  const leaving = { isLeaving: true }
+
+  it('is pressed without a spare, or while a replica waits, but never by a script', () => {
+    const [three, five] = ['abc', 'abcde'].map((voters) => ({ voters, left: 'c', learners: 'x' }))
+    assert.equal(after(briefMs - 1, three), undefined)
+    assert.equal(after(briefMs, three), 'ab')
+    assert.equal(after(briefMs, three, { x: { isReplica: false } }), undefined)
+    assert.equal(after(briefMs, three, {}, { movesVotes: false }), undefined)
+    assert.equal(after(periodMs, five), undefined)
+    assert.equal(after(briefMs, five, { x: { isWaiting: true } }), 'abde')
+  })
+
+  it('counts the silence under earlier leaders when it is pressed', () => {
+    const shown = { voters: 'abc', missing: 'c', learners: 'x' }
+    assert.equal(after(periodMs - 1, shown), undefined)
+    assert.equal(after(periodMs, shown), 'ab')
+    assert.equal(after(briefMs - 1, { ...shown, gone: { c: -periodMs } }), undefined)
+    assert.equal(after(briefMs, { ...shown, gone: { c: -periodMs } }), 'ab')
+  })
+
+  it('adds first for a voter that is leaving, and then removes it, the leader last', () => {
+    const grown = { hasGrown: true }
+    assert.equal(after(briefMs, { voters: 'abc', learners: 'xy' }, { b: leaving }), 'abcx')
+    assert.equal(after(briefMs, { voters: 'abcx', learners: 'y' }, { b: leaving }, grown), 'acx')
+    assert.equal(after(briefMs, { voters: 'abcx' }, { a: leaving, b: leaving }, grown), 'acx')
+    assert.equal(after(briefMs, { voters: 'abcx' }, { a: leaving }, grown), 'transfer')
+  })
+
+  it('keeps an even set that has shrunk, or whose voters are sound', () => {
+    assert.equal(after(200 * periodMs, { voters: 'abcd', left: 'd' }), undefined)
+    assert.equal(after(200 * periodMs, { voters: 'abcd', left: 'd', learners: 'x' }), 'abcdx')
+    assert.equal(after(200 * periodMs, { voters: 'abcd' }, {}, { hasGrown: true }), undefined)
+  })
+
+  it('fills a vacancy with a replica, from the emptiest zone, that waits, and started last', () => {
+    const fill = (facts) => after(reviewMs, { voters: 'ab', learners: 'xy' }, facts)
+    const waits = { isWaiting: true }
+    assert.equal(fill({ x: { isReplica: false }, y: { zone: 1 }, a: { zone: 1 } }), 'aby')
+    assert.equal(fill({ x: { zone: 1, ...waits }, y: { zone: 2 }, a: { zone: 1 } }), 'aby')
+    assert.equal(fill({ x: { session: 9 }, y: { session: 5, ...waits } }), 'aby')
+    assert.equal(fill({ x: { session: 5 }, y: { session: 9 } }), 'aby')
+  })
+})

@@ -13,7 +13,7 @@ function isSubstituteBeside(leaderHost: string): boolean {
   const parts = partsWith({ membership })
   parts.hints.all = [{ id: 'c', name: 'c', address: '10.0.0.3:7400', hostDigest }]
   const rules = fleetRules(parts, { isOverdue: () => false }, parts.hints)
-  return rules.hastens('c', { ids: ['a', 'b', 'c'], electable: [{ id: 'x' }] })
+  return rules.isRemoved('c', { ids: ['a', 'b', 'c'], electable: [{ id: 'x' }] })
 }
 
 describe('the rules for a fleet', () => {

@@ -22,7 +22,7 @@ export interface PlainView extends Pick<Cluster, (typeof plainFields)[number]> {
   /** Likewise. It changes when the peer rejoins. */
   readonly id?: Cluster['id']
   /** @internal */
-  readonly isSettling?: boolean
+  readonly isReady?: boolean
   /** @internal */
   readonly voteWaitReason?: string | undefined
   /** @internal */
@@ -63,7 +63,7 @@ export function plainViewOf(cluster: PlainView): PlainView {
     election: { term, leader, role },
     voterHints: cluster.voterHints,
     id: cluster.id,
-    isSettling: cluster.isSettling,
+    isReady: cluster.isReady,
     voteWaitReason: cluster.voteWaitReason,
     lifelines: cluster.lifelines,
   }

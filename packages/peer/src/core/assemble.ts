@@ -2,6 +2,7 @@
 
 import type { ClusterCommand } from '@quorate/cluster'
 import { crashMarginOf, leaseMsAt, QuorumWatch, toleratesFailure } from '@quorate/cluster'
+import { safetyPeriodOf } from '@quorate/kernel'
 import { AdminRequests } from '../admin/admin-requests.ts'
 import { ClusterChoice } from '../admin/cluster-choice.ts'
 import { Features } from '../admin/features.ts'
@@ -187,18 +188,17 @@ function assembleReadiness(
     quorumWatch,
     requests,
   }: Pick<PeerComponents, 'host' | 'announcer' | 'quorumWatch' | 'requests'>,
-  { addressCheck, bootstrap, timing }: PeerSettings,
+  { addressCheck, bootstrap }: PeerSettings,
 ): Pick<PeerComponents, 'readiness' | 'notReadyWarning'> {
   const { cluster, clock } = host
   const readiness = new Readiness(
     clock,
-    currentTiming(cluster, timing),
     () => cluster.canMeetAnybody,
-    (hasJustJoined) => {
-      if (cluster.voteWaitReason !== undefined) return 'moving'
-      return cluster.isSettling ? 'later' : toleratesFailure(host.id, cluster, hasJustJoined)
-    },
-    (text) => announcer.warn(text),
+    // An application's own host may pass on only the released parts of the cluster.
+    (waitedMs) =>
+      cluster.isReady ??
+      (toleratesFailure(host.id, cluster) ||
+        waitedMs >= 2 * safetyPeriodOf(cluster.settings.timing)),
   )
   const expect = bootstrap === 'auto' ? undefined : bootstrap?.expect
   // A program that uses only the member list needs no cluster.

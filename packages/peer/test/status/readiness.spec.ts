@@ -27,13 +27,10 @@ function setUp() {
       timer.callback()
     }
   }
-  const warnings = []
   const readiness = new Readiness(
     clock,
-    lanTiming,
     () => hasOtherMembers,
     () => toleratesFailure,
-    (text) => warnings.push(text),
   )
   const meet = () => {
     hasOtherMembers = true
@@ -41,55 +38,12 @@ function setUp() {
   const setTolerance = (can: boolean) => {
     toleratesFailure = can
   }
-  return { readiness, pass, meet, setTolerance, timers, warnings }
+  return { readiness, pass, meet, setTolerance, timers }
 }
 
 const refusal = new Error('refused by a')
 
 describe('readiness', () => {
-  it('never gives up while a vote is moving, and starts its limit afterwards', () => {
-    const { readiness, pass, setTolerance, timers, warnings } = setUp()
-    setTolerance('moving')
-    readiness.joined()
-    for (let i = 0; i < 6_000; i++) pass(200)
-    setTolerance(false)
-    pass(9_000)
-    assert.deepEqual([timers.size, warnings], [1, []])
-    setTolerance(true)
-    pass(200)
-    assert.deepEqual([timers.size, warnings], [0, []])
-  })
-
-  it('gives up after a minute, with a warning, if replicas keep joining', () => {
-    const { readiness, pass, setTolerance, warnings } = setUp()
-    setTolerance('later')
-    readiness.joined()
-    pass(59_000)
-    assert.equal(warnings.length, 0)
-    pass(1_000)
-    assert.equal(warnings.length, 1)
-  })
-
-  it('does not give up while many replicas join, and checks less often the longer it waits', () => {
-    const { readiness, pass, setTolerance, timers, warnings } = setUp()
-    const armed = new Set()
-    const wait = (seconds) => {
-      for (let n = 0; n < 100 * seconds; n++) {
-        pass(10)
-        for (const timer of timers) armed.add(timer)
-      }
-    }
-    setTolerance('later')
-    readiness.joined()
-    wait(20)
-    setTolerance(false)
-    wait(39)
-    assert.deepEqual(warnings, [])
-    wait(1)
-    assert.equal(warnings.length, 1)
-    assert.ok(armed.size < 400, `${armed.size} checks`)
-  })
-
   it('rejects if the peer is refused and hears from no other; a later wait can succeed', async () => {
     const { readiness, pass } = setUp()
     const waiting = readiness.wait(undefined)
@@ -136,7 +90,7 @@ describe('readiness', () => {
     assert.equal(timers.size, 0)
   })
 
-  it('resolves when the cluster can lose a voter, or after two session timeouts', async () => {
+  it('resolves when the cluster says so', async () => {
     const { readiness, pass, setTolerance, timers } = setUp()
     setTolerance(false)
     let isReady = false
@@ -155,13 +109,6 @@ describe('readiness', () => {
     await readiness.wait(undefined)
     assert.equal(timers.size, 0)
 
-    const lonely = setUp()
-    lonely.setTolerance(false)
-    lonely.readiness.joined()
-    const inconclusive = lonely.readiness.wait(undefined)
-    lonely.pass(2 * lanTiming.sessionTimeoutMs)
-    await inconclusive
-
     const ended = setUp()
     ended.setTolerance(false)
     ended.readiness.joined()
@@ -169,20 +116,6 @@ describe('readiness', () => {
     ended.readiness.stop(new Error('stopped'))
     await assert.rejects(stopped, /stopped/)
     assert.equal(ended.timers.size, 0)
-  })
-
-  it('warns once if it gives up the wait for the votes, but not if they move at the last moment', async () => {
-    for (const haveMoved of [false, true]) {
-      const { readiness, pass, setTolerance, warnings } = setUp()
-      setTolerance(false)
-      readiness.joined()
-      setTolerance(haveMoved)
-      pass(2 * lanTiming.sessionTimeoutMs)
-      await readiness.wait(undefined)
-      pass(2 * lanTiming.sessionTimeoutMs)
-      assert.equal(warnings.length, haveMoved ? 0 : 1)
-      if (!haveMoved) assert.match(warnings[0], /may leave no majority; end them one at a time/)
-    }
   })
 
   it('rejects with the reason of the signal, or the reason the peer stopped', async () => {

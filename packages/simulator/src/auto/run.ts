@@ -7,6 +7,7 @@ import { Limits } from '../checkers/auto/limits.ts'
 import { Steadiness } from '../checkers/auto/steadiness.ts'
 import { LeaderLeases } from '../checkers/raft/leases.ts'
 import { checkPriority } from '../checkers/raft/priority.ts'
+import { MachineHistory } from '../faults/machine-history.ts'
 import { Operator } from '../faults/operator.ts'
 import { dispatch, type ProcessRun } from '../process-run.ts'
 import type { Simulation } from '../simulation.ts'
@@ -76,7 +77,11 @@ export class AutoRun {
     const { kind, lagMs } = this.#plan
     const operator = new Operator(simulation, { replicas: orchestrator.replicas, list })
     operator.replaceAtRandom(kind === 'fixed' ? ['same-address'] : undefined)
-    if (kind === 'external') operator.scaleDownAtRandom(lagMs)
+    if (kind !== 'external') return
+    const hasDisks = simulation.plan.store === 'durable'
+    if (hasDisks && simulation.world.chance(0.7) && operator.awaitHealth())
+      new MachineHistory(simulation, operator).play(8)
+    else operator.scaleDownAtRandom(lagMs)
   }
 
   /** The processes of the replicas that should be running. */

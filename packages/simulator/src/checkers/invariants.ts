@@ -42,6 +42,7 @@ export const invariants = [
   'V3',
   'V4',
   'V5',
+  'V6',
   'A1',
   'A2',
   'A3',

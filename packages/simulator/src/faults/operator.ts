@@ -25,11 +25,11 @@ export interface OperatorOptions {
 export class Operator {
   readonly checker: Replacements
   readonly #simulation: Simulation
-  readonly #options: OperatorOptions
+  readonly options: OperatorOptions
 
   constructor(simulation: Simulation, options: OperatorOptions) {
     this.#simulation = simulation
-    this.#options = options
+    this.options = options
     this.checker = new Replacements(simulation)
     simulation.watch({
       onNotice: (run, { type }) => {
@@ -40,13 +40,21 @@ export class Operator {
   }
 
   /** Starts a replica on a new machine, and does not wait for it. */
-  add(): SimulatedPeer {
-    const { replicas, list, cluster } = this.#options
-    const peer = this.#simulation.addPeer(`n${this.#simulation.peers.length + 1}`, true, cluster)
-    replicas.add(peer)
-    list?.add(addressAt(peer))
-    peer.start()
+  add(hasBootstrap = true): SimulatedPeer {
+    const { cluster } = this.options
+    const peer = this.#simulation.addPeer(
+      `n${this.#simulation.peers.length + 1}`,
+      hasBootstrap,
+      cluster,
+    )
+    this.switchOn(peer)
     return peer
+  }
+
+  switchOn(peer: SimulatedPeer): void {
+    this.options.replicas.add(peer)
+    this.options.list?.add(addressAt(peer))
+    peer.start()
   }
 
   switchOff(peer: SimulatedPeer, end: MachineEnd): void {
@@ -61,8 +69,8 @@ export class Operator {
   }
 
   delist(peer: SimulatedPeer): void {
-    this.#options.replicas.delete(peer)
-    this.#options.list?.remove(addressAt(peer))
+    this.options.replicas.delete(peer)
+    this.options.list?.remove(addressAt(peer))
   }
 
   /** Replaces the machines in turn. `how` decides each replacement's way. */
@@ -88,12 +96,12 @@ export class Operator {
   /** Replaces up to four machines in random ways, if the cluster is healthy and has disks. */
   replaceAtRandom(kinds: readonly ReplacementKind[] = replacementKinds): void {
     const { world, plan } = this.#simulation
-    if (plan.store !== 'durable' || !this.#awaitHealth()) return
+    if (plan.store !== 'durable' || !this.awaitHealth()) return
     // An operator who starts the new machine first does so each time. Otherwise two would stop in a row.
     const isNewFirst = world.pick(kinds) === 'new-first'
     const allowed = kinds.filter((kind) => (kind === 'new-first') === isNewFirst)
     for (let i = 0; i < 4 && !world.isStopped; i++) {
-      const old = world.pick([...this.#options.replicas])
+      const old = world.pick([...this.options.replicas])
       // A peer without `bootstrap` would come back without it.
       const usable = allowed.filter((kind) => kind !== 'same-address' || old.run?.hasBootstrap)
       this.replace([old], () => [world.pick(usable), world.pick(machineEnds)])
@@ -104,18 +112,18 @@ export class Operator {
   /** With a target of five voters, scales to five replicas. Then switches one or two off, and delists some of those. */
   scaleDownAtRandom(lagMs: number): void {
     const { world, peers } = this.#simulation
-    const { replicas } = this.#options
+    const { replicas } = this.options
     if (this.#simulation.leader()?.run?.host.cluster.state.configuration?.seats !== 5) return
     for (const peer of peers) if (peer.run === undefined) this.delist(peer)
     while (replicas.size < 5) this.add()
-    if (!this.#awaitHealth(5)) return
+    if (!this.awaitHealth(5)) return
     // A learner would take the vote of a voter that is off, whatever the list says.
     const { voters } = this.checker
     for (const peer of [...replicas].filter(({ id }) => !voters.includes(id))) {
       this.switchOff(peer, 'power')
       this.delist(peer)
     }
-    if (!this.#awaitHealth(5)) return
+    if (!this.awaitHealth(5)) return
     this.#simulation.count('scaled-down')
     const off = [...replicas].slice(0, world.pick([1, 2, 2]))
     const delisted = off.filter(() => world.chance(0.8))
@@ -128,13 +136,13 @@ export class Operator {
   }
 
   /** Whether all replicas are soon ready, and all voters run. */
-  #awaitHealth(fewestVoters = 3): boolean {
+  awaitHealth(fewestVoters = 3): boolean {
     const isHealthy = () => {
       const { voters } = this.checker
       const running = this.#simulation.runs().filter(({ id }) => voters.includes(id))
       const seats = running[0]?.host.cluster.state.configuration?.seats ?? 0
       const isComplete = running.length === voters.length && voters.length <= seats
-      const areReady = [...this.#options.replicas].every(isReady)
+      const areReady = [...this.options.replicas].every(isReady)
       return isComplete && voters.length >= fewestVoters && areReady
     }
     return this.#simulation.broken === undefined && this.#simulation.until(isHealthy, 10_000)

@@ -67,6 +67,15 @@ export function hasLifelines(seed: number): boolean {
   return (seed + 1) % 5 <= 1 && seed % 30 >= 15
 }
 
+/** Three seeds in thirteen have zones, in one of them unequal ones and a peer without. This draws nothing. */
+export function zonesOf(seed: number): readonly string[] | undefined {
+  return [
+    ['a', 'b', 'c'],
+    ['a', 'a', 'b', 'b', 'c'],
+    ['a', 'a', 'a', 'b', '', 'c'],
+  ][seed % 13]
+}
+
 /** In three seeds of seven, the bandwidth is limited about this often. This draws nothing either. */
 const bandwidthLimits = { isIn: (seed: number) => seed % 7 < 3, everyMs: 8_000 } as const
 
@@ -138,6 +147,8 @@ export interface Plan {
   readonly algorithm: Algorithm
   /** Priorities in peer order. Missing ones are 0, and in half of the seeds all are missing. */
   readonly priorities: readonly number[]
+  /** The peers are in these zones in turn. An empty name means none. @default no zones */
+  readonly zones?: readonly string[] | undefined
   /** The `timing` option of the peers, unless `presets` gives some of them another. */
   readonly timing: Timing
   readonly presets: PresetMix

@@ -132,6 +132,7 @@ export interface Tags {
     stopping: boolean;
     zone: number;
     movesVotes: boolean;
+    stayed: boolean;
 }
 export declare namespace Tags {
     const codec: () => Codec<Tags, Partial<Tags>>;

@@ -815,6 +815,10 @@ export var Tags;
                     w.uint32(200);
                     w.bool(obj.movesVotes);
                 }
+                if ((obj.stayed != null && obj.stayed !== false)) {
+                    w.uint32(208);
+                    w.bool(obj.stayed);
+                }
                 if (opts.lengthDelimited !== false) {
                     w.ldelim();
                 }
@@ -856,7 +860,8 @@ export var Tags;
                     steadyLeader: false,
                     stopping: false,
                     zone: 0,
-                    movesVotes: false
+                    movesVotes: false,
+                    stayed: false
                 };
                 const end = length == null ? reader.len : reader.pos + length;
                 while (reader.pos < end) {
@@ -1008,6 +1013,10 @@ export var Tags;
                         }
                         case 25: {
                             obj.movesVotes = reader.bool();
+                            break;
+                        }
+                        case 26: {
+                            obj.stayed = reader.bool();
                             break;
                         }
                         default: {

@@ -2,7 +2,6 @@
  * V5: an operator who replaces one machine at a time, and waits for each `ready()`, keeps the majority.
  * After a scale-down, only the voters that the list has dropped lose their votes.
  */
-import { toleratesFailure } from '@quorate/cluster'
 import { majority, type PeerId, safetyPeriodOf } from '@quorate/kernel'
 import type { SimulatedPeer } from '../../peer.ts'
 import type { Simulation } from '../../simulation.ts'
@@ -12,9 +11,7 @@ const readyMs = 15_000
 
 /** Whether the peer's `ready()` would resolve. */
 export function isReady({ run }: SimulatedPeer): boolean {
-  if (run === undefined || !run.host.isSessionHeld) return false
-  const { cluster } = run.host
-  return cluster.voteWaitReason === undefined && toleratesFailure(run.id, cluster)
+  return run?.host.cluster.isReady === true
 }
 
 export class Replacements {

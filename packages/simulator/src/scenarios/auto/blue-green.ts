@@ -1,5 +1,4 @@
 /** Three replicas in memory replace three others (cluster/src/autopilot/failure-tolerance.ts). */
-import { toleratesFailure } from '@quorate/cluster'
 import { Stage } from '../../auto/stage.ts'
 import type { SimulatedPeer } from '../../peer.ts'
 import { coldStart, Processor } from '../../world/processor.ts'
@@ -9,10 +8,10 @@ function hasSession({ run }: SimulatedPeer): boolean {
   return run?.host.cluster.state.session?.status === 'connected'
 }
 
-/** Waits as `ready()` does, and fails where that would give up. */
+/** Waits as `ready()` does, and fails before that would give up. */
 function untilReady({ script }: Stage, peer: SimulatedPeer): void {
   script.until(`${peer.name} has joined`, () => hasSession(peer), 10_000)
-  script.until(`${peer.name} is ready`, () => toleratesFailure(peer.id, script.of(peer)), 10_000)
+  script.until(`${peer.name} is ready`, () => script.of(peer).isReady, 9_500)
 }
 
 /** The first new replica stalls. The other two suspect it if they have met it, and else do not know it. */

@@ -1,5 +1,4 @@
 /** A failover gives every peer work at once. That work must not cause the next one. */
-import { toleratesFailure } from '@quorate/cluster'
 import { lanTiming } from '@quorate/kernel'
 import type { SimulatedPeer } from '../../peer.ts'
 import { coldFailover } from '../../world/processor.ts'
@@ -46,10 +45,7 @@ export const failoverAfterStart: Scenario = {
     const script = replicasOf(begin, lanTiming, 30)
     shareTwoCores(script, { ...coldFailover, handshakeMs: 30 })
     awaitSessions(script)
-    const isReady = () =>
-      script.peers.every(
-        (peer) => !script.of(peer).isSettling && toleratesFailure(peer.id, script.of(peer)),
-      )
+    const isReady = () => script.peers.every((peer) => script.of(peer).isReady)
     script.check(script.simulation.until(isReady, 20_000, 50), 'all are ready')
     script.crash(script.settle())
     script.settle(2_000)

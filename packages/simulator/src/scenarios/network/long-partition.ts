@@ -13,7 +13,7 @@ const foundMs = 5 * minuteMs
 
 /**
  * The leader and another voter, which restarts meanwhile, are cut off from three voters and a
- * learner for an hour. The majority removes them as voters and continues. Their return causes no
+ * learner for an hour. The learner replaces one of them, and the majority continues. Their return causes no
  * election, and they catch up from a snapshot. Guards that the addresses of forgotten members are
  * kept (membership/src/join/address-book.ts).
  */
@@ -41,7 +41,7 @@ export const cutForAnHour: Scenario = {
     }
     script.check(waiting.result === undefined, 'the two have acknowledged nothing')
     const isVoter = ({ id }: SimulatedPeer) => next.voters?.includes(id)
-    script.check(!few.some(isVoter), 'they have lost their votes')
+    script.check(many.every(isVoter), 'the learner has the vote of one of them')
     forgotten(script, few, many)
 
     findEachOther(script)

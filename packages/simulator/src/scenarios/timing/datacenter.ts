@@ -217,7 +217,8 @@ export const missingVoterWaits: readonly Scenario[] = (
 ).map(([store, waitMs]) => ({
   name: `with datacenter, a missing ${store} voter loses its session at once and its vote as with lan`,
   run: (begin) => {
-    const script = begin({ store, timing: datacenterTiming })
+    // Five voters keep a spare, so the leader is not pressed.
+    const script = begin({ store, timing: datacenterTiming, expect: 5 })
     const { leader, others } = script.bootstrap()
     script.startTwoLearners()
     const [{ id }] = others

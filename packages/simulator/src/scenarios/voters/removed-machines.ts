@@ -1,4 +1,4 @@
-/** Automatic replicas are switched off and delisted without `leave()` (V5). Guards autopilot/replacement/delisted-voters.ts. */
+/** Automatic replicas are switched off and delisted without `leave()` (V5). Guards autopilot/delisted-voters.ts. */
 import { addressAt } from '../../auto/orchestrator.ts'
 import { Stage } from '../../auto/stage.ts'
 import { type MachineEnd, Operator } from '../../faults/operator.ts'

@@ -1,48 +1,17 @@
-/** Off a LAN, machines with disks are replaced without `leave()` (V5). Guards the cluster's autopilot/replacement. */
+/** Off a LAN, machines with disks are replaced without `leave()` (V5). Guards the cluster's autopilot/readiness. */
 
 import { addressAt } from '../../auto/orchestrator.ts'
-import { Stage } from '../../auto/stage.ts'
 import { isReady } from '../../checkers/raft/replacements.ts'
-import { machineEnds, Operator, replacementKinds } from '../../faults/operator.ts'
+import {
+  collectWarnings,
+  type Started,
+  withAuto,
+  withExpect,
+} from '../../faults/operated-cluster.ts'
+import { machineEnds, replacementKinds } from '../../faults/operator.ts'
 import type { SimulatedPeer } from '../../peer.ts'
 import { dispatch } from '../../process-run.ts'
 import type { Scenario } from '../scenario.ts'
-import type { Script, Setting } from '../script.ts'
-
-type Begin = Parameters<Scenario['run']>[0]
-
-interface Started {
-  readonly script: Script
-  readonly operator: Operator
-  /** The leader first. */
-  readonly peers: [SimulatedPeer, SimulatedPeer, SimulatedPeer, ...SimulatedPeer[]]
-}
-
-function withExpect(begin: Begin, setting: Setting = {}): Started {
-  const script = begin({ voters: 5, ...setting })
-  const { leader, others } = script.bootstrap()
-  const replicas = new Set(script.peers)
-  const operator = new Operator(script.simulation, { replicas, cluster: 'scenario' })
-  return { script, operator, peers: [leader, ...others] }
-}
-
-function withAuto(begin: Begin, replicas: number): Started & { readonly stage: Stage } {
-  const stage = new Stage((setting) => begin({ ...setting, voters: 5 }), {
-    store: 'durable',
-    replicas,
-  })
-  const { script, run, list } = stage
-  const operator = new Operator(script.simulation, { replicas: run.orchestrator.replicas, list })
-  return { script, operator, stage, peers: stage.replicas as Started['peers'] }
-}
-
-function collectWarnings({ simulation }: Script): string[] {
-  const warnings: string[] = []
-  simulation.watch({
-    onNotice: (_, notice) => notice.type === 'replication-warning' && warnings.push(notice.text),
-  })
-  return warnings
-}
 
 function checkVotesStay({ script, operator, peers }: Started): void {
   const { voters } = operator.checker
@@ -89,7 +58,7 @@ export const newReplicaRestarts: Scenario = {
   name: 'a new replica that restarts before it is ready goes on waiting',
   run: (begin) => {
     const { script, operator, peers } = withExpect(begin)
-    operator.switchOff(peers[1], 'stop')
+    operator.switchOff(peers[1], 'power')
     const added = operator.add()
     script.settle()
     script.run(1_500)
@@ -128,11 +97,11 @@ export const stoppingVoter = (['draining', 'marked for deletion'] as const).map(
       if (how === 'draining') dispatch(script.runOf(old), { type: 'draining', isDraining: true })
       else stage.list.ending.add(addressAt(old))
       const added = operator.add()
-      script.run(12_000)
-      script.check(script.runOf(added).host.isSessionHeld && !isReady(added), 'it waits')
+      operator.checker.awaitReady(added)
+      const { voters } = operator.checker
+      script.check(voters.includes(added.id) && !voters.includes(old.id), 'it has taken that vote')
       operator.switchOff(old, 'stop')
       operator.delist(old)
-      operator.checker.awaitReady(added)
       operator.switchOff(next, 'power')
       script.settle()
     },
@@ -156,42 +125,46 @@ export const oneLearnerOneVote: Scenario = {
 }
 
 export const rollingRestart: Scenario = {
-  name: 'a rolling restart on the same disks moves no vote and waits for none',
+  name: 'a rolling restart of three voters beside a learner moves at most one vote for each machine',
   run: (begin) => {
-    const started = withExpect(begin)
-    const { script, operator, peers } = started
+    const { script, operator, peers } = withExpect(begin)
     const learner = operator.add()
     operator.checker.awaitReady(learner)
     for (const [i, peer] of [...peers, learner].entries()) {
       operator.switchOff(peer, i % 2 === 0 ? 'stop' : 'power')
       script.run(12_000)
+      script.check(operator.checker.tolerance === 1, `the cluster has a spare without ${peer.name}`)
       peer.start()
-      script.check(script.of(peer).voteWaitReason === undefined, `${peer.name} waits for no vote`)
       script.settle()
+      script.until(`${peer.name} is ready`, () => isReady(peer), 500)
     }
-    checkVotesStay(started)
+    script.check(script.marks('voter-removed') <= 4, 'at most four votes move')
   },
 }
 
 export const stoppedAsAWhole: Scenario = {
-  name: 'a cluster that was stopped as a whole resumes in any order with its voters',
+  name: 'a cluster that was stopped as a whole resumes in any order, without its last machine',
   run: (begin) => {
     for (const first of [0, 3]) {
-      const started = withAuto(begin, 3)
-      const { script, operator, peers } = started
+      const { script, operator, peers } = withAuto(begin, 3)
       const all = [...peers, operator.add()]
       operator.checker.awaitReady(all[3] as SimulatedPeer)
+      const { clusterId } = script.of(peers[0])
       const order = [...all.slice(first), ...all.slice(0, first)]
       for (const peer of order) {
         script.leave(peer)
         script.until(`${peer.name} has stopped`, () => peer.run === undefined, 30_000)
       }
-      for (const peer of first % 2 === 0 ? order : order.toReversed()) {
+      for (const [i, peer] of (first % 2 === 0 ? order : order.toReversed()).entries()) {
         peer.start()
         script.run(12_000)
+        if (i >= 2)
+          script.check(
+            all.every((one) => !one.run || isReady(one)),
+            'all that run are ready',
+          )
       }
-      script.check(all.every(isReady), 'all replicas are ready')
-      checkVotesStay(started)
+      script.check(script.of(script.settle()).clusterId === clusterId, 'the cluster goes on')
     }
   },
 }

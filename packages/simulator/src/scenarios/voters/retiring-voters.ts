@@ -216,7 +216,7 @@ export const promotedAsItRetires: Scenario = {
 /**
  * One of three memory voters retires, and another crashes at about the same time. A learner is
  * available throughout. Guards that the learner is promoted before the retiring voter is removed
- * (cluster/src/autopilot/voter-rules.ts). Otherwise there are two voters for a fifth of a second,
+ * (cluster/src/autopilot/next-change.ts). Otherwise there are two voters for a fifth of a second,
  * and a crash then loses the majority forever.
  */
 export const crashWhileOneRetires: Scenario = {

@@ -13,7 +13,7 @@ const replacedWithDiskMs = 45_000
 /**
  * A cluster grows from one voter to five as peers join, always in pairs: two peers have one voter,
  * and three peers have three. Then the target changes at run time, and all peers agree. Guards the
- * pairing and the order of changes (cluster/src/autopilot/voter-rules.ts).
+ * pairing and the order of changes (cluster/src/autopilot/next-change.ts).
  */
 export const growth: Scenario = {
   name: 'voters grow from one to five, in pairs',
@@ -209,7 +209,7 @@ export const shrinkingAfterDeath: Scenario = {
  * Of five voters, one has been dead for a while and another is stalled. The target is lowered
  * briefly, and a third voter dies after the first removal. In a random run, the stalled voter was
  * removed, which left two dead voters of four forever. Guards that the voter that has been gone
- * longest is removed first (cluster/src/autopilot/voter-rules.ts).
+ * longest is removed first (cluster/src/autopilot/next-change.ts).
  */
 export const shrinkingWhileOneStalls: Scenario = {
   name: 'the voters shrink while one is dead and another is stalled',
@@ -243,7 +243,7 @@ export const shrinkingWhileOneStalls: Scenario = {
 /**
  * The target is lowered while a minority's disks hang unnoticed, because those peers still
  * acknowledge heartbeats. Guards that they are removed first (`leastNeeded` in
- * cluster/src/autopilot/voter-rules.ts). Removing a healthy voter would leave no majority that
+ * cluster/src/autopilot/next-change.ts). Removing a healthy voter would leave no majority that
  * can store anything.
  */
 export const shrinkingWhileDisksHang: Scenario = {
@@ -367,7 +367,8 @@ export const lostWhileOneIsRemoved: Scenario = {
 export const stoppedForLong: Scenario = {
   name: 'a voter stays stopped for longer than its graceful leave is remembered',
   run: (begin) => {
-    const script = begin()
+    // Five voters keep a spare, so the leader is not pressed.
+    const script = begin({ expect: 5 })
     const { leader, others } = script.bootstrap()
     const [stopped] = others
     script.start({ hasBootstrap: false })

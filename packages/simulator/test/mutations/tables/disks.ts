@@ -21,9 +21,9 @@ export const diskMutations: readonly Mutation[] = [
       },
       // If a replacement is added first, the missing voter rarely matters.
       {
-        file: 'cluster/src/autopilot/voter-rules.ts',
-        find: 'const isOdd = ids.length % 2 === 1',
-        replace: 'const isOdd = false',
+        file: 'cluster/src/autopilot/next-change.ts',
+        find: 'const addsFirst = voter.isPresent',
+        replace: 'const addsFirst = false',
       },
     ],
     // No leader remains, so no operation completes and no session ends.
@@ -40,9 +40,9 @@ export const diskMutations: readonly Mutation[] = [
     name: 'a missing voter with a disk is never replaced',
     edits: [
       {
-        file: seats,
-        find: 'return hasLeft ? absencePeriods : returnPeriods',
-        replace: 'return hasLeft ? absencePeriods : 1e9 * returnPeriods',
+        file: 'cluster/src/autopilot/conditions.ts',
+        find: '!voter.isPresent, 6, 1]',
+        replace: '!voter.isPresent, never, never]',
       },
     ],
     plan: { ...faults(['disk-loss', 3_000]), peers: 4, store: 'durable', safetyMs: 9_000 },

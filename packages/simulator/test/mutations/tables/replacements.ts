@@ -1,12 +1,16 @@
 /** Injected bugs in the rules for replaced and removed machines. */
-import { listedVotersStay, scaledDown } from '../../../src/scenarios/voters/removed-machines.ts'
+
 import {
-  followersLosePower,
-  newReplicaRestarts,
-} from '../../../src/scenarios/voters/replaced-machines.ts'
+  backToBackStops,
+  randomHistories,
+  warmPool,
+} from '../../../src/scenarios/voters/machine-histories.ts'
+import { listedVotersStay, scaledDown } from '../../../src/scenarios/voters/removed-machines.ts'
+import { followersLosePower } from '../../../src/scenarios/voters/replaced-machines.ts'
+import { crowdedStart } from '../../../src/scenarios/voters/zones.ts'
 import type { Mutation } from '../mutation.ts'
 
-const folder = 'cluster/src/autopilot/replacement'
+const folder = 'cluster/src/autopilot'
 
 export const replacementMutations: readonly Mutation[] = [
   {
@@ -14,7 +18,7 @@ export const replacementMutations: readonly Mutation[] = [
     name: 'the leader reports the voters that it has heard before the question',
     edits: [
       {
-        file: `${folder}/heard-voters.ts`,
+        file: `${folder}/readiness/heard-voters.ts`,
         find: 'linkAcknowledgedAt(voter) >= since',
         replace: 'linkAcknowledgedAt(voter) >= since - 5_000',
       },
@@ -23,14 +27,78 @@ export const replacementMutations: readonly Mutation[] = [
   },
   {
     invariant: 'V5',
-    name: 'a new replica forgets its wait in a restart',
-    edits: [{ file: `${folder}/new-replica.ts`, find: '?.[0] === 1', replace: '?.[0] === 2' }],
-    scenario: newReplicaRestarts,
+    name: 'a learner that returns with its disk is ready at once',
+    edits: [
+      {
+        file: `${folder}/readiness/vote-wait.ts`,
+        find: 'if (!isVoter &&',
+        replace: 'if (false &&',
+      },
+    ],
+    scenario: warmPool,
+  },
+  {
+    invariant: 'V5',
+    name: 'a leader without a spare is not pressed',
+    edits: [
+      { file: `${folder}/voter-planner.ts`, find: 'spareOf(peers.voters) < 1', replace: 'false' },
+    ],
+    scenario: randomHistories[0],
+  },
+  {
+    invariant: 'V5',
+    name: 'a leaving voter keeps its vote while a replica waits',
+    edits: [
+      {
+        file: `${folder}/conditions.ts`,
+        find: 'voter.isLeaving, never, briefPeriods]',
+        replace: 'voter.isLeaving, never, 120]',
+      },
+    ],
+    scenario: randomHistories[0],
+  },
+  {
+    invariant: 'V5',
+    name: 'a sound voter loses its vote while a replica waits',
+    edits: [
+      {
+        file: `${folder}/voter-planner.ts`,
+        find: 'this.#isDue(voter, pressed, claimant !== undefined, now)',
+        replace: 'pressed && (voter.id !== self || !isSound(voter))',
+      },
+    ],
+    scenario: randomHistories[0],
+  },
+  {
+    invariant: 'V5',
+    name: 'a stopping voter does not stay for its vote to move',
+    edits: [
+      { file: 'cluster/src/shutdown/vote-move.ts', find: 'spareOf(voters) < 1', replace: 'false' },
+    ],
+    scenario: backToBackStops,
+  },
+  {
+    invariant: 'V6',
+    name: 'a zone keeps its majority',
+    edits: [
+      {
+        file: `${folder}/zones.ts`,
+        find: '+ 2 <= crowded.length',
+        replace: '+ 9 <= crowded.length',
+      },
+    ],
+    scenario: crowdedStart[0],
   },
   {
     invariant: 'V5',
     name: 'a delisted voter keeps its vote',
-    edits: [{ file: `${folder}/assemble.ts`, find: '[removeDelisted]', replace: '[]' }],
+    edits: [
+      {
+        file: `${folder}/delisted-voters.ts`,
+        find: 'return isLong &&',
+        replace: 'return false &&',
+      },
+    ],
     scenario: scaledDown[0],
   },
   {

@@ -7,21 +7,23 @@ import {
   type Address,
   forgetOldest,
   type Instant,
+  type PeerId,
   type ReplicaList,
   safetyPeriodOf,
 } from '@quorate/kernel'
-import type { VoterHints } from '../../connections/voter-hints.ts'
-import type { ClusterInput } from '../../contract/cluster.ts'
-import { isGone } from '../../members/is-gone.ts'
-import type { Component } from '../../routing/component.ts'
-import type { ClusterParts } from '../../routing/parts.ts'
-import type { Voter } from '../voter-view.ts'
+import type { VoterHints } from '../connections/voter-hints.ts'
+import type { ClusterInput } from '../contract/cluster.ts'
+import { isGone } from '../members/is-gone.ts'
+import type { Component } from '../routing/component.ts'
+import type { ClusterParts } from '../routing/parts.ts'
+import type { Fleet, ReviewedPeers } from './voter-view.ts'
+import { maxTargetForRemoval } from './wanted-voters.ts'
 
 const delistedPeriods = 6
 const maxRemembered = 1_024
 const never = Number.NEGATIVE_INFINITY
 
-export class DelistedVoters implements Component {
+export class DelistedVoters implements Component, Fleet {
   readonly #parts: ClusterParts
   readonly #hints: VoterHints
   readonly #list: Pick<ReplicaList, 'kind' | 'lagMs'>
@@ -55,7 +57,9 @@ export class DelistedVoters implements Component {
     this.#readAt = startedAt
   }
 
-  has({ id, goneSince }: Voter, now: Instant): boolean {
+  isRemoved(id: PeerId, { voters, targetVoters, now }: ReviewedPeers): boolean {
+    if (targetVoters > maxTargetForRemoval) return false
+    const goneSince = voters.find((voter) => voter.id === id)?.goneSince ?? now
     const address = this.#hints.of(id)?.address ?? ''
     if (this.#soundSince === undefined || this.#isOverdue(now) || this.#listed.has(address))
       return false

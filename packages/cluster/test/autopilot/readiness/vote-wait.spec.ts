@@ -1,9 +1,10 @@
 import assert from 'node:assert/strict'
 import { lanTiming } from '@quorate/kernel'
 import { defaultLimits } from '@quorate/replicated-state'
-import { NewReplica } from '../../src/autopilot/replacement/new-replica.ts'
-import { encodeSettings } from '../../src/settings/settings.ts'
-import { memberWith, partsWith } from '../builder.ts'
+import { PeerFacts } from '../../../src/autopilot/peer-facts.ts'
+import { VoteWait } from '../../../src/autopilot/readiness/vote-wait.ts'
+import { encodeSettings } from '../../../src/settings/settings.ts'
+import { memberWith, partsWith } from '../../builder.ts'
 
 const settings = encodeSettings({
   timing: lanTiming,
@@ -14,14 +15,20 @@ const settings = encodeSettings({
 })
 
 /** The replica `a` has joined the voters b, c and d at time 0. */
-function joined(leaderTags = {}) {
-  const members = ['a', 'b', 'c', 'd', 'e'].map((id) =>
-    memberWith(id, { isDurable: true, ...(id === 'b' && leaderTags) }),
+function joined(leaderTags = {}, { voters = ['b', 'c', 'd'], hasLog = false, stored } = {}) {
+  const members = ['a', 'b', 'c', 'd', 'e', 'f'].map((id) =>
+    memberWith(id, {
+      isDurable: true,
+      boot: 1,
+      claimsVote: true,
+      movesVotes: id === 'a',
+      ...(id === 'b' && leaderTags),
+    }),
   )
   const down = new Set()
   const sent = []
   const state = {
-    configuration: undefined,
+    configuration: hasLog ? { voters: ['a', 'b', 'c'] } : undefined,
     log: { configurationIndex: 7 },
     sessions: { of: () => ({}) },
   }
@@ -31,12 +38,12 @@ function joined(leaderTags = {}) {
     membership: { members: () => members, get: (id) => members.find((one) => one.id === id) },
     connections: { isOpen: (id) => !down.has(id), sendAdmin: (...args) => sent.push(args) },
   })
-  const replica = new NewReplica(parts, parts.hints, undefined)
+  const replica = new VoteWait(parts, new PeerFacts(parts), undefined, stored)
   const configure = (voters) => {
     state.configuration = { voters, seats: 5, settings, foundingId: 'f' }
     replica.onConfiguration(state.configuration)
   }
-  configure(['b', 'c', 'd'])
+  configure(voters)
   replica.onState({ type: 'session', status: 'opened' }, 0)
   const reply = (from, heardReply) =>
     replica.onMessage(from, { type: 'admin', message: { heardReply } }, 0)
@@ -84,5 +91,35 @@ describe('a replica on an empty disk', () => {
     configure(['b', 'c', 'e'])
     replica.work(600_000)
     assert.equal(replica.reason, undefined)
+  })
+})
+
+describe('a replica that restarts', () => {
+  const current = { reportsHeard: true, movesVotes: true }
+
+  it('waits if it has lost its vote meanwhile, and not if it still votes', () => {
+    assert.notEqual(joined(current, { hasLog: true }).replica.reason, undefined)
+    const voter = joined(current, { hasLog: true, voters: ['a', 'b', 'c'] })
+    assert.equal(voter.replica.reason, undefined)
+  })
+
+  it('waits under a leader of an earlier release only if it was waiting before', () => {
+    const stored = { values: new Map([['awaits-voters', Uint8Array.of(1)]]) }
+    assert.equal(joined({ reportsHeard: true }, { hasLog: true }).replica.reason, undefined)
+    const waiting = joined({ reportsHeard: true }, { hasLog: true, stored })
+    assert.notEqual(waiting.replica.reason, undefined)
+  })
+})
+
+describe('a learner beside five voters, of which one is missing', () => {
+  function reasonUnder(leaderTags) {
+    const { replica, reply } = joined(leaderTags, { voters: ['b', 'c', 'd', 'e', 'f'] })
+    reply('b', { configurationIndex: 7, voters: ['b', 'c', 'd', 'e'] })
+    return replica.reason
+  }
+
+  it('waits for that vote, unless the leader is of an earlier release', () => {
+    assert.match(reasonUnder({ reportsHeard: true, movesVotes: true }), /1 of 5 voters .*: f;/)
+    assert.equal(reasonUnder({ reportsHeard: true }), undefined)
   })
 })
