@@ -76,12 +76,16 @@ export const backToBackStops: Scenario = {
   run: (begin) => {
     const started = start(begin, 5, { voters: 3 })
     const { script, history } = started
-    for (const [i, peer] of votersOf(started).entries()) {
+    const stopWithin = (peer: SimulatedPeer, withinMs: number) => {
       history.depart(peer, 'stop')
-      const stopMs = script.until('it has stopped', () => peer.run === undefined, 2_500)
-      script.check(i < 2 || stopMs < 1_000, 'the third waits for no learner')
-      history.run(100)
+      script.until(`${peer.name} has stopped`, () => peer.run === undefined, withinMs)
     }
+    const [first, second, third] = votersOf(started) as Started['peers']
+    stopWithin(first, 2_500)
+    history.depart(second, 'power')
+    history.run(10_000)
+    // No learner is left to wait for.
+    stopWithin(third, 1_000)
     script.checkWrite(script.settle())
   },
 }
