@@ -1,6 +1,7 @@
 /** Explains to an operator why a peer is not ready, as far as the peer can tell. */
 
 import { decodeTags, stalledVoters } from '@quorate/cluster'
+import { majority } from '@quorate/kernel'
 import type { Member } from '@quorate/membership'
 import { maxLearners } from '@quorate/replicated-state'
 import { type ClusterView, knownName } from '../contract/view.ts'
@@ -23,9 +24,50 @@ export interface JoiningPeer {
   }
 }
 
-export function notReadyReason(peer: JoiningPeer): string {
+export function notReadyReason(peer: JoiningPeer, env = process.env): string {
   const { waitReason, membership } = peer.cluster
-  return (waitReason ?? mainReason(peer)) + slowSyncs(membership.members())
+  const reason = waitReason ?? mainReason(peer)
+  return [reason, ...absentVoters(peer, env)].join('; ') + slowSyncs(membership.members())
+}
+
+/** Says what the main reason leaves out about voters that have not started. */
+function absentVoters({ id, expect = 1, cluster }: JoiningPeer, env: NodeJS.ProcessEnv): string[] {
+  const { membership, state, missingVoters, waitReason } = cluster
+  const voters = state.configuration?.voters ?? []
+  const hasDisk = decodeTags(membership.get(id)?.tags ?? new Uint8Array(0)).isDurable
+  const isStored = hasDisk && voters.length > 0
+  const lacksMajority = isStored && voters.length - missingVoters.length < majority(voters.length)
+  const isAlone = membership
+    .members()
+    .every((one) => one.id === id || one.status !== 'alive' || decodeTags(one.tags).isObserver)
+  const needsOthers = lacksMajority || (cluster.clusterId === undefined && expect > 1)
+  // A StatefulSet names its pods by their numbers, but a pod with hostNetwork has its node's name.
+  const mayBeInSet =
+    env.KUBERNETES_SERVICE_HOST && (hasDisk || /-\d{1,4}$/.test(env.HOSTNAME ?? ''))
+  return [
+    ...(lacksMajority && waitReason !== undefined ? [missingText(cluster, voters)] : []),
+    ...(isStored && !lacksMajority && !isAlone && waitReason === undefined ? [movedText] : []),
+    ...(mayBeInSet && needsOthers && isAlone ? [orderedText] : []),
+  ]
+}
+
+/** The stored voters of a peer that stopped early are out of date, and only a leader replaces them. */
+const movedText =
+  'after a restart of the whole cluster, the peers that stopped last may have the votes, and `quorate status` names them'
+
+const orderedText =
+  'if this is the first pod of a StatefulSet, set podManagementPolicy: Parallel, because OrderedReady starts no other pod until this one is ready'
+
+function missingText(cluster: JoiningPeer['cluster'], voters: readonly string[]): string {
+  const { membership, missingVoters } = cluster
+  const stalled = stalledVoters(voters, membership)
+  const missing = missingVoters.map((voter) => {
+    const name = knownName(cluster, voter) ?? voter
+    const tags = membership.get(voter)?.tags
+    if (tags !== undefined && decodeTags(tags).isFull) return `${name} (${fullText})`
+    return stalled.includes(voter) ? `${name} (${stalledText})` : name
+  })
+  return `${missing.length} of ${voters.length} voters are missing${listed(missing)}; restore them or their network connection`
 }
 
 /** Names the members whose disks delay elections and commits; empty if there are none. */
@@ -51,14 +93,7 @@ function mainReason({ id, expect, cluster }: JoiningPeer): string {
   if (state.configuration !== undefined) {
     const { length } = state.configuration.voters
     if (missingVoters.length === 0) return unstableText(length)
-    const stalled = stalledVoters(state.configuration.voters, membership)
-    const missing = missingVoters.map((voter) => {
-      const name = knownName(cluster, voter) ?? voter
-      const tags = membership.get(voter)?.tags
-      if (tags !== undefined && decodeTags(tags).isFull) return `${name} (${fullText})`
-      return stalled.includes(voter) ? `${name} (${stalledText})` : name
-    })
-    return `${missing.length} of ${length} voters are missing${listed(missing)}; restore them or their network connection`
+    return missingText(cluster, state.configuration.voters)
   }
   if (clusterId !== undefined) {
     const voters = tagged.filter((one) => one.isVoter && one.clusterId === clusterId)

@@ -37,6 +37,7 @@ function text(
   members: readonly Member[],
   say: Partial<JoiningPeer['cluster']> = {},
   expect?: number,
+  env = {},
 ) {
   const cluster: JoiningPeer['cluster'] = {
     membership: {
@@ -51,7 +52,7 @@ function text(
     waitReason: undefined,
     ...say,
   }
-  return notReadyReason({ id: 'me', expect, cluster })
+  return notReadyReason({ id: 'me', expect, cluster }, env)
 }
 
 describe('the not-ready reason', () => {
@@ -101,6 +102,43 @@ describe('the not-ready reason', () => {
     const full = /already has 1024 learners, and its limit is 1024;/
     assert.match(text([voter, ...learners], { clusterId }), full)
     assert.doesNotMatch(text([voter, ...learners.slice(1)], { clusterId }), full)
+  })
+
+  describe('after a restart on a disk', () => {
+    const onDisk = (id) => member(id, { clusterId, isVoter: true, isDurable: true })
+    const state = { configuration: { voters: ['a', 'b', 'me'] } }
+    const voterHints = ['a', 'b'].map((id) => ({ id, name: `orders-${id}` }))
+    const stored = { clusterId, state, voterHints, missingVoters: ['a', 'b'] }
+    const pod = { KUBERNETES_SERVICE_HOST: '127.0.0.1', HOSTNAME: 'orders-0' }
+
+    it('names the absent voters, also beside a reason of the list of replicas', () => {
+      const names = /2 of 3 voters are missing: orders-a, orders-b;/
+      assert.match(text([onDisk('me')], stored), names)
+      const withList = text([onDisk('me')], { ...stored, waitReason: 'an address is silent' })
+      assert.match(withList, /^an address is silent; /)
+      assert.match(withList, names)
+    })
+
+    it('says that the votes may have moved, if its stored voters are there and elect no leader', () => {
+      const said = text(['a', 'b', 'me'].map(onDisk), { ...stored, missingVoters: [] })
+      assert.match(said, /stopped last may have the votes, and `quorate status` names them/)
+    })
+
+    it('names podManagementPolicy in a pod that waits alone, also for its initial voters', () => {
+      const policy = /set podManagementPolicy: Parallel/
+      const command = member('command', { isObserver: true })
+      assert.match(text([onDisk('me'), command], stored, undefined, pod), policy)
+      assert.match(text([member('me', { expect: 3 })], {}, 3, pod), policy)
+      const ofDeployment = { ...pod, HOSTNAME: 'orders-5d8c7b9f6-24567' }
+      for (const other of [
+        text([onDisk('me')], stored),
+        text([onDisk('me'), member('learner', { clusterId })], stored, undefined, pod),
+        text([member('me', { expect: 3 })], {}, 3, ofDeployment),
+        text([member('me', {})], {}, undefined, pod),
+      ]) {
+        assert.doesNotMatch(other, policy)
+      }
+    })
   })
 
   it('names the voters that are missing', () => {
