@@ -184,7 +184,7 @@ export function assemble(ports: Ports, options: ClusterOptions, former?: Assembl
     new RemoteTransfers(parts),
     hints,
     lan?.networks,
-    ...reportComponents({ ...parts, ports, auto, hints, waitReason, lan, refusals }),
+    ...reportComponents({ ...parts, ports, auto, hints, waitReason, lan, refusals, options }),
     new StateCopies({ ...parts, auto }, boot.nonce),
     messenger,
     new ShutdownRunner(parts, autopilot, messenger),

@@ -59,4 +59,5 @@ export type {
   ReportedRefusal,
   ReportedVoter,
 } from './wire/report.ts'
-export { decodeTags, encodeTags, notJoinedYet, type Tags } from './wire/tags.ts'
+/** @internal */
+export { decodeTags, digestOfZone, encodeTags, notJoinedYet, type Tags } from './wire/tags.ts'

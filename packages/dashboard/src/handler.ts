@@ -3,7 +3,7 @@
  * requests, and a slow browser only sees fewer updates.
  */
 import type { IncomingMessage, ServerResponse } from 'node:http'
-import { Pacer } from '@quorate/inspect'
+import { Pacer, ZoneNames } from '@quorate/inspect'
 import { QuorateError } from '@quorate/kernel'
 import { type Peer, realTime } from '@quorate/peer'
 import { perform } from './actions.ts'
@@ -45,6 +45,9 @@ const maxOpenRequests = 64
 /** A client that takes longer to send its request and read the answer is disconnected. */
 const requestTimeoutMs = 30_000
 
+/** How long the overview waits for the name of a new zone. */
+const zoneTimeoutMs = 1_000
+
 /**
  * Returns a handler for the application's own server. Mount it at any one path, for GET and POST:
  * `app.all('/quorate', createDashboard(peer))` in Express or Fastify. The timeline starts now.
@@ -70,6 +73,7 @@ class Handler {
   readonly #timeline: Timeline
   readonly #sampler: Sampler
   readonly #outageWatch: OutageWatch
+  readonly #zones: ZoneNames
   readonly #pacer = new Pacer()
   #openRequests = 0
   #isClosed = false
@@ -81,6 +85,7 @@ class Handler {
     this.#timeline = new Timeline(peer)
     this.#sampler = new Sampler(peer)
     this.#outageWatch = new OutageWatch(peer)
+    this.#zones = new ZoneNames(peer)
   }
 
   close(): void {
@@ -160,8 +165,9 @@ class Handler {
     await reading.pace()
     switch (query.get('view')) {
       case 'overview': {
+        await this.#zones.learn(zoneTimeoutMs)
         const history = { events: this.#timeline.events, samples: this.#sampler.read() }
-        return { ...overviewOf(this.#peer, standing, this.#options), ...history }
+        return { ...overviewOf(this.#peer, standing, this.#options, this.#zones), ...history }
       }
       case 'keys': {
         const range = { prefix: filter, after: query.get('after') || undefined }

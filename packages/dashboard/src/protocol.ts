@@ -66,6 +66,8 @@ export interface PeerRow {
   readonly name: string
   readonly address: string
   readonly role: 'leader' | 'voter' | 'learner' | 'observer'
+  /** Absent for a peer without a zone, and null if no peer of its zone has answered. */
+  readonly zone?: string | null | undefined
   /** `unreachable` is a voter that the quorum lacks although gossip does not suspect it. */
   readonly status: 'alive' | 'suspect' | 'dead' | 'left' | 'unreachable' | 'disk full' | 'stalled'
   /** For how long at least the main thread of a live peer with `worker: true` has been blocked. */

@@ -8,6 +8,7 @@ export { type QueueItemStatus, retryFailedItems } from '@quorate/recipes/interna
 export { commandMetadata, isCommand } from './cluster/commands.ts'
 export { type MemberRole, type Roles, roleOf } from './cluster/roles.ts'
 export { storeSizeOf } from './cluster/store.ts'
+export { criticalZones, dependsOnZone, ZoneNames } from './cluster/zones.ts'
 export { idleAfterMs } from './jobs/idle-queues.ts'
 export { itemsOf, type QueueFacts, queueFacts } from './jobs/queues.ts'
 export { ranges } from './jobs/ranges.ts'

@@ -12,6 +12,7 @@ export interface Snapshot extends Inspection {
   readonly leaderChanges: number
   readonly sessionExpirations: number
   readonly lockWaiters: ReadonlyMap<string, number>
+  readonly isZoneCritical: boolean
   readonly largestFolders: readonly FolderUsage[]
 }
 
@@ -83,6 +84,12 @@ export const observedMetrics: readonly Observed[] = [
     kind: 'gauge',
     help: 'The voters that this peer cannot reach, or that cannot write.',
     read: ({ quorum }) => quorum.missing.length,
+  },
+  {
+    name: 'quorate.quorum.depends_on_zone',
+    kind: 'flag',
+    help: 'Whether the loss of one zone would end the quorum, as far as this peer knows.',
+    read: ({ isZoneCritical }) => isZoneCritical,
   },
   {
     name: 'quorate.members',

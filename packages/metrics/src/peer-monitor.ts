@@ -1,6 +1,6 @@
 /** Follows one peer for one exporter: counts its events, times its calls and reads its gauges. */
 import { channel, tracingChannel } from 'node:diagnostics_channel'
-import { LargestFolders } from '@quorate/inspect'
+import { dependsOnZone, LargestFolders } from '@quorate/inspect'
 import type { Peer, PeerEvents } from '@quorate/peer'
 import {
   type SyncMessage,
@@ -122,6 +122,7 @@ export class PeerMonitor {
       leaderChanges: this.#leaderChanges,
       sessionExpirations: this.#sessionExpirations,
       lockWaiters: this.#lockWaiters,
+      isZoneCritical: dependsOnZone(this.peer),
       largestFolders: this.#largestFolders.latest,
     }
     return this.#snapshot

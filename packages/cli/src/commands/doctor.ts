@@ -5,12 +5,13 @@ import { checkNames, type Diagnosis } from '../doctor/diagnosis.ts'
 import { linesOf } from '../doctor/lines.ts'
 import { observe } from '../doctor/observe.ts'
 import { findWarnings, leaderWarnings } from '../doctor/warnings.ts'
+import { zoneWarnings } from '../doctor/zones.ts'
 import { exitCodes } from '../failure.ts'
 import { examples } from '../help.ts'
 import { OutputClosed } from '../terminal/output.ts'
 
-/** `queues` is no check, because it only warns. */
-const skippable = [...checkNames, 'queues'] as const
+/** `queues` and `zones` are no checks, because they only warn. */
+const skippable = [...checkNames, 'queues', 'zones'] as const
 type Skippable = (typeof skippable)[number]
 
 const details = `
@@ -18,7 +19,7 @@ Checks:
   ${checkNames.join(', ')}
 
 Warnings, which do not change the exit code:
-  queues, and a whileLeading that runs nowhere
+  queues, zones, and a whileLeading that runs nowhere
 
 Exit codes:
   0 all is well, 3 no cluster or no quorum, 7 another problem,
@@ -44,12 +45,13 @@ export function addDoctorCommand(program: Command, context: CommandContext): voi
 async function doctor(context: CommandContext, skipped: readonly Skippable[]): Promise<void> {
   // A leader that cannot open a session is a finding, so the wait for it is short.
   const peer = await context.find({ isImpatient: true })
-  const skippedChecks = skipped.filter((name) => name !== 'queues')
-  const [diagnosis, ofQueues] = await Promise.all([
+  const skippedChecks = skipped.filter((name) => name !== 'queues' && name !== 'zones')
+  const [{ diagnosis, examination }, ofQueues] = await Promise.all([
     observe(peer, skippedChecks, context.signal),
     skipped.includes('queues') ? [] : findWarnings(peer, context.signal),
   ])
-  const warnings = [...leaderWarnings(peer), ...ofQueues]
+  const ofZones = skipped.includes('zones') ? [] : zoneWarnings(examination)
+  const warnings = [...leaderWarnings(peer), ...ofZones, ...ofQueues]
   context.exitCode = exitCodeOf(diagnosis)
   await context.output
     .result({ ...diagnosis, warnings }, () => linesOf(diagnosis, warnings))

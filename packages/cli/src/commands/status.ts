@@ -19,6 +19,7 @@ import type { Overview } from '../connection/leader-watch.ts'
 import { adviceLines, positionCells, positionHeadings } from '../connection/outage-text.ts'
 import { isSynced } from '../connection/read.ts'
 import { isPresent, membersOf } from '../connection/roles.ts'
+import { type ZonedPeer, zoneRows, zonesOf } from '../connection/zones.ts'
 import type { CommandContext } from '../context.ts'
 import { namesOf } from '../doctor/findings.ts'
 import { examples } from '../help.ts'
@@ -45,13 +46,15 @@ export function addStatusCommands(program: Command, context: CommandContext): vo
 async function status(context: CommandContext): Promise<void> {
   const { peer, overview } = await context.findWithoutKeys()
   if (overview !== undefined) {
-    const now = reportedStatus(peer, overview)
+    const zones = await zonesOf(peer, membersOf(peer, undefined, overview))
+    const now = { ...reportedStatus(peer, overview), ...zones }
     return await context.output.result(now, () => [...refusalLines(now), ...table(factsOf(now))])
   }
   const isCurrent = await isSynced(context, peer)
   const isServing = isCurrent && peer.state.session.isHeld && peer.quorum.isAvailable
   const outage = isServing ? undefined : await lookAtOutage(peer, context.signal)
-  const now = outage === undefined ? statusOf(peer) : statusIn(outage, peer, isCurrent)
+  const own = outage === undefined ? statusOf(peer) : statusIn(outage, peer, isCurrent)
+  const now = { ...own, ...(await zonesOf(peer, membersOf(peer, outage))) }
   await context.output.result(now, () => [
     ...refusalLines(now),
     ...table(factsOf(now)),
@@ -82,6 +85,8 @@ interface Status {
   readonly refusals?: readonly Refusal[]
   /** Absent unless a member has lifelines. */
   readonly lifelines: NonNullable<Inspection['lifelines']>['members'] | undefined
+  /** The running peers, without commands. Absent unless one has a zone. */
+  readonly zones?: readonly ZonedPeer[]
 }
 
 function reportedStatus(peer: Peer, { leader, quorum, report }: Overview): Status {
@@ -190,6 +195,7 @@ function factsOf(now: Status): Row[] {
       store ? storeText(store) : newest?.store ? storeText(newest.store) + stale : 'unknown',
     ],
     ...(now.isRestoring ? [['Restore', 'unfinished; if none is running, run it again']] : []),
+    ...zoneRows(now.zones ?? []),
     ...lifelineRows(now.lifelines ?? []),
   ]
 }

@@ -25,7 +25,7 @@ export async function observe(
   peer: Peer,
   skipped: readonly CheckName[],
   signal: AbortSignal,
-): Promise<Diagnosis> {
+): Promise<{ diagnosis: Diagnosis; examination: Examination }> {
   const endsAt = performance.now() + maxMs
   const folders = new LargestFolders(peer)
   let previous = ''
@@ -44,7 +44,7 @@ export async function observe(
     const isPending = diagnosis.unchecked.some((gap) => gap.isPending)
     const needed = agreeingRounds[diagnosis.status === 'ok' ? 'ok' : 'other']
     const isLate = round >= agreeingRounds.ok && performance.now() >= endsAt
-    if (isLate || (agreeing >= needed && !isPending)) return diagnosis
+    if (isLate || (agreeing >= needed && !isPending)) return { diagnosis, examination }
     await unlessAborted(pause(pauseMs), signal)
   }
 }

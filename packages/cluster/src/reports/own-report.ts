@@ -27,6 +27,7 @@ const restoreMarker = '/quorate/restore'
 
 export interface ReportSources extends ClusterParts {
   readonly ports: Pick<Ports, 'clock' | 'storage'>
+  readonly options: { readonly zone?: string | undefined }
   readonly auto: AutoMember
   readonly waitReason: () => string | undefined
   readonly lan: { readonly isHeldBack: () => boolean } | undefined
@@ -50,12 +51,14 @@ export class OwnReport implements Component {
 
   build(now: Instant): Report {
     const { election, state, localStatus, ports, waitReason, delays } = this.#sources
+    const { zone } = this.#sources.options
     const { configuration, tree } = state
     const { overloadTimeoutMs } = election
     const disk = localStatus.isFull ? 'disk-full' : 'disk'
     const refusals = this.#sources.refusals.list(now)
     return {
       release,
+      ...(zone && { zone }),
       clusterId: localStatus.clusterId,
       epoch: configuration === undefined ? 1 : epochOf(configuration),
       role: election.role,

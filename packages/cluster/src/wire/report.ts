@@ -25,6 +25,8 @@ export type PeerReport = { readonly peer: Pick<Member, 'id' | 'name' | 'address'
 export interface Report {
   /** The version of Quorate that the peer runs. */
   readonly release: string
+  /** Its option `zone`. Absent if it has none. */
+  readonly zone?: string
   /** Undefined until the peer has found a cluster. */
   readonly clusterId: string | undefined
   readonly epoch: number
@@ -106,6 +108,7 @@ export interface ReportedList {
 /** The most items in each list of a report. A cluster has at most 63 voters. */
 export const maxItems = 64
 export const maxReasonLength = 1_024
+const maxZoneLength = 64
 
 /** Twice what the largest report needs, so that later releases can add fields. */
 const maxReportBytes = 65_536
@@ -159,6 +162,7 @@ function reportOf(wire: WireReport): Report | undefined {
   })
   return {
     release,
+    ...(wire.zone !== '' && { zone: wire.zone.slice(0, maxZoneLength) }),
     clusterId: wire.clusterId || undefined,
     epoch,
     role,

@@ -1,5 +1,5 @@
 /** The view of the cluster's status and peers. */
-import { isCommand, roleOf } from '@quorate/inspect'
+import { isCommand, roleOf, type ZoneNames } from '@quorate/inspect'
 import { type Member, type Peer, realTime } from '@quorate/peer'
 import { blockedSecondsOf } from '@quorate/peer/internal'
 import type { DashboardOptions, PeerAction } from '../options.ts'
@@ -12,6 +12,7 @@ export function overviewOf(
   peer: Peer,
   { freshness, outage, state }: Standing,
   options: DashboardOptions,
+  zones: ZoneNames,
 ): Omit<Overview, 'events' | 'samples'> {
   const { cluster, term, leader } = peer.inspect()
   const { voters, missing } = outage ?? ownVotersOf(peer)
@@ -31,7 +32,7 @@ export function overviewOf(
     freshness,
     outage,
     source: outage && state?.source,
-    peers: peersOf(peer, outage, options),
+    peers: peersOf(peer, outage, options).map((row) => ({ ...row, zone: zones.of(row.id) })),
     canAct: options.token !== undefined,
     actions: (options.actions ?? []).map(({ label }) => label),
   }

@@ -54,7 +54,7 @@ export function hasQuorum(examination: Examination): boolean {
 }
 
 /** Only the leader's links matter to writes. Any other peer's view counts for less than gossip. */
-function missingVoters({ latest, peers }: Examination): Named[] {
+export function missingVoters({ latest, peers }: Examination): Named[] {
   const isMissing = (voter: ReportedVoter) => {
     // A leader of 0.3.0 or earlier does not notice a stalled voter, but the voter itself may.
     if (peers.some(({ tags }) => findsStalled(tags, voter.id))) return true
@@ -72,15 +72,22 @@ function withoutPeriod(text: string): string {
   return text.replace(/\.$/, '')
 }
 
-function tooFewVoters({ peers, timing }: Examination, latest: Report): Finding {
+/** The running peers that may vote in the cluster of this report. */
+export function eligiblePeers({ peers }: Examination, latest: Report): Examined[] {
+  const needsAuto = isClockEpoch(latest.epoch)
+  return peers.filter(({ tags }) => {
+    const isWilling = tags.clusterId === latest.clusterId && !tags.isObserver && !tags.isFull
+    return isWilling && (tags.isDurable || !latest.hasDisks) && (tags.isAuto === true || !needsAuto)
+  })
+}
+
+function tooFewVoters(examination: Examination, latest: Report): Finding {
+  const { peers, timing } = examination
   const problem = `the cluster has ${counted(latest.voters.length, 'voter')}, so it tolerates no failure`
   const voters = peers.filter(({ peer }) => latest.voters.some(({ id }) => id === peer.id))
   const needsDisk = latest.hasDisks
   const needsAuto = isClockEpoch(latest.epoch)
-  const eligible = peers.filter(({ tags }) => {
-    const isWilling = tags.clusterId === latest.clusterId && !tags.isObserver && !tags.isFull
-    return isWilling && (tags.isDurable || !needsDisk) && (tags.isAuto === true || !needsAuto)
-  })
+  const eligible = eligiblePeers(examination, latest)
   const options = [...(needsDisk ? ['storage'] : []), ...(needsAuto ? ["bootstrap: 'auto'"] : [])]
   const start = `start ${counted(fewest - eligible.length, 'more peer')}`
   const steps = [

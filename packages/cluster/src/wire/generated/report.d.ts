@@ -30,6 +30,7 @@ export interface Report {
     isHeldBack?: boolean;
     refusals: Refusal[];
     overloadTimeoutMs?: number;
+    zone: string;
 }
 export declare namespace Report {
     const codec: () => Codec<Report, Partial<Report>>;

@@ -136,6 +136,10 @@ export var Report;
                     w.uint32(480);
                     w.uint32(obj.overloadTimeoutMs);
                 }
+                if ((obj.zone != null && obj.zone !== '')) {
+                    w.uint32(562);
+                    w.string(obj.zone);
+                }
                 if (opts.lengthDelimited !== false) {
                     w.ldelim();
                 }
@@ -163,7 +167,8 @@ export var Report;
                     syncs: [],
                     stalls: [],
                     paths: [],
-                    refusals: []
+                    refusals: [],
+                    zone: ''
                 };
                 const end = length == null ? reader.len : reader.pos + length;
                 while (reader.pos < end) {
@@ -310,6 +315,10 @@ export var Report;
                         }
                         case 60: {
                             obj.overloadTimeoutMs = reader.uint32();
+                            break;
+                        }
+                        case 70: {
+                            obj.zone = reader.string();
                             break;
                         }
                         default: {

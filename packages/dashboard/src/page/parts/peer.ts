@@ -33,6 +33,11 @@ export function Status({ peer }: { peer: PeerRow }) {
   return html`<span class="status ${toneOf(peer)}">${text}</span>`
 }
 
+export function Zone({ peer: { zone } }: { peer: PeerRow }) {
+  if (zone === undefined) return null
+  return html`<span class="muted"> · zone <bdi>${zone ?? 'unknown'}</bdi></span>`
+}
+
 /** Marks the holder or owner that it follows. */
 export function Dead({ isDead }: { isDead: boolean | undefined }) {
   return isDead

@@ -5,7 +5,7 @@ import { count, plural, size, termOf, timeOfDay } from '../format.ts'
 import { Chart } from '../parts/chart.ts'
 import { JobsBar } from '../parts/jobs-bar.ts'
 import { Empty } from '../parts/list.ts'
-import { isGone, PeerButtons, Role, Status } from '../parts/peer.ts'
+import { isGone, PeerButtons, Role, Status, Zone } from '../parts/peer.ts'
 import { Ring } from '../parts/ring.ts'
 import { Tile } from '../parts/tile.ts'
 
@@ -43,7 +43,7 @@ export function OverviewTab(props: { overview: Overview }) {
           html`<footer>
             <div>
               <p class="line"><strong><bdi>${selected.name}</bdi></strong><${Role} peer=${selected} /><${Status} peer=${selected} /></p>
-              <code class="muted">${selected.address}</code>
+              <code class="muted">${selected.address}</code><${Zone} peer=${selected} />
             </div>
             <${PeerButtons} peer=${selected} />
           </footer>`

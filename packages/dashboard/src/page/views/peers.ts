@@ -4,12 +4,12 @@ import type { Overview } from '../../protocol.ts'
 import { figure, plural } from '../format.ts'
 import { Empty, Filter } from '../parts/list.ts'
 import { revisionOf } from '../parts/outage.ts'
-import { isGone, PeerButtons, Role, Status } from '../parts/peer.ts'
+import { isGone, PeerButtons, Role, Status, Zone } from '../parts/peer.ts'
 
 export function PeersTab({ overview }: { overview: Overview }) {
   const [filter, setFilter] = useState('')
-  const peers = overview.peers.filter(({ id, name, address, role, status, metadata }) =>
-    [id, name, address, role, status, metadata]
+  const peers = overview.peers.filter(({ id, name, address, role, status, zone, metadata }) =>
+    [id, name, address, role, status, zone, metadata]
       .join(' ')
       .toLowerCase()
       .includes(filter.toLowerCase()),
@@ -33,6 +33,7 @@ export function PeersTab({ overview }: { overview: Overview }) {
                 <th scope="row">
                   <bdi title=${peer.id}>${peer.name}</bdi>
                   ${peer.id === overview.self && html`<span class="muted"> (this peer)</span>`}
+                  <${Zone} peer=${peer} />
                   ${peer.metadata && html`<code class="preview muted" title=${peer.metadata}>${peer.metadata}</code>`}
                 </th>
                 <td><${Role} peer=${peer} /></td>

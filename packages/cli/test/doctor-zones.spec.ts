@@ -1,0 +1,71 @@
+import assert from 'node:assert/strict'
+import { digestOfZone } from '@quorate/cluster'
+import { zoneWarnings } from '../src/doctor/zones.ts'
+
+/** A letter is a peer in that zone, and a dot one without. Voters in `missing` do not run. */
+function warningsOf(voters, learners = '', { missing = '', tagsOf = () => ({}) } = {}) {
+  const peers = [...voters, ...learners].map((letter, i) => {
+    const zone = letter === '.' ? undefined : letter
+    const tags = { clusterId: 'c', priority: 0, isVoter: i < voters.length, stalled: [] }
+    return {
+      peer: { id: `p${i}`, name: `p${i}` },
+      report: { zone },
+      tags: { ...tags, zone: zone && digestOfZone(zone), ...tagsOf(letter, i) },
+    }
+  })
+  const all = [
+    ...peers.slice(0, voters.length).map(({ peer }) => ({ ...peer, isMissing: false })),
+    ...[...missing].map((name) => ({ id: name, name, isMissing: true })),
+  ]
+  const latest = { role: 'leader', clusterId: 'c', epoch: 1, voters: all }
+  return zoneWarnings({ peers, latest, hasLeader: true })
+}
+
+const remedyOf = (...args) => warningsOf(...args)[0].remedy
+
+describe("doctor's warning about zones", () => {
+  it('appears exactly if the voters outside some zone are no majority', () => {
+    for (const size of [1, 2, 3, 4, 5]) {
+      for (let n = 0; n < 4 ** size; n++) {
+        const voters = [...n.toString(4).padStart(size, '0')].map((digit) => 'abc.'[digit])
+        const isFatal = (zone) =>
+          voters.includes(zone) && 2 * voters.filter((one) => one !== zone).length <= size
+        assert.equal(warningsOf(voters).length > 0, [...'abc'].some(isFatal), voters.join(''))
+      }
+    }
+  })
+
+  it('names the zone and its voters', () => {
+    const [{ warning }] = warningsOf('aabbb', 'ccc')
+    assert.equal(warning, 'the loss of zone b (3 of 5 voters: p2, p3, p4) would end the quorum')
+  })
+
+  it('advises three voters if the zones cannot spread five, or if there is one', () => {
+    assert.match(remedyOf('aaabc', 'a'), /^run quorate voters 3, and set voters: 3 /)
+    assert.match(remedyOf('aaaabbc', 'a'), /set voters: 5 /)
+    assert.match(remedyOf('a', 'bc'), /set voters: 3 /)
+  })
+
+  it('advises a third zone, for which observers and learners without a zone do not count', () => {
+    const tagsOf = (letter) => ({ isObserver: letter === 'c' })
+    for (const [voters, learners] of [
+      ['aaa', ''],
+      ['aab', 'b.c'],
+    ]) {
+      assert.match(remedyOf(voters, learners, { tagsOf }), /at least three zones/)
+    }
+  })
+
+  it('advises waiting if the leader can move a vote, unless priority forbids that', () => {
+    assert.match(remedyOf('aabbb', 'ccc'), /^wait for the leader/)
+    const tagsOf = (letter) => ({ priority: letter === 'c' ? -1 : 0 })
+    assert.match(remedyOf('aabbb', 'ccc', { tagsOf }), /same priority/)
+  })
+
+  it('counts missing voters as lost, and says nothing without a quorum', () => {
+    const [{ warning, remedy }] = warningsOf('aabb', '', { missing: 'x' })
+    assert.match(warning, /zone a \(2 of 5 voters: p0, p1\) or of zone b /)
+    assert.equal(remedy, 'restore the missing voters (x)')
+    assert.deepEqual(warningsOf('a', '', { missing: 'xy' }), [])
+  })
+})
