@@ -80,6 +80,14 @@ describe('pm2 in cluster mode', function () {
     assertTakenOver(3)
   })
 
+  it('forms one cluster in production with QUORATE_LISTEN=127.0.0.1', async () => {
+    const program = fileURLToPath(new URL('pm2-env-program.ts', import.meta.url))
+    const variables = { NODE_ENV: 'production', QUORATE_LISTEN: '127.0.0.1' }
+    await start({ script: program, instances: 2 }, variables)
+    await until('both are ready', () => factsOf('ready').length === 2, 40_000)
+    assert.equal(new Set(factsOf('ready').map(({ id }) => id)).size, 1)
+  })
+
   it('refuses a second instance on one directory, also after restarting it', async () => {
     const settings = { instances: 2, listen_timeout: 100, kill_timeout: 100 }
     await start(settings, { EXPECT: 1, DIRECTORY: 'shared' })

@@ -208,7 +208,10 @@ function checkValues(variables: Map<string, string>, options: Partial<PeerOption
   }
 }
 
-function refusal(name: string, text: string | undefined, rule: string): QuorateError {
+function refusal(name: string, text: string | undefined, broken: string): QuorateError {
+  // An uncaught error ends the process before Node prints the warning about the same value.
+  const slip = text && slipInValue(name, text)
+  const rule = slip ? `${broken} (${slip})` : broken
   if (name.includes('_SECRET') && text !== undefined) return optionError(name, notShown, rule)
   // For a string of digits, the message would advise `Number()`.
   return optionError(name, text && Number.isFinite(Number(text)) ? Number(text) : text, rule)

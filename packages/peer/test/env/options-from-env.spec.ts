@@ -292,6 +292,12 @@ describe('optionsFromEnv', () => {
     }
   })
 
+  it('names an unexpanded variable in the error about a value that it hides', () => {
+    for (const env of [{ SECRET: '$SECRET' }, { SECRET_FILE: '$CREDENTIALS_DIRECTORY/secret' }]) {
+      assert.throws(() => read(env), { message: /no shell has expanded.*not shown/ })
+    }
+  })
+
   it('warns of no generated secret', () => {
     for (let i = 0; i < 300; i++) {
       const bytes = createHash('sha256').update(String(i)).digest()
