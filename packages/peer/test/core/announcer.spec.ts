@@ -27,3 +27,18 @@ describe('the warning about a lost quorum', () => {
     assert.match(warningFor({ voters: [], missing: [] }).text, /^quorum lost: this peer has no log/)
   })
 })
+
+describe('a log message about a failure', () => {
+  it('names the cause that its fields have', () => {
+    const messages = []
+    const keep = (_fields, message) => messages.push(message)
+    const logger = { warn: keep, error: keep }
+    const announcer = new Announcer(new EventEmitter(), { cluster: 'c', logger })
+    announcer.refused('the cause')
+    announcer.notAdmitted('10.0.0.1:7400', 'the cause', true)
+    announcer.gatewayProblem(new Error('the cause'))
+    announcer.fatal(new Error('the cause'), () => {})
+    assert.equal(messages.length, 4)
+    for (const message of messages) assert.match(message, /^\w.*: the cause$/)
+  })
+})
