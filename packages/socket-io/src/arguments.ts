@@ -1,5 +1,5 @@
 import { type Peer, QuorateError } from '@quorate/peer'
-import { groupOf } from './group.ts'
+import { groupOf } from './groups.ts'
 
 /** An unknown option only warns, because applications bring along those of the Redis adapter. */
 export function checkArguments(peer: Peer, options: object | undefined, known: string[]): void {

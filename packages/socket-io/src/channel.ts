@@ -34,8 +34,8 @@ const onlyPart = (value: unknown): Buffer =>
 export class Channel {
   /** The parts of each sender's incomplete values, by serial number. */
   readonly incoming = new Map<string, Map<number, Buffer[]>>()
-  /** Awaited once, after the first burst: the peer keeps little more for members that it has not met. */
-  untilMet: (() => Promise<void>) | undefined
+  /** Awaited after the first burst, because a member that the peer has not met cannot slow it down. */
+  met: Promise<void> | undefined
   readonly #messages: Messages
   readonly #topic: string
   readonly #ahead: { bytes: number }
@@ -95,8 +95,8 @@ export class Channel {
   }
 
   /** Resolves with the member's answer to this small value. */
-  request(value: unknown, to: string): Promise<Uint8Array> {
-    return this.#messages.request(to, this.#topic, onlyPart(value))
+  request(value: unknown, to: string, signal?: AbortSignal): Promise<Uint8Array> {
+    return this.#messages.request(to, this.#topic, onlyPart(value), { signal })
   }
 
   /** Returns the value that this part completes, if any. */
@@ -140,9 +140,9 @@ export class Channel {
     let burstEnd = Number.POSITIVE_INFINITY
     while (this.#queue.length > 0) {
       for (const { part, to } of this.#queue.splice(0, 1_024)) {
-        if (this.untilMet && this.#sentBytes >= burstBytes) {
-          await this.untilMet()
-          this.untilMet = undefined
+        if (this.met && this.#sentBytes >= burstBytes) {
+          await this.met
+          this.met = undefined
           burstEnd = 0
         }
         this.#paced = this.#pass(part, to)

@@ -2,7 +2,7 @@ import { type Peer, QuorateError } from '@quorate/peer'
 import * as library from 'socket.io-adapter'
 import { replicated } from './adapter.ts'
 import { checkArguments } from './arguments.ts'
-import { groupOf } from './group.ts'
+import { groupOf } from './groups.ts'
 import { recovering } from './recovery.ts'
 import { Replicas } from './replicas.ts'
 
@@ -16,7 +16,7 @@ const [Plain, Recovering] = [
 export interface AdapterOptions {
   /** Only servers and emitters with the same key share events. @default 'socket.io' */
   readonly key?: string | undefined
-  /** Called when this replica has missed events of the running member with this id. */
+  /** Called when this replica has missed events of the member with this id, or cannot rule that out. */
   readonly onLoss?: ((from: string) => unknown) | undefined
 }
 

@@ -1,8 +1,8 @@
 /** The calls of `@socket.io/redis-emitter`. An emitter has no handler, so it gets no replica's events. */
 import type { Peer } from '@quorate/peer'
 import { checkArguments, requireRule } from './arguments.ts'
-import { type Group, groupOf } from './group.ts'
-import { untilConfirmed, untilMet } from './script.ts'
+import type { Group } from './group.ts'
+import { groupOf } from './groups.ts'
 
 type Rooms = string | readonly string[]
 // biome-ignore lint/suspicious/noExplicitAny: an interface of events fits no other index signature
@@ -50,12 +50,7 @@ export function createEmitter<
   ServerEvents extends EventMap = EventMap,
 >(peer: Peer, options?: { readonly key?: string | undefined }): Emitter<Events, ServerEvents> {
   checkArguments(peer, options, ['key'])
-  const group = groupOf(peer, options?.key)
-  group.onEmitter(
-    () => untilMet(group),
-    () => untilConfirmed(group),
-  )
-  return emitterOf(group, '/') as Emitter<Events, ServerEvents>
+  return emitterOf(groupOf(peer, options?.key), '/') as Emitter<Events, ServerEvents>
 }
 
 function emitterOf(group: Group, nsp: string): Emitter {

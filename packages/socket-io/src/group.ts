@@ -4,52 +4,41 @@
  */
 import { createHash, randomInt } from 'node:crypto'
 import { emitWarning, type Peer, type RealTimer } from '@quorate/peer'
+import type { Account, Report } from './account.ts'
 import { Channel, defaultTopic } from './channel.ts'
 
 /** As in the Redis adapter. Its group has the topic and the field of 0.7.0. */
-const defaultKey = 'socket.io'
-const memberEvents = ['join', 'alive', 'update', 'dead', 'leave'] as const
+export const defaultKey = 'socket.io'
 const warnEveryMs = 10_000
 /** Markers follow an event or a replica's return for two minutes. An idle cluster sends none. */
 const markEveryMs = 5_000
 const maxMarkers = 24
 /** A shorter pause between two events is not worth its bytes. */
 const minIdleMs = 1_000
-/** `peer.stop()` calls the functions in this set of `peer.jobs`, and waits for their promises. */
-const beforeStopKey = Symbol.for('quorate.beforeStop')
-
-const groupsOf = new WeakMap<Peer, Map<string, Group>>()
-
-export function groupOf(peer: Peer, given: string | undefined): Group {
-  const key = given || defaultKey
-  const groups = groupsOf.get(peer) ?? new Map<string, Group>()
-  if (groups.size === 0)
-    for (const event of memberEvents)
-      peer.on(`member:${event}`, ({ member }) => {
-        for (const group of groups.values()) group.onMember(member.id)
-      })
-  const group = groups.get(key) ?? new Group(peer, key)
-  groupsOf.set(peer, groups.set(key, group))
-  return group
-}
 
 export class Group {
   readonly peer: Peer
   readonly topic: string
   readonly field: string
   readonly channel: Channel
-  readonly createdAt: number
   readonly memberListeners = new Set<(id: string) => void>()
+  /** Names the sequence of events. A sender of 0.8.0 has a positive run. */
+  readonly run: number = -randomInt(1, 2 ** 40)
+  /** The latest server, even if it has closed. */
+  server: { readonly account: () => Account; readonly missesServer: () => boolean } | undefined
+  /** Defined from the first event on; see `meet`. */
+  met: Promise<void> | undefined
+  isStopping = false
+  /** Whether the stop takes no further events. */
+  hasStopped = false
+  readonly #meet: (group: Group) => Promise<void>
   readonly #warnedAt = new Map<string, number>()
-  readonly #run = randomInt(1, 2 ** 30)
   #events = 0
   #lastEventAt = 0
-  #isInUse = false
-  #untilConfirmed: (() => Promise<void>) | undefined
   #markersLeft = 0
   #timer: RealTimer | undefined
 
-  constructor(peer: Peer, key: string) {
+  constructor(peer: Peer, key: string, meet: (group: Group) => Promise<void>) {
     // A digest fits any key into a topic and into the metadata.
     const digest = createHash('sha256').update(key).digest('base64url').slice(0, 8)
     const suffix = key === defaultKey ? '' : `/${digest}`
@@ -57,37 +46,40 @@ export class Group {
     this.topic = defaultTopic + suffix
     this.field = `quorate.io${suffix}`
     this.channel = new Channel(peer.messages, this.warn, this.topic)
-    this.createdAt = peer.jobs.time.dateNow()
-    Reflect.get(peer.jobs, beforeStopKey).add(() => {
-      peer.jobs.time.clearTimeout(this.#timer)
-      if (this.#events > 0 && this.#untilConfirmed) return this.#untilConfirmed()
-      return this.channel.isIdle ? undefined : this.channel.flushed
-    })
+    this.#meet = meet
   }
 
   /** How far the sequence of events has come. */
   get marker(): { run: number; n: number; idleMs: number } {
     const idleMs = this.peer.jobs.time.dateNow() - this.#lastEventAt
-    return { run: this.#run, n: this.#events, idleMs }
+    return { run: this.run, n: this.#events, idleMs }
   }
 
-  onServer(): void {
-    this.#isInUse = true
-    this.channel.untilMet = this.#untilConfirmed = undefined
+  /** What this peer says of its own events. */
+  get reports(): Report[] {
+    if (this.#events === 0) return []
+    return [{ ...this.marker, member: this.peer.id, isFinal: this.isStopping }]
   }
 
-  /** These waits apply only without a server. */
-  onEmitter(untilMet: () => Promise<void>, untilConfirmed: () => Promise<void>): void {
-    if (this.#isInUse) return
-    this.#isInUse = true
-    this.channel.untilMet = untilMet
-    this.#untilConfirmed = untilConfirmed
+  onServer(server: NonNullable<Group['server']>): void {
+    this.server = server
+    this.channel.met = undefined
+  }
+
+  beginStop(): void {
+    this.isStopping = true
+    this.peer.jobs.time.clearTimeout(this.#timer)
   }
 
   /** Sends a command to the other replicas. With an `id`, they answer, and the caller awaits these `runs`. */
   broadcast(nsp: string, command: unknown[], id?: number, runs?: unknown[]): void {
     // A fetch changes nothing, so missing one is no loss.
     if (command[0] === 'fetch') return void this.channel.send({ nsp, command, id, runs })
+    if (this.hasStopped) return this.warn('cannot reach other replicas', 'the peer has stopped')
+    if (this.met === undefined) {
+      this.met = this.#meet(this)
+      if (this.server === undefined) this.channel.met = this.met
+    }
     const now = this.peer.jobs.time.dateNow()
     const idleMs = now - this.#lastEventAt >= minIdleMs ? now - this.#lastEventAt : undefined
     this.#lastEventAt = now
@@ -95,12 +87,17 @@ export class Group {
       nsp,
       command,
       id,
-      run: this.#run,
+      run: this.run,
       n: this.#events,
       idleMs,
     })
     if (isQueued || this.channel.isFull) this.#events++
     this.#startMarkers()
+  }
+
+  /** No namespace has this name, so 0.7.0 ignores a marker. */
+  mark(): void {
+    this.channel.sendIfEmpty({ nsp: '', ...this.marker })
   }
 
   onMember(id: string): void {
@@ -111,6 +108,12 @@ export class Group {
   others(): string[] {
     const ids = this.peer.members.list().map(({ id }) => id)
     return ids.filter((id) => id !== this.peer.id && this.runOf(id))
+  }
+
+  /** The replicas that this peer takes for dead. */
+  away(): string[] {
+    const dead = this.peer.members.list().filter(({ status }) => status === 'dead')
+    return dead.filter(({ metadata }) => metadata[this.field]).map(({ id }) => id)
   }
 
   live(id: string) {
@@ -137,8 +140,7 @@ export class Group {
     this.#timer = this.peer.jobs.time.setTimeout(() => {
       this.#timer = undefined
       this.#startMarkers(this.#markersLeft - 1)
-      // No namespace has this name, so 0.7.0 ignores a marker.
-      this.channel.sendIfEmpty({ nsp: '', ...this.marker })
+      this.mark()
     }, markEveryMs)
     this.#timer.unref()
   }

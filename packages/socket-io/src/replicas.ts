@@ -2,11 +2,15 @@
  * Connects one server's namespaces with the other replicas: the live members whose metadata has the
  * adapter's field. Answers are one-way messages, because a draining peer refuses requests but still has clients.
  */
-import { randomInt } from 'node:crypto'
+import { randomBytes, randomInt } from 'node:crypto'
 import type { MessageHandler, Peer } from '@quorate/peer'
 import type { Channel } from './channel.ts'
+import { handOver } from './farewell.ts'
 import type { Group } from './group.ts'
+import { Inquiry } from './inquiry.ts'
 import { Losses, type Numbered } from './losses.ts'
+import { messageHooksOf } from './peer-hooks.ts'
+import type { Question } from './roll-call.ts'
 
 /** Sends some of the `total` values that a replica owes. Returns false if it cannot. */
 export type Reply = (values: unknown[], total: number) => boolean
@@ -20,7 +24,7 @@ interface Receiver {
 type Answer = { id: number; total: number; values: { value?: unknown }[] }
 type Message =
   | Answer
-  | { sent: Numbered }
+  | Question
   | ({ nsp: string; command: unknown; id?: number; runs?: unknown[] } & Numbered)
 
 interface Listener {
@@ -44,11 +48,13 @@ export class Replicas {
   readonly group: Group
   readonly #warn: Group['warn']
   readonly #losses: Losses
+  readonly #inquiry: Inquiry
   readonly #handler: MessageHandler
   readonly #namespaces = new Map<string, Receiver>()
   readonly #calls = new Map<number, Call>()
-  /** Tells this server from others with the same peer id. Only a replica of 0.7.0 has a positive one. */
-  readonly #run = -randomInt(1, 1e8)
+  /** Tells this server from others with the same peer id. It is a positive number in 0.7.0, and a negative one in 0.8.0. */
+  readonly #run = `r${randomBytes(6).toString('base64url').slice(2)}`
+  #isClosed = false
   #lastId = randomInt(2 ** 47)
 
   constructor(group: Group, onLoss: ((from: string) => unknown) | undefined) {
@@ -63,9 +69,14 @@ export class Replicas {
     })
     this.#handler = peer.messages.handle(topic, (bytes, { from }) => this.#receive(from, bytes), {
       catchUp: true,
-      onLoss: (from) => this.#losses.onNotice(from),
+      onLoss: (from) => {
+        this.#losses.onNotice(from)
+        this.#inquiry.onNotice(from)
+      },
     })
-    group.onServer()
+    this.#inquiry = new Inquiry(group, this.#losses, this.#account)
+    messageHooksOf(peer)?.signListeners.add(this.#inquiry.onSign)
+    group.onServer({ account: this.#account, missesServer: () => this.#losses.ledger.missesServer })
     group.memberListeners.add(this.#onMember)
     peer.members
       .setMetadataField(field, this.#run)
@@ -80,6 +91,7 @@ export class Replicas {
       if (this.#namespaces.get(name) === receiver) this.#namespaces.delete(name)
       if (this.#namespaces.size > 0) return
       this.#handler.stop()
+      this.#endLedger()
       this.group.memberListeners.delete(this.#onMember)
       if (this.group.memberListeners.size === 0) this.channel.incoming.clear()
       // An error would end a process that awaits `fetchSockets` in its listener for `disconnect`.
@@ -135,11 +147,26 @@ export class Replicas {
     })
   }
 
-  /** Returns a byte if a stopping emitter asks about events that have not arrived. */
+  readonly #account = () => {
+    const isFinal = this.#isClosed || this.group.isStopping
+    const own = { run: this.#run, member: this.peer.id, n: 0, idleMs: 0, isFinal }
+    return this.#losses.ledger.account([own, ...this.group.reports])
+  }
+
+  /** `close()` does not wait for the others, because a stop passes the account on again. */
+  #endLedger(): void {
+    if (this.#isClosed) return
+    this.#isClosed = true
+    this.#inquiry.stop()
+    messageHooksOf(this.peer)?.signListeners.delete(this.#inquiry.onSign)
+    if (!this.group.isStopping) void handOver(this.group, this.#account)
+  }
+
+  /** Returns the answer to a question. */
   #receive(from: string, bytes: Uint8Array): Uint8Array | undefined {
     const message = this.channel.receive(from, bytes) as Message | undefined
     if (message === undefined) return undefined
-    if ('sent' in message) return new Uint8Array(this.#losses.isBehind(message.sent) ? 1 : 0)
+    if ('sent' in message) return this.#inquiry.answer(message)
     if ('values' in message) this.#onAnswer(from, message)
     else this.#onCommand(from, message)
     return undefined
@@ -169,6 +196,7 @@ export class Replicas {
   readonly #onMember = (id: string): void => {
     const run = this.group.runOf(id)
     this.#losses.onMember(id)
+    this.#inquiry.onMember(id)
     const parts = this.channel.incoming.get(id)
     if (parts && !this.group.live(id)) {
       const forget = () =>

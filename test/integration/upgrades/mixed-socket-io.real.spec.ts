@@ -1,7 +1,8 @@
-/** A Socket.IO replica of 0.7.0 and a current one, on real peers. */
+/** Socket.IO replicas and emitters of earlier releases beside current ones, on real peers. */
 import assert from 'node:assert/strict'
 import { once } from 'node:events'
 import { createServer } from 'node:http'
+import { setTimeout as sleep } from 'node:timers/promises'
 import { transport } from '@quorate/test-support/each-transport'
 import { trackPeer } from '@quorate/test-support/leftovers'
 import { createPeer, uniqueCluster } from '@quorate/test-support/peers'
@@ -65,5 +66,60 @@ describe('Socket.IO beside a replica of 0.7.0', function () {
       for (const client of clients) client.close()
       for (const io of servers) await io.close()
     }
+  })
+})
+
+describe('Socket.IO beside replicas and emitters of 0.8.0', function () {
+  this.timeout(90_000)
+  const released = useRelease('0.8.0')
+
+  it('passes the events of scripts and of replicas that stop, and calls no onLoss', async () => {
+    const old = { ...(await import(released.quorate())), ...(await import(released.socketIo())) }
+    const releases = [old, { createPeer, createAdapter, createEmitter }]
+    const [cluster, seeds, problems, replicas] = [uniqueCluster('socket-io'), [], [], []]
+    const warn = (fields, text) => 'topic' in fields && problems.push(text)
+    const start = async (release, options) =>
+      trackPeer(
+        await release.createPeer({
+          cluster,
+          transport,
+          listen: { host: '127.0.0.1', port: 0 },
+          discovery: { lan: false, seeds: [...seeds] },
+          logger: { debug() {}, info() {}, warn, error: warn },
+          ...options,
+        }),
+      )
+    for (const release of [...releases, ...releases]) {
+      const peer = await start(release)
+      const adapter = release.createAdapter(peer, { onLoss: (from) => problems.push(from) })
+      const replica = { peer, io: new Server(createServer(), { adapter }), got: [] }
+      replica.io.on('line', (line) => replica.got.push(line))
+      replicas.push(replica)
+      seeds.push(peer.address)
+    }
+    const knowsAll = ({ peer }) =>
+      replicas.every((other) => peer.members.get(other.peer.id)?.metadata['quorate.io'])
+    await until('the replicas meet', () => replicas.every(knowsAll), 30_000)
+    const stop = async ({ io, peer }) => {
+      await io.close()
+      await peer.stop()
+    }
+
+    for (const [i, release] of releases.entries()) {
+      const script = await start(release, { voter: false })
+      release.createEmitter(script).serverSideEmit('line', `script ${i}`)
+      await script.stop()
+    }
+    for (const [i, replica] of replicas.splice(2).entries()) {
+      replica.io.serverSideEmit('line', `replica ${i}`)
+      await stop(replica)
+    }
+    await until('all lines arrive', () => replicas.every(({ got }) => got.length === 4))
+    // A replica decides about a sender 2 s after its end.
+    await sleep(3_000)
+    const lines = ['replica 0', 'replica 1', 'script 0', 'script 1']
+    for (const { got } of replicas) assert.deepEqual(got.sort(), lines)
+    assert.deepEqual(problems, [])
+    await Promise.all(replicas.map(stop))
   })
 })

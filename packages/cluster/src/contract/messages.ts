@@ -23,6 +23,8 @@ export type MessagesCommand =
       readonly awaited?: readonly PeerId[]
       /** Ends the `sendMs` of a `leave`. @internal */
       readonly isLast?: boolean
+      /** @internal */
+      readonly keepFor?: AwaitedReceivers
     }
   /** `since`: from when the application wants broadcasts; undefined if it wants none. */
   | {
@@ -31,6 +33,20 @@ export type MessagesCommand =
       /** From when it has a handler that catches up. @internal */
       readonly catchUpSince?: Instant | undefined
     }
+
+/**
+ * The members that this peer has not met, and that are to catch up on its broadcasts. Without
+ * `members`, any member is, until a later command for the same topic names them. @internal
+ */
+export interface AwaitedReceivers {
+  readonly topic: string
+  readonly members: readonly PeerId[] | undefined
+}
+
+/** This peer was away or has been taken for failed, or a member's process has ended. @internal */
+export type Sign =
+  | { readonly type: 'stalled' | 'cut-off'; readonly awayMs: number }
+  | { readonly type: 'accused' | 'ended' }
 
 /** The handlers with `catchUp`, or those without it. A notice that names neither is for all. @internal */
 export type Audience = 'catch-up' | 'plain'
@@ -53,6 +69,8 @@ export type MessagesNotice =
   | {
       readonly type: 'messages-lost'
       readonly from: PeerId
+      /** With a sign, the notice is for no handler. @internal */
+      readonly sign?: Sign
       /** @internal */
       readonly only?: Audience
     }

@@ -12,6 +12,7 @@ import type { ClusterParts } from '../routing/parts.ts'
 import { decodeTags } from '../wire/tags.ts'
 import { bitsOf, hasPart } from './member-bits.ts'
 import { minStallMs } from './progress.ts'
+import type { Signs } from './signs.ts'
 
 const maxMissing = 256
 
@@ -19,6 +20,7 @@ export class Absence {
   /** The report waits a little, so that gossip spreads the return, and one report covers all its signs. */
   reportAt: Instant | undefined
   readonly #parts: ClusterParts
+  readonly #signs: Signs
   /** The members on the other side of a cut. */
   readonly #missing = new Set<PeerId>()
   /** Whether a new member ends the cut too, because the missing ones may all have been replaced. */
@@ -26,20 +28,21 @@ export class Absence {
   #heardAt: Instant = Number.POSITIVE_INFINITY
   #steppedAt: Instant = Number.POSITIVE_INFINITY
 
-  constructor(parts: ClusterParts) {
+  constructor(parts: ClusterParts, signs: Signs) {
     this.#parts = parts
+    this.#signs = signs
   }
 
   /** Called before every step. A stopping sender outwaits a shorter pause. */
   begin(now: Instant): void {
     const dueAt = Math.max(this.#steppedAt, this.#parts.membership.deadline() ?? now)
-    if (now - dueAt >= minStallMs) this.#onReturn(now)
+    if (now - dueAt >= minStallMs) this.#onStall(now - this.#steppedAt, now)
     this.#steppedAt = now
   }
 
   /** Returns true once for each return. */
   isOver(input: ClusterInput, now: Instant): boolean {
-    if (input.type === 'resumed' && input.lostMs >= minStallMs) this.#onReturn(now)
+    if (input.type === 'resumed' && input.lostMs >= minStallMs) this.#onStall(input.lostMs, now)
     if (input.type === 'datagram') this.onHeard(now)
     if (input.type === 'identity-ended') return this.#awaitsAny || this.reportAt !== undefined
     if (!isDue(this.reportAt, now)) return false
@@ -62,14 +65,21 @@ export class Absence {
       const missing = others.filter(({ status }) => status !== 'alive')
       if (2 * missing.length <= others.length) return
       for (const { id } of missing) this.#missing.add(id)
+      for (const one of missing) this.#signs.onMissing(one, now)
       forgetOldest(this.#missing, maxMissing)
       this.#awaitsAny ||= missing.some(isReplica)
     } else if (change === 'alive' || change === 'join') {
+      this.#signs.onAlive(member, now)
       if (this.#missing.has(member.id)) this.#missing.clear()
       else if (!this.#awaitsAny) return
       this.#awaitsAny = false
       this.#onReturn(now)
     }
+  }
+
+  #onStall(awayMs: number, now: Instant): void {
+    this.#onReturn(now)
+    this.#signs.onStall(awayMs)
   }
 
   #onReturn(now: Instant): void {

@@ -1,10 +1,15 @@
 /** Queues this peer's broadcasts for their receivers, and paces the sender. */
 import { assert, type Instant, type PeerId } from '@quorate/kernel'
-import { type MessageBatch, messageBits, releaseBytes } from '../contract/messages.ts'
+import {
+  type AwaitedReceivers,
+  type MessageBatch,
+  messageBits,
+  releaseBytes,
+} from '../contract/messages.ts'
 import type { ClusterParts } from '../routing/parts.ts'
 import type { CatchUp } from './catch-up.ts'
 import type { Channel } from './channel.ts'
-import { KeptBroadcasts } from './kept-broadcasts.ts'
+import { KeptBroadcasts, maxAgeMs } from './kept-broadcasts.ts'
 import { bitsOf } from './member-bits.ts'
 
 export class Broadcasts {
@@ -15,6 +20,9 @@ export class Broadcasts {
   readonly #kept: KeptBroadcasts
   /** The runs for which old broadcasts are kept. */
   readonly #catchUps = new Map<CatchUp, PeerId>()
+  /** Until when they are kept for each member that this peer has not met, and for any, by topic. */
+  readonly #awaited = new Map<PeerId, Instant>()
+  readonly #awaitsAny = new Map<string, Instant>()
   #lastAt: Instant = Number.NEGATIVE_INFINITY
   /** When this peer first heard of another member. */
   #metAt: Instant | undefined
@@ -77,7 +85,21 @@ export class Broadcasts {
     this.#bytes += bytes.length
   }
 
+  keepFor({ topic, members }: AwaitedReceivers, now: Instant): void {
+    if (members === undefined) return void this.#awaitsAny.set(topic, now + maxAgeMs)
+    this.#awaitsAny.delete(topic)
+    for (const id of members) if (!this.#awaited.has(id)) this.#awaited.set(id, now + maxAgeMs)
+    for (const { peer } of this.receivers) this.#awaited.delete(peer)
+    for (const peer of this.#catchUps.values()) this.#awaited.delete(peer)
+  }
+
   addReceiver(channel: Channel, catchesUp: boolean, now: Instant): void {
+    const isAwaited = this.#awaited.delete(channel.peer) || this.#awaitsAny.size > 0
+    if (isAwaited && catchesUp) {
+      // Registered first, so that `queueKept` frees nothing that this run needs.
+      const catchUp = channel.run.catchUpOnAll()
+      if (catchUp !== undefined) this.#catchUps.set(catchUp, channel.peer)
+    }
     this.queueKept(channel, now, catchesUp)
     this.receivers.add(channel)
     if (!catchesUp) return
@@ -99,8 +121,10 @@ export class Broadcasts {
       if (membership.get(peer)?.status === 'dead' && connections.hasEnded(peer)) catchUp.release()
       if (!catchUp.isHolding(now)) this.#catchUps.delete(catchUp)
     }
+    for (const awaited of [this.#awaited, this.#awaitsAny])
+      for (const [key, until] of awaited) if (now >= until) awaited.delete(key)
     this.#trim(now)
-    return this.#catchUps.size > 0
+    return this.#catchUps.size + this.#awaited.size + this.#awaitsAny.size > 0
   }
 
   /** Queues the broadcasts that have left the member out, or a notice of those that it cannot get. */
@@ -162,7 +186,7 @@ export class Broadcasts {
   }
 
   #trim(now: Instant): void {
-    let neededFrom = Number.POSITIVE_INFINITY
+    let neededFrom = this.#awaited.size + this.#awaitsAny.size > 0 ? 1 : Number.POSITIVE_INFINITY
     for (const catchUp of this.#catchUps.keys())
       neededFrom = Math.min(neededFrom, catchUp.neededFrom(now))
     this.#kept.trim(neededFrom, now)

@@ -20,7 +20,7 @@ const maxRecentBytes = 4 * 2 ** 20
 const minRecentMs = 5_000
 const maxBytes = 32 * 2 ** 20
 /** A member that returns after a minute has another one to catch up. */
-const maxAgeMs = 120_000
+export const maxAgeMs = 120_000
 
 const none: Prefix = { count: 0, bytes: 0, at: 0 }
 

@@ -17,6 +17,8 @@ const maxStalledBytes = 4 * 2 ** 20
 export class MemberRun {
   readonly outflow: Outflow
   readonly progress = new Progress()
+  /** Whether the evidence of its crash has been reported. */
+  isEndReported = false
   #boot: number
   #catchUp: CatchUp | undefined
   #isGone = false
@@ -96,7 +98,7 @@ export class MemberRun {
   }
 
   becomePresent(): void {
-    this.#isGone = false
+    this.#isGone = this.isEndReported = false
   }
 
   becomeGone(): void {
@@ -144,6 +146,12 @@ export class MemberRun {
     assert(count >= this.#broadcastsSeen, 'no broadcast without a serial number is repeated')
     this.#catchUp ??= new CatchUp(this.outflow, count)
     return this.#catchUp
+  }
+
+  /** Lets the run catch up on the broadcasts that have left it out, unless an earlier run may have got them. */
+  catchUpOnAll(): CatchUp | undefined {
+    const seen = this.#broadcastsSeen
+    return this.#broadcastsPassed === seen ? this.beginCatchUp(seen) : undefined
   }
 
   queueBroadcast(batch: QueuedBatch, number: number): void {

@@ -47,6 +47,7 @@ import { bitsOf, hasPart } from './member-bits.ts'
 import { MemberRun } from './member-run.ts'
 import { Outflow } from './outflow.ts'
 import { minStallMs } from './progress.ts'
+import { Signs } from './signs.ts'
 import { StreamWindow } from './stream-window.ts'
 
 /** This much is worth a frame of its own, even at an overloaded peer. */
@@ -68,6 +69,7 @@ export class Messenger implements Component {
   readonly #broadcasts: Broadcasts
   readonly #absence: Absence
   readonly #delivery: Delivery
+  readonly #signs: Signs
   #streams = 0
   /** The time of the latest one-way batch that a forgotten member may have missed. It may return. */
   #forgottenAt: Instant | undefined
@@ -93,7 +95,8 @@ export class Messenger implements Component {
     this.#broadcasts = new Broadcasts(parts, this.#active)
     if (former !== undefined) this.#broadcasts.countFrom(former.#broadcasts)
     if (former !== undefined) this.#delivery.onRejoined(former.#endedAt)
-    this.#absence = new Absence(parts)
+    this.#signs = new Signs(parts, this.#delivery)
+    this.#absence = new Absence(parts, this.#signs)
     this.#window = new SendWindow(parts.timing)
   }
 
@@ -175,6 +178,7 @@ export class Messenger implements Component {
 
   onMembership(effect: MembershipEffect, now: Instant): void {
     if (effect.type === 'member') this.#absence.onMember(effect, now)
+    else if (effect.type === 'mark' && effect.mark === 'refuted-others') this.#signs.onRefuted()
   }
 
   onMember(member: Member, now: Instant): void {
@@ -218,9 +222,13 @@ export class Messenger implements Component {
   }
 
   #onSend(
-    { batches, taken, awaited = [] }: Extract<MessagesCommand, { type: 'send-messages' }>,
+    { batches, taken, awaited = [], keepFor }: Extract<MessagesCommand, { type: 'send-messages' }>,
     now: Instant,
   ): void {
+    if (keepFor !== undefined) {
+      this.#broadcasts.keepFor(keepFor, now)
+      this.#requestUpkeep(now)
+    }
     const touched = new Set<Channel>()
     for (const [from, bytes] of taken) {
       const channel = this.#channels.get(from)
@@ -291,6 +299,7 @@ export class Messenger implements Component {
     const boot = this.#bootOf(peer)
     if (channel.run.isEarlierThan(boot)) {
       this.#onEnded(channel)
+      this.#signs.onEnded(peer)
       channel.restart(boot, this.#newOutflow())
     } else channel.run.identify(boot)
     if (member === undefined) return
@@ -313,6 +322,7 @@ export class Messenger implements Component {
     // The record may be that of an earlier run.
     if (decodeTags(member.tags).boot === run.boot) run.becomeGone()
     else run.becomePresent()
+    this.#reportCrash(channel)
   }
 
   #onPresent(channel: Channel, member: Member, bits: number, now: Instant): void {
@@ -338,8 +348,17 @@ export class Messenger implements Component {
     this.#upkeepAt = earliest(this.#upkeepAt, now + checkMs)
   }
 
+  /** The evidence can come before the member is declared dead, or after. */
+  #reportCrash({ peer, run }: Channel): void {
+    const { membership, connections } = this.#parts
+    if (run.isEndReported || membership.get(peer)?.status !== 'dead') return
+    run.isEndReported = connections.hasEnded(peer)
+    if (run.isEndReported) this.#signs.onEnded(peer)
+  }
+
   /** Frees kept broadcasts and renews links, for the members that catch up. */
   #upkeep(now: Instant): void {
+    for (const channel of this.#channels.values()) this.#reportCrash(channel)
     this.#upkeepAt = this.#broadcasts.sweep(now) ? now + upkeepMs : undefined
     if (!this.#delivery.catchesUp || this.#lingersUntil !== undefined) return
     const others = [...this.#broadcasts.receivers].filter(({ run }) => run.catchUp?.isHolding(now))

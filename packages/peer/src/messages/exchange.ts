@@ -11,6 +11,7 @@ import type { Jobs } from '../jobs/jobs.ts'
 import type { LeaderCalls } from '../leading/leader-calls.ts'
 import { stoppedError } from '../model/errors.ts'
 import type { PeerStatus } from '../status/peer-status.ts'
+import { type AdapterHooks, hooksKey } from './adapter-hooks.ts'
 import { askAll } from './ask-all.ts'
 import { Calls } from './calls.ts'
 import {
@@ -60,6 +61,14 @@ export class Exchange {
   readonly #handlers: Handlers
   readonly #receiver: Receiver
   readonly #recipients: Recipients
+  readonly #hooks: AdapterHooks = {
+    signListeners: new Set(),
+    keepFor: (topic, members) => {
+      const keepFor = { topic, members }
+      if (!this.#isStopping)
+        this.#host.dispatch({ type: 'send-messages', batches: [], taken: [], keepFor })
+    },
+  }
   /** Since when there is a handler, and one that catches up. */
   #since: Instant | undefined
   #catchUpSince: Instant | undefined
@@ -68,6 +77,7 @@ export class Exchange {
   constructor({ host, status, jobs, leaderCalls, warn }: ExchangeOptions) {
     const { clock } = host
     const sender = new Sender(host, (bytes) => this.#receiver.add(host.id, bytes))
+    Object.defineProperty(this.messages, hooksKey, { value: this.#hooks })
     this.#host = host
     this.#status = status
     this.#sender = sender
@@ -97,8 +107,11 @@ export class Exchange {
     if (notice.type === 'messages') {
       this.#recipients.onHeard(notice.from)
       this.#receiver.add(notice.from, notice.bytes, notice.only)
-    } else if (notice.type === 'messages-lost') this.#receiver.add(notice.from, 'loss', notice.only)
-    else if (notice.type === 'broadcasts-released') this.#sender.onReleased(notice.bytes)
+    } else if (notice.type === 'messages-lost') {
+      const { from, sign, only } = notice
+      if (sign === undefined) this.#receiver.add(from, 'loss', only)
+      else for (const listener of this.#hooks.signListeners) listener(from, sign)
+    } else if (notice.type === 'broadcasts-released') this.#sender.onReleased(notice.bytes)
     else this.#calls.onFailed(notice)
   }
 
