@@ -143,7 +143,7 @@ export function assemble(ports: Ports, options: ClusterOptions, former?: Assembl
   const delisted = isAuto && !lan ? delistedVoters(parts, hints, ports) : undefined
   const fleet = lan?.fleet ?? delisted
   const autopilot = isObserver ? undefined : new Autopilot(parts, list, leaderWork, fleet)
-  const ready = readinessParts({ ...parts, hints }, autopilot?.peers, ports, options)
+  const ready = readinessParts({ ...parts, hints }, autopilot?.peers, ports, options, former)
   const probeSavings = new ProbeSavings(parts)
   const messenger = new Messenger(parts, inbox, boot, former?.messenger)
   const lifelines = lifelineComponents(parts, inbox, ports)
@@ -210,13 +210,15 @@ function readinessParts(
   peers: PeerFacts | undefined,
   ports: Ports,
   options: ClusterOptions,
-) {
+  former: Assembly | undefined,
+): { readiness: Readiness; voteWait: VoteWait | undefined; components: (Component | undefined)[] } {
   const hasBootstrap = options.bootstrap !== undefined
   const heard = peers && movesVotes(ports, options) ? new HeardVoters(parts, peers) : undefined
   // A peer without the option may be a script that exits in a moment.
   const voteWait =
     peers && heard && hasBootstrap ? new VoteWait(parts, peers, heard, ports.stored) : undefined
   const readiness = new Readiness(parts, { hasBootstrap, peers, voteWait })
+  readiness.isReady = former?.ready.readiness.isReady === true
   const tenure = { isReplica: hasBootstrap, movesVotes: heard !== undefined }
   const tags = peers && (heard || options.zone) ? tenureTags(parts, tenure) : undefined
   return { readiness, voteWait, components: [tags, heard, voteWait, readiness] }

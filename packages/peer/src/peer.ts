@@ -285,6 +285,8 @@ export class Peer extends PeerEmitter {
     checkDrainOptions(options)
     const { host, jobs } = this.#components
     const announce = (isDraining: boolean) => host.dispatch({ type: 'draining', isDraining })
+    // A drain without jobs ends at once, but the leader must still learn that this peer is leaving.
+    if (!jobs.draining.aborted && jobs.otherWork === undefined) announce(false)
     // Draining aborts the signals of jobs that other requests started.
     return await detached(() => jobs.drain(options.timeoutMs, announce))
   }

@@ -12,6 +12,7 @@ import { healthChecks } from 'quorate/metrics'
 describe('replicas with storage', function () {
   this.timeout(120_000)
   const release = useRelease('0.7.0')
+  const latest = useRelease('0.8.0')
   const peers = []
   const reasons = []
   let folder: string
@@ -52,17 +53,31 @@ describe('replicas with storage', function () {
       const peer = await start(`new-${i}`, { worker: mayBeWorker && i === 1 })
       const health = healthChecks(peer)
       const hasVote = () => peer.quorum.voters.some(({ id }) => id === peer.id)
-      // The vote stays for a safety period, and an abort reports the reason at once.
-      if (i === 0) {
-        await until('it says why it waits', async () => {
-          await peer.ready({ signal: AbortSignal.timeout(100) }).catch(() => {})
-          return reasons.some((reason) => /1 of 3 voters are missing or stopping/.test(reason))
-        })
-      }
       await until('it reports readiness', async () => (await health.check()).isReady, 30_000)
       assert.ok(hasVote(), `${peer.name} votes`)
     }
     assert.equal((await peers.at(-1).state.text.get('/a')).value, 'kept')
+  })
+
+  it('take the vote of a voter that has drained, and still runs', async () => {
+    const [drained] = await startThree()
+    await drained.drain()
+    const peer = await start('new', { worker: mayBeWorker })
+    await within('it is ready', peer.ready(), 15_000)
+    const voters = peer.quorum.voters.map(({ id }) => id)
+    assert.ok(voters.includes(peer.id) && !voters.includes(drained.id), `voters: ${voters}`)
+  })
+
+  it('say why they wait while a leader of an earlier release keeps a stopped voter', async () => {
+    const [old] = await startThree((await import(latest.quorate())).createPeer)
+    await old.stop()
+    const peer = await start('new')
+    // The vote stays for a safety period, and an abort reports the reason at once.
+    await until('it says why it waits', async () => {
+      await peer.ready({ signal: AbortSignal.timeout(100) }).catch(() => {})
+      return reasons.some((reason) => /1 of 3 voters are missing or stopping/.test(reason))
+    })
+    await within('it is ready', peer.ready(), 30_000)
   })
 
   it('become ready on an empty disk under a leader of an earlier release', async () => {

@@ -22,9 +22,7 @@ export function nextChange(review: Review): Proposal {
   if (!isSelfRetiring && hasSurplus(review)) {
     const others = voters.filter(({ id }) => id !== self)
     const surplus = firstToRemove(others, review)
-    // If that voter is about to lead for its priority, it chooses.
-    const isLeft = surplus?.isPreferred && review.wanted.required.length === 0
-    return surplus === undefined || isLeft ? undefined : without(surplus, review)
+    return surplus && !isSpared(surplus, review) ? without(surplus, review) : undefined
   }
 
   // Growth comes after replacement, because the larger majority could need a voter that is absent.
@@ -73,6 +71,12 @@ function hasSurplus(review: Review): boolean {
   // A learner may yet make the set odd.
   if (ids.length <= size || (isFirst && learners.length > 0)) return false
   return isSwapping === true || isSpreading(review)
+}
+
+/** A voter that is about to lead for its priority chooses itself. One with a slow disk gets time to store its vote. */
+function isSpared(voter: Voter, review: Review): boolean {
+  if (voter.isPreferred && review.wanted.required.length === 0) return true
+  return isSpreading(review) && voter.id === review.ids.at(-1) && isSound(voter) && !voter.isStoring
 }
 
 /** How many voters to add. A sole voter adds two, because a pair needs both, or one to take over if it retires. */

@@ -12,7 +12,7 @@ import { Outlook } from './outlook.ts'
 import type { Fitness } from './transfer-policy.ts'
 import type { Electable, Voter } from './voter-view.ts'
 import { mayVote } from './wanted-voters.ts'
-import { ZoneFailures } from './zones.ts'
+import { ZoneBackoff } from './zones.ts'
 
 export class PeerFacts {
   readonly #parts: ClusterParts
@@ -23,7 +23,9 @@ export class PeerFacts {
   isStopping = false
   /** Until when each replica counts as waiting in `ready()` for a vote to move. */
   readonly waitsUntil = new Map<PeerId, Instant>()
-  readonly #zoneFailures: ZoneFailures
+  /** The boot counter of each live member that has drained. An earlier release does not say so afterwards. */
+  readonly #drained = new Map<PeerId, number>()
+  readonly #zoneBackoff: ZoneBackoff
   readonly #isAuto: boolean
   /** Only with an external list. The others are not read while a cluster works. */
   readonly outlook: Outlook | undefined
@@ -35,14 +37,16 @@ export class PeerFacts {
     this.#isAuto = list !== undefined
     this.outlook = list === 'external' ? new Outlook() : undefined
     this.crashLoops = new CrashLoops(parts.timing)
-    this.#zoneFailures = new ZoneFailures(parts)
+    this.#zoneBackoff = new ZoneBackoff(parts.timing)
   }
 
   /** Tracks a member's status. Followers do this too, because they may become the next leader. */
   onMember(member: Member, now: Instant): void {
     const { id, status } = member
     this.crashLoops.onMember(member, now)
-    this.#zoneFailures.onMember(member, now)
+    const { isDraining, boot } = decodeTags(member.tags)
+    if (isGone(member)) this.#drained.delete(id)
+    else if (isDraining) this.#drained.set(id, boot)
     const voters = this.#parts.state.configuration?.voters ?? []
     if (isGone(member) && voters.includes(id)) {
       this.gone.set(id, { hasLeft: status === 'left', since: this.gone.get(id)?.since ?? now })
@@ -52,6 +56,7 @@ export class PeerFacts {
   /** Some voters may have gone before this peer met them or knew they were voters. */
   onVoters(voters: readonly PeerId[], now: Instant): void {
     const { id, membership } = this.#parts
+    this.#zoneBackoff.onVoters(voters, (voter) => this.asVoter(voter, now), now)
     for (const peer of this.gone.keys()) if (!voters.includes(peer)) this.gone.delete(peer)
     for (const peer of voters) {
       const member = membership.get(peer)
@@ -103,9 +108,10 @@ export class PeerFacts {
   }
 
   isLeaving(peer: PeerId): boolean {
-    const { isDraining, isStopping } = this.tagsOf(peer)
+    const { isDraining, isStopping, boot } = this.tagsOf(peer)
+    const hasDrained = this.#drained.get(peer) === boot
     const isMarked = this.outlook?.ending.has(this.#parts.membership.get(peer)?.address ?? '')
-    return (isDraining || isStopping || isMarked) === true && this.movesVotes
+    return (isDraining || hasDrained || isStopping || isMarked) === true && this.movesVotes
   }
 
   /** Whether the peer is meant to stay. Any other may be a script that exits in a moment. */
@@ -121,7 +127,11 @@ export class PeerFacts {
       .members()
       .filter((one) => !isGone(one) && !state.configuration?.voters.includes(one.id))
       .map(({ id }) => id)
-      .filter((id) => this.mayVote(id) && !this.isLeaving(id) && state.sessions.of(id))
+      .filter((id) => this.mayVote(id) && this.isSoundLearner(id))
+  }
+
+  isSoundLearner(peer: PeerId): boolean {
+    return !this.isLeaving(peer) && this.#parts.state.sessions.of(peer) !== undefined
   }
 
   mayVote(peer: PeerId): boolean {
@@ -166,8 +176,8 @@ export class PeerFacts {
   asLearner(peer: PeerId, stored: number, now: Instant): Electable {
     const { state } = this.#parts
     const { priority, zone, isDraining } = this.tagsOf(peer)
-    const upMs = now - (this.crashLoops.sinceOf(peer) ?? now)
-    const isRested = zone !== undefined && upMs >= this.#zoneFailures.waitMs(zone, now)
+    const since = this.crashLoops.sinceOf(peer) ?? now
+    const isRested = zone !== undefined && this.#zoneBackoff.hasWaited(zone, since, now)
     const mayTakeZoneVote = isRested && !isDraining && this.isReplica(peer)
     const heardAt = this.heardAt(peer)
     const learner = { id: peer, stored, heardAt, priority, zone, mayTakeZoneVote }

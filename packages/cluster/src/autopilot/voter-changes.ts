@@ -53,10 +53,10 @@ export class VoterChanges {
     }
     const { movesVotes } = this.#peers
     // One or two voters are better off with any learner than without it.
-    const sound = movesVotes && voters.length >= fewestTolerant && this.#peers.candidates()
+    const takesAny = !movesVotes || voters.length < fewestTolerant
     const learners = localStatus.learners
       .filter((one) => this.#peers.isPresent(one, now) && this.#peers.mayVote(one))
-      .filter((one) => !sound || sound.includes(one))
+      .filter((one) => takesAny || this.#peers.isSoundLearner(one))
       .map((one) => this.#peers.asLearner(one, leading.stored(one), now))
     const { seats, foundingId } = configuration
     const targetVoters = this.probation.isRunning ? Math.max(seats, 2) : seats

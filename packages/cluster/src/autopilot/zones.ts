@@ -1,9 +1,12 @@
 /** Spreads the votes, so that no zone holds a majority. A peer without a zone causes no swap. */
-import { forgetOldest, type Instant, majority, safetyPeriodOf } from '@quorate/kernel'
-import type { Member } from '@quorate/membership'
-import { isGone } from '../members/is-gone.ts'
-import type { ClusterParts } from '../routing/parts.ts'
-import { decodeTags } from '../wire/tags.ts'
+import {
+  forgetOldest,
+  type Instant,
+  majority,
+  type PeerId,
+  type PeriodTiming,
+  safetyPeriodOf,
+} from '@quorate/kernel'
 import { isSound } from './conditions.ts'
 import { backoffPeriods, forgetPeriods } from './crash-loops.ts'
 import type { Electable, Review, Voter } from './voter-view.ts'
@@ -35,41 +38,58 @@ export function candidateForZone(
 }
 
 /** Whether the latest change added a voter to a set in which one zone had a majority. */
-export function isSpreading({ voters, hasGrown }: Review): boolean {
+export function isSpreading({ voters, hasGrown }: Pick<Review, 'voters' | 'hasGrown'>): boolean {
   const former = voters.slice(0, -1)
-  const isCrowded = ({ zone }: Voter) => votesIn(zone, former) >= majority(former.length)
+  const sizeOf = (zone?: number) => former.filter((one) => one.zone === zone).length
+  const isCrowded = ({ zone }: Voter) =>
+    zone !== undefined && sizeOf(zone) >= majority(former.length)
   return hasGrown === true && voters.length > fewestTolerant && former.some(isCrowded)
 }
 
-/** Counts how often each zone has lost all of its members. Every peer does, because it may be the next leader. */
-export class ZoneFailures {
-  readonly #parts: ClusterParts
-  readonly #failures = new Map<number, { count: number; at: Instant; isOver: boolean }>()
+interface Losses {
+  readonly count: number
+  /** When the zone last took or lost a vote. */
+  readonly at: Instant
+  /** Whether it has taken a vote from a crowded zone since its last loss. */
+  readonly hasTaken: boolean
+}
 
-  constructor(parts: ClusterParts) {
-    this.#parts = parts
+/** Counts how often each zone has lost a vote soon after it took one. Every peer does, because it may be the next leader. */
+export class ZoneBackoff {
+  readonly #periodMs: () => number
+  readonly #losses = new Map<number, Losses>()
+  #ids: readonly PeerId[] = []
+
+  constructor(timing: PeriodTiming) {
+    this.#periodMs = () => safetyPeriodOf(timing)
   }
 
-  onMember(member: Member, now: Instant): void {
-    const { zone } = decodeTags(member.tags)
-    if (zone === undefined) return
-    const known = this.#failures.get(zone)
-    if (known !== undefined && member.status === 'alive') known.isOver = true
-    if (member.status !== 'dead' || known?.isOver === false) return
-    const members = this.#parts.membership.members()
-    if (members.some((one) => !isGone(one) && decodeTags(one.tags).zone === zone)) return
-    this.#failures.set(zone, { count: this.#countOf(zone, now) + 1, at: now, isOver: false })
-    forgetOldest(this.#failures, maxRemembered)
+  onVoters(ids: readonly PeerId[], voterOf: (id: PeerId) => Voter, now: Instant): void {
+    const removed = this.#ids.filter((id) => !ids.includes(id)).map(voterOf)
+    const hasGrown = ids.length === this.#ids.length + 1
+    this.#ids = ids
+    const voters = ids.map(voterOf)
+    const added = isSpreading({ voters, hasGrown }) ? voters.at(-1)?.zone : undefined
+    if (added !== undefined)
+      this.#losses.set(added, { ...this.#lossesOf(added, now), at: now, hasTaken: true })
+    // A clean stop is no failure, and an outage counts once.
+    for (const { zone, hasLeft, isLeaving, isRetiring } of removed) {
+      if (zone === undefined || hasLeft || isLeaving || isRetiring) continue
+      const { count, hasTaken } = this.#lossesOf(zone, now)
+      if (hasTaken) this.#losses.set(zone, { count: count + 1, at: now, hasTaken: false })
+    }
+    forgetOldest(this.#losses, maxRemembered)
   }
 
-  /** For how long a replica must have been up before it takes a vote for this zone. */
-  waitMs(zone: number, now: Instant): number {
-    const periods = backoffPeriods(Math.max(0, this.#countOf(zone, now) - 1))
-    return periods * safetyPeriodOf(this.#parts.timing)
+  /** Whether a replica that has been up since `since` may take a vote for this zone. */
+  hasWaited(zone: number, since: Instant, now: Instant): boolean {
+    const { count, at, hasTaken } = this.#lossesOf(zone, now)
+    return now - Math.max(since, hasTaken ? since : at) >= backoffPeriods(count) * this.#periodMs()
   }
 
-  #countOf(zone: number, now: Instant): number {
-    const { count = 0, at = now } = this.#failures.get(zone) ?? {}
-    return now - at < forgetPeriods * safetyPeriodOf(this.#parts.timing) ? count : 0
+  #lossesOf(zone: number, now: Instant): Losses {
+    const known = this.#losses.get(zone)
+    const isRecent = known !== undefined && now - known.at < forgetPeriods * this.#periodMs()
+    return isRecent ? known : { count: 0, at: Number.NEGATIVE_INFINITY, hasTaken: false }
   }
 }

@@ -78,7 +78,7 @@ export interface Tags {
   readonly reportsHeard?: boolean
   /** @internal Whether it replaces voters early as the leader; see `isPressed`. */
   readonly movesVotes?: boolean
-  /** @internal Whether it has begun to stop, or has just finished a drain. Set only with `movesVotes`. */
+  /** @internal Whether it has begun to stop, or has finished a drain. Set only with `movesVotes`. */
   readonly isStopping?: boolean
   /** @internal Whether it has no `bootstrap` option, but has run for too long to be a script. */
   readonly hasStayed?: boolean

@@ -1,45 +1,61 @@
 import assert from 'node:assert/strict'
-import { ZoneFailures } from '../../src/autopilot/zones.ts'
-import { memberWith, partsWith } from '../builder.ts'
+import { lanTiming } from '@quorate/kernel'
+import { ZoneBackoff } from '../../src/autopilot/zones.ts'
 
+/** a and b are in zone 1, and c is in zone 2. Any other voter is in the zone of its number. */
 function setUp() {
-  const members = new Map()
-  const failures = new ZoneFailures(
-    partsWith({ membership: { members: () => [...members.values()] } }),
-  )
-  const set = (id, status, { zone = 1, now = 0 } = {}) => {
-    members.set(id, memberWith(id, { zone }, { status }))
-    failures.onMember(members.get(id), now)
+  const backoff = new ZoneBackoff(lanTiming)
+  const change = (sets, facts = {}) => {
+    const voterOf = (id) => ({ id, zone: { a: 1, b: 1, c: 2 }[id] ?? id, ...facts })
+    for (const ids of sets) backoff.onVoters(ids, voterOf, 0)
   }
-  const fail = (options) => {
-    for (const status of ['alive', 'dead']) for (const id of ['x', 'y']) set(id, status, options)
-  }
-  return { failures, set, fail }
+  const takeAndLose = (zone, facts) =>
+    change(
+      [
+        ['a', 'b', 'c'],
+        ['a', 'b', 'c', zone],
+        ['a', 'c', zone],
+        ['a', 'c'],
+      ],
+      facts,
+    )
+  const waitOf = (zone, since = 0) =>
+    [5, 20, 80, 320].find((s) => backoff.hasWaited(zone, since, since + 1_000 * s))
+  return { backoff, change, takeAndLose, waitOf }
 }
 
-describe('the wait of a zone', () => {
-  it('grows from its second outage on, and is short again after ten quiet minutes', () => {
-    const { failures, fail } = setUp()
-    const waits = [1, 2, 3, 4, 5].map(() => {
-      fail()
-      return failures.waitMs(1, 0)
+describe('the wait of a zone, in seconds', () => {
+  it('grows each time that it loses a vote that it took, and is short again after ten minutes', () => {
+    const { takeAndLose, waitOf } = setUp()
+    const waits = [1, 2, 3, 4].map(() => {
+      takeAndLose(3)
+      return waitOf(3)
     })
-    assert.deepEqual(waits, [5_000, 20_000, 80_000, 320_000, 320_000])
-    assert.deepEqual([failures.waitMs(2, 0), failures.waitMs(1, 600_000)], [5_000, 5_000])
+    assert.deepEqual(waits, [20, 80, 320, 320])
+    assert.deepEqual([waitOf(1), waitOf(3, 600_000)], [5, 5])
   })
 
-  it('ignores clean stops, and crashes that leave a member in the zone', () => {
-    const { failures, set } = setUp()
-    for (let i = 0; i < 5; i++) for (const status of ['alive', 'left']) set('x', status)
-    set('x', 'alive')
-    for (let i = 0; i < 5; i++) for (const status of ['alive', 'dead']) set('y', status)
-    assert.equal(failures.waitMs(1, 0), 5_000)
+  it('counts from the loss for a replica that has stayed up', () => {
+    const { backoff, takeAndLose } = setUp()
+    takeAndLose(3)
+    const answers = [19_999, 20_000].map((now) => backoff.hasWaited(3, -1e6, now))
+    assert.deepEqual(answers, [false, true])
+  })
+
+  it('does not grow by clean stops, or by the loss of a vote that it took from no crowded zone', () => {
+    const { change, takeAndLose, waitOf } = setUp()
+    for (const facts of [{ hasLeft: true }, { isLeaving: true }]) takeAndLose(3, facts)
+    change([
+      ['a', 'c', 4],
+      ['a', 'c'],
+    ])
+    assert.deepEqual([waitOf(3), waitOf(4)], [5, 5])
   })
 
   it('is remembered for a bounded number of zones', () => {
-    const { failures, fail } = setUp()
-    const zones = Array.from({ length: 640 }, (_, i) => i + 1)
-    for (const zone of zones.flatMap((one) => [one, one])) fail({ zone })
-    assert.equal(zones.filter((zone) => failures.waitMs(zone, 0) > 5_000).length, 64)
+    const { takeAndLose, waitOf } = setUp()
+    const zones = Array.from({ length: 640 }, (_, i) => i + 3)
+    for (const zone of zones) takeAndLose(zone)
+    assert.equal(zones.filter((zone) => waitOf(zone) > 5).length, 64)
   })
 })

@@ -58,7 +58,7 @@ export class MachineHistory {
     this.#simulation.until(look, forMs, stepMs)
   }
 
-  /** `afterMs`: how long a drain or a mark lasts. */
+  /** `afterMs`: the time from a drain's start, or from the mark, to the stop. */
   depart(peer: SimulatedPeer, how: Departure, { afterMs = 0, isRemoved = true } = {}): void {
     const { world, trace } = this.#simulation
     const { run } = peer
@@ -71,10 +71,13 @@ export class MachineHistory {
     if (how === 'power' || how === 'kill') return peer.crash({ losesPower: how === 'power' })
     if (how === 'mark') this.#operator.options.list?.ending.add(addressAt(peer))
     if (how === 'drain') dispatch(run, { type: 'draining', isDraining: true })
-    world.after(how === 'stop' ? 0 : afterMs, () => {
-      if (how === 'drain') dispatch(run, { type: 'draining', isDraining: false })
-      dispatch(run, { type: 'leave', retires: false })
-    })
+    // An application may take its time between the drain and the stop.
+    const drainMs = afterMs * world.pick([1, 1, 0.03])
+    if (how === 'drain')
+      world.after(drainMs, () => dispatch(run, { type: 'draining', isDraining: false }))
+    world.after(how === 'stop' ? 0 : afterMs + 1, () =>
+      dispatch(run, { type: 'leave', retires: false }),
+    )
   }
 
   #pause(): void {

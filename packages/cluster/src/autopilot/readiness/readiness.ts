@@ -62,7 +62,8 @@ export class Readiness implements Component {
   }
 
   onState(effect: StateEffect, now: Instant): void {
-    if (effect.type === 'session' && effect.status === 'opened' && this.#joinedAt === undefined)
+    if (effect.type !== 'session' || effect.status !== 'opened') return
+    if (!this.isReady && this.#joinedAt === undefined)
       this.#joinedAt = this.#limitFrom = this.#checkAt = now
   }
 

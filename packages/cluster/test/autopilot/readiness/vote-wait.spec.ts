@@ -38,7 +38,8 @@ function joined(leaderTags = {}, { voters = ['b', 'c', 'd'], hasLog = false, sto
     membership: { members: () => members, get: (id) => members.find((one) => one.id === id) },
     connections: { isOpen: (id) => !down.has(id), sendAdmin: (...args) => sent.push(args) },
   })
-  const replica = new VoteWait(parts, new PeerFacts(parts), undefined, stored)
+  const peers = new PeerFacts(parts)
+  const replica = new VoteWait(parts, peers, undefined, stored)
   const configure = (voters) => {
     state.configuration = { voters, seats: 5, settings, foundingId: 'f' }
     replica.onConfiguration(state.configuration)
@@ -47,7 +48,7 @@ function joined(leaderTags = {}, { voters = ['b', 'c', 'd'], hasLog = false, sto
   replica.onState({ type: 'session', status: 'opened' }, 0)
   const reply = (from, heardReply) =>
     replica.onMessage(from, { type: 'admin', message: { heardReply } }, 0)
-  return { replica, down, sent, configure, reply }
+  return { replica, peers, down, sent, configure, reply }
 }
 
 describe('a replica on an empty disk', () => {
@@ -60,6 +61,16 @@ describe('a replica on an empty disk', () => {
     reply('b', { configurationIndex: 7, voters })
     assert.equal(replica.reason, undefined)
     assert.equal(replica.deadline(), undefined)
+  })
+
+  it('does not count a voter of an earlier release after its drain, until it has restarted', () => {
+    const { replica, peers, reply } = joined({ reportsHeard: true })
+    peers.onMember(memberWith('c', { isDraining: true, boot: 1 }), 0)
+    reply('b', { configurationIndex: 7, voters: ['b', 'c', 'd'] })
+    assert.match(replica.reason, /missing or stopping: c;/)
+    peers.onMember(memberWith('c', {}, { status: 'left' }), 0)
+    reply('b', { configurationIndex: 7, voters: ['b', 'c', 'd'] })
+    assert.equal(replica.reason, undefined)
   })
 
   it('asks a leader that does not answer at most five times a second', () => {

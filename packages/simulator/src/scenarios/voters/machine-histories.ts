@@ -11,6 +11,7 @@ import {
   withExpect,
 } from '../../faults/operated-cluster.ts'
 import type { SimulatedPeer } from '../../peer.ts'
+import { dispatch } from '../../process-run.ts'
 import type { Scenario } from '../scenario.ts'
 import type { Setting } from '../script.ts'
 
@@ -123,6 +124,18 @@ export const refreshBesideDrains: Scenario = {
       'the three new machines vote',
     )
     script.check(warnings.length === 0, `no replica warns: ${warnings[0]}`)
+  },
+}
+
+export const longAfterDrain: Scenario = {
+  name: 'a new replica takes the vote of a voter that has drained long before it stops',
+  run: (begin) => {
+    const { script, operator, peers } = start(begin, 3)
+    for (const isDraining of [true, false])
+      dispatch(script.runOf(peers[1]), { type: 'draining', isDraining })
+    script.run(20_000)
+    operator.checker.awaitReady(operator.add())
+    script.check(!operator.checker.voters.includes(peers[1].id), 'it has no vote')
   },
 }
 

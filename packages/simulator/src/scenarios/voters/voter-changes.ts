@@ -242,8 +242,8 @@ export const shrinkingWhileOneStalls: Scenario = {
 
 /**
  * The target is lowered while a minority's disks hang unnoticed, because those peers still
- * acknowledge heartbeats. Guards that they are removed first (`leastNeeded` in
- * cluster/src/autopilot/next-change.ts). Removing a healthy voter would leave no majority that
+ * acknowledge heartbeats. Guards that they are removed first (`firstToRemove` in
+ * cluster/src/autopilot/ranking.ts). Removing a healthy voter would leave no majority that
  * can store anything.
  */
 export const shrinkingWhileDisksHang: Scenario = {

@@ -76,6 +76,40 @@ export const flappingZone: Scenario = {
   },
 }
 
+/** The zones of the voters are 3/2/0, and the only learner is in the third. */
+export const slowCandidate: Scenario = {
+  name: 'a replica with a slow disk takes the vote for its zone once',
+  run: (begin) => {
+    const script = start(begin, 6, { zones: [...'aaabbc'] })
+    script.slowDisk(script.peers[5] as SimulatedPeer, 300)
+    checkZones(script.simulation)
+    script.check(script.marks('voter-removed') === 1, 'one vote moves')
+  },
+}
+
+export const flappingLinks: Scenario = {
+  name: 'a zone whose links keep stalling waits longer for its vote, although its replica stays a member',
+  run: (begin) => {
+    const script = begin({ zones: [...'abca'] })
+    const { leader } = script.bootstrap()
+    script.start({ hasBootstrap: true })
+    const flapping = script.peers.find(
+      (peer) => peer !== leader && peer.zone !== 'a',
+    ) as SimulatedPeer
+    for (let i = 0; i < 10; i++) {
+      script.run(6_000)
+      for (const other of script.peers.filter((peer) => peer !== flapping)) {
+        script.stallLinks(flapping, other)
+        script.stallLinks(other, flapping)
+      }
+      script.run(7_000)
+      script.heal()
+    }
+    const moves = script.marks('voter-removed')
+    script.check(moves >= 2 && moves <= 8, `ten outages move few votes (${moves})`)
+  },
+}
+
 export const noZoneSwap = (
   [
     ['there are no zones', {}],
