@@ -59,5 +59,9 @@ export type {
   ReportedRefusal,
   ReportedVoter,
 } from './wire/report.ts'
+export { decodeTags, encodeTags, notJoinedYet, type Tags } from './wire/tags.ts'
+
+// This comment keeps the formatter from merging the next line with the public names above.
+
 /** @internal */
-export { decodeTags, digestOfZone, encodeTags, notJoinedYet, type Tags } from './wire/tags.ts'
+export { digestOfZone } from './wire/tags.ts'
