@@ -1,6 +1,8 @@
 /** What the tools say about lifelines. Real crashes and middleboxes are in test/net/lifelines.real.spec.ts. */
 import assert from 'node:assert/strict'
+import { execFile } from 'node:child_process'
 import { once } from 'node:events'
+import { promisify } from 'node:util'
 import { Worker } from 'node:worker_threads'
 import { onTcpAlone } from '@quorate/test-support/each-transport'
 import { bootstrapPeers, createPeer, stopAll, uniqueCluster } from '@quorate/test-support/peers'
@@ -18,6 +20,19 @@ import(url).then(async ({ createPeer }) => {
   const { watchedBy } = peer.inspect().lifelines
   await peer.stop()
   parentPort.postMessage({ watchedBy, warnings: warnings.filter((text) => /lifelines/.test(text)) })
+})`
+
+/** Has no logger, and closes a socket that it is told to reset, as gVisor with host networking does. */
+const withoutResets = `
+const [url, options] = process.argv.slice(1)
+require('node:net').Socket.prototype.resetAndDestroy = function () { return this.destroy() }
+import(url).then(async ({ createPeer }) => {
+  const peer = await createPeer(JSON.parse(options))
+  process.on('warning', ({ message }) => {
+    if (!/lifelines/.test(message)) return
+    console.log(JSON.stringify({ message, watchedBy: peer.inspect().lifelines.watchedBy }))
+    peer.stop()
+  })
 })`
 
 onTcpAlone('the state of lifelines', 'lifelines need TCP', function () {
@@ -66,6 +81,16 @@ onTcpAlone('the state of lifelines', 'lifelines need TCP', function () {
       assert.match(warnings[0], /created in a worker thread/)
     })
   }
+
+  it('is a process warning without a logger, for a peer whose kernel does not reset', async () => {
+    const options = JSON.stringify({ ...joining(), crashEvidence: 'lifelines' })
+    const words = ['-e', withoutResets, import.meta.resolve('quorate'), options]
+    const { stdout } = await promisify(execFile)(process.execPath, words, { timeout: 60_000 })
+    const { message, watchedBy } = JSON.parse(stdout)
+    assert.match(message, /lifelines cannot show a crash.*a trial on loopback/)
+    assert.deepEqual(watchedBy, [])
+    assert.ok(peers.every((peer) => !peer.inspect().marks['lifeline-evidence']))
+  })
 
   it('has no lines of quorate lock, whatever its environment says', async () => {
     const evidence = () => peers.map((peer) => peer.inspect().marks['lifeline-evidence'])

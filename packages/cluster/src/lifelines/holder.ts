@@ -21,9 +21,19 @@ import type { Inbound } from '../routing/inbox.ts'
 import type { ClusterParts } from '../routing/parts.ts'
 import { decodeTags, type LifelineState } from '../wire/tags.ts'
 import { type LifelineStatus, lifelineReasons, watchesLifelines } from './status.ts'
+import { trialMs } from './watcher.ts'
 
 const firstRetryMs = 1_000
 const slowestRetryMs = 16_000
+
+/**
+ * For how long the results of trials are remembered. A pair that ends may show a new proxy, so the next
+ * one has a trial too, unless the path has just passed two.
+ */
+const rememberedMs = 60_000
+
+/** Why the latest attempt has failed. A peer reports the first of these that any of its pairs has. */
+const problems = ['kernel', 'translated', 'no-reset', 'descriptors', 'busy', 'unreachable'] as const
 
 /** After this many attempts in a row, a voter counts as unreachable. */
 const maxQuietAttempts = 3
@@ -34,14 +44,17 @@ const settleMs = 3_000
 interface Pair {
   /** The address and boot counter of the voter's process. */
   process: string
-  phase: 'idle' | 'asked' | 'offered' | 'watched'
+  phase: 'idle' | 'asked' | 'dialling' | 'dialled' | 'watched'
   /** The number of the latest request. */
   number: number
   /** The token of the lines that may be open. */
   token?: string
   attempts: number
   askAt: Instant
-  isTranslated: boolean
+  problem: (typeof problems)[number] | undefined
+  hasTrial: boolean
+  /** When the path has passed its latest two trials. */
+  passedAt: readonly Instant[]
 }
 
 export class LifelineHolder implements Component {
@@ -69,7 +82,7 @@ export class LifelineHolder implements Component {
   /** Whether lines to this voter are still to open. */
   awaits(voter: PeerId): boolean {
     const pair = this.#pairs.get(voter)
-    const isOpening = pair !== undefined && pair.phase !== 'watched' && !pair.isTranslated
+    const isOpening = pair !== undefined && pair.phase !== 'watched' && pair.problem === undefined
     return isOpening && watchesLifelines(this.#parts.membership.get(voter))
   }
 
@@ -85,21 +98,25 @@ export class LifelineHolder implements Component {
     if (input.type === 'moved') for (const pair of this.#pairs.values()) pair.process = ''
   }
 
-  onMessage(from: PeerId, inbound: Inbound): void {
+  onMessage(from: PeerId, inbound: Inbound, now: Instant): void {
     const pair = this.#pairs.get(from)
     if (inbound.type !== 'admin' || pair === undefined) return
     const { lifelineOffer: offer, lifelineVerdict: verdict } = inbound.message
     const address = this.#parts.connections.runs.memberOf(from)?.address
     if (pair.phase === 'asked' && offer?.number === pair.number && address !== undefined) {
       this.#reset(pair)
-      pair.phase = 'offered'
+      pair.phase = 'dialling'
       pair.token = offer.token
-      this.#perform({ type: 'dial', token: offer.token, address })
+      const trialToken = offer.trialToken || undefined
+      pair.hasTrial = trialToken !== undefined
+      this.#perform({ type: 'dial', token: offer.token, address, trialToken })
     }
     if (verdict === undefined || verdict.token !== pair.token) return
     // The voter's reset can overtake its refusal.
-    pair.isTranslated = !verdict.isAccepted
-    if (!verdict.isAccepted || pair.phase !== 'offered') return
+    const refusal = verdict.hasFailedTrial ? 'no-reset' : 'translated'
+    pair.problem = verdict.isAccepted ? undefined : refusal
+    if (!verdict.isAccepted || pair.phase !== 'dialled') return
+    if (pair.hasTrial) pair.passedAt = [now, ...pair.passedAt.slice(0, 1)]
     pair.phase = 'watched'
     pair.attempts = 0
   }
@@ -132,8 +149,8 @@ export class LifelineHolder implements Component {
     const process = `${member.address} ${decodeTags(member.tags).boot}`
     let pair = this.#pairs.get(voter)
     if (pair?.process !== process) {
-      const fresh = { process, number: 0, attempts: 0, askAt: now, isTranslated: false }
-      pair = { ...pair, ...fresh, phase: 'idle' }
+      const fresh = { process, number: 0, attempts: 0, askAt: now, hasTrial: false, passedAt: [] }
+      pair = { ...pair, ...fresh, phase: 'idle', problem: undefined }
       this.#pairs.set(voter, pair)
     }
     if (!isDue(this.#askAt(voter, pair), now)) return
@@ -141,24 +158,31 @@ export class LifelineHolder implements Component {
     if (this.#mustWait) return
     // A new request discards what a slow voter has done for the last one.
     const retryMs = firstRetryMs * retryFactorOf(membership.liveCount) * 2 ** pair.attempts
-    pair.askAt = now + Math.min(retryMs, slowestRetryMs)
+    const hasFailedTrial = pair.problem === 'kernel' || pair.problem === 'no-reset'
+    pair.askAt = now + Math.min(retryMs, hasFailedTrial ? rememberedMs : slowestRetryMs)
     pair.phase = 'asked'
     pair.number = ++this.#requests
     pair.attempts++
-    connections.sendAdminDirectly(voter, { askLifelines: { number: pair.number } }, now)
+    const wantsTrial = now >= (pair.passedAt[1] ?? Number.NEGATIVE_INFINITY) + rememberedMs
+    connections.sendAdminDirectly(voter, { askLifelines: { number: pair.number, wantsTrial } }, now)
   }
 
   #askAt(voter: PeerId, { phase, askAt }: Pair): Instant | undefined {
     const { connections, membership } = this.#parts
-    if (phase === 'watched' || !connections.isDirect(voter)) return undefined
+    // A dial has its own timeout. A new request would discard the work of a busy main thread.
+    if (phase === 'watched' || phase === 'dialling' || !connections.isDirect(voter))
+      return undefined
     return watchesLifelines(membership.get(voter)) ? askAt : undefined
   }
 
   #onLine(input: LifelineInput, now: Instant): void {
     for (const [voter, pair] of this.#pairs) {
       if (pair.token !== input.token || pair.phase === 'asked') continue
+      if (input.event === 'lost' && pair.phase === 'dialling') pair.problem = input.cause
       if (input.event === 'lost') pair.phase = 'idle'
-      if (input.event !== 'dialled' || pair.phase !== 'offered') continue
+      if (input.event !== 'dialled' || pair.phase !== 'dialling') continue
+      pair.phase = 'dialled'
+      pair.askAt = Math.max(pair.askAt, now + firstRetryMs + (pair.hasTrial ? trialMs : 0))
       const { token, drained, unread } = input
       const lifelinePair = { token, drained, unread, nonce: this.#nonce }
       this.#parts.connections.sendAdminDirectly(voter, { lifelinePair }, now)
@@ -169,7 +193,8 @@ export class LifelineHolder implements Component {
     const { length } = this.#parts.state.configuration?.voters ?? []
     if (length > 0 && watchers >= majority(length)) return 'working'
     const failed = [...this.#pairs.values()].filter(({ phase }) => phase !== 'watched')
-    if (failed.some(({ isTranslated }) => isTranslated)) return 'translated'
+    const problem = problems.find((one) => failed.some((pair) => pair.problem === one))
+    if (problem !== undefined) return problem
     return failed.some(({ attempts }) => attempts > maxQuietAttempts) ? 'unreachable' : 'few-voters'
   }
 

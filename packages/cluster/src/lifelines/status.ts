@@ -21,6 +21,11 @@ export const lifelineReasons: Record<Exclude<LifelineState, 'working'> | 'off', 
   platform: 'lifelines need Node on Linux',
   thread: 'it was created in a worker thread, and not in the main thread',
   'io-uring': 'with UV_USE_IO_URING, a file write can outlive its process',
+  kernel:
+    'a trial on loopback did not show that its kernel resets connections, which gVisor with host networking does not',
+  'no-reset': 'a proxy or firewall does not pass its TCP resets on to the voters',
+  descriptors: 'it finds no two free file descriptors that are close together',
+  busy: 'its main thread was blocked for too long to open them',
 }
 
 export function watchesLifelines(member: Member | undefined): boolean {

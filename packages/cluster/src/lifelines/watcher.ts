@@ -3,6 +3,9 @@
  * both ends see the same addresses and ports. A FIN on the drained line with a reset on the other is
  * the signature of the holder's end. A firewall or proxy cannot tell the lines apart, and ends both
  * alike. After anything but the signature the voter drops the pair, and the holder asks again.
+ *
+ * A holder can ask for a trial of the path: it resets a third connection, and the voter accepts the pair
+ * only if that reset arrives. The trial has its own token, so its end is never part of a signature.
  */
 import {
   type Address,
@@ -18,14 +21,17 @@ import type { ClusterInput } from '../contract/cluster.ts'
 import type { Component } from '../routing/component.ts'
 import type { Inbound, Inbox } from '../routing/inbox.ts'
 import type { ClusterParts } from '../routing/parts.ts'
-import type { LifelinePair } from '../wire/generated/admin.js'
+import type { AskLifelines, LifelinePair } from '../wire/generated/admin.js'
 import type { EndedRuns } from './ended-runs.ts'
 
 /** The two lines must end within this time of each other. */
 const signatureMs = 100
 
-/** A pair that is not confirmed within this time is dropped. */
-const confirmMs = 10_000
+/** A pair that is not confirmed within this time is dropped. The holder's main thread may be busy. */
+const confirmMs = 30_000
+
+/** The holder resets its trial before it confirms the pair. The reset may arrive this much later. */
+export const trialMs = 1_000
 
 /** Each pair takes two of the listener's 4,096 connections. */
 export const maxPairs = 1_024
@@ -40,6 +46,10 @@ interface Pair {
   readonly lines: string[]
   /** Where the offer went. A clone at another address can have the same boot counter. */
   address?: Address | undefined
+  readonly trialToken: string | undefined
+  trial: 'open' | 'passed' | 'failed'
+  /** The confirmation, while it waits for the end of the trial. */
+  claimed?: LifelinePair | undefined
   confirmed?: LifelinePair
   /** The line that has ended as the signature demands. */
   ended?: string
@@ -55,6 +65,7 @@ export class LifelineWatcher implements Component {
   readonly #parts: WatcherOptions
   readonly #byPeer = new Map<PeerId, Pair>()
   readonly #byToken = new Map<string, Pair>()
+  readonly #byTrial = new Map<string, Pair>()
   readonly #expiries = new Map<Pair, Instant>()
   /** The numbers of the requests whose offer waits for a link to the holder. */
   readonly #unanswered = new Map<Pair, number>()
@@ -82,7 +93,7 @@ export class LifelineWatcher implements Component {
     if (inbound.type === 'new-boot') this.#drop(this.#byPeer.get(from))
     if (inbound.type !== 'admin') return
     const { askLifelines, lifelinePair } = inbound.message
-    if (askLifelines !== undefined) this.#onRequest(from, askLifelines.number, now)
+    if (askLifelines !== undefined) this.#onRequest(from, askLifelines, now)
     if (lifelinePair !== undefined) this.#onConfirmation(from, lifelinePair, now)
   }
 
@@ -94,7 +105,11 @@ export class LifelineWatcher implements Component {
   work(now: Instant): void {
     const { connections, membership } = this.#parts
     if (!this.#isVoter) this.#dropAll()
-    for (const [pair, at] of this.#expiries) if (at <= now) this.#drop(pair)
+    for (const [pair, at] of this.#expiries) {
+      if (at > now) continue
+      if (pair.claimed === undefined) this.#drop(pair)
+      else this.#endTrial(pair, 'failed', now)
+    }
     this.#keepAwake(now)
     for (const [pair, number] of this.#unanswered) {
       if (!connections.isDirect(pair.peer)) continue
@@ -102,7 +117,7 @@ export class LifelineWatcher implements Component {
       pair.address = membership.get(pair.peer)?.address
       connections.sendAdminDirectly(
         pair.peer,
-        { lifelineOffer: { number, token: pair.token } },
+        { lifelineOffer: { number, token: pair.token, trialToken: pair.trialToken ?? '' } },
         now,
       )
     }
@@ -134,32 +149,59 @@ export class LifelineWatcher implements Component {
   }
 
   /** The offer tells the holder that its earlier pair is dropped, so that it may close those lines. */
-  #onRequest(peer: PeerId, number: number, now: Instant): void {
-    const { context, connections, inbox, newToken } = this.#parts
+  #onRequest(peer: PeerId, { number, wantsTrial }: AskLifelines, now: Instant): void {
+    const { context, connections, membership, inbox, newToken } = this.#parts
     this.#drop(this.#byPeer.get(peer))
     if (!this.#isVoter || this.#byPeer.size >= maxPairs) return
-    const pair: Pair = { peer, boot: inbox.bootOf(peer), token: newToken(), lines: [] }
+    const [token, trialToken] = [newToken(), wantsTrial ? newToken() : undefined]
+    const trial = wantsTrial ? 'open' : 'passed'
+    const pair: Pair = { peer, boot: inbox.bootOf(peer), token, lines: [], trialToken, trial }
     this.#byPeer.set(peer, pair)
     this.#byToken.set(pair.token, pair)
     this.#expiries.set(pair, now + confirmMs)
     this.#unanswered.set(pair, number)
-    context.push({ type: 'lifelines', action: { type: 'watch', token: pair.token } })
+    if (trialToken !== undefined) this.#byTrial.set(trialToken, pair)
+    const holder = membership.get(peer)?.address
+    for (const token of [pair.token, trialToken]) {
+      if (token) context.push({ type: 'lifelines', action: { type: 'watch', token, holder } })
+    }
     if (!connections.isDirect(peer)) connections.demandInTurn(peer, 'spare', now)
   }
 
-  #onConfirmation(peer: PeerId, confirmed: LifelinePair, now: Instant): void {
-    const { token, drained, unread } = confirmed
+  #onConfirmation(peer: PeerId, claimed: LifelinePair, now: Instant): void {
     const pair = this.#byPeer.get(peer)
-    if (pair?.token !== token || pair.confirmed !== undefined) return
-    const isAccepted =
-      drained !== unread && pair.lines.includes(drained) && pair.lines.includes(unread)
-    this.#parts.connections.sendAdmin(peer, { lifelineVerdict: { token, isAccepted } }, now)
+    if (pair?.token !== claimed.token || (pair.confirmed ?? pair.claimed) !== undefined) return
+    pair.claimed = claimed
+    this.#expiries.set(pair, now + trialMs)
+    this.#judge(pair, now)
+  }
+
+  #endTrial(pair: Pair, outcome: 'passed' | 'failed', now: Instant): void {
+    pair.trial = outcome
+    this.#dropTrial(pair)
+    this.#judge(pair, now)
+  }
+
+  #judge(pair: Pair, now: Instant): void {
+    const { peer, token, lines, trial, claimed } = pair
+    if (claimed === undefined) return
+    const { drained, unread } = claimed
+    const isSame = drained !== unread && lines.includes(drained) && lines.includes(unread)
+    if (isSame && trial === 'open') return
+    const isAccepted = isSame && trial === 'passed'
+    const lifelineVerdict = { token, isAccepted, hasFailedTrial: isSame && !isAccepted }
+    this.#parts.connections.sendAdmin(peer, { lifelineVerdict }, now)
     if (!isAccepted) return this.#drop(pair)
-    pair.confirmed = confirmed
+    pair.claimed = undefined
+    pair.confirmed = claimed
     this.#expiries.delete(pair)
   }
 
   #onLine(input: LifelineInput, now: Instant): void {
+    const tried = this.#byTrial.get(input.token)
+    if (tried !== undefined && input.event !== 'accepted') {
+      return this.#endTrial(tried, input.event === 'reset' ? 'passed' : 'failed', now)
+    }
     const pair = this.#byToken.get(input.token)
     if (pair === undefined || !('line' in input)) return
     const { event, line } = input
@@ -197,5 +239,11 @@ export class LifelineWatcher implements Component {
     this.#expiries.delete(pair)
     this.#unanswered.delete(pair)
     this.#parts.context.push({ type: 'lifelines', action: { type: 'drop', token: pair.token } })
+    this.#dropTrial(pair)
+  }
+
+  #dropTrial({ trialToken: token }: Pair): void {
+    if (token === undefined || !this.#byTrial.delete(token)) return
+    this.#parts.context.push({ type: 'lifelines', action: { type: 'drop', token } })
   }
 }

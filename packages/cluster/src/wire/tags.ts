@@ -106,7 +106,12 @@ const lifelineStates = [
   'platform',
   'thread',
   'io-uring',
+  'kernel',
+  'no-reset',
+  'descriptors',
+  'busy',
 ] as const
+const firstLaterState = lifelineStates.indexOf('kernel')
 export type LifelineState = NonNullable<(typeof lifelineStates)[number]>
 
 /**
@@ -138,6 +143,7 @@ const none: Tags = {
 
 /** Names fewer stalled peers, and then fewer unmet voters, if the other tags leave no space for all. */
 export function encodeTags(tags: Tags): Uint8Array {
+  const state = lifelineStates.indexOf(tags.lifelines)
   const { stalled = [], unmetVoters = [] } = tags
   const bytes = WireTags.encode({
     expect: tags.expect ?? 0,
@@ -173,7 +179,8 @@ export function encodeTags(tags: Tags): Uint8Array {
     stopping: tags.isStopping === true,
     stayed: tags.hasStayed === true,
     zone: tags.zone ?? 0,
-    lifelines: lifelineStates.indexOf(tags.lifelines),
+    lifelines: state < firstLaterState ? state : lifelineStates.indexOf('unreachable'),
+    laterLifelines: state < firstLaterState ? 0 : state,
     steadyLeader: tags.isSteadyLeader === true,
     hostDigest: tags.hostDigest ?? 0,
     unmetVoters: encodeDigests(unmetVoters.slice(0, maxUnmetVoters)),
@@ -234,7 +241,9 @@ function read(bytes: Uint8Array): Tags {
       ...(wire.stopping && { isStopping: true }),
       ...(wire.stayed && { hasStayed: true }),
       ...(wire.zone > 0 && { zone: wire.zone }),
-      ...(wire.lifelines > 0 && { lifelines: lifelineStates[wire.lifelines] }),
+      ...(wire.lifelines > 0 && {
+        lifelines: lifelineStates[wire.laterLifelines] ?? lifelineStates[wire.lifelines],
+      }),
       ...(wire.steadyLeader && { isSteadyLeader: true }),
       ...(wire.hostDigest > 0 && { hostDigest: wire.hostDigest }),
       ...(wire.unmetVoters.length > 0 && { unmetVoters: decodeDigests(wire.unmetVoters) }),

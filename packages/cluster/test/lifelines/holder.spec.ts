@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict'
 import { LifelineHolder } from '../../src/lifelines/holder.ts'
+import { Tags } from '../../src/wire/generated/frame.js'
 import { decodeTags, encodeTags } from '../../src/wire/tags.ts'
 
 /** When a holder asks a voter that never answers, and when it changes its tag, within 10 s. */
@@ -29,6 +30,37 @@ describe("the holder's side of lifelines", () => {
     assert.deepEqual(timesOf({ liveCount: 3 }).asked, [0, 1_000, 3_000, 7_000])
     assert.deepEqual(timesOf({ liveCount: 32 }).asked, [0, 4_000])
   })
+
+  /** A holder that has dialled after an offer without a trial, as an earlier release sends it. */
+  function dialling() {
+    const { holder, parts, asked } = timesOf({ liveCount: 3 })
+    const actions = []
+    parts.context.push = ({ action }) => actions.push(action)
+    parts.connections.runs = { memberOf: () => ({ address: 'a' }) }
+    const tell = (message) => holder.onMessage('voter', { type: 'admin', message }, 10_000)
+    const line = (input) => holder.onInput({ type: 'lifeline', token: 't', ...input }, 10_000)
+    tell({ lifelineOffer: { number: asked.length, token: 't', trialToken: '' } })
+    return { holder, actions, tell, line }
+  }
+
+  it('needs no trial of the path to a voter that offers none', () => {
+    const { holder, actions, tell, line } = dialling()
+    line({ event: 'dialled', drained: 'd', unread: 'u' })
+    tell({ lifelineVerdict: { token: 't', isAccepted: true } })
+    assert.deepEqual(actions, [{ type: 'dial', token: 't', address: 'a', trialToken: undefined }])
+    assert.equal(holder.status.state, 'working')
+  })
+
+  for (const cause of ['kernel', 'descriptors', 'busy']) {
+    it(`reports the cause "${cause}" in a way that an earlier release can read`, () => {
+      const { holder, line } = dialling()
+      line({ event: 'lost', cause })
+      const tagsOf = (lifelines) => encodeTags({ ...decodeTags(new Uint8Array(0)), lifelines })
+      const tags = tagsOf(holder.status.state)
+      assert.equal(decodeTags(tags).lifelines, cause)
+      assert.equal(Tags.decode(tags).lifelines, Tags.decode(tagsOf('unreachable')).lifelines)
+    })
+  }
 
   it('has no deadline while its peer has left one cluster for another', () => {
     const { holder, parts, asked } = timesOf({ liveCount: 3 })

@@ -1,10 +1,11 @@
 import assert from 'node:assert/strict'
 import { EndedRuns } from '../../src/lifelines/ended-runs.ts'
-import { LifelineWatcher, maxPairs } from '../../src/lifelines/watcher.ts'
+import { LifelineWatcher, maxPairs, trialMs } from '../../src/lifelines/watcher.ts'
 import { memberWith, partsWith } from '../builder.ts'
 
 function voter() {
   const facts = { boot: 1, address: '10.0.0.2:1', voters: ['a'], ended: [], watched: new Set() }
+  const verdicts = []
   let tokens = 0
   const push = ({ action }) =>
     facts.watched[action.type === 'watch' ? 'add' : 'delete'](action.token)
@@ -16,7 +17,7 @@ function voter() {
       connections: {
         isDirect: () => true,
         latestBootOf: () => facts.boot,
-        sendAdmin() {},
+        sendAdmin: (_, { lifelineVerdict }) => verdicts.push(lifelineVerdict),
         sendAdminDirectly() {},
       },
     }),
@@ -38,7 +39,7 @@ function voter() {
     line('drained', 'closed')
     line('unread', 'reset', apartMs)
   }
-  return { watcher, facts, tell, line, open, sign }
+  return { watcher, facts, verdicts, tell, line, open, sign }
 }
 
 describe("a voter's watch of lifelines", () => {
@@ -106,6 +107,60 @@ describe("a voter's watch of lifelines", () => {
     assert.equal(facts.watched.size, maxPairs)
     watcher.work(watcher.deadline())
     assert.deepEqual([facts.watched.size, watcher.deadline()], [0, undefined])
+  })
+})
+
+describe("a voter's trial of a path", () => {
+  function tried() {
+    const bench = voter()
+    bench.tell({ askLifelines: { number: 1, wantsTrial: true } })
+    bench.watcher.work(0)
+    for (const name of ['drained', 'unread']) bench.line(name, 'accepted')
+    const confirm = (unread = 'unread') =>
+      bench.tell({ lifelinePair: { token: 't1', nonce: 'n', drained: 'drained', unread } })
+    const trial = (event, line = 'trial') =>
+      bench.watcher.onInput({ type: 'lifeline', token: 't2', line, event }, 0)
+    trial('accepted')
+    return { ...bench, confirm, trial }
+  }
+
+  for (const ending of ['reset', 'closed', 'broken', 'nothing']) {
+    const isAccepted = ending === 'reset'
+    it(`${isAccepted ? 'accepts' : 'refuses'} the pair after the ending "${ending}", before or after the confirmation`, () => {
+      for (const order of ['slice', 'toReversed']) {
+        const { watcher, facts, verdicts, confirm, trial, sign } = tried()
+        for (const act of [confirm, () => ending === 'nothing' || trial(ending)][order]()) act()
+        watcher.work(trialMs)
+        assert.deepEqual(verdicts, [{ token: 't1', isAccepted, hasFailedTrial: !isAccepted }])
+        assert.deepEqual([...facts.watched], isAccepted ? ['t1'] : [])
+        sign()
+        assert.deepEqual(facts.ended, isAccepted ? ['b'] : [])
+      }
+    })
+  }
+
+  it('finds no evidence in a pair whose trial is open', () => {
+    const { facts, confirm, trial, sign } = tried()
+    confirm()
+    sign()
+    trial('reset')
+    assert.deepEqual([facts.ended, facts.watched.size], [[], 0])
+  })
+
+  it('never takes a trial for a line, whatever its name', () => {
+    const { facts, confirm, trial, line } = tried()
+    confirm()
+    trial('reset')
+    line('drained', 'closed')
+    trial('reset', 'unread')
+    assert.deepEqual(facts.ended, [])
+  })
+
+  it('names other ports first, because they explain a failed trial', () => {
+    const { verdicts, confirm, trial } = tried()
+    trial('closed')
+    confirm('translated')
+    assert.deepEqual(verdicts, [{ token: 't1', isAccepted: false, hasFailedTrial: false }])
   })
 })
 

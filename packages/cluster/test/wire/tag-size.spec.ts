@@ -30,7 +30,7 @@ describe('the tags of a peer', () => {
     assert.deepEqual(decodeTags(encodeTags(withDisk)), withDisk)
 
     const onLan = { hostDigest: 2 ** 24 - 1, unmetVoters: [1, 2, 3, 4], declinesLeadership: true }
-    Object.assign(onLan, { leaderWork: 'stranded', lifelines: 'io-uring' })
+    Object.assign(onLan, { leaderWork: 'stranded', lifelines: 'busy' })
     // A LAN refuses `bootstrap: 'auto'`.
     const { isAuto: _, hasPermits: __, ...withoutAuto } = tags
     const crowded = encodeTags({ ...withoutAuto, ...onLan })

@@ -14,16 +14,29 @@ export interface Lifelines {
 }
 
 export type LifelineAction =
-  /** Opens a pair. Nothing but `reset`, or the end of the process, closes either line. */
-  | { readonly type: 'dial'; readonly token: string; readonly address: Address }
-  /** `reset` resets both lines of a held pair. `watch` admits two lines, and `drop` resets them. */
-  | { readonly type: 'reset' | 'watch' | 'drop'; readonly token: string }
+  /**
+   * Opens a pair, and always leads to `dialled` or `lost`. Nothing but `reset`, or the end of the
+   * process, closes either line. With `trialToken`, it also opens a third connection and resets it.
+   */
+  | {
+      readonly type: 'dial'
+      readonly token: string
+      readonly address: Address
+      readonly trialToken?: string | undefined
+    }
+  /** Admits two lines. Those from the host of `holder` get more time to send the token. */
+  | { readonly type: 'watch'; readonly token: string; readonly holder?: Address | undefined }
+  /** `reset` resets both lines of a held pair, and `drop` those of a watched one. */
+  | { readonly type: 'reset' | 'drop'; readonly token: string }
   | { readonly type: 'warn'; readonly text: string }
 
 export type LifelineInput = { readonly type: 'lifeline'; readonly token: string } & (
   | { readonly event: 'dialled'; readonly drained: string; readonly unread: string }
-  /** At the holder, a line has ended or could not be opened. */
-  | { readonly event: 'lost' }
+  /** At the holder, a line has ended or could not be opened. Only the latter can have a `cause`. */
+  | {
+      readonly event: 'lost'
+      readonly cause?: 'kernel' | 'descriptors' | 'busy' | 'unreachable' | undefined
+    }
   /** At the voter. `closed` is a FIN, `reset` is ECONNRESET, and `broken` is anything else. */
   | { readonly event: 'accepted' | 'closed' | 'reset' | 'broken'; readonly line: string }
 )

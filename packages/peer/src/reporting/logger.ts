@@ -60,7 +60,7 @@ export const listenersLogger: Logger = {
 }
 
 /**
- * Receives the runtime's warnings when the application has no logger. It emits four kinds as
+ * Receives the runtime's warnings when the application has no logger. It emits five kinds as
  * process warnings:
  *
  * - No other peer was found, once. Otherwise the user would wait without explanation.
@@ -69,6 +69,7 @@ export const listenersLogger: Logger = {
  * - A problem of the storage, such as a torn write that was discarded or a journal that outlasts a
  *   stop. Nothing else would ever report it.
  * - The QUIC library is a release with known vulnerabilities, once.
+ * - Lifelines do not cover this peer, once.
  *
  * The first lists every discovery method and its problem. The remaining warnings are either covered
  * by that list or do not keep the peer from joining.
@@ -78,7 +79,8 @@ export function processWarningLogger(cluster: string): Logger {
   const warn = (fields: object) => {
     const { source = '', err } = fields as { source?: string; err?: Error & { code?: string } }
     const kind = source === 'admission' ? (err?.code ?? source) : source
-    if (source !== 'storage' && !unreported.delete(kind)) return
+    const isAlwaysShown = source === 'storage' || err?.name === 'LifelineWarning'
+    if (!isAlwaysShown && !unreported.delete(kind)) return
     emitWarning(`a peer of cluster ${cluster}: ${err?.message}`)
   }
   return { ...silentLogger, warn }

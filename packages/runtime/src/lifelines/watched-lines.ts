@@ -3,25 +3,31 @@
  * voter has offered on an authenticated link. Every other connection goes on to libp2p and its limits.
  */
 import type { Socket } from 'node:net'
-import type { LifelineInput } from '@quorate/kernel'
+import { type Address, type LifelineInput, parseAddress } from '@quorate/kernel'
 import { clearTimeout, setImmediate, setTimeout } from '../time/real-time.ts'
-import { keepAliveMs, lineName, resetLine } from './line.ts'
+import { keepAliveMs, lineName, plainHost, resetLine } from './line.ts'
 
 /** Beyond this many silent connections, or this time, the oldest goes on to libp2p. */
 export const maxUndecided = 128
 const undecidedMs = 1_000
 
+/** The same for hosts that were offered a token. A holder sends it when its main thread is free. */
+export const maxAwaited = 512
+const awaitedMs = 10_000
+
 export class WatchedLines {
   handle: (input: LifelineInput) => void = () => {}
   readonly #pairs = new Map<string, Socket[]>()
-  /** The tokens that still admit a line. */
-  readonly #offered = new Set<string>()
+  /** The tokens that still admit a line, each with its holder's host. */
+  readonly #offered = new Map<string, string | undefined>()
   /** The connections that have sent nothing yet, each with the function that passes it on. */
   readonly #undecided = new Map<Socket, () => void>()
+  /** The same for the hosts in `#offered`, whose lines no other host can displace. */
+  readonly #awaited = new Map<Socket, () => void>()
 
-  watch(token: string): void {
+  watch(token: string, holder?: Address): void {
     this.#pairs.set(token, [])
-    this.#offered.add(token)
+    this.#offered.set(token, holder && machineOf(parseAddress(holder)?.host))
   }
 
   drop(token: string): void {
@@ -33,16 +39,18 @@ export class WatchedLines {
   /** A listener closes only after all of its connections. */
   dropAll(): void {
     for (const token of this.#pairs.keys()) this.drop(token)
-    for (const socket of this.#undecided.keys()) socket.destroy()
+    for (const socket of [...this.#undecided.keys(), ...this.#awaited.keys()]) socket.destroy()
   }
 
   /** Keeps a new connection if it is a line, and otherwise calls `pass` with nothing consumed. */
   readonly screen = (socket: Socket, pass: () => void): void => {
     if (this.#offered.size === 0) return pass()
-    if (this.#undecided.size >= maxUndecided) this.#undecided.values().next().value?.()
+    const isAwaited = [...this.#offered.values()].includes(machineOf(socket.remoteAddress))
+    const silent = isAwaited ? this.#awaited : this.#undecided
+    if (silent.size >= (isAwaited ? maxAwaited : maxUndecided)) silent.values().next().value?.()
     const decide = () => {
       clearTimeout(timer)
-      this.#undecided.delete(socket)
+      silent.delete(socket)
       socket.off('data', onData).off('close', decide)
     }
     const passOn = (chunk?: Buffer) => {
@@ -60,8 +68,8 @@ export class WatchedLines {
       decide()
       this.#accept(token, socket)
     }
-    const timer = setTimeout(() => passOn(), undecidedMs).unref()
-    this.#undecided.set(socket, passOn)
+    const timer = setTimeout(() => passOn(), isAwaited ? awaitedMs : undecidedMs).unref()
+    silent.set(socket, passOn)
     socket.on('error', () => {})
     socket.on('data', onData).on('close', decide)
   }
@@ -84,4 +92,9 @@ export class WatchedLines {
     socket.write('..')
     report('accepted')
   }
+}
+
+/** A peer that listens on 127.0.0.2 dials from 127.0.0.1. */
+function machineOf(host: string | undefined): string {
+  return plainHost(host).replace(/^127\..*/, '127.0.0.1')
 }

@@ -3,7 +3,7 @@
  * the other. A FIN is sent again until it arrives, but a reset is sent once. A middlebox keeps the
  * addresses and ports, and ends both lines alike.
  */
-import type { Address, LifelineAction, LifelineInput, Lifelines } from '@quorate/kernel'
+import type { LifelineAction, LifelineInput, Lifelines } from '@quorate/kernel'
 import type { Handle } from './datagrams.ts'
 import type { SimulatedProcess } from './process.ts'
 import type { Topology } from './topology.ts'
@@ -12,6 +12,7 @@ import type { World } from './world.ts'
 /** After this time, a keep-alive finds a line whose other end is gone. */
 const keepAliveMs = 25_000
 const retransmitMs = 200
+const dialTimeoutMs = 20_000
 
 const roles = ['drained', 'unread'] as const
 type Role = (typeof roles)[number]
@@ -28,6 +29,12 @@ interface Pair {
 export class LifelineNetwork {
   /** The machines behind NAT. */
   readonly translated = new Set<number>()
+  /** The machines behind a middlebox that passes a reset on as a FIN, or drops it. */
+  readonly resetsBecome = new Map<number, 'closed' | 'nothing'>()
+  /** How long the main thread of a machine's process needs to open a pair. */
+  readonly dialMs = new Map<number, number>()
+  /** How many trials the holders have begun. */
+  trials = 0
   readonly #world: World
   readonly #topology: Topology
   readonly #handles = new Map<SimulatedProcess, Handle>()
@@ -92,7 +99,7 @@ export class LifelineNetwork {
 
   #perform(process: SimulatedProcess, action: Exclude<LifelineAction, { type: 'warn' }>): void {
     const { token } = action
-    if (action.type === 'dial') return this.#dial(process, token, action.address)
+    if (action.type === 'dial') return this.#dial(process, action)
     if (action.type === 'watch') return void this.#watchers.set(token, process)
     if (action.type === 'drop') return this.#drop(token)
     const pair = this.#pairs.get(token)
@@ -100,7 +107,8 @@ export class LifelineNetwork {
     if (pair !== undefined) for (const role of roles) this.#end(pair, role, 'reset')
   }
 
-  #dial(holder: SimulatedProcess, token: string, address: Address): void {
+  #dial(holder: SimulatedProcess, action: Extract<LifelineAction, { type: 'dial' }>): void {
+    const { token, address, trialToken } = action
     const topology = this.#topology
     const voter = topology.at(address)
     const isReachable =
@@ -110,7 +118,13 @@ export class LifelineNetwork {
     if (!isReachable) return this.#lose(holder, token, retransmitMs)
     const pair: Pair = { token, holder, voter, open: new Set(roles) }
     this.#pairs.set(token, pair)
+    let isAnswered = false
+    this.#world.after(dialTimeoutMs, () => {
+      if (isAnswered) return
+      this.#deliver(holder, { type: 'lifeline', token, event: 'lost', cause: 'unreachable' })
+    })
     const accept = () => {
+      isAnswered = true
       if (this.#watchers.get(token) !== voter) return this.#lose(holder, token, 1)
       const suffix = this.translated.has(holder.machine) ? ' translated' : ''
       for (const role of roles) {
@@ -118,12 +132,22 @@ export class LifelineNetwork {
         this.#handles.get(voter)?.({ type: 'lifeline', token, event: 'accepted', line })
       }
       const names = { drained: 'drained', unread: 'unread' }
+      const finish = () => {
+        if (trialToken !== undefined) this.#try({ ...pair, token: trialToken })
+        this.#handles.get(holder)?.({ type: 'lifeline', token, event: 'dialled', ...names })
+      }
       this.#world.after(topology.drawDelayMs(voter.machine, holder.machine), () =>
-        this.#deliver(holder, { type: 'lifeline', token, event: 'dialled', ...names }),
+        holder.arrive('stream', finish),
       )
     }
-    const delayMs = 3 * topology.drawDelayMs(holder.machine, voter.machine)
+    const busyMs = this.dialMs.get(holder.machine) ?? 0
+    const delayMs = busyMs + 3 * topology.drawDelayMs(holder.machine, voter.machine)
     this.#world.after(delayMs, () => voter.arrive('stream', accept))
+  }
+
+  #try(trial: Pair): void {
+    this.trials++
+    this.#end({ ...trial, open: new Set(['drained']) }, 'drained', 'reset')
   }
 
   #drop(token: string, isSilent = false): void {
@@ -135,9 +159,11 @@ export class LifelineNetwork {
     this.#lose(pair.holder, token, arrives ? this.#topology.drawDelayMs(from, to) : keepAliveMs)
   }
 
-  #end(pair: Pair, line: Role, ending: LineEnding, isSilent = false): void {
+  #end(pair: Pair, line: Role, sent: LineEnding, isSilent = false): void {
     if (!pair.open.delete(line)) return
     const { token, holder, voter } = pair
+    const ending = sent === 'reset' ? (this.resetsBecome.get(holder.machine) ?? sent) : sent
+    if (ending === 'nothing') return
     const world = this.#world
     const giveUpAt = world.now + keepAliveMs
     const tell = (event: LineEnding | 'broken') => () =>

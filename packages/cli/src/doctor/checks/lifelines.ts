@@ -12,6 +12,10 @@ const remedies: Record<keyof typeof lifelineReasons, string> = {
   platform: 'run the peer with Node on Linux',
   thread: 'create the peer in the main thread, with worker: true if it needs a thread',
   'io-uring': 'unset UV_USE_IO_URING',
+  kernel: "check that its loopback interface is up, and give gVisor the sandbox's own network",
+  'no-reset': "exclude the peers' port from the proxy, and let resets through the firewall",
+  descriptors: 'raise its limit of open files, and let it read /dev/null',
+  busy: 'split its synchronous tasks, or move them to another thread, and upgrade the voters',
 }
 
 export function checkLifelines({ peers }: Examination): Finding[] {

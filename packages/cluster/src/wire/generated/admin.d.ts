@@ -200,6 +200,7 @@ export declare namespace LinkProbe {
 }
 export interface AskLifelines {
     number: number;
+    wantsTrial: boolean;
 }
 export declare namespace AskLifelines {
     const codec: () => Codec<AskLifelines, Partial<AskLifelines>>;
@@ -209,6 +210,7 @@ export declare namespace AskLifelines {
 export interface LifelineOffer {
     number: number;
     token: string;
+    trialToken: string;
 }
 export declare namespace LifelineOffer {
     const codec: () => Codec<LifelineOffer, Partial<LifelineOffer>>;
@@ -229,6 +231,7 @@ export declare namespace LifelinePair {
 export interface LifelineVerdict {
     token: string;
     isAccepted: boolean;
+    hasFailedTrial: boolean;
 }
 export declare namespace LifelineVerdict {
     const codec: () => Codec<LifelineVerdict, Partial<LifelineVerdict>>;

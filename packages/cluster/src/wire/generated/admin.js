@@ -1376,12 +1376,17 @@ export var AskLifelines;
                     w.uint32(8);
                     w.uint32(obj.number);
                 }
+                if ((obj.wantsTrial != null && obj.wantsTrial !== false)) {
+                    w.uint32(16);
+                    w.bool(obj.wantsTrial);
+                }
                 if (opts.lengthDelimited !== false) {
                     w.ldelim();
                 }
             }, (reader, length, opts = {}) => {
                 const obj = {
-                    number: 0
+                    number: 0,
+                    wantsTrial: false
                 };
                 const end = length == null ? reader.len : reader.pos + length;
                 while (reader.pos < end) {
@@ -1389,6 +1394,10 @@ export var AskLifelines;
                     switch (tag >>> 3) {
                         case 1: {
                             obj.number = reader.uint32();
+                            break;
+                        }
+                        case 2: {
+                            obj.wantsTrial = reader.bool();
                             break;
                         }
                         default: {
@@ -1428,13 +1437,18 @@ export var LifelineOffer;
                     w.uint32(18);
                     w.string(obj.token);
                 }
+                if ((obj.trialToken != null && obj.trialToken !== '')) {
+                    w.uint32(26);
+                    w.string(obj.trialToken);
+                }
                 if (opts.lengthDelimited !== false) {
                     w.ldelim();
                 }
             }, (reader, length, opts = {}) => {
                 const obj = {
                     number: 0,
-                    token: ''
+                    token: '',
+                    trialToken: ''
                 };
                 const end = length == null ? reader.len : reader.pos + length;
                 while (reader.pos < end) {
@@ -1446,6 +1460,10 @@ export var LifelineOffer;
                         }
                         case 2: {
                             obj.token = reader.string();
+                            break;
+                        }
+                        case 3: {
+                            obj.trialToken = reader.string();
                             break;
                         }
                         default: {
@@ -1560,13 +1578,18 @@ export var LifelineVerdict;
                     w.uint32(16);
                     w.bool(obj.isAccepted);
                 }
+                if ((obj.hasFailedTrial != null && obj.hasFailedTrial !== false)) {
+                    w.uint32(24);
+                    w.bool(obj.hasFailedTrial);
+                }
                 if (opts.lengthDelimited !== false) {
                     w.ldelim();
                 }
             }, (reader, length, opts = {}) => {
                 const obj = {
                     token: '',
-                    isAccepted: false
+                    isAccepted: false,
+                    hasFailedTrial: false
                 };
                 const end = length == null ? reader.len : reader.pos + length;
                 while (reader.pos < end) {
@@ -1578,6 +1601,10 @@ export var LifelineVerdict;
                         }
                         case 2: {
                             obj.isAccepted = reader.bool();
+                            break;
+                        }
+                        case 3: {
+                            obj.hasFailedTrial = reader.bool();
                             break;
                         }
                         default: {

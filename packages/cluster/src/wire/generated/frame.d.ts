@@ -123,6 +123,7 @@ export interface Tags {
     mainBlockedSeconds: number;
     readsLastFrames: boolean;
     lifelines: number;
+    laterLifelines: number;
     reportsHeard: boolean;
     declinesLeadership: boolean;
     leaderWork: number;

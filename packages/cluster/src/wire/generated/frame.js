@@ -779,6 +779,10 @@ export var Tags;
                     w.uint32(488);
                     w.uint32(obj.lifelines);
                 }
+                if ((obj.laterLifelines != null && obj.laterLifelines !== 0)) {
+                    w.uint32(496);
+                    w.uint32(obj.laterLifelines);
+                }
                 if ((obj.reportsHeard != null && obj.reportsHeard !== false)) {
                     w.uint32(616);
                     w.bool(obj.reportsHeard);
@@ -852,6 +856,7 @@ export var Tags;
                     mainBlockedSeconds: 0,
                     readsLastFrames: false,
                     lifelines: 0,
+                    laterLifelines: 0,
                     reportsHeard: false,
                     declinesLeadership: false,
                     leaderWork: 0,
@@ -977,6 +982,10 @@ export var Tags;
                         }
                         case 61: {
                             obj.lifelines = reader.uint32();
+                            break;
+                        }
+                        case 62: {
+                            obj.laterLifelines = reader.uint32();
                             break;
                         }
                         case 77: {

@@ -124,6 +124,60 @@ export const behindNat: Scenario = {
   },
 }
 
+export const withoutResets: readonly Scenario[] = (['closed', 'nothing'] as const).map(
+  (ending) => ({
+    name: `a peer is not covered while a new proxy ${ending === 'closed' ? 'turns its resets into FINs' : 'drops its resets'}`,
+    run: (begin) => {
+      const { script, holder, next } = withHolder(begin, 'learner')
+      const { lifelines } = script.simulation
+      lifelines.resetsBecome.set(holder.machine, ending)
+      lifelines.endAll(script.runOf(holder).process, 'closed')
+      script.run(70_000)
+      const trials = lifelines.trials
+      script.run(60_000)
+      script.check(lifelines.trials - trials <= 3, 'it tries each path once a minute')
+      script.check(script.of(holder).lifelines?.state === 'no-reset', 'it knows the reason')
+      script.check(script.marks('lifeline-warning') === 1, 'it has warned once')
+      script.check(script.marks('lifeline-evidence') === 0, 'no voter has evidence')
+      lifelines.resetsBecome.clear()
+      awaitWatchers(script, holder, 61_000)
+      script.crash(holder)
+      script.until('the lock is free', () => !isLocked(script, next), maxTakeoverMs)
+    },
+  }),
+)
+
+export const rememberedTrials: Scenario = {
+  name: 'a path that keeps ending lifelines is tried twice a minute',
+  run: (begin) => {
+    const { script, holder } = withHolder(begin, 'learner')
+    const { lifelines } = script.simulation
+    for (const peer of script.peers) awaitWatchers(script, peer)
+    const trials = lifelines.trials
+    for (let n = 0; n < 10; n++) {
+      lifelines.endAll(script.runOf(holder).process, 'closed')
+      script.run(3_000)
+      awaitWatchers(script, holder)
+    }
+    script.check(lifelines.trials - trials === 3, 'each of three paths has had a second trial')
+  },
+}
+
+export const busyMainThread: Scenario = {
+  name: 'a holder whose main thread needs 15 s for a pair opens it at the first attempt',
+  run: (begin) => {
+    const { script, holder, next } = withHolder(begin, 'learner')
+    const { lifelines } = script.simulation
+    lifelines.dialMs.set(holder.machine, 15_000)
+    lifelines.endAll(script.runOf(holder).process, 'reset')
+    script.run(15_000)
+    awaitWatchers(script, holder)
+    script.check(script.marks('lifeline-warning') === 0, 'it has not warned')
+    script.crash(holder)
+    script.until('the lock is free', () => !isLocked(script, next), maxTakeoverMs)
+  },
+}
+
 export const liveChanges: Scenario = {
   name: 'lifelines follow new addresses, new voters and a one-way partition without evidence',
   run: (begin) => {
@@ -187,12 +241,12 @@ function withHolder(
   return { script, holder, next }
 }
 
-function awaitWatchers(script: Script, holder: SimulatedPeer): void {
+function awaitWatchers(script: Script, holder: SimulatedPeer, withinMs = 3_000): void {
   const isWatched = () => {
     const { watchedBy = [] } = script.of(holder).lifelines ?? {}
     return holder.voters?.every((id) => id === holder.id || watchedBy.includes(id)) === true
   }
-  script.until(`all other voters watch ${holder.name}`, isWatched, 3_000)
+  script.until(`all other voters watch ${holder.name}`, isWatched, withinMs)
 }
 
 function takeLock(script: Script, peer: SimulatedPeer): void {
