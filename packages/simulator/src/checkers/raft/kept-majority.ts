@@ -3,6 +3,7 @@
  * and each leaves as many ready replicas as a majority of the voters. `ready()` resolves within three
  * safety periods of catching up. Each departure costs at most one vote.
  */
+import { decodeTags, mayVote } from '@quorate/cluster'
 import { majority, type PeerId } from '@quorate/kernel'
 import type { SimulatedPeer } from '../../peer.ts'
 import type { ProcessRun } from '../../process-run.ts'
@@ -62,6 +63,9 @@ export class KeptMajority {
   #counts(run: ProcessRun): boolean {
     const upMs = this.#simulation.world.now - (this.#joinedAt.get(run) ?? Number.POSITIVE_INFINITY)
     const isReplica = run.hasBootstrap || upMs >= stayedPeriods * this.#cluster.periodMs
-    return isReplica && run.host.cluster.isReady && !this.#departed.has(run)
+    const { isReady, membership, state } = run.host.cluster
+    const tags = membership.get(run.id)?.tags
+    if (!isReady || tags === undefined || state.configuration === undefined) return false
+    return isReplica && mayVote(decodeTags(tags), state.configuration) && !this.#departed.has(run)
   }
 }

@@ -139,6 +139,17 @@ export const longAfterDrain: Scenario = {
   },
 }
 
+export const onlyVotingReplicas: Scenario = {
+  name: 'a peer that may not vote in an automatic cluster never counts as a replica',
+  run: (begin) => {
+    const { script, peers, history } = grown(withAuto(begin, 3), 3)
+    script.start({ hasBootstrap: false })
+    history.depart(peers[1], 'kill')
+    history.run(35_000)
+    script.check(!history.checker.mayGo(peers[2]), 'no second voter may go')
+  },
+}
+
 export const leavingLeader: Scenario = {
   name: 'a leader that stays marked for deletion gives up the leadership and its vote, whatever its priority',
   run: (begin) => {
