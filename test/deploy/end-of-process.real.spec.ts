@@ -128,6 +128,23 @@ describe('a process with stopOnSignal', function () {
     assert.equal(app.output, `running true true\nworks\n${stopping}${stopping}wrote\n`)
   })
 
+  it('calls afterDrain once for a peer that opens while another stops', async () => {
+    const app = await signalled(`
+      const stop = peer.stop.bind(peer)
+      const closeSlowly = () => new Promise((resolve) => setTimeout(resolve, 1_000))
+      peer.stop = async () => {
+        await createPeer({
+          cluster: '${uniqueCluster('late')}',
+          discovery: { lan: false },
+          stopOnSignal: { afterDrain: [() => console.log('closes'), closeSlowly] },
+        })
+        await stop()
+      }
+      await untilSignal()`)
+    assert.deepEqual(await app.ends(), bySignal, app.output)
+    assert.equal(app.output.match(/^closes$/gm)?.length, 1, app.output)
+  })
+
   it('is not ready while it only drains', async () => {
     const app = await signalled(`await lock(peer, 'job').run(async () => {
       await untilSignal()

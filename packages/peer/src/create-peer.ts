@@ -99,7 +99,10 @@ async function create(
       const isLeaving = () => leaveSignal?.hasArrived(signal) === true
       retirements.set(peer, isLeaving)
       const extras = { closers, isLeaving, warn }
-      stopping = drainThenStop(peer, stopOptions, ended.promise, isForGood, extras).catch(() => {})
+      // The listener calls this twice for a peer that has opened during the shutdown.
+      stopping ??= drainThenStop(peer, stopOptions, ended.promise, isForGood, extras).catch(
+        () => {},
+      )
       return stopping
     }
     signalStop?.started({ stop, warn })

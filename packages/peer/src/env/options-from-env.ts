@@ -82,10 +82,13 @@ interface Use {
 export function optionsFromEnv(env: Environment | undefined, use: Use): EnvOptions
 export function optionsFromEnv(env?: Environment): Partial<PeerOptions>
 export function optionsFromEnv(
-  env: Environment = process.env,
+  source: Environment = process.env,
   use: Use = {},
 ): Partial<PeerOptions> {
-  const { required, script } = checkedUse(env, use)
+  // A validated environment, such as envalid's, throws for a name that it lacks.
+  const env = Object.fromEntries(Object.entries(source))
+  // As the callback of `map()`, this function gets an index.
+  const { required, script } = checkedUse(env, typeof use === 'number' ? {} : use)
   const variables = variablesIn(env)
   for (const [name, text] of variables) {
     const slip = name in rows ? slipInValue(name, text) : slipInName(name, peerVariables)

@@ -321,6 +321,17 @@ describe('optionsFromEnv', () => {
     assert.deepEqual(read({}, { required: false }), {})
   })
 
+  it("accepts an environment that throws for a name that it lacks, as envalid's does", () => {
+    const get = (target, name) => target[name] ?? assert.fail(`${String(name)} is not found`)
+    const env = new Proxy({ QUORATE_CLUSTER: 'orders' }, { get })
+    assert.deepEqual(optionsFromEnv(env), { cluster: 'orders' })
+  })
+
+  it('is a callback for map(), whose second argument is an index', () => {
+    const envs = [{ QUORATE_NAME: 'a' }, { QUORATE_NAME: 'b' }]
+    assert.deepEqual(envs.map(optionsFromEnv), [{ name: 'a' }, { name: 'b' }])
+  })
+
   it('refuses a second argument that would require nothing', () => {
     assert.throws(() => optionsFromEnv({ required: true }), { message: /^env must be .*process/ })
     assert.throws(() => read({}, { require: true }), { message: /did you mean 'required'/ })
