@@ -65,7 +65,8 @@ export class ZoneBackoff {
   }
 
   onVoters(ids: readonly PeerId[], voterOf: (id: PeerId) => Voter, now: Instant): void {
-    const removed = this.#ids.filter((id) => !ids.includes(id)).map(voterOf)
+    const former = this.#ids.map(voterOf)
+    const removed = former.filter(({ id }) => !ids.includes(id))
     const hasGrown = ids.length === this.#ids.length + 1
     this.#ids = ids
     const voters = ids.map(voterOf)
@@ -75,6 +76,9 @@ export class ZoneBackoff {
     // A clean stop is no failure, and an outage counts once.
     for (const { zone, hasLeft, isLeaving, isRetiring } of removed) {
       if (zone === undefined || hasLeft || isLeaving || isRetiring) continue
+      // Nor is the end of a swap, in which the crowded zone gives up a vote.
+      const size = former.filter((one) => one.zone === zone).length
+      if (former.length > fewestTolerant && 2 * size >= former.length) continue
       const { count, hasTaken } = this.#lossesOf(zone, now)
       if (hasTaken) this.#losses.set(zone, { count: count + 1, at: now, hasTaken: false })
     }

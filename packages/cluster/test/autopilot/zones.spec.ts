@@ -52,6 +52,22 @@ describe('the wait of a zone, in seconds', () => {
     assert.deepEqual([waitOf(3), waitOf(4)], [5, 5])
   })
 
+  it('does not grow when the zone has a majority and gives a vote to another', () => {
+    const backoff = new ZoneBackoff(lanTiming)
+    const voterOf = (id) => ({ id, zone: { a: 1, b: 2, c: 3 }[id[0]] })
+    for (const ids of [
+      'a1 a2 a3 b1',
+      'a1 a2 a3 b1 b2',
+      'a1 a2 b1 b2',
+      'a1 a2 b1 b2 b3',
+      'a1 a2 b1 b2 b3 c1',
+      'a1 a2 b1 b2 c1',
+    ]) {
+      backoff.onVoters(ids.split(' '), voterOf, 0)
+    }
+    assert.equal(backoff.hasWaited(2, 0, 5_000), true)
+  })
+
   it('is remembered for a bounded number of zones', () => {
     const { takeAndLose, waitOf } = setUp()
     const zones = Array.from({ length: 640 }, (_, i) => i + 3)
