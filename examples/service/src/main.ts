@@ -6,14 +6,15 @@ import { counter, lock, queue } from 'quorate/recipes'
 
 const log = (fields = {}, message = '') => console.log(message, fields)
 const server = createServer()
+const options = optionsFromEnv(process.env, { required: process.env.NODE_ENV === 'production' })
 export const peer = await createPeer({
   cluster: 'orders',
   bootstrap: 'auto',
   logger: { debug() {}, info: log, warn: log, error: log },
   releaseOnExit: true,
   stopOnSignal: { close: [server], leaveOn: 'SIGUSR2' },
-  worker: process.env.QUORATE_TIMING === 'datacenter',
-  ...optionsFromEnv(process.env, { required: process.env.NODE_ENV === 'production' }),
+  worker: options.timing === 'datacenter',
+  ...options,
 })
 peer.on('fatal', () => process.exit(1)) // your supervisor restarts the process
 const health = healthChecks(peer)

@@ -1,7 +1,7 @@
 /** A page of the manual creates its `peer` once, and its later samples assume it. */
 
 const bringsItsOwn = /createPeer|createTestCluster|(const|using) peer\b|peer: Peer/
-const creation = /^const peer = await createPeer\(.*\)\n(await peer\.ready\(\)\n)?/gm
+const creation = /^const peer = await createPeer\(.*\)(?: \/\/ .*)?\n(await peer\.ready\(\)\n)?/gm
 
 /** The sample as a whole program. If it assumes a peer, it gets the last one that the page created above it. */
 export function withAssumedPeer(code: string, textAbove: string): string {

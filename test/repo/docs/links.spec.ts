@@ -58,9 +58,12 @@ describe('links in the documentation', () => {
     assert.deepEqual(links.filter(isBroken), [])
   })
 
-  it('lead from the index to every page of the manual', () => {
+  it('lead from the indexes to every page of the manual', () => {
     const index = 'docs/README.md'
     const linked = [index, ...linksOf(index).map(({ path }) => path)]
+    for (const other of ['docs/explanation/README.md', 'docs/lan.md', 'docs/zookeeper.md']) {
+      if (linked.includes(other)) linked.push(...linksOf(other).map(({ path }) => path))
+    }
     const missing = pages.filter((page) => page.startsWith('docs/') && !linked.includes(page))
     assert.deepEqual(missing, [])
   })

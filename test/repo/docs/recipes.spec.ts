@@ -4,7 +4,7 @@ import * as recipes from 'quorate/recipes'
 import { readAll } from './markdown.ts'
 
 const recipePages = [
-  'docs/reference/recipes.md',
+  'docs/reference/{recipes,locks,schedules,queues}.md',
   'docs/how-to/{use-locks,process-a-queue,run-a-job-once,split-work-into-shards,limit-a-rate,live-configuration}.md',
 ]
 

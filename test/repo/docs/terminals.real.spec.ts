@@ -27,9 +27,9 @@ describe('pages with several terminals', function () {
     followReadme(process.execPath, folder))
 
   for (const order of ['at once', 'one after another']) {
-    describe(`the README, in three terminals that start ${order}:`, () => {
-      function runThrice(words, check) {
-        const program = saveProgram('README.md', words, folder)
+    describe(`in three terminals that start ${order}:`, () => {
+      function runThrice(page, words, check) {
+        const program = saveProgram(page, words, folder)
         return withTerminals(process.execPath, async (start) => {
           const terminals = []
           while (terminals.length < 3) {
@@ -43,8 +43,8 @@ describe('pages with several terminals', function () {
         })
       }
 
-      it('the processes take turns with the lock, and exit', () =>
-        runThrice('lock(', async (terminals) => {
+      it("the README's processes take turns with the lock, and exit", () =>
+        runThrice('README.md', 'lock(', async (terminals) => {
           for (const { child, closed, lines } of terminals) {
             await until('the process exits', () => child.exitCode !== null, 60_000)
             assert.deepEqual(await closed, [0, null])
@@ -57,7 +57,7 @@ describe('pages with several terminals', function () {
         }))
 
       it("all get the leader's reply, and the other two its broadcasts", () =>
-        runThrice('.broadcast(', async (terminals) => {
+        runThrice('docs/how-to/elect-a-leader.md', '.broadcast(', async (terminals) => {
           for (const terminal of terminals) await untilPrinted(terminal, "{ job: 'resize' }")
           const heard = (news) =>
             terminals.filter(({ lines }) => lines.filter((line) => line === news).length >= 2)

@@ -34,6 +34,7 @@ const pipelined = 'writes, a client per peer, window 256'
 const write = 'writes, one client at a follower, window 1, p50'
 const lock = 'a lock acquired and released, p50'
 const idleMemory = 'memory of a peer, idle, on average'
+const loadedMemory = 'memory of a peer, at the end of writes at window 256, on average'
 const others: readonly SystemName[] = ['ZooKeeper', 'etcd']
 const setupTitles: Record<Setup, string> = {
   evidence: 'crash evidence',
@@ -96,10 +97,7 @@ export const operationHeadlines: readonly Headline[] = [
     title: 'Warm start → first write',
     isUnstable: true,
   },
-  {
-    label: 'memory of a peer, at the end of writes at window 256, on average',
-    title: 'Memory per process under load',
-  },
+  { label: loadedMemory, title: 'Memory per process under load' },
   {
     label: 'memory of a server, at the end of writes at window 256, on average',
     title: 'Memory of quorate serve under load',
@@ -128,6 +126,7 @@ export const readmeHeadlines: readonly Headline[] = [
   { label: write, title: 'One write' },
   { label: lock, title: 'Lock and unlock' },
   { label: idleMemory, title: 'Idle memory per process' },
+  { label: loadedMemory, title: 'Memory per process under load' },
 ]
 
 export function isHeadline({ label }: { readonly label: string }): boolean {
@@ -184,7 +183,7 @@ export function failoverCells(all: readonly Measured[]): string[][] {
   return [...signalled, ...further]
 }
 
-/** The rows of the README's failover table: a follower and a leader with the guides' options, and the others. */
+/** The rows of the README's failover table: a follower, a leader, and the other systems. */
 export function deathCells(all: readonly Measured[]): string[][] {
   const withLan = (failure: Failure) => labelOf(failure, 'lan')
   const deaths = {

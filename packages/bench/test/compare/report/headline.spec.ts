@@ -104,7 +104,7 @@ describe('comparison benchmark: headline figures', () => {
     ])
   })
 
-  it("takes the README's failover from the rows with the options of the guides", () => {
+  it("takes the README's failover from the rows with the options that it names", () => {
     const numbered = figures.map((figure, i) => ({ figure, samples: { quorate: [i] } }))
     const labels = deathCells(numbered)
       .flatMap((cells) => cells.slice(1, 3))
