@@ -1,0 +1,56 @@
+import assert from 'node:assert/strict'
+import { posix } from 'node:path'
+import { pages, read, section } from './markdown.ts'
+import { path } from './path.ts'
+import { blocksOf } from './terminals.ts'
+
+function linkedFrom(page, text) {
+  const targets = [...text.matchAll(/\]\(([^)#]+)/g)]
+  return targets.map(([, target]) => posix.join(posix.dirname(page), target))
+}
+
+describe('the path from the README to production', () => {
+  it('comes first in the index, and in the README before its first section', () => {
+    const index = read('docs/README.md')
+    const [first] = /^## .*$/m.exec(index)
+    assert.deepEqual(linkedFrom('docs/README.md', section(index, first)), path)
+    const [top] = read('README.md').split('\n## ')
+    assert.deepEqual(linkedFrom('README.md', top.trim().split('\n').at(-1)), path.slice(1))
+  })
+
+  it('links each page to the next', () => {
+    const next = path.slice(0, -1).flatMap((page) => {
+      const [line = ''] = /^Next: .*\n$(?!\n|.)/m.exec(read(page)) ?? []
+      return linkedFrom(page, line)
+    })
+    assert.deepEqual(next, path.slice(1))
+  })
+
+  it('has at most 6,500 words', () => {
+    const words = path.flatMap((page) => read(page).trim().split(/\s+/))
+    assert.ok(words.length <= 6_500, `${words.length} words; move special cases to the reference`)
+  })
+
+  it('counts in seconds, not in safety periods', () => {
+    assert.deepEqual(
+      path.filter((page) => read(page).includes('safety period')),
+      [],
+    )
+  })
+
+  it("has only commands in the README that the tour's and the tarball's tests run", () => {
+    const lines = blocksOf('README.md', /^sh$/).flatMap((block) => block.split('\n'))
+    const others = lines.filter((line) => !/^npm (start|test) +#|npm install .*my-app/.test(line))
+    assert.deepEqual(others, [])
+  })
+})
+
+describe('the samples of the manual', () => {
+  it('leave the secret, the seeds and the disk of a deployment to optionsFromEnv', () => {
+    const byHand = /process\.env\.(QUORATE_|HOST_IP)|^ *(secret|discovery: \{ seeds):/m
+    const guides = pages.filter((page) => /^(README\.md|docs\/(how-to|tutorial)\/)/.test(page))
+    const hasOwnStart = (page) =>
+      blocksOf(page, /^(ts|js|typescript)\b/).some((code) => byHand.test(code))
+    assert.deepEqual(guides.filter(hasOwnStart), [])
+  })
+})
