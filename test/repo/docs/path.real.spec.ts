@@ -18,11 +18,12 @@ const [alone, createSecret, inProduction, ...commands] = path
   .slice(1)
   .flatMap((page) => blocksOf(page, /^sh$/))
 
+const commandUrl = pathToFileURL(resolve('packages/quorate/src/cli/main.ts'))
 /** The installed command. It waits longer, and leaves out the checks that a busy machine fails. */
 const command = `
 process.argv.push('--timeout', '30s')
 if (process.argv[2] === 'doctor') process.argv.push('--skip', 'stalls,syncs,clocks')
-import('${pathToFileURL(resolve('packages/quorate/src/cli/main.ts'))}')
+import(${JSON.stringify(commandUrl)})
 `
 /** Unlike the real `npx`, this never asks the registry. */
 const npx = 'npx() { node "node_modules/.bin/$@"; }'
