@@ -2,7 +2,7 @@ import assert from 'node:assert/strict'
 import type { Clock } from '@quorate/kernel'
 import { AuthProber } from '../../src/auth/auth-probe.ts'
 
-function setUp(heard: readonly string[] = [], hasHeardOthers = false) {
+function setUp(heard: readonly string[] = [], hasHeardOthers = false, isLocal = false) {
   let now = 0
   const timers: { at: number; callback: () => void }[] = []
   const clock: Clock = {
@@ -19,8 +19,9 @@ function setUp(heard: readonly string[] = [], hasHeardOthers = false) {
   const done: (() => void)[] = []
   const authProber = new AuthProber({
     clock,
+    isLocal,
     isHeard: (address) => heard.includes(address),
-    hasHeard: () => hasHeardOthers,
+    hasHeard: () => hasHeardOthers || heard.includes('other:1'),
     probe: (address) => {
       probed.push(address)
       return new Promise<void>((resolve) => done.push(resolve))
@@ -98,6 +99,18 @@ describe('the authentication prober', () => {
     done.shift()?.()
     await new Promise(setImmediate)
     assert.deepEqual(probed, ['a:1', 'a:2'])
+  })
+
+  it('waits longer on one machine if another peer is heard during the short wait', () => {
+    const heard: string[] = []
+    const { authProber, probed, pass } = setUp(heard, false, true)
+    authProber.discovered('a:1')
+    heard.push('other:1')
+    pass(200)
+    pass(4_799)
+    assert.deepEqual(probed, [])
+    pass(1)
+    assert.deepEqual(probed, ['a:1'])
   })
 
   it('limits concurrent probes and tracked addresses', async () => {
