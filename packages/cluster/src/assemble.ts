@@ -32,7 +32,7 @@ import type { BootsOptions } from './connections/boots.ts'
 import { Connections } from './connections/connections.ts'
 import { keepAliveCarrier } from './connections/keep-alive-carrier.ts'
 import { LeaderFirst } from './connections/leader-first.ts'
-import { pathWatch } from './connections/path-watch.ts'
+import { PathWatch } from './connections/path-watch.ts'
 import { ProbeSavings } from './connections/probe-savings.ts'
 import { VoterHints } from './connections/voter-hints.ts'
 import type { ClusterOptions } from './contract/cluster.ts'
@@ -177,7 +177,7 @@ export function assemble(ports: Ports, options: ClusterOptions, former?: Assembl
     keepAliveCarrier(parts),
     ...exitReaders(parts, inbox, ports, options),
     ...lifelines.all,
-    pathWatch(parts),
+    new PathWatch(parts),
     options.limitsPlan && new LimitsPlanner(parts, options.limitsPlan),
     new SettingsChanges(parts, hints),
     recoveries,
@@ -240,6 +240,7 @@ function beforeDials(
   isReplica: boolean,
 ): (Component | undefined)[] {
   return [
+    parts.connections.held,
     leaderTag(parts),
     statusPublisher(parts),
     isReplica ? undefined : new LeaderFirst(parts, holder),

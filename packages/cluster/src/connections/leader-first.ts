@@ -151,7 +151,7 @@ export class LeaderFirst implements Component {
     this.#enter('linking', now + Math.max(minLinkingMs, 6 * timing.roundMs))
     // In a large cluster, these dials would be spare now that the leader is known.
     for (const voter of state.configuration?.voters ?? []) {
-      if (voter !== id) connections.demandInTurn(voter, 'needed', now)
+      if (voter !== id) connections.demand(voter, 'awaited', now)
     }
   }
 

@@ -29,6 +29,7 @@ export class ProbeSavings implements Component {
 
   onFrame(from: PeerId, now: Instant): void {
     const { membership, context } = this.#parts
+    if (membership.awaitsPacket) context.to('membership', { type: 'vouched', peer: from })
     const peer = membership.skippableProbe(now)
     if (peer === undefined || (peer !== from && !this.#watches(from, peer))) return
     context.to('membership', { type: 'vouched', peer })

@@ -165,7 +165,7 @@ export class LifelineWatcher implements Component {
     for (const token of [pair.token, trialToken]) {
       if (token) context.push({ type: 'lifelines', action: { type: 'watch', token, holder } })
     }
-    if (!connections.isDirect(peer)) connections.demandInTurn(peer, 'spare', now)
+    if (!connections.isDirect(peer)) connections.demand(peer, 'upkeep', now)
   }
 
   #onConfirmation(peer: PeerId, claimed: LifelinePair, now: Instant): void {

@@ -21,7 +21,7 @@ export function demandLinks(
   for (const channel of channels) {
     const isUntried = missing.includes(channel) && !channel.hasDialFailed
     const isNeeded = isUntried && isCalm && (areFew || channel.inflow.owesAck)
-    connections.demandInTurn(channel.peer, isNeeded ? 'needed' : 'spare', now)
+    connections.demand(channel.peer, isNeeded ? 'awaited' : 'upkeep', now)
   }
   return missing.some(({ peer }) => connections.awaitsTurn(peer))
 }

@@ -408,8 +408,8 @@ export class Messenger implements Component {
       const isAwaited = outflow.directBatches > 0 || (inflow.isAckDue && load.isBusy)
       const isStopping = this.#lingersUntil !== undefined
       // An urgent demand alone leaves a wanted link spare.
-      connections.demandInTurn(peer, isAwaited || isStopping ? 'needed' : 'spare', now)
-      if (isStopping) connections.demandInTurn(peer, 'urgent', now)
+      connections.demand(peer, isAwaited || isStopping ? 'awaited' : 'upkeep', now)
+      if (isStopping) connections.demand(peer, 'frame', now)
       return
     }
     const isSmall =

@@ -18,7 +18,7 @@ function joiner({ timing = lanTiming, hasUrgentWork = false, lifelines = undefin
       load: { hasUrgentWork },
       connections: {
         isDirect: () => true,
-        demandInTurn: (voter) => seen.dials.push(voter),
+        demand: (voter) => seen.dials.push(voter),
         sendAdminDirectly: (voter) => seen.probes.push(voter),
       },
       context: {

@@ -43,8 +43,8 @@ describe('Links', () => {
   for (const urgency of ['needed', 'spare'] as const) {
     it(`gives a ${urgency} link its turn while the dials to twenty other peers keep timing out`, () => {
       const { known } = makeLinks()
-      const urgencyOf = () => urgency
-      const links = new Links({ memberOf: () => known.member, bootOf: () => 1, urgencyOf })
+      const policy = { ofWanted: () => urgency, mayDial: () => true, mayClose: () => true }
+      const links = new Links({ memberOf: () => known.member, bootOf: () => 1, policy })
       const wanted = new Set([...Array.from({ length: 20 }, (_, i) => `silent-${i}`), 'last'])
       const timeouts = new Map<string, number>()
       for (let now = 0; now < 30_000 && !timeouts.has('last'); now += 10) {

@@ -53,7 +53,8 @@ export class PacketSender {
 
   /** A ping that will probably be lost. It carries no gossip, which is sent only so many times. */
   barePing(to: Recipient & { readonly id: PeerId }, sequence: number): void {
-    const header = this.#header({ type: 'ping', sequence, target: to.id, introduce: false })
+    const ping = { type: 'ping', sequence, target: to.id, introduce: false } as const
+    const header = this.#header(to.isByStream ? { ...ping, byDatagram: true } : ping)
     this.#options.emit(to, encode({ ...header, updates: [] }))
   }
 

@@ -22,6 +22,8 @@ export interface SwimProbe {
   readonly unheardRelays: Set<PeerId>
   /** How many relays were asked. */
   relays: number
+  /** Whether it repeats a probe that may have been lost in an outage. */
+  readonly isRepeat: boolean
 }
 
 /** A probe fails after this many timeouts, however long the probe interval is. */
@@ -39,7 +41,7 @@ export class SwimProber {
   }
 
   /** Starts a probe with timeouts scaled by `multiplier`. Returns false if too many are pending. */
-  start(target: PeerId, sequence: number, now: Instant, multiplier = 1): boolean {
+  start(target: PeerId, sequence: number, now: Instant, multiplier = 1, isRepeat = false): boolean {
     if (this.#probes.size >= maxProbes) return false
     const { probeTimeoutMs: timeoutMs, probeIntervalMs } = this.#pace
     const periodMs = Math.max(2 * timeoutMs, Math.min(probeIntervalMs, maxTimeouts * timeoutMs))
@@ -51,6 +53,7 @@ export class SwimProber {
       failAt: now + multiplier * periodMs,
       unheardRelays: new Set(),
       relays: 0,
+      isRepeat,
     })
     return true
   }
@@ -106,6 +109,13 @@ export class SwimProber {
     for (const probe of this.#probes.values()) if (probe.failAt <= now) failed.push(probe)
     for (const { sequence } of failed) this.#probes.delete(sequence)
     return failed
+  }
+
+  /** Removes all probes, and returns their targets. */
+  takeAll(): PeerId[] {
+    const targets = [...this.#probes.values()].map(({ target }) => target)
+    this.#probes.clear()
+    return targets
   }
 
   /** Extends all deadlines by the time this peer was stalled and could not receive acks. */

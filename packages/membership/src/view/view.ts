@@ -79,6 +79,8 @@ export interface Report {
   readonly isCrash: boolean
   /** Whether a peer other than the accuser has passed it on. @default false */
   readonly isSecondHand?: boolean
+  /** When this peer's probe failed, if it has held the report back. @default now */
+  readonly since?: Instant
 }
 
 /** Keeps forged members from exhausting memory. */
@@ -193,10 +195,10 @@ export class View {
    * only slow would get more work with every member of the group.
    */
   suspectMember(member: Member, by: Report, now: Instant): void {
-    const { accuser, isCrash, isSecondHand = false } = by
+    const { accuser, isCrash, isSecondHand = false, since = now } = by
     const known = this.table.get(member.id)
     const running = known?.member.incarnation === member.incarnation ? known.suspicion : undefined
-    const suspicion = running ?? this.#newSuspicion(now)
+    const suspicion = running ?? this.#newSuspicion(since, now)
     if (!suspicion.addReporter(accuser, isCrash)) return
     const suspect: Member = { ...member, status: 'suspect' }
     const update: Update = { member: suspect, accuser, isCrash }
@@ -271,12 +273,12 @@ export class View {
     if (isSettled) this.#becomeDead(member, now)
   }
 
-  #newSuspicion(now: Instant): Suspicion {
+  #newSuspicion(startedAt: Instant, now: Instant): Suspicion {
     const pace = this.#pace
     const size = this.table.liveOthers + 1
     const shortestMs = shortestSuspicionMs(size, pace) * this.#loadFactor(now)
     return new Suspicion({
-      startedAt: now,
+      startedAt,
       shortestMs,
       longestMs: shortestMs * pace.suspicionStretch,
       // Neither the suspect nor this peer confirms.

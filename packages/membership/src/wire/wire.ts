@@ -43,6 +43,8 @@ export type Message =
       readonly target: PeerId
       /** Asks for the target's own record, because the sender does not know it yet. */
       readonly introduce: boolean
+      /** Asks for the ack by datagram. Earlier releases answer over their own link. */
+      readonly byDatagram?: boolean
     }
   | {
       readonly type: 'ack'
@@ -93,7 +95,12 @@ const statusOfWire: Readonly<Record<string, MemberStatus>> = {
 }
 
 const messages = new MessageTable<Message>({
-  ping: { sequence: isCount, target: isId, introduce: isAnyValue },
+  ping: {
+    sequence: isCount,
+    target: isId,
+    introduce: isAnyValue,
+    byDatagram: optionalField(isAnyValue, false),
+  },
   ack: { sequence: isCount, target: isId, asks: optionalField(isCount, 0) },
   nack: { sequence: isCount, target: isId },
   'ping-request': { sequence: isCount, target: isId, address: isAddress },

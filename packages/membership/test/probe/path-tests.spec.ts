@@ -60,4 +60,58 @@ describe('a test of a path', () => {
     for (let i = 0; i < 100; i++) tests.start(`p${i}`, 4_000, 0)
     assert.equal(pings.filter((way) => way === 'link').length, 16)
   })
+
+  it('starts a waiting test when another has ended', () => {
+    const { tests, pings } = silentUntil(0)
+    for (let i = 0; i < 100; i++) tests.start(`p${i}`, 4_000, 0)
+    tests.onAck('b', 0, 1)
+    assert.ok(tests.deadline() <= 1)
+    tests.tick(1)
+    assert.equal(pings.filter((way) => way === 'link').length, 17)
+  })
+
+  it('gives a link that was held back during a cut-off two round trips', () => {
+    const { tests, pings } = silentUntil(300)
+    tests.onAck('b', 4, 301)
+    tests.restart(301)
+    for (const now of [301, 400]) {
+      assert.deepEqual(tests.tick(now), [])
+      tests.onAck('b', pings.length - 1, now + 90)
+    }
+    assert.deepEqual(tests.tick(515), ['b'])
+  })
+})
+
+describe('a test of a path on which no datagram is lost', () => {
+  function answered(patienceMs: number) {
+    const pings: string[] = []
+    const tests = new PathTests((_, isByStream) => pings.push(isByStream ? 'link' : 'datagram') - 1)
+    tests.start('b', 4_000, 0, patienceMs)
+    tests.tick(0)
+    tests.onAck('b', 1, 1)
+    return { tests, pings }
+  }
+
+  it('reports the link if a datagram is answered again when the patience has run out', () => {
+    const { tests, pings } = answered(600)
+    assert.equal(tests.deadline(), 600)
+    assert.deepEqual(tests.tick(600), [])
+    assert.deepEqual(pings, ['link', 'datagram', 'link', 'datagram'])
+    tests.onAck('b', 3, 601)
+    assert.deepEqual(tests.tick(626), ['b'])
+  })
+
+  it('reports nothing if either ping over the link is answered', () => {
+    for (const sequence of [0, 2]) {
+      const { tests } = answered(600)
+      tests.tick(600)
+      tests.onAck('b', 3, 601)
+      tests.onAck('b', sequence, 602)
+      assert.equal(tests.deadline(), undefined)
+    }
+  })
+
+  it('reports nothing if the link may need longer than the test lasts', () => {
+    assert.equal(answered(5_000).tests.deadline(), undefined)
+  })
 })

@@ -118,9 +118,12 @@ export class SingleMachine {
     this.now = end
   }
 
-  /** Runs while all members except `silent` answer pings. */
+  /** Runs while all members except `silent` answer pings. As relays, they reach no member. */
   runAnswering(forMs: number, silent: readonly number[] = []): void {
-    this.run(forMs, ({ packet: { message } }) => {
+    this.run(forMs, ({ to, packet: { message } }) => {
+      const relay = Number(to.split(':')[1]) - 8_000
+      if (message.type === 'ping-request' && !silent.includes(relay))
+        this.hear(relay, { type: 'nack', sequence: message.sequence, target: message.target })
       if (message.type !== 'ping') return
       const n = Number(message.target.slice(1))
       const { sequence, target } = message

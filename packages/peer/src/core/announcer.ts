@@ -73,7 +73,7 @@ export class Announcer {
     this.#log(
       'warn',
       fields,
-      `${text}; the cause is overload, so give the peers more CPU, or use a slower timing preset`,
+      `${text}; the cause is overload, so unless the network has just had an outage, give the peers more CPU, or use a slower timing preset`,
     )
   }
 

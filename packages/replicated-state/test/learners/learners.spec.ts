@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { lanTiming } from '@quorate/kernel'
 import { maxLearners } from '../../src/index.ts'
-import { Learners } from '../../src/learners/learners.ts'
+import { Learners, registrationMs } from '../../src/learners/learners.ts'
 
 describe('Learners', () => {
   it('refuses new learners while the table is full', () => {
@@ -11,7 +11,7 @@ describe('Learners', () => {
     for (let i = 0; i < maxLearners; i++) assert.ok(follow(i, i === 0 ? 0 : 1_000))
     assert.ok(!follow(maxLearners, 1_000))
     assert.ok(follow(1, 1_000), 'a registered learner can renew')
-    learners.prune(60 * lanTiming.beatMs, [])
-    assert.ok(follow(maxLearners, 60 * lanTiming.beatMs))
+    learners.prune(registrationMs(lanTiming), [])
+    assert.ok(follow(maxLearners, registrationMs(lanTiming)))
   })
 })

@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict'
 import type { Term } from '@quorate/kernel'
 import type { Entry, Operation, StateEffect, StateMark, StateMessage } from '../../src/index.ts'
+import { registrationMs } from '../../src/learners/learners.ts'
 import { maxPublishedEntryBytes, targetPublishedBytes } from '../../src/limits.ts'
 import { encodeEntry } from '../../src/wire/entry-codec.ts'
 import { Bench, cluster, noop, sent, wideWindows } from '../support/harness.ts'
@@ -63,7 +64,7 @@ describe('a leader with pubsub', () => {
     bench.commitAll()
     assert.equal(published(bench.all).length, 1)
     bench.all.length = 0
-    bench.step({ type: 'tick' }, 60 * timing.beatMs)
+    bench.step({ type: 'tick' }, registrationMs(timing))
     bench.write()
     bench.commitAll()
     assert.deepEqual(published(bench.all), [])

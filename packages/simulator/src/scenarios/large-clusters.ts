@@ -13,18 +13,19 @@ export type Begin = Parameters<Scenario['run']>[0]
 export const large: Setting = { voters: 5, keysPerTurn: 4_096, partBytes: 1_048_576 }
 
 /** Starts voters and then learners, and waits until all links are open and all gossip is over. */
-export function grow(begin: Begin, size: number, voters = 5) {
-  const script = begin({ ...large, expect: voters, voters, store: 'memory' })
+export function grow(begin: Begin, size: number, voters = 5, setting: Setting = {}) {
+  const script = begin({ ...large, expect: voters, voters, store: 'memory', ...setting })
   countTraffic(script)
-  script.bootstrap()
+  script.startMany(voters, { hasBootstrap: true })
+  script.settle(30_000)
   const learners = script.startMany(size - voters, { hasBootstrap: false })
   awaitSessions(script)
   script.run(3_000)
   return { script, learners }
 }
 
-/** Counts the marks `datagram`, `dial` and `frame FROM TO` for the peers that start from now on. */
-function countTraffic({ simulation }: Script): void {
+/** Counts the marks `datagram`, `dial`, `dial FROM` and `frame FROM TO` for the peers that start from now on. */
+export function countTraffic({ simulation }: Script): void {
   const { datagrams, links } = simulation
   const [datagramsOf, linksOf] = [datagrams.port.bind(datagrams), links.port.bind(links)]
   datagrams.port = (process) => ({
@@ -37,6 +38,7 @@ function countTraffic({ simulation }: Script): void {
     const port = linksOf(...given)
     const connect: typeof port.connect = (peer, address) => {
       simulation.count('dial')
+      simulation.count(`dial ${given[0].id}`)
       port.connect(peer, address)
     }
     const send: typeof port.send = (peer, bytes) => {
@@ -47,11 +49,16 @@ function countTraffic({ simulation }: Script): void {
   }
 }
 
-/** Replicas of one host, which start within a second and write nothing. */
-export function replicasOf(begin: Begin, timing: Timing, count: number): Script {
+/** Replicas, by default of one host, which start within a second and write nothing. */
+export function replicasOf(
+  begin: Begin,
+  timing: Timing,
+  count: number,
+  { kind = 'host', ...setting }: Setting & { readonly kind?: 'host' | 'external' } = {},
+): Script {
   const calm = { lagMs: 0, hasObserver: false, faultEveryMs: 0, faults: [] }
-  const auto = { ...calm, kind: 'host', replicas: count } as const
-  const script = begin({ ...large, auto, timing, store: 'memory' })
+  const auto = { ...calm, kind, replicas: count } as const
+  const script = begin({ ...large, auto, timing, store: 'memory', ...setting })
   const { world, simulation } = script
   const list = new SimulatedList(world, auto)
   simulation.list = list

@@ -31,6 +31,8 @@ export class DatagramNetwork {
   sent = 0
   lost = 0
   doubled = 0
+  /** Whether a firewall drops all datagrams. */
+  isBlocked = false
 
   constructor(world: World, topology: Topology, frames?: DatagramFrames) {
     this.#frames = frames
@@ -77,7 +79,7 @@ export class DatagramNetwork {
     if (frame !== undefined) this.#frames?.observe(from, frame)
     this.#recorded?.push(() => this.#transmit(from, to, bytes))
     this.sent++
-    if (this.#topology.isLost()) {
+    if (this.isBlocked || this.#topology.isLost()) {
       this.lost++
       return
     }

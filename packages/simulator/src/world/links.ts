@@ -21,6 +21,9 @@ const verifyTimeoutMs = 250
 /** After this time, the runtime ends a link whose writes get no answer. */
 const maxSilentMs = 9_000
 
+/** Linux first sends a lost packet again after this time, and doubles it with each further loss. */
+const firstRetransmissionMs = 220
+
 /** How long a kernel retransmits unacknowledged data after the process has closed the link. */
 const leftBehindMs = 60_000
 
@@ -45,6 +48,8 @@ interface Link {
   stalledSince: number
   /** The dialler has closed the link, but its kernel still sends the buffered data. */
   isLeftBehind: boolean
+  /** A firewall has forgotten the connection, and drops its packets for good. */
+  isForgotten?: boolean
   /** The frame of `sendLast`, which the other side holds back until a FIN. */
   last?: Uint8Array
 }
@@ -81,6 +86,8 @@ export class LinkNetwork {
   frames = 0
   /** The number of frames retransmitted after their link had closed. */
   framesLeftBehind = 0
+  /** Whether a stalled link resumes when Linux would, and not at a random time. */
+  backsOffLikeLinux = false
 
   constructor(options: LinkOptions) {
     this.#options = options
@@ -143,6 +150,12 @@ export class LinkNetwork {
   break(from: SimulatedProcess, peer: PeerId, by: 'remote' | 'local'): void {
     const link = this.#outbound.get(from)?.get(peer)
     if (link?.isOpen && !link.isDead) this.#end(link, by)
+  }
+
+  /** Silences the open links from and to a process, as a firewall does that has lost its table. New links work. */
+  forgetFlows(process: SimulatedProcess): void {
+    const outbound = this.#outbound.get(process)?.values() ?? []
+    for (const link of [...outbound, ...this.#linksTo(process)]) link.isForgotten = link.isOpen
   }
 
   /** Stops the gateway in front of a process: it closes the links and refuses new connections. */
@@ -292,7 +305,7 @@ export class LinkNetwork {
 
   #arrive(link: Link, to: SimulatedProcess, frame: Uint8Array): void {
     if (this.#world.now > link.arrivesUntil || !to.isAlive) return
-    const isCut = !this.#topology.carriesLinks(link.from.machine, to.machine)
+    const isCut = link.isForgotten || !this.#topology.carriesLinks(link.from.machine, to.machine)
     if (link.stalled.length > 0 || isCut) {
       if (link.isDead && !link.isLeftBehind) return
       link.stalled.push(frame)
@@ -330,6 +343,11 @@ export class LinkNetwork {
   /** TCP notices a healed path at its next retransmission, and those back off exponentially. */
   #retransmit(link: Link): void {
     const stalledMs = this.#world.now - link.stalledSince
+    if (this.backsOffLikeLinux) {
+      const losses = Math.ceil(Math.log2(stalledMs / firstRetransmissionMs + 1))
+      const resumesAt = link.stalledSince + firstRetransmissionMs * (2 ** losses - 1)
+      return void this.#world.at(Math.max(resumesAt, this.#world.now), () => this.#flush(link))
+    }
     const { leftBehind = 0 } = this.#options
     const isSlow = leftBehind > 0 && this.#world.chance(0.5)
     const waitsMs = this.#world.between(0, isSlow ? stalledMs : 200)
@@ -358,7 +376,7 @@ export class LinkNetwork {
     const { to } = link
     if (this.#world.now > link.arrivesUntil) this.#leftBehind.delete(link)
     if (link.isDead && !link.isLeftBehind) return
-    if (to === undefined || link.stalled.length === 0) return
+    if (to === undefined || link.stalled.length === 0 || link.isForgotten) return
     if (!this.#topology.carriesLinks(link.from.machine, to.machine)) return
     const frames = link.stalled.splice(0)
     if (link.isLeftBehind) this.framesLeftBehind += frames.length

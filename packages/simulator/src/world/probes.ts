@@ -56,6 +56,7 @@ export class SimulatedProber implements Prober {
     const { now } = this.#world
     const probe = { address, connectTimeoutMs, startedAt: now, reachedAt: now, isAccepted: false }
     this.#probes.set(address, probe)
+    this.#process.probed++
     this.#world.after(checkEveryMs, () => this.#check(probe))
   }
 

@@ -48,6 +48,8 @@ export class SimulatedProcess {
   readonly clock: SimulatedClock
   /** How many connections have reached this process, each with a handshake. */
   accepted = 0
+  /** How many addresses it has probed with a connection. */
+  probed = 0
   readonly #world: World
   readonly #stepped: (process: SimulatedProcess) => void
   #inbox: QueuedInput[] = []

@@ -5,6 +5,7 @@ import {
 } from '../../src/scenarios/election/leader-batches.ts'
 import { leaderKeepsStalling } from '../../src/scenarios/election/lost-leases.ts'
 import * as failover from '../../src/scenarios/network/large-failover.ts'
+import * as outages from '../../src/scenarios/network/outages.ts'
 import * as overload from '../../src/scenarios/network/overload.ts'
 import { runScenario, type Scenario } from '../../src/scenarios/scenario.ts'
 
@@ -106,6 +107,48 @@ export const measures = [
     find: 'connections.hasEnded(leader)',
     replace: 'false',
     scenario: failover.thirtyOnOneCore,
+  },
+  {
+    name: 'a peer that hears no member is cut off',
+    file: 'membership/src/probe/isolation.ts',
+    find: 'this.#isAnswered || !this.#hasDatagrams',
+    replace: 'true',
+    scenario: outages.shortOutageOfFifteen,
+  },
+  {
+    name: 'only the links that sessions need are replaced at once',
+    file: 'cluster/src/connections/path-watch.ts',
+    find: 'connections.policy.vitalPeers(this.#lastLeader, now >= this.#endingAt(), now)',
+    replace: '[...connections.wanted]',
+    scenario: outages.shortOutageOfFifteen,
+  },
+  {
+    name: 'idle links stay idle during an outage',
+    file: 'cluster/src/connections/held-frames.ts',
+    find: '!this.#membership.isCutOff ||',
+    replace: 'true ||',
+    scenario: outages.shortOutageOfFifteen,
+  },
+  {
+    name: 'a registration outlasts an outage',
+    file: 'replicated-state/src/learners/learners.ts',
+    find: 'now + registrationMs(this.#timing)',
+    replace: 'now + 60 * this.#timing.beatMs',
+    scenario: outages.shortOutageOfFifteen,
+  },
+  {
+    name: 'the census waits for the network',
+    file: 'cluster/src/auto/starter.ts',
+    find: 'if (this.#awaitsNetwork())',
+    replace: 'if (false)',
+    scenario: outages.shortOutageOnHost,
+  },
+  {
+    name: 'a silent link is replaced although no datagram was lost',
+    file: 'membership/src/probe/path-tests.ts',
+    find: 'test.patientUntil > test.endsAt',
+    replace: 'true',
+    scenario: outages.spareLinksAfterFirewall,
   },
   {
     name: 'membership slows down',

@@ -193,6 +193,10 @@ export var Ping;
                     w.uint32(24);
                     w.bool(obj.introduce);
                 }
+                if ((obj.byDatagram != null && obj.byDatagram !== false)) {
+                    w.uint32(32);
+                    w.bool(obj.byDatagram);
+                }
                 if (opts.lengthDelimited !== false) {
                     w.ldelim();
                 }
@@ -200,7 +204,8 @@ export var Ping;
                 const obj = {
                     sequence: 0,
                     target: '',
-                    introduce: false
+                    introduce: false,
+                    byDatagram: false
                 };
                 const end = length == null ? reader.len : reader.pos + length;
                 while (reader.pos < end) {
@@ -216,6 +221,10 @@ export var Ping;
                         }
                         case 3: {
                             obj.introduce = reader.bool();
+                            break;
+                        }
+                        case 4: {
+                            obj.byDatagram = reader.bool();
                             break;
                         }
                         default: {

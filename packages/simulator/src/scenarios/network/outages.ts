@@ -1,0 +1,198 @@
+/**
+ * A short outage, or a firewall that forgets its flows, costs no session and few handshakes (V1).
+ * Guards `PathWatch`, `DialPolicy` and `HeldFrames` in cluster/src/connections, and membership's `Isolation`.
+ */
+import { datacenterTiming, lanTiming, localTiming, wanTiming } from '@quorate/kernel'
+import type { SimulatedPeer } from '../../peer.ts'
+import { coldFailover } from '../../world/processor.ts'
+import {
+  awaitSessions,
+  type Begin,
+  countTraffic,
+  grow,
+  replicasOf,
+  shareTwoCores,
+} from '../large-clusters.ts'
+import type { Scenario } from '../scenario.ts'
+import type { Script } from '../script.ts'
+
+/** A real link is closed after this much silence (runtime/src/links/stall-detector.ts). */
+const linkBreakMs = 9_000
+
+/** One link with the leader in each direction, and at most those among five voters. */
+const maxDialsPerPeer = 2
+const voterLinks = 10
+
+const shortOutage = (size: number): Scenario => ({
+  name: `an outage of up to 2 s among ${size} peers on two cores costs no session and few dials`,
+  run: (begin) => {
+    for (const [seed, outageMs] of [600, 1_500, 2_000].entries()) {
+      const { script } = grow(begin, size, Math.min(size, 5), { seed: seed + 1, linkBreakMs })
+      checkShortOutage(script, outageMs)
+    }
+  },
+})
+
+export const shortOutages: readonly Scenario[] = [3, 6, 9, 12].map(shortOutage)
+export const shortOutageOfFifteen: Scenario = shortOutage(15)
+
+export const shortOutageOnHost: Scenario = {
+  name: 'an outage of 2 s among 15 replicas of a host costs no session and starts no census',
+  run: (begin) => {
+    const script = replicas(begin, 'host')
+    const probes = () => script.peers.map((peer) => script.runOf(peer).process.probed).join()
+    const before = probes()
+    checkShortOutage(script, 2_000)
+    script.check(probes() === before, 'no address was probed')
+  },
+}
+
+/** Without disks, the leader's permit rests on the list, and ends sessions sooner than their timeout. */
+export const shortOutageWithDns: Scenario = {
+  name: 'an outage of 2 s among 15 replicas with a DNS list and no disks costs no session',
+  run: (begin) => checkShortOutage(replicas(begin, 'external'), 2_000),
+}
+
+const presets = { datacenter: datacenterTiming, lan: lanTiming, local: localTiming, wan: wanTiming }
+
+export const longOutages: readonly Scenario[] = Object.entries(presets).flatMap(([name, timing]) =>
+  [9, 15].map((size) => ({
+    name: `with ${name}, the sessions of ${size} peers outlast an outage for most of their timeout`,
+    run: (begin: Begin) => {
+      const { script } = grow(begin, size, 5, { timing, linkBreakMs })
+      script.run(script.world.between(1, 1.2) * timing.sessionTimeoutMs)
+      checkSessionsOutlast(script, () => cutAll(script, 0.7 * timing.sessionTimeoutMs))
+    },
+  })),
+)
+
+export const forgottenFlows: readonly Scenario[] = (
+  ['a learner', 'a follower', 'the leader', 'all peers'] as const
+).map((whose) => ({
+  name: `sessions outlast a firewall that forgets the flows of ${whose}`,
+  run: (begin) => {
+    for (const size of [4, 15]) {
+      const { script, learners } = grow(begin, size, size > 5 ? 5 : 3, { linkBreakMs })
+      const leader = script.settle()
+      const forgotten = {
+        'a learner': learners.slice(0, 1),
+        'a follower': script.peers.filter((peer) => peer !== leader).slice(0, 1),
+        'the leader': [leader],
+        'all peers': script.peers,
+      }[whose]
+      shareTwoCores(script, coldFailover)
+      checkSessionsOutlast(script, () => {
+        for (const peer of forgotten)
+          script.simulation.links.forgetFlows(script.runOf(peer).process)
+      })
+    }
+  },
+}))
+
+/** The next failover needs the links that carried nothing important during the outage. */
+export const spareLinksAfterFirewall: Scenario = {
+  name: 'the links to the other voters work again some seconds after a firewall has forgotten them',
+  run: (begin) => {
+    const { script } = grow(begin, 9, 5, { linkBreakMs: 60_000 })
+    for (const peer of script.peers) script.simulation.links.forgetFlows(script.runOf(peer).process)
+    script.run(12_000)
+    const leader = script.settle()
+    script.crash(leader)
+    script.failover(leader, 200)
+    script.settle(200)
+  },
+}
+
+export const cutOffHolder: Scenario = {
+  name: 'a holder that hears no member gives up its session within the timeout, and dials none',
+  run: (begin) => {
+    const { script, learners } = grow(begin, 9, 5, { linkBreakMs })
+    const [holder] = learners as [SimulatedPeer]
+    script.isolate(holder)
+    script.run(500)
+    const dials = script.marks(`dial ${holder.id}`)
+    script.run(2_000)
+    script.check(script.marks(`dial ${holder.id}`) === dials, 'it has dialled no peer')
+    const { membership } = script.of(holder)
+    const areAlive = membership.members().every(({ status }) => status === 'alive')
+    script.check(areAlive, 'it suspects no member')
+    script.until('its session is over', () => !script.runOf(holder).host.isSessionHeld, 2_300)
+  },
+}
+
+/** A peer that hears no member cannot tell whether it is cut off or has survived the others. */
+export const loneSurvivors: readonly Scenario[] = (
+  [
+    [2, 2_700],
+    [3, 5_500],
+    [9, 17_000],
+  ] as const
+).map(([size, withinMs]) => ({
+  name: `the lone survivor of ${size} peers reports the others dead within ${withinMs} ms`,
+  run: (begin) => {
+    const { script } = grow(begin, size, size === 2 ? 1 : 3, { linkBreakMs })
+    const [survivor, ...others] = script.peers as [SimulatedPeer, ...SimulatedPeer[]]
+    for (const peer of others) script.pause(peer)
+    const { membership } = script.of(survivor)
+    const areDead = () => others.every(({ id }) => membership.get(id)?.status === 'dead')
+    script.check(script.simulation.until(areDead, withinMs), 'all are dead')
+  },
+}))
+
+export const blockedDatagrams: Scenario = {
+  name: 'peers whose datagrams are blocked from one moment on keep their sessions and find a frozen member',
+  run: (begin) => {
+    const { script, learners } = grow(begin, 9, 5, { linkBreakMs })
+    checkSessionsOutlast(script, () => {
+      script.simulation.datagrams.isBlocked = true
+    })
+    script.check(script.marks('dead-returned') === 0, 'no live member was declared dead')
+    const [frozen] = learners as [SimulatedPeer]
+    const { membership } = script.of(script.settle())
+    script.pause(frozen)
+    const isDead = () => membership.get(frozen.id)?.status === 'dead'
+    script.check(script.simulation.until(isDead, 8_000), 'the frozen member is dead')
+  },
+}
+
+function replicas(begin: Begin, kind: 'host' | 'external'): Script {
+  const script = replicasOf(begin, lanTiming, 15, { kind, linkBreakMs })
+  countTraffic(script)
+  awaitSessions(script)
+  script.run(8_000)
+  return script
+}
+
+function checkShortOutage(script: Script, outageMs: number): void {
+  shareTwoCores(script, coldFailover)
+  script.run(script.world.between(0, 1_000))
+  const before = script.marks('dial')
+  let suspects = 0
+  checkSessionsOutlast(script, () => {
+    cutAll(script, outageMs)
+    const views = script.peers.flatMap((peer) => script.of(peer).membership.members())
+    suspects = views.filter(({ status }) => status !== 'alive').length
+  })
+  const [dials, most] = [
+    script.marks('dial') - before,
+    maxDialsPerPeer * script.peers.length + voterLinks,
+  ]
+  script.check(dials <= most, `${outageMs} ms cost at most ${most} dials (${dials})`)
+  script.check(suspects === 0, `no member is suspected during the outage (${suspects})`)
+}
+
+function cutAll(script: Script, forMs: number): void {
+  script.simulation.links.backsOffLikeLinux = true
+  for (const peer of script.peers) script.isolate(peer)
+  script.run(forMs)
+  script.heal()
+}
+
+function checkSessionsOutlast(script: Script, fault: () => void): void {
+  const sessions = () => script.peers.map((peer) => script.of(peer).state.session?.handle)
+  const before = sessions()
+  fault()
+  script.run(2 * script.simulation.plan.timing.sessionTimeoutMs)
+  const lost = sessions().filter((handle, i) => handle === undefined || handle !== before[i]).length
+  script.check(lost === 0, `no session is lost (${lost} of ${before.length})`)
+}
