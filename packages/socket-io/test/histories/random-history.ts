@@ -1,14 +1,15 @@
 /** Random starts, stops, kills, stalls and cuts of replicas and emitters, with events in between. */
+import { generator } from './determinism.ts'
 import { World } from './world.ts'
 
 const steps = 30
 const maxProcesses = 6
 
-/** The seed chooses the steps. The peers' own timing differs from run to run. */
+/** The seed chooses the steps, and the peers' own random choices. */
 export async function randomHistory(seed) {
   const random = generator(seed)
   const pick = (list) => list[Math.floor(random() * list.length)]
-  const world = await World.start()
+  const world = await World.start(seed)
   // Every fourth history has no absence, so that any onLoss in it needs another reason.
   const awayMs = () =>
     seed % 4 === 0 ? 0 : pick([1_000, 3_000, 8_000, 8_000, 20_000, 45_000, 80_000])
@@ -43,15 +44,4 @@ export async function randomHistory(seed) {
   }
   await world.settle(90_000)
   return world
-}
-
-/** Returns numbers from 0 to below 1, by the multiplier of Park and Miller. */
-function generator(seed) {
-  let state = 1 + seed * 7_919
-  const next = () => {
-    state = (state * 48_271) % 2_147_483_647
-    return state / 2_147_483_647
-  }
-  next()
-  return next
 }

@@ -4,6 +4,7 @@ import { Peer } from '@quorate/peer'
 import { createTestCluster } from '@quorate/testing'
 import { Server } from 'socket.io'
 import { createAdapter, createEmitter } from '../../src/index.ts'
+import { makeDeterministic } from './determinism.ts'
 
 export class World {
   /** Each process has `startedAt`, `endedAt`, `isKilled`, `absences`, `got`, `losses` and `warnings`. */
@@ -14,10 +15,12 @@ export class World {
   cluster
   #returns = []
   #cutOff = new Set()
+  #restore
 
   /** The cluster's first peer has no server, and never fails. */
-  static async start() {
+  static async start(seed = 1) {
     const world = new World()
+    world.#restore = makeDeterministic(seed)
     const warn = ({ peer, topic }, text) =>
       topic && world.processes.find(({ name }) => name === peer).warnings.push(text)
     const logger = { debug() {}, info() {}, warn, error() {} }
@@ -123,7 +126,7 @@ export class World {
   }
 
   async dispose() {
-    await this.cluster.dispose()
+    await this.cluster.dispose().finally(this.#restore)
   }
 
   #serve(one) {

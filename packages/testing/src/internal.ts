@@ -1,0 +1,2 @@
+/** What the tests of other packages need beyond `quorate/testing`. None of it is public. */
+export { ClusterClock } from './cluster-clock.ts'
