@@ -78,9 +78,11 @@ export class Readiness implements Component {
     const isTolerant = !isMoving && !isSettling && this.#toleratesFailure(now)
     this.isReady = isTolerant || now >= until
     const maxIntervalMs = checkInterval.maxBeats * timing.beatMs
-    this.#checkAt = Math.min(now + this.#intervalMs, until)
+    // The timing may have changed since the last check.
+    const intervalMs = Math.min(this.#intervalMs, maxIntervalMs)
+    this.#checkAt = Math.min(now + intervalMs, until)
     this.#wakeAt = Math.min(now + maxIntervalMs, until)
-    this.#intervalMs = Math.min(checkInterval.growth * this.#intervalMs, maxIntervalMs)
+    this.#intervalMs = checkInterval.growth * intervalMs
     this.#newsCount = context.newsCount
     if (!this.isReady) return
     this.#checkAt = this.#wakeAt = undefined

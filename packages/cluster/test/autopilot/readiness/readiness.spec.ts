@@ -89,6 +89,18 @@ describe('the readiness of a peer', () => {
     })
   }
 
+  it('leaves no deadline due if the heartbeats get quicker while it waits', () => {
+    const { readiness, facts, pass, parts } = joined()
+    facts.reason = 'a vote moves'
+    pass(60_000)
+    parts.timing = { ...lanTiming, beatMs: 15 }
+    for (let i = 0; i < 3; i++) {
+      const now = readiness.deadline()
+      readiness.work(now)
+      assert.ok(readiness.deadline() > now)
+    }
+  })
+
   it('is checked soon after news', () => {
     const { readiness, facts, pass, parts } = joined()
     pass(0)
