@@ -33,8 +33,8 @@ describe('voters that store no new entries', function () {
     const missing = async () =>
       /^quorate_voters_missing\{.*\} (\d+)$/m.exec(await metrics.text())?.[1]
     const problemOf = async (name: string) => {
-      const { problems } = await observe(observer, [], AbortSignal.timeout(30_000))
-      return problems.find(({ check }) => check === name)
+      const { diagnosis } = await observe(observer, [], AbortSignal.timeout(30_000))
+      return diagnosis.problems.find(({ check }) => check === name)
     }
 
     await cluster.advance(15_000)

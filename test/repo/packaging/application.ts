@@ -89,14 +89,7 @@ for (const worker of [false, true]) {
   const options = { bootstrap: { expect: 1 }, discovery: { lan: false }, storage, worker }
   const peer = await createPeer({ cluster: 'installed', ...options })
   await peer.ready()
-  export const ofScript = { ...optionsFromEnv(process.env, { script: true }), releaseOnExit: true }
-await createPeer(ofScript)
-await createPeer(optionsFromEnv(process.env, { script: true }))
-await sharedPeer(optionsFromEnv(process.env, { required: true }))
-await createPeer({ cluster: 'typed', ...optionsFromEnv(process.env, { required: true }) })
-// @ts-expect-error: only the variables may lack the cluster's name
-await createPeer({ bootstrap: 'auto' })
-const held = await lock(peer, 'a').acquire()
+  const held = await lock(peer, 'a').acquire()
   if (held.isHeld) console.log('held')
   await peer.stop()
 }
@@ -109,6 +102,13 @@ import { lock } from 'quorate/recipes'
 export type Options = ClusterOptions
 export const membersOf = ({ members }: Peer) => members
 const peer = await createPeer({ cluster: 'typed' })
+export const ofScript = { ...optionsFromEnv(process.env, { script: true }), releaseOnExit: true }
+await createPeer(ofScript)
+await createPeer(optionsFromEnv(process.env, { script: true }))
+await sharedPeer(optionsFromEnv(process.env, { required: true }))
+await createPeer({ cluster: 'typed', ...optionsFromEnv(process.env, { required: true }) })
+// @ts-expect-error: only the variables may lack the cluster's name
+await createPeer({ bootstrap: 'auto' })
 const held = await lock(peer, 'a').acquire()
 export const token: bigint = held.fencingToken
 // @ts-expect-error: a token is a bigint

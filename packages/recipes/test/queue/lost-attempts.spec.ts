@@ -143,8 +143,9 @@ describe('an item whose worker crashed', function () {
     await using q = await Queues.start()
     const { calls, handler } = await running(q, 3)
     q.at(2).process(handler)
-    await q.cluster.crash(q.peer(1))
+    // The wait can begin before `crash` resolves.
     const from = q.cluster.dateNow()
+    await q.cluster.crash(q.peer(1))
     await q.cluster.advance(20_000)
     assert.equal(calls.length, 1)
     await q.cluster.until(() => calls[1])

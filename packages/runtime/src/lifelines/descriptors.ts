@@ -5,8 +5,10 @@
 import { closeSync, openSync } from 'node:fs'
 import type { Socket } from 'node:net'
 import { devNull } from 'node:os'
-// The build replaces the global `process.nextTick` with a promise, which runs in another order.
-import process from 'node:process'
+
+// The build replaces the expression `process.nextTick` with a promise, which runs in another order.
+// An import of `node:process` would open the standard input.
+const { nextTick } = process
 
 /** Closing this many sockets takes a few milliseconds. */
 export const maxDistance = 128
@@ -15,11 +17,11 @@ export const maxDistance = 128
 export function connectTogether(connect: () => readonly Socket[]): readonly Socket[] {
   // Node makes a socket's descriptor on the next tick, so nothing else runs between these ticks.
   let fillers: readonly number[] = []
-  process.nextTick(() => {
+  nextTick(() => {
     fillers = fillLoneDescriptors()
   })
   const sockets = connect()
-  process.nextTick(() => {
+  nextTick(() => {
     for (const filler of fillers) closeSync(filler)
   })
   return sockets
