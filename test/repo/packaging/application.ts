@@ -102,7 +102,7 @@ import { lock } from 'quorate/recipes'
 export type Options = ClusterOptions
 export const membersOf = ({ members }: Peer) => members
 const peer = await createPeer({ cluster: 'typed' })
-export const ofScript = { ...optionsFromEnv(process.env, { script: true }), releaseOnExit: true }
+const ofScript = { ...optionsFromEnv(process.env, { script: true }), releaseOnExit: true }
 await createPeer(ofScript)
 await createPeer(optionsFromEnv(process.env, { script: true }))
 await sharedPeer(optionsFromEnv(process.env, { required: true }))
