@@ -68,10 +68,10 @@ export class DialPolicy {
     return leader === id || (leader === undefined && !isVoter) ? 'needed' : 'spare'
   }
 
-  /** Whether a silent link may mean a broken path. After an outage, many links are silent for a while. */
+  /** Whether a silent link may mean a broken path. After an outage or under overload, many links are silent for a while. */
   mayNeedRelay(now: Instant): boolean {
     const { membership, load } = this.#options
-    return !membership.isCutOff && !load.isRecovering(now)
+    return !membership.isCutOff && !load.isRecovering(now) && !load.isBusy
   }
 
   /**
