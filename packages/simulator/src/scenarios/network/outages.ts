@@ -103,6 +103,22 @@ export const spareLinksAfterFirewall: Scenario = {
   },
 }
 
+export const dialsOutOnly: Scenario = {
+  name: 'a learner that can only dial out keeps its session through an outage of 2 s',
+  run: (begin) => {
+    const { script, learners } = grow(begin, 6, 3, { linkBreakMs })
+    const [hidden] = learners as [SimulatedPeer]
+    const bar = () => {
+      for (const peer of script.peers) if (peer !== hidden) script.bar(peer, hidden)
+    }
+    bar()
+    checkSessionsOutlast(script, () => {
+      cutAll(script, 2_000)
+      bar()
+    })
+  },
+}
+
 export const cutOffHolder: Scenario = {
   name: 'a holder that hears no member gives up its session within the timeout, and dials none',
   run: (begin) => {

@@ -226,7 +226,8 @@ export const missingVoterWaits: readonly Scenario[] = (
     const lostAt = script.now
     others[0].crash({ losesPower: true })
     script.until('its session ends', () => state.sessions.of(id) === undefined, 1_200)
-    script.run(lostAt + waitMs - script.now)
+    // The leader measures the wait on its own clock, which may be fast.
+    script.run(lostAt + waitMs * (1 - datacenterTiming.driftBound) - script.now)
     script.check(state.committedVoters.includes(id), `it still votes after ${waitMs} ms`)
     script.until('it is replaced', () => !state.committedVoters.includes(id), 2_000)
   },
