@@ -113,7 +113,7 @@ export class Liveness implements Observer {
     if (!('reason' in result) || result.reason !== 'unsupported') return
     const { membership, settings } = run.host.cluster
     const probe = this.#probes.find((one) => one.run === run && !isComplete(one.write))
-    const isUnknown = result.lacking.every((peer) => membership.get(peer) === undefined)
+    const isUnknown = result.lacking?.every((peer) => membership.get(peer) === undefined)
     if (probe !== undefined && isUnknown) probe.featureMs = 2 * safetyPeriodOf(settings.timing)
   }
 
