@@ -9,6 +9,8 @@ import { freePort } from '../integration/kubernetes/free-port.ts'
 import { installExample, run, withoutTelemetry } from './project.ts'
 import { count, stopDuringReport, visit } from './replicas.ts'
 
+const onOneMachine = { QUORATE_LISTEN: '127.0.0.1' }
+
 describe('the Next.js example', function () {
   this.timeout(600_000)
   const start = exampleStarter()
@@ -32,12 +34,12 @@ describe('the Next.js example', function () {
 
   async function startServer(variables: NodeJS.ProcessEnv) {
     const listen = { HOSTNAME: '127.0.0.1', PORT: String(await freePort()) }
-    const env = { ...withoutTelemetry, ...listen, ...variables }
+    const env = { ...withoutTelemetry, ...onOneMachine, ...listen, ...variables }
     return start({ program: join(image, 'server.js'), env, cwd: image })
   }
 
   it('has storage and a worker thread in its standalone output', async () => {
-    const env = { CLUSTER: uniqueCluster('next'), DATA: join(image, 'data') }
+    const env = { CLUSTER: uniqueCluster('next'), QUORATE_DATA: join(image, 'data') }
     for (const visits of [1, 2]) {
       const server = await startServer(env)
       // The route has a deadline, which a slow start must not use up.
@@ -46,6 +48,12 @@ describe('the Next.js example', function () {
       server.signal('SIGTERM')
       await server.ends()
     }
+  })
+
+  it('starts no cluster of its own if its variables have not arrived', async () => {
+    const server = await startServer({ CLUSTER: uniqueCluster('next'), QUORATE_LISTEN: '' })
+    await server.prints('QUORATE_LISTEN')
+    assert.doesNotMatch(server.output, /Report started/)
   })
 
   it('finishes its report after SIGTERM, and leaves the cluster before Next.js exits', async () => {
@@ -86,7 +94,7 @@ describe('a Next.js application that bundles the package', function () {
     it(`forms a cluster, finishes its report after SIGTERM, and leaves, with ${bundler}`, async () => {
       await run(project, 'run', 'build', '--', `--${bundler}`)
       const program = join(project, 'node_modules/next/dist/bin/next')
-      const env = { ...withoutTelemetry, CLUSTER: uniqueCluster('next') }
+      const env = { ...withoutTelemetry, ...onOneMachine, CLUSTER: uniqueCluster('next') }
       const startServer = async () =>
         start(
           { program, env, cwd: project },

@@ -1,13 +1,13 @@
-import { sharedPeer } from 'quorate'
+import { optionsFromEnv, sharedPeer } from 'quorate'
 
 /** A function, so that `next build` can import this module without starting a peer. */
 export function getPeer() {
-  const { CLUSTER = 'next-example', DATA } = process.env
+  const { CLUSTER = 'next-example', NODE_ENV } = process.env
   return sharedPeer({
     cluster: CLUSTER,
     bootstrap: 'auto',
-    storage: DATA ? { directory: DATA } : undefined,
     releaseOnExit: true,
     stopOnSignal: true,
+    ...optionsFromEnv(process.env, { required: NODE_ENV === 'production' }),
   })
 }
