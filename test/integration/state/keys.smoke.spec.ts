@@ -1,5 +1,5 @@
 /**
- * Kinds of keys and transactions, as applications use them. docs/reference/api.md defines their
+ * Kinds of keys and transactions, as applications use them. docs/reference/keys.md defines their
  * behaviour.
  */
 import assert from 'node:assert/strict'

@@ -44,7 +44,9 @@ describe('the options reference', () => {
   it('shows the values of each timing preset', () => {
     const fieldIn = (cell = '') => /^`timing\.(\w+)`$/.exec(cell)?.[1]
     const rows = tableRows(section(page, '## Timing')).filter(([first]) => fieldIn(first))
-    const olderNames = tableRows(section(read('docs/how-to/upgrade.md'), '## Older names'))
+    const olderNames = tableRows(
+      section(read('docs/reference/earlier-releases.md'), '## Older names'),
+    )
     for (const [i, preset] of [
       localTiming,
       datacenterTiming,

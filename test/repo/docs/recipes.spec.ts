@@ -1,5 +1,6 @@
 /** Every recipe and everyday call is in a code block of its reference page that the tests run. */
 import assert from 'node:assert/strict'
+import { Peer } from 'quorate'
 import * as recipes from 'quorate/recipes'
 import { readAll } from './markdown.ts'
 
@@ -34,8 +35,27 @@ describe('the examples of the reference', () => {
   })
 
   it('call the everyday methods', () => {
-    const code = programsOf(['docs/reference/api.md', ...recipePages])
+    const code = programsOf(['docs/reference/keys.md', ...recipePages])
     const methods = ['json.get', 'json.set', 'json.watch', 'transaction', 'lease', 'put', 'process']
     assert.deepEqual(notCalledIn(code, methods), [])
+  })
+})
+
+describe('the reference of the peer', () => {
+  it('has a heading and a sample for each method', () => {
+    const methods = Object.entries(Object.getOwnPropertyDescriptors(Peer.prototype))
+      .filter(([name, { value }]) => typeof value === 'function' && name !== 'constructor')
+      .map(([name]) => name)
+    const sections = readAll(['docs/reference/api.md']).split(/^### /m)
+    const hasSection = (name: string) =>
+      sections.some((text) => {
+        const sample = /^```ts.*\n[\s\S]*?^```$/m.exec(text)?.[0]
+        return text.split('\n', 1)[0]?.includes(`\`${name}\``) && sample?.includes(`.${name}(`)
+      })
+    assert.ok(methods.includes('ready'), methods.join())
+    assert.deepEqual(
+      methods.filter((name) => !hasSection(name)),
+      [],
+    )
   })
 })

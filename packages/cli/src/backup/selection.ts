@@ -49,7 +49,7 @@ export function* lastingKeys<K extends Pick<KeyValue, 'path' | 'owner' | 'isCont
   return kept.reverse()
 }
 
-/** Counts as "Store size" in docs/reference/api.md does. */
+/** Counts as "Store size" in docs/reference/keys.md does. */
 export function* storeBytesOf(
   keys: readonly Pick<KeyValue, 'path' | 'value'>[],
   recordBytes = 0,

@@ -22,7 +22,7 @@ export interface CreateOptions {
   /**
    * Deletes the key once it has not been set for this many milliseconds, a positive integer. By the
    * leaders' clocks it never expires early, and a leader change delays expiry (see "TTL keys" in
-   * docs/reference/api.md). Not allowed for an ephemeral key or a container. @default no expiry
+   * docs/reference/keys.md). Not allowed for an ephemeral key or a container. @default no expiry
    */
   readonly ttlMs?: number | undefined
 }

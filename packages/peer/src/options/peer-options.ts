@@ -260,7 +260,7 @@ export interface PeerOptions {
         readonly transactionBytes?: number | undefined
         /**
          * The maximum size of all keys together, as counted under "Store size" in
-         * docs/reference/api.md; 1 to 671,088,640. A write that would exceed it is rejected.
+         * docs/reference/keys.md; 1 to 671,088,640. A write that would exceed it is rejected.
          * @default 256 MiB
          */
         readonly storeBytes?: number | undefined
