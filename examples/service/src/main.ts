@@ -21,10 +21,13 @@ const health = healthChecks(peer)
 const metrics = prometheusMetrics(peer)
 
 const mails = queue(peer, 'mails').text
-mails.process(async ({ value, signal }) => {
-  await sleep(200, undefined, { signal }) // stands for your mail server
-  console.log(`confirmed order ${value}`)
-})
+mails.process(
+  async ({ value, signal }) => {
+    await sleep(200, undefined, { signal }) // stands for your mail server
+    console.log(`confirmed order ${value}`)
+  },
+  { keepFailed: { count: 1_000 } },
+)
 
 function takeOrder(customer = 'guest') {
   return lock(peer, `customer-${customer}`).run(
