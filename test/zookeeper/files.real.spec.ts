@@ -3,11 +3,12 @@
 import assert from 'node:assert/strict'
 import { cpSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
+import { opcodes } from '@quorate/zookeeper'
 import { readDirectory } from '../../packages/cli/src/import/files/directory.ts'
 import { listFiles } from '../../packages/cli/src/import/files/listing.ts'
 import { containerOwner, ttlMsOf } from '../../packages/cli/src/import/owners.ts'
 import { isReserved, parentOf, type Source } from '../../packages/cli/src/import/source.ts'
-import { churn, type Served, served } from './moving/tree.ts'
+import { churn, connect, type Served, served } from './moving/tree.ts'
 import { requirePackages } from './support/packages.ts'
 import { RealServer } from './support/real-server.ts'
 
@@ -55,12 +56,26 @@ describe("the files of Debian's ZooKeeper", function () {
     for (const [seed, method] of ['snappy', 'gz', ''].entries()) {
       await server.start({ snapCount: 300, 'snapshot.compression.method': method })
       await churn(server.address, seed + 1, 1_500)
+      if (method !== '') await takeQuietSnapshot()
       original = await served(server.address)
       await server.kill()
     }
   })
 
   after(() => server.remove())
+
+  /**
+   * ZooKeeper 3.8 may fail to restart from a snapshot that it took while ACLs changed ("Failed to
+   * fetch acls"). It writes one snapshot at a time, so the first of two more is complete.
+   */
+  async function takeQuietSnapshot(): Promise<void> {
+    const count = async () => (await listFiles(server.dataDir, 'snapshot')).length
+    const wanted = (await count()) + 2
+    const client = await connect(server.address)
+    const write = () => client.call(opcodes.setData, (out) => out.text('/queue').text('').int(-1))
+    while ((await count()) < wanted) await Promise.all(Array.from({ length: 50 }, write))
+    client.socket.destroy()
+  }
 
   function copy(): { dataDir: string; logDir: string } {
     const folder = join(server.directory, `copy-${++copies}`)
