@@ -92,7 +92,7 @@ export function optionsFromEnv(
   const variables = variablesIn(env)
   for (const [name, text] of variables) {
     const slip = name in rows ? slipInValue(name, text) : slipInName(name, peerVariables)
-    if (slip !== undefined) emitWarning(slip)
+    if (slip !== undefined) warnOnce(source, slip)
   }
   recordRead(env)
   if (parsers.isOff(variables.get('QUORATE_ADOPT') ?? '')) variables.delete('QUORATE_ADOPT')
@@ -115,6 +115,16 @@ export function optionsFromEnv(
     const texts = secretNames.map((name) => variables.get(name))
     throw withoutSecrets(error, [read.secret, read.secondSecret, ...texts])
   }
+}
+
+/** A route that calls `sharedPeer` reads the same variables in each request. */
+const warned = new WeakMap<Environment, Set<string>>()
+
+function warnOnce(source: Environment, text: string): void {
+  const texts = warned.get(source) ?? new Set<string>()
+  if (texts.has(text)) return
+  warned.set(source, texts.add(text))
+  emitWarning(text)
 }
 
 const requiredRule = `this machine's host and port, such as 10.0.0.1:7400, or each machine starts its own cluster (check that the variables reach the process; ${oneMachineAdvice})`

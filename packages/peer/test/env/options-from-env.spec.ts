@@ -202,6 +202,16 @@ describe('optionsFromEnv', () => {
     assert.throws(() => read({ KUBERNETES_PORT: '1' }), { message: /^QUORATE_KUBERNETES must be/ })
   })
 
+  it('warns once, although a route that calls sharedPeer reads the variables in each request', () => {
+    const env: Record<string, string> = { QUORATE_SEED: '10.0.0.1:7400' }
+    for (let request = 0; request < 10; request++) optionsFromEnv(env)
+    assert.equal(warnings.length, 1)
+    env.QUORATE_DATE = '/var/lib/orders'
+    optionsFromEnv(env)
+    assert.equal(warnings.length, 2)
+    assert.match(warnings[1], /QUORATE_DATE/)
+  })
+
   it('warns of an unknown name, without its value', () => {
     assert.deepEqual(read({ SEED: '10.0.0.1:7400', PORT: '7400' }), {})
     assert.equal(warnings.length, 2)
