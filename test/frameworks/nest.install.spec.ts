@@ -4,7 +4,7 @@ import { join } from 'node:path'
 import { uniqueCluster } from '@quorate/test-support/peers'
 import { itStartsAndStopsSafely } from '../examples/database-example.ts'
 import { exampleStarter } from '../examples/example-process.ts'
-import { buildExample } from './project.ts'
+import { buildExample, withoutRunner } from './project.ts'
 import { stopDuringReport } from './replicas.ts'
 
 describe('the NestJS example', function () {
@@ -19,7 +19,7 @@ describe('the NestJS example', function () {
 
   it('builds, finishes its report after SIGTERM, and leaves the cluster', async () => {
     const program = join(folder, 'dist/main.js')
-    const env = { CLUSTER: uniqueCluster('nest'), PORT: '0' }
+    const env = { ...withoutRunner, CLUSTER: uniqueCluster('nest'), PORT: '0' }
     const replicas = [1, 2].map(() => start({ program, env }))
     const exit = await stopDuringReport(env.CLUSTER, replicas)
     assert.deepEqual(exit, { code: null, signal: 'SIGTERM' })

@@ -6,9 +6,10 @@ import { uniqueCluster } from '@quorate/test-support/peers'
 import { until } from '@quorate/test-support/until'
 import { exampleStarter } from '../examples/example-process.ts'
 import { freePort } from '../integration/kubernetes/free-port.ts'
-import { installExample, run, withoutTelemetry } from './project.ts'
+import { installExample, run, withoutRunner, withoutTelemetry } from './project.ts'
 import { count, stopDuringReport, visit } from './replicas.ts'
 
+const usual = { ...withoutRunner, ...withoutTelemetry }
 const onOneMachine = { QUORATE_LISTEN: '127.0.0.1' }
 
 describe('the Next.js example', function () {
@@ -34,7 +35,7 @@ describe('the Next.js example', function () {
 
   async function startServer(variables: NodeJS.ProcessEnv) {
     const listen = { HOSTNAME: '127.0.0.1', PORT: String(await freePort()) }
-    const env = { ...withoutTelemetry, ...onOneMachine, ...listen, ...variables }
+    const env = { ...usual, ...onOneMachine, ...listen, ...variables }
     return start({ program: join(image, 'server.js'), env, cwd: image })
   }
 
@@ -64,7 +65,7 @@ describe('the Next.js example', function () {
 
   it('runs the edited job on the same peer under next dev', async () => {
     const program = join(project, 'node_modules/next/dist/bin/next')
-    const env = { ...withoutTelemetry, CLUSTER: uniqueCluster('next') }
+    const env = { ...usual, CLUSTER: uniqueCluster('next') }
     const port = String(await freePort())
     const server = start({ program, env, cwd: project }, 'dev', '-H', '127.0.0.1', '-p', port)
     const { peer } = await visit(server)
@@ -94,7 +95,7 @@ describe('a Next.js application that bundles the package', function () {
     it(`forms a cluster, finishes its report after SIGTERM, and leaves, with ${bundler}`, async () => {
       await run(project, 'run', 'build', '--', `--${bundler}`)
       const program = join(project, 'node_modules/next/dist/bin/next')
-      const env = { ...withoutTelemetry, ...onOneMachine, CLUSTER: uniqueCluster('next') }
+      const env = { ...usual, ...onOneMachine, CLUSTER: uniqueCluster('next') }
       const startServer = async () =>
         start(
           { program, env, cwd: project },

@@ -11,6 +11,13 @@ const tarball = `quorate-${manifestIn(root).version}.tgz`
 
 export const withoutTelemetry = { NEXT_TELEMETRY_DISABLED: '1', DO_NOT_TRACK: '1' }
 
+/** Unsets the test runner's own variables, of which `optionsFromEnv` would warn. */
+export const withoutRunner = Object.fromEntries(
+  Object.keys(process.env)
+    .filter((name) => name.startsWith('QUORATE_'))
+    .map((name) => [name, undefined]),
+)
+
 /** Has the tarball and `examples`, as the repository's root does after `npm pack`. */
 let packing: Promise<string> | undefined
 
