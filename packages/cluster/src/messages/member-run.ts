@@ -20,6 +20,11 @@ export class MemberRun {
   /** Whether the evidence of its crash has been reported. */
   isEndReported = false
   #boot: number
+  /**
+   * Gossip can bring back the record of an earlier run, until the member refutes it. `#boot` follows
+   * that record, because it may instead be from a disk that went back, or correct that of a clone.
+   */
+  #highestBoot: number
   #catchUp: CatchUp | undefined
   #isGone = false
   #hasHandler = false
@@ -32,7 +37,7 @@ export class MemberRun {
   #failedRequest = 0
 
   constructor(boot: number, outflow: Outflow) {
-    this.#boot = boot
+    this.#boot = this.#highestBoot = boot
     this.outflow = outflow
   }
 
@@ -81,12 +86,23 @@ export class MemberRun {
   }
 
   isEarlierThan(boot: number): boolean {
-    return this.#boot > 0 && this.#boot < boot
+    return this.#boot > 0 && this.#boot < boot && boot !== this.#highestBoot
+  }
+
+  /** Frees the broadcasts that are kept for this run, unless an earlier run's record says to. */
+  endCatchUp(recordBoot: number): void {
+    if (recordBoot >= this.#highestBoot) this.#catchUp?.release()
   }
 
   identify(boot: number): void {
     assert(!this.isEarlierThan(boot), 'a later run replaces this one')
     this.#boot = boot
+    this.#highestBoot = Math.max(this.#highestBoot, boot)
+  }
+
+  /** A frame corrects an earlier run's record at once, because the run drops repeats for another boot. */
+  onFrameOf(boot: number): void {
+    if (this.#boot === 0 || boot === this.#highestBoot) this.identify(boot)
   }
 
   successor(boot: number, outflow: Outflow): MemberRun {

@@ -214,7 +214,7 @@ export class Messenger implements Component {
     const channel = this.#channelTo(from)
     const { run } = channel
     channel.onHeard(now)
-    if (run.boot === 0) run.identify(this.#inbox.bootOf(from))
+    run.onFrameOf(this.#inbox.bootOf(from))
     if (run.onPacket(packet, this.#timer.lagMs, now)) this.#failRequests(channel, 'lost')
     if (packet.ack !== undefined) this.#broadcasts.repeat(channel)
     if (packet.piece !== undefined) this.#onPiece(channel, packet.piece, now)
@@ -317,10 +317,11 @@ export class Messenger implements Component {
     // A sender that never sent this peer a broadcast has not heard that it takes them.
     const isSettled = hasSettled && run.hasHeardBroadcast
     this.#onEnded(channel, (run.isBroadcaster || hasBroadcast) && !isSettled)
-    if (member.status === 'left') run.catchUp?.release()
-    else run.catchUp?.holdForReturn(now)
     // The record may be that of an earlier run.
-    if (decodeTags(member.tags).boot === run.boot) run.becomeGone()
+    const { boot } = decodeTags(member.tags)
+    run.catchUp?.holdForReturn(now)
+    if (member.status === 'left') run.endCatchUp(boot)
+    if (boot === run.boot) run.becomeGone()
     else run.becomePresent()
     this.#reportCrash(channel)
   }
@@ -328,7 +329,7 @@ export class Messenger implements Component {
   #onPresent(channel: Channel, member: Member, bits: number, now: Instant): void {
     const { run } = channel
     const catchesUp = (bits & messageBits.catchesUp) !== 0
-    if (!catchesUp) run.catchUp?.release()
+    if (!catchesUp) run.endCatchUp(decodeTags(member.tags).boot)
     if (bits & messageBits.hasBroadcast) run.onBroadcastAnnounced()
     if (bits & messageBits.takesBroadcasts && this.#parts.localStatus.canLinkTo(member)) {
       if (this.#broadcasts.haveLeftOut(channel)) this.#isSettled = false

@@ -142,6 +142,46 @@ export const restartedReceiver: Scenario = {
   },
 }
 
+/**
+ * Two restarted peers have forgotten their incarnations, so the records that a paused third one
+ * still has override theirs until they refute them. Guards `#highestBoot` in member-run.ts.
+ */
+export const staleRecord: Scenario = {
+  name: 'catchUp keeps its broadcasts although a record of an earlier run returns',
+  run: (begin) => {
+    const script = begin()
+    const { leader, sender, receiver, messaging, broadcast, awaitCatchUp } = catchingUp(script)
+    messaging.take(script.runOf(leader), false)
+    // Each change of its handlers raises the receiver's incarnation. The last record has none.
+    for (let i = 0; i <= 20; i++) {
+      messaging.take(script.runOf(receiver), i % 2 === 1)
+      script.run(100)
+    }
+    const incarnation = () => script.of(sender).membership.get(receiver.id)?.incarnation ?? 0
+    const stale = incarnation()
+    script.pause(leader)
+    // Without a frame, the sender knows the new run only from gossip.
+    script.stallLinks(sender, receiver)
+    script.stallLinks(receiver, sender)
+    for (const peer of [sender, receiver]) script.crash(peer)
+    for (const peer of [sender, receiver]) peer.start()
+    script.run(1_000)
+    messaging.take(script.runOf(receiver), true, true)
+    script.run(2_000)
+    for (const peer of [leader, sender]) script.cutBothWays(peer, receiver)
+    broadcast(12_000)
+    script.check(incarnation() < stale, 'the new run has a lower incarnation')
+    script.resume(leader)
+    script.until('the old record has returned', () => incarnation() >= stale, 10_000)
+    script.run(500)
+    script.heal()
+    script.run(3_000)
+    broadcast(200)
+    awaitCatchUp()
+    script.conclude()
+  },
+}
+
 export const frozenNeighbour: Scenario = {
   name: 'catchUp for a frozen receiver delays no other receiver',
   run: (begin) => {

@@ -14,6 +14,7 @@ import {
 import {
   breakingLink,
   overflowingBacklog,
+  staleRecord,
   stalledReceiver,
   unrepeatedSend,
 } from '../../../src/scenarios/network/catching-up.ts'
@@ -24,6 +25,7 @@ const broadcasts = 'cluster/src/messages/broadcasts.ts'
 const absence = 'cluster/src/messages/absence.ts'
 const catchUp = 'cluster/src/messages/catch-up.ts'
 const delivery = 'cluster/src/messages/delivery.ts'
+const memberRun = 'cluster/src/messages/member-run.ts'
 const outflow = 'cluster/src/messages/outflow.ts'
 const inflow = 'cluster/src/messages/inflow.ts'
 
@@ -117,6 +119,18 @@ export const messageMutations: readonly Mutation[] = [
     name: 'nothing is kept for a member that was declared dead',
     edits: [{ file: catchUp, find: 'now + maxAbsenceMs', replace: 'now' }],
     scenario: stalledReceiver,
+  },
+  {
+    invariant: 'D1',
+    name: 'the refutation of an old record counts as a restart',
+    edits: [{ file: memberRun, find: ' && boot !== this.#highestBoot', replace: '' }],
+    scenario: staleRecord,
+  },
+  {
+    invariant: 'D1',
+    name: "an earlier run's record frees the kept broadcasts",
+    edits: [{ file: memberRun, find: 'recordBoot >= this.#highestBoot', replace: 'true' }],
+    scenario: staleRecord,
   },
   {
     invariant: 'D1',
