@@ -21,8 +21,8 @@ export class MemberRun {
   isEndReported = false
   #boot: number
   /**
-   * Gossip can bring back the record of an earlier run, until the member refutes it. `#boot` follows
-   * that record, because it may instead be from a disk that went back, or correct that of a clone.
+   * The highest boot counter seen for this run. Gossip can bring back an earlier run's record until the
+   * member refutes it. `#boot` falls then, because a clone or a restored disk also lowers the counter.
    */
   #highestBoot: number
   #catchUp: CatchUp | undefined
@@ -86,23 +86,29 @@ export class MemberRun {
   }
 
   isEarlierThan(boot: number): boolean {
-    return this.#boot > 0 && this.#boot < boot && boot !== this.#highestBoot
+    return this.#boot > 0 && this.#boot < boot
   }
 
-  /** Frees the broadcasts that are kept for this run, unless an earlier run's record says to. */
+  /** Whether a rise to this counter may be only the refutation of an earlier run's record. */
+  mayReturnTo(boot: number): boolean {
+    return this.isEarlierThan(boot) && boot <= this.#highestBoot
+  }
+
+  /** Frees the broadcasts kept for this run. Does nothing if the record is from an earlier run. */
   endCatchUp(recordBoot: number): void {
     if (recordBoot >= this.#highestBoot) this.#catchUp?.release()
   }
 
   identify(boot: number): void {
-    assert(!this.isEarlierThan(boot), 'a later run replaces this one')
+    assert(!this.isEarlierThan(boot) || this.mayReturnTo(boot), 'a later run replaces this one')
     this.#boot = boot
     this.#highestBoot = Math.max(this.#highestBoot, boot)
   }
 
-  /** A frame corrects an earlier run's record at once, because the run drops repeats for another boot. */
-  onFrameOf(boot: number): void {
-    if (this.#boot === 0 || boot === this.#highestBoot) this.identify(boot)
+  /** Takes the boot counter of a packet. If it confirms a lower counter, the higher one was not this run's. */
+  onPacketOf(boot: number): void {
+    if (this.#boot === 0) this.identify(boot)
+    if (boot === this.#boot) this.#highestBoot = boot
   }
 
   successor(boot: number, outflow: Outflow): MemberRun {

@@ -212,9 +212,12 @@ export class Messenger implements Component {
     // A relay may admit a peer that this one does not.
     if (!this.#parts.localStatus.admits(from)) return
     const channel = this.#channelTo(from)
+    const boot = this.#inbox.bootOf(from)
+    // The receiver drops repeats that name another boot, so this cannot wait for gossip.
+    if (channel.run.mayReturnTo(boot)) this.#update(from, now)
     const { run } = channel
     channel.onHeard(now)
-    run.onFrameOf(this.#inbox.bootOf(from))
+    run.onPacketOf(boot)
     if (run.onPacket(packet, this.#timer.lagMs, now)) this.#failRequests(channel, 'lost')
     if (packet.ack !== undefined) this.#broadcasts.repeat(channel)
     if (packet.piece !== undefined) this.#onPiece(channel, packet.piece, now)
@@ -300,7 +303,9 @@ export class Messenger implements Component {
     if (channel.run.isEarlierThan(boot)) {
       this.#onEnded(channel)
       this.#signs.onEnded(peer)
-      channel.restart(boot, this.#newOutflow())
+      // If the run may be the same, it returns like one that was taken for dead, and can catch up.
+      if (channel.run.mayReturnTo(boot)) channel.run.identify(boot)
+      else channel.restart(boot, this.#newOutflow())
     } else channel.run.identify(boot)
     if (member === undefined) return
     if (isGone(member)) this.#onGone(channel, member, bits, now)
@@ -317,10 +322,10 @@ export class Messenger implements Component {
     // A sender that never sent this peer a broadcast has not heard that it takes them.
     const isSettled = hasSettled && run.hasHeardBroadcast
     this.#onEnded(channel, (run.isBroadcaster || hasBroadcast) && !isSettled)
-    // The record may be that of an earlier run.
     const { boot } = decodeTags(member.tags)
     run.catchUp?.holdForReturn(now)
     if (member.status === 'left') run.endCatchUp(boot)
+    // A frame may already have shown a later run than the record's.
     if (boot === run.boot) run.becomeGone()
     else run.becomePresent()
     this.#reportCrash(channel)

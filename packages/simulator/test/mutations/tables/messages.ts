@@ -123,7 +123,7 @@ export const messageMutations: readonly Mutation[] = [
   {
     invariant: 'D1',
     name: 'the refutation of an old record counts as a restart',
-    edits: [{ file: memberRun, find: ' && boot !== this.#highestBoot', replace: '' }],
+    edits: [{ file: memberRun, find: 'boot <= this.#highestBoot', replace: 'false' }],
     scenario: staleRecord,
   },
   {
