@@ -20,10 +20,13 @@ export function restoreDisks(simulation: Simulation): void {
     }
   }
 
-  const share = world.between(0.3, 1)
+  // Histories diverge only if a majority goes back while a peer with later writes is away. Independent
+  // draws rarely give that, so half of the runs restore all disks but one, and cut off that peer.
+  const absent = world.chance(0.5) ? world.pick(peers) : undefined
+  const share = absent === undefined ? world.between(0.3, 1) : 1
   const images = new Map<SimulatedPeer, DiskImage>()
   for (const peer of peers) {
-    if (world.chance(share)) images.set(peer, peer.takeImage())
+    if (peer !== absent && world.chance(share)) images.set(peer, peer.takeImage())
     if (world.chance(0.2)) write(300)
   }
   write(world.between(0, 2_000))
@@ -41,10 +44,9 @@ export function restoreDisks(simulation: Simulation): void {
   simulation.trace.note('world', 'restore', () => [...images.keys()].map(({ name }) => name).join())
   for (const peer of peers) {
     const image = images.get(peer)
-    if (image === undefined && world.chance(0.4)) {
-      if (world.chance(0.5)) isolate(simulation, peer)
-      continue
-    }
+    const staysOn = image === undefined && world.chance(0.4)
+    if (peer === absent || (staysOn && world.chance(0.5))) isolate(simulation, peer)
+    if (staysOn) continue
     peer.crash({ losesPower: true })
     if (image !== undefined) peer.restoreImage(image)
     world.after(world.between(0, image === undefined ? 6_000 : 1_000), () => peer.start())
