@@ -94,13 +94,25 @@ export class MemberRun {
     return this.isEarlierThan(boot) && boot <= this.#highestBoot
   }
 
-  /** Frees the broadcasts kept for this run. Does nothing if the record is from an earlier run. */
-  endCatchUp(recordBoot: number): void {
+  /**
+   * Goes on with this run, although the member may have restarted. A new run has sent no broadcast yet,
+   * and needs a gap in the stream, because only a new gap makes this peer repeat its broadcasts.
+   */
+  returnTo(boot: number): void {
+    assert(this.mayReturnTo(boot), 'a later run replaces this one')
+    this.#boot = boot
+    this.#hasHeardBroadcast = false
+    this.outflow.leaveGap()
+  }
+
+  /** Frees the broadcasts kept for this run. If the record may be an earlier run's, it waits for a refutation. */
+  endCatchUp(recordBoot: number, now: Instant): void {
     if (recordBoot >= this.#highestBoot) this.#catchUp?.release()
+    else this.#catchUp?.holdForReturn(now)
   }
 
   identify(boot: number): void {
-    assert(!this.isEarlierThan(boot) || this.mayReturnTo(boot), 'a later run replaces this one')
+    assert(!this.isEarlierThan(boot), 'a later run replaces this one')
     this.#boot = boot
     this.#highestBoot = Math.max(this.#highestBoot, boot)
   }

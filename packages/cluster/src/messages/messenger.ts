@@ -304,7 +304,7 @@ export class Messenger implements Component {
       this.#onEnded(channel)
       this.#signs.onEnded(peer)
       // If the run may be the same, it returns like one that was taken for dead, and can catch up.
-      if (channel.run.mayReturnTo(boot)) channel.run.identify(boot)
+      if (channel.run.mayReturnTo(boot)) channel.run.returnTo(boot)
       else channel.restart(boot, this.#newOutflow())
     } else channel.run.identify(boot)
     if (member === undefined) return
@@ -323,8 +323,8 @@ export class Messenger implements Component {
     const isSettled = hasSettled && run.hasHeardBroadcast
     this.#onEnded(channel, (run.isBroadcaster || hasBroadcast) && !isSettled)
     const { boot } = decodeTags(member.tags)
-    run.catchUp?.holdForReturn(now)
-    if (member.status === 'left') run.endCatchUp(boot)
+    if (member.status === 'left') run.endCatchUp(boot, now)
+    else run.catchUp?.holdForReturn(now)
     // A frame may already have shown a later run than the record's.
     if (boot === run.boot) run.becomeGone()
     else run.becomePresent()
@@ -334,7 +334,7 @@ export class Messenger implements Component {
   #onPresent(channel: Channel, member: Member, bits: number, now: Instant): void {
     const { run } = channel
     const catchesUp = (bits & messageBits.catchesUp) !== 0
-    if (!catchesUp) run.endCatchUp(decodeTags(member.tags).boot)
+    if (!catchesUp) run.endCatchUp(decodeTags(member.tags).boot, now)
     if (bits & messageBits.hasBroadcast) run.onBroadcastAnnounced()
     if (bits & messageBits.takesBroadcasts && this.#parts.localStatus.canLinkTo(member)) {
       if (this.#broadcasts.haveLeftOut(channel)) this.#isSettled = false
