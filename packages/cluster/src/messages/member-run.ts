@@ -95,14 +95,14 @@ export class MemberRun {
   }
 
   /**
-   * Goes on with this run, although the member may have restarted. A new run has sent no broadcast yet,
-   * and needs a gap in the stream, because only a new gap makes this peer repeat its broadcasts.
+   * Goes on with this run, although the member may have restarted. A new run has sent no broadcast yet.
+   * To catch up, it needs a gap in the stream, because only a new gap causes repeats.
    */
   returnTo(boot: number): void {
     assert(this.mayReturnTo(boot), 'a later run replaces this one')
     this.#boot = boot
     this.#hasHeardBroadcast = false
-    this.outflow.leaveGap()
+    if (this.#catchUp !== undefined) this.outflow.leaveGap()
   }
 
   /** Frees the broadcasts kept for this run. If the record may be an earlier run's, it waits for a refutation. */

@@ -47,6 +47,12 @@ describe('the run of a member whose boot counter has fallen', () => {
     assert.equal(run.hasHeardBroadcast, false)
   })
 
+  it('leaves the stream settled for a member that does not catch up, which may have no link', () => {
+    const run = lowered()
+    run.returnTo(4)
+    assert.ok(run.outflow.isSettled)
+  })
+
   it('shows a new gap to a restarted member, even if the stream has ended with a gap', () => {
     const run = lowered()
     const newProcessReportsGap = () => {
@@ -54,6 +60,7 @@ describe('the run of a member whose boot counter has fallen', () => {
       inflow.onPiece({ ...run.outflow.probe(), data: new Uint8Array() })
       return run.onPacket({ ack: inflow.takeAck(), lagMs: 0 }, 0, 0)
     }
+    run.beginCatchUp(0)
     run.outflow.leaveGap()
     assert.deepEqual([newProcessReportsGap(), newProcessReportsGap()], [true, false])
     run.returnTo(4)
