@@ -63,8 +63,11 @@ export class Healing implements Observer {
   ): number {
     const { world } = this.#simulation
     const since = world.now
-    const runs = [...replicas].flatMap(({ run }) => run ?? [])
+    const started = [...replicas].flatMap((peer) => (peer.run ? { peer, run: peer.run } : []))
+    // A replica of an earlier release restarts if the cluster refuses it. One that only stops still counts.
+    const currentRuns = () => started.map(({ peer, run }) => peer.run ?? run)
     const problem = () => {
+      const runs = currentRuns()
       const idle = runs.find(
         (run) => (this.#wroteAt.get(run) ?? 0) < Math.max(since, world.now - 1_000),
       )
@@ -75,14 +78,14 @@ export class Healing implements Observer {
     let keys = 0
     const boundMs = () => {
       // A replica that was paused may still add keys, and the count falls as they are deleted.
-      keys = Math.max(keys, ...runs.map(({ host }) => host.cluster.state.tree.size))
+      keys = Math.max(keys, ...currentRuns().map(({ host }) => host.cluster.state.tree.size))
       return Math.max(timeoutsMs, waitsEndAt() - since) + this.#keysMs(keys)
     }
     const isOver = () => world.now >= since + boundMs() || problem() === undefined
     this.#simulation.until(isOver, Number.POSITIVE_INFINITY)
     if (problem() !== undefined && choose?.() === true)
       return this.expectWithin(timeoutsMs, replicas, { waitsEndAt })
-    const text = problem() ?? this.#difference(runs)
+    const text = problem() ?? this.#difference(currentRuns())
     if (text !== undefined)
       this.#simulation.report('A4', `after ${boundMs().toFixed(0)} ms, ${text}`)
     return world.now - since
