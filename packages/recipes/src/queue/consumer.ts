@@ -21,14 +21,14 @@ import { TakenItem } from './taken-item.ts'
 
 export interface Consumer<T> {
   /**
-   * Takes the first free item, and waits if there is none. If `signal` aborts, rejects with its
-   * reason and takes nothing.
+   * Takes the first free item, and waits if there is none or the queue is paused. If `signal` aborts,
+   * rejects with its reason and takes nothing.
    *
    * @throws QuorateError ERR_QUORATE_STORE_FULL: every free item lost a consumer while the store
    * was full, and other writes used its reserved space; ERR_QUORATE_STOPPED
    */
   take: (options?: AbortOptions) => Promise<TakenItem<T>>
-  /** Returns undefined if no item is free. */
+  /** Returns undefined if no item is free, or if the queue is paused. */
   tryTake: (options?: AbortOptions) => Promise<TakenItem<T> | undefined>
 }
 

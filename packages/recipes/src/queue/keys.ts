@@ -14,7 +14,8 @@
  * - `ids/id-ID`: points to the item with this id. It counts only while that item exists, because a
  *   consumer of an earlier release leaves it behind;
  * - `workers/worker-M`: the workers that have a free slot, in the order of their turns;
- * - `roster/worker-M`: all workers, for the tools. Earlier releases neither write nor read it.
+ * - `roster/worker-M`: all workers, for the tools. Earlier releases neither write nor read it;
+ * - `paused`: while it exists, no consumer claims an item. Earlier releases do not read it.
  *
  * Every addition to `items` changes the folder's own key, and so does every put.
  */
@@ -40,6 +41,7 @@ export class QueueKeys {
   readonly ids: string
   readonly workers: string
   readonly roster: string
+  readonly paused: string
   readonly #local: KeyState['local']
 
   /** Escapes the name into one path segment, so that queues never share keys. */
@@ -51,12 +53,17 @@ export class QueueKeys {
     this.ids = `${this.folder}/ids`
     this.workers = `${this.folder}/workers`
     this.roster = `${this.folder}/roster`
+    this.paused = `${this.folder}/paused`
     this.#local = local
   }
 
   /** The folder's own key, which changes with every put. */
   get own(): KeyValue | undefined {
     return this.#local.get(this.folder)
+  }
+
+  get isPaused(): boolean {
+    return this.#local.get(this.paused) !== undefined
   }
 
   /** How many items count toward a capacity: all but the failed ones. */
@@ -79,9 +86,9 @@ export class QueueKeys {
     return Math.max(...lasts, this.own?.version ?? 0) + 1
   }
 
-  /** Returns the first free item. With `hasPlaceholder`, considers only items with reserved space. */
+  /** Returns the first item that may be taken. With `hasPlaceholder`, it must have reserved space. */
   first(hasPlaceholder = false): KeyValue | undefined {
-    return this.free({ hasPlaceholder }).next().value?.key
+    return this.isPaused ? undefined : this.free({ hasPlaceholder }).next().value?.key
   }
 
   /** Yields the free items in order. It passes over the names in `except` without reading them. */

@@ -1,8 +1,9 @@
-/** `counts`, `get`, `list`, `failed`, `retry` and `remove`. They work on any peer, with or without a worker. */
+/** The calls that read, repair and pause a queue. They work on any peer, with or without a worker. */
 
 import { type AbortOptions, realTime } from '@quorate/peer'
 import { requireRule } from '@quorate/peer/stateless'
 import { checkOptions, requireWhole } from '../arguments.ts'
+import { unlessRefused } from '../keys/outcomes.ts'
 import { confirmClock, dueClockOf } from '../peer/due-clock.ts'
 import type { KeyPeer, KeyState } from '../peer/key-peer.ts'
 import { unlessAborted } from '../waiting/abort.ts'
@@ -18,7 +19,7 @@ import {
   type QueueItem,
 } from './listing.ts'
 import { requeue } from './retry.ts'
-import { deleteItem, isConflict } from './steps.ts'
+import { deleteItem, empty, isConflict } from './steps.ts'
 
 export interface QueueCounts {
   /** Items that a consumer can take now, including delayed ones that are due. */
@@ -74,6 +75,15 @@ export interface Management<T> {
   retry: (id: string, options?: AbortOptions) => Promise<boolean>
   /** Deletes a waiting, delayed or failed item. Returns false if there is none, or if it is active. */
   remove: (id: string, options?: AbortOptions) => Promise<boolean>
+  /**
+   * Stops the workers and `take` on every peer from claiming items, until `resume`. Claims in flight
+   * and running handlers finish, and `put` goes on.
+   *
+   * @throws QuorateError ERR_QUORATE_STORE_FULL
+   */
+  pause: (options?: AbortOptions) => Promise<void>
+  /** Ends the pause, if there is one. It also works in a full store. */
+  resume: (options?: AbortOptions) => Promise<void>
 }
 
 const maxCatchUpMs = 1_000
@@ -134,6 +144,16 @@ export function management<T>(
       checkOptions(options)
       await state.sync(options)
       return await remove(state, keys, id, options)
+    },
+    async pause(options = {}) {
+      checkOptions(options)
+      const create = () => state.create(keys.paused, empty, options)
+      await unlessRefused(create, options, 'ERR_QUORATE_KEY_EXISTS')
+    },
+    async resume(options = {}) {
+      checkOptions(options)
+      const remove = () => state.delete(keys.paused, options)
+      await unlessRefused(remove, options, 'ERR_QUORATE_KEY_MISSING')
     },
   }
 }

@@ -41,7 +41,8 @@ export interface QueueItemStatus extends QueueItem {
 export interface QueueStatus extends QueueCounts {
   /** In the order of their start. Workers of 0.3.0, and those that started in a full store, are missing. */
   readonly workers: QueueWorkerStatus[]
-  /** Whether items are waiting, but no worker runs and no consumer holds an item. */
+  readonly isPaused: boolean
+  /** Whether items are waiting without a pause, but no worker runs and no consumer holds an item. */
   readonly lacksWorker: boolean
   /** The active items whose handlers still run more than 3 s after their timeout. */
   readonly overdue: QueueItemStatus[]
@@ -64,7 +65,9 @@ export function queueStatus(peer: RecipePeer, name: string): QueueStatus {
   const overdue = [...keys.active()]
     .filter((item) => holdOf(keys, item, nowMs).isOverdue)
     .map((item) => statusOf(keys, describeItem(keys, item, nowMs), nowMs))
-  return { ...counts, workers, lacksWorker: counts.waiting > 0 && !isServed, overdue }
+  const { isPaused } = keys
+  const lacksWorker = counts.waiting > 0 && !isServed && !isPaused
+  return { ...counts, workers, isPaused, lacksWorker, overdue }
 }
 
 /** Lists items as the queue's `list` does, with their times and holders. */

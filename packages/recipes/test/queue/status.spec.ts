@@ -52,7 +52,13 @@ describe('the status of a queue', function () {
   it('lists busy and idle workers, and says when items have none', async () => {
     await using q = await Queues.start()
     const status = () => queueStatus(q.peer(0), 'jobs')
-    assert.deepEqual(status(), { ...none, workers: [], lacksWorker: false, overdue: [] })
+    assert.deepEqual(status(), {
+      ...none,
+      workers: [],
+      isPaused: false,
+      lacksWorker: false,
+      overdue: [],
+    })
     for (const value of ['a', 'b']) await q.at(0).put(value)
     assert.equal(status().lacksWorker, true)
     const { calls, handler } = manual()

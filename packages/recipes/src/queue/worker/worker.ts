@@ -175,6 +175,11 @@ class WorkerLoop<T> {
       const candidates = this.#choose()
       if (candidates.length > 0) return await this.#claim(candidates)
     }
+    if (keys.isPaused) {
+      // A worker of an earlier release goes on, and would have to skip this one at each turn.
+      line.leave()
+      return await this.#wait({ paths: [keys.paused] })
+    }
     if (line.isJoined) {
       const { ahead } = line
       if (ahead !== undefined) return await this.#awaitTurn(ahead)
@@ -221,6 +226,7 @@ class WorkerLoop<T> {
   /** Yields the free items that this worker may claim. */
   *#candidates(): Generator<FreeItem, undefined, undefined> {
     const { peer, keys } = this.#definition
+    if (keys.isPaused) return
     let hasSuspect = this.#hasSuspect
     const except = { has: (name: string) => this.#isRunning(name) || this.#lost.isPending(name) }
     for (const item of keys.free({ hasPlaceholder: this.#isStoreFull, except })) {

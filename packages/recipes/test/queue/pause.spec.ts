@@ -1,0 +1,134 @@
+/** `pause` and `resume`. */
+import assert from 'node:assert/strict'
+import { queue, queueNames } from '@quorate/recipes'
+import { queueStatus } from '@quorate/recipes/internal'
+import { fails, manual, none, Queues } from '../support/queues.ts'
+
+describe('a paused queue', function () {
+  this.timeout(60_000)
+
+  it('lets running handlers finish and puts go on, and starts no item until it is resumed', async () => {
+    await using q = await Queues.start()
+    const { calls, handler } = manual()
+    for (const value of ['a', 'b', 'c']) await q.at(0).put(value)
+    q.at(1).process(handler, { concurrency: 2 })
+    await q.cluster.until(() => calls[1])
+    await q.at(1).pause()
+    await q.peer(2).state.sync()
+    q.at(2).process(handler)
+    for (const { resolve } of calls) resolve()
+    await q.at(0).put('d')
+    await q.at(0).put('e', { delayMs: 1_000 })
+    await q.cluster.advance(10_000)
+    assert.deepEqual([calls.length, await q.at(0).counts()], [2, { ...none, waiting: 3 }])
+    await q.at(0).resume()
+    await q.cluster.until(() => calls[4])
+    assert.deepEqual(calls.map(({ job }) => job.value).sort(), ['a', 'b', 'c', 'd', 'e'])
+  })
+
+  it('uses no further attempt of an item that failed or whose worker crashed', async () => {
+    await using q = await Queues.start({ size: 5, voters: 5 })
+    const { calls, handler } = manual()
+    for (const value of ['a', 'b']) await q.at(0).put(value)
+    q.at(1).process(handler, { concurrency: 2 })
+    await q.cluster.until(() => calls[1])
+    q.at(2).process(handler, { concurrency: 2 })
+    await q.at(1).pause()
+    calls[0]?.reject(new Error('boom'))
+    await q.untilCounts({ delayed: 1, active: 1 })
+    await q.cluster.crash(q.peer(1))
+    await q.cluster.advance(60_000)
+    assert.deepEqual([calls.length, await q.at(0).counts()], [2, { ...none, waiting: 2 }])
+    await q.at(0).resume()
+    await q.cluster.until(() => calls[3])
+    assert.deepEqual(
+      calls.map(({ job }) => job.attempt),
+      [1, 1, 2, 2],
+    )
+  })
+
+  it('gives tryTake nothing, and keeps take waiting', async () => {
+    await using q = await Queues.start()
+    const taken = []
+    const take = (index) =>
+      q
+        .at(index)
+        .take()
+        .then(({ value }) => taken.push(value))
+    const early = take(1)
+    await q.cluster.advance(100)
+    await q.at(0).pause()
+    for (const value of ['a', 'b']) await q.at(0).put(value)
+    const late = take(2)
+    assert.equal(await q.at(2).tryTake(), undefined)
+    await q.cluster.advance(5_000)
+    assert.deepEqual(taken, [])
+    await q.at(0).resume()
+    await Promise.all([early, late])
+    assert.deepEqual(taken.sort(), ['a', 'b'])
+  })
+
+  it('is one key, whatever the number of calls, and its workers write nothing', async () => {
+    await using q = await Queues.start()
+    const { state } = q.peer(0)
+    await q.at(0).resume()
+    assert.deepEqual(queueNames(q.peer(0)), [])
+    await Promise.all([0, 1, 2].map((i) => q.at(i).pause()))
+    assert.deepEqual(state.local.children('/recipes/queues/jobs').names, ['paused'])
+    await q.at(0).put('a')
+    const workers = [0, 1, 2].map((i) => q.at(i).process(fails))
+    await q.cluster.advance(1_000)
+    const { revision } = state.cursor
+    await q.cluster.advance(60_000)
+    assert.equal(state.cursor.revision, revision)
+    await Promise.all(workers.map((worker) => worker.stop()))
+    await Promise.all([0, 1, 2].map((i) => q.at(i).resume()))
+    assert.equal((await q.at(0).tryTake())?.value, 'a')
+  })
+
+  it('shows in the status, lacks no worker, and leaves other queues alone', async () => {
+    await using q = await Queues.start({ size: 1 })
+    const status = (name) => {
+      const { isPaused, lacksWorker } = queueStatus(q.peer(0), name)
+      return { isPaused, lacksWorker }
+    }
+    const names = ['jobs', 'jobs/paused', '..']
+    for (const name of names) await queue(q.peer(0), name).text.put('a')
+    for (const name of names) {
+      await queue(q.peer(0), name).pause()
+      assert.deepEqual(
+        names.map(status),
+        names.map((one) => ({ isPaused: one === name, lacksWorker: one !== name })),
+      )
+      await queue(q.peer(0), name).json.resume()
+    }
+  })
+
+  it('is resumed and drained in a full store', async () => {
+    await using q = await Queues.start({ size: 1, limits: { storeBytes: 128 * 1_024 } })
+    const { state } = q.peer(0)
+    const isFull = { code: 'ERR_QUORATE_STORE_FULL' }
+    await q.at(0).pause()
+    await state.set('/rest', new Uint8Array())
+    await assert.rejects(async () => {
+      for (;;) await q.at(0).put('x'.repeat(1_000))
+    }, isFull)
+    await state.set('/rest', new Uint8Array(128 * 1_024 - q.peer(0).inspect().store.bytes))
+    q.at(0).process(() => {})
+    await q.at(0).pause()
+    await assert.rejects(queue(q.peer(0), 'other').pause(), isFull)
+    await q.at(0).resume()
+    await q.untilCounts({})
+  })
+
+  it('is not paused or resumed by a call whose signal has aborted, or with a wrong option', async () => {
+    await using q = await Queues.start({ size: 1 })
+    for (const call of [q.at(0).pause, q.at(0).resume]) {
+      const { isPaused } = queueStatus(q.peer(0), 'jobs')
+      await assert.rejects(call({ signal: AbortSignal.abort(new Error('late')) }), /late/)
+      await assert.rejects(call({ local: true }), { code: 'ERR_QUORATE_OPTION' })
+      assert.equal(queueStatus(q.peer(0), 'jobs').isPaused, isPaused)
+      await call()
+    }
+  })
+})
