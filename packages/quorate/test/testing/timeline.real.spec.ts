@@ -30,6 +30,28 @@ describe('skipping time in a test cluster', function () {
     await cluster.until(() => hours.length === 5)
   })
 
+  it("moves a lock's limits", async () => {
+    await using cluster = await createTestCluster()
+    const [first, second] = cluster.peers
+    const start = cluster.dateNow()
+    const ends = []
+    const note = ({ code }) => ends.push([code, Math.floor((cluster.dateNow() - start) / hourMs)])
+    const begun = Promise.withResolvers()
+    const hang = ({ signal }) => {
+      begun.resolve()
+      return sleep(dayMs, undefined, { signal }).catch(() => note(signal.reason))
+    }
+    const holding = lock(first, 'report').run(hang, { timeoutMs: 3 * hourMs })
+    await begun.promise
+    const waiting = lock(second, 'report').run(assert.fail, { waitMs: hourMs }).catch(note)
+    await cluster.advance(4 * hourMs)
+    await Promise.all([holding, waiting])
+    assert.deepEqual(ends, [
+      ['ERR_QUORATE_WAIT_TIMEOUT', 1],
+      ['ERR_QUORATE_JOB_TIMEOUT', 3],
+    ])
+  })
+
   it("moves a queue's delays and backoffs", async () => {
     await using cluster = await createTestCluster({ logger: silentLogger })
     const [first, second] = cluster.peers as [Peer, Peer]

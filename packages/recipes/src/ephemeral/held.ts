@@ -24,8 +24,8 @@ export class Held implements AsyncDisposable {
    * A blocked event loop fires no signal, so check `isHeld` before a step that must not happen
    * twice.
    *
-   * In `run`, it also aborts at the deadline of a drain (ERR_QUORATE_DRAINING). The resource then
-   * stays held until the function ends.
+   * In `run`, it also aborts at the deadline of a drain (ERR_QUORATE_DRAINING), and after
+   * `timeoutMs` (ERR_QUORATE_JOB_TIMEOUT). The resource then stays held until the function ends.
    */
   get signal(): AbortSignal {
     return this.#hold.signal
@@ -51,6 +51,11 @@ export class Held implements AsyncDisposable {
   /** @internal Sets the one listener for a loss. Unlike `signal`, it costs a holder nothing. */
   onLost(listener: (() => void) | undefined): void {
     this.#hold.onLost = listener
+  }
+
+  /** @internal Aborts the signal of a hold that has not ended, and keeps the resource. */
+  interrupt(reason: unknown): void {
+    this.#hold.interrupt(reason)
   }
 
   async [Symbol.asyncDispose](): Promise<void> {

@@ -58,10 +58,12 @@ export class Hold {
   /** Lets `cutOff` abort the signal. The hold continues, because its holder may still be working. */
   interruptOn(cutOff: AbortSignal): void {
     if (this.#reason !== undefined) return
-    this.#leaveCutOff = onAbort(cutOff, () => {
-      this.#controller ??= new AbortController()
-      this.#controller.abort(cutOff.reason)
-    })
+    this.#leaveCutOff = onAbort(cutOff, () => this.interrupt(cutOff.reason))
+  }
+
+  interrupt(reason: unknown): void {
+    this.#controller ??= new AbortController()
+    this.#controller.abort(reason)
   }
 
   /** Ends the hold. Only the first reason is kept. */

@@ -9,8 +9,8 @@ import { jobsOf } from '../peer/jobs.ts'
 import { unlessAborted } from '../waiting/abort.ts'
 import { eitherSignal } from '../waiting/either-signal.ts'
 import { warn } from '../warning.ts'
-import { withDrainOutcome } from './drain-outcome.ts'
 import { registerJob } from './names.ts'
+import { withBegunOutcome } from './run-outcome.ts'
 
 export interface BackgroundJob<Result> {
   readonly peer: RecipePeer
@@ -54,7 +54,7 @@ async function runAsJob<Result>(job: BackgroundJob<Result>): Promise<Result> {
     const isRetired = [jobs.draining, registration.replaced].some(
       (one) => one?.aborted && error === one.reason,
     )
-    if (!isRetired || jobs.enclosing().length > 0) throw withDrainOutcome(error, mayBegin)
+    if (!isRetired || jobs.enclosing().length > 0) throw mayBegin ? withBegunOutcome(error) : error
     // Programs await this call at their top level. A rejection would end them under the other jobs.
     await endOfPeer(peer, options.signal)
     throw stoppedError(undefined)

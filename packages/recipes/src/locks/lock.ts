@@ -19,11 +19,19 @@ import { requireRule } from '@quorate/peer/stateless'
 import { checkNoMore, checkPeer, type RecipePeer } from '../arguments.ts'
 import type { Held } from '../ephemeral/held.ts'
 import type { KeyPeer } from '../peer/key-peer.ts'
+import {
+  checkLimits,
+  type Limits,
+  limitWait,
+  type Resource,
+  type WaitLimit,
+  type WorkLimit,
+} from './limits.ts'
 import { lockFolders } from './lock-folders.ts'
 import type { QueueEntry } from './queue-entry.ts'
 import { queueRule } from './queue-rule.ts'
 import { lockRules } from './rules.ts'
-import { type Resource, runHolding, warnIfNested } from './run.ts'
+import { runHolding, warnIfNested } from './run.ts'
 import { type ForceReleaseOptions, WaitQueue } from './wait-queue.ts'
 
 /** A resource that can be acquired in one mode. */
@@ -33,10 +41,11 @@ export interface Acquirable {
    * key that could block others. A waiter that loses its session rejoins the end of the queue in
    * the next session.
    *
-   * @throws QuorateError ERR_QUORATE_FORCE_RELEASED when an operator removed it from the queue,
-   * ERR_QUORATE_STOPPED when the peer stops, ERR_QUORATE_OVERLOADED when too many operations wait.
+   * @throws QuorateError ERR_QUORATE_WAIT_TIMEOUT after `waitMs`, ERR_QUORATE_FORCE_RELEASED when an
+   * operator removed it from the queue, ERR_QUORATE_STOPPED when the peer stops,
+   * ERR_QUORATE_OVERLOADED when too many operations wait.
    */
-  acquire: (options?: AbortOptions) => Promise<Held>
+  acquire: (options?: WaitLimit) => Promise<Held>
   /** Returns undefined, and leaves no key, if a holder or an earlier waiter blocks the caller. */
   tryAcquire: (options?: AbortOptions) => Promise<Held | undefined>
   /**
@@ -44,15 +53,18 @@ export interface Acquirable {
    * wait for the resource. A loss cannot stop `fn`: it aborts `held.signal`, which `fn` should pass
    * on to its work. `peer.drain()` waits for `fn`.
    *
+   * With `waitMs` or `timeoutMs`, the outcome `not-applied` means that `fn` did not begin. A
+   * QuorateError that `fn` throws with that outcome becomes `unknown`.
+   *
    * @throws QuorateError ERR_QUORATE_DRAINING if a drain begins before `fn` does, unless the caller
    * is part of a job in progress. Its `outcome` is then `not-applied`, and `unknown` if `fn` began and
    * the drain aborted it. That rejection never counts as unhandled.
    */
-  run: <Result>(fn: (held: Held) => Result, options?: AbortOptions) => Promise<Awaited<Result>>
+  run: <Result>(fn: (held: Held) => Result, options?: Limits) => Promise<Awaited<Result>>
   /** Like `run`, but returns undefined without calling `fn` where `tryAcquire` would. */
   tryRun: <Result>(
     fn: (held: Held) => Result,
-    options?: AbortOptions,
+    options?: WorkLimit,
   ) => Promise<Awaited<Result> | undefined>
 }
 
@@ -89,27 +101,43 @@ export function lock(
   const rule = queueRule(peer.state, lockRules)
   const waitQueue = new WaitQueue(peer, lockFolders(peer.state, names), rule)
   const labels = names.map((one) => `lock ${JSON.stringify(one)}`)
-  return { ...acquirable({ peer, labels }, waitQueue, 'lock'), ...queued(waitQueue) }
+  const resource = { peer, name: names.join(', '), labels }
+  return { ...acquirable(resource, waitQueue, 'lock'), ...queued(waitQueue) }
 }
 
-export function acquirable(resource: Resource, waitQueue: WaitQueue, mode: string): Acquirable {
+export function acquirable(
+  { peer, name, labels }: Omit<Resource, 'holders'>,
+  waitQueue: WaitQueue,
+  mode: string,
+): Acquirable {
+  const resource = { peer, name, labels, holders: () => waitQueue.localHolders() }
   const acquire = (options: AbortOptions, cutOff?: AbortSignal) =>
     warnIfNested(resource, waitQueue.acquire(mode, options, cutOff))
   const tryAcquire = (options: AbortOptions, cutOff?: AbortSignal) =>
     waitQueue.tryAcquire(mode, options, cutOff)
   return {
     async acquire(options = {}, ...extra: unknown[]) {
-      checkNoMore('acquire(options)', extra, resource.peer)
-      return await acquire(options)
+      checkNoMore('acquire(options)', extra, peer)
+      checkLimits(options, ['waitMs'])
+      if (options.waitMs === undefined) return await acquire({ signal: options.signal })
+      const { signal, release } = limitWait(resource, options, options.waitMs)
+      return await acquire({ signal }).finally(release)
     },
     async tryAcquire(options = {}, ...extra: unknown[]) {
-      checkNoMore('tryAcquire(options)', extra, resource.peer)
+      checkNoMore('tryAcquire(options)', extra, peer)
       return await tryAcquire(options)
     },
     // `acquire` never finds the resource busy, so the result is that of `fn`.
-    run: <Result>(fn: (held: Held) => Result, options: AbortOptions = {}) =>
-      runHolding(resource, acquire, fn, options) as Promise<Awaited<Result>>,
-    tryRun: (fn, options = {}) => runHolding(resource, tryAcquire, fn, options),
+    run: <Result>(fn: (held: Held) => Result, options: Limits = {}) =>
+      runHolding({
+        resource,
+        take: acquire,
+        fn,
+        options,
+        limits: ['waitMs', 'timeoutMs'],
+      }) as Promise<Awaited<Result>>,
+    tryRun: (fn, options = {}) =>
+      runHolding({ resource, take: tryAcquire, fn, options, limits: ['timeoutMs'] }),
   }
 }
 

@@ -31,7 +31,7 @@ export function readWriteLock(peer: RecipePeer, name: string, ...extra: unknown[
   checkNoMore('readWriteLock(peer, name)', extra, peer)
   const folder = recipePath('read-write-locks', name)
   const waitQueue = new WaitQueue(peer, () => [folder], queueRule(peer.state, readWriteRules))
-  const resource = { peer, labels: [`read-write lock ${JSON.stringify(name)}`] }
+  const resource = { peer, name, labels: [`read-write lock ${JSON.stringify(name)}`] }
   const read = acquirable(resource, waitQueue, 'read')
   const write = acquirable(resource, waitQueue, 'write')
   return { read, write, ...queued(waitQueue) }

@@ -2,79 +2,83 @@
 
 import { type AbortOptions, type Jobs, type RealTimer, realTime } from '@quorate/peer'
 import { requireRule } from '@quorate/peer/stateless'
-import { checkOptions, type RecipePeer } from '../arguments.ts'
+import type { RecipePeer } from '../arguments.ts'
 import type { Held } from '../ephemeral/held.ts'
-import { withDrainOutcome } from '../jobs/drain-outcome.ts'
+import { withBegunOutcome } from '../jobs/run-outcome.ts'
 import { isRefusal } from '../keys/outcomes.ts'
 import { refuseIfStopped } from '../peer/end-of-peer.ts'
 import { hazardsOf, jobsOf } from '../peer/jobs.ts'
 import { eitherSignal } from '../waiting/either-signal.ts'
 import { pause } from '../waiting/pause.ts'
 import { warn } from '../warning.ts'
+import {
+  checkLimits,
+  type LimitName,
+  type Limits,
+  labelOf,
+  limitWait,
+  type Resource,
+  workTimeoutError,
+} from './limits.ts'
 
-/** What a caller acquires. */
-export interface Resource {
-  readonly peer: RecipePeer
-  /** Describes each part, such as `lock "report"`. Only a joint lock has several. */
-  readonly labels: readonly string[]
+/** One call to `run` or `tryRun`. */
+interface Run<Result> {
+  readonly resource: Resource
+  /** Resolves with undefined if the resource is busy. `cutOff` aborts the signal of the result. */
+  readonly take: (options: AbortOptions, cutOff: AbortSignal) => Promise<Held | undefined>
+  readonly fn: (held: Held) => Result
+  readonly options: Limits
+  /** The limits that the call takes. */
+  readonly limits: readonly LimitName[]
 }
-
-/** Resolves with undefined if the resource is busy. `cutOff` aborts the signal of the result. */
-type Take = (options: AbortOptions, cutOff: AbortSignal) => Promise<Held | undefined>
 
 /** A function may start a run that it does not await, so a nested wait gets time to end by itself. */
 const nestedWaitMs = 1_000
 
-/** How long a function may take to end once its resource is lost. */
+/** How long a function may take to end once its resource is lost or its time is over. */
 const lateMs = 5_000
 
-export function checkRun(fn: unknown, options: AbortOptions): void {
+export function checkRun(fn: unknown, options: Limits, limits: readonly LimitName[] = []): void {
   requireRule('fn', fn, typeof fn === 'function', 'a function, as in run(fn, { signal })')
-  checkOptions(options)
+  checkLimits(options, limits)
 }
 
 /**
- * `signal` cancels only the wait for the resource. It is often a deadline for that wait, and a
- * release under a running function would let a second holder in.
+ * `signal` and `waitMs` cancel only the wait for the resource, and `timeoutMs` only aborts the
+ * holder's signal. A release under a running function would let a second holder in.
  */
-export function runHolding<Result>(
-  resource: Resource,
-  take: Take,
-  fn: (held: Held) => Result,
-  options: AbortOptions,
-): Promise<Awaited<Result> | undefined> {
+export function runHolding<Result>(run: Run<Result>): Promise<Awaited<Result> | undefined> {
   const progress = { hasBegun: false }
-  const running: Promise<Awaited<Result> | undefined> = runAsJob(
-    resource,
-    take,
-    fn,
-    options,
-    progress,
-  ).catch(async (error) => {
-    if (!isOfDrain(error)) throw error
-    // An orderly shutdown must not crash an application that started the run in the background.
-    running.catch(() => {})
-    // A caller that retries at once would otherwise block the event loop, and so the drain.
-    await pause(0)
-    throw withDrainOutcome(error, progress.hasBegun)
-  })
+  const running: Promise<Awaited<Result> | undefined> = runAsJob(run, progress).catch(
+    async (error) => {
+      if (isOfDrain(error)) {
+        // An orderly shutdown must not crash an application that started the run in the background.
+        running.catch(() => {})
+        // A caller that retries at once would otherwise block the event loop, and so the drain.
+        await pause(0)
+      }
+      if (!progress.hasBegun) throw error
+      const { waitMs, timeoutMs } = run.options
+      throw withBegunOutcome(error, (waitMs ?? timeoutMs) !== undefined)
+    },
+  )
   return running
 }
 
 async function runAsJob<Result>(
-  resource: Resource,
-  take: Take,
-  fn: (held: Held) => Result,
-  options: AbortOptions,
+  run: Run<Result>,
   progress: { hasBegun: boolean },
 ): Promise<Awaited<Result> | undefined> {
-  checkRun(fn, options)
+  const { resource, take, fn, options } = run
+  checkRun(fn, options, run.limits)
   const jobs = jobsOf(resource.peer)
   const refusal = refusalOf(jobs)
   if (refusal.aborted) await refuseIfStopped(resource.peer, options.signal)
   refusal.throwIfAborted()
-  const end = jobs.begin(resource.labels.join(' with '))
-  const { signal, release } = eitherSignal(options.signal, refusal)
+  const end = jobs.begin(labelOf(resource))
+  const { waitMs } = options
+  const limited = waitMs === undefined ? undefined : limitWait(resource, options, waitMs)
+  const { signal, release } = eitherSignal((limited ?? options).signal, refusal)
   try {
     for (;;) {
       const held = await take({ signal }, jobs.drainDeadline)
@@ -83,37 +87,51 @@ async function runAsJob<Result>(
         refusal.throwIfAborted()
         // A process that was paused right after the grant may have lost it already.
         progress.hasBegun = held.isHeld
-        if (progress.hasBegun) return await callHolder(resource, held, fn)
+        if (!progress.hasBegun) continue
+        limited?.stopTimer()
+        return await callHolder(run, held)
       } finally {
         await settleRelease(resource.peer, held.release())
       }
     }
   } finally {
     release()
+    limited?.release()
     end()
   }
 }
 
-/** Warns if the function goes on beside the next holder. */
+/** Applies `timeoutMs`. Warns if the function goes on after that, or beside the next holder. */
 async function callHolder<Result>(
-  resource: Resource,
+  { resource, fn, options: { timeoutMs } }: Run<Result>,
   held: Held,
-  fn: (held: Held) => Result,
 ): Promise<Awaited<Result>> {
-  const { peer, labels } = resource
+  const { peer } = resource
   const jobs = jobsOf(peer)
-  let timer: RealTimer | undefined
+  const timers: RealTimer[] = []
+  const after = (ms: number, callback: () => void) =>
+    timers.push(jobs.time.setTimeout(callback, ms).unref())
+  const warnOfFunction = (what: string) =>
+    warn(peer, `${labelOf(resource)} ${what}; make it end when its signal aborts`)
   held.onLost(() => {
-    const text = `${labels.join(' with ')} was lost ${lateMs} ms ago, but its function still runs, perhaps beside the next holder; make it end when its signal aborts`
-    timer = jobs.time.setTimeout(() => warn(peer, text), lateMs).unref()
+    const what = `was lost ${lateMs} ms ago, but its function still runs, perhaps beside the next holder`
+    after(lateMs, () => warnOfFunction(what))
   })
+  if (timeoutMs !== undefined) {
+    after(timeoutMs, () => {
+      if (!held.isHeld) return
+      const what = `stays held, because its function still runs ${lateMs} ms after its timeout`
+      after(lateMs, () => held.isHeld && warnOfFunction(what))
+      held.interrupt(workTimeoutError(resource, timeoutMs))
+    })
+  }
   const endNote = hazardsOf(jobs)?.noteJob?.()
   try {
     return await jobs.call(() => fn(held), holdsOf(resource))
   } finally {
     endNote?.()
     held.onLost(undefined)
-    jobs.time.clearTimeout(timer)
+    for (const timer of timers) jobs.time.clearTimeout(timer)
   }
 }
 

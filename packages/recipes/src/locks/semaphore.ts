@@ -41,5 +41,5 @@ export function semaphore(
   const rule = permitRule(peer.state, { name, folder, permits })
   const waitQueue = new WaitQueue(peer, () => [folder], rule)
   const labels = [`semaphore ${JSON.stringify(name)}`]
-  return { ...acquirable({ peer, labels }, waitQueue, 'permit'), ...queued(waitQueue) }
+  return { ...acquirable({ peer, name, labels }, waitQueue, 'permit'), ...queued(waitQueue) }
 }

@@ -56,6 +56,8 @@ export class WaitQueue {
   readonly #peer: RecipePeer
   readonly #folders: Folders
   readonly #rule: QueueRule
+  /** The folders of the latest wait. */
+  #awaitedFolders: readonly string[] = []
 
   constructor(peer: RecipePeer, folders: Folders, rule: QueueRule) {
     this.#peer = peer
@@ -76,6 +78,7 @@ export class WaitQueue {
     checkOptions(options)
     const { signal } = options
     const call = { folders: await this.#folders(signal), mode, signal }
+    this.#awaitedFolders = call.folders
     const askedAt = jobsOf(this.#peer).time.dateNow()
     for (;;) {
       const ticket = await retryWhileDiskFull(() => this.#enqueue(call), signal)
@@ -129,6 +132,11 @@ export class WaitQueue {
     const front = { modes: this.#rule.modes, limit: 1, isFromFront: true }
     const [first] = nearestContenders(this.#peer.state.local, folder, front)
     return first && this.#entryOf(first, true)
+  }
+
+  /** Reads the first holder of each folder for which a caller has waited. */
+  localHolders(): QueueEntry[] {
+    return this.#awaitedFolders.flatMap((folder) => this.localHolder(folder) ?? [])
   }
 
   /** Removes the keys of other contenders and returns their entries. */

@@ -1,0 +1,98 @@
+/** The time limits of a call to a lock: `waitMs` for the wait, and `timeoutMs` for the work. */
+import { type AbortOptions, type Peer, QuorateError } from '@quorate/peer'
+import { describeMissing, maxTimerMs } from '@quorate/peer/stateless'
+import { checkOptions, type RecipePeer, requireWhole } from '../arguments.ts'
+import { jobsOf } from '../peer/jobs.ts'
+import { type EitherSignal, eitherSignal } from '../waiting/either-signal.ts'
+import type { QueueEntry } from './queue-entry.ts'
+
+export interface WaitLimit extends AbortOptions {
+  /**
+   * The longest wait for the resource in milliseconds, also without a quorum. The call then rejects
+   * with ERR_QUORATE_WAIT_TIMEOUT and the outcome `not-applied`. @default no limit
+   */
+  readonly waitMs?: number | undefined
+}
+
+export interface WorkLimit extends AbortOptions {
+  /**
+   * Aborts the holder's signal with ERR_QUORATE_JOB_TIMEOUT this many milliseconds after the function
+   * began. The resource stays held until the function ends. @default no limit
+   */
+  readonly timeoutMs?: number | undefined
+}
+
+export type Limits = WaitLimit & WorkLimit
+
+export type LimitName = 'waitMs' | 'timeoutMs'
+
+/** What a caller acquires. */
+export interface Resource {
+  readonly peer: RecipePeer
+  /** The names of a joint lock are separated by commas. */
+  readonly name: string
+  /** Describes each part, such as `lock "report"`. Only a joint lock has several. */
+  readonly labels: readonly string[]
+  /** Reads a holder of each part from this replica. */
+  readonly holders: () => readonly QueueEntry[]
+}
+
+export function labelOf({ labels }: Resource): string {
+  return labels.join(' with ')
+}
+
+/** Validates the options of a call that takes these limits. */
+export function checkLimits(options: Limits, names: readonly LimitName[]): void {
+  checkOptions(options, ...names)
+  for (const name of names) {
+    const ms = options[name]
+    if (ms !== undefined) requireWhole(name, ms, 1, maxTimerMs)
+  }
+}
+
+/** Returns the signal of a wait. It aborts with the caller's signal, or after `waitMs`. */
+export function limitWait(
+  resource: Resource,
+  options: Limits,
+  waitMs: number,
+): EitherSignal & { readonly stopTimer: () => void } {
+  const { time } = jobsOf(resource.peer)
+  const limit = new AbortController()
+  const timer = time.setTimeout(() => limit.abort(waitTimeoutError(resource, waitMs)), waitMs)
+  const either = eitherSignal(options.signal, limit.signal)
+  const stopTimer = () => time.clearTimeout(timer)
+  return {
+    signal: either.signal,
+    stopTimer,
+    release() {
+      stopTimer()
+      either.release()
+    },
+  }
+}
+
+function waitTimeoutError(resource: Resource, waitMs: number): QuorateError {
+  const text = `${labelOf(resource)} was not acquired within ${waitMs} ms: ${obstacleTo(resource)}`
+  const outcome = 'not-applied'
+  const data = { name: resource.name, waitMs, outcome }
+  return Object.assign(new QuorateError('ERR_QUORATE_WAIT_TIMEOUT', text, data), { outcome })
+}
+
+function obstacleTo({ peer, holders }: Resource): string {
+  // An application's wrapper of a peer may lack it.
+  const { quorum } = peer as Partial<Pick<Peer, 'quorum'>>
+  if (quorum?.isAvailable === false) {
+    return `there is no quorum (${describeMissing(quorum)}); run quorate status`
+  }
+  // The caller of a joint lock is itself first in the queues that do not block it.
+  const peers = holders().flatMap((holder) => holder.peer ?? [])
+  const holder = peers.find(({ id }) => id !== peer.id) ?? peers[0]
+  if (holder === undefined) return 'no quorum answered in time; run quorate status if this repeats'
+  return `it is held by ${JSON.stringify(holder.name)}; try again later, or run quorate locks`
+}
+
+/** The reason of the holder's signal after `timeoutMs`. */
+export function workTimeoutError(resource: Resource, timeoutMs: number): QuorateError {
+  const text = `the function that holds ${labelOf(resource)} exceeded its timeout of ${timeoutMs} ms`
+  return new QuorateError('ERR_QUORATE_JOB_TIMEOUT', text, { name: resource.name, timeoutMs })
+}
