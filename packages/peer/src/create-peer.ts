@@ -6,6 +6,7 @@ import type { HostFactory } from './contract/peer-host.ts'
 import type { PeerSettings } from './core/settings.ts'
 import { retirements } from './core/shutdown.ts'
 import type { EnvOptions, StartOptions } from './env/env-options.ts'
+import { withRunAs } from './env/run-as.ts'
 import { startWarnings } from './env/start-warnings.ts'
 import { openSoundPorts } from './host/open-sound-ports.ts'
 import { onPorts } from './host/ports-host.ts'
@@ -40,7 +41,7 @@ import { inWorker } from './worker/main/worker-host.ts'
 export async function createPeer<T extends PeerOptions = PeerOptions & EnvOptions>(
   options: StartOptions<T>,
 ): Promise<Peer> {
-  return await startPeer(options as PeerOptions, { isShared: false })
+  return await startPeer(withRunAs(options as PeerOptions), { isShared: false })
 }
 
 /** `signal` ends only the wait for a network. */

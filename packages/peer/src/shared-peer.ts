@@ -3,6 +3,7 @@
 import { processWide } from './async/process-wide.ts'
 import { startPeer } from './create-peer.ts'
 import type { EnvOptions, StartOptions } from './env/env-options.ts'
+import { withRunAs } from './env/run-as.ts'
 import type { PeerOptions } from './options/peer-options.ts'
 import { resolveOptions } from './options/resolve.ts'
 import type { Peer } from './peer.ts'
@@ -33,7 +34,7 @@ const byCluster = processWide('sharedPeers', () => new Map<string, Shared>())
 export async function sharedPeer<T extends PeerOptions = PeerOptions & EnvOptions>(
   options: StartOptions<T>,
 ): Promise<Peer> {
-  return await findOrStart(options as PeerOptions)
+  return await findOrStart(withRunAs(options as PeerOptions))
 }
 
 async function findOrStart(options: PeerOptions): Promise<Peer> {

@@ -41,6 +41,18 @@ describe('the options reference', () => {
     assert.deepEqual({ missing, unknown }, { missing: [], unknown: [] })
   })
 
+  it('shows the defaults of runAs, and no others', () => {
+    const source = read('packages/peer/src/env/run-as.ts')
+    const inCode = [...source.matchAll(/^ {2}\[(\[.+?\]), \{ (.+?) \}/gm)].map(
+      ([, roles, value]) => [roles.includes('script'), value.replace(': stderrLogger', '')],
+    )
+    const documented = tableRows(section(page, '## `runAs`'))
+      .filter(([, value]) => value.startsWith('`'))
+      .map(([roles, value]) => [roles.startsWith('Both'), value.split('`')[1]])
+    assert.equal(inCode.length, 5)
+    assert.deepEqual(documented, inCode)
+  })
+
   it('shows the values of each timing preset', () => {
     const fieldIn = (cell = '') => /^`timing\.(\w+)`$/.exec(cell)?.[1]
     const rows = tableRows(section(page, '## Timing')).filter(([first]) => fieldIn(first))

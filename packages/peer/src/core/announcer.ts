@@ -16,6 +16,7 @@ import {
   messageOf,
   storageWarning,
 } from '../reporting/logger.ts'
+import { exitAfterFatal } from '../reporting/stderr-logger.ts'
 import type { Expiry } from '../status/expiry-causes.ts'
 import type { StallWarningFields } from '../status/stall-warning.ts'
 import type { StoreWarningFields } from '../status/store-warning.ts'
@@ -30,12 +31,12 @@ export class Announcer {
   /** The application's logger, guarded. Undefined if it gave none. */
   readonly logger: Logger | undefined
   readonly #peer: NamedEmitter
-  readonly #cluster: string
+  readonly #settings: Pick<PeerSettings, 'cluster' | 'logger' | 'exitsOnFatal'>
 
-  constructor(peer: NamedEmitter, { cluster, logger }: Pick<PeerSettings, 'cluster' | 'logger'>) {
-    this.logger = logger && guardedLogger(logger)
+  constructor(peer: NamedEmitter, settings: PeerSettings) {
+    this.logger = settings.logger && guardedLogger(settings.logger)
     this.#peer = peer
-    this.#cluster = cluster
+    this.#settings = settings
   }
 
   warn(text: string, fields: object = {}): void {
@@ -167,8 +168,9 @@ export class Announcer {
   fatal(error: unknown, stop: () => void): void {
     this.#log('error', { err: error }, `this peer has stopped: ${messageOf(error)}`)
     stop()
-    if (!this.#peer.emit('fatal', { error }))
-      this.#warnProcess(`stopped after a fatal error: ${error}`)
+    if (this.#peer.emit('fatal', { error })) return
+    if (this.#settings.exitsOnFatal) exitAfterFatal(error, this.#settings.logger)
+    else this.#warnProcess(`stopped after a fatal error: ${error}`)
   }
 
   #emitRefused(reason: string): void {
@@ -181,6 +183,6 @@ export class Announcer {
 
   #warnProcess(text: string): void {
     if (this.logger === undefined)
-      emitWarning(`${this.#peer.name} of cluster ${this.#cluster}: ${text}`)
+      emitWarning(`${this.#peer.name} of cluster ${this.#settings.cluster}: ${text}`)
   }
 }

@@ -19,6 +19,8 @@ export type PeerSettings = Pick<ResolvedOptions, 'cluster' | 'timing' | 'voter'>
   readonly addressCheck?: ((address: string) => () => string | undefined) | undefined
   /** @internal Without it, the peer looks for no risks. */
   readonly setUp?: SetUp | undefined
+  /** @internal Whether a `fatal` event without a listener ends the process. */
+  readonly exitsOnFatal?: boolean | undefined
   /** Called when the peer has stopped, for any reason, and has closed its ports. */
   readonly onEnded?: (() => void) | undefined
 }

@@ -86,13 +86,23 @@ export function optionsFromEnv(
   source: Environment = process.env,
   use: Use = {},
 ): Partial<PeerOptions> {
+  return readVariables(source, use)
+}
+
+/** `code` has the options beside `runAs`. Its host counts unless `QUORATE_LISTEN` is set. */
+export function readVariables(
+  source: Environment,
+  use: Use,
+  code?: PeerOptions,
+): Partial<PeerOptions> {
   // A validated environment, such as envalid's, throws for a name that it lacks.
   const env = Object.fromEntries(Object.entries(source))
   // As the callback of `map()`, this function gets an index.
   const { required, script } = checkedUse(env, typeof use === 'number' ? {} : use)
   const variables = variablesIn(env)
+  const reader = code ? 'runAs' : 'optionsFromEnv()'
   for (const [name, text] of variables) {
-    const slip = name in rows ? slipInValue(name, text) : slipInName(name, peerVariables)
+    const slip = name in rows ? slipInValue(name, text) : slipInName(name, peerVariables, reader)
     if (slip !== undefined) warnOnce(source, slip)
   }
   recordRead(env)
@@ -104,10 +114,13 @@ export function optionsFromEnv(
       if (text !== undefined) setAt(read, option, parsed(name, text, parse))
     }
     const { secondSecret, ...given } = read
+    // A port in a script's code would become a seed, which discards the code's discovery.
+    const { host } = code?.listen ?? {}
+    if (host !== undefined) given.listen ??= script ? { host } : code?.listen
     if (required && given.listen?.host === undefined) {
       throw refusal('QUORATE_LISTEN', variables.get('QUORATE_LISTEN'), requiredRule)
     }
-    const options = script ? scriptOptions(given) : given
+    const options = script ? scriptOptions(given, code?.name) : given
     requireCompanions(variables, options)
     checkValues(variables, options)
     if (secondSecret === undefined) return options

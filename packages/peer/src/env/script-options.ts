@@ -7,14 +7,14 @@ import type { PeerOptions } from '../options/peer-options.ts'
 type Options = Partial<PeerOptions>
 
 /** The fields that are undefined override those of the code, when the result is spread after them. */
-export function scriptOptions(replica: Options): Options {
+export function scriptOptions(replica: Options, name?: string): Options {
   const discovery = discoveryOf(replica)
   return {
     ...replica,
     ...(discovery && { discovery }),
     listen: { host: hostOf(replica), port: 0 },
     voter: false,
-    name: undefined,
+    name,
     storage: undefined,
     bootstrap: undefined,
     advertise: undefined,

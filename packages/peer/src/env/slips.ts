@@ -19,7 +19,11 @@ export function slipInValue(name: string, text: string): string | undefined {
 }
 
 /** Returns a warning about a name that is not in `known`, unless the command uses it. */
-export function slipInName(name: string, known: readonly string[]): string | undefined {
+export function slipInName(
+  name: string,
+  known: readonly string[],
+  reader: string,
+): string | undefined {
   if (ofCommand.test(name)) return undefined
   const suffixes = known.map((one) => one.replace('QUORATE', ''))
   const nearest = nearestNames(name.toUpperCase().replace('QUORATE', ''), suffixes).map(
@@ -27,5 +31,5 @@ export function slipInName(name: string, known: readonly string[]): string | und
   )
   const advice = didYouMean(nearest) ?? `the variables are ${known.join(', ')}`
   // A name can hold the rest of a line that lacks its equals sign.
-  return `optionsFromEnv() ignores the unknown variable ${/^\w+/.exec(name)}; ${advice}`
+  return `${reader} ignores the unknown variable ${/^\w+/.exec(name)}; ${advice}`
 }

@@ -6,6 +6,7 @@
 import { processWide } from '../async/process-wide.ts'
 import { likelyMistakes, type Mistake } from '../options/likely-mistakes.ts'
 import type { PeerOptions } from '../options/peer-options.ts'
+import { stderrLogger } from '../reporting/stderr-logger.ts'
 import { type Environment, secretNames } from './variables.ts'
 
 /** Without a port, the processes of pm2 and `node:cluster` each get their own. */
@@ -38,7 +39,7 @@ export function startWarnings(options: PeerOptions): {
     : undefined
   const isRepeated = ({ option, isLeftover }: Mistake) =>
     option === 'listen.host'
-      ? lacksHost && options.logger === undefined
+      ? lacksHost && (options.logger ?? stderrLogger) === stderrLogger
       : isLeftover && lastRead.hasSecret
   const mistakes = likelyMistakes(options, process.env).filter((one) => !isRepeated(one))
   return { missingHost, mistakes }

@@ -26,6 +26,16 @@ export interface PeerOptions {
   /** The cluster's name, 1 to 64 characters. Peers with a different name are ignored. */
   readonly cluster: string
   /**
+   * Reads the `QUORATE_` variables, which beat these options, and sets the defaults of a role. See
+   * "runAs" in docs/reference/options.md.
+   *
+   * A `'replica'` is a process of a service. It requires a host in production, and defaults to
+   * `bootstrap: 'auto'`, `stopOnSignal` and warnings on stderr. Without a listener for `fatal`, that
+   * event ends the process. A `'script'` joins the replicas' cluster, and never votes.
+   * @default none
+   */
+  readonly runAs?: 'replica' | 'script' | undefined
+  /**
    * The shared secret that authenticates peers and encrypts their traffic: an unguessable string or
    * byte array of at least 16 bytes (`openssl rand -base64 32`). Required unless `listen.host` is
    * loopback; without it, every process on the machine is trusted. During rotation, pass
@@ -405,6 +415,8 @@ export interface ResolvedOptions {
   readonly releaseOnExit?: boolean | undefined
   /** @internal */
   readonly acceptRisks?: readonly string[] | undefined
+  /** @internal */
+  readonly exitsOnFatal?: true
   readonly logger: Logger | undefined
 }
 

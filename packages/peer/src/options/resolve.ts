@@ -48,6 +48,7 @@ type Resolver = (options: PeerOptions) => Partial<ResolvedOptions>
  * resolver may rely on the checks above it.
  */
 const resolvers = {
+  runAs: resolveRunAs,
   cluster: ({ cluster }) => ({ cluster: resolveCluster(cluster) }),
   name: ({ name }) => ({ name: name === undefined ? undefined : requireText('name', name) }),
   secret: (options) => ({ secret: resolveSecret(options) }),
@@ -104,9 +105,16 @@ function resolveAll(options: PeerOptions): ResolvedOptions {
   return Object.assign({}, ...fields) as Pick<ResolvedOptions, ResolvedField>
 }
 
+/** `withRunAs` has applied the variables and the defaults. */
+function resolveRunAs({ runAs }: PeerOptions): Pick<ResolvedOptions, 'exitsOnFatal'> {
+  const isKnown = runAs === undefined || runAs === 'replica' || runAs === 'script'
+  requireRule('runAs', runAs, isKnown, "'replica' or 'script'")
+  return runAs === 'replica' ? { exitsOnFatal: true } : {}
+}
+
 function resolveCluster(cluster: string): string {
   const rule =
-    'set in the code, or in QUORATE_CLUSTER for optionsFromEnv(), to a name of 1 to 64 characters'
+    'set in the code, or in QUORATE_CLUSTER for runAs or optionsFromEnv(), to a name of 1 to 64 characters'
   requireRule('cluster', cluster, cluster !== undefined, rule)
   return requireText('cluster', cluster)
 }

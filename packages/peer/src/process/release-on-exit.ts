@@ -16,6 +16,7 @@ import {
 import type { HostFactory, PeerHost } from '../contract/peer-host.ts'
 import { stoppedError } from '../model/errors.ts'
 import { guardedLogger, type Logger } from '../reporting/logger.ts'
+import { stderrLogger } from '../reporting/stderr-logger.ts'
 import { isExiting } from '../worker/main/before-exit.ts'
 import { ownThreads } from '../worker/main/own-threads.ts'
 
@@ -93,5 +94,5 @@ function warn({ host, logger }: Releasing, text: string): void {
     return void process.emit('warning', Object.assign(new Error(message), { name: 'Warning' }))
   guardedLogger(logger).warn({ peer: host.name }, text)
   // An asynchronous logger never writes its line.
-  writeSync(2, `Warning: ${message}\n`)
+  if (logger !== stderrLogger) writeSync(2, `Warning: ${message}\n`)
 }

@@ -1,0 +1,59 @@
+/** The option `runAs`: reads the variables, and fills in the defaults of a replica or a script. */
+import { isMainThread } from 'node:worker_threads'
+import { isLoopback, lifelineObstacle } from '@quorate/runtime'
+import { given } from '../arguments/rules.ts'
+import type { PeerOptions } from '../options/peer-options.ts'
+import { stderrLogger } from '../reporting/stderr-logger.ts'
+import { readVariables } from './options-from-env.ts'
+import type { Environment } from './variables.ts'
+
+type Options = Partial<PeerOptions>
+
+type Default = readonly [
+  roles: readonly PeerOptions['runAs'][],
+  value: Options,
+  applies: (options: Options) => boolean,
+]
+
+/**
+ * A default yields only where it cannot work, so that any other conflict gets its usual error.
+ * docs/reference/options.md has the same table. A released row never changes.
+ */
+const defaults: readonly Default[] = [
+  [['replica'], { bootstrap: 'auto' }, (it) => it.voter !== false && hostOf(it) !== 'lan'],
+  [['replica'], { stopOnSignal: true }, () => isMainThread],
+  [['replica'], { worker: true }, (it) => it.timing === 'datacenter' && it.transport !== 'quic'],
+  [['replica'], { logger: stderrLogger }, () => true],
+  [['replica', 'script'], { crashEvidence: 'lifelines' }, hasUseForLifelines],
+]
+
+/**
+ * Returns the final options. The variables beat the code, and the code beats the defaults. An option
+ * that is undefined counts as omitted, unless a variable has unset it. `resolveOptions` checks the rest.
+ */
+export function withRunAs(code: PeerOptions, env: Environment = process.env): PeerOptions {
+  const role = code?.runAs
+  if (role !== 'replica' && role !== 'script') return code
+  const script = role === 'script'
+  const use = { required: !script && requiresHost(env), script }
+  const set = { ...given(code), ...readVariables(env, use, code) } as PeerOptions
+  const rows = defaults.filter(([roles, , applies]) => roles.includes(role) && applies(set))
+  return Object.assign({}, ...rows.map(([, value]) => value), set)
+}
+
+/** Tests and development containers run in pods too. */
+function requiresHost({ NODE_ENV = '', KUBERNETES_SERVICE_HOST }: Environment): boolean {
+  const mode = NODE_ENV.trim()
+  if (mode === 'test' || mode === 'development') return false
+  return mode === 'production' || Boolean(KUBERNETES_SERVICE_HOST)
+}
+
+function hasUseForLifelines(options: Options): boolean {
+  const host = hostOf(options)
+  if (host === 'localhost' || isLoopback(host)) return false
+  return options.transport !== 'quic' && lifelineObstacle() === undefined
+}
+
+function hostOf({ listen }: Options): string {
+  return typeof listen?.host === 'string' ? listen.host.trim() : '127.0.0.1'
+}

@@ -1,0 +1,218 @@
+import assert from 'node:assert/strict'
+import { mock } from 'node:test'
+import { lifelineObstacle } from '@quorate/runtime'
+import { optionsFromEnv } from '../../src/env/options-from-env.ts'
+import { withRunAs } from '../../src/env/run-as.ts'
+import { startWarnings } from '../../src/env/start-warnings.ts'
+import { resolveOptions } from '../../src/options/resolve.ts'
+import { silentLogger } from '../../src/reporting/logger.ts'
+import { stderrLogger } from '../../src/reporting/stderr-logger.ts'
+
+const secret = 'q0Zr7mJ3u1xT9bVn4cK8sLw2eHf6yAd5'
+const production = { NODE_ENV: 'production' }
+const pod = { KUBERNETES_SERVICE_HOST: '127.0.0.1' }
+const machine = {
+  ...production,
+  QUORATE_CLUSTER: 'staging',
+  QUORATE_NAME: 'orders-1',
+  QUORATE_SECRET: secret,
+  QUORATE_LISTEN: '10.0.0.1:7400',
+  QUORATE_SEEDS: '10.0.0.1:7400,10.0.0.2:7400',
+  QUORATE_DATA: '/var/lib/orders',
+}
+const lifelines = lifelineObstacle() === undefined ? 'lifelines' : undefined
+
+const replica = (code = {}, env = {}) =>
+  withRunAs({ cluster: 'orders', runAs: 'replica', ...code }, env)
+const script = (code = {}, env = {}) => replica({ runAs: 'script', ...code }, env)
+const refusal = (option) => (error) =>
+  error.code === 'ERR_QUORATE_OPTION' && error.data.option === option
+
+describe('runAs', () => {
+  const real = process.env
+
+  beforeEach(() => {
+    process.env = {}
+    mock.method(process, 'emitWarning', () => {})
+  })
+
+  afterEach(() => {
+    optionsFromEnv({})
+    process.env = real
+    mock.restoreAll()
+  })
+
+  it('changes nothing, and reads no variable, if it is omitted or undefined', () => {
+    for (const options of [{ cluster: 'a' }, { cluster: 'a', runAs: undefined }, undefined, null]) {
+      assert.equal(withRunAs(options, { ...machine, QUORATE_VOTERS: 'many' }), options)
+    }
+    assert.equal(resolveOptions({ cluster: 'a' }).exitsOnFatal, undefined)
+  })
+
+  it('refuses another role, and names the two', () => {
+    for (const runAs of ['Replica', 'service', '', true, null]) {
+      assert.throws(() => resolveOptions(replica({ runAs })), /runAs .*'replica' or 'script'/)
+    }
+  })
+
+  it('names itself in the warning about a misspelt variable', () => {
+    replica({}, { QUORATE_SEED: 'a:1' })
+    const [text] = process.emitWarning.mock.calls[0].arguments
+    assert.match(text, /^runAs ignores the unknown variable QUORATE_SEED; .*QUORATE_SEEDS/)
+  })
+
+  describe('of a replica', () => {
+    const defaults = { bootstrap: 'auto', stopOnSignal: true, logger: stderrLogger }
+
+    it('sets exactly these options on a laptop', () => {
+      assert.deepEqual(replica(), { cluster: 'orders', runAs: 'replica', ...defaults })
+      assert.equal(resolveOptions(replica()).exitsOnFatal, true)
+    })
+
+    it('adds the options of optionsFromEnv, and lifelines, on one of several machines', () => {
+      assert.deepEqual(replica({}, machine), {
+        runAs: 'replica',
+        ...defaults,
+        ...(lifelines && { crashEvidence: lifelines }),
+        ...optionsFromEnv(machine),
+      })
+    })
+
+    it('lets the code beat each default, and a variable beat the code', () => {
+      const code = {
+        timing: 'datacenter',
+        bootstrap: { expect: 3 },
+        stopOnSignal: false,
+        worker: false,
+        logger: silentLogger,
+        crashEvidence: 'auto',
+      }
+      const env = { QUORATE_BOOTSTRAP: '5', QUORATE_WORKER: 'on', QUORATE_CRASH_EVIDENCE: 'off' }
+      const fields = (options) => Object.keys(code).map((name) => options[name])
+      assert.deepEqual(fields(replica(code, machine)), fields(code))
+      assert.deepEqual(
+        fields(replica(code, { ...machine, ...env })),
+        fields({ ...code, bootstrap: { expect: 5 }, worker: true, crashEvidence: 'off' }),
+      )
+    })
+
+    it('takes an undefined option as omitted', () => {
+      const names = ['bootstrap', 'stopOnSignal', 'worker', 'logger', 'crashEvidence', 'listen']
+      const code = Object.fromEntries(names.map((name) => [name, undefined]))
+      const env = { ...machine, QUORATE_TIMING: 'datacenter' }
+      assert.deepEqual(replica(code, env), replica({}, env))
+    })
+
+    it("keeps the code's stopOnSignal as it is, and adds no leaveOn", () => {
+      const close = [() => {}]
+      assert.deepEqual(replica({ stopOnSignal: { close } }, machine).stopOnSignal, { close })
+    })
+
+    it('replaces an option that has fields as a whole', () => {
+      const code = { discovery: { lan: false, seeds: ['10.9.9.9:1'] }, listen: { port: 1 } }
+      const { discovery, listen } = replica(code, machine)
+      assert.deepEqual(discovery, { seeds: ['10.0.0.1:7400', '10.0.0.2:7400'] })
+      assert.deepEqual(listen, { host: '10.0.0.1', port: 7400 })
+    })
+
+    it('requires a host in production, and in a pod unless it tests or develops', () => {
+      const strict = [production, { NODE_ENV: 'production\r' }, pod, { ...pod, NODE_ENV: 'qa' }]
+      for (const env of strict) {
+        assert.throws(() => replica({}, env), refusal('QUORATE_LISTEN'))
+        assert.throws(() => replica({ listen: { port: 7400 } }, env), refusal('QUORATE_LISTEN'))
+        assert.ok(replica({}, { ...env, QUORATE_LISTEN: '127.0.0.1' }))
+        assert.ok(replica({ listen: { host: '127.0.0.1' } }, env))
+      }
+      for (const NODE_ENV of ['test', 'development']) assert.ok(replica({}, { ...pod, NODE_ENV }))
+      assert.ok(replica({}, { NODE_ENV: 'qa' }))
+    })
+
+    it("accepts the code's host for a list in the variables, unless a variable discards it", () => {
+      const code = { listen: { host: '0.0.0.0', port: 7400 } }
+      const env = { ...machine, QUORATE_LISTEN: undefined }
+      assert.deepEqual(replica(code, env).listen, code.listen)
+      assert.throws(() => replica({}, { ...env, NODE_ENV: 'test' }), refusal('QUORATE_LISTEN'))
+      const port = { ...production, QUORATE_LISTEN: ':7400' }
+      assert.throws(() => replica(code, port), refusal('QUORATE_LISTEN'))
+    })
+
+    it('warns once of a missing host in a pod that tests', () => {
+      process.env = { ...pod, NODE_ENV: 'test' }
+      const { missingHost, mistakes } = startWarnings(replica({}, process.env))
+      assert.deepEqual([Boolean(missingHost), mistakes], [true, []])
+    })
+
+    it("only joins with host: 'lan', voter: false or QUORATE_BOOTSTRAP=none", () => {
+      for (const options of [
+        replica({ listen: { host: 'lan' } }),
+        replica({}, { QUORATE_LISTEN: 'lan:7400' }),
+        replica({ voter: false }),
+        replica({}, { QUORATE_BOOTSTRAP: 'none' }),
+        replica({ bootstrap: 'auto' }, { QUORATE_BOOTSTRAP: 'none' }),
+      ]) {
+        assert.equal(resolveOptions(options).bootstrap, undefined)
+      }
+    })
+
+    it("starts a worker for 'datacenter', but not with QUIC", () => {
+      assert.equal(replica({ timing: 'datacenter' }).worker, true)
+      assert.equal(replica({}, { QUORATE_TIMING: 'Datacenter' }).worker, true)
+      assert.equal(replica({ timing: 'datacenter' }, { QUORATE_TIMING: 'lan' }).worker, undefined)
+      assert.equal(replica({ timing: 'datacenter', transport: 'quic' }).worker, undefined)
+    })
+
+    it('keeps the errors about options that the user has set', () => {
+      for (const [option, code, env] of [
+        ['worker', { worker: true, transport: 'quic' }],
+        ['bootstrap', { voter: false }, { QUORATE_BOOTSTRAP: 'auto' }],
+        ['listen', { listen: '10.0.0.1:7400' }],
+        ['listen.host', { listen: { host: 7400 } }],
+        ['secrt', { secrt: secret }],
+        ['cluster', { cluster: undefined }],
+      ]) {
+        assert.throws(() => resolveOptions(replica(code, env)), refusal(option))
+      }
+    })
+
+    it('uses lifelines only beyond loopback, and where they can work', () => {
+      const evidence = (host, code) => replica({ listen: { host }, ...code }).crashEvidence
+      for (const host of [undefined, '127.0.0.1', ' 127.0.0.2 ', 'localhost', '::1']) {
+        assert.equal(evidence(host), undefined)
+      }
+      for (const host of ['10.0.0.1', '0.0.0.0', '::', 'lan'])
+        assert.equal(evidence(host), lifelines)
+      assert.equal(evidence('10.0.0.1', { transport: 'quic' }), undefined)
+      process.env.UV_USE_IO_URING = '1'
+      assert.equal(evidence('10.0.0.1'), undefined)
+    })
+  })
+
+  describe('of a script', () => {
+    it('adds only lifelines to the options of optionsFromEnv', () => {
+      assert.deepEqual(script({}, { ...machine, QUORATE_TIMING: 'datacenter' }), {
+        runAs: 'script',
+        ...(lifelines && { crashEvidence: lifelines }),
+        ...optionsFromEnv({ ...machine, QUORATE_TIMING: 'datacenter' }, { script: true }),
+      })
+    })
+
+    it("never votes, bootstraps or takes a replica's port or directory", () => {
+      const listen = { host: '10.0.0.1', port: 7400 }
+      const code = { voter: true, bootstrap: 'auto', storage: 'data', listen, secret }
+      for (const env of [{}, { ...machine, QUORATE_BOOTSTRAP: 'auto' }]) {
+        const { voter, bootstrap, storage, listen, exitsOnFatal } = resolveOptions(
+          script(code, env),
+        )
+        assert.deepEqual([voter, bootstrap, storage], [false, undefined, undefined])
+        assert.deepEqual([listen, exitsOnFatal], [{ host: '10.0.0.1', port: 0 }, undefined])
+      }
+    })
+
+    it("requires no variable, and then keeps the code's name and discovery", () => {
+      const code = { name: 'migration', discovery: { seeds: ['127.0.0.1:7400'] } }
+      const { name, discovery, listen } = resolveOptions(script(code, { ...production, ...pod }))
+      assert.deepEqual([name, discovery.seeds], [code.name, code.discovery.seeds])
+      assert.equal(listen.host, '127.0.0.1')
+    })
+  })
+})
