@@ -69,6 +69,7 @@ export { GuardedEmitter, type GuardedEmitterOptions } from './reporting/guarded-
 export type { Logger } from './reporting/logger.ts'
 export { sharedPeer } from './shared-peer.ts'
 export type { AdvanceOptions } from './state/advance.ts'
+export { pathSegment } from './state/path-segment.ts'
 export type { Children, LocalState, State, WatchOptions } from './state/state.ts'
 export type { Inspection } from './status/inspection.ts'
 export type { Leadership } from './status/leadership.ts'

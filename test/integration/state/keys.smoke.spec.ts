@@ -3,6 +3,7 @@
  * behaviour.
  */
 import assert from 'node:assert/strict'
+import { subscribe, unsubscribe } from 'node:diagnostics_channel'
 import { onEachThread } from '@quorate/test-support/each-thread'
 import {
   bootstrapPeers,
@@ -14,7 +15,13 @@ import {
   uniqueCluster,
 } from '@quorate/test-support/peers'
 import { until, within } from '@quorate/test-support/until'
-import { type Peer, QuorateError, TransactionFailedError, type WatchBatch } from 'quorate'
+import {
+  type Peer,
+  pathSegment,
+  QuorateError,
+  TransactionFailedError,
+  type WatchBatch,
+} from 'quorate'
 
 async function rejectionOf(promise: Promise<unknown>): Promise<QuorateError> {
   const error: unknown = await promise.then(
@@ -54,6 +61,70 @@ onEachThread('keys', function (worker) {
       values.map((key) => text(key?.value)),
       ['0', '1', '2', '3', '4', '5'],
     )
+  })
+
+  it('a forced delete ignores a missing key, and says so with revision 0, in every view', async () => {
+    for (const view of [peer.state, peer.state.text, other.state.json]) {
+      const created = await other.state.text.set('/forced/key', '')
+      const results = await Promise.all(
+        [1, 2].map(() => view.delete('/forced/key', { force: true })),
+      )
+      assert.ok(results[0].revision > created.revision)
+      assert.deepEqual(results[1], { revision: 0 })
+      assert.equal(await peer.state.get('/forced/key'), undefined)
+      for (const options of [undefined, { force: false }, { force: undefined }]) {
+        await assert.rejects(view.delete('/forced/key', options), {
+          code: 'ERR_QUORATE_KEY_MISSING',
+        })
+      }
+    }
+  })
+
+  it('a forced delete still needs recursive for the keys below, and the version of a key that exists', async () => {
+    const { state } = peer
+    const force = true
+    await state.text.set('/kept/a', '')
+    assert.deepEqual(await state.delete('/kept', { force }), { revision: 0 })
+    await assert.rejects(state.delete('/kept/a', { force, ifVersion: 2 }), {
+      code: 'ERR_QUORATE_VERSION_MISMATCH',
+    })
+    await assert.rejects(state.delete('/kept', { force, recursive: true, ifVersion: 1 }), {
+      code: 'ERR_QUORATE_VERSION_MISMATCH',
+    })
+    assert.deepEqual((await state.children('/kept')).names, ['a'])
+
+    assert.notEqual((await state.delete('/kept', { force, recursive: true })).revision, 0)
+    assert.deepEqual((await state.children('/kept')).names, [])
+    assert.deepEqual(await state.delete('/kept', { force, recursive: true }), { revision: 0 })
+    assert.deepEqual(await state.delete('/kept/a', { force, ifVersion: 1 }), { revision: 0 })
+  })
+
+  it('force hides no other error, and is no option of a transaction', async () => {
+    const { state } = peer
+    const signal = AbortSignal.abort()
+    await assert.rejects(state.delete('/a', { force: true, signal }), { name: 'AbortError' })
+    await assert.rejects(state.delete('a', { force: true }), { code: 'ERR_QUORATE_PATH' })
+    await assert.rejects(state.delete('/a', { force: 'yes' }), /force must be/)
+    for (const view of [state, state.json]) {
+      assert.throws(() => view.transaction().delete('/a', { force: true }), /force/)
+    }
+  })
+
+  it('a forced delete of a missing key is not reported as a failed write', async () => {
+    const reported = []
+    const listener = (message) => message.peer === peer.id && reported.push(message.isOk)
+    subscribe('quorate:write', listener)
+    await peer.state
+      .delete('/never-there', { force: true })
+      .finally(() => unsubscribe('quorate:write', listener))
+    assert.deepEqual(reported, [true])
+  })
+
+  it('pathSegment makes a key of any text', async () => {
+    const texts = ['', '.', '..', 'a/b', '\n', 'tea 🍵'.slice(0, 5), '茶'.repeat(2_000)]
+    for (const each of texts) await peer.state.json.create(`/any/${pathSegment(each)}`, each)
+    const { entries } = await other.state.json.entries('/any')
+    assert.deepEqual(entries.map(({ value }) => value).sort(), texts.sort())
   })
 
   it('a container is deleted with its last child, and a watch sees both in one batch', async () => {

@@ -19,11 +19,12 @@ export interface OperationOptions extends AbortOptions {
   readonly ttlMs?: number | undefined
   readonly ifVersion?: number | undefined
   readonly recursive?: boolean | undefined
+  readonly force?: boolean | undefined
   readonly from?: Cursor | 'now' | 'snapshot' | undefined
   readonly reverse?: boolean | undefined
 }
 
-const flags = ['ephemeral', 'sequential', 'container', 'recursive', 'reverse'] as const
+const flags = ['ephemeral', 'sequential', 'container', 'recursive', 'force', 'reverse'] as const
 
 /** The default for omitted options. It skips validation. */
 export const noOptions = Object.freeze({})

@@ -95,8 +95,14 @@ export function setOf(
     : { type: 'set', path, value: bytes, ifVersion }
 }
 
-export function deleteOf(path: string, options: DeleteOptions, limits: Limits): KeyOperation {
-  checkOptions(options, 'ifVersion', 'recursive')
+/** `fields` are further options, which the caller handles. */
+export function deleteOf(
+  path: string,
+  options: DeleteOptions,
+  limits: Limits,
+  ...fields: string[]
+): KeyOperation {
+  checkOptions(options, 'ifVersion', 'recursive', ...fields)
   checkedPath(path, limits)
   const { ifVersion, recursive } = options
   return {
@@ -108,7 +114,10 @@ export function deleteOf(path: string, options: DeleteOptions, limits: Limits): 
 }
 
 export interface AddOptions {
-  /** The time to live of the key, if this call creates it. @default no expiry */
+  /**
+   * The time to live of the key, if this call creates it. Each later addition restarts that time, so
+   * it is no fixed window: put the window's number in the path. @default no expiry
+   */
   readonly ttlMs?: number | undefined
 }
 

@@ -45,6 +45,8 @@ export type Committed = Extract<OperationResult, { ok: true }>
 
 interface PendingOperation {
   readonly operation: Operation
+  /** Whether the refusal `key-missing` counts as a success, with revision 0. */
+  readonly mayBeMissing: boolean
   readonly resolve: (committed: Committed) => void
   reject: (reason: unknown) => void
   /** Set on an abandoned operation, to report its final outcome. */
@@ -127,7 +129,11 @@ export class Requests {
     this.#aborts = new SlicedTasks(host.clock)
   }
 
-  operate(operation: Operation, signal: AbortSignal | undefined): Promise<Committed> {
+  operate(
+    operation: Operation,
+    signal: AbortSignal | undefined,
+    mayBeMissing = false,
+  ): Promise<Committed> {
     return new Promise((resolve, reject) => {
       if (this.#isStopped) throw stoppedError()
       signal?.throwIfAborted()
@@ -138,7 +144,7 @@ export class Requests {
       // disk space is free again.
       if (full !== undefined) return this.#host.clock.soon(() => reject(diskFullError(full)))
       const id = this.#nextId()
-      const pending: PendingOperation = { operation, resolve, reject }
+      const pending: PendingOperation = { operation, mayBeMissing, resolve, reject }
       if (writeChannel.hasSubscribers) Object.assign(pending, timedWrite(this.#host, pending))
       this.#operations.set(id, pending)
       if (signal !== undefined) this.#abandonOnAbort(signal, id, pending)
@@ -342,6 +348,8 @@ export class Requests {
       pending.settle('not-applied')
     } else if ('notApplied' in result)
       pending.reject(notAppliedError(result.reason, result.lacking))
+    else if (pending.mayBeMissing && result.error.code === 'key-missing')
+      pending.resolve({ ok: true, revision: 0, keys: [] })
     else pending.reject(refusalOf(pending.operation, result.error))
   }
 

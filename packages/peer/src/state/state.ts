@@ -184,15 +184,16 @@ export class State {
   }
 
   /**
-   * Deletes a key. Keys below it remain unless `recursive` is set.
+   * Deletes a key. Keys below it remain unless `recursive` is set. With `force`, a call that finds
+   * nothing to delete resolves with revision 0. A key that exists must still match `ifVersion`.
    * @throws QuorateError ERR_QUORATE_KEY_MISSING, ERR_QUORATE_VERSION_MISMATCH
    */
   async delete(
     path: string,
-    options: AbortOptions & DeleteOptions = noOptions,
+    options: AbortOptions & DeleteOptions & { readonly force?: boolean | undefined } = noOptions,
   ): Promise<{ revision: number }> {
-    const operation = deleteOf(path, options, this.#cluster.limits)
-    const { revision } = await this.#requests.operate(operation, options.signal)
+    const operation = deleteOf(path, options, this.#cluster.limits, 'force')
+    const { revision } = await this.#requests.operate(operation, options.signal, options.force)
     return { revision }
   }
 

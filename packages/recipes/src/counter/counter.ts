@@ -22,8 +22,8 @@ import type { KeyPeer, KeyState } from '../peer/key-peer.ts'
 export interface CounterOptions {
   /**
    * Resets the counter to 0 after this many milliseconds without an addition, like any key with
-   * `ttlMs`. Useful for per-minute or per-user counters. The first addition sets it, so use the
-   * same value everywhere.
+   * `ttlMs`. Each addition restarts that time, so to count per minute, put the minute in the name.
+   * The first addition sets `ttlMs`, so use the same value everywhere.
    * @default the counter lasts until its key is deleted
    */
   readonly ttlMs?: number | undefined

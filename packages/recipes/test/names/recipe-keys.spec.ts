@@ -52,6 +52,16 @@ describe('the key of a recipe', function () {
     }
   })
 
+  it('is unchanged for a name that is escaped or hashed', () => {
+    const hash = 'b9779bede86cd4636fcd3678115902ca5448fb064d454b021fc08504e3825e84'
+    for (const [name, segment] of [
+      ['../a%\n\ud83c', '%2E.%2Fa%25%0A%uD83C'],
+      [`/${'x'.repeat(897)}`, `%2F${'x'.repeat(897)}`],
+      [`/${'x'.repeat(898)}`, `%2F${'x'.repeat(99)}%%${hash}`],
+    ])
+      assert.equal(recipes.recipeKeys.pathOf('locks', name), `/recipes/escaped/locks/${segment}`)
+  })
+
   it('gives the name back', () => {
     for (const name of [...odd, deep, 'a/b', '%2F', '%u1234/']) {
       const expected = { name, isTruncated: false }
